@@ -202,7 +202,10 @@ func testAuditShowsAPatchAndItsUserAgent(t *testing.T, cp *controlplane.ControlP
 func testAuditHasEveryAnsweredRequest(t *testing.T, cp *controlplane.ControlPlane) {
 	g := NewWithT(t)
 	client := clientFor(t, cp.Config())
-	creations := func(e controlplane.AuditEvent) bool { return e.Verb == "create" && strings.HasPrefix(e.Name, "each-") }
+	creations := func(e controlplane.AuditEvent) bool {
+		// Events, which the controller manager makes at a time of its own, are named after their Nodes.
+		return e.Verb == "create" && e.Resource == "nodes" && strings.HasPrefix(e.Name, "each-")
+	}
 	for i := range 50 {
 		createNode(t, cp.Config(), fmt.Sprintf("each-%d", i))
 		_, err := client.CoreV1().Nodes().Get(t.Context(), fmt.Sprintf("each-%d", i), metav1.GetOptions{})
