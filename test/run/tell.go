@@ -23,6 +23,7 @@ import (
 	"io"
 	"maps"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -33,9 +34,6 @@ type event struct {
 	Action, Package, Test, ImportPath, Output string
 	Elapsed                                   float64
 }
-
-// last is how much of what a test printed is told again at the end.
-const last = 30
 
 // progress is what is known of the packages.
 type progress struct {
@@ -142,9 +140,7 @@ func (p *progress) finish(e event) {
 			continue
 		}
 		p.say("%s", strings.Join(outputs[test], ""))
-		tail := strings.Split(strings.TrimSpace(strings.Join(outputs[test], "")), "\n")
-		tail = tail[max(len(tail)-last, 0):]
-		told := strings.Join(tail, "\n")
+		told := excerpt(strings.Join(outputs[test], ""))
 		if !strings.Contains(told, "Alone: ") { // Suites say it of each spec.
 			told += "\nAlone: go test " + e.Package
 			if test != "" {
@@ -153,6 +149,26 @@ func (p *progress) finish(e event) {
 		}
 		p.failed = append(p.failed, told)
 	}
+}
+
+// opening is the first line of what a test logs, or of a panic.
+var opening = regexp.MustCompile(`^\s*\w+\.go:\d+: |^panic: `)
+
+// excerpt is what is told again of all that a test printed: its end. The last message, however
+// long, keeps its beginning, which says where it failed and what was there.
+func excerpt(output string) string {
+	const first, last = 8, 30
+	lines := strings.Split(strings.TrimSpace(output), "\n")
+	from, to := 0, max(len(lines)-last, 0)
+	for i, line := range lines {
+		if opening.MatchString(line) {
+			from = i
+		}
+	}
+	if from+first < to {
+		lines = slices.Replace(lines, from+first, to, "        …")
+	}
+	return strings.Join(lines[min(from, to):], "\n")
 }
 
 func (p *progress) end() error {

@@ -40,3 +40,14 @@ func TestTellsWhatFailedAndHowToRunItAlone(t *testing.T) {
 	g.Expect(out.String()).To(HavePrefix("ok  \tm/good\t0.1s\nFAIL\tm/bad\t1.000s\n"))
 	g.Expect(err).To(MatchError(HaveSuffix("a_test.go:7: expected 1, was 2\nAlone: go test m/bad -run '^TestA$/^one_of_two$'")))
 }
+
+func TestALongFailureKeepsItsBeginningAndItsEnd(t *testing.T) {
+	g := NewWithT(t)
+	for _, beginning := range []string{"    a_test.go:7: \nExpected <len:40>\n", "panic: nil map\n"} {
+		for fields := range 100 {
+			told := excerpt(strings.Repeat("    a_test.go:5: fine\n", 50) + beginning + strings.Repeat("field\n", fields) + "to have length 36\n")
+			g.Expect(told).To(And(ContainSubstring(beginning), HaveSuffix("to have length 36")))
+			g.Expect(strings.Count(told, "\n")).To(BeNumerically("<", 40))
+		}
+	}
+}
