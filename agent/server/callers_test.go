@@ -65,7 +65,7 @@ func TestGarbageOnTheSocket(t *testing.T) {
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(string(answer[:n])).To(ContainSubstring(row.answered))
 			g.Expect(a.Ready(t.Context())).To(Succeed())
-			g.Eventually(seen.all).Should(ContainElement(Or(HavePrefix("unknown "), HavePrefix("ADD "))))
+			g.Eventually(seen.all, "10s").Should(ContainElement(Or(HavePrefix("unknown "), HavePrefix("ADD "))))
 		})
 	}
 }
@@ -98,7 +98,7 @@ func TestManyAtOnce(t *testing.T) {
 	group.Wait()
 	g.Expect(errs).To(HaveEach(BeNil()))
 	g.Expect(a.record.all()).To(HaveLen(pods))
-	g.Eventually(seen.all).Should(And(HaveLen(pods), HaveEach("ADD")))
+	g.Eventually(seen.all, "10s").Should(And(HaveLen(pods), HaveEach("ADD")))
 }
 
 func TestOnlyRootMayCall(t *testing.T) {

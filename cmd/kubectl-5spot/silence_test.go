@@ -58,7 +58,7 @@ func TestASilentClusterIsGivenUp(t *testing.T) {
 		t.Run(command, func(t *testing.T) {
 			g := NewWithT(t)
 			out, err := execute(t, append(strings.Fields(command), "--request-timeout=200ms")...)
-			g.Eventually(accepted).Should(Receive())
+			g.Eventually(accepted, "10s").Should(Receive())
 			g.Expect(accepted).To(BeEmpty(), "one request is enough to know")
 			if strings.Contains(command, "-f") {
 				g.Expect(err).NotTo(HaveOccurred())

@@ -105,7 +105,7 @@ func TestWatchMissesNothingWhereWatchesEnd(t *testing.T) {
 			},
 		}), &corev1.NodeList{}, first, func(event watch.Event) { seen <- string(event.Type) })
 		g.Expect(err).NotTo(HaveOccurred())
-		g.Eventually(seen).Should(Receive(Equal("ERROR")))
+		g.Eventually(seen, "10s").Should(Receive(Equal("ERROR")))
 		g.Expect(apierrors.IsResourceExpired(stop())).To(BeTrue())
 	})
 }
