@@ -110,12 +110,12 @@ OTHERS := $(addprefix ./test/integration/,outage scale kubeadm templates metrics
 RACED := $(addprefix ./agent/,conflist guard remover server socket) ./controllers/... ./internal/queue ./internal/nodes ./test/integration/nodetaints
 
 # Suites mostly wait, so more of them run side by side than there are processors.
-RUN = env $(HASTE) $(BIN)/run -vet=off -p $(LANES) -timeout 30m
+RUN = env $(HASTE) $(BIN)/run -vet=off -p $(LANES) -timeout 30m -toolexec '$(abspath $(BIN)/linkonce $(BIN)/tests)'
 LANES ?= 4
 
 .PHONY: runner
 runner:
-	$(call prepare,run manager kubectl-5spot etcd kube-apiserver kube-controller-manager capi-core kubectl > /dev/null)
+	$(call prepare,run linkonce manager kubectl-5spot etcd kube-apiserver kube-controller-manager capi-core kubectl > /dev/null)
 
 .PHONY: test
 test: runner ## Run what proves a change within minutes: unit tests, and suites on real control planes

@@ -68,11 +68,12 @@ func All() []Name {
 
 // The programs of this repository. They are as its sources are now, whenever asked for.
 const (
-	Manager Name = "manager"
-	Plugin  Name = "kubectl-5spot"
-	Cluster Name = "cluster"
-	Demo    Name = "demo"
-	Run     Name = "run"
+	Manager  Name = "manager"
+	Plugin   Name = "kubectl-5spot"
+	Cluster  Name = "cluster"
+	Demo     Name = "demo"
+	Run      Name = "run"
+	LinkOnce Name = "linkonce"
 )
 
 // Prepared is an environment variable for tests: this repository's programs were built a moment

@@ -68,6 +68,7 @@ func own(root string) source {
 		target: filepath.Join(root, "bin"),
 		programs: map[Name]string{
 			Manager: ownModule, Plugin: ownModule + "/cmd/kubectl-5spot", Cluster: ownModule + "/test/cluster", Demo: ownModule + "/test/demo", Run: ownModule + "/test/run",
+			LinkOnce: ownModule + "/test/harness/cmd/linkonce",
 		},
 		ldflags:       "-s -w",
 		changes:       true,
