@@ -90,6 +90,6 @@ func test(ctx context.Context, environ, args []string) error {
 		err := command.Wait()
 		ended <- errors.Join(err, output.Close())
 	}()
-	told := tell(events, os.Stdout, time.Tick(10*time.Second))
+	told := tell(events, os.Stdout, time.Tick(5*time.Second)) // A silence lasts for two ticks at most.
 	return errors.Join(told, <-ended)
 }
