@@ -55,7 +55,8 @@ func Run(t *testing.T, name string) {
 	// Without this an Eventually that has a context waits for ever.
 	EnforceDefaultTimeoutsWhenUsingContexts()
 	SetDefaultEventuallyTimeout(time.Minute)
-	SetDefaultEventuallyPollingInterval(20 * time.Millisecond)
+	// To ask five times as often makes no wait much shorter, and a suite a tenth dearer in processor time.
+	SetDefaultEventuallyPollingInterval(100 * time.Millisecond)
 	SetDefaultConsistentlyDuration(time.Second)
 	SetDefaultConsistentlyPollingInterval(20 * time.Millisecond)
 	ctrl.SetLogger(GinkgoLogr)

@@ -48,7 +48,6 @@ var _ = BeforeSuite(func(setup SpecContext) {
 	ctx, begun = expectations.Lasting(setup)
 	defer begun()
 	SetDefaultEventuallyTimeout(90 * time.Second)
-	SetDefaultEventuallyPollingInterval(50 * time.Millisecond)
 	SetDefaultConsistentlyDuration(2 * time.Second)
 
 	var err error

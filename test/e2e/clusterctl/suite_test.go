@@ -87,7 +87,6 @@ var _ = BeforeSuite(func(setup SpecContext) {
 	ctx, begun = expectations.Lasting(setup)
 	defer begun()
 	SetDefaultEventuallyTimeout(90 * time.Second)
-	SetDefaultEventuallyPollingInterval(100 * time.Millisecond)
 	SetDefaultConsistentlyDuration(2 * time.Second)
 
 	var err error

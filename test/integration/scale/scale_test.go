@@ -58,7 +58,7 @@ var _ = Describe("Windows that open in the same instant", func() {
 			list := &v1alpha1.ScheduledMachineList{}
 			g.Expect(env.Client.List(ctx, list, client.InNamespace(environment.Namespace))).To(Succeed())
 			return list.Items
-		}).WithPolling(100 * time.Millisecond).Should(HaveEach(HaveField("Status.Phase", v1alpha1.PhaseInactive)))
+		}).Should(HaveEach(HaveField("Status.Phase", v1alpha1.PhaseInactive)))
 		now.Jump(edge)
 
 		created := func(resource string) (names []string) {
