@@ -45,7 +45,8 @@ import (
 )
 
 const (
-	pollInterval = 25 * time.Millisecond
+	pollInterval = 100 * time.Millisecond
+	overdue      = 20 * time.Second
 	timeout      = time.Minute
 )
 
@@ -174,8 +175,13 @@ func apply(ctx context.Context, client clientset.Interface, crd *apiextensionsv1
 // usable waits until crd is established and discovery lists what it serves.
 func usable(ctx context.Context, client clientset.Interface, crd *apiextensionsv1.CustomResourceDefinition) error {
 	var last error
+	begun := time.Now()
 	err := wait.PollUntilContextTimeout(ctx, pollInterval, timeout, true, func(ctx context.Context) (bool, error) {
-		err := check(ctx, client, crd)
+		// Discovery is cheap to ask, a CRD dear to read: that is for the end, and for why there is none.
+		err := served(client, crd)
+		if err == nil || time.Since(begun) > overdue {
+			err = errors.Join(established(ctx, client, crd.Name), err)
+		}
 		if ctx.Err() == nil {
 			last = err
 		}
@@ -190,10 +196,7 @@ func usable(ctx context.Context, client clientset.Interface, crd *apiextensionsv
 	return err
 }
 
-func check(ctx context.Context, client clientset.Interface, crd *apiextensionsv1.CustomResourceDefinition) error {
-	if err := established(ctx, client, crd.Name); err != nil {
-		return err
-	}
+func served(client clientset.Interface, crd *apiextensionsv1.CustomResourceDefinition) error {
 	for _, version := range crd.Spec.Versions {
 		if !version.Served {
 			continue
