@@ -18,7 +18,6 @@ package crash_test
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -26,7 +25,6 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -60,11 +58,33 @@ var _ = DescribeTable("A manager killed between two writes is followed by one of
 	Entry("the last one, as a rollback brings", "rollback", ofThisTree, ofTheLastRelease, expectUntouched),
 )
 
-// killAnywhere kills a manager after each write in each stage of a ScheduledMachine's life, once for all
-// of them, and has the next one go on. check is for the Machines that there are then.
+// killAnywhere kills a manager after each write in each stage of a ScheduledMachine's life, and has
+// the next one go on. check is for the Machines that there are then.
 func killAnywhere(prefix string, first, next program, check func(*clusterv1.Machine)) {
 	GinkgoHelper()
-	places := everywhere(prefix)
+	all := everywhere()
+	for round := range 8 {
+		if places := occupy(fmt.Sprint(prefix, round), all); len(places) > 0 {
+			killOnce(places, first, next, check)
+		}
+	}
+	for _, p := range all {
+		var tried []string
+		for _, made := range p.crashes {
+			tried = append(tried, fmt.Sprintf("%2d: %s", len(made), made[len(made)-1]))
+		}
+		slices.Sort(tried)
+		AddReportEntry(p.name, fmt.Sprintf("crashes after write %s; one without a crash makes %s", strings.Join(tried, ", "), strings.Join(p.whole[true], ", ")))
+		Expect(p.exhausted()).To(BeTrue(), "%s: there is no end of writes to try: %s", p.name, tried)
+		for _, write := range p.writes {
+			Expect(tried).To(ContainElement(HaveSuffix(": "+write)), p.name)
+		}
+	}
+}
+
+// killOnce has one crash serve all these ScheduledMachines. It leaves none of them, and no manager.
+func killOnce(places map[*v1alpha1.ScheduledMachine]*place, first, next program, check func(*clusterv1.Machine)) {
+	GinkgoHelper()
 	for sm := range places {
 		createTemplates(sm)
 	}
@@ -72,7 +92,7 @@ func killAnywhere(prefix string, first, next program, check func(*clusterv1.Mach
 	prepare(places)
 	crash(manager, places)
 	By("the next one")
-	next()
+	manager = next()
 	expectWhole(places)
 	for sm := range places {
 		if get(sm) { // Some were as they should be before it came: it looks at all once more.
@@ -86,6 +106,7 @@ func killAnywhere(prefix string, first, next program, check func(*clusterv1.Mach
 		}
 	}
 	removeAll(places)
+	Expect(manager.Stop()).To(Succeed())
 }
 
 // prepare takes all through what comes before the stages in which they see the crash.
@@ -125,27 +146,14 @@ func crash(manager *process.Process, places map[*v1alpha1.ScheduledMachine]*plac
 	}
 	Eventually(g.quiet).WithArguments(2 * time.Second).Should(BeTrue())
 	g.kill(manager)
-	whole := map[*place][]string{}
 	for sm, p := range places {
 		switch made := g.made(sm); {
 		case !g.stopped(sm):
-			whole[p] = made
+			p.whole[sm.Spec.InfrastructureRef != nil] = made
 		case made[len(made)-1] == tainting:
 			Expect(node(sm).Annotations).To(HaveKey(v1alpha1.AppliedTaintsAnnotation), "Node %s", sm.Name)
 			Expect(get(sm)).To(BeTrue())
 			Expect(sm.Status.AppliedNodeTaints).To(BeEmpty(), "the crash came after the mirror of Node %s was written", sm.Name)
-		}
-	}
-	for _, p := range sets.New(slices.Collect(maps.Values(places))...).UnsortedList() {
-		var tried []string
-		for _, made := range p.crashes {
-			tried = append(tried, fmt.Sprintf("%2d: %s", len(made), made[len(made)-1]))
-		}
-		slices.Sort(tried)
-		AddReportEntry(p.name, fmt.Sprintf("crashes after write %s; one without a crash makes %s", strings.Join(tried, ", "), strings.Join(whole[p], ", ")))
-		Expect(whole[p]).NotTo(BeEmpty(), "%s: there may be more writes than trials", p.name)
-		for _, write := range p.writes {
-			Expect(tried).To(ContainElement(HaveSuffix(": "+write)), p.name)
 		}
 	}
 	g.lift()

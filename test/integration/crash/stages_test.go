@@ -40,8 +40,8 @@ type stage struct {
 	done func(*v1alpha1.ScheduledMachine) func() bool
 	// writes are the kinds of those that a manager makes.
 	writes []string
-	// trials is how many ScheduledMachines see the crash in it: a good third more than there have ever been writes to try.
-	// The busier a machine is, the more often status is written, as more of what happens in between is seen.
+	// trials is how many ScheduledMachines see the first crash in it: about as many as there are writes to try. The busier
+	// a machine is, the more often status is written, as more of what happens in between is seen: then more crashes follow.
 	trials int
 	// makes is how many Machines it makes. The Node of each is tainted once.
 	makes int
@@ -58,7 +58,7 @@ var life = []stage{
 			"patch scheduledmachines", "create hostmachines", "create hostconfigs", "create machines",
 			"patch scheduledmachines/status", tainting, "patch hostmachinetemplates", "patch hostconfigtemplates",
 		},
-		trials: 24,
+		trials: 14,
 		makes:  1,
 		check:  expectRunning,
 	},
@@ -67,7 +67,7 @@ var life = []stage{
 		begin:  func(sm *v1alpha1.ScheduledMachine) { edit(sm, closeWindow) },
 		done:   isInactive,
 		writes: []string{"patch scheduledmachines", "delete machines", "patch scheduledmachines/status"},
-		trials: 18,
+		trials: 12,
 		check: func(sm *v1alpha1.ScheduledMachine, _ int) {
 			Expect(sm.Annotations).NotTo(HaveKey(v1alpha1.ShutdownSinceAnnotation))
 			Expect(sm.Status.MachineRef).To(BeNil())
@@ -78,7 +78,7 @@ var life = []stage{
 		begin:  func(sm *v1alpha1.ScheduledMachine) { edit(sm, openWindow) },
 		done:   isActive,
 		writes: []string{"create hostmachines", "create hostconfigs", "create machines", "patch scheduledmachines/status", tainting},
-		trials: 21,
+		trials: 10,
 		makes:  1,
 		check:  expectRunning,
 	},
@@ -87,7 +87,7 @@ var life = []stage{
 		begin:  func(sm *v1alpha1.ScheduledMachine) { Expect(env.Client.Delete(ctx, sm)).To(Succeed()) },
 		done:   isGone,
 		writes: []string{"delete machines", "patch scheduledmachines", "patch scheduledmachines/status"},
-		trials: 14,
+		trials: 8,
 	},
 }
 
@@ -100,7 +100,7 @@ var drain = stage{
 	begin:  func(sm *v1alpha1.ScheduledMachine) { edit(sm, closeWindow) },
 	done:   isGoing,
 	writes: []string{"delete machines", "patch scheduledmachines/status"},
-	trials: 10,
+	trials: 6,
 	check:  expectMade,
 }
 
@@ -126,9 +126,15 @@ type place struct {
 	*stage
 	// before are the stages that they have gone through by then.
 	before []stage
+	change func(*v1alpha1.ScheduledMachine)
 	// crashes are the writes that each had made by then, by its name, but for those that were through.
 	crashes map[string][]string
+	// whole are the writes of one that was through, by whether it is made from templates.
+	whole map[bool][]string
 }
+
+// exhausted tells whether there is no write left to try, with templates or without.
+func (p *place) exhausted() bool { return len(p.whole) == 2 }
 
 // made is how many Machines have been made by the end of the stage.
 func (p *place) made() int {
@@ -157,20 +163,10 @@ func (p *place) last(name string) func(made []string) bool {
 	}
 }
 
-// everywhere are ScheduledMachines that see the crash after each write of each stage, half of them made
-// from templates.
-func everywhere(prefix string) map[*v1alpha1.ScheduledMachine]*place {
-	places := map[*v1alpha1.ScheduledMachine]*place{}
+// everywhere are the places of a whole life.
+func everywhere() (all []*place) {
 	add := func(s *stage, before []stage, change func(*v1alpha1.ScheduledMachine)) {
-		p := &place{s, before, map[string][]string{}}
-		for range s.trials {
-			sm := environment.ScheduledMachine(clusterName, fmt.Sprintf("%s-%02d", prefix, len(places)), change,
-				environment.Taints("workload=batch:NoSchedule", "dedicated=ml:NoExecute"))
-			if len(places)%2 == 0 {
-				fromTemplates(sm)
-			}
-			places[sm] = p
-		}
+		all = append(all, &place{s, before, change, map[string][]string{}, map[bool][]string{}})
 	}
 	for i := range life {
 		before := life[:i]
@@ -182,6 +178,29 @@ func everywhere(prefix string) map[*v1alpha1.ScheduledMachine]*place {
 	add(&drain, life[:1], func(sm *v1alpha1.ScheduledMachine) {
 		sm.Spec.MachineTemplate = &v1alpha1.MachineTemplate{Annotations: map[string]string{hook: "test"}}
 	})
+	return all
+}
+
+// occupy returns ScheduledMachines for the places that have writes left to try, half of them made from
+// templates. Each costs a second of processor time, so a few suffice where others have been before.
+func occupy(prefix string, all []*place) map[*v1alpha1.ScheduledMachine]*place {
+	places := map[*v1alpha1.ScheduledMachine]*place{}
+	for _, p := range all {
+		trials := p.trials
+		if p.exhausted() {
+			continue
+		} else if len(p.crashes) > 0 {
+			trials = 4
+		}
+		for range trials {
+			sm := environment.ScheduledMachine(clusterName, fmt.Sprintf("%s-%02d", prefix, len(places)), p.change,
+				environment.Taints("workload=batch:NoSchedule", "dedicated=ml:NoExecute"))
+			if len(places)%2 == 0 {
+				fromTemplates(sm)
+			}
+			places[sm] = p
+		}
+	}
 	return places
 }
 
