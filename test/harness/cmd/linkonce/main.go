@@ -75,6 +75,7 @@ func run(folder string, tool *exec.Cmd) error {
 }
 
 // duplicate makes a whole copy or none. A second name would not do: Go writes into what was linked.
+// Unlike renameio it does not wait for the disk, which would be gigabytes a run: after a power cut, delete the folder.
 func duplicate(from, to string) error {
 	source, err := os.Open(from)
 	if err != nil {
