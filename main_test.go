@@ -18,6 +18,7 @@ package main
 
 import (
 	"crypto/x509"
+	"flag"
 	"fmt"
 	"os"
 	"os/exec"
@@ -35,7 +36,16 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/pki"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pages"
 )
+
+// Users pass more of them than the package does.
+func TestFlagsAreThoseOfTheReference(t *testing.T) {
+	fs := pflag.NewFlagSet("manager", pflag.ContinueOnError)
+	(&config{logs: logs.NewOptions()}).addFlags(fs)
+	fs.AddGoFlagSet(flag.CommandLine)
+	NewWithT(t).Expect(pages.CheckFlags("manager", fs)).To(Succeed())
+}
 
 // A manager that does not know one of its arguments does not start, and one that listens elsewhere is
 // never Ready. And the package repeats the defaults of what its variables set.
@@ -54,8 +64,8 @@ func TestTheManagerAndItsPackageAgree(t *testing.T) {
 			variables++
 			name, value := parts[1], parts[2]
 			arg = "--" + name + "=" + value
-			if flag := fs.Lookup(name); flag != nil && name != "v" && name != "feature-gates" { // main sets the one, and no gate is the other's default.
-				g.Expect(value).To(Equal(flag.DefValue), "--%s", name)
+			if f := fs.Lookup(name); f != nil && name != "v" && name != "feature-gates" { // main sets the one, and no gate is the other's default.
+				g.Expect(value).To(Equal(f.DefValue), "--%s", name)
 			}
 		}
 		g.Expect(fs.Parse([]string{arg})).To(Succeed(), arg)

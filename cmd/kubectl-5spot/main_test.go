@@ -81,6 +81,15 @@ func TestEveryCommandHasExamplesThatItTakes(t *testing.T) {
 	}
 }
 
+func TestFlagsAreThoseOfTheReference(t *testing.T) {
+	root := newCommand()
+	root.InitDefaultVersionFlag()
+	for _, cmd := range append([]*cobra.Command{root}, root.Commands()...) {
+		cmd.InitDefaultHelpFlag()
+		NewWithT(t).Expect(pages.CheckFlags(cmd.CommandPath(), cmd.LocalFlags())).To(Succeed())
+	}
+}
+
 // manifest writes the ScheduledMachine of the README to a file.
 func manifest(t *testing.T) string {
 	t.Helper()

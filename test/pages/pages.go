@@ -51,13 +51,18 @@ var (
 	console  = regexp.MustCompile("(?s)```console\n(.*?)```")
 )
 
-// Read reads a page, by its path in the repository.
-func Read(name string) (*Page, error) {
+// content reads a file, by its path in the repository.
+func content(name string) ([]byte, error) {
 	root, err := binaries.Repository()
 	if err != nil {
 		return nil, err
 	}
-	text, err := os.ReadFile(filepath.Join(root, name))
+	return os.ReadFile(filepath.Join(root, name))
+}
+
+// Read reads a page, by its path in the repository.
+func Read(name string) (*Page, error) {
+	text, err := content(name)
 	if err != nil {
 		return nil, err
 	}
