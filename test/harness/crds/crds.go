@@ -46,7 +46,6 @@ import (
 
 const (
 	pollInterval = 100 * time.Millisecond
-	overdue      = 20 * time.Second
 	timeout      = time.Minute
 )
 
@@ -175,12 +174,12 @@ func apply(ctx context.Context, client clientset.Interface, crd *apiextensionsv1
 // usable waits until crd is established and discovery lists what it serves.
 func usable(ctx context.Context, client clientset.Interface, crd *apiextensionsv1.CustomResourceDefinition) error {
 	var last error
-	begun := time.Now()
+	read := time.Now()
 	err := wait.PollUntilContextTimeout(ctx, pollInterval, timeout, true, func(ctx context.Context) (bool, error) {
-		// Discovery is cheap to ask, a CRD dear to read: that is for the end, and for why there is none.
+		// Discovery is cheap to ask, a CRD dear to read: that is for the end, and once a second for why there is none.
 		err := served(client, crd)
-		if err == nil || time.Since(begun) > overdue {
-			err = errors.Join(established(ctx, client, crd.Name), err)
+		if err == nil || time.Since(read) > time.Second {
+			err, read = errors.Join(established(ctx, client, crd.Name), err), time.Now()
 		}
 		if ctx.Err() == nil {
 			last = err
