@@ -55,7 +55,7 @@ func Run(t *testing.T, name string) {
 	// Without this an Eventually that has a context waits for ever.
 	EnforceDefaultTimeoutsWhenUsingContexts()
 	SetDefaultEventuallyTimeout(time.Minute)
-	// To ask five times as often makes no wait much shorter, and a suite a tenth dearer in processor time.
+	// To ask five times as often makes no wait much shorter, and a suite up to a tenth dearer in processor time.
 	SetDefaultEventuallyPollingInterval(100 * time.Millisecond)
 	SetDefaultConsistentlyDuration(time.Second)
 	SetDefaultConsistentlyPollingInterval(20 * time.Millisecond)

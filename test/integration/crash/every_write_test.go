@@ -63,7 +63,7 @@ var _ = DescribeTable("A manager killed between two writes is followed by one of
 func killAnywhere(prefix string, first, next program, check func(*clusterv1.Machine)) {
 	GinkgoHelper()
 	all := everywhere()
-	for round := range 8 {
+	for round := range rounds {
 		if places := occupy(fmt.Sprint(prefix, round), all); len(places) > 0 {
 			killOnce(places, first, next, check)
 		}

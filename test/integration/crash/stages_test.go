@@ -126,6 +126,7 @@ type place struct {
 	*stage
 	// before are the stages that they have gone through by then.
 	before []stage
+	// change makes them fit for the stage, before they are created.
 	change func(*v1alpha1.ScheduledMachine)
 	// crashes are the writes that each had made by then, by its name, but for those that were through.
 	crashes map[string][]string
@@ -181,8 +182,14 @@ func everywhere() (all []*place) {
 	return all
 }
 
-// occupy returns ScheduledMachines for the places that have writes left to try, half of them made from
-// templates. Each costs a second of processor time, so a few suffice where others have been before.
+const (
+	// rounds bounds how often places are occupied: twice as often as an idle machine needs.
+	rounds = 8
+	// furtherTrials go where others have been before: few, since each costs a second of processor time.
+	furtherTrials = 4
+)
+
+// occupy returns ScheduledMachines for the places that have writes left to try, half of them made from templates.
 func occupy(prefix string, all []*place) map[*v1alpha1.ScheduledMachine]*place {
 	places := map[*v1alpha1.ScheduledMachine]*place{}
 	for _, p := range all {
@@ -190,7 +197,7 @@ func occupy(prefix string, all []*place) map[*v1alpha1.ScheduledMachine]*place {
 		if p.exhausted() {
 			continue
 		} else if len(p.crashes) > 0 {
-			trials = 4
+			trials = furtherTrials
 		}
 		for range trials {
 			sm := environment.ScheduledMachine(clusterName, fmt.Sprintf("%s-%02d", prefix, len(places)), p.change,
