@@ -37,14 +37,17 @@ $(eval $(call build-tool,crd-ref-docs,github.com/elastic/crd-ref-docs))
 $(eval $(call build-tool,golangci-lint,github.com/golangci/golangci-lint/v2/cmd/golangci-lint))
 
 # prepare PROGRAMS: has programs ready, and says all the while how far it is. What does so has to
-# be compiled itself: Go names each package whose turn comes, which are counted here.
+# be compiled itself: Go names each package whose turn comes, which are counted here, and told by the
+# clock, since one package or the linker may take long. The bash of macOS tells the end of what is
+# read from a timeout by nothing but the time that it took.
 define prepare
 @mkdir -p $(BIN)
 @env $(HASTE) GOTMPDIR=$(CURDIR)/$(BIN) $(GO) build -v -o $(BIN)/binaries ./test/harness/cmd/binaries 2>&1 | { \
-	n=0; while IFS= read -r line; do case "$$line" in \
-		*' '*) echo "$$line" ;; \
-		*) n=$$((n + 1)); if ((n % 20 == 1)); then echo "step 1 of $(if $(1),3,2): compiling what builds the rest: $$n of some 200 packages"; fi ;; \
-	esac; done; }
+	n=0; told=$$SECONDS; while asked=$$SECONDS; do \
+		if IFS= read -r -t 2 line; then case "$$line" in *' '*) echo "$$line" ;; *) n=$$((n + 1)) ;; esac; \
+		elif ((SECONDS == asked)); then break; fi; \
+		if ((SECONDS - told >= 3)); then told=$$SECONDS; echo "step 1 of $(if $(1),3,2): compiling what builds the rest: $$n of some 200 packages"; fi; \
+	done; }
 @exec $(BIN)/binaries $(1)
 endef
 
