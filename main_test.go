@@ -39,12 +39,16 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pages"
 )
 
-// Users pass more of them than the package does.
-func TestFlagsAreThoseOfTheReference(t *testing.T) {
+func managerFlags() *pflag.FlagSet {
 	fs := pflag.NewFlagSet("manager", pflag.ContinueOnError)
 	(&config{logs: logs.NewOptions()}).addFlags(fs)
 	fs.AddGoFlagSet(flag.CommandLine)
-	NewWithT(t).Expect(pages.CheckFlags("manager", fs)).To(Succeed())
+	return fs
+}
+
+// Users pass more of them than the package does.
+func TestFlagsAreThoseOfTheReference(t *testing.T) {
+	NewWithT(t).Expect(pages.CheckFlags("manager", managerFlags())).To(Succeed())
 }
 
 // A manager that does not know one of its arguments does not start, and one that listens elsewhere is
@@ -55,8 +59,7 @@ func TestTheManagerAndItsPackageAgree(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	var deployment appsv1.Deployment
 	g.Expect(yaml.UnmarshalStrict(data, &deployment)).To(Succeed())
-	fs := pflag.NewFlagSet("manager", pflag.ContinueOnError)
-	(&config{logs: logs.NewOptions()}).addFlags(fs)
+	fs := managerFlags()
 	variable := regexp.MustCompile(`^--([a-z-]+)=\$\{CAAP5SPOT_[A-Z_]+:=(.*)\}$`)
 	variables, container := 0, deployment.Spec.Template.Spec.Containers[0]
 	for _, arg := range container.Args {

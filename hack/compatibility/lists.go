@@ -20,7 +20,6 @@ import (
 	"fmt"
 	"maps"
 	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -31,6 +30,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/image"
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/feature"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pages"
 )
 
 // is separates a name from what it stands for, in a line of those kinds that are lists.
@@ -64,26 +64,11 @@ func lines(all map[string]string) string {
 	return text.String()
 }
 
-// table reads the tables of a page in docs/reference: the heading above a row, and its first
-// columns. Those after them are for people.
+// table lists the first columns of the tables of a page in docs/reference.
 func table(page string, columns int) func() (string, error) {
 	return func() (string, error) {
-		data, err := os.ReadFile(filepath.Join("docs", "reference", page))
-		if err != nil {
-			return "", err
-		}
-		all, heading := map[string]string{}, ""
-		for line := range strings.Lines(string(data)) {
-			if title, found := strings.CutPrefix(line, "## "); found {
-				heading = strings.TrimSpace(title)
-			}
-			if !strings.HasPrefix(line, "| `") {
-				continue
-			}
-			cells := strings.Split(strings.ReplaceAll(line, "`", ""), " | ")[:columns]
-			all[heading+": "+strings.TrimPrefix(cells[0], "| ")] = strings.TrimSpace(strings.Join(cells[1:], " "))
-		}
-		return lines(all), nil
+		rows, err := pages.Rows(page, columns)
+		return lines(rows), err
 	}
 }
 
