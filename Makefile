@@ -240,12 +240,15 @@ verify: generate ## Fail where a generated file or go.mod is stale, or what was 
 docs: ## Make a website of the documentation in bin/docs, and fail where a link leads nowhere
 	@$(GO) run ./hack/docs
 
-# One that is shared with other checkouts tells of files in those, which may be gone.
-lint: export GOLANGCI_LINT_CACHE := $(CURDIR)/$(BIN)/lint
+# To read all dependencies takes the linter minutes, so what it has learnt is kept wherever Go's cache is.
+# But for findings in other checkouts: it would look for their files there, which may be gone.
+lint: export GOLANGCI_LINT_CACHE = $(shell $(GO) env GOCACHE)/lint
 
 .PHONY: lint
 lint: $(TOOLS)/golangci-lint ## Run gofmt, and the linter with all that go vet finds
 	@unformatted="$$(gofmt -l $$(git ls-files '*.go'))"; if [ -n "$$unformatted" ]; then echo "gofmt these:"; echo "$$unformatted"; exit 1; fi
+	@grep -rlsF FromLinter "$$GOLANGCI_LINT_CACHE" | while read -r found; do \
+		if grep -qsF .go "$$found" && ! grep -qsF "$(CURDIR)/" "$$found"; then rm -f "$$found"; fi; done || true
 	env $(HASTE) $(TOOLS)/golangci-lint run --allow-parallel-runners
 
 .PHONY: clean
