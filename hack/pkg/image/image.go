@@ -139,7 +139,7 @@ func layerOf(ctx context.Context, binaries []Binary, source Source, platform v1.
 	}
 	return tarball.LayerFromOpener(func() (io.ReadCloser, error) {
 		return io.NopCloser(bytes.NewReader(content)), nil
-	}, tarball.WithMediaType(types.OCILayer))
+	}, tarball.WithMediaType(types.OCILayer), tarball.WithCompressedCaching) // It is read for its digest, and for each place that it goes to.
 }
 
 // Archive is a tar of binaries, and, in a folder, of the licences of those that it compiles, the same bytes
