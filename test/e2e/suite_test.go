@@ -51,7 +51,7 @@ var _ = BeforeSuite(func(setup SpecContext) {
 	SetDefaultConsistentlyDuration(3 * time.Second)
 
 	var err error
-	env, err = environment.Start(ctx, environment.Options{Nodes: true, ControllerManager: true, CoreUnlimited: true, Out: GinkgoWriter})
+	env, err = environment.Start(ctx, environment.Options{Nodes: true, ControllerManager: true, CoreUnlimited: true, CoreLean: true, Out: GinkgoWriter})
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(func() { Expect(env.Stop()).To(Succeed()) })
 	workload, err = env.AddNodeWorkload(ctx, cluster, controlplane.Options{

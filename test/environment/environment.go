@@ -67,6 +67,8 @@ type Options struct {
 	CoreFeatureGates map[string]bool
 	// CoreUnlimited is capi.Options.Unlimited: not for a fleet with a topology.
 	CoreUnlimited bool
+	// CoreLean is capi.Options.Lean. What people look at, and what is measured, has Cluster API as shipped.
+	CoreLean bool
 	// CoreArgs is capi.Options.ExtraArgs.
 	CoreArgs []string
 	// CoreProxy is capi.Options.Proxy.
@@ -153,7 +155,7 @@ func (e *Environment) startManagement(ctx context.Context, options Options) (err
 	}
 	options.Step("Cluster API's core manager")
 	e.Core, err = capi.Start(ctx, e.Management, capi.Options{
-		FeatureGates: options.CoreFeatureGates, Unlimited: options.CoreUnlimited, Proxy: options.CoreProxy, ExtraArgs: options.CoreArgs, Out: options.Out,
+		FeatureGates: options.CoreFeatureGates, Unlimited: options.CoreUnlimited, Lean: options.CoreLean, Proxy: options.CoreProxy, ExtraArgs: options.CoreArgs, Out: options.Out,
 	})
 	if err != nil {
 		return err

@@ -142,7 +142,7 @@ func Host(ctx context.Context, out io.Writer) (socket string, stop func() error,
 // host starts a management cluster once somebody asks for it, with all that Options can ask for.
 func (e *Environment) host(out io.Writer, w wish) func() answer {
 	return sync.OnceValue(func() answer {
-		e.options = Options{Out: out, ControllerManager: true, CoreUnlimited: w.CoreUnlimited, CoreFeatureGates: map[string]bool{
+		e.options = Options{Out: out, ControllerManager: true, CoreLean: true, CoreUnlimited: w.CoreUnlimited, CoreFeatureGates: map[string]bool{
 			"ClusterTopology": true, "RuntimeSDK": true, "MachineTaintPropagation": true,
 		}, Step: func(string) {}}
 		if err := e.startManagement(e.ctx, e.options); err != nil {

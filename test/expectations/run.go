@@ -117,7 +117,7 @@ func Start(options environment.Options) (context.Context, *environment.Environme
 	// Not the context of the node, which ends with it.
 	ctx, cancel := context.WithCancel(context.Background())
 	DeferCleanup(cancel)
-	options.Out = GinkgoWriter
+	options.Out, options.CoreLean = GinkgoWriter, true
 	env, err := environment.Start(ctx, options)
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(func() { Expect(env.Stop()).To(Succeed()) })

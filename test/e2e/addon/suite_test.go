@@ -59,7 +59,7 @@ var _ = BeforeSuite(func(setup SpecContext) {
 
 	var err error
 	env, err = environment.Start(ctx, environment.Options{
-		Nodes: true, Images: []string{agent.Name, agent.GuardName}, ControllerManager: true, CoreUnlimited: true, Out: GinkgoWriter,
+		Nodes: true, Images: []string{agent.Name, agent.GuardName}, ControllerManager: true, CoreUnlimited: true, CoreLean: true, Out: GinkgoWriter,
 	})
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(func() { Expect(env.Stop()).To(Succeed()) })

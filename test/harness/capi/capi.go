@@ -60,6 +60,9 @@ type Options struct {
 	// longer waits either until its caches have what it wrote, and deletes as orphans the objects
 	// of a Machine that it has just made.
 	Unlimited bool
+	// Lean installs v1beta2 alone, without descriptions, for suites that ask for nothing else: they take
+	// a tenth less processor time.
+	Lean bool
 	// Proxy is the URL of one that reaches the Services of the cluster, on whose network the manager is
 	// not; nobody calls any where it is empty.
 	Proxy string
@@ -101,14 +104,13 @@ var core = program{
 }
 
 // Install installs Cluster API's CRDs alone, for suites that need its kinds but none
-// of its behaviour. Without the manager nobody converts, so only v1beta2, the stored
-// version, is to be used.
+// of its behaviour. Without the manager nobody converts, so they are as Options.Lean has them.
 func Install(ctx context.Context, cfg *rest.Config) error {
 	components, err := core.load()
 	if err != nil {
 		return err
 	}
-	components.withoutConversion()
+	components.lean()
 	return crds.Install(ctx, cfg, components.crds...)
 }
 
@@ -158,6 +160,9 @@ func (p program) start(ctx context.Context, cp *controlplane.ControlPlane, optio
 	components, err := p.load()
 	if err != nil {
 		return nil, err
+	}
+	if options.Lean {
+		components.lean()
 	}
 	components.pointTo("https://"+webhook.Address(), ca.Cert)
 	// The manager watches its kinds from the start, so they come first; its webhooks

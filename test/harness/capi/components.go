@@ -20,13 +20,13 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"sync"
 
 	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/ptr"
@@ -140,10 +140,24 @@ func (c *components) pointTo(base string, caBundle []byte) {
 	}
 }
 
-// withoutConversion makes the CRDs usable where no manager converts.
-func (c *components) withoutConversion() {
+// lean leaves each CRD its stored version alone, without descriptions. An API server keeps a cache of every
+// version, asked for or not, and has each write converted for it by the manager.
+func (c *components) lean() {
 	for _, crd := range c.crds {
-		crd.Spec.Conversion = &apiextensionsv1.CustomResourceConversion{Strategy: apiextensionsv1.NoneConverter}
+		crd.Spec.Conversion = nil
+		crd.Spec.Versions = slices.DeleteFunc(crd.Spec.Versions, func(v apiextensionsv1.CustomResourceDefinitionVersion) bool { return !v.Storage })
+		undescribe(crd.Spec.Versions[0].Schema.OpenAPIV3Schema)
+	}
+}
+
+func undescribe(schema *apiextensionsv1.JSONSchemaProps) {
+	schema.Description = ""
+	for name, property := range schema.Properties {
+		undescribe(&property)
+		schema.Properties[name] = property
+	}
+	if schema.Items != nil {
+		undescribe(schema.Items.Schema)
 	}
 }
 
@@ -191,10 +205,7 @@ func createOrReplace(ctx context.Context, api client.Client, object client.Objec
 	return nil
 }
 
-// admitCluster has a Cluster admitted, which its webhooks see, and an object of the old
-// version, which the conversion webhook sees. The latter is not a Cluster, because
-// an old Cluster is given back with the version of its infrastructure, which is
-// looked up in a CRD that does not exist yet.
+// admitCluster has a Cluster admitted, which its webhooks see.
 func admitCluster(ctx context.Context, api client.Client) error {
 	cluster := &clusterv1.Cluster{
 		ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: probe},
@@ -205,21 +216,8 @@ func admitCluster(ctx context.Context, api client.Client) error {
 	if err := api.Create(ctx, cluster, client.DryRunAll); err != nil {
 		return fmt.Errorf("dry run of a v1beta2 Cluster: %w", err)
 	}
-	return dryRun(ctx, api, "cluster.x-k8s.io/v1beta1", "MachineDrainRule", map[string]any{"drain": map[string]any{"behavior": "Skip"}})
+	return nil
 }
 
 // probe names what is never stored.
 const probe = "harness-probe"
-
-func dryRun(ctx context.Context, api client.Client, apiVersion, kind string, spec map[string]any) error {
-	o := &unstructured.Unstructured{Object: map[string]any{
-		"apiVersion": apiVersion,
-		"kind":       kind,
-		"metadata":   map[string]any{"namespace": metav1.NamespaceDefault, "name": probe},
-		"spec":       spec,
-	}}
-	if err := api.Create(ctx, o, client.DryRunAll); err != nil {
-		return fmt.Errorf("dry run of a %s of %s: %w", kind, apiVersion, err)
-	}
-	return nil
-}

@@ -20,6 +20,7 @@ import (
 	"context"
 	"sync"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
@@ -42,5 +43,8 @@ func StartKubeadm(ctx context.Context, cp *controlplane.ControlPlane, options Op
 // admitKubeadmConfig has a KubeadmConfig admitted in the old version, which the conversion
 // webhook sees as well.
 func admitKubeadmConfig(ctx context.Context, api client.Client) error {
-	return dryRun(ctx, api, "bootstrap.cluster.x-k8s.io/v1beta1", "KubeadmConfig", map[string]any{})
+	return api.Create(ctx, &unstructured.Unstructured{Object: map[string]any{
+		"apiVersion": "bootstrap.cluster.x-k8s.io/v1beta1", "kind": "KubeadmConfig",
+		"metadata": map[string]any{"namespace": "default", "name": probe}, "spec": map[string]any{},
+	}}, client.DryRunAll)
 }
