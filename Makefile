@@ -124,9 +124,14 @@ runner:
 test: runner ## Run what proves a change within minutes: unit tests, and suites on real control planes
 	@SPECS='!thorough' $(RUN) $(GOTEST_ARGS) $(SUITES) $(UNITS)
 
+# No more side by side than keeps the processors busy: servers, kubelets and specs that wait use them too,
+# for as long as their suite lasts.
+THEN = $(MAKE) --no-print-directory -j 3 -o runner -o binaries
+
 .PHONY: test-all
 test-all: test binaries ## Run every test; installs with apt-get what is missing, and has real nodes, as root
-	@$(MAKE) --no-print-directory -j 2 -o runner -o binaries LANES=2 test-e2e test-specs test-others test-race test-schedules
+	@+$(THEN) test-e2e test-race test-schedules
+	@+$(THEN) LANES=2 test-specs test-others
 
 .PHONY: servers
 servers: runner ## Keep control planes up for suites that one runs again and again, until Ctrl-C
@@ -154,16 +159,17 @@ test-others: runner binaries
 test-race: runner ## Run what shares memory between goroutines with the race detector, which needs a C compiler
 	$(RACE) -p 2 -timeout 30m $(GOTEST_ARGS) $(RACED)
 
-# As many as two minutes allow.
+# As many as two minutes allow. They take what suites beside them leave idle.
 SCHEDULES ?= 100000
 
 .PHONY: test-schedules
 test-schedules: ## Hold random schedules against a reading of the clock; SCHEDULES=1000000 makes it a million
-	$(TEST) -count=1 -v -timeout 0 -run '^TestManySchedules$$' ./internal/schedule -rapid.checks=$(SCHEDULES) $(GOTEST_ARGS)
+	nice -n 19 $(TEST) -count=1 -v -timeout 0 -run '^TestManySchedules$$' ./internal/schedule -rapid.checks=$(SCHEDULES) $(GOTEST_ARGS)
 
 # How many times in a row test-e2e runs.
 REPEAT ?= 1
-ON_NODES := ./test/e2e/... ./test/harness/nodes/
+# Those that take longest come first.
+ON_NODES := ./test/e2e/clusterctl ./test/e2e/kubeadm ./test/e2e/... ./test/harness/nodes/
 
 .PHONY: test-e2e
 test-e2e: binaries ## Run the suites on real nodes, as root; REPEAT=10 runs them ten times
