@@ -42,13 +42,14 @@ import (
 func managerFlags() *pflag.FlagSet {
 	fs := pflag.NewFlagSet("manager", pflag.ContinueOnError)
 	(&config{logs: logs.NewOptions()}).addFlags(fs)
-	fs.AddGoFlagSet(flag.CommandLine)
 	return fs
 }
 
 // Users pass more of them than the package does.
 func TestFlagsAreThoseOfTheReference(t *testing.T) {
-	NewWithT(t).Expect(pages.CheckFlags("manager", managerFlags())).To(Succeed())
+	fs := managerFlags()
+	fs.AddGoFlagSet(flag.CommandLine) // It has --kubeconfig.
+	NewWithT(t).Expect(pages.CheckFlags("manager", fs)).To(Succeed())
 }
 
 // A manager that does not know one of its arguments does not start, and one that listens elsewhere is

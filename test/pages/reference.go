@@ -19,6 +19,7 @@ package pages
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -46,11 +47,13 @@ func Rows(page string, columns int) (map[string]string, error) {
 func CheckFlags(command string, flags *pflag.FlagSet) error {
 	rows, err := Rows("flags.md", 2)
 	seen := false
-	for row, told := range rows {
+	for _, row := range slices.Sorted(maps.Keys(rows)) {
 		name, ours := strings.CutPrefix(row, command+": --")
-		seen = seen || ours
-		switch flag := flags.Lookup(name); {
-		case !ours:
+		if !ours {
+			continue
+		}
+		seen = true
+		switch flag, told := flags.Lookup(name), rows[row]; {
 		case flag == nil:
 			err = errors.Join(err, fmt.Errorf("%s has no --%s, which docs/reference/flags.md has", command, name))
 		case flag.DefValue == "" && strings.HasSuffix(flag.Usage, "(default "+told+")"): // The command fills it in, and says so.
