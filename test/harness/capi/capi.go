@@ -60,8 +60,8 @@ type Options struct {
 	// longer waits either until its caches have what it wrote, and deletes as orphans the objects
 	// of a Machine that it has just made.
 	Unlimited bool
-	// Lean installs v1beta2 alone, without descriptions, for suites that ask for nothing else: they take
-	// a tenth less processor time.
+	// Lean installs v1beta2 alone, without descriptions, for suites that ask for nothing else: an API server
+	// converts each write for every other version too.
 	Lean bool
 	// Proxy is the URL of one that reaches the Services of the cluster, on whose network the manager is
 	// not; nobody calls any where it is empty.
