@@ -169,7 +169,7 @@ test-schedules: ## Hold random schedules against a reading of the clock; SCHEDUL
 # How many times in a row test-e2e runs.
 REPEAT ?= 1
 # Those that take longest come first.
-ON_NODES := ./test/e2e/clusterctl ./test/e2e/kubeadm ./test/e2e/... ./test/harness/nodes/
+ON_NODES := ./test/e2e/clusterctl ./test/e2e/aether ./test/e2e/kubeadm ./test/e2e/... ./test/harness/nodes/
 
 .PHONY: test-e2e
 test-e2e: binaries ## Run the suites on real nodes, as root; REPEAT=10 runs them ten times
