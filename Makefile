@@ -112,8 +112,12 @@ OTHERS := $(addprefix ./test/integration/,outage scale kubeadm templates metrics
 # Where goroutines of ours share memory.
 RACED := $(addprefix ./agent/,conflist guard remover server socket) ./controllers/... ./internal/queue ./internal/nodes ./test/integration/nodetaints
 
+# Where the programs of tests are kept, to be linked again only when their code has changed.
+LINKED ?= $(BIN)/tests
+ONCE = -toolexec '$(abspath $(BIN)/linkonce $(LINKED))'
+
 # Suites mostly wait, so more of them run side by side than there are processors.
-RUN = env $(HASTE) $(BIN)/run -vet=off -p $(LANES) -timeout 30m -toolexec '$(abspath $(BIN)/linkonce $(BIN)/tests)'
+RUN = env $(HASTE) $(BIN)/run -vet=off -p $(LANES) -timeout 30m $(ONCE)
 LANES ?= 4
 
 .PHONY: runner
@@ -172,12 +176,12 @@ REPEAT ?= 1
 ON_NODES := ./test/e2e/clusterctl ./test/e2e/aether ./test/e2e/kubeadm ./test/e2e/... ./test/harness/nodes/
 
 .PHONY: test-e2e
-test-e2e: binaries ## Run the suites on real nodes, as root; REPEAT=10 runs them ten times
+test-e2e: runner binaries ## Run the suites on real nodes, as root; REPEAT=10 runs them ten times
 	@$(GO) build -o $(BIN)/clean ./test/harness/cmd/clean
 	@for run in $$(seq $(REPEAT)); do \
 		echo "run $$run of $(REPEAT)"; \
 		: > $(BIN)/told; \
-		passed=0; $(BIN)/clean env $(HASTE) TOLD=$(abspath $(BIN))/told $(TEST) -count=1 -p 3 -timeout 30m $(GOTEST_ARGS) $(ON_NODES) || passed=$$?; \
+		passed=0; $(BIN)/clean env $(HASTE) TOLD=$(abspath $(BIN))/told $(TEST) -count=1 -p 3 -timeout 30m $(ONCE) $(GOTEST_ARGS) $(ON_NODES) || passed=$$?; \
 		cat $(BIN)/told; ((passed == 0)); \
 	done
 
