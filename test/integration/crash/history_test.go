@@ -23,6 +23,7 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/resourceversion"
 	"k8s.io/apimachinery/pkg/watch"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -90,14 +91,15 @@ func (h *history) record(kind string, event watch.Event) {
 	h.versions[o.GetUID()] = o.GetResourceVersion()
 }
 
-// upTo waits until the history reaches to the state of an object that was just read.
+// upTo waits until the history reaches to the state of an object that was just read, or
+// beyond: somebody may have written the object since.
 func (h *history) upTo(o client.Object) {
 	GinkgoHelper()
-	Eventually(func() string {
+	Eventually(func() (int, error) {
 		h.mu.Lock()
 		defer h.mu.Unlock()
-		return h.versions[o.GetUID()]
-	}).Should(Equal(o.GetResourceVersion()), "the history of %s is late", o.GetName())
+		return resourceversion.CompareResourceVersion(h.versions[o.GetUID()], o.GetResourceVersion())
+	}).Should(BeNumerically(">=", 0), "the history of %s is late", o.GetName())
 }
 
 // uidsOf are the UIDs of all objects of a kind that ever bore the name.
