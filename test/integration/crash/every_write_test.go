@@ -61,7 +61,6 @@ var _ = DescribeTable("A manager killed between two writes is followed by one of
 // killAnywhere kills a manager after each write in each stage of a ScheduledMachine's life, and has
 // the next one go on. check is for the Machines that there are then.
 func killAnywhere(prefix string, first, next program, check func(*clusterv1.Machine)) {
-	GinkgoHelper()
 	all := everywhere()
 	for round := range rounds {
 		if places := occupy(fmt.Sprint(prefix, round), all); len(places) > 0 {
