@@ -163,9 +163,10 @@ test-others: runner binaries
 test-race: runner ## Run what shares memory between goroutines with the race detector, which needs a C compiler
 	$(RACE) -p 2 -timeout 30m $(GOTEST_ARGS) $(RACED)
 
-# As many as two minutes allow. They take what suites beside them leave idle.
+# As many as two minutes of a processor allow.
 SCHEDULES ?= 100000
 
+# With nice, they take what suites beside them leave idle.
 .PHONY: test-schedules
 test-schedules: ## Hold random schedules against a reading of the clock; SCHEDULES=1000000 makes it a million
 	nice -n 19 $(TEST) -count=1 -v -timeout 0 -run '^TestManySchedules$$' ./internal/schedule -rapid.checks=$(SCHEDULES) $(GOTEST_ARGS)
