@@ -59,9 +59,10 @@ var _ = Describe("clusterctl", Ordered, func() {
 	It("installs the provider beside Cluster API", func() {
 		clusterctl(source, "init", "--core", "cluster-api", "--addon", "5spot", "--bootstrap", "-", "--control-plane", "-", "--wait-providers")
 		for _, provider := range []string{"cluster-api", config.ProviderName} {
-			status := pod(source, provider).Status
-			Expect(status.Phase).To(Equal(corev1.PodRunning))
-			Expect(status.ContainerStatuses).To(ConsistOf(And(HaveField("Ready", true), HaveField("RestartCount", BeZero()))), provider)
+			Expect(pod(source, provider).Status.Phase).To(Equal(corev1.PodRunning), provider)
+			// A kubelet tells of a probe in two ways at once, so the first "ready" may be taken back for a moment.
+			Eventually(func() []corev1.ContainerStatus { return pod(source, provider).Status.ContainerStatuses }).
+				Should(ConsistOf(And(HaveField("Ready", true), HaveField("RestartCount", BeZero()))), provider)
 		}
 	})
 
