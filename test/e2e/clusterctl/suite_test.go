@@ -165,7 +165,8 @@ var _ = ReportAfterEach(func(report SpecReport) {
 			continue
 		}
 		for _, ask := range []string{
-			"get clusters,machinedeployments,machines,hostmachines,scheduledmachines,aetherinstallations,pods --all-namespaces --output=wide",
+			"get clusters,machinedeployments,machines,hostmachines,scheduledmachines,aetherinstallations --all-namespaces --output=wide",
+			"get deployments,pods,events --all-namespaces --output=wide", // Apart: of a list with an unknown kind kubectl shows none.
 			"logs --all-containers --tail=40 --prefix --namespace=" + config.Namespace + " --selector=" + clusterv1.ProviderNameLabel + "=" + config.ProviderName,
 			"logs --tail=40 --namespace=capi-system --selector=" + clusterv1.ProviderNameLabel + "=cluster-api",
 		} {
