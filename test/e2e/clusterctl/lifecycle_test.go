@@ -60,7 +60,7 @@ var _ = Describe("clusterctl", Ordered, func() {
 		clusterctl(source, "init", "--core", "cluster-api", "--addon", "5spot", "--bootstrap", "-", "--control-plane", "-", "--wait-providers")
 		for _, provider := range []string{"cluster-api", config.ProviderName} {
 			Expect(pod(source, provider).Status.Phase).To(Equal(corev1.PodRunning), provider)
-			// A kubelet tells of a probe in two ways at once, so the first "ready" may be taken back for a moment.
+			// A container may be told as not ready for a moment after its Deployment has become available.
 			Eventually(func() []corev1.ContainerStatus { return pod(source, provider).Status.ContainerStatuses }).
 				Should(ConsistOf(And(HaveField("Ready", true), HaveField("RestartCount", BeZero()))), provider)
 		}

@@ -25,6 +25,7 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/management"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pages"
@@ -64,6 +65,7 @@ func followReadme(on *management.Cluster) {
 	Expect(readme.Save(copied)).To(Succeed())
 	Expect(readme.Commands).To(ContainElement(HaveField("Line", HavePrefix("clusterctl init --addon 5spot"))))
 	for _, command := range readme.Commands {
-		Expect(run(on, "bash", "-c", fmt.Sprintf("cd %q\n%s%s", copied, elsewhere, command.Line))).To(MatchRegexp(command.Pattern()), command.Line)
+		script := fmt.Sprintf("cd %q\n%s%s", copied, elsewhere, command.Line)
+		expectations.Shows(command.Line, command.Pattern(), func() (string, error) { return try(on, "bash", "-c", script) })
 	}
 }

@@ -17,8 +17,6 @@ limitations under the License.
 package kubectl_test
 
 import (
-	"os/exec"
-
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 
@@ -33,11 +31,6 @@ var _ = It("The quick start does what it says", expectations.Thorough, func() {
 	Expect(err).NotTo(HaveOccurred())
 	Expect(page.Commands[0].Line).To(Equal("make demo"), "which is a test of its own")
 	for _, command := range page.Commands[1:] {
-		By(command.Line)
-		shell := exec.CommandContext(ctx, "bash", "-c", command.Line)
-		shell.Dir = "../../.."
-		out, err := run(shell, management)
-		Expect(err).NotTo(HaveOccurred(), out)
-		Expect(out).To(MatchRegexp(command.Pattern()))
+		enter(command.Line, "../../..", management, command.Pattern())
 	}
 })

@@ -18,7 +18,6 @@ package kubectl_test
 
 import (
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -76,7 +75,6 @@ var _ = It("The recipes do what they say, and the documented Role is enough for 
 	Expect(os.CopyFS(folder, os.DirFS("../../../cmd/kubectl-5spot/holidays/testdata"))).To(Succeed())
 	DeferCleanup(func() { says("delete", "scheduledmachines,sharedschedules", "--all") })
 	for _, command := range page.Commands {
-		By(command.Line)
 		who, output := management, command.Pattern()
 		switch {
 		case overrides.MatchString(command.Line):
@@ -84,11 +82,7 @@ var _ = It("The recipes do what they say, and the documented Role is enough for 
 		case strings.HasPrefix(command.Line, "kubectl 5spot holidays "):
 			output = "" // It tells of days to come alone.
 		}
-		shell := exec.CommandContext(ctx, "bash", "-c", command.Line)
-		shell.Dir = folder
-		out, err := run(shell, who)
-		Expect(err).NotTo(HaveOccurred(), out)
-		Expect(out).To(MatchRegexp(output))
+		enter(command.Line, folder, who, output)
 	}
 	all := &v1alpha1.ScheduledMachineList{}
 	Expect(env.Client.List(ctx, all, client.InNamespace(environment.Namespace))).To(Succeed())

@@ -105,6 +105,16 @@ func run(cmd *exec.Cmd, kubeconfig string) (string, error) {
 	return strings.ReplaceAll(string(out), environment.Namespace, "default"), err
 }
 
+// enter has a shell in a folder run a command of a page, which shows what the pattern matches.
+func enter(command, folder, kubeconfig, pattern string) {
+	GinkgoHelper()
+	expectations.Shows(command, pattern, func() (string, error) {
+		shell := exec.CommandContext(ctx, "bash", "-c", command)
+		shell.Dir = folder
+		return run(shell, kubeconfig)
+	})
+}
+
 // says is kubectl, run by an administrator, who has no errors.
 func says(args ...string) string {
 	GinkgoHelper()
