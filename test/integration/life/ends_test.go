@@ -30,14 +30,6 @@ import (
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
 )
 
-// going has a Machine that goes once it is released.
-func going(name string) *v1alpha1.ScheduledMachine {
-	sm := createReady(name, slowToGo)
-	edit(sm, schedule(environment.NeverOpen()))
-	Eventually(condition(sm, v1alpha1.MachineReadyCondition)).Should(Equal("False/Deleting"))
-	return sm
-}
-
 var _ = Describe("killSwitch", func() {
 	It("takes all along without grace; false again, the schedule decides", func() {
 		sm := createReady("killed", grace("1h"))
@@ -56,22 +48,17 @@ var _ = Describe("killSwitch", func() {
 	})
 })
 
-var _ = Describe("A Machine that goes", func() {
-	It("has a bound that is changed meanwhile", func() {
-		sm := going("hastened")
+var _ = Describe("Deletion", func() {
+	It("waits for a Machine that goes, whose bounds can be changed meanwhile, and leaves nothing of ours", func() {
+		sm := createReady("delete-going", slowToGo)
+		edit(sm, schedule(environment.NeverOpen()))
+		Eventually(condition(sm, v1alpha1.MachineReadyCondition)).Should(Equal("False/Deleting"))
 		edit(sm, func(sm *v1alpha1.ScheduledMachine) {
 			sm.Spec.NodeDrainTimeout, sm.Spec.NodeVolumeDetachTimeout = "7s", "0s"
 		})
 		Eventually(machine(sm)).Should(HaveField("Spec.Deletion", And(
 			HaveField("NodeDrainTimeoutSeconds", HaveValue(BeEquivalentTo(7))), HaveField("NodeVolumeDetachTimeoutSeconds", HaveValue(BeEquivalentTo(1))))))
-		release(sm)
-		reach(sm, v1alpha1.PhaseInactive)
-	})
-})
 
-var _ = Describe("Deletion", func() {
-	It("takes all of ours along without grace, then the ScheduledMachine", func() {
-		sm := going("delete-going")
 		Expect(env.Client.Delete(ctx, sm)).To(Succeed())
 		Eventually(message(sm, v1alpha1.MachineReadyCondition)).Should(ContainSubstring("Machine delete-going"))
 		expectRest(sm)
