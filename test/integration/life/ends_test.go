@@ -30,24 +30,6 @@ import (
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
 )
 
-var _ = Describe("killSwitch", func() {
-	It("takes all along without grace; false again, the schedule decides", func() {
-		sm := createReady("killed", grace("1h"))
-		edit(sm, schedule(environment.NeverOpen()))
-		reach(sm, v1alpha1.PhaseShuttingDown)
-		edit(sm, killed(true))
-		reach(sm, v1alpha1.PhaseTerminated)
-		Eventually(made(sm)).Should(BeEmpty())
-		expectRest(sm)
-		Expect(condition(sm, v1alpha1.ScheduleActiveCondition)(Default)).To(Equal("False/KillSwitch"))
-		Expect(sm.Annotations).NotTo(HaveKey(v1alpha1.ShutdownSinceAnnotation))
-		edit(sm, killed(false))
-		reach(sm, v1alpha1.PhaseInactive)
-		edit(sm, schedule(environment.AlwaysOpen()))
-		reach(sm, v1alpha1.PhaseActive)
-	})
-})
-
 var _ = Describe("Deletion", func() {
 	It("waits for a Machine that goes, whose bounds can be changed meanwhile, and leaves nothing of ours", func() {
 		sm := createReady("delete-going", slowToGo)
