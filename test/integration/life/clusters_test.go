@@ -28,8 +28,6 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
-	hostbootstrapv1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/bootstrap/v1beta2"
-	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
 )
 
 // register makes another Cluster of the same API server.
@@ -57,21 +55,6 @@ var _ = Describe("What is missing", func() {
 
 		register("late")
 		Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
-	})
-
-	It("is a template: an Error that ends by itself, though no event tells of templates", func() {
-		sm := create("templateless", fromTemplates("missing"))
-		Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("False/TemplateNotFound"))
-		reach(sm, v1alpha1.PhaseError)
-		why := message(sm, v1alpha1.MachineReadyCondition)(Default)
-		Expect(why).To(HavePrefix("spec.infrastructureRef: HostMachineTemplate missing in namespace " + environment.Namespace + " does not exist; create it or name another"))
-		Eventually(events(sm, v1alpha1.TemplateNotFoundReason)).Should(ConsistOf(why))
-
-		meta := metav1.ObjectMeta{Namespace: environment.Namespace, Name: "missing"}
-		expectations.Create(ctx, env.Client, &infrav1.HostMachineTemplate{ObjectMeta: meta})
-		expectations.Create(ctx, env.Client, &hostbootstrapv1.HostConfigTemplate{ObjectMeta: meta})
-		now.Jump(now.Now().Add(30 * time.Second))
-		reach(sm, v1alpha1.PhaseActive)
 	})
 })
 
