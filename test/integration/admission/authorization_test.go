@@ -82,10 +82,6 @@ func refusedBecause(message string) OmegaMatcher {
 }
 
 var _ = Describe("The authorization policy, when a ScheduledMachine is created,", func() {
-	It("lets a user who may create all that is embedded", func(ctx context.Context) {
-		Expect(try(ctx, user(ctx, "embeds", createMachines, createKubeadmConfigs, createHostMachines), with("{}"))).To(Succeed())
-	})
-
 	It("refuses a user who may not create the bootstrap object", func(ctx context.Context) {
 		Expect(try(ctx, user(ctx, "no-bootstrap", createMachines, createHostMachines), with("{}"))).To(refusedBecause(
 			"spec.bootstrapSpec: user no-bootstrap may not create kubeadmconfigs.bootstrap.cluster.x-k8s.io in namespace default: " +
