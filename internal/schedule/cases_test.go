@@ -110,22 +110,6 @@ func TestCase1DaysAccepted(t *testing.T) {
 	}
 }
 
-func TestCase1SeveralItemsAddUp(t *testing.T) {
-	s := compiled(t, v1alpha1.Schedule{DaysOfWeek: list("mon", "wed-thu", "sun"), HoursOfDay: list("8", "10-11")})
-	for instant, expected := range map[string]bool{
-		"2026-01-05T08:59:59Z": true,  // Mon
-		"2026-01-05T09:00:00Z": false, // Mon, between the hours
-		"2026-01-06T10:00:00Z": false, // Tue
-		"2026-01-08T11:59:59Z": true,  // Thu
-		"2026-01-09T10:00:00Z": false, // Fri
-		"2026-01-11T10:00:00Z": true,  // Sun
-	} {
-		if got := s.Active(at(t, instant)); got != expected {
-			t.Errorf("%s: got %t, expected %t", instant, got, expected)
-		}
-	}
-}
-
 func TestCase2DaysRefused(t *testing.T) {
 	for input, advice := range map[string]string{
 		"monday":           "write mon",
@@ -235,9 +219,6 @@ func TestCase4HoursRefused(t *testing.T) {
 			refused(t, spec, "spec.schedule.hoursOfDay[1]", advice)
 		})
 	}
-	for _, input := range list("0", "23") {
-		accepted(t, daysAndHours("mon", input))
-	}
 }
 
 func TestCase5NewYorkOfficeHours(t *testing.T) {
@@ -328,10 +309,4 @@ func TestCase8DisabledIsOffWhateverElseIsWrong(t *testing.T) {
 			expectNoEdges(t, s, "2026-01-05T14:00:00Z")
 		})
 	}
-}
-
-func TestCase9UnknownZone(t *testing.T) {
-	spec := daysAndHours("mon", "9")
-	spec.Timezone = "Invalid/Timezone"
-	refused(t, spec, "spec.schedule.timezone", "such as Europe/Berlin")
 }

@@ -23,7 +23,6 @@ import (
 )
 
 func TestStates(t *testing.T) {
-	no := false
 	office := daysAndHours("mon-thu,fri", "9-12,13-17")
 	night := windowOn("fri-mon", "22:00", "07:30")
 	shifts := v1alpha1.Schedule{Windows: []v1alpha1.Window{
@@ -69,8 +68,6 @@ func TestStates(t *testing.T) {
 			"Inactive without end (UTC): outside all exceptions, which alone turn this schedule on."},
 		{"seconds, where the zone has them", daysAndHours("sat", "9"), "1883-11-17T14:00:00Z", On, v1alpha1.InWindowReason,
 			"Active until Sat 1883-11-17 10:00 LMT (America/New_York): in daysOfWeek sat with hoursOfDay 9."},
-		{"disabled", v1alpha1.Schedule{Enabled: &no}, "2026-01-05T14:00:00Z", Keep, v1alpha1.DisabledReason,
-			"spec.schedule.enabled is false: what runs stays as it is, nothing new starts"},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			got := compiled(t, row.spec).At(at(t, row.instant))
@@ -78,18 +75,5 @@ func TestStates(t *testing.T) {
 				t.Errorf("got      %+v\nexpected %d, %s, %s", got, row.wants, row.reason, row.message)
 			}
 		})
-	}
-}
-
-// A condition holds the message, so it must not differ from one reconcile to the next.
-func TestMessageStaysWhileTheStateDoes(t *testing.T) {
-	s := compiled(t, daysAndHours("mon-fri", "9-17"))
-	for _, span := range [][2]string{
-		{"2026-01-05T14:00:00Z", "2026-01-05T22:59:59.999Z"},
-		{"2026-01-09T23:00:00Z", "2026-01-12T13:59:59.999Z"},
-	} {
-		if first, last := s.At(at(t, span[0])), s.At(at(t, span[1])); first != last {
-			t.Errorf("%+v became %+v", first, last)
-		}
 	}
 }

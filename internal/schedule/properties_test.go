@@ -198,7 +198,7 @@ func TestPropertyOneInstantInAnyZoneOfTheCaller(t *testing.T) {
 	})
 }
 
-// The message tells the next edge, so it holds up to it.
+// The message tells the next edge, so it holds up to it: a condition must not differ from one reconcile to the next.
 func TestPropertyMessageHoldsUntilTheEdge(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		zone := rapid.SampledFrom(oddZones).Draw(rt, "zone")

@@ -18,11 +18,8 @@ package schedule
 
 import (
 	"testing"
-	"time"
 
 	. "github.com/onsi/gomega"
-
-	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
 func TestNextShift(t *testing.T) {
@@ -36,16 +33,9 @@ func TestNextShift(t *testing.T) {
 	} {
 		t.Run(row.zone+" "+row.after, func(t *testing.T) {
 			g := NewWithT(t)
-			s, errs := NewPlan(Inputs{Own: v1alpha1.Schedule{Timezone: row.zone, DaysOfWeek: []string{"mon"}, HoursOfDay: []string{"9"}}}, nil)
-			g.Expect(errs).To(BeEmpty())
+			s := compiled(t, hoursIn(row.zone, "mon", "9"))
 			g.Expect(s.Zone().String()).To(Equal(row.zone))
-			after, err := time.Parse(time.RFC3339, row.after)
-			g.Expect(err).NotTo(HaveOccurred())
-			shift, ok := s.NextShift(after)
-			g.Expect(ok).To(Equal(row.shift != ""))
-			if ok {
-				g.Expect(shift.Format(time.RFC3339)).To(Equal(row.shift))
-			}
+			g.Expect(format(s.NextShift(at(t, row.after)))).To(Equal(row.shift))
 		})
 	}
 }

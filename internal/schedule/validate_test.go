@@ -53,6 +53,7 @@ func TestFieldsGivenTogether(t *testing.T) {
 		{"hours without days", v1alpha1.Schedule{HoursOfDay: list("9")}, "spec.schedule.daysOfWeek", "mon-sun"},
 		{"days without hours but with exceptions", v1alpha1.Schedule{DaysOfWeek: list("mon"), Exceptions: exceptions}, "spec.schedule.hoursOfDay", "0-23"},
 		{"days without hours, disabled", v1alpha1.Schedule{DaysOfWeek: list("mon"), Enabled: &no}, "spec.schedule.hoursOfDay", "0-23"},
+		{"a wrong day, disabled", v1alpha1.Schedule{DaysOfWeek: list("monday"), HoursOfDay: list("9"), Enabled: &no}, "spec.schedule.daysOfWeek[0]", "write mon"},
 		{"windows with days", v1alpha1.Schedule{Windows: windows, DaysOfWeek: list("mon")}, "spec.schedule.windows", "keep either"},
 		{"windows with hours", v1alpha1.Schedule{Windows: windows, HoursOfDay: list("9")}, "spec.schedule.windows", "keep either"},
 		{"windows with both", v1alpha1.Schedule{Windows: windows, DaysOfWeek: list("mon"), HoursOfDay: list("9")}, "spec.schedule.windows", "keep either"},
@@ -74,13 +75,6 @@ func TestFieldsGivenTogether(t *testing.T) {
 			}
 		})
 	}
-}
-
-func TestDisabledIsCheckedAllTheSame(t *testing.T) {
-	no := false
-	spec := daysAndHours("monday", "9")
-	spec.Enabled = &no
-	refused(t, spec, "spec.schedule.daysOfWeek[0]", "write mon")
 }
 
 func TestEveryErrorIsReported(t *testing.T) {
