@@ -94,13 +94,10 @@ func TestTimesThatAutumnRepeatsAreToldApart(t *testing.T) {
 	g, sm := NewWithT(t), officeHours()
 	sm.Spec.StartEarly = "10m"
 	sm.Spec.Schedule = v1alpha1.Schedule{Timezone: "Europe/Berlin", Windows: []v1alpha1.Window{{Days: []string{"sun"}, Start: "01:45", End: "02:15"}}}
-	p, err := New(sm, now, "2026-10-25", 1)
-	g.Expect(err).NotTo(HaveOccurred())
+	p := previewed(g, sm, "2026-10-25", 1)
 	const times = "01:35-02:15 CEST, 02:50 CEST-02:15 CET"
 	g.Expect(text(p, false)).To(ContainSubstring("  " + times + "  Sat 23:35-00:15, 00:50-01:15\n"))
-	var page strings.Builder
-	g.Expect(p.HTML(&page)).To(Succeed())
-	g.Expect(page.String()).To(ContainSubstring("<td>" + times + "</td>"))
+	g.Expect(asHTML(g, p)).To(ContainSubstring("<td>" + times + "</td>"))
 	g.Expect(json.Marshal(p)).To(ContainSubstring(`{"from":"2026-10-25T02:50:00+02:00","to":"2026-10-25T02:15:00+01:00"}`))
 }
 

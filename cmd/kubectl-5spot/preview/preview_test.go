@@ -48,6 +48,18 @@ func officeHours() *v1alpha1.ScheduledMachine {
 	}
 }
 
+func previewed(g Gomega, sm *v1alpha1.ScheduledMachine, at string, weeks int) *Preview {
+	p, err := New(sm, now, at, weeks)
+	g.ExpectWithOffset(1, err).NotTo(HaveOccurred())
+	return p
+}
+
+func asHTML(g Gomega, p *Preview) string {
+	var out strings.Builder
+	g.ExpectWithOffset(1, p.HTML(&out)).To(Succeed())
+	return out.String()
+}
+
 func text(p *Preview, colour bool) string {
 	var out strings.Builder
 	p.Text(&out, colour)
@@ -73,8 +85,7 @@ func TestWhatIsThereNow(t *testing.T) {
 	} {
 		t.Run(row.what, func(t *testing.T) {
 			g := NewWithT(t)
-			p, err := New(officeHours(), now, "", 1)
-			g.Expect(err).NotTo(HaveOccurred())
+			p := previewed(g, officeHours(), "", 1)
 			p.See(row.now, nil)
 			for _, says := range row.says {
 				g.Expect(text(p, false)).To(ContainSubstring(says))
@@ -89,8 +100,7 @@ func TestWhatKeepsAScheduleFromBeingFollowed(t *testing.T) {
 	killed.Spec.KillSwitch, disabled.Spec.Schedule.Enabled = true, new(false)
 	for field, sm := range map[string]*v1alpha1.ScheduledMachine{"spec.killSwitch is true": killed, "spec.schedule.enabled is false": disabled} {
 		g := NewWithT(t)
-		p, err := New(sm, now, "", 1)
-		g.Expect(err).NotTo(HaveOccurred())
+		p := previewed(g, sm, "", 1)
 		g.Expect(p.Notes).To(ConsistOf(HavePrefix(field)))
 		g.Expect(p.On).To(HaveLen(5), "what it would do is shown all the same")
 	}
@@ -98,8 +108,7 @@ func TestWhatKeepsAScheduleFromBeingFollowed(t *testing.T) {
 
 func TestColoursAreAllThatColoursAdd(t *testing.T) {
 	g := NewWithT(t)
-	p, err := New(officeHours(), now, "", 2)
-	g.Expect(err).NotTo(HaveOccurred())
+	p := previewed(g, officeHours(), "", 2)
 	painted := text(p, true)
 	g.Expect(painted).To(ContainSubstring("\x1b[32m█\x1b[0m"))
 	for _, code := range []string{"0", "2", "32", "33", "35", "1;31"} {
@@ -112,21 +121,9 @@ func TestTimesOfAScheduleInUTCAreToldOnce(t *testing.T) {
 	for zone, times := range map[string]int{"UTC": 1, "Africa/Abidjan": 2} { // The same clock, which only one of the names says.
 		g, sm := NewWithT(t), officeHours()
 		sm.Spec.Schedule.Timezone = zone
-		p, err := New(sm, now, "", 1)
-		g.Expect(err).NotTo(HaveOccurred())
+		p := previewed(g, sm, "", 1)
 		g.Expect(text(p, false)).To(MatchRegexp(`Thu 2026-10-22  \S+(  09:00-18:00 *){%d}\n`, times))
-		var page strings.Builder
-		g.Expect(p.HTML(&page)).To(Succeed())
-		g.Expect(strings.Count(page.String(), "<td>09:00-18:00</td>")).To(Equal(5*times), zone)
-	}
-}
-
-func TestTheInstant(t *testing.T) {
-	for at, expected := range map[string]string{"": "2026-10-22T10:00:00+02:00", "2026-12-24 18:00": "2026-12-24T18:00:00+01:00"} {
-		g := NewWithT(t)
-		p, err := New(officeHours(), now, at, 1)
-		g.Expect(err).NotTo(HaveOccurred())
-		g.Expect(p.At.Format(time.RFC3339)).To(Equal(expected), at)
+		g.Expect(strings.Count(asHTML(g, p), "<td>09:00-18:00</td>")).To(Equal(5*times), zone)
 	}
 }
 
@@ -138,18 +135,17 @@ func TestAnOverrideIsShownFromNowOn(t *testing.T) {
 		says  string
 		days  []string
 	}{
-		{v1alpha1.OverrideStarted, "", "active until Thu 2026-10-22 22:00 CEST (Europe/Berlin): started by anna.", []string{"09:00-22:00", "09:00-18:00"}},
-		{v1alpha1.OverrideStopped, "", "inactive until Fri 2026-10-23 09:00 CEST (Europe/Berlin): stopped by anna until Thu 2026-10-22 22:00 CEST.", []string{"09:00-10:00", "09:00-18:00"}},
-		{v1alpha1.OverrideStarted, "2026-10-20", "inactive until Tue 2026-10-20 09:00 CEST (Europe/Berlin): outside daysOfWeek mon-fri with hoursOfDay 9-17.", []string{"09:00-18:00", "09:00-18:00", "09:00-22:00"}},
+		{v1alpha1.OverrideStarted, "", "Thu 2026-10-22 10:00 CEST: active until Thu 2026-10-22 22:00 CEST (Europe/Berlin): started by anna.", []string{"09:00-22:00", "09:00-18:00"}},
+		{v1alpha1.OverrideStopped, "", "Thu 2026-10-22 10:00 CEST: inactive until Fri 2026-10-23 09:00 CEST (Europe/Berlin): stopped by anna until Thu 2026-10-22 22:00 CEST.", []string{"09:00-10:00", "09:00-18:00"}},
+		{v1alpha1.OverrideStarted, "2026-10-20", "Tue 2026-10-20 00:00 CEST: inactive until Tue 2026-10-20 09:00 CEST (Europe/Berlin): outside daysOfWeek mon-fri with hoursOfDay 9-17.", []string{"09:00-18:00", "09:00-18:00", "09:00-22:00"}},
 	} {
 		t.Run(string(row.state)+row.at, func(t *testing.T) {
 			g := NewWithT(t)
-			p, err := New(officeHours(), now, row.at, 1)
-			g.Expect(err).NotTo(HaveOccurred())
+			p := previewed(g, officeHours(), row.at, 1)
 			p.See(explain.Situation{Override: &v1alpha1.ScheduleOverride{Spec: v1alpha1.ScheduleOverrideSpec{
 				State: row.state, Until: metav1.NewTime(now.Add(12 * time.Hour)), By: "anna",
 			}}}, nil)
-			g.Expect(p.Now()).To(HaveSuffix(row.says))
+			g.Expect(p.Now()).To(Equal(row.says))
 			for i, day := range row.days {
 				g.Expect(p.Days[i].Local()).To(Equal(day))
 			}
@@ -160,16 +156,13 @@ func TestAnOverrideIsShownFromNowOn(t *testing.T) {
 func TestAnEarlyStartIsShown(t *testing.T) {
 	g, file := NewWithT(t), officeHours()
 	file.Spec.StartEarly = "auto"
-	p, err := New(file, now, "", 1)
-	g.Expect(err).NotTo(HaveOccurred())
+	p := previewed(g, file, "", 1)
 	g.Expect(text(p, false)).To(And(ContainSubstring("········░█████████······  08:50-18:00"), ContainSubstring("░ started 10m early")))
 	there := officeHours()
 	there.Status.LastStarts = []v1alpha1.MachineStart{{Created: metav1.NewTime(now), Ready: metav1.NewTime(now.Add(7 * time.Minute))}}
 	p.See(explain.Situation{ScheduledMachine: there}, nil)
 	g.Expect(text(p, false)).To(And(ContainSubstring("········░█████████······  08:53-18:00"), ContainSubstring("░ started 7m early")))
-	var page strings.Builder
-	g.Expect(p.HTML(&page)).To(Succeed())
-	g.Expect(page.String()).To(And(ContainSubstring(`"On for 9 h 7 min"`), ContainSubstring(`<span class="early"></span><span class="on">`), ContainSubstring("started 7m early")))
+	g.Expect(asHTML(g, p)).To(And(ContainSubstring(`"On for 9 h 7 min"`), ContainSubstring(`<span class="early"></span><span class="on">`), ContainSubstring("started 7m early")))
 }
 
 func TestErrorsNameTheRemedy(t *testing.T) {
@@ -190,9 +183,7 @@ func TestOfASharedScheduleThereIsTheCalendarAlone(t *testing.T) {
 	p, err := Shared(inputs.SharedObjects{SharedSchedule: shared, Override: stopped}, nil, now, "", 1)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(text(p, false)).To(And(HavePrefix("team/office, SharedSchedule\n"), ContainSubstring("  09:00-10:00, 12:00-18:00  "), Not(ContainSubstring("Created"))))
-	var page strings.Builder
-	g.Expect(p.HTML(&page)).To(Succeed())
-	g.Expect(page.String()).To(And(ContainSubstring("<p>SharedSchedule in namespace team.<br>"), Not(ContainSubstring("reated"))))
+	g.Expect(asHTML(g, p)).To(And(ContainSubstring("<p>SharedSchedule in namespace team.<br>"), Not(ContainSubstring("reated"))))
 	g.Expect(json.Marshal(p)).NotTo(ContainSubstring("creates"))
 
 	shared.Spec.Enabled = new(false)

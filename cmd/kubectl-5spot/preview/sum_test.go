@@ -17,7 +17,6 @@ limitations under the License.
 package preview
 
 import (
-	"strings"
 	"testing"
 	"time"
 
@@ -41,12 +40,9 @@ func TestTheSumIsToldLast(t *testing.T) {
 		t.Run(row.sum, func(t *testing.T) {
 			g, sm := NewWithT(t), officeHours()
 			sm.Spec.Schedule = row.schedule
-			p, err := New(sm, now, row.at, row.weeks)
-			g.Expect(err).NotTo(HaveOccurred())
+			p := previewed(g, sm, row.at, row.weeks)
 			g.Expect(text(p, false)).To(HaveSuffix("\n" + row.sum + "\n"))
-			var page strings.Builder
-			g.Expect(p.HTML(&page)).To(Succeed())
-			g.Expect(page.String()).To(ContainSubstring("<p>" + row.sum + "</p>"))
+			g.Expect(asHTML(g, p)).To(ContainSubstring("<p>" + row.sum + "</p>"))
 		})
 	}
 }
@@ -56,7 +52,6 @@ func TestWhatIsOddIsNoted(t *testing.T) {
 	sm.Spec.Schedule = v1alpha1.Schedule{Timezone: "Europe/Berlin", Windows: []v1alpha1.Window{
 		{Days: []string{"mon-sun"}, Start: "02:00", End: "02:45"}, {Days: []string{"mon-sun"}, Start: "02:46", End: "04:00"},
 	}}
-	p, err := New(sm, now, now.Add(100*24*time.Hour).Format(time.RFC3339), 1)
-	g.Expect(err).NotTo(HaveOccurred())
+	p := previewed(g, sm, now.Add(100*24*time.Hour).Format(time.RFC3339), 1)
 	g.Expect(p.Notes).To(ContainElements(HavePrefix("It is off for a single minute"), HavePrefix("On Sun 2027-03-28 the clock skips")))
 }
