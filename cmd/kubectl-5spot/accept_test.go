@@ -18,7 +18,6 @@ package main
 
 import (
 	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
@@ -32,9 +31,7 @@ func edited(t *testing.T, old, text string) string {
 	content, err := os.ReadFile(file)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(strings.Count(string(content), old)).To(Equal(1), old)
-	edited := filepath.Join(filepath.Dir(file), "edited.yaml")
-	g.Expect(os.WriteFile(edited, []byte(strings.Replace(string(content), old, text, 1)), 0o600)).To(Succeed())
-	return edited
+	return written(t, strings.Replace(string(content), old, text, 1))
 }
 
 func TestWhatTheAPIServerRefusesIsNotPreviewed(t *testing.T) {

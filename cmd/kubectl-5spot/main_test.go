@@ -34,15 +34,19 @@ import (
 // nowhere is a server that refuses every connection.
 const nowhere = "http://127.0.0.1:1"
 
+// written is a new file of YAML documents.
+func written(t *testing.T, documents ...string) string {
+	t.Helper()
+	file := filepath.Join(t.TempDir(), "written.yaml")
+	NewWithT(t).Expect(os.WriteFile(file, []byte(strings.Join(documents, "\n---\n")), 0o600)).To(Succeed())
+	return file
+}
+
 // logIn makes a server the management cluster.
 func logIn(t *testing.T, server string) {
 	t.Helper()
-	kubeconfig := filepath.Join(t.TempDir(), "kubeconfig")
 	content := fmt.Sprintf(`{clusters: [{name: a, cluster: {server: %q}}], contexts: [{name: a, context: {cluster: a}}], current-context: a}`, server)
-	if err := os.WriteFile(kubeconfig, []byte(content), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	t.Setenv("KUBECONFIG", kubeconfig)
+	t.Setenv("KUBECONFIG", written(t, content))
 }
 
 // run runs a command of somebody whose cluster is down.
@@ -142,17 +146,10 @@ func TestErrorsNameTheRemedy(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	write := func(name, content string) string {
-		path := filepath.Join(filepath.Dir(file), name)
-		if err := os.WriteFile(path, []byte(content), 0o600); err != nil {
-			t.Fatal(err)
-		}
-		return path
-	}
-	two := write("two.yaml", string(one)+"---\n"+strings.ReplaceAll(string(one), "name: batch-worker", "name: other"))
-	twice := write("twice.yaml", string(one)+"---\n"+string(one))
-	everywhere := write("everywhere.yaml", string(one)+"---\n"+strings.ReplaceAll(string(one), "namespace: default", "namespace: team-a"))
-	typo := write("typo.yaml", strings.ReplaceAll(string(one), "hoursOfDay", "hours"))
+	two := written(t, string(one), strings.ReplaceAll(string(one), "name: batch-worker", "name: other"))
+	twice := written(t, string(one), string(one))
+	everywhere := written(t, string(one), strings.ReplaceAll(string(one), "namespace: default", "namespace: team-a"))
+	typo := written(t, strings.ReplaceAll(string(one), "hoursOfDay", "hours"))
 	for _, row := range []struct {
 		args  string
 		error string

@@ -18,7 +18,6 @@ package main
 
 import (
 	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
@@ -46,9 +45,7 @@ func TestPreviewTakesSharedSchedulesFromTheFile(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	documents := strings.Split(string(content), "\n---\n")
 	preview := func(documents ...string) (string, error) {
-		file := filepath.Join(t.TempDir(), "part.yaml")
-		g.Expect(os.WriteFile(file, []byte(strings.Join(documents, "\n---\n")), 0o600)).To(Succeed())
-		return run(t, "preview", "-f", file, "--at", "2026-12-24T15:00")
+		return run(t, "preview", "-f", written(t, documents...), "--at", "2026-12-24T15:00")
 	}
 	out, err = preview(documents[1:]...)
 	g.Expect(err).NotTo(HaveOccurred())
@@ -62,13 +59,7 @@ func TestPreviewTakesSharedSchedulesFromTheFile(t *testing.T) {
 		ContainSubstring("--context and --kubeconfig say which it is"))))
 
 	// Each may have a file of its own, in any order.
-	args := []string{"preview", "--at", "2026-12-24T15:00"}
-	for _, i := range []int{2, 0, 1} {
-		file := filepath.Join(t.TempDir(), "one.yaml")
-		g.Expect(os.WriteFile(file, []byte(documents[i]), 0o600)).To(Succeed())
-		args = append(args, "-f", file)
-	}
-	out, err = run(t, args...)
+	out, err = run(t, "preview", "--at", "2026-12-24T15:00", "-f", written(t, documents[2]), "-f", written(t, documents[0]), "-f", written(t, documents[1]))
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(out).To(And(ContainSubstring("Thu 2026-12-24  ·········█████··········  09:00-14:00"), Not(ContainSubstring("missing here"))))
 
@@ -82,9 +73,7 @@ func TestPreviewShowsASharedScheduleAlone(t *testing.T) {
 	content, err := os.ReadFile(example)
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	documents := strings.Split(string(content), "\n---\n")
-	alone, both := filepath.Join(t.TempDir(), "alone.yaml"), filepath.Join(t.TempDir(), "both.yaml")
-	NewWithT(t).Expect(os.WriteFile(alone, []byte(documents[1]), 0o600)).To(Succeed())
-	NewWithT(t).Expect(os.WriteFile(both, []byte(documents[0]+"\n---\n"+documents[1]), 0o600)).To(Succeed())
+	alone, both := written(t, documents[1]), written(t, documents[:2]...)
 	for args, says := range map[string]string{
 		"-f " + alone:                                    "Thu 2026-12-24  ·········█████████······  09:00-18:00",
 		"-f " + both + " office-hours":                   "Thu 2026-12-24  ·········█████··········  09:00-14:00",
