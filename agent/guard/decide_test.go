@@ -378,4 +378,6 @@ func TestDecideSaysWhyAndSinceWhen(t *testing.T) {
 	}
 	d := decide(facts{node: newNode(), daemonSet: newDaemonSet(), now: now, seen: seen{start: start{at: ago(time.Second), by: rebooted}}})
 	NewWithT(t).Expect(d.why).To(Equal("The Node has rebooted, seen at 2026-12-24T11:59:59Z"))
+	d = decide(facts{node: newNode(), daemonSet: newDaemonSet(), now: now, seen: seen{start: start{at: now, by: joined}}})
+	NewWithT(t).Expect(d.why).To(Equal("The Node is new, seen at 2026-12-24T12:00:00Z"))
 }

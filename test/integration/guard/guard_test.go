@@ -100,7 +100,7 @@ var _ = Describe("A Node whose agent is missing", func() {
 		theirs := expectations.Create(ctx, admin, expectations.Registered("closed-by-others"), s390x, func(n *corev1.Node) {
 			n.Spec.Taints = []corev1.Taint{environment.ParseTaint(k)}
 		})
-		Eventually(taints(ctx, node)).Should(Equal([]string{k}))
+		Eventually(taints(ctx, node)).Should(Equal([]string{k}), "one that joins without the taint is closed at once")
 
 		leaveOut(ctx)
 		r.look(ctx, node.Name)
@@ -233,21 +233,6 @@ var _ = It("Of ten Nodes whose agents all stop at once two are closed, the other
 	lookAtAll()
 	Expect(closed(Default)).To(BeEmpty())
 	Expect(scrape(r)).To(HaveKeyWithValue("aether_guard_held_open_nodes", 0.0))
-})
-
-var _ = It("A Node that joins without the taint is closed at once, and one whose agent serves by then is not", func(ctx SpecContext) {
-	r := lead(ctx)
-	node := expectations.Create(ctx, admin, expectations.Registered("joins"))
-	Eventually(taints(ctx, node)).Should(Equal([]string{k}))
-	Eventually(expectations.Events(ctx, admin, node, "AgentNotReady")).Should(ConsistOf(HavePrefix("The Node is new")))
-
-	By("a guard that comes later finds a Node that is as young, and is served")
-	pod := expectations.AgentPod(ctx, admin, node.Name)
-	expectations.ReportReady(ctx, admin, pod, corev1.ConditionTrue, r.clock.Now())
-	expectations.SetTaints(ctx, admin, node)
-	r.stop()
-	lead(ctx).look(ctx, node.Name)
-	Expect(writes(node)).To(HaveLen(1))
 })
 
 // The agent's Pod is shown Ready from before the reboot in all of them.
