@@ -72,17 +72,6 @@ var _ = Describe("Of ten Nodes with the last release", Ordered, expectations.Tho
 			g.Expect([]int32{d.Status.Replicas, d.Status.UpdatedReplicas, d.Status.AvailableReplicas}).To(HaveEach(*d.Spec.Replicas))
 		}
 	}
-	// upgrade installs this tree's, whose guard leads before all agents are replaced, and knows nothing.
-	upgrade := func(ctx context.Context) *replica {
-		GinkgoHelper()
-		install(ctx, "agent/manifests/"+manifests.Base)
-		r := lead(ctx)
-		Eventually(func(g Gomega) {
-			r.clock.Step(10 * time.Second)
-			rolledOut(ctx)(g)
-		}).Should(Succeed())
-		return r
-	}
 	expectNoneClosed := func(ctx context.Context, r *replica) {
 		GinkgoHelper()
 		r.clock.Step(time.Hour)
@@ -128,12 +117,17 @@ var _ = Describe("Of ten Nodes with the last release", Ordered, expectations.Tho
 		Eventually(rolledOut(ctx)).Should(Succeed())
 	})
 
-	It("none is closed by an upgrade", func(ctx SpecContext) {
-		expectNoneClosed(ctx, upgrade(ctx))
-	})
+	It("none is closed by an upgrade, nor by an update to agents that do not start", func(ctx SpecContext) {
+		By("this tree's guard leads before all agents are replaced, and knows nothing")
+		install(ctx, "agent/manifests/"+manifests.Base)
+		r := lead(ctx)
+		Eventually(func(g Gomega) {
+			r.clock.Step(10 * time.Second)
+			rolledOut(ctx)(g)
+		}).Should(Succeed())
+		expectNoneClosed(ctx, r)
 
-	It("none is closed by an update to agents that do not start", func(ctx SpecContext) {
-		r := upgrade(ctx)
+		By("agents that do not start")
 		use := func(image string) {
 			GinkgoHelper()
 			expectations.Edit(ctx, admin, agents, func(ds *appsv1.DaemonSet) { ds.Spec.Template.Spec.Containers[0].Image = image })
