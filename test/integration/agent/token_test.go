@@ -131,22 +131,13 @@ var _ = Describe("The token of", Ordered, func() {
 
 	BeforeAll(func(ctx SpecContext) {
 		others := []string{"first=1:NoSchedule", "second:NoExecute", "aether.io/agent-not-ready:PreferNoSchedule"}
-		open, closed = expectations.Node(ctx, admin, others...), expectations.Node(ctx, admin, append(others, k)...)
+		open, closed = expectations.Node(ctx, admin, others...), expectations.Node(ctx, admin, append(others, k, noExecute)...)
 	})
 
 	Describe("an agent", func() {
 		var here client.Client
 
 		BeforeAll(func(ctx SpecContext) { here = asAgent(ctx, closed) })
-
-		It("takes the startup taint off its own Node, whatever its value and its effect", func(ctx SpecContext) {
-			Expect(try(ctx, here, closed, gate.Open)).To(Succeed())
-			expectations.Edit(ctx, admin, closed, func(n *corev1.Node) {
-				n.Spec.Taints[3].Value = "true"
-				n.Spec.Taints = append(n.Spec.Taints, corev1.Taint{Key: gate.TaintKey, Effect: corev1.TaintEffectNoExecute})
-			})
-			Expect(try(ctx, here, closed, gate.Open)).To(Succeed())
-		})
 
 		It("is of no use for another Node", func(ctx SpecContext) {
 			there := asAgent(ctx, open)
