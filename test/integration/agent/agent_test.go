@@ -196,9 +196,7 @@ var _ = Describe("The agent", func() {
 // throughProxy makes an agent reach the API server through a proxy.
 func throughProxy(h *host) *fault.Proxy {
 	GinkgoHelper()
-	proxy, err := fault.New(h.Config)
-	Expect(err).NotTo(HaveOccurred())
-	DeferCleanup(proxy.Close)
+	proxy := expectations.Proxy(h.Config)
 	h.Config = proxy.Config()
 	return proxy
 }

@@ -71,9 +71,7 @@ func dies(o *ctrl.Options) { o.LeaderElectionReleaseOnCancel = false }
 // write a Node.
 func leadBehind(ctx context.Context, write func() fault.Action) *replica {
 	GinkgoHelper()
-	proxy, err := fault.New(credentials(ctx))
-	Expect(err).NotTo(HaveOccurred())
-	DeferCleanup(proxy.Close)
+	proxy := expectations.Proxy(credentials(ctx))
 	proxy.OnRequest(func(r *http.Request) fault.Action {
 		if d := fault.Describe(r); d.Verb == "patch" && d.Resource == "nodes" {
 			return write()
