@@ -62,12 +62,9 @@ func TestChainBeside(t *testing.T) {
 	folder := filepath.Join(dir, "n")
 	g.Expect(os.Mkdir(folder, 0o755)).To(Succeed())
 	write(t, filepath.Join(folder, "10-bridge.conf"), `{"type":"bridge"}`)
-	watcher, err := fsnotify.NewBufferedWatcher(100)
-	g.Expect(err).NotTo(HaveOccurred())
-	defer func() { g.Expect(watcher.Close()).To(Succeed()) }()
-	g.Expect(watcher.Add(dir)).To(Succeed())
+	events := watch(t, dir)
 	heard := func() {
-		g.Eventually(watcher.Events, "10s").Should(Receive(HaveField("Op", fsnotify.Remove)), "containerd watches no other folder")
+		g.Eventually(events, "10s").Should(Receive(HaveField("Op", fsnotify.Remove)), "containerd watches no other folder")
 	}
 
 	g.Expect(ChainBeside(path, []byte(ours))).To(BeTrue())

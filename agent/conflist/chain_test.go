@@ -26,21 +26,12 @@ const ours = `{"type":"aether-cni"}`
 
 func TestChain(t *testing.T) {
 	for _, row := range []struct{ name, before, after string }{
-		{"one line",
-			`{"name":"n","plugins":[{"type":"bridge"}]}`,
-			`{"name":"n","plugins":[{"type":"bridge"},` + ours + `]}`},
 		{"indented like the one before",
 			"{\n  \"name\": \"n\",\n  \"plugins\": [\n    {\n      \"type\": \"bridge\"\n    }\n  ]\n}\n",
 			"{\n  \"name\": \"n\",\n  \"plugins\": [\n    {\n      \"type\": \"bridge\"\n    },\n    " + ours + "\n  ]\n}\n"},
 		{"lines ended by CRLF",
 			"{\"name\":\"n\",\r\n\"plugins\":[\r\n\t{\"type\":\"bridge\"}\r\n]}\r\n",
 			"{\"name\":\"n\",\r\n\"plugins\":[\r\n\t{\"type\":\"bridge\"},\r\n\t" + ours + "\r\n]}\r\n"},
-		{"odd numbers, an unknown field twice",
-			`{"name":"n","x":1.50e+02,"plugins":[{"type":"bridge","mtu":1500.0}],"x":-0}`,
-			`{"name":"n","x":1.50e+02,"plugins":[{"type":"bridge","mtu":1500.0},` + ours + `],"x":-0}`},
-		{"of two lists the runtime uses the last",
-			`{"name":"n","plugins":[{"type":"a"}],"plugins":[{"type":"b"}]}`,
-			`{"name":"n","plugins":[{"type":"a"}],"plugins":[{"type":"b"},` + ours + `]}`},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)

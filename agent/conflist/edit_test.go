@@ -96,13 +96,17 @@ func TestEditKeepsModeAndOwner(t *testing.T) {
 	g.Expect(stat(t, path)).To(Equal(after), "not touched the second time")
 }
 
-func TestEditFollowsLinks(t *testing.T) {
+// TestEditFollowsLinksAndIsHeardByTheRuntime: containerd loads its configuration again when something
+// in the folder is written, renamed or removed, not when something is created there.
+func TestEditFollowsLinksAndIsHeardByTheRuntime(t *testing.T) {
 	g := NewWithT(t)
 	dir, path := conf(t)
 	target := filepath.Join(t.TempDir(), "real")
 	g.Expect(os.Rename(path, target)).To(Succeed())
 	g.Expect(os.Symlink(target, path)).To(Succeed())
+	events := watch(t, dir)
 	g.Expect(Edit(path, chain)).To(BeTrue())
+	g.Eventually(events, "10s").Should(Receive(HaveField("Op", fsnotify.Rename)), "the moment that the new text is in place")
 	g.Expect(os.Readlink(path)).To(Equal(target))
 	g.Expect(content(t, target)).To(Equal(chained))
 	g.Expect(names(t, dir)).To(ConsistOf("10-n.conflist"))
@@ -114,21 +118,15 @@ func TestEditFollowsLinks(t *testing.T) {
 	g.Expect(target).NotTo(BeAnExistingFile())
 }
 
-// TestEditIsHeardByTheRuntime: containerd loads its configuration again when something
-// in the folder is written, renamed or removed, not when something is created there.
-func TestEditIsHeardByTheRuntime(t *testing.T) {
+// watch hears what happens in a folder, as the runtime does.
+func watch(t *testing.T, dir string) <-chan fsnotify.Event {
+	t.Helper()
 	g := NewWithT(t)
-	dir, path := conf(t)
-	target := filepath.Join(t.TempDir(), "real")
-	g.Expect(os.Rename(path, target)).To(Succeed())
-	g.Expect(os.Symlink(target, path)).To(Succeed())
 	watcher, err := fsnotify.NewBufferedWatcher(100)
 	g.Expect(err).NotTo(HaveOccurred())
-	defer func() { g.Expect(watcher.Close()).To(Succeed()) }()
+	t.Cleanup(func() { g.Expect(watcher.Close()).To(Succeed()) })
 	g.Expect(watcher.Add(dir)).To(Succeed())
-
-	g.Expect(Edit(path, chain)).To(BeTrue())
-	g.Eventually(watcher.Events, "10s").Should(Receive(HaveField("Op", fsnotify.Rename)), "the moment that the new text is in place")
+	return watcher.Events
 }
 
 func TestEditLeavesSinglePluginsAlone(t *testing.T) {

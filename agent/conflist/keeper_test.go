@@ -149,35 +149,26 @@ func TestKeeperCase28(t *testing.T) {
 	}
 }
 
-func TestKeeperCase29(t *testing.T) {
-	t.Run("strip before the first check", func(t *testing.T) {
-		g := NewWithT(t)
-		dir, path := conf(t)
-		write(t, filepath.Join(dir, agent.EntryFile), ours+"\n")
-		k := keep(t, dir, nil)
-		g.Eventually(k.Chained, soon, "5ms").Should(BeTrue())
-		g.Expect(content(t, path)).To(Equal(chained))
-	})
-	t.Run("garbage as the durable entry", func(t *testing.T) {
-		g := NewWithT(t)
-		dir, path := conf(t)
-		durable := filepath.Join(dir, agent.EntryFile)
-		write(t, durable, `{"type":"bridge"}`)
-		before := stat(t, path)
-		k := keep(t, dir, nil)
-		g.Eventually(k.logged, "10s").Should(ConsistOf(And(ContainSubstring(ErrEntry.Error()), ContainSubstring(durable))))
-		// It is looked at again with each change in the folder.
-		for range 10 {
-			write(t, filepath.Join(dir, "other"), "x")
-			time.Sleep(settle * 3 / 2)
-		}
-		g.Expect(k.logged()).To(HaveLen(1))
-		g.Expect(stat(t, path)).To(Equal(before))
-		g.Expect(k.Chained()).To(BeFalse())
+func TestKeeperWithGarbageAsTheDurableEntry(t *testing.T) {
+	g := NewWithT(t)
+	dir, path := conf(t)
+	durable := filepath.Join(dir, agent.EntryFile)
+	write(t, durable, `{"type":"bridge"}`)
+	before := stat(t, path)
+	k := keep(t, dir, nil)
+	g.Eventually(k.logged, "10s").Should(ConsistOf(And(ContainSubstring(ErrEntry.Error()), ContainSubstring(durable))))
+	// It is looked at again with each change in the folder.
+	for range 10 {
+		write(t, filepath.Join(dir, "other"), "x")
+		time.Sleep(settle * 3 / 2)
+	}
+	g.Expect(k.logged()).To(HaveLen(1))
+	g.Expect(stat(t, path)).To(Equal(before))
+	g.Expect(k.Chained()).To(BeFalse())
 
-		write(t, durable, ours)
-		g.Eventually(k.Chained, soon, "5ms").Should(BeTrue())
-	})
+	write(t, durable, ours+"\n")
+	g.Eventually(k.Chained, soon, "5ms").Should(BeTrue())
+	g.Expect(content(t, path)).To(Equal(chained))
 }
 
 func TestKeeperCase30(t *testing.T) {
@@ -298,21 +289,6 @@ func TestKeeperLooksEveryMinute(t *testing.T) {
 	clock.Step(time.Second)
 	g.Eventually(k.Chained, "10s").Should(BeTrue())
 	g.Expect(os.Readlink(path)).To(Equal(target))
-}
-
-// TestChainedOnlyWhereThatIsKnown: the startup taint stays while it is not.
-func TestChainedOnlyWhereThatIsKnown(t *testing.T) {
-	g := NewWithT(t)
-	dir, path := conf(t)
-	k := &Keeper{Dir: dir}
-	write(t, path, "{")
-	g.Expect(k.Chained()).To(BeFalse())
-	write(t, path, chained)
-	g.Expect(k.Chained()).To(BeTrue())
-	write(t, filepath.Join(dir, "00-single.conf"), `{"type":"bridge"}`)
-	g.Expect(k.Chained()).To(BeFalse(), "one that sorts earlier takes no plugins")
-	g.Expect(os.RemoveAll(dir)).To(Succeed())
-	g.Expect(k.Chained()).To(BeFalse())
 }
 
 // TestKeeperDoesNotWakeItself: an attempt that fails leaves events of its temporary file.

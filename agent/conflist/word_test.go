@@ -156,12 +156,9 @@ func TestKeeperHasTheRuntimeLoadAgain(t *testing.T) {
 	dir, path := conf(t)
 	write(t, path, chained)
 	r := &talker{says: cri.Config{ConfDir: dir, Loaded: []string{"bridge"}}}
-	watcher, err := fsnotify.NewWatcher()
-	g.Expect(err).NotTo(HaveOccurred())
-	defer func() { g.Expect(watcher.Close()).To(Succeed()) }()
-	g.Expect(watcher.Add(dir)).To(Succeed())
+	events := watch(t, dir)
 	go func() {
-		for event := range watcher.Events {
+		for event := range events {
 			if event.Has(fsnotify.Remove) { // As containerd does (cniNetConfSyncer).
 				r.set(cri.Config{ConfDir: dir, Loaded: []string{"bridge", agent.PluginType}}, nil)
 			}
