@@ -288,11 +288,19 @@ func TestUninstallGoesOn(t *testing.T) {
 	n.Expect(n.files()).To(Equal(others))
 }
 
+// TestUninstallTellsOfWhatItCannotMend and leaves a plugin that is called: the runtime would fail to
+// delete Pods without it.
 func TestUninstallTellsOfWhatItCannotMend(t *testing.T) {
 	n := newNode(t)
-	n.write(n.conf("10-n.conflist"), plain)
-	n.Expect(Install(n.Options)).To(Succeed())
+	const alone = `{"name":"n","plugins":[{"type":"aether-cni"}]}`
 	const half = `{"name":"m","plugins":[{"type":"bridge"},{"type":"aether-cni"}`
+	n.write(n.conf("05-alone.conflist"), alone)
+	n.write(n.conf("10-n.conflist"), chained)
+	n.Expect(Install(n.Options)).To(Succeed())
+	n.Expect(n.uninstall()).To(And(MatchError(ErrNamed), MatchError(conflist.ErrOnlyOurs)))
+	n.Expect(n.files()).To(Equal(map[string]string{"aether-cni": handing, "05-alone.conflist": alone, "10-n.conflist": plain}))
+
+	n.Expect(os.Remove(n.conf("05-alone.conflist"))).To(Succeed())
 	n.write(n.conf("00-broken.conflist"), half)
 	n.Expect(n.uninstall()).To(And(MatchError(ErrNamed), MatchError(conflist.ErrMalformed)))
 	n.Expect(n.files()).To(Equal(map[string]string{"aether-cni": handing, "00-broken.conflist": half, "10-n.conflist": plain}))
@@ -300,20 +308,6 @@ func TestUninstallTellsOfWhatItCannotMend(t *testing.T) {
 	n.write(n.conf("00-broken.conflist"), half+"]}")
 	n.Expect(n.uninstall()).To(Succeed(), "once it is mended")
 	n.Expect(n.files()).To(Equal(map[string]string{"00-broken.conflist": `{"name":"m","plugins":[{"type":"bridge"}]}`, "10-n.conflist": plain}))
-}
-
-// TestUninstallLeavesAPluginThatIsCalled: the runtime would fail to delete Pods without it.
-func TestUninstallLeavesAPluginThatIsCalled(t *testing.T) {
-	n := newNode(t)
-	const alone = `{"name":"n","plugins":[{"type":"aether-cni"}]}`
-	n.write(n.conf("10-n.conflist"), alone)
-	n.Expect(Install(n.Options)).To(Succeed())
-	n.Expect(n.uninstall()).To(And(MatchError(ErrNamed), MatchError(conflist.ErrOnlyOurs)))
-	n.Expect(n.files()).To(Equal(map[string]string{"aether-cni": handing, "10-n.conflist": alone}))
-
-	n.Expect(os.Remove(n.conf("10-n.conflist"))).To(Succeed())
-	n.Expect(n.uninstall()).To(Succeed())
-	n.Expect(n.files()).To(BeEmpty())
 }
 
 // TestUninstallWhereADiskIsReadOnly: who had chosen such a folder first, as on GKE, has it on record.

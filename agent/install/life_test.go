@@ -21,8 +21,10 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -196,10 +198,7 @@ func TestNothingIsLeftBehind(t *testing.T) {
 					a.tend()
 				},
 			}
-			names := []string{
-				"cniConfDir", "cniConfDir back", "cniBinDir", "image", "conflistReassert", "tolerations", "resources",
-				"base CNI", "Cilium", "Cilium's end", "Multus", "Istio", "other folder",
-			}
+			names := slices.Sorted(maps.Keys(steps))
 			for _, m := range []*machine{never, a.machine} {
 				g.Expect(base(m.containerd.conf)).To(Succeed())
 			}
