@@ -40,36 +40,31 @@ func TestTheSocketIsItsOwnersFromTheFirstInstantOn(t *testing.T) {
 	g.Expect(info.Mode()).To(Equal(os.ModeSocket | 0o600))
 }
 
-func TestFoldersAreMade(t *testing.T) {
-	a := serving(t, filepath.Join(t.TempDir(), "run", "aether"))
-	NewWithT(t).Expect(a.Ready(t.Context())).To(Succeed())
-}
-
+// TestASecondAgentWaitsForTheFirst, and no Pod fails for a takeover: in a rolling update, Pods start
+// all the time.
 func TestASecondAgentWaitsForTheFirst(t *testing.T) {
-	g, dir := NewWithT(t), t.TempDir()
-	first := serving(t, dir)
-	pod := attachment(t, "a")
-	g.Expect(first.call(socket.Add, pod)).To(Succeed())
+	g, dir := NewWithT(t), filepath.Join(t.TempDir(), "run", "aether") // The first makes these folders.
+	serves, pod := serving(t, dir), attachment(t, "a")
+	g.Expect(serves.call(socket.Add, pod)).To(Succeed())
+	waiting := func() *agent {
+		next := newAgent(t, dir).run()
+		g.Eventually(next.log.String, "10s").Should(ContainSubstring("Another agent serves"))
+		g.Expect(next.Ready(t.Context())).To(Succeed(), "the first one answers")
+		g.Expect(next.log.String()).NotTo(ContainSubstring("Answering the CNI plugin"))
+		return next
+	}
+	g.Expect(waiting().stop()).To(Succeed(), "one that waits can be stopped")
 
-	second := newAgent(t, dir).run()
-	g.Eventually(second.log.String, "10s").Should(ContainSubstring("Another agent serves"))
-	g.Expect(second.Ready(t.Context())).To(Succeed(), "the first one answers")
-	g.Expect(second.log.String()).NotTo(ContainSubstring("Answering the CNI plugin"))
-
-	g.Expect(first.stop()).To(Succeed())
-	g.Eventually(second.log.String, "10s").Should(ContainSubstring("Answering the CNI plugin"))
-	g.Expect(second.Ready(t.Context())).To(Succeed())
-	g.Expect(second.call(socket.Check, pod)).To(Succeed())
-	g.Expect(second.log.String()).NotTo(ContainSubstring("broken"))
-}
-
-func TestAnAgentThatWaitsCanBeStopped(t *testing.T) {
-	g, dir := NewWithT(t), t.TempDir()
-	first := serving(t, dir)
-	second := newAgent(t, dir).run()
-	g.Eventually(second.log.String, "10s").Should(ContainSubstring("Another agent serves"))
-	g.Expect(second.stop()).To(Succeed())
-	g.Expect(first.Ready(t.Context())).To(Succeed())
+	for range 5 {
+		next := waiting()
+		g.Expect(serves.stop()).To(Succeed())
+		// Mostly nobody serves at this moment.
+		g.Expect(next.call(socket.Add, attachment(t, "b"))).To(Succeed())
+		g.Expect(next.call(socket.Check, pod)).To(Succeed())
+		g.Expect(next.Ready(t.Context())).To(Succeed())
+		g.Expect(next.log.String()).To(And(ContainSubstring("Answering the CNI plugin"), Not(ContainSubstring("broken"))))
+		serves = next
+	}
 }
 
 func TestKilledWhileItIsAsked(t *testing.T) {
