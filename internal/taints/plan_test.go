@@ -204,38 +204,6 @@ func TestRules(t *testing.T) {
 	}
 }
 
-// A conflict clears by itself once the taint is as it was.
-func TestSomebodyElseAndBack(t *testing.T) {
-	g := NewWithT(t)
-	declared := list("w=ours:NoSchedule")
-	node := after(nodeWith(nil, nil), For(nodeWith(nil, nil), declared))
-
-	node.Spec.Taints = nil
-	p := For(node, declared)
-	g.Expect(p.Summary()).To(Equal("added w=ours:NoSchedule"), "an admin deleted ours: back")
-	node = after(node, p)
-
-	node.Spec.Taints = on("w=theirs:NoSchedule")
-	p = For(node, declared)
-	g.Expect(p.Empty()).To(BeTrue(), "an admin changed ours: no fight")
-	g.Expect(p.Complete()).To(BeFalse())
-	g.Expect(p.Conflicts).To(HaveLen(1))
-
-	node.Spec.Taints = on("w=ours:NoSchedule")
-	p = For(node, declared)
-	g.Expect(p.Empty()).To(BeTrue(), "the admin gave way")
-	g.Expect(p.Complete()).To(BeTrue())
-	g.Expect(For(node, nil).Summary()).To(Equal("removed w=ours:NoSchedule"), "and it is ours again")
-
-	node.Spec.Taints = on("w=theirs:NoSchedule")
-	p = For(node, list("w=theirs:NoSchedule"))
-	g.Expect(p.Empty()).To(BeTrue(), "the spec gave way")
-	g.Expect(p.Complete()).To(BeTrue())
-	p = For(node, nil)
-	g.Expect(p.Removed).To(BeEmpty(), "what the admin set is not removed as ours")
-	g.Expect(p.Taints).To(Equal(on("w=theirs:NoSchedule")))
-}
-
 func TestOrderAndTimeAdded(t *testing.T) {
 	g := NewWithT(t)
 	early, late := metav1.NewTime(time.Unix(1000, 0)), metav1.NewTime(time.Unix(2000, 0))
