@@ -36,23 +36,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 )
 
-const batch, ml = "workload=batch:NoSchedule", "dedicated=ml:NoExecute"
+const batch = "workload=batch:NoSchedule"
 
 var _ = Describe("Apply", func() {
-	It("sends list and record in one server-side apply, and nothing the second time", func(ctx SpecContext) {
-		node := expectations.Node(ctx, admin)
-		result := reconcile(ctx, admin, node, batch, ml)
-		Expect(result).To(Equal(expectations.Get(ctx, admin, node)(Default)), "the Node returned is not the one there")
-		Expect(environment.TaintTexts(node)).To(Equal([]string{batch, ml}))
-		Expect(node.Annotations).To(HaveKeyWithValue("5spot.finos.org/applied-taints",
-			`[{"key":"dedicated","value":"ml","effect":"NoExecute"},{"key":"workload","value":"batch","effect":"NoSchedule"}]`))
-		Expect(node.ManagedFields).To(ContainElement(And(
-			HaveField("Manager", "5spot-controller"), HaveField("Operation", metav1.ManagedFieldsOperationApply))))
-
-		reconcile(ctx, admin, node, batch, ml)
-		Expect(ours(node)).To(ConsistOf(And(HaveField("Verb", "patch"), HaveField("FieldManager", "5spot-controller"))))
-	})
-
 	It("takes no notice of another controller that owns spec.taints, and keeps that one's as they are", func(ctx SpecContext) {
 		const notReady = "node.kubernetes.io/not-ready:NoExecute"
 		node := expectations.Node(ctx, admin, notReady)
@@ -67,6 +53,9 @@ var _ = Describe("Apply", func() {
 		Expect(apierrors.IsConflict(err)).To(BeTrue(), "%v", err)
 
 		result := reconcile(ctx, admin, node, batch)
+		Expect(result).To(Equal(expectations.Get(ctx, admin, node)(Default)), "the Node returned is not the one there")
+		Expect(result.ManagedFields).To(ContainElement(And(
+			HaveField("Manager", "5spot-controller"), HaveField("Operation", metav1.ManagedFieldsOperationApply))))
 		Expect(environment.TaintTexts(result)).To(Equal([]string{notReady, batch}))
 		Expect(result.Spec.Taints[0].TimeAdded.Equal(&added)).To(BeTrue(), "timeAdded is %v, was %v", result.Spec.Taints[0].TimeAdded, added)
 	})

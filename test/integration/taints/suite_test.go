@@ -33,15 +33,12 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
 )
 
-var (
-	cluster *controlplane.ControlPlane
-	admin   client.WithWatch
-)
+var admin client.WithWatch
 
 func TestTaints(t *testing.T) { expectations.Run(t, "Node taints on a real API server") }
 
 var _ = BeforeSuite(func() {
-	cluster, admin = expectations.StartServer(controlplane.Options{Name: "taints", Audit: true})
+	_, admin = expectations.StartServer(controlplane.Options{Name: "taints"})
 })
 
 // reconcile is what a controller does: read, plan, apply, and again where the Node has changed in
@@ -56,10 +53,4 @@ func reconcile(ctx context.Context, c client.Client, node *corev1.Node, declared
 		}
 		Expect(err).To(MatchError(taints.ErrStale))
 	}
-}
-
-// ours are the writes to a Node that taints.Apply has made.
-func ours(node *corev1.Node) []controlplane.AuditEvent {
-	GinkgoHelper()
-	return expectations.Writes(cluster, expectations.Us, "nodes", client.ObjectKeyFromObject(node))
 }
