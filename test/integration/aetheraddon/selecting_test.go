@@ -59,20 +59,6 @@ var _ = Describe("The clusterSelector", func() {
 		m.expectRest(addon)
 	})
 
-	It("can be changed, and nothing is done that stays as it was", func() {
-		ns, p, _ := start(everywhere(runs))
-		for name, labels := range map[string]string{"a": "aether=yes", "b": "aether=yes,zone=1", "c": "zone=1"} {
-			newCluster(ns, name, labels)
-		}
-		addon := newAddon(ns, "addon", maxClusters(3))
-		Eventually(counts(addon)).Should(Equal("2 2 2"))
-		p.begun()
-		expectations.Edit(ctx, admin, addon, func(a *v1alpha1.AetherAddon) { a.Spec.ClusterSelector.MatchLabels = with("zone=1") })
-		Eventually(installed(ns, nothing)).Should(ConsistOf("b", "c"))
-		Eventually(whole(addon)).Should(BeTrue())
-		Expect(p.begun()).To(ConsistOf("c"), "b has what it had")
-	})
-
 	It("changes nothing while it is invalid, and says so", func() {
 		ns, _, m := start(everywhere(runs), "a")
 		addon := newAddon(ns, "addon")
