@@ -23,8 +23,6 @@ import (
 	"crypto/x509"
 	"encoding/json"
 	"net/http"
-	"os"
-	"path/filepath"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -63,10 +61,7 @@ func TestClusterAPIWaitsForNothingThatItDoesNotNeed(t *testing.T) {
 	g, dir := NewWithT(t), t.TempDir()
 	ca, err := pki.NewCA("extension")
 	g.Expect(err).NotTo(HaveOccurred())
-	pair, err := ca.Serving()
-	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(os.WriteFile(filepath.Join(dir, "tls.crt"), pair.Cert, 0o600)).To(Succeed())
-	g.Expect(os.WriteFile(filepath.Join(dir, "tls.key"), pair.Key, 0o600)).To(Succeed())
+	issue(g, ca, dir)
 	port, err := ports.Reserve()
 	g.Expect(err).NotTo(HaveOccurred())
 	t.Cleanup(func() { _ = ports.Release(port) })

@@ -124,16 +124,18 @@ func TestRegisteredAtTheClusterAPIThatLooksForIt(t *testing.T) {
 	g.Expect((&registration{}).wanted(policy, nil).Labels).NotTo(HaveKey(clusterv1.WatchLabel))
 }
 
+// issue puts a new certificate into a folder, as cert-manager and the kubelet do.
+func issue(g Gomega, ca *pki.CA, dir string) {
+	pair, err := ca.Serving()
+	g.Expect(err).NotTo(HaveOccurred())
+	for name, data := range map[string][]byte{"ca.crt": ca.Cert, "tls.crt": pair.Cert, "tls.key": pair.Key} {
+		g.Expect(os.WriteFile(filepath.Join(dir, name), data, 0o600)).To(Succeed())
+	}
+}
+
 // A certificate can be renewed at any time, and what Cluster API trusts is to fit what is served.
 func TestTrustedByTheAuthorityOfWhatIsServed(t *testing.T) {
 	g, dir := NewWithT(t), t.TempDir()
-	serve := func(ca *pki.CA) {
-		pair, err := ca.Serving()
-		g.Expect(err).NotTo(HaveOccurred())
-		for name, data := range map[string][]byte{"ca.crt": ca.Cert, "tls.crt": pair.Cert, "tls.key": pair.Key} {
-			g.Expect(os.WriteFile(filepath.Join(dir, name), data, 0o600)).To(Succeed())
-		}
-	}
 	r := &registration{Options: Options{CertDir: dir}}
 	registered := func() []byte {
 		return r.wanted(&admissionregistrationv1.ValidatingAdmissionPolicy{}, r.trusted()).Spec.ClientConfig.CABundle
@@ -166,15 +168,15 @@ func TestTrustedByTheAuthorityOfWhatIsServed(t *testing.T) {
 		To(HaveKey(runtimev1.InjectCAFromSecretAnnotation), "without an authority of ours Cluster API looks for cert-manager's")
 	first, err := pki.NewCA("first")
 	g.Expect(err).NotTo(HaveOccurred())
-	serve(first)
+	issue(g, first, dir)
 	before := registered()
 	g.Expect(call(before)).To(Succeed())
-	serve(first)
+	issue(g, first, dir)
 	g.Expect(call(before)).To(Succeed(), "a renewal changes nothing")
 
 	second, err := pki.NewCA("second")
 	g.Expect(err).NotTo(HaveOccurred())
-	serve(second)
+	issue(g, second, dir)
 	g.Expect(call(before)).NotTo(Succeed())
 	g.Expect(call(registered())).To(Succeed())
 }

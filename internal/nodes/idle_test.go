@@ -27,7 +27,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/record"
 	"k8s.io/utils/ptr"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
@@ -89,11 +88,8 @@ func TestClose(t *testing.T) {
 			return refusal
 		},
 	}).Build()
-	d := &Declaration{
-		Object:  &v1alpha1.ScheduledMachine{},
-		Cluster: &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "workload"}},
-		Machine: &clusterv1.Machine{Status: clusterv1.MachineStatus{NodeRef: clusterv1.MachineNodeReference{Name: node.Name}}},
-	}
+	d := unnamed()
+	d.Machine.Status.NodeRef.Name = node.Name
 	k := keeperOf(workload, d)
 	look := func(after time.Duration) (again time.Duration, err error) {
 		result, err := k.Close(t.Context(), reconcile.Request{}, d, since, now.Add(after))

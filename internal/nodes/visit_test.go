@@ -28,7 +28,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	"k8s.io/utils/ptr"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -56,19 +55,15 @@ func TestWhatWasSaidOfANodeStandsUntilAManagerHasTriedToReachIt(t *testing.T) {
 		"it will not: there is no server": {applied, false, v1alpha1.ClusterUnreachableReason, ctrl.Result{}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			sm := &v1alpha1.ScheduledMachine{}
-			sm.SetConditions(slices.Clone(row.said))
-			d := &Declaration{
-				Object:  sm,
-				Cluster: &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "workload"}},
-				Machine: &clusterv1.Machine{Status: clusterv1.MachineStatus{NodeRef: clusterv1.MachineNodeReference{Name: "node"}}},
-			}
+			d := unnamed()
+			d.Object.SetConditions(slices.Clone(row.said))
+			d.Machine.Status.NodeRef.Name = "node"
 			d.Cluster.Status.Initialization.InfrastructureProvisioned = ptr.To(row.provisioned)
 			k := keeperOf(fake.NewClientBuilder().Build(), d)
 			k.Clusters = access.Clusters{ClusterCache: clustercache.NewFakeEmptyClusterCache(), Secrets: fake.NewClientBuilder().Build()}
 			g := NewWithT(t)
 			g.Expect(k.Keep(t.Context(), reconcile.Request{}, d)).To(Equal(row.result))
-			g.Expect(conditions.GetReason(sm, v1alpha1.NodeTaintedCondition)).To(Equal(row.reason))
+			g.Expect(conditions.GetReason(d.Object, v1alpha1.NodeTaintedCondition)).To(Equal(row.reason))
 			g.Expect(d.Seen).To(BeFalse(), "who takes what was said for what was seen forgets taints that are there")
 		})
 	}
