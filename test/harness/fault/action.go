@@ -17,16 +17,14 @@ limitations under the License.
 package fault
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
-	"io"
 	"net/http"
-	"strconv"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
 // Action is what becomes of a request or an answer.
@@ -61,98 +59,44 @@ func Hold(until <-chan struct{}) Action { return Action{kind: hold, until: until
 
 func (a Action) passes() bool { return a.kind == pass }
 
-var (
-	errDropped = errors.New("dropped")
-	errClosed  = errors.New("the proxy was closed")
-)
+var errDropped = errors.New("dropped")
 
-// carryOut waits as the action says. It returns a status code where the answer is to
-// be replaced, and an error where the connection is to be cut.
-func (p *Proxy) carryOut(ctx context.Context, action Action) (code int, err error) {
-	switch action.kind {
-	case pass:
-		return 0, nil
+// refusal is the status code that is answered instead.
+type refusal int
+
+func (r refusal) Error() string { return http.StatusText(int(r)) }
+
+// carryOut waits as the action says, and returns nil where it passes.
+func (a Action) carryOut(ctx context.Context) error {
+	switch a.kind {
 	case drop:
-		return 0, errDropped
+		return errDropped
 	case fail:
-		return action.code, nil
+		return refusal(a.code)
 	case hold:
 		select {
-		case <-action.until:
-			return 0, nil
-		case <-ctx.Done():
-			return 0, ctx.Err()
-		case <-p.closed:
-			return 0, errClosed
+		case <-a.until:
+		case <-ctx.Done(): // As it is when the proxy is closed.
+			return ctx.Err()
 		}
-	default:
-		return 0, fmt.Errorf("no such action: %d", action.kind)
 	}
+	return nil
 }
 
-func status(code int) ([]byte, error) {
-	return json.Marshal(metav1.Status{
-		TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Status"},
-		Status:   metav1.StatusFailure,
-		Message:  "failed by the test's proxy",
-		Reason:   reason(code),
-		Code:     int32(code), //nolint:gosec // An HTTP status code.
-	})
-}
-
-// reason is the one that an API server gives with code, where there is only one.
-func reason(code int) metav1.StatusReason {
-	switch code {
-	case http.StatusUnauthorized:
-		return metav1.StatusReasonUnauthorized
-	case http.StatusForbidden:
-		return metav1.StatusReasonForbidden
-	case http.StatusNotFound:
-		return metav1.StatusReasonNotFound
-	case http.StatusConflict:
-		return metav1.StatusReasonConflict
-	case http.StatusUnprocessableEntity:
-		return metav1.StatusReasonInvalid
-	case http.StatusTooManyRequests:
-		return metav1.StatusReasonTooManyRequests
-	case http.StatusInternalServerError:
-		return metav1.StatusReasonInternalError
-	case http.StatusServiceUnavailable:
-		return metav1.StatusReasonServiceUnavailable
-	case http.StatusGatewayTimeout:
-		return metav1.StatusReasonTimeout
-	default:
-		return metav1.StatusReasonUnknown
-	}
-}
-
-func writeStatus(w http.ResponseWriter, code int) {
-	body, err := status(code)
-	if err != nil {
+// failed answers a refusal as an API server does. Otherwise something was dropped, or the upstream cannot be
+// reached: a client without the proxy would see its connection fail, so it sees the same here.
+func failed(w http.ResponseWriter, _ *http.Request, err error) {
+	var code refusal
+	if !errors.As(err, &code) {
 		panic(http.ErrAbortHandler)
 	}
 	w.Header().Set("Content-Type", "application/json")
-	w.WriteHeader(code)
-	_, _ = w.Write(body)
-}
-
-// replace puts a failure in the place of an answer.
-func replace(response *http.Response, code int) error {
-	body, err := status(code)
-	if err != nil {
-		return err
-	}
-	if err := response.Body.Close(); err != nil {
-		return err
-	}
-	response.StatusCode = code
-	response.Status = fmt.Sprintf("%d %s", code, http.StatusText(code))
-	response.Body = io.NopCloser(bytes.NewReader(body))
-	response.ContentLength = int64(len(body))
-	response.TransferEncoding = nil
-	response.Header = http.Header{
-		"Content-Type":   {"application/json"},
-		"Content-Length": {strconv.Itoa(len(body))},
-	}
-	return nil
+	w.WriteHeader(int(code))
+	_ = json.NewEncoder(w).Encode(metav1.Status{
+		TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Status"},
+		Status:   metav1.StatusFailure,
+		Message:  "failed by the test's proxy",
+		Reason:   apierrors.NewGenericServerResponse(int(code), "", schema.GroupResource{}, "", "", 0, false).Status().Reason,
+		Code:     int32(code), //nolint:gosec // An HTTP status code.
+	})
 }

@@ -67,8 +67,7 @@ type Proxy struct {
 	token  string
 	server *http.Server
 	served chan struct{}
-	// closed ends what waits for a Hold.
-	closed chan struct{}
+	// cancel ends the contexts of all requests, and so what waits for a Hold.
 	cancel func()
 
 	mu        sync.Mutex
@@ -120,7 +119,6 @@ func New(target *rest.Config) (*Proxy, error) {
 		port:   port,
 		token:  rand.Text(),
 		served: make(chan struct{}),
-		closed: make(chan struct{}),
 		cancel: cancel,
 	}
 	p.config = &rest.Config{
@@ -140,7 +138,7 @@ func New(target *rest.Config) (*Proxy, error) {
 		// Watches are answers without an end.
 		FlushInterval:  -1,
 		ModifyResponse: p.answered,
-		ErrorHandler:   p.failed,
+		ErrorHandler:   failed,
 		ErrorLog:       log.New(io.Discard, "", 0),
 	}
 	p.server = &http.Server{
@@ -177,7 +175,7 @@ func (p *Proxy) OnRequest(f func(*http.Request) Action) (remove func()) {
 	return func() {
 		p.mu.Lock()
 		defer p.mu.Unlock()
-		p.requests = without(p.requests, id)
+		p.requests = slices.DeleteFunc(p.requests, func(h hook[func(*http.Request) Action]) bool { return h.id == id })
 	}
 }
 
@@ -193,26 +191,14 @@ func (p *Proxy) OnResponse(f func(request *http.Request, code int) Action) (remo
 	return func() {
 		p.mu.Lock()
 		defer p.mu.Unlock()
-		p.responses = without(p.responses, id)
+		p.responses = slices.DeleteFunc(p.responses, func(h hook[func(*http.Request, int) Action]) bool { return h.id == id })
 	}
-}
-
-// without returns a new slice: the old one may be in use by a request.
-func without[F any](hooks []hook[F], id int) []hook[F] {
-	kept := make([]hook[F], 0, len(hooks))
-	for _, h := range hooks {
-		if h.id != id {
-			kept = append(kept, h)
-		}
-	}
-	return kept
 }
 
 // Close cuts all connections and ends the proxy. Held requests are
 // dropped. Calling it again returns what it returned first.
 func (p *Proxy) Close() error {
 	p.closeOnce.Do(func() {
-		close(p.closed)
 		p.cancel()
 		p.closeErr = p.server.Close()
 		<-p.served
@@ -266,11 +252,8 @@ func (p *Proxy) asked(next http.Handler) http.Handler {
 				action = chosen
 			}
 		}
-		switch code, err := p.carryOut(r.Context(), action); {
-		case err != nil:
-			panic(http.ErrAbortHandler)
-		case code != 0:
-			writeStatus(w, code)
+		if err := action.carryOut(r.Context()); err != nil {
+			failed(w, r, err)
 			return
 		}
 		out := r.WithContext(context.WithValue(r.Context(), contextKey{}, in))
@@ -295,18 +278,5 @@ func (p *Proxy) answered(response *http.Response) error {
 			action = chosen
 		}
 	}
-	code, err := p.carryOut(response.Request.Context(), action)
-	if err != nil {
-		return err
-	}
-	if code != 0 {
-		return replace(response, code)
-	}
-	return nil
-}
-
-// failed is called where the upstream cannot be reached or an answer is dropped. A
-// client without the proxy would see its connection fail, so it sees the same here.
-func (p *Proxy) failed(http.ResponseWriter, *http.Request, error) {
-	panic(http.ErrAbortHandler)
+	return action.carryOut(response.Request.Context())
 }
