@@ -20,7 +20,6 @@ import (
 	"context"
 	"fmt"
 	"net/http"
-	"sync/atomic"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -31,81 +30,50 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/versions"
 )
 
-func TestWatchMissesNothingWhereWatchesEnd(t *testing.T) {
-	g := NewWithT(t)
-	plane, err := controlplane.Start(t.Context(), controlplane.Options{Name: "versions"})
-	g.Expect(err).NotTo(HaveOccurred())
-	t.Cleanup(func() { g.Expect(plane.Stop()).To(Succeed()) })
-	c, err := client.NewWithWatch(plane.Config(), client.Options{})
-	g.Expect(err).NotTo(HaveOccurred())
-	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "watched"}}
-	g.Expect(c.Create(t.Context(), node)).To(Succeed())
-	g.Expect(c.Create(t.Context(), &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "another"}})).To(Succeed())
-
-	// present is the watch that the API server would end.
-	var present atomic.Pointer[watch.Interface]
-	watches := 0
-	ending := interceptor.NewClient(c, interceptor.Funcs{
-		Watch: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) (watch.Interface, error) {
-			w, err := c.Watch(ctx, list, options...)
-			if err == nil {
-				watches++
-				present.Store(&w)
-			}
-			return w, err
-		},
-	})
-	seen := make(chan string, 100)
-	see := func(event watch.Event) {
-		if n, ok := event.Object.(*corev1.Node); ok {
-			seen <- fmt.Sprintf("%s %s", event.Type, n.Labels["version"])
-		}
-		if w := present.Load(); w != nil {
-			(*w).Stop()
-		}
+func TestWatchMissesNothingWhereWatchesEndOrSaysSo(t *testing.T) {
+	node := func(version string) *corev1.Node {
+		return &corev1.Node{ObjectMeta: metav1.ObjectMeta{ResourceVersion: version}}
 	}
-	stop, err := versions.Watch(t.Context(), ending, &corev1.NodeList{}, "", see, client.MatchingFields{"metadata.name": "watched"})
-	g.Expect(err).NotTo(HaveOccurred())
-	want := []string{"ADDED "}
-	first := node.ResourceVersion
-	for i := range 3 {
-		node.Labels = map[string]string{"version": fmt.Sprint(i)}
-		g.Expect(c.Update(t.Context(), node)).To(Succeed())
-		want = append(want, fmt.Sprintf("MODIFIED %d", i))
+	// The server ends each watch after one event: that which follows the version asked for.
+	next := map[string]watch.Event{
+		"2": {Type: watch.Modified, Object: node("3")},
+		"3": {Type: watch.Deleted, Object: node("4")},
+		"4": {Type: watch.Error, Object: &metav1.Status{Code: http.StatusGone, Reason: metav1.StatusReasonExpired}},
 	}
-	g.Expect(c.Delete(t.Context(), node)).To(Succeed())
-	want = append(want, "DELETED 2")
-	for _, version := range want {
-		g.Eventually(seen, "10s").Should(Receive(Equal(version)))
-	}
-	g.Expect(stop()).To(Succeed())
-	g.Expect(stop()).To(Succeed(), "stopping again")
-	g.Expect(watches).To(BeNumerically(">", 1), "a watch should have ended")
-
-	t.Run("after a version", func(t *testing.T) {
+	for after, want := range map[string][]string{"": {"ADDED 1", "MODIFIED 3", "DELETED 4", "ERROR"}, "3": {"DELETED 4", "ERROR"}} {
 		g := NewWithT(t)
-		stop, err := versions.Watch(t.Context(), c, &corev1.NodeList{}, first, see, client.MatchingFields{"metadata.name": "watched"})
-		g.Expect(err).NotTo(HaveOccurred())
-		for _, version := range want[1:] {
-			g.Eventually(seen, "10s").Should(Receive(Equal(version)))
-		}
-		g.Expect(stop()).To(Succeed())
-	})
-	t.Run("after one that the API server has no more", func(t *testing.T) {
-		g := NewWithT(t)
-		stop, err := versions.Watch(t.Context(), interceptor.NewClient(c, interceptor.Funcs{
-			Watch: func(context.Context, client.WithWatch, client.ObjectList, ...client.ListOption) (watch.Interface, error) {
-				gone := watch.NewFakeWithChanSize(1, false)
-				gone.Error(&metav1.Status{Code: http.StatusGone, Reason: metav1.StatusReasonExpired})
-				return gone, nil
+		server := interceptor.NewClient(nil, interceptor.Funcs{
+			List: func(_ context.Context, _ client.WithWatch, list client.ObjectList, _ ...client.ListOption) error {
+				*list.(*corev1.NodeList) = corev1.NodeList{ListMeta: metav1.ListMeta{ResourceVersion: "2"}, Items: []corev1.Node{*node("1")}}
+				return nil
 			},
-		}), &corev1.NodeList{}, first, func(event watch.Event) { seen <- string(event.Type) })
+			Watch: func(_ context.Context, _ client.WithWatch, _ client.ObjectList, options ...client.ListOption) (watch.Interface, error) {
+				asked := (&client.ListOptions{}).ApplyOptions(options).AsListOptions()
+				events := make(chan watch.Event, 1)
+				if asked.FieldSelector == "metadata.name=watched" {
+					events <- next[asked.ResourceVersion]
+				}
+				close(events)
+				return watch.NewProxyWatcher(events), nil
+			},
+		})
+		seen := make(chan string, 10)
+		stop, err := versions.Watch(t.Context(), server, &corev1.NodeList{}, after, func(event watch.Event) {
+			if n, ok := event.Object.(*corev1.Node); ok {
+				seen <- fmt.Sprint(event.Type, " ", n.ResourceVersion)
+			} else {
+				seen <- string(event.Type)
+			}
+		}, client.MatchingFields{"metadata.name": "watched"})
 		g.Expect(err).NotTo(HaveOccurred())
-		g.Eventually(seen, "10s").Should(Receive(Equal("ERROR")))
-		g.Expect(apierrors.IsResourceExpired(stop())).To(BeTrue())
-	})
+		for _, version := range want {
+			var got string
+			g.Eventually(seen, "10s").Should(Receive(&got))
+			g.Expect(got).To(Equal(version), "after %q", after)
+		}
+		g.Expect(stop()).To(MatchError(apierrors.IsResourceExpired, "expired"))
+	}
 }
