@@ -28,9 +28,10 @@ import (
 	"crypto/x509/pkix"
 	"encoding/pem"
 	"fmt"
-	"math/big"
 	"net"
 	"time"
+
+	"k8s.io/client-go/util/keyutil"
 )
 
 const (
@@ -54,30 +55,13 @@ type CA struct {
 
 // NewCA makes a self-signed authority.
 func NewCA(commonName string) (*CA, error) {
-	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
-	if err != nil {
-		return nil, fmt.Errorf("generating the key of CA %s: %w", commonName, err)
-	}
-	template, err := newTemplate(pkix.Name{CommonName: commonName})
+	pair, err := sign(&x509.Certificate{
+		Subject: pkix.Name{CommonName: commonName}, IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageCertSign,
+	}, nil)
 	if err != nil {
 		return nil, err
 	}
-	template.IsCA = true
-	template.BasicConstraintsValid = true
-	template.KeyUsage = x509.KeyUsageDigitalSignature | x509.KeyUsageCertSign
-	der, err := x509.CreateCertificate(rand.Reader, template, template, key.Public(), key)
-	if err != nil {
-		return nil, fmt.Errorf("signing CA %s: %w", commonName, err)
-	}
-	cert, err := x509.ParseCertificate(der)
-	if err != nil {
-		return nil, fmt.Errorf("reading CA %s back: %w", commonName, err)
-	}
-	keyPEM, err := encodeKey(key)
-	if err != nil {
-		return nil, err
-	}
-	return &CA{Pair: Pair{Cert: encodeCert(der), Key: keyPEM}, cert: cert, key: key}, nil
+	return LoadCA(pair)
 }
 
 // LoadCA takes up an authority whose certificate and key NewCA made.
@@ -92,13 +76,12 @@ func LoadCA(pair Pair) (*CA, error) {
 // Serving signs a server certificate for 127.0.0.1, ::1, localhost and names, which
 // may be IP addresses or DNS names.
 func (ca *CA) Serving(names ...string) (Pair, error) {
-	template, err := newTemplate(pkix.Name{CommonName: "localhost"})
-	if err != nil {
-		return Pair{}, err
+	template := &x509.Certificate{
+		Subject:     pkix.Name{CommonName: "localhost"},
+		ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
+		IPAddresses: []net.IP{net.IPv4(127, 0, 0, 1), net.IPv6loopback},
+		DNSNames:    []string{"localhost"},
 	}
-	template.ExtKeyUsage = []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth}
-	template.IPAddresses = []net.IP{net.IPv4(127, 0, 0, 1), net.IPv6loopback}
-	template.DNSNames = []string{"localhost"}
 	for _, name := range names {
 		if ip := net.ParseIP(name); ip != nil {
 			template.IPAddresses = append(template.IPAddresses, ip)
@@ -106,49 +89,34 @@ func (ca *CA) Serving(names ...string) (Pair, error) {
 			template.DNSNames = append(template.DNSNames, name)
 		}
 	}
-	return ca.sign(template)
+	return sign(template, ca)
 }
 
 // Client signs a client certificate. Kubernetes takes the common name as the user
 // and the organizations as the groups.
 func (ca *CA) Client(user string, groups ...string) (Pair, error) {
-	template, err := newTemplate(pkix.Name{CommonName: user, Organization: groups})
-	if err != nil {
-		return Pair{}, err
-	}
-	template.ExtKeyUsage = []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth}
-	return ca.sign(template)
+	return sign(&x509.Certificate{
+		Subject: pkix.Name{CommonName: user, Organization: groups}, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth},
+	}, ca)
 }
 
-func (ca *CA) sign(template *x509.Certificate) (Pair, error) {
+// sign makes a key and its certificate, which signs itself where by is nil. Package x509 chooses the serial number.
+func sign(template *x509.Certificate, by *CA) (Pair, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		return Pair{}, fmt.Errorf("generating the key of %s: %w", template.Subject, err)
 	}
-	template.KeyUsage = x509.KeyUsageDigitalSignature
-	der, err := x509.CreateCertificate(rand.Reader, template, ca.cert, key.Public(), ca.key)
+	if by == nil {
+		by = &CA{cert: template, key: key}
+	}
+	template.NotBefore, template.NotAfter = time.Now().Add(-backdating), time.Now().Add(validity)
+	template.KeyUsage |= x509.KeyUsageDigitalSignature
+	der, err := x509.CreateCertificate(rand.Reader, template, by.cert, key.Public(), by.key)
 	if err != nil {
 		return Pair{}, fmt.Errorf("signing the certificate of %s: %w", template.Subject, err)
 	}
-	keyPEM, err := encodeKey(key)
-	if err != nil {
-		return Pair{}, err
-	}
-	return Pair{Cert: encodeCert(der), Key: keyPEM}, nil
-}
-
-func newTemplate(subject pkix.Name) (*x509.Certificate, error) {
-	serial, err := rand.Int(rand.Reader, new(big.Int).Lsh(big.NewInt(1), 127))
-	if err != nil {
-		return nil, fmt.Errorf("choosing a serial number: %w", err)
-	}
-	now := time.Now()
-	return &x509.Certificate{
-		SerialNumber: serial,
-		Subject:      subject,
-		NotBefore:    now.Add(-backdating),
-		NotAfter:     now.Add(validity),
-	}, nil
+	keyPEM, err := keyutil.MarshalPrivateKeyToPEM(key)
+	return Pair{Cert: pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der}), Key: keyPEM}, err
 }
 
 // NewKey makes an ECDSA key, as the API server signs service account tokens with.
@@ -158,7 +126,7 @@ func NewKey() (private, public []byte, err error) {
 	if err != nil {
 		return nil, nil, fmt.Errorf("generating a key: %w", err)
 	}
-	if private, err = encodeKey(key); err != nil {
+	if private, err = keyutil.MarshalPrivateKeyToPEM(key); err != nil {
 		return nil, nil, err
 	}
 	der, err := x509.MarshalPKIXPublicKey(key.Public())
@@ -166,16 +134,4 @@ func NewKey() (private, public []byte, err error) {
 		return nil, nil, fmt.Errorf("encoding a public key: %w", err)
 	}
 	return private, pem.EncodeToMemory(&pem.Block{Type: "PUBLIC KEY", Bytes: der}), nil
-}
-
-func encodeCert(der []byte) []byte {
-	return pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der})
-}
-
-func encodeKey(key *ecdsa.PrivateKey) ([]byte, error) {
-	der, err := x509.MarshalECPrivateKey(key)
-	if err != nil {
-		return nil, fmt.Errorf("encoding a private key: %w", err)
-	}
-	return pem.EncodeToMemory(&pem.Block{Type: "EC PRIVATE KEY", Bytes: der}), nil
 }
