@@ -198,5 +198,4 @@ var _ = DescribeTable("The API server refuses a HostMachine with", func(spec, be
 	Entry("a negative delay", `{"simulated":{"readyAfter":"-1s"}}`, "spec.simulated.readyAfter"),
 	Entry("a delay without a unit", `{"simulated":{"joinAfter":"5"}}`, "spec.simulated.joinAfter"),
 	Entry("settings of a backend that it does not have", `{"backend":"kubelet","simulated":{"nodeName":"n"}}`, "spec.simulated"),
-	Entry("settings of a kubelet where it has none", `{"kubelet":{"withoutCNI":true}}`, "spec.kubelet"),
 )

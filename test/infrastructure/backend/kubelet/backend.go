@@ -28,7 +28,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/clientcmd"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -171,7 +170,6 @@ func (b *Backend) make(ctx context.Context, m *backend.Machine, credentials Cred
 		Labels:       registration.Labels,
 		Kubeadm:      config != nil,
 		Credentials:  credentials,
-		WithoutCNI:   ptr.Deref(m.Spec.Kubelet.WithoutCNI, false),
 		Images:       b.Images,
 		SandboxImage: b.SandboxImage,
 		Registries:   b.Registries,

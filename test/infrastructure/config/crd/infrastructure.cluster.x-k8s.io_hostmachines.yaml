@@ -69,16 +69,6 @@ spec:
                 - simulated
                 - kubelet
                 type: string
-              kubelet:
-                description: kubelet holds the settings of the backend kubelet.
-                minProperties: 1
-                properties:
-                  withoutCNI:
-                    description: |-
-                      withoutCNI leaves the folder of CNI configurations empty: the Node joins, and does
-                      not turn Ready before something puts one there.
-                    type: boolean
-                type: object
               providerID:
                 description: |-
                   providerID is host://NAMESPACE/NAME of the HostMachine, set when the machine is
@@ -116,9 +106,6 @@ spec:
                 type: object
             type: object
             x-kubernetes-validations:
-            - fieldPath: .kubelet
-              message: 'kubelet: only for backend kubelet'
-              rule: '!has(self.kubelet) || (has(self.backend) && self.backend == ''kubelet'')'
             - fieldPath: .simulated
               message: 'simulated: only for backend simulated'
               rule: '!has(self.simulated) || !has(self.backend) || self.backend ==

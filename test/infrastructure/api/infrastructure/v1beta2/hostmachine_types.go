@@ -54,7 +54,6 @@ const (
 
 // HostMachineSpec says what a machine is.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.kubelet) || (has(self.backend) && self.backend == 'kubelet')",message="kubelet: only for backend kubelet",fieldPath=".kubelet"
 // +kubebuilder:validation:XValidation:rule="!has(self.simulated) || !has(self.backend) || self.backend == 'simulated'",message="simulated: only for backend simulated",fieldPath=".simulated"
 type HostMachineSpec struct {
 	// providerID is host://NAMESPACE/NAME of the HostMachine, set when the machine is
@@ -72,19 +71,6 @@ type HostMachineSpec struct {
 	// simulated holds the settings of the backend simulated.
 	// +optional
 	Simulated SimulatedMachine `json:"simulated,omitempty,omitzero"`
-
-	// kubelet holds the settings of the backend kubelet.
-	// +optional
-	Kubelet KubeletMachine `json:"kubelet,omitempty,omitzero"`
-}
-
-// KubeletMachine holds the settings of the backend kubelet.
-// +kubebuilder:validation:MinProperties=1
-type KubeletMachine struct {
-	// withoutCNI leaves the folder of CNI configurations empty: the Node joins, and does
-	// not turn Ready before something puts one there.
-	// +optional
-	WithoutCNI *bool `json:"withoutCNI,omitempty"`
 }
 
 // SimulatedMachine holds the settings of the backend simulated.
