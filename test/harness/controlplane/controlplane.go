@@ -264,9 +264,6 @@ func (cp *ControlPlane) Pids() []int {
 	return pids
 }
 
-// Binaries tells where the programs are that this control plane runs.
-func (cp *ControlPlane) Binaries() binaries.Dir { return cp.bin }
-
 // Kubeconfig renders cfg, which one of the methods of cp returned, as a kubeconfig.
 func (cp *ControlPlane) Kubeconfig(cfg *rest.Config) ([]byte, error) {
 	return kubeconfig.FromConfig(cp.options.Name, cfg)

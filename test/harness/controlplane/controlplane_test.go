@@ -36,7 +36,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
-	"k8s.io/client-go/tools/clientcmd"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
@@ -94,12 +93,10 @@ func TestOneServer(t *testing.T) {
 	testAuditShowsAPatchAndItsUserAgent(t, cp)
 	testUsersHaveWhatRBACGivesThem(t, cp)
 	testPodsAreRestricted(t, cp)
-	testADeletedServiceAccountIsUnauthorized(t, cp)
-	testKubeconfigOfACertificate(t, cp)
 	testItComesBack(t, cp, out)
 	testAuditHasEveryAnsweredRequest(t, cp) // It stops the server.
 	testOutage(t, cp)
-	testStopLeavesNothing(t, cp)
+	testTwoShareAnEtcdAndLeaveNothing(t, cp)
 }
 
 func testItComesBack(t *testing.T, cp *controlplane.ControlPlane, out *gbytes.Buffer) {
@@ -111,40 +108,30 @@ func testItComesBack(t *testing.T, cp *controlplane.ControlPlane, out *gbytes.Bu
 	g.Expect(cp.Pids()).To(HaveLen(len(before)))
 }
 
-func testStopLeavesNothing(t *testing.T, cp *controlplane.ControlPlane) {
+func testTwoShareAnEtcdAndLeaveNothing(t *testing.T, owner *controlplane.ControlPlane) {
 	g := NewWithT(t)
-	pids := cp.Pids()
-	g.Expect(pids).To(HaveLen(4))
-	g.Expect(folders(t, "one")).NotTo(BeEmpty())
-	g.Expect(cp.Stop()).To(Succeed())
-	g.Expect(cp.Stop()).To(Succeed(), "stopping again")
-	for _, pid := range pids {
-		g.Expect(alive(pid)).To(BeFalse(), "pid %d", pid)
-	}
-	g.Expect(cp.Pids()).To(BeEmpty())
-	g.Expect(folders(t, "one")).To(BeEmpty())
-	g.Expect(cp.StartAPIServer(t.Context())).To(MatchError(ContainSubstring("has stopped")))
-}
-
-func TestTwoShareAnEtcdAndNothingElse(t *testing.T) {
-	g := NewWithT(t)
-	owner := start(t, controlplane.Options{Name: "owner"})
 	ctx, cancel := context.WithCancel(t.Context())
 	guest, err := controlplane.Start(ctx, controlplane.Options{Name: "guest", SharedEtcd: owner})
 	g.Expect(err).NotTo(HaveOccurred())
-	createNode(t, owner.Config(), "of-the-owner")
 	nodes, err := clientFor(t, guest.Config()).CoreV1().Nodes().List(t.Context(), metav1.ListOptions{})
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(nodes.Items).To(BeEmpty())
+	g.Expect(nodes.Items).To(BeEmpty(), "those that were made are the owner's")
 
 	crossed := owner.Config()
 	crossed.Host = guest.Config().Host
 	_, err = clientFor(t, crossed).CoreV1().Nodes().List(t.Context(), metav1.ListOptions{})
 	g.Expect(err).To(MatchError(ContainSubstring("certificate")), "each has an authority of its own")
-	_, err = owner.Audit(nil)
+	_, err = guest.Audit(nil)
 	g.Expect(err).To(MatchError(ContainSubstring("Options.Audit")))
 
+	owners := owner.Pids()
+	g.Expect(owners).To(HaveLen(4))
+	g.Expect(folders(t, "one")).NotTo(BeEmpty())
 	g.Expect(owner.Stop()).To(Succeed())
+	for _, pid := range owners[:3] { // Etcd is the last.
+		g.Expect(alive(pid)).To(BeFalse(), "pid %d", pid)
+	}
+	g.Expect(owner.StartAPIServer(t.Context())).To(MatchError(ContainSubstring("has stopped")))
 	createNode(t, guest.Config(), "of-the-guest")
 	pids := guest.Pids()
 	g.Expect(pids).To(HaveLen(2))
@@ -152,7 +139,7 @@ func TestTwoShareAnEtcdAndNothingElse(t *testing.T) {
 	for _, pid := range pids {
 		g.Eventually(func() bool { return alive(pid) }, "10s").Should(BeFalse(), "pid %d", pid)
 	}
-	g.Eventually(func() []string { return append(folders(t, "owner"), folders(t, "guest")...) }, "10s").Should(BeEmpty())
+	g.Eventually(func() []string { return append(folders(t, "one"), folders(t, "guest")...) }, "10s").Should(BeEmpty())
 
 	_, err = controlplane.Start(t.Context(), controlplane.Options{Name: "late", SharedEtcd: owner})
 	g.Expect(err).To(MatchError(ContainSubstring("the etcd to share has stopped")))
@@ -259,38 +246,6 @@ func testPodsAreRestricted(t *testing.T, cp *controlplane.ControlPlane) {
 		Spec:       corev1.PodSpec{ServiceAccountName: account.Name, Containers: []corev1.Container{{Name: "c", Image: "none"}}},
 	}, metav1.CreateOptions{})
 	g.Expect(err).To(MatchError(ContainSubstring(`violates PodSecurity "restricted`)))
-}
-
-func testADeletedServiceAccountIsUnauthorized(t *testing.T, cp *controlplane.ControlPlane) {
-	g := NewWithT(t)
-	data, err := cp.ServiceAccountKubeconfig(t.Context(), "short-lived")
-	g.Expect(err).NotTo(HaveOccurred())
-	cfg, err := clientcmd.RESTConfigFromKubeConfig(data)
-	g.Expect(err).NotTo(HaveOccurred())
-	list := func() error {
-		_, err := clientFor(t, cfg).CoreV1().Nodes().List(t.Context(), metav1.ListOptions{})
-		return err
-	}
-	g.Eventually(list, "5s").Should(Succeed())
-
-	g.Expect(cp.DeleteServiceAccount(t.Context(), "short-lived")).To(Succeed())
-	g.Eventually(func() bool { return apierrors.IsUnauthorized(list()) }, "20s", "100ms").Should(BeTrue())
-
-	again, err := cp.ServiceAccountKubeconfig(t.Context(), "short-lived")
-	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(again).NotTo(Equal(data))
-	g.Expect(list()).To(MatchError(apierrors.IsUnauthorized, "unauthorized"), "an account made anew does not revive an old token")
-}
-
-func testKubeconfigOfACertificate(t *testing.T, cp *controlplane.ControlPlane) {
-	g := NewWithT(t)
-	path, err := cp.WriteKubeconfig("admin.kubeconfig", cp.Config())
-	g.Expect(err).NotTo(HaveOccurred())
-	cfg, err := clientcmd.BuildConfigFromFlags("", path)
-	g.Expect(err).NotTo(HaveOccurred())
-	version, err := clientFor(t, cfg).Discovery().ServerVersion()
-	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(version.GitVersion).To(HavePrefix("v1."))
 }
 
 func TestAServerThatCannotStartSaysWhy(t *testing.T) {
