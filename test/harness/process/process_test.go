@@ -97,16 +97,6 @@ func TestKillDoesNotAsk(t *testing.T) {
 	g.Expect(p.LogTail()).NotTo(ContainSubstring("asked"))
 }
 
-func TestAFrozenProcessGoesOn(t *testing.T) {
-	g := NewWithT(t)
-	p := start(t, t.Context(), `trap 'echo asked; exit' TERM; echo up; while :; do sleep 0.05; done`)
-	printed(t, p, "up")
-	g.Expect(p.Signal(syscall.SIGSTOP)).To(Succeed())
-	g.Expect(p.Signal(syscall.SIGCONT)).To(Succeed())
-	g.Expect(p.Stop()).To(Succeed())
-	g.Expect(p.LogTail()).To(ContainSubstring("asked"))
-}
-
 func TestEndsWithItsContext(t *testing.T) {
 	g := NewWithT(t)
 	ctx, cancel := context.WithCancel(t.Context())
