@@ -245,19 +245,6 @@ func (n *Node) unplug() error {
 	return removeLink(n.network.link(n.host))
 }
 
-// Ended is closed once nothing runs on the node, because a program of it ended or
-// because it was asked to end. It is another channel after each boot.
-func (n *Node) Ended() <-chan struct{} {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	if n.process == nil {
-		ended := make(chan struct{})
-		close(ended)
-		return ended
-	}
-	return n.process.Done()
-}
-
 // Log returns the end of what each of the node's programs printed.
 func (n *Node) Log() string {
 	var log strings.Builder

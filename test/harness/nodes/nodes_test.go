@@ -65,6 +65,7 @@ func TestLife(t *testing.T) {
 	began = time.Now()
 	g.Expect(n.Run(brief, "sleep", "20")).Error().To(HaveOccurred())
 	g.Expect(time.Since(began)).To(BeNumerically("<", 10*time.Second))
+	t.Run("pods reach each other and the API server", func(t *testing.T) { testPodsReach(t, n) })
 
 	began = time.Now()
 	g.Expect(n.Reboot(t.Context())).To(Succeed())
@@ -83,29 +84,25 @@ func TestLife(t *testing.T) {
 	g.Expect(broken).NotTo(Receive(), "a reboot is no fault")
 	_, _ = n.Run(t.Context(), "bash", "-c", "kill -9 $(pidof kubelet)") // It may end with the node.
 	g.Eventually(broken).Should(Receive(MatchError(ContainSubstring("a program of the node ended"))))
-	g.Eventually(n.Ended()).Should(BeClosed())
 	g.Expect(n.Crash()).To(Succeed())
 	_, err = n.Run(t.Context(), "true")
 	g.Expect(err).To(MatchError(ContainSubstring("does not run")))
 	g.Expect(n.Cut(t.Context())).NotTo(Succeed())
 }
 
-func TestPodsReachEachOtherAndTheAPIServer(t *testing.T) {
+// testPodsReach puts a second node beside one whose pod runs.
+func testPodsReach(t *testing.T, one *nodes.Node) {
 	g := newGomega(t)
 	registry, err := images.Serve(t.Context(), network.Address(), built)
 	g.Expect(err).NotTo(HaveOccurred())
 	t.Cleanup(func() { g.Expect(registry.Close()).To(Succeed()) })
-	one, two := start(t, "one"), start(t, "two", func(o *nodes.Options) {
+	two := start(t, "two", func(o *nodes.Options) {
 		o.Images = nil // Not even the sandbox is there: all is pulled.
 		o.Registries = map[string]string{images.Host: registry.URL()}
 	})
-	for _, name := range []string{"one", "two"} {
-		g.Eventually(readiness(t, name)).Should(Equal("True"))
-		createPod(t, name)
-	}
-	for _, name := range []string{"one", "two"} {
-		g.Eventually(pod(t, name)).Should(Equal("ready after 0 restarts"))
-	}
+	g.Eventually(readiness(t, "two")).Should(Equal("True"))
+	createPod(t, "two")
+	g.Eventually(pod(t, "two")).Should(Equal("ready after 0 restarts"))
 	// connect has the pod of a node connect to somewhere.
 	connect := func(n *nodes.Node, to string) func() (string, error) {
 		return func() (string, error) {
@@ -116,7 +113,7 @@ func TestPodsReachEachOtherAndTheAPIServer(t *testing.T) {
 	for _, n := range []*nodes.Node{one, two} {
 		for what, to := range map[string]string{
 			"the Service kubernetes": "10.96.0.1:443",
-			"a pod of node one":      address(t, "one") + ":8080",
+			"a pod of node one":      address(t, one.Name()) + ":8080",
 			"a pod of node two":      address(t, "two") + ":8080",
 		} {
 			g.Eventually(connect(n, to)).Should(ContainSubstring("connected to"), "from node %s to %s", n.Name(), what)
