@@ -69,12 +69,7 @@ func NewCluster(ctx context.Context, mgmt client.Client, o ClusterOptions) (*clu
 	// What the Cluster refers to comes first: Cluster API looks again for what it misses
 	// after half a minute only.
 	for _, object := range []client.Object{
-		&infrav1.HostCluster{
-			ObjectMeta: meta,
-			Spec: infrav1.HostClusterSpec{
-				ControlPlaneEndpoint: infrav1.APIEndpoint{Host: o.Endpoint.Host, Port: o.Endpoint.Port},
-			},
-		},
+		&infrav1.HostCluster{ObjectMeta: meta, Spec: infrav1.HostClusterSpec{ControlPlaneEndpoint: o.Endpoint}},
 		&hostcontrolplanev1.HostControlPlane{ObjectMeta: meta, Spec: hostcontrolplanev1.HostControlPlaneSpec{Version: o.Version}},
 		cluster,
 	} {

@@ -66,12 +66,12 @@ spec:
                 minProperties: 1
                 properties:
                   host:
-                    description: host is a name or an address.
+                    description: host is the hostname on which the API server is serving.
                     maxLength: 512
                     minLength: 1
                     type: string
                   port:
-                    description: port is the TCP port.
+                    description: port is the port on which the API server is serving.
                     format: int32
                     maximum: 65535
                     minimum: 1

@@ -30,30 +30,8 @@ type HostClusterSpec struct {
 	// controlPlaneEndpoint is where the API server is reached. Whoever creates the
 	// cluster sets it, here or in the Cluster.
 	// +optional
-	ControlPlaneEndpoint APIEndpoint `json:"controlPlaneEndpoint,omitempty,omitzero"`
+	ControlPlaneEndpoint clusterv1.APIEndpoint `json:"controlPlaneEndpoint,omitempty,omitzero"`
 }
-
-// APIEndpoint is where an API server is reached.
-// +kubebuilder:validation:MinProperties=1
-type APIEndpoint struct {
-	// host is a name or an address.
-	// +optional
-	// +kubebuilder:validation:MinLength=1
-	// +kubebuilder:validation:MaxLength=512
-	Host string `json:"host,omitempty"`
-
-	// port is the TCP port.
-	// +optional
-	// +kubebuilder:validation:Minimum=1
-	// +kubebuilder:validation:Maximum=65535
-	Port int32 `json:"port,omitempty"`
-}
-
-// IsZero reports whether nothing is set.
-func (e APIEndpoint) IsZero() bool { return e == APIEndpoint{} }
-
-// IsValid reports whether both parts are set.
-func (e APIEndpoint) IsValid() bool { return e.Host != "" && e.Port != 0 }
 
 // HostClusterStatus is what Cluster API reads of a HostCluster.
 type HostClusterStatus struct {
