@@ -133,21 +133,3 @@ func StartManager(env *environment.Environment, options environment.ManagerOptio
 	DeferCleanup(func() { Expect(stop()).To(Succeed()) })
 	return stop
 }
-
-var onlyLooks = regexp.MustCompile(`^kubectl (--kubeconfig \S+ )?(get|describe|5spot explain|5spot nodes)\b`)
-
-// Shows runs a command of a page, which is to print what matches the pattern. One that only looks
-// is run until it does: a spec types faster than a reader, and may come before what it looks for.
-func Shows(command, pattern string, run func() (string, error)) {
-	GinkgoHelper()
-	shows := func(g Gomega) {
-		out, err := run()
-		g.Expect(err).NotTo(HaveOccurred(), "$ %s\n%s", command, out)
-		g.Expect(out).To(MatchRegexp(pattern), "$ %s", command)
-	}
-	if onlyLooks.MatchString(command) {
-		Eventually(shows).Should(Succeed())
-	} else {
-		shows(Default)
-	}
-}
