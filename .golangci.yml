@@ -59,7 +59,7 @@ linters:
         text: "SA1019: .*GetEventRecorderFor" # The newer API makes a series of an object's Events and loses all notes but the first.
       - linters: [staticcheck]
         text: "SA1019: scheme.Builder" # What kubebuilder projects register with.
-      - path: test/harness/capi/|test/integration/templates/
+      - path: test/integration/templates/
         linters: [staticcheck]
         text: "SA1019: .*v1beta1" # That the old version still works is what is tested.
       - path: hack/dashboards/

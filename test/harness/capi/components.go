@@ -25,7 +25,6 @@ import (
 
 	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/rest"
@@ -176,31 +175,14 @@ func newClient(cfg *rest.Config) (client.Client, error) {
 
 func (c *components) applyWebhooks(ctx context.Context, api client.Client) error {
 	for _, configuration := range c.mutating {
-		if err := createOrReplace(ctx, api, configuration); err != nil {
-			return err
+		if err := api.Create(ctx, configuration); err != nil {
+			return fmt.Errorf("installing %s: %w", configuration.Name, err)
 		}
 	}
 	for _, configuration := range c.validating {
-		if err := createOrReplace(ctx, api, configuration); err != nil {
-			return err
+		if err := api.Create(ctx, configuration); err != nil {
+			return fmt.Errorf("installing %s: %w", configuration.Name, err)
 		}
-	}
-	return nil
-}
-
-// createOrReplace takes over what an earlier manager on the same control plane left.
-func createOrReplace(ctx context.Context, api client.Client, object client.Object) error {
-	err := api.Create(ctx, object)
-	if apierrors.IsAlreadyExists(err) {
-		existing := object.DeepCopyObject().(client.Object)
-		if err := api.Get(ctx, client.ObjectKeyFromObject(object), existing); err != nil {
-			return fmt.Errorf("reading %s: %w", object.GetName(), err)
-		}
-		object.SetResourceVersion(existing.GetResourceVersion())
-		err = api.Update(ctx, object)
-	}
-	if err != nil {
-		return fmt.Errorf("installing %s: %w", object.GetName(), err)
 	}
 	return nil
 }
