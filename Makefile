@@ -25,11 +25,14 @@ HASTE := GOGC=400
 TEST := $(GO) test -vet=off
 RACE := env $(HASTE) CGO_ENABLED=1 $(TEST) -exec 'env -u GOGC' -race -trimpath=false
 
+# Go's flag with which tools and servers are kept beside the programs of tests. It is for .ci/run, whose bin/ is new each time.
+LINK_ONCE ?=
+
 # build-tool NAME PACKAGE: builds a pinned tool once for each state of hack/tools/go.sum.
 define build-tool
 $(TOOLS)/$(1): hack/tools/go.mod hack/tools/go.sum
 	@echo "building $(1) (once, cached in $(TOOLS))"
-	@env $(HASTE) $(GO) -C hack/tools build -ldflags "-s -w" -o $(CURDIR)/$(TOOLS)/$(1) $(2)
+	@env $(HASTE) $(GO) -C hack/tools build $(LINK_ONCE) -ldflags "-s -w" -o $(CURDIR)/$(TOOLS)/$(1) $(2)
 	@touch $$@
 endef
 $(eval $(call build-tool,controller-gen,sigs.k8s.io/controller-tools/cmd/controller-gen))
@@ -108,13 +111,13 @@ SUITES := $(addprefix ./test/integration/,nodetaints life installation crash age
 # or a browser can, and the tests of what builds images and releases, and of the tools of tests.
 OTHERS := $(addprefix ./test/integration/,outage scale kubeadm templates metrics release install move gitops) ./test/infrastructure/... ./test/alerts ./test/calendar \
 	./hack/compatibility ./hack/pkg/... \
-	$(addprefix ./test/harness/,binaries capi cmd/... controlplane crds fault kubeconfig pki ports process prometheus versions workdir)
+	$(addprefix ./test/harness/,binaries capi cmd/... controlplane crds fault kubeconfig ports process prometheus versions workdir)
 # Where goroutines of ours share memory.
 RACED := $(addprefix ./agent/,conflist guard remover server socket) ./controllers/... ./internal/queue ./internal/nodes ./test/integration/nodetaints
 
 # Where the programs of tests are kept, to be linked again only when their code has changed.
 LINKED ?= $(BIN)/tests
-ONCE = -toolexec '$(abspath $(BIN)/linkonce $(LINKED))'
+ONCE = '-toolexec=$(abspath $(BIN)/linkonce $(LINKED))'
 
 # Suites mostly wait, so more of them run side by side than there are processors.
 RUN = env $(HASTE) $(BIN)/run -vet=off -p $(LANES) -timeout 30m $(ONCE)
@@ -161,7 +164,7 @@ test-others: runner binaries
 
 .PHONY: test-race
 test-race: runner ## Run what shares memory between goroutines with the race detector, which needs a C compiler
-	$(RACE) -p 2 -timeout 30m $(GOTEST_ARGS) $(RACED)
+	$(RACE) -p 2 -timeout 30m $(ONCE) $(GOTEST_ARGS) $(RACED)
 
 # As many as two minutes of a processor allow.
 SCHEDULES ?= 100000
@@ -176,13 +179,14 @@ REPEAT ?= 1
 # Those that take longest come first.
 ON_NODES := ./test/e2e/clusterctl ./test/e2e/aether ./test/e2e/kubeadm ./test/e2e/... ./test/harness/nodes/
 
+# The suites build the same images, by go commands of their own: GOFLAGS reaches those.
 .PHONY: test-e2e
 test-e2e: runner binaries ## Run the suites on real nodes, as root; REPEAT=10 runs them ten times
 	@$(GO) build -o $(BIN)/clean ./test/harness/cmd/clean
 	@for run in $$(seq $(REPEAT)); do \
 		echo "run $$run of $(REPEAT)"; \
 		: > $(BIN)/told; \
-		passed=0; $(BIN)/clean env $(HASTE) TOLD=$(abspath $(BIN))/told $(TEST) -count=1 -p 3 -timeout 30m $(ONCE) $(GOTEST_ARGS) $(ON_NODES) || passed=$$?; \
+		passed=0; $(BIN)/clean env $(HASTE) GOFLAGS="$(GOFLAGS) $(ONCE)" TOLD=$(abspath $(BIN))/told $(TEST) -count=1 -p 3 -timeout 30m $(GOTEST_ARGS) $(ON_NODES) || passed=$$?; \
 		cat $(BIN)/told; ((passed == 0)); \
 	done
 
@@ -241,7 +245,7 @@ verify: generate ## Fail where a generated file or go.mod is stale, or what was 
 	@dirty="$$(git status --porcelain -- api config docs templates test/infrastructure go.mod go.sum hack)"; \
 	if [ -n "$$dirty" ]; then echo "stale, or not committed; run 'make generate' and commit:"; echo "$$dirty"; git --no-pager diff -- api config docs templates test/infrastructure go.mod go.sum hack | head -100; exit 1; fi
 	@broken=0; $(GO) run ./hack/compatibility || broken=1; \
-	$(TEST) -run 'OfARelease$$' $(addprefix ./,$(dir $(shell git ls-files '*/released_test.go'))) || broken=1; exit $$broken
+	$(TEST) $(LINK_ONCE) -run 'OfARelease$$' $(addprefix ./,$(dir $(shell git ls-files '*/released_test.go'))) || broken=1; exit $$broken
 	@forgotten="$$(comm -13 <($(GO) list $(UNITS) $(SUITES) $(OTHERS) $(ON_NODES) | sort -u) \
 		<($(GO) list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' ./... | sort -u))"; \
 	if [ -n "$$forgotten" ]; then echo "no target runs the tests of these; add them to UNITS, SUITES or OTHERS:"; echo "$$forgotten"; exit 1; fi

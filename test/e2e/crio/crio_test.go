@@ -118,7 +118,8 @@ func startAgent(t *testing.T) *plugin {
 	cni := &server.Server{Socket: filepath.Join(p.dir, "cni.sock"), Dir: filepath.Join(p.dir, "attachments"), Network: p}
 	p.run(cni.Run)
 	p.path = filepath.Join(p.dir, agent.PluginType)
-	output, err := exec.CommandContext(t.Context(), "go", "build", "-ldflags", "-X main.socket="+cni.Socket, "-o", p.path, "../../../agent/cmd/aether-cni").CombinedOutput()
+	// No linkonce is to keep it: with another socket it is another program each time.
+	output, err := exec.CommandContext(t.Context(), "go", "build", "-toolexec=", "-ldflags", "-X main.socket="+cni.Socket, "-o", p.path, "../../../agent/cmd/aether-cni").CombinedOutput()
 	p.Expect(err).NotTo(HaveOccurred(), string(output))
 	return p
 }

@@ -80,6 +80,9 @@ const (
 // ago, and are taken as they are.
 const Prepared = "PROGRAMS_PREPARED"
 
+// linkOnceVariable has Go's flag for LinkOnce, where bin/ is new each time and Go's cache is not, as in CI.
+const linkOnceVariable = "LINK_ONCE"
+
 // assetsVariable names the folder of ready binaries that envtest uses as well.
 const assetsVariable = "KUBEBUILDER_ASSETS"
 

@@ -26,6 +26,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"syscall"
 	"time"
 
 	"golang.org/x/mod/module"
@@ -111,13 +112,14 @@ func replace(built, place string, older os.FileInfo) error {
 // goCommand starts Go in the module. What it prints, and leaves when it is killed, goes with
 // the folder staging.
 func (s source) goCommand(ctx context.Context, staging, command string, args ...string) (*process.Process, error) {
+	flags, _ := syscall.Getenv(linkOnceVariable) // Not os.Getenv, which go test takes for an input of the test.
 	return process.Start(ctx, process.Spec{
 		Name: "go-" + command,
 		Path: "go",
 		Args: append([]string{command, "-trimpath", "-buildvcs=false"}, args...),
 		Env: []string{
 			// Go compiles anew what was compiled with other settings.
-			"CGO_ENABLED=0", "GOWORK=off", "GOFLAGS=",
+			"CGO_ENABLED=0", "GOWORK=off", "GOFLAGS=" + flags,
 			// The compiler spends a fifth less time where it collects its garbage less often.
 			"GOGC=400",
 			"GOTMPDIR=" + staging,

@@ -15,7 +15,8 @@ limitations under the License.
 */
 
 // Command linkonce keeps the programs that Go links, and hands one over again where nothing in it
-// has changed. go test throws its programs away, and to link them is a quarter of a run.
+// has changed. go test throws its programs away, and to link them is a quarter of a run. It serves
+// go build as well, where that writes to a folder that is new each time.
 //
 //	go test -toolexec 'linkonce FOLDER' ./...
 //
@@ -61,17 +62,34 @@ func run(folder string, tool *exec.Cmd) error {
 	if filepath.Base(tool.Path) != "link" || pkg == "" || out < 0 || id < 0 {
 		return tool.Run()
 	}
-	folder = filepath.Join(folder, url.PathEscape(pkg))
-	program, kept := tool.Args[out+1], filepath.Join(folder, fmt.Sprintf("%x", sha256.Sum256([]byte(tool.Args[id]))))
+	folder = filepath.Join(folder, url.PathEscape(pkg), digest(manner(tool.Args[1:])...))
+	program, kept := tool.Args[out+1], filepath.Join(folder, digest(tool.Args[id]))
 	if duplicate(kept, program) == nil {
 		return nil
 	}
 	if err := tool.Run(); err != nil {
 		return err
 	}
-	// One for each package. What cannot be kept, as on a full disk, is linked again the next time.
+	// One for each package and manner. What cannot be kept, as on a full disk, is linked again the next time.
 	_, _, _ = os.RemoveAll(folder), os.MkdirAll(folder, 0o755), duplicate(program, kept)
 	return nil
+}
+
+// manner is what tells programs of one package apart that are wanted side by side: one with the race
+// detector, one of each version. Those are the linker's flags, without the ID and without files.
+func manner(args []string) (flags []string) {
+	for i := 0; i < len(args)-1; i++ {
+		if args[i] == "-o" || args[i] == "-importcfg" {
+			i++
+		} else if !strings.HasPrefix(args[i], "-buildid=") {
+			flags = append(flags, args[i])
+		}
+	}
+	return flags
+}
+
+func digest(words ...string) string {
+	return fmt.Sprintf("%x", sha256.Sum256([]byte(strings.Join(words, "\x00"))))
 }
 
 // duplicate makes a whole copy or none. A second name would not do: Go writes into what was linked.

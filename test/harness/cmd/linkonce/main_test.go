@@ -36,13 +36,13 @@ func TestLinksWhatHasChangedAndNothingElse(t *testing.T) {
 		"word/w.go": {},
 	})).To(Succeed())
 	// test runs a test that says what a package which it imports has it say.
-	test := func(folder, word string) string {
+	test := func(folder, word string, flags ...string) string {
 		g.Expect(os.WriteFile(filepath.Join(dir, "word", "w.go"), []byte("package word\n//go:noinline\nfunc Say() string { return "+word+" }"), 0o644)).To(Succeed())
-		said, _ := exec.Command("go", "-C", dir, "test", "-v", "-count=1", "-vet=off", "-toolexec", tool+" "+folder).CombinedOutput()
+		said, _ := exec.Command("go", append([]string{"-C", dir, "test", "-v", "-count=1", "-vet=off", "-toolexec", tool + " " + folder}, flags...)...).CombinedOutput()
 		return string(said)
 	}
 	program := func() os.FileInfo {
-		all, err := filepath.Glob(filepath.Join(kept, "*", "*"))
+		all, err := filepath.Glob(filepath.Join(kept, "*", "*", "*"))
 		g.Expect(all, err).To(HaveLen(1))
 		info, err := os.Stat(all[0])
 		g.Expect(err).NotTo(HaveOccurred())
@@ -55,6 +55,8 @@ func TestLinksWhatHasChangedAndNothingElse(t *testing.T) {
 	g.Expect(program().ModTime()).To(Equal(linked), "it was linked again")
 	g.Expect(test(kept, `"second"`)).To(ContainSubstring("second"))
 	g.Expect(program().ModTime()).NotTo(Equal(linked))
+	g.Expect(test(kept, `"second"`, "-ldflags=-X=m.version=v1")).To(ContainSubstring("second"))
+	g.Expect(filepath.Glob(filepath.Join(kept, "*", "*", "*"))).To(HaveLen(2), "one of another version takes the place of none")
 	g.Expect(test(kept, `third`)).To(And(ContainSubstring("undefined: third"), ContainSubstring("[build failed]")))
 	g.Expect(test(filepath.Join(dir, "go.mod"), `"fourth"`)).To(ContainSubstring("fourth"), "where nothing can be kept")
 }
