@@ -21,9 +21,12 @@ export GOFLAGS := $(strip $(GOFLAGS) -trimpath)
 # Compilers and the linter spend a fifth less time where they collect their garbage less often.
 # What they make is to run as it does elsewhere.
 HASTE := GOGC=400
+# Dozens of servers wake each other all the time. As batch jobs of Linux they let whoever runs go on
+# for its turn, and need a tenth less processor time. Not for the demo, nor for what measures.
+BATCH = $(shell chrt --batch 0 true 2> /dev/null && echo chrt --batch 0)
 # The linter vets. go test would do it again, dependencies included, for each way of compiling them.
 TEST := $(GO) test -vet=off
-RACE := env $(HASTE) CGO_ENABLED=1 $(TEST) -exec 'env -u GOGC' -race -trimpath=false
+RACE = $(BATCH) env $(HASTE) CGO_ENABLED=1 $(TEST) -exec 'env -u GOGC' -race -trimpath=false
 
 # Go's flag with which tools and servers are kept beside the programs of tests. It is for .ci/run, whose bin/ is new each time.
 LINK_ONCE ?=
@@ -120,7 +123,7 @@ LINKED ?= $(BIN)/tests
 ONCE = '-toolexec=$(abspath $(BIN)/linkonce $(LINKED))'
 
 # Suites mostly wait, so more of them run side by side than there are processors.
-RUN = env $(HASTE) $(BIN)/run -vet=off -p $(LANES) -timeout 30m $(ONCE)
+RUN = $(BATCH) env $(HASTE) $(BIN)/run -vet=off -p $(LANES) -timeout 30m $(ONCE)
 LANES ?= 4
 
 .PHONY: runner
@@ -186,7 +189,7 @@ test-e2e: runner binaries ## Run the suites on real nodes, as root; REPEAT=10 ru
 	@for run in $$(seq $(REPEAT)); do \
 		echo "run $$run of $(REPEAT)"; \
 		: > $(BIN)/told; \
-		passed=0; $(BIN)/clean env $(HASTE) GOFLAGS="$(GOFLAGS) $(ONCE)" TOLD=$(abspath $(BIN))/told $(TEST) -count=1 -p 3 -timeout 30m $(GOTEST_ARGS) $(ON_NODES) || passed=$$?; \
+		passed=0; $(BATCH) $(BIN)/clean env $(HASTE) GOFLAGS="$(GOFLAGS) $(ONCE)" TOLD=$(abspath $(BIN))/told $(TEST) -count=1 -p 3 -timeout 30m $(GOTEST_ARGS) $(ON_NODES) || passed=$$?; \
 		cat $(BIN)/told; ((passed == 0)); \
 	done
 
