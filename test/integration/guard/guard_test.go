@@ -27,6 +27,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -69,6 +70,8 @@ var _ = Describe("A Node whose agent is missing", func() {
 			Expect(admin.Create(ctx, like(agents.Spec.Template.Spec.NodeSelector))).To(Succeed())
 		})
 		expectations.Delete(ctx, admin, agents)
+		// A guard that heard of the Node first would close it.
+		Eventually(func() error { return r.cache.Get(ctx, client.ObjectKeyFromObject(agents), &appsv1.DaemonSet{}) }).Should(MatchError(apierrors.IsNotFound, "IsNotFound"))
 		node := expectations.Node(ctx, admin)
 		expectNothing := func() {
 			GinkgoHelper()
