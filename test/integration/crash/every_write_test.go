@@ -18,6 +18,7 @@ package crash_test
 
 import (
 	"fmt"
+	"net/http"
 	"slices"
 	"strings"
 	"time"
@@ -31,6 +32,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/process"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/images/released"
 )
@@ -200,9 +202,17 @@ func machineOf(sm *v1alpha1.ScheduledMachine) *clusterv1.Machine {
 	return &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: sm.Name}}
 }
 
+// taintedOnce checks that Nodes of that name were written so many times. A write for which the manager has waited in
+// vain, as it may among dozens, is logged as a timeout whether it was carried out or not.
 func taintedOnce(sm *v1alpha1.ScheduledMachine, times int) {
 	GinkgoHelper()
-	Expect(expectations.Writes(workload.ControlPlane, expectations.Us, "nodes", client.ObjectKey{Name: sm.Name})).To(HaveLen(times), "writes to Nodes %s", sm.Name)
+	answered := expectations.Writes(workload.ControlPlane, expectations.Us, "nodes", client.ObjectKey{Name: sm.Name})
+	late, err := workload.Audit(func(e controlplane.AuditEvent) bool {
+		return e.Write() && e.Code == http.StatusGatewayTimeout && e.Resource == "nodes" && e.Name == sm.Name && expectations.Us(e)
+	})
+	Expect(err).NotTo(HaveOccurred())
+	Expect(times).To(And(BeNumerically(">=", len(answered)), BeNumerically("<=", len(answered)+len(late))),
+		"writes to Nodes %s: %+v, and those that timed out: %+v", sm.Name, answered, late)
 }
 
 // expectRenewed checks that a Machine has what this tree gives to each: bounds for its end, and its
