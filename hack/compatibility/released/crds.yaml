@@ -73,7 +73,7 @@ spec:
                   cniBinDir:
                     description: |-
                       cniBinDir is the folder on the nodes in which the container runtime looks for CNI
-                      plugins; /opt/cni/bin where left out.
+                      plugins; /opt/cni/bin where left out. GKE, k3s and MicroK8s have another.
                     maxLength: 512
                     minLength: 2
                     type: string
@@ -83,7 +83,7 @@ spec:
                   cniConfDir:
                     description: |-
                       cniConfDir is the folder on the nodes in which the container runtime looks for its
-                      CNI configuration; /etc/cni/net.d where left out.
+                      CNI configuration; /etc/cni/net.d where left out. k3s and MicroK8s have another.
                     maxLength: 512
                     minLength: 2
                     type: string
@@ -96,6 +96,23 @@ spec:
                       it out; true where left out. Where it is false neither an agent's readiness nor the
                       startup taint depends on the configuration.
                     type: boolean
+                  healthPort:
+                    description: |-
+                      healthPort is the port on each node, of its loopback interface alone, on which the kubelet
+                      asks the agent whether it is well; 9441 where left out. Set another if a program of the
+                      nodes has that one.
+                    format: int32
+                    maximum: 65535
+                    minimum: 1
+                    type: integer
+                  metricsPort:
+                    description: |-
+                      metricsPort is the port on each node that serves the agent's metrics; 9442 where left out.
+                      An agent runs without them where another program has the port.
+                    format: int32
+                    maximum: 65535
+                    minimum: 1
+                    type: integer
                   resources:
                     description: resources replace those of the agent's container.
                     properties:
@@ -271,6 +288,20 @@ spec:
               guard:
                 description: guard is for the Deployment aether-guard.
                 properties:
+                  maxClosed:
+                    anyOf:
+                    - type: integer
+                    - type: string
+                    description: |-
+                      maxClosed is how many of a cluster's nodes may be closed to Pods when agents stop, as a
+                      number or a percentage, which is rounded up; 20% where left out. Agents that stop together
+                      have a common cause, and the other nodes stay open until it is mended. New nodes, and those
+                      that reboot, are always closed at once, and count.
+                    x-kubernetes-int-or-string: true
+                    x-kubernetes-validations:
+                    - message: write a number of nodes, such as 2, or a percentage,
+                        such as 20%
+                      rule: 'type(self) == int ? self >= 0 && self <= 100000 : self.matches(r''^(100|[1-9]?[0-9])%$'')'
                   replicas:
                     description: replicas of the guard, one of which leads; 2 where
                       left out.
@@ -419,9 +450,10 @@ spec:
                     description: |-
                       maxClusters is how many Clusters may be in the middle of a change; 1 where left out.
                       A first installation is one, and so is the removal from a Cluster that is selected no
-                      more. A Cluster where the change fails keeps its place, so that at most this many
-                      fail. One that cannot be reached holds none, and has the change when it can be
-                      reached again.
+                      more, also where the AetherAddon is deleted. A Cluster where the change fails keeps its
+                      place, so that at most this many fail. One that cannot be reached holds none, and has the
+                      change when it can be reached again; nor does one where after ten minutes only single
+                      nodes lack it.
                     format: int32
                     maximum: 1000
                     minimum: 1
@@ -431,15 +463,20 @@ spec:
             - clusterSelector
             type: object
           status:
+            default:
+              observedGeneration: -1
             description: status is what the controller saw and did.
             properties:
               clusters:
-                description: clusters is the number of Clusters that are selected.
+                description: |-
+                  clusters is the number of Clusters that are selected; where the AetherAddon is being
+                  deleted, of those that it still has.
                 format: int32
                 type: integer
               conditions:
-                description: 'conditions tell the state in detail: Ready, ClustersSelected,
-                  RolledOut, Paused.'
+                description: |-
+                  conditions tell the state in detail: Ready, Stalled, ClustersSelected, RolledOut,
+                  ClustersReady, Paused. Ready is True once spec is rolled out wherever it can be now.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -500,10 +537,11 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               observedGeneration:
-                description: observedGeneration is the spec's generation that the
-                  status speaks of.
+                description: |-
+                  observedGeneration is the spec's generation that the status speaks of; -1 until
+                  the controller has looked at it.
                 format: int64
-                minimum: 1
+                minimum: -1
                 type: integer
               readyClusters:
                 description: readyClusters is the number of those where Aether runs.
@@ -598,20 +636,18 @@ spec:
               addonName:
                 description: |-
                   addonName is the name of the AetherAddon, in the same namespace, that selected the
-                  Cluster.
+                  Cluster. Where that one gives the Cluster up and another selects it, it becomes the
+                  other's name.
                 maxLength: 253
                 minLength: 1
                 type: string
-                x-kubernetes-validations:
-                - message: addonName cannot be changed
-                  rule: self == oldSelf
               agent:
                 description: agent is for the DaemonSet aether-agent.
                 properties:
                   cniBinDir:
                     description: |-
                       cniBinDir is the folder on the nodes in which the container runtime looks for CNI
-                      plugins; /opt/cni/bin where left out.
+                      plugins; /opt/cni/bin where left out. GKE, k3s and MicroK8s have another.
                     maxLength: 512
                     minLength: 2
                     type: string
@@ -621,7 +657,7 @@ spec:
                   cniConfDir:
                     description: |-
                       cniConfDir is the folder on the nodes in which the container runtime looks for its
-                      CNI configuration; /etc/cni/net.d where left out.
+                      CNI configuration; /etc/cni/net.d where left out. k3s and MicroK8s have another.
                     maxLength: 512
                     minLength: 2
                     type: string
@@ -634,6 +670,23 @@ spec:
                       it out; true where left out. Where it is false neither an agent's readiness nor the
                       startup taint depends on the configuration.
                     type: boolean
+                  healthPort:
+                    description: |-
+                      healthPort is the port on each node, of its loopback interface alone, on which the kubelet
+                      asks the agent whether it is well; 9441 where left out. Set another if a program of the
+                      nodes has that one.
+                    format: int32
+                    maximum: 65535
+                    minimum: 1
+                    type: integer
+                  metricsPort:
+                    description: |-
+                      metricsPort is the port on each node that serves the agent's metrics; 9442 where left out.
+                      An agent runs without them where another program has the port.
+                    format: int32
+                    maximum: 65535
+                    minimum: 1
+                    type: integer
                   resources:
                     description: resources replace those of the agent's container.
                     properties:
@@ -761,6 +814,20 @@ spec:
               guard:
                 description: guard is for the Deployment aether-guard.
                 properties:
+                  maxClosed:
+                    anyOf:
+                    - type: integer
+                    - type: string
+                    description: |-
+                      maxClosed is how many of a cluster's nodes may be closed to Pods when agents stop, as a
+                      number or a percentage, which is rounded up; 20% where left out. Agents that stop together
+                      have a common cause, and the other nodes stay open until it is mended. New nodes, and those
+                      that reboot, are always closed at once, and count.
+                    x-kubernetes-int-or-string: true
+                    x-kubernetes-validations:
+                    - message: write a number of nodes, such as 2, or a percentage,
+                        such as 20%
+                      rule: 'type(self) == int ? self >= 0 && self <= 100000 : self.matches(r''^(100|[1-9]?[0-9])%$'')'
                   replicas:
                     description: replicas of the guard, one of which leads; 2 where
                       left out.
@@ -915,6 +982,8 @@ spec:
             - release
             type: object
           status:
+            default:
+              observedGeneration: -1
             description: status is what became of it.
             properties:
               agents:
@@ -932,8 +1001,8 @@ spec:
                     type: integer
                 type: object
               conditions:
-                description: 'conditions tell the state in detail: Ready, Applied,
-                  AgentsReady, GuardReady, Paused.'
+                description: 'conditions tell the state in detail: Ready, Stalled,
+                  Applied, AgentsReady, GuardReady, Paused.'
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -994,16 +1063,18 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               observedGeneration:
-                description: observedGeneration is the spec's generation that the
-                  status speaks of.
+                description: |-
+                  observedGeneration is the spec's generation that the status speaks of; -1 until
+                  the controller has looked at it.
                 format: int64
-                minimum: 1
+                minimum: -1
                 type: integer
               readyGeneration:
                 description: |-
                   readyGeneration is the latest of the spec's generations with which everything was
-                  Ready at some time. The AetherAddon's rollout is done with this Cluster then: a node
-                  that breaks later is no reason to keep the change from others.
+                  Ready at some time, or after ten minutes everything but single nodes. The AetherAddon's
+                  rollout is done with this Cluster then: a node that breaks later, or was broken before,
+                  is no reason to keep the change from others.
                 format: int64
                 minimum: 1
                 type: integer
@@ -1029,6 +1100,7 @@ metadata:
   labels:
     cluster.x-k8s.io/v1beta2: v1alpha1
     clusterctl.cluster.x-k8s.io: ""
+    clusterctl.cluster.x-k8s.io/move-hierarchy: ""
   name: scheduledmachines.5spot.finos.org
 spec:
   group: 5spot.finos.org
@@ -1065,6 +1137,9 @@ spec:
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - jsonPath: .status.conditions[?(@.type=="ScheduleActive")].reason
+      name: Because
+      type: string
     - jsonPath: .status.conditions[?(@.type=="Ready")].status
       name: Ready
       priority: 1
@@ -1191,38 +1266,12 @@ spec:
                         description: annotations to put on the object.
                         maxProperties: 64
                         type: object
-                        x-kubernetes-validations:
-                        - message: 'keys that begin with kubernetes.io/, k8s.io/,
-                            cluster.x-k8s.io/ or 5spot.finos.org/ are reserved: use
-                            a key without a prefix, or with a domain of your own,
-                            such as example.com/team'
-                          messageExpression: 'self.filter(k, k.startsWith(''kubernetes.io/'')
-                            || k.startsWith(''k8s.io/'') || k.startsWith(''cluster.x-k8s.io/'')
-                            || k.startsWith(''5spot.finos.org/''))[0] + '': keys that
-                            begin with kubernetes.io/, k8s.io/, cluster.x-k8s.io/
-                            or 5spot.finos.org/ are reserved: use a key without a
-                            prefix, or with a domain of your own, such as example.com/team'''
-                          rule: self.all(k, !(k.startsWith('kubernetes.io/') || k.startsWith('k8s.io/')
-                            || k.startsWith('cluster.x-k8s.io/') || k.startsWith('5spot.finos.org/')))
                       labels:
                         additionalProperties:
                           type: string
                         description: labels to put on the object.
                         maxProperties: 64
                         type: object
-                        x-kubernetes-validations:
-                        - message: 'keys that begin with kubernetes.io/, k8s.io/,
-                            cluster.x-k8s.io/ or 5spot.finos.org/ are reserved: use
-                            a key without a prefix, or with a domain of your own,
-                            such as example.com/team'
-                          messageExpression: 'self.filter(k, k.startsWith(''kubernetes.io/'')
-                            || k.startsWith(''k8s.io/'') || k.startsWith(''cluster.x-k8s.io/'')
-                            || k.startsWith(''5spot.finos.org/''))[0] + '': keys that
-                            begin with kubernetes.io/, k8s.io/, cluster.x-k8s.io/
-                            or 5spot.finos.org/ are reserved: use a key without a
-                            prefix, or with a domain of your own, such as example.com/team'''
-                          rule: self.all(k, !(k.startsWith('kubernetes.io/') || k.startsWith('k8s.io/')
-                            || k.startsWith('cluster.x-k8s.io/') || k.startsWith('5spot.finos.org/')))
                     type: object
                   spec:
                     description: spec of the object, as its provider defines it.
@@ -1356,38 +1405,12 @@ spec:
                         description: annotations to put on the object.
                         maxProperties: 64
                         type: object
-                        x-kubernetes-validations:
-                        - message: 'keys that begin with kubernetes.io/, k8s.io/,
-                            cluster.x-k8s.io/ or 5spot.finos.org/ are reserved: use
-                            a key without a prefix, or with a domain of your own,
-                            such as example.com/team'
-                          messageExpression: 'self.filter(k, k.startsWith(''kubernetes.io/'')
-                            || k.startsWith(''k8s.io/'') || k.startsWith(''cluster.x-k8s.io/'')
-                            || k.startsWith(''5spot.finos.org/''))[0] + '': keys that
-                            begin with kubernetes.io/, k8s.io/, cluster.x-k8s.io/
-                            or 5spot.finos.org/ are reserved: use a key without a
-                            prefix, or with a domain of your own, such as example.com/team'''
-                          rule: self.all(k, !(k.startsWith('kubernetes.io/') || k.startsWith('k8s.io/')
-                            || k.startsWith('cluster.x-k8s.io/') || k.startsWith('5spot.finos.org/')))
                       labels:
                         additionalProperties:
                           type: string
                         description: labels to put on the object.
                         maxProperties: 64
                         type: object
-                        x-kubernetes-validations:
-                        - message: 'keys that begin with kubernetes.io/, k8s.io/,
-                            cluster.x-k8s.io/ or 5spot.finos.org/ are reserved: use
-                            a key without a prefix, or with a domain of your own,
-                            such as example.com/team'
-                          messageExpression: 'self.filter(k, k.startsWith(''kubernetes.io/'')
-                            || k.startsWith(''k8s.io/'') || k.startsWith(''cluster.x-k8s.io/'')
-                            || k.startsWith(''5spot.finos.org/''))[0] + '': keys that
-                            begin with kubernetes.io/, k8s.io/, cluster.x-k8s.io/
-                            or 5spot.finos.org/ are reserved: use a key without a
-                            prefix, or with a domain of your own, such as example.com/team'''
-                          rule: self.all(k, !(k.startsWith('kubernetes.io/') || k.startsWith('k8s.io/')
-                            || k.startsWith('cluster.x-k8s.io/') || k.startsWith('5spot.finos.org/')))
                     type: object
                   spec:
                     description: spec of the object, as its provider defines it.
@@ -1410,8 +1433,9 @@ spec:
                   it away until it is false again.
                 type: boolean
               machineTemplate:
-                description: machineTemplate holds labels and annotations for the
-                  Machine.
+                description: |-
+                  machineTemplate holds labels and annotations for the Machine. The two objects that
+                  are made with it have the labels, too.
                 nullable: true
                 properties:
                   annotations:
@@ -1421,18 +1445,6 @@ spec:
                     maxProperties: 64
                     nullable: true
                     type: object
-                    x-kubernetes-validations:
-                    - message: 'keys that begin with kubernetes.io/, k8s.io/, cluster.x-k8s.io/
-                        or 5spot.finos.org/ are reserved: use a key without a prefix,
-                        or with a domain of your own, such as example.com/team'
-                      messageExpression: 'self.filter(k, k.startsWith(''kubernetes.io/'')
-                        || k.startsWith(''k8s.io/'') || k.startsWith(''cluster.x-k8s.io/'')
-                        || k.startsWith(''5spot.finos.org/''))[0] + '': keys that
-                        begin with kubernetes.io/, k8s.io/, cluster.x-k8s.io/ or 5spot.finos.org/
-                        are reserved: use a key without a prefix, or with a domain
-                        of your own, such as example.com/team'''
-                      rule: self.all(k, !(k.startsWith('kubernetes.io/') || k.startsWith('k8s.io/')
-                        || k.startsWith('cluster.x-k8s.io/') || k.startsWith('5spot.finos.org/')))
                   labels:
                     additionalProperties:
                       type: string
@@ -1440,18 +1452,6 @@ spec:
                     maxProperties: 64
                     nullable: true
                     type: object
-                    x-kubernetes-validations:
-                    - message: 'keys that begin with kubernetes.io/, k8s.io/, cluster.x-k8s.io/
-                        or 5spot.finos.org/ are reserved: use a key without a prefix,
-                        or with a domain of your own, such as example.com/team'
-                      messageExpression: 'self.filter(k, k.startsWith(''kubernetes.io/'')
-                        || k.startsWith(''k8s.io/'') || k.startsWith(''cluster.x-k8s.io/'')
-                        || k.startsWith(''5spot.finos.org/''))[0] + '': keys that
-                        begin with kubernetes.io/, k8s.io/, cluster.x-k8s.io/ or 5spot.finos.org/
-                        are reserved: use a key without a prefix, or with a domain
-                        of your own, such as example.com/team'''
-                      rule: self.all(k, !(k.startsWith('kubernetes.io/') || k.startsWith('k8s.io/')
-                        || k.startsWith('cluster.x-k8s.io/') || k.startsWith('5spot.finos.org/')))
                 type: object
               nodeDrainTimeout:
                 default: 5m
@@ -1475,7 +1475,9 @@ spec:
                   description: NodeTaint is a taint, identified by key and effect.
                   properties:
                     effect:
-                      description: effect is NoSchedule, PreferNoSchedule or NoExecute.
+                      description: |-
+                        effect is NoSchedule, PreferNoSchedule or NoExecute, which also evicts every Pod
+                        on the Node that does not tolerate the taint, those of DaemonSets included.
                       enum:
                       - NoSchedule
                       - PreferNoSchedule
@@ -1507,10 +1509,13 @@ spec:
                     rule: '!has(self.key) || self.key.matches(r''^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'')
                       && self.key.indexOf(''/'') <= 253'
                   - fieldPath: .key
-                    message: 'this prefix is reserved (5spot.finos.org, kubernetes.io
+                    messageExpression: 'self.key.startsWith("node-role.kubernetes.io/")
+                      ? "a Node''s role is a label: write it in spec.machineTemplate.labels,
+                      or for a pool in metadata.labels, and give the taint a key of
+                      your own" : "this prefix is reserved (5spot.finos.org, kubernetes.io
                       and k8s.io with their subdomains, aether.io, node.cluster.x-k8s.io):
                       use a key without a prefix, or with a domain of your own, such
-                      as example.com/workload'
+                      as example.com/workload"'
                     rule: '!has(self.key) || !self.key.matches(r''^(5spot\.finos\.org|aether\.io|node\.cluster\.x-k8s\.io|([^/]*\.)?(kubernetes\.io|k8s\.io))/'')'
                   - fieldPath: .value
                     message: 'write a label value, such as batch, or leave it out:
@@ -1528,6 +1533,19 @@ spec:
                     keep one of the entries, or use another effect'
                   rule: self.all(t, !has(t.key) || !has(t.effect) || self.exists_one(u,
                     has(u.key) && has(u.effect) && u.key == t.key && u.effect == t.effect))
+              nodeVolumeDetachTimeout:
+                default: 30m
+                description: |-
+                  nodeVolumeDetachTimeout is how long Cluster API may wait, once it has drained the
+                  Node, until the volumes of its pods are detached, such as 30s, 5m or 1h30m; at most
+                  24h. It becomes the Machine's own; 0s does not wait.
+                maxLength: 32
+                type: string
+                x-kubernetes-validations:
+                - message: write hours, minutes and seconds, such as 30s, 5m or 1h30m;
+                    at most 24h
+                  rule: self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$')
+                    && self != '' && duration(self) <= duration('24h')
               priority:
                 default: 50
                 description: |-
@@ -1548,9 +1566,10 @@ spec:
                       maxLength: 128
                       type: string
                       x-kubernetes-validations:
-                      - message: write weekdays in lower case (mon, tue, wed, thu,
-                          fri, sat, sun), ranges such as mon-fri, or comma lists such
-                          as mon-wed,fri
+                      - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                          ? "this is a dash: type a hyphen, as in mon-fri" : "write
+                          weekdays in lower case (mon, tue, wed, thu, fri, sat, sun),
+                          ranges such as mon-fri, or comma lists such as mon-wed,fri"'
                         rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
                     maxItems: 50
                     nullable: true
@@ -1563,32 +1582,54 @@ spec:
                     type: boolean
                   exceptions:
                     description: |-
-                      exceptions force whole days on or off, in local time. Where two cover the
-                      same day the later in the list counts.
+                      exceptions force days, or spans of them, on or off, in local time. Where two cover
+                      the same time the later in the list counts.
                     items:
-                      description: Exception forces the days from … to (both inclusive)
-                        on or off.
+                      description: |-
+                        Exception forces the days from … to (both inclusive) on or off, or the one span that begins
+                        at start of the first and ends at end of the last.
                       properties:
                         active:
                           description: active is true to force the days on, false
                             to force them off.
                           type: boolean
+                        end:
+                          description: 'end is the minute after the last, on the last
+                            day, as HH:MM; left out: all of it.'
+                          maxLength: 32
+                          type: string
+                          x-kubernetes-validations:
+                          - message: write a time of day as HH:MM, from 00:00 to 23:59;
+                              leave end out for the end of the day
+                            rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
                         from:
                           description: from is the first day, as YYYY-MM-DD.
                           maxLength: 32
                           type: string
                           x-kubernetes-validations:
-                          - message: write a date of the calendar as YYYY-MM-DD, such
-                              as 2026-12-24
+                          - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                              ? "this is a dash: type a hyphen, as in 2026-12-24"
+                              : "write a date of the calendar as YYYY-MM-DD, such
+                              as 2026-12-24"'
                             rule: self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$')
                               || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')
+                        start:
+                          description: 'start is the first minute of the first day,
+                            as HH:MM; left out: all of it.'
+                          maxLength: 32
+                          type: string
+                          x-kubernetes-validations:
+                          - message: write a time of day as HH:MM, from 00:00 to 23:59
+                            rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
                         to:
                           description: to is the last day, as YYYY-MM-DD.
                           maxLength: 32
                           type: string
                           x-kubernetes-validations:
-                          - message: write a date of the calendar as YYYY-MM-DD, such
-                              as 2026-12-24
+                          - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                              ? "this is a dash: type a hyphen, as in 2026-12-24"
+                              : "write a date of the calendar as YYYY-MM-DD, such
+                              as 2026-12-24"'
                             rule: self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$')
                               || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')
                       required:
@@ -1597,12 +1638,54 @@ spec:
                       - to
                       type: object
                       x-kubernetes-validations:
+                      - fieldPath: .end
+                        message: 'the exception ends before it begins: leave end out
+                          for the end of the day, or write a later day in to'
+                        rule: '!has(self.end) || !has(self.from) || !has(self.to)
+                          || self.from != self.to || self.end > (has(self.start) ?
+                          self.start : ''00:00'')'
                       - fieldPath: .to
                         message: 'to is before from: write the same day or a later
                           one'
                         rule: '!has(self.from) || !has(self.to) || size(self.from)
                           != 10 || size(self.to) != 10 || self.from <= self.to'
                     maxItems: 200
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  exceptionsFrom:
+                    description: |-
+                      exceptionsFrom names SharedSchedules whose exceptions count here, too: those that are
+                      written there, not those that they take from others. The later in the list counts more,
+                      exceptions here more than any, and those of ref less.
+                    items:
+                      description: ScheduleReference names a SharedSchedule.
+                      properties:
+                        name:
+                          description: name of the SharedSchedule.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                          x-kubernetes-validations:
+                          - message: 'write the name of a SharedSchedule: lower case
+                              letters, digits, ''-'' or ''.'', beginning and ending
+                              with a letter or digit'
+                            rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                        namespace:
+                          description: |-
+                            namespace of the SharedSchedule, where that is another one. Whoever writes this has to be
+                            allowed to get it there.
+                          maxLength: 63
+                          minLength: 1
+                          type: string
+                          x-kubernetes-validations:
+                          - message: 'write the name of a namespace: lower case letters,
+                              digits or ''-'', beginning and ending with a letter
+                              or digit'
+                            rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                      required:
+                      - name
+                      type: object
+                    maxItems: 5
                     type: array
                     x-kubernetes-list-type: atomic
                   hoursOfDay:
@@ -1614,13 +1697,45 @@ spec:
                       maxLength: 128
                       type: string
                       x-kubernetes-validations:
-                      - message: write hours from 0 to 23, ranges such as 9-17 (both
-                          ends included), or comma lists such as 0-9,18-23
+                      - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                          ? "this is a dash: type a hyphen, as in 9-17" : "write hours
+                          from 0 to 23, ranges such as 9-17 (both ends included),
+                          or comma lists such as 0-9,18-23"'
                         rule: self.matches(r'^([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?(,([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)*$')
                     maxItems: 50
                     nullable: true
                     type: array
                     x-kubernetes-list-type: atomic
+                  ref:
+                    description: |-
+                      ref names a SharedSchedule that says when, in its own time zone, by which exceptions
+                      here are read as well. It excludes daysOfWeek, hoursOfDay and windows.
+                    properties:
+                      name:
+                        description: name of the SharedSchedule.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'write the name of a SharedSchedule: lower case
+                            letters, digits, ''-'' or ''.'', beginning and ending
+                            with a letter or digit'
+                          rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                      namespace:
+                        description: |-
+                          namespace of the SharedSchedule, where that is another one. Whoever writes this has to be
+                          allowed to get it there.
+                        maxLength: 63
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'write the name of a namespace: lower case letters,
+                            digits or ''-'', beginning and ending with a letter or
+                            digit'
+                          rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                    required:
+                    - name
+                    type: object
                   timezone:
                     default: UTC
                     description: timezone is an IANA name, such as Europe/Berlin.
@@ -1646,9 +1761,11 @@ spec:
                             maxLength: 128
                             type: string
                             x-kubernetes-validations:
-                            - message: write weekdays in lower case (mon, tue, wed,
-                                thu, fri, sat, sun), ranges such as mon-fri, or comma
-                                lists such as mon-wed,fri
+                            - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                                ? "this is a dash: type a hyphen, as in mon-fri" :
+                                "write weekdays in lower case (mon, tue, wed, thu,
+                                fri, sat, sun), ranges such as mon-fri, or comma lists
+                                such as mon-wed,fri"'
                               rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
                           maxItems: 7
                           minItems: 1
@@ -1699,20 +1816,50 @@ spec:
                     || size(self.daysOfWeek) == 0) && (!has(self.hoursOfDay) || size(self.hoursOfDay)
                     == 0))
                 - message: 'this schedule is never active: write daysOfWeek with hoursOfDay,
-                    or windows, or exceptions; or set enabled to false'
-                  rule: (has(self.enabled) && !self.enabled) || (has(self.daysOfWeek)
+                    or windows, or exceptions, or ref; or set enabled to false'
+                  rule: (has(self.enabled) && !self.enabled) || has(self.ref) || (has(self.daysOfWeek)
                     && size(self.daysOfWeek) > 0) || (has(self.hoursOfDay) && size(self.hoursOfDay)
                     > 0) || (has(self.windows) && size(self.windows) > 0) || (has(self.exceptions)
-                    && size(self.exceptions) > 0)
+                    && size(self.exceptions) > 0) || (has(self.exceptionsFrom) &&
+                    size(self.exceptionsFrom) > 0)
+                - fieldPath: .ref
+                  message: 'ref says when: take daysOfWeek, hoursOfDay and windows
+                    out, or ref'
+                  rule: '!has(self.ref) || ((!has(self.daysOfWeek) || size(self.daysOfWeek)
+                    == 0) && (!has(self.hoursOfDay) || size(self.hoursOfDay) == 0)
+                    && (!has(self.windows) || size(self.windows) == 0))'
+                - fieldPath: .timezone
+                  message: 'the SharedSchedule that ref names has the time zone: take
+                    this one out'
+                  rule: '!has(self.ref) || !has(self.timezone) || self.timezone ==
+                    ''UTC'''
+              shutdownWhenIdle:
+                description: |-
+                  shutdownWhenIdle, when true, lets the Machine go as soon as no Pod works on its Node
+                  any more, and after gracefulShutdownTimeout at the latest. From the end of the window
+                  on no new Pod comes: the Node has the taint 5spot.finos.org/closing:NoSchedule.
+                type: boolean
+              startEarly:
+                description: |-
+                  startEarly is how long before its window opens the Machine is made, to be Ready when it does:
+                  a time such as 10m, at most 24h, or auto for as long as the last starts took, at most an hour.
+                maxLength: 32
+                type: string
+                x-kubernetes-validations:
+                - message: write auto, or hours, minutes and seconds, such as 10m;
+                    at most 24h
+                  rule: self == 'auto' || self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$')
+                    && self != '' && duration(self) <= duration('24h')
               version:
                 description: |-
-                  version is the Kubernetes version of the Machine, such as v1.36.3. A change
-                  takes effect with the next Machine.
+                  version is the Kubernetes version of the Machine, such as v1.36.4. A change
+                  takes effect with the next Machine. A KubeadmConfig needs one: where it is left
+                  out, that of the Cluster's control plane.
                 maxLength: 256
                 minLength: 1
                 type: string
                 x-kubernetes-validations:
-                - message: write a Kubernetes version, such as v1.36.3
+                - message: write a Kubernetes version, such as v1.36.4
                   rule: self.matches(r'^v?(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)(-[0-9A-Za-z-]+(\.[0-9A-Za-z-]+)*)?(\+[0-9A-Za-z-]+(\.[0-9A-Za-z-]+)*)?$')
             required:
             - clusterName
@@ -1726,6 +1873,8 @@ spec:
               message: set exactly one of infrastructureSpec and infrastructureRef
               rule: has(self.infrastructureSpec) != has(self.infrastructureRef)
           status:
+            default:
+              observedGeneration: -1
             description: status is what the controllers saw and did.
             properties:
               appliedNodeTaints:
@@ -1736,7 +1885,9 @@ spec:
                   description: NodeTaint is a taint, identified by key and effect.
                   properties:
                     effect:
-                      description: effect is NoSchedule, PreferNoSchedule or NoExecute.
+                      description: |-
+                        effect is NoSchedule, PreferNoSchedule or NoExecute, which also evicts every Pod
+                        on the Node that does not tolerate the taint, those of DaemonSets included.
                       enum:
                       - NoSchedule
                       - PreferNoSchedule
@@ -1790,10 +1941,31 @@ spec:
                 - kind
                 - name
                 type: object
+              clusterRef:
+                description: |-
+                  clusterRef names the Cluster once that was found. When it is gone, the ScheduledMachine
+                  is deleted.
+                properties:
+                  name:
+                    description: name of the Cluster.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  scheduledMachineUID:
+                    description: |-
+                      scheduledMachineUID is the uid of the ScheduledMachine that found the Cluster. A copy of it,
+                      as out of a backup, has another uid: it waits for its Cluster instead.
+                    maxLength: 64
+                    minLength: 1
+                    type: string
+                required:
+                - name
+                - scheduledMachineUID
+                type: object
               conditions:
                 description: |-
-                  conditions tell the state in detail: Ready, ScheduleActive, ScheduleValid,
-                  MachineReady, NodeTainted, TaintOwnershipConflict, Paused.
+                  conditions tell the state in detail: Ready, Stalled, ScheduleActive, ScheduleValid,
+                  ObjectsValid, MachineReady, NodeTainted, TaintOwnershipConflict, Paused.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -1890,6 +2062,29 @@ spec:
                 description: lastScheduledTime is when the last Machine was created.
                 format: date-time
                 type: string
+              lastStarts:
+                description: |-
+                  lastStarts are the last five starts of a Machine, the latest at the end. They are kept while
+                  startEarly is auto.
+                items:
+                  description: MachineStart is how long a Machine took to start.
+                  properties:
+                    created:
+                      description: created is when the Machine was created.
+                      format: date-time
+                      type: string
+                    ready:
+                      description: ready is when it was Ready, and its Node had its
+                        taints.
+                      format: date-time
+                      type: string
+                  required:
+                  - created
+                  - ready
+                  type: object
+                maxItems: 5
+                type: array
+                x-kubernetes-list-type: atomic
               machineRef:
                 description: machineRef names the Machine, while it exists.
                 properties:
@@ -1960,11 +2155,37 @@ spec:
                 - kind
                 - name
                 type: object
+              nodeWork:
+                description: |-
+                  nodeWork says what works on the Node of a Machine that goes once that is idle. It is
+                  absent as long as that is not known.
+                properties:
+                  example:
+                    description: example is one of them, as namespace/name.
+                    maxLength: 317
+                    type: string
+                  pods:
+                    description: pods is how many work there; with none the Machine
+                      goes.
+                    format: int32
+                    minimum: 0
+                    type: integer
+                  shutdownSince:
+                    description: |-
+                      shutdownSince is when the shutdown began in which the Node was looked at. Of a later
+                      one it says nothing.
+                    format: date-time
+                    type: string
+                required:
+                - pods
+                - shutdownSince
+                type: object
               observedGeneration:
-                description: observedGeneration is the spec's generation that the
-                  status speaks of.
+                description: |-
+                  observedGeneration is the spec's generation that the status speaks of; -1 until
+                  the controller has looked at it.
                 format: int64
-                minimum: 1
+                minimum: -1
                 type: integer
               phase:
                 description: phase sums the state up in a word.
@@ -1981,6 +2202,548 @@ spec:
                 description: providerID is the Machine's identifier at its provider.
                 maxLength: 512
                 type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    controller-gen.kubebuilder.io/version: v0.21.0
+  labels:
+    cluster.x-k8s.io/v1beta2: v1alpha1
+    clusterctl.cluster.x-k8s.io: ""
+    clusterctl.cluster.x-k8s.io/move: ""
+  name: scheduleoverrides.5spot.finos.org
+spec:
+  group: 5spot.finos.org
+  names:
+    categories:
+    - cluster-api
+    kind: ScheduleOverride
+    listKind: ScheduleOverrideList
+    plural: scheduleoverrides
+    singular: scheduleoverride
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.state
+      name: State
+      type: string
+    - jsonPath: .spec.until
+      name: Until
+      type: string
+    - jsonPath: .spec.by
+      name: By
+      type: string
+    - jsonPath: .spec.reason
+      name: Reason
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: |-
+          ScheduleOverride has a ScheduledMachine run, or not, until a given time, whatever its schedule
+          says, or all that refer to a SharedSchedule and have none of their own. It is named after that
+          one, such as batch.scheduledmachine or office-hours.sharedschedule, so that there is one at most.
+          kubectl 5spot writes it, by its commands start and stop.
+        properties:
+          apiVersion:
+            description: |-
+              APIVersion defines the versioned schema of this representation of an object.
+              Servers should convert recognized schemas to the latest internal value, and
+              may reject unrecognized values.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            type: string
+          kind:
+            description: |-
+              Kind is a string value representing the REST resource this object represents.
+              Servers may infer this from the endpoint the client submits requests to.
+              Cannot be updated.
+              In CamelCase.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: spec is what is to be, and until when.
+            properties:
+              by:
+                description: 'by is the user who says so: whoever writes it, or somebody
+                  whom he may impersonate.'
+                maxLength: 1024
+                type: string
+              reason:
+                description: reason is for people.
+                maxLength: 256
+                type: string
+              state:
+                description: state is Started to have the Machine exist, or Stopped
+                  to have none.
+                enum:
+                - Started
+                - Stopped
+                type: string
+              until:
+                description: until is when the schedule decides again. An override
+                  that has ended is deleted.
+                format: date-time
+                type: string
+            required:
+            - state
+            type: object
+            x-kubernetes-validations:
+            - fieldPath: .until
+              message: 'say until when, such as 2026-12-21T21:00:00Z: an override
+                ends by itself'
+              rule: has(self.until)
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    controller-gen.kubebuilder.io/version: v0.21.0
+  labels:
+    cluster.x-k8s.io/v1beta2: v1alpha1
+    clusterctl.cluster.x-k8s.io: ""
+    clusterctl.cluster.x-k8s.io/move: ""
+  name: sharedschedules.5spot.finos.org
+spec:
+  group: 5spot.finos.org
+  names:
+    categories:
+    - cluster-api
+    kind: SharedSchedule
+    listKind: SharedScheduleList
+    plural: sharedschedules
+    singular: sharedschedule
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .status.active
+      name: Active
+      type: boolean
+    - jsonPath: .status.nextTransitionTime
+      name: Next Change
+      type: string
+    - jsonPath: .spec.timezone
+      name: Time Zone
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Why
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: |-
+          SharedSchedule is a schedule for many ScheduledMachines: schedule.ref takes it whole, and
+          schedule.exceptionsFrom its exceptions alone, such as holidays.
+        properties:
+          apiVersion:
+            description: |-
+              APIVersion defines the versioned schema of this representation of an object.
+              Servers should convert recognized schemas to the latest internal value, and
+              may reject unrecognized values.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            type: string
+          kind:
+            description: |-
+              Kind is a string value representing the REST resource this object represents.
+              Servers may infer this from the endpoint the client submits requests to.
+              Cannot be updated.
+              In CamelCase.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: spec is a schedule as ScheduledMachines have it, without
+              ref.
+            properties:
+              daysOfWeek:
+                description: |-
+                  daysOfWeek are weekdays (mon … sun), ranges (mon-fri, also over the weekend:
+                  fri-mon) and comma lists (mon-wed,fri).
+                items:
+                  maxLength: 128
+                  type: string
+                  x-kubernetes-validations:
+                  - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                      ? "this is a dash: type a hyphen, as in mon-fri" : "write weekdays
+                      in lower case (mon, tue, wed, thu, fri, sat, sun), ranges such
+                      as mon-fri, or comma lists such as mon-wed,fri"'
+                    rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
+                maxItems: 50
+                nullable: true
+                type: array
+                x-kubernetes-list-type: atomic
+              enabled:
+                default: true
+                description: enabled, when false, leaves what runs as it is and starts
+                  nothing new.
+                type: boolean
+              exceptions:
+                description: |-
+                  exceptions force days, or spans of them, on or off, in local time. Where two cover
+                  the same time the later in the list counts.
+                items:
+                  description: |-
+                    Exception forces the days from … to (both inclusive) on or off, or the one span that begins
+                    at start of the first and ends at end of the last.
+                  properties:
+                    active:
+                      description: active is true to force the days on, false to force
+                        them off.
+                      type: boolean
+                    end:
+                      description: 'end is the minute after the last, on the last
+                        day, as HH:MM; left out: all of it.'
+                      maxLength: 32
+                      type: string
+                      x-kubernetes-validations:
+                      - message: write a time of day as HH:MM, from 00:00 to 23:59;
+                          leave end out for the end of the day
+                        rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
+                    from:
+                      description: from is the first day, as YYYY-MM-DD.
+                      maxLength: 32
+                      type: string
+                      x-kubernetes-validations:
+                      - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                          ? "this is a dash: type a hyphen, as in 2026-12-24" : "write
+                          a date of the calendar as YYYY-MM-DD, such as 2026-12-24"'
+                        rule: self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$')
+                          || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')
+                    start:
+                      description: 'start is the first minute of the first day, as
+                        HH:MM; left out: all of it.'
+                      maxLength: 32
+                      type: string
+                      x-kubernetes-validations:
+                      - message: write a time of day as HH:MM, from 00:00 to 23:59
+                        rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
+                    to:
+                      description: to is the last day, as YYYY-MM-DD.
+                      maxLength: 32
+                      type: string
+                      x-kubernetes-validations:
+                      - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                          ? "this is a dash: type a hyphen, as in 2026-12-24" : "write
+                          a date of the calendar as YYYY-MM-DD, such as 2026-12-24"'
+                        rule: self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$')
+                          || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')
+                  required:
+                  - active
+                  - from
+                  - to
+                  type: object
+                  x-kubernetes-validations:
+                  - fieldPath: .end
+                    message: 'the exception ends before it begins: leave end out for
+                      the end of the day, or write a later day in to'
+                    rule: '!has(self.end) || !has(self.from) || !has(self.to) || self.from
+                      != self.to || self.end > (has(self.start) ? self.start : ''00:00'')'
+                  - fieldPath: .to
+                    message: 'to is before from: write the same day or a later one'
+                    rule: '!has(self.from) || !has(self.to) || size(self.from) !=
+                      10 || size(self.to) != 10 || self.from <= self.to'
+                maxItems: 200
+                type: array
+                x-kubernetes-list-type: atomic
+              exceptionsFrom:
+                description: |-
+                  exceptionsFrom names SharedSchedules whose exceptions count here, too: those that are
+                  written there, not those that they take from others. The later in the list counts more,
+                  exceptions here more than any, and those of ref less.
+                items:
+                  description: ScheduleReference names a SharedSchedule.
+                  properties:
+                    name:
+                      description: name of the SharedSchedule.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                      x-kubernetes-validations:
+                      - message: 'write the name of a SharedSchedule: lower case letters,
+                          digits, ''-'' or ''.'', beginning and ending with a letter
+                          or digit'
+                        rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                    namespace:
+                      description: |-
+                        namespace of the SharedSchedule, where that is another one. Whoever writes this has to be
+                        allowed to get it there.
+                      maxLength: 63
+                      minLength: 1
+                      type: string
+                      x-kubernetes-validations:
+                      - message: 'write the name of a namespace: lower case letters,
+                          digits or ''-'', beginning and ending with a letter or digit'
+                        rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                  required:
+                  - name
+                  type: object
+                maxItems: 5
+                type: array
+                x-kubernetes-list-type: atomic
+              hoursOfDay:
+                description: |-
+                  hoursOfDay are hours (0 … 23), ranges inclusive at both ends (9-17 is 09:00
+                  to 18:00, 22-6 passes midnight) and comma lists. An instant is in the
+                  schedule when its weekday is among the days and its hour among the hours.
+                items:
+                  maxLength: 128
+                  type: string
+                  x-kubernetes-validations:
+                  - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                      ? "this is a dash: type a hyphen, as in 9-17" : "write hours
+                      from 0 to 23, ranges such as 9-17 (both ends included), or comma
+                      lists such as 0-9,18-23"'
+                    rule: self.matches(r'^([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?(,([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)*$')
+                maxItems: 50
+                nullable: true
+                type: array
+                x-kubernetes-list-type: atomic
+              ref:
+                description: |-
+                  ref names a SharedSchedule that says when, in its own time zone, by which exceptions
+                  here are read as well. It excludes daysOfWeek, hoursOfDay and windows.
+                properties:
+                  name:
+                    description: name of the SharedSchedule.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'write the name of a SharedSchedule: lower case letters,
+                        digits, ''-'' or ''.'', beginning and ending with a letter
+                        or digit'
+                      rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                  namespace:
+                    description: |-
+                      namespace of the SharedSchedule, where that is another one. Whoever writes this has to be
+                      allowed to get it there.
+                    maxLength: 63
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'write the name of a namespace: lower case letters,
+                        digits or ''-'', beginning and ending with a letter or digit'
+                      rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                required:
+                - name
+                type: object
+              timezone:
+                default: UTC
+                description: timezone is an IANA name, such as Europe/Berlin.
+                maxLength: 64
+                type: string
+                x-kubernetes-validations:
+                - message: write an IANA time zone, such as UTC or Europe/Berlin
+                  rule: self.matches(r'^[A-Za-z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$')
+                - message: 'this name means another zone on another host: write an
+                    IANA time zone, such as UTC or Europe/Berlin'
+                  rule: '!self.matches(r''^(Local|localtime|posixrules|(posix|right)/.*)$'')'
+              windows:
+                description: windows are spans to the minute. They exclude daysOfWeek
+                  and hoursOfDay.
+                items:
+                  description: Window is a span of wall-clock time on each of its
+                    days.
+                  properties:
+                    days:
+                      description: days on which the window starts, written as in
+                        daysOfWeek.
+                      items:
+                        maxLength: 128
+                        type: string
+                        x-kubernetes-validations:
+                        - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                            ? "this is a dash: type a hyphen, as in mon-fri" : "write
+                            weekdays in lower case (mon, tue, wed, thu, fri, sat,
+                            sun), ranges such as mon-fri, or comma lists such as mon-wed,fri"'
+                          rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
+                      maxItems: 7
+                      minItems: 1
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    end:
+                      description: |-
+                        end is the minute after the last, as HH:MM. Where it is not later than start
+                        the window runs past midnight and belongs to the day it starts on.
+                      maxLength: 32
+                      type: string
+                      x-kubernetes-validations:
+                      - message: write a time of day as HH:MM, from 00:00 to 23:59;
+                          midnight is 00:00
+                        rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
+                    start:
+                      description: start is the first minute, as HH:MM.
+                      maxLength: 32
+                      type: string
+                      x-kubernetes-validations:
+                      - message: write a time of day as HH:MM, from 00:00 to 23:59;
+                          midnight is 00:00
+                        rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
+                  required:
+                  - days
+                  - end
+                  - start
+                  type: object
+                maxItems: 50
+                type: array
+                x-kubernetes-list-type: atomic
+            type: object
+            x-kubernetes-validations:
+            - fieldPath: .ref
+              message: 'a SharedSchedule says itself when: write daysOfWeek with hoursOfDay,
+                or windows; exceptionsFrom takes exceptions of others'
+              rule: '!has(self.ref)'
+            - fieldPath: .hoursOfDay
+              message: 'daysOfWeek is set, so hoursOfDay must be too: write 0-23 for
+                the whole day'
+              rule: '!(has(self.daysOfWeek) && size(self.daysOfWeek) > 0) || (has(self.hoursOfDay)
+                && size(self.hoursOfDay) > 0)'
+            - fieldPath: .daysOfWeek
+              message: 'hoursOfDay is set, so daysOfWeek must be too: write mon-sun
+                for every day'
+              rule: '!(has(self.hoursOfDay) && size(self.hoursOfDay) > 0) || (has(self.daysOfWeek)
+                && size(self.daysOfWeek) > 0)'
+            - fieldPath: .windows
+              message: write either windows or daysOfWeek with hoursOfDay, not both
+              rule: (!has(self.windows) || size(self.windows) == 0) || ((!has(self.daysOfWeek)
+                || size(self.daysOfWeek) == 0) && (!has(self.hoursOfDay) || size(self.hoursOfDay)
+                == 0))
+            - message: 'this schedule is never active: write daysOfWeek with hoursOfDay,
+                or windows, or exceptions, or ref; or set enabled to false'
+              rule: (has(self.enabled) && !self.enabled) || has(self.ref) || (has(self.daysOfWeek)
+                && size(self.daysOfWeek) > 0) || (has(self.hoursOfDay) && size(self.hoursOfDay)
+                > 0) || (has(self.windows) && size(self.windows) > 0) || (has(self.exceptions)
+                && size(self.exceptions) > 0) || (has(self.exceptionsFrom) && size(self.exceptionsFrom)
+                > 0)
+            - fieldPath: .ref
+              message: 'ref says when: take daysOfWeek, hoursOfDay and windows out,
+                or ref'
+              rule: '!has(self.ref) || ((!has(self.daysOfWeek) || size(self.daysOfWeek)
+                == 0) && (!has(self.hoursOfDay) || size(self.hoursOfDay) == 0) &&
+                (!has(self.windows) || size(self.windows) == 0))'
+            - fieldPath: .timezone
+              message: 'the SharedSchedule that ref names has the time zone: take
+                this one out'
+              rule: '!has(self.ref) || !has(self.timezone) || self.timezone == ''UTC'''
+          status:
+            default:
+              observedGeneration: -1
+            description: status tells others what the schedule says.
+            properties:
+              active:
+                description: |-
+                  active says whether the schedule is on now. It is absent where the schedule does not say so, as
+                  where it is not enabled, or invalid.
+                type: boolean
+              conditions:
+                description: |-
+                  conditions has Ready, which is False where the spec is invalid, or a SharedSchedule that it
+                  names is not there, and Stalled, where a person has to mend that.
+                items:
+                  description: Condition contains details for one aspect of the current
+                    state of this API Resource.
+                  properties:
+                    lastTransitionTime:
+                      description: |-
+                        lastTransitionTime is the last time the condition transitioned from one status to another.
+                        This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
+                      format: date-time
+                      type: string
+                    message:
+                      description: |-
+                        message is a human readable message indicating details about the transition.
+                        This may be an empty string.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: |-
+                        observedGeneration represents the .metadata.generation that the condition was set based upon.
+                        For instance, if .metadata.generation is currently 12, but the .status.conditions[x].observedGeneration is 9, the condition is out of date
+                        with respect to the current state of the instance.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: |-
+                        reason contains a programmatic identifier indicating the reason for the condition's last transition.
+                        Producers of specific condition types may define expected values and meanings for this field,
+                        and whether the values are considered a guaranteed API.
+                        The value should be a CamelCase string.
+                        This field may not be empty.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: status of the condition, one of True, False, Unknown.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: type of condition in CamelCase or in foo.example.com/CamelCase.
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                maxItems: 32
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              nextActivation:
+                description: nextActivation is the next instant at which the schedule
+                  turns on.
+                format: date-time
+                type: string
+              nextCleanup:
+                description: nextCleanup is the next instant at which the schedule
+                  turns off.
+                format: date-time
+                type: string
+              nextTransitionTime:
+                description: nextTransitionTime is the earlier of nextActivation and
+                  nextCleanup.
+                format: date-time
+                type: string
+              observedGeneration:
+                description: |-
+                  observedGeneration is the spec's generation that the status speaks of; -1 until
+                  the controller has looked at it.
+                format: int64
+                minimum: -1
+                type: integer
             type: object
         required:
         - spec

@@ -84,7 +84,6 @@ var _ = Describe("clusterctl", Ordered, func() {
 	})
 
 	It("has a provider that does the main job", func() {
-		Expect(source.Client.Create(ctx, releasedRights())).To(Succeed())
 		startHosts(source)
 		addCluster()
 		declared := map[string]string{machine: taint, leaving: leavingTaint}

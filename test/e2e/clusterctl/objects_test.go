@@ -26,7 +26,6 @@ import (
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
@@ -90,15 +89,6 @@ func addCluster() {
 		Namespace: environment.Namespace, Name: cluster, Kubeconfig: kubeconfig,
 	}, topology)
 	Expect(err).NotTo(HaveOccurred())
-}
-
-// releasedRights is what the last release lacks where the admission plugin
-// OwnerReferencesPermissionEnforcement is on, as it is here, and has to be granted.
-func releasedRights() *rbacv1.ClusterRole {
-	return &rbacv1.ClusterRole{
-		ObjectMeta: metav1.ObjectMeta{Name: "released", Labels: map[string]string{"5spot.finos.org/aggregate-to-manager": "true"}},
-		Rules:      []rbacv1.PolicyRule{{APIGroups: []string{v1alpha1.GroupVersion.Group}, Resources: []string{"scheduledmachines"}, Verbs: []string{"delete"}}},
-	}
 }
 
 // onRealNode has a kubelet behind a ScheduledMachine's Node, which Aether has to open.
@@ -244,9 +234,6 @@ func owners(of []unstructured.Unstructured) map[string][]string {
 	})
 	all := map[string][]string{}
 	for _, o := range of {
-		if o.GetKind() == "ScheduledMachine" {
-			continue // The last release has the Cluster as its owner, and this tree none.
-		}
 		id := o.GetKind() + "/" + o.GetName()
 		for _, owner := range o.GetOwnerReferences() {
 			name := uids[owner.UID] // Empty where the owner is not there.

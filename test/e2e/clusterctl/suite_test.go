@@ -61,7 +61,7 @@ import (
 // what README.md installs.
 const (
 	first  = released.Version
-	second = "v0.1.1"
+	second = "v0.1.2"
 )
 
 var (
@@ -237,8 +237,8 @@ func try(on *management.Cluster, program string, args ...string) (string, error)
 	path := filepath.Dir(bin.Path(binaries.Clusterctl)) + string(os.PathListSeparator) + os.Getenv("PATH")
 	cmd := exec.CommandContext(ctx, "env", append([]string{"PATH=" + path, program}, args...)...)
 	cmd.Env = append(os.Environ(), "KUBECONFIG="+kubeconfig(on), "XDG_CONFIG_HOME="+work.Path("config"), "CLUSTER_TOPOLOGY=true")
-	if on == source { // Where the last release runs, which has them off.
-		cmd.Env = append(cmd.Env, "CAAP5SPOT_FEATURE_GATES=TopologyTaints=true,ScheduledPools=true")
+	if on == source { // The other management cluster runs with the default feature gates.
+		cmd.Env = append(cmd.Env, "CAAP5SPOT_FEATURE_GATES=ScheduledPools=true")
 	}
 	var stdout, stderr bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &stdout, &stderr

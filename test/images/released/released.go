@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package released has the last release ready, for tests that upgrade from it. It is made of
-// the sources in this repository's history, as its users have it.
+// Package released builds earlier releases from this repository's Git history, for upgrade and
+// rollback tests.
 package released
 
 import (
@@ -40,13 +40,15 @@ import (
 )
 
 const (
-	// Commit is what was released last.
-	Commit = "20a59b764f26f7cb750f274993b2a4441843e4ad"
-	// Version is what that is called.
-	Version = "v0.1.0"
+	// Commit is the commit of the latest release.
+	Commit = "38af5ea27a387d09f9e2f31019200d6b5fc703f2"
+	// Version is the version that tests give to the latest release.
+	Version = "v0.1.1"
+	// FirstCommit is the commit of the first release. The manager migrates the Machines that it created.
+	FirstCommit = "20a59b764f26f7cb750f274993b2a4441843e4ad"
 )
 
-// Unpack writes the sources of the release into a folder, which it makes.
+// Unpack creates dir and writes the sources of the latest release into it.
 func Unpack(ctx context.Context, dir string) error {
 	root, err := binaries.Repository()
 	if err != nil {
@@ -57,7 +59,7 @@ func Unpack(ctx context.Context, dir string) error {
 
 func unpack(ctx context.Context, repository, commit, dir string) error {
 	if err := run(ctx, "git", "-C", repository, "cat-file", "-e", commit+"^{commit}"); err != nil {
-		return fmt.Errorf("the last release, commit %.7s, is not in the history of this checkout; run `git fetch --unshallow`: %w", commit, err)
+		return fmt.Errorf("a release, commit %.7s, is not in the history of this checkout; run `git fetch --unshallow`: %w", commit, err)
 	}
 	archive := dir + ".tar"
 	defer func() { _ = os.Remove(archive) }()
@@ -69,7 +71,7 @@ func unpack(ctx context.Context, repository, commit, dir string) error {
 		err = run(ctx, "tar", "-C", dir, "-xf", archive)
 	}
 	if err != nil {
-		return fmt.Errorf("unpacking the last release: %w", err)
+		return fmt.Errorf("unpacking the release: %w", err)
 	}
 	return nil
 }
@@ -81,22 +83,22 @@ func run(ctx context.Context, program string, args ...string) error {
 	return nil
 }
 
-// Image is one of the release, in a file that `ctr images import` reads as well.
+// Image is a container image of the latest release, with the path of an archive for `ctr images import`.
 type Image struct {
 	images.Built
 	File string
 }
 
-// Images are those of the release, by their names. They never change, so they are built once,
-// from the sources in a folder, and kept in bin/.
+// Images returns the images of the latest release by name. They never change, so they are built
+// once from the directory sources and cached in bin/.
 func Images(ctx context.Context, out io.Writer, sources string) (map[string]Image, error) {
-	kept, err := folder("linux")
+	kept, err := cacheDir(Commit, "linux")
 	if err != nil {
 		return nil, err
 	}
 	all := map[string]Image{}
 	for _, spec := range image.Release() {
-		// Nodes keep images by the names of their files, beside those of other versions.
+		// Nodes store images by file name, so the name includes the version.
 		one := Image{File: filepath.Join(kept, spec.Name+"-"+Version+".tar")}
 		if one.Tag, err = name.NewTag(manifests.Registry + "/" + spec.Name + ":" + Version); err != nil {
 			return nil, fmt.Errorf("naming image %s: %w", spec.Name, err)
@@ -114,25 +116,27 @@ func Images(ctx context.Context, out io.Writer, sources string) (map[string]Imag
 	return all, nil
 }
 
-// Manager is that of the release, as a program of this machine. It is built once, as the images are.
-func Manager(ctx context.Context, out io.Writer) (path string, err error) {
-	kept, err := folder(runtime.GOOS)
+// Manager returns the path of the manager binary of a released commit. It is built once and cached in bin/.
+func Manager(ctx context.Context, out io.Writer, commit string) (path string, err error) {
+	root, err := binaries.Repository()
 	if err != nil {
 		return "", err
 	}
-	return binaries.EnsureEarlier(ctx, out, kept, Unpack)
+	kept, err := cacheDir(commit, runtime.GOOS)
+	if err != nil {
+		return "", err
+	}
+	return binaries.EnsureEarlier(ctx, out, kept, func(ctx context.Context, dir string) error { return unpack(ctx, root, commit, dir) })
 }
 
-// folder is where what is made of the release for an operating system is kept.
-func folder(system string) (string, error) {
+// cacheDir returns the directory for the build results of a commit and an operating system.
+func cacheDir(commit, system string) (string, error) {
 	root, err := binaries.Repository()
-	return filepath.Join(root, "bin", fmt.Sprintf("released-%.7s-%s-%s", Commit, system, runtime.GOARCH)), err
+	return filepath.Join(root, "bin", fmt.Sprintf("released-%.7s-%s-%s", commit, system, runtime.GOARCH)), err
 }
 
 func build(ctx context.Context, spec image.Spec, sources string, one Image) (v1.Image, error) {
-	from := image.Source{Dir: sources, Version: Version, Revision: Commit, Variables: []string{
-		"sigs.k8s.io/cluster-api/version.gitVersion", "github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests.Version",
-	}}
+	from := image.Source{Dir: sources, Version: Version, Revision: Commit}
 	built, err := image.Build(ctx, spec, from, v1.Platform{OS: "linux", Architecture: runtime.GOARCH})
 	if err != nil {
 		return nil, err

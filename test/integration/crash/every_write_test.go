@@ -40,12 +40,14 @@ import (
 // patience is for how long the last of so many ScheduledMachines may keep a busy machine.
 const patience = 3 * time.Minute
 
-// ofTheLastRelease is the manager that users have, behind the proxy.
-func ofTheLastRelease() *process.Process {
-	GinkgoHelper()
-	path, err := released.Manager(ctx, GinkgoWriter)
-	Expect(err).NotTo(HaveOccurred())
-	return lasting(env.StartProgram(ctx, path, toManagement.Config(), manyAtOnce()...))
+// releasedManager returns a function that starts the manager of a released commit behind the proxy.
+func releasedManager(commit string) program {
+	return func() *process.Process {
+		GinkgoHelper()
+		path, err := released.Manager(ctx, GinkgoWriter, commit)
+		Expect(err).NotTo(HaveOccurred())
+		return lasting(env.StartProgram(ctx, path, toManagement.Config(), manyAtOnce()...))
+	}
 }
 
 var _ = Describe("A manager killed between any two writes of a ScheduledMachine's life", expectations.Thorough, func() {
@@ -56,8 +58,9 @@ var _ = Describe("A manager killed between any two writes of a ScheduledMachine'
 
 var _ = DescribeTable("A manager killed between two writes is followed by one of another release: no Machine is replaced, none is left over",
 	expectations.Thorough, killAnywhere,
-	Entry("a newer one, as an upgrade brings", "upgrade", ofTheLastRelease, ofThisTree, expectRenewed),
-	Entry("the last one, as a rollback brings", "rollback", ofThisTree, ofTheLastRelease, expectUntouched),
+	Entry("upgrade from the first release", "migrate", releasedManager(released.FirstCommit), ofThisTree, expectRenewed),
+	Entry("upgrade from the latest release", "upgrade", releasedManager(released.Commit), ofThisTree, expectUntouched),
+	Entry("rollback to the latest release", "rollback", ofThisTree, releasedManager(released.Commit), expectUntouched),
 )
 
 // killAnywhere kills a manager after each write in each stage of a ScheduledMachine's life, and has

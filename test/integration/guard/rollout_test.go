@@ -107,13 +107,6 @@ var _ = Describe("Of ten Nodes with the last release", Ordered, expectations.Tho
 		sources := filepath.Join(GinkgoT().TempDir(), "released")
 		Expect(released.Unpack(ctx, sources)).To(Succeed())
 		install(ctx, filepath.Join(sources, "agent", "manifests", manifests.Base))
-		// That release brought no quota, where clusters ask for one.
-		expectations.Create(ctx, admin, &corev1.ResourceQuota{
-			ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: "administrators"},
-			Spec: corev1.ResourceQuotaSpec{ScopeSelector: &corev1.ScopeSelector{MatchExpressions: []corev1.ScopedResourceSelectorRequirement{{
-				ScopeName: corev1.ResourceQuotaScopePriorityClass, Operator: corev1.ScopeSelectorOpIn, Values: []string{"system-node-critical", "system-cluster-critical"},
-			}}}},
-		})
 		Eventually(rolledOut(ctx)).Should(Succeed())
 	})
 
