@@ -106,10 +106,10 @@ local-repository: ## Add a release to a clusterctl repository in bin/repository;
 ##@ Test
 
 # What needs no server.
-UNITS := . ./agent/... ./api/... ./cmd/... ./config/... ./controllers/... ./exp/... ./internal/... ./test/cluster/ ./test/environment/ ./test/images/... ./test/pages/ ./test/run/
+UNITS := . ./agent/... ./api/... ./cmd/... ./config/... ./controllers/... ./exp/... ./internal/... ./test/cluster/ ./test/environment/ ./test/images/... ./test/doctest/ ./test/run/
 # Suites on real API servers, whose specs labelled thorough are left to test-all. Those that take
 # longest come first.
-SUITES := $(addprefix ./test/integration/,nodetaints life installation crash agent guard kubectl topology extension aetheraddon taints admission norules)
+SUITES := $(addprefix ./test/integration/,nodetaints lifecycle installation crash agent guard kubectl topology extension aetheraddon taints admission noadmission)
 # What test-all runs besides: suites that show what only a clean machine, clusterctl, Prometheus
 # or a browser can, and the tests of what builds images and releases, and of the tools of tests.
 OTHERS := $(addprefix ./test/integration/,outage scale kubeadm templates metrics release install move gitops) ./test/infrastructure/... ./test/alerts ./test/calendar \

@@ -35,8 +35,8 @@ import (
 	"k8s.io/component-base/logs"
 	"sigs.k8s.io/yaml"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/pki"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/pages"
 )
 
 func managerFlags() *pflag.FlagSet {
@@ -49,7 +49,7 @@ func managerFlags() *pflag.FlagSet {
 func TestFlagsAreThoseOfTheReference(t *testing.T) {
 	fs := managerFlags()
 	fs.AddGoFlagSet(flag.CommandLine) // It has --kubeconfig.
-	NewWithT(t).Expect(pages.CheckFlags("manager", fs)).To(Succeed())
+	NewWithT(t).Expect(doctest.CheckFlags("manager", fs)).To(Succeed())
 }
 
 // A manager that does not know one of its arguments does not start, and one that listens elsewhere is

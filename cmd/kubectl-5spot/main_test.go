@@ -28,7 +28,7 @@ import (
 	. "github.com/onsi/gomega"
 	"github.com/spf13/cobra"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/pages"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 )
 
 // nowhere is a server that refuses every connection.
@@ -90,14 +90,14 @@ func TestFlagsAreThoseOfTheReference(t *testing.T) {
 	root.InitDefaultVersionFlag()
 	for _, cmd := range append([]*cobra.Command{root}, root.Commands()...) {
 		cmd.InitDefaultHelpFlag()
-		NewWithT(t).Expect(pages.CheckFlags(cmd.CommandPath(), cmd.LocalFlags())).To(Succeed())
+		NewWithT(t).Expect(doctest.CheckFlags(cmd.CommandPath(), cmd.LocalFlags())).To(Succeed())
 	}
 }
 
 // manifest writes the ScheduledMachine of the README to a file.
 func manifest(t *testing.T) string {
 	t.Helper()
-	readme, err := pages.Read("README.md")
+	readme, err := doctest.Read("README.md")
 	folder := t.TempDir()
 	if err == nil {
 		err = readme.Save(folder)
@@ -110,7 +110,7 @@ func manifest(t *testing.T) string {
 
 func TestTheDocumentedPreviewIsWhatThereIs(t *testing.T) {
 	g := NewWithT(t)
-	page, err := pages.Read("docs/kubectl.md")
+	page, err := doctest.Read("docs/kubectl.md")
 	g.Expect(err).NotTo(HaveOccurred())
 	shown := 0
 	for _, command := range page.Commands {

@@ -30,7 +30,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/image"
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/feature"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/pages"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 )
 
 // is separates a name from what it stands for, in a line of those kinds that are lists.
@@ -67,7 +67,7 @@ func lines(all map[string]string) string {
 // table lists the first columns of the tables of a page in docs/reference.
 func table(page string, columns int) func() (string, error) {
 	return func() (string, error) {
-		rows, err := pages.Rows(page, columns)
+		rows, err := doctest.Rows(page, columns)
 		return lines(rows), err
 	}
 }

@@ -27,7 +27,7 @@ import (
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/config"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/pages"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 )
 
 // now is when the documented command was run.
@@ -44,9 +44,9 @@ func public(t testing.TB) []byte {
 
 func TestTheDocumentedHolidaysAreWhatThereIs(t *testing.T) {
 	g := NewWithT(t)
-	page, err := pages.Read("docs/how-to/recipes.md")
+	page, err := doctest.Read("docs/how-to/recipes.md")
 	g.Expect(err).NotTo(HaveOccurred())
-	documented := slices.IndexFunc(page.Commands, func(command pages.Command) bool {
+	documented := slices.IndexFunc(page.Commands, func(command doctest.Command) bool {
 		return command.Line == "kubectl 5spot holidays public.ics --years 1 --without Halloween > holidays.yaml"
 	})
 	g.Expect(documented).To(BeNumerically(">=", 0))

@@ -25,10 +25,10 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/management"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/pages"
 )
 
 // elsewhere has a shell pass over the commands of README.md that have no place in a test:
@@ -57,7 +57,7 @@ func followReadme(on *management.Cluster) {
 	GinkgoHelper()
 	root, err := binaries.Repository()
 	Expect(err).NotTo(HaveOccurred())
-	readme, err := pages.Read("README.md")
+	readme, err := doctest.Read("README.md")
 	Expect(err).NotTo(HaveOccurred())
 	copied := work.Path("readme")
 	Expect(os.Mkdir(copied, 0o755)).To(Succeed())

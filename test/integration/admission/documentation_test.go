@@ -27,12 +27,12 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/capi"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/pages"
 )
 
 var _ = It("Examples and manifests in the documentation are accepted, but for the one that shows refusals", func(ctx context.Context) {
-	all, err := pages.All()
+	all, err := doctest.All()
 	Expect(err).NotTo(HaveOccurred())
 	Expect(capi.Install(ctx, cluster.Config())).To(Succeed())
 	tried := 0
@@ -61,17 +61,17 @@ var _ = It("Examples and manifests in the documentation are accepted, but for th
 })
 
 var _ = It("The documented Role is enough for the README's ScheduledMachine, and for one from templates", func(ctx context.Context) {
-	security, err := pages.Read("docs/security.md")
+	security, err := doctest.Read("docs/security.md")
 	Expect(err).NotTo(HaveOccurred())
 	role := &rbacv1.Role{}
 	Expect(yaml.UnmarshalStrict([]byte(security.Manifests["scheduler-role.yaml"]), role)).To(Succeed())
-	readme, err := pages.Read("README.md")
+	readme, err := doctest.Read("README.md")
 	Expect(err).NotTo(HaveOccurred())
 	inDocker := parse(readme.Manifests["batch-worker.yaml"])
 	Expect(unstructured.SetNestedField(inDocker.Object, "DevMachine", "spec", "infrastructureSpec", "kind")).To(Succeed())
 	team := user(ctx, "team", role.Rules...)
 	Expect(try(ctx, team, inDocker)).To(Succeed())
-	example, err := pages.Read("examples/scheduledmachine-tainted.yaml")
+	example, err := doctest.Read("examples/scheduledmachine-tainted.yaml")
 	Expect(err).NotTo(HaveOccurred())
 	Expect(try(ctx, team, parse(example.Manifests["scheduledmachine-tainted.yaml"]))).To(Succeed())
 })

@@ -38,11 +38,11 @@ import (
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/pages"
 )
 
 const cluster = "gitops"
@@ -100,7 +100,7 @@ func flux(flags ...string) tool {
 
 // argoCD knows the health of our kinds as the documentation says.
 func argoCD(_, after commit) (string, error) {
-	page, err := pages.Read("docs/how-to/gitops.md")
+	page, err := doctest.Read("docs/how-to/gitops.md")
 	Expect(err).NotTo(HaveOccurred())
 	folder := GinkgoT().TempDir()
 	Expect(page.Save(folder)).To(Succeed())

@@ -20,14 +20,14 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/pages"
 )
 
 var _ = It("The quick start does what it says", expectations.Thorough, func() {
 	_, err := env.Register(ctx, "workload-1", workload.Config())
 	Expect(err).NotTo(HaveOccurred())
-	page, err := pages.Read("docs/quick-start.md")
+	page, err := doctest.Read("docs/quick-start.md")
 	Expect(err).NotTo(HaveOccurred())
 	Expect(page.Commands[0].Line).To(Equal("make demo"), "which is a test of its own")
 	for _, command := range page.Commands[1:] {

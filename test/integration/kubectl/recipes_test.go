@@ -30,9 +30,9 @@ import (
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/pages"
 )
 
 var (
@@ -44,7 +44,7 @@ var (
 )
 
 var _ = It("The recipes do what they say, and the documented Role is enough for whoever works late", func() {
-	security, err := pages.Read("docs/security.md")
+	security, err := doctest.Read("docs/security.md")
 	Expect(err).NotTo(HaveOccurred())
 	role := &rbacv1.Role{}
 	Expect(yaml.UnmarshalStrict([]byte(security.Manifests["overrides-role.yaml"]), role)).To(Succeed())
@@ -59,7 +59,7 @@ var _ = It("The recipes do what they say, and the documented Role is enough for 
 	// RBAC reads its rules from a cache.
 	Eventually(func() (string, error) { return kubectl(anna, "auth", "can-i", "create", "scheduleoverrides") }).Should(Equal("yes\n"))
 
-	page, err := pages.Read("docs/how-to/recipes.md")
+	page, err := doctest.Read("docs/how-to/recipes.md")
 	Expect(err).NotTo(HaveOccurred())
 	folder := GinkgoT().TempDir()
 	Expect(page.Save(folder)).To(Succeed())

@@ -31,10 +31,10 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/config"
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/crds"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/pages"
 )
 
 // kubectl types a command for a cluster.
@@ -54,7 +54,7 @@ func kubectl(cp *controlplane.ControlPlane, line string) {
 // manual shows that with the rights that docs/monitoring.md gives it Prometheus finds the manager
 // and reads its metrics.
 func manual() {
-	page, err := pages.Read("docs/monitoring.md")
+	page, err := doctest.Read("docs/monitoring.md")
 	Expect(err).NotTo(HaveOccurred())
 	for _, command := range page.Commands {
 		if strings.Contains(command.Line, "read-metrics") || strings.Contains(command.Line, "find-pods") {

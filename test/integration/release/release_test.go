@@ -41,8 +41,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/config"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/pages"
 )
 
 // repository has one version of the package.
@@ -133,7 +133,7 @@ func TestClusterctlChangesNothingButVariablesLabelsAndNamespaces(t *testing.T) {
 func TestEndToEndTestsTakeTheDocumentedConfiguration(t *testing.T) {
 	g := NewWithT(t)
 	RegisterTestingT(t) // The framework expects by itself.
-	page, err := pages.Read("docs/how-to/e2e-framework.md")
+	page, err := doctest.Read("docs/how-to/e2e-framework.md")
 	g.Expect(err).NotTo(HaveOccurred())
 	tests := &framework.E2EConfig{}
 	g.Expect(yaml.UnmarshalStrict([]byte(page.Manifests["e2e.yaml"]), tests)).To(Succeed())

@@ -35,8 +35,8 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/pages"
 )
 
 const (
@@ -92,7 +92,7 @@ var _ = It("The ScheduledMachines of the documentation name templates that the c
 	for _, object := range generate(filepath.Join(ours, "cluster-template.yaml"), "default") {
 		made[object.GetKind()+" "+strings.Replace(object.GetName(), "mine", "my-cluster", 1)] = true
 	}
-	all, err := pages.All()
+	all, err := doctest.All()
 	Expect(err).NotTo(HaveOccurred())
 	tried := 0
 	for _, page := range all {

@@ -14,9 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package pages reads what the documentation and examples/ have their readers do, for tests that
+// Package doctest reads what the documentation and examples/ have their readers do, for tests that
 // do it.
-package pages
+package doctest
 
 import (
 	"errors"

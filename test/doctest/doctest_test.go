@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package pages_test
+package doctest_test
 
 import (
 	"encoding/json"
@@ -34,8 +34,8 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/crds"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/pages"
 )
 
 // expectAll looks at whatever a pattern finds in pages and templates, which a reader types.
@@ -156,7 +156,7 @@ func TestThePluginIsInstalledBeforeItIsUsed(t *testing.T) {
 
 func TestDockerCanBeReachedInKind(t *testing.T) {
 	g := NewWithT(t)
-	readme, err := pages.Read("README.md")
+	readme, err := doctest.Read("README.md")
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(readme.Commands).To(ContainElement(HaveField("Line", "kind create cluster --config kind.yaml")))
 	g.Expect(readme.Manifests["kind.yaml"]).To(ContainSubstring("hostPath: /var/run/docker.sock, containerPath: /var/run/docker.sock"))

@@ -14,10 +14,10 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package norules_test shows that the controller refuses by itself what admission
+// Package noadmission_test shows that the controller refuses by itself what admission
 // would refuse: the API is installed without rules and without the policy, and the
 // manager has the rights that users give it.
-package norules_test
+package noadmission_test
 
 import (
 	"context"
@@ -31,7 +31,7 @@ import (
 )
 
 // cluster is the management cluster itself: its API server takes Nodes as well as another.
-const cluster = "norules"
+const cluster = "noadmission"
 
 var (
 	env *environment.Environment

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package pages_test
+package doctest_test
 
 import (
 	"testing"
@@ -24,13 +24,13 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/pages"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 )
 
 // An API server takes any patch. Only rendering tells whether it finds what it is for.
 func TestPatchesOfDocumentedAetherAddonsApply(t *testing.T) {
 	g := NewWithT(t)
-	all, err := pages.All()
+	all, err := doctest.All()
 	g.Expect(err).NotTo(HaveOccurred())
 	tried := 0
 	for _, page := range all {

@@ -14,10 +14,10 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package life_test shows the life of a ScheduledMachine on real API servers: what
+// Package lifecycle_test shows the life of a ScheduledMachine on real API servers: what
 // its window, its switches, its Cluster and other people's objects make of it. What is to be at
 // any time is decided in TestDecide and its neighbours.
-package life_test
+package lifecycle_test
 
 import (
 	"context"

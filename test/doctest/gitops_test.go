@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package pages_test
+package doctest_test
 
 import (
 	"fmt"
@@ -32,12 +32,12 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/pages"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 )
 
 func TestArgoCDKnowsHealth(t *testing.T) {
 	g := NewWithT(t)
-	page, err := pages.Read("docs/how-to/gitops.md")
+	page, err := doctest.Read("docs/how-to/gitops.md")
 	g.Expect(err).NotTo(HaveOccurred())
 	var patch struct{ Data map[string]string }
 	g.Expect(yaml.UnmarshalStrict([]byte(page.Manifests["argocd-cm.yaml"]), &patch)).To(Succeed())
