@@ -128,7 +128,7 @@ func (r *Reconciler) act(ctx context.Context, f *fleet) error {
 		event, err := r.change(ctx, f.addon, m)
 		if err == nil {
 			did[event] = append(did[event], m.cluster.Name)
-		} else if !status.Overtaken(err) {
+		} else if !status.IsStaleWrite(err) {
 			failed = append(failed, err)
 		}
 	}
@@ -139,7 +139,7 @@ func (r *Reconciler) act(ctx context.Context, f *fleet) error {
 		{v1alpha1.UpdatingEvent, "Updating Aether in", ""},
 	} {
 		if clusters := did[told.event]; len(clusters) > 0 {
-			r.Recorder.Eventf(f.addon, corev1.EventTypeNormal, told.event, "%s %s%s", told.text, status.Some(clusters), told.more)
+			r.Recorder.Eventf(f.addon, corev1.EventTypeNormal, told.event, "%s %s%s", told.text, status.JoinTruncated(clusters), told.more)
 			ctrl.LoggerFrom(ctx).Info(told.text, "Clusters", clusters)
 		}
 	}

@@ -33,9 +33,9 @@ import (
 )
 
 // part is all of an AetherAddon's status. News is what a person has to mend, and the end of a rollout.
-var part = status.Part[*v1alpha1.AetherAddon]{
+var part = status.OwnedFields[*v1alpha1.AetherAddon]{
 	Copy: func(from, to *v1alpha1.AetherAddon) { to.Status = from.Status },
-	News: func(before, now *v1alpha1.AetherAddon, tell status.Tell) {
+	Events: func(before, now *v1alpha1.AetherAddon, tell status.EmitFunc) {
 		for _, t := range []string{v1alpha1.ClustersSelectedCondition, v1alpha1.RolledOutCondition} {
 			switch reason := conditions.GetReason(now, t); reason {
 			case v1alpha1.ClusterTakenReason, v1alpha1.InvalidSelectorReason, v1alpha1.InvalidPatchesReason:
@@ -93,7 +93,7 @@ func condition(t string, is metav1.ConditionStatus, reason, format string, args 
 // say adds what there is to say of Clusters, where there are any.
 func say(said []string, what string, clusters []string) []string {
 	if len(clusters) > 0 {
-		said = append(said, what+status.Some(clusters))
+		said = append(said, what+status.JoinTruncated(clusters))
 	}
 	return said
 }
@@ -104,9 +104,9 @@ func clustersSelected(f *fleet) metav1.Condition {
 	case f.badSelector != nil:
 		return condition(t, metav1.ConditionFalse, v1alpha1.InvalidSelectorReason, "spec.clusterSelector: %v; nothing is changed until it is mended", f.badSelector)
 	case len(f.taken) > 0:
-		return condition(t, metav1.ConditionFalse, v1alpha1.ClusterTakenReason, "A Cluster has Aether by one AetherAddon alone: %s", status.Some(f.taken))
+		return condition(t, metav1.ConditionFalse, v1alpha1.ClusterTakenReason, "A Cluster has Aether by one AetherAddon alone: %s", status.JoinTruncated(f.taken))
 	case len(f.leaving) > 0:
-		return condition(t, metav1.ConditionTrue, v1alpha1.ClustersSelectedReason, "Aether is being removed from %s%s", status.Some(f.leavers()), f.spared())
+		return condition(t, metav1.ConditionTrue, v1alpha1.ClustersSelectedReason, "Aether is being removed from %s%s", status.JoinTruncated(f.leavers()), f.spared())
 	case len(f.members) == 0:
 		return condition(t, metav1.ConditionTrue, v1alpha1.ClustersSelectedReason, "No Cluster in namespace %s has the labels that spec.clusterSelector asks for", f.addon.Namespace)
 	default:
@@ -202,7 +202,7 @@ func deleting(f *fleet, failed error) metav1.Condition {
 		said = append(said, failed.Error())
 	}
 	if len(f.leaving) > 0 {
-		said = append(said, "Aether is being removed from "+status.Some(f.leavers())+f.spared())
+		said = append(said, "Aether is being removed from "+status.JoinTruncated(f.leavers())+f.spared())
 	}
 	said = say(said, "Aether stays, and is about to be taken over, in ", f.heirs)
 	if slices.ContainsFunc(f.leaving, func(l *member) bool { return l.place == away }) {

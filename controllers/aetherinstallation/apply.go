@@ -96,7 +96,7 @@ func (r *Reconciler) ensure(ctx context.Context, s *scope, want []*unstructured.
 		if len(lost) > 0 {
 			s.set(v1alpha1.AppliedCondition, metav1.ConditionFalse, v1alpha1.NodesWouldLoseAgentReason,
 				fmt.Sprintf("Nodes would lose their agent, and start no Pod without it. Widen spec.agent.tolerations, or the patch that leaves them out; "+
-					"or delete AetherInstallation %s, which takes Aether off the Cluster and brings it back. Nodes: %s", s.installation.Name, status.Some(lost)))
+					"or delete AetherInstallation %s, which takes Aether off the Cluster and brings it back. Nodes: %s", s.installation.Name, status.JoinTruncated(lost)))
 			s.lookAgain(nodesRetry)
 			seen = nil
 			return nil

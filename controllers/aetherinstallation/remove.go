@@ -121,7 +121,7 @@ func (r *Reconciler) uninstall(ctx context.Context, s *scope) error {
 	})
 	if done && len(left) > 0 {
 		r.Recorder.Event(s.installation, corev1.EventTypeWarning, v1alpha1.LeftOnNodesEvent, status.Message(
-			"Some files could not be mended. Pods start there all the same. Take "+agent.PluginType+" out of these files, and then its program out of the folder of CNI plugins. "+status.Some(left)))
+			"Some files could not be mended. Pods start there all the same. Take "+agent.PluginType+" out of these files, and then its program out of the folder of CNI plugins. "+status.JoinTruncated(left)))
 	}
 	return err
 }

@@ -135,13 +135,13 @@ func (s *scope) sum() {
 }
 
 // part is all of an AetherInstallation's status. News is that Aether runs, and what a person has to mend.
-var part = status.Part[*v1alpha1.AetherInstallation]{
+var part = status.OwnedFields[*v1alpha1.AetherInstallation]{
 	Copy: func(from, to *v1alpha1.AetherInstallation) { to.Status = from.Status },
-	News: func(before, now *v1alpha1.AetherInstallation, tell status.Tell) {
+	Events: func(before, now *v1alpha1.AetherInstallation, tell status.EmitFunc) {
 		if now.Status.ReadyGeneration != before.Status.ReadyGeneration && conditions.IsTrue(now, v1alpha1.ReadyCondition) && !conditions.IsTrue(before, v1alpha1.ReadyCondition) {
 			tell(corev1.EventTypeNormal, v1alpha1.InstalledEvent, fmt.Sprintf("Aether %s runs on Cluster %s", now.Spec.Release, now.Spec.ClusterName))
 		}
-		if conditions.IsFalse(now, v1alpha1.AppliedCondition) && status.Mends(conditions.GetReason(now, v1alpha1.AppliedCondition)) {
+		if conditions.IsFalse(now, v1alpha1.AppliedCondition) && status.NeedsUserAction(conditions.GetReason(now, v1alpha1.AppliedCondition)) {
 			tell(corev1.EventTypeWarning, v1alpha1.InstallationFailedEvent, conditions.GetMessage(now, v1alpha1.AppliedCondition))
 		}
 	},

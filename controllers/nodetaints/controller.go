@@ -130,12 +130,12 @@ func (r *Reconciler) write(ctx context.Context, before, now *v1alpha1.ScheduledM
 }
 
 // part is what this controller alone says in status.
-var part = status.Part[*v1alpha1.ScheduledMachine]{
+var part = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 	Conditions: nodes.Conditions,
 	Copy: func(from, to *v1alpha1.ScheduledMachine) {
 		to.Status.NodeRef, to.Status.AppliedNodeTaints, to.Status.NodeWork = from.Status.NodeRef, from.Status.AppliedNodeTaints, from.Status.NodeWork
 	},
-	News: nodes.TellConflict[*v1alpha1.ScheduledMachine],
+	Events: nodes.TellConflict[*v1alpha1.ScheduledMachine],
 }
 
 // declare puts together what the Node is to carry: the ScheduledMachine's own taints and

@@ -51,7 +51,7 @@ func (r *Reconciler) deleteMachine(ctx context.Context, o observed, why string) 
 	if err != nil {
 		r.unseen.forget(machine.UID)
 	}
-	if err != nil && !status.Overtaken(err) {
+	if err != nil && !status.IsStaleWrite(err) {
 		return o, fmt.Errorf("deleting Machine %s: %w", machine.Name, err)
 	}
 	if err == nil {
@@ -74,7 +74,7 @@ func (r *Reconciler) deleteObjects(ctx context.Context, o observed) (observed, e
 			continue
 		}
 		err := r.Client.Delete(ctx, obj, client.Preconditions{UID: ptr.To(obj.GetUID())})
-		if err != nil && !status.Overtaken(err) {
+		if err != nil && !status.IsStaleWrite(err) {
 			return o, fmt.Errorf("deleting %s %s: %w", obj.GetKind(), obj.GetName(), err)
 		}
 		ctrl.LoggerFrom(ctx).Info("Deleted object that has no Machine", "kind", obj.GetKind(), "name", obj.GetName())
@@ -106,7 +106,7 @@ func (r *Reconciler) goWithCluster(ctx context.Context, sm *v1alpha1.ScheduledMa
 	}
 	ctrl.LoggerFrom(ctx).Info("Deleting the ScheduledMachine: its Cluster is gone")
 	err = r.Client.Delete(ctx, sm, client.Preconditions{UID: &sm.UID, ResourceVersion: &sm.ResourceVersion})
-	if err == nil || status.Overtaken(err) {
+	if err == nil || status.IsStaleWrite(err) {
 		return true, nil
 	}
 	return false, asProblem(v1alpha1.DeleteFailedReason, fmt.Errorf("deleting the ScheduledMachine, since its Cluster %s is gone: %w", sm.Spec.ClusterName, err))

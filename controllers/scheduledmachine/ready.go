@@ -54,7 +54,7 @@ func (s *report) ready() metav1.Condition {
 		}
 		switch message := part + ": " + c.Message; {
 		case c.Status == metav1.ConditionTrue:
-		case status.Mends(c.Reason) || !s.underway():
+		case status.NeedsUserAction(c.Reason) || !s.underway():
 			return condition(t, c.Status, c.Reason, message)
 		case s.want == schedule.Off:
 			return condition(t, metav1.ConditionTrue, v1alpha1.WaitingForShutdownGraceReason, message)

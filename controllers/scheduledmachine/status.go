@@ -42,7 +42,7 @@ import (
 // part is what this controller alone says in status; the Paused condition is written by Cluster API's
 // helper, the rest by the nodetaints controller. News is what a person has to mend, and that somebody
 // overrides the schedule.
-var part = status.Part[*v1alpha1.ScheduledMachine]{
+var part = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 	Conditions: []string{
 		v1alpha1.ReadyCondition,
 		v1alpha1.StalledCondition,
@@ -57,13 +57,13 @@ var part = status.Part[*v1alpha1.ScheduledMachine]{
 		to.Status = *from.Status.DeepCopy()
 		to.Status.NodeRef, to.Status.AppliedNodeTaints, to.Status.NodeWork, to.Status.Conditions = others.NodeRef, others.AppliedNodeTaints, others.NodeWork, others.Conditions
 	},
-	News: func(_, now *v1alpha1.ScheduledMachine, tell status.Tell) {
+	Events: func(_, now *v1alpha1.ScheduledMachine, tell status.EmitFunc) {
 		if c := conditions.Get(now, v1alpha1.ScheduleActiveCondition); c != nil && schedule.Overridden(c.Reason) {
 			tell(corev1.EventTypeNormal, v1alpha1.OverriddenEvent, c.Message)
 		}
 		for _, t := range []string{v1alpha1.ScheduleValidCondition, v1alpha1.ScheduleActiveCondition, v1alpha1.MachineReadyCondition, v1alpha1.ObjectsValidCondition} {
 			c := conditions.Get(now, t)
-			if c != nil && (c.Status == metav1.ConditionFalse && status.Mends(c.Reason) || c.Reason == v1alpha1.TemplateWillGoReason) {
+			if c != nil && (c.Status == metav1.ConditionFalse && status.NeedsUserAction(c.Reason) || c.Reason == v1alpha1.TemplateWillGoReason) {
 				tell(corev1.EventTypeWarning, c.Reason, c.Message)
 			}
 		}

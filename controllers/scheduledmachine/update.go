@@ -45,7 +45,7 @@ func (r *Reconciler) updateMachine(ctx context.Context, o observed) (observed, e
 		patch = client.MergeFromWithOptions(o.machine, client.MergeFromWithOptimisticLock{})
 	}
 	if err := r.Client.Patch(ctx, after, patch, client.FieldOwner(v1alpha1.FieldManager)); err != nil {
-		if status.Overtaken(err) {
+		if status.IsStaleWrite(err) {
 			return o, nil // What happened is an event, which brings the next reconcile.
 		}
 		return o, fmt.Errorf("updating Machine %s in place: %w", after.Name, err)

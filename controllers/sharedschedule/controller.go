@@ -142,16 +142,16 @@ func say(of inputs.SharedObjects, now time.Time) {
 	if len(errs) > 0 { // Also while it is not enabled.
 		ready.Reason, ready.Message = v1alpha1.InvalidSpecReason, errs.ToAggregate().Error()
 	}
-	if status.Mends(ready.Reason) {
+	if status.NeedsUserAction(ready.Reason) {
 		ready.Status = metav1.ConditionFalse
 	}
 	status.Set(s, ready)
 }
 
 // part is all of the status. News is what a person has to mend, and that somebody overrides it.
-var part = status.Part[*v1alpha1.SharedSchedule]{
+var part = status.OwnedFields[*v1alpha1.SharedSchedule]{
 	Copy: func(from, to *v1alpha1.SharedSchedule) { to.Status = *from.Status.DeepCopy() },
-	News: func(_, now *v1alpha1.SharedSchedule, tell status.Tell) {
+	Events: func(_, now *v1alpha1.SharedSchedule, tell status.EmitFunc) {
 		switch c := conditions.Get(now, v1alpha1.ReadyCondition); {
 		case c.Status == metav1.ConditionFalse:
 			tell(corev1.EventTypeWarning, c.Reason, c.Message)

@@ -103,9 +103,9 @@ func (r *Reconciler) release(ctx context.Context, md *clusterv1.MachineDeploymen
 }
 
 // part is what this controller says in the status of a MachineDeployment. A refusal is news.
-var part = status.Part[*clusterv1.MachineDeployment]{
+var part = status.OwnedFields[*clusterv1.MachineDeployment]{
 	Conditions: []string{ReplicasScheduledCondition},
-	News: func(_, now *clusterv1.MachineDeployment, tell status.Tell) {
+	Events: func(_, now *clusterv1.MachineDeployment, tell status.EmitFunc) {
 		if c := conditions.Get(now, ReplicasScheduledCondition); c != nil && c.Status == metav1.ConditionFalse && c.Reason != v1alpha1.DisabledReason {
 			tell(corev1.EventTypeWarning, c.Reason, c.Message)
 		}

@@ -125,9 +125,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 }
 
 // part is what this controller says in the status of a Machine. Of a conflict a ScheduledMachine tells itself.
-var part = status.Part[*clusterv1.Machine]{
+var part = status.OwnedFields[*clusterv1.Machine]{
 	Conditions: nodes.Conditions,
-	News: func(before, now *clusterv1.Machine, tell status.Tell) {
+	Events: func(before, now *clusterv1.Machine, tell status.EmitFunc) {
 		if !nodes.OfScheduledMachine(now) {
 			nodes.TellConflict(before, now, tell)
 		}

@@ -186,7 +186,7 @@ func (k *Keeper) failed(ctx context.Context, d *Declaration, err error) (ctrl.Re
 }
 
 // TellConflict tells of each change of what is in conflict.
-func TellConflict[T status.Object](_, now T, tell status.Tell) {
+func TellConflict[T status.Object](_, now T, tell status.EmitFunc) {
 	if conditions.IsTrue(now, v1alpha1.TaintOwnershipConflictCondition) {
 		tell(corev1.EventTypeWarning, v1alpha1.TaintConflictEvent, conditions.GetMessage(now, v1alpha1.TaintOwnershipConflictCondition))
 	}

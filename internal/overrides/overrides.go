@@ -63,7 +63,7 @@ func Tend(ctx context.Context, c client.Client, override *v1alpha1.ScheduleOverr
 			err = c.Patch(ctx, after, client.MergeFromWithOptions(override, client.MergeFromWithOptimisticLock{}))
 		}
 	}
-	if err != nil && !status.Overtaken(err) {
+	if err != nil && !status.IsStaleWrite(err) {
 		return fmt.Errorf("looking after ScheduleOverride %s: %w", override.Name, err)
 	}
 	return nil

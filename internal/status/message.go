@@ -54,8 +54,8 @@ func Shorten(message string, most int) string {
 	return strings.ToValidUTF8(message[:most], "") + " …"
 }
 
-// Some joins what there is to say, but no more than anybody reads.
-func Some(all []string) string {
+// JoinTruncated joins what there is to say, but no more than anybody reads.
+func JoinTruncated(all []string) string {
 	const most = 5
 	if len(all) <= most {
 		return strings.Join(all, ", ")

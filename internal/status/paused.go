@@ -42,7 +42,7 @@ func Paused[S any, T object[S]](ctx context.Context, c client.Client, cluster *c
 	before := o.DeepCopyObject().(T)
 	*observed = o.GetGeneration()
 	conditions.Delete(o, v1alpha1.StalledCondition) // The edit may have been the remedy.
-	return true, Write(ctx, Writer{Client: c}, Part[T]{
+	return true, Write(ctx, Writer{Client: c}, OwnedFields[T]{
 		Conditions: []string{v1alpha1.StalledCondition},
 		Copy:       func(from, to T) { *observedGeneration(to) = *observedGeneration(from) },
 	}, before, o)

@@ -66,7 +66,7 @@ func Stall(o Object, result ctrl.Result) ctrl.Result {
 		before = nil // Another spec has its time anew.
 		conditions.Delete(o, v1alpha1.StalledCondition)
 	}
-	if ready == nil || ready.Status != metav1.ConditionFalse || !Mends(ready.Reason) {
+	if ready == nil || ready.Status != metav1.ConditionFalse || !NeedsUserAction(ready.Reason) {
 		conditions.Delete(o, v1alpha1.StalledCondition)
 		return result
 	}
@@ -85,8 +85,8 @@ func Stall(o Object, result ctrl.Result) ctrl.Result {
 	return result
 }
 
-// Mends tells whether a reason of Ready is one that a person has to end.
-func Mends(reason string) bool {
+// NeedsUserAction tells whether a reason of Ready is one that a person has to end.
+func NeedsUserAction(reason string) bool {
 	_, mend := Mend[reason]
 	return mend
 }

@@ -46,18 +46,18 @@ type object[S any] interface {
 	Object
 }
 
-// Part is what one controller says in the status of an object.
-type Part[T Object] struct {
+// OwnedFields is what one controller says in the status of an object.
+type OwnedFields[T Object] struct {
 	// Conditions are the types of its conditions; nil: Copy copies them all.
 	Conditions []string
 	// Copy copies its fields; nil: it has none.
 	Copy func(from, to T)
-	// News tells what a person should hear of; nil: there is nothing.
-	News func(before, now T, tell Tell)
+	// Events tells what a person should hear of; nil: there is nothing.
+	Events func(before, now T, tell EmitFunc)
 }
 
-// Tell sends an Event, and logs a warning, unless one of the controller's conditions said the same before.
-type Tell func(eventType, reason, message string)
+// EmitFunc sends an Event, and logs a warning, unless one of the controller's conditions said the same before.
+type EmitFunc func(eventType, reason, message string)
 
 // Writer is what a controller writes with.
 type Writer struct {
@@ -76,7 +76,7 @@ const attempts = 5
 // the API server answers. Where nothing changed it asks nothing. The list of conditions travels whole, so
 // that a write never goes ahead of one that it has not seen: after a conflict that part is put into the
 // object as it is then. So of several that find out the same, one tells.
-func Write[S any, T object[S]](ctx context.Context, w Writer, p Part[T], before, now T) error {
+func Write[S any, T object[S]](ctx context.Context, w Writer, p OwnedFields[T], before, now T) error {
 	read := before
 	for try := 1; ; try++ {
 		next := before.DeepCopyObject().(T)
@@ -94,9 +94,9 @@ func Write[S any, T object[S]](ctx context.Context, w Writer, p Part[T], before,
 				note(w.Live, now)
 				p.tell(ctx, w.Recorder, before, now)
 				return nil
-			case Overtaken(err) && (w.Live == nil || apierrors.IsNotFound(err)):
+			case IsStaleWrite(err) && (w.Live == nil || apierrors.IsNotFound(err)):
 				return nil
-			case !Overtaken(err), try >= attempts:
+			case !IsStaleWrite(err), try >= attempts:
 				return fmt.Errorf("writing the status: %w", err)
 			}
 			before = new(S)
@@ -112,7 +112,7 @@ func Write[S any, T object[S]](ctx context.Context, w Writer, p Part[T], before,
 
 // put puts into an object what was said since it was read. A condition of which nothing was said stays as it is
 // there: set again, it would speak of the present spec, by which nobody judged.
-func (p Part[T]) put(read, from, to T) {
+func (p OwnedFields[T]) put(read, from, to T) {
 	if p.Copy != nil {
 		p.Copy(from, to)
 	}
@@ -127,11 +127,11 @@ func (p Part[T]) put(read, from, to T) {
 	}
 }
 
-func (p Part[T]) tell(ctx context.Context, recorder record.EventRecorder, before, now T) {
-	if p.News == nil {
+func (p OwnedFields[T]) tell(ctx context.Context, recorder record.EventRecorder, before, now T) {
+	if p.Events == nil {
 		return
 	}
-	p.News(before, now, func(eventType, reason, message string) {
+	p.Events(before, now, func(eventType, reason, message string) {
 		if slices.ContainsFunc(before.GetConditions(), func(c metav1.Condition) bool {
 			return c.Message == message && (p.Conditions == nil || slices.Contains(p.Conditions, c.Type))
 		}) {
@@ -151,7 +151,7 @@ func Metadata[S any, T object[S]](ctx context.Context, c client.Client, o T, cha
 	change(changed)
 	err = c.Patch(ctx, changed, locked(o))
 	switch {
-	case Overtaken(err):
+	case IsStaleWrite(err):
 		return false, nil
 	case err != nil:
 		return false, err
@@ -165,8 +165,8 @@ func locked(before client.Object) client.Patch {
 	return client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})
 }
 
-// Overtaken tells whether a write failed since somebody else was quicker. Theirs is an event, which
+// IsStaleWrite tells whether a write failed since somebody else was quicker. Theirs is an event, which
 // brings the next reconcile.
-func Overtaken(err error) bool {
+func IsStaleWrite(err error) bool {
 	return apierrors.IsConflict(err) || apierrors.IsNotFound(err) || apierrors.IsAlreadyExists(err)
 }

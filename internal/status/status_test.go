@@ -33,10 +33,10 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-var part = Part[*v1alpha1.ScheduledMachine]{
+var part = OwnedFields[*v1alpha1.ScheduledMachine]{
 	Conditions: []string{v1alpha1.NodeTaintedCondition},
 	Copy:       func(from, to *v1alpha1.ScheduledMachine) { to.Status.NodeRef = from.Status.NodeRef },
-	News: func(_, now *v1alpha1.ScheduledMachine, tell Tell) {
+	Events: func(_, now *v1alpha1.ScheduledMachine, tell EmitFunc) {
 		tell(corev1.EventTypeWarning, "New", conditions.GetMessage(now, v1alpha1.NodeTaintedCondition))
 	},
 }
@@ -137,7 +137,7 @@ func TestNothingIsRefusedForWhatTheCacheDoesNotShowYet(t *testing.T) {
 		g.Expect(Write(t.Context(), w, part, read, tainted(read))).To(Succeed())
 		g.Expect(*writes).To(Equal(1))
 	}
-	phase := Part[*v1alpha1.ScheduledMachine]{Copy: func(from, to *v1alpha1.ScheduledMachine) { to.Status.Phase = from.Status.Phase }}
+	phase := OwnedFields[*v1alpha1.ScheduledMachine]{Copy: func(from, to *v1alpha1.ScheduledMachine) { to.Status.Phase = from.Status.Phase }}
 	sm := read.DeepCopy()
 	sm.Status.Phase = v1alpha1.PhaseActive
 	g.Expect(Write(t.Context(), w, phase, read, sm)).To(Succeed())

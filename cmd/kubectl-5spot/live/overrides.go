@@ -92,7 +92,7 @@ func (r Reader) Override(ctx context.Context, of client.Object, spec v1alpha1.Sc
 		return nil, failed("who you are", err)
 	}
 	spec.By = who.Status.UserInfo.Username
-	err = retry.OnError(retry.DefaultBackoff, status.Overtaken, func() error {
+	err = retry.OnError(retry.DefaultBackoff, status.IsStaleWrite, func() error {
 		override = overrideOf(of)
 		_, err := controllerutil.CreateOrUpdate(ctx, r.management, override, func() error {
 			override.Spec = spec
