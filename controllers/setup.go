@@ -120,18 +120,19 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 	if err != nil {
 		return err
 	}
-	live := status.Remember(mgr.GetAPIReader()) // One for those who write status of the same objects.
+	statusCache := status.NewWriteCache()
 	keeper := func(controller string) *nodes.Keeper {
 		return &nodes.Keeper{
-			APIReader: live,
-			Recorder:  recorder,
-			Clusters:  clusters(controller),
+			APIReader:   mgr.GetAPIReader(),
+			StatusCache: statusCache,
+			Recorder:    recorder,
+			Clusters:    clusters(controller),
 		}
 	}
 	taints := &nodetaints.Reconciler{Client: mgr.GetClient(), Nodes: keeper("nodetaints"), Clock: o.Clock, WatchFilterValue: o.WatchFilterValue}
 	all := []part{
 		{"scheduledmachine", o.ScheduledMachineConcurrency, &scheduledmachine.Reconciler{
-			Client: mgr.GetClient(), Cache: mgr.GetCache(), APIReader: live, Recorder: recorder,
+			Client: mgr.GetClient(), Cache: mgr.GetCache(), APIReader: mgr.GetAPIReader(), StatusCache: statusCache, Recorder: recorder,
 			Clock: o.Clock, Answers: clusters("scheduledmachine").Answers, WatchFilterValue: o.WatchFilterValue,
 		}},
 		{"sharedschedule", fewConcurrency, &sharedschedule.Reconciler{

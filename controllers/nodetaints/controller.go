@@ -126,7 +126,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 }
 
 func (r *Reconciler) write(ctx context.Context, before, now *v1alpha1.ScheduledMachine) error {
-	return status.Write(ctx, status.Writer{Client: r.Client, Live: r.Nodes.APIReader, Recorder: r.Nodes.Recorder}, part, before, now)
+	return status.Write(ctx, status.Writer{Client: r.Client, Live: r.Nodes.APIReader, Cache: r.Nodes.StatusCache, Recorder: r.Nodes.Recorder}, part, before, now)
 }
 
 // part is what this controller alone says in status.

@@ -92,6 +92,8 @@ type Reconciler struct {
 	Cache cache.Cache
 	// APIReader reads from the API server, where a stale answer would do harm.
 	APIReader client.Reader
+	// StatusCache is shared by the controllers that write the status of the same objects. It is optional.
+	StatusCache *status.WriteCache
 	// Recorder takes the Events.
 	Recorder record.EventRecorder
 	// Clock is asked for the time; the real clock in production.

@@ -112,7 +112,7 @@ func (r *Reconciler) write(ctx context.Context, s *report, before *v1alpha1.Sche
 		}
 		r.tellShutdown(ctx, s)
 	}
-	return status.Write(ctx, status.Writer{Client: r.Client, Live: r.APIReader, Recorder: r.Recorder}, part, before, s.sm)
+	return status.Write(ctx, status.Writer{Client: r.Client, Live: r.APIReader, Cache: r.StatusCache, Recorder: r.Recorder}, part, before, s.sm)
 }
 
 func (r *Reconciler) tellShutdown(ctx context.Context, s *report) {

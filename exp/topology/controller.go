@@ -135,7 +135,7 @@ var part = status.OwnedFields[*clusterv1.Machine]{
 }
 
 func (r *Reconciler) tell(ctx context.Context, before, machine *clusterv1.Machine) error {
-	return status.Write(ctx, status.Writer{Client: r.Client, Live: r.Nodes.APIReader, Recorder: r.Nodes.Recorder}, part, before, machine)
+	return status.Write(ctx, status.Writer{Client: r.Client, Live: r.Nodes.APIReader, Cache: r.Nodes.StatusCache, Recorder: r.Nodes.Recorder}, part, before, machine)
 }
 
 // untouchable tells whether a Machine is leaving, with the taints that it has, or paused.

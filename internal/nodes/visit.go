@@ -75,6 +75,8 @@ var (
 type Keeper struct {
 	// APIReader reads the management cluster's API server, where a stale answer would do harm.
 	APIReader client.Reader
+	// StatusCache is shared by the controllers that write the status of the same objects. It is optional.
+	StatusCache *status.WriteCache
 	// Clusters connects to workload clusters.
 	Clusters access.Clusters
 	// Recorder takes the Events.

@@ -17,6 +17,8 @@ limitations under the License.
 package status
 
 import (
+	"maps"
+	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -31,8 +33,8 @@ import (
 // the old owner of a name away, moments after what needs it.
 const soon = time.Minute
 
-// Mend are the reasons of Ready that a person has to end, each with the time in which others may.
-var Mend = map[string]time.Duration{
+// stallAfter maps each Ready reason that needs user action to the delay before Stalled becomes True.
+var stallAfter = map[string]time.Duration{
 	v1alpha1.InvalidSpecReason:     0,
 	v1alpha1.InvalidTaintsReason:   0,
 	v1alpha1.InvalidSelectorReason: 0,
@@ -70,7 +72,7 @@ func Stall(o Object, result ctrl.Result) ctrl.Result {
 		conditions.Delete(o, v1alpha1.StalledCondition)
 		return result
 	}
-	is, left := metav1.ConditionTrue, Mend[ready.Reason]
+	is, left := metav1.ConditionTrue, stallAfter[ready.Reason]
 	switch {
 	case before != nil && before.Status == metav1.ConditionTrue:
 		left = 0
@@ -87,6 +89,11 @@ func Stall(o Object, result ctrl.Result) ctrl.Result {
 
 // NeedsUserAction tells whether a reason of Ready is one that a person has to end.
 func NeedsUserAction(reason string) bool {
-	_, mend := Mend[reason]
-	return mend
+	_, found := stallAfter[reason]
+	return found
+}
+
+// UserActionReasons returns all reasons for which [NeedsUserAction] is true, in alphabetical order.
+func UserActionReasons() []string {
+	return slices.Sorted(maps.Keys(stallAfter))
 }

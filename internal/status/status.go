@@ -62,9 +62,11 @@ type EmitFunc func(eventType, reason, message string)
 // Writer is what a controller writes with.
 type Writer struct {
 	Client client.Client
-	// Live reads from the API server what came before a write, so that this is made at once; a [Memory]
-	// spares what it knows. It is nil where all that others write brings a reconcile, which finds out the same.
+	// Live reads the object from the API server after a conflict, so that the write is retried at once.
+	// Leave it nil if every change to the object triggers another reconcile.
 	Live client.Reader
+	// Cache avoids conflicts with the manager's own recent writes. It is optional.
+	Cache *WriteCache
 	// Recorder takes the Events.
 	Recorder record.EventRecorder
 }
@@ -84,14 +86,14 @@ func Write[S any, T object[S]](ctx context.Context, w Writer, p OwnedFields[T], 
 		if equality.Semantic.DeepEqual(before, next) {
 			return nil
 		}
-		if answer, known := later(w.Live, before); known {
-			before = answer
+		if newer, found := newerVersion(w.Cache, before); found {
+			before = newer
 		} else {
 			err := w.Client.Status().Patch(ctx, next, locked(before))
 			switch {
 			case err == nil:
 				*now = *next
-				note(w.Live, now)
+				w.Cache.store(now)
 				p.tell(ctx, w.Recorder, before, now)
 				return nil
 			case IsStaleWrite(err) && (w.Live == nil || apierrors.IsNotFound(err)):

@@ -132,7 +132,7 @@ func TestAWriteThatOthersCameBeforeKeepsTheirs(t *testing.T) {
 func TestNothingIsRefusedForWhatTheCacheDoesNotShowYet(t *testing.T) {
 	g := NewWithT(t)
 	c, writes, read := setUp(t)
-	w := Writer{Client: c, Live: Remember(c), Recorder: record.NewFakeRecorder(2)}
+	w := Writer{Client: c, Live: c, Cache: NewWriteCache(), Recorder: record.NewFakeRecorder(2)}
 	for range 2 { // Of what is found out again nothing is written.
 		g.Expect(Write(t.Context(), w, part, read, tainted(read))).To(Succeed())
 		g.Expect(*writes).To(Equal(1))

@@ -21,48 +21,48 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/cache"
 	"k8s.io/apimachinery/pkg/util/resourceversion"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
 const (
-	// lag is for how long a cache may not show a write that was answered. On a busy machine it is seconds.
-	lag = 10 * time.Second
-	// remembered is of how many objects the last answer is known: as many as are written in some seconds.
-	remembered = 300
+	// writeCacheTTL is how long the informer cache may lag behind a successful write. On a busy
+	// machine the lag is several seconds.
+	writeCacheTTL = 10 * time.Second
+	// writeCacheSize is about the number of objects that the manager writes in a few seconds.
+	writeCacheSize = 300
 )
 
-// Memory reads from the API server, and knows what that answered to the last writes of all who have it for
-// [Writer.Live]. What a reconcile finds out before its cache shows such a write is mostly the same: it would be
-// written again, refused, and read.
-type Memory struct {
-	client.Reader
-	answers *cache.LRUExpireCache
+// WriteCache holds the objects that the API server returned for recent status writes. Without it, a
+// reconcile that read a stale object from the informer cache would repeat the write, get a conflict,
+// and read the object again. Controllers that write the status of the same objects share one
+// WriteCache. A nil WriteCache stores nothing.
+type WriteCache struct {
+	objects *cache.LRUExpireCache
 }
 
-// Remember makes a Memory of what reads from the API server.
-func Remember(live client.Reader) *Memory {
-	return &Memory{Reader: live, answers: cache.NewLRUExpireCache(remembered)}
+// NewWriteCache returns an empty WriteCache.
+func NewWriteCache() *WriteCache {
+	return &WriteCache{objects: cache.NewLRUExpireCache(writeCacheSize)}
 }
 
-// note remembers what the API server answered to a write.
-func note(live client.Reader, answer Object) {
-	if m, ok := live.(*Memory); ok {
-		answer = answer.DeepCopyObject().(Object)
-		answer.SetManagedFields(nil) // Nobody reads them, and they are half of it.
-		m.answers.Add(answer.GetUID(), answer, lag)
+// store saves a copy of the object that the API server returned for a write.
+func (c *WriteCache) store(written Object) {
+	if c == nil {
+		return
 	}
+	written = written.DeepCopyObject().(Object)
+	written.SetManagedFields(nil) // managedFields are not used here, and are half of the object's size.
+	c.objects.Add(written.GetUID(), written, writeCacheTTL)
 }
 
-// later is what the API server answered since an object was read, if that is known.
-func later[T Object](live client.Reader, read T) (answer T, known bool) {
-	m, ok := live.(*Memory)
-	if !ok {
-		return answer, false
+// newerVersion returns the cached version of an object, if it is newer than the version that was read.
+func newerVersion[T Object](c *WriteCache, read T) (newer T, found bool) {
+	if c == nil {
+		return newer, false
 	}
-	last, _ := m.answers.Get(read.GetUID())
-	if answer, known = last.(T); known {
-		order, err := resourceversion.CompareResourceVersion(answer.GetResourceVersion(), read.GetResourceVersion())
-		known = err == nil && order > 0
+	last, _ := c.objects.Get(read.GetUID())
+	if newer, found = last.(T); found {
+		order, err := resourceversion.CompareResourceVersion(newer.GetResourceVersion(), read.GetResourceVersion())
+		found = err == nil && order > 0
 	}
-	return answer, known
+	return newer, found
 }

@@ -58,7 +58,7 @@ func TestArgoCDKnowsHealth(t *testing.T) {
 			g.Expect(health(g, script, fmt.Sprintf("{metadata = {generation = 2}, status = {conditions = {%s}}}", row.conditions))).To(Equal(row.health), row.conditions)
 		}
 		g.Expect(health(g, script, "{metadata = {generation = 1}}")).To(Equal("Progressing: Waiting for the manager"))
-		for reason := range status.Mend {
+		for _, reason := range status.UserActionReasons() {
 			object := "{metadata = {generation = 2}, status = {conditions = {%s}}}"
 			g.Expect(health(g, script, fmt.Sprintf(object, stalled(reason, 2)))).To(Equal("Degraded: why"), reason)
 			g.Expect(health(g, script, fmt.Sprintf(object, stalled(reason, 1)))).To(Equal("Progressing: Waiting for the manager"), reason)
