@@ -50,6 +50,11 @@ const (
 	// that is idle. It is ours, whoever set it.
 	ClosingTaint = "5spot.finos.org/closing"
 
+	// PendingTaint is the key of the taint that keeps Pods off a new Node until its declared taints are
+	// applied. The manager removes it from every Node whose taints it manages, regardless of who set it.
+	// The cluster-autoscaler treats taints with this prefix as temporary.
+	PendingTaint = "startup-taint.cluster-autoscaler.kubernetes.io/5spot-pending"
+
 	// FieldManager is the field manager of what is written for a ScheduledMachine: its
 	// objects in the management cluster, and the taints that it declares.
 	FieldManager = "5spot-controller"

@@ -131,6 +131,14 @@ type ScheduledMachineSpec struct {
 	// +kubebuilder:validation:items:XValidation:rule=`!has(self.value) || self.value.matches(r'^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')`,message=`write a label value, such as batch, or leave it out: at most 63 letters, digits, '-', '_' or '.', beginning and ending with a letter or digit`,fieldPath=.value
 	NodeTaints []NodeTaint `json:"nodeTaints,omitempty"`
 
+	// holdUntilTainted keeps Pods off a new Node until its nodeTaints are applied. The Node registers with
+	// the taint startup-taint.cluster-autoscaler.kubernetes.io/5spot-pending:NoSchedule. When the Node is
+	// Ready, a single write adds the nodeTaints and removes that taint. The taint is added to a KubeadmConfig
+	// automatically. For other bootstrap providers, add it to the bootstrap configuration yourself.
+	// A change applies to the next Machine. Defaults to false.
+	// +optional
+	HoldUntilTainted bool `json:"holdUntilTainted,omitempty"`
+
 	// startEarly is how long before its window opens the Machine is made, to be Ready when it does:
 	// a time such as 10m, at most 24h, or auto for as long as the last starts took, at most an hour.
 	// +optional
