@@ -66,9 +66,9 @@ const (
 	// AgentUnchainedEvent: Pods do not go through Aether, and why; the agent is not Ready until that is mended.
 	AgentUnchainedEvent = "AgentUnchained"
 	// PodsBypassedEvent: Pods had started on the Node before Aether was there, and run without it.
-	PodsBypassedEvent = "PodsBypassed"
+	PodsBypassedEvent = agent.PodsBypassedEvent
 	// PodsAnnotation says in that Event how many.
-	PodsAnnotation = "aether.io/pods"
+	PodsAnnotation = agent.PodsAnnotation
 )
 
 // Reconciler removes the startup taint from one Node.

@@ -25,6 +25,8 @@ import (
 	"k8s.io/client-go/tools/record"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 )
 
 const (
@@ -32,7 +34,7 @@ const (
 	// hold the agent for not Ready.
 	lasting = 3 * time.Second
 	// Reminder is when it is told again. Kubernetes keeps Events for an hour.
-	Reminder = 30 * time.Minute
+	Reminder = agent.EventRepeatInterval
 )
 
 // Teller says something on the Node for as long as it is so.
