@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// The manager of cluster-api-addon-provider-5spot: see --help for its flags, which
-// are those that Cluster API's providers share.
+// The manager of cluster-api-addon-provider-5spot runs the provider's controllers in a management cluster.
+// Its flags follow the conventions of Cluster API providers; run it with --help to list them.
 package main
 
 import (
@@ -30,7 +30,8 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/spf13/pflag"
-	// API servers of some providers have a public certificate, and the image has no roots.
+	// Embed the public root CAs. The image has no CA bundle, and some hosted API servers use publicly signed
+	// certificates.
 	_ "golang.org/x/crypto/x509roots/fallback"
 	"k8s.io/client-go/tools/leaderelection/resourcelock"
 	cliflag "k8s.io/component-base/cli/flag"
@@ -55,17 +56,17 @@ const (
 	managerName  = providerName + "-manager"
 )
 
-// unreleased is said by a manager whose images nobody has published.
-const unreleased = "This is no release, and Aether's images of it, tagged " + version.Unreleased + ", are in no registry: " +
-	"push them to one of yours with `make images REGISTRY=registry.example.com/team ARGS=--push`, and name them in spec.images of your AetherAddons"
+// unreleasedNotice is printed by a development build, because its default Aether images cannot be pulled.
+const unreleasedNotice = "This is a development build, so its Aether images (tag " + version.Unreleased + ") are not published. " +
+	"Push them to your registry with `make images REGISTRY=registry.example.com/team ARGS=--push`, and set spec.images in your AetherAddons."
 
 var buildInfo = prometheus.NewGaugeFunc(prometheus.GaugeOpts{
 	Namespace: "caap5spot", Name: "build_info",
-	Help:        "1, with the manager's version.",
+	Help:        "Always 1. The version label holds the version of the manager.",
 	ConstLabels: prometheus.Labels{"version": version.Get().Version},
 }, func() float64 { return 1 })
 
-// Who asks for metrics has to say who that is, and to be allowed to.
+// Authenticate and authorize requests to the metrics endpoint.
 // +kubebuilder:rbac:groups=authentication.k8s.io,resources=tokenreviews,verbs=create
 // +kubebuilder:rbac:groups=authorization.k8s.io,resources=subjectaccessreviews,verbs=create
 
@@ -88,34 +89,34 @@ type config struct {
 
 func (c *config) addFlags(fs *pflag.FlagSet) {
 	logsv1.AddFlags(c.logs, fs)
-	fs.BoolVar(&c.version, "version", false, "Print the version, and end.")
-	fs.BoolVar(&c.leaderElect, "leader-elect", false, "Let only one of several managers act at a time.")
-	fs.DurationVar(&c.leaderLease, "leader-elect-lease-duration", 15*time.Second, "Time after which the others take over from a leader that does not renew its lease.")
-	fs.DurationVar(&c.leaderRenewDeadline, "leader-elect-renew-deadline", 10*time.Second, "Time after which a leader that cannot renew its lease gives up.")
-	fs.DurationVar(&c.leaderRetryPeriod, "leader-elect-retry-period", 2*time.Second, "Time between attempts to become or stay the leader.")
-	fs.StringVar(&c.leaderNamespace, "leader-elect-namespace", "", "Namespace of the lease; empty means the one that the manager's Pod runs in.")
-	fs.StringVar(&c.namespace, "namespace", "", "Namespace to reconcile objects in; empty means all.")
-	fs.StringVar(&c.controllers.WatchFilterValue, "watch-filter", "", "Value of the label cluster.x-k8s.io/watch-filter that objects must carry to be reconciled; empty means all.")
-	fs.DurationVar(&c.syncPeriod, "sync-period", 10*time.Minute, "Interval at which every object is reconciled even though nothing changed.")
-	fs.IntVar(&c.controllers.ScheduledMachineConcurrency, "scheduledmachine-concurrency", 60, "Number of ScheduledMachines whose Machines are managed at once.")
-	fs.IntVar(&c.controllers.NodeTaintsConcurrency, "nodetaints-concurrency", 20, "Number of ScheduledMachines, and of Machines of ClusterClasses, whose Nodes are tainted at once.")
-	fs.IntVar(&c.controllers.AetherAddonConcurrency, "aetheraddon-concurrency", 10, "Number of AetherAddons whose Clusters are decided about at once.")
-	fs.IntVar(&c.controllers.AetherInstallationConcurrency, "aetherinstallation-concurrency", 20, "Number of workload clusters that Aether is installed into, or removed from, at once.")
-	fs.IntVar(&c.controllers.ClusterCacheConcurrency, "clustercache-concurrency", 100, "Number of workload clusters connected to or probed at once.")
-	fs.Float32Var(&c.qps, "kube-api-qps", 500, "Requests a second to the management cluster's API server.")
-	fs.IntVar(&c.burst, "kube-api-burst", 1000, "Requests to the management cluster's API server in one burst.")
-	fs.Float32Var(&c.controllers.ClusterCacheClientQPS, "clustercache-client-qps", 100, "Requests a second to each workload cluster's API server.")
-	fs.IntVar(&c.controllers.ClusterCacheClientBurst, "clustercache-client-burst", 200, "Requests to each workload cluster's API server in one burst.")
-	fs.StringVar(&c.healthAddress, "health-addr", ":9440", "Address of the health endpoints /healthz and /readyz.")
-	fs.IntVar(&c.controllers.Extension.Port, "webhook-port", 9443, "Port of the runtime extension, which the gate RuntimeExtension turns on.")
-	fs.StringVar(&c.controllers.Extension.CertDir, "webhook-cert-dir", "/tmp/k8s-webhook-server/serving-certs/", "Folder with the runtime extension's certificate, tls.crt and tls.key, and its authority, ca.crt.")
+	fs.BoolVar(&c.version, "version", false, "Print the version and exit.")
+	fs.BoolVar(&c.leaderElect, "leader-elect", false, "Enable leader election, so that only one replica of the manager is active at a time.")
+	fs.DurationVar(&c.leaderLease, "leader-elect-lease-duration", 15*time.Second, "How long standby replicas wait before they take over from a leader that has stopped renewing its Lease.")
+	fs.DurationVar(&c.leaderRenewDeadline, "leader-elect-renew-deadline", 10*time.Second, "How long the leader keeps trying to renew its Lease before it gives up leadership.")
+	fs.DurationVar(&c.leaderRetryPeriod, "leader-elect-retry-period", 2*time.Second, "Interval between attempts to acquire or renew the leader election Lease.")
+	fs.StringVar(&c.leaderNamespace, "leader-elect-namespace", "", "Namespace of the leader election Lease. Defaults to the namespace of the manager's Pod.")
+	fs.StringVar(&c.namespace, "namespace", "", "Reconcile only objects in this namespace. Defaults to all namespaces.")
+	fs.StringVar(&c.controllers.WatchFilterValue, "watch-filter", "", "Reconcile only objects whose cluster.x-k8s.io/watch-filter label has this value. Defaults to all objects.")
+	fs.DurationVar(&c.syncPeriod, "sync-period", 10*time.Minute, "Interval at which every object is reconciled, even if it has not changed.")
+	fs.IntVar(&c.controllers.ScheduledMachineConcurrency, "scheduledmachine-concurrency", 60, "Number of ScheduledMachines to reconcile concurrently when creating and deleting Machines.")
+	fs.IntVar(&c.controllers.NodeTaintsConcurrency, "nodetaints-concurrency", 20, "Number of Nodes whose taints are reconciled concurrently. The limit applies separately to ScheduledMachines and to Machines of ClusterClass-based Clusters.")
+	fs.IntVar(&c.controllers.AetherAddonConcurrency, "aetheraddon-concurrency", 10, "Number of AetherAddons to reconcile concurrently.")
+	fs.IntVar(&c.controllers.AetherInstallationConcurrency, "aetherinstallation-concurrency", 20, "Number of AetherInstallations (one per workload cluster) to reconcile concurrently.")
+	fs.IntVar(&c.controllers.ClusterCacheConcurrency, "clustercache-concurrency", 100, "Number of workload clusters to connect to or health-check concurrently.")
+	fs.Float32Var(&c.qps, "kube-api-qps", 500, "Maximum number of requests per second to the management cluster's API server.")
+	fs.IntVar(&c.burst, "kube-api-burst", 1000, "Maximum burst of requests to the management cluster's API server.")
+	fs.Float32Var(&c.controllers.ClusterCacheClientQPS, "clustercache-client-qps", 100, "Maximum number of requests per second to each workload cluster's API server.")
+	fs.IntVar(&c.controllers.ClusterCacheClientBurst, "clustercache-client-burst", 200, "Maximum burst of requests to each workload cluster's API server.")
+	fs.StringVar(&c.healthAddress, "health-addr", ":9440", "Address on which the /healthz and /readyz endpoints listen.")
+	fs.IntVar(&c.controllers.Extension.Port, "webhook-port", 9443, "Port on which the runtime extension listens. Used only if the RuntimeExtension feature gate is enabled.")
+	fs.StringVar(&c.controllers.Extension.CertDir, "webhook-cert-dir", "/tmp/k8s-webhook-server/serving-certs/", "Directory that contains the runtime extension's serving certificate (tls.crt), private key (tls.key) and CA certificate (ca.crt).")
 	flags.AddManagerOptions(fs, &c.manager)
 	controllers.FeatureGates().AddFlag(fs)
 }
 
 func main() {
 	if os.Getenv("GOGC") == "" {
-		go collectGarbage()
+		go tuneGCPercent()
 	}
 	c := &config{logs: logs.NewOptions()}
 	c.addFlags(pflag.CommandLine)
@@ -128,31 +129,32 @@ func main() {
 	if c.version {
 		fmt.Print(version.Line(providerName))
 		if manifests.Version == version.Unreleased {
-			fmt.Println(unreleased)
+			fmt.Println(unreleasedNotice)
 		}
 		return
 	}
 	if err := logsv1.ValidateAndApply(c.logs, nil); err != nil {
-		fatal(fmt.Errorf("logging flags: %w", err))
+		fatal(fmt.Errorf("invalid logging flags: %w", err))
 	}
 	ctrl.SetLogger(klog.Background())
 	klog.Background().Info("Starting", "version", version.Get().Version)
 	if manifests.Version == version.Unreleased {
-		klog.Background().Info(unreleased)
+		klog.Background().Info(unreleasedNotice)
 	}
 	if err := c.run(ctrl.SetupSignalHandler()); err != nil {
 		fatal(err)
 	}
 }
 
-// collectGarbage has garbage take half as much memory as what stays, and no more than 32 MiB: what stays
-// are caches, which grow with the clusters, and garbage need not. But it may always take a fifth, since to
-// find it takes longer the more there is.
-func collectGarbage() {
-	stays := []runtimemetrics.Sample{{Name: "/gc/heap/live:bytes"}}
+// tuneGCPercent periodically adjusts the garbage collection target, so that the heap grows by about 32 MiB
+// between collections. The live heap consists mostly of caches, which grow with the number of clusters; the
+// headroom does not need to grow with them. The target is at most 50%. It is at least 20%, because
+// collections take longer on a large heap.
+func tuneGCPercent() {
+	liveHeap := []runtimemetrics.Sample{{Name: "/gc/heap/live:bytes"}}
 	for {
-		runtimemetrics.Read(stays)
-		debug.SetGCPercent(int(max(20, min(50, 100*(32<<20)/max(1, stays[0].Value.Uint64())))))
+		runtimemetrics.Read(liveHeap)
+		debug.SetGCPercent(int(max(20, min(50, 100*(32<<20)/max(1, liveHeap[0].Value.Uint64())))))
 		time.Sleep(5 * time.Second)
 	}
 }
@@ -165,21 +167,21 @@ func fatal(err error) {
 func (c *config) run(ctx context.Context) error {
 	cfg, err := ctrl.GetConfig()
 	if err != nil {
-		return fmt.Errorf("finding the management cluster: %w", err)
+		return fmt.Errorf("loading the kubeconfig of the management cluster: %w", err)
 	}
 	cfg.QPS, cfg.Burst = c.qps, c.burst
 	cfg.UserAgent = version.UserAgent(managerName)
 
 	tlsOptions, diagnostics, err := flags.GetManagerOptions(c.manager)
 	if err != nil {
-		return fmt.Errorf("metrics and TLS flags: %w", err)
+		return fmt.Errorf("invalid metrics or TLS flags: %w", err)
 	}
 	options := controllers.ManagerOptions(managerName, c.namespace, c.syncPeriod)
 	options.LeaderElection = c.leaderElect
 	options.LeaderElectionID = "controller-leader-election-caap5spot"
 	options.LeaderElectionNamespace = c.leaderNamespace
 	options.LeaderElectionResourceLock = resourcelock.LeasesResourceLock
-	// A manager that stops on purpose hands over at once.
+	// Release the Lease on graceful shutdown, so that a standby replica takes over immediately.
 	options.LeaderElectionReleaseOnCancel = true
 	options.LeaseDuration, options.RenewDeadline, options.RetryPeriod = &c.leaderLease, &c.leaderRenewDeadline, &c.leaderRetryPeriod
 	options.HealthProbeBindAddress = c.healthAddress
@@ -192,9 +194,9 @@ func (c *config) run(ctx context.Context) error {
 		return err
 	}
 	if err := metrics.Registry.Register(buildInfo); err != nil {
-		return fmt.Errorf("registering a metric: %w", err)
+		return fmt.Errorf("registering the build_info metric: %w", err)
 	}
-	if pod := os.Getenv("POD_NAME"); pod != "" { // The manifest sets it.
+	if pod := os.Getenv("POD_NAME"); pod != "" { // The manager's Deployment sets POD_NAME and POD_NAMESPACE.
 		if err := aether.UseMirror(ctx, mgr.GetAPIReader(), client.ObjectKey{Namespace: os.Getenv("POD_NAMESPACE"), Name: pod}, providerName); err != nil {
 			return err
 		}

@@ -33,22 +33,22 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/version"
 )
 
-// ManagerOptions are the manager's options that the controllers rely on: what is
-// cached, and how. The caller adds those of its own. The name must be unique
-// within the process; namespace "" means all.
+// ManagerOptions returns the scheme, cache and client options that the controllers require. The caller sets
+// any other manager options. The name must be unique within the process. An empty namespace means all
+// namespaces.
 func ManagerOptions(name, namespace string, syncPeriod time.Duration) ctrl.Options {
 	scheme := NewScheme()
 	cache := setup.ManagerCacheOptions(scheme, name, namespace, syncPeriod)
-	cache.DefaultTransform = withoutManagers
+	cache.DefaultTransform = trimManagedFields
 	return ctrl.Options{Scheme: scheme, Cache: cache, Client: setup.ManagerClientOptions()}
 }
 
-// withoutManagers leaves of the API server's account of who set which field what is read of it. With
-// thousands of Machines the account is most of what there is.
-func withoutManagers(in any) (any, error) {
+// trimManagedFields is a cache transform that drops the managedFields entries that no controller reads. With
+// thousands of Machines, managedFields would use most of the cache's memory.
+func trimManagedFields(in any) (any, error) {
 	switch o := in.(type) {
-	case *clusterv1.MachineDeployment: // Whoever else scales a pool is read from it.
-	case *clusterv1.Machine: // Labels and annotations that are ours may be taken off again.
+	case *clusterv1.MachineDeployment: // Keep all entries, to detect other field managers of a pool.
+	case *clusterv1.Machine: // Keep this provider's entries, to find labels and annotations that it must remove.
 		o.ManagedFields = slices.Clone(slices.DeleteFunc(o.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {
 			return entry.Manager != v1alpha1.FieldManager || entry.Subresource != ""
 		}))
@@ -58,19 +58,20 @@ func withoutManagers(in any) (any, error) {
 	return in, nil
 }
 
-// workloadCache keeps of what is in workload clusters only what decisions are made from:
-// at scale managed fields and image lists are most of a Node.
-func workloadCache() clustercache.CacheOptions {
+// workloadCacheOptions returns cache options for workload clusters that drop a Node's managedFields and all
+// of its status except the Ready condition. No controller reads them, and managedFields and the image list
+// make up most of a Node's size.
+func workloadCacheOptions() clustercache.CacheOptions {
 	return clustercache.CacheOptions{ByObject: map[client.Object]ctrlcache.ByObject{&corev1.Node{}: {Transform: func(in any) (any, error) {
 		if node, ok := in.(*corev1.Node); ok {
 			node.ManagedFields = nil
-			node.Status = corev1.NodeStatus{Conditions: readyOnly(node.Status.Conditions)}
+			node.Status = corev1.NodeStatus{Conditions: readyConditionOnly(node.Status.Conditions)}
 		}
 		return in, nil
 	}}}}
 }
 
-func readyOnly(all []corev1.NodeCondition) []corev1.NodeCondition {
+func readyConditionOnly(all []corev1.NodeCondition) []corev1.NodeCondition {
 	for _, c := range all {
 		if c.Type == corev1.NodeReady {
 			return []corev1.NodeCondition{{Type: c.Type, Status: c.Status}}
@@ -79,7 +80,7 @@ func readyOnly(all []corev1.NodeCondition) []corev1.NodeCondition {
 	return nil
 }
 
-func workloadClient(o Options) clustercache.ClientOptions {
+func workloadClientOptions(o Options) clustercache.ClientOptions {
 	options := setup.ClusterCacheClientOptions(o.Name, o.ClusterCacheClientQPS, o.ClusterCacheClientBurst)
 	options.UserAgent = version.UserAgent(o.Name)
 	return options

@@ -27,7 +27,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-func TestTheCacheKnowsNoMoreFieldManagersThanAreRead(t *testing.T) {
+func TestTrimManagedFieldsKeepsOnlyEntriesInUse(t *testing.T) {
 	ours, status, others := metav1.ManagedFieldsEntry{Manager: v1alpha1.FieldManager},
 		metav1.ManagedFieldsEntry{Manager: v1alpha1.FieldManager, Subresource: "status"}, metav1.ManagedFieldsEntry{Manager: "kubectl"}
 	for name, row := range map[string]struct {
@@ -41,7 +41,7 @@ func TestTheCacheKnowsNoMoreFieldManagersThanAreRead(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			row.o.SetManagedFields([]metav1.ManagedFieldsEntry{others, ours, status})
-			kept, err := withoutManagers(row.o)
+			kept, err := trimManagedFields(row.o)
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(kept.(client.Object).GetManagedFields()).To(Equal(row.kept))
 		})

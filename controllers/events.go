@@ -28,26 +28,26 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 )
 
-// Limits of the Events of one object. The defaults fold ten Events of a reason
-// together and drop their notes, and let 25 Events an object through and then one
-// in five minutes; but each change of a Node's taints is to be told, and a conflict
-// must not go unheard because there were many.
+// Per-object limits for Events. By default, client-go aggregates Events after ten with the same reason, which
+// loses their messages, and allows a burst of 25 Events and then one every five minutes. These limits are
+// higher, so that every change to a Node's taints is reported and a conflict is not dropped after many
+// changes.
 const (
-	eventsBeforeFolding = 10000
-	eventBurst          = 200
-	eventsPerSecond     = 1
+	eventsBeforeAggregation = 10000
+	eventBurst              = 200
+	eventsPerSecond         = 1
 )
 
-// newRecorder returns a recorder whose Events are neither folded together nor
-// dropped in any ordinary course of things. It uses the core Events API: the newer
-// one makes a series of Events of one reason and loses their notes.
+// newRecorder returns an Event recorder that does not aggregate or drop Events under normal load. It uses the
+// core/v1 API, because the events.k8s.io recorder merges Events with the same reason into a series and keeps
+// only the first message.
 func newRecorder(mgr ctrl.Manager) (record.EventRecorder, error) {
 	api, err := kubernetes.NewForConfigAndClient(mgr.GetConfig(), mgr.GetHTTPClient())
 	if err != nil {
 		return nil, fmt.Errorf("creating the client for Events: %w", err)
 	}
 	broadcaster := record.NewBroadcaster(record.WithCorrelatorOptions(record.CorrelatorOptions{
-		MaxEvents: eventsBeforeFolding, BurstSize: eventBurst, QPS: eventsPerSecond,
+		MaxEvents: eventsBeforeAggregation, BurstSize: eventBurst, QPS: eventsPerSecond,
 	}))
 	broadcaster.StartRecordingToSink(&typedcorev1.EventSinkImpl{Interface: api.CoreV1().Events("")})
 	if err := mgr.Add(manager.RunnableFunc(func(ctx context.Context) error {

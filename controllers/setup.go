@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package controllers puts the provider's controllers into a manager.
+// Package controllers registers the provider's controllers with a controller-runtime manager.
 package controllers
 
 import (
@@ -57,34 +57,34 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// Options are what the manager's flags decide about the controllers.
+// Options configures the controllers. Most fields correspond to a flag of the manager.
 type Options struct {
 	// Name identifies the manager in user agents and leader election.
 	Name string
-	// WatchFilterValue limits all controllers to objects with that value of the
-	// label cluster.x-k8s.io/watch-filter; empty means all.
+	// WatchFilterValue limits all controllers to objects whose cluster.x-k8s.io/watch-filter label has this
+	// value. If it is empty, all objects are reconciled.
 	WatchFilterValue string
-	// ScheduledMachineConcurrency, NodeTaintsConcurrency, AetherAddonConcurrency,
-	// AetherInstallationConcurrency and ClusterCacheConcurrency are the numbers of objects
-	// reconciled at once.
+	// ScheduledMachineConcurrency, NodeTaintsConcurrency, AetherAddonConcurrency, AetherInstallationConcurrency
+	// and ClusterCacheConcurrency set how many objects each controller reconciles concurrently.
 	ScheduledMachineConcurrency, NodeTaintsConcurrency, AetherAddonConcurrency, AetherInstallationConcurrency, ClusterCacheConcurrency int
-	// ClusterCacheClientQPS and ClusterCacheClientBurst bound the requests to each
-	// workload cluster, per second.
+	// ClusterCacheClientQPS and ClusterCacheClientBurst limit the rate of requests to each workload cluster.
 	ClusterCacheClientQPS   float32
 	ClusterCacheClientBurst int
-	// Extension says where the runtime extension is served.
+	// Extension configures the server of the runtime extension.
 	Extension extension.Options
-	// Clock is what schedules are read by; nil means the real clock. Where it makes timers,
-	// as a clock.Clock does, what controllers put off is due by it as well.
+	// Clock provides the time at which schedules are evaluated. It defaults to the real clock. If it also
+	// provides timers, as clock.Clock does, delayed requeues use them.
 	Clock clock.PassiveClock
-	// Metrics takes what is counted of all objects together; nil means that nobody asks.
+	// Metrics is the registry for metrics that aggregate over all objects. If it is nil, those metrics are not
+	// collected.
 	Metrics prometheus.Registerer
-	// SkipNameValidation lets several managers run in one process, in tests.
+	// SkipNameValidation allows duplicate controller names, so that tests can run several managers in one
+	// process.
 	SkipNameValidation bool
 }
 
-// FeatureGates are those of the manager, for programs of others that have its controllers. What is
-// set before Setup counts; AddFlag makes it the flag --feature-gates.
+// FeatureGates returns the provider's feature gates, for programs that embed its controllers. Set the gates
+// before calling Setup. Call AddFlag on the result to expose them as --feature-gates.
 func FeatureGates() featuregate.MutableFeatureGate { return feature.MutableGates }
 
 // Setup adds every controller to the manager.
@@ -99,16 +99,16 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 	if err != nil {
 		return fmt.Errorf("creating the client for kubeconfig Secrets: %w", err)
 	}
-	// No ClusterFilter to those clusters that have a ScheduledMachine: the ClusterCache
-	// asks it on events of the Cluster alone, so that the first ScheduledMachine of a
-	// cluster could wait for a connection until the next resync.
-	cacheController := o.controller(o.ClusterCacheConcurrency)
-	cacheController.NewQueue = queue.New // It reads the real clock itself, for how long it waits.
+	// The ClusterCache is deliberately not limited to Clusters that have a ScheduledMachine. It evaluates a
+	// ClusterFilter only on Cluster events, so the first ScheduledMachine of a Cluster could wait for a
+	// connection until the next resync.
+	cacheController := o.controllerOptions(o.ClusterCacheConcurrency)
+	cacheController.NewQueue = queue.New // The ClusterCache computes its delays from the real clock, not from o.Clock.
 	clusterCache, err := clustercache.SetupWithManager(ctx, mgr, clustercache.Options{
 		SecretClient:     secrets,
 		WatchFilterValue: o.WatchFilterValue,
-		Cache:            workloadCache(),
-		Client:           workloadClient(o),
+		Cache:            workloadCacheOptions(),
+		Client:           workloadClientOptions(o),
 	}, cacheController)
 	if err != nil {
 		return fmt.Errorf("setting up the ClusterCache: %w", err)
@@ -121,7 +121,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		return err
 	}
 	statusCache := status.NewWriteCache()
-	keeper := func(controller string) *nodes.Keeper {
+	newKeeper := func(controller string) *nodes.Keeper {
 		return &nodes.Keeper{
 			APIReader:   mgr.GetAPIReader(),
 			StatusCache: statusCache,
@@ -129,19 +129,20 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 			Clusters:    clusters(controller),
 		}
 	}
-	taints := &nodetaints.Reconciler{Client: mgr.GetClient(), Nodes: keeper("nodetaints"), Clock: o.Clock, WatchFilterValue: o.WatchFilterValue}
-	all := []part{
+	taints := &nodetaints.Reconciler{Client: mgr.GetClient(), Nodes: newKeeper("nodetaints"), Clock: o.Clock, WatchFilterValue: o.WatchFilterValue}
+	all := []namedController{
 		{"scheduledmachine", o.ScheduledMachineConcurrency, &scheduledmachine.Reconciler{
 			Client: mgr.GetClient(), Cache: mgr.GetCache(), APIReader: mgr.GetAPIReader(), StatusCache: statusCache, Recorder: recorder,
 			Clock: o.Clock, Answers: clusters("scheduledmachine").Answers, WatchFilterValue: o.WatchFilterValue,
 		}},
-		{"sharedschedule", fewConcurrency, &sharedschedule.Reconciler{
+		{"sharedschedule", lightConcurrency, &sharedschedule.Reconciler{
 			Client: mgr.GetClient(), Recorder: recorder, Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
 		}},
 		{"nodetaints", o.NodeTaintsConcurrency, taints},
 		{"aetheraddon", o.AetherAddonConcurrency, &aetheraddon.Reconciler{
 			Client: mgr.GetClient(), APIReader: mgr.GetAPIReader(), Recorder: recorder, Release: manifests.Release(), WatchFilterValue: o.WatchFilterValue,
-			// What applies a folder of manifests is done with all of them by then.
+			// Long enough for kubectl or a GitOps tool to apply a whole directory of manifests, which may replace one
+			// AetherAddon with another.
 			HandoverTime: 10 * time.Second,
 		}},
 		{"aetherinstallation", o.AetherInstallationConcurrency, &aetherinstallation.Reconciler{
@@ -150,17 +151,17 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 	}
 	if feature.Gates.Enabled(feature.TopologyTaints) {
 		taints.Inherited = topology.Inherited
-		all = append(all, part{topology.ControllerName, o.NodeTaintsConcurrency, &topology.Reconciler{
-			Client: mgr.GetClient(), Nodes: keeper(topology.ControllerName), WatchFilterValue: o.WatchFilterValue,
+		all = append(all, namedController{topology.ControllerName, o.NodeTaintsConcurrency, &topology.Reconciler{
+			Client: mgr.GetClient(), Nodes: newKeeper(topology.ControllerName), WatchFilterValue: o.WatchFilterValue,
 		}})
 	}
 	if feature.Gates.Enabled(feature.ScheduledPools) {
-		all = append(all, part{"pools", fewConcurrency, &pools.Reconciler{
+		all = append(all, namedController{"pools", lightConcurrency, &pools.Reconciler{
 			Client: mgr.GetClient(), Recorder: recorder, Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
 		}})
 	}
 	for _, c := range all {
-		if err := c.SetupWithManager(ctx, mgr, o.controller(c.concurrency)); err != nil {
+		if err := c.SetupWithManager(ctx, mgr, o.controllerOptions(c.concurrency)); err != nil {
 			return fmt.Errorf("setting up the %s controller: %w", c.name, err)
 		}
 	}
@@ -171,20 +172,20 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 	if o.Metrics == nil {
 		return nil
 	}
-	counts := &fleet.Collector{
+	collector := &fleet.Collector{
 		Reader:           mgr.GetCache(),
 		Elected:          mgr.Elected(),
 		Clusters:         clusters("fleet"),
 		WatchFilterValue: o.WatchFilterValue,
 	}
-	if err := o.Metrics.Register(counts); err != nil {
-		return fmt.Errorf("registering the metrics of the fleet: %w", err)
+	if err := o.Metrics.Register(collector); err != nil {
+		return fmt.Errorf("registering the fleet metrics collector: %w", err)
 	}
-	return mgr.Add(counts)
+	return mgr.Add(collector)
 }
 
-// part is a controller, and how many objects it reconciles at once.
-type part struct {
+// namedController is a reconciler with its name and its number of workers.
+type namedController struct {
 	name        string
 	concurrency int
 	reconciler
@@ -194,29 +195,28 @@ type reconciler interface {
 	SetupWithManager(context.Context, ctrl.Manager, controller.Options) error
 }
 
-// fewConcurrency is the number of MachineDeployments, or SharedSchedules, that are looked after at once:
-// a request each.
-const fewConcurrency = 10
+// lightConcurrency is the number of workers of the MachineDeployment and SharedSchedule controllers. It has
+// no flag, because their reconciles make only about one request each.
+const lightConcurrency = 10
 
-// Errors are retried after 50 ms at first and at the latest every 30 s: what a
-// person mends (a missing template, a missing permission) raises no event of its
-// own that would bring the next attempt.
+// Failed reconciles are retried with exponential backoff between these delays. The maximum is short because
+// some fixes, such as creating a missing template or granting a permission, trigger no watch event.
 const (
-	firstRetry = 50 * time.Millisecond
-	lastRetry  = 30 * time.Second
+	minRetryDelay = 50 * time.Millisecond
+	maxRetryDelay = 30 * time.Second
 )
 
-// reconcileTimeout frees a worker that waits for what does not come; it is that of
-// Cluster API's own controllers.
+// reconcileTimeout keeps a hanging request from blocking a worker forever. Cluster API's controllers use the
+// same value.
 const reconcileTimeout = time.Minute
 
-func (o Options) controller(concurrency int) controller.Options {
+func (o Options) controllerOptions(concurrency int) controller.Options {
 	return controller.Options{
 		MaxConcurrentReconciles: concurrency,
 		ReconciliationTimeout:   reconcileTimeout,
 		SkipNameValidation:      &o.SkipNameValidation,
 		NewQueue:                queue.By(o.Clock),
-		RateLimiter:             workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](firstRetry, lastRetry),
+		RateLimiter:             workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](minRetryDelay, maxRetryDelay),
 	}
 }
 
