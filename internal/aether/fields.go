@@ -40,19 +40,19 @@ const (
 )
 
 // part is one of a strategic merge patch. What is left out stays as it is.
-type part = map[string]any
+type jsonObject = map[string]any
 
 // fields are the fields of a spec as patches.
-func fields(spec v1alpha1.AetherSpec) []v1alpha1.Patch {
+func fieldPatches(spec v1alpha1.AetherSpec) []v1alpha1.Patch {
 	return []v1alpha1.Patch{
-		patch("DaemonSet", agent.Name, agents(spec)),
-		patch("Deployment", agent.GuardName, guard(spec)),
+		workloadPatch("DaemonSet", agent.Name, agentSpecPatch(spec)),
+		workloadPatch("Deployment", agent.GuardName, guardSpecPatch(spec)),
 	}
 }
 
-func patch(kind, name string, spec part) v1alpha1.Patch {
-	text, err := json.Marshal(part{
-		"apiVersion": "apps/v1", "kind": kind, "metadata": part{"namespace": agent.Namespace, "name": name}, "spec": spec,
+func workloadPatch(kind, name string, spec jsonObject) v1alpha1.Patch {
+	text, err := json.Marshal(jsonObject{
+		"apiVersion": "apps/v1", "kind": kind, "metadata": jsonObject{"namespace": agent.Namespace, "name": name}, "spec": spec,
 	})
 	if err != nil {
 		panic(err) // Maps, strings, and types that were read from JSON.
@@ -60,11 +60,11 @@ func patch(kind, name string, spec part) v1alpha1.Patch {
 	return v1alpha1.Patch{Patch: string(text)}
 }
 
-func agents(spec v1alpha1.AetherSpec) part {
+func agentSpecPatch(spec v1alpha1.AetherSpec) jsonObject {
 	image := imageOr(spec.Images.Agent, agent.Name)
-	installer := part{"name": installerName, "image": image}
-	container := part{"name": agent.Name, "image": image}
-	pod := part{"initContainers": []part{installer}, "containers": []part{container}}
+	installer := jsonObject{"name": installerName, "image": image}
+	container := jsonObject{"name": agent.Name, "image": image}
+	pod := jsonObject{"initContainers": []jsonObject{installer}, "containers": []jsonObject{container}}
 	var args []string
 	if r := spec.Agent.ConflistReassert; r != nil && !*r {
 		args = append(args, "--cni-conflist-reassert=false")
@@ -76,19 +76,19 @@ func agents(spec v1alpha1.AetherSpec) part {
 		container["args"] = args
 	}
 	if r := spec.Agent.Resources; r != nil {
-		container["resources"] = replace(r)
+		container["resources"] = replaceResources(r)
 	}
 	if t := spec.Agent.Tolerations; t != nil {
 		pod["tolerations"] = append([]corev1.Toleration{{Key: gate.TaintKey, Operator: corev1.TolerationOpExists}}, t...)
 	}
-	var volumes, env []part
+	var volumes, env []jsonObject
 	// In one order always: another one would be another DaemonSet, and a roll of all agents.
-	for _, v := range []struct{ name, variable, folder string }{
+	for _, v := range []struct{ name, variable, dir string }{
 		{confVolume, agent.ConfDirVariable, spec.Agent.CNIConfDir}, {binVolume, agent.BinDirVariable, spec.Agent.CNIBinDir},
 	} {
-		if v.folder != "" {
-			volumes = append(volumes, part{"name": v.name, "hostPath": part{"path": v.folder}})
-			env = append(env, part{"name": v.variable, "value": v.folder}) // So they can name it.
+		if v.dir != "" {
+			volumes = append(volumes, jsonObject{"name": v.name, "hostPath": jsonObject{"path": v.dir}})
+			env = append(env, jsonObject{"name": v.variable, "value": v.dir}) // So they can name it.
 		}
 	}
 	if volumes != nil {
@@ -96,14 +96,14 @@ func agents(spec v1alpha1.AetherSpec) part {
 	}
 	if port := spec.Agent.HealthPort; port != 0 {
 		// No argument: what uninstalls has its own, and is probed as well.
-		env = append(env, part{"name": "HEALTH_PORT", "value": strconv.Itoa(int(port))})
-		probe := part{"httpGet": part{"port": port}}
+		env = append(env, jsonObject{"name": "HEALTH_PORT", "value": strconv.Itoa(int(port))})
+		probe := jsonObject{"httpGet": jsonObject{"port": port}}
 		container["readinessProbe"], container["livenessProbe"] = probe, probe
 	}
 	if env != nil {
 		container["env"] = env
 	}
-	return part{"template": part{"spec": pod}}
+	return jsonObject{"template": jsonObject{"spec": pod}}
 }
 
 // FoldersOf are those of the nodes that a DaemonSet of agents uses, whoever chose them.
@@ -117,15 +117,15 @@ func FoldersOf(ds *appsv1.DaemonSet) agent.Folders {
 	return agent.Folders{Conf: paths[confVolume], Bin: paths[binVolume]}
 }
 
-func guard(spec v1alpha1.AetherSpec) part {
-	container := part{"name": agent.GuardName, "image": imageOr(spec.Images.Guard, agent.GuardName)}
+func guardSpecPatch(spec v1alpha1.AetherSpec) jsonObject {
+	container := jsonObject{"name": agent.GuardName, "image": imageOr(spec.Images.Guard, agent.GuardName)}
 	if r := spec.Guard.Resources; r != nil {
-		container["resources"] = replace(r)
+		container["resources"] = replaceResources(r)
 	}
 	if n := spec.Guard.MaxClosed; n != nil {
 		container["args"] = []string{"--max-closed=" + n.String()}
 	}
-	deployment := part{"template": part{"spec": part{"containers": []part{container}}}}
+	deployment := jsonObject{"template": jsonObject{"spec": jsonObject{"containers": []jsonObject{container}}}}
 	if n := spec.Guard.Replicas; n != nil {
 		deployment["replicas"] = *n
 	}
@@ -137,8 +137,8 @@ func imageOr(image, name string) string {
 }
 
 // replace has resources take the place of the whole, where a patch would merge them.
-func replace(r *corev1.ResourceRequirements) part {
-	content := part{"$patch": "replace"}
+func replaceResources(r *corev1.ResourceRequirements) jsonObject {
+	content := jsonObject{"$patch": "replace"}
 	if r.Requests != nil {
 		content["requests"] = r.Requests
 	}

@@ -52,12 +52,12 @@ import (
 // in the annotation v1alpha1.SourceHashAnnotation. The objects are shared: they must not
 // be changed. An error is the fault of a patch, which it names.
 func Install(spec v1alpha1.AetherSpec) ([]*unstructured.Unstructured, error) {
-	return cached(manifests.Base, spec)
+	return renderCached(manifests.Base, spec)
 }
 
 // Uninstall renders what takes the place of Install before everything is deleted.
 func Uninstall(spec v1alpha1.AetherSpec) ([]*unstructured.Unstructured, error) {
-	return cached(manifests.Uninstall, spec)
+	return renderCached(manifests.Uninstall, spec)
 }
 
 var (
@@ -66,7 +66,7 @@ var (
 	rendered = lru.New(64)
 	// kustomize has globals that two must not use at once:
 	// https://github.com/kubernetes-sigs/kustomize/issues/4824
-	kustomize sync.Mutex
+	kustomizeMu sync.Mutex
 )
 
 func init() {
@@ -74,38 +74,38 @@ func init() {
 	jsonpatch.AccumulatedCopySizeLimit = 1 << 20
 }
 
-type result struct {
+type renderResult struct {
 	objects []*unstructured.Unstructured
 	err     error
 }
 
-func cached(folder string, spec v1alpha1.AetherSpec) ([]*unstructured.Unstructured, error) {
+func renderCached(dir string, spec v1alpha1.AetherSpec) ([]*unstructured.Unstructured, error) {
 	spec.DeletionPolicy = "" // It is no part of the manifests.
-	key, err := json.Marshal([]any{folder, spec})
+	key, err := json.Marshal([]any{dir, spec})
 	if err != nil {
 		return nil, err
 	}
-	kustomize.Lock()
-	defer kustomize.Unlock()
+	kustomizeMu.Lock()
+	defer kustomizeMu.Unlock()
 	if known, ok := rendered.Get(string(key)); ok {
-		r := known.(result)
+		r := known.(renderResult)
 		return r.objects, r.err
 	}
-	objects, err := render(folder, spec)
-	rendered.Add(string(key), result{objects, err})
+	objects, err := render(dir, spec)
+	rendered.Add(string(key), renderResult{objects, err})
 	return objects, err
 }
 
-func render(folder string, spec v1alpha1.AetherSpec) ([]*unstructured.Unstructured, error) {
-	if err := check(spec.Patches); err != nil {
+func render(dir string, spec v1alpha1.AetherSpec) ([]*unstructured.Unstructured, error) {
+	if err := validatePatches(spec.Patches); err != nil {
 		return nil, err
 	}
-	all, err := build(folder, spec)
+	resources, err := build(dir, spec)
 	if err != nil {
-		return nil, blame(folder, spec, err)
+		return nil, findFailingPatch(dir, spec, err)
 	}
 	var objects []*unstructured.Unstructured
-	for _, r := range all.Resources() {
+	for _, r := range resources.Resources() {
 		text, err := r.MarshalJSON()
 		if err != nil {
 			return nil, err
@@ -125,20 +125,20 @@ func render(folder string, spec v1alpha1.AetherSpec) ([]*unstructured.Unstructur
 	return objects, nil
 }
 
-var patches = field.NewPath("spec", "patches")
+var patchesPath = field.NewPath("spec", "patches")
 
 // base is what patches select from.
 var base = sync.OnceValues(func() (resmap.ResMap, error) { return build(manifests.Base, v1alpha1.AetherSpec{}) })
 
 // check finds the first patch that kustomize should not see: one that is harmful, or that
 // would change nothing, since there is nothing that it selects, and be left out.
-func check(all []v1alpha1.Patch) error {
-	for i, p := range all {
-		if err := bounded(p.Patch); err != nil {
-			return field.Invalid(patches.Index(i).Child("patch"), field.OmitValueType{}, err.Error())
+func validatePatches(patches []v1alpha1.Patch) error {
+	for i, p := range patches {
+		if err := rejectAliases(p.Patch); err != nil {
+			return field.Invalid(patchesPath.Index(i).Child("patch"), field.OmitValueType{}, err.Error())
 		}
-		t := p.Target
-		if t == nil {
+		target := p.Target
+		if target == nil {
 			continue
 		}
 		installed, err := base()
@@ -146,14 +146,14 @@ func check(all []v1alpha1.Patch) error {
 			return err
 		}
 		found, err := installed.Select(types.Selector{
-			ResId:         resid.ResId{Gvk: resid.Gvk{Group: t.Group, Version: t.Version, Kind: t.Kind}, Name: t.Name, Namespace: t.Namespace},
-			LabelSelector: t.LabelSelector, AnnotationSelector: t.AnnotationSelector,
+			ResId:         resid.ResId{Gvk: resid.Gvk{Group: target.Group, Version: target.Version, Kind: target.Kind}, Name: target.Name, Namespace: target.Namespace},
+			LabelSelector: target.LabelSelector, AnnotationSelector: target.AnnotationSelector,
 		})
 		if err != nil {
-			return field.Invalid(patches.Index(i).Child("target"), *t, err.Error())
+			return field.Invalid(patchesPath.Index(i).Child("target"), *target, err.Error())
 		}
 		if len(found) == 0 {
-			return field.Invalid(patches.Index(i).Child("target"), *t, "selects nothing that is installed: correct it, or remove the patch")
+			return field.Invalid(patchesPath.Index(i).Child("target"), *target, "selects nothing that is installed: correct it, or remove the patch")
 		}
 	}
 	return nil
@@ -161,7 +161,7 @@ func check(all []v1alpha1.Patch) error {
 
 // bounded refuses aliases: kustomize writes them out, and a few lines of them fill any memory,
 // which here is that of the manager of everybody's clusters.
-func bounded(patch string) error {
+func rejectAliases(patch string) error {
 	for decoder := yaml.NewDecoder(strings.NewReader(patch)); ; {
 		var document yaml.Node
 		switch err := decoder.Decode(&document); {
@@ -169,23 +169,23 @@ func bounded(patch string) error {
 			return nil
 		case err != nil:
 			return err
-		case aliased(&document):
+		case hasAlias(&document):
 			return errors.New("has YAML aliases: write out what they stand for")
 		}
 	}
 }
 
-func aliased(node *yaml.Node) bool {
-	return node.Kind == yaml.AliasNode || slices.ContainsFunc(node.Content, aliased)
+func hasAlias(node *yaml.Node) bool {
+	return node.Kind == yaml.AliasNode || slices.ContainsFunc(node.Content, hasAlias)
 }
 
 // blame finds the patch that an error comes from.
-func blame(folder string, spec v1alpha1.AetherSpec, err error) error {
+func findFailingPatch(dir string, spec v1alpha1.AetherSpec, err error) error {
 	for i := range spec.Patches {
-		upTo := spec
-		upTo.Patches = spec.Patches[:i+1]
-		if _, err := build(folder, upTo); err != nil {
-			return field.Invalid(patches.Index(i).Child("patch"), field.OmitValueType{}, cause(err))
+		partial := spec
+		partial.Patches = spec.Patches[:i+1]
+		if _, err := build(dir, partial); err != nil {
+			return field.Invalid(patchesPath.Index(i).Child("patch"), field.OmitValueType{}, stripQuotedInput(err))
 		}
 	}
 	return err
@@ -193,7 +193,7 @@ func blame(folder string, spec v1alpha1.AetherSpec, err error) error {
 
 // cause is what kustomize says after it has quoted its own configuration, and before it quotes
 // the patch: Events are read by others than those for whom that is.
-func cause(err error) string {
+func stripQuotedInput(err error) string {
 	const quoted = "`: "
 	text := err.Error()
 	if end := strings.LastIndex(text, quoted); end >= 0 {
@@ -205,7 +205,7 @@ func cause(err error) string {
 
 // lasting are the objects that no patch may drop, rename or move. What is not rendered any
 // more is deleted, and without its agent a node has no network for new Pods.
-var lasting = []resid.ResId{
+var requiredObjects = []resid.ResId{
 	resid.NewResId(resid.NewGvk("", "v1", "Namespace"), agent.Namespace),
 	resid.NewResIdWithNamespace(resid.NewGvk("apps", "v1", "DaemonSet"), agent.Name, agent.Namespace),
 }
@@ -214,12 +214,12 @@ var lasting = []resid.ResId{
 // layers here, the upper of which bears its name: so the manifests that uninstall, which
 // build on the base, build on all of it, and have the last word.
 const (
-	embedded = "embedded"
-	chosen   = "chosen"
+	embeddedDir = "embedded"
+	fieldsDir   = "chosen"
 )
 
 // build is `kustomize build` of a folder.
-func build(folder string, spec v1alpha1.AetherSpec) (resmap.ResMap, error) {
+func build(dir string, spec v1alpha1.AetherSpec) (resmap.ResMap, error) {
 	files := filesys.MakeFsInMemory()
 	if err := fs.WalkDir(manifests.Files, ".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
@@ -230,33 +230,33 @@ func build(folder string, spec v1alpha1.AetherSpec) (resmap.ResMap, error) {
 			return err
 		}
 		if path.Dir(name) == manifests.Base {
-			name = path.Join(embedded, path.Base(name))
+			name = path.Join(embeddedDir, path.Base(name))
 		}
 		return files.WriteFile(name, data)
 	}); err != nil {
 		return nil, err
 	}
-	if err := writeLayer(files, chosen, embedded, fields(spec)); err != nil {
+	if err := writeLayer(files, fieldsDir, embeddedDir, fieldPatches(spec)); err != nil {
 		return nil, err
 	}
-	if err := writeLayer(files, manifests.Base, chosen, spec.Patches); err != nil {
+	if err := writeLayer(files, manifests.Base, fieldsDir, spec.Patches); err != nil {
 		return nil, err
 	}
-	all, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(files, folder)
+	resources, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(files, dir)
 	if err != nil {
 		return nil, err
 	}
-	for _, id := range lasting {
-		if _, err := all.GetByCurrentId(id); err != nil {
+	for _, id := range requiredObjects {
+		if _, err := resources.GetByCurrentId(id); err != nil {
 			return nil, fmt.Errorf("takes away %s %s, without which nodes that have Aether start no Pod", id.Kind, id.Name)
 		}
 	}
-	return all, nil
+	return resources, nil
 }
 
 // writeLayer writes a kustomization that patches another.
-func writeLayer(files filesys.FileSystem, name, below string, patches []v1alpha1.Patch) error {
-	layer, err := json.Marshal(map[string]any{"resources": []string{"../" + below}, "patches": patches})
+func writeLayer(files filesys.FileSystem, name, baseDir string, patches []v1alpha1.Patch) error {
+	layer, err := json.Marshal(map[string]any{"resources": []string{"../" + baseDir}, "patches": patches})
 	if err != nil {
 		return fmt.Errorf("writing a kustomization: %w", err)
 	}

@@ -181,9 +181,9 @@ patches:
 func TestRendersTheSameEachTime(t *testing.T) {
 	g := NewWithT(t)
 	all := spec(g, every)
-	first := fields(all)
+	first := fieldPatches(all)
 	for range 200 { // A map that has two keys mostly gives them in the same order.
-		g.Expect(fields(all)).To(Equal(first))
+		g.Expect(fieldPatches(all)).To(Equal(first))
 	}
 }
 
@@ -238,7 +238,7 @@ func TestAPatchThatCannotBeAppliedIsNamed(t *testing.T) {
 }
 
 func BenchmarkRender(b *testing.B) {
-	for name, f := range map[string]func(string, v1alpha1.AetherSpec) ([]*unstructured.Unstructured, error){"anew": render, "again": cached} {
+	for name, f := range map[string]func(string, v1alpha1.AetherSpec) ([]*unstructured.Unstructured, error){"anew": render, "again": renderCached} {
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
 				if _, err := f(manifests.Base, v1alpha1.AetherSpec{}); err != nil {

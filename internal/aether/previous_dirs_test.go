@@ -38,15 +38,15 @@ func TestFormerFoldersAreCleanedByTheInstallerAlone(t *testing.T) {
 		}
 	}
 	before := rendered.DeepCopy()
-	former := []agent.Folders{{Conf: "/etc/cni/net.d", Bin: "/opt/cni/bin"}}
-	cleaning := Clean(rendered, former)
+	previous := []agent.Folders{{Conf: "/etc/cni/net.d", Bin: "/opt/cni/bin"}}
+	cleaning := Clean(rendered, previous)
 	g.Expect(rendered).To(Equal(before), "it is shared")
 	g.Expect(Clean(rendered, nil)).To(BeIdenticalTo(rendered))
 	g.Expect(cleaning.GetAnnotations()[v1alpha1.SourceHashAnnotation]).NotTo(Equal(rendered.GetAnnotations()[v1alpha1.SourceHashAnnotation]))
 
 	was, is := find[appsv1.DaemonSet](g, []*unstructured.Unstructured{rendered}, "DaemonSet"), find[appsv1.DaemonSet](g, []*unstructured.Unstructured{cleaning}, "DaemonSet")
 	g.Expect(FoldersOf(is)).To(Equal(agent.Folders{Conf: "/var/snap/cni/net.d", Bin: "/var/snap/cni/bin"}))
-	g.Expect(Cleans(is)).To(Equal(former))
+	g.Expect(Cleans(is)).To(Equal(previous))
 	g.Expect(Cleans(was)).To(BeEmpty())
 	g.Expect(is.Spec.Template.Spec.Containers).To(Equal(was.Spec.Template.Spec.Containers))
 	g.Expect(is.Spec.Template.Spec.InitContainers[0].VolumeMounts).To(ContainElement(HaveField("MountPath", agent.NodeRoot)))

@@ -31,26 +31,26 @@ import (
 
 // Clean is a rendered DaemonSet that also cleans folders which were used before. That comes after
 // the patches of a spec, for these may count volumes.
-func Clean(ds *unstructured.Unstructured, former []agent.Folders) *unstructured.Unstructured {
-	if len(former) == 0 {
+func Clean(ds *unstructured.Unstructured, previous []agent.Folders) *unstructured.Unstructured {
+	if len(previous) == 0 {
 		return ds
 	}
-	list, err := json.Marshal(former)
+	list, err := json.Marshal(previous)
 	if err != nil {
 		panic(err) // They are strings.
 	}
 	ds = ds.DeepCopy()
 	found, _, _ := unstructured.NestedFieldNoCopy(ds.Object, "spec", "template", "spec")
-	pod, ok := found.(part)
+	pod, ok := found.(jsonObject)
 	if !ok {
 		return ds // It is no DaemonSet, which the API server will say.
 	}
-	add(pod, "volumes", part{"name": rootVolume, "hostPath": part{"path": "/"}})
+	appendToList(pod, "volumes", jsonObject{"name": rootVolume, "hostPath": jsonObject{"path": "/"}})
 	containers, _ := pod["initContainers"].([]any)
 	for _, c := range containers {
-		if container, ok := c.(part); ok && container["name"] == installerName {
-			add(container, "volumeMounts", part{"name": rootVolume, "mountPath": agent.NodeRoot})
-			add(container, "env", part{"name": agent.FormerFolders, "value": string(list)})
+		if container, ok := c.(jsonObject); ok && container["name"] == installerName {
+			appendToList(container, "volumeMounts", jsonObject{"name": rootVolume, "mountPath": agent.NodeRoot})
+			appendToList(container, "env", jsonObject{"name": agent.FormerFolders, "value": string(list)})
 		}
 	}
 	hash := sha256.Sum256(append([]byte(ds.GetAnnotations()[v1alpha1.SourceHashAnnotation]), list...))
@@ -58,20 +58,20 @@ func Clean(ds *unstructured.Unstructured, former []agent.Folders) *unstructured.
 	return ds
 }
 
-func add(to part, list string, element part) {
+func appendToList(to jsonObject, list string, element jsonObject) {
 	elements, _ := to[list].([]any)
 	to[list] = append(elements, element)
 }
 
 // Cleans are the folders that a DaemonSet of agents cleans.
 func Cleans(ds *appsv1.DaemonSet) []agent.Folders {
-	var former []agent.Folders
+	var previous []agent.Folders
 	for _, c := range ds.Spec.Template.Spec.InitContainers {
 		for _, variable := range c.Env {
 			if variable.Name == agent.FormerFolders {
-				_ = json.Unmarshal([]byte(variable.Value), &former) // What somebody else wrote there is put back.
+				_ = json.Unmarshal([]byte(variable.Value), &previous) // What somebody else wrote there is put back.
 			}
 		}
 	}
-	return former
+	return previous
 }
