@@ -22,126 +22,139 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 )
 
-// AetherSpec is how Aether is to run in a workload cluster.
+// AetherSpec configures Aether in a workload cluster.
 type AetherSpec struct {
-	// images replaces the images of this provider's release, for a registry of one's
-	// own or another build.
+	// images overrides the container images of Aether, for example to use a private registry
+	// or a custom build. Defaults to the images released with this provider.
 	// +optional
 	Images AetherImages `json:"images,omitzero"`
 
-	// agent is for the DaemonSet aether-agent.
+	// agent configures the aether-agent DaemonSet.
 	// +optional
 	Agent AetherAgent `json:"agent,omitzero"`
 
-	// guard is for the Deployment aether-guard.
+	// guard configures the aether-guard Deployment.
 	// +optional
 	Guard AetherGuard `json:"guard,omitzero"`
 
-	// patches are kustomize patches, applied in their order after all else here, for
-	// what has no field of its own.
+	// patches is a list of kustomize patches for settings that have no dedicated field. They are
+	// applied to Aether's manifests in order, after all other fields.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=50
 	Patches []Patch `json:"patches,omitempty"`
 
-	// deletionPolicy says what becomes of Aether in a cluster that is selected no
-	// more: Delete takes it off every node and deletes it; Orphan leaves it there.
+	// deletionPolicy specifies what happens to Aether when a Cluster is no longer selected or this
+	// object is deleted. Delete uninstalls Aether from the workload cluster and all its nodes.
+	// Orphan leaves Aether running, unmanaged. Defaults to Delete.
 	// +optional
 	// +kubebuilder:default=Delete
 	DeletionPolicy DeletionPolicy `json:"deletionPolicy,omitempty"`
 }
 
-// AetherImages are references of container images, with a tag or a digest.
+// AetherImages holds container image references. Each reference includes a tag or a digest.
 type AetherImages struct {
-	// agent is the image of the DaemonSet, such as registry.example.com/aether-agent:v0.1.0.
+	// agent is the image of the aether-agent DaemonSet, such as registry.example.com/aether-agent:v0.1.0.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
 	Agent string `json:"agent,omitempty"`
-	// guard is the image of the Deployment, such as registry.example.com/aether-guard:v0.1.0.
+	// guard is the image of the aether-guard Deployment, such as registry.example.com/aether-guard:v0.1.0.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
 	Guard string `json:"guard,omitempty"`
 }
 
-// AetherAgent is what can be chosen for the agents.
+// AetherAgent configures the Aether agent, which runs on each node.
 type AetherAgent struct {
-	// tolerations decide which nodes have an agent: the agents tolerate these, what
-	// Kubernetes lets every DaemonSet tolerate, and Aether's startup taint. Left out,
-	// they tolerate every taint. To tolerate less is refused where a node that has an agent
-	// would lose it, as no Pod would start there: remove Aether from that Cluster first.
+	// tolerations restricts which tainted Nodes run an agent. By default, agents tolerate every taint.
+	// If this field is set, agents have only these tolerations, the ones that Kubernetes adds to every
+	// DaemonSet Pod, and one for Aether's startup taint. A change that would remove the agent from a
+	// Node is not applied, because no new Pod could start on that Node. To make such a change,
+	// uninstall Aether from the Cluster first.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=50
 	Tolerations []corev1.Toleration `json:"tolerations,omitempty"`
 
-	// cniConfDir is the folder on the nodes in which the container runtime looks for its
-	// CNI configuration; /etc/cni/net.d where left out. k3s and MicroK8s have another.
+	// cniConfDir is the absolute path of the directory from which the container runtime loads its CNI
+	// configuration. Defaults to /etc/cni/net.d. k3s and MicroK8s use a different directory.
 	// +optional
 	// +kubebuilder:validation:MinLength=2
 	// +kubebuilder:validation:MaxLength=512
-	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^(/[A-Za-z0-9._-]+)+$') && !self.matches(r'/[.][.]?(/|$)')`,message=`write an absolute path, such as /etc/cni/net.d`
+	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^(/[A-Za-z0-9._-]+)+$') && !self.matches(r'/[.][.]?(/|$)')`,message=`must be an absolute path, such as /etc/cni/net.d`
 	CNIConfDir string `json:"cniConfDir,omitempty"`
 
-	// cniBinDir is the folder on the nodes in which the container runtime looks for CNI
-	// plugins; /opt/cni/bin where left out. GKE, k3s and MicroK8s have another.
+	// cniBinDir is the absolute path of the directory in which the container runtime looks for CNI
+	// plugin binaries. Defaults to /opt/cni/bin. GKE, k3s and MicroK8s use a different directory.
 	// +optional
 	// +kubebuilder:validation:MinLength=2
 	// +kubebuilder:validation:MaxLength=512
-	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^(/[A-Za-z0-9._-]+)+$') && !self.matches(r'/[.][.]?(/|$)')`,message=`write an absolute path, such as /opt/cni/bin`
+	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^(/[A-Za-z0-9._-]+)+$') && !self.matches(r'/[.][.]?(/|$)')`,message=`must be an absolute path, such as /opt/cni/bin`
 	CNIBinDir string `json:"cniBinDir,omitempty"`
 
-	// conflistReassert keeps the plugin in the CNI configuration when something else takes
-	// it out; true where left out. Where it is false neither an agent's readiness nor the
-	// startup taint depends on the configuration.
+	// conflistReassert makes the agent restore the aether-cni entry in the CNI configuration when
+	// another program removes it. Defaults to true. If it is false, the agent also becomes Ready and
+	// removes the startup taint without checking the CNI configuration.
 	// +optional
 	ConflistReassert *bool `json:"conflistReassert,omitempty"`
 
-	// healthPort is the port on each node, of its loopback interface alone, on which the kubelet
-	// asks the agent whether it is well; 9441 where left out. Set another if a program of the
-	// nodes has that one.
+	// healthPort is the host port on which the agent serves the kubelet's liveness and readiness probes.
+	// It is bound to the loopback interface only. Defaults to 9441. Change it if another process on the
+	// nodes uses that port.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=65535
 	HealthPort int32 `json:"healthPort,omitempty"`
 
-	// metricsPort is the port on each node that serves the agent's metrics; 9442 where left out.
-	// An agent runs without them where another program has the port.
+	// metricsPort is the host port on which the agent serves metrics. Defaults to 9442. If the port is
+	// already in use, the agent runs without serving metrics.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=65535
 	MetricsPort int32 `json:"metricsPort,omitempty"`
 
-	// resources replace those of the agent's container.
+	// resources replaces the default resource requests and limits of the agent container.
 	// +optional
 	Resources *corev1.ResourceRequirements `json:"resources,omitempty"`
 }
 
-// AetherGuard is what can be chosen for the guard.
+// AetherGuard configures the Aether guard, which adds the startup taint to Nodes that have no Ready agent.
 type AetherGuard struct {
-	// replicas of the guard, one of which leads; 2 where left out.
+	// replicas is the number of guard Pods. They elect one leader. Defaults to 2.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=5
 	Replicas *int32 `json:"replicas,omitempty"`
 
-	// maxClosed is how many of a cluster's nodes may be closed to Pods when agents stop, as a
-	// number or a percentage, which is rounded up; 20% where left out. Agents that stop together
-	// have a common cause, and the other nodes stay open until it is mended. New nodes, and those
-	// that reboot, are always closed at once, and count.
+	// maxClosed limits how many Nodes the guard taints when agents fail, so that a cluster-wide fault
+	// does not make every Node unschedulable. The value is a number of Nodes or a percentage, which is
+	// rounded up. Defaults to 20%. New and rebooted Nodes are tainted regardless of the limit, but
+	// count toward it.
 	// +optional
-	// +kubebuilder:validation:XValidation:rule=`type(self) == int ? self >= 0 && self <= 100000 : self.matches(r'^(100|[1-9]?[0-9])%$')`,message=`write a number of nodes, such as 2, or a percentage, such as 20%`
+	// +kubebuilder:validation:XValidation:rule=`type(self) == int ? self >= 0 && self <= 100000 : self.matches(r'^(100|[1-9]?[0-9])%$')`,message=`must be a number of nodes, such as 2, or a percentage, such as 20%`
 	MaxClosed *intstr.IntOrString `json:"maxClosed,omitempty"`
 
-	// resources replace those of the guard's container.
+	// Tolerations is a pointer so that AetherGuard stays comparable, which is part of its Go API.
+
+	// tolerations are added to the guard Pods. By default, the guard tolerates only Aether's startup
+	// taint and the control plane taint. Set this field if every Node of a cluster has some other
+	// taint; otherwise the guard Pods stay Pending.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MinItems=1
+	// +kubebuilder:validation:MaxItems=50
+	Tolerations *[]corev1.Toleration `json:"tolerations,omitempty"`
+
+	// resources replaces the default resource requests and limits of the guard container.
 	// +optional
 	Resources *corev1.ResourceRequirements `json:"resources,omitempty"`
 }
 
-// Patch changes objects before they are applied, as an entry of a kustomization's
-// patches does.
+// Patch modifies Aether's manifests before they are applied. It works like an entry of the
+// patches field in a kustomization.yaml file.
 type Patch struct {
 	// patch is a strategic merge patch, or a JSON patch (RFC 6902) in YAML or JSON.
 	// +required
@@ -149,82 +162,81 @@ type Patch struct {
 	// +kubebuilder:validation:MaxLength=16384
 	Patch string `json:"patch,omitempty"`
 
-	// target selects the objects to patch. A strategic merge patch that names its object
-	// needs none.
+	// target selects the objects to patch. It can be omitted for a strategic merge patch that
+	// includes the kind and name of its object.
 	// +optional
 	Target *PatchTarget `json:"target,omitempty"`
 }
 
-// PatchTarget selects objects; what is left out matches all. Names and namespaces are
-// regular expressions that match the whole.
+// PatchTarget selects the objects that a patch applies to. An omitted field matches all objects.
+// The name and namespace are regular expressions that must match the entire value.
 // +kubebuilder:validation:MinProperties=1
 type PatchTarget struct {
-	// group of the objects, such as apps.
+	// group is the API group of the objects to patch, such as apps.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	Group string `json:"group,omitempty"`
-	// version of the objects, such as v1.
+	// version is the API version of the objects to patch, such as v1.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	Version string `json:"version,omitempty"`
-	// kind of the objects, such as DaemonSet.
+	// kind is the kind of the objects to patch, such as DaemonSet.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	Kind string `json:"kind,omitempty"`
-	// name of the objects.
+	// name is a regular expression for the names of the objects to patch.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name,omitempty"`
-	// namespace of the objects.
+	// namespace is a regular expression for the namespaces of the objects to patch.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	Namespace string `json:"namespace,omitempty"`
-	// labelSelector selects by labels, such as app.kubernetes.io/name=aether-agent.
+	// labelSelector selects objects by label, such as app.kubernetes.io/name=aether-agent.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	LabelSelector string `json:"labelSelector,omitempty"`
-	// annotationSelector selects by annotations, in the same syntax.
+	// annotationSelector selects objects by annotation. It uses the syntax of a label selector.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	AnnotationSelector string `json:"annotationSelector,omitempty"`
 }
 
-// DeletionPolicy says what becomes of Aether in a cluster that is selected no more.
+// DeletionPolicy specifies what happens to Aether in a Cluster that is no longer selected.
 // +kubebuilder:validation:Enum=Delete;Orphan
 type DeletionPolicy string
 
-// The deletion policies.
+// Valid values of DeletionPolicy.
 const (
-	// DeletionPolicyDelete takes Aether off every node and deletes it.
+	// DeletionPolicyDelete uninstalls Aether from the workload cluster and all its nodes.
 	DeletionPolicyDelete DeletionPolicy = "Delete"
-	// DeletionPolicyOrphan leaves everything as it is.
+	// DeletionPolicyOrphan leaves Aether running in the workload cluster and stops managing it.
 	DeletionPolicyOrphan DeletionPolicy = "Orphan"
 )
 
-// AetherAddonSpec says which Clusters have Aether, and how it runs there.
+// AetherAddonSpec specifies which Clusters run Aether and how it is configured.
 type AetherAddonSpec struct {
 	// clusterSelector selects Clusters in the same namespace by their labels. An empty
 	// selector, {}, selects all of them.
 	// +required
-	// +kubebuilder:validation:XValidation:rule=`!has(self.matchExpressions) || self.matchExpressions.all(e, e.operator in ['In', 'NotIn'] ? has(e.values) && size(e.values) > 0 : e.operator in ['Exists', 'DoesNotExist'] && (!has(e.values) || size(e.values) == 0))`,fieldPath=`.matchExpressions`,message=`write the operator In or NotIn with values, or Exists or DoesNotExist without`
+	// +kubebuilder:validation:XValidation:rule=`!has(self.matchExpressions) || self.matchExpressions.all(e, e.operator in ['In', 'NotIn'] ? has(e.values) && size(e.values) > 0 : e.operator in ['Exists', 'DoesNotExist'] && (!has(e.values) || size(e.values) == 0))`,fieldPath=`.matchExpressions`,message=`operator must be In or NotIn with values, or Exists or DoesNotExist without values`
 	ClusterSelector metav1.LabelSelector `json:"clusterSelector"`
 
-	// AetherSpec is handed to each AetherInstallation.
+	// AetherSpec is copied to the AetherInstallation of each selected Cluster.
 	AetherSpec `json:",inline"`
 
-	// rollout bounds how a change reaches the Clusters.
+	// rollout controls how changes are rolled out across the selected Clusters.
 	// +optional
 	Rollout Rollout `json:"rollout,omitzero"`
 }
 
-// Rollout bounds how a change reaches the Clusters.
+// Rollout controls how changes are rolled out across Clusters.
 type Rollout struct {
-	// maxClusters is how many Clusters may be in the middle of a change; 1 where left out.
-	// A first installation is one, and so is the removal from a Cluster that is selected no
-	// more, also where the AetherAddon is deleted. A Cluster where the change fails keeps its
-	// place, so that at most this many fail. One that cannot be reached holds none, and has the
-	// change when it can be reached again; nor does one where after ten minutes only single
-	// nodes lack it.
+	// maxClusters is the maximum number of Clusters in which Aether is being installed, updated or
+	// uninstalled at the same time. Defaults to 1. The limit also applies when the AetherAddon is deleted.
+	// A Cluster in which a change fails keeps counting toward the limit, so a bad change affects at most
+	// this many Clusters. An unreachable Cluster does not count, and is updated when it is reachable again.
+	// A Cluster also stops counting if, after 10 minutes, only a few of its nodes are not updated.
 	// +optional
 	// +kubebuilder:default=1
 	// +kubebuilder:validation:Minimum=1
@@ -232,35 +244,36 @@ type Rollout struct {
 	MaxClusters int32 `json:"maxClusters,omitempty"`
 }
 
-// AetherAddonStatus counts the Clusters.
+// AetherAddonStatus reports the progress of the rollout and the health of Aether across Clusters.
 type AetherAddonStatus struct {
-	// conditions tell the state in detail: Ready, Stalled, ClustersSelected, RolledOut,
-	// ClustersReady, Paused. Ready is True once spec is rolled out wherever it can be now.
+	// conditions describe the current state of the AetherAddon. The types are Ready, Stalled,
+	// ClustersSelected, RolledOut, ClustersReady and Paused. Ready is True when the spec is rolled
+	// out to every selected Cluster that can currently be updated.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
 	// +kubebuilder:validation:MaxItems=32
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 
-	// clusters is the number of Clusters that are selected; where the AetherAddon is being
-	// deleted, of those that it still has.
+	// clusters is the number of selected Clusters. While the AetherAddon is being deleted, it is
+	// the number of Clusters that the AetherAddon still manages.
 	// +optional
 	Clusters *int32 `json:"clusters,omitempty"`
-	// readyClusters is the number of those where Aether runs.
+	// readyClusters is the number of selected Clusters in which Aether is Ready.
 	// +optional
 	ReadyClusters *int32 `json:"readyClusters,omitempty"`
-	// updatedClusters is the number of those that were given what spec says now.
+	// updatedClusters is the number of selected Clusters whose AetherInstallation has the current spec.
 	// +optional
 	UpdatedClusters *int32 `json:"updatedClusters,omitempty"`
 
-	// observedGeneration is the spec's generation that the status speaks of; -1 until
-	// the controller has looked at it.
+	// observedGeneration is the metadata.generation that this status describes. It is -1 until
+	// the controller first reconciles the AetherAddon.
 	// +optional
 	// +kubebuilder:validation:Minimum=-1
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 }
 
-// AetherAddon puts Aether into every Cluster that it selects.
+// AetherAddon installs Aether in every Cluster that it selects and keeps it up to date.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -280,12 +293,12 @@ type AetherAddon struct {
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// Not omitzero: what selects all Clusters and says no more is a zero value.
+	// Spec has no omitzero tag, because its zero value is valid: it selects all Clusters.
 
-	// spec is what the user asks for.
+	// spec is the desired state of the AetherAddon.
 	// +required
 	Spec AetherAddonSpec `json:"spec"`
-	// status is what the controller saw and did.
+	// status is the observed state of the AetherAddon.
 	// +optional
 	// +kubebuilder:default={"observedGeneration":-1}
 	Status AetherAddonStatus `json:"status,omitzero"`
@@ -303,6 +316,6 @@ func (a *AetherAddon) SetConditions(conditions []metav1.Condition) { a.Status.Co
 type AetherAddonList struct {
 	metav1.TypeMeta `json:",inline"`
 	metav1.ListMeta `json:"metadata,omitempty"`
-	// items are the AetherAddons.
+	// items is the list of AetherAddons.
 	Items []AetherAddon `json:"items"`
 }

@@ -80,53 +80,54 @@ spec:
                 minLength: 1
                 type: string
               agent:
-                description: agent is for the DaemonSet aether-agent.
+                description: agent configures the aether-agent DaemonSet.
                 properties:
                   cniBinDir:
                     description: |-
-                      cniBinDir is the folder on the nodes in which the container runtime looks for CNI
-                      plugins; /opt/cni/bin where left out. GKE, k3s and MicroK8s have another.
+                      cniBinDir is the absolute path of the directory in which the container runtime looks for CNI
+                      plugin binaries. Defaults to /opt/cni/bin. GKE, k3s and MicroK8s use a different directory.
                     maxLength: 512
                     minLength: 2
                     type: string
                     x-kubernetes-validations:
-                    - message: write an absolute path, such as /opt/cni/bin
+                    - message: must be an absolute path, such as /opt/cni/bin
                       rule: self.matches(r'^(/[A-Za-z0-9._-]+)+$') && !self.matches(r'/[.][.]?(/|$)')
                   cniConfDir:
                     description: |-
-                      cniConfDir is the folder on the nodes in which the container runtime looks for its
-                      CNI configuration; /etc/cni/net.d where left out. k3s and MicroK8s have another.
+                      cniConfDir is the absolute path of the directory from which the container runtime loads its CNI
+                      configuration. Defaults to /etc/cni/net.d. k3s and MicroK8s use a different directory.
                     maxLength: 512
                     minLength: 2
                     type: string
                     x-kubernetes-validations:
-                    - message: write an absolute path, such as /etc/cni/net.d
+                    - message: must be an absolute path, such as /etc/cni/net.d
                       rule: self.matches(r'^(/[A-Za-z0-9._-]+)+$') && !self.matches(r'/[.][.]?(/|$)')
                   conflistReassert:
                     description: |-
-                      conflistReassert keeps the plugin in the CNI configuration when something else takes
-                      it out; true where left out. Where it is false neither an agent's readiness nor the
-                      startup taint depends on the configuration.
+                      conflistReassert makes the agent restore the aether-cni entry in the CNI configuration when
+                      another program removes it. Defaults to true. If it is false, the agent also becomes Ready and
+                      removes the startup taint without checking the CNI configuration.
                     type: boolean
                   healthPort:
                     description: |-
-                      healthPort is the port on each node, of its loopback interface alone, on which the kubelet
-                      asks the agent whether it is well; 9441 where left out. Set another if a program of the
-                      nodes has that one.
+                      healthPort is the host port on which the agent serves the kubelet's liveness and readiness probes.
+                      It is bound to the loopback interface only. Defaults to 9441. Change it if another process on the
+                      nodes uses that port.
                     format: int32
                     maximum: 65535
                     minimum: 1
                     type: integer
                   metricsPort:
                     description: |-
-                      metricsPort is the port on each node that serves the agent's metrics; 9442 where left out.
-                      An agent runs without them where another program has the port.
+                      metricsPort is the host port on which the agent serves metrics. Defaults to 9442. If the port is
+                      already in use, the agent runs without serving metrics.
                     format: int32
                     maximum: 65535
                     minimum: 1
                     type: integer
                   resources:
-                    description: resources replace those of the agent's container.
+                    description: resources replaces the default resource requests
+                      and limits of the agent container.
                     properties:
                       claims:
                         description: |-
@@ -186,10 +187,11 @@ spec:
                     type: object
                   tolerations:
                     description: |-
-                      tolerations decide which nodes have an agent: the agents tolerate these, what
-                      Kubernetes lets every DaemonSet tolerate, and Aether's startup taint. Left out,
-                      they tolerate every taint. To tolerate less is refused where a node that has an agent
-                      would lose it, as no Pod would start there: remove Aether from that Cluster first.
+                      tolerations restricts which tainted Nodes run an agent. By default, agents tolerate every taint.
+                      If this field is set, agents have only these tolerations, the ones that Kubernetes adds to every
+                      DaemonSet Pod, and one for Aether's startup taint. A change that would remove the agent from a
+                      Node is not applied, because no new Pod could start on that Node. To make such a change,
+                      uninstall Aether from the Cluster first.
                     items:
                       description: |-
                         The pod this Toleration is attached to tolerates any taint that matches
@@ -243,38 +245,40 @@ spec:
               deletionPolicy:
                 default: Delete
                 description: |-
-                  deletionPolicy says what becomes of Aether in a cluster that is selected no
-                  more: Delete takes it off every node and deletes it; Orphan leaves it there.
+                  deletionPolicy specifies what happens to Aether when a Cluster is no longer selected or this
+                  object is deleted. Delete uninstalls Aether from the workload cluster and all its nodes.
+                  Orphan leaves Aether running, unmanaged. Defaults to Delete.
                 enum:
                 - Delete
                 - Orphan
                 type: string
               guard:
-                description: guard is for the Deployment aether-guard.
+                description: guard configures the aether-guard Deployment.
                 properties:
                   maxClosed:
                     anyOf:
                     - type: integer
                     - type: string
                     description: |-
-                      maxClosed is how many of a cluster's nodes may be closed to Pods when agents stop, as a
-                      number or a percentage, which is rounded up; 20% where left out. Agents that stop together
-                      have a common cause, and the other nodes stay open until it is mended. New nodes, and those
-                      that reboot, are always closed at once, and count.
+                      maxClosed limits how many Nodes the guard taints when agents fail, so that a cluster-wide fault
+                      does not make every Node unschedulable. The value is a number of Nodes or a percentage, which is
+                      rounded up. Defaults to 20%. New and rebooted Nodes are tainted regardless of the limit, but
+                      count toward it.
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
-                    - message: write a number of nodes, such as 2, or a percentage,
+                    - message: must be a number of nodes, such as 2, or a percentage,
                         such as 20%
                       rule: 'type(self) == int ? self >= 0 && self <= 100000 : self.matches(r''^(100|[1-9]?[0-9])%$'')'
                   replicas:
-                    description: replicas of the guard, one of which leads; 2 where
-                      left out.
+                    description: replicas is the number of guard Pods. They elect
+                      one leader. Defaults to 2.
                     format: int32
                     maximum: 5
                     minimum: 1
                     type: integer
                   resources:
-                    description: resources replace those of the guard's container.
+                    description: resources replaces the default resource requests
+                      and limits of the guard container.
                     properties:
                       claims:
                         description: |-
@@ -332,31 +336,79 @@ spec:
                           More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
                         type: object
                     type: object
+                  tolerations:
+                    description: |-
+                      tolerations are added to the guard Pods. By default, the guard tolerates only Aether's startup
+                      taint and the control plane taint. Set this field if every Node of a cluster has some other
+                      taint; otherwise the guard Pods stay Pending.
+                    items:
+                      description: |-
+                        The pod this Toleration is attached to tolerates any taint that matches
+                        the triple <key,value,effect> using the matching operator <operator>.
+                      properties:
+                        effect:
+                          description: |-
+                            Effect indicates the taint effect to match. Empty means match all taint effects.
+                            When specified, allowed values are NoSchedule, PreferNoSchedule and NoExecute.
+                          type: string
+                        key:
+                          description: |-
+                            Key is the taint key that the toleration applies to. Empty means match all taint keys.
+                            If the key is empty, operator must be Exists; this combination means to match all values and all keys.
+                          type: string
+                        operator:
+                          description: |-
+                            Operator represents a key's relationship to the value.
+                            Valid operators are Exists, Equal, Lt, and Gt. Defaults to Equal.
+                            Exists is equivalent to wildcard for value, so that a pod can
+                            tolerate all taints of a particular category.
+                            Lt and Gt perform numeric comparisons (requires feature gate TaintTolerationComparisonOperators).
+                          type: string
+                        tolerationSeconds:
+                          description: |-
+                            TolerationSeconds represents the period of time the toleration (which must be
+                            of effect NoExecute, otherwise this field is ignored) tolerates the taint. By default,
+                            it is not set, which means tolerate the taint forever (do not evict). Zero and
+                            negative values will be treated as 0 (evict immediately) by the system.
+                          format: int64
+                          type: integer
+                        value:
+                          description: |-
+                            Value is the taint value the toleration matches to.
+                            If the operator is Exists, the value should be empty, otherwise just a regular string.
+                          type: string
+                      type: object
+                    maxItems: 50
+                    minItems: 1
+                    type: array
+                    x-kubernetes-list-type: atomic
                 type: object
               images:
                 description: |-
-                  images replaces the images of this provider's release, for a registry of one's
-                  own or another build.
+                  images overrides the container images of Aether, for example to use a private registry
+                  or a custom build. Defaults to the images released with this provider.
                 properties:
                   agent:
-                    description: agent is the image of the DaemonSet, such as registry.example.com/aether-agent:v0.1.0.
+                    description: agent is the image of the aether-agent DaemonSet,
+                      such as registry.example.com/aether-agent:v0.1.0.
                     maxLength: 512
                     minLength: 1
                     type: string
                   guard:
-                    description: guard is the image of the Deployment, such as registry.example.com/aether-guard:v0.1.0.
+                    description: guard is the image of the aether-guard Deployment,
+                      such as registry.example.com/aether-guard:v0.1.0.
                     maxLength: 512
                     minLength: 1
                     type: string
                 type: object
               patches:
                 description: |-
-                  patches are kustomize patches, applied in their order after all else here, for
-                  what has no field of its own.
+                  patches is a list of kustomize patches for settings that have no dedicated field. They are
+                  applied to Aether's manifests in order, after all other fields.
                 items:
                   description: |-
-                    Patch changes objects before they are applied, as an entry of a kustomization's
-                    patches does.
+                    Patch modifies Aether's manifests before they are applied. It works like an entry of the
+                    patches field in a kustomization.yaml file.
                   properties:
                     patch:
                       description: patch is a strategic merge patch, or a JSON patch
@@ -366,37 +418,43 @@ spec:
                       type: string
                     target:
                       description: |-
-                        target selects the objects to patch. A strategic merge patch that names its object
-                        needs none.
+                        target selects the objects to patch. It can be omitted for a strategic merge patch that
+                        includes the kind and name of its object.
                       minProperties: 1
                       properties:
                         annotationSelector:
-                          description: annotationSelector selects by annotations,
-                            in the same syntax.
+                          description: annotationSelector selects objects by annotation.
+                            It uses the syntax of a label selector.
                           maxLength: 1024
                           type: string
                         group:
-                          description: group of the objects, such as apps.
+                          description: group is the API group of the objects to patch,
+                            such as apps.
                           maxLength: 253
                           type: string
                         kind:
-                          description: kind of the objects, such as DaemonSet.
+                          description: kind is the kind of the objects to patch, such
+                            as DaemonSet.
                           maxLength: 63
                           type: string
                         labelSelector:
-                          description: labelSelector selects by labels, such as app.kubernetes.io/name=aether-agent.
+                          description: labelSelector selects objects by label, such
+                            as app.kubernetes.io/name=aether-agent.
                           maxLength: 1024
                           type: string
                         name:
-                          description: name of the objects.
+                          description: name is a regular expression for the names
+                            of the objects to patch.
                           maxLength: 253
                           type: string
                         namespace:
-                          description: namespace of the objects.
+                          description: namespace is a regular expression for the namespaces
+                            of the objects to patch.
                           maxLength: 253
                           type: string
                         version:
-                          description: version of the objects, such as v1.
+                          description: version is the API version of the objects to
+                            patch, such as v1.
                           maxLength: 63
                           type: string
                       type: object

@@ -221,6 +221,14 @@ spec:
                     at most 24h
                   rule: self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$')
                     && self != '' && duration(self) <= duration('24h')
+              holdUntilTainted:
+                description: |-
+                  holdUntilTainted keeps Pods off a new Node until its nodeTaints are applied. The Node registers with
+                  the taint startup-taint.cluster-autoscaler.kubernetes.io/5spot-pending:NoSchedule. When the Node is
+                  Ready, a single write adds the nodeTaints and removes that taint. The taint is added to a KubeadmConfig
+                  automatically. For other bootstrap providers, add it to the bootstrap configuration yourself.
+                  A change applies to the next Machine. Defaults to false.
+                type: boolean
               infrastructureRef:
                 description: infrastructureRef names an infrastructure template to
                   clone for each Machine.

@@ -46,8 +46,8 @@ spec:
   release: a
 `
 
-	operatorRemedy = "write the operator In or NotIn with values, or Exists or DoesNotExist without"
-	shareRemedy    = "write a number of nodes, such as 2, or a percentage, such as 20%"
+	operatorRemedy = "operator must be In or NotIn with values, or Exists or DoesNotExist without values"
+	shareRemedy    = "must be a number of nodes, such as 2, or a percentage, such as 20%"
 )
 
 func selecting(expression string) string {
@@ -114,16 +114,10 @@ var installationRules = []rule{
 var aetherRules = []rule{
 	images("agent"),
 	images("guard"),
-	{
-		name:    "tolerations are left out or at least one",
-		accepts: []string{"{agent: {tolerations: [{operator: Exists}]}}", "{agent: {tolerations: [" + many(50, "{key: k%d}") + "]}}"},
-		refuses: []refusal{
-			{"{agent: {tolerations: []}}", []string{"spec.agent.tolerations", "at least 1 items"}},
-			{"{agent: {tolerations: [" + many(51, "{key: k%d}") + "]}}", []string{"spec.agent.tolerations: Too many", "at most 50 items"}},
-		},
-	},
-	folder("cniConfDir", "write an absolute path, such as /etc/cni/net.d"),
-	folder("cniBinDir", "write an absolute path, such as /opt/cni/bin"),
+	tolerations("agent"),
+	tolerations("guard"),
+	folder("cniConfDir", "must be an absolute path, such as /etc/cni/net.d"),
+	folder("cniBinDir", "must be an absolute path, such as /opt/cni/bin"),
 	{
 		name:    "conflistReassert is true or false",
 		accepts: []string{"{agent: {conflistReassert: false}}"},
@@ -187,6 +181,18 @@ func images(of string) rule {
 		refuses: []refusal{
 			{with(""), []string{"spec.images." + of, "at least 1 chars long"}},
 			{with(x(513)), []string{"spec.images." + of + ": Too long: may not be more than 512 bytes"}},
+		},
+	}
+}
+
+func tolerations(component string) rule {
+	with := func(items string) string { return fmt.Sprintf("{%s: {tolerations: [%s]}}", component, items) }
+	return rule{
+		name:    component + ".tolerations has 1 to 50 items",
+		accepts: []string{with("{operator: Exists}"), with(many(50, "{key: k%d}"))},
+		refuses: []refusal{
+			{with(""), []string{"spec." + component + ".tolerations", "at least 1 items"}},
+			{with(many(51, "{key: k%d}")), []string{"spec." + component + ".tolerations: Too many", "at most 50 items"}},
 		},
 	}
 }
