@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package manifests holds what runs in a workload cluster, as kustomize sources.
+// Package manifests embeds the kustomize sources that install Aether in a workload cluster.
 package manifests
 
 import (
@@ -23,20 +23,19 @@ import (
 	"encoding/hex"
 	"fmt"
 	"io/fs"
-	"sync"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/version"
 )
 
 const (
-	// Base is the folder in Files that installs Aether.
+	// Base is the directory in Files that installs Aether.
 	Base = "base"
-	// Uninstall is the folder in Files that takes the place of Base before Aether is
-	// deleted: once its DaemonSet is rolled out, nothing of Aether is left on any node.
+	// Uninstall is the directory in Files that is applied in place of Base before Aether is deleted.
+	// Its DaemonSet removes Aether's files from every node.
 	Uninstall = "uninstall"
 )
 
-// Files are the kustomize sources.
+// Files holds the kustomize sources of Aether.
 //
 //go:embed base uninstall
 var Files embed.FS
@@ -44,11 +43,11 @@ var Files embed.FS
 // Registry is where this provider's images are published.
 const Registry = "ghcr.io/5spot"
 
-// Source is where they are taken from: there, or in a mirror, beside the manager's own.
+// Source is the default registry of Aether's images. It is read when the controllers are set up.
 var Source = Registry
 
-// Version is the tag of this provider's images: its own version, or "dev" where it was built from
-// a checkout. The linker may set it.
+// Version is the default tag of Aether's images: the provider's version, or "dev" for an unreleased
+// build. It can be set with the linker's -X flag.
 var Version = version.Unreleased
 
 func init() {
@@ -57,9 +56,12 @@ func init() {
 	}
 }
 
-// Release identifies what is installed from here by default: it is another one where any
-// of Files, or the images' tag or source, is.
-var Release = sync.OnceValue(func() string {
+// Release returns the release identifier for the current values of Source and Version.
+var Release = func() string { return ReleaseFor(Source, Version) }
+
+// ReleaseFor returns an identifier for the embedded manifests combined with an image registry and
+// tag. The identifier changes if any file, the registry or the tag changes.
+func ReleaseFor(registry, tag string) string {
 	hash := sha256.New()
 	if err := fs.WalkDir(Files, ".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
@@ -69,10 +71,10 @@ var Release = sync.OnceValue(func() string {
 		fmt.Fprintf(hash, "%s %d\n%s", name, len(data), data)
 		return err
 	}); err != nil {
-		panic(err) // The files are in the program.
+		panic(err) // Unreachable: reading embedded files cannot fail.
 	}
-	if Source != Registry {
-		fmt.Fprint(hash, Source)
+	if registry != Registry {
+		fmt.Fprint(hash, registry)
 	}
-	return Version + "-" + hex.EncodeToString(hash.Sum(nil))[:10]
-})
+	return tag + "-" + hex.EncodeToString(hash.Sum(nil))[:10]
+}

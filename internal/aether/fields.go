@@ -26,12 +26,11 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
-	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 )
 
-// Names in the manifests, and that of the volume which Clean adds.
+// Container and volume names in the agent DaemonSet. Only WithCleanupDirs adds rootVolume.
 const (
 	installerName = "cni-install"
 	confVolume    = "cni-conf"
@@ -39,14 +38,14 @@ const (
 	rootVolume    = "node-root"
 )
 
-// part is one of a strategic merge patch. What is left out stays as it is.
+// jsonObject is a fragment of a strategic merge patch or of an unstructured object.
 type jsonObject = map[string]any
 
-// fields are the fields of a spec as patches.
-func fieldPatches(spec v1alpha1.AetherSpec) []v1alpha1.Patch {
+// fieldPatches converts the fields of spec into patches for the agent DaemonSet and the guard Deployment.
+func (r *Renderer) fieldPatches(spec v1alpha1.AetherSpec) []v1alpha1.Patch {
 	return []v1alpha1.Patch{
-		workloadPatch("DaemonSet", agent.Name, agentSpecPatch(spec)),
-		workloadPatch("Deployment", agent.GuardName, guardSpecPatch(spec)),
+		workloadPatch("DaemonSet", agent.Name, r.agentSpecPatch(spec)),
+		workloadPatch("Deployment", agent.GuardName, r.guardSpecPatch(spec)),
 	}
 }
 
@@ -55,18 +54,18 @@ func workloadPatch(kind, name string, spec jsonObject) v1alpha1.Patch {
 		"apiVersion": "apps/v1", "kind": kind, "metadata": jsonObject{"namespace": agent.Namespace, "name": name}, "spec": spec,
 	})
 	if err != nil {
-		panic(err) // Maps, strings, and types that were read from JSON.
+		panic(err) // Unreachable: the patch holds only maps, strings and API types.
 	}
 	return v1alpha1.Patch{Patch: string(text)}
 }
 
-func agentSpecPatch(spec v1alpha1.AetherSpec) jsonObject {
-	image := imageOr(spec.Images.Agent, agent.Name)
+func (r *Renderer) agentSpecPatch(spec v1alpha1.AetherSpec) jsonObject {
+	image := r.imageOrDefault(spec.Images.Agent, agent.Name)
 	installer := jsonObject{"name": installerName, "image": image}
 	container := jsonObject{"name": agent.Name, "image": image}
 	pod := jsonObject{"initContainers": []jsonObject{installer}, "containers": []jsonObject{container}}
 	var args []string
-	if r := spec.Agent.ConflistReassert; r != nil && !*r {
+	if reassert := spec.Agent.ConflistReassert; reassert != nil && !*reassert {
 		args = append(args, "--cni-conflist-reassert=false")
 	}
 	if port := spec.Agent.MetricsPort; port != 0 {
@@ -75,27 +74,28 @@ func agentSpecPatch(spec v1alpha1.AetherSpec) jsonObject {
 	if args != nil {
 		container["args"] = args
 	}
-	if r := spec.Agent.Resources; r != nil {
-		container["resources"] = replaceResources(r)
+	if resources := spec.Agent.Resources; resources != nil {
+		container["resources"] = replaceResources(resources)
 	}
 	if t := spec.Agent.Tolerations; t != nil {
 		pod["tolerations"] = append([]corev1.Toleration{{Key: gate.TaintKey, Operator: corev1.TolerationOpExists}}, t...)
 	}
 	var volumes, env []jsonObject
-	// In one order always: another one would be another DaemonSet, and a roll of all agents.
+	// Keep the order fixed. A different order would change the Pod template and restart all agents.
 	for _, v := range []struct{ name, variable, dir string }{
 		{confVolume, agent.ConfDirVariable, spec.Agent.CNIConfDir}, {binVolume, agent.BinDirVariable, spec.Agent.CNIBinDir},
 	} {
 		if v.dir != "" {
 			volumes = append(volumes, jsonObject{"name": v.name, "hostPath": jsonObject{"path": v.dir}})
-			env = append(env, jsonObject{"name": v.variable, "value": v.dir}) // So they can name it.
+			env = append(env, jsonObject{"name": v.variable, "value": v.dir}) // Lets the containers report the host path.
 		}
 	}
 	if volumes != nil {
 		pod["volumes"], installer["env"] = volumes, env
 	}
 	if port := spec.Agent.HealthPort; port != 0 {
-		// No argument: what uninstalls has its own, and is probed as well.
+		// Pass the port as an environment variable, because the uninstall overlay replaces the container's
+		// arguments but keeps its probes.
 		env = append(env, jsonObject{"name": "HEALTH_PORT", "value": strconv.Itoa(int(port))})
 		probe := jsonObject{"httpGet": jsonObject{"port": port}}
 		container["readinessProbe"], container["livenessProbe"] = probe, probe
@@ -106,8 +106,9 @@ func agentSpecPatch(spec v1alpha1.AetherSpec) jsonObject {
 	return jsonObject{"template": jsonObject{"spec": pod}}
 }
 
-// FoldersOf are those of the nodes that a DaemonSet of agents uses, whoever chose them.
-func FoldersOf(ds *appsv1.DaemonSet) agent.Folders {
+// CNIDirs returns the host CNI directories that the agent DaemonSet mounts, whether they come from
+// a default, a field or a patch.
+func CNIDirs(ds *appsv1.DaemonSet) agent.Folders {
 	paths := map[string]string{}
 	for _, v := range ds.Spec.Template.Spec.Volumes {
 		if v.HostPath != nil {
@@ -117,26 +118,34 @@ func FoldersOf(ds *appsv1.DaemonSet) agent.Folders {
 	return agent.Folders{Conf: paths[confVolume], Bin: paths[binVolume]}
 }
 
-func guardSpecPatch(spec v1alpha1.AetherSpec) jsonObject {
-	container := jsonObject{"name": agent.GuardName, "image": imageOr(spec.Images.Guard, agent.GuardName)}
-	if r := spec.Guard.Resources; r != nil {
-		container["resources"] = replaceResources(r)
+func (r *Renderer) guardSpecPatch(spec v1alpha1.AetherSpec) jsonObject {
+	container := jsonObject{"name": agent.GuardName, "image": r.imageOrDefault(spec.Images.Guard, agent.GuardName)}
+	if resources := spec.Guard.Resources; resources != nil {
+		container["resources"] = replaceResources(resources)
 	}
 	if n := spec.Guard.MaxClosed; n != nil {
 		container["args"] = []string{"--max-closed=" + n.String()}
 	}
-	deployment := jsonObject{"template": jsonObject{"spec": jsonObject{"containers": []jsonObject{container}}}}
+	pod := jsonObject{"containers": []jsonObject{container}}
+	if extra := spec.Guard.Tolerations; extra != nil {
+		// A strategic merge patch replaces the whole list, so repeat the tolerations of guard.yaml.
+		pod["tolerations"] = append([]corev1.Toleration{
+			{Key: gate.TaintKey, Operator: corev1.TolerationOpExists},
+			{Key: "node-role.kubernetes.io/control-plane", Operator: corev1.TolerationOpExists, Effect: corev1.TaintEffectNoSchedule},
+		}, *extra...)
+	}
+	deployment := jsonObject{"template": jsonObject{"spec": pod}}
 	if n := spec.Guard.Replicas; n != nil {
 		deployment["replicas"] = *n
 	}
 	return deployment
 }
 
-func imageOr(image, name string) string {
-	return cmp.Or(image, manifests.Source+"/"+name+":"+manifests.Version)
+func (r *Renderer) imageOrDefault(image, name string) string {
+	return cmp.Or(image, r.registry+"/"+name+":"+r.tag)
 }
 
-// replace has resources take the place of the whole, where a patch would merge them.
+// replaceResources returns a patch fragment that replaces a container's resources instead of merging them.
 func replaceResources(r *corev1.ResourceRequirements) jsonObject {
 	content := jsonObject{"$patch": "replace"}
 	if r.Requests != nil {

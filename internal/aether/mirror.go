@@ -29,25 +29,28 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
 )
 
-// UseMirror has images that no spec names come from where that of the manager's own Pod did: what
-// clusterctl's configuration says of `images`, for sites without internet, reaches the manager alone.
-// It comes before the first rendering. By its name the manager's image is told from those of other
-// containers, and from one that somebody keeps apart from its siblings.
+// DetectRegistry returns the registry from which the manager's own image was pulled, so that Aether's
+// images can default to the same mirror. This is needed in air-gapped sites, because clusterctl's
+// image overrides apply only to the manager.
 //
-// An error is for the manager to end with. To go on without an answer would give all workload clusters
-// other images than the manager before did.
-func UseMirror(ctx context.Context, live client.Reader, pod client.ObjectKey, name string) error {
-	own := &corev1.Pod{}
-	if err := live.Get(ctx, pod, own); apierrors.IsForbidden(err) {
-		ctrl.LoggerFrom(ctx).Info("Images of Aether come from "+manifests.Source+", since the manager may not see where its own came from", "why", err.Error())
-		return nil
+// It looks in the manager's Pod for an image called imageName, which skips sidecars and renamed
+// images. If there is none, or if reading the Pod is forbidden, it returns manifests.Source.
+//
+// The manager must exit on an error. Falling back to the default after a transient failure would
+// roll out different images to every workload cluster.
+func DetectRegistry(ctx context.Context, reader client.Reader, managerPod client.ObjectKey, imageName string) (string, error) {
+	registry := manifests.Source
+	pod := &corev1.Pod{}
+	if err := reader.Get(ctx, managerPod, pod); apierrors.IsForbidden(err) {
+		ctrl.LoggerFrom(ctx).Info("Using the default registry for Aether images because the manager is not allowed to read its own Pod", "registry", registry, "err", err.Error())
+		return registry, nil
 	} else if err != nil {
-		return fmt.Errorf("reading the manager's own Pod: %w", err)
+		return "", fmt.Errorf("reading the manager's own Pod: %w", err)
 	}
-	for _, c := range own.Spec.Containers {
-		if image, err := container.ImageFromString(c.Image); err == nil && image.Name == name {
-			manifests.Source = image.Repository
+	for _, c := range pod.Spec.Containers {
+		if image, err := container.ImageFromString(c.Image); err == nil && image.Name == imageName {
+			registry = image.Repository
 		}
 	}
-	return nil
+	return registry, nil
 }

@@ -31,7 +31,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
 )
 
-func TestImagesComeFromWhereTheManagersOwnDid(t *testing.T) {
+func TestDetectRegistryFollowsTheManagerImage(t *testing.T) {
 	for image, source := range map[string]string{
 		"ghcr.io/5spot/cluster-api-addon-provider-5spot:v0.1.0":                                                                                "ghcr.io/5spot",
 		"mirror.example.org/capi/cluster-api-addon-provider-5spot:v0.1.0":                                                                      "mirror.example.org/capi",
@@ -41,14 +41,13 @@ func TestImagesComeFromWhereTheManagersOwnDid(t *testing.T) {
 	} {
 		t.Run(image, func(t *testing.T) {
 			g := NewWithT(t)
-			t.Cleanup(func() { manifests.Source = manifests.Registry })
 			pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "caap5spot-system", Name: "manager"}, Spec: corev1.PodSpec{
 				Containers: []corev1.Container{{Name: "mesh", Image: "mesh.example.org/proxy:v1"}, {Name: "manager", Image: image}},
 			}}
-			g.Expect(UseMirror(t.Context(), fake.NewClientBuilder().WithObjects(pod).Build(), client.ObjectKeyFromObject(pod), release.ImageName)).To(Succeed())
-			g.Expect(manifests.Source).To(Equal(source))
+			g.Expect(DetectRegistry(t.Context(), fake.NewClientBuilder().WithObjects(pod).Build(), client.ObjectKeyFromObject(pod), release.ImageName)).To(Equal(source))
+			g.Expect(manifests.Source).To(Equal(manifests.Registry))
 
-			objects, err := render(manifests.Base, v1alpha1.AetherSpec{Images: v1alpha1.AetherImages{Guard: "example.com/guard:own"}})
+			objects, err := NewRenderer(source, manifests.Version).Install(v1alpha1.AetherSpec{Images: v1alpha1.AetherImages{Guard: "example.com/guard:own"}})
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(find[appsv1.DaemonSet](g, objects, "DaemonSet").Spec.Template.Spec.Containers[0].Image).To(Equal(source + "/aether-agent:" + manifests.Version))
 			g.Expect(find[appsv1.Deployment](g, objects, "Deployment").Spec.Template.Spec.Containers[0].Image).To(Equal("example.com/guard:own"))

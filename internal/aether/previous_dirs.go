@@ -29,21 +29,22 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// Clean is a rendered DaemonSet that also cleans folders which were used before. That comes after
-// the patches of a spec, for these may count volumes.
-func Clean(ds *unstructured.Unstructured, previous []agent.Folders) *unstructured.Unstructured {
+// WithCleanupDirs returns the rendered agent DaemonSet, changed so that its installer also removes
+// Aether from previously used CNI directories. It does not modify ds. The extra volume is added after
+// the user's patches, because those may refer to volumes by index.
+func WithCleanupDirs(ds *unstructured.Unstructured, previous []agent.Folders) *unstructured.Unstructured {
 	if len(previous) == 0 {
 		return ds
 	}
 	list, err := json.Marshal(previous)
 	if err != nil {
-		panic(err) // They are strings.
+		panic(err) // Unreachable: the list holds only strings.
 	}
 	ds = ds.DeepCopy()
 	found, _, _ := unstructured.NestedFieldNoCopy(ds.Object, "spec", "template", "spec")
 	pod, ok := found.(jsonObject)
 	if !ok {
-		return ds // It is no DaemonSet, which the API server will say.
+		return ds // A patch broke the Pod template. The API server will reject the object.
 	}
 	appendToList(pod, "volumes", jsonObject{"name": rootVolume, "hostPath": jsonObject{"path": "/"}})
 	containers, _ := pod["initContainers"].([]any)
@@ -63,13 +64,13 @@ func appendToList(to jsonObject, list string, element jsonObject) {
 	to[list] = append(elements, element)
 }
 
-// Cleans are the folders that a DaemonSet of agents cleans.
-func Cleans(ds *appsv1.DaemonSet) []agent.Folders {
+// CleanupDirs returns the previously used CNI directories that the agent DaemonSet is set up to clean.
+func CleanupDirs(ds *appsv1.DaemonSet) []agent.Folders {
 	var previous []agent.Folders
 	for _, c := range ds.Spec.Template.Spec.InitContainers {
 		for _, variable := range c.Env {
 			if variable.Name == agent.FormerFolders {
-				_ = json.Unmarshal([]byte(variable.Value), &previous) // What somebody else wrote there is put back.
+				_ = json.Unmarshal([]byte(variable.Value), &previous) // Drift correction overwrites an invalid value.
 			}
 		}
 	}

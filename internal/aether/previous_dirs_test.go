@@ -27,9 +27,9 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-func TestFormerFoldersAreCleanedByTheInstallerAlone(t *testing.T) {
+func TestWithCleanupDirsChangesOnlyTheInstaller(t *testing.T) {
 	g := NewWithT(t)
-	objects, err := Install(spec(g, every))
+	objects, err := NewDefaultRenderer().Install(spec(g, every))
 	g.Expect(err).NotTo(HaveOccurred())
 	var rendered *unstructured.Unstructured
 	for _, o := range objects {
@@ -39,15 +39,15 @@ func TestFormerFoldersAreCleanedByTheInstallerAlone(t *testing.T) {
 	}
 	before := rendered.DeepCopy()
 	previous := []agent.Folders{{Conf: "/etc/cni/net.d", Bin: "/opt/cni/bin"}}
-	cleaning := Clean(rendered, previous)
+	cleaning := WithCleanupDirs(rendered, previous)
 	g.Expect(rendered).To(Equal(before), "it is shared")
-	g.Expect(Clean(rendered, nil)).To(BeIdenticalTo(rendered))
+	g.Expect(WithCleanupDirs(rendered, nil)).To(BeIdenticalTo(rendered))
 	g.Expect(cleaning.GetAnnotations()[v1alpha1.SourceHashAnnotation]).NotTo(Equal(rendered.GetAnnotations()[v1alpha1.SourceHashAnnotation]))
 
 	was, is := find[appsv1.DaemonSet](g, []*unstructured.Unstructured{rendered}, "DaemonSet"), find[appsv1.DaemonSet](g, []*unstructured.Unstructured{cleaning}, "DaemonSet")
-	g.Expect(FoldersOf(is)).To(Equal(agent.Folders{Conf: "/var/snap/cni/net.d", Bin: "/var/snap/cni/bin"}))
-	g.Expect(Cleans(is)).To(Equal(previous))
-	g.Expect(Cleans(was)).To(BeEmpty())
+	g.Expect(CNIDirs(is)).To(Equal(agent.Folders{Conf: "/var/snap/cni/net.d", Bin: "/var/snap/cni/bin"}))
+	g.Expect(CleanupDirs(is)).To(Equal(previous))
+	g.Expect(CleanupDirs(was)).To(BeEmpty())
 	g.Expect(is.Spec.Template.Spec.Containers).To(Equal(was.Spec.Template.Spec.Containers))
 	g.Expect(is.Spec.Template.Spec.InitContainers[0].VolumeMounts).To(ContainElement(HaveField("MountPath", agent.NodeRoot)))
 	g.Expect(is.Spec.Template.Spec.Volumes).To(HaveLen(len(was.Spec.Template.Spec.Volumes) + 1))

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package aether renders what an AetherSpec puts into a workload cluster: the embedded
-// manifests, with the fields of the spec, and then with its patches.
+// Package aether renders the objects that install Aether in a workload cluster. It starts from the
+// embedded manifests, applies the fields of an AetherSpec, and then applies the spec's patches.
 package aether
 
 import (
@@ -48,30 +48,56 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// Install renders what is to be in the workload cluster. Each object has a hash of itself
-// in the annotation v1alpha1.SourceHashAnnotation. The objects are shared: they must not
-// be changed. An error is the fault of a patch, which it names.
-func Install(spec v1alpha1.AetherSpec) ([]*unstructured.Unstructured, error) {
-	return renderCached(manifests.Base, spec)
-}
+// cacheSize is the number of rendered specs that a Renderer keeps.
+const cacheSize = 64
 
-// Uninstall renders what takes the place of Install before everything is deleted.
-func Uninstall(spec v1alpha1.AetherSpec) ([]*unstructured.Unstructured, error) {
-	return renderCached(manifests.Uninstall, spec)
-}
-
-var (
-	// rendered keeps what was rendered last: an AetherAddon gives the same spec to hundreds
-	// of Clusters, each of which asks again with every event, and kustomize takes its time.
-	rendered = lru.New(64)
-	// kustomize has globals that two must not use at once:
-	// https://github.com/kubernetes-sigs/kustomize/issues/4824
-	kustomizeMu sync.Mutex
-)
+// kustomizeMu serializes all calls into kustomize, whose global state is not safe for concurrent use:
+// https://github.com/kubernetes-sigs/kustomize/issues/4824
+var kustomizeMu sync.Mutex
 
 func init() {
-	// Of the operations of JSON patches copies alone can grow without bounds.
+	// Repeated "copy" operations in a JSON patch can grow an object exponentially. The library
+	// offers this limit only as a package variable.
 	jsonpatch.AccumulatedCopySizeLimit = 1 << 20
+}
+
+// Renderer turns an AetherSpec into the objects to apply to a workload cluster. It is safe for
+// concurrent use.
+type Renderer struct {
+	// registry and tag locate the images that the AetherSpec does not override.
+	registry, tag string
+	release       string
+	// cache holds recent results. Running kustomize is slow, and hundreds of Clusters may render
+	// the same spec on every reconcile.
+	cache *lru.Cache
+	// unpatched returns the default objects, against which patch targets are validated.
+	unpatched func() (resmap.ResMap, error)
+}
+
+// NewRenderer returns a Renderer whose default images have the given registry and tag.
+func NewRenderer(registry, tag string) *Renderer {
+	r := &Renderer{registry: registry, tag: tag, release: manifests.ReleaseFor(registry, tag), cache: lru.New(cacheSize)}
+	r.unpatched = sync.OnceValues(func() (resmap.ResMap, error) { return r.build(manifests.Base, v1alpha1.AetherSpec{}) })
+	return r
+}
+
+// NewDefaultRenderer returns a Renderer for the current values of manifests.Source and manifests.Version.
+func NewDefaultRenderer() *Renderer { return NewRenderer(manifests.Source, manifests.Version) }
+
+// Release returns an identifier for the manifests and default images that the Renderer uses.
+func (r *Renderer) Release() string { return r.release }
+
+// Install returns the objects that install Aether. Each object has a hash of its content in the
+// annotation v1alpha1.SourceHashAnnotation. The objects are cached, so callers must not modify
+// them. If a patch is invalid, the error identifies the patch.
+func (r *Renderer) Install(spec v1alpha1.AetherSpec) ([]*unstructured.Unstructured, error) {
+	return r.renderCached(manifests.Base, spec)
+}
+
+// Uninstall returns the objects that remove Aether's files from the nodes. They are applied in
+// place of the result of Install before Aether's objects are deleted. Callers must not modify them.
+func (r *Renderer) Uninstall(spec v1alpha1.AetherSpec) ([]*unstructured.Unstructured, error) {
+	return r.renderCached(manifests.Uninstall, spec)
 }
 
 type renderResult struct {
@@ -79,34 +105,34 @@ type renderResult struct {
 	err     error
 }
 
-func renderCached(dir string, spec v1alpha1.AetherSpec) ([]*unstructured.Unstructured, error) {
-	spec.DeletionPolicy = "" // It is no part of the manifests.
+func (r *Renderer) renderCached(dir string, spec v1alpha1.AetherSpec) ([]*unstructured.Unstructured, error) {
+	spec.DeletionPolicy = "" // The policy does not affect the manifests, so keep it out of the cache key.
 	key, err := json.Marshal([]any{dir, spec})
 	if err != nil {
 		return nil, err
 	}
 	kustomizeMu.Lock()
 	defer kustomizeMu.Unlock()
-	if known, ok := rendered.Get(string(key)); ok {
-		r := known.(renderResult)
-		return r.objects, r.err
+	if cached, ok := r.cache.Get(string(key)); ok {
+		result := cached.(renderResult)
+		return result.objects, result.err
 	}
-	objects, err := render(dir, spec)
-	rendered.Add(string(key), renderResult{objects, err})
+	objects, err := r.render(dir, spec)
+	r.cache.Add(string(key), renderResult{objects, err})
 	return objects, err
 }
 
-func render(dir string, spec v1alpha1.AetherSpec) ([]*unstructured.Unstructured, error) {
-	if err := validatePatches(spec.Patches); err != nil {
+func (r *Renderer) render(dir string, spec v1alpha1.AetherSpec) ([]*unstructured.Unstructured, error) {
+	if err := r.validatePatches(spec.Patches); err != nil {
 		return nil, err
 	}
-	resources, err := build(dir, spec)
+	resources, err := r.build(dir, spec)
 	if err != nil {
-		return nil, findFailingPatch(dir, spec, err)
+		return nil, r.findFailingPatch(dir, spec, err)
 	}
 	var objects []*unstructured.Unstructured
-	for _, r := range resources.Resources() {
-		text, err := r.MarshalJSON()
+	for _, resource := range resources.Resources() {
+		text, err := resource.MarshalJSON()
 		if err != nil {
 			return nil, err
 		}
@@ -114,8 +140,8 @@ func render(dir string, spec v1alpha1.AetherSpec) ([]*unstructured.Unstructured,
 		if err := object.UnmarshalJSON(text); err != nil {
 			return nil, err
 		}
-		// They come with what is pasted from `kubectl get -o yaml`, and would have every write
-		// refused as one to another state of the object.
+		// A patch pasted from `kubectl get -o yaml` may include resourceVersion and uid. The API server
+		// would treat them as preconditions and reject every write.
 		object.SetResourceVersion("")
 		object.SetUID("")
 		hash := sha256.Sum256(text)
@@ -127,12 +153,9 @@ func render(dir string, spec v1alpha1.AetherSpec) ([]*unstructured.Unstructured,
 
 var patchesPath = field.NewPath("spec", "patches")
 
-// base is what patches select from.
-var base = sync.OnceValues(func() (resmap.ResMap, error) { return build(manifests.Base, v1alpha1.AetherSpec{}) })
-
-// check finds the first patch that kustomize should not see: one that is harmful, or that
-// would change nothing, since there is nothing that it selects, and be left out.
-func validatePatches(patches []v1alpha1.Patch) error {
+// validatePatches returns an error for the first patch that is unsafe to pass to kustomize, or whose
+// target matches no object. kustomize would silently ignore a patch that matches nothing.
+func (r *Renderer) validatePatches(patches []v1alpha1.Patch) error {
 	for i, p := range patches {
 		if err := rejectAliases(p.Patch); err != nil {
 			return field.Invalid(patchesPath.Index(i).Child("patch"), field.OmitValueType{}, err.Error())
@@ -141,7 +164,7 @@ func validatePatches(patches []v1alpha1.Patch) error {
 		if target == nil {
 			continue
 		}
-		installed, err := base()
+		installed, err := r.unpatched()
 		if err != nil {
 			return err
 		}
@@ -153,14 +176,14 @@ func validatePatches(patches []v1alpha1.Patch) error {
 			return field.Invalid(patchesPath.Index(i).Child("target"), *target, err.Error())
 		}
 		if len(found) == 0 {
-			return field.Invalid(patchesPath.Index(i).Child("target"), *target, "selects nothing that is installed: correct it, or remove the patch")
+			return field.Invalid(patchesPath.Index(i).Child("target"), *target, "matches none of Aether's objects; correct the target or remove the patch")
 		}
 	}
 	return nil
 }
 
-// bounded refuses aliases: kustomize writes them out, and a few lines of them fill any memory,
-// which here is that of the manager of everybody's clusters.
+// rejectAliases returns an error if the patch contains a YAML alias. kustomize expands aliases, so a
+// few nested ones could exhaust the memory of the manager, which all tenants share.
 func rejectAliases(patch string) error {
 	for decoder := yaml.NewDecoder(strings.NewReader(patch)); ; {
 		var document yaml.Node
@@ -170,7 +193,7 @@ func rejectAliases(patch string) error {
 		case err != nil:
 			return err
 		case hasAlias(&document):
-			return errors.New("has YAML aliases: write out what they stand for")
+			return errors.New("YAML aliases are not allowed; replace each alias with its value")
 		}
 	}
 }
@@ -179,20 +202,21 @@ func hasAlias(node *yaml.Node) bool {
 	return node.Kind == yaml.AliasNode || slices.ContainsFunc(node.Content, hasAlias)
 }
 
-// blame finds the patch that an error comes from.
-func findFailingPatch(dir string, spec v1alpha1.AetherSpec, err error) error {
+// findFailingPatch applies the patches one by one and returns an error that names the first one to
+// fail. If none fails, it returns err.
+func (r *Renderer) findFailingPatch(dir string, spec v1alpha1.AetherSpec, err error) error {
 	for i := range spec.Patches {
 		partial := spec
 		partial.Patches = spec.Patches[:i+1]
-		if _, err := build(dir, partial); err != nil {
+		if _, err := r.build(dir, partial); err != nil {
 			return field.Invalid(patchesPath.Index(i).Child("patch"), field.OmitValueType{}, stripQuotedInput(err))
 		}
 	}
 	return err
 }
 
-// cause is what kustomize says after it has quoted its own configuration, and before it quotes
-// the patch: Events are read by others than those for whom that is.
+// stripQuotedInput returns the text of a kustomize error without the configuration and patch that it
+// quotes. The text ends up in Events, whose readers may not be allowed to see the patch.
 func stripQuotedInput(err error) string {
 	const quoted = "`: "
 	text := err.Error()
@@ -203,23 +227,23 @@ func stripQuotedInput(err error) string {
 	return text
 }
 
-// lasting are the objects that no patch may drop, rename or move. What is not rendered any
-// more is deleted, and without its agent a node has no network for new Pods.
+// requiredObjects lists the objects that a patch must not delete, rename or move. Objects that are no
+// longer rendered are pruned, and a node that loses its agent cannot start new Pods.
 var requiredObjects = []resid.ResId{
 	resid.NewResId(resid.NewGvk("", "v1", "Namespace"), agent.Namespace),
 	resid.NewResIdWithNamespace(resid.NewGvk("apps", "v1", "DaemonSet"), agent.Name, agent.Namespace),
 }
 
-// The folders that kustomize sees. What stands in the program as the base is below two
-// layers here, the upper of which bears its name: so the manifests that uninstall, which
-// build on the base, build on all of it, and have the last word.
+// Directories of the in-memory kustomize layers. embeddedDir holds the embedded base manifests,
+// fieldsDir applies the spec's fields to them, and manifests.Base applies the spec's patches.
+// The uninstall overlay builds on manifests.Base, so it is applied last and no patch overrides it.
 const (
 	embeddedDir = "embedded"
 	fieldsDir   = "chosen"
 )
 
-// build is `kustomize build` of a folder.
-func build(dir string, spec v1alpha1.AetherSpec) (resmap.ResMap, error) {
+// build runs the equivalent of `kustomize build dir` in memory.
+func (r *Renderer) build(dir string, spec v1alpha1.AetherSpec) (resmap.ResMap, error) {
 	files := filesys.MakeFsInMemory()
 	if err := fs.WalkDir(manifests.Files, ".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
@@ -236,7 +260,7 @@ func build(dir string, spec v1alpha1.AetherSpec) (resmap.ResMap, error) {
 	}); err != nil {
 		return nil, err
 	}
-	if err := writeLayer(files, fieldsDir, embeddedDir, fieldPatches(spec)); err != nil {
+	if err := writeLayer(files, fieldsDir, embeddedDir, r.fieldPatches(spec)); err != nil {
 		return nil, err
 	}
 	if err := writeLayer(files, manifests.Base, fieldsDir, spec.Patches); err != nil {
@@ -248,13 +272,13 @@ func build(dir string, spec v1alpha1.AetherSpec) (resmap.ResMap, error) {
 	}
 	for _, id := range requiredObjects {
 		if _, err := resources.GetByCurrentId(id); err != nil {
-			return nil, fmt.Errorf("takes away %s %s, without which nodes that have Aether start no Pod", id.Kind, id.Name)
+			return nil, fmt.Errorf("must not delete, rename or move %s %s, because new Pods cannot start without it", id.Kind, id.Name)
 		}
 	}
 	return resources, nil
 }
 
-// writeLayer writes a kustomization that patches another.
+// writeLayer writes a kustomization that applies patches to the one in baseDir.
 func writeLayer(files filesys.FileSystem, name, baseDir string, patches []v1alpha1.Patch) error {
 	layer, err := json.Marshal(map[string]any{"resources": []string{"../" + baseDir}, "patches": patches})
 	if err != nil {

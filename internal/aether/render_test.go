@@ -78,9 +78,9 @@ func spec(g Gomega, text string) v1alpha1.AetherSpec {
 	return s
 }
 
-func TestEveryFieldIsInTheManifests(t *testing.T) {
+func TestInstallAppliesEveryField(t *testing.T) {
 	g := NewWithT(t)
-	objects, err := Install(spec(g, every))
+	objects, err := NewDefaultRenderer().Install(spec(g, every))
 	g.Expect(err).NotTo(HaveOccurred())
 
 	ds := find[appsv1.DaemonSet](g, objects, "DaemonSet")
@@ -128,9 +128,9 @@ func expectProbesOn(g Gomega, container corev1.Container, port int32) {
 	}
 }
 
-func TestWithoutFieldsItIsTheBase(t *testing.T) {
+func TestInstallUsesDefaultsForAnEmptySpec(t *testing.T) {
 	g := NewWithT(t)
-	objects, err := Install(v1alpha1.AetherSpec{})
+	objects, err := NewDefaultRenderer().Install(v1alpha1.AetherSpec{})
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(find[appsv1.Deployment](g, objects, "Deployment").Spec.Template.Spec.Containers[0].Image).To(Equal("ghcr.io/5spot/aether-guard:" + manifests.Version))
 	ds := find[appsv1.DaemonSet](g, objects, "DaemonSet").Spec.Template.Spec
@@ -140,7 +140,7 @@ func TestWithoutFieldsItIsTheBase(t *testing.T) {
 	g.Expect(ds.Volumes[0].HostPath.Path).To(Equal("/etc/cni/net.d"))
 }
 
-func TestUninstallHasTheLastWord(t *testing.T) {
+func TestUninstallOverridesPatches(t *testing.T) {
 	g := NewWithT(t)
 	asked := spec(g, every)
 	asked.Patches = append(asked.Patches, spec(g, `
@@ -150,7 +150,7 @@ patches:
 - target: {kind: DaemonSet}
   patch: '[{"op": "replace", "path": "/spec/template/spec/initContainers/0/args", "value": ["install"]}]'
 `).Patches...)
-	objects, err := Uninstall(asked)
+	objects, err := NewDefaultRenderer().Uninstall(asked)
 	g.Expect(err).NotTo(HaveOccurred())
 	ds := find[appsv1.DaemonSet](g, objects, "DaemonSet")
 	g.Expect(ds.Spec.Template.Spec.InitContainers[0].Args).To(Equal([]string{"uninstall"}))
@@ -162,9 +162,9 @@ patches:
 	}
 }
 
-func TestAPatchMayBePastedFromTheCluster(t *testing.T) {
+func TestInstallDropsUIDAndResourceVersion(t *testing.T) {
 	g := NewWithT(t)
-	objects, err := Install(spec(g, `
+	objects, err := NewDefaultRenderer().Install(spec(g, `
 patches:
 - patch: |-
     apiVersion: apps/v1
@@ -178,19 +178,19 @@ patches:
 }
 
 // Another manager must not find that what is there has to be applied again.
-func TestRendersTheSameEachTime(t *testing.T) {
+func TestFieldPatchesAreDeterministic(t *testing.T) {
 	g := NewWithT(t)
-	all := spec(g, every)
-	first := fieldPatches(all)
+	r, all := NewDefaultRenderer(), spec(g, every)
+	first := r.fieldPatches(all)
 	for range 200 { // A map that has two keys mostly gives them in the same order.
-		g.Expect(fieldPatches(all)).To(Equal(first))
+		g.Expect(r.fieldPatches(all)).To(Equal(first))
 	}
 }
 
-func TestHashTellsWhatChanged(t *testing.T) {
+func TestInstallChangesOnlyTheHashOfChangedObjects(t *testing.T) {
 	g := NewWithT(t)
 	hashes := func(s v1alpha1.AetherSpec) map[string]string {
-		objects, err := Install(s)
+		objects, err := NewDefaultRenderer().Install(s)
 		g.Expect(err).NotTo(HaveOccurred())
 		all := map[string]string{}
 		for _, o := range objects {
@@ -209,36 +209,62 @@ func TestHashTellsWhatChanged(t *testing.T) {
 	g.Expect(changed).To(Equal([]string{"Deploymentaether-systemaether-guard"}))
 }
 
-func TestAPatchThatCannotBeAppliedIsNamed(t *testing.T) {
+func TestRendererNamesTheInvalidPatch(t *testing.T) {
 	const good = `{target: {kind: DaemonSet}, patch: '[{"op": "add", "path": "/metadata/labels/a", "value": "b"}]'}`
 	for name, test := range map[string]struct{ patch, message string }{
 		"no patch at all":           {`{patch: "hello"}`, "spec.patches[1].patch"},
 		"for nothing that is there": {`{patch: "{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: other}}"}`, "spec.patches[1].patch"},
 		"a path that is not there":  {`{target: {kind: DaemonSet}, patch: '[{"op": "remove", "path": "/spec/nothing"}]'}`, "spec.patches[1].patch"},
-		"a target that is nowhere":  {`{target: {kind: Daemonset}, patch: '[{"op": "remove", "path": "/spec"}]'}`, "selects nothing that is installed"},
+		"a target that is nowhere":  {`{target: {kind: Daemonset}, patch: '[{"op": "remove", "path": "/spec"}]'}`, "matches none of Aether's objects"},
 		"a target that is no rule":  {`{target: {name: "("}, patch: '[{"op": "remove", "path": "/spec"}]'}`, "spec.patches[1].target"},
-		"no agents any more":        {`{patch: "{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: aether-agent, namespace: aether-system}, $patch: delete}"}`, "spec.patches[1].patch: Invalid value: takes away DaemonSet aether-agent"},
-		"agents by another name":    {`{target: {kind: DaemonSet}, patch: '[{"op": "replace", "path": "/metadata/name", "value": "other"}]'}`, "takes away DaemonSet"},
-		"agents somewhere else":     {`{target: {kind: DaemonSet}, patch: '[{"op": "replace", "path": "/metadata/namespace", "value": "other"}]'}`, "takes away DaemonSet"},
-		"no Namespace":              {`{patch: "{apiVersion: v1, kind: Namespace, metadata: {name: aether-system}, $patch: delete}"}`, "takes away Namespace aether-system"},
-		"aliases":                   {`{patch: "{a: &a [x, x], b: &b [*a, *a], c: [*b, *b]}"}`, "spec.patches[1].patch: Invalid value: has YAML aliases"},
-		"aliases further below":     {`{patch: "a: b\n---\na: &a b\nc: *a"}`, "has YAML aliases"},
+		"no agents any more":        {`{patch: "{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: aether-agent, namespace: aether-system}, $patch: delete}"}`, "spec.patches[1].patch: Invalid value: must not delete, rename or move DaemonSet aether-agent"},
+		"agents by another name":    {`{target: {kind: DaemonSet}, patch: '[{"op": "replace", "path": "/metadata/name", "value": "other"}]'}`, "must not delete, rename or move DaemonSet"},
+		"agents somewhere else":     {`{target: {kind: DaemonSet}, patch: '[{"op": "replace", "path": "/metadata/namespace", "value": "other"}]'}`, "must not delete, rename or move DaemonSet"},
+		"no Namespace":              {`{patch: "{apiVersion: v1, kind: Namespace, metadata: {name: aether-system}, $patch: delete}"}`, "must not delete, rename or move Namespace aether-system"},
+		"aliases":                   {`{patch: "{a: &a [x, x], b: &b [*a, *a], c: [*b, *b]}"}`, "spec.patches[1].patch: Invalid value: YAML aliases are not allowed"},
+		"aliases further below":     {`{patch: "a: b\n---\na: &a b\nc: *a"}`, "YAML aliases are not allowed"},
 		"copies of copies":          {`{target: {kind: DaemonSet}, patch: '[` + strings.Repeat(`{"op": "copy", "from": "/spec", "path": "/spec/a"}, `, 30) + `{"op": "remove", "path": "/spec/a"}]'}`, "Unable to complete the copy"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			_, err := Install(spec(g, "patches: ["+good+", "+test.patch+"]"))
+			_, err := NewDefaultRenderer().Install(spec(g, "patches: ["+good+", "+test.patch+"]"))
 			g.Expect(err).To(MatchError(ContainSubstring(test.message)))
 			g.Expect(err).NotTo(MatchError(ContainSubstring("hello")), "who reads Events may not know what patches hold")
-			_, err = Uninstall(spec(g, "patches: ["+good+", "+test.patch+"]"))
+			_, err = NewDefaultRenderer().Uninstall(spec(g, "patches: ["+good+", "+test.patch+"]"))
 			g.Expect(err).To(MatchError(ContainSubstring(test.message)))
 			t.Log(err)
 		})
 	}
 }
 
+func TestRenderersAreIndependent(t *testing.T) {
+	g := NewWithT(t)
+	releases := map[string]bool{}
+	for _, images := range []struct{ registry, tag string }{{manifests.Registry, "v1"}, {"mirror.example.org", "v1"}, {manifests.Registry, "v2"}} {
+		r := NewRenderer(images.registry, images.tag)
+		objects, err := r.Install(v1alpha1.AetherSpec{})
+		g.Expect(err).NotTo(HaveOccurred())
+		g.Expect(find[appsv1.DaemonSet](g, objects, "DaemonSet").Spec.Template.Spec.Containers[0].Image).To(Equal(images.registry + "/aether-agent:" + images.tag))
+		releases[r.Release()] = true
+	}
+	g.Expect(releases).To(HaveLen(3))
+	g.Expect(NewDefaultRenderer().Release()).To(Equal(manifests.Release()))
+}
+
+func TestInstallAddsGuardTolerationsToTheDefaults(t *testing.T) {
+	g := NewWithT(t)
+	tolerations := func(text string) []corev1.Toleration {
+		objects, err := NewDefaultRenderer().Install(spec(g, text))
+		g.Expect(err).NotTo(HaveOccurred())
+		return find[appsv1.Deployment](g, objects, "Deployment").Spec.Template.Spec.Tolerations
+	}
+	g.Expect(tolerations("guard: {tolerations: [{key: workload, value: batch}]}")).To(Equal(
+		append(tolerations("{}"), corev1.Toleration{Key: "workload", Value: "batch"})))
+}
+
 func BenchmarkRender(b *testing.B) {
-	for name, f := range map[string]func(string, v1alpha1.AetherSpec) ([]*unstructured.Unstructured, error){"anew": render, "again": renderCached} {
+	r := NewDefaultRenderer()
+	for name, f := range map[string]func(string, v1alpha1.AetherSpec) ([]*unstructured.Unstructured, error){"uncached": r.render, "cached": r.renderCached} {
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
 				if _, err := f(manifests.Base, v1alpha1.AetherSpec{}); err != nil {
