@@ -17,37 +17,37 @@ limitations under the License.
 package v1alpha1
 
 const (
-	// ScheduledMachineFinalizer keeps a ScheduledMachine until its Machine,
-	// bootstrap and infrastructure objects are gone.
+	// ScheduledMachineFinalizer blocks the removal of a ScheduledMachine until its Machine, bootstrap object
+	// and infrastructure object have been deleted.
 	ScheduledMachineFinalizer = "5spot.finos.org/scheduledmachine"
 
-	// ScheduledMachineLabel is on the Machine, bootstrap and infrastructure
-	// objects; its value is the ScheduledMachine's name, hashed where that is
-	// longer than a label value may be.
+	// ScheduledMachineLabel is set on the Machine and on its bootstrap and infrastructure objects. The value
+	// is the name of the ScheduledMachine, or a hash of the name if it is too long for a label value.
 	ScheduledMachineLabel = "5spot.finos.org/scheduled-machine"
 
-	// AppliedTaintsAnnotation is on Nodes: a JSON array of {key, value, effect},
-	// the taints that this provider applied there and therefore owns. It is
-	// written in the same request as the taints and is the record that counts.
+	// AppliedTaintsAnnotation is set on Nodes. It lists the taints that this provider applied and therefore
+	// owns, as a JSON array of {key, value, effect}. It is written in the same request as the taints and is
+	// the source of truth for taint ownership.
 	AppliedTaintsAnnotation = "5spot.finos.org/applied-taints"
 
-	// ShutdownSinceAnnotation is on a ScheduledMachine that is shutting down: the
-	// instant (RFC 3339) from which gracefulShutdownTimeout counts. It lives in
-	// metadata because status does not survive `clusterctl move`.
+	// ShutdownSinceAnnotation is set on a ScheduledMachine that is shutting down. The value is the time (RFC
+	// 3339) at which gracefulShutdownTimeout started. It is stored in metadata because `clusterctl move` does
+	// not copy status.
 	ShutdownSinceAnnotation = "5spot.finos.org/shutdown-since"
 
-	// SourceHashAnnotation is on bootstrap and infrastructure objects: a hash of the
-	// part of the spec that they were made from, so that a spec corrected before the
-	// Machine exists is not met with objects of the old one. On Aether's objects in a
-	// workload cluster it is a hash of the object as it was last applied.
+	// SourceHashAnnotation is set on bootstrap and infrastructure objects. The value is a hash of the spec
+	// fields that the object was created from. If those fields change before the Machine exists, the object is
+	// recreated. On Aether objects in a workload cluster, the value is a hash of the object as it was last
+	// applied.
 	SourceHashAnnotation = "5spot.finos.org/source-hash"
 
-	// BoundPassedAnnotation is on a Machine that is going: at which stage of its deletion the time for
-	// that ran out. Writing it has Cluster API look at once, though a workload cluster is silent.
+	// BoundPassedAnnotation is set on a terminating Machine when a deletion stage, such as the drain, has
+	// timed out. The value names the stage. The write makes Cluster API reconcile the Machine immediately,
+	// even if it is backing off because the workload cluster is unreachable.
 	BoundPassedAnnotation = "5spot.finos.org/bound-passed"
 
-	// ClosingTaint is the key of the taint that keeps new Pods off a Node whose Machine goes once
-	// that is idle. It is ours, whoever set it.
+	// ClosingTaint is the key of the taint that keeps new Pods off a Node while shutdownWhenIdle waits for the
+	// Node to become idle. This provider manages the taint regardless of who set it.
 	ClosingTaint = "5spot.finos.org/closing"
 
 	// PendingTaint is the key of the taint that keeps Pods off a new Node until its declared taints are
@@ -55,180 +55,197 @@ const (
 	// The cluster-autoscaler treats taints with this prefix as temporary.
 	PendingTaint = "startup-taint.cluster-autoscaler.kubernetes.io/5spot-pending"
 
-	// FieldManager is the field manager of what is written for a ScheduledMachine: its
-	// objects in the management cluster, and the taints that it declares.
+	// FieldManager is the field manager for all writes on behalf of a ScheduledMachine: its objects in the
+	// management cluster and the taints on its Node.
 	FieldManager = "5spot-controller"
 
-	// NodeFieldManager is the field manager of declared taints. Aether's has others.
+	// NodeFieldManager is the field manager for declared taints. The Aether startup taint is written by
+	// different field managers.
 	NodeFieldManager = FieldManager
 )
 
-// Condition types of a ScheduledMachine. Polarity is positive except for Stalled,
+// Condition types of a ScheduledMachine. True is the healthy state, except for Stalled,
 // TaintOwnershipConflict and Paused.
 const (
-	// ReadyCondition says whether all is as the schedule asks, which may be no Machine at all, or one
-	// that is starting: MachineReady is what to wait for where a Machine is wanted.
+	// ReadyCondition reports whether the actual state matches the schedule. It is also True when no Machine is
+	// scheduled and while a Machine is starting. To wait for a usable Machine, use MachineReady.
 	ReadyCondition = "Ready"
-	// StalledCondition is True where a person has to mend what Ready tells of. It is False for the first
-	// minute of what somebody else may still mend, such as a template that is not there, and is absent
-	// otherwise. SharedSchedules, AetherAddons and AetherInstallations have it as well.
+	// StalledCondition is True if the problem reported by Ready needs user action. For a problem that may
+	// resolve itself, such as a missing template, it is False for the first minute. Otherwise the condition is
+	// absent. SharedSchedules, AetherAddons and AetherInstallations also have this condition.
 	StalledCondition = "Stalled"
-	// ScheduleActiveCondition says whether the schedule asks for the Machine now.
+	// ScheduleActiveCondition reports whether the Machine should exist now according to the schedule.
 	ScheduleActiveCondition = "ScheduleActive"
-	// ScheduleValidCondition says whether the spec can be acted upon at all.
+	// ScheduleValidCondition reports whether the whole spec, including the schedule, is valid.
 	ScheduleValidCondition = "ScheduleValid"
-	// ObjectsValidCondition says whether the management cluster would take what is made for the
-	// next Machine, as the spec has it now. It is asked once for each change of the spec, also
-	// while the window is closed, and again until it would.
+	// ObjectsValidCondition reports whether the management cluster accepts the next Machine and its bootstrap
+	// and infrastructure objects in a dry run. The dry run happens after each spec change, even outside the
+	// schedule window, and is retried until it succeeds.
 	ObjectsValidCondition = "ObjectsValid"
-	// MachineReadyCondition mirrors the Machine, or says why there is none.
+	// MachineReadyCondition mirrors the Ready condition of the Machine, or explains why there is no Machine.
 	MachineReadyCondition = "MachineReady"
-	// MachineUpToDateCondition says whether the Machine is what the spec would make now. It is absent
-	// where there is none.
+	// MachineUpToDateCondition reports whether the Machine matches the current spec. It is absent if there is
+	// no Machine.
 	MachineUpToDateCondition = "MachineUpToDate"
-	// NodeTaintedCondition says whether spec.nodeTaints are on the Node.
+	// NodeTaintedCondition reports whether the taints in spec.nodeTaints are on the Node.
 	NodeTaintedCondition = "NodeTainted"
-	// TaintOwnershipConflictCondition names the declared taints that somebody
-	// else holds with another value.
+	// TaintOwnershipConflictCondition lists the declared taints that another user or controller has set on the
+	// Node with a different value.
 	TaintOwnershipConflictCondition = "TaintOwnershipConflict"
-	// PausedCondition says whether the ScheduledMachine or its Cluster is paused.
+	// PausedCondition reports whether the ScheduledMachine or its Cluster is paused.
 	PausedCondition = "Paused"
 )
 
-// Reasons of ScheduleActive and ScheduleValid.
+// Reasons of ScheduleActive and ScheduleValid on a ScheduledMachine.
 const (
-	// InWindowReason: the wall clock is within the days and hours, or in a window.
+	// InWindowReason: the current time is within daysOfWeek and hoursOfDay, or within one of the windows.
 	InWindowReason = "InWindow"
-	// OutOfWindowReason: the wall clock is outside of them.
+	// OutOfWindowReason: the current time is outside the scheduled days, hours and windows.
 	OutOfWindowReason = "OutOfWindow"
-	// ForcedOnReason: an exception forces this day on.
+	// ForcedOnReason: an exception makes the schedule active at this time.
 	ForcedOnReason = "ForcedOnByException"
-	// ForcedOffReason: an exception forces this day off.
+	// ForcedOffReason: an exception makes the schedule inactive at this time.
 	ForcedOffReason = "ForcedOffByException"
-	// OverriddenOnReason: somebody started it until a given time, whatever the schedule says.
+	// OverriddenOnReason: a ScheduleOverride runs the Machine until a given time, regardless of the schedule.
 	OverriddenOnReason = "OverriddenOn"
-	// OverriddenOffReason: somebody stopped it until a given time, whatever the schedule says.
+	// OverriddenOffReason: a ScheduleOverride stops the Machine until a given time, regardless of the
+	// schedule.
 	OverriddenOffReason = "OverriddenOff"
-	// StartingEarlyReason: the window opens soon, and the Machine starts early to be Ready by then.
+	// StartingEarlyReason: the window opens soon, and the Machine is created early so that it is Ready in
+	// time.
 	StartingEarlyReason = "StartingEarly"
-	// DisabledReason: schedule.enabled is false. What runs stays, nothing new starts.
+	// DisabledReason: schedule.enabled is false. An existing Machine keeps running, and no new Machine is
+	// created.
 	DisabledReason = "Disabled"
-	// KillSwitchReason: killSwitch is true. The Machine goes without a grace.
+	// KillSwitchReason: killSwitch is true. The Machine is deleted without a grace period.
 	KillSwitchReason = "KillSwitch"
-	// DeletingReason: the ScheduledMachine is being deleted, and its Machine with it.
+	// DeletingReason: the ScheduledMachine and its Machine are being deleted.
 	DeletingReason = "Deleting"
-	// ClusterDeletingReason: the Cluster is being deleted, and what belongs to it.
+	// ClusterDeletingReason: the Cluster and the objects that belong to it are being deleted.
 	ClusterDeletingReason = "ClusterDeleting"
-	// ClusterNotFoundReason: no Cluster has the name that spec.clusterName gives.
+	// ClusterNotFoundReason: the Cluster named in spec.clusterName does not exist.
 	ClusterNotFoundReason = "ClusterNotFound"
-	// ScheduleNotFoundReason: there is no SharedSchedule of a name that the schedule gives. What runs
-	// stays, nothing new starts.
+	// ScheduleNotFoundReason: the schedule refers to a SharedSchedule that does not exist. An existing Machine
+	// keeps running, and no new Machine is created.
 	ScheduleNotFoundReason = "ScheduleNotFound"
-	// InvalidSpecReason: the message names the field and what to write instead. What runs
-	// stays, nothing new starts.
+	// InvalidSpecReason: the spec is invalid, and the message names the field and the fix. No new Machine is
+	// created. An existing Machine is still deleted on schedule, unless the invalid field is clusterName,
+	// schedule, startEarly or one of the timeouts.
 	InvalidSpecReason = "InvalidSpec"
-	// ScheduleValidReason: the spec can be acted upon.
+	// ScheduleValidReason: the spec is valid.
 	ScheduleValidReason = "Valid"
 )
 
-// Reasons of MachineReady. While nothing of ours is in the way it repeats the Machine's own
-// condition Ready, with Cluster API's reasons.
+// Reasons of Ready on a ScheduledMachine. When no Machine is scheduled, Ready has the reason of
+// ScheduleActive. During a scheduled shutdown, its reason is ShuttingDown. When Ready is not True, it has
+// the reason of the condition that reports the problem.
 const (
-	// MachineReadyReason: the ScheduledMachine is as its schedule asks. It is a reason of Ready.
+	// MachineReadyReason: the Machine is Ready, and its Node has the declared taints.
 	MachineReadyReason = "Ready"
-	// MachineStartingReason: the Machine is starting, for 20 minutes at most. It is a reason of Ready, which
-	// is True meanwhile; the message says what is waited for.
+	// MachineStartingReason: the Machine is starting, and the message describes the current step. Ready stays
+	// True with this reason for at most 20 minutes.
 	MachineStartingReason = "Starting"
-	// MachineNotReadyReason: the Machine has not said yet whether it is Ready.
+)
+
+// Reasons of MachineReady on a ScheduledMachine. If none of these applies, the condition mirrors the Ready
+// condition of the Machine, including the reason set by Cluster API.
+const (
+	// MachineNotReadyReason: the Machine has not reported a Ready condition yet.
 	MachineNotReadyReason = "NotReady"
-	// NoMachineReason: there is no Machine, and the schedule asks for none.
+	// NoMachineReason: no Machine exists, and none is scheduled at this time.
 	NoMachineReason = "NoMachine"
-	// MachineDeletingReason: the Machine is being deleted; Cluster API drains its Node.
+	// MachineDeletingReason: Cluster API is draining the Node and deleting the Machine.
 	MachineDeletingReason = "Deleting"
-	// NameTakenReason: an object of that name exists and is not ours, or a Secret that the bootstrap
-	// provider would write. Rename one of the two.
+	// NameTakenReason: an unrelated object already has the name needed for the Machine, its bootstrap or
+	// infrastructure object, or its bootstrap data Secret. Rename that object or the ScheduledMachine.
 	NameTakenReason = "NameTaken"
-	// CreateFailedReason: the management cluster refused an object; the message tells why.
+	// CreateFailedReason: the management cluster rejected the creation of an object. The message contains the
+	// error.
 	CreateFailedReason = "CreateFailed"
-	// DeleteFailedReason: the management cluster refused a deletion; the message tells why.
+	// DeleteFailedReason: the management cluster rejected the deletion of an object. The message contains the
+	// error.
 	DeleteFailedReason = "DeleteFailed"
-	// TemplateNotFoundReason: bootstrapRef or infrastructureRef names a template that is not
-	// there.
+	// TemplateNotFoundReason: the template named in bootstrapRef or infrastructureRef does not exist.
 	TemplateNotFoundReason = "TemplateNotFound"
-	// VersionMissingReason: the bootstrap provider needs spec.version, and the Cluster tells of no
-	// version of its control plane that could stand for it.
+	// VersionMissingReason: the bootstrap provider needs a Kubernetes version, but spec.version is not set and
+	// the Cluster reports no control plane version to use as the default.
 	VersionMissingReason = "VersionMissing"
-	// WaitingForPreviousReason: the last window's Machine is still going.
+	// WaitingForPreviousReason: objects of the previous Machine are still being deleted.
 	WaitingForPreviousReason = "WaitingForPreviousMachine"
-	// WaitingForShutdownGraceReason: the window closed, and gracefulShutdownTimeout runs. As a reason of
-	// Ready, which is True meanwhile, it stands until the Machine is gone, or should be.
+	// WaitingForShutdownGraceReason: the window has closed, and gracefulShutdownTimeout has not expired yet.
+	// Ready stays True with this reason until the Machine has been deleted or its deletion is overdue.
 	WaitingForShutdownGraceReason = "ShuttingDown"
 )
 
-// Reasons of ObjectsValid, beside NameTaken, CreateFailed, TemplateNotFound and VersionMissing, with
-// which no Machine could be made.
+// Reasons of ObjectsValid on a ScheduledMachine. If the next Machine could not be created, the reason is
+// NameTaken, CreateFailed, TemplateNotFound or VersionMissing, as described for MachineReady.
 const (
-	// ObjectsAcceptedReason: the management cluster would take them all.
+	// ObjectsAcceptedReason: the management cluster accepted all objects in a dry run.
 	ObjectsAcceptedReason = "Accepted"
-	// UnknownFieldReason: bootstrapSpec or infrastructureSpec has a field that its kind does not know,
-	// such as a misspelt one. Machines are made without it.
+	// UnknownFieldReason: bootstrapSpec or infrastructureSpec contains a field that its kind does not define,
+	// for example because of a typo. The field is dropped when the object is created.
 	UnknownFieldReason = "UnknownField"
-	// TemplateWillGoReason: they would be taken, but a template is one that somebody else deletes when he
-	// needs it no more, or that does not fit. The message says what to do in time.
+	// TemplateWillGoReason: the objects were accepted, but a template may later be deleted by the controller
+	// that owns it, or is unsuitable for a ScheduledMachine. The message describes the fix.
 	TemplateWillGoReason = "TemplateWillGo"
-	// ObjectsNotCheckedReason: the management cluster could not tell, most often because a
-	// provider's webhook does not answer. It is asked again.
+	// ObjectsNotCheckedReason: the dry run gave no result, usually because a provider's webhook is
+	// unreachable. The dry run will be retried.
 	ObjectsNotCheckedReason = "NotChecked"
 )
 
-// Reasons of MachineUpToDate.
+// Reasons of MachineUpToDate on a ScheduledMachine.
 const (
-	// MachineUpToDateReason: another Machine would be no different.
+	// MachineUpToDateReason: the Machine matches the current spec.
 	MachineUpToDateReason = "UpToDate"
-	// NextMachineReason: the message names what was edited since the Machine was made, and how to have
-	// it now.
+	// NextMachineReason: the spec has changes that only apply to the next Machine. The message lists the
+	// changed fields and explains how to replace the Machine now.
 	NextMachineReason = "NextMachine"
 )
 
-// Reasons of NodeTainted and TaintOwnershipConflict.
+// Reasons of NodeTainted and TaintOwnershipConflict on a ScheduledMachine.
 const (
 	// TaintsAppliedReason: every declared taint is on the Node.
 	TaintsAppliedReason = "Applied"
-	// NodeNotReadyReason: the Node is not Ready, so nothing is applied yet.
+	// NodeNotReadyReason: the taints have not been applied yet because the Node is not Ready.
 	NodeNotReadyReason = "NodeNotReady"
-	// PatchFailedReason: the API server refused the write; the message tells why.
+	// PatchFailedReason: the API server of the workload cluster rejected the Node update. The message contains
+	// the error.
 	PatchFailedReason = "PatchFailed"
-	// TaintOwnershipConflictReason: somebody else holds a declared taint.
+	// TaintOwnershipConflictReason: another user or controller has set a declared taint with a different
+	// value.
 	TaintOwnershipConflictReason = "TaintOwnershipConflict"
-	// NoNodeYetReason: there is no Machine, or Cluster API has found no Node for it.
+	// NoNodeYetReason: there is no Machine, or Cluster API has not found its Node yet.
 	NoNodeYetReason = "NoNodeYet"
-	// NoConflictReason: no declared taint is held by somebody else.
+	// NoConflictReason: no declared taint conflicts with a taint set by another user or controller.
 	NoConflictReason = "NoConflict"
-	// ClusterUnreachableReason: the workload cluster cannot be reached. What status
-	// says of the Node was true when last seen.
+	// ClusterUnreachableReason: the workload cluster is unreachable. The status shows the last known state of
+	// the Node.
 	ClusterUnreachableReason = "ClusterUnreachable"
-	// InvalidTaintsReason: spec.nodeTaints breaks a rule; nothing is applied.
+	// InvalidTaintsReason: spec.nodeTaints is invalid, so no taints are applied.
 	InvalidTaintsReason = "InvalidTaints"
 )
 
-// Reasons of Events on a ScheduledMachine. What a person has to mend is a Warning, with the
-// reason of the condition that tells it.
+// Reasons of Events on a ScheduledMachine. A problem that needs user action also produces a Warning Event
+// with the same reason as the condition that reports it.
 const (
-	// NodeTaintsAppliedEvent lists what one write changed, as key=value:Effect.
+	// NodeTaintsAppliedEvent: the taints of the Node were updated. The message lists the changes as
+	// key=value:Effect.
 	NodeTaintsAppliedEvent = "NodeTaintsApplied"
-	// TaintConflictEvent names the taints that somebody else holds.
+	// TaintConflictEvent: another user or controller has set a declared taint with a different value. The
+	// message lists the taints.
 	TaintConflictEvent = "TaintOwnershipConflict"
 	// MachineCreatedEvent: the window opened and the Machine was created.
 	MachineCreatedEvent = "MachineCreated"
-	// OverriddenEvent: somebody started or stopped it, until when, and why.
+	// OverriddenEvent: a ScheduleOverride started or stopped the Machine. The message gives the user, the end
+	// time and the reason.
 	OverriddenEvent = "Overridden"
-	// MachineTakenBackEvent: the Machine had lost its owner, as where a backup is restored, and
-	// belongs to the ScheduledMachine again.
+	// MachineTakenBackEvent: the ScheduledMachine adopted its Machine, which had lost its owner reference, for
+	// example during a restore from backup.
 	MachineTakenBackEvent = "MachineTakenBack"
-	// MachineDeletedEvent: the Machine was asked to go, and why.
+	// MachineDeletedEvent: deletion of the Machine was requested. The message gives the cause.
 	MachineDeletedEvent = "MachineDeleted"
-	// ShutdownStartedEvent: the window closed and the grace runs.
+	// ShutdownStartedEvent: the window closed and the grace period started.
 	ShutdownStartedEvent = "ShutdownStarted"
-	// ShutdownCancelledEvent: the window opened again within the grace.
+	// ShutdownCancelledEvent: the window reopened during the grace period, so the Machine keeps running.
 	ShutdownCancelledEvent = "ShutdownCancelled"
 )

@@ -14,10 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package v1alpha1 holds the 5spot.finos.org/v1alpha1 API: the ScheduledMachine,
-// which says when a Machine of a Cluster API cluster exists and which taints its
-// Node carries. Manifests written for the 5-Spot controller's v1alpha1 apply
-// unchanged.
+// Package v1alpha1 contains the 5spot.finos.org/v1alpha1 API. Its main kind is ScheduledMachine, which
+// defines when a Cluster API Machine exists and which taints its Node has. Manifests written for the
+// v1alpha1 API of the 5-Spot controller can be applied unchanged.
 //
 // +kubebuilder:object:generate=true
 // +groupName=5spot.finos.org

@@ -20,50 +20,53 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// What follows the name of a ScheduledMachine, or of a SharedSchedule, in that of its override.
+// The name of a ScheduleOverride is the name of its target followed by one of these suffixes.
 const (
 	ScheduledMachineOverrideSuffix = ".scheduledmachine"
 	SharedScheduleOverrideSuffix   = ".sharedschedule"
 )
 
-// OverrideState is what is to be in place of what a schedule says.
+// OverrideState is the state that a ScheduleOverride enforces regardless of the schedule.
 // +kubebuilder:validation:Enum=Started;Stopped
 type OverrideState string
 
-// What an override may want. They are not called On and Off, which YAML reads as booleans.
+// The states of a ScheduleOverride. They are not named On and Off because YAML parses those words as
+// booleans.
 const (
-	// OverrideStarted has the Machine exist.
+	// OverrideStarted creates the Machine and keeps it running.
 	OverrideStarted OverrideState = "Started"
-	// OverrideStopped has it go after its grace, and makes none.
+	// OverrideStopped deletes the Machine after its grace period and prevents the creation of a new one.
 	OverrideStopped OverrideState = "Stopped"
 )
 
-// ScheduleOverrideSpec says what is to be in place of what a schedule says, and until when.
-// +kubebuilder:validation:XValidation:rule=`has(self.until)`,message=`say until when, such as 2026-12-21T21:00:00Z: an override ends by itself`,fieldPath=.until
+// ScheduleOverrideSpec defines the state to enforce and when the override expires.
+// +kubebuilder:validation:XValidation:rule=`has(self.until)`,message=`until is required: set it to the time at which the override expires, such as 2026-12-21T21:00:00Z`,fieldPath=.until
 type ScheduleOverrideSpec struct {
-	// state is Started to have the Machine exist, or Stopped to have none.
+	// state is Started to run the Machine, or Stopped to shut it down.
 	// +required
 	State OverrideState `json:"state,omitempty"`
 
-	// until is when the schedule decides again. An override that has ended is deleted.
+	// until is the time at which the override expires and the schedule applies again. This field is required:
+	// a validation rule rejects an override without it. Expired overrides are deleted.
 	// +optional
 	Until metav1.Time `json:"until,omitzero"`
 
-	// by is the user who says so: whoever writes it, or somebody whom he may impersonate.
+	// by is the user who requested the override. It must be the caller or a user the caller may impersonate.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	By string `json:"by,omitempty"`
 
-	// reason is for people.
+	// reason is a human-readable explanation of why the schedule is overridden.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	Reason string `json:"reason,omitempty"`
 }
 
-// ScheduleOverride has a ScheduledMachine run, or not, until a given time, whatever its schedule
-// says, or all that refer to a SharedSchedule and have none of their own. It is named after that
-// one, such as batch.scheduledmachine or office-hours.sharedschedule, so that there is one at most.
-// kubectl 5spot writes it, by its commands start and stop.
+// ScheduleOverride starts or stops a ScheduledMachine until a given time, regardless of its schedule. An
+// override of a SharedSchedule applies to every ScheduledMachine that refers to that schedule and has no
+// override of its own. The name selects the target, such as batch.scheduledmachine or
+// office-hours.sharedschedule, so each target has at most one override. The commands `kubectl 5spot start`
+// and `kubectl 5spot stop` create ScheduleOverrides.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:resource:path=scheduleoverrides,scope=Namespaced,categories=cluster-api
@@ -80,7 +83,7 @@ type ScheduleOverride struct {
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// spec is what is to be, and until when.
+	// spec defines the state to enforce and when the override expires.
 	// +required
 	Spec ScheduleOverrideSpec `json:"spec,omitzero"`
 }

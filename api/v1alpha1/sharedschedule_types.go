@@ -20,26 +20,29 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// SharedScheduleStatus tells others what the schedule says. ScheduledMachines go by its spec.
+// SharedScheduleStatus reports the current state of the schedule to users and other tools.
+// ScheduledMachines evaluate the spec directly and do not depend on this status.
 type SharedScheduleStatus struct {
-	// conditions has Ready, which is False where the spec is invalid, or a SharedSchedule that it
-	// names is not there, and Stalled, where a person has to mend that.
+	// conditions contains Ready and Stalled. Ready is False if the spec is invalid (reason InvalidSpec) or
+	// refers to a SharedSchedule that does not exist (reason ScheduleNotFound). Otherwise Ready is True, and
+	// its reason explains why the schedule is active or inactive, such as InWindow or OutOfWindow. Stalled is
+	// True if the problem reported by Ready needs user action.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
 	// +kubebuilder:validation:MaxItems=32
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 
-	// active says whether the schedule is on now. It is absent where the schedule does not say so, as
-	// where it is not enabled, or invalid.
+	// active reports whether the schedule is active now. It is absent if the schedule is not evaluated, for
+	// example because it is disabled or invalid.
 	// +optional
 	Active *bool `json:"active,omitempty"`
 
-	// nextActivation is the next instant at which the schedule turns on.
+	// nextActivation is the next time at which the schedule becomes active.
 	// +optional
 	NextActivation metav1.Time `json:"nextActivation,omitzero"`
 
-	// nextCleanup is the next instant at which the schedule turns off.
+	// nextCleanup is the next time at which the schedule becomes inactive.
 	// +optional
 	NextCleanup metav1.Time `json:"nextCleanup,omitzero"`
 
@@ -47,15 +50,16 @@ type SharedScheduleStatus struct {
 	// +optional
 	NextTransitionTime metav1.Time `json:"nextTransitionTime,omitzero"`
 
-	// observedGeneration is the spec's generation that the status speaks of; -1 until
-	// the controller has looked at it.
+	// observedGeneration is the generation of the spec that this status describes. It is -1 until the
+	// controller has reconciled the object.
 	// +optional
 	// +kubebuilder:validation:Minimum=-1
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 }
 
-// SharedSchedule is a schedule for many ScheduledMachines: schedule.ref takes it whole, and
-// schedule.exceptionsFrom its exceptions alone, such as holidays.
+// SharedSchedule is a schedule that many ScheduledMachines can use. A ScheduledMachine uses the whole
+// schedule with schedule.ref, or imports only its exceptions, such as holidays, with
+// schedule.exceptionsFrom.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -75,11 +79,12 @@ type SharedSchedule struct {
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// spec is a schedule as ScheduledMachines have it, without ref.
+	// spec is the schedule. It has the same fields as the schedule of a ScheduledMachine, except that ref is
+	// not allowed.
 	// +required
-	// +kubebuilder:validation:XValidation:rule=`!has(self.ref)`,message=`a SharedSchedule says itself when: write daysOfWeek with hoursOfDay, or windows; exceptionsFrom takes exceptions of others`,fieldPath=.ref
+	// +kubebuilder:validation:XValidation:rule=`!has(self.ref)`,message=`a SharedSchedule cannot use ref: set daysOfWeek with hoursOfDay, or windows; to import the exceptions of another SharedSchedule, use exceptionsFrom`,fieldPath=.ref
 	Spec Schedule `json:"spec,omitzero"`
-	// status tells others what the schedule says.
+	// status reports the current state of the schedule.
 	// +optional
 	// +kubebuilder:default={"observedGeneration":-1}
 	Status SharedScheduleStatus `json:"status,omitzero"`

@@ -59,8 +59,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          ScheduledMachine says when a Machine of a Cluster API cluster exists and which
-          taints its Node carries.
+          ScheduledMachine creates and deletes a Cluster API Machine on a schedule, and manages the taints of its
+          Node.
         properties:
           apiVersion:
             description: |-
@@ -80,11 +80,11 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec is what the user asks for.
+            description: spec is the desired state of the ScheduledMachine.
             properties:
               bootstrapRef:
-                description: bootstrapRef names a bootstrap template to clone for
-                  each Machine.
+                description: bootstrapRef refers to a bootstrap template that is cloned
+                  for each Machine.
                 properties:
                   apiGroup:
                     description: apiGroup of the template, such as infrastructure.cluster.x-k8s.io.
@@ -92,25 +92,26 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: write the group of a Cluster API provider without a
-                        version, such as infrastructure.cluster.x-k8s.io; kinds of
-                        Kubernetes itself (apps, batch) are not allowed
+                    - message: must be the API group of a Cluster API provider without
+                        a version, such as infrastructure.cluster.x-k8s.io; built-in
+                        Kubernetes kinds (apps, batch) are not allowed
                       rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)+$')
-                    - message: 'kinds of Kubernetes itself (groups that end in .k8s.io)
-                        are not allowed: name the group of a Cluster API provider,
+                    - message: 'built-in Kubernetes kinds (groups that end in .k8s.io)
+                        are not allowed: use the API group of a Cluster API provider,
                         such as infrastructure.cluster.x-k8s.io'
                       rule: '!self.matches(r''^(.*\.)?k8s\.io$'')'
-                    - message: 'this group holds no provider''s templates: name the
-                        group of a Cluster API provider, such as infrastructure.cluster.x-k8s.io'
+                    - message: 'this API group contains no provider templates: use
+                        the API group of a Cluster API provider, such as infrastructure.cluster.x-k8s.io'
                       rule: self != 'cluster.x-k8s.io' && self != '5spot.finos.org'
                   kind:
-                    description: kind of the template; it ends in Template.
+                    description: kind of the template, such as KubeadmConfigTemplate.
+                      It must end in Template.
                     maxLength: 63
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: 'write the kind of a template in CamelCase: it ends
-                        in Template, such as KubeadmConfigTemplate'
+                    - message: must be a kind in CamelCase that ends in Template,
+                        such as KubeadmConfigTemplate
                       rule: self.matches(r'^[A-Z][A-Za-z0-9]*Template$')
                   name:
                     description: name of the template.
@@ -118,9 +119,9 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: 'write the name of a template in this namespace: lower
-                        case letters, digits, ''-'' or ''.'', beginning and ending
-                        with a letter or digit'
+                    - message: 'must be the name of a template in this namespace:
+                        lower case letters, digits, ''-'' or ''.'', beginning and
+                        ending with a letter or digit'
                       rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                 required:
                 - apiGroup
@@ -129,8 +130,8 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .apiGroup
-                  message: 'this is the group of infrastructure providers: name a
-                    bootstrap provider''s group, such as bootstrap.cluster.x-k8s.io'
+                  message: 'must not be an infrastructure provider''s API group: use
+                    a bootstrap provider''s group, such as bootstrap.cluster.x-k8s.io'
                   rule: '!has(self.apiGroup) || !self.apiGroup.startsWith(''infrastructure.'')'
               bootstrapSpec:
                 description: |-
@@ -143,16 +144,16 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: write the group of a Cluster API provider and a version,
-                        such as bootstrap.cluster.x-k8s.io/v1beta2; kinds of Kubernetes
-                        itself (v1, apps/v1) are not allowed
+                    - message: must be the API group of a Cluster API provider and
+                        a version, such as bootstrap.cluster.x-k8s.io/v1beta2; built-in
+                        Kubernetes kinds (v1, apps/v1) are not allowed
                       rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)+/[a-z]([-a-z0-9]*[a-z0-9])?$')
-                    - message: 'kinds of Kubernetes itself (groups that end in .k8s.io)
-                        are not allowed: name the group of a Cluster API provider,
+                    - message: 'built-in Kubernetes kinds (groups that end in .k8s.io)
+                        are not allowed: use the API group of a Cluster API provider,
                         such as bootstrap.cluster.x-k8s.io/v1beta2'
                       rule: '!self.matches(r''^([^/]*\.)?k8s\.io/'')'
-                    - message: 'this group holds no provider''s kinds: name the group
-                        of a Cluster API provider, such as bootstrap.cluster.x-k8s.io/v1beta2'
+                    - message: 'this API group contains no provider kinds: use the
+                        API group of a Cluster API provider, such as bootstrap.cluster.x-k8s.io/v1beta2'
                       rule: '!self.matches(r''^(cluster\.x-k8s\.io|5spot\.finos\.org)/'')'
                   kind:
                     description: kind of the object, such as KubeadmConfig.
@@ -160,12 +161,12 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: write the kind in CamelCase, such as KubeadmConfig
+                    - message: must be a kind in CamelCase, such as KubeadmConfig
                       rule: self.matches(r'^[A-Z][A-Za-z0-9]*$')
                   metadata:
                     description: |-
-                      metadata holds labels and annotations for the object; its name and
-                      namespace are the ScheduledMachine's.
+                      metadata contains labels and annotations for the object. The object always has the same name and
+                      namespace as the ScheduledMachine.
                     properties:
                       annotations:
                         additionalProperties:
@@ -191,8 +192,8 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .apiVersion
-                  message: 'this is the group of infrastructure providers: name a
-                    bootstrap provider''s group, such as bootstrap.cluster.x-k8s.io/v1beta2'
+                  message: 'must not be an infrastructure provider''s API group: use
+                    a bootstrap provider''s group, such as bootstrap.cluster.x-k8s.io/v1beta2'
                   rule: '!has(self.apiVersion) || !self.apiVersion.startsWith(''infrastructure.'')'
               clusterName:
                 description: |-
@@ -202,7 +203,7 @@ spec:
                 minLength: 1
                 type: string
                 x-kubernetes-validations:
-                - message: 'write the name of a Cluster: 1 to 63 letters, digits,
+                - message: 'must be the name of a Cluster: 1 to 63 letters, digits,
                     ''.'', ''_'' or ''-'', beginning with a letter or digit'
                   rule: self.matches(r'^[A-Za-z0-9][A-Za-z0-9._-]*$')
                 - message: 'clusterName cannot be changed: delete this ScheduledMachine
@@ -211,14 +212,14 @@ spec:
               gracefulShutdownTimeout:
                 default: 5m
                 description: |-
-                  gracefulShutdownTimeout is the time between the end of the window and the
-                  deletion of the Machine, such as 30s, 5m or 1h30m; at most 24h. A window
-                  that opens again in that time keeps the Machine.
+                  gracefulShutdownTimeout is the grace period between the end of the window and the deletion of the
+                  Machine. If the window reopens during this period, the Machine keeps running. The value is a duration of
+                  at most 24h, such as 30s, 5m or 1h30m. Defaults to 5m.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
-                - message: write hours, minutes and seconds, such as 30s, 5m or 1h30m;
-                    at most 24h
+                - message: must be a duration of at most 24h in hours, minutes and
+                    seconds, such as 30s, 5m or 1h30m
                   rule: self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$')
                     && self != '' && duration(self) <= duration('24h')
               holdUntilTainted:
@@ -230,8 +231,8 @@ spec:
                   A change applies to the next Machine. Defaults to false.
                 type: boolean
               infrastructureRef:
-                description: infrastructureRef names an infrastructure template to
-                  clone for each Machine.
+                description: infrastructureRef refers to an infrastructure template
+                  that is cloned for each Machine.
                 properties:
                   apiGroup:
                     description: apiGroup of the template, such as infrastructure.cluster.x-k8s.io.
@@ -239,25 +240,26 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: write the group of a Cluster API provider without a
-                        version, such as infrastructure.cluster.x-k8s.io; kinds of
-                        Kubernetes itself (apps, batch) are not allowed
+                    - message: must be the API group of a Cluster API provider without
+                        a version, such as infrastructure.cluster.x-k8s.io; built-in
+                        Kubernetes kinds (apps, batch) are not allowed
                       rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)+$')
-                    - message: 'kinds of Kubernetes itself (groups that end in .k8s.io)
-                        are not allowed: name the group of a Cluster API provider,
+                    - message: 'built-in Kubernetes kinds (groups that end in .k8s.io)
+                        are not allowed: use the API group of a Cluster API provider,
                         such as infrastructure.cluster.x-k8s.io'
                       rule: '!self.matches(r''^(.*\.)?k8s\.io$'')'
-                    - message: 'this group holds no provider''s templates: name the
-                        group of a Cluster API provider, such as infrastructure.cluster.x-k8s.io'
+                    - message: 'this API group contains no provider templates: use
+                        the API group of a Cluster API provider, such as infrastructure.cluster.x-k8s.io'
                       rule: self != 'cluster.x-k8s.io' && self != '5spot.finos.org'
                   kind:
-                    description: kind of the template; it ends in Template.
+                    description: kind of the template, such as KubeadmConfigTemplate.
+                      It must end in Template.
                     maxLength: 63
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: 'write the kind of a template in CamelCase: it ends
-                        in Template, such as KubeadmConfigTemplate'
+                    - message: must be a kind in CamelCase that ends in Template,
+                        such as KubeadmConfigTemplate
                       rule: self.matches(r'^[A-Z][A-Za-z0-9]*Template$')
                   name:
                     description: name of the template.
@@ -265,9 +267,9 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: 'write the name of a template in this namespace: lower
-                        case letters, digits, ''-'' or ''.'', beginning and ending
-                        with a letter or digit'
+                    - message: 'must be the name of a template in this namespace:
+                        lower case letters, digits, ''-'' or ''.'', beginning and
+                        ending with a letter or digit'
                       rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                 required:
                 - apiGroup
@@ -276,8 +278,8 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .apiGroup
-                  message: 'this is the group of bootstrap providers: name an infrastructure
-                    provider''s group, such as infrastructure.cluster.x-k8s.io'
+                  message: 'must not be a bootstrap provider''s API group: use an
+                    infrastructure provider''s group, such as infrastructure.cluster.x-k8s.io'
                   rule: '!has(self.apiGroup) || !self.apiGroup.startsWith(''bootstrap.'')'
               infrastructureSpec:
                 description: |-
@@ -290,16 +292,16 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: write the group of a Cluster API provider and a version,
-                        such as bootstrap.cluster.x-k8s.io/v1beta2; kinds of Kubernetes
-                        itself (v1, apps/v1) are not allowed
+                    - message: must be the API group of a Cluster API provider and
+                        a version, such as bootstrap.cluster.x-k8s.io/v1beta2; built-in
+                        Kubernetes kinds (v1, apps/v1) are not allowed
                       rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)+/[a-z]([-a-z0-9]*[a-z0-9])?$')
-                    - message: 'kinds of Kubernetes itself (groups that end in .k8s.io)
-                        are not allowed: name the group of a Cluster API provider,
+                    - message: 'built-in Kubernetes kinds (groups that end in .k8s.io)
+                        are not allowed: use the API group of a Cluster API provider,
                         such as bootstrap.cluster.x-k8s.io/v1beta2'
                       rule: '!self.matches(r''^([^/]*\.)?k8s\.io/'')'
-                    - message: 'this group holds no provider''s kinds: name the group
-                        of a Cluster API provider, such as bootstrap.cluster.x-k8s.io/v1beta2'
+                    - message: 'this API group contains no provider kinds: use the
+                        API group of a Cluster API provider, such as bootstrap.cluster.x-k8s.io/v1beta2'
                       rule: '!self.matches(r''^(cluster\.x-k8s\.io|5spot\.finos\.org)/'')'
                   kind:
                     description: kind of the object, such as KubeadmConfig.
@@ -307,12 +309,12 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: write the kind in CamelCase, such as KubeadmConfig
+                    - message: must be a kind in CamelCase, such as KubeadmConfig
                       rule: self.matches(r'^[A-Z][A-Za-z0-9]*$')
                   metadata:
                     description: |-
-                      metadata holds labels and annotations for the object; its name and
-                      namespace are the ScheduledMachine's.
+                      metadata contains labels and annotations for the object. The object always has the same name and
+                      namespace as the ScheduledMachine.
                     properties:
                       annotations:
                         additionalProperties:
@@ -338,19 +340,19 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .apiVersion
-                  message: 'this is the group of bootstrap providers: name an infrastructure
-                    provider''s group, such as infrastructure.cluster.x-k8s.io/v1beta2'
+                  message: 'must not be a bootstrap provider''s API group: use an
+                    infrastructure provider''s group, such as infrastructure.cluster.x-k8s.io/v1beta2'
                   rule: '!has(self.apiVersion) || !self.apiVersion.startsWith(''bootstrap.'')'
               killSwitch:
                 default: false
                 description: |-
-                  killSwitch, when true, deletes the Machine at once, without grace, and keeps
-                  it away until it is false again.
+                  killSwitch deletes the Machine immediately, without a grace period. No Machine is created until
+                  killSwitch is set back to false. Defaults to false.
                 type: boolean
               machineTemplate:
                 description: |-
-                  machineTemplate holds labels and annotations for the Machine. The two objects that
-                  are made with it have the labels, too.
+                  machineTemplate contains labels and annotations for the Machine. The labels are also set on the
+                  bootstrap and infrastructure objects when they are created.
                 nullable: true
                 properties:
                   annotations:
@@ -371,28 +373,28 @@ spec:
               nodeDrainTimeout:
                 default: 5m
                 description: |-
-                  nodeDrainTimeout is how long Cluster API may drain the Node, such as 30s, 5m
-                  or 1h30m; at most 24h. It becomes the Machine's own drain timeout; 0s gives
-                  up draining at once.
+                  nodeDrainTimeout limits how long Cluster API drains the Node, and is copied to the Machine. It is a
+                  duration of at most 24h, such as 30s, 5m or 1h30m. With 0s, the drain times out immediately. Defaults to
+                  5m.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
-                - message: write hours, minutes and seconds, such as 30s, 5m or 1h30m;
-                    at most 24h
+                - message: must be a duration of at most 24h in hours, minutes and
+                    seconds, such as 30s, 5m or 1h30m
                   rule: self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$')
                     && self != '' && duration(self) <= duration('24h')
               nodeTaints:
                 description: |-
-                  nodeTaints are kept on the Machine's Node while it is Ready. A taint is
-                  identified by key and effect; its value may change. Taints that somebody
-                  else set are never touched.
+                  nodeTaints are the taints to apply to the Machine's Node. They are applied and kept in sync while the
+                  Node is Ready. A taint is identified by its key and effect, and its value can be changed. Taints set by
+                  other users or controllers are never modified.
                 items:
                   description: NodeTaint is a taint, identified by key and effect.
                   properties:
                     effect:
                       description: |-
-                        effect is NoSchedule, PreferNoSchedule or NoExecute, which also evicts every Pod
-                        on the Node that does not tolerate the taint, those of DaemonSets included.
+                        effect is NoSchedule, PreferNoSchedule or NoExecute. NoExecute also evicts every Pod on the Node that
+                        does not tolerate the taint, including DaemonSet Pods.
                       enum:
                       - NoSchedule
                       - PreferNoSchedule
@@ -400,14 +402,14 @@ spec:
                       type: string
                     key:
                       description: |-
-                        key is a qualified name: an optional DNS prefix and a slash, then a name of
-                        at most 63 characters. Prefixes of Kubernetes, Cluster API, Aether and
-                        5-Spot itself are reserved.
+                        key is the taint key. It consists of an optional DNS prefix and a slash, followed by a name of at most
+                        63 characters. The prefixes used by Kubernetes, Cluster API, Aether and 5-Spot are reserved.
                       maxLength: 317
                       minLength: 1
                       type: string
                     value:
-                      description: value is a label value of at most 63 characters.
+                      description: value is the taint value. It must be a valid label
+                        value of at most 63 characters.
                       maxLength: 63
                       nullable: true
                       type: string
@@ -417,7 +419,7 @@ spec:
                   type: object
                   x-kubernetes-validations:
                   - fieldPath: .key
-                    message: 'write a qualified name, such as workload or example.com/workload:
+                    message: 'must be a qualified name, such as workload or example.com/workload:
                       an optional DNS name of at most 253 characters and a slash,
                       then at most 63 letters, digits, ''-'', ''_'' or ''.'', beginning
                       and ending with a letter or digit'
@@ -425,15 +427,15 @@ spec:
                       && self.key.indexOf(''/'') <= 253'
                   - fieldPath: .key
                     messageExpression: 'self.key.startsWith("node-role.kubernetes.io/")
-                      ? "a Node''s role is a label: write it in spec.machineTemplate.labels,
-                      or for a pool in metadata.labels, and give the taint a key of
-                      your own" : "this prefix is reserved (5spot.finos.org, kubernetes.io
+                      ? "node roles are set with labels: add the role to spec.machineTemplate.labels
+                      (for a pool, to metadata.labels) and use a different key for
+                      the taint" : "this prefix is reserved (5spot.finos.org, kubernetes.io
                       and k8s.io with their subdomains, aether.io, node.cluster.x-k8s.io):
                       use a key without a prefix, or with a domain of your own, such
                       as example.com/workload"'
                     rule: '!has(self.key) || !self.key.matches(r''^(5spot\.finos\.org|aether\.io|node\.cluster\.x-k8s\.io|([^/]*\.)?(kubernetes\.io|k8s\.io))/'')'
                   - fieldPath: .value
-                    message: 'write a label value, such as batch, or leave it out:
+                    message: 'must be empty or a valid label value, such as batch:
                       at most 63 letters, digits, ''-'', ''_'' or ''.'', beginning
                       and ending with a letter or digit'
                     rule: '!has(self.value) || self.value.matches(r''^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'')'
@@ -445,46 +447,47 @@ spec:
                 x-kubernetes-list-type: map
                 x-kubernetes-validations:
                 - message: 'a Node has at most one taint for each key and effect:
-                    keep one of the entries, or use another effect'
+                    remove the duplicate entry or change its effect'
                   rule: self.all(t, !has(t.key) || !has(t.effect) || self.exists_one(u,
                     has(u.key) && has(u.effect) && u.key == t.key && u.effect == t.effect))
               nodeVolumeDetachTimeout:
                 default: 30m
                 description: |-
-                  nodeVolumeDetachTimeout is how long Cluster API may wait, once it has drained the
-                  Node, until the volumes of its pods are detached, such as 30s, 5m or 1h30m; at most
-                  24h. It becomes the Machine's own; 0s does not wait.
+                  nodeVolumeDetachTimeout limits how long Cluster API waits for volumes to detach after the drain, and is
+                  copied to the Machine. It is a duration of at most 24h, such as 30s, 5m or 1h30m. With 0s, the wait
+                  times out immediately. Defaults to 30m.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
-                - message: write hours, minutes and seconds, such as 30s, 5m or 1h30m;
-                    at most 24h
+                - message: must be a duration of at most 24h in hours, minutes and
+                    seconds, such as 30s, 5m or 1h30m
                   rule: self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$')
                     && self != '' && duration(self) <= duration('24h')
               priority:
                 default: 50
                 description: |-
-                  priority orders ScheduledMachines that become due at the same instant: the
-                  higher goes first.
+                  priority determines the order in which ScheduledMachines are processed when several are due at the same
+                  time. Higher values are processed first. Defaults to 50.
                 format: int32
                 maximum: 255
                 minimum: 0
                 type: integer
               schedule:
-                description: schedule says when the Machine exists.
+                description: schedule defines when the Machine exists.
                 properties:
                   daysOfWeek:
                     description: |-
-                      daysOfWeek are weekdays (mon … sun), ranges (mon-fri, also over the weekend:
-                      fri-mon) and comma lists (mon-wed,fri).
+                      daysOfWeek lists the days on which the schedule is active. Each entry is a weekday (mon to sun), a range
+                      (mon-fri) or a comma-separated list (mon-wed,fri). A range can wrap around the weekend (fri-mon).
                     items:
                       maxLength: 128
                       type: string
                       x-kubernetes-validations:
                       - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
-                          ? "this is a dash: type a hyphen, as in mon-fri" : "write
-                          weekdays in lower case (mon, tue, wed, thu, fri, sat, sun),
-                          ranges such as mon-fri, or comma lists such as mon-wed,fri"'
+                          ? "contains a typographic dash: use an ASCII hyphen, as
+                          in mon-fri" : "must be weekdays in lower case (mon, tue,
+                          wed, thu, fri, sat, sun), ranges such as mon-fri, or comma-separated
+                          lists such as mon-wed,fri"'
                         rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
                     maxItems: 50
                     nullable: true
@@ -492,59 +495,66 @@ spec:
                     x-kubernetes-list-type: atomic
                   enabled:
                     default: true
-                    description: enabled, when false, leaves what runs as it is and
-                      starts nothing new.
+                    description: |-
+                      enabled can be set to false to suspend the schedule. An existing Machine then keeps running, and no new
+                      Machine is created. Defaults to true.
                     type: boolean
                   exceptions:
                     description: |-
-                      exceptions force days, or spans of them, on or off, in local time. Where two cover
-                      the same time the later in the list counts.
+                      exceptions make the schedule active or inactive on specific dates, in the schedule's time zone. If
+                      exceptions overlap, the later entry takes precedence.
                     items:
                       description: |-
-                        Exception forces the days from … to (both inclusive) on or off, or the one span that begins
-                        at start of the first and ends at end of the last.
+                        Exception makes a schedule active or inactive for a range of dates. If start or end is set, the
+                        exception covers one continuous period, from the start time on the first day to the end time on the last
+                        day.
                       properties:
                         active:
-                          description: active is true to force the days on, false
-                            to force them off.
+                          description: active specifies whether the schedule is active
+                            (true) or inactive (false) during the exception.
                           type: boolean
                         end:
-                          description: 'end is the minute after the last, on the last
-                            day, as HH:MM; left out: all of it.'
+                          description: |-
+                            end is the time on the last day at which the exception ends (exclusive), as HH:MM. Defaults to the end
+                            of that day.
                           maxLength: 32
                           type: string
                           x-kubernetes-validations:
-                          - message: write a time of day as HH:MM, from 00:00 to 23:59;
-                              leave end out for the end of the day
+                          - message: must be a time of day as HH:MM, from 00:00 to
+                              23:59; omit 'end' to include the rest of the day
                             rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
                         from:
-                          description: from is the first day, as YYYY-MM-DD.
+                          description: from is the first day of the exception (inclusive),
+                            as YYYY-MM-DD.
                           maxLength: 32
                           type: string
                           x-kubernetes-validations:
                           - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
-                              ? "this is a dash: type a hyphen, as in 2026-12-24"
-                              : "write a date of the calendar as YYYY-MM-DD, such
-                              as 2026-12-24"'
+                              ? "contains a typographic dash: use an ASCII hyphen,
+                              as in 2026-12-24" : "must be a valid date as YYYY-MM-DD,
+                              such as 2026-12-24"'
                             rule: self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$')
                               || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')
                         start:
-                          description: 'start is the first minute of the first day,
-                            as HH:MM; left out: all of it.'
+                          description: |-
+                            start is the time on the first day at which the exception begins (inclusive), as HH:MM. Defaults to the
+                            beginning of that day.
                           maxLength: 32
                           type: string
                           x-kubernetes-validations:
-                          - message: write a time of day as HH:MM, from 00:00 to 23:59
+                          - message: must be a time of day as HH:MM, from 00:00 to
+                              23:59
                             rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
                         to:
-                          description: to is the last day, as YYYY-MM-DD.
+                          description: to is the last day of the exception (inclusive),
+                            as YYYY-MM-DD.
                           maxLength: 32
                           type: string
                           x-kubernetes-validations:
                           - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
-                              ? "this is a dash: type a hyphen, as in 2026-12-24"
-                              : "write a date of the calendar as YYYY-MM-DD, such
-                              as 2026-12-24"'
+                              ? "contains a typographic dash: use an ASCII hyphen,
+                              as in 2026-12-24" : "must be a valid date as YYYY-MM-DD,
+                              such as 2026-12-24"'
                             rule: self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$')
                               || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')
                       required:
@@ -554,14 +564,15 @@ spec:
                       type: object
                       x-kubernetes-validations:
                       - fieldPath: .end
-                        message: 'the exception ends before it begins: leave end out
-                          for the end of the day, or write a later day in to'
+                        message: 'the exception ends before it begins: omit ''end''
+                          to include the rest of the day, or set ''to'' to a later
+                          date'
                         rule: '!has(self.end) || !has(self.from) || !has(self.to)
                           || self.from != self.to || self.end > (has(self.start) ?
                           self.start : ''00:00'')'
                       - fieldPath: .to
-                        message: 'to is before from: write the same day or a later
-                          one'
+                        message: '''to'' must not be before ''from'': use the same
+                          date or a later one'
                         rule: '!has(self.from) || !has(self.to) || size(self.from)
                           != 10 || size(self.to) != 10 || self.from <= self.to'
                     maxItems: 200
@@ -569,11 +580,11 @@ spec:
                     x-kubernetes-list-type: atomic
                   exceptionsFrom:
                     description: |-
-                      exceptionsFrom names SharedSchedules whose exceptions count here, too: those that are
-                      written there, not those that they take from others. The later in the list counts more,
-                      exceptions here more than any, and those of ref less.
+                      exceptionsFrom lists SharedSchedules whose exceptions are imported into this schedule. Imports are not
+                      transitive. If exceptions overlap, this schedule's own exceptions take precedence, followed by the
+                      entries of this list from last to first, followed by the exceptions of ref.
                     items:
-                      description: ScheduleReference names a SharedSchedule.
+                      description: ScheduleReference refers to a SharedSchedule.
                       properties:
                         name:
                           description: name of the SharedSchedule.
@@ -581,21 +592,21 @@ spec:
                           minLength: 1
                           type: string
                           x-kubernetes-validations:
-                          - message: 'write the name of a SharedSchedule: lower case
-                              letters, digits, ''-'' or ''.'', beginning and ending
-                              with a letter or digit'
+                          - message: 'must be the name of a SharedSchedule: lower
+                              case letters, digits, ''-'' or ''.'', beginning and
+                              ending with a letter or digit'
                             rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                         namespace:
                           description: |-
-                            namespace of the SharedSchedule, where that is another one. Whoever writes this has to be
-                            allowed to get it there.
+                            namespace of the SharedSchedule. Defaults to the namespace of the referring object. To refer to another
+                            namespace, you need permission to get the SharedSchedule there.
                           maxLength: 63
                           minLength: 1
                           type: string
                           x-kubernetes-validations:
-                          - message: 'write the name of a namespace: lower case letters,
-                              digits or ''-'', beginning and ending with a letter
-                              or digit'
+                          - message: 'must be the name of a namespace: lower case
+                              letters, digits or ''-'', beginning and ending with
+                              a letter or digit'
                             rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                       required:
                       - name
@@ -605,17 +616,18 @@ spec:
                     x-kubernetes-list-type: atomic
                   hoursOfDay:
                     description: |-
-                      hoursOfDay are hours (0 … 23), ranges inclusive at both ends (9-17 is 09:00
-                      to 18:00, 22-6 passes midnight) and comma lists. An instant is in the
-                      schedule when its weekday is among the days and its hour among the hours.
+                      hoursOfDay lists the hours in which the schedule is active. Each entry is an hour (0 to 23), a range or
+                      a comma-separated list. Ranges include both ends, so 9-17 means 09:00 to 18:00, and can wrap around
+                      midnight (22-6). The schedule is active when the current day is in daysOfWeek and the current hour is in
+                      hoursOfDay.
                     items:
                       maxLength: 128
                       type: string
                       x-kubernetes-validations:
                       - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
-                          ? "this is a dash: type a hyphen, as in 9-17" : "write hours
-                          from 0 to 23, ranges such as 9-17 (both ends included),
-                          or comma lists such as 0-9,18-23"'
+                          ? "contains a typographic dash: use an ASCII hyphen, as
+                          in 9-17" : "must be hours from 0 to 23, ranges such as 9-17
+                          (both ends included), or comma-separated lists such as 0-9,18-23"'
                         rule: self.matches(r'^([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?(,([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)*$')
                     maxItems: 50
                     nullable: true
@@ -623,8 +635,9 @@ spec:
                     x-kubernetes-list-type: atomic
                   ref:
                     description: |-
-                      ref names a SharedSchedule that says when, in its own time zone, by which exceptions
-                      here are read as well. It excludes daysOfWeek, hoursOfDay and windows.
+                      ref refers to a SharedSchedule that provides the active times and the time zone. The exceptions of this
+                      schedule are also evaluated in that time zone. ref cannot be combined with daysOfWeek, hoursOfDay or
+                      windows.
                     properties:
                       name:
                         description: name of the SharedSchedule.
@@ -632,19 +645,19 @@ spec:
                         minLength: 1
                         type: string
                         x-kubernetes-validations:
-                        - message: 'write the name of a SharedSchedule: lower case
+                        - message: 'must be the name of a SharedSchedule: lower case
                             letters, digits, ''-'' or ''.'', beginning and ending
                             with a letter or digit'
                           rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                       namespace:
                         description: |-
-                          namespace of the SharedSchedule, where that is another one. Whoever writes this has to be
-                          allowed to get it there.
+                          namespace of the SharedSchedule. Defaults to the namespace of the referring object. To refer to another
+                          namespace, you need permission to get the SharedSchedule there.
                         maxLength: 63
                         minLength: 1
                         type: string
                         x-kubernetes-validations:
-                        - message: 'write the name of a namespace: lower case letters,
+                        - message: 'must be the name of a namespace: lower case letters,
                             digits or ''-'', beginning and ending with a letter or
                             digit'
                           rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -653,34 +666,37 @@ spec:
                     type: object
                   timezone:
                     default: UTC
-                    description: timezone is an IANA name, such as Europe/Berlin.
+                    description: |-
+                      timezone is the IANA time zone in which the schedule is evaluated, such as Europe/Berlin. Defaults to
+                      UTC.
                     maxLength: 64
                     type: string
                     x-kubernetes-validations:
-                    - message: write an IANA time zone, such as UTC or Europe/Berlin
+                    - message: must be an IANA time zone, such as UTC or Europe/Berlin
                       rule: self.matches(r'^[A-Za-z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$')
-                    - message: 'this name means another zone on another host: write
-                        an IANA time zone, such as UTC or Europe/Berlin'
+                    - message: 'this time zone name depends on the host: use an IANA
+                        time zone, such as UTC or Europe/Berlin'
                       rule: '!self.matches(r''^(Local|localtime|posixrules|(posix|right)/.*)$'')'
                   windows:
-                    description: windows are spans to the minute. They exclude daysOfWeek
-                      and hoursOfDay.
+                    description: |-
+                      windows lists the time ranges in which the schedule is active, with minute precision. It cannot be
+                      combined with daysOfWeek or hoursOfDay.
                     items:
-                      description: Window is a span of wall-clock time on each of
-                        its days.
+                      description: Window is a range of local time that repeats on
+                        the given days of the week.
                       properties:
                         days:
-                          description: days on which the window starts, written as
-                            in daysOfWeek.
+                          description: days lists the days on which the window starts,
+                            in the same format as daysOfWeek.
                           items:
                             maxLength: 128
                             type: string
                             x-kubernetes-validations:
                             - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
-                                ? "this is a dash: type a hyphen, as in mon-fri" :
-                                "write weekdays in lower case (mon, tue, wed, thu,
-                                fri, sat, sun), ranges such as mon-fri, or comma lists
-                                such as mon-wed,fri"'
+                                ? "contains a typographic dash: use an ASCII hyphen,
+                                as in mon-fri" : "must be weekdays in lower case (mon,
+                                tue, wed, thu, fri, sat, sun), ranges such as mon-fri,
+                                or comma-separated lists such as mon-wed,fri"'
                               rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
                           maxItems: 7
                           minItems: 1
@@ -688,21 +704,22 @@ spec:
                           x-kubernetes-list-type: atomic
                         end:
                           description: |-
-                            end is the minute after the last, as HH:MM. Where it is not later than start
-                            the window runs past midnight and belongs to the day it starts on.
+                            end is the time at which the window closes (exclusive), as HH:MM. If end is not later than start, the
+                            window closes on the following day.
                           maxLength: 32
                           type: string
                           x-kubernetes-validations:
-                          - message: write a time of day as HH:MM, from 00:00 to 23:59;
-                              midnight is 00:00
+                          - message: must be a time of day as HH:MM, from 00:00 to
+                              23:59; midnight is 00:00
                             rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
                         start:
-                          description: start is the first minute, as HH:MM.
+                          description: start is the time at which the window opens
+                            (inclusive), as HH:MM.
                           maxLength: 32
                           type: string
                           x-kubernetes-validations:
-                          - message: write a time of day as HH:MM, from 00:00 to 23:59;
-                              midnight is 00:00
+                          - message: must be a time of day as HH:MM, from 00:00 to
+                              23:59; midnight is 00:00
                             rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
                       required:
                       - days
@@ -715,22 +732,21 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .hoursOfDay
-                  message: 'daysOfWeek is set, so hoursOfDay must be too: write 0-23
+                  message: 'hoursOfDay is required when daysOfWeek is set: use 0-23
                     for the whole day'
                   rule: '!(has(self.daysOfWeek) && size(self.daysOfWeek) > 0) || (has(self.hoursOfDay)
                     && size(self.hoursOfDay) > 0)'
                 - fieldPath: .daysOfWeek
-                  message: 'hoursOfDay is set, so daysOfWeek must be too: write mon-sun
+                  message: 'daysOfWeek is required when hoursOfDay is set: use mon-sun
                     for every day'
                   rule: '!(has(self.hoursOfDay) && size(self.hoursOfDay) > 0) || (has(self.daysOfWeek)
                     && size(self.daysOfWeek) > 0)'
                 - fieldPath: .windows
-                  message: write either windows or daysOfWeek with hoursOfDay, not
-                    both
+                  message: set either windows or daysOfWeek with hoursOfDay, not both
                   rule: (!has(self.windows) || size(self.windows) == 0) || ((!has(self.daysOfWeek)
                     || size(self.daysOfWeek) == 0) && (!has(self.hoursOfDay) || size(self.hoursOfDay)
                     == 0))
-                - message: 'this schedule is never active: write daysOfWeek with hoursOfDay,
+                - message: 'this schedule is never active: set daysOfWeek with hoursOfDay,
                     or windows, or exceptions, or ref; or set enabled to false'
                   rule: (has(self.enabled) && !self.enabled) || has(self.ref) || (has(self.daysOfWeek)
                     && size(self.daysOfWeek) > 0) || (has(self.hoursOfDay) && size(self.hoursOfDay)
@@ -738,43 +754,44 @@ spec:
                     && size(self.exceptions) > 0) || (has(self.exceptionsFrom) &&
                     size(self.exceptionsFrom) > 0)
                 - fieldPath: .ref
-                  message: 'ref says when: take daysOfWeek, hoursOfDay and windows
-                    out, or ref'
+                  message: 'ref cannot be combined with daysOfWeek, hoursOfDay or
+                    windows: remove either ref or those fields'
                   rule: '!has(self.ref) || ((!has(self.daysOfWeek) || size(self.daysOfWeek)
                     == 0) && (!has(self.hoursOfDay) || size(self.hoursOfDay) == 0)
                     && (!has(self.windows) || size(self.windows) == 0))'
                 - fieldPath: .timezone
-                  message: 'the SharedSchedule that ref names has the time zone: take
-                    this one out'
+                  message: 'the time zone comes from the SharedSchedule in ref: remove
+                    the timezone field'
                   rule: '!has(self.ref) || !has(self.timezone) || self.timezone ==
                     ''UTC'''
               shutdownWhenIdle:
                 description: |-
-                  shutdownWhenIdle, when true, lets the Machine go as soon as no Pod works on its Node
-                  any more, and after gracefulShutdownTimeout at the latest. From the end of the window
-                  on no new Pod comes: the Node has the taint 5spot.finos.org/closing:NoSchedule.
+                  shutdownWhenIdle ends the grace period early, as soon as no workload Pods are running on the Node. The
+                  Machine is still deleted after gracefulShutdownTimeout at the latest. When the window closes, the Node
+                  gets the taint 5spot.finos.org/closing:NoSchedule, which keeps new Pods off it. Defaults to false.
                 type: boolean
               startEarly:
                 description: |-
-                  startEarly is how long before its window opens the Machine is made, to be Ready when it does:
-                  a time such as 10m, at most 24h, or auto for as long as the last starts took, at most an hour.
+                  startEarly creates the Machine this long before its window opens, so that it is Ready in time. The value
+                  is a duration of at most 24h, such as 10m, or auto. With auto, the lead time is derived from recent
+                  startup times and is at most one hour. By default, the Machine is created when the window opens.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
-                - message: write auto, or hours, minutes and seconds, such as 10m;
-                    at most 24h
+                - message: must be auto, or a duration of at most 24h in hours, minutes
+                    and seconds, such as 10m
                   rule: self == 'auto' || self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$')
                     && self != '' && duration(self) <= duration('24h')
               version:
                 description: |-
-                  version is the Kubernetes version of the Machine, such as v1.36.4. A change
-                  takes effect with the next Machine. A KubeadmConfig needs one: where it is left
-                  out, that of the Cluster's control plane.
+                  version is the Kubernetes version of the Machine, such as v1.36.4. A change applies to the next Machine.
+                  With a KubeadmConfig, which requires a version, it defaults to the version of the Cluster's control
+                  plane.
                 maxLength: 256
                 minLength: 1
                 type: string
                 x-kubernetes-validations:
-                - message: write a Kubernetes version, such as v1.36.4
+                - message: must be a Kubernetes version, such as v1.36.4
                   rule: self.matches(r'^v?(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)(-[0-9A-Za-z-]+(\.[0-9A-Za-z-]+)*)?(\+[0-9A-Za-z-]+(\.[0-9A-Za-z-]+)*)?$')
             required:
             - clusterName
@@ -790,19 +807,19 @@ spec:
           status:
             default:
               observedGeneration: -1
-            description: status is what the controllers saw and did.
+            description: status is the observed state of the ScheduledMachine.
             properties:
               appliedNodeTaints:
                 description: |-
-                  appliedNodeTaints mirrors the record on the Node: the taints that this
-                  provider applied there.
+                  appliedNodeTaints lists the taints that this provider has applied to the Node. It mirrors the Node's
+                  5spot.finos.org/applied-taints annotation.
                 items:
                   description: NodeTaint is a taint, identified by key and effect.
                   properties:
                     effect:
                       description: |-
-                        effect is NoSchedule, PreferNoSchedule or NoExecute, which also evicts every Pod
-                        on the Node that does not tolerate the taint, those of DaemonSets included.
+                        effect is NoSchedule, PreferNoSchedule or NoExecute. NoExecute also evicts every Pod on the Node that
+                        does not tolerate the taint, including DaemonSet Pods.
                       enum:
                       - NoSchedule
                       - PreferNoSchedule
@@ -810,14 +827,14 @@ spec:
                       type: string
                     key:
                       description: |-
-                        key is a qualified name: an optional DNS prefix and a slash, then a name of
-                        at most 63 characters. Prefixes of Kubernetes, Cluster API, Aether and
-                        5-Spot itself are reserved.
+                        key is the taint key. It consists of an optional DNS prefix and a slash, followed by a name of at most
+                        63 characters. The prefixes used by Kubernetes, Cluster API, Aether and 5-Spot are reserved.
                       maxLength: 317
                       minLength: 1
                       type: string
                     value:
-                      description: value is a label value of at most 63 characters.
+                      description: value is the taint value. It must be a valid label
+                        value of at most 63 characters.
                       maxLength: 63
                       nullable: true
                       type: string
@@ -829,7 +846,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               bootstrapRef:
-                description: bootstrapRef names the bootstrap object, while it exists.
+                description: bootstrapRef refers to the bootstrap object while it
+                  exists.
                 properties:
                   apiVersion:
                     description: apiVersion of the object.
@@ -858,8 +876,8 @@ spec:
                 type: object
               clusterRef:
                 description: |-
-                  clusterRef names the Cluster once that was found. When it is gone, the ScheduledMachine
-                  is deleted.
+                  clusterRef is set once the Cluster has been found. If that Cluster is later deleted, the
+                  ScheduledMachine is deleted too.
                 properties:
                   name:
                     description: name of the Cluster.
@@ -868,8 +886,9 @@ spec:
                     type: string
                   scheduledMachineUID:
                     description: |-
-                      scheduledMachineUID is the uid of the ScheduledMachine that found the Cluster. A copy of it,
-                      as out of a backup, has another uid: it waits for its Cluster instead.
+                      scheduledMachineUID is the UID of the ScheduledMachine at the time its Cluster was found. A
+                      ScheduledMachine restored from a backup has a different UID, so it waits for a missing Cluster instead
+                      of being deleted.
                     maxLength: 64
                     minLength: 1
                     type: string
@@ -879,8 +898,9 @@ spec:
                 type: object
               conditions:
                 description: |-
-                  conditions tell the state in detail: Ready, Stalled, ScheduleActive, ScheduleValid,
-                  ObjectsValid, MachineReady, NodeTainted, TaintOwnershipConflict, Paused.
+                  conditions describe the state in detail. The condition types are Ready, Stalled, ScheduleActive,
+                  ScheduleValid, ObjectsValid, MachineReady, MachineUpToDate, NodeTainted, TaintOwnershipConflict and
+                  Paused.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -941,12 +961,11 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               inSchedule:
-                description: inSchedule says whether the schedule asks for the Machine
-                  now.
+                description: inSchedule reports whether the schedule is active now.
                 type: boolean
               infrastructureRef:
-                description: infrastructureRef names the infrastructure object, while
-                  it exists.
+                description: infrastructureRef refers to the infrastructure object
+                  while it exists.
                 properties:
                   apiVersion:
                     description: apiVersion of the object.
@@ -974,23 +993,24 @@ spec:
                 - name
                 type: object
               lastScheduledTime:
-                description: lastScheduledTime is when the last Machine was created.
+                description: lastScheduledTime is the creation time of the most recent
+                  Machine.
                 format: date-time
                 type: string
               lastStarts:
                 description: |-
-                  lastStarts are the last five starts of a Machine, the latest at the end. They are kept while
+                  lastStarts contains the startup times of the last five Machines, oldest first. They are recorded while
                   startEarly is auto.
                 items:
-                  description: MachineStart is how long a Machine took to start.
+                  description: MachineStart records how long a Machine took to start.
                   properties:
                     created:
-                      description: created is when the Machine was created.
+                      description: created is the creation time of the Machine.
                       format: date-time
                       type: string
                     ready:
-                      description: ready is when it was Ready, and its Node had its
-                        taints.
+                      description: ready is the time at which the Machine was Ready
+                        and its Node had the declared taints.
                       format: date-time
                       type: string
                   required:
@@ -1001,7 +1021,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               machineRef:
-                description: machineRef names the Machine, while it exists.
+                description: machineRef refers to the Machine while it exists.
                 properties:
                   apiVersion:
                     description: apiVersion of the object.
@@ -1029,8 +1049,8 @@ spec:
                 - name
                 type: object
               nextActivation:
-                description: nextActivation is the next instant at which the schedule
-                  turns on.
+                description: nextActivation is the next time at which the schedule
+                  becomes active.
                 format: date-time
                 type: string
               nextChange:
@@ -1038,20 +1058,20 @@ spec:
                 format: date-time
                 type: string
               nextCleanup:
-                description: nextCleanup is the next instant at which the schedule
-                  turns off.
+                description: nextCleanup is the next time at which the schedule becomes
+                  inactive.
                 format: date-time
                 type: string
               nodeRef:
-                description: nodeRef names the Node, once the Machine has one.
+                description: nodeRef refers to the Machine's Node once it has registered.
                 properties:
                   apiVersion:
-                    description: apiVersion of the Node, v1.
+                    description: apiVersion of the Node. It is always v1.
                     maxLength: 317
                     minLength: 1
                     type: string
                   kind:
-                    description: kind of the Node, Node.
+                    description: kind of the referenced object. It is always Node.
                     maxLength: 63
                     minLength: 1
                     type: string
@@ -1061,8 +1081,8 @@ spec:
                     minLength: 1
                     type: string
                   uid:
-                    description: 'uid of the Node: a Node of the same name with another
-                      uid is another Node.'
+                    description: uid of the Node. It distinguishes the Node from an
+                      earlier or later Node with the same name.
                     maxLength: 64
                     type: string
                 required:
@@ -1072,23 +1092,24 @@ spec:
                 type: object
               nodeWork:
                 description: |-
-                  nodeWork says what works on the Node of a Machine that goes once that is idle. It is
-                  absent as long as that is not known.
+                  nodeWork reports the Pods that delay shutdown when shutdownWhenIdle is true. It is absent until the Pods
+                  on the Node have been counted.
                 properties:
                   example:
-                    description: example is one of them, as namespace/name.
+                    description: example is one of the Pods that delay the shutdown,
+                      as namespace/name.
                     maxLength: 317
                     type: string
                   pods:
-                    description: pods is how many work there; with none the Machine
-                      goes.
+                    description: pods is the number of Pods that delay the shutdown.
+                      The Machine is deleted when it reaches zero.
                     format: int32
                     minimum: 0
                     type: integer
                   shutdownSince:
                     description: |-
-                      shutdownSince is when the shutdown began in which the Node was looked at. Of a later
-                      one it says nothing.
+                      shutdownSince is the start time of the shutdown during which the Pods were counted. The count is ignored
+                      in later shutdowns.
                     format: date-time
                     type: string
                 required:
@@ -1097,13 +1118,13 @@ spec:
                 type: object
               observedGeneration:
                 description: |-
-                  observedGeneration is the spec's generation that the status speaks of; -1 until
-                  the controller has looked at it.
+                  observedGeneration is the generation of the spec that this status describes. It is -1 until the
+                  controller has reconciled the object.
                 format: int64
                 minimum: -1
                 type: integer
               phase:
-                description: phase sums the state up in a word.
+                description: phase summarizes the lifecycle state of the ScheduledMachine.
                 enum:
                 - Pending
                 - Active
@@ -1114,7 +1135,8 @@ spec:
                 - Error
                 type: string
               providerID:
-                description: providerID is the Machine's identifier at its provider.
+                description: providerID is the ID that the infrastructure provider
+                  assigned to the Machine.
                 maxLength: 512
                 type: string
             type: object

@@ -37,10 +37,11 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          ScheduleOverride has a ScheduledMachine run, or not, until a given time, whatever its schedule
-          says, or all that refer to a SharedSchedule and have none of their own. It is named after that
-          one, such as batch.scheduledmachine or office-hours.sharedschedule, so that there is one at most.
-          kubectl 5spot writes it, by its commands start and stop.
+          ScheduleOverride starts or stops a ScheduledMachine until a given time, regardless of its schedule. An
+          override of a SharedSchedule applies to every ScheduledMachine that refers to that schedule and has no
+          override of its own. The name selects the target, such as batch.scheduledmachine or
+          office-hours.sharedschedule, so each target has at most one override. The commands `kubectl 5spot start`
+          and `kubectl 5spot stop` create ScheduleOverrides.
         properties:
           apiVersion:
             description: |-
@@ -60,27 +61,29 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec is what is to be, and until when.
+            description: spec defines the state to enforce and when the override expires.
             properties:
               by:
-                description: 'by is the user who says so: whoever writes it, or somebody
-                  whom he may impersonate.'
+                description: by is the user who requested the override. It must be
+                  the caller or a user the caller may impersonate.
                 maxLength: 1024
                 type: string
               reason:
-                description: reason is for people.
+                description: reason is a human-readable explanation of why the schedule
+                  is overridden.
                 maxLength: 256
                 type: string
               state:
-                description: state is Started to have the Machine exist, or Stopped
-                  to have none.
+                description: state is Started to run the Machine, or Stopped to shut
+                  it down.
                 enum:
                 - Started
                 - Stopped
                 type: string
               until:
-                description: until is when the schedule decides again. An override
-                  that has ended is deleted.
+                description: |-
+                  until is the time at which the override expires and the schedule applies again. This field is required:
+                  a validation rule rejects an override without it. Expired overrides are deleted.
                 format: date-time
                 type: string
             required:
@@ -88,8 +91,8 @@ spec:
             type: object
             x-kubernetes-validations:
             - fieldPath: .until
-              message: 'say until when, such as 2026-12-21T21:00:00Z: an override
-                ends by itself'
+              message: 'until is required: set it to the time at which the override
+                expires, such as 2026-12-21T21:00:00Z'
               rule: has(self.until)
         required:
         - spec

@@ -44,8 +44,9 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          SharedSchedule is a schedule for many ScheduledMachines: schedule.ref takes it whole, and
-          schedule.exceptionsFrom its exceptions alone, such as holidays.
+          SharedSchedule is a schedule that many ScheduledMachines can use. A ScheduledMachine uses the whole
+          schedule with schedule.ref, or imports only its exceptions, such as holidays, with
+          schedule.exceptionsFrom.
         properties:
           apiVersion:
             description: |-
@@ -65,21 +66,23 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec is a schedule as ScheduledMachines have it, without
-              ref.
+            description: |-
+              spec is the schedule. It has the same fields as the schedule of a ScheduledMachine, except that ref is
+              not allowed.
             properties:
               daysOfWeek:
                 description: |-
-                  daysOfWeek are weekdays (mon … sun), ranges (mon-fri, also over the weekend:
-                  fri-mon) and comma lists (mon-wed,fri).
+                  daysOfWeek lists the days on which the schedule is active. Each entry is a weekday (mon to sun), a range
+                  (mon-fri) or a comma-separated list (mon-wed,fri). A range can wrap around the weekend (fri-mon).
                 items:
                   maxLength: 128
                   type: string
                   x-kubernetes-validations:
                   - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
-                      ? "this is a dash: type a hyphen, as in mon-fri" : "write weekdays
-                      in lower case (mon, tue, wed, thu, fri, sat, sun), ranges such
-                      as mon-fri, or comma lists such as mon-wed,fri"'
+                      ? "contains a typographic dash: use an ASCII hyphen, as in mon-fri"
+                      : "must be weekdays in lower case (mon, tue, wed, thu, fri,
+                      sat, sun), ranges such as mon-fri, or comma-separated lists
+                      such as mon-wed,fri"'
                     rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
                 maxItems: 50
                 nullable: true
@@ -87,57 +90,65 @@ spec:
                 x-kubernetes-list-type: atomic
               enabled:
                 default: true
-                description: enabled, when false, leaves what runs as it is and starts
-                  nothing new.
+                description: |-
+                  enabled can be set to false to suspend the schedule. An existing Machine then keeps running, and no new
+                  Machine is created. Defaults to true.
                 type: boolean
               exceptions:
                 description: |-
-                  exceptions force days, or spans of them, on or off, in local time. Where two cover
-                  the same time the later in the list counts.
+                  exceptions make the schedule active or inactive on specific dates, in the schedule's time zone. If
+                  exceptions overlap, the later entry takes precedence.
                 items:
                   description: |-
-                    Exception forces the days from … to (both inclusive) on or off, or the one span that begins
-                    at start of the first and ends at end of the last.
+                    Exception makes a schedule active or inactive for a range of dates. If start or end is set, the
+                    exception covers one continuous period, from the start time on the first day to the end time on the last
+                    day.
                   properties:
                     active:
-                      description: active is true to force the days on, false to force
-                        them off.
+                      description: active specifies whether the schedule is active
+                        (true) or inactive (false) during the exception.
                       type: boolean
                     end:
-                      description: 'end is the minute after the last, on the last
-                        day, as HH:MM; left out: all of it.'
+                      description: |-
+                        end is the time on the last day at which the exception ends (exclusive), as HH:MM. Defaults to the end
+                        of that day.
                       maxLength: 32
                       type: string
                       x-kubernetes-validations:
-                      - message: write a time of day as HH:MM, from 00:00 to 23:59;
-                          leave end out for the end of the day
+                      - message: must be a time of day as HH:MM, from 00:00 to 23:59;
+                          omit 'end' to include the rest of the day
                         rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
                     from:
-                      description: from is the first day, as YYYY-MM-DD.
+                      description: from is the first day of the exception (inclusive),
+                        as YYYY-MM-DD.
                       maxLength: 32
                       type: string
                       x-kubernetes-validations:
                       - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
-                          ? "this is a dash: type a hyphen, as in 2026-12-24" : "write
-                          a date of the calendar as YYYY-MM-DD, such as 2026-12-24"'
+                          ? "contains a typographic dash: use an ASCII hyphen, as
+                          in 2026-12-24" : "must be a valid date as YYYY-MM-DD, such
+                          as 2026-12-24"'
                         rule: self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$')
                           || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')
                     start:
-                      description: 'start is the first minute of the first day, as
-                        HH:MM; left out: all of it.'
+                      description: |-
+                        start is the time on the first day at which the exception begins (inclusive), as HH:MM. Defaults to the
+                        beginning of that day.
                       maxLength: 32
                       type: string
                       x-kubernetes-validations:
-                      - message: write a time of day as HH:MM, from 00:00 to 23:59
+                      - message: must be a time of day as HH:MM, from 00:00 to 23:59
                         rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
                     to:
-                      description: to is the last day, as YYYY-MM-DD.
+                      description: to is the last day of the exception (inclusive),
+                        as YYYY-MM-DD.
                       maxLength: 32
                       type: string
                       x-kubernetes-validations:
                       - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
-                          ? "this is a dash: type a hyphen, as in 2026-12-24" : "write
-                          a date of the calendar as YYYY-MM-DD, such as 2026-12-24"'
+                          ? "contains a typographic dash: use an ASCII hyphen, as
+                          in 2026-12-24" : "must be a valid date as YYYY-MM-DD, such
+                          as 2026-12-24"'
                         rule: self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$')
                           || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')
                   required:
@@ -147,12 +158,13 @@ spec:
                   type: object
                   x-kubernetes-validations:
                   - fieldPath: .end
-                    message: 'the exception ends before it begins: leave end out for
-                      the end of the day, or write a later day in to'
+                    message: 'the exception ends before it begins: omit ''end'' to
+                      include the rest of the day, or set ''to'' to a later date'
                     rule: '!has(self.end) || !has(self.from) || !has(self.to) || self.from
                       != self.to || self.end > (has(self.start) ? self.start : ''00:00'')'
                   - fieldPath: .to
-                    message: 'to is before from: write the same day or a later one'
+                    message: '''to'' must not be before ''from'': use the same date
+                      or a later one'
                     rule: '!has(self.from) || !has(self.to) || size(self.from) !=
                       10 || size(self.to) != 10 || self.from <= self.to'
                 maxItems: 200
@@ -160,11 +172,11 @@ spec:
                 x-kubernetes-list-type: atomic
               exceptionsFrom:
                 description: |-
-                  exceptionsFrom names SharedSchedules whose exceptions count here, too: those that are
-                  written there, not those that they take from others. The later in the list counts more,
-                  exceptions here more than any, and those of ref less.
+                  exceptionsFrom lists SharedSchedules whose exceptions are imported into this schedule. Imports are not
+                  transitive. If exceptions overlap, this schedule's own exceptions take precedence, followed by the
+                  entries of this list from last to first, followed by the exceptions of ref.
                 items:
-                  description: ScheduleReference names a SharedSchedule.
+                  description: ScheduleReference refers to a SharedSchedule.
                   properties:
                     name:
                       description: name of the SharedSchedule.
@@ -172,19 +184,19 @@ spec:
                       minLength: 1
                       type: string
                       x-kubernetes-validations:
-                      - message: 'write the name of a SharedSchedule: lower case letters,
-                          digits, ''-'' or ''.'', beginning and ending with a letter
-                          or digit'
+                      - message: 'must be the name of a SharedSchedule: lower case
+                          letters, digits, ''-'' or ''.'', beginning and ending with
+                          a letter or digit'
                         rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                     namespace:
                       description: |-
-                        namespace of the SharedSchedule, where that is another one. Whoever writes this has to be
-                        allowed to get it there.
+                        namespace of the SharedSchedule. Defaults to the namespace of the referring object. To refer to another
+                        namespace, you need permission to get the SharedSchedule there.
                       maxLength: 63
                       minLength: 1
                       type: string
                       x-kubernetes-validations:
-                      - message: 'write the name of a namespace: lower case letters,
+                      - message: 'must be the name of a namespace: lower case letters,
                           digits or ''-'', beginning and ending with a letter or digit'
                         rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                   required:
@@ -195,17 +207,18 @@ spec:
                 x-kubernetes-list-type: atomic
               hoursOfDay:
                 description: |-
-                  hoursOfDay are hours (0 … 23), ranges inclusive at both ends (9-17 is 09:00
-                  to 18:00, 22-6 passes midnight) and comma lists. An instant is in the
-                  schedule when its weekday is among the days and its hour among the hours.
+                  hoursOfDay lists the hours in which the schedule is active. Each entry is an hour (0 to 23), a range or
+                  a comma-separated list. Ranges include both ends, so 9-17 means 09:00 to 18:00, and can wrap around
+                  midnight (22-6). The schedule is active when the current day is in daysOfWeek and the current hour is in
+                  hoursOfDay.
                 items:
                   maxLength: 128
                   type: string
                   x-kubernetes-validations:
                   - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
-                      ? "this is a dash: type a hyphen, as in 9-17" : "write hours
-                      from 0 to 23, ranges such as 9-17 (both ends included), or comma
-                      lists such as 0-9,18-23"'
+                      ? "contains a typographic dash: use an ASCII hyphen, as in 9-17"
+                      : "must be hours from 0 to 23, ranges such as 9-17 (both ends
+                      included), or comma-separated lists such as 0-9,18-23"'
                     rule: self.matches(r'^([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?(,([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)*$')
                 maxItems: 50
                 nullable: true
@@ -213,8 +226,9 @@ spec:
                 x-kubernetes-list-type: atomic
               ref:
                 description: |-
-                  ref names a SharedSchedule that says when, in its own time zone, by which exceptions
-                  here are read as well. It excludes daysOfWeek, hoursOfDay and windows.
+                  ref refers to a SharedSchedule that provides the active times and the time zone. The exceptions of this
+                  schedule are also evaluated in that time zone. ref cannot be combined with daysOfWeek, hoursOfDay or
+                  windows.
                 properties:
                   name:
                     description: name of the SharedSchedule.
@@ -222,19 +236,19 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: 'write the name of a SharedSchedule: lower case letters,
+                    - message: 'must be the name of a SharedSchedule: lower case letters,
                         digits, ''-'' or ''.'', beginning and ending with a letter
                         or digit'
                       rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                   namespace:
                     description: |-
-                      namespace of the SharedSchedule, where that is another one. Whoever writes this has to be
-                      allowed to get it there.
+                      namespace of the SharedSchedule. Defaults to the namespace of the referring object. To refer to another
+                      namespace, you need permission to get the SharedSchedule there.
                     maxLength: 63
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: 'write the name of a namespace: lower case letters,
+                    - message: 'must be the name of a namespace: lower case letters,
                         digits or ''-'', beginning and ending with a letter or digit'
                       rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                 required:
@@ -242,33 +256,37 @@ spec:
                 type: object
               timezone:
                 default: UTC
-                description: timezone is an IANA name, such as Europe/Berlin.
+                description: |-
+                  timezone is the IANA time zone in which the schedule is evaluated, such as Europe/Berlin. Defaults to
+                  UTC.
                 maxLength: 64
                 type: string
                 x-kubernetes-validations:
-                - message: write an IANA time zone, such as UTC or Europe/Berlin
+                - message: must be an IANA time zone, such as UTC or Europe/Berlin
                   rule: self.matches(r'^[A-Za-z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$')
-                - message: 'this name means another zone on another host: write an
-                    IANA time zone, such as UTC or Europe/Berlin'
+                - message: 'this time zone name depends on the host: use an IANA time
+                    zone, such as UTC or Europe/Berlin'
                   rule: '!self.matches(r''^(Local|localtime|posixrules|(posix|right)/.*)$'')'
               windows:
-                description: windows are spans to the minute. They exclude daysOfWeek
-                  and hoursOfDay.
+                description: |-
+                  windows lists the time ranges in which the schedule is active, with minute precision. It cannot be
+                  combined with daysOfWeek or hoursOfDay.
                 items:
-                  description: Window is a span of wall-clock time on each of its
-                    days.
+                  description: Window is a range of local time that repeats on the
+                    given days of the week.
                   properties:
                     days:
-                      description: days on which the window starts, written as in
-                        daysOfWeek.
+                      description: days lists the days on which the window starts,
+                        in the same format as daysOfWeek.
                       items:
                         maxLength: 128
                         type: string
                         x-kubernetes-validations:
                         - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
-                            ? "this is a dash: type a hyphen, as in mon-fri" : "write
-                            weekdays in lower case (mon, tue, wed, thu, fri, sat,
-                            sun), ranges such as mon-fri, or comma lists such as mon-wed,fri"'
+                            ? "contains a typographic dash: use an ASCII hyphen, as
+                            in mon-fri" : "must be weekdays in lower case (mon, tue,
+                            wed, thu, fri, sat, sun), ranges such as mon-fri, or comma-separated
+                            lists such as mon-wed,fri"'
                           rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
                       maxItems: 7
                       minItems: 1
@@ -276,20 +294,21 @@ spec:
                       x-kubernetes-list-type: atomic
                     end:
                       description: |-
-                        end is the minute after the last, as HH:MM. Where it is not later than start
-                        the window runs past midnight and belongs to the day it starts on.
+                        end is the time at which the window closes (exclusive), as HH:MM. If end is not later than start, the
+                        window closes on the following day.
                       maxLength: 32
                       type: string
                       x-kubernetes-validations:
-                      - message: write a time of day as HH:MM, from 00:00 to 23:59;
+                      - message: must be a time of day as HH:MM, from 00:00 to 23:59;
                           midnight is 00:00
                         rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
                     start:
-                      description: start is the first minute, as HH:MM.
+                      description: start is the time at which the window opens (inclusive),
+                        as HH:MM.
                       maxLength: 32
                       type: string
                       x-kubernetes-validations:
-                      - message: write a time of day as HH:MM, from 00:00 to 23:59;
+                      - message: must be a time of day as HH:MM, from 00:00 to 23:59;
                           midnight is 00:00
                         rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
                   required:
@@ -303,25 +322,26 @@ spec:
             type: object
             x-kubernetes-validations:
             - fieldPath: .ref
-              message: 'a SharedSchedule says itself when: write daysOfWeek with hoursOfDay,
-                or windows; exceptionsFrom takes exceptions of others'
+              message: 'a SharedSchedule cannot use ref: set daysOfWeek with hoursOfDay,
+                or windows; to import the exceptions of another SharedSchedule, use
+                exceptionsFrom'
               rule: '!has(self.ref)'
             - fieldPath: .hoursOfDay
-              message: 'daysOfWeek is set, so hoursOfDay must be too: write 0-23 for
+              message: 'hoursOfDay is required when daysOfWeek is set: use 0-23 for
                 the whole day'
               rule: '!(has(self.daysOfWeek) && size(self.daysOfWeek) > 0) || (has(self.hoursOfDay)
                 && size(self.hoursOfDay) > 0)'
             - fieldPath: .daysOfWeek
-              message: 'hoursOfDay is set, so daysOfWeek must be too: write mon-sun
+              message: 'daysOfWeek is required when hoursOfDay is set: use mon-sun
                 for every day'
               rule: '!(has(self.hoursOfDay) && size(self.hoursOfDay) > 0) || (has(self.daysOfWeek)
                 && size(self.daysOfWeek) > 0)'
             - fieldPath: .windows
-              message: write either windows or daysOfWeek with hoursOfDay, not both
+              message: set either windows or daysOfWeek with hoursOfDay, not both
               rule: (!has(self.windows) || size(self.windows) == 0) || ((!has(self.daysOfWeek)
                 || size(self.daysOfWeek) == 0) && (!has(self.hoursOfDay) || size(self.hoursOfDay)
                 == 0))
-            - message: 'this schedule is never active: write daysOfWeek with hoursOfDay,
+            - message: 'this schedule is never active: set daysOfWeek with hoursOfDay,
                 or windows, or exceptions, or ref; or set enabled to false'
               rule: (has(self.enabled) && !self.enabled) || has(self.ref) || (has(self.daysOfWeek)
                 && size(self.daysOfWeek) > 0) || (has(self.hoursOfDay) && size(self.hoursOfDay)
@@ -329,29 +349,31 @@ spec:
                 && size(self.exceptions) > 0) || (has(self.exceptionsFrom) && size(self.exceptionsFrom)
                 > 0)
             - fieldPath: .ref
-              message: 'ref says when: take daysOfWeek, hoursOfDay and windows out,
-                or ref'
+              message: 'ref cannot be combined with daysOfWeek, hoursOfDay or windows:
+                remove either ref or those fields'
               rule: '!has(self.ref) || ((!has(self.daysOfWeek) || size(self.daysOfWeek)
                 == 0) && (!has(self.hoursOfDay) || size(self.hoursOfDay) == 0) &&
                 (!has(self.windows) || size(self.windows) == 0))'
             - fieldPath: .timezone
-              message: 'the SharedSchedule that ref names has the time zone: take
-                this one out'
+              message: 'the time zone comes from the SharedSchedule in ref: remove
+                the timezone field'
               rule: '!has(self.ref) || !has(self.timezone) || self.timezone == ''UTC'''
           status:
             default:
               observedGeneration: -1
-            description: status tells others what the schedule says.
+            description: status reports the current state of the schedule.
             properties:
               active:
                 description: |-
-                  active says whether the schedule is on now. It is absent where the schedule does not say so, as
-                  where it is not enabled, or invalid.
+                  active reports whether the schedule is active now. It is absent if the schedule is not evaluated, for
+                  example because it is disabled or invalid.
                 type: boolean
               conditions:
                 description: |-
-                  conditions has Ready, which is False where the spec is invalid, or a SharedSchedule that it
-                  names is not there, and Stalled, where a person has to mend that.
+                  conditions contains Ready and Stalled. Ready is False if the spec is invalid (reason InvalidSpec) or
+                  refers to a SharedSchedule that does not exist (reason ScheduleNotFound). Otherwise Ready is True, and
+                  its reason explains why the schedule is active or inactive, such as InWindow or OutOfWindow. Stalled is
+                  True if the problem reported by Ready needs user action.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -412,13 +434,13 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               nextActivation:
-                description: nextActivation is the next instant at which the schedule
-                  turns on.
+                description: nextActivation is the next time at which the schedule
+                  becomes active.
                 format: date-time
                 type: string
               nextCleanup:
-                description: nextCleanup is the next instant at which the schedule
-                  turns off.
+                description: nextCleanup is the next time at which the schedule becomes
+                  inactive.
                 format: date-time
                 type: string
               nextTransitionTime:
@@ -428,8 +450,8 @@ spec:
                 type: string
               observedGeneration:
                 description: |-
-                  observedGeneration is the spec's generation that the status speaks of; -1 until
-                  the controller has looked at it.
+                  observedGeneration is the generation of the spec that this status describes. It is -1 until the
+                  controller has reconciled the object.
                 format: int64
                 minimum: -1
                 type: integer

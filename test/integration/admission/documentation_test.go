@@ -49,7 +49,7 @@ var _ = It("Examples and manifests in the documentation are accepted, but for th
 				verdict := Succeed()
 				if name == "scheduledmachine-bad-taint.yaml" {
 					verdict = MatchError(And(
-						ContainSubstring("a Node's role is a label: write it in spec.machineTemplate.labels"),
+						ContainSubstring("node roles are set with labels: add the role to spec.machineTemplate.labels"),
 						ContainSubstring(taintRemedy), ContainSubstring("a Node has at most one taint for each key and effect")))
 				}
 				Expect(try(ctx, admin, object)).To(verdict, "%s: %s", page.Name, name)

@@ -53,7 +53,7 @@ var overrideRules = []rule{
 		name:    "it ends by itself",
 		accepts: []string{"{until: '2026-12-21T22:00:00+01:00'}"},
 		refuses: []refusal{
-			{"{until: null}", []string{"spec.until", "say until when, such as 2026-12-21T21:00:00Z: an override ends by itself"}},
+			{"{until: null}", []string{"spec.until", "until is required: set it to the time at which the override expires, such as 2026-12-21T21:00:00Z"}},
 			{"{until: '22:00'}", []string{"spec.until", "must be of type date-time"}},
 		},
 	},

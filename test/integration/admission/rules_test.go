@@ -50,16 +50,16 @@ func many(n int, format string) string {
 }
 
 const (
-	clusterNameRemedy = "write the name of a Cluster: 1 to 63 letters, digits"
-	daysRemedy        = "write weekdays in lower case (mon, tue, wed, thu, fri, sat, sun), ranges such as mon-fri"
-	dashRemedy        = "this is a dash: type a hyphen"
-	hoursRemedy       = "write hours from 0 to 23, ranges such as 9-17"
-	durationRemedy    = "write hours, minutes and seconds, such as 30s, 5m or 1h30m; at most 24h"
-	earlyRemedy       = "write auto, or hours, minutes and seconds, such as 10m; at most 24h"
-	groupRemedy       = "write the group of a Cluster API provider and a version, such as bootstrap.cluster.x-k8s.io/v1beta2"
-	refGroupRemedy    = "write the group of a Cluster API provider without a version, such as infrastructure.cluster.x-k8s.io"
+	clusterNameRemedy = "must be the name of a Cluster: 1 to 63 letters, digits"
+	daysRemedy        = "must be weekdays in lower case (mon, tue, wed, thu, fri, sat, sun), ranges such as mon-fri"
+	dashRemedy        = "contains a typographic dash: use an ASCII hyphen"
+	hoursRemedy       = "must be hours from 0 to 23, ranges such as 9-17"
+	durationRemedy    = "must be a duration of at most 24h in hours, minutes and seconds, such as 30s, 5m or 1h30m"
+	earlyRemedy       = "must be auto, or a duration of at most 24h in hours, minutes and seconds, such as 10m"
+	groupRemedy       = "must be the API group of a Cluster API provider and a version, such as bootstrap.cluster.x-k8s.io/v1beta2"
+	refGroupRemedy    = "must be the API group of a Cluster API provider without a version, such as infrastructure.cluster.x-k8s.io"
 	reservedRemedy    = "reserved: use a key without a prefix, or with a domain of your own, such as example.com/team"
-	taintKeyRemedy    = "write a qualified name, such as workload or example.com/workload"
+	taintKeyRemedy    = "must be a qualified name, such as workload or example.com/workload"
 	taintRemedy       = "this prefix is reserved (5spot.finos.org, kubernetes.io and k8s.io with their subdomains, aether.io, node.cluster.x-k8s.io): use a key without a prefix"
 	labelKeyRemedy    = `write at most 63 letters, digits, "-", "_" or ".", beginning and ending with a letter or digit, after an optional DNS name and a slash`
 	labelValueRemedy  = `write at most 63 letters, digits, "-", "_" or ".", beginning and ending with a letter or digit`
@@ -138,17 +138,17 @@ var rules = []rule{
 		name:    "daysOfWeek and hoursOfDay come together",
 		accepts: []string{"{schedule: {daysOfWeek: [mon-sun], hoursOfDay: ['0-23']}}"},
 		refuses: []refusal{
-			{"{schedule: {hoursOfDay: null}}", []string{"spec.schedule.hoursOfDay", "daysOfWeek is set, so hoursOfDay must be too: write 0-23 for the whole day"}},
-			{"{schedule: {hoursOfDay: []}}", []string{"spec.schedule.hoursOfDay", "write 0-23 for the whole day"}},
-			{"{schedule: {daysOfWeek: null}}", []string{"spec.schedule.daysOfWeek", "hoursOfDay is set, so daysOfWeek must be too: write mon-sun for every day"}},
-			{"{schedule: {hoursOfDay: null, enabled: false}}", []string{"spec.schedule.hoursOfDay", "write 0-23 for the whole day"}},
+			{"{schedule: {hoursOfDay: null}}", []string{"spec.schedule.hoursOfDay", "hoursOfDay is required when daysOfWeek is set: use 0-23 for the whole day"}},
+			{"{schedule: {hoursOfDay: []}}", []string{"spec.schedule.hoursOfDay", "use 0-23 for the whole day"}},
+			{"{schedule: {daysOfWeek: null}}", []string{"spec.schedule.daysOfWeek", "daysOfWeek is required when hoursOfDay is set: use mon-sun for every day"}},
+			{"{schedule: {hoursOfDay: null, enabled: false}}", []string{"spec.schedule.hoursOfDay", "use 0-23 for the whole day"}},
 		},
 	},
 	{
 		name:    "windows exclude daysOfWeek and hoursOfDay",
 		accepts: []string{"{schedule: {daysOfWeek: null, hoursOfDay: null, windows: [{days: [mon-fri], start: '22:00', end: '07:00'}]}}"},
 		refuses: []refusal{
-			{"{schedule: {windows: [{days: [mon-fri], start: '22:00', end: '07:00'}]}}", []string{"spec.schedule.windows", "write either windows or daysOfWeek with hoursOfDay, not both"}},
+			{"{schedule: {windows: [{days: [mon-fri], start: '22:00', end: '07:00'}]}}", []string{"spec.schedule.windows", "set either windows or daysOfWeek with hoursOfDay, not both"}},
 		},
 	},
 	{
@@ -158,10 +158,10 @@ var rules = []rule{
 			"{schedule: {daysOfWeek: null, hoursOfDay: null, windows: [{days: [mon], start: '09:30', end: '09:30'}]}}",
 		},
 		refuses: []refusal{
-			{"{schedule: {daysOfWeek: null, hoursOfDay: null, windows: [{days: [mon], start: '9:00', end: '10:00'}]}}", []string{"spec.schedule.windows[0].start", "write a time of day as HH:MM, from 00:00 to 23:59"}},
+			{"{schedule: {daysOfWeek: null, hoursOfDay: null, windows: [{days: [mon], start: '9:00', end: '10:00'}]}}", []string{"spec.schedule.windows[0].start", "must be a time of day as HH:MM, from 00:00 to 23:59"}},
 			{"{schedule: {daysOfWeek: null, hoursOfDay: null, windows: [{days: [mon], start: '09:00', end: '24:00'}]}}", []string{"spec.schedule.windows[0].end", "midnight is 00:00"}},
-			{"{schedule: {daysOfWeek: null, hoursOfDay: null, windows: [{days: [mon], start: '09:60', end: '10:00'}]}}", []string{"spec.schedule.windows[0].start", "write a time of day as HH:MM"}},
-			{"{schedule: {daysOfWeek: null, hoursOfDay: null, windows: [{days: [mon], start: '09:00:00', end: '10:00'}]}}", []string{"spec.schedule.windows[0].start", "write a time of day as HH:MM"}},
+			{"{schedule: {daysOfWeek: null, hoursOfDay: null, windows: [{days: [mon], start: '09:60', end: '10:00'}]}}", []string{"spec.schedule.windows[0].start", "must be a time of day as HH:MM"}},
+			{"{schedule: {daysOfWeek: null, hoursOfDay: null, windows: [{days: [mon], start: '09:00:00', end: '10:00'}]}}", []string{"spec.schedule.windows[0].start", "must be a time of day as HH:MM"}},
 			{"{schedule: {daysOfWeek: null, hoursOfDay: null, windows: [{days: [mon], start: '09:00'}]}}", []string{"spec.schedule.windows[0].end: Required value"}},
 			{"{schedule: {daysOfWeek: null, hoursOfDay: null, windows: [{days: [], start: '09:00', end: '10:00'}]}}", []string{"spec.schedule.windows[0].days", "at least 1 items"}},
 			{"{schedule: {daysOfWeek: null, hoursOfDay: null, windows: [{days: [Monday], start: '09:00', end: '10:00'}]}}", []string{"spec.schedule.windows[0].days[0]", daysRemedy}},
@@ -177,14 +177,14 @@ var rules = []rule{
 			"{schedule: {daysOfWeek: null, hoursOfDay: null, exceptions: [{from: '2026-12-24', to: '2026-12-24', active: true}]}}",
 		},
 		refuses: []refusal{
-			{"{schedule: {exceptions: [{from: '2026-2-1', to: '2026-12-24', active: true}]}}", []string{"spec.schedule.exceptions[0].from", "write a date of the calendar as YYYY-MM-DD, such as 2026-12-24"}},
-			{"{schedule: {exceptions: [{from: '2026-12-24T00:00:00Z', to: '2026-12-24', active: true}]}}", []string{"spec.schedule.exceptions[0].from", "write a date of the calendar"}},
-			{"{schedule: {exceptions: [{from: '2026-04-01', to: '2026-04-31', active: true}]}}", []string{"spec.schedule.exceptions[0].to", "write a date of the calendar"}},
-			{"{schedule: {exceptions: [{from: '2026-02-29', to: '2026-03-01', active: true}]}}", []string{"spec.schedule.exceptions[0].from", "write a date of the calendar"}},
-			{"{schedule: {exceptions: [{from: '2100-02-29', to: '2100-03-01', active: true}]}}", []string{"spec.schedule.exceptions[0].from", "write a date of the calendar"}},
-			{"{schedule: {exceptions: [{from: '2026-13-01', to: '2026-13-01', active: true}]}}", []string{"spec.schedule.exceptions[0].from", "write a date of the calendar"}},
+			{"{schedule: {exceptions: [{from: '2026-2-1', to: '2026-12-24', active: true}]}}", []string{"spec.schedule.exceptions[0].from", "must be a valid date as YYYY-MM-DD, such as 2026-12-24"}},
+			{"{schedule: {exceptions: [{from: '2026-12-24T00:00:00Z', to: '2026-12-24', active: true}]}}", []string{"spec.schedule.exceptions[0].from", "must be a valid date"}},
+			{"{schedule: {exceptions: [{from: '2026-04-01', to: '2026-04-31', active: true}]}}", []string{"spec.schedule.exceptions[0].to", "must be a valid date"}},
+			{"{schedule: {exceptions: [{from: '2026-02-29', to: '2026-03-01', active: true}]}}", []string{"spec.schedule.exceptions[0].from", "must be a valid date"}},
+			{"{schedule: {exceptions: [{from: '2100-02-29', to: '2100-03-01', active: true}]}}", []string{"spec.schedule.exceptions[0].from", "must be a valid date"}},
+			{"{schedule: {exceptions: [{from: '2026-13-01', to: '2026-13-01', active: true}]}}", []string{"spec.schedule.exceptions[0].from", "must be a valid date"}},
 			{"{schedule: {exceptions: [{from: '2026‑12‑24', to: '2026‐12‐24', active: true}]}}", []string{"spec.schedule.exceptions[0].from", "spec.schedule.exceptions[0].to", dashRemedy}},
-			{"{schedule: {exceptions: [{from: '2026-12-24', to: '2026-12-23', active: true}]}}", []string{"spec.schedule.exceptions[0].to", "to is before from: write the same day or a later one"}},
+			{"{schedule: {exceptions: [{from: '2026-12-24', to: '2026-12-23', active: true}]}}", []string{"spec.schedule.exceptions[0].to", "'to' must not be before 'from': use the same date or a later one"}},
 			{"{schedule: {exceptions: [{from: '2026-12-24', to: '2026-12-24'}]}}", []string{"spec.schedule.exceptions[0].active: Required value"}},
 		},
 	},
@@ -196,8 +196,8 @@ var rules = []rule{
 			"{schedule: {exceptions: [{from: '2026-12-24', to: '2026-12-25', start: '14:00', end: '00:00', active: true}]}}",
 		},
 		refuses: []refusal{
-			{"{schedule: {exceptions: [{from: '2026-12-24', to: '2026-12-24', start: 2pm, active: true}]}}", []string{"spec.schedule.exceptions[0].start", "write a time of day as HH:MM, from 00:00 to 23:59"}},
-			{"{schedule: {exceptions: [{from: '2026-12-24', to: '2026-12-24', end: '24:00', active: true}]}}", []string{"spec.schedule.exceptions[0].end", "leave end out for the end of the day"}},
+			{"{schedule: {exceptions: [{from: '2026-12-24', to: '2026-12-24', start: 2pm, active: true}]}}", []string{"spec.schedule.exceptions[0].start", "must be a time of day as HH:MM, from 00:00 to 23:59"}},
+			{"{schedule: {exceptions: [{from: '2026-12-24', to: '2026-12-24', end: '24:00', active: true}]}}", []string{"spec.schedule.exceptions[0].end", "omit 'end' to include the rest of the day"}},
 			{"{schedule: {exceptions: [{from: '2026-12-24', to: '2026-12-24', start: '14:00', end: '14:00', active: true}]}}", []string{"spec.schedule.exceptions[0].end", "the exception ends before it begins"}},
 			{"{schedule: {exceptions: [{from: '2026-12-24', to: '2026-12-24', end: '00:00', active: true}]}}", []string{"spec.schedule.exceptions[0].end", "the exception ends before it begins"}},
 		},
@@ -206,8 +206,8 @@ var rules = []rule{
 		name:    "exceptions may be those of SharedSchedules",
 		accepts: []string{"{schedule: {exceptionsFrom: [{name: holidays}, {name: more.days, namespace: default}]}}", "{schedule: {daysOfWeek: null, hoursOfDay: null, exceptionsFrom: [{name: holidays}]}}"},
 		refuses: []refusal{
-			{"{schedule: {exceptionsFrom: [{name: Holidays}]}}", []string{"spec.schedule.exceptionsFrom[0].name", "write the name of a SharedSchedule: lower case letters"}},
-			{"{schedule: {exceptionsFrom: [{name: holidays, namespace: a.b}]}}", []string{"spec.schedule.exceptionsFrom[0].namespace", "write the name of a namespace: lower case letters"}},
+			{"{schedule: {exceptionsFrom: [{name: Holidays}]}}", []string{"spec.schedule.exceptionsFrom[0].name", "must be the name of a SharedSchedule: lower case letters"}},
+			{"{schedule: {exceptionsFrom: [{name: holidays, namespace: a.b}]}}", []string{"spec.schedule.exceptionsFrom[0].namespace", "must be the name of a namespace: lower case letters"}},
 			{"{schedule: {exceptionsFrom: [" + many(6, "{name: h%d}") + "]}}", []string{"spec.schedule.exceptionsFrom: Too many", "at most 5 items"}},
 		},
 	},
@@ -215,10 +215,10 @@ var rules = []rule{
 		name:    "a SharedSchedule may say when",
 		accepts: []string{"{schedule: {daysOfWeek: null, hoursOfDay: null, ref: {name: office-hours}}}", "{schedule: {daysOfWeek: [], hoursOfDay: [], timezone: UTC, ref: {name: office-hours, namespace: default}}}"},
 		refuses: []refusal{
-			{"{schedule: {ref: {name: office-hours}}}", []string{"spec.schedule.ref", "ref says when: take daysOfWeek, hoursOfDay and windows out, or ref"}},
-			{"{schedule: {daysOfWeek: null, hoursOfDay: null, timezone: Europe/Berlin, ref: {name: office-hours}}}", []string{"spec.schedule.timezone", "the SharedSchedule that ref names has the time zone: take this one out"}},
-			{"{schedule: {daysOfWeek: null, hoursOfDay: null, ref: {name: Office}}}", []string{"spec.schedule.ref.name", "write the name of a SharedSchedule: lower case letters"}},
-			{"{schedule: {daysOfWeek: null, hoursOfDay: null, ref: {name: office, namespace: a.b}}}", []string{"spec.schedule.ref.namespace", "write the name of a namespace: lower case letters"}},
+			{"{schedule: {ref: {name: office-hours}}}", []string{"spec.schedule.ref", "ref cannot be combined with daysOfWeek, hoursOfDay or windows: remove either ref or those fields"}},
+			{"{schedule: {daysOfWeek: null, hoursOfDay: null, timezone: Europe/Berlin, ref: {name: office-hours}}}", []string{"spec.schedule.timezone", "the time zone comes from the SharedSchedule in ref: remove the timezone field"}},
+			{"{schedule: {daysOfWeek: null, hoursOfDay: null, ref: {name: Office}}}", []string{"spec.schedule.ref.name", "must be the name of a SharedSchedule: lower case letters"}},
+			{"{schedule: {daysOfWeek: null, hoursOfDay: null, ref: {name: office, namespace: a.b}}}", []string{"spec.schedule.ref.namespace", "must be the name of a namespace: lower case letters"}},
 		},
 	},
 	{
@@ -228,7 +228,7 @@ var rules = []rule{
 			"{schedule: {daysOfWeek: [], hoursOfDay: [], enabled: false}}",
 		},
 		refuses: []refusal{
-			{"{schedule: {daysOfWeek: null, hoursOfDay: null}}", []string{"spec.schedule", "this schedule is never active: write daysOfWeek with hoursOfDay, or windows, or exceptions, or ref; or set enabled to false"}},
+			{"{schedule: {daysOfWeek: null, hoursOfDay: null}}", []string{"spec.schedule", "this schedule is never active: set daysOfWeek with hoursOfDay, or windows, or exceptions, or ref; or set enabled to false"}},
 			{"{schedule: {daysOfWeek: [], hoursOfDay: [], windows: [], exceptions: [], enabled: true}}", []string{"spec.schedule", "this schedule is never active"}},
 		},
 	},
@@ -239,11 +239,11 @@ var rules = []rule{
 			"{schedule: {timezone: America/Port-au-Prince}}", "{schedule: {timezone: Etc/GMT+5}}",
 		},
 		refuses: []refusal{
-			{"{schedule: {timezone: ''}}", []string{"spec.schedule.timezone", "write an IANA time zone, such as UTC or Europe/Berlin"}},
-			{"{schedule: {timezone: '+02:00'}}", []string{"spec.schedule.timezone", "write an IANA time zone, such as UTC or Europe/Berlin"}},
-			{"{schedule: {timezone: ../../etc/passwd}}", []string{"spec.schedule.timezone", "write an IANA time zone, such as UTC or Europe/Berlin"}},
-			{"{schedule: {timezone: Europe//Berlin}}", []string{"spec.schedule.timezone", "write an IANA time zone, such as UTC or Europe/Berlin"}},
-			{"{schedule: {timezone: Local}}", []string{"spec.schedule.timezone", "this name means another zone on another host: write an IANA time zone"}},
+			{"{schedule: {timezone: ''}}", []string{"spec.schedule.timezone", "must be an IANA time zone, such as UTC or Europe/Berlin"}},
+			{"{schedule: {timezone: '+02:00'}}", []string{"spec.schedule.timezone", "must be an IANA time zone, such as UTC or Europe/Berlin"}},
+			{"{schedule: {timezone: ../../etc/passwd}}", []string{"spec.schedule.timezone", "must be an IANA time zone, such as UTC or Europe/Berlin"}},
+			{"{schedule: {timezone: Europe//Berlin}}", []string{"spec.schedule.timezone", "must be an IANA time zone, such as UTC or Europe/Berlin"}},
+			{"{schedule: {timezone: Local}}", []string{"spec.schedule.timezone", "this time zone name depends on the host: use an IANA time zone"}},
 			{"{schedule: {timezone: " + x(65) + "}}", []string{"spec.schedule.timezone: Too long: may not be more than 64 bytes"}},
 			{"{schedule: {timezone: Invalid/Timezone}}", []string{
 				"spec.schedule.timezone: write an IANA time zone that the API server knows, such as UTC or Europe/Berlin",
@@ -281,18 +281,18 @@ var rules = []rule{
 			"Bootstrap.cluster.x-k8s.io": groupRemedy,
 			"autoscaling":                groupRemedy,
 			"extensions":                 groupRemedy,
-			"k8s.io":                     "kinds of Kubernetes itself (groups that end in .k8s.io) are not allowed: name the group of a Cluster API provider",
-			"rbac.authorization.k8s.io":  "kinds of Kubernetes itself (groups that end in .k8s.io) are not allowed: name the group of a Cluster API provider",
-			"networking.k8s.io":          "kinds of Kubernetes itself (groups that end in .k8s.io) are not allowed: name the group of a Cluster API provider",
-			"cluster.x-k8s.io":           "this group holds no provider's kinds: name the group of a Cluster API provider",
-			"5spot.finos.org":            "this group holds no provider's kinds: name the group of a Cluster API provider",
+			"k8s.io":                     "built-in Kubernetes kinds (groups that end in .k8s.io) are not allowed: use the API group of a Cluster API provider",
+			"rbac.authorization.k8s.io":  "built-in Kubernetes kinds (groups that end in .k8s.io) are not allowed: use the API group of a Cluster API provider",
+			"networking.k8s.io":          "built-in Kubernetes kinds (groups that end in .k8s.io) are not allowed: use the API group of a Cluster API provider",
+			"cluster.x-k8s.io":           "this API group contains no provider kinds: use the API group of a Cluster API provider",
+			"5spot.finos.org":            "this API group contains no provider kinds: use the API group of a Cluster API provider",
 		}), []refusal{
-			{embedded("bootstrap", "v1", "Pod"), []string{"spec.bootstrapSpec.apiVersion", groupRemedy, "kinds of Kubernetes itself (v1, apps/v1) are not allowed"}},
+			{embedded("bootstrap", "v1", "Pod"), []string{"spec.bootstrapSpec.apiVersion", groupRemedy, "built-in Kubernetes kinds (v1, apps/v1) are not allowed"}},
 			{embedded("bootstrap", "bootstrap.cluster.x-k8s.io", "KubeadmConfig"), []string{"spec.bootstrapSpec.apiVersion", groupRemedy}},
 			{embedded("bootstrap", "bootstrap.cluster.x-k8s.io/v1/v2", "KubeadmConfig"), []string{"spec.bootstrapSpec.apiVersion", groupRemedy}},
 			{embedded("bootstrap", "bootstrap.cluster.x-k8s.io/", "KubeadmConfig"), []string{"spec.bootstrapSpec.apiVersion", groupRemedy}},
-			{embedded("bootstrap", "infrastructure.cluster.x-k8s.io/v1beta2", "HostMachine"), []string{"spec.bootstrapSpec.apiVersion", "this is the group of infrastructure providers: name a bootstrap provider's group, such as bootstrap.cluster.x-k8s.io/v1beta2"}},
-			{embedded("infrastructure", "bootstrap.cluster.x-k8s.io/v1beta2", "KubeadmConfig"), []string{"spec.infrastructureSpec.apiVersion", "this is the group of bootstrap providers: name an infrastructure provider's group, such as infrastructure.cluster.x-k8s.io/v1beta2"}},
+			{embedded("bootstrap", "infrastructure.cluster.x-k8s.io/v1beta2", "HostMachine"), []string{"spec.bootstrapSpec.apiVersion", "must not be an infrastructure provider's API group: use a bootstrap provider's group, such as bootstrap.cluster.x-k8s.io/v1beta2"}},
+			{embedded("infrastructure", "bootstrap.cluster.x-k8s.io/v1beta2", "KubeadmConfig"), []string{"spec.infrastructureSpec.apiVersion", "must not be a bootstrap provider's API group: use an infrastructure provider's group, such as infrastructure.cluster.x-k8s.io/v1beta2"}},
 		}...),
 	},
 	{
@@ -302,9 +302,9 @@ var rules = []rule{
 			embedded("infrastructure", "infrastructure.cluster.x-k8s.io/v1beta2", "M"),
 		},
 		refuses: []refusal{
-			{embedded("bootstrap", "bootstrap.cluster.x-k8s.io/v1beta2", "kubeadmConfig"), []string{"spec.bootstrapSpec.kind", "write the kind in CamelCase, such as KubeadmConfig"}},
-			{embedded("bootstrap", "bootstrap.cluster.x-k8s.io/v1beta2", "kubeadmconfigs"), []string{"spec.bootstrapSpec.kind", "write the kind in CamelCase"}},
-			{embedded("infrastructure", "infrastructure.cluster.x-k8s.io/v1beta2", "Host-Machine"), []string{"spec.infrastructureSpec.kind", "write the kind in CamelCase"}},
+			{embedded("bootstrap", "bootstrap.cluster.x-k8s.io/v1beta2", "kubeadmConfig"), []string{"spec.bootstrapSpec.kind", "must be a kind in CamelCase, such as KubeadmConfig"}},
+			{embedded("bootstrap", "bootstrap.cluster.x-k8s.io/v1beta2", "kubeadmconfigs"), []string{"spec.bootstrapSpec.kind", "must be a kind in CamelCase"}},
+			{embedded("infrastructure", "infrastructure.cluster.x-k8s.io/v1beta2", "Host-Machine"), []string{"spec.infrastructureSpec.kind", "must be a kind in CamelCase"}},
 			{embedded("infrastructure", "infrastructure.cluster.x-k8s.io/v1beta2", "M"+x(63)), []string{"spec.infrastructureSpec.kind: Too long: may not be more than 63 bytes"}},
 		},
 	},
@@ -318,19 +318,19 @@ var rules = []rule{
 		refuses: append(groups(func(of, apiGroup, kind string) string { return template(of, apiGroup, kind+"Template", "workers") }, ".apiGroup", "", map[string]string{
 			"apps": refGroupRemedy,
 			"infrastructure.cluster.x-k8s.io/v1beta2": refGroupRemedy,
-			"k8s.io":           "kinds of Kubernetes itself (groups that end in .k8s.io) are not allowed: name the group of a Cluster API provider",
-			"storage.k8s.io":   "kinds of Kubernetes itself (groups that end in .k8s.io) are not allowed: name the group of a Cluster API provider",
-			"cluster.x-k8s.io": "this group holds no provider's templates: name the group of a Cluster API provider",
-			"5spot.finos.org":  "this group holds no provider's templates: name the group of a Cluster API provider",
+			"k8s.io":           "built-in Kubernetes kinds (groups that end in .k8s.io) are not allowed: use the API group of a Cluster API provider",
+			"storage.k8s.io":   "built-in Kubernetes kinds (groups that end in .k8s.io) are not allowed: use the API group of a Cluster API provider",
+			"cluster.x-k8s.io": "this API group contains no provider templates: use the API group of a Cluster API provider",
+			"5spot.finos.org":  "this API group contains no provider templates: use the API group of a Cluster API provider",
 		}), []refusal{
-			{template("bootstrap", "infrastructure.cluster.x-k8s.io", "HostMachineTemplate", "workers"), []string{"spec.bootstrapRef.apiGroup", "this is the group of infrastructure providers: name a bootstrap provider's group, such as bootstrap.cluster.x-k8s.io"}},
-			{template("infrastructure", "bootstrap.cluster.x-k8s.io", "KubeadmConfigTemplate", "workers"), []string{"spec.infrastructureRef.apiGroup", "this is the group of bootstrap providers: name an infrastructure provider's group, such as infrastructure.cluster.x-k8s.io"}},
-			{template("bootstrap", "bootstrap.cluster.x-k8s.io", "KubeadmConfig", "workers"), []string{"spec.bootstrapRef.kind", "write the kind of a template in CamelCase: it ends in Template"}},
+			{template("bootstrap", "infrastructure.cluster.x-k8s.io", "HostMachineTemplate", "workers"), []string{"spec.bootstrapRef.apiGroup", "must not be an infrastructure provider's API group: use a bootstrap provider's group, such as bootstrap.cluster.x-k8s.io"}},
+			{template("infrastructure", "bootstrap.cluster.x-k8s.io", "KubeadmConfigTemplate", "workers"), []string{"spec.infrastructureRef.apiGroup", "must not be a bootstrap provider's API group: use an infrastructure provider's group, such as infrastructure.cluster.x-k8s.io"}},
+			{template("bootstrap", "bootstrap.cluster.x-k8s.io", "KubeadmConfig", "workers"), []string{"spec.bootstrapRef.kind", "must be a kind in CamelCase that ends in Template"}},
 			{template("bootstrap", "bootstrap.cluster.x-k8s.io", "Template", "workers"), []string{"spec.bootstrapRef.kind", "it ends in Template"}},
 			{template("bootstrap", "bootstrap.cluster.x-k8s.io", "kubeadmConfigTemplate", "workers"), []string{"spec.bootstrapRef.kind", "in CamelCase"}},
 			{template("infrastructure", "infrastructure.cluster.x-k8s.io", "HostMachine", "workers"), []string{"spec.infrastructureRef.kind", "it ends in Template"}},
-			{template("bootstrap", "bootstrap.cluster.x-k8s.io", "KubeadmConfigTemplate", "my workers"), []string{"spec.bootstrapRef.name", "write the name of a template in this namespace: lower case letters"}},
-			{template("infrastructure", "infrastructure.cluster.x-k8s.io", "HostMachineTemplate", "Workers"), []string{"spec.infrastructureRef.name", "write the name of a template in this namespace: lower case letters"}},
+			{template("bootstrap", "bootstrap.cluster.x-k8s.io", "KubeadmConfigTemplate", "my workers"), []string{"spec.bootstrapRef.name", "must be the name of a template in this namespace: lower case letters"}},
+			{template("infrastructure", "infrastructure.cluster.x-k8s.io", "HostMachineTemplate", "Workers"), []string{"spec.infrastructureRef.name", "must be the name of a template in this namespace: lower case letters"}},
 			{template("infrastructure", "infrastructure.cluster.x-k8s.io", "HostMachineTemplate", ""), []string{"spec.infrastructureRef.name", "at least 1 chars long"}},
 			{template("infrastructure", "infrastructure.cluster.x-k8s.io", "HostMachineTemplate", x(254)), []string{"spec.infrastructureRef.name: Too long: may not be more than 253 bytes"}},
 		}...),
@@ -342,9 +342,9 @@ var rules = []rule{
 		name:    "version is a Kubernetes version",
 		accepts: []string{"{version: v1.36.3}", "{version: 1.36.3}", "{version: v1.30.0+k0s.0}", "{version: v1.36.0-rc.1+build.2}"},
 		refuses: []refusal{
-			{"{version: v1.36}", []string{"spec.version", "write a Kubernetes version, such as v1.36.4"}},
-			{"{version: latest}", []string{"spec.version", "write a Kubernetes version, such as v1.36.4"}},
-			{"{version: v1.036.3}", []string{"spec.version", "write a Kubernetes version, such as v1.36.4"}},
+			{"{version: v1.36}", []string{"spec.version", "must be a Kubernetes version, such as v1.36.4"}},
+			{"{version: latest}", []string{"spec.version", "must be a Kubernetes version, such as v1.36.4"}},
+			{"{version: v1.036.3}", []string{"spec.version", "must be a Kubernetes version, such as v1.36.4"}},
 		},
 	},
 	{
@@ -387,7 +387,7 @@ var rules = []rule{
 			{taint("5spot.finos.org/a"), []string{"spec.nodeTaints[0].key", taintRemedy}},
 			{taint("kubernetes.io/a"), []string{"spec.nodeTaints[0].key", taintRemedy}},
 			{taint("node.kubernetes.io/not-ready"), []string{"spec.nodeTaints[0].key", taintRemedy}},
-			{taint("node-role.kubernetes.io/control-plane"), []string{"spec.nodeTaints[0].key", "a Node's role is a label: write it in spec.machineTemplate.labels"}},
+			{taint("node-role.kubernetes.io/control-plane"), []string{"spec.nodeTaints[0].key", "node roles are set with labels: add the role to spec.machineTemplate.labels"}},
 			{taint("a.b.kubernetes.io/a"), []string{"spec.nodeTaints[0].key", taintRemedy}},
 			{taint("k8s.io/a"), []string{"spec.nodeTaints[0].key", taintRemedy}},
 			{taint("storage.k8s.io/a"), []string{"spec.nodeTaints[0].key", taintRemedy}},
@@ -403,8 +403,8 @@ var rules = []rule{
 		},
 		refuses: []refusal{
 			{"{nodeTaints: [{key: a, value: " + x(64) + ", effect: NoSchedule}]}", []string{"spec.nodeTaints[0].value: Too long: may not be more than 63 bytes"}},
-			{"{nodeTaints: [{key: a, value: '-a', effect: NoSchedule}]}", []string{"spec.nodeTaints[0].value", "write a label value, such as batch, or leave it out"}},
-			{"{nodeTaints: [{key: a, value: 'a/b', effect: NoSchedule}]}", []string{"spec.nodeTaints[0].value", "write a label value, such as batch, or leave it out"}},
+			{"{nodeTaints: [{key: a, value: '-a', effect: NoSchedule}]}", []string{"spec.nodeTaints[0].value", "must be empty or a valid label value, such as batch"}},
+			{"{nodeTaints: [{key: a, value: 'a/b', effect: NoSchedule}]}", []string{"spec.nodeTaints[0].value", "must be empty or a valid label value, such as batch"}},
 			{"{nodeTaints: [{key: a, value: true, effect: NoSchedule}]}", []string{"spec.nodeTaints[0].value", "must be of type string"}},
 		},
 	},
@@ -427,7 +427,7 @@ var rules = []rule{
 		refuses: []refusal{
 			{"{nodeTaints: [{key: a, value: x, effect: NoSchedule}, {key: a, value: z, effect: NoSchedule}]}", []string{
 				"spec.nodeTaints[1]: Duplicate value",
-				"spec.nodeTaints: Invalid value: a Node has at most one taint for each key and effect: keep one of the entries, or use another effect",
+				"spec.nodeTaints: Invalid value: a Node has at most one taint for each key and effect: remove the duplicate entry or change its effect",
 			}},
 			{"{nodeTaints: [" + many(51, "{key: k%d, effect: NoSchedule}") + "]}", []string{"spec.nodeTaints: Too many", "at most 50 items"}},
 		},

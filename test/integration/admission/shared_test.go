@@ -46,7 +46,7 @@ func sharedScheduleRules() []rule {
 	all := []rule{{
 		name:    "itself says when",
 		accepts: []string{"{}"},
-		refuses: []refusal{{"{ref: {name: other}}", []string{"spec.ref", "a SharedSchedule says itself when: write daysOfWeek with hoursOfDay, or windows"}}},
+		refuses: []refusal{{"{ref: {name: other}}", []string{"spec.ref", "a SharedSchedule cannot use ref: set daysOfWeek with hoursOfDay, or windows"}}},
 	}}
 	for _, of := range rules {
 		if !strings.HasPrefix(of.accepts[0], "{schedule: ") {
