@@ -19,83 +19,85 @@ package queue
 import (
 	"cmp"
 	"math"
+	"sync"
 	"time"
 
+	"k8s.io/client-go/util/workqueue"
 	"k8s.io/utils/clock"
 	"k8s.io/utils/ptr"
 	"k8s.io/utils/third_party/forked/golang/btree"
 	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
 )
 
-// step is how much further than the real clock another went where it was put forward. Between a look at
-// the one and at the other a busy machine may let some time pass.
-const step = 100 * time.Millisecond
+// jumpThreshold is the smallest change of the clock offset that counts as a jump of the injected clock.
+// Smaller changes happen on a busy machine, because the two clocks are not read at the same instant.
+const jumpThreshold = 100 * time.Millisecond
 
-// never is the delay of what waits here, in the queue that this one is made of. It waits there
-// as well, so that one place decides what becomes of a request that is queued twice: its
-// priority, its place among equals, and that no delay holds back what is ready.
+// never is the delay that a delayed request has in the wrapped queue. The request is stored there too, so
+// that the wrapped queue alone decides the priority and position of a request that is added twice, and a
+// delay never holds back a request that is ready.
 const never = math.MaxInt64
 
-// timers is what delays need of a clock.
-type timers interface {
+// timerClock is a clock that can create timers.
+type timerClock interface {
 	clock.PassiveClock
 	NewTimer(time.Duration) clock.Timer
 }
 
-// delay is a request and when it is due.
+// delay is a request with the time at which it is due.
 type delay struct {
 	request request
 	due     time.Time
 }
 
-// delays are in the order in which they end, one for each request.
+// delays holds at most one delay for each request, ordered by due time.
 type delays struct {
-	clock timers
-	order *btree.BTree[delay]
-	of    map[request]delay
-	// sooner tells that another ends first now.
-	sooner chan struct{}
+	clock     timerClock
+	order     *btree.BTree[delay]
+	byRequest map[request]delay
+	// firstChanged signals that the earliest due time has changed.
+	firstChanged chan struct{}
 }
 
-func newDelays(c timers) delays {
-	return delays{clock: c, order: btree.New(32, before), of: map[request]delay{}, sooner: make(chan struct{}, 1)}
+func newDelays(c timerClock) delays {
+	return delays{clock: c, order: btree.New(32, dueEarlier), byRequest: map[request]delay{}, firstChanged: make(chan struct{}, 1)}
 }
 
-func before(a, b delay) bool {
+func dueEarlier(a, b delay) bool {
 	return cmp.Or(a.due.Compare(b.due), cmp.Compare(a.request.Namespace, b.request.Namespace), cmp.Compare(a.request.Name, b.request.Name)) < 0
 }
 
-// ahead is how far the clock of delays is ahead of the real one.
-func (d *delays) ahead() time.Duration { return time.Until(d.clock.Now()) }
+// clockOffset returns how far the injected clock is ahead of the real clock.
+func (d *delays) clockOffset() time.Duration { return time.Until(d.clock.Now()) }
 
-// begin delays a request, unless it is due earlier already.
-func (d *delays) begin(r request, after time.Duration) {
-	begun := delay{request: r, due: d.clock.Now().Add(after)}
-	if known, ok := d.of[r]; ok && !begun.due.Before(known.due) {
+// add delays a request, unless the request is already due at an earlier time.
+func (d *delays) add(r request, after time.Duration) {
+	added := delay{request: r, due: d.clock.Now().Add(after)}
+	if known, ok := d.byRequest[r]; ok && !added.due.Before(known.due) {
 		return
 	}
-	d.end(r)
-	d.of[r] = begun
-	d.order.ReplaceOrInsert(begun)
-	if first, _ := d.order.Min(); first == begun {
+	d.remove(r)
+	d.byRequest[r] = added
+	d.order.ReplaceOrInsert(added)
+	if first, _ := d.order.Min(); first == added {
 		select {
-		case d.sooner <- struct{}{}:
+		case d.firstChanged <- struct{}{}:
 		default:
 		}
 	}
 }
 
-// end forgets the delay of a request.
-func (d *delays) end(r request) {
-	if known, ok := d.of[r]; ok {
-		delete(d.of, r)
+// remove deletes the delay of a request.
+func (d *delays) remove(r request) {
+	if known, ok := d.byRequest[r]; ok {
+		delete(d.byRequest, r)
 		d.order.Delete(known)
 	}
 }
 
-// ended forgets the delays that have ended and returns their requests, and how long it is
-// until the next one ends.
-func (d *delays) ended(now time.Time) (requests []request, next time.Duration) {
+// popDue removes and returns the requests that are due. It also returns the time until the next one is
+// due.
+func (d *delays) popDue(now time.Time) (requests []request, next time.Duration) {
 	for {
 		first, found := d.order.Min()
 		if !found {
@@ -104,43 +106,92 @@ func (d *delays) ended(now time.Time) (requests []request, next time.Duration) {
 		if first.due.After(now) {
 			return requests, first.due.Sub(now)
 		}
-		d.end(first.request)
+		d.remove(first.request)
 		requests = append(requests, first.request)
 	}
 }
 
-// keepTime makes requests ready when they are due, until the queue is shut down.
-func (q *queue) keepTime() {
+// delayingQueue measures the delays of the wrapped queue with an injected clock, so that tests can skip
+// ahead to a schedule transition.
+type delayingQueue struct {
+	priorityqueue.PriorityQueue[request]
+	rateLimiter workqueue.TypedRateLimiter[request]
+	stopped     chan struct{}
+
+	// mu keeps the delays consistent with the contents of the wrapped queue.
+	mu     sync.Mutex
+	delays delays
+	// offsetAtStart holds, for each request in progress, the clock offset when a worker took the request.
+	offsetAtStart map[request]time.Duration
+}
+
+func newDelayingQueue(wrapped priorityqueue.PriorityQueue[request], rateLimiter workqueue.TypedRateLimiter[request], c timerClock) *delayingQueue {
+	q := &delayingQueue{
+		PriorityQueue: wrapped,
+		rateLimiter:   rateLimiter,
+		stopped:       make(chan struct{}),
+		delays:        newDelays(c),
+		offsetAtStart: map[request]time.Duration{},
+	}
+	go q.runTimer()
+	return q
+}
+
+// GetWithPriority blocks until a request is ready, and marks it as in progress.
+func (q *delayingQueue) GetWithPriority() (r request, priority int, shutdown bool) {
+	r, priority, shutdown = q.PriorityQueue.GetWithPriority()
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	q.delays.remove(r) // A delay may have been added while the request was already ready.
+	q.offsetAtStart[r] = q.delays.clockOffset()
+	return r, priority, shutdown
+}
+
+// Done marks a request as no longer in progress.
+func (q *delayingQueue) Done(r request) {
+	q.mu.Lock()
+	delete(q.offsetAtStart, r)
+	q.mu.Unlock()
+	q.PriorityQueue.Done(r)
+}
+
+// ShutDown stops the wrapped queue and the timer goroutine. It must be called only once.
+func (q *delayingQueue) ShutDown() {
+	q.PriorityQueue.ShutDown()
+	close(q.stopped)
+}
+
+// runTimer marks requests as ready when they are due. It returns when the queue is shut down.
+func (q *delayingQueue) runTimer() {
 	for !q.ShuttingDown() {
 		now := q.delays.clock.Now()
-		timer := q.delays.clock.NewTimer(q.release(now))
-		// Where the clock was put forward since it was read, the timer would ring late by as much.
+		timer := q.delays.clock.NewTimer(q.releaseDue(now))
+		// If the clock has jumped since it was read, the timer would fire late. Start over instead.
 		if q.delays.clock.Since(now) < time.Millisecond {
 			select {
 			case <-timer.C():
-			case <-q.delays.sooner:
-			case <-q.down.Done():
+			case <-q.delays.firstChanged:
+			case <-q.stopped:
 			}
 		}
 		timer.Stop()
 	}
 }
 
-// release makes ready what is due, all at once, so that priorities decide who is first. It
-// returns how long it is until something is due again.
-func (q *queue) release(now time.Time) (next time.Duration) {
+// releaseDue marks all due requests as ready in one step, so that their priorities decide the order. It
+// returns the time until the next request is due.
+func (q *delayingQueue) releaseDue(now time.Time) (next time.Duration) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	due, next := q.delays.ended(now)
-	// A moment's delay, not none: what becomes ready by its end is behind its equals that were
-	// ready before. Each request has a priority there already, which this one leaves as it is.
-	// workqueue_retries_total counts it once more.
+	due, next := q.delays.popDue(now)
+	// A minimal delay puts these requests behind ready requests of the same priority. The lowest priority
+	// leaves their existing priority unchanged. As a side effect, workqueue_retries_total counts them twice.
 	q.PriorityQueue.AddWithOpts(priorityqueue.AddOpts{After: time.Nanosecond, Priority: ptr.To(math.MinInt)}, due...)
 	return next
 }
 
 // AddWithOpts queues requests, now or when they are due.
-func (q *queue) AddWithOpts(o priorityqueue.AddOpts, requests ...request) {
+func (q *delayingQueue) AddWithOpts(o priorityqueue.AddOpts, requests ...request) {
 	if q.ShuttingDown() {
 		return
 	}
@@ -148,8 +199,8 @@ func (q *queue) AddWithOpts(o priorityqueue.AddOpts, requests ...request) {
 	defer q.mu.Unlock()
 	for _, r := range requests {
 		after := o.After
-		// A worker may have counted it from before the clock was put forward: it is to look again.
-		if began, ok := q.busy[r]; ok && q.delays.ahead()-began > step {
+		// If the clock jumped during the reconcile, the delay may be based on the old time. Requeue at once.
+		if offset, ok := q.offsetAtStart[r]; ok && q.delays.clockOffset()-offset > jumpThreshold {
 			after = 0
 		}
 		if o.RateLimited {
@@ -158,24 +209,24 @@ func (q *queue) AddWithOpts(o priorityqueue.AddOpts, requests ...request) {
 			}
 		}
 		if after <= 0 {
-			q.delays.end(r)
+			q.delays.remove(r)
 			q.PriorityQueue.AddWithOpts(priorityqueue.AddOpts{Priority: o.Priority}, r)
 			continue
 		}
 		q.PriorityQueue.AddWithOpts(priorityqueue.AddOpts{After: never, Priority: o.Priority}, r)
-		q.delays.begin(r, after)
+		q.delays.add(r, after)
 	}
 }
 
 // Add queues a request.
-func (q *queue) Add(r request) { q.AddWithOpts(priorityqueue.AddOpts{}, r) }
+func (q *delayingQueue) Add(r request) { q.AddWithOpts(priorityqueue.AddOpts{}, r) }
 
-// AddAfter queues a request when that time has passed.
-func (q *queue) AddAfter(r request, after time.Duration) {
+// AddAfter queues a request after the given delay.
+func (q *delayingQueue) AddAfter(r request, after time.Duration) {
 	q.AddWithOpts(priorityqueue.AddOpts{After: after}, r)
 }
 
 // AddRateLimited queues a request when its next retry is due.
-func (q *queue) AddRateLimited(r request) {
+func (q *delayingQueue) AddRateLimited(r request) {
 	q.AddWithOpts(priorityqueue.AddOpts{RateLimited: true}, r)
 }

@@ -51,7 +51,7 @@ func after(d time.Duration, priority int) priorityqueue.AddOpts {
 	return priorityqueue.AddOpts{After: d, Priority: ptr.To(priority)}
 }
 
-func TestDelaysGoByTheClock(t *testing.T) {
+func TestQueueMeasuresDelaysWithInjectedClock(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
 		fake := clocktesting.NewFakeClock(time.Now())
@@ -92,7 +92,7 @@ func (c hasty) NewTimer(d time.Duration) clock.Timer {
 	return c.FakeClock.NewTimer(d)
 }
 
-func TestNoTimerIsLateWhereTheClockIsPutForwardMeanwhile(t *testing.T) {
+func TestQueueTimerIsNotLateAfterClockJump(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		q := By(hasty{clocktesting.NewFakeClock(time.Now())})("test", newLimiter()).(*queue)
 		defer q.ShutDown()
@@ -101,7 +101,7 @@ func TestNoTimerIsLateWhereTheClockIsPutForwardMeanwhile(t *testing.T) {
 	})
 }
 
-func TestAWorkerLooksAgainWhereTheClockIsPutForwardMeanwhile(t *testing.T) {
+func TestQueueRequeuesAtOnceIfClockJumpsDuringReconcile(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
 		fake := clocktesting.NewFakeClock(time.Now())
@@ -123,7 +123,7 @@ func TestAWorkerLooksAgainWhereTheClockIsPutForwardMeanwhile(t *testing.T) {
 	})
 }
 
-func TestDelaysGoByTheRealClockBesideOneWithoutTimers(t *testing.T) {
+func TestQueueUsesRealClockIfInjectedClockHasNoTimers(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
 		q := By(clocktesting.NewFakePassiveClock(time.Time{}))("test", newLimiter()).(*queue)
@@ -136,13 +136,13 @@ func TestDelaysGoByTheRealClockBesideOneWithoutTimers(t *testing.T) {
 	})
 }
 
-// What is queued twice, sooner, later or with another priority, is handed over when and in
-// the order in which the queue would that this one is made of.
-func TestDecidesAsTheQueueThatItIsMadeOf(t *testing.T) {
+// A request that is added twice, with another delay or priority, is returned at the same time and position
+// as by the wrapped queue.
+func TestDelayingQueueOrdersLikeThePriorityQueue(t *testing.T) {
 	for seed := range uint64(200) {
 		synctest.Test(t, func(t *testing.T) {
 			random := rand.New(rand.NewPCG(seed, 0))
-			ours := newTestQueue()
+			ours := By(struct{ clock.RealClock }{})("test", newLimiter()).(*queue) // The wrapper type counts as an injected clock.
 			defer ours.ShutDown()
 			theirs := priorityqueue.New("test", func(o *priorityqueue.Opts[request]) { o.RateLimiter = newLimiter() })
 			defer theirs.ShutDown()
@@ -161,4 +161,10 @@ func TestDecidesAsTheQueueThatItIsMadeOf(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestQueueLeavesDelaysOfRealClockToThePriorityQueue(t *testing.T) {
+	q := By(clock.RealClock{})("test", newLimiter()).(*queue)
+	defer q.ShutDown()
+	NewWithT(t).Expect(q.PriorityQueue).NotTo(BeAssignableToTypeOf(&delayingQueue{}))
 }

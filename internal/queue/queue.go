@@ -14,19 +14,17 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package queue is controller-runtime's priority queue, which ends when it is asked to, and
-// whose delays go by a clock that can be chosen.
+// Package queue wraps controller-runtime's priority queue. The wrapper avoids a deadlock at shutdown,
+// and can measure delays with an injected clock.
 //
-// That of v0.24 hands an item over while it holds its locks, to a worker that may have
-// gone meanwhile, since the queue was shut down: the locks are never given back, other
-// workers wait for them, and the manager ends after its grace period, with an error and
-// its lease held until then (kubernetes-sigs/controller-runtime#3538, mended in v0.25).
+// In controller-runtime v0.24, the queue holds its locks while it passes an item to a worker. If that
+// worker has exited because of a shutdown, the locks are never released and the other workers block.
+// The manager then keeps its lease until its grace period ends, and exits with an error. The bug is
+// kubernetes-sigs/controller-runtime#3538, which is fixed in v0.25.
 package queue
 
 import (
 	"context"
-	"sync"
-	"time"
 
 	"k8s.io/client-go/util/workqueue"
 	"k8s.io/utils/clock"
@@ -36,50 +34,36 @@ import (
 
 type request = reconcile.Request
 
-// New is for controller.Options.NewQueue.
-var New = By(clock.RealClock{})
+// New returns a queue that uses the real clock. Assign it to controller.Options.NewQueue.
+func New(controllerName string, rateLimiter workqueue.TypedRateLimiter[request]) workqueue.TypedRateLimitingInterface[request] {
+	return withSafeShutdown(newPriorityQueue(controllerName, rateLimiter))
+}
 
-// By is New with delays that go by a clock: RequeueAfter, AddAfter and retries. One that
-// only tells the time has no timers to wake anybody; beside it they go by the real one.
+// By returns a constructor like [New] whose queues measure RequeueAfter, AddAfter and retry delays
+// with the given clock. It returns New itself for the real clock, and for a clock without timers.
 func By(c clock.PassiveClock) func(string, workqueue.TypedRateLimiter[request]) workqueue.TypedRateLimitingInterface[request] {
-	timers, ok := c.(timers)
-	if !ok {
-		timers = clock.RealClock{}
+	injected, hasTimers := c.(timerClock)
+	if _, isReal := c.(clock.RealClock); isReal || !hasTimers {
+		return New
 	}
 	return func(controllerName string, rateLimiter workqueue.TypedRateLimiter[request]) workqueue.TypedRateLimitingInterface[request] {
-		down, shutDown := context.WithCancel(context.Background())
-		q := &queue{
-			PriorityQueue: priorityqueue.New(controllerName, func(o *priorityqueue.Opts[request]) { o.RateLimiter = rateLimiter }),
-			rateLimiter:   rateLimiter,
-			delays:        newDelays(timers),
-			busy:          map[request]time.Duration{},
-			asked:         make(chan struct{}),
-			handed:        make(chan item),
-			down:          down,
-			shutDown:      shutDown,
-		}
-		go q.handOver()
-		go q.keepTime()
-		return q
+		return withSafeShutdown(newDelayingQueue(newPriorityQueue(controllerName, rateLimiter), rateLimiter, injected))
 	}
 }
 
-// queue has one goroutine ask the queue that it is made of, when a worker asks it, so
-// that nobody waits for an item there when that is shut down.
+func newPriorityQueue(controllerName string, rateLimiter workqueue.TypedRateLimiter[request]) priorityqueue.PriorityQueue[request] {
+	return priorityqueue.New(controllerName, func(o *priorityqueue.Opts[request]) { o.RateLimiter = rateLimiter })
+}
+
+// queue lets a single goroutine read from the wrapped queue on behalf of all workers. The same
+// goroutine shuts the wrapped queue down, so no reader is waiting on it at that moment.
 type queue struct {
 	priorityqueue.PriorityQueue[request]
-	rateLimiter workqueue.TypedRateLimiter[request]
 
-	// mu keeps what is delayed here and in the queue that this one is made of the same.
-	mu     sync.Mutex
-	delays delays
-	// busy has how far the clock of delays was ahead when workers began with the requests that they have.
-	busy map[request]time.Duration
-
-	asked    chan struct{}
-	handed   chan item
-	down     context.Context // It ends with shutDown.
-	shutDown context.CancelFunc
+	workerReady chan struct{}
+	items       chan item
+	running     context.Context // Canceled by ShutDown.
+	stop        context.CancelFunc
 }
 
 type item struct {
@@ -87,70 +71,67 @@ type item struct {
 	priority int
 }
 
-func (q *queue) handOver() {
+func withSafeShutdown(wrapped priorityqueue.PriorityQueue[request]) *queue {
+	q := &queue{PriorityQueue: wrapped, workerReady: make(chan struct{}), items: make(chan item)}
+	q.running, q.stop = context.WithCancel(context.Background())
+	go q.dispatch()
+	return q
+}
+
+// dispatch passes items to workers until shutdown. It takes an item only when a worker is ready, so
+// that an item with a higher priority can still overtake the waiting ones.
+func (q *queue) dispatch() {
 	defer q.PriorityQueue.ShutDown()
 	for {
 		select {
-		case <-q.asked:
-		case <-q.down.Done():
+		case <-q.workerReady:
+		case <-q.running.Done():
 			return
 		}
 		var next item
 		next.request, next.priority, _ = q.PriorityQueue.GetWithPriority()
-		q.mu.Lock()
-		q.delays.end(next.request) // It was asked for while the request was ready already.
-		q.busy[next.request] = q.delays.ahead()
-		q.mu.Unlock()
 		select {
-		case q.handed <- next:
-		case <-q.down.Done():
+		case q.items <- next:
+		case <-q.running.Done():
 			return
 		}
 	}
 }
 
-// GetWithPriority waits for an item, or for the queue to be shut down.
+// GetWithPriority blocks until an item is ready or the queue is shut down.
 func (q *queue) GetWithPriority() (_ request, priority int, shutdown bool) {
-	// Where both are possible, select takes either.
+	// Check for shutdown first, because select picks at random if both cases are ready.
 	if q.ShuttingDown() {
 		return request{}, 0, true
 	}
 	select {
-	case q.asked <- struct{}{}:
-	case <-q.down.Done():
+	case q.workerReady <- struct{}{}:
+	case <-q.running.Done():
 		return request{}, 0, true
 	}
 	select {
-	case next := <-q.handed:
+	case next := <-q.items:
 		return next.request, next.priority, q.ShuttingDown()
-	case <-q.down.Done():
+	case <-q.running.Done():
 		return request{}, 0, true
 	}
 }
 
-// Get is GetWithPriority without the priority.
+// Get is like GetWithPriority, but does not return the priority.
 func (q *queue) Get() (_ request, shutdown bool) {
 	got, _, shutdown := q.GetWithPriority()
 	return got, shutdown
 }
 
-// Done tells that a worker has done with a request.
-func (q *queue) Done(r request) {
-	q.mu.Lock()
-	delete(q.busy, r)
-	q.mu.Unlock()
-	q.PriorityQueue.Done(r)
-}
-
-// ShutDown sends all workers home.
+// ShutDown stops the queue and unblocks all waiting workers.
 func (q *queue) ShutDown() {
-	q.shutDown()
-	// Something to hand over, to nobody: the goroutine may be waiting for it.
-	q.PriorityQueue.Add(request{})
+	q.stop()
+	// The dispatch goroutine may be blocked on the wrapped queue. An empty request wakes it up.
+	q.Add(request{})
 }
 
-// ShutDownWithDrain is ShutDown, as it is in controller-runtime.
+// ShutDownWithDrain is the same as ShutDown, as in controller-runtime's priority queue.
 func (q *queue) ShutDownWithDrain() { q.ShutDown() }
 
-// ShuttingDown tells whether it was shut down.
-func (q *queue) ShuttingDown() bool { return q.down.Err() != nil }
+// ShuttingDown reports whether ShutDown was called.
+func (q *queue) ShuttingDown() bool { return q.running.Err() != nil }
