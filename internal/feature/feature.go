@@ -23,21 +23,19 @@ import (
 )
 
 const (
-	// RuntimeExtension serves Cluster API's runtime hooks that give ClusterClasses the
-	// variables nodeTaints and schedule. Cluster API needs its gate RuntimeSDK for it.
+	// RuntimeExtension serves the runtime hooks that add the variables nodeTaints and schedule to
+	// ClusterClasses. It requires Cluster API's RuntimeSDK feature gate.
 	RuntimeExtension featuregate.Feature = "RuntimeExtension"
-	// TopologyTaints keeps the taints of the variable nodeTaints on the Nodes of Clusters
-	// made from a ClusterClass.
+	// TopologyTaints applies the taints of the ClusterClass variable nodeTaints to the Cluster's Nodes.
 	TopologyTaints featuregate.Feature = "TopologyTaints"
-	// ScheduledPools scales the MachineDeployments of Clusters made from a ClusterClass as
-	// the variable schedule says.
+	// ScheduledPools scales MachineDeployments according to the ClusterClass variable schedule.
 	ScheduledPools featuregate.Feature = "ScheduledPools"
 )
 
-// MutableGates are the gates as the command line sets them.
+// MutableGates holds the feature gates. The --feature-gates flag sets them.
 var MutableGates featuregate.MutableFeatureGate = featuregate.NewFeatureGate()
 
-// Gates are the gates as the code asks for them.
+// Gates is a read-only view of MutableGates.
 var Gates featuregate.FeatureGate = MutableGates
 
 func init() {

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package fields reads the API server's account of who set which field of an object.
+// Package fields reads metadata.managedFields to find the field managers that own a field.
 package fields
 
 import (
@@ -23,17 +23,18 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 )
 
-// Of are the fields of one entry of metadata.managedFields; none where it cannot be read.
+// Of returns the set of fields in one entry of metadata.managedFields. The set is empty if the entry
+// cannot be parsed.
 func Of(raw *metav1.FieldsV1) *fieldpath.Set {
 	set := &fieldpath.Set{}
 	if raw != nil {
-		// What the API server wrote can be read.
+		// The API server validates managedFields, so parsing is not expected to fail.
 		_ = set.FromJSON(raw.GetRawReader())
 	}
 	return set
 }
 
-// Managers are the field managers that set one field, such as "spec", "replicas", to what it is.
+// Managers returns the field managers that own the field at a path, such as "spec", "replicas".
 func Managers(o metav1.Object, path ...any) sets.Set[string] {
 	field, managers := fieldpath.MakePathOrDie(path...), sets.Set[string]{}
 	for _, entry := range o.GetManagedFields() {

@@ -25,40 +25,40 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 )
 
-// maxMessage keeps a condition's message, which may quote any number of errors, well below the
-// API's limit of 32 KiB.
-const maxMessage = 4096
+// maxMessageBytes keeps a condition message well below the API limit of 32 KiB, however many errors it
+// quotes.
+const maxMessageBytes = 4096
 
-// passing is what errors tell of one attempt alone: the time, as those of certificates do, and
-// the own end of a connection.
-var passing = regexp.MustCompile(`current time \S+ |\S+:\d+->`)
+// volatileText matches the parts of an error that differ between attempts: the current time in certificate
+// errors, and the local address of a connection.
+var volatileText = regexp.MustCompile(`current time \S+ |\S+:\d+->`)
 
-// Set sets a condition whose message may quote errors.
+// Set sets a condition after passing its message through [Message].
 func Set(o conditions.Setter, c metav1.Condition) {
 	c.Message = Message(c.Message)
 	conditions.Set(o, c)
 }
 
-// Message makes a condition's message of a text that may quote errors. It stays the same as long
-// as they do: a status that is another one after each attempt would be written each time, and be
-// the event that brings the next attempt at once.
+// Message turns a text that may quote errors into a condition message that is the same for every retry. A
+// message that changed each time would cause a status write, which would trigger the next attempt
+// immediately.
 func Message(text string) string {
-	return Shorten(passing.ReplaceAllString(text, ""), maxMessage)
+	return Shorten(volatileText.ReplaceAllString(text, ""), maxMessageBytes)
 }
 
-// Shorten cuts what is longer than so many bytes, and shows it.
-func Shorten(message string, most int) string {
-	if len(message) <= most {
+// Shorten truncates a message to limit bytes. It appends an ellipsis if it removed anything.
+func Shorten(message string, limit int) string {
+	if len(message) <= limit {
 		return message
 	}
-	return strings.ToValidUTF8(message[:most], "") + " …"
+	return strings.ToValidUTF8(message[:limit], "") + " …"
 }
 
-// JoinTruncated joins what there is to say, but no more than anybody reads.
+// JoinTruncated joins the first five items with commas, and appends the number of remaining items.
 func JoinTruncated(all []string) string {
-	const most = 5
-	if len(all) <= most {
+	const limit = 5
+	if len(all) <= limit {
 		return strings.Join(all, ", ")
 	}
-	return fmt.Sprintf("%s and %d more", strings.Join(all[:most], ", "), len(all)-most)
+	return fmt.Sprintf("%s and %d more", strings.Join(all[:limit], ", "), len(all)-limit)
 }

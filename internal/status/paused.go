@@ -27,12 +27,12 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// Paused tells, in the condition of that name as well, whether an object is to be left alone for now:
-// it or its Cluster is paused, or the condition was written, which is an event that brings the next
+// Paused updates the Paused condition and reports whether the reconcile should stop. That is the case if
+// the object or its Cluster is paused, or if the condition was just written, which triggers another
 // reconcile.
 //
-// A paused object's status goes on speaking of its present generation, unless it never spoke. Tools
-// that wait would else wait for whoever paused it, until their time is up.
+// For a paused object that has been reconciled before, Paused also keeps status.observedGeneration
+// current. Otherwise, tools such as Flux would wait for the object until they time out.
 func Paused[S any, T object[S]](ctx context.Context, c client.Client, cluster *clusterv1.Cluster, o T) (bool, error) {
 	isPaused, written, err := paused.EnsurePausedCondition(ctx, c, cluster, o)
 	observed := observedGeneration(o)
@@ -41,15 +41,15 @@ func Paused[S any, T object[S]](ctx context.Context, c client.Client, cluster *c
 	}
 	before := o.DeepCopyObject().(T)
 	*observed = o.GetGeneration()
-	conditions.Delete(o, v1alpha1.StalledCondition) // The edit may have been the remedy.
+	conditions.Delete(o, v1alpha1.StalledCondition) // The spec change may have fixed the problem.
 	return true, Write(ctx, Writer{Client: c}, OwnedFields[T]{
 		Conditions: []string{v1alpha1.StalledCondition},
 		Copy:       func(from, to T) { *observedGeneration(to) = *observedGeneration(from) },
 	}, before, o)
 }
 
-// observedGeneration is the field of that name, which tells of what spec a status speaks; nil: the
-// object is none of our kinds.
+// observedGeneration returns a pointer to status.observedGeneration, or nil if the object's kind does not
+// belong to this provider.
 func observedGeneration(o Object) *int64 {
 	switch o := o.(type) {
 	case *v1alpha1.ScheduledMachine:

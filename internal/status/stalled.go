@@ -29,9 +29,9 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// soon is for how long what is in the way may still go by itself: tools apply a template, or take
-// the old owner of a name away, moments after what needs it.
-const soon = time.Minute
+// transientErrorDelay is how long a problem may last before it counts as stalled. Some problems resolve
+// themselves: for example, a GitOps tool may apply a template shortly after the object that refers to it.
+const transientErrorDelay = time.Minute
 
 // stallAfter maps each Ready reason that needs user action to the delay before Stalled becomes True.
 var stallAfter = map[string]time.Duration{
@@ -40,54 +40,56 @@ var stallAfter = map[string]time.Duration{
 	v1alpha1.InvalidSelectorReason: 0,
 	v1alpha1.InvalidPatchesReason:  0,
 
-	v1alpha1.ClusterNotFoundReason:        soon,
-	v1alpha1.ScheduleNotFoundReason:       soon,
-	v1alpha1.TemplateNotFoundReason:       soon,
-	v1alpha1.VersionMissingReason:         soon,
-	v1alpha1.UnknownFieldReason:           soon, // A provider that is being installed may know it.
-	v1alpha1.NameTakenReason:              soon,
-	v1alpha1.CreateFailedReason:           soon,
-	v1alpha1.DeleteFailedReason:           soon,
-	v1alpha1.TaintOwnershipConflictReason: soon,
-	v1alpha1.PatchFailedReason:            soon,
-	v1alpha1.ClusterTakenReason:           soon,
-	v1alpha1.WriteFailedReason:            soon,
-	v1alpha1.ApplyFailedReason:            soon,
-	v1alpha1.NodesWouldLoseAgentReason:    soon,
-	v1alpha1.ChangedByOthersReason:        soon,
+	v1alpha1.ClusterNotFoundReason:        transientErrorDelay,
+	v1alpha1.ScheduleNotFoundReason:       transientErrorDelay,
+	v1alpha1.TemplateNotFoundReason:       transientErrorDelay,
+	v1alpha1.VersionMissingReason:         transientErrorDelay,
+	v1alpha1.UnknownFieldReason:           transientErrorDelay, // A provider upgrade in progress may add the field.
+	v1alpha1.NameTakenReason:              transientErrorDelay,
+	v1alpha1.CreateFailedReason:           transientErrorDelay,
+	v1alpha1.DeleteFailedReason:           transientErrorDelay,
+	v1alpha1.TaintOwnershipConflictReason: transientErrorDelay,
+	v1alpha1.PatchFailedReason:            transientErrorDelay,
+	v1alpha1.ClusterTakenReason:           transientErrorDelay,
+	v1alpha1.WriteFailedReason:            transientErrorDelay,
+	v1alpha1.ApplyFailedReason:            transientErrorDelay,
+	v1alpha1.NodesWouldLoseAgentReason:    transientErrorDelay,
+	v1alpha1.ChangedByOthersReason:        transientErrorDelay,
 }
 
-// Stall says in the condition Stalled whether a person has to mend what Ready tells of. What it
-// returns is the result, or one that looks again when time alone changes that. Tools that wait by
-// kstatus, as Flux and Helm do, take this condition alone for a failure, and whatever else is not
-// Ready for progress:
+// Stall sets the Stalled condition, which reports whether the reason of Ready needs user action. It
+// returns the given result, with an earlier requeue if Stalled will become True after a delay.
+//
+// Tools that use kstatus, such as Flux and Helm, treat only Stalled as a failure. They treat any other
+// object that is not Ready as in progress:
 // https://github.com/kubernetes-sigs/cli-utils/blob/v0.37.2/pkg/kstatus/status/generic.go#L48-L69
 func Stall(o Object, result ctrl.Result) ctrl.Result {
 	ready, before := conditions.Get(o, v1alpha1.ReadyCondition), conditions.Get(o, v1alpha1.StalledCondition)
 	if before != nil && before.ObservedGeneration != o.GetGeneration() {
-		before = nil // Another spec has its time anew.
+		before = nil // A spec change restarts the delay.
 		conditions.Delete(o, v1alpha1.StalledCondition)
 	}
 	if ready == nil || ready.Status != metav1.ConditionFalse || !NeedsUserAction(ready.Reason) {
 		conditions.Delete(o, v1alpha1.StalledCondition)
 		return result
 	}
-	is, left := metav1.ConditionTrue, stallAfter[ready.Reason]
+	stalled, remaining := metav1.ConditionTrue, stallAfter[ready.Reason]
 	switch {
 	case before != nil && before.Status == metav1.ConditionTrue:
-		left = 0
+		remaining = 0
 	case before != nil:
-		left -= time.Since(before.LastTransitionTime.Time)
+		remaining -= time.Since(before.LastTransitionTime.Time)
 	}
-	if left > 0 {
-		is = metav1.ConditionFalse
-		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: left})
+	if remaining > 0 {
+		stalled = metav1.ConditionFalse
+		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: remaining})
 	}
-	conditions.Set(o, metav1.Condition{Type: v1alpha1.StalledCondition, Status: is, Reason: ready.Reason, Message: ready.Message})
+	conditions.Set(o, metav1.Condition{Type: v1alpha1.StalledCondition, Status: stalled, Reason: ready.Reason, Message: ready.Message})
 	return result
 }
 
-// NeedsUserAction tells whether a reason of Ready is one that a person has to end.
+// NeedsUserAction reports whether a reason of the Ready condition describes a problem that a user must
+// fix.
 func NeedsUserAction(reason string) bool {
 	_, found := stallAfter[reason]
 	return found

@@ -14,9 +14,11 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package status is how controllers tell. Each writes what it has to say of an object in one request,
-// and sends Events of what is new in it once the API server has it. The conditions of all our kinds mean
-// what tools that wait for them take them for.
+// Package status writes the status and conditions of objects, and emits Events for status changes.
+//
+// Controllers use it instead of Cluster API's patch.Helper for two reasons. It writes conditions and other
+// status fields in one request instead of two. It also emits Events only after that write has succeeded,
+// so a retried reconcile does not repeat them.
 package status
 
 import (
@@ -34,32 +36,34 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Object is what has conditions.
+// Object is a Kubernetes object that has conditions.
 type Object interface {
 	client.Object
 	conditions.Setter
 }
 
-// object is a pointer to a type whose values can be copied.
+// object constrains an Object to be a pointer to S, so that generic code can allocate and assign values.
 type object[S any] interface {
 	*S
 	Object
 }
 
-// OwnedFields is what one controller says in the status of an object.
+// OwnedFields describes the part of an object's status that one controller writes.
 type OwnedFields[T Object] struct {
-	// Conditions are the types of its conditions; nil: Copy copies them all.
+	// Conditions lists the condition types that the controller owns. If it is nil, Copy must copy all
+	// conditions.
 	Conditions []string
-	// Copy copies its fields; nil: it has none.
+	// Copy copies the status fields that the controller owns. It may be nil.
 	Copy func(from, to T)
-	// Events tells what a person should hear of; nil: there is nothing.
-	Events func(before, now T, tell EmitFunc)
+	// Events emits the Events for a status change, after the change was written. It may be nil.
+	Events func(before, updated T, emit EmitFunc)
 }
 
-// EmitFunc sends an Event, and logs a warning, unless one of the controller's conditions said the same before.
+// EmitFunc emits an Event, and also logs it if it is a Warning. It does nothing if one of the controller's
+// conditions already had the same message.
 type EmitFunc func(eventType, reason, message string)
 
-// Writer is what a controller writes with.
+// Writer holds the clients that [Write] uses.
 type Writer struct {
 	Client client.Client
 	// Live reads the object from the API server after a conflict, so that the write is retried at once.
@@ -67,58 +71,60 @@ type Writer struct {
 	Live client.Reader
 	// Cache avoids conflicts with the manager's own recent writes. It is optional.
 	Cache *WriteCache
-	// Recorder takes the Events.
+	// Recorder records the Events.
 	Recorder record.EventRecorder
 }
 
-// attempts bounds how often a write is tried that others come before.
-const attempts = 5
+// maxAttempts limits how often a status write is tried when it conflicts with other writes.
+const maxAttempts = 5
 
-// Write writes a controller's part of the status of now, which was read as before, and makes now what
-// the API server answers. Where nothing changed it asks nothing. The list of conditions travels whole, so
-// that a write never goes ahead of one that it has not seen: after a conflict that part is put into the
-// object as it is then. So of several that find out the same, one tells.
-func Write[S any, T object[S]](ctx context.Context, w Writer, p OwnedFields[T], before, now T) error {
+// Write patches the owned status fields that differ between before and updated, and stores the API
+// server's response in updated. It sends no request if nothing changed.
+//
+// A merge patch replaces the whole list of conditions, so the patch uses an optimistic lock. After a
+// conflict, the owned fields are merged into the current object. If several writers make the same change,
+// only the first one emits Events.
+func Write[S any, T object[S]](ctx context.Context, w Writer, owned OwnedFields[T], before, updated T) error {
 	read := before
-	for try := 1; ; try++ {
+	for attempt := 1; ; attempt++ {
 		next := before.DeepCopyObject().(T)
-		p.put(read, now, next)
+		owned.mergeInto(read, updated, next)
 		if equality.Semantic.DeepEqual(before, next) {
 			return nil
 		}
 		if newer, found := newerVersion(w.Cache, before); found {
 			before = newer
 		} else {
-			err := w.Client.Status().Patch(ctx, next, locked(before))
+			err := w.Client.Status().Patch(ctx, next, optimisticPatch(before))
 			switch {
 			case err == nil:
-				*now = *next
-				w.Cache.store(now)
-				p.tell(ctx, w.Recorder, before, now)
+				*updated = *next
+				w.Cache.store(updated)
+				owned.emitEvents(ctx, w.Recorder, before, updated)
 				return nil
 			case IsStaleWrite(err) && (w.Live == nil || apierrors.IsNotFound(err)):
 				return nil
-			case !IsStaleWrite(err), try >= attempts:
+			case !IsStaleWrite(err), attempt >= maxAttempts:
 				return fmt.Errorf("writing the status: %w", err)
 			}
 			before = new(S)
-			if err := w.Live.Get(ctx, client.ObjectKeyFromObject(now), before); client.IgnoreNotFound(err) != nil {
+			if err := w.Live.Get(ctx, client.ObjectKeyFromObject(updated), before); client.IgnoreNotFound(err) != nil {
 				return fmt.Errorf("reading the status: %w", err)
 			}
 		}
-		if before.GetUID() != now.GetUID() || observedGeneration(now) != nil && before.GetGeneration() != now.GetGeneration() {
-			return nil // It was judged by a spec that is no more; the edit brings the next reconcile.
+		if before.GetUID() != updated.GetUID() || observedGeneration(updated) != nil && before.GetGeneration() != updated.GetGeneration() {
+			return nil // The status describes an outdated spec. The spec change triggers another reconcile.
 		}
 	}
 }
 
-// put puts into an object what was said since it was read. A condition of which nothing was said stays as it is
-// there: set again, it would speak of the present spec, by which nobody judged.
-func (p OwnedFields[T]) put(read, from, to T) {
-	if p.Copy != nil {
-		p.Copy(from, to)
+// mergeInto copies the owned fields to another version of the object. It skips conditions that have not
+// changed since the object was read, because setting a condition also updates its observedGeneration.
+func (owned OwnedFields[T]) mergeInto(read, from, to T) {
+	if owned.Copy != nil {
+		owned.Copy(from, to)
 	}
-	for _, t := range p.Conditions {
+	for _, t := range owned.Conditions {
 		switch c := conditions.Get(from, t); {
 		case equality.Semantic.DeepEqual(c, conditions.Get(read, t)):
 		case c == nil:
@@ -129,29 +135,30 @@ func (p OwnedFields[T]) put(read, from, to T) {
 	}
 }
 
-func (p OwnedFields[T]) tell(ctx context.Context, recorder record.EventRecorder, before, now T) {
-	if p.Events == nil {
+func (owned OwnedFields[T]) emitEvents(ctx context.Context, recorder record.EventRecorder, before, updated T) {
+	if owned.Events == nil {
 		return
 	}
-	p.Events(before, now, func(eventType, reason, message string) {
+	owned.Events(before, updated, func(eventType, reason, message string) {
 		if slices.ContainsFunc(before.GetConditions(), func(c metav1.Condition) bool {
-			return c.Message == message && (p.Conditions == nil || slices.Contains(p.Conditions, c.Type))
+			return c.Message == message && (owned.Conditions == nil || slices.Contains(owned.Conditions, c.Type))
 		}) {
 			return
 		}
 		if eventType == corev1.EventTypeWarning {
 			ctrl.LoggerFrom(ctx).Info("Warning: "+message, "reason", reason)
 		}
-		recorder.Event(now, eventType, reason, message)
+		recorder.Event(updated, eventType, reason, message)
 	})
 }
 
-// Metadata writes what change makes of an object's metadata, before any status that rests on it, and
-// makes the object what the API server answers. Where somebody else was quicker nothing is written.
+// Metadata applies change to the object's metadata, patches the object, and stores the API server's
+// response in o. Call it before writing a status that depends on the change. If the object was modified or
+// deleted in the meantime, it returns false and no error.
 func Metadata[S any, T object[S]](ctx context.Context, c client.Client, o T, change func(T)) (written bool, err error) {
 	changed := o.DeepCopyObject().(T)
 	change(changed)
-	err = c.Patch(ctx, changed, locked(o))
+	err = c.Patch(ctx, changed, optimisticPatch(o))
 	switch {
 	case IsStaleWrite(err):
 		return false, nil
@@ -162,13 +169,14 @@ func Metadata[S any, T object[S]](ctx context.Context, c client.Client, o T, cha
 	return true, nil
 }
 
-// locked is a patch that the API server refuses where there is more than is known of an object.
-func locked(before client.Object) client.Patch {
+// optimisticPatch returns a merge patch that fails with a conflict if the object has changed since it was
+// read.
+func optimisticPatch(before client.Object) client.Patch {
 	return client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})
 }
 
-// IsStaleWrite tells whether a write failed since somebody else was quicker. Theirs is an event, which
-// brings the next reconcile.
+// IsStaleWrite reports whether a write failed because the object was modified, deleted or created in the
+// meantime. The caller need not retry, because that change triggers another reconcile.
 func IsStaleWrite(err error) bool {
 	return apierrors.IsConflict(err) || apierrors.IsNotFound(err) || apierrors.IsAlreadyExists(err)
 }

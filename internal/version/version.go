@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package version knows which version of this provider a program is.
+// Package version reports the version of this provider that is compiled into the running binary.
 package version
 
 import (
@@ -33,42 +33,42 @@ import (
 // Unreleased is the tag of images that are built from a checkout.
 const Unreleased = "dev"
 
-// path is that of our module, whose code may be in somebody else's program.
-const path = "github.com/5spot/cluster-api-addon-provider-5spot"
+// modulePath is the path of this module, which may be a dependency of another project's binary.
+const modulePath = "github.com/5spot/cluster-api-addon-provider-5spot"
 
-// released is the tag of the images that are built together with a program. The linker sets it.
+// released is the image tag of a release build. It is set with the linker flag -X.
 var released string
 
-// Info says which code a program runs.
+// Info identifies the version of the running binary.
 type Info struct {
-	// Version is that of a release, such as v0.1.0; of a checkout Go's version for the commit,
-	// which ends in +dirty where files were changed.
+	// Version is a release version such as v0.1.0. For a build from a checkout, it is the Go pseudo-version of
+	// the commit, with the suffix +dirty if files were modified.
 	Version string
-	// Tag is that of the images that belong to it.
+	// Tag is the tag of the container images that match this version.
 	Tag string
 }
 
-// Get tells of this program.
+// Get returns the version of the running binary.
 var Get = sync.OnceValue(func() Info {
 	build, _ := debug.ReadBuildInfo()
-	return of(released, build)
+	return resolveInfo(released, build)
 })
 
-func of(released string, build *debug.BuildInfo) Info {
-	version := cmp.Or(released, built(build))
+func resolveInfo(released string, build *debug.BuildInfo) Info {
+	version := cmp.Or(released, moduleVersion(build))
 	if released != "" || semver.IsValid(version) && semver.Build(version) == "" && !module.IsPseudoVersion(version) {
 		return Info{Version: version, Tag: version}
 	}
 	return Info{Version: version, Tag: Unreleased}
 }
 
-// built is what Go has noted of our module.
-func built(build *debug.BuildInfo) string {
+// moduleVersion returns this module's version from the Go build information.
+func moduleVersion(build *debug.BuildInfo) string {
 	if build == nil {
 		return Unreleased
 	}
 	for _, m := range append([]*debug.Module{&build.Main}, build.Deps...) {
-		if m.Path != path {
+		if m.Path != modulePath {
 			continue
 		}
 		if m.Replace != nil {
@@ -78,16 +78,16 @@ func built(build *debug.BuildInfo) string {
 			return m.Version
 		}
 	}
-	return Unreleased + commit(build)
+	return Unreleased + commitSuffix(build)
 }
 
-// commit is what was checked out, where Go could not make a version of it.
-func commit(build *debug.BuildInfo) string {
+// commitSuffix returns the Git commit as a version suffix, for builds that have no module version.
+func commitSuffix(build *debug.BuildInfo) string {
 	settings := map[string]string{}
 	for _, s := range build.Settings {
 		settings[s.Key] = s.Value
 	}
-	if build.Main.Path != path || settings["vcs.revision"] == "" {
+	if build.Main.Path != modulePath || settings["vcs.revision"] == "" {
 		return ""
 	}
 	text := fmt.Sprintf("-%.12s", settings["vcs.revision"])
@@ -97,13 +97,13 @@ func commit(build *debug.BuildInfo) string {
 	return text
 }
 
-// Line is what a program answers to --version.
+// Line returns the output of --version for a binary.
 func Line(program string) string {
 	return fmt.Sprintf("%s version %s\n", program, Get().Version)
 }
 
-// UserAgent names a part of a program to an API server. That takes what stands before the first
-// slash for who owns the fields that are written.
-func UserAgent(part string) string {
-	return fmt.Sprintf("%s/%s %s (%s/%s)", filepath.Base(os.Args[0]), Get().Version, part, runtime.GOOS, runtime.GOARCH)
+// UserAgent returns the User-Agent header for a component of this binary. The API server uses the text
+// before the first slash as the default field manager.
+func UserAgent(component string) string {
+	return fmt.Sprintf("%s/%s %s (%s/%s)", filepath.Base(os.Args[0]), Get().Version, component, runtime.GOOS, runtime.GOARCH)
 }

@@ -24,7 +24,7 @@ import (
 )
 
 func TestOf(t *testing.T) {
-	ours := func(version string) debug.Module { return debug.Module{Path: path, Version: version} }
+	ours := func(version string) debug.Module { return debug.Module{Path: modulePath, Version: version} }
 	other := debug.Module{Path: "example.com/platform", Version: "v7.0.0"}
 	checkout := func(modified string) []debug.BuildSetting {
 		return []debug.BuildSetting{{Key: "vcs.revision", Value: "0123456789abcdef0123"}, {Key: "vcs.modified", Value: modified}}
@@ -45,14 +45,14 @@ func TestOf(t *testing.T) {
 		{"the same with changes", "", &debug.BuildInfo{Main: ours("(devel)"), Settings: checkout("true")}, Info{"dev-0123456789ab+dirty", "dev"}},
 		{"-buildvcs=false", "", &debug.BuildInfo{Main: ours("(devel)")}, Info{"dev", "dev"}},
 		{"no module", "", nil, Info{"dev", "dev"}},
-		{"another's program", "", &debug.BuildInfo{Main: other, Deps: []*debug.Module{{Path: path, Version: "v0.1.0"}}}, Info{"v0.1.0", "v0.1.0"}},
+		{"another's program", "", &debug.BuildInfo{Main: other, Deps: []*debug.Module{{Path: modulePath, Version: "v0.1.0"}}}, Info{"v0.1.0", "v0.1.0"}},
 		{"another's program, with a folder of ours", "", &debug.BuildInfo{
 			Main: other, Settings: checkout("true"),
-			Deps: []*debug.Module{{Path: path, Version: "v0.1.0", Replace: &debug.Module{Path: "../ours"}}},
+			Deps: []*debug.Module{{Path: modulePath, Version: "v0.1.0", Replace: &debug.Module{Path: "../ours"}}},
 		}, Info{"dev", "dev"}},
 	} {
 		t.Run(row.name, func(t *testing.T) {
-			NewWithT(t).Expect(of(row.released, row.build)).To(Equal(row.is))
+			NewWithT(t).Expect(resolveInfo(row.released, row.build)).To(Equal(row.is))
 		})
 	}
 }
