@@ -17,138 +17,151 @@ limitations under the License.
 package v1alpha1
 
 const (
-	// AetherAddonFinalizer keeps an AetherAddon until all its AetherInstallations are gone, or
-	// another AetherAddon's.
+	// AetherAddonFinalizer blocks the deletion of an AetherAddon until each of its AetherInstallations has
+	// been deleted or adopted by another AetherAddon.
 	AetherAddonFinalizer = "5spot.finos.org/aetheraddon"
 
-	// AetherInstallationFinalizer keeps an AetherInstallation until Aether is gone from its
-	// workload cluster, or is to stay there.
+	// AetherInstallationFinalizer blocks the deletion of an AetherInstallation until Aether has been
+	// uninstalled from the workload cluster. It is removed at once if deletionPolicy is Orphan.
 	AetherInstallationFinalizer = "5spot.finos.org/aetherinstallation"
 )
 
-// Condition types of an AetherAddon, beside Ready, Stalled and Paused.
+// Condition types of an AetherAddon. It also has the conditions Ready, Stalled and Paused.
 const (
-	// ClustersSelectedCondition says whether spec.clusterSelector can be acted upon, and
-	// whether no other AetherAddon has any of the Clusters.
+	// ClustersSelectedCondition reports whether spec.clusterSelector is valid and none of the selected
+	// Clusters is managed by another AetherAddon.
 	ClustersSelectedCondition = "ClustersSelected"
-	// RolledOutCondition says whether every Cluster was given what spec says, and Aether
-	// became Ready there with it. It names those that it waits for.
+	// RolledOutCondition reports whether every selected Cluster has received the current spec and Aether
+	// has become Ready with it. The message names the Clusters that the rollout is waiting for.
 	RolledOutCondition = "RolledOut"
-	// ClustersReadyCondition says whether Aether runs on every node of every Cluster, and all of
-	// them can be changed. In a large fleet that is seldom so, and Ready does not ask for it.
+	// ClustersReadyCondition reports whether Aether is running on every Node of every selected Cluster,
+	// and no Cluster is paused or unreachable. This is rarely true in a large fleet, so the Ready
+	// condition does not depend on it.
 	ClustersReadyCondition = "ClustersReady"
 )
 
 // Reasons of an AetherAddon's conditions.
 const (
-	// ClustersSelectedReason: the Clusters are known, and are this AetherAddon's.
+	// ClustersSelectedReason: the selector is valid, and this AetherAddon manages all selected Clusters.
 	ClustersSelectedReason = "Selected"
-	// InvalidSelectorReason: spec.clusterSelector breaks a rule; nothing is changed.
+	// InvalidSelectorReason: spec.clusterSelector is invalid. No Cluster is changed until it is fixed.
 	InvalidSelectorReason = "InvalidSelector"
-	// ClusterTakenReason: another AetherAddon has some of the Clusters, and keeps them.
+	// ClusterTakenReason: some selected Clusters are already managed by another AetherAddon, which
+	// continues to manage them.
 	ClusterTakenReason = "ClusterTaken"
-	// RolledOutReason: every Cluster has what spec says.
+	// RolledOutReason: the current spec has been rolled out to every selected Cluster.
 	RolledOutReason = "RolledOut"
-	// RollingOutReason: some Clusters are in the middle of the change.
+	// RollingOutReason: some Clusters are being updated.
 	RollingOutReason = "RollingOut"
-	// WaitingForClustersReason: what is left to do is for Clusters that cannot be changed
-	// now, such as those that cannot be reached.
+	// WaitingForClustersReason: the remaining Clusters cannot be updated now, for example because they are
+	// paused or unreachable.
 	WaitingForClustersReason = "WaitingForClusters"
-	// InvalidPatchesReason: spec.patches cannot be applied; nothing is changed.
+	// InvalidPatchesReason: spec.patches cannot be applied to the manifests. No Cluster is changed until
+	// the patches are fixed.
 	InvalidPatchesReason = "InvalidPatches"
-	// WriteFailedReason: the management cluster refused an AetherInstallation.
+	// WriteFailedReason: the management cluster rejected a write to an AetherInstallation.
 	WriteFailedReason = "WriteFailed"
-	// ClustersNotReadyReason: Aether is not Ready in some Clusters, maybe on a single node.
+	// ClustersNotReadyReason: Aether is not Ready in some Clusters. A single Node without a Ready agent is
+	// enough to cause this.
 	ClustersNotReadyReason = "ClustersNotReady"
-	// ClustersReadyReason: Aether runs on every node of every Cluster that is selected.
+	// ClustersReadyReason: Aether is running on every Node of every selected Cluster.
 	ClustersReadyReason = "ClustersReady"
 )
 
-// Condition types of an AetherInstallation, beside Ready, Stalled and Paused.
+// Condition types of an AetherInstallation. It also has the conditions Ready, Stalled and Paused.
 const (
-	// AppliedCondition says whether the manifests are in the workload cluster as spec asks.
-	// Its reason is ClusterUnreachable while that cluster does not answer: the AetherAddon's
-	// rollout does not wait for such a cluster.
+	// AppliedCondition reports whether the objects in the workload cluster match the spec. While the
+	// cluster is unreachable, the reason is ClusterUnreachable and the AetherAddon's rollout does not wait
+	// for it.
 	AppliedCondition = "Applied"
-	// AgentsReadyCondition says whether every node that is to have an agent has one that is
-	// Ready.
+	// AgentsReadyCondition reports whether every Node that needs an agent has a Ready, up-to-date agent,
+	// and an agent has attached a canary Pod to the network.
 	AgentsReadyCondition = "AgentsReady"
-	// GuardReadyCondition says whether the guard runs.
+	// GuardReadyCondition reports whether all replicas of the aether-guard Deployment are up to date and
+	// Ready.
 	GuardReadyCondition = "GuardReady"
 )
 
 // Reasons of Events on an AetherAddon.
 const (
-	// InstallingEvent names Clusters that Aether is being installed into.
+	// InstallingEvent names the Clusters in which the installation of Aether has started.
 	InstallingEvent = "Installing"
-	// UpdatingEvent names Clusters that are being given what spec says now.
+	// UpdatingEvent names the Clusters that are being updated to the current spec.
 	UpdatingEvent = "Updating"
-	// RemovingEvent names a Cluster that is selected no more.
+	// RemovingEvent names a Cluster that is no longer selected.
 	RemovingEvent = "Removing"
-	// TakingOverEvent names Clusters that another AetherAddon has given up. Aether stays in them.
+	// TakingOverEvent names the Clusters that were adopted from another AetherAddon. Aether keeps running
+	// in them.
 	TakingOverEvent = "TakingOver"
-	// RolledOutEvent: every Cluster has what spec says.
+	// RolledOutEvent: the current spec has been rolled out to every selected Cluster.
 	RolledOutEvent = "RolledOut"
-	// ClusterTakenEvent names Clusters that another AetherAddon has.
+	// ClusterTakenEvent names selected Clusters that are managed by another AetherAddon.
 	ClusterTakenEvent = "ClusterTaken"
 )
 
 const (
-	// AetherFieldManager is the field manager of every write to what Aether consists of in
-	// a workload cluster.
+	// AetherFieldManager is the field manager that applies Aether's objects in workload clusters.
 	AetherFieldManager = "5spot-aether"
 
-	// AetherUninstalledAnnotation is on an AetherInstallation that is being deleted, once
-	// nothing of Aether is left on any node: what is left is to be deleted.
+	// AetherUninstalledAnnotation is set on a terminating AetherInstallation once the CNI plugin has been
+	// removed from all Nodes. Only the Kubernetes objects remain to be deleted after that.
 	AetherUninstalledAnnotation = "5spot.finos.org/uninstalled"
 
-	// AetherReadyGenerationAnnotation is on an AetherInstallation whose spec was changed in
-	// nothing that concerns how Aether runs, after that had become Ready: the generation that it
-	// has since. The AetherAddon's rollout takes that for Ready, as status.readyGeneration.
+	// AetherReadyGenerationAnnotation is set when the spec of an AetherInstallation that has been Ready
+	// changes in a way that does not affect the workload cluster. Its value is the new generation. The
+	// AetherAddon's rollout treats it like status.readyGeneration.
 	AetherReadyGenerationAnnotation = "5spot.finos.org/ready-generation"
 )
 
-// Reasons of an AetherInstallation's conditions, beside InvalidPatches, ClusterUnreachable,
-// ClusterNotFound and ClusterDeleting.
+// Reasons of an AetherInstallation's conditions. InvalidPatches, ClusterUnreachable, ClusterNotFound
+// and ClusterDeleting are used as well.
 const (
-	// AetherAppliedReason: the workload cluster has what spec says.
+	// AetherAppliedReason: the objects in the workload cluster match the spec.
 	AetherAppliedReason = "Applied"
-	// WaitingForRolloutReason: spec.release is that of another release of this provider.
-	// What it left in the workload cluster stays as it is until the AetherAddon's rollout
-	// comes to this Cluster.
+	// WaitingForRolloutReason: spec.release names a different release of this provider than the running
+	// one. The workload cluster is not changed until the AetherAddon's rollout reaches it.
 	WaitingForRolloutReason = "WaitingForRollout"
-	// ApplyFailedReason: the workload cluster refused something; the message tells why.
+	// ApplyFailedReason: the workload cluster rejected a request. The message quotes the error.
 	ApplyFailedReason = "ApplyFailed"
-	// NodesWouldLoseAgentReason: spec leaves out nodes that have an agent; nothing is changed.
+	// NodesWouldLoseAgentReason: the spec was not applied because it would remove the agent from Nodes
+	// that have the CNI plugin installed.
 	NodesWouldLoseAgentReason = "NodesWouldLoseAgent"
-	// BeingDeletedReason: somebody deletes what Aether consists of, and that takes time. It
-	// is applied again afterwards.
+	// BeingDeletedReason: another user or controller deleted one of Aether's objects, and the object is
+	// still terminating. It is recreated once the deletion completes.
 	BeingDeletedReason = "BeingDeleted"
-	// ChangedByOthersReason: another field manager changes what was applied again and again. The
-	// message names it, and the fields. They are put back after ever longer pauses.
+	// ChangedByOthersReason: another field manager keeps changing fields of Aether's objects. The message
+	// names the manager and the fields. They are restored with exponential backoff.
 	ChangedByOthersReason = "ChangedByOthers"
-	// RemovingReason: Aether is being taken off the workload cluster.
+	// RemovingReason: Aether is being uninstalled from the workload cluster.
 	RemovingReason = "Removing"
-	// RunningReason: every Pod that is to run is Ready, and as spec says.
+	// RunningReason: all of Aether's Pods are up to date and Ready.
 	RunningReason = "Running"
-	// StartingReason: some Pods are not Ready yet, or not any more.
+	// StartingReason: some of Aether's Pods are not Ready yet, or are no longer Ready.
 	StartingReason = "Starting"
-	// NotInstalledReason: there is nothing that could run.
+	// PodRejectedReason: the agents are Ready, but Aether failed to attach the canary Pod that tests them.
+	// The message quotes the error. The rollout stops at this Cluster.
+	PodRejectedReason = "PodRejected"
+	// NodesLostAgentReason: some Nodes have the CNI plugin installed, but their taints or labels now
+	// exclude them from the agent DaemonSet. New Pods cannot start there. The message names the Nodes.
+	NodesLostAgentReason = "NodesLostAgent"
+	// NotInstalledReason: the agent DaemonSet or the guard Deployment does not exist.
 	NotInstalledReason = "NotInstalled"
 )
 
 // Reasons of Events on an AetherInstallation.
 const (
-	// InstalledEvent: Aether runs as spec says.
+	// InstalledEvent: Aether has become Ready with the current spec.
 	InstalledEvent = "Installed"
-	// DriftCorrectedEvent names what somebody had changed, and is as it was.
+	// DriftCorrectedEvent names an object that was restored after another user or controller changed or
+	// deleted it.
 	DriftCorrectedEvent = "DriftCorrected"
-	// InstallationFailedEvent: a condition's message tells what keeps Aether from being
-	// applied or removed.
+	// InstallationFailedEvent: installing, running or uninstalling Aether has failed and needs user
+	// action. The Event repeats the message of the failed condition.
 	InstallationFailedEvent = "Failed"
-	// LeftOnNodesEvent names files on nodes that Aether was taken off and that go on naming its CNI
-	// plugin, as they could not be mended. A program that lets all Pods start is in the plugin's place.
+	// LeftOnNodesEvent names CNI configuration files that still reference Aether's plugin after an
+	// uninstall, because they could not be edited. The plugin binary on those Nodes was replaced with a
+	// pass-through version, so Pods still start.
 	LeftOnNodesEvent = "LeftOnNodes"
-	// RemovedEvent: nothing of Aether is left in the workload cluster.
+	// RemovedEvent: Aether has been uninstalled from the workload cluster.
 	RemovedEvent = "Removed"
 )

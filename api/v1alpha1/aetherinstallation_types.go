@@ -20,82 +20,81 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// AetherInstallationSpec is what was decided for one Cluster.
+// AetherInstallationSpec is the desired state of Aether in one Cluster.
 type AetherInstallationSpec struct {
-	// clusterName is the name of the Cluster, in the same namespace.
+	// clusterName is the name of the Cluster, in the same namespace. It must equal metadata.name and is
+	// immutable.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:XValidation:rule=`self == oldSelf`,message=`clusterName cannot be changed`
 	ClusterName string `json:"clusterName,omitempty"`
 
-	// addonName is the name of the AetherAddon, in the same namespace, that selected the
-	// Cluster. Where that one gives the Cluster up and another selects it, it becomes the
-	// other's name.
+	// addonName is the name of the AetherAddon, in the same namespace, that manages this
+	// AetherInstallation. It changes when another AetherAddon adopts the Cluster.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	AddonName string `json:"addonName,omitempty"`
 
-	// release identifies the manifests to apply: those of one release of this provider.
-	// After an upgrade of the provider what runs is left as it is until the AetherAddon's
-	// rollout comes to this Cluster.
+	// release identifies the provider release whose manifests are applied. After a provider upgrade, the
+	// workload cluster is not changed until the AetherAddon's rollout updates this field.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=128
 	Release string `json:"release,omitempty"`
 
-	// AetherSpec is a copy of the AetherAddon's.
+	// AetherSpec is copied from the AetherAddon.
 	AetherSpec `json:",inline"`
 }
 
-// AetherInstallationStatus is what became of it.
+// AetherInstallationStatus is the observed state of Aether in one Cluster.
 type AetherInstallationStatus struct {
-	// conditions tell the state in detail: Ready, Stalled, Applied, AgentsReady, GuardReady, Paused.
+	// conditions describe the current state. The types are Ready, Stalled, Applied, AgentsReady,
+	// GuardReady and Paused.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
 	// +kubebuilder:validation:MaxItems=32
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 
-	// agents counts the nodes that are to have an agent, and those where it is Ready.
+	// agents counts the Nodes that should run an agent and the Nodes that have a Ready agent.
 	// +optional
 	Agents AgentCount `json:"agents,omitzero"`
 
-	// readyGeneration is the latest of the spec's generations with which everything was
-	// Ready at some time, or after ten minutes everything but single nodes. The AetherAddon's
-	// rollout is done with this Cluster then: a node that breaks later, or was broken before,
-	// is no reason to keep the change from others.
+	// readyGeneration is the latest generation that was rolled out successfully: the agents and the guard
+	// became Ready, and an agent attached a canary Pod. After 10 minutes, one Node or up to 10% of the
+	// Nodes may lack a Ready agent. The AetherAddon's rollout moves on when this field equals
+	// metadata.generation, so a Node that fails later does not block other Clusters.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	ReadyGeneration int64 `json:"readyGeneration,omitempty"`
 
-	// observedGeneration is the spec's generation that the status speaks of; -1 until
-	// the controller has looked at it.
+	// observedGeneration is the generation that this status describes. It is -1 until the first reconcile.
 	// +optional
 	// +kubebuilder:validation:Minimum=-1
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 }
 
-// AgentCount counts nodes.
+// AgentCount counts the Nodes of the agent DaemonSet.
 type AgentCount struct {
-	// desired is the number of nodes that are to have an agent.
+	// desired is the number of Nodes that should run an agent.
 	// +optional
 	Desired *int32 `json:"desired,omitempty"`
-	// ready is the number of nodes where it is Ready.
+	// ready is the number of Nodes that have a Ready agent.
 	// +optional
 	Ready *int32 `json:"ready,omitempty"`
 }
 
-// AetherInstallation is Aether in one Cluster, whose name it bears. AetherAddons make and
-// delete them.
+// AetherInstallation represents Aether in one workload cluster and has the same name as the Cluster.
+// It is created, updated and deleted by an AetherAddon.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:path=aetherinstallations,shortName=ai,scope=Namespaced,categories=cluster-api
 // +kubebuilder:metadata:labels="cluster.x-k8s.io/v1beta2=v1alpha1"
 // +kubebuilder:metadata:labels="clusterctl.cluster.x-k8s.io="
-// +kubebuilder:validation:XValidation:rule="self.metadata.name == self.spec.clusterName",fieldPath=`.spec.clusterName`,message="an AetherInstallation bears its Cluster's name: write the same in metadata.name"
+// +kubebuilder:validation:XValidation:rule="self.metadata.name == self.spec.clusterName",fieldPath=`.spec.clusterName`,message="metadata.name must equal spec.clusterName"
 // +kubebuilder:printcolumn:name="Addon",type=string,JSONPath=".spec.addonName"
 // +kubebuilder:printcolumn:name="Ready",type=string,JSONPath=".status.conditions[?(@.type==\"Ready\")].status"
 // +kubebuilder:printcolumn:name="State",type=string,JSONPath=".status.conditions[?(@.type==\"Ready\")].reason"
@@ -109,10 +108,10 @@ type AetherInstallation struct {
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// spec is what was decided for the Cluster.
+	// spec is the desired state of Aether in the Cluster.
 	// +required
 	Spec AetherInstallationSpec `json:"spec,omitzero"`
-	// status is what became of it.
+	// status is the observed state of Aether in the Cluster.
 	// +optional
 	// +kubebuilder:default={"observedGeneration":-1}
 	Status AetherInstallationStatus `json:"status,omitzero"`

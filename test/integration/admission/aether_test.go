@@ -86,11 +86,11 @@ var addonRules = []rule{
 // installationRules are for AetherInstallations alone.
 var installationRules = []rule{
 	{
-		name:    "it bears its Cluster's name",
+		name:    "it has the name of its Cluster",
 		accepts: []string{"{}"},
 		refuses: []refusal{
 			{"null", []string{"spec: Required value"}},
-			{"{clusterName: other}", []string{"spec.clusterName", "an AetherInstallation bears its Cluster's name: write the same in metadata.name"}},
+			{"{clusterName: other}", []string{"spec.clusterName", "metadata.name must equal spec.clusterName"}},
 			{"{clusterName: null}", []string{"spec.clusterName: Required value"}},
 			{"{clusterName: ''}", []string{"spec.clusterName", "at least 1 chars long"}},
 			{"{clusterName: " + x(64) + "}", []string{"spec.clusterName: Too long: may not be more than 63 bytes"}},
