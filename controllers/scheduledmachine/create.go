@@ -114,6 +114,11 @@ func (r *Reconciler) newChild(ctx context.Context, o observed, c child) (obj, te
 	if err != nil {
 		return nil, nil, err
 	}
+	if c.pendingTaint {
+		if err := addPendingTaint(obj); err != nil {
+			return nil, nil, fmt.Errorf("spec.%s: cannot add the taint for holdUntilTainted to the %s: %w", c.specField(), obj.GetKind(), err)
+		}
+	}
 	obj.SetName(o.sm.Name)
 	obj.SetNamespace(o.sm.Namespace)
 	labels, _ := templateMetadata(o.sm.Spec)

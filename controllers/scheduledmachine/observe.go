@@ -134,7 +134,13 @@ type child struct {
 	kind schema.GroupKind
 	// hash identifies what it is made from.
 	hash string
+	// pendingTaint is true if the controller adds the pending taint to the object.
+	pendingTaint bool
 }
+
+// pendingTaintSuffix is appended to the source hash of an object that was given the pending taint. Using
+// a suffix keeps the hashes of all other objects compatible with earlier releases.
+const pendingTaintSuffix = "-hold"
 
 // childrenOf lists the two children, infrastructure first, as Cluster API's own
 // MachineSet creates them.
@@ -145,6 +151,10 @@ func childrenOf(spec v1alpha1.ScheduledMachineSpec) [2]child {
 	}
 	for i := range children {
 		children[i].kind, children[i].hash = children[i].groupKind(), children[i].sourceHash()
+	}
+	if spec.HoldUntilTainted && children[1].kind == kubeadmConfig {
+		children[1].pendingTaint = true
+		children[1].hash += pendingTaintSuffix
 	}
 	return children
 }

@@ -67,8 +67,16 @@ func (r *Reconciler) edited(ctx context.Context, o observed) ([]string, error) {
 				continue // The Machine tells that it is missing.
 			}
 		}
-		if obj == nil || obj.GetAnnotations()[v1alpha1.SourceHashAnnotation] != c.hash {
+		if obj == nil { // The spec now specifies a different kind.
 			fields = append(fields, "spec."+c.specField())
+			continue
+		}
+		hash, pendingTaint := strings.CutSuffix(obj.GetAnnotations()[v1alpha1.SourceHashAnnotation], pendingTaintSuffix)
+		if hash != strings.TrimSuffix(c.hash, pendingTaintSuffix) {
+			fields = append(fields, "spec."+c.specField())
+		}
+		if pendingTaint != c.pendingTaint {
+			fields = append(fields, "spec.holdUntilTainted")
 		}
 	}
 	return fields, nil
