@@ -81,6 +81,7 @@ const (
 	// ObjectsValidCondition reports whether the management cluster accepts the next Machine and its bootstrap
 	// and infrastructure objects in a dry run. The dry run happens after each spec change, even outside the
 	// schedule window, and is retried until it succeeds.
+	// A successful dry run is not repeated if only nodeTaints changes.
 	ObjectsValidCondition = "ObjectsValid"
 	// MachineReadyCondition mirrors the Ready condition of the Machine, or explains why there is no Machine.
 	MachineReadyCondition = "MachineReady"
@@ -145,6 +146,9 @@ const (
 	// MachineStartingReason: the Machine is starting, and the message describes the current step. Ready stays
 	// True with this reason for at most 20 minutes.
 	MachineStartingReason = "Starting"
+	// TaintsNotObservedReason: the spec has changed, and the Node's taints have not been compared with the
+	// new spec yet. Ready is Unknown until NodeTainted describes the current generation.
+	TaintsNotObservedReason = "TaintsNotObserved"
 )
 
 // Reasons of MachineReady on a ScheduledMachine. If none of these applies, the condition mirrors the Ready

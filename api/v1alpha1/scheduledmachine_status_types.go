@@ -46,7 +46,7 @@ const (
 // ScheduledMachineStatus is the observed state of a ScheduledMachine.
 type ScheduledMachineStatus struct {
 	// conditions describe the state in detail. The condition types are Ready, Stalled, ScheduleActive,
-	// ScheduleValid, ObjectsValid, MachineReady, MachineUpToDate, NodeTainted, TaintOwnershipConflict and
+	// ScheduleValid, ObjectsValid, MachineReady, MachineUpToDate, NodeTainted, NodeHeld, TaintOwnershipConflict and
 	// Paused.
 	// +optional
 	// +listType=map
@@ -105,7 +105,7 @@ type ScheduledMachineStatus struct {
 	ProviderID string `json:"providerID,omitempty"`
 
 	// appliedNodeTaints lists the taints that this provider has applied to the Node. It mirrors the Node's
-	// 5spot.finos.org/applied-taints annotation.
+	// 5spot.finos.org/applied-taints annotation, in the order of spec.nodeTaints.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=200

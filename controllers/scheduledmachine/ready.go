@@ -36,6 +36,19 @@ const patience = 20 * time.Minute
 // taints on; outside, no Machine; and on the way from one to the other, that it is on its way. So a
 // GitOps tool that waits for Ready waits neither through the night nor each morning.
 func (s *report) ready() metav1.Condition {
+	ready, held := s.summarizeConditions(), conditions.Get(s.sm, v1alpha1.NodeHeldCondition)
+	switch {
+	case s.machine == nil, held == nil, held.Reason != v1alpha1.NodeHeldTooLongReason:
+		return ready
+	case status.NeedsUserAction(ready.Reason), ready.Reason == v1alpha1.MachineDeletingReason:
+		return ready // Ready is already False, with a reason that is more useful than the held Node.
+	default:
+		return condition(ready.Type, metav1.ConditionFalse, held.Reason, held.Type+": "+held.Message)
+	}
+}
+
+// summarizeConditions derives Ready from ObjectsValid, ScheduleValid, MachineReady and NodeTainted.
+func (s *report) summarizeConditions() metav1.Condition {
 	const t = v1alpha1.ReadyCondition
 	if s.problem == nil && len(s.invalid) == 0 {
 		switch c := s.objectsValid(); {
@@ -51,6 +64,8 @@ func (s *report) ready() metav1.Condition {
 		c := conditions.Get(s.sm, part)
 		if c == nil { // The other controller has yet to tell.
 			c = &metav1.Condition{Status: metav1.ConditionUnknown, Reason: v1alpha1.NoNodeYetReason, Message: "Nothing is reported yet"}
+		} else if c.ObservedGeneration != s.sm.Generation { // Only NodeTainted can be stale, because another controller sets it.
+			return condition(t, metav1.ConditionUnknown, v1alpha1.TaintsNotObservedReason, part+": The Node's taints have not been compared with the updated spec yet")
 		}
 		switch message := part + ": " + c.Message; {
 		case c.Status == metav1.ConditionTrue:

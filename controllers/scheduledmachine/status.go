@@ -222,7 +222,7 @@ func (s *report) reference(gvk schema.GroupVersionKind) *v1alpha1.ObjectReferenc
 
 func (s *report) phase() v1alpha1.Phase {
 	switch {
-	case s.problem != nil, s.reason == v1alpha1.InvalidSpecReason, s.notFound():
+	case s.problem != nil, s.reason == v1alpha1.InvalidSpecReason, len(s.invalid) > 0 && s.want == schedule.Off, s.notFound():
 		return v1alpha1.PhaseError
 	case s.reason == v1alpha1.KillSwitchReason:
 		return v1alpha1.PhaseTerminated

@@ -46,6 +46,6 @@ func TestEachTroubleIsAnEventOfItsOwn(t *testing.T) {
 	s := newReport(observed{sm: &v1alpha1.ScheduledMachine{}, timing: invalid}, step{problem: &problem{v1alpha1.DeleteFailedReason, "A webhook keeps Machine worker"}}, nil)
 	s.say(nil)
 	var told []string
-	part.News(nil, s.sm, func(_, reason, message string) { told = append(told, reason+": "+message) })
+	part.Events(nil, s.sm, func(_, reason, message string) { told = append(told, reason+": "+message) })
 	NewWithT(t).Expect(told).To(Equal([]string{"InvalidSpec: spec.schedule: Required value", "DeleteFailed: A webhook keeps Machine worker"}))
 }

@@ -48,8 +48,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          AetherInstallation is Aether in one Cluster, whose name it bears. AetherAddons make and
-          delete them.
+          AetherInstallation represents Aether in one workload cluster and has the same name as the Cluster.
+          It is created, updated and deleted by an AetherAddon.
         properties:
           apiVersion:
             description: |-
@@ -69,13 +69,12 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec is what was decided for the Cluster.
+            description: spec is the desired state of Aether in the Cluster.
             properties:
               addonName:
                 description: |-
-                  addonName is the name of the AetherAddon, in the same namespace, that selected the
-                  Cluster. Where that one gives the Cluster up and another selects it, it becomes the
-                  other's name.
+                  addonName is the name of the AetherAddon, in the same namespace, that manages this
+                  AetherInstallation. It changes when another AetherAddon adopts the Cluster.
                 maxLength: 253
                 minLength: 1
                 type: string
@@ -235,7 +234,9 @@ spec:
                     x-kubernetes-list-type: atomic
                 type: object
               clusterName:
-                description: clusterName is the name of the Cluster, in the same namespace.
+                description: |-
+                  clusterName is the name of the Cluster, in the same namespace. It must equal metadata.name and is
+                  immutable.
                 maxLength: 63
                 minLength: 1
                 type: string
@@ -466,9 +467,8 @@ spec:
                 x-kubernetes-list-type: atomic
               release:
                 description: |-
-                  release identifies the manifests to apply: those of one release of this provider.
-                  After an upgrade of the provider what runs is left as it is until the AetherAddon's
-                  rollout comes to this Cluster.
+                  release identifies the provider release whose manifests are applied. After a provider upgrade, the
+                  workload cluster is not changed until the AetherAddon's rollout updates this field.
                 maxLength: 128
                 minLength: 1
                 type: string
@@ -480,25 +480,26 @@ spec:
           status:
             default:
               observedGeneration: -1
-            description: status is what became of it.
+            description: status is the observed state of Aether in the Cluster.
             properties:
               agents:
-                description: agents counts the nodes that are to have an agent, and
-                  those where it is Ready.
+                description: agents counts the Nodes that should run an agent and
+                  the Nodes that have a Ready agent.
                 properties:
                   desired:
-                    description: desired is the number of nodes that are to have an
+                    description: desired is the number of Nodes that should run an
                       agent.
                     format: int32
                     type: integer
                   ready:
-                    description: ready is the number of nodes where it is Ready.
+                    description: ready is the number of Nodes that have a Ready agent.
                     format: int32
                     type: integer
                 type: object
               conditions:
-                description: 'conditions tell the state in detail: Ready, Stalled,
-                  Applied, AgentsReady, GuardReady, Paused.'
+                description: |-
+                  conditions describe the current state. The types are Ready, Stalled, Applied, AgentsReady,
+                  GuardReady and Paused.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -559,18 +560,17 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               observedGeneration:
-                description: |-
-                  observedGeneration is the spec's generation that the status speaks of; -1 until
-                  the controller has looked at it.
+                description: observedGeneration is the generation that this status
+                  describes. It is -1 until the first reconcile.
                 format: int64
                 minimum: -1
                 type: integer
               readyGeneration:
                 description: |-
-                  readyGeneration is the latest of the spec's generations with which everything was
-                  Ready at some time, or after ten minutes everything but single nodes. The AetherAddon's
-                  rollout is done with this Cluster then: a node that breaks later, or was broken before,
-                  is no reason to keep the change from others.
+                  readyGeneration is the latest generation that was rolled out successfully: the agents and the guard
+                  became Ready, and an agent attached a canary Pod. After 10 minutes, one Node or up to 10% of the
+                  Nodes may lack a Ready agent. The AetherAddon's rollout moves on when this field equals
+                  metadata.generation, so a Node that fails later does not block other Clusters.
                 format: int64
                 minimum: 1
                 type: integer
@@ -580,8 +580,7 @@ spec:
         type: object
         x-kubernetes-validations:
         - fieldPath: .spec.clusterName
-          message: 'an AetherInstallation bears its Cluster''s name: write the same
-            in metadata.name'
+          message: metadata.name must equal spec.clusterName
           rule: self.metadata.name == self.spec.clusterName
     served: true
     storage: true

@@ -812,7 +812,7 @@ spec:
               appliedNodeTaints:
                 description: |-
                   appliedNodeTaints lists the taints that this provider has applied to the Node. It mirrors the Node's
-                  5spot.finos.org/applied-taints annotation.
+                  5spot.finos.org/applied-taints annotation, in the order of spec.nodeTaints.
                 items:
                   description: NodeTaint is a taint, identified by key and effect.
                   properties:
@@ -899,7 +899,7 @@ spec:
               conditions:
                 description: |-
                   conditions describe the state in detail. The condition types are Ready, Stalled, ScheduleActive,
-                  ScheduleValid, ObjectsValid, MachineReady, MachineUpToDate, NodeTainted, TaintOwnershipConflict and
+                  ScheduleValid, ObjectsValid, MachineReady, MachineUpToDate, NodeTainted, NodeHeld, TaintOwnershipConflict and
                   Paused.
                 items:
                   description: Condition contains details for one aspect of the current
