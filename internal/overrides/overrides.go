@@ -14,7 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package overrides looks after ScheduleOverrides, each for the controller of what it is of.
+// Package overrides manages the lifecycle of ScheduleOverrides for the ScheduledMachine and SharedSchedule
+// controllers.
 package overrides
 
 import (
@@ -35,32 +36,34 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// Of maps overrides to what they are of, where their names end so.
+// Of returns a function that maps a ScheduleOverride to a reconcile request for its target. An override is named
+// after its target plus a suffix for the target's kind. Overrides without the given suffix are ignored.
 func Of(suffix string) handler.MapFunc {
 	return func(_ context.Context, o client.Object) []reconcile.Request {
-		name, its := strings.CutSuffix(o.GetName(), suffix)
-		if !its {
+		name, matches := strings.CutSuffix(o.GetName(), suffix)
+		if !matches {
 			return nil
 		}
 		return []reconcile.Request{{NamespacedName: client.ObjectKey{Namespace: o.GetNamespace(), Name: name}}}
 	}
 }
 
-// Tend deletes an override that has ended, unless it was changed meanwhile. One that was written by hand is
-// made to go with what it is of.
-func Tend(ctx context.Context, c client.Client, override *v1alpha1.ScheduleOverride, of client.Object, ended bool) error {
+// Tend deletes an expired ScheduleOverride, unless it has changed since it was read. If an unexpired override has
+// no owner reference to its target, for example because a user created it from a manifest, Tend adds one so that
+// the override is deleted with the target.
+func Tend(ctx context.Context, c client.Client, override *v1alpha1.ScheduleOverride, target client.Object, ended bool) error {
 	var err error
-	switch owned := slices.ContainsFunc(override.OwnerReferences, func(owner metav1.OwnerReference) bool { return owner.UID == of.GetUID() }); {
+	switch owned := slices.ContainsFunc(override.OwnerReferences, func(owner metav1.OwnerReference) bool { return owner.UID == target.GetUID() }); {
 	case ended:
 		err = c.Delete(ctx, override, client.Preconditions{UID: ptr.To(override.UID), ResourceVersion: ptr.To(override.ResourceVersion)})
 		if err == nil {
 			ctrl.LoggerFrom(ctx).Info("Deleted the override, which has ended", "ScheduleOverride", override.Name)
 		}
 	case !owned:
-		after := override.DeepCopy()
-		err = controllerutil.SetOwnerReference(of, after, c.Scheme())
+		updated := override.DeepCopy()
+		err = controllerutil.SetOwnerReference(target, updated, c.Scheme())
 		if err == nil {
-			err = c.Patch(ctx, after, client.MergeFromWithOptions(override, client.MergeFromWithOptimisticLock{}))
+			err = c.Patch(ctx, updated, client.MergeFromWithOptions(override, client.MergeFromWithOptimisticLock{}))
 		}
 	}
 	if err != nil && !status.IsStaleWrite(err) {

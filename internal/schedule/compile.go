@@ -26,39 +26,41 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
+// compile parses and validates one schedule. It does not follow references to SharedSchedules.
 func compile(spec v1alpha1.Schedule, path *field.Path) (*time.Location, rules, field.ErrorList) {
-	errs := validateShape(spec, path)
-	zone := read(&errs, path.Child("timezone"), spec.Timezone, loadZone)
-	all := rules{
-		days:       readLists(&errs, path.Child("daysOfWeek"), spec.DaysOfWeek, parseDays),
-		hours:      readLists(&errs, path.Child("hoursOfDay"), spec.HoursOfDay, parseHours),
+	errs := validateFieldCombination(spec, path)
+	zone := parseField(&errs, path.Child("timezone"), spec.Timezone, loadZone)
+	parsed := rules{
+		days:       parseListField(&errs, path.Child("daysOfWeek"), spec.DaysOfWeek, parseDays),
+		hours:      parseListField(&errs, path.Child("hoursOfDay"), spec.HoursOfDay, parseHours),
 		windows:    compileWindows(&errs, path.Child("windows"), spec.Windows),
 		exceptions: compileExceptions(&errs, path.Child("exceptions"), spec.Exceptions),
 	}
-	return zone, all, errs
+	return zone, parsed, errs
 }
 
-// read parses what stands at a path, and adds to the errors what is wrong with it.
-func read[T any](errs *field.ErrorList, at *field.Path, value string, parse func(string) (T, error)) T {
+// parseField parses the value of a field. If parsing fails, it appends an error for that field to errs.
+func parseField[T any](errs *field.ErrorList, fieldPath *field.Path, value string, parse func(string) (T, error)) T {
 	parsed, err := parse(value)
 	if err != nil {
-		*errs = append(*errs, invalid(at, value, err))
+		*errs = append(*errs, invalidValue(fieldPath, value, err))
 	}
 	return parsed
 }
 
-// readLists is read for lists that add to one set.
-func readLists[Set any](errs *field.ErrorList, path *field.Path, lists []string, parse func(string, *Set) error) (set Set) {
+// parseListField parses every item of a list field into one set. It appends an error to errs for each invalid
+// item.
+func parseListField[Set any](errs *field.ErrorList, path *field.Path, lists []string, parse func(string, *Set) error) (set Set) {
 	for i, list := range lists {
 		if err := parse(list, &set); err != nil {
-			*errs = append(*errs, invalid(path.Index(i), list, err))
+			*errs = append(*errs, invalidValue(path.Index(i), list, err))
 		}
 	}
 	return set
 }
 
-// validateShape checks which fields are given together.
-func validateShape(spec v1alpha1.Schedule, path *field.Path) field.ErrorList {
+// validateFieldCombination checks which fields of a schedule require or exclude each other.
+func validateFieldCombination(spec v1alpha1.Schedule, path *field.Path) field.ErrorList {
 	days, hours := len(spec.DaysOfWeek) > 0, len(spec.HoursOfDay) > 0
 	windows, exceptions := len(spec.Windows) > 0, len(spec.Exceptions)+len(spec.ExceptionsFrom) > 0
 	switch {
@@ -87,68 +89,68 @@ func validateShape(spec v1alpha1.Schedule, path *field.Path) field.ErrorList {
 func compileWindows(errs *field.ErrorList, path *field.Path, specs []v1alpha1.Window) []window {
 	var windows []window
 	for i, spec := range specs {
-		at := path.Index(i)
+		fieldPath := path.Index(i)
 		if len(spec.Days) == 0 {
-			*errs = append(*errs, field.Required(at.Child("days"),
+			*errs = append(*errs, field.Required(fieldPath.Child("days"),
 				"a window starts on given days: write them, such as mon-fri, or mon-sun for every day"))
 		}
 		windows = append(windows, window{
-			days:  readLists(errs, at.Child("days"), spec.Days, parseDays),
-			start: read(errs, at.Child("start"), spec.Start, parseTimeOfDay),
-			end:   read(errs, at.Child("end"), spec.End, parseTimeOfDay),
+			days:  parseListField(errs, fieldPath.Child("days"), spec.Days, parseDays),
+			start: parseField(errs, fieldPath.Child("start"), spec.Start, parseTimeOfDay),
+			end:   parseField(errs, fieldPath.Child("end"), spec.End, parseTimeOfDay),
 		})
 	}
 	return windows
 }
 
-func compileExceptions(errs *field.ErrorList, path *field.Path, specs []v1alpha1.Exception) []forced {
-	var exceptions []forced
+func compileExceptions(errs *field.ErrorList, path *field.Path, specs []v1alpha1.Exception) []exceptionSpan {
+	var exceptions []exceptionSpan
 	for i, spec := range specs {
-		at, before := path.Index(i), len(*errs)
-		from, to := read(errs, at.Child("from"), spec.From, parseDate), read(errs, at.Child("to"), spec.To, parseDate)
-		dated := len(*errs) == before
-		start, end := compileTimes(errs, at, spec)
+		fieldPath, errCount := path.Index(i), len(*errs)
+		from, to := parseField(errs, fieldPath.Child("from"), spec.From, parseDate), parseField(errs, fieldPath.Child("to"), spec.To, parseDate)
+		datesValid := len(*errs) == errCount
+		start, end := compileTimes(errs, fieldPath, spec)
 		switch {
-		case !dated:
+		case !datesValid:
 		case to < from:
-			*errs = append(*errs, field.Invalid(at.Child("to"), spec.To,
+			*errs = append(*errs, field.Invalid(fieldPath.Child("to"), spec.To,
 				fmt.Sprintf("the last day is before the first: write %s or later, or exchange from and to", spec.From)))
-		case len(*errs) == before && to+end <= from+start:
-			*errs = append(*errs, field.Invalid(at.Child("end"), spec.End, "the exception ends before it begins: leave end out for the end of the day, or write a later day in to"))
+		case len(*errs) == errCount && to+end <= from+start:
+			*errs = append(*errs, field.Invalid(fieldPath.Child("end"), spec.End, "the exception ends before it begins: leave end out for the end of the day, or write a later day in to"))
 		}
 		if spec.Active == nil {
-			*errs = append(*errs, field.Required(at.Child("active"),
+			*errs = append(*errs, field.Required(fieldPath.Child("active"),
 				"write true to force the days on, false to force them off"))
 			continue
 		}
-		exceptions = append(exceptions, forced{from: from + start, to: to + end, active: *spec.Active, place: i})
+		exceptions = append(exceptions, exceptionSpan{from: from + start, to: to + end, active: *spec.Active, specIndex: i})
 	}
 	return exceptions
 }
 
-// compileTimes gives the seconds of the first day at which an exception begins, and of the last at which
-// it ends: all of them where no time is written.
-func compileTimes(errs *field.ErrorList, at *field.Path, spec v1alpha1.Exception) (start, end int64) {
+// compileTimes returns the start and end time of an exception, in seconds since midnight of its first and last
+// day. They default to the start and the end of the day.
+func compileTimes(errs *field.ErrorList, fieldPath *field.Path, spec v1alpha1.Exception) (start, end int64) {
 	end = secondsInDay
 	if spec.Start != "" {
-		start = int64(read(errs, at.Child("start"), spec.Start, parseTimeOfDay)) * secondsInMinute
+		start = int64(parseField(errs, fieldPath.Child("start"), spec.Start, parseTimeOfDay)) * secondsInMinute
 	}
 	if spec.End != "" {
 		minute, err := parseTimeOfDay(spec.End)
 		if err != nil {
-			*errs = append(*errs, invalid(at.Child("end"), spec.End, fmt.Errorf("%w; leave end out for the end of the day", err)))
+			*errs = append(*errs, invalidValue(fieldPath.Child("end"), spec.End, fmt.Errorf("%w; leave end out for the end of the day", err)))
 		}
 		end = int64(minute) * secondsInMinute
 	}
 	return start, end
 }
 
-// maxShown bounds what of a value an error repeats, in bytes.
-const maxShown = 64
+// maxErrorValueLength is the number of bytes after which an invalid value is truncated in an error message.
+const maxErrorValueLength = 64
 
-func invalid(path *field.Path, value string, err error) *field.Error {
-	if len(value) > maxShown {
-		value = value[:maxShown] + "..."
+func invalidValue(path *field.Path, value string, err error) *field.Error {
+	if len(value) > maxErrorValueLength {
+		value = value[:maxErrorValueLength] + "..."
 	}
 	return field.Invalid(path, value, err.Error())
 }

@@ -25,21 +25,21 @@ import (
 
 const secondsInDay = 24 * 60 * 60
 
-// dateShape leaves open whether the month has that day.
-var dateShape = regexp.MustCompile(`^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$`)
+// datePattern matches YYYY-MM-DD. It does not check that the day exists in that month.
+var datePattern = regexp.MustCompile(`^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$`)
 
-// parseDate gives the midnight at which the day begins, in wall seconds.
+// parseDate parses YYYY-MM-DD and returns the start of that day in wall-clock seconds.
 func parseDate(s string) (int64, error) {
 	midnight, err := time.Parse(time.DateOnly, s)
 	switch {
 	case err == nil:
 		return midnight.Unix(), nil
-	case dateShape.MatchString(s):
+	case datePattern.MatchString(s):
 		return 0, errors.New("the month has no such day: write a day that exists")
 	}
 	for _, layout := range []string{"2006-1-2", time.RFC3339, time.DateTime, "2006/1/2"} {
-		if meant, err := time.Parse(layout, hyphens.Replace(s)); err == nil {
-			return 0, errors.New("a date is YYYY-MM-DD: " + instead(s, meant.Format(time.DateOnly)))
+		if intended, err := time.Parse(layout, dashesToHyphens.Replace(s)); err == nil {
+			return 0, errors.New("a date is YYYY-MM-DD: " + suggestCorrection(s, intended.Format(time.DateOnly)))
 		}
 	}
 	return 0, errors.New("a date is YYYY-MM-DD: write it such as 2026-12-24")
@@ -51,25 +51,26 @@ func formatDate(midnight int64) string {
 
 const minutesInDay = 24 * 60
 
-// parseTimeOfDay gives the minutes since midnight.
+// parseTimeOfDay parses HH:MM and returns the minutes since midnight. For common mistakes, the error suggests the
+// correct value.
 func parseTimeOfDay(s string) (int, error) {
-	if minute, ok := timeOfDay(s); ok {
+	if minute, ok := parseHHMM(s); ok {
 		return minute, nil
 	}
 	if s == "24:00" {
 		return 0, errors.New("a day ends at 23:59: write 00:00 for midnight")
 	}
-	for _, remedy := range []string{"0" + s, s + ":00", "0" + s + ":00"} {
-		if _, ok := timeOfDay(remedy); ok {
-			return 0, errors.New("a time is HH:MM: write " + remedy)
+	for _, suggestion := range []string{"0" + s, s + ":00", "0" + s + ":00"} {
+		if _, ok := parseHHMM(suggestion); ok {
+			return 0, errors.New("a time is HH:MM: write " + suggestion)
 		}
 	}
 	return 0, errors.New("a time is HH:MM from 00:00 to 23:59: write it such as 09:00 or 17:30")
 }
 
-func timeOfDay(s string) (int, bool) {
+func parseHHMM(s string) (int, bool) {
 	t, err := time.Parse("15:04", s)
-	return t.Hour()*60 + t.Minute(), err == nil && len(s) == len("15:04") // That takes 9:04 as well.
+	return t.Hour()*60 + t.Minute(), err == nil && len(s) == len("15:04") // time.Parse alone would also accept 9:04.
 }
 
 func formatTimeOfDay(minute int) string {

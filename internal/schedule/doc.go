@@ -14,22 +14,24 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package schedule says what is wanted now, why, and until when: [Inputs] make a [Plan],
-// which gives a [State] for any instant. It is pure: it has no client and no clock.
+// Package schedule computes whether a Machine should exist at a given time, why, and until when. [NewPlan]
+// compiles [Inputs] into a [Plan], which returns a [State] for any instant. The package has no API client and
+// never reads the current time.
 //
-// Activity is a predicate over what the wall clock of one time zone reads. An hour
-// that the zone skips therefore never fires, one that it repeats fires twice, and a
-// window that begins inside a skipped hour begins right after it.
+// Whether a schedule is active depends only on the wall-clock time in its time zone. An hour that a daylight
+// saving time (DST) change skips is therefore never active, and an hour that it repeats is active twice. A window
+// that starts inside a skipped hour starts right after that hour.
 //
-// Three parts, each of which knows nothing of the next:
+// The code uses two time scales. Variables named unix hold Unix time. Variables named wall hold wall-clock
+// seconds: Unix time plus the UTC offset of the time zone.
 //
-//   - the wall-clock line (week, forced, line): is this reading of a clock active,
-//     and over which readings around it does that stay so;
-//   - the zone (segment): between two shifts of a zone the wall clock is UTC plus a
-//     constant;
-//   - Plan: walks the segments of the zone and translates between the two, which
-//     makes its edges exact to the second in every zone, those with offsets of half
-//     an hour or of odd seconds included.
+// Evaluation has these layers:
 //
-// Over the line lie an early start (early.go), and over that overrides (override.go).
+//   - The timeline (timeline.go) combines the weekly pattern with the exceptions. It works in wall-clock seconds
+//     and is independent of time zones.
+//   - A time zone (zone.go) is a sequence of segments, each with a constant UTC offset.
+//   - The Plan (transitions.go) walks the segments to translate the timeline into Unix time. Transitions are
+//     therefore exact to the second, even if the UTC offset is not a whole number of hours or minutes.
+//   - An early start (early.go) moves each activation to an earlier time.
+//   - ScheduleOverrides (override.go) take precedence over all of the above.
 package schedule

@@ -25,81 +25,84 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
 )
 
-// An early start lies over the schedule, beneath an override: it is on already where the schedule turns
-// on within so many seconds, and so stays on where that is off for no longer.
+// This file implements spec.startEarly. The plan becomes active that long before each window opens, so it also
+// stays active through any gap between windows that is no longer than startEarly.
 
-// bridged is after how long of bridging gap after gap an early start is taken to bridge them all: by then
-// clocks have changed and holidays have come.
-const bridged = 400 * secondsInDay
+// gapSearchLimit bounds the search for a gap between windows that is longer than startEarly. If there is none in
+// 400 days, which include a full year of DST changes and holidays, the plan is treated as always active.
+const gapSearchLimit = 400 * secondsInDay
 
-func (p *Plan) scheduled(unix int64) bool { return p.line.active(p.wall(unix)) }
+// activeOnTimeline reports whether the schedule is active at unix, ignoring startEarly and overrides.
+func (p *Plan) activeOnTimeline(unix int64) bool { return p.timeline.active(p.wallSeconds(unix)) }
 
-// ahead says whether the schedule is on at a second, or turns on within the early start.
-func (p *Plan) ahead(unix int64) bool {
-	return p.scheduled(unix) || p.early > 0 && p.next(unix)-unix <= p.early
+// activeWithEarlyStart reports whether the schedule is active at unix or becomes active within startEarly.
+func (p *Plan) activeWithEarlyStart(unix int64) bool {
+	return p.activeOnTimeline(unix) || p.early > 0 && p.nextTimelineTransition(unix)-unix <= p.early
 }
 
-// nextAhead gives the first second after unix at which that changes, or one beyond all that count.
-func (p *Plan) nextAhead(unix int64) int64 {
-	closes := p.next(unix)
+// nextTransitionWithEarlyStart returns the first second after unix at which the result of activeWithEarlyStart
+// changes. If it never changes, the returned time is after the year 9999.
+func (p *Plan) nextTransitionWithEarlyStart(unix int64) int64 {
+	closes := p.nextTimelineTransition(unix)
 	if p.early == 0 {
 		return closes
 	}
-	if !p.scheduled(unix) {
+	if !p.activeOnTimeline(unix) {
 		opens := closes
 		if opens-unix > p.early {
 			return opens - p.early
 		}
-		closes = p.next(opens)
+		closes = p.nextTimelineTransition(opens)
 	}
-	for last := min(closes+bridged, lastUnix); closes <= last; {
-		opens := p.next(closes)
+	for last := min(closes+gapSearchLimit, lastUnix); closes <= last; {
+		opens := p.nextTimelineTransition(closes)
 		if opens-closes > p.early {
 			return closes
 		}
-		closes = p.next(opens)
+		closes = p.nextTimelineTransition(opens)
 	}
 	return forever
 }
 
-// previousAhead gives the latest second up to unix at which it changed to what it is at unix. It is the
-// mirror of nextAhead.
-func (p *Plan) previousAhead(unix int64) int64 {
-	opened := p.previous(unix)
+// previousTransitionWithEarlyStart returns the last second at or before unix at which the result of
+// activeWithEarlyStart changed.
+func (p *Plan) previousTransitionWithEarlyStart(unix int64) int64 {
+	opened := p.previousTimelineTransition(unix)
 	if p.early == 0 {
 		return opened
 	}
-	if !p.scheduled(unix) {
-		closed, opens := opened, p.next(unix)
+	if !p.activeOnTimeline(unix) {
+		closed, opens := opened, p.nextTimelineTransition(unix)
 		if opens-unix > p.early {
 			return closed
 		}
 		opened = opens
 	}
-	for first := max(opened-bridged, firstUnix); opened >= first; {
-		closed := p.previous(opened - 1)
+	for first := max(opened-gapSearchLimit, firstUnix); opened >= first; {
+		closed := p.previousTimelineTransition(opened - 1)
 		if opened-closed > p.early {
 			return opened - p.early
 		}
-		opened = p.previous(closed - 1)
+		opened = p.previousTimelineTransition(closed - 1)
 	}
 	return -forever
 }
 
-// startedEarly says by how much, and for which window. After an override, or a short time off, that is
-// less than the early start.
-func (p *Plan) startedEarly(unix int64, is State) string {
-	since, opens := max(is.Since.Unix(), p.previous(unix)), p.next(unix)
-	return fmt.Sprintf("started %s early for the window that opens %s", seconds(opens-since), timezone.Format(time.Unix(opens, 0).In(p.zone)))
+// describeEarlyStart returns the part of a message that states how early the plan became active, and for which
+// window. After an override or a short gap between windows, the duration can be less than startEarly.
+func (p *Plan) describeEarlyStart(unix int64, state State) string {
+	since, opens := max(state.Since.Unix(), p.previousTimelineTransition(unix)), p.nextTimelineTransition(unix)
+	return fmt.Sprintf("started %s early for the window that opens %s", formatSeconds(opens-since), timezone.Format(time.Unix(opens, 0).In(p.zone)))
 }
 
-// willStartEarly is said of a time off that ends before its window opens; else it is empty.
-func (p *Plan) willStartEarly(is State) string {
-	until := is.Until.Unix()
-	if is.Wants == On || is.Until.IsZero() || p.overrideAt(until) != nil || p.scheduled(until) {
+// describeUpcomingEarlyStart returns a message suffix for an inactive state that startEarly will end before the
+// next window opens. It returns "" for any other state.
+func (p *Plan) describeUpcomingEarlyStart(state State) string {
+	until := state.Until.Unix()
+	if state.Wants == On || state.Until.IsZero() || p.overrideAt(until) != nil || p.activeOnTimeline(until) {
 		return ""
 	}
-	return fmt.Sprintf(", %s before the window opens", seconds(p.next(until)-until))
+	return fmt.Sprintf(", %s before the window opens", formatSeconds(p.nextTimelineTransition(until)-until))
 }
 
-func seconds(n int64) string { return duration.HumanDuration(time.Duration(n) * time.Second) }
+func formatSeconds(n int64) string { return duration.HumanDuration(time.Duration(n) * time.Second) }

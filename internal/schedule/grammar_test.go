@@ -37,7 +37,7 @@ var grammars = []struct {
 	{"days", admitted("daysOfWeek"), func(s string) error { return parseDays(s, new(daySet)) }, false},
 	{"hours", admitted("hoursOfDay"), func(s string) error { return parseHours(s, new(hourSet)) }, false},
 	{"time of day", admitted("start"), func(s string) error { _, err := parseTimeOfDay(s); return err }, false},
-	{"date", dateShape, func(s string) error { _, err := parseDate(s); return err }, true},
+	{"date", datePattern, func(s string) error { _, err := parseDate(s); return err }, true},
 	{"timezone", admitted("timezone"), func(s string) error { _, err := loadZone(s); return err }, true},
 }
 

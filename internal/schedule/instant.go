@@ -21,34 +21,35 @@ import (
 	"time"
 )
 
-// Instant reads what people write: RFC 3339, or a date, a time of day or both by the clock of the
-// schedule. A time of day alone is the next one after now. One that the clock skips is the end of the
-// gap, and of two on one day it is the first.
+// Instant parses a time that a user typed. It accepts RFC 3339, or a date, a time of day or both in the time zone
+// of the schedule. A time of day alone means its next occurrence after now. A time that DST skips resolves to the
+// end of the skipped period, and a time that DST repeats resolves to its first occurrence.
 func (p *Plan) Instant(text string, now time.Time) (time.Time, error) {
 	if t, err := time.Parse(time.RFC3339, text); err == nil {
 		return t.In(p.zone), nil
 	}
 	if clock, err := time.Parse("15:04", text); err == nil {
 		year, month, day := now.In(p.zone).Date()
-		// From yesterday on: the clock may be put back over midnight.
+		// Start with yesterday, because a DST change can set the clock back across midnight.
 		for day--; ; day++ {
-			if t, ok := p.reads(time.Date(year, month, day, clock.Hour(), clock.Minute(), 0, 0, time.UTC), now); ok {
+			if t, ok := p.nextWallClockTime(time.Date(year, month, day, clock.Hour(), clock.Minute(), 0, 0, time.UTC), now); ok {
 				return t, nil
 			}
 		}
 	}
 	for _, layout := range []string{"2006-01-02T15:04", "2006-01-02 15:04", time.DateOnly} {
 		if wall, err := time.Parse(layout, text); err == nil {
-			t, _ := p.reads(wall, wall.AddDate(0, 0, -2))
+			t, _ := p.nextWallClockTime(wall, wall.AddDate(0, 0, -2))
 			return t, nil
 		}
 	}
 	return time.Time{}, fmt.Errorf("%q is no time: write it such as 22:00, 2026-12-24, 2026-12-24T18:00 or 2026-12-24T18:00:00+01:00", text)
 }
 
-// reads gives the first instant after t at which the clock comes to show what wall does, or passes it.
-func (p *Plan) reads(wall, t time.Time) (time.Time, bool) {
-	since := Plan{zone: p.zone, line: line{forced: []forced{{from: wall.Unix(), to: forever, active: true}}}}
-	at, _ := since.Edges(t)
+// nextWallClockTime returns the first instant after t at which the local time in the schedule's time zone reaches
+// or jumps past the date and time in wall.
+func (p *Plan) nextWallClockTime(wall, t time.Time) (time.Time, bool) {
+	probe := Plan{zone: p.zone, timeline: timeline{exceptions: []exceptionSpan{{from: wall.Unix(), to: forever, active: true}}}}
+	at, _ := probe.Edges(t)
 	return at.In(p.zone), !at.IsZero()
 }

@@ -24,37 +24,38 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
 )
 
-// explain says what decides about a second.
-func (p *Plan) explain(unix int64, is State) (reason, message string) {
+// reasonAndMessage returns the condition reason and message for the state at unix. They identify the override,
+// early start, exception or window that causes the state.
+func (p *Plan) reasonAndMessage(unix int64, state State) (reason, message string) {
 	var rule string
-	wall := p.wall(unix)
+	wall := p.wallSeconds(unix)
 	if o := p.overrideAt(unix); o != nil {
-		reason, rule = o.rule(is, p.zone)
-	} else if is.Wants == On && !p.scheduled(unix) {
-		reason, rule = v1alpha1.StartingEarlyReason, p.startedEarly(unix, is)
-	} else if i, ok := p.line.forcedAt(wall); ok {
-		reason, rule = forcedRule(p.line.forced[i], p.rules.exceptions)
-	} else if is.Wants == On {
-		reason, rule = v1alpha1.InWindowReason, p.rules.inside(wall)+standsIn(p.rules.of)
+		reason, rule = o.rule(state, p.zone)
+	} else if state.Wants == On && !p.activeOnTimeline(unix) {
+		reason, rule = v1alpha1.StartingEarlyReason, p.describeEarlyStart(unix, state)
+	} else if i, ok := p.timeline.exceptionAt(wall); ok {
+		reason, rule = describeException(p.timeline.exceptions[i], p.rules.exceptions)
+	} else if state.Wants == On {
+		reason, rule = v1alpha1.InWindowReason, p.rules.describeActive(wall)+sharedScheduleSuffix(p.rules.sharedName)
 	} else {
-		reason, rule = v1alpha1.OutOfWindowReason, p.rules.outside()+standsIn(p.rules.of)
+		reason, rule = v1alpha1.OutOfWindowReason, p.rules.describeInactive()+sharedScheduleSuffix(p.rules.sharedName)
 	}
-	return reason, p.span(is) + p.willStartEarly(is) + ": " + rule + "."
+	return reason, p.describeState(state) + p.describeUpcomingEarlyStart(state) + ": " + rule + "."
 }
 
-// span tells until when a state lasts.
-func (p *Plan) span(is State) string {
-	word := "Inactive"
-	if is.Wants == On {
-		word = "Active"
+// describeState returns the first part of a message, such as "Active until <time>".
+func (p *Plan) describeState(state State) string {
+	label := "Inactive"
+	if state.Wants == On {
+		label = "Active"
 	}
-	if is.Until.IsZero() {
-		return fmt.Sprintf("%s without end (%s)", word, p.zone)
+	if state.Until.IsZero() {
+		return fmt.Sprintf("%s without end (%s)", label, p.zone)
 	}
-	return word + " until " + p.When(is.Until)
+	return label + " until " + p.When(state.Until)
 }
 
-// When writes an instant for people, by the clock of the schedule, which it names.
+// When formats t for messages. It uses the time zone of the schedule and includes the name of that zone.
 func (p *Plan) When(t time.Time) string {
 	t = t.In(p.zone)
 	if abbreviation, _ := t.Zone(); abbreviation == p.zone.String() {
@@ -63,40 +64,41 @@ func (p *Plan) When(t time.Time) string {
 	return fmt.Sprintf("%s (%s)", timezone.Format(t), p.zone)
 }
 
-func forcedRule(f forced, exceptions []forced) (reason, rule string) {
-	reason, word := v1alpha1.ForcedOffReason, "off"
-	if f.active {
-		reason, word = v1alpha1.ForcedOnReason, "on"
+func describeException(span exceptionSpan, exceptions []exceptionSpan) (reason, rule string) {
+	reason, label := v1alpha1.ForcedOffReason, "off"
+	if span.active {
+		reason, label = v1alpha1.ForcedOnReason, "on"
 	}
-	// f may be what a later exception left of the one in the spec.
-	whole := exceptions[f.index]
-	return reason, fmt.Sprintf("exceptions[%d] forces %s %s", whole.place, whole, word) + standsIn(whole.of)
+	// A later exception may have trimmed span, so report the dates as the spec declares them.
+	declared := exceptions[span.index]
+	return reason, fmt.Sprintf("exceptions[%d] forces %s %s", declared.specIndex, declared, label) + sharedScheduleSuffix(declared.sharedName)
 }
 
-// Exceptions says which exceptions decide between two instants, each once.
+// Exceptions returns one description for each exception that is in effect between from and to.
 func (p *Plan) Exceptions(from, to time.Time) []string {
-	var all []string
-	told := map[int]bool{}
-	for _, f := range p.line.forced {
-		if f.to > p.wall(from.Unix()) && f.from < p.wall(to.Unix()) && !told[f.index] {
-			told[f.index] = true
-			_, rule := forcedRule(f, p.rules.exceptions)
-			all = append(all, rule)
+	var descriptions []string
+	seen := map[int]bool{}
+	for _, span := range p.timeline.exceptions {
+		if span.to > p.wallSeconds(from.Unix()) && span.from < p.wallSeconds(to.Unix()) && !seen[span.index] {
+			seen[span.index] = true
+			_, rule := describeException(span, p.rules.exceptions)
+			descriptions = append(descriptions, rule)
 		}
 	}
-	return all
+	return descriptions
 }
 
-// standsIn names the SharedSchedule that has a rule, unless the schedule has it itself.
-func standsIn(shared string) string {
+// sharedScheduleSuffix returns a message suffix that names the SharedSchedule from which a rule comes. It returns
+// "" for an inline rule.
+func sharedScheduleSuffix(shared string) string {
 	if shared == "" {
 		return ""
 	}
 	return " (SharedSchedule " + shared + ")"
 }
 
-// inside names the rule that makes wall active.
-func (r *rules) inside(wall int64) string {
+// describeActive describes the window, or the daysOfWeek and hoursOfDay, that makes the schedule active at wall.
+func (r *rules) describeActive(wall int64) string {
 	minute := int(secondOfWeek(wall) / secondsInMinute)
 	for i, w := range r.windows {
 		if w.covers(minute) {
@@ -106,8 +108,8 @@ func (r *rules) inside(wall int64) string {
 	return "in " + r.daysAndHours()
 }
 
-// outside names the rules of which none makes a minute active.
-func (r *rules) outside() string {
+// describeInactive describes the weekly rules in the message for a time that none of them covers.
+func (r *rules) describeInactive() string {
 	switch {
 	case len(r.windows) == 1:
 		return fmt.Sprintf("outside windows[0], %s", r.windows[0])

@@ -24,31 +24,33 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
 )
 
-// override lies over the schedule from one second to another.
+// override is a ScheduleOverride that takes precedence over the schedule during [from, to), in Unix seconds.
 type override struct {
 	v1alpha1.ScheduleOverrideSpec
 	from, to int64
-	// of is the SharedSchedule that it is of; empty: it is one's own.
-	of string
+	// sharedName names the SharedSchedule from which the override is inherited. It is empty for the object's own
+	// override.
+	sharedName string
 }
 
-// newOverrides leaves out one that overrides in a way which only a later release knows.
-func newOverrides(in Inputs, shared string) (all []override) {
+// newOverrides returns the overrides of the inputs in order of precedence. It ignores an override with an unknown
+// state, which a later release may have written.
+func newOverrides(in Inputs, shared string) (overrides []override) {
 	from := -forever
 	if !in.Since.IsZero() {
 		from = in.Since.Unix()
 	}
-	add := func(o *v1alpha1.ScheduleOverride, of string) {
+	add := func(o *v1alpha1.ScheduleOverride, sharedName string) {
 		if o != nil && (o.Spec.State == v1alpha1.OverrideStarted || o.Spec.State == v1alpha1.OverrideStopped) {
-			all = append(all, override{ScheduleOverrideSpec: o.Spec, from: from, to: o.Spec.Until.Unix(), of: of})
+			overrides = append(overrides, override{ScheduleOverrideSpec: o.Spec, from: from, to: o.Spec.Until.Unix(), sharedName: sharedName})
 		}
 	}
 	add(in.Override, "")
 	add(in.SharedOverride, shared)
-	return all
+	return overrides
 }
 
-// overrideAt gives the one that counts at a second; nil: the schedule decides.
+// overrideAt returns the override that is in effect at unix, or nil if there is none.
 func (p *Plan) overrideAt(unix int64) *override {
 	for i := range p.overrides {
 		if o := &p.overrides[i]; o.from <= unix && unix < o.to {
@@ -58,44 +60,46 @@ func (p *Plan) overrideAt(unix int64) *override {
 	return nil
 }
 
-// rule says who started or stopped it, until when where that is no edge, and why.
-func (o *override) rule(is State, zone *time.Location) (reason, rule string) {
+// rule returns the condition reason and a description of the override, including who requested it and why. The
+// description includes the expiry time only if it differs from the next transition.
+func (o *override) rule(state State, zone *time.Location) (reason, rule string) {
 	reason, rule = v1alpha1.OverriddenOffReason, "stopped"
-	if is.Wants == On {
+	if state.Wants == On {
 		reason, rule = v1alpha1.OverriddenOnReason, "started"
 	}
 	if o.By != "" {
 		rule += " by " + o.By
 	}
-	if !o.Until.Truncate(time.Second).Equal(is.Until) {
+	if !o.Until.Truncate(time.Second).Equal(state.Until) {
 		rule += " until " + timezone.Format(o.Until.In(zone))
 	}
 	if o.Reason != "" {
 		rule += fmt.Sprintf(", %q", o.Reason)
 	}
-	return reason, rule + standsIn(o.of)
+	return reason, rule + sharedScheduleSuffix(o.sharedName)
 }
 
-// active says what holds at a second: an override, else the schedule with its early start.
+// active reports whether the plan is active at unix. An override takes precedence over the schedule and
+// startEarly.
 func (p *Plan) active(unix int64) bool {
 	if o := p.overrideAt(unix); o != nil {
 		return o.State == v1alpha1.OverrideStarted
 	}
-	return p.ahead(unix)
+	return p.activeWithEarlyStart(unix)
 }
 
-// turns gives the first second after unix at which that changes, or forever. Where one gives way to
-// another it may go on as it was.
-func (p *Plan) turns(unix int64) int64 {
+// nextTransition returns the first second after unix at which the plan becomes active or inactive, or the constant
+// forever if there is none. The start or end of an override is a transition only if it changes the state.
+func (p *Plan) nextTransition(unix int64) int64 {
 	for active := p.active(unix); unix <= lastUnix; {
 		next := forever
 		if p.overrideAt(unix) == nil {
-			next = p.nextAhead(unix)
+			next = p.nextTransitionWithEarlyStart(unix)
 		}
 		for _, o := range p.overrides {
-			for _, end := range []int64{o.from, o.to} {
-				if end > unix {
-					next = min(next, end)
+			for _, boundary := range []int64{o.from, o.to} {
+				if boundary > unix {
+					next = min(next, boundary)
 				}
 			}
 		}
@@ -106,18 +110,18 @@ func (p *Plan) turns(unix int64) int64 {
 	return forever
 }
 
-// turned gives the latest second up to unix at which it changed to what it is at unix, or -forever. It is
-// the mirror of turns.
-func (p *Plan) turned(unix int64) int64 {
+// previousTransition returns the last second at or before unix at which the plan became active or inactive, or
+// -forever if there is none.
+func (p *Plan) previousTransition(unix int64) int64 {
 	for active := p.active(unix); unix >= firstUnix; unix-- {
 		since := -forever
 		if p.overrideAt(unix) == nil {
-			since = p.previousAhead(unix)
+			since = p.previousTransitionWithEarlyStart(unix)
 		}
 		for _, o := range p.overrides {
-			for _, end := range []int64{o.from, o.to} {
-				if end <= unix {
-					since = max(since, end)
+			for _, boundary := range []int64{o.from, o.to} {
+				if boundary <= unix {
+					since = max(since, boundary)
 				}
 			}
 		}

@@ -25,105 +25,112 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// Inputs are all that a plan is made of.
+// Inputs holds everything that NewPlan needs to build a Plan.
 type Inputs struct {
-	// Own is the schedule that the object itself has.
+	// Own is the schedule in the object's own spec.
 	Own v1alpha1.Schedule
-	// Override says what is wanted until it ends, whatever the schedule says; nil: nothing does.
+	// Override is the object's ScheduleOverride, or nil. It takes precedence over the schedule until it expires.
 	Override *v1alpha1.ScheduleOverride
-	// SharedOverride is that of the SharedSchedule that Own refers to. It counts where Override does not.
+	// SharedOverride is the ScheduleOverride of the SharedSchedule in Own.Ref, or nil. It applies whenever
+	// Override is not in effect.
 	SharedOverride *v1alpha1.ScheduleOverride
-	// Since is from when the overrides count, where what was before is asked for as well; zero: ever.
+	// Since is the time from which the overrides apply. Set it if the plan is also evaluated for the past. If it
+	// is zero, the overrides apply to all times before they expire.
 	Since time.Time
-	// Halt is what holds whatever a clock shows; nil: nothing does. Where it wants what runs to go,
-	// nothing is stronger; else a schedule that is not enabled, or is invalid, gives the reason.
+	// Halt, if not nil, is a state that replaces the schedule at all times, such as the kill switch. A Halt that
+	// deletes the Machine always takes precedence. Any other Halt is ignored if the schedule is disabled or
+	// invalid, so that the plan reports that reason instead.
 	Halt *State
-	// Shared are the SharedSchedules that Own takes from, which is that of an object in Namespace.
+	// Shared holds the SharedSchedules that Own references. References without a namespace default to Namespace.
 	Shared    Shared
 	Namespace string
-	// Early is how long before the schedule turns on it is to be on already.
+	// Early is how long before each window the plan becomes active.
 	Early time.Duration
 }
 
-// Plan says what is wanted at any time, and why. It does not change and is safe for concurrent use.
+// Plan computes the desired state, and the reason for it, at any time. It is immutable and safe for concurrent
+// use.
 type Plan struct {
-	// halt is what it says at all times; nil: the schedule decides.
+	// halt, if not nil, is the state that At returns for all times instead of evaluating the schedule.
 	halt *State
-	// overrides are those that there are, the stronger first.
+	// overrides are sorted by precedence, highest first.
 	overrides []override
 	zone      *time.Location
-	line      line
+	timeline  timeline
 	rules     rules
-	// early is in seconds.
+	// early is how many seconds before each window the plan becomes active.
 	early int64
 }
 
-// NewPlan makes a plan, and says all that is wrong with the schedule, enabled or not: each error names
-// its field within path, and what to write instead. Admission checks what CEL can of this; the rest,
-// such as the name of the zone, is found here only. A schedule that is not enabled, invalid, or takes
-// from a SharedSchedule that is not there, is never on, and its clock is UTC.
+// NewPlan builds a plan and returns all validation errors of the schedule, even if the schedule is disabled. Each
+// error names a field under path and explains how to fix it. Some errors, such as an unknown time zone, cannot be
+// detected by the CRD's CEL rules and are only found here.
+//
+// If the schedule is disabled or invalid, or references a missing SharedSchedule, the plan is never active and
+// uses UTC.
 func NewPlan(in Inputs, path *field.Path) (*Plan, field.ErrorList) {
-	all := gathered{Inputs: in}
-	all.take(in.Own, in.Namespace, "", path)
-	kept := all.disabled
+	resolved := resolver{Inputs: in}
+	resolved.addSchedule(in.Own, in.Namespace, "", path)
+	halt := resolved.disabled
 	switch {
-	case kept != nil:
-	case len(all.errs) > 0:
-		kept = Invalid()
-	case all.missing != nil:
-		kept = cmp.Or(in.Halt, all.missing)
+	case halt != nil:
+	case len(resolved.errs) > 0:
+		halt = Invalid()
+	case resolved.missing != nil:
+		halt = cmp.Or(in.Halt, resolved.missing)
 	default:
 		return &Plan{
-			halt: in.Halt, overrides: newOverrides(in, all.rules.of), zone: all.zone, line: all.rules.line(), rules: all.rules, early: int64(in.Early / time.Second),
+			halt: in.Halt, overrides: newOverrides(in, resolved.rules.sharedName), zone: resolved.zone, timeline: resolved.rules.buildTimeline(), rules: resolved.rules, early: int64(in.Early / time.Second),
 		}, nil
 	}
 	if in.Halt != nil && in.Halt.Wants.Leaving() {
-		kept = in.Halt
+		halt = in.Halt
 	}
-	return &Plan{halt: kept, zone: time.UTC}, all.errs
+	return &Plan{halt: halt, zone: time.UTC}, resolved.errs
 }
 
-// Wants is what should become of what a plan is for.
+// Wants is the desired state of the Machine that a plan controls.
 type Wants int
 
 const (
-	// Keep leaves things as they are: what runs stays, nothing new starts.
+	// Keep means that an existing Machine keeps running, but no Machine is created.
 	Keep Wants = iota
-	// On has it exist.
+	// On means that the Machine should exist.
 	On
-	// Off has it go, after its grace.
+	// Off means that the Machine should be deleted after its grace period.
 	Off
-	// Gone has it go at once.
+	// Gone means that the Machine should be deleted immediately.
 	Gone
-	// WithCluster has it go with its Cluster, when Cluster API lets it.
+	// WithCluster means that the Machine should be deleted with its Cluster, once Cluster API allows it.
 	WithCluster
 )
 
-// Leaving tells whether it should go, at once or not.
+// Leaving reports whether the Machine should be deleted, either immediately or later.
 func (w Wants) Leaving() bool { return w >= Off }
 
-// State is what is wanted at an instant.
+// State is the result of evaluating a Plan at one instant.
 type State struct {
 	Wants Wants
-	// Reason is one of those of the condition ScheduleActive, in api/v1alpha1.
+	// Reason is the reason for the ScheduleActive condition. The values are defined in api/v1alpha1.
 	Reason string
-	// Message is one sentence for people: until when, in local time, and which
-	// part of the schedule decides. It does not tell the instant that was asked
-	// for, so a condition that holds it is not written anew at each reconcile.
+	// Message explains how long the state lasts, in local time, and which part of the schedule causes it. It omits
+	// the evaluation time, so that a condition with this message does not change on every reconcile.
 	Message string
-	// Since and Until are the edges between which it is wanted, in UTC; zero: there is none.
+	// Since and Until are the previous and the next transition, in UTC. Each is zero if there is no such
+	// transition.
 	Since, Until time.Time
-	// Opens is when the window opens for which it started early, in UTC; zero: it did not.
+	// Opens is the start of the upcoming window, in UTC, if the plan is active only because of startEarly.
+	// Otherwise it is zero.
 	Opens time.Time
 }
 
-// Invalid is what is wanted while something is wrong with a spec.
+// Invalid returns the state for an invalid spec, in which Machines are neither created nor deleted.
 func Invalid() *State {
 	return &State{Reason: v1alpha1.InvalidSpecReason, Message: "The spec is invalid: what runs stays as it is, nothing new starts"}
 }
 
-// Decides tells whether a reason of ScheduleActive is a schedule's, or an override's, at whose next edge
-// something is done.
+// Decides reports whether a ScheduleActive reason comes from the schedule or an override. Only then does the
+// controller act at the next transition.
 func Decides(reason string) bool {
 	switch reason {
 	case v1alpha1.InWindowReason, v1alpha1.OutOfWindowReason, v1alpha1.ForcedOnReason, v1alpha1.ForcedOffReason, v1alpha1.StartingEarlyReason:
@@ -132,12 +139,12 @@ func Decides(reason string) bool {
 	return Overridden(reason)
 }
 
-// Overridden tells whether a reason of ScheduleActive is an override's.
+// Overridden reports whether a ScheduleActive reason comes from a ScheduleOverride.
 func Overridden(reason string) bool {
 	return reason == v1alpha1.OverriddenOnReason || reason == v1alpha1.OverriddenOffReason
 }
 
-// At says what is wanted at t.
+// At returns the desired state at t.
 func (p *Plan) At(t time.Time) State {
 	if p.halt != nil {
 		return *p.halt
@@ -148,19 +155,19 @@ func (p *Plan) At(t time.Time) State {
 	}
 	state.Since, _ = p.Previous(t)
 	state.Until, _ = p.Next(t)
-	state.Reason, state.Message = p.explain(t.Unix(), state)
+	state.Reason, state.Message = p.reasonAndMessage(t.Unix(), state)
 	if state.Reason == v1alpha1.StartingEarlyReason {
-		state.Opens, _ = instant(p.next(t.Unix()))
+		state.Opens, _ = timeInRange(p.nextTimelineTransition(t.Unix()))
 	}
 	return state
 }
 
-// Active says whether the override, or else the schedule with its early start is on, whatever halts them.
-// It changes at whole seconds only: windows go to the minute, and offsets of zones to the second.
+// Active reports whether the plan is active at t. It considers overrides and startEarly, but ignores Inputs.Halt.
+// The result changes only at whole seconds, because windows use whole minutes and UTC offsets use whole seconds.
 func (p *Plan) Active(t time.Time) bool { return p.active(t.Unix()) }
 
-// Edges gives the first instant after t at which that turns on and the first at which it
-// turns off, in UTC. One that never comes is zero.
+// Edges returns the next time after t at which the plan becomes active and the next time at which it becomes
+// inactive, in UTC. Each is zero if there is no such transition.
 func (p *Plan) Edges(t time.Time) (activation, cleanup time.Time) {
 	first, ok := p.Next(t)
 	if !ok {
@@ -173,13 +180,13 @@ func (p *Plan) Edges(t time.Time) (activation, cleanup time.Time) {
 	return second, first
 }
 
-// Span is a time in which a plan is on.
+// Span is a period during which a plan is active.
 type Span struct{ From, To time.Time }
 
-// Spans lists when the plan is on between two instants, at which it is cut, by the
-// clock of the schedule.
+// Spans returns the periods during which the plan is active, clipped to the range between from and to. Transition
+// times are in the time zone of the schedule.
 func (p *Plan) Spans(from, to time.Time) []Span {
-	var all []Span
+	var spans []Span
 	for on := p.Active(from); from.Before(to); on = !on {
 		next, ok := p.Next(from)
 		if !ok || next.After(to) {
@@ -187,9 +194,9 @@ func (p *Plan) Spans(from, to time.Time) []Span {
 		}
 		next = next.In(p.zone)
 		if on {
-			all = append(all, Span{From: from, To: next})
+			spans = append(spans, Span{From: from, To: next})
 		}
 		from = next
 	}
-	return all
+	return spans
 }

@@ -169,7 +169,7 @@ func TestPropertyForthAndBack(t *testing.T) {
 			if back, ok := q.Previous(next); !ok || !back.Equal(next) {
 				rt.Fatalf("Previous(%s): got %s, %t, expected the instant itself", next, back, ok)
 			}
-			if q.early > 0 && known && next.Sub(previous) > bridged*time.Second {
+			if q.early > 0 && known && next.Sub(previous) > gapSearchLimit*time.Second {
 				return // It bridged gap after gap, and was taken to be on for ever.
 			}
 			if back, ok := q.Previous(before); ok != known || !back.Equal(previous) {
@@ -221,24 +221,24 @@ func TestPropertyMessageHoldsUntilTheEdge(t *testing.T) {
 func TestPropertyOverlay(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		const days = 40
-		var spans []forced
-		var painted [days]*forced
+		var spans []exceptionSpan
+		var painted [days]*exceptionSpan
 		for i := range rapid.IntRange(0, 12).Draw(rt, "spans") {
 			from := rapid.Int64Range(0, days-1).Draw(rt, "from")
-			span := forced{from: from, to: rapid.Int64Range(from+1, days).Draw(rt, "to"), active: rapid.Bool().Draw(rt, "active"), index: i}
+			span := exceptionSpan{from: from, to: rapid.Int64Range(from+1, days).Draw(rt, "to"), active: rapid.Bool().Draw(rt, "active"), index: i}
 			spans = overlay(spans, span)
 			for day := span.from; day < span.to; day++ {
 				painted[day] = &span
 			}
 		}
-		l := line{forced: spans}
+		l := timeline{exceptions: spans}
 		for i := range spans {
 			if spans[i].from >= spans[i].to || i > 0 && spans[i-1].to > spans[i].from {
 				rt.Fatalf("empty, unsorted or overlapping: %+v", spans)
 			}
 		}
 		for day := range int64(days) {
-			i, ok := l.forcedAt(day)
+			i, ok := l.exceptionAt(day)
 			if ok != (painted[day] != nil) || ok && (spans[i].index != painted[day].index || spans[i].active != painted[day].active) {
 				rt.Fatalf("day %d: got place %d of %+v, %t, expected %+v", day, i, spans, ok, painted[day])
 			}

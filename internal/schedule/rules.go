@@ -16,21 +16,22 @@ limitations under the License.
 
 package schedule
 
-// rules are the parts of a spec, parsed. They make the line, and say afterwards
-// which of them decided.
+// rules holds the parsed fields of a schedule. They are used to build the timeline, and to name the matching field
+// in messages.
 type rules struct {
 	days  daySet
 	hours hourSet
-	// windows are in the order of the spec, so that a place names the field.
+	// windows keeps the order of the spec, so that messages can refer to a window by its index.
 	windows []window
-	// of is the SharedSchedule that has these; empty: the schedule itself.
-	of string
-	// exceptions are those that count, also of others, the weakest first.
-	exceptions []forced
+	// sharedName names the SharedSchedule that declares the days, hours and windows. It is empty if they are
+	// inline.
+	sharedName string
+	// exceptions lists all exceptions, including those from SharedSchedules. Later entries take precedence.
+	exceptions []exceptionSpan
 }
 
-// window is active from start to end, in minutes since midnight, on each of its days.
-// Where end is not later than start it is the next day's.
+// window is active from start to end, in minutes since midnight, on each of its days. If end is not later than
+// start, the window ends on the next day.
 type window struct {
 	days       daySet
 	start, end int
@@ -43,40 +44,40 @@ func (w window) length() int {
 	return w.end - w.start
 }
 
-// covers says whether a minute of the week, from Monday 00:00, is in the window.
+// covers reports whether the window contains the given minute, counted from Monday 00:00.
 func (w window) covers(minute int) bool {
-	for day, on := range w.days {
-		if on && (minute-day*minutesInDay-w.start+2*minutesInWeek)%minutesInWeek < w.length() {
+	for day, dayActive := range w.days {
+		if dayActive && (minute-day*minutesInDay-w.start+2*minutesInWeek)%minutesInWeek < w.length() {
 			return true
 		}
 	}
 	return false
 }
 
-func (r *rules) line() line {
+func (r *rules) buildTimeline() timeline {
 	var minutes [minutesInWeek]bool
-	for day, on := range r.days {
-		for hour, also := range r.hours {
-			if on && also {
-				mark(&minutes, day*minutesInDay+hour*60, 60)
+	for day, dayActive := range r.days {
+		for hour, hourActive := range r.hours {
+			if dayActive && hourActive {
+				markActive(&minutes, day*minutesInDay+hour*60, 60)
 			}
 		}
 	}
 	for _, w := range r.windows {
-		for day, on := range w.days {
-			if on {
-				mark(&minutes, day*minutesInDay+w.start, w.length())
+		for day, dayActive := range w.days {
+			if dayActive {
+				markActive(&minutes, day*minutesInDay+w.start, w.length())
 			}
 		}
 	}
-	l := line{week: newWeek(&minutes)}
+	l := timeline{week: newWeek(&minutes)}
 	for _, e := range r.exceptions {
-		l.forced = overlay(l.forced, e)
+		l.exceptions = overlay(l.exceptions, e)
 	}
 	return l
 }
 
-func mark(minutes *[minutesInWeek]bool, start, length int) {
+func markActive(minutes *[minutesInWeek]bool, start, length int) {
 	for i := start; i < start+length; i++ {
 		minutes[i%minutesInWeek] = true
 	}

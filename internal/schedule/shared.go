@@ -31,92 +31,97 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// Shared are SharedSchedules. One that is not there is left out.
+// Shared holds SharedSchedules by namespace and name. A SharedSchedule that does not exist has no entry.
 type Shared map[types.NamespacedName]*v1alpha1.SharedSchedule
 
-// Named is the SharedSchedule that an object of a namespace refers to.
+// Named returns the key of the SharedSchedule that ref points to. If ref has no namespace, it uses the given one.
 func Named(ref v1alpha1.ScheduleReference, namespace string) types.NamespacedName {
 	return types.NamespacedName{Namespace: cmp.Or(ref.Namespace, namespace), Name: ref.Name}
 }
 
-// References are the SharedSchedules that a schedule of an object of a namespace names.
-func References(of v1alpha1.Schedule, namespace string) []types.NamespacedName {
-	var all []types.NamespacedName
-	if of.Ref != nil {
-		all = append(all, Named(*of.Ref, namespace))
+// References returns the keys of the SharedSchedules in spec.Ref and spec.ExceptionsFrom. References default to
+// the given namespace.
+func References(spec v1alpha1.Schedule, namespace string) []types.NamespacedName {
+	var keys []types.NamespacedName
+	if spec.Ref != nil {
+		keys = append(keys, Named(*spec.Ref, namespace))
 	}
-	for _, ref := range of.ExceptionsFrom {
-		all = append(all, Named(ref, namespace))
+	for _, ref := range spec.ExceptionsFrom {
+		keys = append(keys, Named(ref, namespace))
 	}
-	return all
+	return keys
 }
 
-// gathered is a schedule with all that it takes from others.
-type gathered struct {
+// resolver merges a schedule with the SharedSchedules that it references.
+type resolver struct {
 	Inputs
 	zone  *time.Location
 	rules rules
 	errs  field.ErrorList
-	// disabled and missing say that one is not enabled, or not there; nil: each is.
+	// disabled is set if a schedule has enabled set to false. missing is set if a referenced SharedSchedule does
+	// not exist.
 	disabled, missing *State
 }
 
-// take takes in a schedule, what counts least first: what it refers to, then exceptions of others, then
-// its own. of is the SharedSchedule that it is; empty: none.
-func (g *gathered) take(spec v1alpha1.Schedule, namespace, of string, path *field.Path) {
+// addSchedule merges spec into the result in order of increasing precedence: the SharedSchedule in ref, then
+// exceptionsFrom, then the exceptions of spec itself. sharedName names the SharedSchedule that spec belongs to,
+// and is empty for the object's own schedule.
+func (r *resolver) addSchedule(spec v1alpha1.Schedule, namespace, sharedName string, path *field.Path) {
 	zone, own, errs := compile(spec, path)
-	g.errs = slices.Concat(g.errs, errs, validateReferences(spec, path))
-	if !ptr.Deref(spec.Enabled, true) && g.disabled == nil {
-		g.disabled = &State{Reason: v1alpha1.DisabledReason, Message: path.Child("enabled").String() + " is false: what runs stays as it is, nothing new starts"}
+	r.errs = slices.Concat(r.errs, errs, validateReferences(spec, path))
+	if !ptr.Deref(spec.Enabled, true) && r.disabled == nil {
+		r.disabled = &State{Reason: v1alpha1.DisabledReason, Message: path.Child("enabled").String() + " is false: what runs stays as it is, nothing new starts"}
 	}
 	switch {
 	case spec.Ref == nil:
-		g.zone, g.rules = zone, rules{days: own.days, hours: own.hours, windows: own.windows, of: of}
-	case of != "":
-		g.errs = append(g.errs, field.Forbidden(path.Child("ref"), "a SharedSchedule says itself when: write daysOfWeek with hoursOfDay, or windows"))
+		r.zone, r.rules = zone, rules{days: own.days, hours: own.hours, windows: own.windows, sharedName: sharedName}
+	case sharedName != "":
+		r.errs = append(r.errs, field.Forbidden(path.Child("ref"), "a SharedSchedule says itself when: write daysOfWeek with hoursOfDay, or windows"))
 	default:
-		if shared := g.find(*spec.Ref, namespace, path.Child("ref")); shared != nil {
-			name := g.nameOf(shared)
-			g.take(shared.Spec, shared.Namespace, name, pathOf(name))
+		if shared := r.findShared(*spec.Ref, namespace, path.Child("ref")); shared != nil {
+			name := r.displayName(shared)
+			r.addSchedule(shared.Spec, shared.Namespace, name, sharedSpecPath(name))
 		}
 	}
 	for i, ref := range spec.ExceptionsFrom {
-		if shared := g.find(ref, namespace, path.Child("exceptionsFrom").Index(i)); shared != nil {
-			name := g.nameOf(shared)
-			g.except(compileExceptions(&g.errs, pathOf(name).Child("exceptions"), shared.Spec.Exceptions), name)
+		if shared := r.findShared(ref, namespace, path.Child("exceptionsFrom").Index(i)); shared != nil {
+			name := r.displayName(shared)
+			r.addExceptions(compileExceptions(&r.errs, sharedSpecPath(name).Child("exceptions"), shared.Spec.Exceptions), name)
 		}
 	}
-	g.except(own.exceptions, of)
+	r.addExceptions(own.exceptions, sharedName)
 }
 
-// except adds exceptions that count more than those before.
-func (g *gathered) except(exceptions []forced, of string) {
-	g.rules.exceptions = slices.Grow(g.rules.exceptions, len(exceptions))
+// addExceptions appends exceptions, which take precedence over those added earlier.
+func (r *resolver) addExceptions(exceptions []exceptionSpan, sharedName string) {
+	r.rules.exceptions = slices.Grow(r.rules.exceptions, len(exceptions))
 	for _, e := range exceptions {
-		e.index, e.of = len(g.rules.exceptions), of
-		g.rules.exceptions = append(g.rules.exceptions, e)
+		e.index, e.sharedName = len(r.rules.exceptions), sharedName
+		r.rules.exceptions = append(r.rules.exceptions, e)
 	}
 }
 
-// find gives the SharedSchedule that a field names.
-func (g *gathered) find(ref v1alpha1.ScheduleReference, namespace string, at *field.Path) *v1alpha1.SharedSchedule {
+// findShared returns the SharedSchedule that ref points to. If it does not exist, findShared records it as missing
+// and returns nil.
+func (r *resolver) findShared(ref v1alpha1.ScheduleReference, namespace string, refPath *field.Path) *v1alpha1.SharedSchedule {
 	key := Named(ref, namespace)
-	shared := g.Shared[key]
-	if shared == nil && g.missing == nil {
-		unseen := ""
-		if key.Namespace != g.Namespace {
-			unseen = ", or the manager does not look there (--namespace)"
+	shared := r.Shared[key]
+	if shared == nil && r.missing == nil {
+		hint := ""
+		if key.Namespace != r.Namespace {
+			hint = ", or the manager does not look there (--namespace)"
 		}
-		g.missing = &State{Reason: v1alpha1.ScheduleNotFoundReason,
+		r.missing = &State{Reason: v1alpha1.ScheduleNotFoundReason,
 			Message: fmt.Sprintf("There is no SharedSchedule %s in namespace %s%s: create it, or name another in %s. What runs stays as it is, nothing new starts",
-				key.Name, key.Namespace, unseen, at)}
+				key.Name, key.Namespace, hint, refPath)}
 	}
 	return shared
 }
 
-// nameOf names a SharedSchedule to those in the namespace of the schedule that takes from it.
-func (g *gathered) nameOf(shared *v1alpha1.SharedSchedule) string {
-	if shared.Namespace == g.Namespace {
+// displayName returns the name of a SharedSchedule for messages. It includes the namespace only if that differs
+// from the namespace of the referencing object.
+func (r *resolver) displayName(shared *v1alpha1.SharedSchedule) string {
+	if shared.Namespace == r.Namespace {
 		return shared.Name
 	}
 	return shared.Namespace + "/" + shared.Name
@@ -124,12 +129,12 @@ func (g *gathered) nameOf(shared *v1alpha1.SharedSchedule) string {
 
 func validateReferences(spec v1alpha1.Schedule, path *field.Path) field.ErrorList {
 	var errs field.ErrorList
-	check := func(ref v1alpha1.ScheduleReference, at *field.Path) {
+	check := func(ref v1alpha1.ScheduleReference, refPath *field.Path) {
 		if len(validation.IsDNS1123Subdomain(ref.Name)) > 0 {
-			errs = append(errs, invalid(at.Child("name"), ref.Name, errors.New("write the name of a SharedSchedule, such as office-hours")))
+			errs = append(errs, invalidValue(refPath.Child("name"), ref.Name, errors.New("write the name of a SharedSchedule, such as office-hours")))
 		}
 		if ref.Namespace != "" && len(validation.IsDNS1123Label(ref.Namespace)) > 0 {
-			errs = append(errs, invalid(at.Child("namespace"), ref.Namespace, errors.New("write the name of a namespace, such as default")))
+			errs = append(errs, invalidValue(refPath.Child("namespace"), ref.Namespace, errors.New("write the name of a namespace, such as default")))
 		}
 	}
 	if spec.Ref != nil {
@@ -141,4 +146,6 @@ func validateReferences(spec v1alpha1.Schedule, path *field.Path) field.ErrorLis
 	return errs
 }
 
-func pathOf(shared string) *field.Path { return field.NewPath("SharedSchedule " + shared + ": spec") }
+func sharedSpecPath(shared string) *field.Path {
+	return field.NewPath("SharedSchedule " + shared + ": spec")
+}

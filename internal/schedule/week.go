@@ -24,64 +24,67 @@ const (
 	secondsInWeek   = daysInWeek * secondsInDay
 	minutesInWeek   = daysInWeek * minutesInDay
 
-	// 1970-01-01, wall second 0, was a Thursday; the week here begins on Monday.
-	wallZeroInWeek = 3 * secondsInDay
+	// Weeks start on Monday in this package, and the epoch (1970-01-01) was a Thursday.
+	epochSecondOfWeek = 3 * secondsInDay
 )
 
-// forever is beyond every wall second that counts, and far enough from the ends of
-// int64 that offsets can be added to it.
+// forever stands for an infinitely distant time. It is later than any supported time, but small enough that adding
+// a UTC offset does not overflow int64.
 const forever = int64(1) << 60
 
-// week is what repeats each week. Its instants are wall seconds: what the wall clock
-// reads, as the seconds since it read 1970-01-01 00:00.
+// week is the weekly repeating pattern of a schedule. Its methods use wall-clock seconds, which count from
+// 1970-01-01 00:00 local time.
 type week struct {
-	// edges are the seconds since Monday 00:00 at which activity changes, sorted.
-	// Their number is even; without any the week is constant.
-	edges []int64
-	// last is the activity of the week's last minute: the one before edges[0].
-	last bool
+	// transitions holds the sorted times at which the schedule becomes active or inactive, in seconds since Monday
+	// 00:00. Its length is even. If it is empty, the state is the same all week.
+	transitions []int64
+	// activeAtEnd is the state in the last minute of the week, which is also the state before the first
+	// transition.
+	activeAtEnd bool
 }
 
 func newWeek(minutes *[minutesInWeek]bool) week {
-	w := week{last: minutes[minutesInWeek-1]}
-	active := w.last
+	w := week{activeAtEnd: minutes[minutesInWeek-1]}
+	active := w.activeAtEnd
 	for i, next := range minutes {
 		if next != active {
-			w.edges = append(w.edges, int64(i)*secondsInMinute)
+			w.transitions = append(w.transitions, int64(i)*secondsInMinute)
 			active = next
 		}
 	}
 	return w
 }
 
-// secondOfWeek gives the seconds since Monday 00:00, also before 1970.
+// secondOfWeek returns the seconds since Monday 00:00. It is also correct for times before 1970, which are
+// negative.
 func secondOfWeek(wall int64) int64 {
-	return ((wall+wallZeroInWeek)%secondsInWeek + secondsInWeek) % secondsInWeek
+	return ((wall+epochSecondOfWeek)%secondsInWeek + secondsInWeek) % secondsInWeek
 }
 
-// run is a longest span [start, end) of wall seconds over which activity is the
-// same. One without a start or an end has -forever or forever there.
-type run struct {
+// interval is a range [start, end) of wall-clock seconds in which the schedule stays active or stays inactive. An
+// unbounded interval starts at -forever or ends at forever.
+type interval struct {
 	active     bool
 	start, end int64
 }
 
-// runAt gives the run around wall.
-func (w *week) runAt(wall int64) run {
-	n := len(w.edges)
+// intervalAt returns the interval between two weekly transitions that contains wall.
+func (w *week) intervalAt(wall int64) interval {
+	n := len(w.transitions)
 	if n == 0 {
-		return run{active: w.last, start: -forever, end: forever}
+		return interval{active: w.activeAtEnd, start: -forever, end: forever}
 	}
 	second := secondOfWeek(wall)
 	monday := wall - second
-	passed := sort.Search(n, func(i int) bool { return w.edges[i] > second })
-	// The last edge of the week before, and the first of the next one, unless this week has them.
-	start, end := monday-secondsInWeek+w.edges[n-1], monday+secondsInWeek+w.edges[0]
+	passed := sort.Search(n, func(i int) bool { return w.transitions[i] > second })
+	// Default to the last transition of the previous week and the first transition of the next week. Closer
+	// transitions in the current week replace them below.
+	start, end := monday-secondsInWeek+w.transitions[n-1], monday+secondsInWeek+w.transitions[0]
 	if passed > 0 {
-		start = monday + w.edges[passed-1]
+		start = monday + w.transitions[passed-1]
 	}
 	if passed < n {
-		end = monday + w.edges[passed]
+		end = monday + w.transitions[passed]
 	}
-	return run{active: w.last != (passed%2 == 1), start: start, end: end}
+	return interval{active: w.activeAtEnd != (passed%2 == 1), start: start, end: end}
 }

@@ -28,53 +28,54 @@ import (
 const utc = "UTC"
 
 var (
-	// timezoneShape leaves open whether the database has that name.
-	timezoneShape = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$`)
-	// hostDependent tells names that mean whatever the host is set to, or that hosts lay
-	// out as they like (the trees posix and right), from those of the database.
-	hostDependent = regexp.MustCompile(`^(Local|localtime|posixrules)$|^(posix|right)/`)
+	// timezonePattern matches the syntax of an IANA time zone name. It does not check that the zone exists.
+	timezonePattern = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$`)
+	// hostDependentPattern matches time zone names whose meaning depends on the host: aliases for the local time
+	// zone, and the posix/ and right/ directories, whose layout varies.
+	hostDependentPattern = regexp.MustCompile(`^(Local|localtime|posixrules)$|^(posix|right)/`)
 
-	// zones keeps what timezone.Load, which reads and parses a file each time, has given. Only names that exist get in, so it is bounded by the database.
-	zones sync.Map
+	// zoneCache caches the results of timezone.Load, which reads and parses a file on every call. Only existing
+	// zones are stored, so the size of the time zone database bounds the cache.
+	zoneCache sync.Map
 )
 
-// loadZone gives the zone of that name; no name is UTC.
+// loadZone returns the time zone with the given name. An empty name means UTC.
 func loadZone(name string) (*time.Location, error) {
 	if name == "" || name == utc {
 		return time.UTC, nil
 	}
-	if known, ok := zones.Load(name); ok {
-		return known.(*time.Location), nil
+	if cached, ok := zoneCache.Load(name); ok {
+		return cached.(*time.Location), nil
 	}
-	if hostDependent.MatchString(name) {
+	if hostDependentPattern.MatchString(name) {
 		return nil, errors.New("the zone of the host is not the same everywhere: write a name of the IANA time zone database, such as Europe/Berlin or UTC")
 	}
-	if timezoneShape.MatchString(name) {
+	if timezonePattern.MatchString(name) {
 		if zone, err := timezone.Load(name); err == nil {
-			zones.Store(name, zone)
+			zoneCache.Store(name, zone)
 			return zone, nil
 		}
 	}
 	return nil, errors.New("the IANA time zone database has no such name: write one that it has, such as Europe/Berlin, America/New_York or UTC")
 }
 
-// maxOffset is more than any zone is away from UTC, in seconds: RFC 9636, section
-// 3.2, "utoff".
+// maxOffset is an upper bound for the UTC offset of any time zone, in seconds. See "utoff" in RFC 9636, section
+// 3.2.
 const maxOffset = 26 * secondsInHour
 
-// segment is a span [start, end) of Unix seconds over which the wall clock of a zone
-// is UTC plus offset seconds. Two segments that meet may have the same offset.
+// segment is a range [start, end) of Unix seconds in which a time zone has a constant UTC offset. Adjacent
+// segments may have the same offset.
 type segment struct {
 	start, end int64
 	offset     int64
 }
 
-// segmentAt gives the segment around unix.
+// segmentAt returns the segment of the time zone that contains unix.
 //
-// Beyond the shifts that the database lists one by one, time.Time.ZoneBounds cuts
-// segments at the ends of years, which does no harm, but has two flaws: on the last
-// day of a leap year it gives an end that has passed (it counts 365 days), and in
-// the year of the last listed shift it may give a start that lies before that shift.
+// After the last offset change that the database lists explicitly, time.Time.ZoneBounds splits segments at the end
+// of each year. That is harmless, but it has two bugs that segmentAt and zoneBounds work around. On the last day
+// of a leap year, it returns an end in the past, because it assumes 365 days. In the year of the last listed
+// change, it may return a start that is before that change.
 func segmentAt(zone *time.Location, unix int64) segment {
 	s := zoneBounds(zone, unix)
 	for s.start > -forever {
@@ -87,7 +88,8 @@ func segmentAt(zone *time.Location, unix int64) segment {
 	return s
 }
 
-// zoneBounds gives the segment around unix whose start may be too early.
+// zoneBounds returns the segment that contains unix. Its start may be too early; use segmentAt if the start
+// matters.
 func zoneBounds(zone *time.Location, unix int64) segment {
 	t := time.Unix(unix, 0).In(zone)
 	_, offset := t.Zone()

@@ -14,9 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package timezone knows the clocks that people live by. Their rules change several times a year,
-// with weeks of notice, and those of the Go toolchain follow with its releases. So this program
-// has rules of its own, which `make time-zones` renews, and where the host's are newer takes these.
+// Package timezone loads time zones from an up-to-date IANA database. Time zone rules change several times a year,
+// sometimes with only weeks of notice, and Go's copy is updated only with Go releases. This package therefore
+// embeds its own copy, which `make time-zones` updates. It uses the host's database if that is newer.
 package timezone
 
 import (
@@ -32,44 +32,45 @@ import (
 	"time"
 )
 
-// database is the IANA time zone database, in the public domain, as Debian compiles it: a file for
-// each zone, and its version as the archive's comment.
+// embeddedDatabase is the IANA time zone database (public domain) as compiled by Debian. It is a zip archive with
+// one file per zone. The archive comment holds the database version.
 //
 //go:embed zoneinfo.zip
-var database []byte
+var embeddedDatabase []byte
 
-// hostFolder is where Linux and macOS have the host's rules.
-const hostFolder = "/usr/share/zoneinfo"
+// hostZoneinfoDir is the location of the time zone database on Linux and macOS.
+const hostZoneinfoDir = "/usr/share/zoneinfo"
 
-// zoneinfo is the variable by which a person names rules of their own to Go programs.
-const zoneinfo = "ZONEINFO"
+// zoneinfoEnvVar is the environment variable that points Go programs to a custom time zone database.
+const zoneinfoEnvVar = "ZONEINFO"
 
-// rules are a database that was chosen.
-type rules struct {
-	version string
-	host    bool        // They are the host's.
-	files   *zip.Reader // this program's
+// database records whether time zones are loaded from the host or from the embedded archive.
+type database struct {
+	version    string
+	preferHost bool        // Try the host's database before the embedded one.
+	files      *zip.Reader // The contents of the embedded archive.
 }
 
-var chosen = sync.OnceValue(func() rules { return choose(database, hostFolder) })
+var selectedDatabase = sync.OnceValue(func() database { return selectDatabase(embeddedDatabase, hostZoneinfoDir) })
 
-// choose takes the newer of two databases, this program's where the host's does not tell its age.
-func choose(own []byte, host string) rules {
-	files, err := zip.NewReader(bytes.NewReader(own), int64(len(own)))
+// selectDatabase selects the newer of the embedded database and the host's. It selects the embedded one if the
+// version of the host's database is unknown.
+func selectDatabase(embedded []byte, hostDir string) database {
+	files, err := zip.NewReader(bytes.NewReader(embedded), int64(len(embedded)))
 	if err != nil {
-		return rules{version: hostVersion(host), host: true, files: &zip.Reader{}} // It was not built by make time-zones.
+		return database{version: hostVersion(hostDir), preferHost: true, files: &zip.Reader{}} // The embedded archive is invalid.
 	}
-	// 2026b is older than 2026f, and than 2027a.
-	if version := hostVersion(host); version > files.Comment {
-		return rules{version: version, host: true, files: files}
+	// Versions sort as strings: 2026b < 2026f < 2027a.
+	if version := hostVersion(hostDir); version > files.Comment {
+		return database{version: version, preferHost: true, files: files}
 	}
-	return rules{version: files.Comment, files: files}
+	return database{version: files.Comment, files: files}
 }
 
-// hostVersion reads the version that stands beside the host's rules, empty where none does.
-func hostVersion(folder string) string {
+// hostVersion returns the version of the time zone database in dir, or "" if dir has no version file.
+func hostVersion(dir string) string {
 	for name, prefix := range map[string]string{"tzdata.zi": "# version ", "+VERSION": ""} {
-		text, err := os.ReadFile(filepath.Join(folder, name))
+		text, err := os.ReadFile(filepath.Join(dir, name))
 		line, _, _ := strings.Cut(string(text), "\n")
 		if version, found := strings.CutPrefix(line, prefix); found && err == nil {
 			return strings.TrimSpace(version)
@@ -78,15 +79,16 @@ func hostVersion(folder string) string {
 	return ""
 }
 
-// Version is that of the rules in use, such as 2026f.
+// Version returns the version of the time zone database in use, such as 2026f. If ZONEINFO is set, it returns the
+// value of that variable.
 func Version() string {
-	if os.Getenv(zoneinfo) != "" {
-		return os.Getenv(zoneinfo)
+	if os.Getenv(zoneinfoEnvVar) != "" {
+		return os.Getenv(zoneinfoEnvVar)
 	}
-	return chosen().version
+	return selectedDatabase().version
 }
 
-// Format writes an instant for people, by the clock of its location.
+// Format formats t for messages, in the time zone of t. It omits the seconds if they are zero.
 func Format(t time.Time) string {
 	if t.Second() != 0 {
 		return t.Format("Mon 2006-01-02 15:04:05 MST")
@@ -94,19 +96,19 @@ func Format(t time.Time) string {
 	return t.Format("Mon 2006-01-02 15:04 MST")
 }
 
-// Load gives the zone of a name of the database.
+// Load returns the time zone with the given IANA name.
 func Load(name string) (*time.Location, error) {
-	if os.Getenv(zoneinfo) != "" {
+	if os.Getenv(zoneinfoEnvVar) != "" {
 		return time.LoadLocation(name)
 	}
-	return chosen().load(name)
+	return selectedDatabase().load(name)
 }
 
-// load looks into the other database for a name that the chosen one lacks: Debian and Ubuntu have older ones, such
-// as US/Pacific, in a package of their own.
-func (r rules) load(name string) (*time.Location, error) {
-	first, second := r.own, time.LoadLocation
-	if r.host {
+// load loads a time zone from the preferred database and falls back to the other one. The fallback is needed
+// because Debian and Ubuntu ship legacy names, such as US/Pacific, in a separate package.
+func (db database) load(name string) (*time.Location, error) {
+	first, second := db.loadEmbedded, time.LoadLocation
+	if db.preferHost {
 		first, second = second, first
 	}
 	if zone, err := first(name); err == nil {
@@ -115,8 +117,8 @@ func (r rules) load(name string) (*time.Location, error) {
 	return second(name)
 }
 
-func (r rules) own(name string) (*time.Location, error) {
-	file, err := r.files.Open(name)
+func (db database) loadEmbedded(name string) (*time.Location, error) {
+	file, err := db.files.Open(name)
 	if err != nil {
 		return nil, fmt.Errorf("finding time zone %s: %w", name, err)
 	}

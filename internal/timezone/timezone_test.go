@@ -31,14 +31,14 @@ import (
 // British Columbia has kept its summer time since March 2026. It became known that month.
 func TestCurrentRules(t *testing.T) {
 	g := NewWithT(t)
-	r := choose(database, t.TempDir())
+	r := selectDatabase(embeddedDatabase, t.TempDir())
 	g.Expect(r.version >= "2026b").To(BeTrue(), r.version)
 	zone, err := r.load("America/Vancouver")
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(time.Date(2026, 12, 21, 9, 0, 0, 0, zone).UTC().Hour()).To(Equal(16))
 	g.Expect(time.Date(2025, 12, 21, 9, 0, 0, 0, zone).UTC().Hour()).To(Equal(17))
 	for _, name := range []string{"", "America", "Nowhere/City", "../UTC"} {
-		_, err := r.own(name)
+		_, err := r.loadEmbedded(name)
 		g.Expect(err).To(HaveOccurred(), name)
 	}
 }
@@ -56,8 +56,8 @@ func TestTheNewerRulesWin(t *testing.T) {
 	} {
 		g, host := NewWithT(t), t.TempDir()
 		g.Expect(os.WriteFile(filepath.Join(host, c.file), []byte(c.text), 0o600)).To(Succeed())
-		r := choose(database, host)
-		g.Expect(r.host).To(Equal(c.host), "%+v", c)
+		r := selectDatabase(embeddedDatabase, host)
+		g.Expect(r.preferHost).To(Equal(c.host), "%+v", c)
 		g.Expect(r.version == "2999a").To(Equal(c.host), "%+v", c)
 	}
 }
@@ -65,15 +65,15 @@ func TestTheNewerRulesWin(t *testing.T) {
 func TestANameThatTheHostLeavesOut(t *testing.T) {
 	g, host, own := NewWithT(t), t.TempDir(), &bytes.Buffer{}
 	g.Expect(os.WriteFile(filepath.Join(host, "+VERSION"), []byte("2999a\n"), 0o600)).To(Succeed())
-	berlin, err := fs.ReadFile(choose(database, host).files, "Europe/Berlin")
+	berlin, err := fs.ReadFile(selectDatabase(embeddedDatabase, host).files, "Europe/Berlin")
 	g.Expect(err).NotTo(HaveOccurred())
 	archive := zip.NewWriter(own)
 	file, err := archive.Create("Left/Out")
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(file.Write(berlin)).Error().NotTo(HaveOccurred())
 	g.Expect(archive.Close()).To(Succeed())
-	r := choose(own.Bytes(), host)
-	g.Expect(r.host).To(BeTrue())
+	r := selectDatabase(own.Bytes(), host)
+	g.Expect(r.preferHost).To(BeTrue())
 	g.Expect(r.load("Left/Out")).Error().NotTo(HaveOccurred())
 	g.Expect(r.load("Nowhere/City")).Error().To(HaveOccurred())
 }

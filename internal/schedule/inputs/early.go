@@ -25,26 +25,28 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// untold is how early it starts by itself while no start has told how long one takes, and most how early at most.
-const untold, most = 10 * time.Minute, time.Hour
+// With startEarly set to auto, a Machine is created defaultAutoEarlyStart before its window until a startup time
+// has been measured, and never more than maxAutoEarlyStart before it.
+const defaultAutoEarlyStart, maxAutoEarlyStart = 10 * time.Minute, time.Hour
 
-// Early is how long before its windows a ScheduledMachine is turned on: as startEarly says, or, where that
-// is auto, by its last starts. Of these the longest does not count: one bad day at the provider buys no hours.
-func Early(startEarly string, last []v1alpha1.MachineStart) time.Duration {
+// Early returns how long before each window the Machine should be created. If startEarly is auto, it uses the
+// second-longest startup time in history (or the only one), rounded up to a minute. The longest is ignored so that
+// one slow start at the infrastructure provider does not make later Machines start much too early.
+func Early(startEarly string, history []v1alpha1.MachineStart) time.Duration {
 	if startEarly != v1alpha1.StartEarlyAuto {
 		fixed, _ := parseDuration(startEarly)
 		return fixed
 	}
-	if len(last) == 0 {
-		return untold
+	if len(history) == 0 {
+		return defaultAutoEarlyStart
 	}
-	var took []time.Duration
-	for _, start := range last {
-		took = append(took, start.Ready.Sub(start.Created.Time))
+	var durations []time.Duration
+	for _, start := range history {
+		durations = append(durations, start.Ready.Sub(start.Created.Time))
 	}
-	slices.Sort(took)
-	usual := took[max(len(took)-2, 0)] + time.Minute - 1
-	return min(max(usual.Truncate(time.Minute), time.Minute), most)
+	slices.Sort(durations)
+	estimate := durations[max(len(durations)-2, 0)] + time.Minute - 1
+	return min(max(estimate.Truncate(time.Minute), time.Minute), maxAutoEarlyStart)
 }
 
 func validateEarly(path *field.Path, value string) field.ErrorList {

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package inputs gathers and checks what decides whether the Machine of a ScheduledMachine is to exist,
-// for the manager and for the plugin. A [schedule.Plan] says what follows from it.
+// Package inputs reads and validates the objects that determine whether the Machine of a ScheduledMachine should
+// exist, and builds a [schedule.Plan] from them. Both the manager and the kubectl plugin use it.
 package inputs
 
 import (
@@ -34,22 +34,23 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-// Objects are a ScheduledMachine and what else decides about its Machine.
+// Objects holds a ScheduledMachine and the other objects that determine whether its Machine should exist.
 type Objects struct {
 	ScheduledMachine *v1alpha1.ScheduledMachine
-	// Cluster is the one that it names; nil: there is none.
+	// Cluster is the Cluster named in spec.clusterName, or nil if it does not exist.
 	Cluster *clusterv1.Cluster
-	// Machine is its own; nil: there is none.
+	// Machine is the Machine that the ScheduledMachine owns, or nil if there is none.
 	Machine *clusterv1.Machine
-	// Override is its own; nil: there is none.
+	// Override is the ScheduleOverride of the ScheduledMachine, or nil if there is none.
 	Override *v1alpha1.ScheduleOverride
-	// Shared are the SharedSchedules that its schedule takes from.
+	// Shared holds the SharedSchedules that the schedule references, directly or indirectly.
 	Shared schedule.Shared
-	// SharedOverride is that of the one that it refers to; nil: there is none.
+	// SharedOverride is the ScheduleOverride of the SharedSchedule in spec.schedule.ref, or nil if there is none.
 	SharedOverride *v1alpha1.ScheduleOverride
 }
 
-// Read reads all but the Machine, whose owner may have to be looked for.
+// Read fetches the Cluster, SharedSchedules and ScheduleOverrides of a ScheduledMachine. It leaves the Machine
+// field unset, because the caller must first check who owns the Machine.
 func Read(ctx context.Context, c client.Reader, sm *v1alpha1.ScheduledMachine) (Objects, error) {
 	o, cluster := Objects{ScheduledMachine: sm}, &clusterv1.Cluster{}
 	switch err := c.Get(ctx, client.ObjectKey{Namespace: sm.Namespace, Name: sm.Spec.ClusterName}, cluster); {
@@ -70,8 +71,8 @@ func Read(ctx context.Context, c client.Reader, sm *v1alpha1.ScheduledMachine) (
 	return o, err
 }
 
-// ReadSharedOverride reads the override of the SharedSchedule that a ScheduledMachine refers to; nil: there
-// is none.
+// ReadSharedOverride returns the ScheduleOverride of the SharedSchedule in spec.schedule.ref, or nil if there is
+// none.
 func ReadSharedOverride(ctx context.Context, c client.Reader, sm *v1alpha1.ScheduledMachine, known schedule.Shared) (*v1alpha1.ScheduleOverride, error) {
 	ref := sm.Spec.Schedule.Ref
 	if ref == nil || known[schedule.Named(*ref, sm.Namespace)] == nil {
@@ -80,52 +81,55 @@ func ReadSharedOverride(ctx context.Context, c client.Reader, sm *v1alpha1.Sched
 	return ReadOverride(ctx, c, known[schedule.Named(*ref, sm.Namespace)])
 }
 
-// overridable says of which kind a ScheduledMachine or a SharedSchedule is, and how the name of its override ends.
-func overridable(of client.Object) (kind, suffix string) {
-	if _, shared := of.(*v1alpha1.SharedSchedule); shared {
+// kindAndOverrideSuffix returns the kind of a ScheduledMachine or SharedSchedule, and the name suffix of
+// ScheduleOverrides for that kind.
+func kindAndOverrideSuffix(target client.Object) (kind, suffix string) {
+	if _, shared := target.(*v1alpha1.SharedSchedule); shared {
 		return "SharedSchedule", v1alpha1.SharedScheduleOverrideSuffix
 	}
 	return "ScheduledMachine", v1alpha1.ScheduledMachineOverrideSuffix
 }
 
-// OverrideKey names the override of a ScheduledMachine, or of a SharedSchedule.
-func OverrideKey(of client.Object) client.ObjectKey {
-	_, suffix := overridable(of)
-	return client.ObjectKey{Namespace: of.GetNamespace(), Name: of.GetName() + suffix}
+// OverrideKey returns the namespace and name of the ScheduleOverride for a ScheduledMachine or SharedSchedule.
+func OverrideKey(target client.Object) client.ObjectKey {
+	_, suffix := kindAndOverrideSuffix(target)
+	return client.ObjectKey{Namespace: target.GetNamespace(), Name: target.GetName() + suffix}
 }
 
-// ReadOverride reads the override of a ScheduledMachine, or of a SharedSchedule; nil: there is none. That of
-// a namesake which is gone is about to follow it.
-func ReadOverride(ctx context.Context, c client.Reader, of client.Object) (*v1alpha1.ScheduleOverride, error) {
+// ReadOverride returns the ScheduleOverride of a ScheduledMachine or SharedSchedule, or nil if there is none. It
+// ignores an override that is owned by a deleted object of the same name, because that override is about to be
+// garbage collected.
+func ReadOverride(ctx context.Context, c client.Reader, target client.Object) (*v1alpha1.ScheduleOverride, error) {
 	override := &v1alpha1.ScheduleOverride{}
-	err := c.Get(ctx, OverrideKey(of), override)
-	kind, _ := overridable(of)
-	// What is only proposed, in a file, has no UID.
-	namesakes := func(owner metav1.OwnerReference) bool {
-		return owner.Kind == kind && of.GetUID() != "" && owner.UID != of.GetUID()
+	err := c.Get(ctx, OverrideKey(target), override)
+	kind, _ := kindAndOverrideSuffix(target)
+	// A target that the kubectl plugin read from a file has no UID to compare.
+	isPreviousOwner := func(owner metav1.OwnerReference) bool {
+		return owner.Kind == kind && target.GetUID() != "" && owner.UID != target.GetUID()
 	}
 	switch {
-	case apierrors.IsNotFound(err), err == nil && slices.ContainsFunc(override.OwnerReferences, namesakes):
+	case apierrors.IsNotFound(err), err == nil && slices.ContainsFunc(override.OwnerReferences, isPreviousOwner):
 		return nil, nil
 	case err != nil:
-		return nil, fmt.Errorf("reading ScheduleOverride %s: %w", OverrideKey(of).Name, err)
+		return nil, fmt.Errorf("reading ScheduleOverride %s: %w", OverrideKey(target).Name, err)
 	}
 	return override, nil
 }
 
-// Plan says what should become of the Machine, and all that is wrong with the spec.
+// Plan returns the plan for the Machine and all validation errors in the ScheduledMachine's spec.
 func (o Objects) Plan() (*schedule.Plan, field.ErrorList) {
-	others := o.validate()
+	specErrs := o.validate()
 	plan, errs := schedule.NewPlan(schedule.Inputs{
-		Own: o.ScheduledMachine.Spec.Schedule, Override: o.Override, Halt: o.halt(len(others) == 0),
+		Own: o.ScheduledMachine.Spec.Schedule, Override: o.Override, Halt: o.haltState(len(specErrs) == 0),
 		Shared: o.Shared, SharedOverride: o.SharedOverride, Namespace: o.ScheduledMachine.Namespace,
 		Early: Early(o.ScheduledMachine.Spec.StartEarly, o.ScheduledMachine.Status.LastStarts),
 	}, field.NewPath("spec", "schedule"))
-	return plan, append(errs, others...)
+	return plan, append(errs, specErrs...)
 }
 
-// halt is what holds whatever the schedule says, from the strongest reason to the weakest.
-func (o Objects) halt(valid bool) *schedule.State {
+// haltState returns the state that applies regardless of the schedule, or nil if the schedule applies. The cases
+// are in order of precedence.
+func (o Objects) haltState(valid bool) *schedule.State {
 	spec := o.ScheduledMachine.Spec
 	switch {
 	case !o.ScheduledMachine.DeletionTimestamp.IsZero():
@@ -144,20 +148,21 @@ func (o Objects) halt(valid bool) *schedule.State {
 	}
 }
 
-// Leaving tells whether the Machine is to go, with or without a grace.
+// Leaving reports whether the Machine should be deleted, either immediately or after its grace period.
 func (o Objects) Leaving(now time.Time) bool {
 	plan, _ := o.Plan()
 	return plan.At(now).Wants.Leaving()
 }
 
-// ShutdownSince is from when the grace of a ScheduledMachine counts, as it is kept there; zero: it is not.
+// ShutdownSince returns the start of the grace period, which is stored in an annotation on the ScheduledMachine.
+// It returns the zero time if the annotation is missing or invalid.
 func ShutdownSince(sm *v1alpha1.ScheduledMachine) time.Time {
 	since, _ := time.Parse(time.RFC3339Nano, sm.Annotations[v1alpha1.ShutdownSinceAnnotation])
 	return since
 }
 
-// Going tells whether it was decided already that the Machine goes, as its metadata and that of its
-// ScheduledMachine say.
+// Going reports whether shutdown has already begun: the Machine or its ScheduledMachine is being deleted, or the
+// grace period has started.
 func (o Objects) Going() bool {
 	return !o.Machine.DeletionTimestamp.IsZero() || !o.ScheduledMachine.DeletionTimestamp.IsZero() ||
 		o.ScheduledMachine.Annotations[v1alpha1.ShutdownSinceAnnotation] != ""

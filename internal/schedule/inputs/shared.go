@@ -29,16 +29,16 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-// SharedObjects are a SharedSchedule and what else decides about all that refer to it.
+// SharedObjects holds a SharedSchedule and the other objects that determine when it is active.
 type SharedObjects struct {
 	SharedSchedule *v1alpha1.SharedSchedule
-	// Others are those whose exceptions it takes.
+	// Others holds the SharedSchedules listed in spec.exceptionsFrom.
 	Others schedule.Shared
-	// Override is its own; nil: there is none.
+	// Override is the ScheduleOverride of the SharedSchedule, or nil if there is none.
 	Override *v1alpha1.ScheduleOverride
 }
 
-// ReadSharedSchedule reads all but the SharedSchedule.
+// ReadSharedSchedule fetches the ScheduleOverride of s and the SharedSchedules that s references.
 func ReadSharedSchedule(ctx context.Context, c client.Reader, s *v1alpha1.SharedSchedule) (SharedObjects, error) {
 	o := SharedObjects{SharedSchedule: s, Others: schedule.Shared{}}
 	err := ReadShared(ctx, c, s.Spec, s.Namespace, o.Others)
@@ -48,17 +48,18 @@ func ReadSharedSchedule(ctx context.Context, c client.Reader, s *v1alpha1.Shared
 	return o, err
 }
 
-// Plan says what holds for whoever refers to it and says nothing else, and all that is wrong with it.
+// Plan returns the plan of the SharedSchedule and all validation errors in its spec. The plan applies to every
+// object that references the SharedSchedule and adds no exceptions or override of its own.
 func (o SharedObjects) Plan() (*schedule.Plan, field.ErrorList) {
 	return schedule.NewPlan(schedule.Inputs{
 		Own: o.SharedSchedule.Spec, Namespace: o.SharedSchedule.Namespace, Shared: o.Others, Override: o.Override,
 	}, field.NewPath("spec"))
 }
 
-// ReadShared adds the SharedSchedules that a schedule of a namespace takes from to those that are known,
-// which are not read. It leaves out what is not there.
-func ReadShared(ctx context.Context, c client.Reader, of v1alpha1.Schedule, namespace string, known schedule.Shared) error {
-	for _, key := range schedule.References(of, namespace) {
+// ReadShared fetches the SharedSchedules that spec references, directly or through its ref, and adds them to
+// known. It skips those that are already in known or do not exist. References default to the given namespace.
+func ReadShared(ctx context.Context, c client.Reader, spec v1alpha1.Schedule, namespace string, known schedule.Shared) error {
+	for _, key := range schedule.References(spec, namespace) {
 		if known[key] != nil {
 			continue
 		}
@@ -66,22 +67,22 @@ func ReadShared(ctx context.Context, c client.Reader, of v1alpha1.Schedule, name
 		switch err := c.Get(ctx, key, shared); {
 		case err == nil:
 			known[key] = shared
-		case !apierrors.IsNotFound(err) && !unwatched(err):
+		case !apierrors.IsNotFound(err) && !isUnwatchedNamespace(err):
 			return fmt.Errorf("reading SharedSchedule %s: %w", key, err)
 		}
 	}
-	if of.Ref == nil {
+	if spec.Ref == nil {
 		return nil
 	}
-	shared := known[schedule.Named(*of.Ref, namespace)]
+	shared := known[schedule.Named(*spec.Ref, namespace)]
 	if shared == nil {
 		return nil
 	}
 	return ReadShared(ctx, c, v1alpha1.Schedule{ExceptionsFrom: shared.Spec.ExceptionsFrom}, shared.Namespace, known)
 }
 
-// unwatched tells whether a manager that is to look at some namespaces alone was asked about another.
-// Its cache has no type for that error.
-func unwatched(err error) bool {
+// isUnwatchedNamespace reports whether err comes from reading a namespace that the manager does not watch. It
+// matches the error text, because the controller-runtime cache has no error type for this case.
+func isUnwatchedNamespace(err error) bool {
 	return strings.Contains(err.Error(), "unknown namespace for the cache")
 }

@@ -34,7 +34,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
-// MaxTimeout is the longest grace, or other time, that a spec may ask for.
+// MaxTimeout is the maximum for the grace period and the other durations in a ScheduledMachine spec.
 const MaxTimeout = 24 * time.Hour
 
 var (
@@ -44,22 +44,22 @@ var (
 	kindPattern        = regexp.MustCompile(`^[A-Z][A-Za-z0-9]*$`)
 )
 
-// reserved is how the keys of labels and annotations begin that a spec may not set on
-// what we make: Kubernetes, Cluster API and we know by them what it is. The admission
-// policy has the same list.
-var reserved = []string{
+// reservedKeyPrefixes lists the label and annotation key prefixes that a spec may not set on the objects that the
+// controller creates. Kubernetes, Cluster API and this provider use these keys to identify and track objects. The
+// admission policy contains the same list.
+var reservedKeyPrefixes = []string{
 	"kubernetes.io/", "k8s.io/", "cluster.x-k8s.io/",
 	v1alpha1.ScheduledMachineLabel, v1alpha1.SourceHashAnnotation, v1alpha1.AppliedTaintsAnnotation, v1alpha1.ShutdownSinceAnnotation,
 }
 
-// Validate checks again what admission checks, for clusters whose CRD or policy
-// is older or missing. Each message names the field and what to write instead.
+// Validate repeats the admission checks for a ScheduledMachine, in case the installed CRD or admission policy is
+// outdated or missing. Each error names the field and explains how to fix it.
 func Validate(sm *v1alpha1.ScheduledMachine) field.ErrorList {
 	_, errs := Objects{ScheduledMachine: sm}.Plan()
 	return errs
 }
 
-// validate checks all but the schedule.
+// validate checks all fields of the spec except the schedule.
 func (o Objects) validate() field.ErrorList {
 	spec, root := o.ScheduledMachine.Spec, field.NewPath("spec")
 	var errs field.ErrorList
@@ -90,13 +90,14 @@ func (o Objects) validate() field.ErrorList {
 }
 
 func validateDuration(path *field.Path, value string) field.ErrorList {
-	if _, valid := parseDuration(value); valid || value == "" { // The default stands for what is left out.
+	if _, valid := parseDuration(value); valid || value == "" { // An empty value selects the default.
 		return nil
 	}
 	return field.ErrorList{field.Invalid(path, value, "write hours, minutes and seconds, such as 30s, 5m or 1h30m; at most 24h")}
 }
 
-// parseDuration gives zero for what a spec may not say.
+// parseDuration parses a duration field of the spec. It returns 0 and false if the value is malformed or exceeds
+// MaxTimeout.
 func parseDuration(value string) (time.Duration, bool) {
 	d, err := time.ParseDuration(value)
 	if err != nil || !durationPattern.MatchString(value) || d > MaxTimeout {
@@ -105,15 +106,17 @@ func parseDuration(value string) (time.Duration, bool) {
 	return d, true
 }
 
-func validateChild(root *field.Path, name, other string, embedded *v1alpha1.EmbeddedObject, template *v1alpha1.TemplateReference) field.ErrorList {
-	specPath, refPath := root.Child(name+"Spec"), root.Child(name+"Ref")
+// validateChild checks the embedded object or template reference for one provider role, "bootstrap" or
+// "infrastructure".
+func validateChild(root *field.Path, role, otherRole string, embedded *v1alpha1.EmbeddedObject, template *v1alpha1.TemplateReference) field.ErrorList {
+	specPath, refPath := root.Child(role+"Spec"), root.Child(role+"Ref")
 	switch {
 	case embedded == nil && template == nil:
-		return field.ErrorList{field.Required(specPath, "set exactly one of "+name+"Spec and "+name+"Ref")}
+		return field.ErrorList{field.Required(specPath, "set exactly one of "+role+"Spec and "+role+"Ref")}
 	case embedded != nil && template != nil:
-		return field.ErrorList{field.Forbidden(refPath, "set exactly one of "+name+"Spec and "+name+"Ref")}
+		return field.ErrorList{field.Forbidden(refPath, "set exactly one of "+role+"Spec and "+role+"Ref")}
 	case template != nil:
-		errs := validateGroup(refPath.Child("apiGroup"), template.APIGroup, other)
+		errs := validateGroup(refPath.Child("apiGroup"), template.APIGroup, otherRole)
 		if !kindPattern.MatchString(template.Kind) || !strings.HasSuffix(template.Kind, clusterv1.TemplateSuffix) {
 			errs = append(errs, field.Invalid(refPath.Child("kind"), template.Kind, "name a template's kind: it ends in Template"))
 		}
@@ -128,9 +131,9 @@ func validateChild(root *field.Path, name, other string, embedded *v1alpha1.Embe
 	var errs field.ErrorList
 	gv, err := schema.ParseGroupVersion(embedded.APIVersion)
 	if err != nil || gv.Version == "" {
-		errs = append(errs, field.Invalid(specPath.Child("apiVersion"), embedded.APIVersion, "write group/version, such as "+name+".cluster.x-k8s.io/v1beta2"))
+		errs = append(errs, field.Invalid(specPath.Child("apiVersion"), embedded.APIVersion, "write group/version, such as "+role+".cluster.x-k8s.io/v1beta2"))
 	} else {
-		errs = append(errs, validateGroup(specPath.Child("apiVersion"), gv.Group, other)...)
+		errs = append(errs, validateGroup(specPath.Child("apiVersion"), gv.Group, otherRole)...)
 	}
 	if !kindPattern.MatchString(embedded.Kind) {
 		errs = append(errs, field.Invalid(specPath.Child("kind"), embedded.Kind, "write the kind in CamelCase, such as KubeadmConfig"))
@@ -138,7 +141,7 @@ func validateChild(root *field.Path, name, other string, embedded *v1alpha1.Embe
 	if raw := embedded.Spec.Raw; len(raw) > 0 {
 		var object map[string]any
 		if json.Unmarshal(raw, &object) != nil {
-			// Not quoted: what providers take may be secret.
+			// Omit the value from the error, because a provider's spec may contain secrets.
 			errs = append(errs, field.Invalid(specPath.Child("spec"), "<not shown>", "write an object"))
 		}
 	}
@@ -148,23 +151,24 @@ func validateChild(root *field.Path, name, other string, embedded *v1alpha1.Embe
 	return errs
 }
 
-func validateGroup(path *field.Path, group, other string) field.ErrorList {
-	if advice := GroupAdvice(group, other); advice != "" {
+func validateGroup(path *field.Path, group, otherRole string) field.ErrorList {
+	if advice := GroupAdvice(group, otherRole); advice != "" {
 		return field.ErrorList{field.Invalid(path, group, advice)}
 	}
 	return nil
 }
 
-// GroupAdvice refuses the groups of Kubernetes itself, of Cluster API's own kinds,
-// ours, and of the other sort of provider. It is empty for all others.
-func GroupAdvice(group, other string) string {
+// GroupAdvice returns an error message if group cannot be the API group of a bootstrap or infrastructure object,
+// and "" otherwise. It rejects the groups of Kubernetes, core Cluster API and this provider, and the groups of
+// otherRole, such as an infrastructure group for a bootstrap object.
+func GroupAdvice(group, otherRole string) string {
 	switch {
 	case !strings.Contains(group, "."), group == "k8s.io", strings.HasSuffix(group, ".k8s.io"):
 		return "kinds of Kubernetes itself are not allowed; name a Cluster API provider's group"
 	case group == clusterv1.GroupVersion.Group, group == v1alpha1.GroupVersion.Group:
 		return "this group holds no provider's kinds; name a Cluster API provider's group"
-	case strings.HasPrefix(group, other+"."):
-		return "this is the group of " + other + " providers; name a provider of the right sort"
+	case strings.HasPrefix(group, otherRole+"."):
+		return "this is the group of " + otherRole + " providers; name a provider of the right sort"
 	default:
 		return ""
 	}
@@ -175,7 +179,7 @@ func validateMetadata(path *field.Path, labels, annotations map[string]string) f
 	errs = append(errs, apivalidation.ValidateAnnotations(annotations, path.Child("annotations"))...)
 	for name, m := range map[string]map[string]string{"labels": labels, "annotations": annotations} {
 		for key := range m {
-			if slices.ContainsFunc(reserved, func(beginning string) bool { return strings.HasPrefix(key, beginning) }) {
+			if slices.ContainsFunc(reservedKeyPrefixes, func(prefix string) bool { return strings.HasPrefix(key, prefix) }) {
 				errs = append(errs, field.Invalid(path.Child(name).Key(key), key,
 					"this key is reserved: use one without a prefix, or with a domain of your own, such as example.com/team"))
 			}

@@ -143,7 +143,7 @@ func TestAdmissionReservesTheSameKeys(t *testing.T) {
 			}
 		}
 	}
-	g.Expect(strings.Split(strings.Trim(list, "[]'"), "', '")).To(Equal(reserved))
+	g.Expect(strings.Split(strings.Trim(list, "[]'"), "', '")).To(Equal(reservedKeyPrefixes))
 }
 
 func TestDurations(t *testing.T) {

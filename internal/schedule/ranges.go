@@ -25,8 +25,8 @@ import (
 	"strings"
 )
 
-// parseRanges reads a list such as a-c,e and marks what it names. The set is a
-// circle: a range whose end lies before its start passes the last element.
+// parseRanges parses a list such as "a-c,e", marks the listed elements in set, and reports whether the list is
+// valid. A range whose end is before its start wraps around, as in "fri-mon".
 func parseRanges(list string, parse func(string) (int, bool), set []bool) bool {
 	for part := range strings.SplitSeq(list, ",") {
 		first, last, isRange := strings.Cut(part, "-")
@@ -50,8 +50,7 @@ func parseRanges(list string, parse func(string) (int, bool), set []bool) bool {
 	return true
 }
 
-// formatRanges writes a set in the grammar that parseRanges reads, in as few parts
-// as possible.
+// formatRanges formats a set in the syntax that parseRanges accepts, using as few ranges as possible.
 func formatRanges(set []bool, name func(int) string) string {
 	n := len(set)
 	var parts []string
@@ -75,20 +74,21 @@ func formatRanges(set []bool, name func(int) string) string {
 	return strings.Join(parts, ",")
 }
 
-// hyphens takes the place of the dashes that text processors make of hyphens.
-var hyphens = strings.NewReplacer("‐", "-", "‑", "-", "‒", "-", "–", "-", "—", "-", "−", "-")
+// dashesToHyphens replaces the typographic dashes that word processors insert with ASCII hyphens.
+var dashesToHyphens = strings.NewReplacer("‐", "-", "‑", "-", "‒", "-", "–", "-", "—", "-", "−", "-")
 
-// instead says what to write in place of a text. A remedy that differs by a dash alone looks like that.
-func instead(of, remedy string) string {
-	if hyphens.Replace(of) != of {
-		return "type a hyphen in place of each dash: " + remedy
+// suggestCorrection returns the part of an error message that suggests a valid value. If the input contains a
+// typographic dash, the message points that out, because input and suggestion would otherwise look the same.
+func suggestCorrection(input, suggestion string) string {
+	if dashesToHyphens.Replace(input) != input {
+		return "type a hyphen in place of each dash: " + suggestion
 	}
-	return "write " + remedy
+	return "write " + suggestion
 }
 
-// rewriteParts drops white space, makes dashes hyphens and puts every element of a list through rewrite.
+// rewriteParts removes white space from a list, replaces dashes with hyphens, and applies rewrite to each element.
 func rewriteParts(list string, rewrite func(string) string) string {
-	parts := strings.Split(hyphens.Replace(strings.Join(strings.Fields(list), "")), ",")
+	parts := strings.Split(dashesToHyphens.Replace(strings.Join(strings.Fields(list), "")), ",")
 	for i, part := range parts {
 		elements := strings.Split(part, "-")
 		for j, element := range elements {
@@ -103,7 +103,7 @@ const daysInWeek = 7
 
 var dayNames = [daysInWeek]string{"mon", "tue", "wed", "thu", "fri", "sat", "sun"}
 
-// daySet holds the weekdays from Monday, 0, to Sunday, 6.
+// daySet is a set of weekdays, indexed from Monday (0) to Sunday (6).
 type daySet [daysInWeek]bool
 
 func (s daySet) String() string {
@@ -115,20 +115,21 @@ func parseDay(s string) (int, bool) {
 	return day, day >= 0
 }
 
-// parseDays adds the days of one list to the set.
+// parseDays parses a list such as "mon-wed,fri" and adds the days to set.
 func parseDays(list string, set *daySet) error {
 	if parseRanges(list, parseDay, set[:]) {
 		return nil
 	}
-	if remedy := rewriteParts(list, guessDay); remedy != list && parseRanges(remedy, parseDay, new(daySet)[:]) {
-		return fmt.Errorf("days are mon, tue, wed, thu, fri, sat and sun: %s", instead(list, remedy))
+	if suggestion := rewriteParts(list, guessDay); suggestion != list && parseRanges(suggestion, parseDay, new(daySet)[:]) {
+		return fmt.Errorf("days are mon, tue, wed, thu, fri, sat and sun: %s", suggestCorrection(list, suggestion))
 	}
 	return fmt.Errorf("days are mon, tue, wed, thu, fri, sat and sun: write a day such as mon, a range such as mon-fri or a list such as mon-wed,fri")
 }
 
 var fullDayNames = [daysInWeek]string{"monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"}
 
-// guessDay gives the day that a longer or capitalised English name means.
+// guessDay converts a longer or capitalized English day name, such as "Monday" or "tues", to its three-letter
+// form. It returns any other input unchanged.
 func guessDay(s string) string {
 	lower := strings.ToLower(s)
 	for i, name := range dayNames {
@@ -141,7 +142,7 @@ func guessDay(s string) string {
 
 const hoursInDay = 24
 
-// hourSet holds the hours of a day, 0 to 23.
+// hourSet is a set of hours of the day, indexed from 0 to 23.
 type hourSet [hoursInDay]bool
 
 func (s hourSet) String() string {
@@ -153,7 +154,7 @@ func parseHour(s string) (int, bool) {
 	return int(hour), err == nil && len(s) <= 2 && hour < hoursInDay
 }
 
-// parseHours adds the hours of one list to the set.
+// parseHours parses a list such as "0-6,22" and adds the hours to set.
 func parseHours(list string, set *hourSet) error {
 	if parseRanges(list, parseHour, set[:]) {
 		return nil
@@ -161,14 +162,14 @@ func parseHours(list string, set *hourSet) error {
 	if strings.Contains(list, ":") {
 		return errors.New("hours are whole numbers from 0 to 23: write 9-17 for 09:00 to 18:00, or use windows, which go to the minute")
 	}
-	if remedy := rewriteParts(list, guessHour); remedy != list && parseRanges(remedy, parseHour, new(hourSet)[:]) {
-		return errors.New("hours are whole numbers from 0 to 23: " + instead(list, remedy))
+	if suggestion := rewriteParts(list, guessHour); suggestion != list && parseRanges(suggestion, parseHour, new(hourSet)[:]) {
+		return errors.New("hours are whole numbers from 0 to 23: " + suggestCorrection(list, suggestion))
 	}
 	return errors.New("hours are whole numbers from 0 to 23: write an hour such as 9, a range such as 9-17 (both ends included) or a list such as 0-6,22")
 }
 
-// guessHour drops zeros in front. It leaves 24 alone: as an end it means 23, as a
-// start 0.
+// guessHour removes leading zeros from an hour. It does not correct 24, which is ambiguous: the user may mean 23
+// at the end of a range, or 0 at the start.
 func guessHour(s string) string {
 	return cmp.Or(strings.TrimLeft(s, "0"), s)
 }

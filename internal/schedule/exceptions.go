@@ -18,24 +18,26 @@ package schedule
 
 import "fmt"
 
-// forced is a span, in wall seconds [from, to), that an exception turns on or off.
-type forced struct {
+// exceptionSpan is the range [from, to) of wall-clock seconds in which an exception forces the schedule to be
+// active or inactive.
+type exceptionSpan struct {
 	from, to int64
 	active   bool
-	// index is the exception's place among all that count, and place that in the spec where it stands:
-	// the schedule's own, or that of a SharedSchedule.
-	index, place int
-	of           string
+	// index is the position of the exception in the merged list rules.exceptions. specIndex is its position in the
+	// spec that declares it.
+	index, specIndex int
+	// sharedName names the SharedSchedule that declares the exception. It is empty for an inline exception.
+	sharedName string
 }
 
-// String names days, with times where they are not whole.
-func (f forced) String() string {
-	first, last := f.from-secondOfDay(f.from), f.to-1-secondOfDay(f.to-1)
-	start, end := formatTimeOfDay(int(f.from-first)/secondsInMinute), formatTimeOfDay(int(f.to-last)/secondsInMinute)
-	switch whole := f.from == first && f.to == last+secondsInDay; {
-	case whole && first == last:
+// String formats the span as a date or a date range. It includes times unless the span covers whole days.
+func (e exceptionSpan) String() string {
+	first, last := e.from-secondOfDay(e.from), e.to-1-secondOfDay(e.to-1)
+	start, end := formatTimeOfDay(int(e.from-first)/secondsInMinute), formatTimeOfDay(int(e.to-last)/secondsInMinute)
+	switch wholeDays := e.from == first && e.to == last+secondsInDay; {
+	case wholeDays && first == last:
 		return formatDate(first)
-	case whole:
+	case wholeDays:
 		return formatDate(first) + " to " + formatDate(last)
 	case first == last:
 		return fmt.Sprintf("%s %s to %s", formatDate(first), start, end)
@@ -44,16 +46,16 @@ func (f forced) String() string {
 	}
 }
 
-// secondOfDay gives the seconds since midnight, also before 1970.
+// secondOfDay returns the seconds since midnight. It is also correct for times before 1970, which are negative.
 func secondOfDay(wall int64) int64 { return (wall%secondsInDay + secondsInDay) % secondsInDay }
 
-// overlay puts span over spans, which are sorted and do not overlap; nor do those
-// that it returns.
-func overlay(spans []forced, span forced) []forced {
+// overlay inserts span into spans, and trims or drops the existing spans that it overlaps. Both the input and the
+// result are sorted and free of overlaps.
+func overlay(spans []exceptionSpan, span exceptionSpan) []exceptionSpan {
 	if n := len(spans); n == 0 || spans[n-1].to <= span.from {
 		return append(spans, span)
 	}
-	result := make([]forced, 0, len(spans)+2)
+	result := make([]exceptionSpan, 0, len(spans)+2)
 	for _, s := range spans {
 		if s.from < span.from {
 			s.to = min(s.to, span.from)

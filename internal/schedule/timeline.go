@@ -1,0 +1,74 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package schedule
+
+import "sort"
+
+// timeline describes when a schedule is active, in wall-clock time. It consists of a weekly pattern and the
+// exceptions that take precedence over it.
+type timeline struct {
+	week week
+	// exceptions are sorted by time and do not overlap.
+	exceptions []exceptionSpan
+}
+
+// exceptionAt returns the index of the first exception that ends after wall, and whether that exception covers
+// wall.
+func (l *timeline) exceptionAt(wall int64) (i int, covers bool) {
+	i = sort.Search(len(l.exceptions), func(i int) bool { return l.exceptions[i].to > wall })
+	return i, i < len(l.exceptions) && l.exceptions[i].from <= wall
+}
+
+// ruleIntervalAt returns the span of the exception that covers wall. If there is none, it returns the interval of
+// the weekly pattern that contains wall, trimmed so that it overlaps no exception.
+func (l *timeline) ruleIntervalAt(wall int64) interval {
+	i, covers := l.exceptionAt(wall)
+	if covers {
+		return interval{active: l.exceptions[i].active, start: l.exceptions[i].from, end: l.exceptions[i].to}
+	}
+	current := l.week.intervalAt(wall)
+	if i > 0 {
+		current.start = max(current.start, l.exceptions[i-1].to)
+	}
+	if i < len(l.exceptions) {
+		current.end = min(current.end, l.exceptions[i].from)
+	}
+	return current
+}
+
+func (l *timeline) active(wall int64) bool { return l.ruleIntervalAt(wall).active }
+
+// intervalAt returns the longest interval that contains wall and in which the schedule stays active or stays
+// inactive. It merges adjacent exceptions and weekly intervals that have the same state.
+func (l *timeline) intervalAt(wall int64) interval {
+	current := l.ruleIntervalAt(wall)
+	for current.start > -forever {
+		before := l.ruleIntervalAt(current.start - 1)
+		if before.active != current.active {
+			break
+		}
+		current.start = before.start
+	}
+	for current.end < forever {
+		next := l.ruleIntervalAt(current.end)
+		if next.active != current.active {
+			break
+		}
+		current.end = next.end
+	}
+	return current
+}

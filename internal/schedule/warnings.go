@@ -1,0 +1,74 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package schedule
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
+)
+
+// Oddities returns warnings about probably unintended behavior of the schedule in the year after t. It warns if
+// the schedule is never active, if it is inactive for a single minute, or if a DST change skips or repeats part of
+// a window.
+func (p *Plan) Oddities(t time.Time) []string {
+	var warnings []string
+	end := t.AddDate(1, 0, 0)
+	spans := p.Spans(t, end)
+	if len(spans) == 0 {
+		return []string{"It is not on once in the year to come: write daysOfWeek with hoursOfDay, or windows, unless that is meant."}
+	}
+	for i := 1; i < len(spans); i++ {
+		if from, to := spans[i-1].To, spans[i].From; to.Sub(from) == time.Minute {
+			warnings = append(warnings, fmt.Sprintf("It is off for a single minute, such as at %s: a window excludes its end. Write %s there, unless that is meant.",
+				timezone.Format(from), to.Format("15:04")))
+			break
+		}
+	}
+	for shift, ok := p.NextShift(t); ok && shift.Before(end); shift, ok = p.NextShift(shift) {
+		skipped, affected := p.spansAffectedByShift(shift)
+		for _, span := range affected {
+			date, from, to := span.From.Format("Mon 2006-01-02"), span.From.Format("15:04"), span.To.Format("15:04")
+			if skipped {
+				warnings = append(warnings, fmt.Sprintf("On %s the clock skips %s to %s: it is not on then.", date, from, to))
+			} else {
+				warnings = append(warnings, fmt.Sprintf("On %s the clock shows %s to %s twice: it is on both times.", date, from, to))
+			}
+		}
+	}
+	return warnings
+}
+
+// spansAffectedByShift returns the active spans within the local times that a UTC offset change skips or repeats,
+// and whether they are skipped. It omits a window that covers all of those times and extends beyond them, because
+// such a window is only shorter or longer on that day.
+func (p *Plan) spansAffectedByShift(shift time.Time) (skipped bool, on []Span) {
+	_, before := shift.Add(-time.Second).In(p.zone).Zone()
+	_, after := shift.In(p.zone).Zone()
+	// Evaluate the schedule in a fixed time zone with the lower of the two offsets. In that zone, the skipped or
+	// repeated local times occur exactly once, starting at shift.
+	fixedOffset := *p
+	fixedOffset.zone = time.FixedZone("", min(before, after))
+	shift = shift.In(fixedOffset.zone)
+	end := shift.Add(time.Duration(max(before, after)-min(before, after)) * time.Second)
+	on = fixedOffset.Spans(shift, end)
+	if len(on) == 1 && on[0].To.Sub(on[0].From) == end.Sub(shift) && (fixedOffset.Active(shift.Add(-time.Second)) || fixedOffset.Active(end)) {
+		on = nil
+	}
+	return before < after, on
+}
