@@ -57,7 +57,7 @@ func Tend(ctx context.Context, c client.Client, override *v1alpha1.ScheduleOverr
 	case ended:
 		err = c.Delete(ctx, override, client.Preconditions{UID: ptr.To(override.UID), ResourceVersion: ptr.To(override.ResourceVersion)})
 		if err == nil {
-			ctrl.LoggerFrom(ctx).Info("Deleted the override, which has ended", "ScheduleOverride", override.Name)
+			ctrl.LoggerFrom(ctx).Info("Deleted expired ScheduleOverride", "ScheduleOverride", override.Name)
 		}
 	case !owned:
 		updated := override.DeepCopy()
@@ -67,7 +67,7 @@ func Tend(ctx context.Context, c client.Client, override *v1alpha1.ScheduleOverr
 		}
 	}
 	if err != nil && !status.IsStaleWrite(err) {
-		return fmt.Errorf("looking after ScheduleOverride %s: %w", override.Name, err)
+		return fmt.Errorf("reconciling ScheduleOverride %s: %w", override.Name, err)
 	}
 	return nil
 }

@@ -80,7 +80,7 @@ func localTime(t testing.TB, zone, wall string) time.Time {
 	return parsed
 }
 
-func TestCase1DaysAccepted(t *testing.T) {
+func TestPlanDaysAccepted(t *testing.T) {
 	for input, expected := range map[string]string{
 		"mon-fri":         "mon tue wed thu fri",
 		"fri-mon":         "mon fri sat sun",
@@ -110,17 +110,17 @@ func TestCase1DaysAccepted(t *testing.T) {
 	}
 }
 
-func TestCase2DaysRefused(t *testing.T) {
+func TestPlanDaysRefused(t *testing.T) {
 	for input, advice := range map[string]string{
-		"monday":           "write mon",
-		"Mon":              "write mon",
-		"MON-FRI":          "write mon-fri",
+		"monday":           "use mon",
+		"Mon":              "use mon",
+		"MON-FRI":          "use mon-fri",
 		"mon–fri":          "type a hyphen in place of each dash: mon-fri",
-		"mon-tuesday":      "write mon-tue",
-		"mon, wed":         "write mon,wed",
-		" mon":             "write mon",
-		"mon\n":            "write mon",
-		"Friday - Sunday":  "write fri-sun",
+		"mon-tuesday":      "use mon-tue",
+		"mon, wed":         "use mon,wed",
+		" mon":             "use mon",
+		"mon\n":            "use mon",
+		"Friday - Sunday":  "use fri-sun",
 		"mon-":             "such as mon-fri",
 		"-mon":             "such as mon-fri",
 		"":                 "such as mon-fri",
@@ -131,14 +131,14 @@ func TestCase2DaysRefused(t *testing.T) {
 		"mon-wed-fri":      "such as mon-fri",
 		"mon,,wed":         "such as mon-fri",
 		"mon;wed":          "such as mon-fri",
-		"Thurs,SAT":        "write thu,sat",
+		"Thurs,SAT":        "use thu,sat",
 		"month":            "such as mon-fri",
 		"1":                "such as mon-fri",
 		"mo":               "such as mon-fri",
 		"*":                "such as mon-fri",
 		"lundi":            "such as mon-fri",
 		"ｍｏｎ":              "such as mon-fri", // full-width letters
-		"mon-fri,saturday": "write mon-fri,sat",
+		"mon-fri,saturday": "use mon-fri,sat",
 	} {
 		t.Run(input, func(t *testing.T) {
 			spec := daysAndHours("mon", "9")
@@ -148,7 +148,7 @@ func TestCase2DaysRefused(t *testing.T) {
 	}
 }
 
-func TestCase3HoursAccepted(t *testing.T) {
+func TestPlanHoursAccepted(t *testing.T) {
 	span := func(from, to int) (hours []int) {
 		for h := from; h <= to; h++ {
 			hours = append(hours, h)
@@ -187,7 +187,7 @@ func TestCase3HoursAccepted(t *testing.T) {
 	}
 }
 
-func TestCase4HoursRefused(t *testing.T) {
+func TestPlanHoursRefused(t *testing.T) {
 	for input, advice := range map[string]string{
 		"24":                   "0 to 23",
 		"9-25":                 "0 to 23",
@@ -199,11 +199,11 @@ func TestCase4HoursRefused(t *testing.T) {
 		",":                    "such as 9-17",
 		"9,":                   "such as 9-17",
 		"9-12-17":              "such as 9-17",
-		"9 - 17":               "write 9-17",
+		"9 - 17":               "use 9-17",
 		"9—17,20−22":           "type a hyphen in place of each dash: 9-17,20-22",
-		" 9":                   "write 9",
-		"9\n":                  "write 9",
-		"009":                  "write 9",
+		" 9":                   "use 9",
+		"9\n":                  "use 9",
+		"009":                  "use 9",
 		"+9":                   "such as 9-17",
 		"9.5":                  "such as 9-17",
 		"1e1":                  "such as 9-17",
@@ -221,7 +221,7 @@ func TestCase4HoursRefused(t *testing.T) {
 	}
 }
 
-func TestCase5NewYorkOfficeHours(t *testing.T) {
+func TestPlanNewYorkOfficeHours(t *testing.T) {
 	s := compiled(t, daysAndHours("mon-fri", "9-17"))
 	for _, row := range []struct {
 		instant string
@@ -249,7 +249,7 @@ func TestCase5NewYorkOfficeHours(t *testing.T) {
 	}
 }
 
-func TestCase6SkippedHourNeverFires(t *testing.T) {
+func TestPlanSkippedHourNeverFires(t *testing.T) {
 	s := compiled(t, daysAndHours("sun", "2"))
 	for instant := localTime(t, "America/New_York", "2026-03-08 00:00"); instant.Day() == 8; instant = instant.Add(time.Second) {
 		if s.Active(instant) {
@@ -261,7 +261,7 @@ func TestCase6SkippedHourNeverFires(t *testing.T) {
 	expectPrevious(t, s, "2026-03-15T05:59:59Z", "2026-03-01T08:00:00Z")
 }
 
-func TestCase7NightHoursAndNightWindow(t *testing.T) {
+func TestPlanNightHoursAndNightWindow(t *testing.T) {
 	hours, window := compiled(t, daysAndHours("mon-fri", "22-6")), compiled(t, windowOn("mon-fri", "22:00", "07:00"))
 	for _, row := range []struct {
 		wall          string
@@ -288,7 +288,7 @@ func TestCase7NightHoursAndNightWindow(t *testing.T) {
 	}
 }
 
-func TestCase8DisabledIsOffWhateverElseIsWrong(t *testing.T) {
+func TestPlanDisabledIsOffWhateverElseIsWrong(t *testing.T) {
 	no := false
 	for name, spec := range map[string]v1alpha1.Schedule{
 		"right":        daysAndHours("mon-sun", "0-23"),

@@ -65,23 +65,23 @@ func validateFieldCombination(spec v1alpha1.Schedule, path *field.Path) field.Er
 	windows, exceptions := len(spec.Windows) > 0, len(spec.Exceptions)+len(spec.ExceptionsFrom) > 0
 	switch {
 	case spec.Ref != nil && (days || hours || windows):
-		return field.ErrorList{field.Forbidden(path.Child("ref"), "ref says when: take daysOfWeek, hoursOfDay and windows out, or ref")}
+		return field.ErrorList{field.Forbidden(path.Child("ref"), "ref cannot be combined with daysOfWeek, hoursOfDay or windows: remove either ref or those fields")}
 	case spec.Ref != nil && spec.Timezone != "" && spec.Timezone != utc:
-		return field.ErrorList{field.Forbidden(path.Child("timezone"), "the SharedSchedule that ref names has the time zone: take this one out")}
+		return field.ErrorList{field.Forbidden(path.Child("timezone"), "the time zone comes from the SharedSchedule in ref: remove the timezone field")}
 	case spec.Ref != nil:
 		return nil
 	case windows && (days || hours):
 		return field.ErrorList{field.Forbidden(path.Child("windows"),
-			"windows exclude daysOfWeek and hoursOfDay: keep either the windows or the other two")}
+			"windows cannot be combined with daysOfWeek and hoursOfDay: keep either windows or the other two fields")}
 	case days && !hours:
 		return field.ErrorList{field.Required(path.Child("hoursOfDay"),
-			"daysOfWeek and hoursOfDay go together: write the hours, such as 9-17, or 0-23 for the whole day")}
+			"hoursOfDay is required when daysOfWeek is set: list the hours, such as 9-17, or 0-23 for the whole day")}
 	case hours && !days:
 		return field.ErrorList{field.Required(path.Child("daysOfWeek"),
-			"daysOfWeek and hoursOfDay go together: write the days, such as mon-fri, or mon-sun for the whole week")}
+			"daysOfWeek is required when hoursOfDay is set: list the days, such as mon-fri, or mon-sun for the whole week")}
 	case !days && !windows && !exceptions && ptr.Deref(spec.Enabled, true):
 		return field.ErrorList{field.Required(path,
-			"nothing says when the schedule is active: write daysOfWeek and hoursOfDay, or windows, or exceptions, or ref, or set enabled to false")}
+			"this schedule is never active: set daysOfWeek and hoursOfDay, or windows, or exceptions, or ref, or set enabled to false")}
 	}
 	return nil
 }
@@ -92,7 +92,7 @@ func compileWindows(errs *field.ErrorList, path *field.Path, specs []v1alpha1.Wi
 		fieldPath := path.Index(i)
 		if len(spec.Days) == 0 {
 			*errs = append(*errs, field.Required(fieldPath.Child("days"),
-				"a window starts on given days: write them, such as mon-fri, or mon-sun for every day"))
+				"list the days on which the window starts, such as mon-fri, or mon-sun for every day"))
 		}
 		windows = append(windows, window{
 			days:  parseListField(errs, fieldPath.Child("days"), spec.Days, parseDays),
@@ -114,13 +114,13 @@ func compileExceptions(errs *field.ErrorList, path *field.Path, specs []v1alpha1
 		case !datesValid:
 		case to < from:
 			*errs = append(*errs, field.Invalid(fieldPath.Child("to"), spec.To,
-				fmt.Sprintf("the last day is before the first: write %s or later, or exchange from and to", spec.From)))
+				fmt.Sprintf("the last day of the exception is before its first day: use %s or later, or swap 'from' and 'to'", spec.From)))
 		case len(*errs) == errCount && to+end <= from+start:
-			*errs = append(*errs, field.Invalid(fieldPath.Child("end"), spec.End, "the exception ends before it begins: leave end out for the end of the day, or write a later day in to"))
+			*errs = append(*errs, field.Invalid(fieldPath.Child("end"), spec.End, "the exception ends before it begins: omit 'end' to include the rest of the day, or set 'to' to a later date"))
 		}
 		if spec.Active == nil {
 			*errs = append(*errs, field.Required(fieldPath.Child("active"),
-				"write true to force the days on, false to force them off"))
+				"set it to true to make the schedule active during the exception, or false to make it inactive"))
 			continue
 		}
 		exceptions = append(exceptions, exceptionSpan{from: from + start, to: to + end, active: *spec.Active, specIndex: i})
@@ -138,7 +138,7 @@ func compileTimes(errs *field.ErrorList, fieldPath *field.Path, spec v1alpha1.Ex
 	if spec.End != "" {
 		minute, err := parseTimeOfDay(spec.End)
 		if err != nil {
-			*errs = append(*errs, invalidValue(fieldPath.Child("end"), spec.End, fmt.Errorf("%w; leave end out for the end of the day", err)))
+			*errs = append(*errs, invalidValue(fieldPath.Child("end"), spec.End, fmt.Errorf("%w; omit 'end' to include the rest of the day", err)))
 		}
 		end = int64(minute) * secondsInMinute
 	}

@@ -35,14 +35,14 @@ func parseDate(s string) (int64, error) {
 	case err == nil:
 		return midnight.Unix(), nil
 	case datePattern.MatchString(s):
-		return 0, errors.New("the month has no such day: write a day that exists")
+		return 0, errors.New("the month has no such day: use a valid date")
 	}
 	for _, layout := range []string{"2006-1-2", time.RFC3339, time.DateTime, "2006/1/2"} {
 		if intended, err := time.Parse(layout, dashesToHyphens.Replace(s)); err == nil {
-			return 0, errors.New("a date is YYYY-MM-DD: " + suggestCorrection(s, intended.Format(time.DateOnly)))
+			return 0, errors.New("the date must have the format YYYY-MM-DD: " + suggestCorrection(s, intended.Format(time.DateOnly)))
 		}
 	}
-	return 0, errors.New("a date is YYYY-MM-DD: write it such as 2026-12-24")
+	return 0, errors.New("invalid date: use the format YYYY-MM-DD, such as 2026-12-24")
 }
 
 func formatDate(midnight int64) string {
@@ -58,14 +58,14 @@ func parseTimeOfDay(s string) (int, error) {
 		return minute, nil
 	}
 	if s == "24:00" {
-		return 0, errors.New("a day ends at 23:59: write 00:00 for midnight")
+		return 0, errors.New("the latest valid time is 23:59: use 00:00 for midnight")
 	}
 	for _, suggestion := range []string{"0" + s, s + ":00", "0" + s + ":00"} {
 		if _, ok := parseHHMM(suggestion); ok {
-			return 0, errors.New("a time is HH:MM: write " + suggestion)
+			return 0, errors.New("the time must have the format HH:MM: use " + suggestion)
 		}
 	}
-	return 0, errors.New("a time is HH:MM from 00:00 to 23:59: write it such as 09:00 or 17:30")
+	return 0, errors.New("invalid time of day: use the format HH:MM, from 00:00 to 23:59, such as 09:00 or 17:30")
 }
 
 func parseHHMM(s string) (int, bool) {

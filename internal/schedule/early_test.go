@@ -57,7 +57,7 @@ func TestEarlyStarts(t *testing.T) {
 			"Inactive until Mon 2026-01-05 12:01 EST (America/New_York), 59m before the window opens: outside daysOfWeek mon-fri with hoursOfDay 9-11,13-17.",
 			"2026-01-05T17:01:00Z", "2026-01-05T23:00:00Z"},
 		{"there is no gap that is longer", windowOn("mon-sun", "00:00", "23:59"), 10 * time.Minute, "", "2026-01-06T04:59:00Z", v1alpha1.StartingEarlyReason,
-			"Active without end (America/New_York): started 60s early for the window that opens Tue 2026-01-06 00:00 EST.", never, never},
+			"Active indefinitely (America/New_York): started 60s early for the window that opens Tue 2026-01-06 00:00 EST.", never, never},
 		{"not for a holiday", holiday, 10 * time.Minute, "", "2026-01-05T13:50:00Z", v1alpha1.ForcedOffReason,
 			"Inactive until Tue 2026-01-06 08:50 EST (America/New_York), 10m before the window opens: exceptions[0] forces 2026-01-05 off.",
 			"2026-01-06T13:50:00Z", "2026-01-06T23:00:00Z"},
@@ -75,7 +75,7 @@ func TestEarlyStarts(t *testing.T) {
 			"Active until Mon 2026-01-05 18:00 EST (America/New_York): started 5m early for the window that opens Mon 2026-01-05 09:00 EST.",
 			"2026-01-06T13:50:00Z", "2026-01-05T23:00:00Z"},
 		{"not while it is disabled", disabled, 10 * time.Minute, "", "2026-01-05T13:50:00Z", v1alpha1.DisabledReason,
-			"spec.schedule.enabled is false: what runs stays as it is, nothing new starts", never, never},
+			"spec.schedule.enabled is false: existing Machines keep running and no new ones are created", never, never},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			in := Inputs{Own: row.spec, Early: row.early}

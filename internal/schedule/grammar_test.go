@@ -65,7 +65,7 @@ func checkGrammars(t interface{ Fatalf(string, ...any) }, input string) {
 		if err != nil && matches && !g.narrower {
 			t.Fatalf("%s: %q is accepted by the pattern, but not by the parser: %v", g.name, input, err)
 		}
-		if err != nil && !strings.Contains(err.Error(), ": write ") && !strings.Contains(err.Error(), "or use windows") {
+		if err != nil && !strings.Contains(err.Error(), ": use ") && !strings.Contains(err.Error(), "or use windows") {
 			t.Fatalf("%s: the error for %q does not say what to write: %v", g.name, input, err)
 		}
 	}
@@ -87,7 +87,7 @@ func genNearlyRight() *rapid.Generator[string] {
 	})
 }
 
-func TestPropertyPatternsSayWhatTheParsersDo(t *testing.T) {
+func TestPropertyParsersMatchCRDPatterns(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		checkGrammars(t, genNearlyRight().Draw(t, "input"))
 		checkGrammars(t, rapid.String().Draw(t, "anything"))

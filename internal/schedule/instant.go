@@ -43,7 +43,7 @@ func (p *Plan) Instant(text string, now time.Time) (time.Time, error) {
 			return t, nil
 		}
 	}
-	return time.Time{}, fmt.Errorf("%q is no time: write it such as 22:00, 2026-12-24, 2026-12-24T18:00 or 2026-12-24T18:00:00+01:00", text)
+	return time.Time{}, fmt.Errorf("%q is not a valid time: use a format such as 22:00, 2026-12-24, 2026-12-24T18:00 or 2026-12-24T18:00:00+01:00", text)
 }
 
 // nextWallClockTime returns the first instant after t at which the local time in the schedule's time zone reaches

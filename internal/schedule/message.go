@@ -50,7 +50,7 @@ func (p *Plan) describeState(state State) string {
 		label = "Active"
 	}
 	if state.Until.IsZero() {
-		return fmt.Sprintf("%s without end (%s)", label, p.zone)
+		return fmt.Sprintf("%s indefinitely (%s)", label, p.zone)
 	}
 	return label + " until " + p.When(state.Until)
 }
@@ -116,7 +116,7 @@ func (r *rules) describeInactive() string {
 	case len(r.windows) > 1:
 		return fmt.Sprintf("outside all %d windows", len(r.windows))
 	case r.days == daySet{}:
-		return "outside all exceptions, which alone turn this schedule on"
+		return "outside all exceptions, and the schedule has no weekly windows"
 	}
 	return "outside " + r.daysAndHours()
 }

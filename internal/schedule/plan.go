@@ -126,7 +126,7 @@ type State struct {
 
 // Invalid returns the state for an invalid spec, in which Machines are neither created nor deleted.
 func Invalid() *State {
-	return &State{Reason: v1alpha1.InvalidSpecReason, Message: "The spec is invalid: what runs stays as it is, nothing new starts"}
+	return &State{Reason: v1alpha1.InvalidSpecReason, Message: "The spec is invalid: existing Machines keep running and no new ones are created"}
 }
 
 // Decides reports whether a ScheduleActive reason comes from the schedule or an override. Only then does the

@@ -22,7 +22,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-func TestStates(t *testing.T) {
+func TestPlanAtReasonsAndMessages(t *testing.T) {
 	office := daysAndHours("mon-thu,fri", "9-12,13-17")
 	night := windowOn("fri-mon", "22:00", "07:30")
 	shifts := v1alpha1.Schedule{Windows: []v1alpha1.Window{
@@ -46,7 +46,7 @@ func TestStates(t *testing.T) {
 		{"outside the hours", office, "2026-01-09T23:00:00Z", Off, v1alpha1.OutOfWindowReason,
 			"Inactive until Mon 2026-01-12 09:00 EST (America/New_York): outside daysOfWeek mon-fri with hoursOfDay 9-17."},
 		{"always", daysAndHours("mon-sun", "6-5"), "2026-01-09T23:00:00Z", On, v1alpha1.InWindowReason,
-			"Active without end (America/New_York): in daysOfWeek mon-sun with hoursOfDay 0-23."},
+			"Active indefinitely (America/New_York): in daysOfWeek mon-sun with hoursOfDay 0-23."},
 		{"in a window that began yesterday", night, "2026-01-06T06:00:00Z", On, v1alpha1.InWindowReason,
 			"Active until Tue 2026-01-06 07:30 EST (America/New_York): in windows[0], fri-mon 22:00 to 07:30 of the next day."},
 		{"outside the window", night, "2026-07-07T12:00:00Z", Off, v1alpha1.OutOfWindowReason,
@@ -65,7 +65,7 @@ func TestStates(t *testing.T) {
 			"Inactive until Wed 2026-01-07 00:00 EST (America/New_York): exceptions[1] forces 2026-01-06 off."},
 		{"outside exceptions that stand alone", v1alpha1.Schedule{Exceptions: holiday.Exceptions}, "2026-01-10T00:00:00Z",
 			Off, v1alpha1.OutOfWindowReason,
-			"Inactive without end (UTC): outside all exceptions, which alone turn this schedule on."},
+			"Inactive indefinitely (UTC): outside all exceptions, and the schedule has no weekly windows."},
 		{"seconds, where the zone has them", daysAndHours("sat", "9"), "1883-11-17T14:00:00Z", On, v1alpha1.InWindowReason,
 			"Active until Sat 1883-11-17 10:00 LMT (America/New_York): in daysOfWeek sat with hoursOfDay 9."},
 	} {

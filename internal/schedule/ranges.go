@@ -83,7 +83,7 @@ func suggestCorrection(input, suggestion string) string {
 	if dashesToHyphens.Replace(input) != input {
 		return "type a hyphen in place of each dash: " + suggestion
 	}
-	return "write " + suggestion
+	return "use " + suggestion
 }
 
 // rewriteParts removes white space from a list, replaces dashes with hyphens, and applies rewrite to each element.
@@ -121,9 +121,9 @@ func parseDays(list string, set *daySet) error {
 		return nil
 	}
 	if suggestion := rewriteParts(list, guessDay); suggestion != list && parseRanges(suggestion, parseDay, new(daySet)[:]) {
-		return fmt.Errorf("days are mon, tue, wed, thu, fri, sat and sun: %s", suggestCorrection(list, suggestion))
+		return fmt.Errorf("valid days are mon, tue, wed, thu, fri, sat and sun: %s", suggestCorrection(list, suggestion))
 	}
-	return fmt.Errorf("days are mon, tue, wed, thu, fri, sat and sun: write a day such as mon, a range such as mon-fri or a list such as mon-wed,fri")
+	return fmt.Errorf("valid days are mon, tue, wed, thu, fri, sat and sun: use a day such as mon, a range such as mon-fri or a list such as mon-wed,fri")
 }
 
 var fullDayNames = [daysInWeek]string{"monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"}
@@ -160,12 +160,12 @@ func parseHours(list string, set *hourSet) error {
 		return nil
 	}
 	if strings.Contains(list, ":") {
-		return errors.New("hours are whole numbers from 0 to 23: write 9-17 for 09:00 to 18:00, or use windows, which go to the minute")
+		return errors.New("hours must be whole numbers from 0 to 23: use 9-17 for 09:00 to 18:00, or use windows to specify minutes")
 	}
 	if suggestion := rewriteParts(list, guessHour); suggestion != list && parseRanges(suggestion, parseHour, new(hourSet)[:]) {
-		return errors.New("hours are whole numbers from 0 to 23: " + suggestCorrection(list, suggestion))
+		return errors.New("hours must be whole numbers from 0 to 23: " + suggestCorrection(list, suggestion))
 	}
-	return errors.New("hours are whole numbers from 0 to 23: write an hour such as 9, a range such as 9-17 (both ends included) or a list such as 0-6,22")
+	return errors.New("hours must be whole numbers from 0 to 23: use an hour such as 9, a range such as 9-17 (both ends included) or a list such as 0-6,22")
 }
 
 // guessHour removes leading zeros from an hour. It does not correct 24, which is ambiguous: the user may mean 23

@@ -70,13 +70,13 @@ func (r *resolver) addSchedule(spec v1alpha1.Schedule, namespace, sharedName str
 	zone, own, errs := compile(spec, path)
 	r.errs = slices.Concat(r.errs, errs, validateReferences(spec, path))
 	if !ptr.Deref(spec.Enabled, true) && r.disabled == nil {
-		r.disabled = &State{Reason: v1alpha1.DisabledReason, Message: path.Child("enabled").String() + " is false: what runs stays as it is, nothing new starts"}
+		r.disabled = &State{Reason: v1alpha1.DisabledReason, Message: path.Child("enabled").String() + " is false: existing Machines keep running and no new ones are created"}
 	}
 	switch {
 	case spec.Ref == nil:
 		r.zone, r.rules = zone, rules{days: own.days, hours: own.hours, windows: own.windows, sharedName: sharedName}
 	case sharedName != "":
-		r.errs = append(r.errs, field.Forbidden(path.Child("ref"), "a SharedSchedule says itself when: write daysOfWeek with hoursOfDay, or windows"))
+		r.errs = append(r.errs, field.Forbidden(path.Child("ref"), "a SharedSchedule cannot use ref: set daysOfWeek and hoursOfDay, or windows"))
 	default:
 		if shared := r.findShared(*spec.Ref, namespace, path.Child("ref")); shared != nil {
 			name := r.displayName(shared)
@@ -109,10 +109,10 @@ func (r *resolver) findShared(ref v1alpha1.ScheduleReference, namespace string, 
 	if shared == nil && r.missing == nil {
 		hint := ""
 		if key.Namespace != r.Namespace {
-			hint = ", or the manager does not look there (--namespace)"
+			hint = ", or the manager does not watch that namespace (--namespace)"
 		}
 		r.missing = &State{Reason: v1alpha1.ScheduleNotFoundReason,
-			Message: fmt.Sprintf("There is no SharedSchedule %s in namespace %s%s: create it, or name another in %s. What runs stays as it is, nothing new starts",
+			Message: fmt.Sprintf("There is no SharedSchedule %s in namespace %s%s: create it, or correct %s. Existing Machines keep running and no new ones are created",
 				key.Name, key.Namespace, hint, refPath)}
 	}
 	return shared
@@ -131,10 +131,10 @@ func validateReferences(spec v1alpha1.Schedule, path *field.Path) field.ErrorLis
 	var errs field.ErrorList
 	check := func(ref v1alpha1.ScheduleReference, refPath *field.Path) {
 		if len(validation.IsDNS1123Subdomain(ref.Name)) > 0 {
-			errs = append(errs, invalidValue(refPath.Child("name"), ref.Name, errors.New("write the name of a SharedSchedule, such as office-hours")))
+			errs = append(errs, invalidValue(refPath.Child("name"), ref.Name, errors.New("must be the name of a SharedSchedule, such as office-hours")))
 		}
 		if ref.Namespace != "" && len(validation.IsDNS1123Label(ref.Namespace)) > 0 {
-			errs = append(errs, invalidValue(refPath.Child("namespace"), ref.Namespace, errors.New("write the name of a namespace, such as default")))
+			errs = append(errs, invalidValue(refPath.Child("namespace"), ref.Namespace, errors.New("must be the name of a namespace, such as default")))
 		}
 	}
 	if spec.Ref != nil {

@@ -43,7 +43,7 @@ func refs(namespace string, names ...string) (all []v1alpha1.ScheduleReference) 
 }
 
 // Each day of that week is decided by another part; 2026-12-21 is a Monday.
-func TestWhichPartDecides(t *testing.T) {
+func TestPlanPrecedenceWithSharedSchedules(t *testing.T) {
 	off := func(from, to string) []v1alpha1.Exception {
 		return []v1alpha1.Exception{exception(from, to, false)}
 	}
@@ -87,16 +87,16 @@ func TestWhichPartDecides(t *testing.T) {
 		{"one's own exceptions before all others", "team", own, "2026-12-25T16:00:00Z", v1alpha1.ForcedOnReason,
 			"Active until Sat 2026-12-26 00:00 EST (America/New_York): exceptions[0] forces 2026-12-25 on."},
 		{"one that is not enabled", "team", ref("disabled"), "2026-12-21T15:00:00Z", v1alpha1.DisabledReason,
-			"SharedSchedule platform/disabled: spec.enabled is false: what runs stays as it is, nothing new starts"},
+			"SharedSchedule platform/disabled: spec.enabled is false: existing Machines keep running and no new ones are created"},
 		{"one that is not there", "platform", ref("nowhere"), "2026-12-21T15:00:00Z", v1alpha1.ScheduleNotFoundReason,
-			"There is no SharedSchedule nowhere in namespace platform: create it, or name another in spec.schedule.ref. What runs stays as it is, nothing new starts"},
+			"There is no SharedSchedule nowhere in namespace platform: create it, or correct spec.schedule.ref. Existing Machines keep running and no new ones are created"},
 		{"one that is not seen", "team", ref("nowhere"), "2026-12-21T15:00:00Z", v1alpha1.ScheduleNotFoundReason,
-			"There is no SharedSchedule nowhere in namespace platform, or the manager does not look there (--namespace): create it, or name another in spec.schedule.ref. What runs stays as it is, nothing new starts"},
+			"There is no SharedSchedule nowhere in namespace platform, or the manager does not watch that namespace (--namespace): create it, or correct spec.schedule.ref. Existing Machines keep running and no new ones are created"},
 		{"exceptions that are not there", "team", missing, "2026-12-21T15:00:00Z", v1alpha1.ScheduleNotFoundReason,
-			"There is no SharedSchedule nowhere in namespace team: create it, or name another in spec.schedule.exceptionsFrom[0]. What runs stays as it is, nothing new starts"},
+			"There is no SharedSchedule nowhere in namespace team: create it, or correct spec.schedule.exceptionsFrom[0]. Existing Machines keep running and no new ones are created"},
 		{"exceptions that one takes which are not there", "team", ref("lacking"), "2026-12-21T15:00:00Z", v1alpha1.ScheduleNotFoundReason,
-			"There is no SharedSchedule gone in namespace platform, or the manager does not look there (--namespace): create it, or name another in " +
-				"SharedSchedule platform/lacking: spec.exceptionsFrom[0]. What runs stays as it is, nothing new starts"},
+			"There is no SharedSchedule gone in namespace platform, or the manager does not watch that namespace (--namespace): create it, or correct " +
+				"SharedSchedule platform/lacking: spec.exceptionsFrom[0]. Existing Machines keep running and no new ones are created"},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			expectSays(t, planned(t, Inputs{Own: row.spec, Namespace: row.namespace, Shared: all}), row.instant, row.reason, row.message)

@@ -32,7 +32,7 @@ func during(e v1alpha1.Exception, start, end string) v1alpha1.Exception {
 	return e
 }
 
-func TestFieldsGivenTogether(t *testing.T) {
+func TestNewPlanValidatesFieldCombinations(t *testing.T) {
 	no := false
 	windows := windowOn("mon", "09:00", "17:00").Windows
 	exceptions := []v1alpha1.Exception{exception("2026-12-24", "2026-12-26", true)}
@@ -48,21 +48,21 @@ func TestFieldsGivenTogether(t *testing.T) {
 		{"days, hours and exceptions", v1alpha1.Schedule{DaysOfWeek: list("mon"), HoursOfDay: list("9"), Exceptions: exceptions}, "", ""},
 		{"windows and exceptions", v1alpha1.Schedule{Windows: windows, Exceptions: exceptions}, "", ""},
 		{"nothing, disabled", v1alpha1.Schedule{Enabled: &no}, "", ""},
-		{"nothing", v1alpha1.Schedule{}, "spec.schedule", "write daysOfWeek and hoursOfDay, or windows, or exceptions"},
+		{"nothing", v1alpha1.Schedule{}, "spec.schedule", "set daysOfWeek and hoursOfDay, or windows, or exceptions"},
 		{"days without hours", v1alpha1.Schedule{DaysOfWeek: list("mon")}, "spec.schedule.hoursOfDay", "0-23"},
 		{"hours without days", v1alpha1.Schedule{HoursOfDay: list("9")}, "spec.schedule.daysOfWeek", "mon-sun"},
 		{"days without hours but with exceptions", v1alpha1.Schedule{DaysOfWeek: list("mon"), Exceptions: exceptions}, "spec.schedule.hoursOfDay", "0-23"},
 		{"days without hours, disabled", v1alpha1.Schedule{DaysOfWeek: list("mon"), Enabled: &no}, "spec.schedule.hoursOfDay", "0-23"},
-		{"a wrong day, disabled", v1alpha1.Schedule{DaysOfWeek: list("monday"), HoursOfDay: list("9"), Enabled: &no}, "spec.schedule.daysOfWeek[0]", "write mon"},
+		{"a wrong day, disabled", v1alpha1.Schedule{DaysOfWeek: list("monday"), HoursOfDay: list("9"), Enabled: &no}, "spec.schedule.daysOfWeek[0]", "use mon"},
 		{"windows with days", v1alpha1.Schedule{Windows: windows, DaysOfWeek: list("mon")}, "spec.schedule.windows", "keep either"},
 		{"windows with hours", v1alpha1.Schedule{Windows: windows, HoursOfDay: list("9")}, "spec.schedule.windows", "keep either"},
 		{"windows with both", v1alpha1.Schedule{Windows: windows, DaysOfWeek: list("mon"), HoursOfDay: list("9")}, "spec.schedule.windows", "keep either"},
 		{"windows with days, disabled", v1alpha1.Schedule{Windows: windows, DaysOfWeek: list("mon"), Enabled: &no}, "spec.schedule.windows", "keep either"},
 		{"ref and exceptions", v1alpha1.Schedule{Ref: office, Exceptions: exceptions, Timezone: "UTC"}, "", ""},
 		{"exceptions of others alone", v1alpha1.Schedule{ExceptionsFrom: []v1alpha1.ScheduleReference{*office}}, "", ""},
-		{"ref with days", v1alpha1.Schedule{Ref: office, DaysOfWeek: list("mon")}, "spec.schedule.ref", "take daysOfWeek, hoursOfDay and windows out, or ref"},
-		{"ref with windows", v1alpha1.Schedule{Ref: office, Windows: windows}, "spec.schedule.ref", "take daysOfWeek, hoursOfDay and windows out, or ref"},
-		{"ref with a time zone", v1alpha1.Schedule{Ref: office, Timezone: "Europe/Berlin"}, "spec.schedule.timezone", "take this one out"},
+		{"ref with days", v1alpha1.Schedule{Ref: office, DaysOfWeek: list("mon")}, "spec.schedule.ref", "daysOfWeek, hoursOfDay or windows: remove either ref or those fields"},
+		{"ref with windows", v1alpha1.Schedule{Ref: office, Windows: windows}, "spec.schedule.ref", "daysOfWeek, hoursOfDay or windows: remove either ref or those fields"},
+		{"ref with a time zone", v1alpha1.Schedule{Ref: office, Timezone: "Europe/Berlin"}, "spec.schedule.timezone", "remove the timezone field"},
 		{"ref to a name that there cannot be", v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: "Office"}}, "spec.schedule.ref.name", "such as office-hours"},
 		{"exceptions of a namespace that there cannot be", v1alpha1.Schedule{ExceptionsFrom: []v1alpha1.ScheduleReference{*office, {Name: "a", Namespace: "a.b"}}},
 			"spec.schedule.exceptionsFrom[1].namespace", "such as default"},
@@ -77,7 +77,7 @@ func TestFieldsGivenTogether(t *testing.T) {
 	}
 }
 
-func TestEveryErrorIsReported(t *testing.T) {
+func TestNewPlanReportsEveryError(t *testing.T) {
 	spec := v1alpha1.Schedule{
 		DaysOfWeek: list("Mon", "tue", "lundi"),
 		HoursOfDay: list("24"),
@@ -126,10 +126,10 @@ func TestTimesOfDay(t *testing.T) {
 		}
 	}
 	for input, advice := range map[string]string{
-		"24:00":    "write 00:00",
-		"9:00":     "write 09:00",
-		"9":        "write 09:00",
-		"17":       "write 17:00",
+		"24:00":    "use 00:00",
+		"9:00":     "use 09:00",
+		"9":        "use 09:00",
+		"17":       "use 17:00",
 		"":         "such as 09:00",
 		"24:01":    "such as 09:00",
 		"25:00":    "such as 09:00",
@@ -150,12 +150,12 @@ func TestTimesOfDay(t *testing.T) {
 		if input != "" {
 			at := exception("2026-12-24", "2026-12-25", true)
 			refused(t, v1alpha1.Schedule{Exceptions: []v1alpha1.Exception{during(at, input, "")}}, "spec.schedule.exceptions[0].start", advice)
-			refused(t, v1alpha1.Schedule{Exceptions: []v1alpha1.Exception{during(at, "", input)}}, "spec.schedule.exceptions[0].end", "leave end out for the end of the day")
+			refused(t, v1alpha1.Schedule{Exceptions: []v1alpha1.Exception{during(at, "", input)}}, "spec.schedule.exceptions[0].end", "omit 'end' to include the rest of the day")
 		}
 	}
 	for _, end := range list("00:00", "13:59", "14:00") {
 		refused(t, v1alpha1.Schedule{Exceptions: []v1alpha1.Exception{during(exception("2026-12-24", "2026-12-24", true), "14:00", end)}},
-			"spec.schedule.exceptions[0].end", "the exception ends before it begins: leave end out for the end of the day, or write a later day in to")
+			"spec.schedule.exceptions[0].end", "the exception ends before it begins: omit 'end' to include the rest of the day, or set 'to' to a later date")
 	}
 }
 
@@ -168,10 +168,10 @@ func TestDates(t *testing.T) {
 		"2026-02-29":           "no such day",
 		"2100-02-29":           "no such day",
 		"2026-04-31":           "no such day",
-		"2026-2-3":             "write 2026-02-03",
-		"2026/12/24":           "write 2026-12-24",
+		"2026-2-3":             "use 2026-02-03",
+		"2026/12/24":           "use 2026-12-24",
 		"2026‑12‑24":           "type a hyphen in place of each dash: 2026-12-24",
-		"2026-12-24T00:00:00Z": "write 2026-12-24",
+		"2026-12-24T00:00:00Z": "use 2026-12-24",
 		"":                     "such as 2026-12-24",
 		"2026-13-01":           "such as 2026-12-24",
 		"2026-00-01":           "such as 2026-12-24",
@@ -190,7 +190,7 @@ func TestDates(t *testing.T) {
 			"spec.schedule.exceptions[0].to", advice)
 	}
 	refused(t, v1alpha1.Schedule{Exceptions: []v1alpha1.Exception{exception("2026-12-26", "2026-12-24", true)}},
-		"spec.schedule.exceptions[0].to", "write 2026-12-26 or later")
+		"spec.schedule.exceptions[0].to", "use 2026-12-26 or later")
 }
 
 func TestTimezones(t *testing.T) {
@@ -201,11 +201,11 @@ func TestTimezones(t *testing.T) {
 		accepted(t, spec)
 	}
 	for name, advice := range map[string]string{
-		"Local":                    "zone of the host",
-		"localtime":                "zone of the host",
-		"posixrules":               "zone of the host",
-		"posix/Europe/Berlin":      "zone of the host",
-		"right/Europe/Berlin":      "zone of the host",
+		"Local":                    "depends on the host",
+		"localtime":                "depends on the host",
+		"posixrules":               "depends on the host",
+		"posix/Europe/Berlin":      "depends on the host",
+		"right/Europe/Berlin":      "depends on the host",
 		"Invalid/Timezone":         "such as Europe/Berlin",
 		"europe/berlin":            "such as Europe/Berlin",
 		"utc":                      "such as Europe/Berlin",
@@ -231,7 +231,7 @@ func TestTimezones(t *testing.T) {
 	}
 }
 
-func TestLongValuesAreCut(t *testing.T) {
+func TestNewPlanTruncatesLongValuesInErrors(t *testing.T) {
 	long := make([]byte, 100_000)
 	for i := range long {
 		long[i] = 'x'

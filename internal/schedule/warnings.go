@@ -31,11 +31,11 @@ func (p *Plan) Oddities(t time.Time) []string {
 	end := t.AddDate(1, 0, 0)
 	spans := p.Spans(t, end)
 	if len(spans) == 0 {
-		return []string{"It is not on once in the year to come: write daysOfWeek with hoursOfDay, or windows, unless that is meant."}
+		return []string{"The schedule is never active in the next 12 months. If that is not intended, set daysOfWeek and hoursOfDay, or windows."}
 	}
 	for i := 1; i < len(spans); i++ {
 		if from, to := spans[i-1].To, spans[i].From; to.Sub(from) == time.Minute {
-			warnings = append(warnings, fmt.Sprintf("It is off for a single minute, such as at %s: a window excludes its end. Write %s there, unless that is meant.",
+			warnings = append(warnings, fmt.Sprintf("The schedule is inactive for a single minute, for example at %s, because a window excludes its end time. If that is not intended, set end to %s.",
 				timezone.Format(from), to.Format("15:04")))
 			break
 		}
@@ -45,9 +45,9 @@ func (p *Plan) Oddities(t time.Time) []string {
 		for _, span := range affected {
 			date, from, to := span.From.Format("Mon 2006-01-02"), span.From.Format("15:04"), span.To.Format("15:04")
 			if skipped {
-				warnings = append(warnings, fmt.Sprintf("On %s the clock skips %s to %s: it is not on then.", date, from, to))
+				warnings = append(warnings, fmt.Sprintf("On %s, a clock change (DST) skips %s to %s, so that part of the schedule does not run.", date, from, to))
 			} else {
-				warnings = append(warnings, fmt.Sprintf("On %s the clock shows %s to %s twice: it is on both times.", date, from, to))
+				warnings = append(warnings, fmt.Sprintf("On %s, a clock change (DST) repeats %s to %s, so that part of the schedule runs twice.", date, from, to))
 			}
 		}
 	}

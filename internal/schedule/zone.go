@@ -48,7 +48,7 @@ func loadZone(name string) (*time.Location, error) {
 		return cached.(*time.Location), nil
 	}
 	if hostDependentPattern.MatchString(name) {
-		return nil, errors.New("the zone of the host is not the same everywhere: write a name of the IANA time zone database, such as Europe/Berlin or UTC")
+		return nil, errors.New("this time zone name depends on the host: use an IANA time zone name, such as Europe/Berlin or UTC")
 	}
 	if timezonePattern.MatchString(name) {
 		if zone, err := timezone.Load(name); err == nil {
@@ -56,7 +56,7 @@ func loadZone(name string) (*time.Location, error) {
 			return zone, nil
 		}
 	}
-	return nil, errors.New("the IANA time zone database has no such name: write one that it has, such as Europe/Berlin, America/New_York or UTC")
+	return nil, errors.New("unknown time zone: use an IANA time zone name, such as Europe/Berlin, America/New_York or UTC")
 }
 
 // maxOffset is an upper bound for the UTC offset of any time zone, in seconds. See "utoff" in RFC 9636, section

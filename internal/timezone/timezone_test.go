@@ -43,7 +43,7 @@ func TestCurrentRules(t *testing.T) {
 	}
 }
 
-func TestTheNewerRulesWin(t *testing.T) {
+func TestSelectDatabasePrefersNewerVersion(t *testing.T) {
 	for _, c := range []struct {
 		file, text string
 		host       bool
@@ -62,7 +62,7 @@ func TestTheNewerRulesWin(t *testing.T) {
 	}
 }
 
-func TestANameThatTheHostLeavesOut(t *testing.T) {
+func TestLoadFallsBackToEmbeddedDatabase(t *testing.T) {
 	g, host, own := NewWithT(t), t.TempDir(), &bytes.Buffer{}
 	g.Expect(os.WriteFile(filepath.Join(host, "+VERSION"), []byte("2999a\n"), 0o600)).To(Succeed())
 	berlin, err := fs.ReadFile(selectDatabase(embeddedDatabase, host).files, "Europe/Berlin")

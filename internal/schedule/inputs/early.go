@@ -53,5 +53,5 @@ func validateEarly(path *field.Path, value string) field.ErrorList {
 	if _, valid := parseDuration(value); valid || value == "" || value == v1alpha1.StartEarlyAuto {
 		return nil
 	}
-	return field.ErrorList{field.Invalid(path, value, "write auto, or hours, minutes and seconds, such as 10m; at most 24h")}
+	return field.ErrorList{field.Invalid(path, value, "must be auto, or a duration of at most 24h in hours, minutes and seconds, such as 10m")}
 }

@@ -135,14 +135,14 @@ func (o Objects) haltState(valid bool) *schedule.State {
 	case !o.ScheduledMachine.DeletionTimestamp.IsZero():
 		return &schedule.State{Wants: schedule.Gone, Reason: v1alpha1.DeletingReason, Message: "The ScheduledMachine is being deleted"}
 	case spec.KillSwitch:
-		return &schedule.State{Wants: schedule.Gone, Reason: v1alpha1.KillSwitchReason, Message: "spec.killSwitch is true; set it to false to let the schedule decide again"}
+		return &schedule.State{Wants: schedule.Gone, Reason: v1alpha1.KillSwitchReason, Message: "spec.killSwitch is true; set it to false to resume the schedule"}
 	case o.Cluster != nil && !o.Cluster.DeletionTimestamp.IsZero():
 		return &schedule.State{Wants: schedule.WithCluster, Reason: v1alpha1.ClusterDeletingReason, Message: fmt.Sprintf("Cluster %s is being deleted", spec.ClusterName)}
 	case !valid:
 		return schedule.Invalid()
 	case o.Cluster == nil:
 		return &schedule.State{Reason: v1alpha1.ClusterNotFoundReason, Message: fmt.Sprintf("There is no Cluster %s in namespace %s: create it, "+
-			"or delete this ScheduledMachine and create another, for spec.clusterName cannot be changed", spec.ClusterName, o.ScheduledMachine.Namespace)}
+			"or recreate this ScheduledMachine for another Cluster, because spec.clusterName cannot be changed", spec.ClusterName, o.ScheduledMachine.Namespace)}
 	default:
 		return nil
 	}

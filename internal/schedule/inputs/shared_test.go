@@ -59,7 +59,7 @@ func TestReadShared(t *testing.T) {
 }
 
 // A manager with --namespace has a cache that refuses to be asked about others.
-func TestASharedScheduleWhereTheManagerDoesNotLookIsNotThere(t *testing.T) {
+func TestReadSharedSkipsUnwatchedNamespaces(t *testing.T) {
 	g := NewWithT(t)
 	scheme := runtime.NewScheme()
 	g.Expect(v1alpha1.AddToScheme(scheme)).To(Succeed())

@@ -65,11 +65,11 @@ func (o Objects) validate() field.ErrorList {
 	var errs field.ErrorList
 	if len(spec.ClusterName) > 63 || !clusterNamePattern.MatchString(spec.ClusterName) {
 		errs = append(errs, field.Invalid(root.Child("clusterName"), spec.ClusterName,
-			"write the name of a Cluster: 1 to 63 letters, digits, '.', '_' or '-', beginning with a letter or digit"))
+			"must be the name of a Cluster: 1 to 63 letters, digits, '.', '_' or '-', beginning with a letter or digit"))
 	}
 	if o.Machine != nil && o.Machine.Spec.ClusterName != spec.ClusterName {
 		errs = append(errs, field.Invalid(root.Child("clusterName"), spec.ClusterName,
-			fmt.Sprintf("it was %s and cannot be changed: delete this ScheduledMachine and create another for the other Cluster", o.Machine.Spec.ClusterName)))
+			fmt.Sprintf("clusterName was %s and cannot be changed: delete this ScheduledMachine and create a new one for the other Cluster", o.Machine.Spec.ClusterName)))
 	}
 	errs = append(errs, validateChild(root, "bootstrap", "infrastructure", spec.BootstrapSpec, spec.BootstrapRef)...)
 	errs = append(errs, validateChild(root, "infrastructure", "bootstrap", spec.InfrastructureSpec, spec.InfrastructureRef)...)
@@ -77,10 +77,10 @@ func (o Objects) validate() field.ErrorList {
 		errs = append(errs, validateMetadata(root.Child("machineTemplate"), t.Labels, t.Annotations)...)
 	}
 	if spec.Version != "" && !versionPattern.MatchString(spec.Version) {
-		errs = append(errs, field.Invalid(root.Child("version"), spec.Version, "write a Kubernetes version, such as v1.36.4"))
+		errs = append(errs, field.Invalid(root.Child("version"), spec.Version, "must be a Kubernetes version, such as v1.36.4"))
 	}
 	if p := spec.Priority; p != nil && (*p < 0 || *p > 255) {
-		errs = append(errs, field.Invalid(root.Child("priority"), *p, "write a number from 0 to 255"))
+		errs = append(errs, field.Invalid(root.Child("priority"), *p, "must be a number from 0 to 255"))
 	}
 	errs = append(errs, validateDuration(root.Child("gracefulShutdownTimeout"), spec.GracefulShutdownTimeout)...)
 	errs = append(errs, validateDuration(root.Child("nodeDrainTimeout"), spec.NodeDrainTimeout)...)
@@ -93,7 +93,7 @@ func validateDuration(path *field.Path, value string) field.ErrorList {
 	if _, valid := parseDuration(value); valid || value == "" { // An empty value selects the default.
 		return nil
 	}
-	return field.ErrorList{field.Invalid(path, value, "write hours, minutes and seconds, such as 30s, 5m or 1h30m; at most 24h")}
+	return field.ErrorList{field.Invalid(path, value, "must be a duration of at most 24h in hours, minutes and seconds, such as 30s, 5m or 1h30m")}
 }
 
 // parseDuration parses a duration field of the spec. It returns 0 and false if the value is malformed or exceeds
@@ -118,31 +118,31 @@ func validateChild(root *field.Path, role, otherRole string, embedded *v1alpha1.
 	case template != nil:
 		errs := validateGroup(refPath.Child("apiGroup"), template.APIGroup, otherRole)
 		if !kindPattern.MatchString(template.Kind) || !strings.HasSuffix(template.Kind, clusterv1.TemplateSuffix) {
-			errs = append(errs, field.Invalid(refPath.Child("kind"), template.Kind, "name a template's kind: it ends in Template"))
+			errs = append(errs, field.Invalid(refPath.Child("kind"), template.Kind, "the kind must be in CamelCase and end in Template, such as KubeadmConfigTemplate"))
 		}
 		if template.Name == "" {
-			errs = append(errs, field.Required(refPath.Child("name"), "name the template"))
+			errs = append(errs, field.Required(refPath.Child("name"), "the name of the template is required"))
 		} else if problems := apivalidation.NameIsDNSSubdomain(template.Name, false); len(problems) > 0 {
 			errs = append(errs, field.Invalid(refPath.Child("name"), template.Name,
-				"write the name of a template in this namespace: lower case letters, digits, '-' or '.', beginning and ending with a letter or digit"))
+				"must be the name of a template in this namespace: lower case letters, digits, '-' or '.', beginning and ending with a letter or digit"))
 		}
 		return errs
 	}
 	var errs field.ErrorList
 	gv, err := schema.ParseGroupVersion(embedded.APIVersion)
 	if err != nil || gv.Version == "" {
-		errs = append(errs, field.Invalid(specPath.Child("apiVersion"), embedded.APIVersion, "write group/version, such as "+role+".cluster.x-k8s.io/v1beta2"))
+		errs = append(errs, field.Invalid(specPath.Child("apiVersion"), embedded.APIVersion, "must be group/version, such as "+role+".cluster.x-k8s.io/v1beta2"))
 	} else {
 		errs = append(errs, validateGroup(specPath.Child("apiVersion"), gv.Group, otherRole)...)
 	}
 	if !kindPattern.MatchString(embedded.Kind) {
-		errs = append(errs, field.Invalid(specPath.Child("kind"), embedded.Kind, "write the kind in CamelCase, such as KubeadmConfig"))
+		errs = append(errs, field.Invalid(specPath.Child("kind"), embedded.Kind, "must be a kind in CamelCase, such as KubeadmConfig"))
 	}
 	if raw := embedded.Spec.Raw; len(raw) > 0 {
 		var object map[string]any
 		if json.Unmarshal(raw, &object) != nil {
 			// Omit the value from the error, because a provider's spec may contain secrets.
-			errs = append(errs, field.Invalid(specPath.Child("spec"), "<not shown>", "write an object"))
+			errs = append(errs, field.Invalid(specPath.Child("spec"), "<not shown>", "must be an object"))
 		}
 	}
 	if m := embedded.Metadata; m != nil {
@@ -164,11 +164,11 @@ func validateGroup(path *field.Path, group, otherRole string) field.ErrorList {
 func GroupAdvice(group, otherRole string) string {
 	switch {
 	case !strings.Contains(group, "."), group == "k8s.io", strings.HasSuffix(group, ".k8s.io"):
-		return "kinds of Kubernetes itself are not allowed; name a Cluster API provider's group"
+		return "built-in Kubernetes kinds are not allowed; use the API group of a Cluster API provider"
 	case group == clusterv1.GroupVersion.Group, group == v1alpha1.GroupVersion.Group:
-		return "this group holds no provider's kinds; name a Cluster API provider's group"
+		return "this API group has no bootstrap or infrastructure kinds; use the API group of a Cluster API provider"
 	case strings.HasPrefix(group, otherRole+"."):
-		return "this is the group of " + otherRole + " providers; name a provider of the right sort"
+		return "this API group belongs to " + otherRole + " providers; check that the bootstrap and infrastructure fields are not swapped"
 	default:
 		return ""
 	}

@@ -53,7 +53,7 @@ func TestValidate(t *testing.T) {
 		{"as it is", func(*spec) {}, nil},
 		{"clusterName of 63", func(s *spec) { s.ClusterName = strings.Repeat("a", 63) }, nil},
 		{"clusterName of 64", func(s *spec) { s.ClusterName = strings.Repeat("a", 64) }, []string{"spec.clusterName", "1 to 63"}},
-		{"no clusterName", func(s *spec) { s.ClusterName = "" }, []string{"spec.clusterName", "write the name of a Cluster"}},
+		{"no clusterName", func(s *spec) { s.ClusterName = "" }, []string{"spec.clusterName", "must be the name of a Cluster"}},
 		{"clusterName with a newline", func(s *spec) { s.ClusterName = "a\n" }, []string{"spec.clusterName"}},
 		{"clusterName not ASCII", func(s *spec) { s.ClusterName = "clüster" }, []string{"spec.clusterName"}},
 		{"day", func(s *spec) { s.Schedule.DaysOfWeek = []string{"monday"} }, []string{"spec.schedule.daysOfWeek[0]"}},
@@ -61,17 +61,17 @@ func TestValidate(t *testing.T) {
 		{"two infrastructures", func(s *spec) {
 			s.InfrastructureSpec = &v1alpha1.EmbeddedObject{}
 		}, []string{"spec.infrastructureRef", "exactly one"}},
-		{"core kind", func(s *spec) { s.BootstrapSpec.APIVersion = "v1" }, []string{"spec.bootstrapSpec.apiVersion", "Kubernetes itself"}},
-		{"apps", func(s *spec) { s.BootstrapSpec.APIVersion = "apps/v1" }, []string{"spec.bootstrapSpec.apiVersion", "Kubernetes itself"}},
+		{"core kind", func(s *spec) { s.BootstrapSpec.APIVersion = "v1" }, []string{"spec.bootstrapSpec.apiVersion", "built-in Kubernetes kinds"}},
+		{"apps", func(s *spec) { s.BootstrapSpec.APIVersion = "apps/v1" }, []string{"spec.bootstrapSpec.apiVersion", "built-in Kubernetes kinds"}},
 		{"RBAC", func(s *spec) {
 			s.BootstrapSpec.APIVersion = "rbac.authorization.k8s.io/v1"
-		}, []string{"spec.bootstrapSpec.apiVersion", "Kubernetes itself"}},
+		}, []string{"spec.bootstrapSpec.apiVersion", "built-in Kubernetes kinds"}},
 		{"Cluster API's own kinds", func(s *spec) {
 			s.BootstrapSpec.APIVersion = "cluster.x-k8s.io/v1beta2"
-		}, []string{"spec.bootstrapSpec.apiVersion", "no provider's kinds"}},
+		}, []string{"spec.bootstrapSpec.apiVersion", "no bootstrap or infrastructure kinds"}},
 		{"our own kinds", func(s *spec) {
 			s.BootstrapSpec.APIVersion = "5spot.finos.org/v1alpha1"
-		}, []string{"spec.bootstrapSpec.apiVersion", "no provider's kinds"}},
+		}, []string{"spec.bootstrapSpec.apiVersion", "no bootstrap or infrastructure kinds"}},
 		{"infrastructure as bootstrap", func(s *spec) {
 			s.BootstrapSpec.APIVersion = "infrastructure.cluster.x-k8s.io/v1beta2"
 		}, []string{"spec.bootstrapSpec.apiVersion", "infrastructure providers"}},
@@ -107,8 +107,8 @@ func TestValidate(t *testing.T) {
 		{"version", func(s *spec) { s.Version = "v1.36" }, []string{"spec.version", "such as v1.36.4"}},
 		{"version with a build", func(s *spec) { s.Version = "v1.36.0-rc.1+k0s.0" }, nil},
 		{"priority", func(s *spec) { s.Priority = ptr.To[int32](256) }, []string{"spec.priority", "0 to 255"}},
-		{"timeout", func(s *spec) { s.GracefulShutdownTimeout = "25h" }, []string{"spec.gracefulShutdownTimeout", "such as 30s, 5m or 1h30m; at most 24h"}},
-		{"startEarly", func(s *spec) { s.StartEarly = "always" }, []string{"spec.startEarly", "write auto, or hours, minutes and seconds, such as 10m; at most 24h"}},
+		{"timeout", func(s *spec) { s.GracefulShutdownTimeout = "25h" }, []string{"spec.gracefulShutdownTimeout", "at most 24h in hours, minutes and seconds, such as 30s, 5m or 1h30m"}},
+		{"startEarly", func(s *spec) { s.StartEarly = "always" }, []string{"spec.startEarly", "must be auto, or a duration of at most 24h in hours, minutes and seconds, such as 10m"}},
 		{"startEarly by itself", func(s *spec) { s.StartEarly = "auto" }, nil},
 		{"taint", func(s *spec) {
 			s.NodeTaints = []v1alpha1.NodeTaint{{Key: "aether.io/x", Effect: "NoSchedule"}}
