@@ -41,6 +41,9 @@ type Inputs struct {
 	// deletes the Machine always takes precedence. Any other Halt is ignored if the schedule is disabled or
 	// invalid, so that the plan reports that reason instead.
 	Halt *State
+	// InvalidMachine is true if the fields that describe a new Machine are invalid. The plan then reports
+	// InvalidSpec instead of On, so no Machine is created, but it still turns Off on schedule.
+	InvalidMachine bool
 	// Shared holds the SharedSchedules that Own references. References without a namespace default to Namespace.
 	Shared    Shared
 	Namespace string
@@ -53,6 +56,8 @@ type Inputs struct {
 type Plan struct {
 	// halt, if not nil, is the state that At returns for all times instead of evaluating the schedule.
 	halt *State
+	// invalidMachine prevents the state On. See Inputs.InvalidMachine.
+	invalidMachine bool
 	// overrides are sorted by precedence, highest first.
 	overrides []override
 	zone      *time.Location
@@ -74,13 +79,14 @@ func NewPlan(in Inputs, path *field.Path) (*Plan, field.ErrorList) {
 	halt := resolved.disabled
 	switch {
 	case halt != nil:
-	case len(resolved.errs) > 0:
+	case len(resolved.errs) > 0, resolved.missing != nil && in.InvalidMachine:
 		halt = Invalid()
 	case resolved.missing != nil:
 		halt = cmp.Or(in.Halt, resolved.missing)
 	default:
 		return &Plan{
-			halt: in.Halt, overrides: newOverrides(in, resolved.rules.sharedName), zone: resolved.zone, timeline: resolved.rules.buildTimeline(), rules: resolved.rules, early: int64(in.Early / time.Second),
+			halt: in.Halt, invalidMachine: in.InvalidMachine, overrides: newOverrides(in, resolved.rules.sharedName),
+			zone: resolved.zone, timeline: resolved.rules.buildTimeline(), rules: resolved.rules, early: int64(in.Early / time.Second),
 		}, nil
 	}
 	if in.Halt != nil && in.Halt.Wants.Leaving() {
@@ -155,6 +161,11 @@ func (p *Plan) At(t time.Time) State {
 	}
 	state.Since, _ = p.Previous(t)
 	state.Until, _ = p.Next(t)
+	if p.invalidMachine && state.Wants == On {
+		state.Wants, state.Reason = Keep, v1alpha1.InvalidSpecReason
+		state.Message = "The spec is invalid, so no new Machine is created. An existing Machine is still deleted on schedule"
+		return state
+	}
 	state.Reason, state.Message = p.reasonAndMessage(t.Unix(), state)
 	if state.Reason == v1alpha1.StartingEarlyReason {
 		state.Opens, _ = timeInRange(p.nextTimelineTransition(t.Unix()))

@@ -118,18 +118,21 @@ func ReadOverride(ctx context.Context, c client.Reader, target client.Object) (*
 
 // Plan returns the plan for the Machine and all validation errors in the ScheduledMachine's spec.
 func (o Objects) Plan() (*schedule.Plan, field.ErrorList) {
-	specErrs := o.validate()
+	lifecycleErrs, machineErrs := o.validateLifecycleFields(), o.validateMachineFields()
+	// An error in the description of the next Machine must not keep the current one running past its window.
+	// Without a Cluster the plan is halted anyway, and InvalidSpec takes precedence over ClusterNotFound.
+	invalid := len(lifecycleErrs) > 0 || len(machineErrs) > 0 && o.Cluster == nil
 	plan, errs := schedule.NewPlan(schedule.Inputs{
-		Own: o.ScheduledMachine.Spec.Schedule, Override: o.Override, Halt: o.haltState(len(specErrs) == 0),
+		Own: o.ScheduledMachine.Spec.Schedule, Override: o.Override, Halt: o.haltState(invalid), InvalidMachine: len(machineErrs) > 0,
 		Shared: o.Shared, SharedOverride: o.SharedOverride, Namespace: o.ScheduledMachine.Namespace,
 		Early: Early(o.ScheduledMachine.Spec.StartEarly, o.ScheduledMachine.Status.LastStarts),
 	}, field.NewPath("spec", "schedule"))
-	return plan, append(errs, specErrs...)
+	return plan, slices.Concat(errs, lifecycleErrs, machineErrs)
 }
 
 // haltState returns the state that applies regardless of the schedule, or nil if the schedule applies. The cases
 // are in order of precedence.
-func (o Objects) haltState(valid bool) *schedule.State {
+func (o Objects) haltState(invalid bool) *schedule.State {
 	spec := o.ScheduledMachine.Spec
 	switch {
 	case !o.ScheduledMachine.DeletionTimestamp.IsZero():
@@ -138,7 +141,7 @@ func (o Objects) haltState(valid bool) *schedule.State {
 		return &schedule.State{Wants: schedule.Gone, Reason: v1alpha1.KillSwitchReason, Message: "spec.killSwitch is true; set it to false to resume the schedule"}
 	case o.Cluster != nil && !o.Cluster.DeletionTimestamp.IsZero():
 		return &schedule.State{Wants: schedule.WithCluster, Reason: v1alpha1.ClusterDeletingReason, Message: fmt.Sprintf("Cluster %s is being deleted", spec.ClusterName)}
-	case !valid:
+	case invalid:
 		return schedule.Invalid()
 	case o.Cluster == nil:
 		return &schedule.State{Reason: v1alpha1.ClusterNotFoundReason, Message: fmt.Sprintf("There is no Cluster %s in namespace %s: create it, "+

@@ -46,6 +46,10 @@ func TestPlan(t *testing.T) {
 	closed := func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule.DaysOfWeek = []string{"sun"} }
 	badTime := func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule.HoursOfDay = []string{"24"} }
 	badVersion := func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Version = "latest" }
+	badTimeout := func(sm *v1alpha1.ScheduledMachine) { sm.Spec.GracefulShutdownTimeout = "soon" }
+	reservedTaint := func(sm *v1alpha1.ScheduledMachine) {
+		sm.Spec.NodeTaints = []v1alpha1.NodeTaint{{Key: "node-restriction.kubernetes.io/pool", Effect: "NoSchedule"}}
+	}
 	disabled := func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule.Enabled = ptr.To(false) }
 	killed := func(sm *v1alpha1.ScheduledMachine) { sm.Spec.KillSwitch = true }
 	deleted := func(sm *v1alpha1.ScheduledMachine) { sm.DeletionTimestamp = deletion }
@@ -75,6 +79,10 @@ func TestPlan(t *testing.T) {
 		{"no Cluster: nothing starts, nothing stops", of(sm(), nil, nil, nil), schedule.Keep, v1alpha1.ClusterNotFoundReason, 0},
 		{"an invalid schedule, and no Cluster", of(sm(badTime), nil, nil, nil), schedule.Keep, v1alpha1.InvalidSpecReason, 1},
 		{"invalid otherwise, and no Cluster", of(sm(badVersion), nil, nil, nil), schedule.Keep, v1alpha1.InvalidSpecReason, 1},
+		{"an invalid taint prevents creation", of(sm(reservedTaint), cluster, nil, nil), schedule.Keep, v1alpha1.InvalidSpecReason, 1},
+		{"an invalid taint prevents creation by an override", of(sm(reservedTaint, closed), cluster, nil, started), schedule.Keep, v1alpha1.InvalidSpecReason, 1},
+		{"an invalid taint does not prevent shutdown", of(sm(reservedTaint, closed), cluster, machine, nil), schedule.Off, v1alpha1.OutOfWindowReason, 1},
+		{"an invalid grace period prevents shutdown", of(sm(badTimeout, closed), cluster, machine, nil), schedule.Keep, v1alpha1.InvalidSpecReason, 1},
 		{"another Cluster than the Machine's", of(sm(closed), cluster, elsewhere, nil), schedule.Keep, v1alpha1.InvalidSpecReason, 1},
 		{"disabled, whatever else is wrong", of(sm(badTime, badVersion, disabled), nil, nil, nil), schedule.Keep, v1alpha1.DisabledReason, 2},
 		{"Cluster being deleted, though disabled", of(sm(disabled), dying, machine, nil), schedule.WithCluster, v1alpha1.ClusterDeletingReason, 0},

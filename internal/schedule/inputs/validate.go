@@ -59,8 +59,9 @@ func Validate(sm *v1alpha1.ScheduledMachine) field.ErrorList {
 	return errs
 }
 
-// validate checks all fields of the spec except the schedule.
-func (o Objects) validate() field.ErrorList {
+// validateLifecycleFields checks the fields, other than the schedule, that determine when and how a Machine is
+// deleted. If one of them is invalid, the Machine is left running.
+func (o Objects) validateLifecycleFields() field.ErrorList {
 	spec, root := o.ScheduledMachine.Spec, field.NewPath("spec")
 	var errs field.ErrorList
 	if len(spec.ClusterName) > 63 || !clusterNamePattern.MatchString(spec.ClusterName) {
@@ -69,9 +70,20 @@ func (o Objects) validate() field.ErrorList {
 	}
 	if o.Machine != nil && o.Machine.Spec.ClusterName != spec.ClusterName {
 		errs = append(errs, field.Invalid(root.Child("clusterName"), spec.ClusterName,
-			fmt.Sprintf("clusterName was %s and cannot be changed: delete this ScheduledMachine and create a new one for the other Cluster", o.Machine.Spec.ClusterName)))
+			fmt.Sprintf("clusterName was %s and cannot be changed: delete this ScheduledMachine and create another for the other Cluster", o.Machine.Spec.ClusterName)))
 	}
-	errs = append(errs, validateChild(root, "bootstrap", "infrastructure", spec.BootstrapSpec, spec.BootstrapRef)...)
+	errs = append(errs, validateDuration(root.Child("gracefulShutdownTimeout"), spec.GracefulShutdownTimeout)...)
+	errs = append(errs, validateDuration(root.Child("nodeDrainTimeout"), spec.NodeDrainTimeout)...)
+	errs = append(errs, validateDuration(root.Child("nodeVolumeDetachTimeout"), spec.NodeVolumeDetachTimeout)...)
+	errs = append(errs, validateEarly(root.Child("startEarly"), spec.StartEarly)...)
+	return errs
+}
+
+// validateMachineFields checks the fields that describe the Machine and its Node. An error in one of them prevents
+// the creation of a Machine, but not its scheduled deletion.
+func (o Objects) validateMachineFields() field.ErrorList {
+	spec, root := o.ScheduledMachine.Spec, field.NewPath("spec")
+	errs := validateChild(root, "bootstrap", "infrastructure", spec.BootstrapSpec, spec.BootstrapRef)
 	errs = append(errs, validateChild(root, "infrastructure", "bootstrap", spec.InfrastructureSpec, spec.InfrastructureRef)...)
 	if t := spec.MachineTemplate; t != nil {
 		errs = append(errs, validateMetadata(root.Child("machineTemplate"), t.Labels, t.Annotations)...)
@@ -82,10 +94,6 @@ func (o Objects) validate() field.ErrorList {
 	if p := spec.Priority; p != nil && (*p < 0 || *p > 255) {
 		errs = append(errs, field.Invalid(root.Child("priority"), *p, "must be a number from 0 to 255"))
 	}
-	errs = append(errs, validateDuration(root.Child("gracefulShutdownTimeout"), spec.GracefulShutdownTimeout)...)
-	errs = append(errs, validateDuration(root.Child("nodeDrainTimeout"), spec.NodeDrainTimeout)...)
-	errs = append(errs, validateDuration(root.Child("nodeVolumeDetachTimeout"), spec.NodeVolumeDetachTimeout)...)
-	errs = append(errs, validateEarly(root.Child("startEarly"), spec.StartEarly)...)
 	return append(errs, taints.Validate(spec.NodeTaints, root.Child("nodeTaints"))...)
 }
 
