@@ -56,7 +56,7 @@ var _ = Describe("Windows that leave a single minute out", func() {
 			Expect(errs).To(BeEmpty())
 			previewed, told := BeEmpty(), BeEmpty()
 			if row.gap {
-				previewed = ConsistOf(ContainSubstring("off for a single minute"))
+				previewed = ConsistOf(ContainSubstring("inactive for a single minute"))
 				told = ConsistOf(ContainSubstring("the schedule is off for a single minute"))
 			}
 			Expect(plan.Oddities(time.Now())).To(previewed, row.windows)

@@ -214,7 +214,7 @@ var _ = Describe("Ready", func() {
 		Eventually(isReady).Should(Equal("True/KillSwitch"))
 		expectRest(sm)
 		Expect(sm.Annotations).NotTo(HaveKey(v1alpha1.ShutdownSinceAnnotation))
-		Expect(message(sm, v1alpha1.ScheduleActiveCondition)(Default)).To(ContainSubstring("set it to false to let the schedule decide again"))
+		Expect(message(sm, v1alpha1.ScheduleActiveCondition)(Default)).To(ContainSubstring("set it to false to resume the schedule"))
 
 		By("false again, the schedule decides: outside the window, nothing there is as it should be")
 		edit(sm, killed(false))

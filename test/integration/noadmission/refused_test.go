@@ -76,7 +76,7 @@ var _ = Describe("A spec that breaks a rule", func() {
 
 	It("starts nothing, and its ScheduledMachine can be deleted", func() {
 		sm := create("bad", secret)
-		expectRefused(sm, "spec.bootstrapSpec.apiVersion", "kinds of Kubernetes itself are not allowed")
+		expectRefused(sm, "spec.bootstrapSpec.apiVersion", "built-in Kubernetes kinds are not allowed")
 		Expect(expectations.Made(ctx, env.Client, sm)(Default)).To(BeEmpty())
 		expectations.Delete(ctx, env.Client, sm)
 	})
@@ -87,7 +87,7 @@ var _ = Describe("A spec that breaks a rule", func() {
 		before, good := machine(sm)(Default), sm.Spec.DeepCopy()
 
 		edit(sm, secret)
-		expectRefused(sm, "spec.bootstrapSpec.apiVersion", "kinds of Kubernetes itself are not allowed")
+		expectRefused(sm, "spec.bootstrapSpec.apiVersion", "built-in Kubernetes kinds are not allowed")
 		expectations.Look(ctx, env.Client, sm)
 		Expect(machine(sm)(Default)).To(And(HaveField("UID", before.UID), HaveField("DeletionTimestamp", BeNil())))
 
