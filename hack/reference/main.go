@@ -32,8 +32,8 @@ func main() {
 	}{
 		{"conditions.md", conditions},
 		{"flags.md", flags},
-		{"rights.md", rights},
-		{"../node-taints.md", owners},
+		{"rbac.md", rights},
+		{"../api/node-taints.md", owners},
 	} {
 		text, err := page.write()
 		if err == nil {

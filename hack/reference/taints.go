@@ -28,7 +28,7 @@ import (
 // owners writes the rules of who owns a taint into the page that tells the rest.
 func owners() (string, error) {
 	const begin, end = "<!-- The rules of internal/taints, by make generate -->\n\n", "\n<!-- -->\n"
-	page, err := os.ReadFile("docs/node-taints.md")
+	page, err := os.ReadFile("docs/api/node-taints.md")
 	if err != nil {
 		return "", err
 	}

@@ -62,7 +62,7 @@ func TestDocumentedKubernetesIsWhatClusterAPISupports(t *testing.T) {
 		}
 	}
 	g.Expect(management).NotTo(BeEmpty())
-	operations, err := os.ReadFile("../../docs/operations.md")
+	operations, err := os.ReadFile("../../docs/operations/configuration.md")
 	g.Expect(err).NotTo(HaveOccurred())
 	for cluster, versions := range map[string][]string{"management": management, "workload": workload} {
 		g.Expect(string(operations)).To(MatchRegexp(`\| %s clusters? \| .*%s`, cluster,

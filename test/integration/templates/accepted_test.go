@@ -116,7 +116,7 @@ var _ = It("The docs and our ClusterClasses declare the variables as the host pr
 	_, declaration, found := strings.Cut(string(class), "\n  variables:\n")
 	Expect(found).To(BeTrue())
 	declaration, _, _ = strings.Cut(declaration, "---\n")
-	for _, file := range []string{"../../../docs/clusterclasses.md", ours + "/clusterclass-nodetaints.yaml", ours + "/clusterclass-nodetaints-aws.yaml"} {
+	for _, file := range []string{"../../../docs/how-to/clusterclasses.md", ours + "/clusterclass-nodetaints.yaml", ours + "/clusterclass-nodetaints-aws.yaml"} {
 		Expect(os.ReadFile(file)).To(ContainSubstring("\n  variables:\n"+declaration), file)
 	}
 })
