@@ -26,20 +26,20 @@ import (
 )
 
 var clusters = prometheus.NewDesc("caap5spot_clusters",
-	"Workload clusters, by the connection to them: up, down, or pending, which is not provisioned or not tried yet.", []string{"connection"}, nil)
+	"Number of workload clusters by connection state: up, down or pending. Pending means that the cluster is not provisioned or has not been probed yet.", []string{"connection"}, nil)
 
-func (c *Collector) ofClusters(ctx context.Context, all []clusterv1.Cluster, now time.Time) []prometheus.Metric {
-	by := map[string]int{}
+func (c *Collector) clusterMetrics(ctx context.Context, all []clusterv1.Cluster, now time.Time) []prometheus.Metric {
+	counts := map[string]int{}
 	for i := range all {
-		// The API server of one that is being deleted may go before the Cluster does.
+		// Skip Clusters that are being deleted, because their API server is expected to become unreachable.
 		if all[i].DeletionTimestamp.IsZero() {
-			by[c.connection(ctx, client.ObjectKeyFromObject(&all[i]), now)]++
+			counts[c.connectionState(ctx, client.ObjectKeyFromObject(&all[i]), now)]++
 		}
 	}
-	return gauges(clusters, by, []string{"up", "down", "pending"})
+	return gaugesByState(clusters, counts, []string{"up", "down", "pending"})
 }
 
-func (c *Collector) connection(ctx context.Context, cluster client.ObjectKey, now time.Time) string {
+func (c *Collector) connectionState(ctx context.Context, cluster client.ObjectKey, now time.Time) string {
 	if c.Clusters.GetHealthCheckingState(ctx, cluster).LastProbeTime.IsZero() {
 		return "pending"
 	}

@@ -14,9 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package fleet tells in metrics how all objects of this provider do. It counts them in the
-// manager's cache whenever it is asked: nothing has to be kept up to date, and nothing grows
-// with their number. Only for how long Machines exist is added up.
+// Package fleet exports metrics that aggregate over all of the provider's objects. Gauges are computed from
+// the manager's cache at scrape time, so they need no bookkeeping, and the number of series does not grow
+// with the number of objects. Only Machine uptime is accumulated in the background.
 package fleet
 
 import (
@@ -33,36 +33,37 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
 )
 
-// patience is how long a scrape waits for a cache that is being filled.
-const patience = 5 * time.Second
+// cacheSyncTimeout limits how long a scrape waits for the cache to sync.
+const cacheSyncTimeout = 5 * time.Second
 
-// Collector counts the objects that its manager reconciles.
+// Collector is a Prometheus collector that counts the objects reconciled by the manager.
 type Collector struct {
 	// Reader reads the manager's cache.
 	Reader client.Reader
-	// Elected is closed once the manager leads. Before, it tells nothing: sums over several
-	// managers are right, and that nobody leads is seen by there being nothing.
+	// Elected is closed when the manager becomes the leader. Until then the collector exports nothing, so that
+	// sums across replicas are correct and absent metrics reveal a missing leader.
 	Elected <-chan struct{}
-	// Clusters tells whether workload clusters can be reached.
+	// Clusters reports whether workload clusters are reachable.
 	Clusters access.Clusters
-	// WatchFilterValue is that of the controllers.
+	// WatchFilterValue limits the metrics to objects with this watch filter label. It must match the value that
+	// the controllers use.
 	WatchFilterValue string
 }
 
 var _ prometheus.Collector = &Collector{}
 
-// Describe names what is counted.
+// Describe implements prometheus.Collector.
 func (c *Collector) Describe(descs chan<- *prometheus.Desc) {
 	for _, desc := range []*prometheus.Desc{
-		scheduledMachines, nextEdge, upcomingEdges, taintConflicts, longestConflict, clusters, installations, longestUnready,
+		scheduledMachines, nextTransition, upcomingTransitions, taintConflicts, longestConflict, clusters, installations, longestUnready,
 	} {
 		descs <- desc
 	}
 	machineSeconds.Describe(descs)
 }
 
-// Collect counts. What cannot be counted is left out, since an error would cost the scrape
-// everything else.
+// Collect implements prometheus.Collector. It omits metrics whose objects cannot be listed, because reporting
+// an error would fail the whole scrape.
 func (c *Collector) Collect(metrics chan<- prometheus.Metric) {
 	select {
 	case <-c.Elected:
@@ -70,29 +71,30 @@ func (c *Collector) Collect(metrics chan<- prometheus.Metric) {
 		return
 	}
 	machineSeconds.Collect(metrics)
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), cacheSyncTimeout)
 	defer cancel()
 	now := time.Now()
-	scheduled, all, installed := &v1alpha1.ScheduledMachineList{}, &clusterv1.ClusterList{}, &v1alpha1.AetherInstallationList{}
-	for _, counted := range []struct {
-		list client.ObjectList
-		as   func() []prometheus.Metric
+	scheduled, clusterList, installed := &v1alpha1.ScheduledMachineList{}, &clusterv1.ClusterList{}, &v1alpha1.AetherInstallationList{}
+	for _, source := range []struct {
+		list      client.ObjectList
+		toMetrics func() []prometheus.Metric
 	}{
-		{scheduled, func() []prometheus.Metric { return ofScheduledMachines(scheduled.Items, now) }},
-		{all, func() []prometheus.Metric { return c.ofClusters(ctx, all.Items, now) }},
-		{installed, func() []prometheus.Metric { return ofInstallations(installed.Items, now) }},
+		{scheduled, func() []prometheus.Metric { return scheduledMachineMetrics(scheduled.Items, now) }},
+		{clusterList, func() []prometheus.Metric { return c.clusterMetrics(ctx, clusterList.Items, now) }},
+		{installed, func() []prometheus.Metric { return installationMetrics(installed.Items, now) }},
 	} {
-		if err := c.list(ctx, counted.list); err != nil {
-			ctrl.Log.WithName("fleet").Error(err, "Some metrics are missing in this scrape")
+		if err := c.list(ctx, source.list); err != nil {
+			ctrl.Log.WithName("fleet").Error(err, "Failed to list objects; their metrics are omitted from this scrape")
 			continue
 		}
-		for _, metric := range counted.as() {
+		for _, metric := range source.toMetrics() {
 			metrics <- metric
 		}
 	}
 }
 
-// list reads what the controllers reconcile. The objects are the cache's own, not to be changed.
+// list lists the objects that match the watch filter. The items are shared with the cache and must not be
+// modified.
 func (c *Collector) list(ctx context.Context, list client.ObjectList) error {
 	options := []client.ListOption{client.UnsafeDisableDeepCopy}
 	if c.WatchFilterValue != "" {
@@ -104,11 +106,11 @@ func (c *Collector) list(ctx context.Context, list client.ObjectList) error {
 	return nil
 }
 
-// gauges tells how many are in each state, also where none is.
-func gauges[S ~string](desc *prometheus.Desc, in map[S]int, states []S) []prometheus.Metric {
+// gaugesByState returns one gauge for each state, including states with a count of zero.
+func gaugesByState[S ~string](desc *prometheus.Desc, counts map[S]int, states []S) []prometheus.Metric {
 	metrics := make([]prometheus.Metric, len(states))
 	for i, state := range states {
-		metrics[i] = gauge(desc, float64(in[state]), string(state))
+		metrics[i] = gauge(desc, float64(counts[state]), string(state))
 	}
 	return metrics
 }

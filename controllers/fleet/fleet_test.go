@@ -58,7 +58,7 @@ func read(t *testing.T, metrics []prometheus.Metric) map[string]float64 {
 	return values
 }
 
-func TestScheduledMachines(t *testing.T) {
+func TestScheduledMachineMetrics(t *testing.T) {
 	reasons := map[v1alpha1.Phase]string{
 		v1alpha1.PhaseActive: v1alpha1.InWindowReason, v1alpha1.PhaseInactive: v1alpha1.OutOfWindowReason,
 		v1alpha1.PhaseDisabled: v1alpha1.DisabledReason, v1alpha1.PhaseTerminated: v1alpha1.KillSwitchReason,
@@ -70,7 +70,7 @@ func TestScheduledMachines(t *testing.T) {
 		}}
 	}
 	const conflict = v1alpha1.TaintOwnershipConflictCondition
-	NewWithT(t).Expect(read(t, ofScheduledMachines([]v1alpha1.ScheduledMachine{
+	NewWithT(t).Expect(read(t, scheduledMachineMetrics([]v1alpha1.ScheduledMachine{
 		{},
 		scheduled(v1alpha1.PhaseActive, in(23*time.Hour), in(30*time.Minute), condition(conflict, metav1.ConditionTrue, "", 5*time.Minute)),
 		scheduled(v1alpha1.PhaseActive, in(48*time.Hour), in(-time.Minute), condition(conflict, metav1.ConditionTrue, "", 20*time.Minute)),
@@ -88,14 +88,14 @@ func TestScheduledMachines(t *testing.T) {
 	}))
 }
 
-func TestInstallations(t *testing.T) {
+func TestInstallationMetrics(t *testing.T) {
 	installation := func(is metav1.ConditionStatus, reason string, ago time.Duration, more ...metav1.Condition) v1alpha1.AetherInstallation {
 		return v1alpha1.AetherInstallation{Status: v1alpha1.AetherInstallationStatus{
 			Conditions: append(more, condition(v1alpha1.ReadyCondition, is, reason, ago)),
 		}}
 	}
 	made := v1alpha1.AetherInstallation{ObjectMeta: metav1.ObjectMeta{CreationTimestamp: *in(-time.Second)}}
-	NewWithT(t).Expect(read(t, ofInstallations([]v1alpha1.AetherInstallation{
+	NewWithT(t).Expect(read(t, installationMetrics([]v1alpha1.AetherInstallation{
 		made,
 		installation(metav1.ConditionTrue, v1alpha1.RunningReason, 24*time.Hour),
 		installation(metav1.ConditionFalse, v1alpha1.StartingReason, time.Minute),

@@ -29,25 +29,26 @@ import (
 
 var (
 	installations = prometheus.NewDesc("caap5spot_aether_installations",
-		"AetherInstallations, by state: the reason of their condition Ready.", []string{"state"}, nil)
+		"Number of AetherInstallations by state, which is the reason of their Ready condition.", []string{"state"}, nil)
 	longestUnready = prometheus.NewDesc("caap5spot_aether_longest_unready_seconds",
-		"Time for which an AetherInstallation has not been Ready, of the one that has not been so longest; 0 where all are. Those that are paused, whose Cluster cannot be reached or that wait for their turn do not count.", nil, nil)
+		"Longest time that any AetherInstallation has not been Ready, or 0 if all are Ready. Excludes installations that are paused, are waiting for their turn in a rollout, or whose Cluster is unreachable.", nil, nil)
 )
 
 var (
-	// blameless are the states in which an AetherInstallation waits for something else.
-	blameless = []string{
+	// waitingStates are the Ready reasons whose cause lies outside the AetherInstallation. They do not count as
+	// unready time.
+	waitingStates = []string{
 		v1alpha1.WaitingForRolloutReason, v1alpha1.ClusterUnreachableReason, v1alpha1.ClusterNotFoundReason, v1alpha1.ClusterDeletingReason,
 	}
-	states = append([]string{
+	installationStates = append([]string{
 		v1alpha1.RunningReason, v1alpha1.StartingReason, v1alpha1.NotInstalledReason, v1alpha1.ApplyFailedReason,
 		v1alpha1.InvalidPatchesReason, v1alpha1.NodesWouldLoseAgentReason, v1alpha1.BeingDeletedReason, v1alpha1.RemovingReason,
 		v1alpha1.ChangedByOthersReason,
-	}, blameless...)
+	}, waitingStates...)
 )
 
-func ofInstallations(all []v1alpha1.AetherInstallation, now time.Time) []prometheus.Metric {
-	in, longest := map[string]int{}, time.Duration(0)
+func installationMetrics(all []v1alpha1.AetherInstallation, now time.Time) []prometheus.Metric {
+	counts, longest := map[string]int{}, time.Duration(0)
 	for i := range all {
 		installation := &all[i]
 		state, since := v1alpha1.StartingReason, installation.CreationTimestamp.Time
@@ -57,10 +58,10 @@ func ofInstallations(all []v1alpha1.AetherInstallation, now time.Time) []prometh
 				since = now
 			}
 		}
-		in[state]++
-		if !slices.Contains(blameless, state) && !conditions.IsTrue(installation, v1alpha1.PausedCondition) {
+		counts[state]++
+		if !slices.Contains(waitingStates, state) && !conditions.IsTrue(installation, v1alpha1.PausedCondition) {
 			longest = max(longest, now.Sub(since))
 		}
 	}
-	return append(gauges(installations, in, states), gauge(longestUnready, longest.Seconds()))
+	return append(gaugesByState(installations, counts, installationStates), gauge(longestUnready, longest.Seconds()))
 }

@@ -31,15 +31,15 @@ import (
 
 var (
 	scheduledMachines = prometheus.NewDesc("caap5spot_scheduledmachines",
-		"ScheduledMachines, by phase.", []string{"phase"}, nil)
-	nextEdge = prometheus.NewDesc("caap5spot_next_edge_timestamp_seconds",
-		"Unix time of the next edge of any schedule, by what it asks for: activation or cleanup. Missing where there is none; in the past while it is not acted upon.", []string{"edge"}, nil)
-	upcomingEdges = prometheus.NewDesc("caap5spot_upcoming_edges",
-		"ScheduledMachines whose schedule turns on (activation) or off (cleanup) within that time.", []string{"edge", "within"}, nil)
+		"Number of ScheduledMachines by phase.", []string{"phase"}, nil)
+	nextTransition = prometheus.NewDesc("caap5spot_next_edge_timestamp_seconds",
+		"Unix time of the next transition of any schedule, by direction: activation (on) or cleanup (off). Absent if no transition is planned. A time in the past means that the transition is overdue.", []string{"edge"}, nil)
+	upcomingTransitions = prometheus.NewDesc("caap5spot_upcoming_edges",
+		"Number of ScheduledMachines whose schedule turns on (activation) or off (cleanup) within the period in the within label.", []string{"edge", "within"}, nil)
 	taintConflicts = prometheus.NewDesc("caap5spot_taint_conflicts",
-		"ScheduledMachines with a declared taint that somebody else holds on the Node with another value.", nil, nil)
+		"Number of ScheduledMachines with a taint conflict: another user or controller set a declared taint to a different value on the Node.", nil, nil)
 	longestConflict = prometheus.NewDesc("caap5spot_longest_taint_conflict_seconds",
-		"Time for which a ScheduledMachine has had such a taint, of the one that has had it longest; 0 where none has.", nil, nil)
+		"Age of the oldest unresolved taint conflict of any ScheduledMachine, or 0 if there is none.", nil, nil)
 )
 
 var phases = []v1alpha1.Phase{
@@ -47,13 +47,13 @@ var phases = []v1alpha1.Phase{
 	v1alpha1.PhaseDisabled, v1alpha1.PhaseTerminated, v1alpha1.PhaseError,
 }
 
-// horizons are how far ahead edges are counted.
+// horizons are the look-ahead periods for which upcoming schedule transitions are counted.
 var horizons = []struct {
 	name string
 	time.Duration
 }{{"1h", time.Hour}, {"24h", 24 * time.Hour}}
 
-func ofScheduledMachines(all []v1alpha1.ScheduledMachine, now time.Time) []prometheus.Metric {
+func scheduledMachineMetrics(all []v1alpha1.ScheduledMachine, now time.Time) []prometheus.Metric {
 	inPhase := map[v1alpha1.Phase]int{}
 	conflicts, longest := 0, time.Duration(0)
 	var activations, cleanups []time.Time
@@ -65,7 +65,7 @@ func ofScheduledMachines(all []v1alpha1.ScheduledMachine, now time.Time) []prome
 			longest = max(longest, now.Sub(c.LastTransitionTime.Time))
 		}
 		if !schedule.Decides(conditions.GetReason(sm, v1alpha1.ScheduleActiveCondition)) || conditions.IsTrue(sm, v1alpha1.PausedCondition) {
-			continue // Nothing is done at the edges of its schedule, as far as its controller knows.
+			continue // The controller is not following this schedule, so its transitions have no effect.
 		}
 		if at := sm.Status.NextActivation; at != nil {
 			activations = append(activations, at.Time)
@@ -74,20 +74,20 @@ func ofScheduledMachines(all []v1alpha1.ScheduledMachine, now time.Time) []prome
 			cleanups = append(cleanups, at.Time)
 		}
 	}
-	metrics := append(gauges(scheduledMachines, inPhase, phases), gauge(taintConflicts, float64(conflicts)), gauge(longestConflict, longest.Seconds()))
-	metrics = append(metrics, ofEdges("activation", activations, now)...)
-	return append(metrics, ofEdges("cleanup", cleanups, now)...)
+	metrics := append(gaugesByState(scheduledMachines, inPhase, phases), gauge(taintConflicts, float64(conflicts)), gauge(longestConflict, longest.Seconds()))
+	metrics = append(metrics, transitionMetrics("activation", activations, now)...)
+	return append(metrics, transitionMetrics("cleanup", cleanups, now)...)
 }
 
-func ofEdges(edge string, all []time.Time, now time.Time) []prometheus.Metric {
+func transitionMetrics(edge string, all []time.Time, now time.Time) []prometheus.Metric {
 	slices.SortFunc(all, time.Time.Compare)
 	var metrics []prometheus.Metric
 	if len(all) > 0 {
-		metrics = append(metrics, gauge(nextEdge, float64(all[0].Unix()), edge))
+		metrics = append(metrics, gauge(nextTransition, float64(all[0].Unix()), edge))
 	}
 	for _, horizon := range horizons {
-		before, _ := slices.BinarySearchFunc(all, now.Add(horizon.Duration), time.Time.Compare)
-		metrics = append(metrics, gauge(upcomingEdges, float64(before), edge, horizon.name))
+		count, _ := slices.BinarySearchFunc(all, now.Add(horizon.Duration), time.Time.Compare)
+		metrics = append(metrics, gauge(upcomingTransitions, float64(count), edge, horizon.name))
 	}
 	return metrics
 }

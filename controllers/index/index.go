@@ -14,7 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package index holds the manager's field indexes and the mappings built on them.
+// Package index defines the field indexes of the manager's cache, and the event mappings and predicates that
+// several controllers share.
 package index
 
 import (
@@ -37,33 +38,33 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-// The indexes, beside that of Machines by Node: ScheduledMachines by spec.clusterName, and what has a schedule by the
-// SharedSchedules that this names.
+// Index names. clusterNameIndex finds the ScheduledMachines of a Cluster. scheduleRefIndex finds the
+// ScheduledMachines and SharedSchedules that refer to a SharedSchedule.
 const (
-	clusterName     = "spec.clusterName"
-	sharedSchedules = "sharedSchedules"
+	clusterNameIndex = "spec.clusterName"
+	scheduleRefIndex = "sharedSchedules"
 )
 
-// Add adds the indexes to the manager's cache; once, before any controller.
+// Add registers the indexes with the manager's cache. Call it once, before setting up any controller.
 func Add(ctx context.Context, mgr ctrl.Manager) error {
 	for _, index := range []struct {
-		of     client.Object
-		by     string
+		object client.Object
+		name   string
 		values client.IndexerFunc
 	}{
-		{&v1alpha1.ScheduledMachine{}, clusterName, func(o client.Object) []string { return []string{o.(*v1alpha1.ScheduledMachine).Spec.ClusterName} }},
-		{&v1alpha1.ScheduledMachine{}, sharedSchedules, names},
-		{&v1alpha1.SharedSchedule{}, sharedSchedules, names},
+		{&v1alpha1.ScheduledMachine{}, clusterNameIndex, func(o client.Object) []string { return []string{o.(*v1alpha1.ScheduledMachine).Spec.ClusterName} }},
+		{&v1alpha1.ScheduledMachine{}, scheduleRefIndex, referencedSchedules},
+		{&v1alpha1.SharedSchedule{}, scheduleRefIndex, referencedSchedules},
 		{&clusterv1.Machine{}, nodes.Index, nodes.ByNode},
 	} {
-		if err := mgr.GetFieldIndexer().IndexField(ctx, index.of, index.by, index.values); err != nil {
-			return fmt.Errorf("indexing %T by %s: %w", index.of, index.by, err)
+		if err := mgr.GetFieldIndexer().IndexField(ctx, index.object, index.name, index.values); err != nil {
+			return fmt.Errorf("indexing %T by %s: %w", index.object, index.name, err)
 		}
 	}
 	return nil
 }
 
-func names(o client.Object) []string {
+func referencedSchedules(o client.Object) []string {
 	var spec v1alpha1.Schedule
 	switch o := o.(type) {
 	case *v1alpha1.ScheduledMachine:
@@ -71,15 +72,15 @@ func names(o client.Object) []string {
 	case *v1alpha1.SharedSchedule:
 		spec = o.Spec
 	}
-	var all []string
+	var keys []string
 	for _, key := range schedule.References(spec, o.GetNamespace()) {
-		all = append(all, key.String())
+		keys = append(keys, key.String())
 	}
-	return all
+	return keys
 }
 
-// Ours tells whether a manager that has this filter looks after an object. What belongs to the object
-// brings requests to those that look after others as well.
+// Ours reports whether an object matches the manager's watch filter. Reconcilers must check this themselves,
+// because events of related objects enqueue requests regardless of the filter.
 func Ours(o metav1.Object, filter string) bool {
 	return filter == "" || labels.HasWatchLabel(o, filter)
 }
@@ -87,9 +88,9 @@ func Ours(o metav1.Object, filter string) bool {
 // ScheduledMachinesOf maps a Cluster to its ScheduledMachines.
 func ScheduledMachinesOf(c client.Reader) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
-		list := &v1alpha1.ScheduledMachineList{} // The cache's own, of which names are read.
-		if err := c.List(ctx, list, client.InNamespace(o.GetNamespace()), client.MatchingFields{clusterName: o.GetName()}, client.UnsafeDisableDeepCopy); err != nil {
-			ctrl.LoggerFrom(ctx).Error(err, "Listing the ScheduledMachines of a Cluster", "Cluster", client.ObjectKeyFromObject(o))
+		list := &v1alpha1.ScheduledMachineList{} // The items are shared with the cache and must not be modified.
+		if err := c.List(ctx, list, client.InNamespace(o.GetNamespace()), client.MatchingFields{clusterNameIndex: o.GetName()}, client.UnsafeDisableDeepCopy); err != nil {
+			ctrl.LoggerFrom(ctx).Error(err, "Failed to list the ScheduledMachines of a Cluster", "Cluster", client.ObjectKeyFromObject(o))
 			return nil
 		}
 		requests := make([]reconcile.Request, 0, len(list.Items))
@@ -100,16 +101,17 @@ func ScheduledMachinesOf(c client.Reader) handler.MapFunc {
 	}
 }
 
-// TakingFrom lists what names a SharedSchedule in its schedule. The items are the cache's own.
+// TakingFrom lists the objects whose schedule refers to the given SharedSchedule. The items are shared with
+// the cache and must not be modified.
 func TakingFrom(ctx context.Context, c client.Reader, shared client.ObjectKey, list client.ObjectList) error {
-	if err := c.List(ctx, list, client.MatchingFields{sharedSchedules: shared.String()}, client.UnsafeDisableDeepCopy); err != nil {
-		return fmt.Errorf("listing what takes from SharedSchedule %s: %w", shared, err)
+	if err := c.List(ctx, list, client.MatchingFields{scheduleRefIndex: shared.String()}, client.UnsafeDisableDeepCopy); err != nil {
+		return fmt.Errorf("listing the objects that refer to SharedSchedule %s: %w", shared, err)
 	}
 	return nil
 }
 
-// ClusterLifecycle passes what of a Cluster matters to those that belong to it: that it
-// is there, paused, or being deleted.
+// ClusterLifecycle returns a predicate that accepts a Cluster event only if the Cluster was created, paused,
+// unpaused, marked for deletion or deleted.
 func ClusterLifecycle() predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		before, after := e.ObjectOld.(*clusterv1.Cluster), e.ObjectNew.(*clusterv1.Cluster)

@@ -14,9 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package sharedschedule tells in the status of SharedSchedules what they say now, once at each edge and
-// edit, for people and for others' programs. ScheduledMachines go by the spec, so that no edge of theirs
-// waits for this.
+// Package sharedschedule updates the status of SharedSchedules at every schedule transition and after every
+// edit. The status is for users and external tools. ScheduledMachines evaluate the SharedSchedule's spec
+// directly, so their transitions never wait for this controller.
 package sharedschedule
 
 import (
@@ -49,25 +49,25 @@ import (
 
 const controllerName = "sharedschedule"
 
-// A SharedSchedule is read with those whose exceptions it takes.
+// Read SharedSchedules, including those referenced in exceptionsFrom.
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=sharedschedules,verbs=get;list;watch
-// Its status says whether it is on, and until when.
+// Report whether a SharedSchedule is active and when it changes next.
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=sharedschedules/status,verbs=patch
-// An override takes its place until it ends, and is deleted a day later. One that was written by hand gets its SharedSchedule for an owner.
+// Read overrides of SharedSchedules, add missing owner references, and delete them a day after they expire.
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=scheduleoverrides,verbs=get;list;watch;patch;delete
-// What is wrong with it is told by Events, too.
+// Emit Events when a SharedSchedule is invalid or overridden.
 // +kubebuilder:rbac:groups="",resources=events,verbs=create;patch
 
 // Reconciler writes the status of SharedSchedules.
 type Reconciler struct {
 	// Client reads through the manager's cache.
 	Client client.Client
-	// Recorder takes the Events.
+	// Recorder emits Events on SharedSchedules.
 	Recorder record.EventRecorder
-	// Clock is asked for the time; the real clock in production.
+	// Clock provides the time at which schedules are evaluated.
 	Clock clock.PassiveClock
-	// WatchFilterValue limits the controller to objects with that value of the
-	// label cluster.x-k8s.io/watch-filter; empty means all.
+	// WatchFilterValue limits the controller to objects whose cluster.x-k8s.io/watch-filter label has this
+	// value. If it is empty, all objects are reconciled.
 	WatchFilterValue string
 }
 
@@ -79,15 +79,15 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		WithOptions(options).
 		For(&v1alpha1.SharedSchedule{}, builder.WithPredicates(predicates.ResourceHasFilterLabel(mgr.GetScheme(), log, r.WatchFilterValue))).
 		Watches(&v1alpha1.ScheduleOverride{}, handler.EnqueueRequestsFromMapFunc(overrides.Of(v1alpha1.SharedScheduleOverrideSuffix))).
-		Watches(&v1alpha1.SharedSchedule{}, handler.EnqueueRequestsFromMapFunc(r.takers), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
+		Watches(&v1alpha1.SharedSchedule{}, handler.EnqueueRequestsFromMapFunc(r.dependentSchedules), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Complete(r)
 }
 
-// takers maps a SharedSchedule to those that take exceptions from it.
-func (r *Reconciler) takers(ctx context.Context, o client.Object) []reconcile.Request {
+// dependentSchedules maps a SharedSchedule to the SharedSchedules that list it in exceptionsFrom.
+func (r *Reconciler) dependentSchedules(ctx context.Context, o client.Object) []reconcile.Request {
 	list := &v1alpha1.SharedScheduleList{}
 	if err := index.TakingFrom(ctx, r.Client, client.ObjectKeyFromObject(o), list); err != nil {
-		ctrl.LoggerFrom(ctx).Error(err, "Telling SharedSchedules of another's exceptions")
+		ctrl.LoggerFrom(ctx).Error(err, "Failed to list the SharedSchedules that import exceptions from a changed SharedSchedule")
 	}
 	var requests []reconcile.Request
 	for i := range list.Items {
@@ -96,50 +96,53 @@ func (r *Reconciler) takers(ctx context.Context, o client.Object) []reconcile.Re
 	return requests
 }
 
-// Reconcile says what one SharedSchedule says now, and wakes at its next edge.
+// Reconcile updates the status of one SharedSchedule, and requeues at its next transition.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	s := &v1alpha1.SharedSchedule{}
 	if err := r.Client.Get(ctx, req.NamespacedName, s); err != nil || !index.Ours(s, r.WatchFilterValue) {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
-	of, err := inputs.ReadSharedSchedule(ctx, r.Client, s)
+	objects, err := inputs.ReadSharedSchedule(ctx, r.Client, s)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
 	before, now := s.DeepCopy(), r.Clock.Now()
-	say(of, now)
-	result := status.Stall(s, at(s.Status.NextTransitionTime.Time, now))
-	err = status.Write(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, part, before, s)
-	if of.Override != nil {
-		// It stays for as long as a Machine may shut down that it stopped, or had run: it says since when.
-		end := of.Override.Spec.Until.Time
-		gone := end.Add(inputs.MaxTimeout)
-		for _, due := range []time.Time{end, gone} {
-			result = util.LowestNonZeroResult(result, at(due, now))
+	computeStatus(objects, now)
+	result := status.Stall(s, requeueAt(s.Status.NextTransitionTime.Time, now))
+	err = status.Write(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, ownedStatus, before, s)
+	if objects.Override != nil {
+		// Keep an expired override for the longest possible grace period. Machines that it stopped or kept running
+		// may still be shutting down, and their grace period is counted from the override's times.
+		end := objects.Override.Spec.Until.Time
+		deleteAt := end.Add(inputs.MaxTimeout)
+		for _, due := range []time.Time{end, deleteAt} {
+			result = util.LowestNonZeroResult(result, requeueAt(due, now))
 		}
-		err = errors.Join(err, overrides.Tend(ctx, r.Client, of.Override, s, !gone.After(now)))
+		err = errors.Join(err, overrides.Tend(ctx, r.Client, objects.Override, s, !deleteAt.After(now)))
 	}
 	return result, err
 }
 
-// at brings the next reconcile at an instant, unless that has passed, or is zero.
-func at(next, now time.Time) ctrl.Result { return ctrl.Result{RequeueAfter: max(next.Sub(now), 0)} }
+// requeueAt returns a result that requeues at next. It does not requeue if next is zero or in the past.
+func requeueAt(next, now time.Time) ctrl.Result {
+	return ctrl.Result{RequeueAfter: max(next.Sub(now), 0)}
+}
 
-// say says in its status what a SharedSchedule asks for.
-func say(of inputs.SharedObjects, now time.Time) {
-	plan, errs := of.Plan()
-	is, s := plan.At(now), of.SharedSchedule
+// computeStatus evaluates the SharedSchedule at the given time and stores the result in its status.
+func computeStatus(objects inputs.SharedObjects, now time.Time) {
+	plan, errs := objects.Plan()
+	state, s := plan.At(now), objects.SharedSchedule
 	activation, cleanup := plan.Edges(now)
 	s.Status = v1alpha1.SharedScheduleStatus{
 		Conditions:     s.Status.Conditions,
-		NextActivation: metav1.NewTime(activation), NextCleanup: metav1.NewTime(cleanup), NextTransitionTime: metav1.NewTime(is.Until),
+		NextActivation: metav1.NewTime(activation), NextCleanup: metav1.NewTime(cleanup), NextTransitionTime: metav1.NewTime(state.Until),
 		ObservedGeneration: s.Generation,
 	}
-	if schedule.Decides(is.Reason) {
-		s.Status.Active = new(is.Wants == schedule.On)
+	if schedule.Decides(state.Reason) {
+		s.Status.Active = new(state.Wants == schedule.On)
 	}
-	ready := metav1.Condition{Type: v1alpha1.ReadyCondition, Status: metav1.ConditionTrue, Reason: is.Reason, Message: is.Message}
-	if len(errs) > 0 { // Also while it is not enabled.
+	ready := metav1.Condition{Type: v1alpha1.ReadyCondition, Status: metav1.ConditionTrue, Reason: state.Reason, Message: state.Message}
+	if len(errs) > 0 { // Report an invalid spec even if the schedule is disabled.
 		ready.Reason, ready.Message = v1alpha1.InvalidSpecReason, errs.ToAggregate().Error()
 	}
 	if status.NeedsUserAction(ready.Reason) {
@@ -148,15 +151,16 @@ func say(of inputs.SharedObjects, now time.Time) {
 	status.Set(s, ready)
 }
 
-// part is all of the status. News is what a person has to mend, and that somebody overrides it.
-var part = status.OwnedFields[*v1alpha1.SharedSchedule]{
+// ownedStatus covers the whole status of a SharedSchedule. An Event is emitted when the schedule needs user
+// action or is overridden.
+var ownedStatus = status.OwnedFields[*v1alpha1.SharedSchedule]{
 	Copy: func(from, to *v1alpha1.SharedSchedule) { to.Status = *from.Status.DeepCopy() },
-	Events: func(_, now *v1alpha1.SharedSchedule, tell status.EmitFunc) {
-		switch c := conditions.Get(now, v1alpha1.ReadyCondition); {
+	Events: func(_, s *v1alpha1.SharedSchedule, emit status.EmitFunc) {
+		switch c := conditions.Get(s, v1alpha1.ReadyCondition); {
 		case c.Status == metav1.ConditionFalse:
-			tell(corev1.EventTypeWarning, c.Reason, c.Message)
+			emit(corev1.EventTypeWarning, c.Reason, c.Message)
 		case schedule.Overridden(c.Reason):
-			tell(corev1.EventTypeNormal, v1alpha1.OverriddenEvent, c.Message)
+			emit(corev1.EventTypeNormal, v1alpha1.OverriddenEvent, c.Message)
 		}
 	},
 }

@@ -35,7 +35,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
-func TestWhatOthersAreTold(t *testing.T) {
+func TestComputeStatus(t *testing.T) {
 	noon := time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 	edge, again := noon.Add(time.Hour), noon.Add(23*time.Hour)
 	daily := func(start, end string) v1alpha1.Schedule {
@@ -54,7 +54,7 @@ func TestWhatOthersAreTold(t *testing.T) {
 	}{
 		{"it is on", open, ptr.To(true), again, edge, edge, "True/InWindow", "Active until Tue 2026-12-01 13:00 UTC"},
 		{"it is off", daily("13:00", "11:00"), ptr.To(false), edge, again, edge, "True/OutOfWindow", "Inactive until Tue 2026-12-01 13:00 UTC"},
-		{"it is not enabled: nothing is said", disabled, nil, time.Time{}, time.Time{}, time.Time{}, "True/Disabled", "spec.enabled is false"},
+		{"it is disabled", disabled, nil, time.Time{}, time.Time{}, time.Time{}, "True/Disabled", "spec.enabled is false"},
 		{"it is invalid", wrong, nil, time.Time{}, time.Time{}, time.Time{}, "False/InvalidSpec", "spec.timezone: "},
 		{"another is missing", lacking, nil, time.Time{}, time.Time{}, time.Time{}, "False/ScheduleNotFound", "There is no SharedSchedule holidays in namespace team"},
 	} {
@@ -62,7 +62,7 @@ func TestWhatOthersAreTold(t *testing.T) {
 			g := NewWithT(t)
 			s := &v1alpha1.SharedSchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Generation: 2}, Spec: row.spec}
 			s.Status.Active = ptr.To(true)
-			say(inputs.SharedObjects{SharedSchedule: s}, noon)
+			computeStatus(inputs.SharedObjects{SharedSchedule: s}, noon)
 			ready := s.Status.Conditions[0]
 			g.Expect(fmt.Sprintf("%s/%s", ready.Status, ready.Reason)).To(Equal(row.ready))
 			g.Expect(ready.Message).To(HavePrefix(row.message))
@@ -75,13 +75,13 @@ func TestWhatOthersAreTold(t *testing.T) {
 	}
 }
 
-func TestAnOverrideStaysForAsLongAsAGraceMayCountByIt(t *testing.T) {
+func TestReconcileKeepsAnExpiredOverrideForTheLongestGracePeriod(t *testing.T) {
 	g, end := NewWithT(t), time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 	scheme := runtime.NewScheme()
 	g.Expect(v1alpha1.AddToScheme(scheme)).To(Succeed())
 	s := &v1alpha1.SharedSchedule{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "office", UID: "1"},
-		Spec:       v1alpha1.Schedule{DaysOfWeek: []string{"mon-sun"}, HoursOfDay: []string{"0-23"}}, // It has no edge.
+		Spec:       v1alpha1.Schedule{DaysOfWeek: []string{"mon-sun"}, HoursOfDay: []string{"0-23"}}, // It has no transitions.
 	}
 	override := &v1alpha1.ScheduleOverride{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "office.sharedschedule"},
@@ -90,7 +90,7 @@ func TestAnOverrideStaysForAsLongAsAGraceMayCountByIt(t *testing.T) {
 	c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(s, override).WithStatusSubresource(s).Build()
 	for _, row := range []struct {
 		after, again time.Duration
-		there        bool
+		exists       bool
 		reason       string
 	}{
 		{-time.Hour, time.Hour, true, v1alpha1.OverriddenOnReason},
@@ -103,6 +103,6 @@ func TestAnOverrideStaysForAsLongAsAGraceMayCountByIt(t *testing.T) {
 		g.Expect(s.Status.Conditions).To(ConsistOf(HaveField("Reason", row.reason)))
 		err := c.Get(t.Context(), client.ObjectKeyFromObject(override), override)
 		g.Expect(client.IgnoreNotFound(err)).To(Succeed())
-		g.Expect(err == nil).To(Equal(row.there))
+		g.Expect(err == nil).To(Equal(row.exists))
 	}
 }

@@ -14,11 +14,11 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package extension is this provider's runtime extension. It gives ClusterClasses the
-// variables nodeTaints and schedule, and tells Cluster API what is wrong with their values.
+// Package extension implements this provider's Cluster API runtime extension. It supplies ClusterClasses with
+// the schemas of the nodeTaints and schedule variables, which Cluster API uses to validate their values.
 //
-// A ClusterClass takes it in as an external patch. That changes no template, so that no
-// Machine is replaced when a value changes:
+// A ClusterClass refers to the extension as an external patch. The patch changes no template, so changing a
+// value does not replace any Machine:
 //
 //	patches:
 //	- name: 5spot
@@ -47,40 +47,41 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/feature"
 )
 
-// Options say where the extension is served. They matter while its gate is on.
+// Options configures the extension's server. It applies only if the RuntimeExtension feature gate is enabled.
 type Options struct {
-	// Port is the port of the manager.
+	// Port is the port on which the server listens.
 	Port int
-	// CertDir has the certificate, as tls.crt and tls.key, and its authority, as ca.crt. They may
-	// come later, and change.
+	// CertDir is the directory that contains tls.crt, tls.key and ca.crt. The files can be created or replaced
+	// after the manager has started.
 	CertDir string
-	// TLSOptions are those of all that the manager serves.
+	// TLSOptions are the TLS settings shared by all of the manager's servers.
 	TLSOptions []func(*tls.Config)
-	// ClientConfig is how Cluster API reaches it; zero means through the Service of the
-	// package.
+	// ClientConfig specifies how Cluster API connects to the extension. It defaults to the Service in the
+	// provider's components manifest.
 	ClientConfig runtimev1.ClientConfig
-	// WatchFilterValue is that of the label cluster.x-k8s.io/watch-filter by which Cluster API's
-	// manager knows what is its own; empty means that it takes all.
+	// WatchFilterValue is set as the cluster.x-k8s.io/watch-filter label of the ExtensionConfig, so that a
+	// Cluster API manager with the same filter reconciles it. If it is empty, no label is set.
 	WatchFilterValue string
 }
 
-// Setup makes every manager serve the extension, and the leader register it at Cluster API.
-// While the gate is off the leader takes back what was registered before.
+// Setup serves the extension on every replica of the manager, and has the leader register it with Cluster
+// API. If the RuntimeExtension feature gate is disabled, the leader removes any earlier registration instead.
 func Setup(mgr ctrl.Manager, recorder record.EventRecorder, o Options) error {
 	r := &registration{Options: o, client: mgr.GetClient(), reader: mgr.GetAPIReader(), recorder: recorder}
 	if !feature.Gates.Enabled(feature.RuntimeExtension) {
-		return mgr.Add(manager.RunnableFunc(r.withdraw))
+		return mgr.Add(manager.RunnableFunc(r.unregister))
 	}
 	s, err := newServer(o)
 	if err != nil {
 		return fmt.Errorf("setting up the runtime extension: %w", err)
 	}
-	r.served = s.StartedChecker()
-	if err := mgr.AddReadyzCheck("runtime-extension", r.served); err != nil {
+	r.serverStarted = s.StartedChecker()
+	if err := mgr.AddReadyzCheck("runtime-extension", r.serverStarted); err != nil {
 		return err
 	}
-	// As the webhook server that it is, which is started before the caches are filled. These may
-	// need a conversion of Cluster API's, whose manager ends if the extension does not answer.
+	// Add the server directly, so that controller-runtime treats it as a webhook server and starts it before the
+	// caches sync. Syncing may need Cluster API's conversion webhook, and Cluster API's manager exits if a
+	// registered extension is unreachable.
 	if err := mgr.Add(s); err != nil {
 		return err
 	}
@@ -94,22 +95,23 @@ func newServer(o Options) (*server.Server, error) {
 	}
 	s, err := server.New(server.Options{
 		Catalog: catalog, Port: o.Port,
-		TLSOpts: append(slices.Clone(o.TLSOptions), func(config *tls.Config) { config.GetCertificate = o.certificate }),
+		TLSOpts: append(slices.Clone(o.TLSOptions), func(config *tls.Config) { config.GetCertificate = o.loadCertificate }),
 	})
 	if err != nil {
 		return nil, err
 	}
-	variables := offered()
-	// What changes nothing must not stop a Cluster while no manager answers. Without variables, on
-	// the other hand, Cluster API would refuse every Cluster that sets them.
-	unneeded, soon := ptr.To(runtimehooksv1.FailurePolicyIgnore), ptr.To[int32](3)
+	variables := variableDefinitions()
+	// Failures of the two no-op hooks are ignored, so that they do not block Clusters while the manager is down.
+	// Variable discovery must not be ignored: without the definitions, Cluster API would reject every Cluster
+	// that sets the variables.
+	ignoreFailures, timeoutSeconds := ptr.To(runtimehooksv1.FailurePolicyIgnore), ptr.To[int32](3)
 	for _, handler := range []server.ExtensionHandler{
 		{Name: "discover-variables", Hook: runtimehooksv1.DiscoverVariables, HandlerFunc: func(_ context.Context, _ *runtimehooksv1.DiscoverVariablesRequest, response *runtimehooksv1.DiscoverVariablesResponse) {
 			response.SetStatus(runtimehooksv1.ResponseStatusSuccess)
 			response.Variables = variables
 		}},
-		{Name: "generate-patches", Hook: runtimehooksv1.GeneratePatches, HandlerFunc: patchNothing, FailurePolicy: unneeded, TimeoutSeconds: soon},
-		{Name: "validate-topology", Hook: runtimehooksv1.ValidateTopology, HandlerFunc: refuseNothing, FailurePolicy: unneeded, TimeoutSeconds: soon},
+		{Name: "generate-patches", Hook: runtimehooksv1.GeneratePatches, HandlerFunc: generateNoPatches, FailurePolicy: ignoreFailures, TimeoutSeconds: timeoutSeconds},
+		{Name: "validate-topology", Hook: runtimehooksv1.ValidateTopology, HandlerFunc: acceptTopology, FailurePolicy: ignoreFailures, TimeoutSeconds: timeoutSeconds},
 	} {
 		if err := s.AddExtensionHandler(handler); err != nil {
 			return nil, err
@@ -118,21 +120,21 @@ func newServer(o Options) (*server.Server, error) {
 	return s, nil
 }
 
-// patchNothing is there because Cluster API wants this hook of every external patch.
-func patchNothing(_ context.Context, _ *runtimehooksv1.GeneratePatchesRequest, response *runtimehooksv1.GeneratePatchesResponse) {
+// generateNoPatches is a no-op. Cluster API requires a GeneratePatches hook for every external patch.
+func generateNoPatches(_ context.Context, _ *runtimehooksv1.GeneratePatchesRequest, response *runtimehooksv1.GeneratePatchesResponse) {
 	response.SetStatus(runtimehooksv1.ResponseStatusSuccess)
 }
 
-// refuseNothing lets every topology pass: a refusal would stop all of it, upgrades included. What is
-// wrong with a variable is refused when its Cluster is applied, by the schemas and by an admission
-// policy. Of what was stored before that the conditions of MachineDeployments and Machines tell.
-func refuseNothing(_ context.Context, _ *runtimehooksv1.ValidateTopologyRequest, response *runtimehooksv1.ValidateTopologyResponse) {
+// acceptTopology accepts every topology, because a failure would stop all topology reconciliation, including
+// upgrades. The variable schemas and an admission policy reject invalid values when the Cluster is applied.
+// Invalid values that are already stored are reported in conditions of MachineDeployments and Machines.
+func acceptTopology(_ context.Context, _ *runtimehooksv1.ValidateTopologyRequest, response *runtimehooksv1.ValidateTopologyResponse) {
 	response.SetStatus(runtimehooksv1.ResponseStatusSuccess)
 }
 
-// certificate reads the files for each connection, of which Cluster API makes few. So they
-// need not be there when the manager starts.
-func (o *Options) certificate(*tls.ClientHelloInfo) (*tls.Certificate, error) {
+// loadCertificate reads the serving certificate from disk on every TLS handshake, so the files need not exist
+// when the manager starts. This is cheap because Cluster API opens few connections.
+func (o *Options) loadCertificate(*tls.ClientHelloInfo) (*tls.Certificate, error) {
 	pair, err := tls.LoadX509KeyPair(filepath.Join(o.CertDir, "tls.crt"), filepath.Join(o.CertDir, "tls.key"))
 	return &pair, err
 }

@@ -57,7 +57,7 @@ func (u unfilled) WaitForCacheSync(context.Context) bool {
 
 // Cluster API's manager ends if the extension does not answer soon, and our caches may need that
 // manager. While nobody answers, only the variables may stop a Cluster.
-func TestClusterAPIWaitsForNothingThatItDoesNotNeed(t *testing.T) {
+func TestSetupDoesNotBlockClusterAPI(t *testing.T) {
 	g, dir := NewWithT(t), t.TempDir()
 	ca, err := pki.NewCA("extension")
 	g.Expect(err).NotTo(HaveOccurred())

@@ -47,100 +47,105 @@ import (
 )
 
 const (
-	// Name is that of the ExtensionConfig, and the end of the names by which ClusterClasses
-	// refer to the extension.
+	// Name is the name of the ExtensionConfig. It is also the suffix of the handler names that ClusterClasses
+	// refer to.
 	Name = "5spot"
 
-	// service is that of the package, certificate the Secret that cert-manager makes for it.
-	service     = config.NamePrefix + "webhook-service"
-	certificate = service + "-cert"
-	// owner is the ValidatingAdmissionPolicy whose end is the ExtensionConfig's.
-	owner = config.NamePrefix + "system-scheduledmachine-validation"
+	// Names of the extension's Service and of the Secret in which cert-manager stores its certificate.
+	serviceName    = config.NamePrefix + "webhook-service"
+	certSecretName = serviceName + "-cert"
+	// ownerPolicyName is the ValidatingAdmissionPolicy that owns the ExtensionConfig. Deleting the policy
+	// garbage-collects the ExtensionConfig.
+	ownerPolicyName = config.NamePrefix + "system-scheduledmachine-validation"
 
-	// again is the time between two looks at the ExtensionConfig, for which a watch would be
-	// too much, and retry that after one that failed: Cluster API may be starting as well.
-	again, retry = time.Minute, 5 * time.Second
+	// resyncInterval is how often the ExtensionConfig is reapplied; one object does not justify a watch.
+	// retryInterval applies after a failure, for example while Cluster API is still starting.
+	resyncInterval, retryInterval = time.Minute, 5 * time.Second
 )
 
 // Reasons of Events on an ExtensionConfig.
 const (
-	// RefusedEvent: Cluster API refuses the ExtensionConfig; the message names the gate to turn on.
+	// RefusedEvent: Cluster API rejected the ExtensionConfig. The message names the feature gate to enable.
 	RefusedEvent = "RuntimeExtensionRefused"
 )
 
-// The extension is registered by an ExtensionConfig, and withdrawn when its gate is turned off.
+// Register the runtime extension with Cluster API, and unregister it when its feature gate is disabled.
 // +kubebuilder:rbac:groups=runtime.cluster.x-k8s.io,resources=extensionconfigs,resourceNames="5spot",verbs=get;create;patch;delete
-// The ExtensionConfig goes with this policy.
+// Read the admission policy that owns the ExtensionConfig, so that uninstalling deletes both.
 // +kubebuilder:rbac:groups=admissionregistration.k8s.io,resources=validatingadmissionpolicies,resourceNames=caap5spot-system-scheduledmachine-validation,verbs=get
 
-// registration makes Cluster API know the extension. Its ExtensionConfig cannot be a part of
-// the package: while Cluster API's gate RuntimeSDK is off, that refuses it.
+// registration maintains the ExtensionConfig that registers the extension with Cluster API. The components
+// manifest cannot include it, because Cluster API rejects ExtensionConfigs while its RuntimeSDK feature gate
+// is disabled.
 type registration struct {
 	Options
 	client   client.Client
 	reader   client.Reader
 	recorder record.EventRecorder
-	// served says whether the extension answers.
-	served healthz.Checker
+	// serverStarted returns nil once the extension's server accepts connections.
+	serverStarted healthz.Checker
 }
 
 func (r *registration) register(ctx context.Context) error {
-	// Cluster API's manager does not start while something that is registered does not answer.
+	// Wait for the server first. Cluster API's manager cannot start while a registered extension is unreachable.
 	_ = wait.PollUntilContextCancel(ctx, time.Second, true, func(context.Context) (bool, error) {
-		return r.served(nil) == nil, nil
-	}) // Its only error is that the manager ends.
-	var told string
+		return r.serverStarted(nil) == nil, nil
+	}) // Polling fails only when the manager shuts down.
+	var lastOutcome string
 	for ctx.Err() == nil {
-		outcome, pause, authority := "registered", again, r.trusted()
-		err := r.apply(ctx, authority)
+		outcome, delay, caBundle := "registered", resyncInterval, r.caBundle()
+		err := r.apply(ctx, caBundle)
 		if err != nil {
-			outcome, pause = err.Error(), retry
+			outcome, delay = err.Error(), retryInterval
 		}
-		if outcome != told && ctx.Err() == nil {
-			r.tell(ctx, err)
+		if outcome != lastOutcome && ctx.Err() == nil {
+			r.reportOutcome(ctx, err)
 		}
-		told = outcome
-		_ = wait.PollUntilContextTimeout(ctx, time.Second, pause, false, func(context.Context) (bool, error) {
-			return !bytes.Equal(r.trusted(), authority), nil
-		}) // Its only errors are that the time is over, and that the manager ends.
+		lastOutcome = outcome
+		_ = wait.PollUntilContextTimeout(ctx, time.Second, delay, false, func(context.Context) (bool, error) {
+			return !bytes.Equal(r.caBundle(), caBundle), nil
+		}) // Polling fails only when the delay has passed or the manager shuts down.
 	}
 	return nil
 }
 
-// trusted is the authority by which Cluster API is to know the extension. It is read where the
-// certificate is: cert-manager's Secret can be a minute ahead of what the kubelet has brought.
-func (r *registration) trusted() []byte {
+// caBundle returns the CA certificate with which Cluster API should verify the extension. It reads the
+// mounted file, not cert-manager's Secret, because the Secret can be a minute ahead of the certificate that
+// is being served.
+func (r *registration) caBundle() []byte {
 	if len(r.ClientConfig.CABundle) > 0 {
 		return r.ClientConfig.CABundle
 	}
-	authority, _ := os.ReadFile(filepath.Join(r.CertDir, "ca.crt")) // Who brings a certificate of their own may have left it out.
-	return authority
+	caBundle, _ := os.ReadFile(filepath.Join(r.CertDir, "ca.crt")) // A user-supplied certificate may come without ca.crt.
+	return caBundle
 }
 
-// tell says what has become of the registration, once.
-func (r *registration) tell(ctx context.Context, err error) {
+// reportOutcome logs the result of a registration attempt. It also emits a Warning if Cluster API's
+// RuntimeSDK feature gate is disabled.
+func (r *registration) reportOutcome(ctx context.Context, err error) {
 	log := ctrl.LoggerFrom(ctx).WithValues("ExtensionConfig", Name)
 	switch {
 	case err == nil:
 		log.Info("Registered the runtime extension")
 	case strings.Contains(err.Error(), "RuntimeSDK"):
-		const remedy = "Cluster API knows no runtime extensions while its own feature gate RuntimeSDK is off: " +
-			"set EXP_RUNTIME_SDK=true and CLUSTER_TOPOLOGY=true where clusterctl installs or upgrades Cluster API"
+		const remedy = "Cluster API rejects runtime extensions because its RuntimeSDK feature gate is disabled: " +
+			"set EXP_RUNTIME_SDK=true and CLUSTER_TOPOLOGY=true when you install or upgrade Cluster API with clusterctl"
 		log.Error(err, "Could not register the runtime extension. "+remedy)
 		r.recorder.Event(&runtimev1.ExtensionConfig{ObjectMeta: metav1.ObjectMeta{Name: Name}}, corev1.EventTypeWarning, RefusedEvent, remedy)
 	default:
-		log.Error(err, "Could not register the runtime extension, will try again", "after", retry)
+		log.Error(err, "Could not register the runtime extension, will try again", "after", retryInterval)
 	}
 }
 
-func (r *registration) apply(ctx context.Context, authority []byte) error {
-	// `clusterctl delete` and `clusterctl upgrade` pass over objects of Cluster API's own kinds.
-	// What they do delete is this policy, and then Kubernetes collects what it owns.
+func (r *registration) apply(ctx context.Context, caBundle []byte) error {
+	// `clusterctl delete` and `clusterctl upgrade` skip objects of Cluster API's own kinds, such as the
+	// ExtensionConfig. They do delete the admission policy, so making the policy the owner gets the
+	// ExtensionConfig garbage-collected.
 	policy := &admissionregistrationv1.ValidatingAdmissionPolicy{}
-	if err := r.reader.Get(ctx, client.ObjectKey{Name: owner}, policy); err != nil {
-		return fmt.Errorf("reading the policy that is to own the ExtensionConfig: %w", err)
+	if err := r.reader.Get(ctx, client.ObjectKey{Name: ownerPolicyName}, policy); err != nil {
+		return fmt.Errorf("reading the ValidatingAdmissionPolicy that owns the ExtensionConfig: %w", err)
 	}
-	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(r.wanted(policy, authority))
+	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(r.desiredConfig(policy, caBundle))
 	if err != nil {
 		return err
 	}
@@ -148,10 +153,10 @@ func (r *registration) apply(ctx context.Context, authority []byte) error {
 		client.FieldOwner(v1alpha1.FieldManager), client.ForceOwnership)
 }
 
-// wanted is the ExtensionConfig as it is to be, owned by a policy.
-func (r *registration) wanted(policy *admissionregistrationv1.ValidatingAdmissionPolicy, authority []byte) *runtimev1.ExtensionConfig {
+// desiredConfig returns the desired ExtensionConfig, with the policy as its owner.
+func (r *registration) desiredConfig(policy *admissionregistrationv1.ValidatingAdmissionPolicy, caBundle []byte) *runtimev1.ExtensionConfig {
 	namespace := cmp.Or(os.Getenv("POD_NAMESPACE"), config.Namespace)
-	wanted := &runtimev1.ExtensionConfig{
+	desired := &runtimev1.ExtensionConfig{
 		TypeMeta: metav1.TypeMeta{APIVersion: runtimev1.GroupVersion.String(), Kind: "ExtensionConfig"},
 		ObjectMeta: metav1.ObjectMeta{
 			Name:   Name,
@@ -162,37 +167,38 @@ func (r *registration) wanted(policy *admissionregistrationv1.ValidatingAdmissio
 		},
 		Spec: runtimev1.ExtensionConfigSpec{ClientConfig: r.ClientConfig},
 	}
-	wanted.Spec.ClientConfig.CABundle = authority
+	desired.Spec.ClientConfig.CABundle = caBundle
 	if r.ClientConfig.URL == "" {
-		wanted.Spec.ClientConfig.Service = runtimev1.ServiceReference{Namespace: namespace, Name: service, Port: ptr.To[int32](443)}
-		if len(authority) == 0 {
-			wanted.Annotations = map[string]string{runtimev1.InjectCAFromSecretAnnotation: namespace + "/" + certificate}
+		desired.Spec.ClientConfig.Service = runtimev1.ServiceReference{Namespace: namespace, Name: serviceName, Port: ptr.To[int32](443)}
+		if len(caBundle) == 0 {
+			desired.Annotations = map[string]string{runtimev1.InjectCAFromSecretAnnotation: namespace + "/" + certSecretName}
 		}
 	}
 	if r.WatchFilterValue != "" {
-		wanted.Labels[clusterv1.WatchLabel] = r.WatchFilterValue
+		desired.Labels[clusterv1.WatchLabel] = r.WatchFilterValue
 	}
-	return wanted
+	return desired
 }
 
-// withdraw deletes the ExtensionConfig of a manager whose gate was on.
-func (r *registration) withdraw(ctx context.Context) error {
+// unregister deletes an ExtensionConfig that the manager created while the RuntimeExtension feature gate was
+// enabled.
+func (r *registration) unregister(ctx context.Context) error {
 	log := ctrl.LoggerFrom(ctx).WithValues("ExtensionConfig", Name)
-	_ = wait.PollUntilContextCancel(ctx, again, true, func(ctx context.Context) (bool, error) {
-		there := &runtimev1.ExtensionConfig{}
-		err := r.reader.Get(ctx, client.ObjectKey{Name: Name}, there)
-		if apierrors.IsNotFound(err) || meta.IsNoMatchError(err) || err == nil && there.Labels[clusterv1.ProviderNameLabel] != config.ProviderName {
+	_ = wait.PollUntilContextCancel(ctx, resyncInterval, true, func(ctx context.Context) (bool, error) {
+		existing := &runtimev1.ExtensionConfig{}
+		err := r.reader.Get(ctx, client.ObjectKey{Name: Name}, existing)
+		if apierrors.IsNotFound(err) || meta.IsNoMatchError(err) || err == nil && existing.Labels[clusterv1.ProviderNameLabel] != config.ProviderName {
 			return true, nil
 		}
 		if err == nil {
-			err = client.IgnoreNotFound(r.client.Delete(ctx, there))
+			err = client.IgnoreNotFound(r.client.Delete(ctx, existing))
 		}
 		if err != nil {
-			log.Error(err, "Could not withdraw the runtime extension, will try again", "after", again)
+			log.Error(err, "Could not unregister the runtime extension, will try again", "after", resyncInterval)
 			return false, nil
 		}
-		log.Info("Withdrew the runtime extension: its feature gate is off")
+		log.Info("Unregistered the runtime extension because the RuntimeExtension feature gate is disabled")
 		return true, nil
-	}) // Its only error is that the manager ends.
+	}) // Polling fails only when the manager shuts down.
 	return nil
 }

@@ -44,13 +44,13 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/pki"
 )
 
-// clusterAPI is an API server with the policy that is to own the ExtensionConfig. What is applied there
-// is as Cluster API's webhook answers.
-func clusterAPI(g Gomega, admit func(*runtimev1.ExtensionConfig) error, there ...client.Object) client.Client {
+// clusterAPI returns a fake client that contains the policy that owns the ExtensionConfig. admit stands in
+// for Cluster API's webhook.
+func clusterAPI(g Gomega, admit func(*runtimev1.ExtensionConfig) error, existing ...client.Object) client.Client {
 	scheme := runtime.NewScheme()
 	g.Expect(errors.Join(admissionregistrationv1.AddToScheme(scheme), runtimev1.AddToScheme(scheme))).To(Succeed())
-	policy := &admissionregistrationv1.ValidatingAdmissionPolicy{ObjectMeta: metav1.ObjectMeta{Name: owner, UID: "policy"}}
-	return fake.NewClientBuilder().WithScheme(scheme).WithObjects(append(there, policy)...).WithInterceptorFuncs(interceptor.Funcs{
+	policy := &admissionregistrationv1.ValidatingAdmissionPolicy{ObjectMeta: metav1.ObjectMeta{Name: ownerPolicyName, UID: "policy"}}
+	return fake.NewClientBuilder().WithScheme(scheme).WithObjects(append(existing, policy)...).WithInterceptorFuncs(interceptor.Funcs{
 		Apply: func(_ context.Context, _ client.WithWatch, o runtime.ApplyConfiguration, _ ...client.ApplyOption) error {
 			text, err := json.Marshal(o)
 			applied := &runtimev1.ExtensionConfig{}
@@ -60,7 +60,7 @@ func clusterAPI(g Gomega, admit func(*runtimev1.ExtensionConfig) error, there ..
 	}).Build()
 }
 
-func TestRegistered(t *testing.T) {
+func TestRegisterWaitsForTheServerAndFollowsTheCA(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g, dir := NewWithT(t), t.TempDir()
 		trust := func(text string) {
@@ -75,7 +75,7 @@ func TestRegistered(t *testing.T) {
 		})
 		events := record.NewFakeRecorder(10)
 		answers = errors.New("there is no certificate yet")
-		r := &registration{Options: Options{CertDir: dir}, client: c, reader: c, recorder: events, served: func(*http.Request) error { return answers }}
+		r := &registration{Options: Options{CertDir: dir}, client: c, reader: c, recorder: events, serverStarted: func(*http.Request) error { return answers }}
 		ctx, cancel := context.WithCancel(t.Context())
 		defer cancel()
 		go func() { _ = r.register(ctx) }()
@@ -99,29 +99,29 @@ func TestRegistered(t *testing.T) {
 
 		// As test/harness/capi has it from Cluster API.
 		refuses = errors.New("spec: Forbidden: can be set only if the RuntimeSDK feature flag is enabled")
-		g.Expect(after(again + soon)).To(HaveLen(3))
-		g.Expect(after(2*retry)).To(HaveLen(5), "Cluster API may be starting as well")
+		g.Expect(after(resyncInterval + soon)).To(HaveLen(3))
+		g.Expect(after(2*retryInterval)).To(HaveLen(5), "Cluster API may be starting as well")
 		g.Expect(events.Events).To(Receive(And(HavePrefix("Warning RuntimeExtensionRefused"), ContainSubstring("set EXP_RUNTIME_SDK=true"))))
 		g.Expect(events.Events).NotTo(Receive(), "it is said once")
 	})
 }
 
-func TestWithdrawsWhatIsItsOwn(t *testing.T) {
+func TestUnregisterDeletesOnlyThisProvidersConfig(t *testing.T) {
 	g := NewWithT(t)
 	for provider, left := range map[string]int{config.ProviderName: 0, "somebody": 1} {
-		there := &runtimev1.ExtensionConfig{ObjectMeta: metav1.ObjectMeta{Name: Name, Labels: map[string]string{clusterv1.ProviderNameLabel: provider}}}
-		c := clusterAPI(g, nil, there)
-		g.Expect((&registration{client: c, reader: c}).withdraw(t.Context())).To(Succeed())
+		existing := &runtimev1.ExtensionConfig{ObjectMeta: metav1.ObjectMeta{Name: Name, Labels: map[string]string{clusterv1.ProviderNameLabel: provider}}}
+		c := clusterAPI(g, nil, existing)
+		g.Expect((&registration{client: c, reader: c}).unregister(t.Context())).To(Succeed())
 		list := &runtimev1.ExtensionConfigList{}
 		g.Expect(c.List(t.Context(), list)).To(Succeed())
 		g.Expect(list.Items).To(HaveLen(left), provider)
 	}
 }
 
-func TestRegisteredAtTheClusterAPIThatLooksForIt(t *testing.T) {
+func TestDesiredConfigHasTheWatchFilterLabel(t *testing.T) {
 	g, policy := NewWithT(t), &admissionregistrationv1.ValidatingAdmissionPolicy{}
-	g.Expect((&registration{Options: Options{WatchFilterValue: "team"}}).wanted(policy, nil).Labels).To(HaveKeyWithValue(clusterv1.WatchLabel, "team"))
-	g.Expect((&registration{}).wanted(policy, nil).Labels).NotTo(HaveKey(clusterv1.WatchLabel))
+	g.Expect((&registration{Options: Options{WatchFilterValue: "team"}}).desiredConfig(policy, nil).Labels).To(HaveKeyWithValue(clusterv1.WatchLabel, "team"))
+	g.Expect((&registration{}).desiredConfig(policy, nil).Labels).NotTo(HaveKey(clusterv1.WatchLabel))
 }
 
 // issue puts a new certificate into a folder, as cert-manager and the kubelet do.
@@ -134,13 +134,13 @@ func issue(g Gomega, ca *pki.CA, dir string) {
 }
 
 // A certificate can be renewed at any time, and what Cluster API trusts is to fit what is served.
-func TestTrustedByTheAuthorityOfWhatIsServed(t *testing.T) {
+func TestCABundleMatchesTheServedCertificate(t *testing.T) {
 	g, dir := NewWithT(t), t.TempDir()
 	r := &registration{Options: Options{CertDir: dir}}
 	registered := func() []byte {
-		return r.wanted(&admissionregistrationv1.ValidatingAdmissionPolicy{}, r.trusted()).Spec.ClientConfig.CABundle
+		return r.desiredConfig(&admissionregistrationv1.ValidatingAdmissionPolicy{}, r.caBundle()).Spec.ClientConfig.CABundle
 	}
-	served, err := tls.Listen("tcp", "127.0.0.1:0", &tls.Config{GetCertificate: (&Options{CertDir: dir}).certificate})
+	served, err := tls.Listen("tcp", "127.0.0.1:0", &tls.Config{GetCertificate: (&Options{CertDir: dir}).loadCertificate})
 	g.Expect(err).NotTo(HaveOccurred())
 	t.Cleanup(func() { _ = served.Close() })
 	go func() {
@@ -164,7 +164,7 @@ func TestTrustedByTheAuthorityOfWhatIsServed(t *testing.T) {
 		return err
 	}
 
-	g.Expect(r.wanted(&admissionregistrationv1.ValidatingAdmissionPolicy{}, r.trusted()).Annotations).
+	g.Expect(r.desiredConfig(&admissionregistrationv1.ValidatingAdmissionPolicy{}, r.caBundle()).Annotations).
 		To(HaveKey(runtimev1.InjectCAFromSecretAnnotation), "without an authority of ours Cluster API looks for cert-manager's")
 	first, err := pki.NewCA("first")
 	g.Expect(err).NotTo(HaveOccurred())

@@ -28,21 +28,21 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/exp/variables"
 )
 
-// offered are the variables with the rules that a ScheduledMachine has for the same fields,
-// out of its CRD. So Cluster API refuses what is wrong when a Cluster is applied.
-func offered() []clusterv1.ClusterClassVariable {
+// variableDefinitions returns the nodeTaints and schedule variables. Their schemas are copied from the same
+// fields of the ScheduledMachine CRD, so Cluster API rejects invalid values when a Cluster is applied.
+func variableDefinitions() []clusterv1.ClusterClassVariable {
 	fields := specOfScheduledMachine()
-	taints, schedule := convert(fields["nodeTaints"]), convert(fields["schedule"])
-	taints.Description = "nodeTaints are kept on the Nodes while they are Ready. A taint is identified by key and effect; its value may change. " +
-		"Taints that somebody else set are never touched."
-	// Cluster API takes rules for what is in a list, but cannot read one for a variable that is a
-	// list itself. That one says that keys and effects are unique, which validate sees to as well.
+	taints, schedule := toVariableSchema(fields["nodeTaints"]), toVariableSchema(fields["schedule"])
+	taints.Description = "nodeTaints lists the taints to maintain on the pool's Nodes once they are Ready. A taint is identified by its key and effect, and its value can be changed. " +
+		"Taints set by other users or controllers are never modified."
+	// Cluster API supports CEL rules on list items, but not on a variable that is itself a list. The rule
+	// dropped here requires unique key and effect pairs, which the admission policy for Clusters also enforces.
 	taints.XValidations = nil
-	schedule.Description = "schedule says when a MachineDeployment has how many Machines, in wall-clock time of one time zone."
-	schedule.Properties["replicas"] = replicas()
+	schedule.Description = "schedule specifies how many Machines a MachineDeployment has at which times. Times are wall-clock times in one time zone."
+	schedule.Properties["replicas"] = replicasSchema()
 	schedule.Required = append(schedule.Required, "replicas")
 	schedule.XValidations = append(schedule.XValidations, clusterv1.ValidationRule{
-		Rule: "!has(self.ref) && !has(self.exceptionsFrom)", Message: variables.OwnAlone,
+		Rule: "!has(self.ref) && !has(self.exceptionsFrom)", Message: variables.SharedScheduleUnsupported,
 	})
 	return []clusterv1.ClusterClassVariable{
 		{Name: variables.NodeTaints, Required: ptr.To(false), Schema: clusterv1.VariableSchema{OpenAPIV3Schema: taints}},
@@ -59,24 +59,24 @@ func specOfScheduledMachine() map[string]apiextensionsv1.JSONSchemaProps {
 	return nil
 }
 
-// convert makes the schema of a variable out of a field's. Both write the same words for the
-// same things, but Cluster API has none for nullable and for kinds of lists. The fields are
-// part of the program, so an error is a bug and panics.
-func convert(field apiextensionsv1.JSONSchemaProps) (variable clusterv1.JSONSchemaProps) {
+// toVariableSchema converts a CRD field's schema to a ClusterClass variable's schema. Both use the same JSON
+// keys, except that Cluster API has no nullable and no list types. The CRD is embedded in the binary, so an
+// error is a bug and causes a panic.
+func toVariableSchema(field apiextensionsv1.JSONSchemaProps) (variable clusterv1.JSONSchemaProps) {
 	text, err := json.Marshal(field)
 	utilruntime.Must(err)
 	utilruntime.Must(json.Unmarshal(text, &variable))
 	return variable
 }
 
-func replicas() clusterv1.JSONSchemaProps {
-	number := func(when string) clusterv1.JSONSchemaProps {
-		return clusterv1.JSONSchemaProps{Type: "integer", Minimum: ptr.To[int64](0), Description: when + " is their number " + when + " the window."}
+func replicasSchema() clusterv1.JSONSchemaProps {
+	countSchema := func(when string) clusterv1.JSONSchemaProps {
+		return clusterv1.JSONSchemaProps{Type: "integer", Minimum: ptr.To[int64](0), Description: when + " is the number of Machines " + when + " the schedule's windows."}
 	}
 	return clusterv1.JSONSchemaProps{
 		Type:        "object",
-		Description: "replicas are the numbers of Machines.",
+		Description: "replicas specifies the number of Machines inside and outside the schedule's windows.",
 		Required:    []string{"inside", "outside"},
-		Properties:  map[string]clusterv1.JSONSchemaProps{"inside": number("inside"), "outside": number("outside")},
+		Properties:  map[string]clusterv1.JSONSchemaProps{"inside": countSchema("inside"), "outside": countSchema("outside")},
 	}
 }

@@ -41,7 +41,7 @@ func without(schema any, words ...string) any {
 	return schema
 }
 
-func TestSchemasLoseNothingThatClusterAPIKnows(t *testing.T) {
+func TestToVariableSchemaKeepsAllSupportedKeywords(t *testing.T) {
 	for name, field := range specOfScheduledMachine() {
 		if name != "nodeTaints" && name != "schedule" {
 			continue
@@ -54,6 +54,6 @@ func TestSchemasLoseNothingThatClusterAPIKnows(t *testing.T) {
 		want, err := json.Marshal(without(schema, "nullable", "x-kubernetes-list-type", "x-kubernetes-list-map-keys"))
 		g.Expect(err).NotTo(HaveOccurred())
 
-		g.Expect(json.Marshal(convert(field))).To(MatchJSON(want), name)
+		g.Expect(json.Marshal(toVariableSchema(field))).To(MatchJSON(want), name)
 	}
 }

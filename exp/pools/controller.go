@@ -14,12 +14,13 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package pools scales the MachineDeployments of Clusters that are made from a ClusterClass
-// as their variable schedule says.
+// Package pools scales the MachineDeployments of ClusterClass-based Clusters according to the topology
+// variable "schedule".
 //
-// Replicas are written when the schedule has something new to say, and only then: at an edge,
-// at first sight, and when the variable says something else of the present. In between they
-// are whoever's who scales. What was said last is an annotation of the MachineDeployment.
+// The controller writes replicas only when its decision changes: on the first reconcile, at a schedule
+// transition, and when an edit of the variable changes the current result. In between, users and the
+// cluster-autoscaler can scale the pool freely. An annotation on the MachineDeployment records the last
+// decision.
 package pools
 
 import (
@@ -46,25 +47,25 @@ import (
 
 const controllerName = "pools"
 
-// The variable, what the topology pins, pause and deletion are read from the Cluster.
+// Read a Cluster's schedule variable and topology replicas, and check whether it is paused or being deleted.
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=clusters,verbs=get;list;watch
-// MachineDeployments are what is scaled; the record is an annotation there.
+// Scale MachineDeployments on schedule, and record the last scaling decision in an annotation.
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machinedeployments,verbs=get;list;watch;patch
-// Their condition ReplicasScheduled says who decides about replicas, and until when.
+// Set the ReplicasScheduled condition, which reports what controls a MachineDeployment's replicas.
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machinedeployments/status,verbs=patch
-// What happened is told by Events.
+// Emit Events when a MachineDeployment is scaled or its schedule cannot be applied.
 // +kubebuilder:rbac:groups="",resources=events,verbs=create;patch
 
-// Reconciler scales MachineDeployments.
+// Reconciler scales MachineDeployments according to their schedule variable.
 type Reconciler struct {
 	// Client reads through the manager's cache.
 	Client client.Client
-	// Recorder takes the Events.
+	// Recorder emits Events on MachineDeployments.
 	Recorder record.EventRecorder
-	// Clock is asked for the time; the real clock in production.
+	// Clock provides the time at which schedules are evaluated.
 	Clock clock.PassiveClock
-	// WatchFilterValue limits the controller to objects with that value of the
-	// label cluster.x-k8s.io/watch-filter; empty means all.
+	// WatchFilterValue limits the controller to objects whose cluster.x-k8s.io/watch-filter label has this
+	// value. If it is empty, all objects are reconciled.
 	WatchFilterValue string
 }
 
@@ -80,19 +81,21 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		Named(controllerName).
 		WithOptions(options).
 		For(&clusterv1.MachineDeployment{}, builder.WithPredicates(filter, predicates.ResourceIsTopologyOwned(mgr.GetScheme(), log))).
-		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(poolsOf), builder.WithPredicates(filter, topologyChanges())).
+		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(poolsOf), builder.WithPredicates(filter, topologyChanged())).
 		Complete(r)
 }
 
-// topologyChanges lets pass what matters of a Cluster: its spec, and that Cluster API has seen it.
-func topologyChanges() predicate.Predicate {
+// topologyChanged returns a predicate that accepts a Cluster update if the spec changed, or if Cluster API's
+// topology controller caught up with the spec.
+func topologyChanged() predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		before, after := e.ObjectOld.(*clusterv1.Cluster), e.ObjectNew.(*clusterv1.Cluster)
-		return before.Generation != after.Generation || topologySeen(before) != topologySeen(after)
+		return before.Generation != after.Generation || topologyObserved(before) != topologyObserved(after)
 	}}
 }
 
-// Reconcile scales one MachineDeployment, or says why not, and wakes at the next edge.
+// Reconcile scales one MachineDeployment or reports why it cannot, and requeues at the next schedule
+// transition.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	md := &clusterv1.MachineDeployment{}
 	if err := r.Client.Get(ctx, req.NamespacedName, md); err != nil {
@@ -109,18 +112,18 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 
 	now := r.Clock.Now()
 	d := decide(cluster, pool, md, now)
-	if err := r.act(ctx, md, d); err != nil {
+	if err := r.applyDecision(ctx, md, d); err != nil {
 		return ctrl.Result{}, err
 	}
-	return ctrl.Result{RequeueAfter: d.sleep(now)}, nil
+	return ctrl.Result{RequeueAfter: d.requeueAfter(now)}, nil
 }
 
-// topologyOf finds a MachineDeployment in the Cluster's topology. It returns nil for one that
-// is not from there, or not in there any more.
+// topologyOf returns the MachineDeployment's entry in the Cluster's topology. It returns nil if the
+// MachineDeployment was not created from the topology or has been removed from it.
 func topologyOf(cluster *clusterv1.Cluster, md *clusterv1.MachineDeployment) *clusterv1.MachineDeploymentTopology {
-	of, found := variables.PoolOf(md)
+	ref, found := variables.PoolOf(md)
 	all := cluster.Spec.Topology.Workers.MachineDeployments
-	if i := slices.IndexFunc(all, func(pool clusterv1.MachineDeploymentTopology) bool { return pool.Name == of.Name }); found && i >= 0 {
+	if i := slices.IndexFunc(all, func(pool clusterv1.MachineDeploymentTopology) bool { return pool.Name == ref.Name }); found && i >= 0 {
 		return &all[i]
 	}
 	return nil

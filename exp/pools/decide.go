@@ -33,56 +33,60 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-// decision is what the variable, the topology and the clock ask for.
+// decision is the desired state of a MachineDeployment, computed from its schedule variable, the Cluster's
+// topology and the current time.
 type decision struct {
-	// record names the decision. Where the MachineDeployment bears another one, replicas and
-	// record are written; where it is empty, nothing of ours is to be left there.
+	// record is the desired value of RecordAnnotation. If the MachineDeployment has a different value, the
+	// controller writes both replicas and the annotation. If record is empty, the controller removes the
+	// annotation and gives up ownership of replicas.
 	record   string
 	replicas int32
-	// again: what was written is lost, and is written once more though the record is the same.
-	again bool
-	// why is the schedule's state in words.
-	why string
-	// condition is ReplicasScheduled; nil: there is none.
+	// reapply forces a write even though the annotation is up to date, because the replica count or this
+	// controller's ownership of it was lost.
+	reapply bool
+	// scheduleMessage describes the state of the schedule, for the scaling Event.
+	scheduleMessage string
+	// condition is the desired ReplicasScheduled condition, or nil to remove it.
 	condition *metav1.Condition
-	// next is the next edge; zero: never.
+	// next is the time of the next schedule transition, or zero if there is none.
 	next time.Time
 }
 
-// decide says what should be of a pool that the topology has. It is pure.
+// decide computes the desired state of a MachineDeployment in the Cluster's topology. It has no side effects.
 func decide(cluster *clusterv1.Cluster, pool *clusterv1.MachineDeploymentTopology, md *clusterv1.MachineDeployment, now time.Time) decision {
-	of := variables.Pool{Kind: variables.MachineDeployment, Name: pool.Name}
-	spec, err := variables.ScheduleOf(cluster, of)
+	ref := variables.Pool{Kind: variables.MachineDeployment, Name: pool.Name}
+	spec, err := variables.ScheduleOf(cluster, ref)
 	if spec == nil && err == nil {
 		return decision{}
 	}
-	before := md.Annotations[RecordAnnotation]
+	lastRecord := md.Annotations[RecordAnnotation]
 	if err != nil {
-		return refuse(before, InvalidScheduleReason, "Replicas stay as they are: %v", err)
+		return notScaling(lastRecord, InvalidScheduleReason, "Not scaling on schedule: %v", err)
 	}
-	root := field.NewPath("variable " + variables.Schedule + " of " + of.String())
+	root := field.NewPath("variable " + variables.Schedule + " of " + ref.String())
 	plan, errs := schedule.NewPlan(schedule.Inputs{Own: spec.Schedule}, root)
 	errs = append(errs, spec.Validate(root)...)
 	state := plan.At(now)
 	switch {
 	case state.Reason == v1alpha1.DisabledReason:
-		// Without a record, so that the schedule decides at once when it is enabled again.
-		return refuse("", state.Reason, "Replicas stay as they are: enabled is false in variable %s", variables.Schedule)
+		// Clear the annotation, so that the pool is scaled as soon as the schedule is enabled again.
+		return notScaling("", state.Reason, "Not scaling on schedule: enabled is false in the %s variable", variables.Schedule)
 	case len(errs) > 0:
-		return refuse(before, InvalidScheduleReason, "Replicas stay as they are: %v", errs.ToAggregate())
+		return notScaling(lastRecord, InvalidScheduleReason, "Not scaling on schedule: %v", errs.ToAggregate())
 	}
-	holders := fields.Managers(md, "spec", "replicas")
-	// Cluster API sees later than we do what is gone from the topology, and might write it once
-	// more; until it has seen that, nobody else's number would last. Whenever it lets go after
-	// that, somebody else has to hold the number.
-	if pool.Replicas != nil || holders.Has(topologyManager) && (!topologySeen(cluster) || !holders.Has(FieldManager)) {
-		return leaveToTopology(cluster, pool, md, holders)
+	owners := fields.Managers(md, "spec", "replicas")
+	// After replicas is removed from the topology, Cluster API may apply the old value once more, which would
+	// overwrite the scheduled value. So wait until it has observed the change. Also wait until this controller
+	// co-owns the field, so that the value survives when Cluster API releases it.
+	if pool.Replicas != nil || owners.Has(topologyManager) && (!topologyObserved(cluster) || !owners.Has(FieldManager)) {
+		return leaveToTopology(cluster, pool, md, owners)
 	}
 
-	d := decision{replicas: *spec.Replicas.Outside, why: state.Message, next: state.Until}
-	// Whoever set them gave them up, and Cluster API's webhook made 1 of that. Where the API server
-	// keeps no account at all, as of an object that is nearly too large, nobody is known to have.
-	d.again = len(holders) == 0 && len(md.ManagedFields) > 0 && ptr.Equal(md.Spec.Replicas, ptr.To[int32](1))
+	d := decision{replicas: *spec.Replicas.Outside, scheduleMessage: state.Message, next: state.Until}
+	// If the last owner of replicas releases the field, Cluster API's webhook defaults it to 1, and the
+	// scheduled value must be restored. Empty managedFields do not indicate this case: the API server drops them
+	// from objects near the size limit.
+	d.reapply = len(owners) == 0 && len(md.ManagedFields) > 0 && ptr.Equal(md.Spec.Replicas, ptr.To[int32](1))
 	if state.Wants == schedule.On {
 		d.replicas = *spec.Replicas.Inside
 	}
@@ -97,43 +101,45 @@ func decide(cluster *clusterv1.Cluster, pool *clusterv1.MachineDeploymentTopolog
 	return d
 }
 
-// leaveToTopology leaves replicas as the topology has them, and holds the number as well once
-// it is written: when the topology gives it up, Cluster API drops it, and its webhook makes 1
-// of that, unless somebody else holds it.
-func leaveToTopology(cluster *clusterv1.Cluster, pool *clusterv1.MachineDeploymentTopology, md *clusterv1.MachineDeployment, holders sets.Set[string]) decision {
-	pin := fmt.Sprintf("spec.topology.workers.machineDeployments[%s].replicas", pool.Name)
-	d := refuse(md.Annotations[RecordAnnotation], ReplicasPinnedReason,
-		"Replicas stay as they are: remove %s from Cluster %s to let variable %s decide", pin, cluster.Name, variables.Schedule)
+// leaveToTopology returns a decision that keeps the replica count set by the Cluster's topology, and co-owns
+// the field once Cluster API has written it. Without a second owner, removing replicas from the topology
+// would delete the field, and Cluster API's webhook would default it to 1.
+func leaveToTopology(cluster *clusterv1.Cluster, pool *clusterv1.MachineDeploymentTopology, md *clusterv1.MachineDeployment, owners sets.Set[string]) decision {
+	replicasPath := fmt.Sprintf("spec.topology.workers.machineDeployments[%s].replicas", pool.Name)
+	d := notScaling(md.Annotations[RecordAnnotation], ReplicasPinnedReason,
+		"Not scaling on schedule because the topology sets replicas: remove %s from Cluster %s so that the %s variable takes effect", replicasPath, cluster.Name, variables.Schedule)
 	if pool.Replicas == nil {
 		d.condition.Status = metav1.ConditionUnknown
-		d.condition.Message = fmt.Sprintf("Replicas stay as they are until Cluster API has seen that %s is gone from Cluster %s", pin, cluster.Name)
+		d.condition.Message = fmt.Sprintf("Not scaling on schedule until Cluster API has observed that %s was removed from Cluster %s", replicasPath, cluster.Name)
 	}
 	if pool.Replicas == nil || ptr.Equal(pool.Replicas, md.Spec.Replicas) {
 		d.replicas = *md.Spec.Replicas
 		d.record = fmt.Sprintf("%d pinned", d.replicas)
-		d.again = !holders.Has(FieldManager) // Somebody scaled, and Cluster API put it right.
+		d.reapply = !owners.Has(FieldManager) // Co-ownership is lost if a user scales the pool and Cluster API reverts it.
 	}
 	return d
 }
 
-// topologySeen tells whether Cluster API's topology controller has seen a Cluster as it is now.
-func topologySeen(cluster *clusterv1.Cluster) bool {
+// topologyObserved reports whether Cluster API's topology controller has observed the Cluster's current
+// generation.
+func topologyObserved(cluster *clusterv1.Cluster) bool {
 	c := conditions.Get(cluster, clusterv1.ClusterTopologyReconciledCondition)
 	return c != nil && c.ObservedGeneration >= cluster.Generation
 }
 
-// refuse leaves replicas to others, and says why.
-func refuse(record, reason, format string, args ...any) decision {
+// notScaling returns a decision that leaves replicas unchanged and sets ReplicasScheduled to False with the
+// given reason.
+func notScaling(record, reason, format string, args ...any) decision {
 	return decision{record: record, condition: &metav1.Condition{
 		Type: ReplicasScheduledCondition, Status: metav1.ConditionFalse, Reason: reason, Message: fmt.Sprintf(format, args...),
 	}}
 }
 
-// sleep is the time until the next edge, or zero where there is none.
-func (d *decision) sleep(now time.Time) time.Duration {
+// requeueAfter returns the time until the next schedule transition, or zero if there is none.
+func (d *decision) requeueAfter(now time.Time) time.Duration {
 	if d.next.IsZero() {
 		return 0
 	}
-	// At least a millisecond: zero would mean never.
+	// Return at least one millisecond, because zero disables the requeue.
 	return max(d.next.Sub(now), time.Millisecond)
 }

@@ -52,25 +52,25 @@ func TestDecide(t *testing.T) {
 		message  string
 		next     time.Time
 	}{
-		{name: "no variable: nothing of ours stays", before: since, now: noon},
+		{name: "no variable: the annotation and condition are removed", before: since, now: noon},
 		{
 			name: "inside", variable: `{` + officeHours + `,"replicas":{"inside":5,"outside":1}}`, now: noon,
 			record: since, replicas: 5, reason: v1alpha1.InWindowReason, message: "Scheduled replicas: 5. Active until Thu 2026-12-17 18:00 UTC", next: evening,
 		},
 		{
-			name: "outside, from the very edge on", variable: `{` + officeHours + `,"replicas":{"inside":5,"outside":0}}`, before: since, now: evening,
+			name: "outside, exactly at the transition", variable: `{` + officeHours + `,"replicas":{"inside":5,"outside":0}}`, before: since, now: evening,
 			record: "0 since 2026-12-17T18:00:00Z", reason: v1alpha1.OutOfWindowReason, message: "Scheduled replicas: 0. Inactive until Fri", next: evening.Add(14 * time.Hour),
 		},
 		{
-			name: "a schedule without edges", variable: `{"windows":[{"days":["mon-sun"],"start":"00:00","end":"00:00"}],"replicas":{"inside":2,"outside":0}}`, now: noon,
-			record: "2", replicas: 2, reason: v1alpha1.InWindowReason, message: "Active without end",
+			name: "a schedule without transitions", variable: `{"windows":[{"days":["mon-sun"],"start":"00:00","end":"00:00"}],"replicas":{"inside":2,"outside":0}}`, now: noon,
+			record: "2", replicas: 2, reason: v1alpha1.InWindowReason, message: "Active indefinitely",
 		},
 		{
 			name: "always empty, for a season", variable: `{` + officeHours + `,"replicas":{"inside":0,"outside":0}}`, before: since, now: noon,
 			record: "0 since 2026-12-17T08:00:00Z", reason: v1alpha1.InWindowReason, message: "Scheduled replicas: 0. Active until", next: evening,
 		},
 		{
-			name: "disabled, whatever else is wrong: enabled again, it decides at once", variable: `{"enabled":false,` + officeHours + `}`, before: since, now: noon,
+			name: "disabled and invalid: the annotation is cleared", variable: `{"enabled":false,` + officeHours + `}`, before: since, now: noon,
 			reason: v1alpha1.DisabledReason, message: "enabled is false",
 		},
 		{
@@ -86,12 +86,12 @@ func TestDecide(t *testing.T) {
 			record: since, reason: InvalidScheduleReason, message: "variable schedule of MachineDeployment workers",
 		},
 		{
-			name: "a zone that there is not", variable: `{"timezone":"Mars/Base",` + officeHours + `,"replicas":{"inside":5,"outside":0}}`, before: since, now: noon,
+			name: "unknown time zone", variable: `{"timezone":"Mars/Base",` + officeHours + `,"replicas":{"inside":5,"outside":0}}`, before: since, now: noon,
 			record: since, reason: InvalidScheduleReason, message: "variable schedule of MachineDeployment workers.timezone",
 		},
 		{
 			name: "by a SharedSchedule", variable: `{"ref":{"name":"office-hours"},"replicas":{"inside":5,"outside":0}}`, before: since, now: noon,
-			record: since, reason: InvalidScheduleReason, message: "a pool's schedule takes nothing from SharedSchedules",
+			record: since, reason: InvalidScheduleReason, message: "a pool's schedule cannot refer to SharedSchedules",
 		},
 		{
 			name: "no replicas at all", variable: `{` + officeHours + `}`, before: since, now: noon,
@@ -102,7 +102,7 @@ func TestDecide(t *testing.T) {
 			record: since, reason: InvalidScheduleReason, message: "workers.replicas.inside: Required value",
 		},
 		{
-			name: "less than none", variable: `{` + officeHours + `,"replicas":{"inside":5,"outside":-1}}`, before: since, now: noon,
+			name: "negative replicas", variable: `{` + officeHours + `,"replicas":{"inside":5,"outside":-1}}`, before: since, now: noon,
 			record: since, reason: InvalidScheduleReason, message: "variable schedule of MachineDeployment workers.replicas.outside",
 		},
 	} {
@@ -131,29 +131,29 @@ func TestDecide(t *testing.T) {
 	}
 }
 
-func TestWhoHoldsTheReplicas(t *testing.T) {
+func TestDecideDependsOnTheOwnersOfReplicas(t *testing.T) {
 	const variable = `{"windows":[{"days":["mon-sun"],"start":"00:00","end":"00:00"}],"replicas":{"inside":5,"outside":0}}`
-	const gone = "until Cluster API has seen that spec.topology.workers.machineDeployments[workers].replicas is gone from Cluster office"
+	const gone = "until Cluster API has observed that spec.topology.workers.machineDeployments[workers].replicas was removed from Cluster office"
 	for _, row := range []struct {
 		name     string
-		holders  []string
+		owners   []string
 		unknown  bool
 		replicas int32
 		pinned   bool
-		seen     int64 // the generation of the Cluster, which is at 2, that Cluster API has seen
+		seen     int64 // The generation that Cluster API has observed. The Cluster is at generation 2.
 
 		record, message string
-		again           bool
+		reapply         bool
 	}{
-		{name: "somebody who scaled", holders: []string{"kubectl"}, replicas: 1, seen: 2, record: "5", message: "Scheduled replicas: 5"},
-		{name: "nobody any more: it is a default", replicas: 1, seen: 2, record: "5", message: "Scheduled replicas: 5", again: true},
-		{name: "nobody knows: the API server dropped its account", unknown: true, replicas: 1, seen: 2, record: "5", message: "Scheduled replicas: 5"},
-		{name: "nobody, and it is no default: somebody scaled after that", replicas: 3, seen: 2, record: "5", message: "Scheduled replicas: 5"},
-		{name: "Cluster API, which may write them once more", holders: []string{topologyManager, FieldManager}, replicas: 3, seen: 1, record: "3 pinned", message: gone},
-		{name: "Cluster API, which leaves a pool alone that waits for its upgrade", holders: []string{topologyManager, FieldManager}, replicas: 3, seen: 2, record: "5", message: "Scheduled replicas: 5"},
-		{name: "Cluster API alone, which has yet to let go", holders: []string{topologyManager}, replicas: 3, seen: 2, record: "3 pinned", message: gone, again: true},
-		{name: "the topology", holders: []string{topologyManager, FieldManager}, replicas: 3, pinned: true, seen: 2, record: "3 pinned", message: "remove spec.topology"},
-		{name: "the topology alone, since somebody else scaled", holders: []string{topologyManager}, replicas: 3, pinned: true, seen: 2, record: "3 pinned", message: "remove spec.topology", again: true},
+		{name: "a user who scaled the pool", owners: []string{"kubectl"}, replicas: 1, seen: 2, record: "5", message: "Scheduled replicas: 5"},
+		{name: "no owner, defaulted value", replicas: 1, seen: 2, record: "5", message: "Scheduled replicas: 5", reapply: true},
+		{name: "unknown owner: the API server dropped managedFields", unknown: true, replicas: 1, seen: 2, record: "5", message: "Scheduled replicas: 5"},
+		{name: "no owner, value other than the default", replicas: 3, seen: 2, record: "5", message: "Scheduled replicas: 5"},
+		{name: "Cluster API, which may write them once more", owners: []string{topologyManager, FieldManager}, replicas: 3, seen: 1, record: "3 pinned", message: gone},
+		{name: "Cluster API, which leaves a pool alone that waits for its upgrade", owners: []string{topologyManager, FieldManager}, replicas: 3, seen: 2, record: "5", message: "Scheduled replicas: 5"},
+		{name: "Cluster API alone, which has not released the field yet", owners: []string{topologyManager}, replicas: 3, seen: 2, record: "3 pinned", message: gone, reapply: true},
+		{name: "the topology", owners: []string{topologyManager, FieldManager}, replicas: 3, pinned: true, seen: 2, record: "3 pinned", message: "remove spec.topology"},
+		{name: "the topology alone, since somebody else scaled", owners: []string{topologyManager}, replicas: 3, pinned: true, seen: 2, record: "3 pinned", message: "remove spec.topology", reapply: true},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -169,9 +169,9 @@ func TestWhoHoldsTheReplicas(t *testing.T) {
 			if !row.unknown {
 				md.ManagedFields = []metav1.ManagedFieldsEntry{{Manager: "kubectl", FieldsV1: &metav1.FieldsV1{Raw: []byte(`{"f:spec":{"f:paused":{}}}`)}}}
 			}
-			for _, holder := range row.holders {
+			for _, owner := range row.owners {
 				md.ManagedFields = append(md.ManagedFields, metav1.ManagedFieldsEntry{
-					Manager: holder, FieldsV1: &metav1.FieldsV1{Raw: []byte(`{"f:spec":{"f:replicas":{}}}`)},
+					Manager: owner, FieldsV1: &metav1.FieldsV1{Raw: []byte(`{"f:spec":{"f:replicas":{}}}`)},
 				})
 			}
 
@@ -179,14 +179,14 @@ func TestWhoHoldsTheReplicas(t *testing.T) {
 
 			g.Expect(d.record).To(Equal(row.record))
 			g.Expect(d.condition.Message).To(ContainSubstring(row.message))
-			g.Expect(d.again).To(Equal(row.again))
+			g.Expect(d.reapply).To(Equal(row.reapply))
 		})
 	}
 }
 
-func TestSleepUntilTheNextEdge(t *testing.T) {
+func TestRequeueAfterWaitsForTheNextTransition(t *testing.T) {
 	g := NewWithT(t)
-	g.Expect((&decision{}).sleep(noon)).To(BeZero(), "there is none")
-	g.Expect((&decision{next: noon.Add(time.Hour)}).sleep(noon)).To(Equal(time.Hour))
-	g.Expect((&decision{next: noon}).sleep(noon)).To(BeNumerically(">", 0), "zero would mean never")
+	g.Expect((&decision{}).requeueAfter(noon)).To(BeZero(), "there is none")
+	g.Expect((&decision{next: noon.Add(time.Hour)}).requeueAfter(noon)).To(Equal(time.Hour))
+	g.Expect((&decision{next: noon}).requeueAfter(noon)).To(BeNumerically(">", 0), "zero would mean never")
 }

@@ -36,41 +36,41 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// act writes the one thing that is to be written. Where that is replicas or record, it is an
-// event that brings the next reconcile, which tells of it; where somebody was quicker, that
-// was one.
-func (r *Reconciler) act(ctx context.Context, md *clusterv1.MachineDeployment, d decision) error {
-	if d.record == md.Annotations[RecordAnnotation] && !d.again {
-		return r.tell(ctx, md, d.condition)
+// applyDecision updates the replicas and annotation if they are out of date, and otherwise the condition. A
+// successful update triggers another reconcile, which sets the condition. A conflict is ignored, because the
+// competing write also triggers a reconcile.
+func (r *Reconciler) applyDecision(ctx context.Context, md *clusterv1.MachineDeployment, d decision) error {
+	if d.record == md.Annotations[RecordAnnotation] && !d.reapply {
+		return r.writeCondition(ctx, md, d.condition)
 	}
-	err := r.write(ctx, md, d)
+	err := r.scaleOrRelease(ctx, md, d)
 	if err == nil || apierrors.IsConflict(err) {
 		return nil
 	}
-	return errors.Join(err, r.tell(ctx, md, refuse("", ScaleFailedReason, "%v", err).condition))
+	return errors.Join(err, r.writeCondition(ctx, md, notScaling("", ScaleFailedReason, "%v", err).condition))
 }
 
-// write makes a decision so, in one request.
-func (r *Reconciler) write(ctx context.Context, md *clusterv1.MachineDeployment, d decision) error {
+// scaleOrRelease scales the MachineDeployment or gives up ownership of its replicas, in one request.
+func (r *Reconciler) scaleOrRelease(ctx context.Context, md *clusterv1.MachineDeployment, d decision) error {
 	if d.record == "" {
-		return r.release(ctx, md)
+		return r.releaseReplicas(ctx, md)
 	}
-	if err := r.apply(ctx, md, d); err != nil {
+	if err := r.applyReplicas(ctx, md, d); err != nil {
 		return err
 	}
 	before := ptr.Deref(md.Spec.Replicas, 0)
-	ctrl.LoggerFrom(ctx).Info("Decided about replicas", "before", before, "now", d.replicas, "record", d.record)
+	ctrl.LoggerFrom(ctx).Info("Applied the scheduled replica count", "before", before, "now", d.replicas, "record", d.record)
 	if before != d.replicas {
-		r.Recorder.Eventf(md, corev1.EventTypeNormal, ScaledEvent, "Scaled from %d to %d: %s", before, d.replicas, d.why)
+		r.Recorder.Eventf(md, corev1.EventTypeNormal, ScaledEvent, "Scaled from %d to %d: %s", before, d.replicas, d.scheduleMessage)
 	}
 	return nil
 }
 
-// apply writes replicas and record. It is forced: at an edge the number is the schedule's,
-// whoever scaled before. The resourceVersion keeps a scaling alone that the cache does not
-// know yet, as it may have come after the edge was acted upon; the UID keeps the request from
-// making a MachineDeployment where there is none any more.
-func (r *Reconciler) apply(ctx context.Context, md *clusterv1.MachineDeployment, d decision) error {
+// applyReplicas writes replicas and RecordAnnotation with server-side apply. It forces ownership, because at
+// a transition the schedule overrides earlier manual scaling. The resourceVersion prevents a stale cache from
+// undoing scaling that happened after the transition. The UID prevents the request from recreating a deleted
+// MachineDeployment.
+func (r *Reconciler) applyReplicas(ctx context.Context, md *clusterv1.MachineDeployment, d decision) error {
 	request := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"replicas": int64(d.replicas)}}}
 	request.SetGroupVersionKind(clusterv1.GroupVersion.WithKind("MachineDeployment"))
 	request.SetNamespace(md.Namespace)
@@ -80,15 +80,15 @@ func (r *Reconciler) apply(ctx context.Context, md *clusterv1.MachineDeployment,
 	request.SetAnnotations(map[string]string{RecordAnnotation: d.record})
 	err := r.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(request), client.ForceOwnership, client.FieldOwner(FieldManager))
 	if err != nil {
-		return fmt.Errorf("scaling to %d: %w", d.replicas, err)
+		return fmt.Errorf("scaling the MachineDeployment to %d replicas: %w", d.replicas, err)
 	}
 	return nil
 }
 
-// release takes the record off and gives replicas up, which stay as they are. To apply
-// nothing would not do: a number that nobody else owns would go, and Cluster API's webhook
-// write 1 instead.
-func (r *Reconciler) release(ctx context.Context, md *clusterv1.MachineDeployment) error {
+// releaseReplicas removes RecordAnnotation and gives up ownership of replicas without changing the value. It
+// edits managedFields directly. An empty apply would delete the field if it has no other owner, and Cluster
+// API's webhook would then default it to 1.
+func (r *Reconciler) releaseReplicas(ctx context.Context, md *clusterv1.MachineDeployment) error {
 	released, err := status.Metadata(ctx, r.Client, md, func(md *clusterv1.MachineDeployment) {
 		delete(md.Annotations, RecordAnnotation)
 		md.ManagedFields = slices.DeleteFunc(md.ManagedFields, func(e metav1.ManagedFieldsEntry) bool { return e.Manager == FieldManager })
@@ -97,28 +97,29 @@ func (r *Reconciler) release(ctx context.Context, md *clusterv1.MachineDeploymen
 		return fmt.Errorf("removing annotation %s: %w", RecordAnnotation, err)
 	}
 	if released {
-		ctrl.LoggerFrom(ctx).Info("Gave replicas up", "replicas", ptr.Deref(md.Spec.Replicas, 0))
+		ctrl.LoggerFrom(ctx).Info("Stopped managing the replica count", "replicas", ptr.Deref(md.Spec.Replicas, 0))
 	}
 	return nil
 }
 
-// part is what this controller says in the status of a MachineDeployment. A refusal is news.
-var part = status.OwnedFields[*clusterv1.MachineDeployment]{
+// ownedStatus is the part of a MachineDeployment's status that this controller writes. A Warning is emitted
+// when an enabled schedule cannot be applied.
+var ownedStatus = status.OwnedFields[*clusterv1.MachineDeployment]{
 	Conditions: []string{ReplicasScheduledCondition},
-	Events: func(_, now *clusterv1.MachineDeployment, tell status.EmitFunc) {
-		if c := conditions.Get(now, ReplicasScheduledCondition); c != nil && c.Status == metav1.ConditionFalse && c.Reason != v1alpha1.DisabledReason {
-			tell(corev1.EventTypeWarning, c.Reason, c.Message)
+	Events: func(_, md *clusterv1.MachineDeployment, emit status.EmitFunc) {
+		if c := conditions.Get(md, ReplicasScheduledCondition); c != nil && c.Status == metav1.ConditionFalse && c.Reason != v1alpha1.DisabledReason {
+			emit(corev1.EventTypeWarning, c.Reason, c.Message)
 		}
 	},
 }
 
-// tell writes the condition; nil: there is none.
-func (r *Reconciler) tell(ctx context.Context, md *clusterv1.MachineDeployment, c *metav1.Condition) error {
+// writeCondition sets the ReplicasScheduled condition, or removes it if c is nil.
+func (r *Reconciler) writeCondition(ctx context.Context, md *clusterv1.MachineDeployment, c *metav1.Condition) error {
 	before := md.DeepCopy()
 	if c == nil {
 		conditions.Delete(md, ReplicasScheduledCondition)
 	} else {
 		status.Set(md, *c)
 	}
-	return status.Write(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, part, before, md)
+	return status.Write(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, ownedStatus, before, md)
 }

@@ -31,7 +31,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 )
 
-func TestARefusedWriteIsToldAndTriedAgain(t *testing.T) {
+func TestApplyDecisionReportsAndReturnsAFailedWrite(t *testing.T) {
 	g := NewWithT(t)
 	scheme := runtime.NewScheme()
 	g.Expect(clusterv1.AddToScheme(scheme)).To(Succeed())
@@ -46,12 +46,12 @@ func TestARefusedWriteIsToldAndTriedAgain(t *testing.T) {
 	events := record.NewFakeRecorder(1)
 	r := &Reconciler{Client: c, Recorder: events}
 
-	err := r.act(t.Context(), md, decision{record: "5", replicas: 5})
+	err := r.applyDecision(t.Context(), md, decision{record: "5", replicas: 5})
 
 	g.Expect(err).To(MatchError(ContainSubstring("the webhook is down")))
 	g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(md), md)).To(Succeed())
-	told := conditions.Get(md, ReplicasScheduledCondition)
-	g.Expect(told).To(HaveField("Reason", ScaleFailedReason))
-	g.Expect(told.Message).To(Equal("scaling to 5: the webhook is down"))
+	condition := conditions.Get(md, ReplicasScheduledCondition)
+	g.Expect(condition).To(HaveField("Reason", ScaleFailedReason))
+	g.Expect(condition.Message).To(Equal("scaling the MachineDeployment to 5 replicas: the webhook is down"))
 	g.Expect(events.Events).To(Receive(ContainSubstring(ScaleFailedReason)))
 }

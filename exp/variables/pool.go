@@ -21,25 +21,25 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Pool is a part of a Cluster's topology that may override variables. The zero value is
-// no part: what is not overridden.
+// Pool identifies a part of a Cluster's topology that can override variables. The zero value selects the
+// Cluster-wide values.
 type Pool struct {
 	// Kind is MachineDeployment, MachinePool or ControlPlane.
 	Kind string
-	// Name is that in spec.topology; a control plane has none.
+	// Name is the pool's name in spec.topology. It is empty for the control plane.
 	Name string
 }
 
-// Kinds of pools.
+// Values of Pool.Kind.
 const (
 	MachineDeployment = "MachineDeployment"
 	MachinePool       = "MachinePool"
 	ControlPlane      = "ControlPlane"
 )
 
-// PoolOf returns the pool that a Machine, a MachineDeployment or a MachinePool belongs to,
-// by the labels that Cluster API's topology controller gives them. It gives false where
-// there is none, as for the Machine of a ScheduledMachine.
+// PoolOf returns the pool that a Machine, MachineDeployment or MachinePool belongs to, based on the labels
+// set by Cluster API's topology controller. It returns false if the object is not part of a topology, like
+// the Machine of a ScheduledMachine.
 func PoolOf(o client.Object) (Pool, bool) {
 	labels := o.GetLabels()
 	if _, owned := labels[clusterv1.ClusterTopologyOwnedLabel]; !owned {
@@ -57,7 +57,7 @@ func PoolOf(o client.Object) (Pool, bool) {
 	return Pool{}, false
 }
 
-// String names the pool as messages do: MachineDeployment workers.
+// String formats the pool for messages, for example "MachineDeployment workers".
 func (p Pool) String() string {
 	switch {
 	case p.Kind == "":

@@ -14,9 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package variables reads what a Cluster that is made from a ClusterClass says in the
-// variables nodeTaints and schedule. As with any variable of Cluster API, a pool's
-// override replaces the Cluster's value as a whole.
+// Package variables reads this provider's topology variables from a ClusterClass-based Cluster. As with every
+// Cluster API variable, a pool's override replaces the whole Cluster-wide value.
 package variables
 
 import (
@@ -31,75 +30,81 @@ import (
 )
 
 const (
-	// NodeTaints is the variable whose value is a list of taints, as in a
-	// ScheduledMachine's spec.nodeTaints.
+	// NodeTaints is the name of the variable that lists a pool's taints, in the format of a ScheduledMachine's
+	// spec.nodeTaints.
 	NodeTaints = "nodeTaints"
-	// Schedule is the variable whose value is a PoolSchedule.
+	// Schedule is the name of the variable whose value is a PoolSchedule.
 	Schedule = "schedule"
 )
 
-// PoolSchedule says when a pool has how many Machines.
+// PoolSchedule specifies how many Machines a pool has at which times.
 type PoolSchedule struct {
-	// Schedule is that of a ScheduledMachine.
+	// Schedule has the same format as a ScheduledMachine's spec.schedule.
 	v1alpha1.Schedule `json:",inline"`
-	// Replicas are the numbers of Machines.
+	// Replicas specifies the size of the pool inside and outside the schedule's windows.
 	Replicas Replicas `json:"replicas"`
 }
 
-// OwnAlone is said of a pool's schedule that takes from SharedSchedules.
+// SharedScheduleUnsupported is the validation message for a pool's schedule that refers to a SharedSchedule.
+const SharedScheduleUnsupported = "a pool's schedule cannot refer to SharedSchedules: remove ref and exceptionsFrom, and specify the days, windows and exceptions inline"
+
+// OwnAlone is an earlier wording of SharedScheduleUnsupported.
+//
+// Deprecated: Use SharedScheduleUnsupported.
 const OwnAlone = "a pool's schedule takes nothing from SharedSchedules: write its own days, windows and exceptions in place of ref and exceptionsFrom"
 
-// Validate says what is wrong beside the days, windows and exceptions.
+// Validate checks the replica counts and rejects references to SharedSchedules. It does not check days,
+// windows or exceptions.
 func (s PoolSchedule) Validate(path *field.Path) field.ErrorList {
 	var errs field.ErrorList
 	if s.Ref != nil || len(s.ExceptionsFrom) > 0 {
-		errs = append(errs, field.Forbidden(path, OwnAlone))
+		errs = append(errs, field.Forbidden(path, SharedScheduleUnsupported))
 	}
 	return append(errs, s.Replicas.Validate(path.Child("replicas"))...)
 }
 
-// Replicas are a pool's numbers of Machines inside the window and outside of it.
+// Replicas specifies a pool's number of Machines inside and outside the schedule's windows.
 type Replicas struct {
 	Inside  *int32 `json:"inside,omitempty"`
 	Outside *int32 `json:"outside,omitempty"`
 }
 
-// Validate wants both numbers: one that is forgotten or misspelt must not count as 0, which
-// takes all Machines away. Two zeros are a pool that stays empty.
+// Validate requires both counts, because treating a missing or misspelled count as 0 would delete all
+// Machines of the pool. Setting both to 0 is valid and keeps the pool empty.
 func (r Replicas) Validate(path *field.Path) field.ErrorList {
 	var errs field.ErrorList
-	for _, number := range []struct {
-		when string
-		is   *int32
+	for _, count := range []struct {
+		name  string
+		value *int32
 	}{{"inside", r.Inside}, {"outside", r.Outside}} {
-		switch at := path.Child(number.when); {
-		case number.is == nil:
-			errs = append(errs, field.Required(at, fmt.Sprintf("say how many Machines there are %s the window, 0 for none", number.when)))
-		case *number.is < 0:
-			errs = append(errs, field.Invalid(at, *number.is, "write 0 or more"))
+		switch countPath := path.Child(count.name); {
+		case count.value == nil:
+			errs = append(errs, field.Required(countPath, fmt.Sprintf("specify the number of Machines %s the schedule's windows, or 0 for none", count.name)))
+		case *count.value < 0:
+			errs = append(errs, field.Invalid(countPath, *count.value, "must be greater than or equal to 0"))
 		}
 	}
 	return errs
 }
 
-// NodeTaintsOf returns the taints declared for a pool, and whether any list is: an empty
-// one is declared, too. An error says that the value is not of the variable's type.
+// NodeTaintsOf returns the taints declared for a pool. declared is true if the variable is set, even to an
+// empty list. It returns an error if the value is not a list of taints.
 func NodeTaintsOf(cluster *clusterv1.Cluster, pool Pool) (list []v1alpha1.NodeTaint, declared bool, err error) {
-	declared, err = read(cluster, pool, NodeTaints, &list)
+	declared, err = decodeVariable(cluster, pool, NodeTaints, &list)
 	return list, declared, err
 }
 
-// ScheduleOf returns the schedule declared for a pool; nil where there is none. An error
-// says that the value is not of the variable's type.
+// ScheduleOf returns a pool's schedule, or nil if the variable is not set. It returns an error if the value
+// is not a PoolSchedule.
 func ScheduleOf(cluster *clusterv1.Cluster, pool Pool) (*PoolSchedule, error) {
 	schedule := &PoolSchedule{}
-	if declared, err := read(cluster, pool, Schedule, schedule); !declared || err != nil {
+	if declared, err := decodeVariable(cluster, pool, Schedule, schedule); !declared || err != nil {
 		return nil, err
 	}
 	return schedule, nil
 }
 
-func read(cluster *clusterv1.Cluster, pool Pool, name string, into any) (declared bool, err error) {
+func decodeVariable(cluster *clusterv1.Cluster, pool Pool, name string, into any) (declared bool, err error) {
 	all := slices.Concat(pool.overrides(cluster), cluster.Spec.Topology.Variables)
 	first := slices.IndexFunc(all, func(v clusterv1.ClusterVariable) bool { return v.Name == name })
 	if first < 0 {

@@ -17,32 +17,32 @@ limitations under the License.
 package pools
 
 const (
-	// RecordAnnotation is on a MachineDeployment: the last decision that was acted upon, such
-	// as "5 since 2026-12-17T08:00:00Z". It is written in the same request as the replicas.
+	// RecordAnnotation records on a MachineDeployment the last scaling decision that was applied, such as "5
+	// since 2026-12-17T08:00:00Z". It is written in the same request as the replicas.
 	RecordAnnotation = "5spot.finos.org/scheduled-replicas"
 
-	// FieldManager is the field manager of replicas and record.
+	// FieldManager is the server-side apply field manager that writes replicas and RecordAnnotation.
 	FieldManager = "5spot-pools"
 
-	// topologyManager is that of Cluster API's topology controller: TopologyManagerName in its
-	// core/reconcilers/topology/cluster/structuredmerge.
+	// topologyManager is the field manager of Cluster API's topology controller. It matches TopologyManagerName
+	// in Cluster API's core/reconcilers/topology/cluster/structuredmerge package.
 	topologyManager = "capi-topology"
 )
 
 // Condition types of a MachineDeployment that has a schedule.
 const (
-	// ReplicasScheduledCondition says whether the schedule decides about the replicas. Where
-	// it does, the reason is that of a ScheduledMachine's ScheduleActive.
+	// ReplicasScheduledCondition reports whether the schedule controls the MachineDeployment's replicas. If it
+	// is True, it uses the same reasons as the ScheduleActive condition of a ScheduledMachine.
 	ReplicasScheduledCondition = "ReplicasScheduled"
 )
 
 // Reasons of ReplicasScheduled and of Events on a MachineDeployment.
 const (
-	// ReplicasPinnedReason: the Cluster's topology says how many replicas there are.
+	// ReplicasPinnedReason: the Cluster's topology sets replicas for the pool, so the schedule is not applied.
 	ReplicasPinnedReason = "ReplicasPinned"
-	// InvalidScheduleReason: the variable cannot be acted upon.
+	// InvalidScheduleReason: the value of the schedule variable is invalid, so replicas are left unchanged.
 	InvalidScheduleReason = "InvalidSchedule"
-	// ScaleFailedReason: the API server refused the write; the message tells why.
+	// ScaleFailedReason: the request to scale the MachineDeployment failed. The message contains the error.
 	ScaleFailedReason = "ScaleFailed"
 	// ScaledEvent: the schedule changed the number of replicas.
 	ScaledEvent = "ScaledBySchedule"

@@ -41,7 +41,7 @@ func (c cached) List(_ context.Context, list client.ObjectList, _ ...client.List
 	return nil
 }
 
-func TestForHowLongMachinesExist(t *testing.T) {
+func TestCollectorAccumulatesUptimeOnlyWhileLeading(t *testing.T) {
 	none := v1alpha1.ScheduledMachine{}
 	one := v1alpha1.ScheduledMachine{Status: v1alpha1.ScheduledMachineStatus{MachineRef: &v1alpha1.ObjectReference{}}}
 	synctest.Test(t, func(t *testing.T) {

@@ -27,43 +27,44 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// machineSeconds never falls, also where a ScheduledMachine is deleted. It begins at zero in each process, as
-// rate() and increase() expect. What passes while no manager leads is on neither side.
+// machineSeconds accumulates Machine uptime and downtime. It does not decrease when a ScheduledMachine is
+// deleted, and it starts at zero in each process, as rate() and increase() expect. Time without a leader is
+// not counted.
 var machineSeconds = prometheus.NewCounterVec(prometheus.CounterOpts{
 	Namespace: "caap5spot",
 	Name:      "machine_seconds_total",
-	Help:      "Time for which ScheduledMachines have had a Machine (on), and for which they have had none (off).",
+	Help:      "Total time that ScheduledMachines have spent with a Machine (on) and without a Machine (off).",
 }, []string{"state"})
 
-// every is how often it is asked which Machines exist. Scrapes would be too few: a night without Prometheus
-// would count as the morning after it.
-const every = 5 * time.Second
+// sampleInterval is how often Machine uptime is sampled. Sampling only at scrape time would attribute a whole
+// Prometheus outage to the state at its end.
+const sampleInterval = 5 * time.Second
 
-// Start adds up, while its manager leads, for how long Machines exist. It asks for their state, not for
-// edges: one that no manager saw would be wrong until the next.
+// Start accumulates Machine uptime while the manager is the leader. It samples the current state instead of
+// tracking transitions, because one missed transition would skew the count until the next.
 func (c *Collector) Start(ctx context.Context) error {
-	countSeconds(nil, 0) // What is counted from now on shall be an increase.
+	addUptime(nil, 0) // Export both series at zero, so that Prometheus sees the first increase.
 	last := time.Now()
 	wait.NonSlidingUntilWithContext(ctx, func(ctx context.Context) {
 		list := &v1alpha1.ScheduledMachineList{}
 		if err := c.list(ctx, list); err != nil {
-			ctrl.Log.WithName("fleet").Error(err, "For how long Machines exist is counted later")
+			ctrl.Log.WithName("fleet").Error(err, "Failed to sample Machine uptime; the next sample will cover this interval")
 			return
 		}
 		now := time.Now()
-		countSeconds(list.Items, now.Sub(last))
+		addUptime(list.Items, now.Sub(last))
 		last = now
-	}, every)
+	}, sampleInterval)
 	return nil
 }
 
-func countSeconds(all []v1alpha1.ScheduledMachine, passed time.Duration) {
+func addUptime(all []v1alpha1.ScheduledMachine, elapsed time.Duration) {
 	on := 0
 	for i := range all {
 		if all[i].Status.MachineRef != nil {
 			on++
 		}
 	}
-	machineSeconds.WithLabelValues("on").Add(float64(on) * passed.Seconds())
-	machineSeconds.WithLabelValues("off").Add(float64(len(all)-on) * passed.Seconds())
+	machineSeconds.WithLabelValues("on").Add(float64(on) * elapsed.Seconds())
+	machineSeconds.WithLabelValues("off").Add(float64(len(all)-on) * elapsed.Seconds())
 }
