@@ -1,4 +1,4 @@
-# Clusters of k3s have their CNI in other folders, and so an AetherAddon of their own.
+# k3s uses non-standard CNI directories, so k3s Clusters need a separate AetherAddon.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: AetherAddon
 metadata:

@@ -1,4 +1,4 @@
-# An agent with a mesh of your own: docs/how-to/mesh.md.
+# Runs a custom agent image that includes your own mesh. See docs/how-to/mesh.md.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: AetherAddon
 metadata:
@@ -8,7 +8,7 @@ spec:
   clusterSelector:
     matchLabels: {aether: "yes"}
   images: {agent: "registry.example.com/team/aether-agent:mesh-1"}
-  patches:                             # To enter a Pod's network takes two more capabilities than the shipped agent has.
+  patches:                             # Adds NET_ADMIN and SYS_ADMIN, which the agent needs to enter a Pod's network namespace.
   - patch: |-
       apiVersion: apps/v1
       kind: DaemonSet

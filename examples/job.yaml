@@ -1,4 +1,5 @@
-# For the workload cluster: a Job that begins anew in the next window where this one was too short.
+# A Job that restarts in the next schedule window if it does not finish in time. Apply it to the workload
+# cluster.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -7,7 +8,7 @@ spec:
   backoffLimit: 3
   podFailurePolicy:
     rules:
-    - action: Ignore                       # An eviction at the end of the window is no failure.
+    - action: Ignore                       # Do not count an eviction at the end of the window as a failure.
       onPodConditions: [{type: DisruptionTarget}]
   template:
     spec:

@@ -1,4 +1,4 @@
-# Has the Machines of all ScheduledMachines of a Cluster replaced where they are lost within their window.
+# Replaces the Machine of any ScheduledMachine in the Cluster if its Node fails while the schedule is active.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: MachineHealthCheck
 metadata:
@@ -9,7 +9,7 @@ spec:
     matchExpressions:
     - {key: 5spot.finos.org/scheduled-machine, operator: Exists}
   checks:
-    nodeStartupTimeoutSeconds: 1200     # longer than your slowest host takes to become a Node
+    nodeStartupTimeoutSeconds: 1200     # Must be longer than your slowest host takes to join the cluster.
     unhealthyNodeConditions:
     - {type: Ready, status: Unknown, timeoutSeconds: 300}
     - {type: Ready, status: "False", timeoutSeconds: 300}

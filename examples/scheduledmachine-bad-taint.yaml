@@ -1,4 +1,4 @@
-# Refused when it is applied, with a message for each of these taints.
+# An invalid ScheduledMachine. The API server rejects it with a message for each mistake in nodeTaints.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: ScheduledMachine
 metadata:
@@ -11,7 +11,7 @@ spec:
   infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DevMachineTemplate, name: my-cluster-worker}
   version: v1.36.4
   nodeTaints:
-  - {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}   # a role is a label: write it in spec.machineTemplate
-  - {key: node.kubernetes.io/unschedulable, effect: NoSchedule}        # Kubernetes' own
+  - {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}   # Reserved prefix. Set a role as a label in spec.machineTemplate.
+  - {key: node.kubernetes.io/unschedulable, effect: NoSchedule}        # The prefix is reserved for Kubernetes.
   - {key: workload, value: batch, effect: NoSchedule}
-  - {key: workload, value: web, effect: NoSchedule}                    # the same key and effect again
+  - {key: workload, value: web, effect: NoSchedule}                    # Duplicate key and effect.

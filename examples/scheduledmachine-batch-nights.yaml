@@ -1,4 +1,4 @@
-# A machine for the night's jobs, which nothing else may use: docs/how-to/recipes.md.
+# A Machine that is reserved for nightly batch jobs. See docs/how-to/recipes.md.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: ScheduledMachine
 metadata:
@@ -8,14 +8,14 @@ spec:
   schedule:
     timezone: America/New_York
     windows:
-    - {days: [mon-fri], start: "22:00", end: "06:00"}   # Friday's night ends on Saturday
+    - {days: [mon-fri], start: "22:00", end: "06:00"}   # Friday's window ends on Saturday morning.
   bootstrapRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfigTemplate, name: my-cluster-worker}
   infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DevMachineTemplate, name: my-cluster-worker}
   version: v1.36.4
   machineTemplate:
-    labels: {node-role.kubernetes.io/batch: ""}          # Cluster API copies it to the Node
+    labels: {node-role.kubernetes.io/batch: ""}          # Cluster API copies this label to the Node.
   nodeTaints:
   - {key: workload, value: batch, effect: NoSchedule}
-  shutdownWhenIdle: true                                 # The last job may finish,
-  gracefulShutdownTimeout: 4h                            # until ten o'clock at the latest.
+  shutdownWhenIdle: true                                 # After the window ends, wait for running jobs to finish.
+  gracefulShutdownTimeout: 4h                            # Stop waiting at 10:00.
   nodeDrainTimeout: 10m

@@ -1,4 +1,4 @@
-# The first one of docs/quick-start.md. It is always on, so that you need not wait.
+# The ScheduledMachine used in docs/quick-start.md. Its schedule is always active, so it starts immediately.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: ScheduledMachine
 metadata:
@@ -8,7 +8,7 @@ spec:
   schedule:
     daysOfWeek: [mon-sun]
     hoursOfDay: ["0-23"]
-  bootstrapSpec:                         # the demo's own providers
+  bootstrapSpec:                         # HostConfig and HostMachine exist only in the demo and in tests.
     apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
     kind: HostConfig
     spec: {}

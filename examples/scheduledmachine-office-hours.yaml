@@ -1,4 +1,4 @@
-# A machine that is there while people work: docs/how-to/recipes.md.
+# A Machine that runs during office hours. See docs/how-to/recipes.md.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: ScheduledMachine
 metadata:
@@ -13,5 +13,5 @@ spec:
   bootstrapRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfigTemplate, name: my-cluster-worker}
   infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DevMachineTemplate, name: my-cluster-worker}
   version: v1.36.4
-  startEarly: 10m                          # or auto: as long as the last starts took
+  startEarly: 10m                          # Or "auto", which uses the duration of recent starts.
   gracefulShutdownTimeout: 15m

@@ -1,4 +1,4 @@
-# An expensive machine, for work that needs it and for nothing else: docs/how-to/gpu-pools.md.
+# A GPU Machine that is reserved for workloads that tolerate its taints. See docs/how-to/gpu-pools.md.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: ScheduledMachine
 metadata:
@@ -11,11 +11,11 @@ spec:
     daysOfWeek: [mon-fri]
     hoursOfDay: ["8-19"]
   bootstrapRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfigTemplate, name: my-cluster-worker}
-  infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DevMachineTemplate, name: my-cluster-worker}   # yours says which GPU
+  infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DevMachineTemplate, name: my-cluster-worker}   # Use a template that has a GPU.
   version: v1.36.4
-  priority: 200                                             # before others whose window opens in the same minute
+  priority: 200                                             # Start before lower-priority Machines that are due at the same time.
   nodeTaints:
-  # Keeps away Pods that do not tolerate it. Those that run on the Node stay.
+  # NoSchedule keeps off new Pods that do not tolerate the taint. Running Pods stay.
   - {key: nvidia.com/gpu, value: present, effect: NoSchedule}
-  # Evicts them, too: every Pod on the Node that does not tolerate it, those of DaemonSets included.
+  # NoExecute also evicts running Pods that do not tolerate the taint, including DaemonSet Pods.
   - {key: dedicated, value: training, effect: NoExecute}

@@ -1,5 +1,5 @@
-# A Cluster from the ClusterClass in clusterclass-nodetaints-aws.yaml, with two pools: one that
-# is always there, and one that has taints and Machines by schedule. Apply the class first.
+# A Cluster that uses the ClusterClass in clusterclass-nodetaints-aws.yaml. It has one fixed-size pool, and
+# one tainted pool that is scaled on a schedule. Apply the ClusterClass first.
 #
 #   AWS_REGION=eu-central-1 \
 #   clusterctl generate cluster NAME --from cluster-template-clusterclass-aws.yaml --kubernetes-version v1.36.4 --worker-machine-count 1
@@ -33,7 +33,7 @@ spec:
         replicas: ${WORKER_MACHINE_COUNT:=1}
       - class: default-worker
         name: scheduled
-        # No replicas here: the schedule says how many.
+        # Do not set replicas: the schedule variable controls the size of this pool.
         variables:
           overrides:
           - name: nodeTaints

@@ -1,5 +1,5 @@
-# The Cluster of cluster-template.yaml with a ScheduledMachine beside its pool: a Machine that
-# exists during the window of its schedule, and whose Node bears taints.
+# The Cluster from cluster-template.yaml, plus a ScheduledMachine. Its Machine exists only during the
+# scheduled hours, and its Node is tainted.
 #
 #   clusterctl generate cluster NAME --from cluster-template-scheduled.yaml --kubernetes-version v1.36.4 --worker-machine-count 1
 apiVersion: cluster.x-k8s.io/v1beta2
@@ -46,7 +46,7 @@ spec:
     clusterConfiguration:
       apiServer:
         certSANs: [localhost, 127.0.0.1]
-    # All containers see the disk of the one machine: how full it is says nothing of a Node.
+    # Disable disk-pressure eviction, because all Node containers share the Docker host's disk.
     initConfiguration:
       nodeRegistration:
         kubeletExtraArgs:
@@ -120,7 +120,7 @@ spec:
     daysOfWeek: ["${SCHEDULE_DAYS:=mon-fri}"]
     hoursOfDay: ["${SCHEDULE_HOURS:=9-17}"]
   version: "${KUBERNETES_VERSION}"
-  # What the Machines of the pool are made from.
+  # Use the same templates as the MachineDeployment.
   bootstrapRef:
     apiGroup: bootstrap.cluster.x-k8s.io
     kind: KubeadmConfigTemplate

@@ -1,9 +1,9 @@
-# A Cluster of kubeadm in Docker, with a pool of Machines that are always there.
+# A kubeadm Cluster on Docker, with one fixed-size MachineDeployment.
 #
 #   clusterctl generate cluster NAME --from cluster-template.yaml --kubernetes-version v1.36.4 --worker-machine-count 1
 #
-# Its Nodes turn Ready once it has a CNI plugin. For another infrastructure provider take the
-# template of that provider: a ScheduledMachine works with any.
+# The Nodes become Ready after you install a CNI plugin. For other infrastructure, use that provider's
+# template; ScheduledMachines work with any infrastructure provider.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
@@ -48,7 +48,7 @@ spec:
     clusterConfiguration:
       apiServer:
         certSANs: [localhost, 127.0.0.1]
-    # All containers see the disk of the one machine: how full it is says nothing of a Node.
+    # Disable disk-pressure eviction, because all Node containers share the Docker host's disk.
     initConfiguration:
       nodeRegistration:
         kubeletExtraArgs:

@@ -1,5 +1,5 @@
-# A ClusterClass of kubeadm on AWS, with the variables of clusterclass-nodetaints.yaml and the
-# same needs: see there. Its Clusters want AWS's cloud controller manager and a CNI plugin.
+# A ClusterClass for kubeadm on AWS. See clusterclass-nodetaints.yaml for this provider's variables and the
+# feature gates that they require. Each Cluster also needs the AWS cloud controller manager and a CNI plugin.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: ClusterClass
 metadata:
@@ -60,28 +60,28 @@ spec:
         type: string
         minLength: 1
         example: eu-central-1
-        description: The region that the Cluster is in.
+        description: The AWS region of the Cluster.
   - name: controlPlaneMachineType
     required: true
     schema:
       openAPIV3Schema:
         type: string
         default: t3.large
-        description: The instance type of the control plane.
+        description: The EC2 instance type of control plane Machines.
   - name: workerMachineType
     required: true
     schema:
       openAPIV3Schema:
         type: string
         default: t3.large
-        description: The instance type of a pool.
+        description: The EC2 instance type of worker Machines.
   - name: sshKeyName
     required: true
     schema:
       openAPIV3Schema:
         type: string
         default: ""
-        description: The EC2 key pair that may log in; empty for none.
+        description: The name of the EC2 key pair for SSH access. If empty, no key pair is used.
   patches:
   - name: region
     definitions:
@@ -186,7 +186,7 @@ metadata:
 spec:
   template:
     spec:
-      # Required here; the variable controlPlaneMachineType takes its place.
+      # The field is required. The controlPlaneMachineType variable replaces this value.
       instanceType: t3.large
       iamInstanceProfile: control-plane.cluster-api-provider-aws.sigs.k8s.io
 ---
@@ -197,6 +197,6 @@ metadata:
 spec:
   template:
     spec:
-      # Required here; the variable workerMachineType takes its place.
+      # The field is required. The workerMachineType variable replaces this value.
       instanceType: t3.large
       iamInstanceProfile: nodes.cluster-api-provider-aws.sigs.k8s.io

@@ -1,9 +1,9 @@
-# A ClusterClass of kubeadm in Docker. Its Clusters have the variables nodeTaints, the taints of
-# a pool, and schedule, when it has how many Machines. Neither changes a template: a taint
-# changes on the Nodes that there are, and no Machine is replaced.
+# A ClusterClass for kubeadm on Docker. The nodeTaints variable sets a pool's taints, and the schedule
+# variable scales a pool by time. Neither variable patches a template, so taints change on the existing Nodes
+# and no Machine is replaced.
 #
-# Cluster API needs its gate ClusterTopology: CLUSTER_TOPOLOGY=true. Taints need no more; schedules
-# are obeyed while this provider's gate ScheduledPools is on.
+# Enable Cluster API's ClusterTopology feature gate with CLUSTER_TOPOLOGY=true. The schedule variable also
+# requires this provider's ScheduledPools feature gate.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: ClusterClass
 metadata:
@@ -64,7 +64,7 @@ spec:
         type: string
         default: ""
         example: registry.example.com/mirror
-        description: Where the images of the control plane are pulled from; empty for registry.k8s.io.
+        description: The registry from which control plane images are pulled. If empty, registry.k8s.io is used.
   patches:
   - name: imageRepository
     enabledIf: '{{ ne .imageRepository "" }}'
@@ -101,7 +101,7 @@ spec:
         clusterConfiguration:
           apiServer:
             certSANs: [localhost, 127.0.0.1]
-        # All containers see the disk of the one machine: how full it is says nothing of a Node.
+        # Disable disk-pressure eviction, because all Node containers share the Docker host's disk.
         initConfiguration:
           nodeRegistration:
             kubeletExtraArgs:

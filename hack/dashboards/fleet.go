@@ -20,51 +20,51 @@ import (
 	"github.com/grafana/grafana-foundation-sdk/go/dashboard"
 )
 
-// fleet shows what runs now, what changes next, and what is in the way.
-func fleet() *dashboard.DashboardBuilder {
-	const byName = "From kube-state-metrics with templates/metrics/kube-state-metrics.yaml."
-	// ours leaves out what other managers tell by the same metrics: whatever the job is called, only
-	// this one's targets have the metric at the end.
-	const ours = ` and on (cluster, job, instance) caap5spot_time_zone_rules_info`
-	return newDashboard("5spot-fleet", "5-Spot / Fleet", "Machines by schedule: what runs now, what changes next, and what is in the way.", "caap5spot_scheduledmachines").
-		WithRow(dashboard.NewRowBuilder("Now")).
-		WithPanel(now("ScheduledMachines", "By phase.",
-			`sum by (phase) (`+once(`caap5spot_scheduledmachines{cluster=~"$cluster"}`, "phase")+`) > 0`, "{{phase}}").Span(half)).
-		WithPanel(now("Taint conflicts", "ScheduledMachines with a declared taint that somebody else holds with another value.",
-			`sum(`+once(`caap5spot_taint_conflicts{cluster=~"$cluster"}`)+`)`, "").Thresholds(limit(1, "orange"))).
-		WithPanel(now("Clusters that cannot be reached", "Machines come and go there by schedule; taints and Aether are not kept.",
-			`sum(`+once(`caap5spot_clusters{cluster=~"$cluster", connection="down"}`)+`)`, "").Thresholds(limit(1, "red"))).
-		WithRow(dashboard.NewRowBuilder("Next")).
-		WithPanel(now("Next edge", "When a schedule turns on (activation) or off (cleanup) next.",
+// fleetDashboard shows the current state of ScheduledMachines, upcoming transitions and problems.
+func fleetDashboard() *dashboard.DashboardBuilder {
+	const needsKubeStateMetrics = "Requires kube-state-metrics, configured with templates/metrics/kube-state-metrics.yaml."
+	// onlyThisManager filters out other controllers that export the same generic metrics. It matches on a metric
+	// that only this provider exports, so it works with any job name.
+	const onlyThisManager = ` and on (cluster, job, instance) caap5spot_time_zone_rules_info`
+	return newDashboard("5spot-fleet", "5-Spot / Fleet", "Current state, upcoming transitions and problems of all ScheduledMachines.", "caap5spot_scheduledmachines").
+		WithRow(dashboard.NewRowBuilder("Current state")).
+		WithPanel(statPanel("ScheduledMachines", "Number of ScheduledMachines by phase.",
+			`sum by (phase) (`+deduplicated(`caap5spot_scheduledmachines{cluster=~"$cluster"}`, "phase")+`) > 0`, "{{phase}}").Span(half)).
+		WithPanel(statPanel("Taint conflicts", "Number of ScheduledMachines whose declared taint was set to a different value by another user or controller.",
+			`sum(`+deduplicated(`caap5spot_taint_conflicts{cluster=~"$cluster"}`)+`)`, "").Thresholds(threshold(1, "orange"))).
+		WithPanel(statPanel("Unreachable clusters", "Machines of these clusters still follow their schedules, but taints and Aether are not reconciled.",
+			`sum(`+deduplicated(`caap5spot_clusters{cluster=~"$cluster", connection="down"}`)+`)`, "").Thresholds(threshold(1, "red"))).
+		WithRow(dashboard.NewRowBuilder("Upcoming")).
+		WithPanel(statPanel("Next transition", "The next time that any schedule turns on (activation) or off (cleanup).",
 			`1000 * min by (edge) (caap5spot_next_edge_timestamp_seconds{cluster=~"$cluster"})`, "{{edge}}").Unit("dateTimeFromNow").Span(third)).
-		WithPanel(now("Machines to come and go", "Schedules that turn on or off within that time.",
-			`sum by (edge, within) (`+once(`caap5spot_upcoming_edges{cluster=~"$cluster"}`, "edge", "within")+`)`, "{{edge}} in {{within}}").Span(2 * third)).
-		WithPanel(list("Next changes, by name", byName,
-			`1000 * bottomk(20, `+once(`caap5spot_scheduledmachine_status_next_change{cluster=~"$cluster"}`, "namespace", "name")+` > time())`, "next change", "namespace", "name").
+		WithPanel(statPanel("Upcoming transitions", "Number of ScheduledMachines that turn on (activation) or off (cleanup) in the next hour and the next 24 hours.",
+			`sum by (edge, within) (`+deduplicated(`caap5spot_upcoming_edges{cluster=~"$cluster"}`, "edge", "within")+`)`, "{{edge}} in {{within}}").Span(2 * third)).
+		WithPanel(tablePanel("Next transitions, by name", needsKubeStateMetrics,
+			`1000 * bottomk(20, `+deduplicated(`caap5spot_scheduledmachine_status_next_change{cluster=~"$cluster"}`, "namespace", "name")+` > time())`, "next change", "namespace", "name").
 			OverrideByName("next change", []dashboard.DynamicConfigValue{{Id: "unit", Value: "dateTimeFromNow"}})).
-		WithPanel(graph("ScheduledMachines over time", "By phase.",
-			`sum by (phase) (`+once(`caap5spot_scheduledmachines{cluster=~"$cluster"}`, "phase")+`)`, "{{phase}}")).
-		WithRow(dashboard.NewRowBuilder("In the way")).
-		WithPanel(list("Taint conflicts, by name", byName+" The condition TaintOwnershipConflict names the taint.",
-			once(`caap5spot_scheduledmachine_status_condition{cluster=~"$cluster", type="TaintOwnershipConflict", status="True"}`, "namespace", "name")+` == 1`, "", "namespace", "name")).
-		WithPanel(list("Clusters that cannot be reached, by name", "From Cluster API's cache of connections.",
-			once(`capi_cluster_cache_connection_up{cluster=~"$cluster"}`+ours, "cluster_namespace", "cluster_name")+` == 0`, "", "cluster_namespace", "cluster_name")).
-		WithPanel(graph("Aether in workload clusters", "AetherInstallations by state.",
-			`sum by (state) (`+once(`caap5spot_aether_installations{cluster=~"$cluster"}`, "state")+`) > 0`, "{{state}}")).
-		WithPanel(graph("Errors of the controllers", "Reconciles that failed, a second. Each is tried again.",
-			`sum by (controller) (`+once(`rate(controller_runtime_reconcile_errors_total{cluster=~"$cluster"}[$__rate_interval])`+ours, "pod", "controller")+`)`, "{{controller}}")).
-		WithRow(dashboard.NewRowBuilder("Pace")).
-		WithPanel(graph("Edges: how late", "99 of 100 were acted upon sooner, in the hour before.",
+		WithPanel(timeSeriesPanel("ScheduledMachines over time", "Number of ScheduledMachines by phase.",
+			`sum by (phase) (`+deduplicated(`caap5spot_scheduledmachines{cluster=~"$cluster"}`, "phase")+`)`, "{{phase}}")).
+		WithRow(dashboard.NewRowBuilder("Problems")).
+		WithPanel(tablePanel("Taint conflicts, by name", needsKubeStateMetrics+" The TaintOwnershipConflict condition identifies the taint.",
+			deduplicated(`caap5spot_scheduledmachine_status_condition{cluster=~"$cluster", type="TaintOwnershipConflict", status="True"}`, "namespace", "name")+` == 1`, "", "namespace", "name")).
+		WithPanel(tablePanel("Unreachable clusters, by name", "Workload clusters to which the manager's ClusterCache has no connection.",
+			deduplicated(`capi_cluster_cache_connection_up{cluster=~"$cluster"}`+onlyThisManager, "cluster_namespace", "cluster_name")+` == 0`, "", "cluster_namespace", "cluster_name")).
+		WithPanel(timeSeriesPanel("Aether in workload clusters", "Number of AetherInstallations by state.",
+			`sum by (state) (`+deduplicated(`caap5spot_aether_installations{cluster=~"$cluster"}`, "state")+`) > 0`, "{{state}}")).
+		WithPanel(timeSeriesPanel("Reconcile errors", "Failed reconciles per second, by controller. Failed reconciles are retried.",
+			`sum by (controller) (`+deduplicated(`rate(controller_runtime_reconcile_errors_total{cluster=~"$cluster"}[$__rate_interval])`+onlyThisManager, "pod", "controller")+`)`, "{{controller}}")).
+		WithRow(dashboard.NewRowBuilder("Performance")).
+		WithPanel(timeSeriesPanel("Transition delay", "99th percentile of the delay in creating or deleting a Machine on schedule, over the last hour.",
 			`histogram_quantile(0.99, sum by (le, edge) (increase(caap5spot_edge_lateness_seconds_bucket{cluster=~"$cluster"}[1h])))`, "{{edge}}").Unit("s")).
-		WithPanel(graph("From a Ready Node to its taints", "Half of the Nodes, and 99 of 100, were faster, in the hour before.",
-			`histogram_quantile(0.5, sum by (le) (increase(caap5spot_node_taint_delay_seconds_bucket{cluster=~"$cluster"}[1h])))`, "half").Unit("s").
-			WithTarget(query(`histogram_quantile(0.99, sum by (le) (increase(caap5spot_node_taint_delay_seconds_bucket{cluster=~"$cluster"}[1h])))`, "99 %").Range().RefId("B"))).
-		WithPanel(graph("Writes to Nodes", "By what they changed, a second. None while nothing changes.",
-			`sum by (reason) (`+once(`rate(caap5spot_node_writes_total{cluster=~"$cluster"}[$__rate_interval])`, "pod", "reason")+`)`, "{{reason}}")).
-		WithPanel(graph("Managers that lead", "One in each management cluster, at any time.",
-			`sum by (cluster) (`+once(`leader_election_master_status{cluster=~"$cluster", name="controller-leader-election-caap5spot"}`, "pod")+`)`, "leaders {{cluster}}")).
-		WithRow(dashboard.NewRowBuilder("Saved")).
-		WithPanel(now("Hours on and off", "For how long ScheduledMachines had a Machine, and had none, in the time that is shown.",
-			`sum by (state) (`+once(`increase(caap5spot_machine_seconds_total{cluster=~"$cluster"}[$__range])`, "pod", "state")+`) / 3600`, "{{state}}").
+		WithPanel(timeSeriesPanel("Time from Node Ready to tainted", "Median and 99th percentile of the time from a Node becoming Ready to its taints being applied, over the last hour.",
+			`histogram_quantile(0.5, sum by (le) (increase(caap5spot_node_taint_delay_seconds_bucket{cluster=~"$cluster"}[1h])))`, "p50").Unit("s").
+			WithTarget(query(`histogram_quantile(0.99, sum by (le) (increase(caap5spot_node_taint_delay_seconds_bucket{cluster=~"$cluster"}[1h])))`, "p99").Range().RefId("B"))).
+		WithPanel(timeSeriesPanel("Writes to Nodes", "Node updates per second, by type of change. The rate is zero in the steady state.",
+			`sum by (reason) (`+deduplicated(`rate(caap5spot_node_writes_total{cluster=~"$cluster"}[$__rate_interval])`, "pod", "reason")+`)`, "{{reason}}")).
+		WithPanel(timeSeriesPanel("Elected leaders", "Each management cluster should have exactly one leader at all times.",
+			`sum by (cluster) (`+deduplicated(`leader_election_master_status{cluster=~"$cluster", name="controller-leader-election-caap5spot"}`, "pod")+`)`, "leaders {{cluster}}")).
+		WithRow(dashboard.NewRowBuilder("Savings")).
+		WithPanel(statPanel("Machine hours on and off", "Total hours that ScheduledMachines spent with a Machine (on) and without one (off) in the selected time range.",
+			`sum by (state) (`+deduplicated(`increase(caap5spot_machine_seconds_total{cluster=~"$cluster"}[$__range])`, "pod", "state")+`) / 3600`, "{{state}}").
 			Unit("suffix: h").Decimals(1).Span(2 * half))
 }

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Command dashboards writes the Grafana dashboards in templates/dashboards. Their source is
-// here: fleet.go and gate.go.
+// Command dashboards generates the Grafana dashboards in templates/dashboards from the definitions in
+// fleet.go and gate.go.
 package main
 
 import (
@@ -34,26 +34,26 @@ func main() {
 	}
 }
 
-func run(folder string) error {
-	for name, source := range map[string]*dashboard.DashboardBuilder{"fleet": fleet(), "node-gate": gate()} {
-		built, err := source.Build()
+func run(dir string) error {
+	for name, builder := range map[string]*dashboard.DashboardBuilder{"fleet": fleetDashboard(), "node-gate": nodeGateDashboard()} {
+		built, err := builder.Build()
 		if err != nil {
 			return fmt.Errorf("building the dashboard %s: %w", name, err)
 		}
-		number(built.Panels)
+		assignPanelIDs(built.Panels)
 		data, err := json.MarshalIndent(built, "", "  ")
 		if err != nil {
 			return err
 		}
-		if err := os.WriteFile(filepath.Join(folder, name+".json"), append(data, '\n'), 0o644); err != nil {
+		if err := os.WriteFile(filepath.Join(dir, name+".json"), append(data, '\n'), 0o644); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// number gives panels the IDs by which links find them.
-func number(panels []dashboard.PanelOrRowPanel) {
+// assignPanelIDs numbers the panels, so that links can refer to them.
+func assignPanelIDs(panels []dashboard.PanelOrRowPanel) {
 	for i, panel := range panels {
 		id := uint32(i + 1)
 		if panel.RowPanel != nil {

@@ -29,7 +29,7 @@ import (
 	"github.com/grafana/grafana-foundation-sdk/go/timeseries"
 )
 
-// The grid has 24 columns.
+// Panel widths and heights in Grafana's grid, which has 24 columns.
 const (
 	quarter = 6
 	third   = 8
@@ -39,17 +39,17 @@ const (
 	high = 8
 )
 
-// source is the Prometheus that a person chooses at the top of the dashboard. There are no braces
-// around it: Flux would take it for a variable of its own.
-var source = common.DataSourceRef{Type: cog.ToPtr("prometheus"), Uid: cog.ToPtr("$datasource")}
+// datasource refers to the Prometheus selected at the top of the dashboard. The variable has no braces,
+// because Flux would substitute it as one of its own.
+var datasource = common.DataSourceRef{Type: cog.ToPtr("prometheus"), Uid: cog.ToPtr("$datasource")}
 
-// newDashboard has no panels yet. Its variable cluster offers the values that a metric has,
-// and matches also where nothing has that label.
+// newDashboard returns a dashboard without panels. Its cluster variable lists the values of the metric's
+// cluster label. The default, All, also matches series without that label.
 func newDashboard(uid, title, description, metric string) *dashboard.DashboardBuilder {
 	return dashboard.NewDashboardBuilder(title).Uid(uid).Description(description).
 		Tags([]string{"5spot", "cluster-api"}).Timezone("browser").Time("now-6h", "now").Refresh("1m").
 		WithVariable(dashboard.NewDatasourceVariableBuilder("datasource").Label("Prometheus").Type("prometheus")).
-		WithVariable(dashboard.NewQueryVariableBuilder("cluster").Label("Cluster").Datasource(source).
+		WithVariable(dashboard.NewQueryVariableBuilder("cluster").Label("Cluster").Datasource(datasource).
 			Query(dashboard.StringOrMap{String: cog.ToPtr(fmt.Sprintf("label_values(%s, cluster)", metric))}).
 			Refresh(dashboard.VariableRefreshOnDashboardLoad).Sort(dashboard.VariableSortAlphabeticalAsc).
 			Multi(true).IncludeAll(true).AllValue(".*").
@@ -61,48 +61,48 @@ func newDashboard(uid, title, description, metric string) *dashboard.DashboardBu
 }
 
 func query(expr, legend string) *prometheus.DataqueryBuilder {
-	return prometheus.NewDataqueryBuilder().Datasource(source).RefId("A").Expr(expr).LegendFormat(legend)
+	return prometheus.NewDataqueryBuilder().Datasource(datasource).RefId("A").Expr(expr).LegendFormat(legend)
 }
 
-// once is the value of an expression for each cluster and each value of some labels, however
-// many jobs of Prometheus scrape the program that tells it.
-func once(expr string, labels ...string) string {
+// deduplicated reduces an expression to one series for each cluster and combination of the labels, so that a
+// Pod scraped by several jobs is counted once.
+func deduplicated(expr string, labels ...string) string {
 	return fmt.Sprintf("max by (%s) (%s)", strings.Join(append([]string{"cluster"}, labels...), ", "), expr)
 }
 
-// limit colours a value from a bound on.
-func limit(from float64, color string) *dashboard.ThresholdsConfigBuilder {
+// threshold colors values that are at or above from.
+func threshold(from float64, color string) *dashboard.ThresholdsConfigBuilder {
 	return dashboard.NewThresholdsConfigBuilder().Mode(dashboard.ThresholdsModeAbsolute).Steps([]dashboard.Threshold{
 		{Color: "green"}, {Value: &from, Color: color},
 	})
 }
 
-// now is a panel with the latest value of each series, and its name where it has a legend:
-// Grafana would leave that out where there is but one.
-func now(title, description, expr, legend string) *stat.PanelBuilder {
+// statPanel shows the latest value of each series. If legend is set, it always shows the series name, which
+// Grafana would otherwise hide for a single series.
+func statPanel(title, description, expr, legend string) *stat.PanelBuilder {
 	text := common.BigValueTextModeValueAndName
 	if legend == "" {
 		text = common.BigValueTextModeValue
 	}
-	return stat.NewPanelBuilder().Title(title).Description(description).Datasource(source).Height(low).Span(quarter).
+	return stat.NewPanelBuilder().Title(title).Description(description).Datasource(datasource).Height(low).Span(quarter).
 		WithTarget(query(expr, legend).Instant()).
 		ReduceOptions(common.NewReduceDataOptionsBuilder().Calcs([]string{"lastNotNull"})).
 		GraphMode(common.BigValueGraphModeNone).Orientation(common.VizOrientationAuto).TextMode(text).
 		Thresholds(dashboard.NewThresholdsConfigBuilder().Mode(dashboard.ThresholdsModeAbsolute).Steps([]dashboard.Threshold{{Color: "text"}}))
 }
 
-// graph is a panel with the course of each series.
-func graph(title, description, expr, legend string) *timeseries.PanelBuilder {
-	return timeseries.NewPanelBuilder().Title(title).Description(description).Datasource(source).Height(high).Span(half).
+// timeSeriesPanel plots each series over time.
+func timeSeriesPanel(title, description, expr, legend string) *timeseries.PanelBuilder {
+	return timeseries.NewPanelBuilder().Title(title).Description(description).Datasource(datasource).Height(high).Span(half).
 		Min(0).FillOpacity(10).
 		Legend(common.NewVizLegendOptionsBuilder().ShowLegend(true).DisplayMode(common.LegendDisplayModeList).Placement(common.LegendPlacementBottom)).
 		Tooltip(common.NewVizTooltipOptionsBuilder().Mode(common.TooltipDisplayModeMulti).Sort(common.SortOrderDescending)).
 		WithTarget(query(expr, legend).Range())
 }
 
-// list is a table with a row for each series: its cluster, where it has that label, further
-// labels in this order, and its value where that has a name.
-func list(title, description, expr, value string, labels ...string) *table.PanelBuilder {
+// tablePanel shows one row for each series. The columns are the cluster label (if present), the given labels
+// in order, and the sample value if value gives its column a title.
+func tablePanel(title, description, expr, value string, labels ...string) *table.PanelBuilder {
 	labels = append([]string{"cluster"}, labels...)
 	include, order := map[string]bool{}, map[string]int{}
 	for i, label := range labels {
@@ -112,7 +112,7 @@ func list(title, description, expr, value string, labels ...string) *table.Panel
 	if value != "" {
 		include["Value"], order["Value"], rename["Value"] = true, len(labels), value
 	}
-	return table.NewPanelBuilder().Title(title).Description(description).Datasource(source).Height(high).Span(half).
+	return table.NewPanelBuilder().Title(title).Description(description).Datasource(datasource).Height(high).Span(half).
 		WithTarget(query(expr, "").Instant().Format(prometheus.PromQueryFormatTable)).
 		WithTransformation(dashboard.DataTransformerConfig{Id: "organize", Options: map[string]any{
 			"includeByName": include, "indexByName": order, "renameByName": rename,

@@ -1,17 +1,18 @@
-# Alerts of the manager for Prometheus, which has to scrape it. Where it has several
-# management clusters, the label `cluster` tells them apart. Several jobs may scrape a manager:
-# only the one that leads counts objects, and the label `pod` tells managers apart.
+# Prometheus alerting rules for the manager. Prometheus must scrape the manager. If it covers several
+# management clusters, the `cluster` label distinguishes them. Several jobs can scrape the same manager: only
+# the leader exports object counts, and the `pod` label distinguishes replicas.
 groups:
 - name: 5spot
   rules:
-  # Edges that were acted upon more than 30 s late, since the manager started. Prometheus 3
-  # writes the bucket's bound with a decimal.
+  # The number of schedule transitions handled more than 30 seconds late since the manager started. Prometheus
+  # 3 formats the bucket bound as 30.0.
   - record: caap5spot:late_edges:total
     expr: caap5spot_edge_lateness_seconds_count - ignoring (le) caap5spot_edge_lateness_seconds_bucket{le=~"30|30.0"}
 
-  # A manager that was down over an edge has its first late one when it is first scraped,
-  # which is no increase: one that has just started counts with all that it has. Those that
-  # Prometheus has lost sight of tell of edges that are long past.
+  # If the manager was down during a transition, its counter is already above zero at the first scrape, and
+  # increase() misses that. So the whole counter is used for a manager that started in the last 15 minutes.
+  # Older managers that reappear after a scrape gap are excluded, because their late transitions may be long
+  # past.
   - alert: FiveSpotEdgeLate
     expr: |
       sum by (cluster, edge) (
@@ -26,10 +27,10 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: Machines came or went more than 30 s after their schedule said so ({{ $labels.edge }}).
+      summary: Machines were created or deleted more than 30 seconds behind schedule ({{ $labels.edge }}).
       description: >-
-        {{ $value | humanize }} of them in the last 15 minutes. Either no manager was running at that
-        time, or what had to be made or deleted failed at first: the manager's log tells.
+        {{ $value | humanize }} schedule transitions were late in the last 15 minutes. Either no manager was
+        running, or the first attempts to create or delete the Machine failed. Check the manager's log.
       runbook_url: &runbook https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/monitoring.md#alerts
 
   - alert: FiveSpotEdgeMissed
@@ -37,10 +38,10 @@ groups:
     labels:
       severity: critical
     annotations:
-      summary: An edge of a schedule ({{ $labels.edge }}) has not been acted upon for {{ $value | humanizeDuration }}.
+      summary: A schedule transition ({{ $labels.edge }}) is overdue by {{ $value | humanizeDuration }}.
       description: >-
-        The manager leads and does not get to it. Its log, and the depth of its queues
-        (workqueue_depth), tell what keeps it.
+        The manager is the leader but has not processed the transition. Check its log and the
+        workqueue_depth metric to find what is blocking it.
       runbook_url: *runbook
 
   - alert: FiveSpotMachineMissing
@@ -49,10 +50,10 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: "ScheduledMachines that a person has to mend: {{ $value }}."
+      summary: "{{ $value }} ScheduledMachines are in phase Error and need user action."
       description: >-
-        Their Machines are not made, or not removed. `kubectl get scheduledmachines -A` shows phase
-        Error, and `kubectl 5spot explain` says what is wrong.
+        Machines cannot be created or deleted. Run `kubectl get scheduledmachines -A` to find the
+        ScheduledMachines in phase Error, and `kubectl 5spot explain NAME` to see the cause.
       runbook_url: *runbook
 
   - alert: FiveSpotTaintConflict
@@ -60,10 +61,10 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: A declared taint has been held by somebody else for {{ $value | humanizeDuration }}.
+      summary: A taint conflict has been unresolved for {{ $value | humanizeDuration }}.
       description: >-
-        It is on the Node with another value than the ScheduledMachine declares, and is left as it is.
-        The condition TaintOwnershipConflict names the taint and both values.
+        Another user or controller set a Node's taint to a different value than the ScheduledMachine declares.
+        The manager does not overwrite it. The TaintOwnershipConflict condition shows the taint and both values.
       runbook_url: *runbook
 
   - alert: FiveSpotClusterUnreachable
@@ -72,10 +73,10 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: "Workload clusters that cannot be reached: {{ $value }}."
+      summary: "{{ $value }} workload clusters are unreachable."
       description: >-
-        Their Machines come and go by schedule, but taints are not kept there, and Aether is not
-        either. The condition NodeTainted of their ScheduledMachines says why.
+        Machines are still created and deleted on schedule, but taints and Aether are not reconciled in these
+        clusters. The NodeTainted condition of their ScheduledMachines shows the cause.
       runbook_url: *runbook
 
   - alert: FiveSpotInstallationStuck
@@ -85,12 +86,12 @@ groups:
     annotations:
       summary: Aether has not been Ready in a workload cluster for {{ $value | humanizeDuration }}.
       description: >-
-        `kubectl get aetherinstallations -A -o wide` says which, and what it waits for. Where a
-        change failed there, other Clusters wait for it: `kubectl get aetheraddons -A -o wide` tells.
+        Run `kubectl get aetherinstallations -A -o wide` to find the cluster and the cause. A failed update also
+        blocks the rollout to other Clusters; check it with `kubectl get aetheraddons -A -o wide`.
       runbook_url: *runbook
 
-  # 1 for each management cluster where a manager leads, 0 where all wait. One that runs without
-  # leader election is known by its ScheduledMachines.
+  # 1 for each management cluster that has a leader, 0 if all replicas are on standby. A manager without
+  # leader election is detected by its caap5spot_scheduledmachines metric.
   - record: caap5spot:leaders:max
     expr: |
       max by (cluster) (
@@ -98,9 +99,9 @@ groups:
         or caap5spot_scheduledmachines * 0 + 1
       )
 
-  # No metric tells of a cluster that has no manager: each that had one in the last day is to have
-  # one. Clusters that are gone for good are forgotten after that, and those without a label, of
-  # which there can be but one, as soon as there are others.
+  # A cluster without a manager exports no metrics, so every cluster that had a manager in the last day is
+  # expected to have one. A decommissioned cluster stops alerting after a day. A cluster without the `cluster`
+  # label is ignored as soon as labeled clusters appear.
   - alert: FiveSpotWithoutLeader
     expr: |
       caap5spot:leaders:max == 0
@@ -110,8 +111,8 @@ groups:
     labels:
       severity: critical
     annotations:
-      summary: No manager of cluster-api-addon-provider-5spot leads.
+      summary: cluster-api-addon-provider-5spot has no active manager.
       description: >-
-        No Machine comes or goes by schedule. `kubectl -n caap5spot-system get pods,leases` shows whether
-        one runs; if it does, Prometheus may not be allowed to scrape it.
+        Machines are not being created or deleted on schedule. Run `kubectl -n caap5spot-system get pods,leases`.
+        If a manager is running and holds the Lease, check that Prometheus has permission to scrape it.
       runbook_url: *runbook

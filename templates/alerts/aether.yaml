@@ -1,6 +1,6 @@
-# Alerts of Aether for Prometheus, which has to scrape the guards and the agents. Where it
-# has several clusters, the label `cluster` tells them apart. Several jobs may scrape an agent,
-# which is known by its Node: the label `instance`.
+# Prometheus alerting rules for Aether. Prometheus must scrape the guards and the agents. If it covers several
+# clusters, the `cluster` label distinguishes them. Several jobs can scrape the same agent, which is
+# identified by its Node name in the `instance` label.
 groups:
 - name: aether
   rules:
@@ -9,49 +9,49 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: A Node has been closed to Pods for {{ $value | humanizeDuration }}.
+      summary: Aether's startup taint has kept new Pods off a Node for {{ $value | humanizeDuration }}.
       description: >-
-        It has the taint aether.io/agent-not-ready, which its Aether agent takes off once it can
-        network Pods. Find the Node and look at its agent, as the runbook says.
+        The Node has the taint aether.io/agent-not-ready. The Aether agent on the Node removes the taint once it
+        can set up Pod networking. Follow the runbook to find the Node and check its agent.
       runbook_url: &runbook https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/debugging-gated-nodes.md
 
-  # The day on which Aether is installed has some minutes for its images.
+  # The delay gives the Nodes time to pull the images when Aether is first installed.
   - alert: AetherNodesHeldOpen
     expr: max by (cluster, reason) (aether_guard_held_open_nodes) > 0
     for: 5m
     labels:
       severity: critical
     annotations:
-      summary: "Aether's agent is missing on {{ $value }} Nodes that stay open to Pods: {{ $labels.reason }}."
+      summary: "{{ $value }} Nodes have no Ready Aether agent but still accept Pods (reason: {{ $labels.reason }})."
       description: >-
-        Pods that go there hang in ContainerCreating, or run without Aether. Agents that fail together have
-        a common cause, such as their image, a setting or the CNI configuration: mend that, and all Nodes are
-        well again. `kubectl -n aether-system describe pods` and the agents' logs name it.
+        Pods scheduled to these Nodes hang in ContainerCreating or run without Aether. Agents that fail together
+        usually share a cause, such as their image, a setting or the CNI configuration, and recover once it is
+        fixed. Check `kubectl -n aether-system describe pods` and the agents' logs.
       runbook_url: *runbook
 
-  # The agent puts the plugin back within seconds, unless it cannot.
+  # The agent normally restores the plugin in the CNI configuration within seconds.
   - alert: AetherAgentUnchained
     expr: min by (cluster, instance) (aether_agent_chained) == 0
     for: 5m
     labels:
       severity: warning
     annotations:
-      summary: Aether's plugin is missing in the CNI configuration of {{ $labels.instance }}.
+      summary: Aether's plugin is missing from the CNI configuration of Node {{ $labels.instance }}.
       description: >-
-        The agent cannot put it back, so the Node is closed to new Pods. Its log names the file and
-        the reason; mostly the file that the runtime uses has no place for a second plugin.
+        The agent cannot restore the plugin, so the Node is tainted to keep new Pods off. The agent's log shows the
+        file and the cause. Usually the active CNI configuration file does not support chaining a second plugin.
       runbook_url: *runbook
 
-  # An upgrade of the base CNI writes its configuration a few times.
+  # The threshold allows for an upgrade of the primary CNI, which rewrites its configuration a few times.
   - alert: AetherPluginTakenOut
     expr: max by (cluster, instance) (increase(aether_agent_conflist_reasserts_total[15m])) > 5
     labels:
       severity: warning
     annotations:
-      summary: Another program keeps taking Aether's plugin out of the CNI configuration of {{ $labels.instance }}.
+      summary: Another program keeps removing Aether's plugin from the CNI configuration of Node {{ $labels.instance }}.
       description: >-
-        The agent had to put it back {{ $value | humanize }} times in 15 minutes. Its log names the
-        file. Tell the installer of the base CNI to write that once; for Cilium, set cni.exclusive=false.
+        The agent restored the plugin {{ $value | humanize }} times in 15 minutes. Its log shows the file. Configure
+        the primary CNI's installer to write that file only once. For Cilium, set cni.exclusive=false.
       runbook_url: *runbook
 
   - alert: AetherPluginFailing
@@ -59,10 +59,10 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: "Calls of Aether's CNI plugin fail on {{ $labels.instance }}: {{ $labels.command }}, {{ $labels.cause }}."
+      summary: "{{ $labels.command }} calls to Aether's CNI plugin are failing on Node {{ $labels.instance }} (cause: {{ $labels.cause }})."
       description: >-
-        {{ $value | humanize }} of them in 10 minutes. Pods there may hang in ContainerCreating or in
-        Terminating; the agent's log names them and says why.
+        {{ $value | humanize }} calls failed in 10 minutes. Pods on the Node may hang in ContainerCreating or
+        Terminating. The agent's log shows the affected Pods and the errors.
       runbook_url: *runbook
 
   - alert: AetherGuardMissing
@@ -71,8 +71,8 @@ groups:
     labels:
       severity: critical
     annotations:
-      summary: No guard of Aether is running.
+      summary: No aether-guard Pod is running.
       description: >-
-        Nodes that reboot or lose their agent stay open, and Pods that go there hang in
-        ContainerCreating. `kubectl -n aether-system describe deployment aether-guard` says why none runs.
+        Nodes that reboot or lose their agent are not tainted, so Pods scheduled to them hang in
+        ContainerCreating. Run `kubectl -n aether-system describe deployment aether-guard` to find the cause.
       runbook_url: *runbook

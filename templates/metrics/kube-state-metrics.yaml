@@ -1,18 +1,17 @@
-# Has kube-state-metrics tell the state of each object of this provider, as Cluster API's own
-# configuration (core/config/metrics in its repository) does for its kinds.
-# docs/monitoring.md says how to install it.
+# Configures kube-state-metrics to export the state of this provider's objects, as Cluster API's configuration
+# (core/config/metrics in its repository) does for its kinds. See docs/monitoring.md for installation.
 kind: CustomResourceStateMetrics
 spec:
   resources:
   - groupVersionKind: {group: 5spot.finos.org, version: v1alpha1, kind: ScheduledMachine}
     metricNamePrefix: caap5spot_scheduledmachine
-    errorLogV: 4 # Status is not there from the start.
+    errorLogV: 4 # New objects have no status yet; do not log that as an error.
     labelsFromPath: &object
       name: [metadata, name]
       namespace: [metadata, namespace]
     metrics:
     - name: info
-      help: 1, with the Cluster, the time zone, and the Node while there is one.
+      help: Always 1. The labels hold the ScheduledMachine's Cluster, time zone and Node, if it has one.
       each:
         type: Info
         info:
@@ -21,7 +20,7 @@ spec:
             timezone: [spec, schedule, timezone]
             node: [status, nodeRef, name]
     - name: status_phase
-      help: 1 for the phase that the ScheduledMachine is in.
+      help: 1 for the current phase of the ScheduledMachine, 0 for the other phases.
       each:
         type: StateSet
         stateSet:
@@ -29,10 +28,10 @@ spec:
           path: [status, phase]
           list: [Pending, Active, ShuttingDown, Inactive, Disabled, Terminated, Error]
     - name: status_next_change
-      help: Unix time of the next edge of the schedule.
+      help: Unix time of the next schedule transition.
       each: {type: Gauge, gauge: {path: [status], valueFrom: [nextChange]}}
     - name: status_condition
-      help: &condition 1 for the status that the condition has.
+      help: &condition 1 for the current status of the condition, 0 for the other statuses.
       each: &conditions
         type: StateSet
         stateSet:
@@ -42,7 +41,7 @@ spec:
           valueFrom: [status]
           list: ["True", "False", Unknown]
     - name: status_condition_last_transition_time
-      help: &transition Unix time at which the condition got its status.
+      help: &transition Unix time at which the status of the condition last changed.
       each: &transitions
         type: Gauge
         gauge:
@@ -56,25 +55,25 @@ spec:
     labelsFromPath: *object
     metrics:
     - name: status_clusters
-      help: Clusters that the AetherAddon selects.
+      help: Number of Clusters that the AetherAddon selects.
       each: {type: Gauge, gauge: {path: [status], valueFrom: [clusters]}}
     - name: status_clusters_updated
-      help: Clusters that were given what its spec says now.
+      help: Number of Clusters that have received the current spec of the AetherAddon.
       each: {type: Gauge, gauge: {path: [status], valueFrom: [updatedClusters]}}
     - name: status_clusters_ready
-      help: Clusters where Aether runs.
+      help: Number of Clusters in which Aether is Ready.
       each: {type: Gauge, gauge: {path: [status], valueFrom: [readyClusters]}}
     - {name: status_condition, help: *condition, each: *conditions}
     - {name: status_condition_last_transition_time, help: *transition, each: *transitions}
 
-  # An AetherInstallation bears its Cluster's name.
+  # An AetherInstallation has the same name as its Cluster.
   - groupVersionKind: {group: 5spot.finos.org, version: v1alpha1, kind: AetherInstallation}
     metricNamePrefix: caap5spot_aetherinstallation
     errorLogV: 4
     labelsFromPath: *object
     metrics:
     - name: info
-      help: 1, with the AetherAddon and the release that it asks for.
+      help: Always 1. The labels hold the name of the AetherAddon and the desired Aether release.
       each:
         type: Info
         info:
@@ -82,10 +81,10 @@ spec:
             addon: [spec, addonName]
             release: [spec, release]
     - name: status_agents_desired
-      help: Nodes that are to have an agent.
+      help: Number of Nodes that should run an Aether agent.
       each: {type: Gauge, gauge: {path: [status, agents], valueFrom: [desired]}}
     - name: status_agents_ready
-      help: Nodes whose agent is Ready.
+      help: Number of Nodes whose Aether agent is Ready.
       each: {type: Gauge, gauge: {path: [status, agents], valueFrom: [ready]}}
     - {name: status_condition, help: *condition, each: *conditions}
     - {name: status_condition_last_transition_time, help: *transition, each: *transitions}

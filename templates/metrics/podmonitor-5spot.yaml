@@ -1,6 +1,5 @@
-# Has a Prometheus of Prometheus Operator scrape the manager in the management cluster. A
-# PodMonitor takes its token from a Secret: that of a ServiceAccount that may read metrics, and
-# nothing else.
+# Configures Prometheus Operator to scrape the manager in the management cluster. A PodMonitor reads its token
+# from a Secret, so this file also creates a ServiceAccount that can only read metrics.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -51,6 +50,6 @@ spec:
     scheme: https
     authorization:
       credentials: {name: caap5spot-metrics-reader, key: token}
-    # The manager makes its certificate itself, at each start.
+    # The manager generates a self-signed certificate at every start.
     tlsConfig:
       insecureSkipVerify: true

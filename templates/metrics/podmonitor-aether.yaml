@@ -1,4 +1,4 @@
-# Has a Prometheus of Prometheus Operator scrape Aether's guards and agents in a workload cluster.
+# Configures Prometheus Operator to scrape Aether's guards and agents in a workload cluster.
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
@@ -21,12 +21,13 @@ spec:
     matchLabels:
       app.kubernetes.io/name: aether-agent
   podMetricsEndpoints:
-  # The agent is on the node's network and lists no ports: two share them in an update.
+  # The agent uses the host network and declares no ports, because the old and new Pod share them during an
+  # update.
   - relabelings:
     - sourceLabels: [__meta_kubernetes_pod_container_name]
       regex: aether-agent
       action: keep
-    # So its address has no port yet. One of IPv6 has to stand in brackets before that.
+    # The discovered address has no port. Put an IPv6 address in brackets, then append the port.
     - sourceLabels: [__address__]
       regex: (.*:.*)
       targetLabel: __address__
@@ -34,6 +35,6 @@ spec:
     - sourceLabels: [__address__]
       targetLabel: __address__
       replacement: $1:9442
-    # Alerts name the Node.
+    # Use the Node name as the instance, so that alerts identify the Node.
     - sourceLabels: [__meta_kubernetes_pod_node_name]
       targetLabel: instance

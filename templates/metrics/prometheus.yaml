@@ -1,12 +1,11 @@
-# What Prometheus has to scrape, to be copied into its configuration: the manager in the
-# management cluster, and Aether's guards and agents in each workload cluster. Where one
-# Prometheus has the series of several clusters, a label `cluster` tells them apart: set here on
-# each job (relabel_configs: [{target_label: cluster, replacement: NAME}]), or by the external
-# labels of those that send them to it.
+# Scrape jobs to copy into your Prometheus configuration: the manager in the management cluster, and Aether's
+# guards and agents in each workload cluster. If one Prometheus holds series from several clusters,
+# distinguish them with a `cluster` label. Set it on each job (relabel_configs: [{target_label: cluster,
+# replacement: NAME}]), or as an external label of each Prometheus that sends the series.
 scrape_configs:
 - job_name: caap5spot-manager
-  # The manager asks the API server whether the token's owner may read metrics. Its
-  # certificate is its own, made at each start.
+  # The manager checks with the API server that the token is authorized to read metrics. It generates a
+  # self-signed certificate at every start.
   scheme: https
   authorization:
     credentials_file: /var/run/secrets/kubernetes.io/serviceaccount/token
@@ -22,7 +21,7 @@ scrape_configs:
     action: keep
   - source_labels: [__meta_kubernetes_pod_name]
     target_label: instance
-  # Dashboards and alerts tell managers, and guards, apart by it, whoever else scrapes them.
+  # Dashboards and alerts use the pod label to distinguish replicas, even if several jobs scrape them.
   - source_labels: [__meta_kubernetes_pod_name]
     target_label: pod
 
@@ -46,11 +45,12 @@ scrape_configs:
     namespaces:
       names: [aether-system]
   relabel_configs:
-  # The agent is on the node's network and lists no ports: two share them in an update.
+  # The agent uses the host network and declares no ports, because the old and new Pod share them during an
+  # update.
   - source_labels: [__meta_kubernetes_pod_container_name]
     regex: aether-agent
     action: keep
-  # So its address has no port yet. One of IPv6 has to stand in brackets before that.
+  # The discovered address has no port. Put an IPv6 address in brackets, then append the port.
   - source_labels: [__address__]
     regex: (.*:.*)
     target_label: __address__
@@ -58,6 +58,6 @@ scrape_configs:
   - source_labels: [__address__]
     target_label: __address__
     replacement: $1:9442
-  # Alerts name the Node.
+  # Use the Node name as the instance, so that alerts identify the Node.
   - source_labels: [__meta_kubernetes_pod_node_name]
     target_label: instance

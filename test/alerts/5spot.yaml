@@ -1,9 +1,9 @@
-# Unit tests of templates/alerts/5spot.yaml, for `promtool test rules`. Each looks at all
-# alerts that fire, so that one which should not is seen in any of them.
+# Unit tests of templates/alerts/5spot.yaml for `promtool test rules`. Each test checks the complete set of
+# firing alerts, so it also catches unexpected ones.
 rule_files: [../../templates/alerts/5spot.yaml]
 evaluation_interval: 1m
 tests:
-- name: an edge is late; a manager that was down over another one comes back
+- name: a transition is late, and a manager that was down during another transition restarts
   interval: 1m
   input_series:
   - &leader {series: 'leader_election_master_status{name="controller-leader-election-caap5spot"}', values: '1x90'}
@@ -29,7 +29,7 @@ tests:
     - {labels: 'ALERTS{alertname="FiveSpotEdgeLate", alertstate="firing", severity="warning", edge="cleanup"}', value: 1}
   - {expr: *firing, eval_time: 52m}
 
-- name: Prometheus is back after an hour, and the rules are new to it; the manager was late before that
+- name: late transitions from before a one-hour Prometheus outage do not alert
   interval: 1m
   input_series:
   - *leader
@@ -41,7 +41,7 @@ tests:
   - {expr: *firing, eval_time: 80m}
   - {expr: *firing, eval_time: 82m, exp_samples: [*late]}
 
-- name: nobody acts upon an edge for more than five minutes
+- name: a transition is overdue for five minutes and is then handled
   interval: 1m
   input_series:
   - *leader
@@ -51,7 +51,7 @@ tests:
   - {expr: *firing, eval_time: 15m}
   - {expr: *firing, eval_time: 17m}
 
-- name: it is the same, and goes on
+- name: a transition is overdue for more than five minutes
   interval: 1m
   input_series:
   - *leader
@@ -62,7 +62,7 @@ tests:
     exp_samples:
     - {labels: 'ALERTS{alertname="FiveSpotEdgeMissed", alertstate="firing", severity="critical", edge="activation"}', value: 1}
 
-- name: a ScheduledMachine cannot make its Machine for more than five minutes
+- name: a ScheduledMachine cannot create its Machine for more than five minutes
   interval: 1m
   input_series:
   - *leader
@@ -90,7 +90,7 @@ tests:
     - {labels: 'ALERTS{alertname="FiveSpotTaintConflict", alertstate="firing", severity="warning", cluster="a"}', value: 1}
   - {expr: *firing, eval_time: 17m}
 
-- name: a workload cluster cannot be reached for ten minutes; another one was away for a moment
+- name: one workload cluster is unreachable for ten minutes, another only briefly
   interval: 1m
   input_series:
   - *leader
@@ -104,7 +104,7 @@ tests:
     - {labels: 'ALERTS{alertname="FiveSpotClusterUnreachable", alertstate="firing", severity="warning"}', value: 1}
   - {expr: *firing, eval_time: 18m}
 
-- name: Aether does not become Ready for half an hour
+- name: Aether is not Ready for 30 minutes
   interval: 1m
   input_series:
   - *leader
@@ -117,7 +117,7 @@ tests:
     - {labels: 'ALERTS{alertname="FiveSpotInstallationStuck", alertstate="firing", severity="warning"}', value: 1}
   - {expr: *firing, eval_time: 32m}
 
-- name: two managers wait for a lease that nobody gives back; then one has it
+- name: two replicas wait for a Lease that was not released, then one acquires it
   interval: 1m
   input_series:
   - {series: 'leader_election_master_status{name="controller-leader-election-caap5spot", instance="a"}', values: '1 0x20'}

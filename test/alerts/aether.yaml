@@ -1,9 +1,9 @@
-# Unit tests of templates/alerts/aether.yaml, for `promtool test rules`. Each looks at all
-# alerts that fire, so that one which should not is seen in any of them.
+# Unit tests of templates/alerts/aether.yaml for `promtool test rules`. Each test checks the complete set of
+# firing alerts, so it also catches unexpected ones.
 rule_files: [../../templates/alerts/aether.yaml]
 evaluation_interval: 1m
 tests:
-- name: a Node is closed for longer than ten minutes; one of the guards has been there for five
+- name: a Node is gated for more than ten minutes, and one guard has run for only five
   interval: 1m
   input_series:
   - {series: 'aether_guard_longest_gated_seconds{cluster="a", instance="guard-1"}', values: '0+60x11 0x5'}
@@ -17,7 +17,7 @@ tests:
     - {labels: 'ALERTS{alertname="AetherNodeGated", alertstate="firing", severity="warning", cluster="a"}', value: 1}
   - {expr: *firing, eval_time: 12m}
 
-- name: agents are missing on more Nodes than may be closed; in another cluster only for a moment
+- name: agents are missing on more Nodes than maxClosed allows, and only briefly in another cluster
   interval: 1m
   input_series:
   - {series: 'aether_guard_held_open_nodes{cluster="a", instance="guard-1", reason="MaxClosed"}', values: '0 8x10'}
@@ -30,7 +30,7 @@ tests:
     exp_samples:
     - {labels: 'ALERTS{alertname="AetherNodesHeldOpen", alertstate="firing", severity="critical", cluster="a", reason="MaxClosed"}', value: 1}
 
-- name: an agent cannot put the plugin back; another one can
+- name: one agent cannot restore the plugin, another can
   interval: 1m
   input_series:
   - {series: 'aether_agent_chained{instance="a"}', values: '1 0x10'}
@@ -43,7 +43,7 @@ tests:
     exp_samples:
     - {labels: 'ALERTS{alertname="AetherAgentUnchained", alertstate="firing", severity="warning", instance="a"}', value: 1}
 
-- name: an installer takes the plugin out every two minutes; another one did so four times in an upgrade
+- name: one installer removes the plugin every two minutes, another four times during an upgrade
   interval: 1m
   input_series:
   - {series: 'aether_agent_conflist_reasserts_total{instance="a"}', values: '0 0 1 1 2 2 3 3 4 4 5 5 6 6 7 7 8 8 9 9 10'}
@@ -55,7 +55,7 @@ tests:
     exp_samples:
     - {labels: 'ALERTS{alertname="AetherPluginTakenOut", alertstate="firing", severity="warning", instance="a"}', value: 1}
 
-- name: a Pod's network fails again and again; another one's did so three times
+- name: CNI calls fail repeatedly on one Node, and three times on another
   interval: 1m
   input_series:
   - {series: 'aether_agent_cni_failures_total{instance="a", command="ADD", cause="InvalidNetNS"}', values: '_ 1+1x20'}

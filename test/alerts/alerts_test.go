@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package alerts_test tests what templates/ has for Prometheus without a cluster: promtool runs
-// the alert rules' unit tests, answers the dashboards' queries, and finds what is to be scraped.
+// Package alerts_test tests the Prometheus files in templates/ without a cluster. It uses promtool to run the
+// alerting rules' unit tests, evaluate the dashboard queries and check target discovery.
 package alerts_test
 
 import (
@@ -45,15 +45,15 @@ func promtool(g Gomega, t *testing.T, args ...string) (stdout []byte) {
 	programs, err := prometheus.Ensure(t.Context(), t.Output())
 	g.Expect(err).NotTo(HaveOccurred())
 	command := exec.CommandContext(t.Context(), programs.Promtool, args...)
-	var said bytes.Buffer
-	command.Stderr = &said
+	var stderr bytes.Buffer
+	command.Stderr = &stderr
 	out, err := command.Output()
-	g.Expect(err).NotTo(HaveOccurred(), "%s%s", out, &said)
+	g.Expect(err).NotTo(HaveOccurred(), "%s%s", out, &stderr)
 	return out
 }
 
-// file writes something as YAML into a new file.
-func file(g Gomega, t *testing.T, content any) string {
+// writeYAML writes content to a temporary YAML file and returns its path.
+func writeYAML(g Gomega, t *testing.T, content any) string {
 	t.Helper()
 	data, err := yaml.Marshal(content)
 	g.Expect(err).NotTo(HaveOccurred())
@@ -62,29 +62,29 @@ func file(g Gomega, t *testing.T, content any) string {
 	return path
 }
 
-// name finds metrics of ours, without what a histogram's series have at the end.
-var name = regexp.MustCompile(`\b((?:aether|caap5spot)_[a-z_]+?)(?:_bucket|_count|_sum)?\b`)
+// metricName matches this project's metric names, without the suffixes of histogram series.
+var metricName = regexp.MustCompile(`\b((?:aether|caap5spot)_[a-z_]+?)(?:_bucket|_count|_sum)?\b`)
 
-func names(g Gomega, path string) []string {
+func metricNamesIn(g Gomega, path string) []string {
 	text, err := os.ReadFile(path)
 	g.Expect(err).NotTo(HaveOccurred())
 	var found []string
-	for _, match := range name.FindAllStringSubmatch(string(text), -1) {
+	for _, match := range metricName.FindAllStringSubmatch(string(text), -1) {
 		found = append(found, match[1])
 	}
 	slices.Sort(found)
 	return slices.Compact(found)
 }
 
-func TestWhatIsAskedForIsInTheCatalogue(t *testing.T) {
+func TestAlertsAndDashboardsUseOnlyDocumentedMetrics(t *testing.T) {
 	g := NewWithT(t)
-	known := names(g, "../../docs/reference/metrics.md")
+	known := metricNamesIn(g, "../../docs/reference/metrics.md")
 	for _, pattern := range []string{"../../templates/alerts/*.yaml", "../../templates/dashboards/*.json"} {
 		paths, err := filepath.Glob(pattern)
 		g.Expect(err).NotTo(HaveOccurred())
 		g.Expect(paths).To(HaveLen(2), pattern)
 		for _, path := range paths {
-			g.Expect(known).To(ContainElements(names(g, path)), path)
+			g.Expect(known).To(ContainElements(metricNamesIn(g, path)), path)
 		}
 	}
 }

@@ -27,9 +27,9 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// troubles are what the alerts are about: a metric as it is where all is well, and where the alert
-// is to fire, with the labels that it then has beside the cluster's.
-var troubles = map[string]struct{ metric, well, ill, labels string }{
+// alertCases gives, for each alert, its metric, healthy and failing values, and the labels other than cluster
+// that the alert should have.
+var alertCases = map[string]struct{ metric, healthy, failing, labels string }{
 	"FiveSpotEdgeLate":           {`caap5spot_edge_lateness_seconds_count{edge="cleanup"}`, "0x70", "0x60 1x10", `severity="warning", edge="cleanup"`},
 	"FiveSpotEdgeMissed":         {`caap5spot_next_edge_timestamp_seconds{edge="activation"}`, "86400x70", "60x70", `severity="critical", edge="activation"`},
 	"FiveSpotMachineMissing":     {`caap5spot_scheduledmachines{phase="Error"}`, "0x70", "1x70", `severity="warning"`},
@@ -46,7 +46,7 @@ var troubles = map[string]struct{ metric, well, ill, labels string }{
 		`severity="warning", instance="node", command="ADD", cause="Timeout"`},
 }
 
-// Each trouble is in a cluster that bears the alert's name, and all is scraped by two jobs.
+// Each failure occurs in a cluster named after its alert, and two jobs scrape every target.
 func TestEachAlertNamesTheRightClusterOnce(t *testing.T) {
 	g := NewWithT(t)
 	files, err := filepath.Glob("../../templates/alerts/*.yaml")
@@ -57,13 +57,13 @@ func TestEachAlertNamesTheRightClusterOnce(t *testing.T) {
 		files[i], err = filepath.Abs(files[i])
 		g.Expect(err).NotTo(HaveOccurred())
 		for _, alert := range alertsIn(g, files[i]) {
-			g.Expect(troubles).To(HaveKey(alert))
-			clusters.suffer(alert)
-			firing = append(firing, sample{fmt.Sprintf(`ALERTS{alertname=%q, alertstate="firing", cluster=%q, %s}`, alert, alert, troubles[alert].labels), 1})
+			g.Expect(alertCases).To(HaveKey(alert))
+			clusters.addFailingCluster(alert)
+			firing = append(firing, sample{fmt.Sprintf(`ALERTS{alertname=%q, alertstate="firing", cluster=%q, %s}`, alert, alert, alertCases[alert].labels), 1})
 		}
 	}
-	g.Expect(firing).To(HaveLen(len(troubles)))
-	promtool(g, t, "test", "rules", file(g, t, map[string]any{"rule_files": files, "evaluation_interval": "1m", "tests": []any{map[string]any{
+	g.Expect(firing).To(HaveLen(len(alertCases)))
+	promtool(g, t, "test", "rules", writeYAML(g, t, map[string]any{"rule_files": files, "evaluation_interval": "1m", "tests": []any{map[string]any{
 		"interval": "1m", "input_series": clusters, "promql_expr_test": []query{{`ALERTS{alertstate="firing"}`, "65m", firing}},
 	}}}))
 }
@@ -85,23 +85,23 @@ func alertsIn(g Gomega, path string) (names []string) {
 	return names
 }
 
-// suffer adds a cluster where all is well but for what an alert is about.
-func (f *fleet) suffer(alert string) {
-	manager := found(alert, "manager", "caap5spot-manager", "capi-providers")
-	f.tell(manager, "0x70", `process_start_time_seconds{}`, `caap5spot_edge_lateness_seconds_bucket{edge="cleanup",le="30"}`)
-	for about, trouble := range troubles {
-		values, targets := trouble.well, manager
-		if about == alert {
-			values = trouble.ill
+// addFailingCluster adds a cluster that is healthy except for the cause of one alert.
+func (f *fleet) addFailingCluster(alert string) {
+	manager := podTargets(alert, "manager", "caap5spot-manager", "capi-providers")
+	f.export(manager, "0x70", `process_start_time_seconds{}`, `caap5spot_edge_lateness_seconds_bucket{edge="cleanup",le="30"}`)
+	for name, alertCase := range alertCases {
+		values, targets := alertCase.healthy, manager
+		if name == alert {
+			values = alertCase.failing
 		}
 		switch {
-		case strings.HasPrefix(trouble.metric, "aether_agent_"):
-			targets = foundAgent(alert)
-		case strings.HasPrefix(trouble.metric, "aether_guard_"):
-			targets = found(alert, "guard", "aether-guard", "aether-system/aether-guard")
-		case strings.HasPrefix(trouble.metric, "caap5spot_") && alert == "FiveSpotWithoutLeader":
-			continue // Only one that leads tells of objects.
+		case strings.HasPrefix(alertCase.metric, "aether_agent_"):
+			targets = agentTargets(alert)
+		case strings.HasPrefix(alertCase.metric, "aether_guard_"):
+			targets = podTargets(alert, "guard", "aether-guard", "aether-system/aether-guard")
+		case strings.HasPrefix(alertCase.metric, "caap5spot_") && alert == "FiveSpotWithoutLeader":
+			continue // Only the leader exports object metrics.
 		}
-		f.tell(targets, values, trouble.metric)
+		f.export(targets, values, alertCase.metric)
 	}
 }

@@ -27,38 +27,38 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// answers are those of all panels about the fleet that twoClusters tells of, as promtool writes
-// them. A panel's second query has its letter behind the title.
-var answers = map[string][]sample{
-	"ScheduledMachines":                        {{`{phase="Active"}`, 6}},
-	"Taint conflicts":                          {{"{}", 2}},
-	"Clusters that cannot be reached":          {{"{}", 2}},
-	"Hours on and off":                         {{`{state="on"}`, 2}},
-	"Next edge":                                {{`{edge="activation"}`, 7.2e6}},
-	"Machines to come and go":                  {{`{edge="activation", within="1h"}`, 4}},
-	"Next changes, by name":                    {{`{cluster="a", namespace="team", name="m"}`, 7.2e6}, {`{cluster="b", namespace="team", name="m"}`, 7.2e6}},
-	"ScheduledMachines over time":              {{`{phase="Active"}`, 6}},
-	"Taint conflicts, by name":                 {{`{cluster="a", namespace="team", name="m"}`, 1}, {`{cluster="b", namespace="team", name="m"}`, 1}},
-	"Clusters that cannot be reached, by name": {{`{cluster="a", cluster_namespace="team", cluster_name="w"}`, 0}, {`{cluster="b", cluster_namespace="team", cluster_name="w"}`, 0}},
-	"Aether in workload clusters":              {{`{state="Running"}`, 8}},
-	"Errors of the controllers":                {{`{controller="scheduledmachine"}`, 2}},
-	"Edges: how late":                          {{`{edge="activation"}`, 0.99}},
-	"From a Ready Node to its taints":          {{"{}", 0.5}},
-	"From a Ready Node to its taints B":        {{"{}", 0.99}},
-	"Writes to Nodes":                          {{`{reason="added"}`, 2}},
-	"Managers that lead":                       {{`{cluster="a"}`, 1}, {`{cluster="b"}`, 1}},
+// expectedSamples holds each panel's expected result for the series of twoClusters, in promtool's format. The
+// key of a panel's second query ends with its letter.
+var expectedSamples = map[string][]sample{
+	"ScheduledMachines":                 {{`{phase="Active"}`, 6}},
+	"Taint conflicts":                   {{"{}", 2}},
+	"Unreachable clusters":              {{"{}", 2}},
+	"Machine hours on and off":          {{`{state="on"}`, 2}},
+	"Next transition":                   {{`{edge="activation"}`, 7.2e6}},
+	"Upcoming transitions":              {{`{edge="activation", within="1h"}`, 4}},
+	"Next transitions, by name":         {{`{cluster="a", namespace="team", name="m"}`, 7.2e6}, {`{cluster="b", namespace="team", name="m"}`, 7.2e6}},
+	"ScheduledMachines over time":       {{`{phase="Active"}`, 6}},
+	"Taint conflicts, by name":          {{`{cluster="a", namespace="team", name="m"}`, 1}, {`{cluster="b", namespace="team", name="m"}`, 1}},
+	"Unreachable clusters, by name":     {{`{cluster="a", cluster_namespace="team", cluster_name="w"}`, 0}, {`{cluster="b", cluster_namespace="team", cluster_name="w"}`, 0}},
+	"Aether in workload clusters":       {{`{state="Running"}`, 8}},
+	"Reconcile errors":                  {{`{controller="scheduledmachine"}`, 2}},
+	"Transition delay":                  {{`{edge="activation"}`, 0.99}},
+	"Time from Node Ready to tainted":   {{"{}", 0.5}},
+	"Time from Node Ready to tainted B": {{"{}", 0.99}},
+	"Writes to Nodes":                   {{`{reason="added"}`, 2}},
+	"Elected leaders":                   {{`{cluster="a"}`, 1}, {`{cluster="b"}`, 1}},
 
-	"Gated Nodes":                 {{"{}", 2}},
-	"Longest gated":               {{"{}", 30}},
-	"Agents that are not chained": {{"{}", 2}},
-	"Agent versions":              {{`{version="v1"}`, 2}},
-	"Gated Nodes over time":       {{`{cluster="a"}`, 1}, {`{cluster="b"}`, 1}},
-	"Time to serve":               {{"{}", 0.5}},
-	"Time to serve B":             {{"{}", 0.99}},
-	"Nodes that were closed":      {{`{reason="Reboot"}`, 7200}},
-	"Chain breaks":                {{`{cluster="a", instance="node"}`, 3600}, {`{cluster="b", instance="node"}`, 3600}},
-	"Failures":                    {{`{command="ADD", cause="Timeout"}`, 7200}},
-	"Duration":                    {{`{command="ADD"}`, 0.99}},
+	"Gated Nodes":                       {{"{}", 2}},
+	"Longest time gated":                {{"{}", 30}},
+	"Nodes missing the CNI plugin":      {{"{}", 2}},
+	"Agent versions":                    {{`{version="v1"}`, 2}},
+	"Gated Nodes over time":             {{`{cluster="a"}`, 1}, {`{cluster="b"}`, 1}},
+	"Time until the taint is removed":   {{"{}", 0.5}},
+	"Time until the taint is removed B": {{"{}", 0.99}},
+	"Startup taints added":              {{`{reason="Reboot"}`, 7200}},
+	"CNI configuration repairs":         {{`{cluster="a", instance="node"}`, 3600}, {`{cluster="b", instance="node"}`, 3600}},
+	"Failed CNI calls":                  {{`{command="ADD", cause="Timeout"}`, 7200}},
+	"CNI call duration":                 {{`{command="ADD"}`, 0.99}},
 }
 
 type (
@@ -73,15 +73,15 @@ type (
 	}
 )
 
-func TestNoPanelCountsTwice(t *testing.T) {
+func TestDashboardsCountEachTargetOnce(t *testing.T) {
 	g := NewWithT(t)
-	promtool(g, t, "test", "rules", file(g, t, map[string]any{"tests": []any{map[string]any{
-		"interval": "1m", "input_series": twoClusters(), "promql_expr_test": panels(g),
+	promtool(g, t, "test", "rules", writeYAML(g, t, map[string]any{"tests": []any{map[string]any{
+		"interval": "1m", "input_series": twoClusters(), "promql_expr_test": panelQueries(g),
 	}}}))
 }
 
-// panels are the queries of all dashboards as they are while all clusters are chosen.
-func panels(g Gomega) []query {
+// panelQueries returns the queries of all dashboards, with all clusters selected.
+func panelQueries(g Gomega) []query {
 	paths, err := filepath.Glob("../../templates/dashboards/*.json")
 	g.Expect(err).NotTo(HaveOccurred())
 	var queries []query
@@ -98,18 +98,18 @@ func panels(g Gomega) []query {
 		for _, panel := range dashboard.Panels {
 			for _, target := range panel.Targets {
 				title := strings.TrimSuffix(panel.Title+" "+target.RefID, " A")
-				g.Expect(answers).To(HaveKey(title))
+				g.Expect(expectedSamples).To(HaveKey(title))
 				expr := strings.NewReplacer("$cluster", ".*", "$__rate_interval", "5m", "$__range", "1h").Replace(target.Expr)
-				queries = append(queries, query{expr, "65m", answers[title]})
+				queries = append(queries, query{expr, "65m", expectedSamples[title]})
 			}
 		}
 	}
-	g.Expect(queries).To(HaveLen(len(answers)))
+	g.Expect(queries).To(HaveLen(len(expectedSamples)))
 	return queries
 }
 
-// Flux replaces what stands in braces after a dollar sign in all that it applies.
-func TestFluxLeavesWhatIsForPrometheusAsItIs(t *testing.T) {
+// Flux substitutes ${...} expressions in every manifest that it applies.
+func TestMonitoringTemplatesSurviveFluxSubstitution(t *testing.T) {
 	g := NewWithT(t)
 	paths, err := filepath.Glob("../../templates/*/*")
 	g.Expect(err).NotTo(HaveOccurred())

@@ -21,23 +21,23 @@ import (
 	"strings"
 )
 
-// series is one of promtool's.
+// series is an input series for promtool.
 type series struct {
 	Series string `json:"series"`
 	Values string `json:"values"`
 }
 
-// What all series of the fleet have for an hour.
+// Value patterns in promtool's notation that cover 70 minutes.
 const (
 	always    = "x70"
 	perSecond = "0+60x70"
 )
 
-// fleet are the series that a Prometheus has of one.
+// fleet holds the series that Prometheus has scraped from a set of clusters.
 type fleet []series
 
-// tell has each target export metrics with the same values.
-func (f *fleet) tell(targets []string, values string, metrics ...string) {
+// export adds each metric for each target, all with the same values.
+func (f *fleet) export(targets []string, values string, metrics ...string) {
 	for _, target := range targets {
 		for _, metric := range metrics {
 			*f = append(*f, series{strings.Replace(metric, "{", "{"+target+",", 1), values})
@@ -45,8 +45,8 @@ func (f *fleet) tell(targets []string, values string, metrics ...string) {
 	}
 }
 
-// found are the targets that a Pod is, one for each job that finds it.
-func found(cluster, pod string, jobs ...string) []string {
+// podTargets returns the target labels of a Pod, once for each job that scrapes it.
+func podTargets(cluster, pod string, jobs ...string) []string {
 	targets := make([]string, len(jobs))
 	for i, job := range jobs {
 		targets[i] = fmt.Sprintf(`cluster=%q,job=%q,instance="%s-%d",pod=%q`, cluster, job, pod, i, pod)
@@ -54,16 +54,16 @@ func found(cluster, pod string, jobs ...string) []string {
 	return targets
 }
 
-// foundAgent is the same of an agent. The jobs for agents have the Node's name in place of an address.
-func foundAgent(cluster string) []string {
+// agentTargets returns the target labels of an agent. Its jobs use the Node name as the instance.
+func agentTargets(cluster string) []string {
 	return []string{
 		fmt.Sprintf(`cluster=%q,job="aether-agent",instance="node"`, cluster),
 		fmt.Sprintf(`cluster=%q,job="aether-system/aether-agent",instance="node",pod="agent"`, cluster),
 	}
 }
 
-// twoClusters have names in common, and all in them is scraped by two jobs: as where ours runs
-// beside Cluster API's, or a PodMonitor beside it.
+// twoClusters returns two clusters that use the same object names. Two jobs scrape every target, as happens
+// if Cluster API's job or a PodMonitor runs alongside the shipped job.
 func twoClusters() fleet {
 	var f fleet
 	for _, cluster := range []string{"a", "b"} {
@@ -74,47 +74,47 @@ func twoClusters() fleet {
 	return f
 }
 
-// managers are one that leads, one that waits, and Cluster API's.
+// managers adds a leader, a standby replica and Cluster API's own manager.
 func (f *fleet) managers(cluster string) {
-	leads := found(cluster, "leads", "caap5spot-manager", "capi-providers")
-	f.tell(leads, "1"+always, `caap5spot_time_zone_rules_info{version="2026a"}`, `leader_election_master_status{name="controller-leader-election-caap5spot"}`,
+	leader := podTargets(cluster, "leads", "caap5spot-manager", "capi-providers")
+	f.export(leader, "1"+always, `caap5spot_time_zone_rules_info{version="2026a"}`, `leader_election_master_status{name="controller-leader-election-caap5spot"}`,
 		`caap5spot_taint_conflicts{}`, `caap5spot_clusters{connection="down"}`)
-	f.tell(leads, "0"+always, `capi_cluster_cache_connection_up{cluster_namespace="team",cluster_name="w"}`)
-	f.tell(leads, "2"+always, `caap5spot_upcoming_edges{edge="activation",within="1h"}`)
-	f.tell(leads, "3"+always, `caap5spot_scheduledmachines{phase="Active"}`)
-	f.tell(leads, "4"+always, `caap5spot_aether_installations{state="Running"}`)
-	f.tell(leads, "7200"+always, `caap5spot_next_edge_timestamp_seconds{edge="activation"}`)
-	f.tell(leads, perSecond, `controller_runtime_reconcile_errors_total{controller="scheduledmachine"}`, `caap5spot_node_writes_total{reason="added"}`, `caap5spot_machine_seconds_total{state="on"}`,
+	f.export(leader, "0"+always, `capi_cluster_cache_connection_up{cluster_namespace="team",cluster_name="w"}`)
+	f.export(leader, "2"+always, `caap5spot_upcoming_edges{edge="activation",within="1h"}`)
+	f.export(leader, "3"+always, `caap5spot_scheduledmachines{phase="Active"}`)
+	f.export(leader, "4"+always, `caap5spot_aether_installations{state="Running"}`)
+	f.export(leader, "7200"+always, `caap5spot_next_edge_timestamp_seconds{edge="activation"}`)
+	f.export(leader, perSecond, `controller_runtime_reconcile_errors_total{controller="scheduledmachine"}`, `caap5spot_node_writes_total{reason="added"}`, `caap5spot_machine_seconds_total{state="on"}`,
 		`caap5spot_edge_lateness_seconds_bucket{edge="activation",le="1"}`, `caap5spot_edge_lateness_seconds_bucket{edge="activation",le="+Inf"}`,
 		`caap5spot_node_taint_delay_seconds_bucket{le="1"}`, `caap5spot_node_taint_delay_seconds_bucket{le="+Inf"}`)
 
-	waits := found(cluster, "waits", "caap5spot-manager", "capi-providers")
-	f.tell(waits, "1"+always, `caap5spot_time_zone_rules_info{version="2026a"}`)
-	f.tell(waits, "0"+always, `leader_election_master_status{name="controller-leader-election-caap5spot"}`)
+	standby := podTargets(cluster, "waits", "caap5spot-manager", "capi-providers")
+	f.export(standby, "1"+always, `caap5spot_time_zone_rules_info{version="2026a"}`)
+	f.export(standby, "0"+always, `leader_election_master_status{name="controller-leader-election-caap5spot"}`)
 
-	other := found(cluster, "capi-controller-manager", "capi-providers")
-	f.tell(other, "0"+always, `capi_cluster_cache_connection_up{cluster_namespace="team",cluster_name="other"}`)
-	f.tell(other, perSecond, `controller_runtime_reconcile_errors_total{controller="machine"}`)
+	other := podTargets(cluster, "capi-controller-manager", "capi-providers")
+	f.export(other, "0"+always, `capi_cluster_cache_connection_up{cluster_namespace="team",cluster_name="other"}`)
+	f.export(other, perSecond, `controller_runtime_reconcile_errors_total{controller="machine"}`)
 }
 
 func (f *fleet) objects(cluster string) {
-	state := found(cluster, "kube-state-metrics", "kube-state-metrics", "kubernetes-service-endpoints")
-	f.tell(state, "7200"+always, `caap5spot_scheduledmachine_status_next_change{namespace="team",name="m"}`)
-	f.tell(state, "1"+always, `caap5spot_scheduledmachine_status_condition{namespace="team",name="m",type="TaintOwnershipConflict",status="True"}`)
+	state := podTargets(cluster, "kube-state-metrics", "kube-state-metrics", "kubernetes-service-endpoints")
+	f.export(state, "7200"+always, `caap5spot_scheduledmachine_status_next_change{namespace="team",name="m"}`)
+	f.export(state, "1"+always, `caap5spot_scheduledmachine_status_condition{namespace="team",name="m",type="TaintOwnershipConflict",status="True"}`)
 }
 
-// aether is two guards, of which one leads and both count, and an agent.
+// aether adds an agent and two guards. One guard is the leader, and both count gated Nodes.
 func (f *fleet) aether(cluster string) {
-	leads := found(cluster, "guard-1", "aether-guard", "aether-system/aether-guard")
-	waits := found(cluster, "guard-2", "aether-guard", "aether-system/aether-guard")
-	f.tell(append(leads, waits...), "1"+always, `aether_guard_gated_nodes{}`)
-	f.tell(leads, "30"+always, `aether_guard_longest_gated_seconds{}`)
-	f.tell(leads, perSecond, `aether_guard_taints_added_total{reason="Reboot"}`)
+	leader := podTargets(cluster, "guard-1", "aether-guard", "aether-system/aether-guard")
+	standby := podTargets(cluster, "guard-2", "aether-guard", "aether-system/aether-guard")
+	f.export(append(leader, standby...), "1"+always, `aether_guard_gated_nodes{}`)
+	f.export(leader, "30"+always, `aether_guard_longest_gated_seconds{}`)
+	f.export(leader, perSecond, `aether_guard_taints_added_total{reason="Reboot"}`)
 
-	agent := foundAgent(cluster)
-	f.tell(agent, "0"+always, `aether_agent_chained{}`)
-	f.tell(agent, "1"+always, `aether_agent_build_info{version="v1"}`)
-	f.tell(agent, perSecond, `aether_agent_conflist_reasserts_total{}`, `aether_agent_cni_failures_total{command="ADD",cause="Timeout"}`,
+	agent := agentTargets(cluster)
+	f.export(agent, "0"+always, `aether_agent_chained{}`)
+	f.export(agent, "1"+always, `aether_agent_build_info{version="v1"}`)
+	f.export(agent, perSecond, `aether_agent_conflist_reasserts_total{}`, `aether_agent_cni_failures_total{command="ADD",cause="Timeout"}`,
 		`aether_agent_gated_seconds_bucket{le="1"}`, `aether_agent_gated_seconds_bucket{le="+Inf"}`,
 		`aether_agent_cni_request_duration_seconds_bucket{command="ADD",le="1"}`, `aether_agent_cni_request_duration_seconds_bucket{command="ADD",le="+Inf"}`)
 }

@@ -30,9 +30,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
 )
 
-// Cluster API has a script that makes one configuration for kube-state-metrics out of all
-// ConfigMaps with a label.
-func TestObjectsAreToldBesideClusterAPIs(t *testing.T) {
+// Cluster API has a script that merges all labeled ConfigMaps into one kube-state-metrics configuration.
+func TestKubeStateMetricsConfigMergesWithClusterAPIs(t *testing.T) {
 	g, dir := NewWithT(t), t.TempDir()
 	capi, err := release.FindClusterAPI(t.Context(), "../..")
 	g.Expect(err).NotTo(HaveOccurred())
@@ -51,12 +50,12 @@ func TestObjectsAreToldBesideClusterAPIs(t *testing.T) {
 
 	data, err := os.ReadFile(filepath.Join(capi.Dir, "hack/observability/kube-state-metrics/crd-sidecar-cm.yaml"))
 	g.Expect(err).NotTo(HaveOccurred())
-	script, made := &corev1.ConfigMap{}, filepath.Join(t.TempDir(), "made")
+	script, merged := &corev1.ConfigMap{}, filepath.Join(t.TempDir(), "made")
 	g.Expect(yaml.Unmarshal(data, script)).To(Succeed())
-	text := strings.NewReplacer(`SOURCE_DIR="/tmp"`, "SOURCE_DIR="+dir, `"/etc/config/crd-metrics-config.yaml"`, made).Replace(script.Data["compile.sh"])
+	text := strings.NewReplacer(`SOURCE_DIR="/tmp"`, "SOURCE_DIR="+dir, `"/etc/config/crd-metrics-config.yaml"`, merged).Replace(script.Data["compile.sh"])
 	out, err := exec.CommandContext(t.Context(), "sh", "-c", text).CombinedOutput()
 	g.Expect(err).NotTo(HaveOccurred(), string(out))
-	data, err = os.ReadFile(made)
+	data, err = os.ReadFile(merged)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(resources(g, data)).To(ConsistOf(want...))
 }

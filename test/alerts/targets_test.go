@@ -28,11 +28,11 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// labels are what Prometheus knows of a target.
+// labels are the labels of a Prometheus target.
 type labels map[string]string
 
-// pod is what Prometheus' discovery of Pods makes of the containers with metrics. A container
-// that lists no port gives a bare address.
+// pod returns the target that Prometheus' Pod discovery creates for a container. If the container declares no
+// port, the address has none.
 func pod(address, container, port string) labels {
 	return labels{
 		model.AddressLabel: address, "__meta_kubernetes_pod_name": "pod", "__meta_kubernetes_pod_node_name": "node",
@@ -57,7 +57,7 @@ func TestTargetsHaveAddressesOfEitherFamily(t *testing.T) {
 	}
 }
 
-// scrapeRules are those of a job of ours.
+// scrapeRules returns the relabeling rules of a shipped scrape job.
 func scrapeRules(g Gomega, job string) []any {
 	data, err := os.ReadFile("../../templates/metrics/prometheus.yaml")
 	g.Expect(err).NotTo(HaveOccurred())
@@ -77,8 +77,7 @@ func scrapeRules(g Gomega, job string) []any {
 	return nil
 }
 
-// monitorRules are those that a PodMonitor adds to Prometheus Operator's own, which have other
-// names there.
+// monitorRules returns the relabeling rules of a PodMonitor, converted to Prometheus' field names.
 func monitorRules(g Gomega, name string) []any {
 	data, err := os.ReadFile("../../templates/metrics/podmonitor-aether.yaml")
 	g.Expect(err).NotTo(HaveOccurred())
@@ -98,7 +97,7 @@ func monitorRules(g Gomega, name string) []any {
 	return rules
 }
 
-// documentedRule is for a manager that serves its metrics on port 9999.
+// documentedRule returns the relabeling rule that the docs give for a manager with metrics on port 9999.
 func documentedRule(g Gomega) any {
 	page, err := os.ReadFile("../../docs/monitoring.md")
 	g.Expect(err).NotTo(HaveOccurred())
@@ -108,7 +107,7 @@ func documentedRule(g Gomega) any {
 	return rule
 }
 
-// targets are what Prometheus scrapes of what it has found.
+// targets applies the relabeling rules to discovered targets and returns those that Prometheus would scrape.
 func targets(g Gomega, t *testing.T, rules []any, found ...labels) []labels {
 	t.Helper()
 	static := make([]any, len(found))
@@ -118,7 +117,7 @@ func targets(g Gomega, t *testing.T, rules []any, found ...labels) []labels {
 		static[i] = map[string]any{"targets": []string{address}, "labels": pod}
 	}
 	const job = "job"
-	configuration := file(g, t, map[string]any{"scrape_configs": []any{map[string]any{"job_name": job, "static_configs": static, "relabel_configs": rules}}})
+	configuration := writeYAML(g, t, map[string]any{"scrape_configs": []any{map[string]any{"job_name": job, "static_configs": static, "relabel_configs": rules}}})
 	var results []struct{ Labels labels }
 	g.Expect(json.Unmarshal(promtool(g, t, "check", "service-discovery", "--timeout=1s", configuration, job), &results)).To(Succeed())
 	var kept []labels
