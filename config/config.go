@@ -14,9 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package config holds the kustomize sources of what clusterctl installs, and gives
-// those of them that a bare API server needs for the ScheduledMachine API, its CRDs and
-// admission policies, to tests and tools: the same files, the same names.
+// Package config holds the kustomize sources of the components manifest that clusterctl installs. It embeds
+// the CRDs and admission policies, so that tests and tools use the same objects, with the same names, as a
+// real installation.
 package config
 
 import (
@@ -37,9 +37,9 @@ import (
 )
 
 const (
-	// Namespace is where config/default puts the namespaced objects.
+	// Namespace is the namespace in which config/default installs the provider.
 	Namespace = "caap5spot-system"
-	// NamePrefix is what config/default puts before the names.
+	// NamePrefix is the prefix that config/default adds to object names.
 	NamePrefix = "caap5spot-"
 	// ProviderName is the value of the label cluster.x-k8s.io/provider on every object.
 	ProviderName = "addon-5spot"
@@ -48,33 +48,33 @@ const (
 //go:embed crd/bases/*.yaml admission/authorization.yaml admission/deletion.yaml admission/gaps.yaml admission/outdated.yaml admission/overrides.yaml admission/schedules.yaml admission/validation.yaml admission/variables.yaml
 var sources embed.FS
 
-// CRDs returns the CustomResourceDefinitions of the API as config/default renders
-// them, new objects at each call.
+// CRDs returns the provider's CustomResourceDefinitions as config/default renders them. Each call returns new
+// objects.
 func CRDs() []*apiextensionsv1.CustomResourceDefinition {
 	var crds []*apiextensionsv1.CustomResourceDefinition
-	for _, object := range read("crd/bases/*.yaml") {
+	for _, object := range decodeEmbedded("crd/bases/*.yaml") {
 		crds = append(crds, object.(*apiextensionsv1.CustomResourceDefinition))
 	}
 	return crds
 }
 
-// AdmissionPolicy returns the ValidatingAdmissionPolicies of the API and their
-// bindings as config/default renders them, new objects at each call. They take effect
-// on an API server a moment after they were created there.
+// AdmissionPolicy returns the provider's ValidatingAdmissionPolicies and their bindings as config/default
+// renders them. Each call returns new objects. An API server starts enforcing them shortly after they are
+// created.
 func AdmissionPolicy() []client.Object {
-	objects := read("admission/*.yaml")
+	objects := decodeEmbedded("admission/*.yaml")
 	for _, object := range objects {
 		object.SetName(NamePrefix + object.GetName())
-		if binding, is := object.(*admissionregistrationv1.ValidatingAdmissionPolicyBinding); is {
+		if binding, ok := object.(*admissionregistrationv1.ValidatingAdmissionPolicyBinding); ok {
 			binding.Spec.PolicyName = NamePrefix + binding.Spec.PolicyName
 		}
 	}
 	return objects
 }
 
-// read returns the objects of embedded files, with our label. The files are part of the
-// program and rendered by its tests, so an error in one is a bug and panics.
-func read(pattern string) (objects []client.Object) {
+// decodeEmbedded decodes the embedded files that match the pattern and adds the provider label to each
+// object. The files are compiled in and covered by tests, so an error is a bug and causes a panic.
+func decodeEmbedded(pattern string) (objects []client.Object) {
 	scheme := runtime.NewScheme()
 	utilruntime.Must(errors.Join(admissionregistrationv1.AddToScheme(scheme), apiextensionsv1.AddToScheme(scheme)))
 	decoder := serializer.NewCodecFactory(scheme, serializer.EnableStrict).UniversalDeserializer()

@@ -1,10 +1,10 @@
-# Creating a ScheduledMachine must not be a way around RBAC: the controller creates the
-# Machine, the bootstrap and the infrastructure object with rights of its own, so whoever
-# writes the ScheduledMachine must be allowed to create them in its namespace, and to read
-# the templates that are to be cloned.
+# Prevents privilege escalation through ScheduledMachines. The controller creates the Machine and its
+# bootstrap and infrastructure objects with its own RBAC permissions. The user who writes a ScheduledMachine
+# must therefore be allowed to create those objects in the namespace, and to read the templates that are
+# cloned.
 #
-# Asked on creation, and on an update only for what the update changes: an update that
-# leaves the spec as it is (finalizers, labels, owner references) is never refused.
+# On update, only changed fields are checked. An update that leaves the spec unchanged (finalizers, labels,
+# owner references) is never rejected.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -25,15 +25,15 @@ spec:
     expression: object.spec
   - name: oldSpec
     expression: "oldObject != null && has(oldObject.spec) ? oldObject.spec : {}"
-  # What the request sets anew of all that ends up in the three objects.
+  # The fields that this request sets or changes, among those that are copied to the created objects.
   - name: changed
     expression: >-
       ['bootstrapSpec', 'bootstrapRef', 'infrastructureSpec', 'infrastructureRef', 'machineTemplate', 'version']
       .filter(field, field in variables.spec &&
         (!(field in variables.oldSpec) || variables.spec[field] != variables.oldSpec[field]))
-  # Groups and kinds to create, in the order bootstrapSpec, bootstrapRef,
-  # infrastructureSpec, infrastructureRef; '' where there is nothing to ask. A template's
-  # clone has the template's group, and its kind without the suffix.
+  # The API groups and kinds to authorize, in the order bootstrapSpec, bootstrapRef, infrastructureSpec,
+  # infrastructureRef. An entry is '' if the field needs no check. A clone has its template's group, and the
+  # template's kind without the Template suffix.
   - name: groups
     expression: >-
       ['bootstrapSpec', 'bootstrapRef', 'infrastructureSpec', 'infrastructureRef']
@@ -47,8 +47,8 @@ spec:
         field.endsWith('Ref') && variables.spec[field].kind.endsWith('Template') ?
         variables.spec[field].kind.substring(0, variables.spec[field].kind.size() - 8).lowerAscii() :
         variables.spec[field].kind.lowerAscii())
-  # The regular plural, which Cluster API demands of a provider's CRD and by which it
-  # finds it (sigs.k8s.io/cluster-api/util/contract.CalculateCRDName).
+  # Resource names are the regular plurals of the kinds. Cluster API requires this naming to find a provider's
+  # CRD (see sigs.k8s.io/cluster-api/util/contract.CalculateCRDName).
   - name: resources
     expression: >-
       variables.kinds.map(kind,
@@ -67,14 +67,14 @@ spec:
     reason: Forbidden
     messageExpression: >-
       'spec.bootstrapSpec: ' + variables.user + ' may not create ' + variables.resources[0] + '.' + variables.groups[0] +
-      variables.where + ': name a kind that you may create, or have an administrator grant it'
+      variables.where + ': use a kind that you may create, or ask an administrator for this permission'
   - expression: >-
       variables.groups[1] == '' ||
       authorizer.group(variables.groups[1]).resource(variables.resources[1]).namespace(request.namespace).check('create').allowed()
     reason: Forbidden
     messageExpression: >-
       'spec.bootstrapRef: ' + variables.user + ' may not create ' + variables.resources[1] + '.' + variables.groups[1] +
-      variables.where + ': name a template of a kind that you may create, or have an administrator grant it'
+      variables.where + ': use a template of a kind that you may create, or ask an administrator for this permission'
   - expression: >-
       variables.groups[1] == '' ||
       authorizer.group(variables.groups[1]).resource(variables.spec.bootstrapRef.kind.lowerAscii() + 's')
@@ -83,21 +83,21 @@ spec:
     messageExpression: >-
       'spec.bootstrapRef: ' + variables.user + ' may not get ' + variables.spec.bootstrapRef.kind.lowerAscii() + 's.' +
       variables.groups[1] + ' ' + variables.spec.bootstrapRef.name + variables.where +
-      ': name a template that you may read, or have an administrator grant it'
+      ': use a template that you may read, or ask an administrator for this permission'
   - expression: >-
       variables.groups[2] == '' ||
       authorizer.group(variables.groups[2]).resource(variables.resources[2]).namespace(request.namespace).check('create').allowed()
     reason: Forbidden
     messageExpression: >-
       'spec.infrastructureSpec: ' + variables.user + ' may not create ' + variables.resources[2] + '.' + variables.groups[2] +
-      variables.where + ': name a kind that you may create, or have an administrator grant it'
+      variables.where + ': use a kind that you may create, or ask an administrator for this permission'
   - expression: >-
       variables.groups[3] == '' ||
       authorizer.group(variables.groups[3]).resource(variables.resources[3]).namespace(request.namespace).check('create').allowed()
     reason: Forbidden
     messageExpression: >-
       'spec.infrastructureRef: ' + variables.user + ' may not create ' + variables.resources[3] + '.' + variables.groups[3] +
-      variables.where + ': name a template of a kind that you may create, or have an administrator grant it'
+      variables.where + ': use a template of a kind that you may create, or ask an administrator for this permission'
   - expression: >-
       variables.groups[3] == '' ||
       authorizer.group(variables.groups[3]).resource(variables.spec.infrastructureRef.kind.lowerAscii() + 's')
@@ -106,15 +106,15 @@ spec:
     messageExpression: >-
       'spec.infrastructureRef: ' + variables.user + ' may not get ' + variables.spec.infrastructureRef.kind.lowerAscii() + 's.' +
       variables.groups[3] + ' ' + variables.spec.infrastructureRef.name + variables.where +
-      ': name a template that you may read, or have an administrator grant it'
-  # The Machine itself: all of the above and the machineTemplate are put on it.
+      ': use a template that you may read, or ask an administrator for this permission'
+  # Every checked field affects the Machine, so any change requires permission to create Machines.
   - expression: >-
       variables.changed.size() == 0 ||
       authorizer.group('cluster.x-k8s.io').resource('machines').namespace(request.namespace).check('create').allowed()
     reason: Forbidden
     messageExpression: >-
       'spec: ' + variables.user + ' may not create machines.cluster.x-k8s.io' + variables.where +
-      ', which is what a ScheduledMachine does: have an administrator grant it'
+      ', and a ScheduledMachine creates Machines on your behalf: ask an administrator for this permission'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -1,7 +1,7 @@
-# A Machine that is deleted in the foreground loses its infrastructure at once, before its Node is
-# drained: the garbage collector deletes what has no other owner. It does so to a ScheduledMachine's
-# where both that and its Cluster are deleted in the foreground, and tries again until the Machine is
-# gone, which the manager or Cluster API sees to meanwhile.
+# Rejects foreground deletion of a ScheduledMachine's Machine. Foreground deletion makes the garbage collector
+# delete the Machine's infrastructure immediately, before the Node is drained. The garbage collector itself
+# attempts this if both the ScheduledMachine and its Cluster are deleted in the foreground. It then retries
+# harmlessly until the manager or Cluster API has deleted the Machine.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -20,8 +20,8 @@ spec:
   validations:
   - expression: request.?options.?propagationPolicy.orValue('') != 'Foreground'
     message: >-
-      in the foreground its infrastructure would be deleted before its Node is drained: delete the Machine in the background,
-      as with kubectl delete --cascade=background
+      foreground deletion would delete the Machine's infrastructure before its Node is drained:
+      use background deletion, for example kubectl delete --cascade=background
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -1,5 +1,6 @@
-# Windows between which a schedule is off for a single minute, such as 00:00 to 23:59 on every day: a
-# window excludes its end. They mean what they say, and are accepted with a warning, which kubectl prints.
+# Warns about a one-minute gap between windows, such as a daily window from 00:00 to 23:59. The end of a
+# window is exclusive, so the gap is usually a mistake. The schedule is accepted as written, and kubectl
+# prints the warning.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -20,7 +21,7 @@ spec:
     expression: "object.kind == 'SharedSchedule' ? object.spec : object.spec.schedule"
   - name: week
     expression: "'montuewedthufrisatsun'"
-  # Of each window start and end in minutes of the day, and its days, from Monday, 0, on.
+  # For each window: its start and end as minutes of the day, and its days as numbers (Monday is 0).
   - name: windows
     expression: >-
       variables.schedule.?windows.orValue([]).map(w, [
@@ -28,20 +29,20 @@ spec:
         [0, 1, 2, 3, 4, 5, 6].filter(day, w.days.exists(l, l.split(',').exists(r,
           (day - variables.week.indexOf(r.substring(0, 3)) / 3 + 7) % 7 <=
           (variables.week.indexOf(r.substring(r.size() - 3)) / 3 - variables.week.indexOf(r.substring(0, 3)) / 3 + 7) % 7)))])
-  # The minutes of the week at which each begins and ends, for each of its days.
+  # For each window and each of its days: the start and end as minutes of the week.
   - name: spans
     expression: >-
       variables.windows.map(w, w[1].map(day, [day * 1440 + w[0][0],
         day * 1440 + w[0][0] + (w[0][1] - w[0][0] + 1439) % 1440 + 1]))
   validations:
-  # None ends a minute before another begins, unless a third one has that minute.
+  # No window may end one minute before another starts, unless a third window covers that minute.
   - expression: >-
       !variables.spans.exists(w, w.exists(s,
         variables.spans.exists(v, v.exists(next, (next[0] - s[1] + 20160) % 10080 == 1)) &&
         !variables.spans.exists(v, v.exists(over, (s[1] - over[0] + 10080) % 10080 < over[1] - over[0]))))
     message: >-
-      the schedule is off for a single minute between two windows, since a window excludes its end:
-      write 00:00 in place of 23:59, or the start of the next window, unless that is meant
+      the schedule is off for a single minute between two windows, because the end of a window is exclusive:
+      if this is not intended, end the window when the next one starts, for example at 00:00 instead of 23:59
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -1,6 +1,6 @@
-# Cluster-scoped objects are named system-… here, and caap5spot-system-… once
-# config/default has put its prefix before that: `clusterctl upgrade` and `clusterctl
-# delete` know a provider's cluster-scoped objects by the prefix <namespace>-.
+# Cluster-scoped objects are named system-*, which becomes caap5spot-system-* after config/default adds its
+# prefix. `clusterctl upgrade` and `clusterctl delete` recognize a provider's cluster-scoped objects by the
+# prefix <namespace>-.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -1,9 +1,11 @@
-# Kinds and versions that Cluster API says it is about to drop: after that upgrade no Machine could be
-# made of them. They are accepted with a warning, which kubectl prints.
+# Warns about kinds and API versions whose removal Cluster API has announced. After that upgrade, no Machine
+# could be created from them. The object is accepted, and kubectl prints the warning.
 #
-# https://github.com/kubernetes-sigs/cluster-api/blob/v1.14.2/docs/book/src/reference/versions.md has the
-# versions, docs/book/src/developer/providers/migrations/v1.13-to-v1.14.md there the Docker provider's
-# kinds. Of other providers' versions the condition ObjectsValid tells, by the labels of their CRDs.
+# The versions are listed in
+# https://github.com/kubernetes-sigs/cluster-api/blob/v1.14.2/docs/book/src/reference/versions.md, and the
+# Docker provider's kinds in docs/book/src/developer/providers/migrations/v1.13-to-v1.14.md of the same
+# repository. For other providers, the ObjectsValid condition reports outdated versions based on the contract
+# labels of their CRDs.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -29,24 +31,24 @@ spec:
   validations:
   - expression: variables.bootstrap != 'bootstrap.cluster.x-k8s.io/v1beta1 KubeadmConfig'
     message: >-
-      spec.bootstrapSpec.apiVersion: Cluster API 1.16 will refuse bootstrap.cluster.x-k8s.io/v1beta1;
-      write bootstrap.cluster.x-k8s.io/v1beta2, with the fields of that version
+      spec.bootstrapSpec.apiVersion: Cluster API 1.16 will stop serving bootstrap.cluster.x-k8s.io/v1beta1;
+      use bootstrap.cluster.x-k8s.io/v1beta2, with the fields of that version
     reason: Forbidden
   - expression: variables.infrastructure != 'infrastructure.cluster.x-k8s.io/v1beta1 DevMachine'
     message: >-
-      spec.infrastructureSpec.apiVersion: Cluster API 1.16 will refuse infrastructure.cluster.x-k8s.io/v1beta1;
-      write infrastructure.cluster.x-k8s.io/v1beta2, with the fields of that version
+      spec.infrastructureSpec.apiVersion: Cluster API 1.16 will stop serving infrastructure.cluster.x-k8s.io/v1beta1;
+      use infrastructure.cluster.x-k8s.io/v1beta2, with the fields of that version
     reason: Forbidden
   - expression: >-
       !variables.infrastructure.startsWith('infrastructure.cluster.x-k8s.io/') || !variables.infrastructure.endsWith(' DockerMachine')
     message: >-
-      spec.infrastructureSpec.kind: Cluster API 1.15 will have no DockerMachine;
-      write a DevMachine of infrastructure.cluster.x-k8s.io/v1beta2, with the spec {backend: {docker: {}}}
+      spec.infrastructureSpec.kind: Cluster API 1.15 will remove DockerMachine;
+      use a DevMachine of infrastructure.cluster.x-k8s.io/v1beta2, with the spec {backend: {docker: {}}}
     reason: Forbidden
   - expression: variables.template != 'infrastructure.cluster.x-k8s.io DockerMachineTemplate'
     message: >-
-      spec.infrastructureRef.kind: Cluster API 1.15 will have no DockerMachineTemplate;
-      name a DevMachineTemplate
+      spec.infrastructureRef.kind: Cluster API 1.15 will remove DockerMachineTemplate;
+      use a DevMachineTemplate
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -1,7 +1,8 @@
-# Who is said to have overridden a schedule did so, or is somebody whom the caller may
-# impersonate: `clusterctl move` makes these objects anew, and would else be refused halfway.
+# Ensures that spec.by of a ScheduleOverride names the caller or a user that the caller may impersonate.
+# Impersonation is allowed because `clusterctl move` recreates other users' overrides and would otherwise fail
+# partway.
 #
-# Asked on creation, and on an update only where that changes the spec.
+# The policy applies on create, and on updates that change the spec.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -20,19 +21,19 @@ spec:
   variables:
   - name: by
     expression: object.spec.?by.orValue('')
-  # To impersonate a ServiceAccount is another right, on that.
+  # Impersonating a ServiceAccount is authorized on the serviceaccounts resource, not on users.
   - name: account
     expression: "variables.by.startsWith('system:serviceaccount:') ? variables.by.split(':') : []"
   validations:
   - expression: object.metadata.name.endsWith('.scheduledmachine') || object.metadata.name.endsWith('.sharedschedule')
-    message: "metadata.name: name it after its target, such as batch.scheduledmachine or office-hours.sharedschedule: kubectl 5spot start does"
+    message: "metadata.name: must be the name and kind of the override's target, such as batch.scheduledmachine or office-hours.sharedschedule; kubectl 5spot start sets it for you"
     reason: Forbidden
   - expression: >-
       variables.by == request.userInfo.username || variables.by != '' && (variables.account.size() == 4 ?
       authorizer.group('').resource('serviceaccounts').namespace(variables.account[2]).name(variables.account[3]).check('impersonate').allowed() :
       authorizer.group('').resource('users').name(variables.by).check('impersonate').allowed())
     messageExpression: >-
-      "spec.by: write '" + request.userInfo.username + "', who you are to this cluster, or somebody whom you may impersonate: kubectl 5spot start does"
+      "spec.by: must be your username, '" + request.userInfo.username + "', or a user that you may impersonate; kubectl 5spot start sets it for you"
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

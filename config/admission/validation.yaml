@@ -1,9 +1,8 @@
-# What the CRD's own rules cannot say. Whether a time zone exists depends on the API
-# server's time zone database: were that a rule of the CRD, a server without one would
-# refuse every later write to objects that are stored already. Patterns over the keys and
-# values of maps cost more than the rules of a CRD may.
+# Validates the parts of a ScheduledMachine that CRD rules cannot. Whether a time zone exists depends on the
+# API server's time zone database; as a CRD rule, the check would make a server without that database reject
+# all updates of stored objects. Patterns on map keys and values exceed the cost limit of CRD rules.
 #
-# Asked on creation, and on an update only for what the update changes.
+# On update, only changed fields are checked.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -28,11 +27,10 @@ spec:
     expression: variables.spec.?schedule.?timezone.orValue('UTC')
   - name: sameTimezone
     expression: variables.timezone == variables.oldSpec.?schedule.?timezone.orValue('')
-  - name: exists # It is true, or fails.
+  - name: timezoneExists # Evaluates to true, or fails if the time zone is unknown.
     expression: timestamp('2026-01-01T00:00:00Z').getHours(variables.timezone) >= 0
-  # The three places that hold labels and annotations; {} where there are none, which may
-  # also be written as null.
-  - name: places
+  # The three fields that hold labels and annotations. A missing or null field is treated as {}.
+  - name: fieldPaths
     expression: "['spec.machineTemplate', 'spec.bootstrapSpec.metadata', 'spec.infrastructureSpec.metadata']"
   - name: metadata
     expression: >-
@@ -50,60 +48,61 @@ spec:
     expression: >-
       [0, 1, 2].map(i, variables.metadata[i] == variables.oldMetadata[i] || variables.metadata[i].?annotations.orValue(null) == null ?
         {} : variables.metadata[i].annotations)
-  # Qualified names, as the API server wants them in metadata: there the prefix of a label
-  # is in lower case, that of an annotation need not be.
+  # Keys must be qualified names, as in object metadata. The prefix of a label key must be lowercase; the
+  # prefix of an annotation key can have any case.
   - name: labelKeys
     expression: >-
       [0, 1, 2].map(i, variables.labels[i].filter(k, k.indexOf('/') > 253 ||
         !k.matches(r'^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
-        .map(k, variables.places[i] + ".labels: '" + k + "'")).filter(bad, bad.size() > 0)
+        .map(k, variables.fieldPaths[i] + ".labels: '" + k + "'")).filter(bad, bad.size() > 0)
   - name: annotationKeys
     expression: >-
       [0, 1, 2].map(i, variables.annotations[i].filter(k, k.indexOf('/') > 253 ||
         !k.matches(r'^(?i)([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[a-z0-9]([-a-z0-9_.]{0,61}[a-z0-9])?$'))
-        .map(k, variables.places[i] + ".annotations: '" + k + "'")).filter(bad, bad.size() > 0)
+        .map(k, variables.fieldPaths[i] + ".annotations: '" + k + "'")).filter(bad, bad.size() > 0)
   - name: labelValues
     expression: >-
       [0, 1, 2].map(i, variables.labels[i].filter(k,
         !variables.labels[i][k].matches(r'^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))
-        .map(k, variables.places[i] + ".labels['" + k + "']: '" + variables.labels[i][k] + "'")).filter(bad, bad.size() > 0)
-  # How the keys begin by which Kubernetes, Cluster API and this provider know what they make.
-  # Other keys of ours pass: manifests for 5-Spot have some. The controller and kubectl 5spot
-  # have the same list.
+        .map(k, variables.fieldPaths[i] + ".labels['" + k + "']: '" + variables.labels[i][k] + "'")).filter(bad, bad.size() > 0)
+  # Key prefixes that Kubernetes, Cluster API and this provider use to track their objects. Other
+  # 5spot.finos.org keys are allowed, because manifests written for 5-Spot use some. The controller and the
+  # kubectl plugin have the same list.
   - name: reserved
     expression: >-
       ['kubernetes.io/', 'k8s.io/', 'cluster.x-k8s.io/', '5spot.finos.org/scheduled-machine', '5spot.finos.org/source-hash',
       '5spot.finos.org/applied-taints', '5spot.finos.org/shutdown-since']
   - name: reservedKeys
     expression: >-
-      [0, 1, 2].map(i, variables.labels[i].filter(k, variables.reserved.exists(r, k.startsWith(r))).map(k, variables.places[i] + ".labels: '" + k + "'") +
-        variables.annotations[i].filter(k, variables.reserved.exists(r, k.startsWith(r))).map(k, variables.places[i] + ".annotations: '" + k + "'"))
+      [0, 1, 2].map(i, variables.labels[i].filter(k, variables.reserved.exists(r, k.startsWith(r))).map(k, variables.fieldPaths[i] + ".labels: '" + k + "'") +
+        variables.annotations[i].filter(k, variables.reserved.exists(r, k.startsWith(r))).map(k, variables.fieldPaths[i] + ".annotations: '" + k + "'"))
         .filter(bad, bad.size() > 0)
   validations:
-  # What has a finalizer was made elsewhere, and comes with clusterctl move or from a backup.
+  # An object that is created with a finalizer comes from clusterctl move or a backup, so its name is not
+  # checked.
   - expression: oldObject != null || object.metadata.name.size() <= 63 || object.metadata.?finalizers.orValue([]).size() > 0
-    message: "metadata.name: write at most 63 characters: the Machine gets this name, and neither a host nor a label can have a longer one"
+    message: "metadata.name: must be at most 63 characters, because the Machine gets the same name, which is used as a hostname and a label value"
     reason: Forbidden
-  # An unknown zone makes the function fail instead of saying no, and then the API server
-  # shows the expression in place of any message: its comment is what the user reads.
+  # An unknown time zone causes an evaluation error, not false. The API server then shows the expression
+  # instead of the message, so the expression repeats the message as a comment.
   - expression: |-
-      // spec.schedule.timezone: write an IANA time zone that the API server knows, such as UTC or Europe/Berlin
-      variables.sameTimezone || variables.exists
-    message: "spec.schedule.timezone: write an IANA time zone that the API server knows, such as UTC or Europe/Berlin"
+      // spec.schedule.timezone: must be an IANA time zone that the API server knows, such as UTC or Europe/Berlin
+      variables.sameTimezone || variables.timezoneExists
+    message: "spec.schedule.timezone: must be an IANA time zone that the API server knows, such as UTC or Europe/Berlin"
     reason: Forbidden
   - expression: variables.labelKeys.size() == 0
     messageExpression: >-
-      variables.labelKeys[0][0] + ' is not a label key: write at most 63 letters, digits, "-", "_" or ".", beginning and ending' +
+      variables.labelKeys[0][0] + ' is not a label key: use at most 63 letters, digits, "-", "_" or ".", beginning and ending' +
       ' with a letter or digit, after an optional DNS name and a slash, such as team or example.com/team'
     reason: Forbidden
   - expression: variables.annotationKeys.size() == 0
     messageExpression: >-
-      variables.annotationKeys[0][0] + ' is not an annotation key: write at most 63 letters, digits, "-", "_" or ".", beginning and' +
+      variables.annotationKeys[0][0] + ' is not an annotation key: use at most 63 letters, digits, "-", "_" or ".", beginning and' +
       ' ending with a letter or digit, after an optional DNS name and a slash, such as team or example.com/team'
     reason: Forbidden
   - expression: variables.labelValues.size() == 0
     messageExpression: >-
-      variables.labelValues[0][0] + ' is not a label value: write at most 63 letters, digits, "-", "_" or ".", beginning and' +
+      variables.labelValues[0][0] + ' is not a label value: use at most 63 letters, digits, "-", "_" or ".", beginning and' +
       ' ending with a letter or digit'
     reason: Forbidden
   - expression: variables.reservedKeys.size() == 0

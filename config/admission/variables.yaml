@@ -1,8 +1,9 @@
-# What the schemas of the variables nodeTaints and schedule cannot say of a Cluster. Told later,
-# it would stop the whole topology of that Cluster.
+# Validates the parts of the nodeTaints and schedule variables that their schemas cannot. This happens at
+# admission, because failing later in a runtime hook would stop reconciliation of the Cluster's whole
+# topology.
 #
-# Variables of others may have these names: what does not look like ours passes. Of an update only
-# what it changes is judged.
+# Unrelated variables can have the same names, so values with a different structure are accepted. On update,
+# only changed values are checked.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -23,7 +24,8 @@ spec:
   variables:
   - name: topologies
     expression: "[object.spec.topology, oldObject == null ? {} : oldObject.?spec.?topology.orValue({})]"
-  # The lists in which a topology has variables: those that a schedule may stand in, and others.
+  # The topology's variable lists. "scaled" holds the lists in which a schedule is allowed (Cluster and
+  # MachineDeployments); "others" holds the rest.
   - name: scaled
     expression: >-
       variables.topologies.map(t, [t.?variables.orValue([])] +
@@ -40,25 +42,25 @@ spec:
     expression: >-
       variables.scaled[0].map(l, l.filter(v, v.name == 'schedule' && type(v.value) == map && has(v.value.replicas) &&
         has(v.value.timezone) && !variables.scaled[1].exists(o, v in o)))
-  - name: zonesExist # It is true, or fails.
+  - name: zonesExist # Evaluates to true, or fails if a time zone is unknown.
     expression: variables.schedules.all(l, l.all(v, timestamp('2026-01-01T00:00:00Z').getHours(v.value.timezone) >= 0))
-  - name: idle
+  - name: misplacedSchedules
     expression: >-
       variables.others[0].map(l, l.filter(v, v.name == 'schedule' && type(v.value) == map && has(v.value.replicas) &&
         !variables.others[1].exists(o, v in o)))
   validations:
-  # An unknown zone makes the function fail instead of saying no, and then the API server
-  # shows the expression in place of any message: its comment is what the user reads.
+  # An unknown time zone causes an evaluation error, not false. The API server then shows the expression
+  # instead of the message, so the expression repeats the message as a comment.
   - expression: |-
-      // variable schedule: write an IANA time zone that the API server knows, such as UTC or Europe/Berlin
+      // variable schedule: must be an IANA time zone that the API server knows, such as UTC or Europe/Berlin
       variables.zonesExist
-    message: "variable schedule: write an IANA time zone that the API server knows, such as UTC or Europe/Berlin"
+    message: "variable schedule: must be an IANA time zone that the API server knows, such as UTC or Europe/Berlin"
     reason: Forbidden
   - expression: >-
       variables.taints.all(l, l.all(v, v.value.all(t, v.value.exists_one(o, o.key == t.key && o.effect == t.effect))))
-    message: "variable nodeTaints: a Node has at most one taint for each key and effect: remove the other"
+    message: "variable nodeTaints: a Node has at most one taint for each key and effect: remove the duplicate"
     reason: Forbidden
-  - expression: variables.idle.all(l, l.size() == 0)
+  - expression: variables.misplacedSchedules.all(l, l.size() == 0)
     message: "variable schedule: a schedule scales MachineDeployments only: remove the override of the control plane or MachinePool"
     reason: Forbidden
 ---

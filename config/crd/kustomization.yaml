@@ -1,6 +1,5 @@
-# The contract label and the label of `clusterctl move` are on the CRD by markers in
-# api/v1alpha1; the provider's label is put on everything by config/default, and here for
-# those who install the CRDs alone.
+# Markers in api/v1alpha1 set the contract label and the `clusterctl move` label on the CRDs. config/default
+# adds the provider label to every object; it is repeated here for users who install only the CRDs.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 labels:

@@ -1,7 +1,7 @@
-# addon-components.yaml: everything that clusterctl installs.
+# Renders addon-components.yaml, the manifest that clusterctl installs.
 #
-# The namespace is set where the namespaced objects are, in ../rbac, ../manager and ../webhook:
-# set here kustomize would give it to the cluster-scoped admission policies as well.
+# The namespace is set in ../rbac, ../manager and ../webhook. If it were set here, kustomize would also add it
+# to the cluster-scoped admission policies.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namePrefix: caap5spot-

@@ -6,8 +6,8 @@ metadata:
   labels:
     control-plane: controller-manager
 spec:
-  # Not a variable: clusterctl reads the file without values, too (init --list-images,
-  # generate provider --describe), and then wants a number here.
+  # This cannot be a clusterctl variable. `clusterctl init --list-images` and `clusterctl generate provider
+  # --describe` parse the file without substituting variables, and need a number here.
   replicas: 1
   selector:
     matchLabels:
@@ -40,7 +40,8 @@ spec:
         - --aetheraddon-concurrency=${CAAP5SPOT_AETHERADDON_CONCURRENCY:=10}
         - --aetherinstallation-concurrency=${CAAP5SPOT_AETHERINSTALLATION_CONCURRENCY:=20}
         - --clustercache-concurrency=${CAAP5SPOT_CLUSTERCACHE_CONCURRENCY:=100}
-        # clusterctl asks for the value of a variable without a default; AllAlpha is off anyway.
+        # clusterctl requires a value for a variable without a default, so the default is the no-op
+        # AllAlpha=false.
         - --feature-gates=${CAAP5SPOT_FEATURE_GATES:=AllAlpha=false}
         env:
         - name: POD_NAMESPACE
@@ -93,7 +94,8 @@ spec:
           mountPath: /tmp/k8s-webhook-server/serving-certs
           readOnly: true
       volumes:
-      # The runtime extension alone needs it, and waits for it: the manager starts without.
+      # Only the runtime extension needs the certificate, and it waits for the files. The manager can start
+      # without the Secret.
       - name: cert
         secret:
           secretName: caap5spot-webhook-service-cert

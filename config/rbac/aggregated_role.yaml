@@ -1,6 +1,6 @@
-# Kinds in other groups: the rules of every ClusterRole that is labelled for us, and of
-# those with which providers give Cluster API's own manager access to their kinds. The
-# manager's role itself bears the same label and is left out: we need nothing of it.
+# Grants the manager access to the kinds of other providers. It aggregates ClusterRoles labeled for this
+# provider, and ClusterRoles with which providers grant access to Cluster API's manager. Cluster API's own
+# manager role has the same label but is excluded, because its permissions are not needed.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

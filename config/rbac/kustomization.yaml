@@ -11,8 +11,8 @@ resources:
 - aggregated_role.yaml
 - aggregated_role_binding.yaml
 patches:
-# controller-gen writes role.yaml; the name must begin with the namespace, as those of all
-# cluster-scoped objects (config/admission says why).
+# Rename the ClusterRole that controller-gen generates. The names of cluster-scoped objects must start with
+# the namespace; see config/admission/kustomization.yaml.
 - target:
     kind: ClusterRole
     name: manager-role

@@ -4,7 +4,7 @@ metadata:
   name: leader-election-role
   namespace: system
 rules:
-# One of several managers leads. RBAC cannot restrict a create to a name.
+# Create and renew the leader election Lease. RBAC cannot restrict create to one name.
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
   verbs: [create]
@@ -12,11 +12,11 @@ rules:
   resources: [leases]
   resourceNames: [controller-leader-election-caap5spot]
   verbs: [get, update]
-# Which one does is told in Events of the lease.
+# Emit an Event on the Lease when the leader changes.
 - apiGroups: [""]
   resources: [events]
   verbs: [create, patch]
-# Where the image of its own Pod came from, a mirror for one, those of Aether are, too.
+# Read the manager's own Pod, so that Aether's images default to the same registry, such as a mirror.
 - apiGroups: [""]
   resources: [pods]
   verbs: [get]

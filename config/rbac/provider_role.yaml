@@ -1,7 +1,7 @@
-# The kinds that ScheduledMachines embed, or clone from templates, of the providers that
-# clusterctl knows. There is no wildcard: what else a group holds is none of ours. For a
-# provider that is missing here, or has a group of its own, add a ClusterRole like this
-# one with the label 5spot.finos.org/aggregate-to-manager: "true".
+# Grants access to the bootstrap and infrastructure kinds of the providers that clusterctl knows. It uses no
+# wildcard, because the manager does not need the other kinds in these API groups. For a provider that is not
+# listed or has its own API group, add a similar ClusterRole with the label
+# 5spot.finos.org/aggregate-to-manager: "true".
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -9,7 +9,8 @@ metadata:
   labels:
     5spot.finos.org/aggregate-to-manager: "true"
 rules:
-# Made with each Machine, watched, and deleted where a crash left them without one.
+# Create and watch the bootstrap and infrastructure objects of each Machine, and delete them if a crash left
+# them without a Machine.
 - apiGroups: [bootstrap.cluster.x-k8s.io]
   resources:
   - eksconfigs
@@ -47,8 +48,9 @@ rules:
   - tinkerbellmachines
   - vspheremachines
   verbs: [get, list, watch, create, delete]
-# Read to be cloned; patched once, with the Cluster as an owner, so that clusterctl move takes them. None is deleted:
-# OwnerReferencesPermissionEnforcement, which OpenShift turns on, asks for it of whoever adds an owner.
+# Read templates to clone them, and add the Cluster as an owner so that clusterctl move includes them.
+# Templates are never deleted, but the OwnerReferencesPermissionEnforcement admission plugin (enabled on
+# OpenShift) requires delete permission to add an owner.
 - apiGroups: [bootstrap.cluster.x-k8s.io]
   resources:
   - eksconfigtemplates
@@ -86,7 +88,8 @@ rules:
   - tinkerbellmachinetemplates
   - vspheremachinetemplates
   verbs: [get, patch, delete]
-# Their version is that of a Machine that needs one and was given none, where Cluster API does not tell it.
+# Read the control plane's Kubernetes version, as the default for a Machine that needs a version if Cluster
+# API does not report one.
 - apiGroups: [controlplane.cluster.x-k8s.io]
   resources:
   - kamajicontrolplanes

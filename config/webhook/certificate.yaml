@@ -1,8 +1,8 @@
-# An authority of its own signs the certificate, and keeps its key: who trusts it trusts each later
-# certificate as well. Cluster API would trust a new authority before the kubelet has brought its
-# certificate to the Pod, and for a minute there were none to call.
+# A dedicated CA with a fixed key signs the serving certificate, so renewals do not change the CA bundle. If
+# the CA changed, Cluster API would switch to it before the kubelet updated the certificate in the Pod, and
+# calls would fail for about a minute.
 #
-# Names within spec are written out: kustomize does not know them to be names.
+# Names in spec include the prefix, because kustomize does not recognize them as references.
 apiVersion: cert-manager.io/v1
 kind: Issuer
 metadata:

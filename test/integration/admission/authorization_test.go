@@ -85,7 +85,7 @@ var _ = Describe("The authorization policy, when a ScheduledMachine is created,"
 	It("refuses a user who may not create the bootstrap object", func(ctx context.Context) {
 		Expect(try(ctx, user(ctx, "no-bootstrap", createMachines, createHostMachines), with("{}"))).To(refusedBecause(
 			"spec.bootstrapSpec: user no-bootstrap may not create kubeadmconfigs.bootstrap.cluster.x-k8s.io in namespace default: " +
-				"name a kind that you may create, or have an administrator grant it"))
+				"use a kind that you may create, or ask an administrator for this permission"))
 	})
 
 	It("refuses a user who may not create the infrastructure object", func(ctx context.Context) {
@@ -135,7 +135,7 @@ var _ = Describe("The authorization policy, when a ScheduledMachine is created,"
 
 		It("refuses a user who may not read the template of that name", func(ctx context.Context) {
 			c := user(ctx, "blind", createMachines, createKubeadmConfigs, createHostMachines)
-			Expect(try(ctx, c, with(bootstrapRef))).To(refusedBecause("spec.bootstrapRef: user blind may not get kubeadmconfigtemplates.bootstrap.cluster.x-k8s.io workers in namespace default: name a template that you may read"))
+			Expect(try(ctx, c, with(bootstrapRef))).To(refusedBecause("spec.bootstrapRef: user blind may not get kubeadmconfigtemplates.bootstrap.cluster.x-k8s.io workers in namespace default: use a template that you may read"))
 			Expect(try(ctx, c, with(infrastructureRef))).To(refusedBecause("spec.infrastructureRef: user blind may not get hostmachinetemplates.infrastructure.cluster.x-k8s.io workers in namespace default"))
 		})
 	})

@@ -38,10 +38,10 @@ var _ = Describe("A ScheduledMachine of kinds that Cluster API is about to drop"
 		}
 		const kubeadm = "{bootstrapSpec: {apiVersion: bootstrap.cluster.x-k8s.io/v1beta1, kind: KubeadmConfig}}"
 		for spec, remedy := range map[string]string{
-			kubeadm: "write bootstrap.cluster.x-k8s.io/v1beta2, with the fields of that version",
-			"{infrastructureSpec: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta1, kind: DevMachine}}":    "write infrastructure.cluster.x-k8s.io/v1beta2",
-			"{infrastructureSpec: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: DockerMachine}}": "write a DevMachine",
-			template("infrastructure", "infrastructure.cluster.x-k8s.io", "DockerMachineTemplate", "small"):    "name a DevMachineTemplate",
+			kubeadm: "use bootstrap.cluster.x-k8s.io/v1beta2, with the fields of that version",
+			"{infrastructureSpec: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta1, kind: DevMachine}}":    "use infrastructure.cluster.x-k8s.io/v1beta2",
+			"{infrastructureSpec: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: DockerMachine}}": "use a DevMachine",
+			template("infrastructure", "infrastructure.cluster.x-k8s.io", "DockerMachineTemplate", "small"):    "use a DevMachineTemplate",
 		} {
 			Eventually(said(spec)).Should(ConsistOf(ContainSubstring(remedy)), spec)
 		}

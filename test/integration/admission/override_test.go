@@ -71,7 +71,7 @@ var _ = Describe("The policy for overrides", func() {
 	It("has them say who wrote them, or whom that one may impersonate", func(ctx context.Context) {
 		anna := user(ctx, "anna", may("*", "5spot.finos.org", "scheduleoverrides"), may("impersonate", "", "serviceaccounts", "robot"))
 		by := func(name string) string { return fmt.Sprintf("{by: %q}", name) }
-		refused := MatchError(ContainSubstring("spec.by: write 'anna', who you are to this cluster, or somebody whom you may impersonate: kubectl 5spot start does"))
+		refused := MatchError(ContainSubstring("spec.by: must be your username, 'anna', or a user that you may impersonate; kubectl 5spot start sets it for you"))
 		Eventually(try).WithContext(ctx).WithArguments(anna, changed(validOverride, by("ben"))).Should(refused)
 		Expect(try(ctx, anna, changed(validOverride, "{by: null}"))).To(refused)
 		Expect(try(ctx, anna, changed(validOverride, by("system:serviceaccount:default:other")))).To(refused)
@@ -87,6 +87,6 @@ var _ = Describe("The policy for overrides", func() {
 	It("has them bear the name of what they are of", func(ctx context.Context) {
 		object := changed(validOverride, "{}")
 		object.SetName("batch")
-		Eventually(try).WithContext(ctx).WithArguments(admin, object).Should(MatchError(ContainSubstring("metadata.name: name it after its target, such as batch.scheduledmachine or office-hours.sharedschedule")))
+		Eventually(try).WithContext(ctx).WithArguments(admin, object).Should(MatchError(ContainSubstring("metadata.name: must be the name and kind of the override's target, such as batch.scheduledmachine or office-hours.sharedschedule")))
 	})
 })

@@ -61,8 +61,8 @@ const (
 	reservedRemedy    = "reserved: use a key without a prefix, or with a domain of your own, such as example.com/team"
 	taintKeyRemedy    = "must be a qualified name, such as workload or example.com/workload"
 	taintRemedy       = "this prefix is reserved (5spot.finos.org, kubernetes.io and k8s.io with their subdomains, aether.io, node.cluster.x-k8s.io): use a key without a prefix"
-	labelKeyRemedy    = `write at most 63 letters, digits, "-", "_" or ".", beginning and ending with a letter or digit, after an optional DNS name and a slash`
-	labelValueRemedy  = `write at most 63 letters, digits, "-", "_" or ".", beginning and ending with a letter or digit`
+	labelKeyRemedy    = `use at most 63 letters, digits, "-", "_" or ".", beginning and ending with a letter or digit, after an optional DNS name and a slash`
+	labelValueRemedy  = `use at most 63 letters, digits, "-", "_" or ".", beginning and ending with a letter or digit`
 )
 
 // template replaces one of the embedded specs by a reference.
@@ -246,10 +246,10 @@ var rules = []rule{
 			{"{schedule: {timezone: Local}}", []string{"spec.schedule.timezone", "this time zone name depends on the host: use an IANA time zone"}},
 			{"{schedule: {timezone: " + x(65) + "}}", []string{"spec.schedule.timezone: Too long: may not be more than 64 bytes"}},
 			{"{schedule: {timezone: Invalid/Timezone}}", []string{
-				"spec.schedule.timezone: write an IANA time zone that the API server knows, such as UTC or Europe/Berlin",
+				"spec.schedule.timezone: must be an IANA time zone that the API server knows, such as UTC or Europe/Berlin",
 				"unknown time zone Invalid/Timezone",
 			}},
-			{"{schedule: {timezone: europe/berlin}}", []string{"spec.schedule.timezone: write an IANA time zone", "unknown time zone europe/berlin"}},
+			{"{schedule: {timezone: europe/berlin}}", []string{"spec.schedule.timezone: must be an IANA time zone", "unknown time zone europe/berlin"}},
 		},
 	},
 	durations("gracefulShutdownTimeout"),

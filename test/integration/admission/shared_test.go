@@ -75,7 +75,7 @@ var _ = It("A SharedSchedule of another namespace is for those who may read it",
 	mine := "{schedule: {exceptionsFrom: [{name: anything}]}}"
 	refers := "{schedule: {daysOfWeek: null, hoursOfDay: null, ref: " + elsewhere + "}}"
 	c := user(ctx, "takes", createMachines, createKubeadmConfigs, createHostMachines, may("*", "5spot.finos.org", "sharedschedules"))
-	refused := And(MatchError(ContainSubstring("user takes may not get each of these SharedSchedules: kube-public/office-hours. Name those that you may read, or have an administrator grant it")))
+	refused := And(MatchError(ContainSubstring("user takes may not get at least one of these SharedSchedules: kube-public/office-hours. Refer only to SharedSchedules that you may read, or ask an administrator for this permission")))
 	Expect(try(ctx, c, with(mine))).To(Succeed())
 	Expect(try(ctx, c, with(refers))).To(refused)
 	Expect(try(ctx, c, with("{schedule: {exceptionsFrom: [{name: holidays}, "+elsewhere+"]}}"))).To(refused)

@@ -48,7 +48,7 @@ var _ = Describe("A name that no host can have", func() {
 		object.SetName(strings.Repeat("a", 63))
 		Expect(try(ctx, admin, object)).To(Succeed())
 		object.SetName(strings.Repeat("a", 64))
-		Expect(try(ctx, admin, object)).To(MatchError(ContainSubstring("metadata.name: write at most 63 characters")))
+		Expect(try(ctx, admin, object)).To(MatchError(ContainSubstring("metadata.name: must be at most 63 characters")))
 		object.SetFinalizers([]string{v1alpha1.ScheduledMachineFinalizer})
 		Expect(try(ctx, admin, object)).To(Succeed())
 	})

@@ -86,8 +86,8 @@ var refusals = []struct{ name, value, at, message string }{
 	{"schedule", `{exceptions: [{from: "2026-12-24", to: "2026-12-24", start: "14", active: true}], ` + replicas + `}`, ".exceptions[0].start", "must be a time of day as HH:MM"},
 	{"schedule", `{exceptions: [{from: "2026-12-24", to: "2026-12-24", end: "24:00", active: true}], ` + replicas + `}`, ".exceptions[0].end", "omit 'end' to include the rest of the day"},
 	{"schedule", `{exceptions: [{from: "2026-12-24", to: "2026-12-24", end: "00:00", active: true}], ` + replicas + `}`, ".exceptions[0].end", "the exception ends before it begins"},
-	{"schedule", `{ref: {name: office-hours}, ` + replicas + `}`, "", "a pool's schedule takes nothing from SharedSchedules"},
-	{"schedule", `{exceptionsFrom: [{name: holidays}], ` + replicas + `}`, "", "a pool's schedule takes nothing from SharedSchedules"},
+	{"schedule", `{ref: {name: office-hours}, ` + replicas + `}`, "", "a pool's schedule cannot refer to SharedSchedules"},
+	{"schedule", `{exceptionsFrom: [{name: holidays}], ` + replicas + `}`, "", "a pool's schedule cannot refer to SharedSchedules"},
 	{"schedule", `{ref: {name: Office}, daysOfWeek: [mon], hoursOfDay: ["9"], ` + replicas + `}`, ".ref", "ref says when"},
 	{"schedule", `{ref: {name: Office, namespace: a.b}, timezone: Europe/Berlin, ` + replicas + `}`, ".timezone", "the time zone comes from the SharedSchedule in ref"},
 	{"schedule", `{ref: {name: Office}, ` + replicas + `}`, ".ref.name", "must be the name of a SharedSchedule"},
@@ -145,7 +145,7 @@ var _ = Describe("A Cluster that is applied", func() {
 		_, err := try(changes...)
 		Expect(err).To(MatchError(ContainSubstring(message)))
 	},
-		Entry("an unknown time zone", "variable schedule: write an IANA time zone that the API server knows",
+		Entry("an unknown time zone", "variable schedule: must be an IANA time zone that the API server knows",
 			environment.Workers("cpu", 1), environment.Workers("gpu", 1, expectations.Unpinned, expectations.Override("schedule", atlantis))),
 		Entry("a taint twice", "variable nodeTaints: a Node has at most one taint for each key and effect",
 			expectations.OverrideControlPlane("nodeTaints", `[{key: a, value: x, effect: NoSchedule}, {key: a, value: z, effect: NoSchedule}]`)),
