@@ -106,115 +106,117 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err := r.Client.Get(ctx, req.NamespacedName, sm); err != nil || !index.Ours(sm, r.WatchFilterValue) {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
-	of, err := r.read(ctx, sm)
+	objects, err := r.readObjects(ctx, sm)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	if untouchable(of) || of.Machine == nil && !conditions.Has(sm, v1alpha1.ReadyCondition) {
+	if isPausedOrDeleting(objects) || objects.Machine == nil && !conditions.Has(sm, v1alpha1.ReadyCondition) {
 		return ctrl.Result{}, nil // Of a new one the scheduledmachine controller tells first: two would be in each other's way.
 	}
 	ctx = ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx).WithValues("cluster", sm.Spec.ClusterName))
-	if of.Machine != nil && r.leaving(of) {
-		return r.close(ctx, req, of)
+	if objects.Machine != nil && r.isShuttingDown(objects) {
+		return r.reconcileShutdown(ctx, req, objects)
 	}
 
 	original := sm.DeepCopy()
-	d := r.declare(of)
-	result, err := r.keep(ctx, req, of, d)
+	d := r.newDeclaration(objects)
+	result, err := r.reconcileNode(ctx, req, objects, d)
 	sm.Status.NodeRef, sm.Status.AppliedNodeTaints, sm.Status.NodeWork = d.NodeRef, d.Applied, nil
-	return result, errors.Join(err, r.write(ctx, original, sm))
+	return result, errors.Join(err, r.writeStatus(ctx, original, sm))
 }
 
-func (r *Reconciler) write(ctx context.Context, before, now *v1alpha1.ScheduledMachine) error {
-	return status.Write(ctx, status.Writer{Client: r.Client, Live: r.Nodes.APIReader, Cache: r.Nodes.StatusCache, Recorder: r.Nodes.Recorder}, part, before, now)
+func (r *Reconciler) writeStatus(ctx context.Context, before, now *v1alpha1.ScheduledMachine) error {
+	return status.Write(ctx, status.Writer{Client: r.Client, Live: r.Nodes.APIReader, Cache: r.Nodes.StatusCache, Recorder: r.Nodes.Recorder}, ownedStatus, before, now)
 }
 
 // part is what this controller alone says in status.
-var part = status.OwnedFields[*v1alpha1.ScheduledMachine]{
+var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 	Conditions: nodes.Conditions,
 	Copy: func(from, to *v1alpha1.ScheduledMachine) {
 		to.Status.NodeRef, to.Status.AppliedNodeTaints, to.Status.NodeWork = from.Status.NodeRef, from.Status.AppliedNodeTaints, from.Status.NodeWork
 	},
-	Events: nodes.TellConflict[*v1alpha1.ScheduledMachine],
+	Events: nodes.EmitWarnings[*v1alpha1.ScheduledMachine],
 }
 
 // declare puts together what the Node is to carry: the ScheduledMachine's own taints and
 // those that its Cluster declares for every Node.
-func (r *Reconciler) declare(of inputs.Objects) *nodes.Declaration {
-	sm := of.ScheduledMachine
-	told := conditions.Get(sm, v1alpha1.NodeTaintedCondition)
+func (r *Reconciler) newDeclaration(objects inputs.Objects) *nodes.Declaration {
+	sm := objects.ScheduledMachine
+	tainted := conditions.Get(sm, v1alpha1.NodeTaintedCondition)
 	d := &nodes.Declaration{
-		Object: sm, Cluster: of.Cluster, Machine: of.Machine, Taints: sm.Spec.NodeTaints,
+		Object: sm, Cluster: objects.Cluster, Machine: objects.Machine, Taints: sm.Spec.NodeTaints,
 		Invalid:  taints.Validate(sm.Spec.NodeTaints, field.NewPath("spec", "nodeTaints")),
-		Outdated: func(ctx context.Context) (bool, error) { return r.outdated(ctx, of) },
-		New:      told != nil && told.ObservedGeneration != sm.Generation,
+		Outdated: func(ctx context.Context) (bool, error) { return r.isCacheOutdated(ctx, objects) },
+		New:      tainted != nil && tainted.ObservedGeneration != sm.Generation,
 		NodeRef:  sm.Status.NodeRef, Applied: sm.Status.AppliedNodeTaints,
 	}
-	if r.Inherited != nil && of.Cluster != nil && of.Cluster.Spec.Topology.IsDefined() {
-		inherited, invalid := r.Inherited(of.Cluster)
+	if r.Inherited != nil && objects.Cluster != nil && objects.Cluster.Spec.Topology.IsDefined() {
+		inherited, invalid := r.Inherited(objects.Cluster)
 		d.Taints, d.Clashes = taints.Merge(d.Taints, inherited)
 		d.Invalid = append(d.Invalid, invalid...)
 	}
 	return d
 }
 
-func (r *Reconciler) keep(ctx context.Context, req ctrl.Request, of inputs.Objects, d *nodes.Declaration) (ctrl.Result, error) {
+func (r *Reconciler) reconcileNode(ctx context.Context, req ctrl.Request, objects inputs.Objects, d *nodes.Declaration) (ctrl.Result, error) {
 	switch {
-	case of.Cluster == nil:
-		d.NoNode(fmt.Sprintf("There is no Cluster %s", of.ScheduledMachine.Spec.ClusterName))
+	case objects.Cluster == nil:
+		d.NoNode(fmt.Sprintf("There is no Cluster %s", objects.ScheduledMachine.Spec.ClusterName))
 		return ctrl.Result{}, nil
-	case of.Machine == nil:
+	case objects.Machine == nil:
 		return r.Nodes.DeleteLeftNode(ctx, req, d)
 	}
 	return r.Nodes.Keep(ctx, req, d)
 }
 
-func (r *Reconciler) read(ctx context.Context, sm *v1alpha1.ScheduledMachine) (inputs.Objects, error) {
-	of, err := inputs.Read(ctx, r.Client, sm)
-	if err != nil || of.Cluster == nil {
-		return of, err
+func (r *Reconciler) readObjects(ctx context.Context, sm *v1alpha1.ScheduledMachine) (inputs.Objects, error) {
+	objects, err := inputs.Read(ctx, r.Client, sm)
+	if err != nil || objects.Cluster == nil {
+		return objects, err
 	}
 	machine := &clusterv1.Machine{}
 	switch err := r.Client.Get(ctx, client.ObjectKeyFromObject(sm), machine); {
 	case apierrors.IsNotFound(err):
 	case err != nil:
-		return of, fmt.Errorf("reading Machine %s: %w", sm.Name, err)
-	case metav1.IsControlledBy(machine, sm) && machine.Spec.ClusterName == of.Cluster.Name:
+		return objects, fmt.Errorf("reading Machine %s: %w", sm.Name, err)
+	case metav1.IsControlledBy(machine, sm) && machine.Spec.ClusterName == objects.Cluster.Name:
 		// A Node of another Cluster may bear the same name.
-		of.Machine = machine
+		objects.Machine = machine
 	}
-	return of, nil
+	return objects, nil
 }
 
 // untouchable tells whether the ScheduledMachine is being deleted or paused.
-func untouchable(of inputs.Objects) bool {
-	sm := of.ScheduledMachine
-	return !sm.DeletionTimestamp.IsZero() || annotations.HasPaused(sm) || of.Cluster != nil && annotations.IsPaused(of.Cluster, sm)
+func isPausedOrDeleting(objects inputs.Objects) bool {
+	sm := objects.ScheduledMachine
+	return !sm.DeletionTimestamp.IsZero() || annotations.HasPaused(sm) || objects.Cluster != nil && annotations.IsPaused(objects.Cluster, sm)
 }
 
 // outdated tells whether something that forbids or changes a write has happened since
 // the ScheduledMachine and its Machine were cached: an admin may edit the Node in the
 // instant after a killSwitch, and the cache of the workload cluster may be the faster one.
-func (r *Reconciler) outdated(ctx context.Context, of inputs.Objects) (bool, error) {
-	live := of
+func (r *Reconciler) isCacheOutdated(ctx context.Context, objects inputs.Objects) (bool, error) {
+	live := objects
 	live.ScheduledMachine, live.Machine = &v1alpha1.ScheduledMachine{}, &clusterv1.Machine{}
 	reads, ctx := errgroup.WithContext(ctx)
 	for _, obj := range []client.Object{live.ScheduledMachine, live.Machine} {
-		reads.Go(func() error { return r.Nodes.APIReader.Get(ctx, client.ObjectKeyFromObject(of.ScheduledMachine), obj) })
+		reads.Go(func() error {
+			return r.Nodes.APIReader.Get(ctx, client.ObjectKeyFromObject(objects.ScheduledMachine), obj)
+		})
 	}
 	if err := reads.Wait(); err != nil {
 		return true, client.IgnoreNotFound(err)
 	}
-	return live.ScheduledMachine.UID != of.ScheduledMachine.UID || live.ScheduledMachine.Generation != of.ScheduledMachine.Generation ||
-		live.Machine.UID != of.Machine.UID || untouchable(live) || r.leaving(live), nil
+	return live.ScheduledMachine.UID != objects.ScheduledMachine.UID || live.ScheduledMachine.Generation != objects.ScheduledMachine.Generation ||
+		live.Machine.UID != objects.Machine.UID || isPausedOrDeleting(live) || r.isShuttingDown(live), nil
 }
 
 // leaving tells whether the Machine is on its way out: then it keeps the taints it has, and status
 // what it says of them. An edit may close the window and declare other taints at once, before any
 // object tells.
-func (r *Reconciler) leaving(of inputs.Objects) bool {
+func (r *Reconciler) isShuttingDown(objects inputs.Objects) bool {
 	if r.Leaving != nil {
-		return of.Going() || r.Leaving(of.ScheduledMachine, of.Cluster, of.Machine)
+		return objects.Going() || r.Leaving(objects.ScheduledMachine, objects.Cluster, objects.Machine)
 	}
-	return of.Going() || of.Leaving(r.Clock.Now())
+	return objects.Going() || objects.Leaving(r.Clock.Now())
 }

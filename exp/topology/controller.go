@@ -74,11 +74,11 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	return r.Nodes.Build(ctrl.NewControllerManagedBy(mgr).
 		Named(ControllerName).
 		WithOptions(options).
-		For(&clusterv1.Machine{}, builder.WithPredicates(filter, predicate.NewPredicateFuncs(concerned), nodes.MachineChanged())).
-		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(r.machinesOf), builder.WithPredicates(filter, predicate.GenerationChangedPredicate{})).
+		For(&clusterv1.Machine{}, builder.WithPredicates(filter, predicate.NewPredicateFuncs(isEligibleMachine), nodes.MachineChanged())).
+		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(r.clusterToMachines), builder.WithPredicates(filter, predicate.GenerationChangedPredicate{})).
 		// Its Machine bears its name.
 		Watches(&v1alpha1.ScheduledMachine{}, &handler.EnqueueRequestForObject{}, builder.WithPredicates(filter)),
-		r, r.machinesOf, options.MaxConcurrentReconciles)
+		r, r.clusterToMachines, options.MaxConcurrentReconciles)
 }
 
 // Reconcile brings the taints of one Machine's Node to what its pool declares, and says on the Machine what
@@ -93,64 +93,64 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	}
 	pool, _ := variables.PoolOf(machine) // None: it has what is declared for the whole Cluster.
 	list, declared, invalid := declaredTaints(cluster, pool)
-	told := conditions.Has(machine, v1alpha1.NodeTaintedCondition)
-	if !cluster.Spec.Topology.IsDefined() || !concerned(machine) || untouchable(cluster, machine) || !declared && !told {
+	hasCondition := conditions.Has(machine, v1alpha1.NodeTaintedCondition)
+	if !cluster.Spec.Topology.IsDefined() || !isEligibleMachine(machine) || isPausedOrDeleting(cluster, machine) || !declared && !hasCondition {
 		return ctrl.Result{}, nil
 	}
 	ctx = ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx).WithValues("cluster", cluster.Name))
 
 	before := machine.DeepCopy()
 	if nodes.OfScheduledMachine(machine) {
-		return ctrl.Result{}, errors.Join(r.repeat(ctx, machine, declared), r.tell(ctx, before, machine))
+		return ctrl.Result{}, errors.Join(r.mirrorConditions(ctx, machine, declared), r.writeStatus(ctx, before, machine))
 	}
-	if !told {
+	if !hasCondition {
 		// It comes before the first taint: where it is missing nothing of ours is on the Node.
 		conditions.Set(machine, metav1.Condition{
 			Type: v1alpha1.NodeTaintedCondition, Status: metav1.ConditionUnknown, Reason: v1alpha1.NoNodeYetReason, Message: "The Node has not been looked at yet",
 		})
-		if err := r.tell(ctx, before, machine); err != nil {
+		if err := r.writeStatus(ctx, before, machine); err != nil {
 			return ctrl.Result{}, err
 		}
 		before = machine.DeepCopy()
 	}
 	d := &nodes.Declaration{
 		Object: machine, Cluster: cluster, Machine: machine, Taints: list, Invalid: invalid,
-		Outdated: func(ctx context.Context) (bool, error) { return r.outdated(ctx, cluster, machine) },
+		Outdated: func(ctx context.Context) (bool, error) { return r.isCacheOutdated(ctx, cluster, machine) },
 	}
 	result, err := r.Nodes.Keep(ctx, req, d)
-	if !declared && err == nil && d.Seen && nothingOfOurs(d) {
-		forget(machine)
+	if !declared && err == nil && d.Seen && isCleanedUp(d) {
+		removeConditions(machine)
 	}
-	return result, errors.Join(err, r.tell(ctx, before, machine))
+	return result, errors.Join(err, r.writeStatus(ctx, before, machine))
 }
 
 // part is what this controller says in the status of a Machine. Of a conflict a ScheduledMachine tells itself.
-var part = status.OwnedFields[*clusterv1.Machine]{
+var ownedStatus = status.OwnedFields[*clusterv1.Machine]{
 	Conditions: nodes.Conditions,
-	Events: func(before, now *clusterv1.Machine, tell status.EmitFunc) {
+	Events: func(before, now *clusterv1.Machine, emit status.EmitFunc) {
 		if !nodes.OfScheduledMachine(now) {
-			nodes.TellConflict(before, now, tell)
+			nodes.EmitWarnings(before, now, emit)
 		}
 	},
 }
 
-func (r *Reconciler) tell(ctx context.Context, before, machine *clusterv1.Machine) error {
-	return status.Write(ctx, status.Writer{Client: r.Client, Live: r.Nodes.APIReader, Cache: r.Nodes.StatusCache, Recorder: r.Nodes.Recorder}, part, before, machine)
+func (r *Reconciler) writeStatus(ctx context.Context, before, machine *clusterv1.Machine) error {
+	return status.Write(ctx, status.Writer{Client: r.Client, Live: r.Nodes.APIReader, Cache: r.Nodes.StatusCache, Recorder: r.Nodes.Recorder}, ownedStatus, before, machine)
 }
 
 // untouchable tells whether a Machine is leaving, with the taints that it has, or paused.
-func untouchable(cluster *clusterv1.Cluster, machine *clusterv1.Machine) bool {
+func isPausedOrDeleting(cluster *clusterv1.Cluster, machine *clusterv1.Machine) bool {
 	return !machine.DeletionTimestamp.IsZero() || !cluster.DeletionTimestamp.IsZero() || annotations.IsPaused(cluster, machine)
 }
 
 // nothingOfOurs tells whether the Node was seen to carry no taint of ours, or is none.
-func nothingOfOurs(d *nodes.Declaration) bool {
+func isCleanedUp(d *nodes.Declaration) bool {
 	c := conditions.Get(d.Object, v1alpha1.NodeTaintedCondition)
 	return len(d.Applied) == 0 && (c.Status == metav1.ConditionTrue || c.Reason == v1alpha1.NoNodeYetReason)
 }
 
 // forget removes our conditions from a Machine that nothing is declared for.
-func forget(machine *clusterv1.Machine) {
+func removeConditions(machine *clusterv1.Machine) {
 	for _, t := range nodes.Conditions {
 		conditions.Delete(machine, t)
 	}
@@ -158,9 +158,9 @@ func forget(machine *clusterv1.Machine) {
 
 // repeat tells on the Machine of a ScheduledMachine what that says of its Node: one
 // controller writes there, for both lists of taints.
-func (r *Reconciler) repeat(ctx context.Context, machine *clusterv1.Machine, declared bool) error {
+func (r *Reconciler) mirrorConditions(ctx context.Context, machine *clusterv1.Machine, declared bool) error {
 	if !declared {
-		forget(machine)
+		removeConditions(machine)
 		return nil
 	}
 	sm := &v1alpha1.ScheduledMachine{}
@@ -177,7 +177,7 @@ func (r *Reconciler) repeat(ctx context.Context, machine *clusterv1.Machine, dec
 
 // outdated tells whether the topology was edited, or the Machine deleted or paused, since
 // they were cached.
-func (r *Reconciler) outdated(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) (bool, error) {
+func (r *Reconciler) isCacheOutdated(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) (bool, error) {
 	liveCluster, liveMachine := &clusterv1.Cluster{}, &clusterv1.Machine{}
 	if err := r.Nodes.APIReader.Get(ctx, client.ObjectKeyFromObject(cluster), liveCluster); err != nil {
 		return true, client.IgnoreNotFound(err)
@@ -186,5 +186,5 @@ func (r *Reconciler) outdated(ctx context.Context, cluster *clusterv1.Cluster, m
 		return true, client.IgnoreNotFound(err)
 	}
 	return liveCluster.UID != cluster.UID || liveCluster.Generation != cluster.Generation ||
-		liveMachine.UID != machine.UID || untouchable(liveCluster, liveMachine), nil
+		liveMachine.UID != machine.UID || isPausedOrDeleting(liveCluster, liveMachine), nil
 }

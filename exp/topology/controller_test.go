@@ -41,7 +41,7 @@ import (
 )
 
 // The variable is gone, and both Machines are looked at in the same moment.
-func TestTaintsThatNobodyDeclaresComeOffAlsoWhereAMachineWaitsForItsTurn(t *testing.T) {
+func TestReconcileRemovesUndeclaredTaintsAfterWaitingForLimiter(t *testing.T) {
 	g, scheme := NewWithT(t), runtime.NewScheme()
 	g.Expect(clusterv1.AddToScheme(scheme)).To(Succeed())
 	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "workload"}}
@@ -63,13 +63,13 @@ func TestTaintsThatNobodyDeclaresComeOffAlsoWhereAMachineWaitsForItsTurn(t *test
 	management := fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(&clusterv1.Machine{}).WithObjects(objects...).Build()
 
 	var r *Reconciler
-	look := func(name string) {
+	reconcileMachine := func(name string) {
 		g.Expect(r.Reconcile(t.Context(), reconcile.Request{NamespacedName: client.ObjectKey{Namespace: "team", Name: name}})).Error().NotTo(HaveOccurred())
 	}
 	workload := fake.NewClientBuilder().WithObjects(joined...).WithInterceptorFuncs(interceptor.Funcs{
 		Apply: func(ctx context.Context, c client.WithWatch, o runtime.ApplyConfiguration, options ...client.ApplyOption) error {
 			if o.(interface{ GetName() string }).GetName() == "first" {
-				look("second")
+				reconcileMachine("second")
 			}
 			return c.Apply(ctx, o, options...)
 		},
@@ -83,9 +83,9 @@ func TestTaintsThatNobodyDeclaresComeOffAlsoWhereAMachineWaitsForItsTurn(t *test
 	defer queue.ShutDown()
 	g.Expect(r.Nodes.Source(1).Start(t.Context(), queue)).To(Succeed())
 
-	look("first")
+	reconcileMachine("first")
 	waited, _ := queue.Get()
-	look(waited.Name)
+	reconcileMachine(waited.Name)
 	list := &corev1.NodeList{}
 	g.Expect(workload.List(t.Context(), list)).To(Succeed())
 	g.Expect(list.Items).To(HaveEach(HaveField("Spec.Taints", HaveExactElements(foreign))))

@@ -29,7 +29,7 @@ import (
 )
 
 // machinesOf maps a Cluster to its Machines that are concerned.
-func (r *Reconciler) machinesOf(ctx context.Context, o client.Object) []reconcile.Request {
+func (r *Reconciler) clusterToMachines(ctx context.Context, o client.Object) []reconcile.Request {
 	machines := &clusterv1.MachineList{} // The cache's own, which are not changed.
 	if err := r.Client.List(ctx, machines, client.InNamespace(o.GetNamespace()), client.MatchingLabels{clusterv1.ClusterNameLabel: o.GetName()}, client.UnsafeDisableDeepCopy); err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "Listing the Machines of a Cluster", "Cluster", client.ObjectKeyFromObject(o))
@@ -37,7 +37,7 @@ func (r *Reconciler) machinesOf(ctx context.Context, o client.Object) []reconcil
 	}
 	var requests []reconcile.Request
 	for i := range machines.Items {
-		if machine := &machines.Items[i]; concerned(machine) {
+		if machine := &machines.Items[i]; isEligibleMachine(machine) {
 			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(machine)})
 		}
 	}
@@ -46,7 +46,7 @@ func (r *Reconciler) machinesOf(ctx context.Context, o client.Object) []reconcil
 
 // concerned tells whether a topology can declare taints for a Machine: one of its pools, or of a
 // ScheduledMachine.
-func concerned(o client.Object) bool {
+func isEligibleMachine(o client.Object) bool {
 	machine, ok := o.(*clusterv1.Machine)
 	if !ok {
 		return false

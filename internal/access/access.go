@@ -53,7 +53,7 @@ const (
 	Retry = 5 * time.Second
 
 	// freshTimeout bounds each request of a fresh client, as the ClusterCache's own.
-	freshTimeout = 10 * time.Second
+	directClientTimeout = 10 * time.Second
 )
 
 // ErrKubeconfig says that a Cluster has no kubeconfig that can be used.
@@ -93,33 +93,33 @@ func (c Clusters) Do(ctx context.Context, cluster client.ObjectKey, do func(clie
 
 // Connect makes a client from what the kubeconfig Secret holds now; it needs no ClusterCache.
 func (c Clusters) Connect(ctx context.Context, cluster client.ObjectKey) (client.Client, error) {
-	cfg, err := c.config(ctx, cluster)
+	cfg, err := c.restConfig(ctx, cluster)
 	if err != nil {
 		return nil, err
 	}
 	cfg.UserAgent = version.UserAgent(c.Controller)
-	cfg.Timeout = freshTimeout
+	cfg.Timeout = directClientTimeout
 	return client.New(cfg, client.Options{Scheme: c.Scheme})
 }
 
 // config reads the kubeconfig Secret. Its errors quote nothing of what it holds.
-func (c Clusters) config(ctx context.Context, cluster client.ObjectKey) (*rest.Config, error) {
+func (c Clusters) restConfig(ctx context.Context, cluster client.ObjectKey) (*rest.Config, error) {
 	data, err := kubeconfig.FromSecret(ctx, c.Secrets, cluster)
 	if apierrors.IsNotFound(err) {
-		return nil, fmt.Errorf("%w: Secret %s %s", ErrKubeconfig, SecretName(cluster), c.whyNotFound(ctx, cluster))
+		return nil, fmt.Errorf("%w: Secret %s %s", ErrKubeconfig, SecretName(cluster), c.explainMissingSecret(ctx, cluster))
 	}
 	if err != nil {
 		return nil, fmt.Errorf("%w: reading Secret %s: %w", ErrKubeconfig, SecretName(cluster), err)
 	}
-	held, err := clientcmd.Load(data)
-	if err != nil || len(held.Contexts) == 0 {
+	loaded, err := clientcmd.Load(data)
+	if err != nil || len(loaded.Contexts) == 0 {
 		return nil, fmt.Errorf("%w: what Secret %s holds is not a kubeconfig", ErrKubeconfig, SecretName(cluster))
 	}
-	if _, there := held.Contexts[held.CurrentContext]; !there {
+	if _, found := loaded.Contexts[loaded.CurrentContext]; !found {
 		return nil, fmt.Errorf("%w: the kubeconfig in Secret %s has no context of the name that current-context gives, %q: write one of %q there",
-			ErrKubeconfig, SecretName(cluster), held.CurrentContext, slices.Sorted(maps.Keys(held.Contexts)))
+			ErrKubeconfig, SecretName(cluster), loaded.CurrentContext, slices.Sorted(maps.Keys(loaded.Contexts)))
 	}
-	cfg, err := clientcmd.NewDefaultClientConfig(*held, nil).ClientConfig()
+	cfg, err := clientcmd.NewDefaultClientConfig(*loaded, nil).ClientConfig()
 	if err != nil {
 		return nil, fmt.Errorf("%w: the kubeconfig in Secret %s is not complete: its current context needs a cluster with a server, and a user", ErrKubeconfig, SecretName(cluster))
 	}
@@ -131,11 +131,11 @@ func (c Clusters) config(ctx context.Context, cluster client.ObjectKey) (*rest.C
 }
 
 // whyNotFound tells why there is no kubeconfig Secret for those who know Secrets by their label.
-func (c Clusters) whyNotFound(ctx context.Context, cluster client.ObjectKey) string {
-	there := &metav1.PartialObjectMetadata{}
-	there.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Secret"))
+func (c Clusters) explainMissingSecret(ctx context.Context, cluster client.ObjectKey) string {
+	found := &metav1.PartialObjectMetadata{}
+	found.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Secret"))
 	key := client.ObjectKey{Namespace: cluster.Namespace, Name: SecretName(cluster)}
-	if c.Live == nil || c.Live.Get(ctx, key, there) != nil || there.Labels[clusterv1.ClusterNameLabel] != "" {
+	if c.Live == nil || c.Live.Get(ctx, key, found) != nil || found.Labels[clusterv1.ClusterNameLabel] != "" {
 		return "does not exist"
 	}
 	return fmt.Sprintf("has no label %[1]s, without which Cluster API does not see it either: kubectl label secret -n %[2]s %[3]s %[1]s=%[4]s",
@@ -147,7 +147,7 @@ func SecretName(cluster client.ObjectKey) string { return secret.Name(cluster.Na
 
 // WhyUnreachable says what a person should look at.
 func (c Clusters) WhyUnreachable(ctx context.Context, cluster client.ObjectKey) string {
-	if _, err := c.config(ctx, cluster); err != nil {
+	if _, err := c.restConfig(ctx, cluster); err != nil {
 		return err.Error()
 	}
 	return fmt.Sprintf("is its API server up, and does Secret %s hold valid credentials?", SecretName(cluster))
@@ -178,15 +178,15 @@ func (c Clusters) Untried(ctx context.Context, cluster *clusterv1.Cluster) bool 
 // Answers asks a workload cluster now, and tells whether it says anything at all. last is when it
 // last answered a probe.
 func (c Clusters) Answers(ctx context.Context, cluster client.ObjectKey) (now bool, last time.Time) {
-	const prompt = 500 * time.Millisecond // Others wait to hear of it.
-	ctx, cancel := context.WithTimeout(ctx, prompt)
+	const probeTimeout = 500 * time.Millisecond // Others wait to hear of it.
+	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
 	live, err := c.GetUncachedClient(ctx, cluster)
 	if err == nil {
 		err = live.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, &corev1.Namespace{})
 	}
-	var refusal apierrors.APIStatus
-	return err == nil || errors.As(err, &refusal), c.GetHealthCheckingState(ctx, cluster).LastProbeSuccessTime
+	var apiStatus apierrors.APIStatus
+	return err == nil || errors.As(err, &apiStatus), c.GetHealthCheckingState(ctx, cluster).LastProbeSuccessTime
 }
 
 // TimedOut tells whether a request failed for want of an answer.

@@ -48,7 +48,7 @@ func holding(kubeconfig string) *corev1.Secret {
 }
 
 func configOf(secrets, live client.Reader) (*rest.Config, error) {
-	return Clusters{Secrets: secrets, Live: live}.config(context.Background(), workload)
+	return Clusters{Secrets: secrets, Live: live}.restConfig(context.Background(), workload)
 }
 
 func reader(secrets ...client.Object) client.Reader {

@@ -38,48 +38,48 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
-func (d *Declaration) set(conditionType string, is metav1.ConditionStatus, reason, message string) {
-	status.Set(d.Object, metav1.Condition{Type: conditionType, Status: is, Reason: reason, Message: message})
+func (d *Declaration) setCondition(conditionType string, conditionStatus metav1.ConditionStatus, reason, message string) {
+	status.Set(d.Object, metav1.Condition{Type: conditionType, Status: conditionStatus, Reason: reason, Message: message})
 }
 
 // NoNode says that there is no Node to taint, or that it is to be left alone. Cluster and
 // Machine may be nil.
-func (d *Declaration) NoNode(why string) {
+func (d *Declaration) NoNode(message string) {
 	d.NodeRef, d.Applied, d.Seen = nil, nil, true
 	if d.Machine != nil && d.Machine.Status.NodeRef.IsDefined() && d.Machine.DeletionTimestamp.IsZero() {
 		d.NodeRef = nodeReference(d.Machine.Status.NodeRef.Name, "")
 	}
-	d.set(v1alpha1.NodeTaintedCondition, metav1.ConditionUnknown, v1alpha1.NoNodeYetReason, why)
-	d.set(v1alpha1.TaintOwnershipConflictCondition, metav1.ConditionFalse, v1alpha1.NoConflictReason, "")
+	d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionUnknown, v1alpha1.NoNodeYetReason, message)
+	d.setCondition(v1alpha1.TaintOwnershipConflictCondition, metav1.ConditionFalse, v1alpha1.NoConflictReason, "")
 }
 
-const noNode = "Cluster API has found no Node for the Machine yet"
+const noNodeMessage = "Cluster API has found no Node for the Machine yet"
 
 // unreachable: what status says of the Node was true when last seen, and stays, but for what works there.
 // Cluster API finds none in a cluster that it cannot reach.
-func (d *Declaration) unreachable(why string) {
-	why = fmt.Sprintf("Workload cluster %s cannot be reached: %s", d.Cluster.Name, why)
+func (d *Declaration) markUnreachable(message string) {
+	message = fmt.Sprintf("Workload cluster %s cannot be reached: %s", d.Cluster.Name, message)
 	if d.Machine != nil && !d.Machine.Status.NodeRef.IsDefined() {
-		d.NoNode(noNode + ". " + why)
+		d.NoNode(noNodeMessage + ". " + message)
 		d.Seen = false
 		return
 	}
 	d.Work = nil
-	d.set(v1alpha1.NodeTaintedCondition, metav1.ConditionUnknown, v1alpha1.ClusterUnreachableReason, why)
+	d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionUnknown, v1alpha1.ClusterUnreachableReason, message)
 }
 
-func (d *Declaration) invalid() {
-	d.set(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.InvalidTaintsReason, d.Invalid.ToAggregate().Error())
+func (d *Declaration) markInvalid() {
+	d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.InvalidTaintsReason, d.Invalid.ToAggregate().Error())
 }
 
 // see mirrors what stands on a Node, whether or not the plan can be applied.
-func (d *Declaration) see(node *corev1.Node, plan taints.Plan) {
+func (d *Declaration) observeNode(node *corev1.Node, plan taints.Plan) {
 	d.NodeRef = nodeReference(node.Name, string(node.UID))
-	d.Applied, d.Seen = mirrored(node), true
+	d.Applied, d.Seen = recordedTaints(node), true
 	if conflicts := d.conflicts(plan); len(conflicts) == 0 {
-		d.set(v1alpha1.TaintOwnershipConflictCondition, metav1.ConditionFalse, v1alpha1.NoConflictReason, "")
+		d.setCondition(v1alpha1.TaintOwnershipConflictCondition, metav1.ConditionFalse, v1alpha1.NoConflictReason, "")
 	} else {
-		d.set(v1alpha1.TaintOwnershipConflictCondition, metav1.ConditionTrue, v1alpha1.TaintOwnershipConflictReason, join(conflicts))
+		d.setCondition(v1alpha1.TaintOwnershipConflictCondition, metav1.ConditionTrue, v1alpha1.TaintOwnershipConflictReason, joinConflicts(conflicts))
 	}
 }
 
@@ -90,7 +90,7 @@ func (d *Declaration) conflicts(plan taints.Plan) []taints.Conflict {
 // mirrored is the record on a Node, less what cannot have been applied by us: anybody
 // who may annotate the Node can write anything there, and the API refuses a status
 // with an entry that is no taint.
-func mirrored(node *corev1.Node) []v1alpha1.NodeTaint {
+func recordedTaints(node *corev1.Node) []v1alpha1.NodeTaint {
 	record, _ := taints.DecodeRecord(node.Annotations[v1alpha1.AppliedTaintsAnnotation])
 	valid := slices.DeleteFunc(record, func(taint v1alpha1.NodeTaint) bool {
 		return len(taints.Validate([]v1alpha1.NodeTaint{taint}, nil)) > 0
@@ -99,30 +99,30 @@ func mirrored(node *corev1.Node) []v1alpha1.NodeTaint {
 }
 
 // report mirrors a Node and its plan, which is applied or has nothing to apply.
-func (d *Declaration) report(node *corev1.Node, plan taints.Plan) {
+func (d *Declaration) reportNode(node *corev1.Node, plan taints.Plan) {
 	if !node.DeletionTimestamp.IsZero() {
 		d.NoNode(fmt.Sprintf("Node %s is being deleted", node.Name))
 		return
 	}
-	d.see(node, plan)
+	d.observeNode(node, plan)
 	switch {
 	case !util.IsNodeReady(node):
-		d.set(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.NodeNotReadyReason,
+		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.NodeNotReadyReason,
 			fmt.Sprintf("Node %s is not Ready; taints are applied once it is", node.Name))
 	case plan.Complete() && len(d.Clashes) == 0:
-		d.set(v1alpha1.NodeTaintedCondition, metav1.ConditionTrue, v1alpha1.TaintsAppliedReason, recordProblem(node))
+		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionTrue, v1alpha1.TaintsAppliedReason, annotationProblem(node))
 	default:
-		message := join(d.conflicts(plan))
-		if problem := recordProblem(node); problem != "" {
+		message := joinConflicts(d.conflicts(plan))
+		if problem := annotationProblem(node); problem != "" {
 			message += "; " + problem
 		}
-		d.set(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.TaintOwnershipConflictReason, message)
+		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.TaintOwnershipConflictReason, message)
 	}
 }
 
 // recordProblem says that the Node's record cannot be read, and what follows; it is
 // empty where the record is in order.
-func recordProblem(node *corev1.Node) string {
+func annotationProblem(node *corev1.Node) string {
 	_, err := taints.DecodeRecord(node.Annotations[v1alpha1.AppliedTaintsAnnotation])
 	if err == nil {
 		return ""
@@ -134,7 +134,7 @@ func nodeReference(name, uid string) *v1alpha1.NodeReference {
 	return &v1alpha1.NodeReference{APIVersion: "v1", Kind: "Node", Name: name, UID: uid}
 }
 
-func join(conflicts []taints.Conflict) string {
+func joinConflicts(conflicts []taints.Conflict) string {
 	texts := make([]string, 0, len(conflicts))
 	for _, c := range conflicts {
 		texts = append(texts, c.String())
@@ -144,7 +144,7 @@ func join(conflicts []taints.Conflict) string {
 
 // explainEmptyCache asks the workload cluster what the cache cannot tell: why it has
 // not listed the Nodes. Once it has, each Node is an event.
-func (k *Keeper) explainEmptyCache(ctx context.Context, d *Declaration) (ctrl.Result, error) {
+func (k *Keeper) diagnoseUnsyncedCache(ctx context.Context, d *Declaration) (ctrl.Result, error) {
 	live, err := k.Clusters.GetUncachedClient(ctx, d.clusterKey())
 	if err != nil {
 		return ctrl.Result{}, fmt.Errorf("connecting to Cluster %s: %w", d.Cluster.Name, err)
@@ -152,11 +152,11 @@ func (k *Keeper) explainEmptyCache(ctx context.Context, d *Declaration) (ctrl.Re
 	err = live.List(ctx, &corev1.NodeList{}, client.Limit(1))
 	switch {
 	case apierrors.IsForbidden(err):
-		d.unreachable(fmt.Sprintf("the credentials in Secret %s may not list Nodes: %v", access.SecretName(d.clusterKey()), err))
+		d.markUnreachable(fmt.Sprintf("the credentials in Secret %s may not list Nodes: %v", access.SecretName(d.clusterKey()), err))
 	case err != nil:
-		return k.failed(ctx, d, fmt.Errorf("listing the Nodes of Cluster %s: %w", d.Cluster.Name, err))
+		return k.handleRequestError(ctx, d, fmt.Errorf("listing the Nodes of Cluster %s: %w", d.Cluster.Name, err))
 	case !conditions.Has(d.Object, v1alpha1.NodeTaintedCondition):
-		d.unreachable("its Nodes are being listed")
+		d.markUnreachable("its Nodes are being listed")
 	}
 	return ctrl.Result{RequeueAfter: access.Retry}, nil
 }
@@ -164,30 +164,30 @@ func (k *Keeper) explainEmptyCache(ctx context.Context, d *Declaration) (ctrl.Re
 // failed says in the conditions what became of a request: the API server refused it,
 // refused us, or gave no answer. Addresses and times stay in the log, since a message
 // that is another each time would be a write each time.
-func (k *Keeper) failed(ctx context.Context, d *Declaration, err error) (ctrl.Result, error) {
-	var answer apierrors.APIStatus
+func (k *Keeper) handleRequestError(ctx context.Context, d *Declaration, err error) (ctrl.Result, error) {
+	var apiStatus apierrors.APIStatus
 	switch {
-	case errors.Is(err, errManagement):
+	case errors.Is(err, errManagementCluster):
 	case apierrors.IsUnauthorized(err), errors.Is(err, access.ErrKubeconfig):
-		d.unreachable(k.Clusters.WhyUnreachable(ctx, d.clusterKey()))
+		d.markUnreachable(k.Clusters.WhyUnreachable(ctx, d.clusterKey()))
 	case errors.Is(err, taints.ErrStale):
 		return ctrl.Result{RequeueAfter: staleRetry}, nil
-	case errors.As(err, &answer):
-		d.set(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.PatchFailedReason, fmt.Sprintf("The workload cluster refused: %v", err))
+	case errors.As(err, &apiStatus):
+		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.PatchFailedReason, fmt.Sprintf("The workload cluster refused: %v", err))
 	case access.TimedOut(err):
-		k.turns.gaveUp(d.clusterKey(), time.Now())
-		d.unreachable(k.Clusters.WhyUnreachable(ctx, d.clusterKey()))
+		k.limiter.recordTimeout(d.clusterKey(), time.Now())
+		d.markUnreachable(k.Clusters.WhyUnreachable(ctx, d.clusterKey()))
 		ctrl.LoggerFrom(ctx).Info("A workload cluster gave no answer; it is asked again once it answers Cluster API's health probe", "error", err.Error())
 		return ctrl.Result{RequeueAfter: access.Retry}, nil
 	default:
-		d.unreachable(k.Clusters.WhyUnreachable(ctx, d.clusterKey()))
+		d.markUnreachable(k.Clusters.WhyUnreachable(ctx, d.clusterKey()))
 	}
 	return ctrl.Result{}, err
 }
 
 // TellConflict tells of each change of what is in conflict.
-func TellConflict[T status.Object](_, now T, tell status.EmitFunc) {
+func EmitWarnings[T status.Object](_, now T, emit status.EmitFunc) {
 	if conditions.IsTrue(now, v1alpha1.TaintOwnershipConflictCondition) {
-		tell(corev1.EventTypeWarning, v1alpha1.TaintConflictEvent, conditions.GetMessage(now, v1alpha1.TaintOwnershipConflictCondition))
+		emit(corev1.EventTypeWarning, v1alpha1.TaintConflictEvent, conditions.GetMessage(now, v1alpha1.TaintOwnershipConflictCondition))
 	}
 }

@@ -31,7 +31,7 @@ import (
 )
 
 // w=1:NoSchedule is declared. What else status says is in the suite "nodetaints".
-func TestWhatIsSaidOfANode(t *testing.T) {
+func TestReportNode(t *testing.T) {
 	const applied = `{"key":"w","value":"1","effect":"NoSchedule"}`
 	for what, row := range map[string]struct {
 		value, record     string // on the Node
@@ -51,7 +51,7 @@ func TestWhatIsSaidOfANode(t *testing.T) {
 			node.Spec.Taints = []corev1.Taint{{Key: "w", Value: row.value, Effect: corev1.TaintEffectNoSchedule}}
 			node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: row.ready}}
 			d := &Declaration{Object: sm}
-			d.report(node, taints.For(node, []v1alpha1.NodeTaint{{Key: "w", Value: "1", Effect: "NoSchedule"}}))
+			d.reportNode(node, taints.For(node, []v1alpha1.NodeTaint{{Key: "w", Value: "1", Effect: "NoSchedule"}}))
 			said := func(conditionType string) string {
 				c := conditions.Get(sm, conditionType)
 				return fmt.Sprintf("%s/%s", c.Status, c.Reason)

@@ -39,7 +39,7 @@ import (
 
 // lookEvery is the pause between looks at what works on a Node that is to be idle. The first comes as
 // long after its taint: the scheduler may have chosen it for a Pod the moment before.
-const lookEvery = 10 * time.Second
+const idlePollInterval = 10 * time.Second
 
 // Close keeps new Pods off the Node of a Machine that goes once that is idle, and says in d.Work what
 // works there. since is when its shutdown began, and now the time, by the clock of schedules.
@@ -47,41 +47,41 @@ func (k *Keeper) Close(ctx context.Context, req reconcile.Request, d *Declaratio
 	if d.nodeKey().Name == "" {
 		return ctrl.Result{}, nil // Cluster API may yet find one. That is an event.
 	}
-	return k.visit(ctx, req, d, func(ctx context.Context, d *Declaration) (ctrl.Result, error) { return k.look(ctx, d, since, now) })
+	return k.withCluster(ctx, req, d, func(ctx context.Context, d *Declaration) (ctrl.Result, error) { return k.checkIdle(ctx, d, since, now) })
 }
 
-func (k *Keeper) look(ctx context.Context, d *Declaration, since, now time.Time) (ctrl.Result, error) {
+func (k *Keeper) checkIdle(ctx context.Context, d *Declaration, since, now time.Time) (ctrl.Result, error) {
 	d.Work = nil // No answer: not idle.
-	node, result, err := k.read(ctx, d)
+	node, result, err := k.getCachedNode(ctx, d)
 	if node == nil {
 		if err == nil && result.IsZero() {
-			d.foundAtWork(nil, since) // It was deleted, and its Pods with it.
+			d.setWork(nil, since) // It was deleted, and its Pods with it.
 		}
 		return result, err
 	}
 	added, closed := taints.Closed(node)
 	if !closed {
-		return k.closeNode(ctx, d, node, now)
+		return k.addClosingTaint(ctx, d, node, now)
 	}
-	if settled := added.Add(lookEvery); now.Before(settled) {
-		return ctrl.Result{RequeueAfter: settled.Sub(now)}, nil
+	if firstCheck := added.Add(idlePollInterval); now.Before(firstCheck) {
+		return ctrl.Result{RequeueAfter: firstCheck.Sub(now)}, nil
 	}
-	working, err := k.working(ctx, d, node.Name)
+	blocking, err := k.listBlockingPods(ctx, d, node.Name)
 	if err != nil {
-		return k.failed(ctx, d, fmt.Errorf("listing the Pods of Node %s: %w", node.Name, err))
+		return k.handleRequestError(ctx, d, fmt.Errorf("listing the Pods of Node %s: %w", node.Name, err))
 	}
-	d.foundAtWork(working, since)
-	return ctrl.Result{RequeueAfter: lookEvery}, nil
+	d.setWork(blocking, since)
+	return ctrl.Result{RequeueAfter: idlePollInterval}, nil
 }
 
-func (d *Declaration) foundAtWork(pods []string, since time.Time) {
+func (d *Declaration) setWork(pods []string, since time.Time) {
 	d.Work = &v1alpha1.NodeWork{ShutdownSince: metav1.NewTime(since).Rfc3339Copy(), Pods: ptr.To(int32(len(pods)))}
 	if len(pods) > 0 {
 		d.Work.Example = slices.Min(pods) // The same one each time, or each look would write status.
 	}
 }
 
-func (k *Keeper) closeNode(ctx context.Context, d *Declaration, node *corev1.Node, now time.Time) (ctrl.Result, error) {
+func (k *Keeper) addClosingTaint(ctx context.Context, d *Declaration, node *corev1.Node, now time.Time) (ctrl.Result, error) {
 	err := k.Clusters.Do(ctx, d.clusterKey(), func(live client.Client) error {
 		_, err := taints.Write(ctx, live, node, v1alpha1.NodeFieldManager, taints.Close(now))
 		return err
@@ -90,27 +90,27 @@ func (k *Keeper) closeNode(ctx context.Context, d *Declaration, node *corev1.Nod
 	case errors.Is(err, taints.ErrNodeGone):
 		return ctrl.Result{}, nil
 	case err != nil:
-		return k.failed(ctx, d, err)
+		return k.handleRequestError(ctx, d, err)
 	}
 	ctrl.LoggerFrom(ctx).Info("Keeping new Pods away: the Machine goes once its Node is idle", "Node", node.Name)
 	nodeWrites.WithLabelValues("added").Inc()
 	k.Recorder.Eventf(d.Object, corev1.EventTypeNormal, v1alpha1.NodeTaintsAppliedEvent, "Node %s: added %s:%s",
 		node.Name, v1alpha1.ClosingTaint, corev1.TaintEffectNoSchedule)
-	return ctrl.Result{RequeueAfter: lookEvery}, nil
+	return ctrl.Result{RequeueAfter: idlePollInterval}, nil
 }
 
 // working asks the API server which Pods keep a Node from being idle. No cache has them.
-func (k *Keeper) working(ctx context.Context, d *Declaration, node string) (names []string, err error) {
+func (k *Keeper) listBlockingPods(ctx context.Context, d *Declaration, node string) (names []string, err error) {
 	pods := &metav1.PartialObjectMetadataList{}
 	pods.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("PodList"))
-	there := client.MatchingFieldsSelector{Selector: fields.AndSelectors(
+	selector := client.MatchingFieldsSelector{Selector: fields.AndSelectors(
 		fields.OneTermEqualSelector("spec.nodeName", node),
 		fields.OneTermNotEqualSelector("status.phase", string(corev1.PodSucceeded)),
 		fields.OneTermNotEqualSelector("status.phase", string(corev1.PodFailed)),
 	)}
-	err = k.Clusters.Do(ctx, d.clusterKey(), func(live client.Client) error { return live.List(ctx, pods, there) })
+	err = k.Clusters.Do(ctx, d.clusterKey(), func(live client.Client) error { return live.List(ctx, pods, selector) })
 	for i := range pods.Items {
-		if works(&pods.Items[i]) {
+		if blocksShutdown(&pods.Items[i]) {
 			names = append(names, pods.Items[i].Namespace+"/"+pods.Items[i].Name)
 		}
 	}
@@ -120,7 +120,7 @@ func (k *Keeper) working(ctx context.Context, d *Declaration, node string) (name
 // works tells whether a Pod that has not ended keeps its Node from being idle. One that is being deleted
 // does, until it is gone. Those of DaemonSets and static ones never end, and Cluster API's drain passes
 // by those whose label says so.
-func works(pod metav1.Object) bool {
+func blocksShutdown(pod metav1.Object) bool {
 	owner := metav1.GetControllerOfNoCopy(pod)
 	_, static := pod.GetAnnotations()[corev1.MirrorPodAnnotationKey]
 	return !static && (owner == nil || owner.Kind != "DaemonSet") &&

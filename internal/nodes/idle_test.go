@@ -38,7 +38,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
 )
 
-func TestWorks(t *testing.T) {
+func TestBlocksShutdown(t *testing.T) {
 	owned := func(kind string) metav1.ObjectMeta {
 		return metav1.ObjectMeta{OwnerReferences: []metav1.OwnerReference{{Kind: kind, Controller: ptr.To(true)}}}
 	}
@@ -46,8 +46,8 @@ func TestWorks(t *testing.T) {
 		return metav1.ObjectMeta{Labels: map[string]string{"cluster.x-k8s.io/drain": value}}
 	}
 	for name, row := range map[string]struct {
-		pod   metav1.ObjectMeta
-		works bool
+		pod            metav1.ObjectMeta
+		blocksShutdown bool
 	}{
 		"nobody's":           {metav1.ObjectMeta{}, true},
 		"a Job's":            {owned("Job"), true},
@@ -57,21 +57,21 @@ func TestWorks(t *testing.T) {
 		"drains wait for it": {labelled("wait-completed"), true},
 		"it was told to go":  {metav1.ObjectMeta{DeletionTimestamp: &metav1.Time{}}, true},
 	} {
-		if works(&row.pod) != row.works {
-			t.Errorf("%s: got %t", name, !row.works)
+		if blocksShutdown(&row.pod) != row.blocksShutdown {
+			t.Errorf("%s: got %t", name, !row.blocksShutdown)
 		}
 	}
 }
 
 // keeperOf goes to the workload cluster of a declaration.
-func keeperOf(workload client.Client, d *Declaration) *Keeper {
+func newKeeper(workload client.Client, d *Declaration) *Keeper {
 	return &Keeper{
 		Clusters: access.Clusters{
 			ClusterCache: clustercache.NewFakeClusterCache(workload, d.clusterKey(), "test-nodes"), Controller: "test", Secrets: fake.NewClientBuilder().Build(),
 		},
 		Recorder: record.NewFakeRecorder(1),
 		Requests: func(client.ObjectKey) handler.MapFunc { return nil },
-		turns:    newTurns(1),
+		limiter:  newClusterLimiter(1),
 	}
 }
 
@@ -88,36 +88,36 @@ func TestClose(t *testing.T) {
 			return refusal
 		},
 	}).Build()
-	d := unnamed()
+	d := newDeclaration()
 	d.Machine.Status.NodeRef.Name = node.Name
-	k := keeperOf(workload, d)
-	look := func(after time.Duration) (again time.Duration, err error) {
+	k := newKeeper(workload, d)
+	checkIdle := func(after time.Duration) (again time.Duration, err error) {
 		result, err := k.Close(t.Context(), reconcile.Request{}, d, since, now.Add(after))
 		return result.RequeueAfter, err
 	}
 
-	g.Expect(look(0)).To(Equal(lookEvery))
+	g.Expect(checkIdle(0)).To(Equal(idlePollInterval))
 	g.Expect(workload.Get(t.Context(), client.ObjectKeyFromObject(node), node)).To(Succeed())
 	g.Expect(node.Spec.Taints).To(HaveExactElements(And(HaveField("Key", v1alpha1.ClosingTaint), HaveField("Effect", corev1.TaintEffectNoSchedule))))
 
-	g.Expect(look(4 * time.Second)).To(Equal(6 * time.Second))
+	g.Expect(checkIdle(4 * time.Second)).To(Equal(6 * time.Second))
 	g.Expect(d.Work).To(BeNil(), "a Pod may just be bound")
 
 	pods = []metav1.PartialObjectMetadata{{ObjectMeta: metav1.ObjectMeta{Namespace: "jobs", Name: "b"}}, {ObjectMeta: metav1.ObjectMeta{Namespace: "jobs", Name: "a"}}}
-	g.Expect(look(10 * time.Second)).To(Equal(lookEvery))
+	g.Expect(checkIdle(10 * time.Second)).To(Equal(idlePollInterval))
 	g.Expect(d.Work).To(Equal(&v1alpha1.NodeWork{ShutdownSince: metav1.NewTime(since).Rfc3339Copy(), Pods: ptr.To[int32](2), Example: "jobs/a"}))
 
 	pods, refusal = nil, apierrors.NewServiceUnavailable("overloaded")
-	g.Expect(look(20 * time.Second)).Error().To(MatchError(refusal))
+	g.Expect(checkIdle(20 * time.Second)).Error().To(MatchError(refusal))
 	g.Expect(d.Work).To(BeNil(), "no answer: not idle")
 
 	refusal = nil
-	g.Expect(look(30 * time.Second)).To(Equal(lookEvery))
+	g.Expect(checkIdle(30 * time.Second)).To(Equal(idlePollInterval))
 	g.Expect(d.Work.Pods).To(HaveValue(BeZero()))
 
 	pods = []metav1.PartialObjectMetadata{{}}
-	g.Expect(look(40 * time.Second)).To(Equal(lookEvery))
+	g.Expect(checkIdle(40 * time.Second)).To(Equal(idlePollInterval))
 	g.Expect(workload.Delete(t.Context(), node)).To(Succeed())
-	g.Expect(look(50 * time.Second)).To(BeZero())
+	g.Expect(checkIdle(50 * time.Second)).To(BeZero())
 	g.Expect(d.Work.Pods).To(HaveValue(BeZero()), "a Node that was deleted is idle")
 }

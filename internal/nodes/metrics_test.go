@@ -28,7 +28,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-func TestDelayIsThatOfTaintsWhichWaitedForTheNode(t *testing.T) {
+func TestObserveDelayCountsOnlyTaintsThatWaitedForTheNode(t *testing.T) {
 	g := NewWithT(t)
 	now := time.Now()
 	node := &corev1.Node{Status: corev1.NodeStatus{Conditions: []corev1.NodeCondition{

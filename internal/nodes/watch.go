@@ -43,7 +43,9 @@ import (
 
 // nodeOf is what a Machine's Node is known by: the name that Cluster API found, and until it has the
 // providerID, by which it looks.
-func nodeOf(m *clusterv1.Machine) string { return cmp.Or(m.Status.NodeRef.Name, m.Spec.ProviderID) }
+func nodeIdentifier(m *clusterv1.Machine) string {
+	return cmp.Or(m.Status.NodeRef.Name, m.Spec.ProviderID)
+}
 
 // Index is that of Machines by Cluster and Node, which MachinesOf reads.
 const Index = "5spot.node"
@@ -53,10 +55,10 @@ func nodeIndexValue(cluster, node string) string { return cluster + "/" + node }
 // ByNode gives the values of a Machine in the Index.
 func ByNode(o client.Object) []string {
 	m := o.(*clusterv1.Machine)
-	if nodeOf(m) == "" {
+	if nodeIdentifier(m) == "" {
 		return nil
 	}
-	return []string{nodeIndexValue(m.Spec.ClusterName, nodeOf(m))}
+	return []string{nodeIndexValue(m.Spec.ClusterName, nodeIdentifier(m))}
 }
 
 // MachinesOf maps the Nodes of a Cluster to those of their Machines that are wanted.
@@ -83,7 +85,7 @@ func MachinesOf(c client.Reader, wanted func(*clusterv1.Machine) bool) func(clus
 
 // find reads the Machine's Node; nil: it has none yet. Where Cluster API has not named it there it is the one
 // that it will find: it looks at a Machine at most once a second, and Pods would come until then.
-func (d *Declaration) find(ctx context.Context, c client.Reader) (*corev1.Node, error) {
+func (d *Declaration) findNode(ctx context.Context, c client.Reader) (*corev1.Node, error) {
 	if key := d.nodeKey(); key.Name != "" {
 		node := &corev1.Node{}
 		return node, c.Get(ctx, key, node)
@@ -96,22 +98,22 @@ func (d *Declaration) find(ctx context.Context, c client.Reader) (*corev1.Node, 
 	if err := c.List(ctx, all, client.UnsafeDisableDeepCopy); err != nil {
 		return nil, err
 	}
-	same := slices.DeleteFunc(all.Items, func(n corev1.Node) bool { return n.Spec.ProviderID != d.Machine.Spec.ProviderID })
-	if len(same) != 1 || !d.has(&same[0]) { // Of two Cluster API takes neither.
+	matches := slices.DeleteFunc(all.Items, func(n corev1.Node) bool { return n.Spec.ProviderID != d.Machine.Spec.ProviderID })
+	if len(matches) != 1 || !d.isMachineNode(&matches[0]) { // Of two Cluster API takes neither.
 		return nil, nil
 	}
-	return &same[0], nil
+	return &matches[0], nil
 }
 
 // has tells whether a Node is the Machine's: the one that Cluster API found for it, or will find, by the
 // providerID. Hosts that stay keep theirs, so one that is older than the Machine may be the last one's: that,
 // and what is noted as another Machine's, is left to Cluster API.
-func (d *Declaration) has(node *corev1.Node) bool {
-	m, noted := d.Machine, node.Annotations[clusterv1.MachineAnnotation]
+func (d *Declaration) isMachineNode(node *corev1.Node) bool {
+	m, annotatedMachine := d.Machine, node.Annotations[clusterv1.MachineAnnotation]
 	if m.Status.NodeRef.IsDefined() {
 		return node.Name == m.Status.NodeRef.Name
 	}
-	return node.Spec.ProviderID == m.Spec.ProviderID && !node.CreationTimestamp.Before(&m.CreationTimestamp) && (noted == "" || noted == m.Name)
+	return node.Spec.ProviderID == m.Spec.ProviderID && !node.CreationTimestamp.Before(&m.CreationTimestamp) && (annotatedMachine == "" || annotatedMachine == m.Name)
 }
 
 // Build has a controller that reconciles so many at once watch as well what brings workload clusters, and their Nodes,
@@ -126,19 +128,19 @@ func (k *Keeper) Build(b *builder.Builder, r reconcile.Reconciler, ofCluster han
 }
 
 // watch watches the Nodes of a workload cluster.
-func (k *Keeper) watch(ctx context.Context, cluster client.ObjectKey) error {
+func (k *Keeper) watchNodes(ctx context.Context, cluster client.ObjectKey) error {
 	return k.Clusters.Watch(ctx, cluster, clustercache.NewWatcher(clustercache.WatcherOptions{
 		Name:         k.Clusters.Controller + "-nodes",
 		Watcher:      k.controller,
 		Kind:         &corev1.Node{},
 		EventHandler: handler.EnqueueRequestsFromMapFunc(k.Requests(cluster)),
-		Predicates:   []predicate.Predicate{nodeMatters()},
+		Predicates:   []predicate.Predicate{nodeChanged()},
 	}))
 }
 
 // nodeMatters passes what a plan is made from: taints, our record and Cluster
 // API's, readiness, identity. A kubelet's heartbeat is none of these.
-func nodeMatters() predicate.Predicate {
+func nodeChanged() predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		before, after := e.ObjectOld.(*corev1.Node), e.ObjectNew.(*corev1.Node)
 		return before.UID != after.UID ||
@@ -161,11 +163,11 @@ func OfScheduledMachine(machine *clusterv1.Machine) bool {
 // just made has none.
 func MachineChanged() predicate.Predicate {
 	return predicate.Funcs{CreateFunc: func(e event.CreateEvent) bool {
-		return nodeOf(e.Object.(*clusterv1.Machine)) != ""
+		return nodeIdentifier(e.Object.(*clusterv1.Machine)) != ""
 	}, UpdateFunc: func(e event.UpdateEvent) bool {
 		before, after := e.ObjectOld.(*clusterv1.Machine), e.ObjectNew.(*clusterv1.Machine)
 		return before.UID != after.UID ||
-			nodeOf(before) != nodeOf(after) ||
+			nodeIdentifier(before) != nodeIdentifier(after) ||
 			annotations.HasPaused(before) != annotations.HasPaused(after) ||
 			before.DeletionTimestamp.IsZero() != after.DeletionTimestamp.IsZero()
 	}}

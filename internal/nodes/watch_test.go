@@ -36,15 +36,15 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-var made = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
+var machineCreated = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 
 // unnamed declares a taint for the Node of a Machine in which Cluster API names none yet.
-func unnamed() *Declaration {
+func newDeclaration() *Declaration {
 	return &Declaration{
 		Object:  &v1alpha1.ScheduledMachine{},
 		Cluster: &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "workload"}},
 		Machine: &clusterv1.Machine{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "worker", CreationTimestamp: metav1.NewTime(made)},
+			ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "worker", CreationTimestamp: metav1.NewTime(machineCreated)},
 			Spec:       clusterv1.MachineSpec{ClusterName: "workload", ProviderID: "host://1"},
 		},
 		Taints:   []v1alpha1.NodeTaint{{Key: "workload", Effect: "NoSchedule"}},
@@ -53,38 +53,38 @@ func unnamed() *Declaration {
 }
 
 // joined is a Node that is Ready, and came a minute after the Machine.
-func joined(name, providerID string) *corev1.Node {
-	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name, UID: "1", CreationTimestamp: metav1.NewTime(made.Add(time.Minute))}}
+func readyNode(name, providerID string) *corev1.Node {
+	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name, UID: "1", CreationTimestamp: metav1.NewTime(machineCreated.Add(time.Minute))}}
 	node.Spec.ProviderID = providerID
 	node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}
 	return node
 }
 
-func note(node *corev1.Node, machine string) {
+func annotateMachine(node *corev1.Node, machine string) {
 	metav1.SetMetaDataAnnotation(&node.ObjectMeta, clusterv1.MachineAnnotation, machine)
 }
 
-func TestFind(t *testing.T) {
+func TestFindNode(t *testing.T) {
 	for what, row := range map[string]struct {
 		is    func(_ *clusterv1.Machine, a, b *corev1.Node)
 		found string
 	}{
 		"by the providerID":                   {func(*clusterv1.Machine, *corev1.Node, *corev1.Node) {}, "a"},
 		"by its name, once Cluster API found": {func(m *clusterv1.Machine, _, _ *corev1.Node) { m.Status.NodeRef.Name = "b" }, "b"},
-		"Cluster API is about to name it":     {func(_ *clusterv1.Machine, a, _ *corev1.Node) { note(a, "worker") }, "a"},
-		"another Machine's":                   {func(_ *clusterv1.Machine, a, _ *corev1.Node) { note(a, "other") }, ""},
+		"Cluster API is about to name it":     {func(_ *clusterv1.Machine, a, _ *corev1.Node) { annotateMachine(a, "worker") }, "a"},
+		"another Machine's":                   {func(_ *clusterv1.Machine, a, _ *corev1.Node) { annotateMachine(a, "other") }, ""},
 		"the last Machine's, on a host that stays": {func(_ *clusterv1.Machine, a, _ *corev1.Node) {
-			note(a, "worker")
-			a.CreationTimestamp.Time = made.Add(-time.Hour)
+			annotateMachine(a, "worker")
+			a.CreationTimestamp.Time = machineCreated.Add(-time.Hour)
 		}, ""},
 		"two of one providerID":       {func(_ *clusterv1.Machine, _, b *corev1.Node) { b.Spec.ProviderID = "host://1" }, ""},
 		"none of that providerID":     {func(_ *clusterv1.Machine, a, _ *corev1.Node) { a.Spec.ProviderID = "host://3" }, ""},
 		"nobody has a providerID yet": {func(m *clusterv1.Machine, a, _ *corev1.Node) { m.Spec.ProviderID, a.Spec.ProviderID = "", "" }, ""},
 	} {
 		t.Run(what, func(t *testing.T) {
-			g, d, a, b := NewWithT(t), unnamed(), joined("a", "host://1"), joined("b", "host://2")
+			g, d, a, b := NewWithT(t), newDeclaration(), readyNode("a", "host://1"), readyNode("b", "host://2")
 			row.is(d.Machine, a, b)
-			node, err := d.find(t.Context(), fake.NewClientBuilder().WithObjects(a, b).Build())
+			node, err := d.findNode(t.Context(), fake.NewClientBuilder().WithObjects(a, b).Build())
 			g.Expect(err).NotTo(HaveOccurred())
 			if row.found == "" {
 				g.Expect(node).To(BeNil())
@@ -95,7 +95,7 @@ func TestFind(t *testing.T) {
 	}
 }
 
-func TestANodeBringsItsMachine(t *testing.T) {
+func TestMachinesOf(t *testing.T) {
 	g, scheme := NewWithT(t), runtime.NewScheme()
 	g.Expect(clusterv1.AddToScheme(scheme)).To(Succeed())
 	machine := func(name, cluster, providerID, node string) *clusterv1.Machine {
@@ -109,7 +109,7 @@ func TestANodeBringsItsMachine(t *testing.T) {
 	).Build()
 	requests := MachinesOf(c, func(*clusterv1.Machine) bool { return true })(client.ObjectKey{Namespace: "team", Name: "workload"})
 	brings := func(name, providerID string) (machines []string) {
-		for _, r := range requests(t.Context(), joined(name, providerID)) {
+		for _, r := range requests(t.Context(), readyNode(name, providerID)) {
 			machines = append(machines, r.Name)
 		}
 		return machines
@@ -142,21 +142,21 @@ func TestMachineChanged(t *testing.T) {
 }
 
 // The Node was changed since it was cached, and may be noted as a Machine's by now.
-func TestARefusedWriteIsMadeAgainOnTheMachinesNode(t *testing.T) {
-	for noted, writes := range map[string]int{"worker": 2, "other": 1} {
-		t.Run(noted, func(t *testing.T) {
-			g, d, node, tried := NewWithT(t), unnamed(), joined("a", "host://1"), 0
+func TestKeepRetriesConflictOnlyOnTheMachinesNode(t *testing.T) {
+	for annotatedMachine, writes := range map[string]int{"worker": 2, "other": 1} {
+		t.Run(annotatedMachine, func(t *testing.T) {
+			g, d, node, tried := NewWithT(t), newDeclaration(), readyNode("a", "host://1"), 0
 			workload := fake.NewClientBuilder().WithObjects(node).WithInterceptorFuncs(interceptor.Funcs{
 				Apply: func(ctx context.Context, c client.WithWatch, o runtime.ApplyConfiguration, options ...client.ApplyOption) error {
 					if tried++; tried == 1 {
 						g.Expect(c.Get(ctx, client.ObjectKeyFromObject(node), node)).To(Succeed())
-						note(node, noted)
+						annotateMachine(node, annotatedMachine)
 						g.Expect(c.Update(ctx, node)).To(Succeed())
 					}
 					return c.Apply(ctx, o, options...)
 				},
 			}).Build()
-			g.Expect(keeperOf(workload, d).Keep(t.Context(), reconcile.Request{}, d)).To(BeZero())
+			g.Expect(newKeeper(workload, d).Keep(t.Context(), reconcile.Request{}, d)).To(BeZero())
 			g.Expect(tried).To(Equal(writes))
 			g.Expect(conditions.IsTrue(d.Object, v1alpha1.NodeTaintedCondition)).To(Equal(writes == 2))
 		})

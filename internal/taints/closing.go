@@ -28,12 +28,12 @@ import (
 
 // closing is the taint that keeps new Pods off a Node whose Machine goes once that is idle. [For], which
 // is for Machines that stay, takes it off.
-var closing = corev1.Taint{Key: v1alpha1.ClosingTaint, Effect: corev1.TaintEffectNoSchedule}
+var closingTaint = corev1.Taint{Key: v1alpha1.ClosingTaint, Effect: corev1.TaintEffectNoSchedule}
 
 // Close puts the closing taint on a Node, for [Write].
 func Close(now time.Time) func(*corev1.Node) {
 	return func(node *corev1.Node) {
-		taint := closing
+		taint := closingTaint
 		taint.TimeAdded = &metav1.Time{Time: now}
 		node.Spec.Taints = append(node.Spec.Taints, taint)
 	}
@@ -41,7 +41,7 @@ func Close(now time.Time) func(*corev1.Node) {
 
 // Closed tells whether a Node has the closing taint, and since when; zero: nobody says.
 func Closed(node *corev1.Node) (since time.Time, closed bool) {
-	i := slices.IndexFunc(node.Spec.Taints, func(t corev1.Taint) bool { return t.MatchTaint(&closing) })
+	i := slices.IndexFunc(node.Spec.Taints, func(t corev1.Taint) bool { return t.MatchTaint(&closingTaint) })
 	if i < 0 || node.Spec.Taints[i].TimeAdded == nil {
 		return time.Time{}, i >= 0
 	}

@@ -36,11 +36,11 @@ func identityOf(t v1alpha1.NodeTaint) identity {
 }
 
 // fromNode drops timeAdded, which is no part of what is declared or recorded.
-func fromNode(t corev1.Taint) v1alpha1.NodeTaint {
+func toNodeTaint(t corev1.Taint) v1alpha1.NodeTaint {
 	return v1alpha1.NodeTaint{Key: t.Key, Value: t.Value, Effect: v1alpha1.TaintEffect(t.Effect)}
 }
 
-func compare(a, b v1alpha1.NodeTaint) int {
+func compareIdentity(a, b v1alpha1.NodeTaint) int {
 	return cmp.Or(cmp.Compare(a.Key, b.Key), cmp.Compare(a.Effect, b.Effect))
 }
 

@@ -68,20 +68,20 @@ type Plan struct {
 // reads the Node's taints and annotations, changes nothing, and has an answer for
 // any input, also for what Validate refuses.
 func For(node *corev1.Node, desired []v1alpha1.NodeTaint) Plan {
-	k, record, err := factsOf(node)
+	index, record, err := collectFacts(node)
 	p := Plan{RecordError: err}
-	declared := p.declare(k, desired)
-	p.walkRecord(k, record)
-	p.walkNode(k, node.Spec.Taints)
-	p.walkAbsent(k, declared)
-	slices.SortFunc(p.Owned, compare)
+	declared := p.addDeclared(index, desired)
+	p.planRecorded(index, record)
+	p.planPresent(index, node.Spec.Taints)
+	p.planMissing(index, declared)
+	slices.SortFunc(p.Owned, compareIdentity)
 	return p
 }
 
 // declare takes in what is desired, and returns what counts of it.
-func (p *Plan) declare(k known, desired []v1alpha1.NodeTaint) (declared []v1alpha1.NodeTaint) {
+func (p *Plan) addDeclared(index factIndex, desired []v1alpha1.NodeTaint) (declared []v1alpha1.NodeTaint) {
 	for _, taint := range desired {
-		f := k.of(taint)
+		f := index.lookup(taint)
 		if f.Declared != nil || f.Reserved != "" {
 			p.Refused = append(p.Refused, taint)
 			continue
@@ -93,10 +93,10 @@ func (p *Plan) declare(k known, desired []v1alpha1.NodeTaint) (declared []v1alph
 }
 
 // walkRecord deals with what is recorded, but for what changes with its taint.
-func (p *Plan) walkRecord(k known, record []v1alpha1.NodeTaint) {
+func (p *Plan) planRecorded(index factIndex, record []v1alpha1.NodeTaint) {
 	for _, taint := range record {
-		f := k.of(taint)
-		switch r := f.rule(); {
+		f := index.lookup(taint)
+		switch r := f.matchRule(); {
 		case r.Record == Keep:
 			p.Owned = append(p.Owned, taint)
 		case r.Record == GiveUp:
@@ -108,21 +108,21 @@ func (p *Plan) walkRecord(k known, record []v1alpha1.NodeTaint) {
 }
 
 // walkNode deals with each taint that is on the Node.
-func (p *Plan) walkNode(k known, taints []corev1.Taint) {
+func (p *Plan) planPresent(index factIndex, taints []corev1.Taint) {
 	for i := range taints {
 		taint := taints[i].DeepCopy()
-		present := fromNode(*taint)
-		f := k.of(present)
-		switch r := f.rule(); {
+		present := toNodeTaint(*taint)
+		f := index.lookup(present)
+		switch r := f.matchRule(); {
 		case r.Conflict != "":
-			p.conflict(present, f, r.Conflict)
+			p.addConflict(present, f, r.Conflict)
 		case r.List == Remove:
 			p.Removed = append(p.Removed, present)
 			continue
 		case r.List == Set:
 			taint.Value = *f.Declared
-			p.Updated = append(p.Updated, fromNode(*taint))
-			p.Owned = append(p.Owned, fromNode(*taint))
+			p.Updated = append(p.Updated, toNodeTaint(*taint))
+			p.Owned = append(p.Owned, toNodeTaint(*taint))
 		case f.Declared != nil && r.Owner == Ours:
 			p.Unchanged = append(p.Unchanged, present)
 		case f.Declared != nil:
@@ -133,13 +133,13 @@ func (p *Plan) walkNode(k known, taints []corev1.Taint) {
 }
 
 // walkAbsent deals with what is declared and not on the Node.
-func (p *Plan) walkAbsent(k known, declared []v1alpha1.NodeTaint) {
+func (p *Plan) planMissing(index factIndex, declared []v1alpha1.NodeTaint) {
 	for _, taint := range declared {
-		f := k.of(taint)
-		switch r := f.rule(); {
+		f := index.lookup(taint)
+		switch r := f.matchRule(); {
 		case f.Present != nil:
 		case r.Conflict != "":
-			p.conflict(taint, f, r.Conflict)
+			p.addConflict(taint, f, r.Conflict)
 		default:
 			p.Added = append(p.Added, taint)
 			p.Taints = append(p.Taints, corev1.Taint{Key: taint.Key, Value: taint.Value, Effect: corev1.TaintEffect(taint.Effect)})
@@ -148,7 +148,7 @@ func (p *Plan) walkAbsent(k known, declared []v1alpha1.NodeTaint) {
 	}
 }
 
-func (p *Plan) conflict(taint v1alpha1.NodeTaint, f *Facts, reason ConflictReason) {
+func (p *Plan) addConflict(taint v1alpha1.NodeTaint, f *Facts, reason ConflictReason) {
 	c := Conflict{Key: taint.Key, Effect: taint.Effect, Reason: reason,
 		Declared: ptr.Deref(f.Declared, ""), Present: ptr.Deref(f.Present, ""), Applied: ptr.Deref(f.Applied, "")}
 	p.Conflicts = append(p.Conflicts, c)

@@ -36,7 +36,7 @@ func genTaint() *rapid.Generator[v1alpha1.NodeTaint] {
 		return v1alpha1.NodeTaint{
 			Key:    rapid.SampledFrom([]string{"a", "b", "example.com/c", "d", "node.kubernetes.io/e"}).Draw(t, "key"),
 			Value:  rapid.SampledFrom([]string{"", "x", "y", "z"}).Draw(t, "value"),
-			Effect: rapid.SampledFrom(effects[:2]).Draw(t, "effect"),
+			Effect: rapid.SampledFrom(validEffects[:2]).Draw(t, "effect"),
 		}
 	})
 }
@@ -84,7 +84,7 @@ func genNode() *rapid.Generator[*corev1.Node] {
 func byIdentity(taints []corev1.Taint) map[identity]corev1.Taint {
 	m := make(map[identity]corev1.Taint, len(taints))
 	for _, taint := range taints {
-		m[identityOf(fromNode(taint))] = taint
+		m[identityOf(toNodeTaint(taint))] = taint
 	}
 	return m
 }
@@ -115,13 +115,13 @@ func TestNothingForeignIsChanged(t *testing.T) {
 		if (err != nil) != (p.RecordError != nil) {
 			t.Fatalf("record error %v, plan says %v", err, p.RecordError)
 		}
-		facts, _, _ := factsOf(node)
+		facts, _, _ := collectFacts(node)
 		recorded, wanted := values(record), values(distinct(desired))
 		result := byIdentity(p.Taints)
 
 		var kept []corev1.Taint
 		for _, taint := range node.Spec.Taints {
-			id := identityOf(fromNode(taint))
+			id := identityOf(toNodeTaint(taint))
 			value, inRecord := recorded[id]
 			ours := inRecord && value == taint.Value && !facts[id].Claimed && !ReservedKey(id.key)
 			now, stays := result[id]
@@ -146,7 +146,7 @@ func TestNothingForeignIsChanged(t *testing.T) {
 			t.Fatalf("order changed:\n%v\n%v", node.Spec.Taints, p.Taints)
 		}
 		for i, taint := range p.Taints[len(kept):] {
-			if fromNode(taint) != p.Added[i] || taint.TimeAdded != nil {
+			if toNodeTaint(taint) != p.Added[i] || taint.TimeAdded != nil {
 				t.Fatalf("added %v stands as %v", p.Added[i], taint)
 			}
 		}
@@ -189,13 +189,13 @@ func TestPlanIsConsistent(t *testing.T) {
 		}
 
 		wanted := values(desired)
-		facts, _, _ := factsOf(node)
+		facts, _, _ := collectFacts(node)
 		for _, taint := range p.Owned {
 			id := identityOf(taint)
 			if _, declared := wanted[id]; !declared {
 				t.Fatalf("owns %v, which is not declared", taint)
 			}
-			if facts.of(taint).Claimed || ReservedKey(id.key) {
+			if facts.lookup(taint).Claimed || ReservedKey(id.key) {
 				t.Fatalf("owns %v, which is somebody else's", taint)
 			}
 			present, there := result[id]
@@ -205,12 +205,12 @@ func TestPlanIsConsistent(t *testing.T) {
 			changed := slices.ContainsFunc(p.Conflicts, func(c Conflict) bool {
 				return c.Key == id.key && c.Effect == id.effect && c.Reason == ChangedByOther
 			})
-			gaveWay := slices.Contains(p.Unchanged, fromNode(present))
+			gaveWay := slices.Contains(p.Unchanged, toNodeTaint(present))
 			if present.Value != taint.Value && !changed && !gaveWay {
 				t.Fatalf("records %v for %v", taint, present)
 			}
 		}
-		if !slices.IsSortedFunc(p.Owned, compare) {
+		if !slices.IsSortedFunc(p.Owned, compareIdentity) {
 			t.Fatalf("record not sorted: %v", p.Owned)
 		}
 
@@ -249,7 +249,7 @@ func TestLifeOfANode(t *testing.T) {
 			"admin sets": func(t *rapid.T) {
 				taint := genTaint().Draw(t, "taint")
 				id := identityOf(taint)
-				i := slices.IndexFunc(node.Spec.Taints, func(c corev1.Taint) bool { return identityOf(fromNode(c)) == id })
+				i := slices.IndexFunc(node.Spec.Taints, func(c corev1.Taint) bool { return identityOf(toNodeTaint(c)) == id })
 				if i < 0 {
 					node.Spec.Taints = append(node.Spec.Taints, corev1.Taint{Key: id.key, Effect: corev1.TaintEffect(id.effect)})
 					i = len(node.Spec.Taints) - 1
@@ -267,7 +267,7 @@ func TestLifeOfANode(t *testing.T) {
 					t.Skip("nothing there")
 				}
 				i := rapid.IntRange(0, len(node.Spec.Taints)-1).Draw(t, "index")
-				delete(theirs, identityOf(fromNode(node.Spec.Taints[i])))
+				delete(theirs, identityOf(toNodeTaint(node.Spec.Taints[i])))
 				node.Spec.Taints = slices.Delete(node.Spec.Taints, i, i+1)
 			},
 			"spec changes": func(t *rapid.T) {

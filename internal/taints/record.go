@@ -58,7 +58,7 @@ func DecodeRecord(annotation string) ([]v1alpha1.NodeTaint, error) {
 	var record []v1alpha1.NodeTaint
 	for i, entry := range entries {
 		taint := v1alpha1.NodeTaint(entry)
-		if taint.Key == "" || !slices.Contains(effects, taint.Effect) {
+		if taint.Key == "" || !slices.Contains(validEffects, taint.Effect) {
 			return nil, fmt.Errorf("reading annotation %s: entry %d (%q) needs a key and an effect NoSchedule, PreferNoSchedule or NoExecute",
 				v1alpha1.AppliedTaintsAnnotation, i, Format(taint))
 		}
@@ -79,7 +79,7 @@ func DecodeRecord(annotation string) ([]v1alpha1.NodeTaint, error) {
 // and effect, so that equal records are equal texts. An empty record is "[]".
 func EncodeRecord(list []v1alpha1.NodeTaint) string {
 	entries := make([]recordEntry, 0, len(list))
-	for _, taint := range slices.SortedStableFunc(slices.Values(list), compare) {
+	for _, taint := range slices.SortedStableFunc(slices.Values(list), compareIdentity) {
 		entries = append(entries, recordEntry(taint))
 	}
 	text, err := json.Marshal(entries)

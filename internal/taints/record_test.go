@@ -90,7 +90,7 @@ func TestRecordRoundTrip(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		slices.SortFunc(record, compare)
+		slices.SortFunc(record, compareIdentity)
 		if !slices.Equal(decoded, record) {
 			t.Fatalf("decoded %v, want %v", decoded, record)
 		}

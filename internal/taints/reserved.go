@@ -23,10 +23,10 @@ import "strings"
 // part of protocols, mostly of others: nobody declares them, and but for the closing
 // taint we change and remove none. Only the prefix before the slash is looked at: a
 // key without a prefix is private to the user.
-func ReservedKey(key string) bool { return reservedFor(key) != "" }
+func ReservedKey(key string) bool { return reservedOwner(key) != "" }
 
 // reservedFor says whose keys a key is one of; nobody's, for one that users may declare.
-func reservedFor(key string) Owner {
+func reservedOwner(key string) Owner {
 	prefix, _, found := strings.Cut(key, "/")
 	if !found {
 		return ""

@@ -120,38 +120,38 @@ var Rules = []Rule{
 		func(Facts) bool { return true }},
 }
 
-func (f *Facts) rule() Rule {
+func (f *Facts) matchRule() Rule {
 	return Rules[slices.IndexFunc(Rules, func(r Rule) bool { return r.Fits(*f) })]
 }
 
 // known are the facts of all taints, by key and effect.
-type known map[identity]*Facts
+type factIndex map[identity]*Facts
 
-func (k known) of(t v1alpha1.NodeTaint) *Facts {
+func (index factIndex) lookup(t v1alpha1.NodeTaint) *Facts {
 	id := identityOf(t)
-	if k[id] == nil {
-		k[id] = &Facts{Reserved: reservedFor(t.Key), Closing: t.Key == v1alpha1.ClosingTaint}
+	if index[id] == nil {
+		index[id] = &Facts{Reserved: reservedOwner(t.Key), Closing: t.Key == v1alpha1.ClosingTaint}
 	}
-	return k[id]
+	return index[id]
 }
 
 // factsOf are those that a Node tells of its taints, with our record there. Nothing is ours where
 // that cannot be read.
-func factsOf(node *corev1.Node) (k known, record []v1alpha1.NodeTaint, err error) {
+func collectFacts(node *corev1.Node) (index factIndex, record []v1alpha1.NodeTaint, err error) {
 	record, err = DecodeRecord(node.Annotations[v1alpha1.AppliedTaintsAnnotation])
-	k = known{}
+	index = factIndex{}
 	for _, taint := range record {
-		k.of(taint).Applied = &taint.Value
+		index.lookup(taint).Applied = &taint.Value
 	}
 	for _, taint := range node.Spec.Taints {
-		k.of(fromNode(taint)).Present = &taint.Value
+		index.lookup(toNodeTaint(taint)).Present = &taint.Value
 	}
 	for entry := range strings.SplitSeq(node.Annotations[MachineTaintsAnnotation], ",") {
 		if key, effect, found := strings.Cut(entry, ":"); found {
-			k.of(v1alpha1.NodeTaint{Key: key, Effect: v1alpha1.TaintEffect(effect)}).Claimed = true
+			index.lookup(v1alpha1.NodeTaint{Key: key, Effect: v1alpha1.TaintEffect(effect)}).Claimed = true
 		}
 	}
-	return k, record, err
+	return index, record, err
 }
 
 // MachineTaintsAnnotation is where Cluster API records the taints that it keeps on
@@ -170,12 +170,12 @@ type Owned struct {
 
 // Owners says whose each taint of a Node is, in their order there, whatever is declared.
 func Owners(node *corev1.Node) []Owned {
-	k, _, _ := factsOf(node)
+	index, _, _ := collectFacts(node)
 	all := make([]Owned, 0, len(node.Spec.Taints))
 	for _, taint := range node.Spec.Taints {
-		present := fromNode(taint)
-		f := k.of(present)
-		all = append(all, Owned{NodeTaint: present, Owner: cmp.Or(f.rule().Owner, f.Reserved)})
+		present := toNodeTaint(taint)
+		f := index.lookup(present)
+		all = append(all, Owned{NodeTaint: present, Owner: cmp.Or(f.matchRule().Owner, f.Reserved)})
 	}
 	return all
 }

@@ -44,7 +44,7 @@ func TestOwners(t *testing.T) {
 	}
 	owners := func() (all []Owner) {
 		for i, owned := range Owners(node) {
-			g.Expect(owned.NodeTaint).To(Equal(fromNode(node.Spec.Taints[i])))
+			g.Expect(owned.NodeTaint).To(Equal(toNodeTaint(node.Spec.Taints[i])))
 			all = append(all, owned.Owner)
 		}
 		return all

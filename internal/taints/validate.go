@@ -31,7 +31,7 @@ import (
 // MaxTaints is how many taints may be declared for one Node.
 const MaxTaints = 50
 
-var effects = []v1alpha1.TaintEffect{
+var validEffects = []v1alpha1.TaintEffect{
 	v1alpha1.TaintEffect(corev1.TaintEffectNoSchedule),
 	v1alpha1.TaintEffect(corev1.TaintEffectPreferNoSchedule),
 	v1alpha1.TaintEffect(corev1.TaintEffectNoExecute),
@@ -58,8 +58,8 @@ func Validate(list []v1alpha1.NodeTaint, path *field.Path) field.ErrorList {
 		}
 		if taint.Effect == "" {
 			errs = append(errs, field.Required(at.Child("effect"), "write NoSchedule, PreferNoSchedule or NoExecute"))
-		} else if !slices.Contains(effects, taint.Effect) {
-			errs = append(errs, field.NotSupported(at.Child("effect"), taint.Effect, effects))
+		} else if !slices.Contains(validEffects, taint.Effect) {
+			errs = append(errs, field.NotSupported(at.Child("effect"), taint.Effect, validEffects))
 		}
 
 		if j := slices.IndexFunc(list[:i], func(t v1alpha1.NodeTaint) bool { return identityOf(t) == identityOf(taint) }); j >= 0 {

@@ -66,14 +66,14 @@ func Apply(ctx context.Context, c client.Client, node *corev1.Node, p Plan) (*co
 			node.Name, node.UID, node.ResourceVersion)
 	}
 
-	request, err := requestFor(node, p)
+	request, err := applyConfiguration(node, p)
 	if err != nil {
 		return nil, fmt.Errorf("applying taints to Node %s: %w", node.Name, err)
 	}
 	err = c.Apply(ctx, client.ApplyConfigurationFromUnstructured(request),
 		client.ForceOwnership, client.FieldOwner(v1alpha1.NodeFieldManager))
 	if err != nil {
-		return nil, fmt.Errorf("applying taints to Node %s: %w", node.Name, classify(err))
+		return nil, fmt.Errorf("applying taints to Node %s: %w", node.Name, classifyWriteError(err))
 	}
 
 	result := &corev1.Node{}
@@ -93,7 +93,7 @@ func Apply(ctx context.Context, c client.Client, node *corev1.Node, p Plan) (*co
 // The annotation is always part of it, "[]" where nothing is owned any more, for
 // the same reason: whoever has ever edited it owns it as well, leaving it out would
 // then leave the old record in place, and we would try to mend that for ever.
-func requestFor(node *corev1.Node, p Plan) (*unstructured.Unstructured, error) {
+func applyConfiguration(node *corev1.Node, p Plan) (*unstructured.Unstructured, error) {
 	spec, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&struct {
 		Taints []corev1.Taint `json:"taints"`
 	}{append([]corev1.Taint{}, p.Taints...)}) // Not null, where there is none.
@@ -122,14 +122,14 @@ func requestFor(node *corev1.Node, p Plan) (*unstructured.Unstructured, error) {
 // It is a merge patch, protected as [Apply] is, and with the same errors: admission lets the guard and
 // the agents change the list of taints alone, not what an apply would note of who applied what.
 func Write(ctx context.Context, c client.Client, node *corev1.Node, owner string, change func(*corev1.Node)) (*corev1.Node, error) {
-	read, changed := *node, node.DeepCopy()
+	base, changed := *node, node.DeepCopy()
 	if change(changed); equality.Semantic.DeepEqual(node, changed) {
 		return node, nil
 	}
-	read.UID = "" // So that the patch names it.
-	patch := client.MergeFromWithOptions(&read, client.MergeFromWithOptimisticLock{})
+	base.UID = "" // So that the patch names it.
+	patch := client.MergeFromWithOptions(&base, client.MergeFromWithOptimisticLock{})
 	if err := c.Patch(ctx, changed, patch, client.FieldOwner(owner)); err != nil {
-		return nil, fmt.Errorf("writing the taints of Node %s: %w", node.Name, classify(err))
+		return nil, fmt.Errorf("writing the taints of Node %s: %w", node.Name, classifyWriteError(err))
 	}
 	return changed, nil
 }
@@ -144,7 +144,7 @@ func Write(ctx context.Context, c client.Client, node *corev1.Node, owner string
 //     and find no Node.
 //   - 422 Invalid with the cause metadata.uid where the Node of that name is another
 //     and has the same resourceVersion; an ordinary one is answered as not current.
-func classify(err error) error {
+func classifyWriteError(err error) error {
 	invalid, _ := apierrors.StatusCause(err, metav1.CauseTypeFieldValueInvalid)
 	switch {
 	case apierrors.IsNotFound(err), invalid.Field == "metadata.uid", apierrors.IsConflict(err) && strings.Contains(err.Error(), "uid mismatch"):

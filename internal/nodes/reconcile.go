@@ -54,21 +54,21 @@ import (
 const (
 	// crowdedRetry is for those that wait for their turn and were overlooked: one that
 	// was let in instead of them had nothing to do there.
-	crowdedRetry = 5 * time.Second
+	limiterRetry = 5 * time.Second
 	// requestTimeout bounds what one reconcile asks of a workload cluster, and
 	// cacheTimeout the wait for the cache of its Nodes to be filled.
-	requestTimeout = 5 * time.Second
-	cacheTimeout   = 250 * time.Millisecond
+	requestTimeout   = 5 * time.Second
+	cacheSyncTimeout = 250 * time.Millisecond
 	// writeAttempts bounds how often one reconcile writes a Node that others keep changing;
 	// the Node's own event brings the next reconcile.
-	writeAttempts = 5
+	maxWriteAttempts = 5
 )
 
 var (
 	// errOutdated says that something has happened that forbids or changes a write.
 	errOutdated = errors.New("something has happened since the caches were read")
 	// errManagement marks errors that say nothing of the workload cluster.
-	errManagement = errors.New("asking the management cluster first")
+	errManagementCluster = errors.New("asking the management cluster first")
 )
 
 // Keeper keeps taints on Nodes for one controller.
@@ -85,14 +85,14 @@ type Keeper struct {
 	Requests func(cluster client.ObjectKey) handler.MapFunc
 
 	controller controller.Controller
-	turns      *turns
+	limiter    *clusterLimiter
 }
 
 // Source puts those that waited for their turn at a cluster back into the queue of the controller,
 // which reconciles so many at once.
 func (k *Keeper) Source(workers int) source.Source {
-	k.turns = newTurns(workers)
-	return k.turns.source()
+	k.limiter = newClusterLimiter(workers)
+	return k.limiter.source()
 }
 
 // Conditions are the types of the conditions that a Keeper sets.
@@ -139,52 +139,52 @@ func (d *Declaration) nodeKey() client.ObjectKey {
 // Keep plans and applies, and says in the conditions what came of it. req is what the
 // controller reconciles.
 func (k *Keeper) Keep(ctx context.Context, req reconcile.Request, d *Declaration) (ctrl.Result, error) {
-	return k.visit(ctx, req, d, k.keepNode)
+	return k.withCluster(ctx, req, d, k.reconcileNode)
 }
 
 // visit goes to the workload cluster where that answers and it is the reconcile's turn.
-func (k *Keeper) visit(ctx context.Context, req reconcile.Request, d *Declaration, then func(context.Context, *Declaration) (ctrl.Result, error)) (ctrl.Result, error) {
+func (k *Keeper) withCluster(ctx context.Context, req reconcile.Request, d *Declaration, action func(context.Context, *Declaration) (ctrl.Result, error)) (ctrl.Result, error) {
 	// Watches end with the connection: asking for them again is how they come back.
-	switch err := k.watch(ctx, d.clusterKey()); {
+	switch err := k.watchNodes(ctx, d.clusterKey()); {
 	case errors.Is(err, clustercache.ErrClusterNotConnected) && conditions.Has(d.Object, v1alpha1.NodeTaintedCondition) && k.Clusters.Untried(ctx, d.Cluster):
 		return ctrl.Result{RequeueAfter: access.Retry}, nil
 	case errors.Is(err, clustercache.ErrClusterNotConnected):
-		d.unreachable(k.Clusters.WhyUnreachable(ctx, d.clusterKey()))
+		d.markUnreachable(k.Clusters.WhyUnreachable(ctx, d.clusterKey()))
 		return ctrl.Result{}, nil // The connection is an event.
-	case k.silent(ctx, d):
-		d.unreachable(k.Clusters.WhyUnreachable(ctx, d.clusterKey()))
+	case k.isUnreachable(ctx, d):
+		d.markUnreachable(k.Clusters.WhyUnreachable(ctx, d.clusterKey()))
 		return ctrl.Result{RequeueAfter: access.Retry}, nil
 	case err != nil:
 		return ctrl.Result{}, fmt.Errorf("watching the Nodes of Cluster %s: %w", d.Cluster.Name, err)
 	}
-	if !k.turns.enter(d.clusterKey(), req) {
-		return ctrl.Result{RequeueAfter: crowdedRetry}, nil
+	if !k.limiter.tryAcquire(d.clusterKey(), req) {
+		return ctrl.Result{RequeueAfter: limiterRetry}, nil
 	}
-	defer k.turns.leave(d.clusterKey())
+	defer k.limiter.release(d.clusterKey())
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
-	return then(ctx, d)
+	return action(ctx, d)
 }
 
 // silent tells whether the workload cluster leaves requests unanswered: then none is
 // sent, since each would hold a worker until it times out.
-func (k *Keeper) silent(ctx context.Context, d *Declaration) bool {
+func (k *Keeper) isUnreachable(ctx context.Context, d *Declaration) bool {
 	return k.Clusters.Silent(ctx, d.clusterKey(), time.Now()) ||
-		k.turns.hangs(d.clusterKey(), k.Clusters.GetHealthCheckingState(ctx, d.clusterKey()).LastProbeSuccessTime)
+		k.limiter.timedOutSince(d.clusterKey(), k.Clusters.GetHealthCheckingState(ctx, d.clusterKey()).LastProbeSuccessTime)
 }
 
 // read returns the Node as it is cached. Where it is not, the conditions say why.
-func (k *Keeper) read(ctx context.Context, d *Declaration) (*corev1.Node, ctrl.Result, error) {
+func (k *Keeper) getCachedNode(ctx context.Context, d *Declaration) (*corev1.Node, ctrl.Result, error) {
 	cached, err := k.Clusters.GetClient(ctx, d.clusterKey())
 	if err != nil {
 		return nil, ctrl.Result{}, fmt.Errorf("connecting to Cluster %s: %w", d.Cluster.Name, err)
 	}
-	cacheCtx, cancel := context.WithTimeout(ctx, cacheTimeout)
+	cacheCtx, cancel := context.WithTimeout(ctx, cacheSyncTimeout)
 	defer cancel()
-	node, err := d.find(cacheCtx, cached)
+	node, err := d.findNode(cacheCtx, cached)
 	switch {
 	case cacheCtx.Err() != nil:
-		result, err := k.explainEmptyCache(ctx, d)
+		result, err := k.diagnoseUnsyncedCache(ctx, d)
 		return nil, result, err
 	case apierrors.IsNotFound(err):
 		d.NoNode(fmt.Sprintf("Node %s does not exist", d.nodeKey().Name))
@@ -192,69 +192,69 @@ func (k *Keeper) read(ctx context.Context, d *Declaration) (*corev1.Node, ctrl.R
 	case err != nil:
 		return nil, ctrl.Result{}, fmt.Errorf("reading the Node of Machine %s: %w", d.Machine.Name, err)
 	case node == nil:
-		d.NoNode(noNode)
+		d.NoNode(noNodeMessage)
 	}
 	return node, ctrl.Result{}, nil
 }
 
 // keepNode applies the plan for the Node as it is cached.
-func (k *Keeper) keepNode(ctx context.Context, d *Declaration) (ctrl.Result, error) {
+func (k *Keeper) reconcileNode(ctx context.Context, d *Declaration) (ctrl.Result, error) {
 	if len(d.Invalid) > 0 {
-		defer d.invalid()
+		defer d.markInvalid()
 	}
-	node, result, err := k.read(ctx, d)
+	node, result, err := k.getCachedNode(ctx, d)
 	if node == nil {
 		return result, err
 	}
 	if len(d.Invalid) > 0 {
-		d.Taints = mirrored(node) // A Node that was closed still has to open again.
+		d.Taints = recordedTaints(node) // A Node that was closed still has to open again.
 	}
 	plan := taints.For(node, d.Taints)
-	if settled(node, plan) {
-		d.report(node, plan)
+	if shouldSkipWrite(node, plan) {
+		d.reportNode(node, plan)
 		return ctrl.Result{}, nil
 	}
-	err = k.Clusters.Do(ctx, d.clusterKey(), func(live client.Client) error { return k.write(ctx, d, live, node, plan) })
+	err = k.Clusters.Do(ctx, d.clusterKey(), func(live client.Client) error { return k.applyWithRetry(ctx, d, live, node, plan) })
 	if err == nil || errors.Is(err, errOutdated) {
 		return ctrl.Result{}, nil
 	}
-	d.see(node, plan)
+	d.observeNode(node, plan)
 	if errors.Is(err, taints.ErrNodeGone) {
 		d.NoNode(fmt.Sprintf("Node %s was deleted", node.Name))
 		return ctrl.Result{}, nil
 	}
-	return k.failed(ctx, d, fmt.Errorf("applying taints to Node %s: %w", node.Name, err))
+	return k.handleRequestError(ctx, d, fmt.Errorf("applying taints to Node %s: %w", node.Name, err))
 }
 
 // settled tells whether a Node is to be left as it is. One that is not Ready may need Pods for that which do
 // not tolerate the taints.
-func settled(node *corev1.Node, plan taints.Plan) bool {
+func shouldSkipWrite(node *corev1.Node, plan taints.Plan) bool {
 	return !util.IsNodeReady(node) || !node.DeletionTimestamp.IsZero() || plan.Empty()
 }
 
 // write applies the plan for a Node, and for the one that is there now where the API server says that it
 // has changed: the cache may be older than our own last write.
-func (k *Keeper) write(ctx context.Context, d *Declaration, live client.Client, node *corev1.Node, plan taints.Plan) error {
+func (k *Keeper) applyWithRetry(ctx context.Context, d *Declaration, live client.Client, node *corev1.Node, plan taints.Plan) error {
 	// Once is enough, and leaves less time between reading a Node and writing it for others to come first.
-	ask := 1
+	checkAtAttempt := 1
 	if d.New {
-		ask = 2
+		checkAtAttempt = 2
 	}
-	for attempt := 1; !settled(node, plan); attempt++ {
-		if attempt == ask {
+	for attempt := 1; !shouldSkipWrite(node, plan); attempt++ {
+		if attempt == checkAtAttempt {
 			switch outdated, err := d.Outdated(ctx); {
 			case err != nil:
-				return fmt.Errorf("%w: %w", errManagement, err)
+				return fmt.Errorf("%w: %w", errManagementCluster, err)
 			case outdated:
 				return errOutdated
 			}
 		}
 		after, err := taints.Apply(ctx, live, node, plan)
 		if err == nil {
-			k.applied(ctx, d, after, plan)
+			k.recordWrite(ctx, d, after, plan)
 			return nil
 		}
-		if !errors.Is(err, taints.ErrStale) || attempt == writeAttempts {
+		if !errors.Is(err, taints.ErrStale) || attempt == maxWriteAttempts {
 			return err
 		}
 		key := client.ObjectKeyFromObject(node)
@@ -264,17 +264,17 @@ func (k *Keeper) write(ctx context.Context, d *Declaration, live client.Client, 
 			return fmt.Errorf("%w: %w", taints.ErrNodeGone, err)
 		case err != nil:
 			return err
-		case !d.has(node):
+		case !d.isMachineNode(node):
 			return errOutdated
 		}
 		plan = taints.For(node, d.Taints)
 	}
-	d.report(node, plan)
+	d.reportNode(node, plan)
 	return nil
 }
 
 // applied tells of a write that was made.
-func (k *Keeper) applied(ctx context.Context, d *Declaration, node *corev1.Node, plan taints.Plan) {
+func (k *Keeper) recordWrite(ctx context.Context, d *Declaration, node *corev1.Node, plan taints.Plan) {
 	ctrl.LoggerFrom(ctx).Info("Applied taints", "Node", node.Name, "change", plan.Summary())
 	nodeWrites.WithLabelValues(writeReason(plan)).Inc()
 	observeDelay(conditions.GetReason(d.Object, v1alpha1.NodeTaintedCondition), node, time.Now())
@@ -284,5 +284,5 @@ func (k *Keeper) applied(ctx context.Context, d *Declaration, node *corev1.Node,
 	if plan.RecordError != nil {
 		ctrl.LoggerFrom(ctx).Error(plan.RecordError, "The ownership record on the Node was unreadable and is replaced; taints applied before it broke stay and count as somebody else's", "Node", node.Name)
 	}
-	d.report(node, plan)
+	d.reportNode(node, plan)
 }

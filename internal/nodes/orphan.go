@@ -38,7 +38,7 @@ func (k *Keeper) DeleteLeftNode(ctx context.Context, req reconcile.Request, d *D
 		d.NoNode("There is no Machine")
 		return ctrl.Result{}, nil
 	}
-	return k.visit(ctx, req, d, k.deleteNode)
+	return k.withCluster(ctx, req, d, k.deleteNode)
 }
 
 func (k *Keeper) deleteNode(ctx context.Context, d *Declaration) (ctrl.Result, error) {
@@ -55,7 +55,7 @@ func (k *Keeper) deleteNode(ctx context.Context, d *Declaration) (ctrl.Result, e
 		case err == nil:
 			return nil
 		case !apierrors.IsNotFound(err):
-			return fmt.Errorf("%w: %w", errManagement, err)
+			return fmt.Errorf("%w: %w", errManagementCluster, err)
 		}
 		ctrl.LoggerFrom(ctx).Info("Deleting the Node that the last Machine left", "Node", node.Name)
 		uid := types.UID(d.NodeRef.UID)
@@ -65,7 +65,7 @@ func (k *Keeper) deleteNode(ctx context.Context, d *Declaration) (ctrl.Result, e
 	case apierrors.IsForbidden(err): // Without that right Machines are made all the same.
 		d.NoNode(fmt.Sprintf("There is no Machine. Its Node %s is left: %v", d.NodeRef.Name, err))
 	case client.IgnoreNotFound(err) != nil && !apierrors.IsConflict(err):
-		return k.failed(ctx, d, fmt.Errorf("deleting Node %s, which the last Machine left: %w", d.NodeRef.Name, err))
+		return k.handleRequestError(ctx, d, fmt.Errorf("deleting Node %s, which the last Machine left: %w", d.NodeRef.Name, err))
 	default:
 		d.NoNode("There is no Machine")
 	}

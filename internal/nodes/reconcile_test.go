@@ -42,7 +42,7 @@ import (
 )
 
 // Else each upgrade of the manager would call the whole fleet unreachable.
-func TestWhatWasSaidOfANodeStandsUntilAManagerHasTriedToReachIt(t *testing.T) {
+func TestKeepPreservesStatusUntilFirstConnectionAttempt(t *testing.T) {
 	applied := []metav1.Condition{{Type: v1alpha1.NodeTaintedCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.TaintsAppliedReason}}
 	for name, row := range map[string]struct {
 		said        []metav1.Condition
@@ -55,11 +55,11 @@ func TestWhatWasSaidOfANodeStandsUntilAManagerHasTriedToReachIt(t *testing.T) {
 		"it will not: there is no server": {applied, false, v1alpha1.ClusterUnreachableReason, ctrl.Result{}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			d := unnamed()
+			d := newDeclaration()
 			d.Object.SetConditions(slices.Clone(row.said))
 			d.Machine.Status.NodeRef.Name = "node"
 			d.Cluster.Status.Initialization.InfrastructureProvisioned = ptr.To(row.provisioned)
-			k := keeperOf(fake.NewClientBuilder().Build(), d)
+			k := newKeeper(fake.NewClientBuilder().Build(), d)
 			k.Clusters = access.Clusters{ClusterCache: clustercache.NewFakeEmptyClusterCache(), Secrets: fake.NewClientBuilder().Build()}
 			g := NewWithT(t)
 			g.Expect(k.Keep(t.Context(), reconcile.Request{}, d)).To(Equal(row.result))
@@ -69,12 +69,12 @@ func TestWhatWasSaidOfANodeStandsUntilAManagerHasTriedToReachIt(t *testing.T) {
 	}
 }
 
-func TestTheManagementClustersTroubleIsNotTheWorkloadClusters(t *testing.T) {
+func TestKeeperDoesNotBlameWorkloadClusterForManagementErrors(t *testing.T) {
 	for what, trouble := range map[string]error{"no answer": context.DeadlineExceeded, "a refusal": apierrors.NewServiceUnavailable("busy")} {
 		t.Run(what, func(t *testing.T) {
-			g, d, node := NewWithT(t), unnamed(), joined("a", "host://1")
-			note(node, "worker")
-			k := keeperOf(fake.NewClientBuilder().WithObjects(node).Build(), d)
+			g, d, node := NewWithT(t), newDeclaration(), readyNode("a", "host://1")
+			annotateMachine(node, "worker")
+			k := newKeeper(fake.NewClientBuilder().WithObjects(node).Build(), d)
 			k.APIReader = fake.NewClientBuilder().WithInterceptorFuncs(interceptor.Funcs{
 				Get: func(context.Context, client.WithWatch, client.ObjectKey, client.Object, ...client.GetOption) error {
 					return trouble
@@ -85,21 +85,21 @@ func TestTheManagementClustersTroubleIsNotTheWorkloadClusters(t *testing.T) {
 			d.Object.SetName("worker") // Its Machine is gone, and left the Node.
 			g.Expect(k.DeleteLeftNode(t.Context(), reconcile.Request{}, d)).Error().To(MatchError(trouble))
 			g.Expect(conditions.Has(d.Object, v1alpha1.NodeTaintedCondition)).To(BeFalse())
-			g.Expect(k.silent(t.Context(), d)).To(BeFalse())
+			g.Expect(k.isUnreachable(t.Context(), d)).To(BeFalse())
 		})
 	}
 }
 
-func TestWhileTaintsAreInvalidANodeKeepsThoseOfBeforeAndOpensAgain(t *testing.T) {
+func TestKeepWithInvalidTaintsOnlyRemovesClosingTaint(t *testing.T) {
 	g := NewWithT(t)
-	d, node := unnamed(), joined("node", "host://1")
+	d, node := newDeclaration(), readyNode("node", "host://1")
 	d.Invalid = field.ErrorList{field.Required(field.NewPath("nodeTaints").Index(1).Child("key"), "")}
 	ours, foreign := corev1.Taint{Key: "team", Value: "ml", Effect: "NoSchedule"}, corev1.Taint{Key: "other", Effect: "NoSchedule"}
 	metav1.SetMetaDataAnnotation(&node.ObjectMeta, v1alpha1.AppliedTaintsAnnotation, `[{"key":"team","value":"ml","effect":"NoSchedule"}]`)
 	node.Spec.Taints = []corev1.Taint{ours, foreign}
 	taints.Close(time.Now())(node)
 	workload := fake.NewClientBuilder().WithObjects(node).Build()
-	g.Expect(keeperOf(workload, d).Keep(t.Context(), reconcile.Request{}, d)).To(BeZero())
+	g.Expect(newKeeper(workload, d).Keep(t.Context(), reconcile.Request{}, d)).To(BeZero())
 	g.Expect(workload.Get(t.Context(), client.ObjectKeyFromObject(node), node)).To(Succeed())
 	g.Expect(node.Spec.Taints).To(Equal([]corev1.Taint{ours, foreign}))
 	g.Expect(conditions.GetReason(d.Object, v1alpha1.NodeTaintedCondition)).To(Equal(v1alpha1.InvalidTaintsReason))

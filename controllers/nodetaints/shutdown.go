@@ -30,10 +30,10 @@ import (
 
 // shutdownSince is from when the grace counts of a Machine that goes once its Node is idle; zero: the
 // Machine has none, or its ScheduledMachine does not ask for that.
-func shutdownSince(of inputs.Objects, now time.Time) time.Time {
-	if of.ScheduledMachine.Spec.ShutdownWhenIdle && of.Machine.DeletionTimestamp.IsZero() {
-		if plan, _ := of.Plan(); plan.At(now).Wants == schedule.Off {
-			return inputs.ShutdownSince(of.ScheduledMachine)
+func idleShutdownSince(objects inputs.Objects, now time.Time) time.Time {
+	if objects.ScheduledMachine.Spec.ShutdownWhenIdle && objects.Machine.DeletionTimestamp.IsZero() {
+		if plan, _ := objects.Plan(); plan.At(now).Wants == schedule.Off {
+			return inputs.ShutdownSince(objects.ScheduledMachine)
 		}
 	}
 	return time.Time{}
@@ -41,15 +41,15 @@ func shutdownSince(of inputs.Objects, now time.Time) time.Time {
 
 // close has no new Pod come to the Node of such a Machine, and says what works there. Whatever else
 // status says of the Node stays as it is.
-func (r *Reconciler) close(ctx context.Context, req ctrl.Request, of inputs.Objects) (ctrl.Result, error) {
-	sm, now := of.ScheduledMachine, r.Clock.Now()
-	since := shutdownSince(of, now)
+func (r *Reconciler) reconcileShutdown(ctx context.Context, req ctrl.Request, objects inputs.Objects) (ctrl.Result, error) {
+	sm, now := objects.ScheduledMachine, r.Clock.Now()
+	since := idleShutdownSince(objects, now)
 	if since.IsZero() {
 		return ctrl.Result{}, nil
 	}
-	d := &nodes.Declaration{Object: sm.DeepCopy(), Cluster: of.Cluster, Machine: of.Machine, Work: sm.Status.NodeWork}
+	d := &nodes.Declaration{Object: sm.DeepCopy(), Cluster: objects.Cluster, Machine: objects.Machine, Work: sm.Status.NodeWork}
 	result, err := r.Nodes.Close(ctx, req, d, since, now)
 	after := sm.DeepCopy()
 	after.Status.NodeWork = d.Work
-	return result, errors.Join(err, r.write(ctx, sm, after))
+	return result, errors.Join(err, r.writeStatus(ctx, sm, after))
 }

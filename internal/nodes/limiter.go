@@ -33,90 +33,90 @@ type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 // turns let only so many reconciles talk to one workload cluster at once. A cluster
 // that leaves requests unanswered holds a worker for each until it times out; it
 // must not hold them all, or every other cluster would wait with it.
-type turns struct {
+type clusterLimiter struct {
 	// limit is the number of reconciles for each cluster.
 	limit int
 
 	mu      sync.Mutex
 	queue   queue
-	inside  map[client.ObjectKey]int
+	active  map[client.ObjectKey]int
 	waiting map[client.ObjectKey]sets.Set[reconcile.Request]
 	// hung is when a cluster last left a request unanswered.
-	hung map[client.ObjectKey]time.Time
+	lastTimeout map[client.ObjectKey]time.Time
 }
 
 // share is the part of the workers that one cluster may hold: four clusters that
 // hang in the same instant leave workers for the others.
-const share = 5
+const workerShareDivisor = 5
 
-func newTurns(workers int) *turns {
-	return &turns{
-		limit:  max(1, workers/share),
-		inside: map[client.ObjectKey]int{}, waiting: map[client.ObjectKey]sets.Set[reconcile.Request]{}, hung: map[client.ObjectKey]time.Time{},
+func newClusterLimiter(workers int) *clusterLimiter {
+	return &clusterLimiter{
+		limit:  max(1, workers/workerShareDivisor),
+		active: map[client.ObjectKey]int{}, waiting: map[client.ObjectKey]sets.Set[reconcile.Request]{}, lastTimeout: map[client.ObjectKey]time.Time{},
 	}
 }
 
 // source hands the controller's queue over, into which those that wait are put back.
-func (t *turns) source() source.Source {
+func (l *clusterLimiter) source() source.Source {
 	return source.Func(func(_ context.Context, q queue) error {
-		t.mu.Lock()
-		defer t.mu.Unlock()
-		t.queue = q
+		l.mu.Lock()
+		defer l.mu.Unlock()
+		l.queue = q
 		return nil
 	})
 }
 
 // enter tells whether a reconcile may talk to a cluster now; it must leave then.
 // Where it may not, it is queued again once another has left.
-func (t *turns) enter(cluster client.ObjectKey, req reconcile.Request) bool {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if t.inside[cluster] >= t.limit {
-		if t.waiting[cluster] == nil {
-			t.waiting[cluster] = sets.Set[reconcile.Request]{}
+func (l *clusterLimiter) tryAcquire(cluster client.ObjectKey, req reconcile.Request) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.active[cluster] >= l.limit {
+		if l.waiting[cluster] == nil {
+			l.waiting[cluster] = sets.Set[reconcile.Request]{}
 		}
-		t.waiting[cluster].Insert(req)
+		l.waiting[cluster].Insert(req)
 		return false
 	}
-	t.waiting[cluster].Delete(req)
-	t.inside[cluster]++
+	l.waiting[cluster].Delete(req)
+	l.active[cluster]++
 	return true
 }
 
 // leave lets the next one in.
-func (t *turns) leave(cluster client.ObjectKey) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if t.inside[cluster]--; t.inside[cluster] == 0 {
-		delete(t.inside, cluster)
+func (l *clusterLimiter) release(cluster client.ObjectKey) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.active[cluster]--; l.active[cluster] == 0 {
+		delete(l.active, cluster)
 	}
-	if next, found := t.waiting[cluster].PopAny(); found {
-		t.queue.Add(next)
+	if next, found := l.waiting[cluster].PopAny(); found {
+		l.queue.Add(next)
 	} else {
-		delete(t.waiting, cluster)
+		delete(l.waiting, cluster)
 	}
 }
 
 // gaveUp notes that a cluster, talked to at this moment, left a request unanswered.
 // All that wait for their turn are queued: they have a condition to set.
-func (t *turns) gaveUp(cluster client.ObjectKey, now time.Time) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	t.hung[cluster] = now
-	for req := range t.waiting[cluster] {
-		t.queue.Add(req)
+func (l *clusterLimiter) recordTimeout(cluster client.ObjectKey, now time.Time) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.lastTimeout[cluster] = now
+	for req := range l.waiting[cluster] {
+		l.queue.Add(req)
 	}
-	delete(t.waiting, cluster)
+	delete(l.waiting, cluster)
 }
 
 // hangs tells whether a cluster left a request unanswered and has answered none of
 // Cluster API's health probes since.
-func (t *turns) hangs(cluster client.ObjectKey, lastAnswer time.Time) bool {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if t.hung[cluster].After(lastAnswer) {
+func (l *clusterLimiter) timedOutSince(cluster client.ObjectKey, lastProbeSuccess time.Time) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.lastTimeout[cluster].After(lastProbeSuccess) {
 		return true
 	}
-	delete(t.hung, cluster)
+	delete(l.lastTimeout, cluster)
 	return false
 }

@@ -31,7 +31,7 @@ import (
 )
 
 // What the cache does not show yet decides over a write all the same.
-func TestOutdated(t *testing.T) {
+func TestIsCacheOutdated(t *testing.T) {
 	scheme := runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{v1alpha1.AddToScheme, clusterv1.AddToScheme} {
 		if err := add(scheme); err != nil {
@@ -67,7 +67,7 @@ func TestOutdated(t *testing.T) {
 				Nodes: &nodes.Keeper{APIReader: fake.NewClientBuilder().WithScheme(scheme).WithObjects(sm, machine).Build()},
 				Clock: clock.RealClock{},
 			}
-			got, err := r.outdated(t.Context(), cached)
+			got, err := r.isCacheOutdated(t.Context(), cached)
 			if err != nil || got != test.want {
 				t.Errorf("outdated = %t, %v; want %t", got, err, test.want)
 			}
@@ -75,13 +75,13 @@ func TestOutdated(t *testing.T) {
 	}
 }
 
-func TestLeavingIsAskedWhereItIsSet(t *testing.T) {
-	of := inputs.Objects{ScheduledMachine: &v1alpha1.ScheduledMachine{}, Machine: &clusterv1.Machine{}}
+func TestIsShuttingDownCallsDeprecatedLeaving(t *testing.T) {
+	objects := inputs.Objects{ScheduledMachine: &v1alpha1.ScheduledMachine{}, Machine: &clusterv1.Machine{}}
 	for _, says := range []bool{true, false} {
 		r := &Reconciler{Leaving: func(sm *v1alpha1.ScheduledMachine, _ *clusterv1.Cluster, machine *clusterv1.Machine) bool {
-			return says && sm == of.ScheduledMachine && machine == of.Machine
+			return says && sm == objects.ScheduledMachine && machine == objects.Machine
 		}}
-		if r.leaving(of) != says {
+		if r.isShuttingDown(objects) != says {
 			t.Errorf("it said %t, and was not heard", says)
 		}
 	}

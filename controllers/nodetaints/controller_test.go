@@ -42,7 +42,7 @@ import (
 )
 
 // Where it is not, the workload cluster is not even asked.
-func TestWhenANodeIsWritten(t *testing.T) {
+func TestReconcileWritesNode(t *testing.T) {
 	tuesday := time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 	going := func(o client.Object) {
 		o.SetDeletionTimestamp(ptr.To(metav1.NewTime(tuesday)))

@@ -39,26 +39,26 @@ func onSundays() *v1alpha1.ScheduledMachine {
 	}
 }
 
-func TestShutdownSince(t *testing.T) {
+func TestIdleShutdownSince(t *testing.T) {
 	since := time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC) // A Tuesday.
 	for name, row := range map[string]struct {
 		is     func(inputs.Objects)
 		closes bool
 	}{
 		"its grace runs":        {func(inputs.Objects) {}, true},
-		"nobody asked for it":   {func(of inputs.Objects) { of.ScheduledMachine.Spec.ShutdownWhenIdle = false }, false},
-		"the grace is to begin": {func(of inputs.Objects) { of.ScheduledMachine.Annotations = nil }, false},
-		"the window is open":    {func(of inputs.Objects) { of.ScheduledMachine.Spec.Schedule.DaysOfWeek = []string{"tue"} }, false},
-		"killSwitch":            {func(of inputs.Objects) { of.ScheduledMachine.Spec.KillSwitch = true }, false},
-		"the Machine is going":  {func(of inputs.Objects) { of.Machine.DeletionTimestamp = &metav1.Time{Time: since} }, false},
+		"nobody asked for it":   {func(objects inputs.Objects) { objects.ScheduledMachine.Spec.ShutdownWhenIdle = false }, false},
+		"the grace is to begin": {func(objects inputs.Objects) { objects.ScheduledMachine.Annotations = nil }, false},
+		"the window is open":    {func(objects inputs.Objects) { objects.ScheduledMachine.Spec.Schedule.DaysOfWeek = []string{"tue"} }, false},
+		"killSwitch":            {func(objects inputs.Objects) { objects.ScheduledMachine.Spec.KillSwitch = true }, false},
+		"the Machine is going":  {func(objects inputs.Objects) { objects.Machine.DeletionTimestamp = &metav1.Time{Time: since} }, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			sm := onSundays()
 			sm.Spec.ShutdownWhenIdle = true
 			sm.Annotations = map[string]string{v1alpha1.ShutdownSinceAnnotation: since.Format(time.RFC3339Nano)}
-			of := inputs.Objects{ScheduledMachine: sm, Cluster: &clusterv1.Cluster{}, Machine: &clusterv1.Machine{Spec: clusterv1.MachineSpec{ClusterName: "workload"}}}
-			row.is(of)
-			if got := shutdownSince(of, since.Add(time.Minute)); got.Equal(since) != row.closes || got.IsZero() == row.closes {
+			objects := inputs.Objects{ScheduledMachine: sm, Cluster: &clusterv1.Cluster{}, Machine: &clusterv1.Machine{Spec: clusterv1.MachineSpec{ClusterName: "workload"}}}
+			row.is(objects)
+			if got := idleShutdownSince(objects, since.Add(time.Minute)); got.Equal(since) != row.closes || got.IsZero() == row.closes {
 				t.Errorf("got %s", got)
 			}
 		})
