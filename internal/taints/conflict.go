@@ -55,6 +55,9 @@ type Conflict struct {
 	Applied string
 	// Reason says what is in the way.
 	Reason ConflictReason
+
+	// appliedUnknown is true if the ownership annotation lists the taint without a value.
+	appliedUnknown bool
 }
 
 // Undeclared says that the taint is not in spec.nodeTaints any more: nothing that
@@ -68,9 +71,15 @@ func (c Conflict) String() string {
 	name := c.Key + ":" + string(c.Effect)
 	switch c.Reason {
 	case ChangedByOther:
+		if c.appliedUnknown {
+			return fmt.Sprintf("%s is declared as %q but is %q on the Node, and the previous controller did not record the value that it applied", name, c.Declared, c.Present)
+		}
 		return fmt.Sprintf("%s is declared as %q, was applied as %q and has been changed to %q by somebody else",
 			name, c.Declared, c.Applied, c.Present)
 	case ChangedUndeclared:
+		if c.appliedUnknown {
+			return fmt.Sprintf("%s is no longer declared but stays on the Node as %q, because the previous controller did not record the value that it applied", name, c.Present)
+		}
 		return fmt.Sprintf("%s is declared no more, was applied as %q and has been changed to %q by somebody else: it is kept",
 			name, c.Applied, c.Present)
 	case HeldByMachine:

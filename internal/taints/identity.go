@@ -18,6 +18,7 @@ package taints
 
 import (
 	"cmp"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -51,4 +52,15 @@ func Format(t v1alpha1.NodeTaint) string {
 		return t.Key + ":" + string(t.Effect)
 	}
 	return t.Key + "=" + t.Value + ":" + string(t.Effect)
+}
+
+// SortAsDeclared sorts list in place into the order of declared. Taints that are not declared come last.
+func SortAsDeclared(list, declared []v1alpha1.NodeTaint) {
+	position := func(taint v1alpha1.NodeTaint) int {
+		if i := slices.IndexFunc(declared, func(t v1alpha1.NodeTaint) bool { return identityOf(t) == identityOf(taint) }); i >= 0 {
+			return i
+		}
+		return len(declared)
+	}
+	slices.SortStableFunc(list, func(a, b v1alpha1.NodeTaint) int { return cmp.Compare(position(a), position(b)) })
 }

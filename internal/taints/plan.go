@@ -36,6 +36,9 @@ type Plan struct {
 	// GivenUp leave the record because they are somebody else's now: changed, or
 	// claimed by Cluster API. They stay on the Node.
 	GivenUp []v1alpha1.NodeTaint
+	// Adopted lists the taints whose entry in the ownership annotation had no value and now gets the declared value.
+	// They are also listed in Unchanged.
+	Adopted []v1alpha1.NodeTaint
 
 	// Unchanged and Satisfied are declared and on the Node already: the former ours,
 	// the latter set by somebody else, so that they will never be removed by us.
@@ -62,15 +65,38 @@ type Plan struct {
 	// replaces the record; there is none for this reason alone, so that a person
 	// can still see, and mend, what is there.
 	RecordError error
+
+	// valueless lists the entries of Owned that were read without a value. They are written back without one, so
+	// that a later plan can still adopt them.
+	valueless []identity
+}
+
+// Options prevent a plan from removing the provider's own temporary taints.
+type Options struct {
+	// KeepPending keeps the pending taint even if the Node gets all desired taints.
+	KeepPending bool
+	// KeepClosing keeps the closing taint.
+	KeepClosing bool
 }
 
 // For plans what has to happen on a Node so that it carries the desired taints. It
 // reads the Node's taints and annotations, changes nothing, and has an answer for
 // any input, also for what Validate refuses.
 func For(node *corev1.Node, desired []v1alpha1.NodeTaint) Plan {
+	return ForWithOptions(node, desired, Options{})
+}
+
+// ForWithOptions is like [For], but can keep the pending and closing taints on the Node.
+func ForWithOptions(node *corev1.Node, desired []v1alpha1.NodeTaint, options Options) Plan {
 	index, record, err := collectFacts(node)
 	p := Plan{RecordError: err}
 	declared := p.addDeclared(index, desired)
+	// While a declared taint is missing or has the wrong value, only the pending taint keeps unwanted Pods off the Node.
+	keepPending := options.KeepPending || len(p.Refused) > 0 ||
+		slices.ContainsFunc(declared, func(t v1alpha1.NodeTaint) bool { return index.lookup(t).matchRule().Conflict != "" })
+	for _, f := range index {
+		f.StillNeeded = f.Pending && keepPending || f.Closing && options.KeepClosing
+	}
 	p.planRecorded(index, record)
 	p.planPresent(index, node.Spec.Taints)
 	p.planMissing(index, declared)
@@ -98,6 +124,13 @@ func (p *Plan) planRecorded(index factIndex, record []v1alpha1.NodeTaint) {
 		f := index.lookup(taint)
 		switch r := f.matchRule(); {
 		case r.Record == Keep:
+			p.Owned = append(p.Owned, taint)
+			if f.AppliedUnknown {
+				p.valueless = append(p.valueless, identityOf(taint))
+			}
+		case r.Record == Set && r.List == Keep:
+			taint.Value = *f.Declared
+			p.Adopted = append(p.Adopted, taint)
 			p.Owned = append(p.Owned, taint)
 		case r.Record == GiveUp:
 			p.GivenUp = append(p.GivenUp, taint)
@@ -149,7 +182,7 @@ func (p *Plan) planMissing(index factIndex, declared []v1alpha1.NodeTaint) {
 }
 
 func (p *Plan) addConflict(taint v1alpha1.NodeTaint, f *Facts, reason ConflictReason) {
-	c := Conflict{Key: taint.Key, Effect: taint.Effect, Reason: reason,
+	c := Conflict{Key: taint.Key, Effect: taint.Effect, Reason: reason, appliedUnknown: f.AppliedUnknown,
 		Declared: ptr.Deref(f.Declared, ""), Present: ptr.Deref(f.Present, ""), Applied: ptr.Deref(f.Applied, "")}
 	p.Conflicts = append(p.Conflicts, c)
 	if c.Undeclared() {
@@ -160,7 +193,7 @@ func (p *Plan) addConflict(taint v1alpha1.NodeTaint, f *Facts, reason ConflictRe
 // Empty says that there is nothing to write: neither the Node's taints nor the
 // record would change.
 func (p Plan) Empty() bool {
-	return len(p.Added) == 0 && len(p.Updated) == 0 && len(p.Removed) == 0 && len(p.Forgotten) == 0 && len(p.GivenUp) == 0
+	return len(p.Added) == 0 && len(p.Updated) == 0 && len(p.Removed) == 0 && len(p.Forgotten) == 0 && len(p.GivenUp) == 0 && len(p.Adopted) == 0
 }
 
 // Complete says that, once the plan is applied, every declared taint is on the Node
@@ -180,6 +213,7 @@ func (p Plan) Summary() string {
 		{"added", p.Added},
 		{"updated", p.Updated},
 		{"removed", p.Removed},
+		{"adopted", p.Adopted},
 		{"forgot", p.Forgotten},
 		{"gave up", p.GivenUp},
 	} {

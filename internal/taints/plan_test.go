@@ -57,7 +57,7 @@ func after(node *corev1.Node, p Plan) *corev1.Node {
 	if node.Annotations == nil {
 		node.Annotations = map[string]string{}
 	}
-	node.Annotations[v1alpha1.AppliedTaintsAnnotation] = EncodeRecord(p.Owned)
+	node.Annotations[v1alpha1.AppliedTaintsAnnotation] = encodeRecord(p.Owned, p.valueless)
 	return node
 }
 
@@ -74,6 +74,8 @@ type written struct {
 func sent(p Plan) written {
 	return written{p.Empty(), p.Summary(), p.Taints, p.Owned, p.Satisfied, p.Conflicts}
 }
+
+const pending = v1alpha1.PendingTaint + ":NoSchedule"
 
 const noSchedule = v1alpha1.TaintEffect(corev1.TaintEffectNoSchedule)
 
@@ -145,7 +147,7 @@ func TestRules(t *testing.T) {
 				Conflicts: []Conflict{{Key: "w", Effect: noSchedule, Present: "x", Applied: "a", Reason: ChangedUndeclared}}},
 		},
 		{
-			"ChangedUndeclared, recorded without a value as older controllers did",
+			"ChangedUndeclared, recorded with the empty value",
 			nil, on("w=x:NoSchedule"), list("w:NoSchedule"),
 			written{Summary: "gave up w:NoSchedule", Taints: on("w=x:NoSchedule"),
 				Conflicts: []Conflict{{Key: "w", Effect: noSchedule, Present: "x", Reason: ChangedUndeclared}}},
@@ -169,6 +171,27 @@ func TestRules(t *testing.T) {
 			"ReservedKey, recorded though we cannot have applied it",
 			nil, on("node-role.kubernetes.io/control-plane:NoSchedule"), list("node-role.kubernetes.io/control-plane:NoSchedule"),
 			written{Summary: "gave up node-role.kubernetes.io/control-plane:NoSchedule", Taints: on("node-role.kubernetes.io/control-plane:NoSchedule")},
+		},
+		{
+			"Released, in the write that adds the declared taints",
+			list("w=a:NoSchedule"), on(pending), nil,
+			written{Summary: "added w=a:NoSchedule; removed " + pending, Taints: on("w=a:NoSchedule"), Owned: list("w=a:NoSchedule")},
+		},
+		{
+			"Released, with any value or effect and no declared taints",
+			nil, on(v1alpha1.PendingTaint + "=true:NoExecute"), nil,
+			written{Summary: "removed " + v1alpha1.PendingTaint + "=true:NoExecute"},
+		},
+		{
+			"StillNeeded, because of a conflict",
+			list("w=a:NoSchedule", "b:NoSchedule"), on(pending, "w=x:NoSchedule"), nil,
+			written{Summary: "added b:NoSchedule", Taints: on(pending, "w=x:NoSchedule", "b:NoSchedule"), Owned: list("b:NoSchedule"),
+				Conflicts: []Conflict{{Key: "w", Effect: noSchedule, Declared: "a", Present: "x", Reason: HeldByOther}}},
+		},
+		{
+			"StillNeeded, because a declared key is reserved",
+			list("k8s.io/w:NoSchedule"), on(pending), nil,
+			written{Empty: true, Taints: on(pending)},
 		},
 		{
 			"NotOurs",
@@ -315,4 +338,30 @@ func TestConflictString(t *testing.T) {
 		g.Expect(c.String()).To(Equal(want))
 		g.Expect(c.Undeclared()).To(Equal(reason == ChangedUndeclared))
 	}
+}
+
+// The FINOS 5-Spot controller records only the key and effect of each taint.
+func TestForAdoptsEntriesWithoutValue(t *testing.T) {
+	g := NewWithT(t)
+	node := nodeWith(on("workload=batch:NoSchedule", "dedicated=ml:NoExecute"), nil)
+	node.Annotations = map[string]string{
+		v1alpha1.AppliedTaintsAnnotation: `[{"effect": "NoSchedule", "key": "workload"}, {"effect": "NoExecute", "key": "dedicated"}]`,
+	}
+	g.Expect(For(node, nil).Taints).To(Equal(node.Spec.Taints), "taints are not removed before they are adopted")
+
+	p := For(node, list("workload=batch:NoSchedule", "dedicated=other:NoExecute"))
+	g.Expect(p.Summary()).To(Equal("adopted workload=batch:NoSchedule"))
+	g.Expect(p.Taints).To(Equal(node.Spec.Taints))
+	g.Expect(p.Conflicts).To(HaveExactElements(ContainSubstring("the previous controller did not record the value")))
+
+	node = after(node, p)
+	p = For(node, list("workload=batch:NoSchedule", "dedicated=ml:NoExecute"))
+	g.Expect(p.Summary()).To(Equal("adopted dedicated=ml:NoExecute"))
+
+	p = For(after(node, p), list("workload=web:NoSchedule"))
+	g.Expect(p.Conflicts).To(BeEmpty())
+	g.Expect(p.Taints).To(Equal(on("workload=web:NoSchedule")))
+
+	node = nodeWith(on("w=admin:NoSchedule"), list("w:NoSchedule"))
+	g.Expect(For(node, list("w=admin:NoSchedule")).Empty()).To(BeTrue(), "an entry with the empty value is not adopted")
 }

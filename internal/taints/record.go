@@ -21,6 +21,9 @@ import (
 	"fmt"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/ptr"
+
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
@@ -28,7 +31,7 @@ import (
 // that an empty value is written out: the record states a value for each taint.
 type recordEntry struct {
 	Key    string               `json:"key"`
-	Value  string               `json:"value"`
+	Value  *string              `json:"value,omitempty"`
 	Effect v1alpha1.TaintEffect `json:"effect"`
 }
 
@@ -46,20 +49,26 @@ type recordEntry struct {
 // somebody else, so that the worst case is one that is kept, and reported, when it
 // could have been removed.
 func DecodeRecord(annotation string) ([]v1alpha1.NodeTaint, error) {
+	record, _, err := decodeRecord(annotation)
+	return record, err
+}
+
+// decodeRecord implements [DecodeRecord]. It also returns the entries that have no value field.
+func decodeRecord(annotation string) (record []v1alpha1.NodeTaint, valueless sets.Set[identity], _ error) {
 	if annotation == "" {
-		return nil, nil
+		return nil, nil, nil
 	}
 	var entries []recordEntry
 	if err := json.Unmarshal([]byte(annotation), &entries); err != nil {
-		return nil, fmt.Errorf("reading annotation %s as a JSON array of taints: %w", v1alpha1.AppliedTaintsAnnotation, err)
+		return nil, nil, fmt.Errorf("reading annotation %s as a JSON array of taints: %w", v1alpha1.AppliedTaintsAnnotation, err)
 	}
 
 	values := make(map[identity]string, len(entries))
-	var record []v1alpha1.NodeTaint
+	valueless = sets.New[identity]()
 	for i, entry := range entries {
-		taint := v1alpha1.NodeTaint(entry)
+		taint := v1alpha1.NodeTaint{Key: entry.Key, Value: ptr.Deref(entry.Value, ""), Effect: entry.Effect}
 		if taint.Key == "" || !slices.Contains(validEffects, taint.Effect) {
-			return nil, fmt.Errorf("reading annotation %s: entry %d (%q) needs a key and an effect NoSchedule, PreferNoSchedule or NoExecute",
+			return nil, nil, fmt.Errorf("reading annotation %s: entry %d (%q) needs a key and an effect NoSchedule, PreferNoSchedule or NoExecute",
 				v1alpha1.AppliedTaintsAnnotation, i, Format(taint))
 		}
 		value, seen := values[identityOf(taint)]
@@ -67,20 +76,32 @@ func DecodeRecord(annotation string) ([]v1alpha1.NodeTaint, error) {
 		case !seen:
 			values[identityOf(taint)] = taint.Value
 			record = append(record, taint)
+			if entry.Value == nil {
+				valueless.Insert(identityOf(taint))
+			}
 		case value != taint.Value:
-			return nil, fmt.Errorf("reading annotation %s: %s:%s is recorded with two values, %q and %q",
+			return nil, nil, fmt.Errorf("reading annotation %s: %s:%s is recorded with two values, %q and %q",
 				v1alpha1.AppliedTaintsAnnotation, taint.Key, taint.Effect, value, taint.Value)
 		}
 	}
-	return record, nil
+	return record, valueless, nil
 }
 
 // EncodeRecord writes the value of v1alpha1.AppliedTaintsAnnotation, sorted by key
 // and effect, so that equal records are equal texts. An empty record is "[]".
 func EncodeRecord(list []v1alpha1.NodeTaint) string {
+	return encodeRecord(list, nil)
+}
+
+// encodeRecord implements [EncodeRecord]. It omits the value field of the entries listed in valueless.
+func encodeRecord(list []v1alpha1.NodeTaint, valueless []identity) string {
 	entries := make([]recordEntry, 0, len(list))
 	for _, taint := range slices.SortedStableFunc(slices.Values(list), compareIdentity) {
-		entries = append(entries, recordEntry(taint))
+		entry := recordEntry{Key: taint.Key, Effect: taint.Effect}
+		if !slices.Contains(valueless, identityOf(taint)) {
+			entry.Value = &taint.Value
+		}
+		entries = append(entries, entry)
 	}
 	text, err := json.Marshal(entries)
 	if err != nil {

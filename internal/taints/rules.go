@@ -39,6 +39,12 @@ type Facts struct {
 	Reserved Owner
 	// Closing: it is what keeps Pods off the Node of a Machine that shuts down.
 	Closing bool
+	// Pending is true for the pending taint, which keeps Pods off a new Node until its declared taints are applied.
+	Pending bool
+	// StillNeeded is true for a closing or pending taint that must stay on the Node for now.
+	StillNeeded bool
+	// AppliedUnknown is true if the ownership annotation lists the taint without a value. Applied is "" in that case.
+	AppliedUnknown bool
 }
 
 // Change is what becomes of a taint on its Node, or of its entry in our record.
@@ -90,6 +96,10 @@ var Rules = []Rule{
 		func(f Facts) bool { return f.Claimed && f.Declared != nil && !ptr.Equal(f.Declared, f.Present) }},
 	{"OfMachine", "Cluster API's", Keep, GiveUp, "", ClusterAPI,
 		func(f Facts) bool { return f.Claimed }},
+	{"StillNeeded", "The taint is the pending taint and a declared taint cannot be applied yet, or it is the closing taint and the Machine is shutting down.", Keep, GiveUp, "", Ours,
+		func(f Facts) bool { return f.StillNeeded }},
+	{"Released", "The taint is the pending taint of `holdUntilTainted`, and the Node has every declared taint after this write.", Remove, GiveUp, "", Ours,
+		func(f Facts) bool { return f.Pending }},
 	{"Reopened", "`5spot.finos.org/closing`, of a Machine that is to stay", Remove, GiveUp, "", Ours,
 		func(f Facts) bool { return f.Closing }},
 	// A kubelet can write our record but not the taints of its own Node (admission plugin
@@ -98,6 +108,10 @@ var Rules = []Rule{
 		func(f Facts) bool { return f.Reserved != "" }},
 	{"Missing", "declared, and not on the Node", Set, Set, "", Ours,
 		func(f Facts) bool { return f.Declared != nil && f.Present == nil }},
+	{"Adopted", "The Node has the taint with the declared value, and the ownership annotation lists the taint without a value.", Keep, Set, "", Ours,
+		func(f Facts) bool {
+			return f.AppliedUnknown && ptr.Deref(f.Declared, "") != "" && ptr.Equal(f.Declared, f.Present)
+		}},
 	// Whatever value is recorded: where the spec has given way to somebody else's, the record keeps
 	// the old one, so that the taint will not be removed as ours.
 	{"InPlace", "declared as it is on the Node, and recorded", Keep, Keep, "", Ours,
@@ -130,7 +144,7 @@ type factIndex map[identity]*Facts
 func (index factIndex) lookup(t v1alpha1.NodeTaint) *Facts {
 	id := identityOf(t)
 	if index[id] == nil {
-		index[id] = &Facts{Reserved: reservedOwner(t.Key), Closing: t.Key == v1alpha1.ClosingTaint}
+		index[id] = &Facts{Reserved: reservedOwner(t.Key), Closing: t.Key == v1alpha1.ClosingTaint, Pending: t.Key == v1alpha1.PendingTaint}
 	}
 	return index[id]
 }
@@ -138,10 +152,11 @@ func (index factIndex) lookup(t v1alpha1.NodeTaint) *Facts {
 // factsOf are those that a Node tells of its taints, with our record there. Nothing is ours where
 // that cannot be read.
 func collectFacts(node *corev1.Node) (index factIndex, record []v1alpha1.NodeTaint, err error) {
-	record, err = DecodeRecord(node.Annotations[v1alpha1.AppliedTaintsAnnotation])
+	record, valueless, err := decodeRecord(node.Annotations[v1alpha1.AppliedTaintsAnnotation])
 	index = factIndex{}
 	for _, taint := range record {
-		index.lookup(taint).Applied = &taint.Value
+		facts := index.lookup(taint)
+		facts.Applied, facts.AppliedUnknown = &taint.Value, valueless.Has(identityOf(taint))
 	}
 	for _, taint := range node.Spec.Taints {
 		index.lookup(toNodeTaint(taint)).Present = &taint.Value

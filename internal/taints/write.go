@@ -108,7 +108,7 @@ func applyConfiguration(node *corev1.Node, p Plan) (*unstructured.Unstructured, 
 			"uid":             string(node.UID),
 			"resourceVersion": node.ResourceVersion,
 			"annotations": map[string]any{
-				v1alpha1.AppliedTaintsAnnotation: EncodeRecord(p.Owned),
+				v1alpha1.AppliedTaintsAnnotation: encodeRecord(p.Owned, p.valueless),
 			},
 		},
 		"spec": spec,

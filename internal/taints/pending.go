@@ -1,0 +1,37 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package taints
+
+import (
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+// IsHeld reports whether the Node has a taint with the key [v1alpha1.PendingTaint].
+func IsHeld(node *corev1.Node) bool {
+	return slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool { return t.Key == v1alpha1.PendingTaint })
+}
+
+// WasApplied reports whether [Apply] has ever written the Node. Every apply sets the ownership annotation,
+// even one that only removes the pending taint, so the result survives a manager restart.
+func WasApplied(node *corev1.Node) bool {
+	_, found := node.Annotations[v1alpha1.AppliedTaintsAnnotation]
+	return found
+}
