@@ -114,12 +114,12 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, nil // Of a new one the scheduledmachine controller tells first: two would be in each other's way.
 	}
 	ctx = ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx).WithValues("cluster", sm.Spec.ClusterName))
-	if objects.Machine != nil && r.isShuttingDown(objects) {
-		return r.reconcileShutdown(ctx, req, objects)
+	if stage := r.stageOf(objects); stage != running {
+		return r.reconcileShutdown(ctx, req, objects, stage)
 	}
 
 	original := sm.DeepCopy()
-	d := r.newDeclaration(objects)
+	d := r.newDeclaration(objects, running)
 	result, err := r.reconcileNode(ctx, req, objects, d)
 	sm.Status.NodeRef, sm.Status.AppliedNodeTaints, sm.Status.NodeWork = d.NodeRef, d.Applied, nil
 	return result, errors.Join(err, r.writeStatus(ctx, original, sm))
@@ -140,15 +140,19 @@ var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 
 // declare puts together what the Node is to carry: the ScheduledMachine's own taints and
 // those that its Cluster declares for every Node.
-func (r *Reconciler) newDeclaration(objects inputs.Objects) *nodes.Declaration {
+func (r *Reconciler) newDeclaration(objects inputs.Objects, stage machineStage) *nodes.Declaration {
 	sm := objects.ScheduledMachine
 	tainted := conditions.Get(sm, v1alpha1.NodeTaintedCondition)
 	d := &nodes.Declaration{
 		Object: sm, Cluster: objects.Cluster, Machine: objects.Machine, Taints: sm.Spec.NodeTaints,
 		Invalid:  taints.Validate(sm.Spec.NodeTaints, field.NewPath("spec", "nodeTaints")),
-		Outdated: func(ctx context.Context) (bool, error) { return r.isCacheOutdated(ctx, objects) },
-		New:      tainted != nil && tainted.ObservedGeneration != sm.Generation,
+		Outdated: func(ctx context.Context) (bool, error) { return r.isCacheOutdated(ctx, objects, stage) },
+		New:      stage == running && tainted != nil && tainted.ObservedGeneration != sm.Generation,
 		NodeRef:  sm.Status.NodeRef, Applied: sm.Status.AppliedNodeTaints,
+
+		HoldUntilTainted: sm.Spec.HoldUntilTainted,
+		InGracePeriod:    stage == inGracePeriod,
+		Closing:          stage == inGracePeriod && sm.Spec.ShutdownWhenIdle,
 	}
 	if r.Inherited != nil && objects.Cluster != nil && objects.Cluster.Spec.Topology.IsDefined() {
 		inherited, invalid := r.Inherited(objects.Cluster)
@@ -195,7 +199,7 @@ func isPausedOrDeleting(objects inputs.Objects) bool {
 // outdated tells whether something that forbids or changes a write has happened since
 // the ScheduledMachine and its Machine were cached: an admin may edit the Node in the
 // instant after a killSwitch, and the cache of the workload cluster may be the faster one.
-func (r *Reconciler) isCacheOutdated(ctx context.Context, objects inputs.Objects) (bool, error) {
+func (r *Reconciler) isCacheOutdated(ctx context.Context, objects inputs.Objects, stage machineStage) (bool, error) {
 	live := objects
 	live.ScheduledMachine, live.Machine = &v1alpha1.ScheduledMachine{}, &clusterv1.Machine{}
 	reads, ctx := errgroup.WithContext(ctx)
@@ -208,15 +212,5 @@ func (r *Reconciler) isCacheOutdated(ctx context.Context, objects inputs.Objects
 		return true, client.IgnoreNotFound(err)
 	}
 	return live.ScheduledMachine.UID != objects.ScheduledMachine.UID || live.ScheduledMachine.Generation != objects.ScheduledMachine.Generation ||
-		live.Machine.UID != objects.Machine.UID || isPausedOrDeleting(live) || r.isShuttingDown(live), nil
-}
-
-// leaving tells whether the Machine is on its way out: then it keeps the taints it has, and status
-// what it says of them. An edit may close the window and declare other taints at once, before any
-// object tells.
-func (r *Reconciler) isShuttingDown(objects inputs.Objects) bool {
-	if r.Leaving != nil {
-		return objects.Going() || r.Leaving(objects.ScheduledMachine, objects.Cluster, objects.Machine)
-	}
-	return objects.Going() || objects.Leaving(r.Clock.Now())
+		live.Machine.UID != objects.Machine.UID || isPausedOrDeleting(live) || r.stageOf(live) != stage, nil
 }

@@ -41,10 +41,10 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 )
 
-// Where it is not, the workload cluster is not even asked.
+// During the grace period, the Node is read from the cache to find out whether it was ever tainted.
 func TestReconcileWritesNode(t *testing.T) {
 	tuesday := time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
-	going := func(o client.Object) {
+	markDeleted := func(o client.Object) {
 		o.SetDeletionTimestamp(ptr.To(metav1.NewTime(tuesday)))
 		o.SetFinalizers([]string{"example.com/wait"})
 	}
@@ -52,23 +52,28 @@ func TestReconcileWritesNode(t *testing.T) {
 	NewWithT(t).Expect(v1alpha1.AddToScheme(scheme)).To(Succeed())
 	NewWithT(t).Expect(clusterv1.AddToScheme(scheme)).To(Succeed())
 	for what, row := range map[string]struct {
-		is      func(*v1alpha1.ScheduledMachine, *clusterv1.Machine)
-		written bool
+		setup         func(*v1alpha1.ScheduledMachine, *clusterv1.Machine)
+		read, written bool
 	}{
-		"its window is open": {func(*v1alpha1.ScheduledMachine, *clusterv1.Machine) {}, true},
-		"its window is closed": {func(sm *v1alpha1.ScheduledMachine, _ *clusterv1.Machine) {
+		"its window is open": {func(*v1alpha1.ScheduledMachine, *clusterv1.Machine) {}, true, true},
+		"its window closed before the Node was tainted": {func(sm *v1alpha1.ScheduledMachine, _ *clusterv1.Machine) {
 			sm.Spec.Schedule = onSundays().Spec.Schedule
-		}, false},
-		"it is disabled, and what runs stays": {func(sm *v1alpha1.ScheduledMachine, _ *clusterv1.Machine) {
+		}, true, true},
+		"its window closed after the Node was tainted": {func(sm *v1alpha1.ScheduledMachine, _ *clusterv1.Machine) {
+			sm.Spec.Schedule = onSundays().Spec.Schedule
+			sm.Status.NodeRef = &v1alpha1.NodeReference{Name: "node", UID: "2"}
+			sm.Status.Conditions = []metav1.Condition{{Type: v1alpha1.NodeTaintedCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.TaintsAppliedReason}}
+		}, true, false},
+		"its schedule is disabled": {func(sm *v1alpha1.ScheduledMachine, _ *clusterv1.Machine) {
 			sm.Spec.Schedule = onSundays().Spec.Schedule
 			sm.Spec.Schedule.Enabled = ptr.To(false)
-		}, true},
-		"killSwitch": {func(sm *v1alpha1.ScheduledMachine, _ *clusterv1.Machine) { sm.Spec.KillSwitch = true }, false},
+		}, true, true},
+		"killSwitch": {func(sm *v1alpha1.ScheduledMachine, _ *clusterv1.Machine) { sm.Spec.KillSwitch = true }, false, false},
 		"it is paused": {func(sm *v1alpha1.ScheduledMachine, _ *clusterv1.Machine) {
 			sm.Annotations = map[string]string{clusterv1.PausedAnnotation: ""}
-		}, false},
-		"it is being deleted":                   {func(sm *v1alpha1.ScheduledMachine, _ *clusterv1.Machine) { going(sm) }, false},
-		"somebody else has its Machine deleted": {func(_ *v1alpha1.ScheduledMachine, machine *clusterv1.Machine) { going(machine) }, false},
+		}, false, false},
+		"it is being deleted":              {func(sm *v1alpha1.ScheduledMachine, _ *clusterv1.Machine) { markDeleted(sm) }, false, false},
+		"another user deleted its Machine": {func(_ *v1alpha1.ScheduledMachine, machine *clusterv1.Machine) { markDeleted(machine) }, false, false},
 	} {
 		t.Run(what, func(t *testing.T) {
 			g, sm := NewWithT(t), onSundays()
@@ -77,7 +82,7 @@ func TestReconcileWritesNode(t *testing.T) {
 			machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: sm.Name}}
 			machine.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(sm, v1alpha1.GroupVersion.WithKind("ScheduledMachine"))}
 			machine.Spec.ClusterName, machine.Status.NodeRef.Name = sm.Spec.ClusterName, "node"
-			row.is(sm, machine)
+			row.setup(sm, machine)
 			cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: sm.Spec.ClusterName}}
 			management := fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(sm).WithObjects(sm, machine, cluster).Build()
 
@@ -102,7 +107,7 @@ func TestReconcileWritesNode(t *testing.T) {
 			r.Nodes.Source(1)
 			g.Expect(r.Reconcile(t.Context(), reconcile.Request{NamespacedName: client.ObjectKeyFromObject(sm)})).Error().NotTo(HaveOccurred())
 			g.Expect(written).To(Equal(row.written))
-			g.Expect(read).To(Equal(row.written))
+			g.Expect(read).To(Equal(row.read))
 		})
 	}
 }

@@ -21,12 +21,49 @@ import (
 	"errors"
 	"time"
 
+	"sigs.k8s.io/cluster-api/util"
+	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
+
+// machineStage is how far the shutdown of a Machine has progressed. It determines which Node writes are allowed.
+type machineStage int
+
+const (
+	// running means that no Machine is shutting down. The Node's taints follow the spec.
+	running machineStage = iota
+	// inGracePeriod means that the Machine will be deleted after its grace period. Its Node gets the declared
+	// taints only if it was never tainted.
+	inGracePeriod
+	// terminating means that the Machine is being deleted, or will be without a grace period. Its Node is not written.
+	terminating
+)
+
+func (r *Reconciler) stageOf(objects inputs.Objects) machineStage {
+	switch {
+	case objects.Machine == nil || !r.isShuttingDown(objects):
+		return running
+	case !objects.Machine.DeletionTimestamp.IsZero(), objects.ScheduledMachine.Spec.KillSwitch,
+		objects.Cluster == nil, !objects.Cluster.DeletionTimestamp.IsZero():
+		return terminating
+	default:
+		return inGracePeriod
+	}
+}
+
+// isShuttingDown reports whether the Machine is being deleted or is due to be. It evaluates the schedule itself,
+// because one edit can both close the window and change the taints before any object records the shutdown.
+func (r *Reconciler) isShuttingDown(objects inputs.Objects) bool {
+	if r.Leaving != nil {
+		return objects.Going() || r.Leaving(objects.ScheduledMachine, objects.Cluster, objects.Machine)
+	}
+	return objects.Going() || objects.Leaving(r.Clock.Now())
+}
 
 // shutdownSince is from when the grace counts of a Machine that goes once its Node is idle; zero: the
 // Machine has none, or its ScheduledMachine does not ask for that.
@@ -39,9 +76,36 @@ func idleShutdownSince(objects inputs.Objects, now time.Time) time.Time {
 	return time.Time{}
 }
 
-// close has no new Pod come to the Node of such a Machine, and says what works there. Whatever else
-// status says of the Node stays as it is.
-func (r *Reconciler) reconcileShutdown(ctx context.Context, req ctrl.Request, objects inputs.Objects) (ctrl.Result, error) {
+// reconcileShutdown reconciles the Node of a Machine that is shutting down, and writes the status.
+func (r *Reconciler) reconcileShutdown(ctx context.Context, req ctrl.Request, objects inputs.Objects, stage machineStage) (ctrl.Result, error) {
+	sm, original := objects.ScheduledMachine, objects.ScheduledMachine.DeepCopy()
+	if stage == terminating {
+		conditions.Delete(sm, v1alpha1.NodeHeldCondition) // The Node is about to be deleted, so a hold needs no attention.
+		return ctrl.Result{}, r.writeStatus(ctx, original, sm)
+	}
+	taintResult, taintErr := r.applyInitialTaints(ctx, req, objects)
+	idleResult, idleErr := r.reconcileIdleShutdown(ctx, req, objects)
+	if err := errors.Join(taintErr, idleErr, r.writeStatus(ctx, original, sm)); err != nil {
+		return ctrl.Result{}, err
+	}
+	return util.LowestNonZeroResult(taintResult, idleResult), nil
+}
+
+// applyInitialTaints taints a Node that first becomes Ready during the grace period, for example because the window
+// closed while the host was booting. A Node that was already tainted keeps its taints and its status.
+func (r *Reconciler) applyInitialTaints(ctx context.Context, req ctrl.Request, objects inputs.Objects) (ctrl.Result, error) {
+	sm, d := objects.ScheduledMachine, r.newDeclaration(objects, inGracePeriod)
+	d.Object = sm.DeepCopy()
+	result, err := r.Nodes.Keep(ctx, req, d)
+	if d.Seen || !nodes.ReportsTainted(sm) {
+		sm.Status.Conditions, sm.Status.NodeRef, sm.Status.AppliedNodeTaints = d.Object.GetConditions(), d.NodeRef, d.Applied
+	}
+	return result, err
+}
+
+// reconcileIdleShutdown implements shutdownWhenIdle. It adds the closing taint to the Node and reports the Pods that
+// delay the shutdown in status.nodeWork. It changes no other status field.
+func (r *Reconciler) reconcileIdleShutdown(ctx context.Context, req ctrl.Request, objects inputs.Objects) (ctrl.Result, error) {
 	sm, now := objects.ScheduledMachine, r.Clock.Now()
 	since := idleShutdownSince(objects, now)
 	if since.IsZero() {
@@ -49,7 +113,6 @@ func (r *Reconciler) reconcileShutdown(ctx context.Context, req ctrl.Request, ob
 	}
 	d := &nodes.Declaration{Object: sm.DeepCopy(), Cluster: objects.Cluster, Machine: objects.Machine, Work: sm.Status.NodeWork}
 	result, err := r.Nodes.Close(ctx, req, d, since, now)
-	after := sm.DeepCopy()
-	after.Status.NodeWork = d.Work
-	return result, errors.Join(err, r.writeStatus(ctx, sm, after))
+	sm.Status.NodeWork = d.Work
+	return result, err
 }

@@ -67,7 +67,7 @@ func TestIsCacheOutdated(t *testing.T) {
 				Nodes: &nodes.Keeper{APIReader: fake.NewClientBuilder().WithScheme(scheme).WithObjects(sm, machine).Build()},
 				Clock: clock.RealClock{},
 			}
-			got, err := r.isCacheOutdated(t.Context(), cached)
+			got, err := r.isCacheOutdated(t.Context(), cached, running)
 			if err != nil || got != test.want {
 				t.Errorf("outdated = %t, %v; want %t", got, err, test.want)
 			}

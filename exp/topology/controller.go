@@ -27,6 +27,7 @@ import (
 	"context"
 	"errors"
 
+	"golang.org/x/sync/errgroup"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
@@ -143,10 +144,13 @@ func isPausedOrDeleting(cluster *clusterv1.Cluster, machine *clusterv1.Machine) 
 	return !machine.DeletionTimestamp.IsZero() || !cluster.DeletionTimestamp.IsZero() || annotations.IsPaused(cluster, machine)
 }
 
-// nothingOfOurs tells whether the Node was seen to carry no taint of ours, or is none.
+// isCleanedUp reports whether the controller can stop managing the Machine's Node: the Node has neither applied
+// taints nor the pending taint, or it was deleted. A Node that has not joined yet may still register with the
+// pending taint.
 func isCleanedUp(d *nodes.Declaration) bool {
-	c := conditions.Get(d.Object, v1alpha1.NodeTaintedCondition)
-	return len(d.Applied) == 0 && (c.Status == metav1.ConditionTrue || c.Reason == v1alpha1.NoNodeYetReason)
+	tainted := conditions.Get(d.Object, v1alpha1.NodeTaintedCondition)
+	nodeDeleted := tainted.Reason == v1alpha1.NoNodeYetReason && d.Machine.Status.NodeRef.IsDefined()
+	return len(d.Applied) == 0 && !conditions.IsTrue(d.Object, v1alpha1.NodeHeldCondition) && (tainted.Status == metav1.ConditionTrue || nodeDeleted)
 }
 
 // forget removes our conditions from a Machine that nothing is declared for.
@@ -170,6 +174,8 @@ func (r *Reconciler) mirrorConditions(ctx context.Context, machine *clusterv1.Ma
 	for _, t := range nodes.Conditions {
 		if c := conditions.Get(sm, t); c != nil {
 			conditions.Set(machine, *c)
+		} else if t == v1alpha1.NodeHeldCondition {
+			conditions.Delete(machine, t)
 		}
 	}
 	return nil
@@ -179,10 +185,10 @@ func (r *Reconciler) mirrorConditions(ctx context.Context, machine *clusterv1.Ma
 // they were cached.
 func (r *Reconciler) isCacheOutdated(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) (bool, error) {
 	liveCluster, liveMachine := &clusterv1.Cluster{}, &clusterv1.Machine{}
-	if err := r.Nodes.APIReader.Get(ctx, client.ObjectKeyFromObject(cluster), liveCluster); err != nil {
-		return true, client.IgnoreNotFound(err)
-	}
-	if err := r.Nodes.APIReader.Get(ctx, client.ObjectKeyFromObject(machine), liveMachine); err != nil {
+	reads, ctx := errgroup.WithContext(ctx)
+	reads.Go(func() error { return r.Nodes.APIReader.Get(ctx, client.ObjectKeyFromObject(cluster), liveCluster) })
+	reads.Go(func() error { return r.Nodes.APIReader.Get(ctx, client.ObjectKeyFromObject(machine), liveMachine) })
+	if err := reads.Wait(); err != nil {
 		return true, client.IgnoreNotFound(err)
 	}
 	return liveCluster.UID != cluster.UID || liveCluster.Generation != cluster.Generation ||

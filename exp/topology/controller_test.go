@@ -90,3 +90,23 @@ func TestReconcileRemovesUndeclaredTaintsAfterWaitingForLimiter(t *testing.T) {
 	g.Expect(workload.List(t.Context(), list)).To(Succeed())
 	g.Expect(list.Items).To(HaveEach(HaveField("Spec.Taints", HaveExactElements(foreign))))
 }
+
+func TestIsCleanedUpWaitsUntilThePendingTaintIsRemoved(t *testing.T) {
+	noNode := metav1.Condition{Type: v1alpha1.NodeTaintedCondition, Status: metav1.ConditionUnknown, Reason: v1alpha1.NoNodeYetReason}
+	applied := metav1.Condition{Type: v1alpha1.NodeTaintedCondition, Status: metav1.ConditionTrue}
+	held := metav1.Condition{Type: v1alpha1.NodeHeldCondition, Status: metav1.ConditionTrue}
+	for name, row := range map[string]struct {
+		node       string
+		conditions []metav1.Condition
+		want       bool
+	}{
+		"the host is booting":  {"", []metav1.Condition{noNode}, false},
+		"the Node is held":     {"a", []metav1.Condition{applied, held}, false},
+		"the Node is released": {"a", []metav1.Condition{applied}, true},
+		"the Node was deleted": {"a", []metav1.Condition{noNode}, true},
+	} {
+		machine := &clusterv1.Machine{}
+		machine.Status.NodeRef.Name, machine.Status.Conditions = row.node, row.conditions
+		NewWithT(t).Expect(isCleanedUp(&nodes.Declaration{Object: machine, Machine: machine})).To(Equal(row.want), name)
+	}
+}

@@ -45,7 +45,14 @@ func (d *Declaration) setCondition(conditionType string, conditionStatus metav1.
 // NoNode says that there is no Node to taint, or that it is to be left alone. Cluster and
 // Machine may be nil.
 func (d *Declaration) NoNode(message string) {
-	d.NodeRef, d.Applied, d.Seen = nil, nil, true
+	d.markNoNode(message)
+	d.Seen, d.held = true, false
+	conditions.Delete(d.Object, v1alpha1.NodeHeldCondition)
+}
+
+// markNoNode sets NodeTainted to NoNodeYet and clears the status fields that describe the Node.
+func (d *Declaration) markNoNode(message string) {
+	d.NodeRef, d.Applied = nil, nil
 	if d.Machine != nil && d.Machine.Status.NodeRef.IsDefined() && d.Machine.DeletionTimestamp.IsZero() {
 		d.NodeRef = nodeReference(d.Machine.Status.NodeRef.Name, "")
 	}
@@ -60,7 +67,7 @@ const noNodeMessage = "Cluster API has found no Node for the Machine yet"
 func (d *Declaration) markUnreachable(message string) {
 	message = fmt.Sprintf("Workload cluster %s cannot be reached: %s", d.Cluster.Name, message)
 	if d.Machine != nil && !d.Machine.Status.NodeRef.IsDefined() {
-		d.NoNode(noNodeMessage + ". " + message)
+		d.markNoNode(noNodeMessage + ". " + message)
 		d.Seen = false
 		return
 	}
@@ -75,7 +82,8 @@ func (d *Declaration) markInvalid() {
 // see mirrors what stands on a Node, whether or not the plan can be applied.
 func (d *Declaration) observeNode(node *corev1.Node, plan taints.Plan) {
 	d.NodeRef = nodeReference(node.Name, string(node.UID))
-	d.Applied, d.Seen = recordedTaints(node), true
+	d.Applied, d.Seen, d.held = recordedTaints(node), true, taints.IsHeld(node)
+	taints.SortAsDeclared(d.Applied, d.Taints)
 	if conflicts := d.conflicts(plan); len(conflicts) == 0 {
 		d.setCondition(v1alpha1.TaintOwnershipConflictCondition, metav1.ConditionFalse, v1alpha1.NoConflictReason, "")
 	} else {
@@ -113,8 +121,11 @@ func (d *Declaration) reportNode(node *corev1.Node, plan taints.Plan) {
 		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionTrue, v1alpha1.TaintsAppliedReason, annotationProblem(node))
 	default:
 		message := joinConflicts(d.conflicts(plan))
+		if !plan.Complete() {
+			message += fmt.Sprintf(". Change the declared taint, or remove the conflicting taint from Node %s or from the Machine's spec.taints", node.Name)
+		}
 		if problem := annotationProblem(node); problem != "" {
-			message += "; " + problem
+			message += ". " + problem
 		}
 		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.TaintOwnershipConflictReason, message)
 	}
@@ -189,5 +200,8 @@ func (k *Keeper) handleRequestError(ctx context.Context, d *Declaration, err err
 func EmitWarnings[T status.Object](_, now T, emit status.EmitFunc) {
 	if conditions.IsTrue(now, v1alpha1.TaintOwnershipConflictCondition) {
 		emit(corev1.EventTypeWarning, v1alpha1.TaintConflictEvent, conditions.GetMessage(now, v1alpha1.TaintOwnershipConflictCondition))
+	}
+	if held := conditions.Get(now, v1alpha1.NodeHeldCondition); held != nil && held.Reason != v1alpha1.WaitingForTaintsReason {
+		emit(corev1.EventTypeWarning, held.Reason, held.Message)
 	}
 }

@@ -96,7 +96,7 @@ func (k *Keeper) Source(workers int) source.Source {
 }
 
 // Conditions are the types of the conditions that a Keeper sets.
-var Conditions = []string{v1alpha1.NodeTaintedCondition, v1alpha1.TaintOwnershipConflictCondition}
+var Conditions = []string{v1alpha1.NodeTaintedCondition, v1alpha1.TaintOwnershipConflictCondition, v1alpha1.NodeHeldCondition}
 
 // Declaration is what is declared for the Node of a Machine.
 type Declaration struct {
@@ -118,6 +118,13 @@ type Declaration struct {
 	// New tells that the declaration brought this reconcile, and no change of the Node, which may be known
 	// before what forbids a write. Then Outdated is asked only once the Node turns out to have changed.
 	New bool
+	// HoldUntilTainted is true if the Node is expected to register with the pending taint.
+	HoldUntilTainted bool
+	// InGracePeriod is true while the Machine waits to be deleted. Only a Node that was never tainted is written then.
+	InGracePeriod bool
+	// Closing is true if the Node must accept no new Pods during the grace period. The pending taint then stays
+	// until [Keeper.Close] has added the closing taint.
+	Closing bool
 
 	// NodeRef and Applied are the Node and its record as last seen.
 	NodeRef *v1alpha1.NodeReference
@@ -127,6 +134,9 @@ type Declaration struct {
 	// Seen: it was found out now what is on the Node, or that there is none. Else what was said of it stands,
 	// but where its cluster cannot be reached.
 	Seen bool
+
+	// held is true if this reconcile saw the pending taint on the Node and did not remove it.
+	held bool
 }
 
 func (d *Declaration) clusterKey() client.ObjectKey { return client.ObjectKeyFromObject(d.Cluster) }
@@ -139,7 +149,12 @@ func (d *Declaration) nodeKey() client.ObjectKey {
 // Keep plans and applies, and says in the conditions what came of it. req is what the
 // controller reconciles.
 func (k *Keeper) Keep(ctx context.Context, req reconcile.Request, d *Declaration) (ctrl.Result, error) {
-	return k.withCluster(ctx, req, d, k.reconcileNode)
+	result, err := k.withCluster(ctx, req, d, k.reconcileNode)
+	untilWarning := d.reportHold(time.Now())
+	if err != nil {
+		return result, err
+	}
+	return util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: untilWarning}), nil
 }
 
 // visit goes to the workload cluster where that answers and it is the reconcile's turn.
@@ -191,6 +206,9 @@ func (k *Keeper) getCachedNode(ctx context.Context, d *Declaration) (*corev1.Nod
 		return nil, ctrl.Result{}, nil
 	case err != nil:
 		return nil, ctrl.Result{}, fmt.Errorf("reading the Node of Machine %s: %w", d.Machine.Name, err)
+	case node == nil && d.HoldUntilTainted:
+		d.NoNode(fmt.Sprintf("%s. If the Node exists but has no providerID, check that the cloud controller manager tolerates the taint %s",
+			noNodeMessage, v1alpha1.PendingTaint))
 	case node == nil:
 		d.NoNode(noNodeMessage)
 	}
@@ -206,12 +224,10 @@ func (k *Keeper) reconcileNode(ctx context.Context, d *Declaration) (ctrl.Result
 	if node == nil {
 		return result, err
 	}
-	if len(d.Invalid) > 0 {
-		d.Taints = recordedTaints(node) // A Node that was closed still has to open again.
-	}
-	plan := taints.For(node, d.Taints)
-	if shouldSkipWrite(node, plan) {
-		d.reportNode(node, plan)
+	d.checkRegistration(node)
+	plan := d.plan(node)
+	if d.shouldSkipWrite(node, plan) {
+		d.reportUnwritten(node, plan)
 		return ctrl.Result{}, nil
 	}
 	err = k.Clusters.Do(ctx, d.clusterKey(), func(live client.Client) error { return k.applyWithRetry(ctx, d, live, node, plan) })
@@ -223,13 +239,24 @@ func (k *Keeper) reconcileNode(ctx context.Context, d *Declaration) (ctrl.Result
 		d.NoNode(fmt.Sprintf("Node %s was deleted", node.Name))
 		return ctrl.Result{}, nil
 	}
-	return k.handleRequestError(ctx, d, fmt.Errorf("applying taints to Node %s: %w", node.Name, err))
+	return k.handleRequestError(ctx, d, err)
+}
+
+// plan computes the changes to the Node's taints. While the declared taints are invalid, the plan keeps the
+// previously applied taints and the pending taint, but still removes a closing taint that is no longer needed.
+func (d *Declaration) plan(node *corev1.Node) taints.Plan {
+	desired, invalid := d.Taints, len(d.Invalid) > 0
+	if invalid {
+		desired = recordedTaints(node)
+	}
+	_, closed := taints.Closed(node)
+	return taints.ForWithOptions(node, desired, taints.Options{KeepPending: invalid || d.Closing && !closed, KeepClosing: d.InGracePeriod})
 }
 
 // settled tells whether a Node is to be left as it is. One that is not Ready may need Pods for that which do
 // not tolerate the taints.
-func shouldSkipWrite(node *corev1.Node, plan taints.Plan) bool {
-	return !util.IsNodeReady(node) || !node.DeletionTimestamp.IsZero() || plan.Empty()
+func (d *Declaration) shouldSkipWrite(node *corev1.Node, plan taints.Plan) bool {
+	return !util.IsNodeReady(node) || !node.DeletionTimestamp.IsZero() || plan.Empty() || d.isFrozen(node)
 }
 
 // write applies the plan for a Node, and for the one that is there now where the API server says that it
@@ -240,7 +267,7 @@ func (k *Keeper) applyWithRetry(ctx context.Context, d *Declaration, live client
 	if d.New {
 		checkAtAttempt = 2
 	}
-	for attempt := 1; !shouldSkipWrite(node, plan); attempt++ {
+	for attempt := 1; !d.shouldSkipWrite(node, plan); attempt++ {
 		if attempt == checkAtAttempt {
 			switch outdated, err := d.Outdated(ctx); {
 			case err != nil:
@@ -263,13 +290,13 @@ func (k *Keeper) applyWithRetry(ctx context.Context, d *Declaration, live client
 		case apierrors.IsNotFound(err):
 			return fmt.Errorf("%w: %w", taints.ErrNodeGone, err)
 		case err != nil:
-			return err
+			return fmt.Errorf("reading Node %s: %w", key.Name, err)
 		case !d.isMachineNode(node):
 			return errOutdated
 		}
-		plan = taints.For(node, d.Taints)
+		plan = d.plan(node)
 	}
-	d.reportNode(node, plan)
+	d.reportUnwritten(node, plan)
 	return nil
 }
 

@@ -55,3 +55,24 @@ var _ = Describe("From the moment the Machine is on its way out", func() {
 		Expect(events(sm, v1alpha1.NodeTaintsAppliedEvent)(Default)).To(HaveLen(1))
 	})
 })
+
+var _ = Describe("A Node that first becomes Ready during the grace period", func() {
+	It("gets the declared taints once", func() {
+		sm := create(readyOnRequest, environment.Taints("w=1:NoSchedule"))
+		Eventually(condition(sm, v1alpha1.NodeTaintedCondition)).Should(Equal("False/NodeNotReady"))
+		edit(sm, func(sm *v1alpha1.ScheduledMachine) {
+			sm.Spec.Schedule, sm.Spec.GracefulShutdownTimeout = environment.NeverOpen(), "4h"
+		})
+		Eventually(expectations.Get(ctx, env.Client, sm)).Should(HaveField("Status.Phase", v1alpha1.PhaseShuttingDown))
+
+		setReady(sm, true)
+		Eventually(condition(sm, v1alpha1.NodeTaintedCondition)).Should(Equal("True/Applied"))
+		Expect(ours(sm)(Default)).To(Equal([]string{"w=1:NoSchedule"}))
+
+		By("ignoring later edits, which could evict Pods during the grace period")
+		edit(sm, environment.Taints("w=1:NoExecute"))
+		expectations.Look(ctx, env.Client, sm)
+		Expect(nodeTaints(sm)(Default)).To(Equal([]string{"w=1:NoSchedule"}))
+		Expect(writes(sm)).To(HaveLen(1))
+	})
+})

@@ -44,6 +44,7 @@ var _ = Describe("Declared taints", func() {
 		Expect(node(sm)(Default).Annotations).To(HaveKeyWithValue("5spot.finos.org/applied-taints",
 			`[{"key":"dedicated","value":"ml","effect":"NoExecute"},{"key":"workload","value":"batch","effect":"NoSchedule"}]`))
 		Eventually(ours(sm)).Should(HaveLen(2))
+		Expect(sm.Status.AppliedNodeTaints).To(Equal(sm.Spec.NodeTaints), "the status lists the taints in the order of the spec")
 		Expect(condition(sm, v1alpha1.TaintOwnershipConflictCondition)(Default)).To(Equal("False/NoConflict"))
 		Eventually(events(sm, v1alpha1.NodeTaintsAppliedEvent)).Should(Equal([]string{"Node " + sm.Name + ": added workload=batch:NoSchedule, dedicated=ml:NoExecute"}))
 

@@ -1,0 +1,95 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package nodes
+
+import (
+	"fmt"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+)
+
+// holdWarningAfter is how long a Node may have the pending taint before that is reported as a problem. A new Node
+// needs some time to pull the images of its CNI and become Ready.
+const holdWarningAfter = 5 * time.Minute
+
+// isReportedNode reports whether the status already refers to this Node, as opposed to an earlier Node of the same name.
+func (d *Declaration) isReportedNode(node *corev1.Node) bool {
+	return d.NodeRef != nil && d.NodeRef.UID == string(node.UID)
+}
+
+// checkRegistration sets NodeHeld to False if a new Node should have registered with the pending taint but did not.
+// It must run before the Node is written, because afterwards no Node has that taint.
+func (d *Declaration) checkRegistration(node *corev1.Node) {
+	if !d.HoldUntilTainted || d.isReportedNode(node) || taints.IsHeld(node) || taints.WasApplied(node) {
+		return
+	}
+	d.setCondition(v1alpha1.NodeHeldCondition, metav1.ConditionFalse, v1alpha1.PendingTaintMissingReason, fmt.Sprintf(
+		"Node %s registered without the taint %s:NoSchedule, so holdUntilTainted cannot keep Pods off it. "+
+			"Add that taint to the bootstrap configuration (see docs/api/node-taints.md). "+
+			"A KubeadmConfig gets it automatically if holdUntilTainted is true when the Machine is created",
+		node.Name, v1alpha1.PendingTaint))
+}
+
+// reportHold updates the NodeHeld condition after NodeTainted has been set. It returns the time until the hold
+// counts as too long, or zero if no requeue is needed. The start of the hold is the condition's lastTransitionTime,
+// so a manager restart does not reset it.
+func (d *Declaration) reportHold(now time.Time) time.Duration {
+	wasHeld := conditions.IsTrue(d.Object, v1alpha1.NodeHeldCondition)
+	held := d.held || wasHeld && !d.Seen // A Node that could not be read is assumed to be unchanged.
+	if !held {
+		if wasHeld || !d.HoldUntilTainted {
+			conditions.Delete(d.Object, v1alpha1.NodeHeldCondition)
+		} else if missing := conditions.Get(d.Object, v1alpha1.NodeHeldCondition); missing != nil && d.Seen {
+			conditions.Set(d.Object, *missing) // PendingTaintMissing still applies, so update its observedGeneration.
+		}
+		return 0
+	}
+	remaining := holdWarningAfter
+	if wasHeld {
+		remaining -= now.Sub(conditions.GetLastTransitionTime(d.Object, v1alpha1.NodeHeldCondition).Time)
+	}
+	if remaining > 0 {
+		d.setCondition(v1alpha1.NodeHeldCondition, metav1.ConditionTrue, v1alpha1.WaitingForTaintsReason,
+			fmt.Sprintf("The taint %s keeps Pods off the Node until its declared taints are applied. %s", v1alpha1.PendingTaint, d.holdCause()))
+		return remaining
+	}
+	d.setCondition(v1alpha1.NodeHeldCondition, metav1.ConditionTrue, v1alpha1.NodeHeldTooLongReason,
+		fmt.Sprintf("The taint %s has kept Pods off the Node for more than %.0f minutes. %s", v1alpha1.PendingTaint, holdWarningAfter.Minutes(), d.holdCause()))
+	return 0
+}
+
+// holdCause explains why the pending taint has not been removed.
+func (d *Declaration) holdCause() string {
+	message := conditions.GetMessage(d.Object, v1alpha1.NodeTaintedCondition)
+	switch conditions.GetReason(d.Object, v1alpha1.NodeTaintedCondition) {
+	case v1alpha1.NodeNotReadyReason:
+		return message + ". Check that the Pods it needs to become Ready, such as those of the CNI, tolerate the pending taint"
+	case v1alpha1.TaintsAppliedReason:
+		if d.Closing {
+			return "The Machine is shutting down, and its Node accepts no new Pods"
+		}
+		return "Check that the Machine's spec.taints does not list the pending taint with propagation Always"
+	default:
+		return message
+	}
+}

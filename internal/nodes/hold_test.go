@@ -1,0 +1,173 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package nodes
+
+import (
+	"context"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+	"sigs.k8s.io/cluster-api/controllers/clustercache"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+)
+
+func addPendingTaint(node *corev1.Node) {
+	node.Spec.Taints = append(node.Spec.Taints, corev1.Taint{Key: v1alpha1.PendingTaint, Effect: corev1.TaintEffectNoSchedule})
+}
+
+// keep runs Keep against a cluster that has only the given Node, and returns the Node's taint keys afterwards.
+func keep(t *testing.T, d *Declaration, node *corev1.Node) (keys []string) {
+	t.Helper()
+	g, workload := NewWithT(t), fake.NewClientBuilder().WithObjects(node).Build()
+	g.Expect(newKeeper(workload, d).Keep(t.Context(), reconcile.Request{}, d)).Error().NotTo(HaveOccurred())
+	g.Expect(workload.Get(t.Context(), client.ObjectKeyFromObject(node), node)).To(Succeed())
+	for _, taint := range node.Spec.Taints {
+		keys = append(keys, taint.Key)
+	}
+	return keys
+}
+
+func TestKeepReportsWhyANodeIsHeld(t *testing.T) {
+	for cause, setup := range map[string]func(*Declaration, *corev1.Node){
+		"Node a is not Ready": func(_ *Declaration, node *corev1.Node) { node.Status.Conditions = nil },
+		"key: Required value": func(d *Declaration, _ *corev1.Node) {
+			d.Invalid = field.ErrorList{field.Required(field.NewPath("key"), "")}
+		},
+		"remove the conflicting taint": func(_ *Declaration, node *corev1.Node) {
+			node.Spec.Taints = append(node.Spec.Taints, corev1.Taint{Key: "workload", Value: "other", Effect: "NoSchedule"})
+		},
+		"propagation Always": func(_ *Declaration, node *corev1.Node) {
+			node.Annotations = map[string]string{taints.MachineTaintsAnnotation: v1alpha1.PendingTaint + ":NoSchedule"}
+		},
+	} {
+		t.Run(cause, func(t *testing.T) {
+			g, d, node := NewWithT(t), newDeclaration(), readyNode("a", "host://1")
+			addPendingTaint(node)
+			setup(d, node)
+			g.Expect(keep(t, d, node)).To(ContainElement(v1alpha1.PendingTaint))
+			since := conditions.GetLastTransitionTime(d.Object, v1alpha1.NodeHeldCondition).Time
+
+			g.Expect(d.reportHold(since.Add(holdWarningAfter - time.Second))).To(Equal(time.Second))
+			g.Expect(conditions.GetReason(d.Object, v1alpha1.NodeHeldCondition)).To(Equal(v1alpha1.WaitingForTaintsReason))
+			g.Expect(d.reportHold(since.Add(holdWarningAfter))).To(BeZero())
+			g.Expect(conditions.GetReason(d.Object, v1alpha1.NodeHeldCondition)).To(Equal(v1alpha1.NodeHeldTooLongReason))
+			g.Expect(conditions.GetMessage(d.Object, v1alpha1.NodeHeldCondition)).To(ContainSubstring(cause))
+		})
+	}
+}
+
+func TestKeepReportsHoldWhileTheClusterFails(t *testing.T) {
+	g, d, node := NewWithT(t), newDeclaration(), readyNode("a", "host://1")
+	addPendingTaint(node)
+	k := newKeeper(fake.NewClientBuilder().WithObjects(node).WithInterceptorFuncs(interceptor.Funcs{
+		Apply: func(context.Context, client.WithWatch, runtime.ApplyConfiguration, ...client.ApplyOption) error {
+			return apierrors.NewBadRequest("denied")
+		},
+	}).Build(), d)
+	g.Expect(k.Keep(t.Context(), reconcile.Request{}, d)).Error().To(MatchError("applying taints to Node a: denied"))
+	g.Expect(conditions.GetMessage(d.Object, v1alpha1.NodeHeldCondition)).To(HaveSuffix("applying taints to Node a: denied"))
+
+	next := newDeclaration()
+	next.Object = d.Object
+	k.Clusters.ClusterCache = clustercache.NewFakeEmptyClusterCache()
+	g.Expect(k.Keep(t.Context(), reconcile.Request{}, next)).To(HaveField("RequeueAfter", Not(BeZero())), "only a requeue can raise the warning")
+	g.Expect(conditions.GetMessage(d.Object, v1alpha1.NodeHeldCondition)).To(ContainSubstring("Secret workload-kubeconfig does not exist"))
+}
+
+func TestKeepWarnsOnlyIfANewNodeLacksThePendingTaint(t *testing.T) {
+	const missing = v1alpha1.PendingTaintMissingReason
+	for name, row := range map[string]struct {
+		setup  func(*Declaration, *corev1.Node)
+		reason string
+	}{
+		"registered without the taint":      {func(*Declaration, *corev1.Node) {}, missing},
+		"recreated without the taint":       {func(d *Declaration, _ *corev1.Node) { d.NodeRef = nodeReference("a", "earlier") }, missing},
+		"registered with the taint":         {func(_ *Declaration, node *corev1.Node) { addPendingTaint(node) }, ""},
+		"option turned on for a known Node": {func(d *Declaration, _ *corev1.Node) { d.NodeRef = nodeReference("a", "1") }, ""},
+		"option turned off after the warning": {func(d *Declaration, node *corev1.Node) {
+			d.checkRegistration(node)
+			d.HoldUntilTainted = false
+		}, ""},
+		"manager crashed between the Node write and the status write": {func(_ *Declaration, node *corev1.Node) {
+			node.Annotations = map[string]string{v1alpha1.AppliedTaintsAnnotation: "[]"}
+		}, ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g, d, node := NewWithT(t), newDeclaration(), readyNode("a", "host://1")
+			d.HoldUntilTainted = true
+			row.setup(d, node)
+			for range 2 {
+				g.Expect(keep(t, d, node)).To(ConsistOf("workload"))
+				g.Expect(conditions.GetReason(d.Object, v1alpha1.NodeHeldCondition)).To(Equal(row.reason))
+			}
+		})
+	}
+}
+
+func TestKeepInGracePeriod(t *testing.T) {
+	reportTainted := func(d *Declaration, uid string) {
+		d.NodeRef = nodeReference("a", uid)
+		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionTrue, v1alpha1.TaintsAppliedReason, "")
+	}
+	for name, row := range map[string]struct {
+		setup   func(*Declaration, *corev1.Node)
+		keys    []string
+		tainted bool
+	}{
+		"never tainted": {func(*Declaration, *corev1.Node) {}, []string{"workload"}, true},
+		"recreated":     {func(d *Declaration, _ *corev1.Node) { reportTainted(d, "earlier") }, []string{"workload"}, true},
+		"first taint declared during the grace period": {func(d *Declaration, _ *corev1.Node) { reportTainted(d, "1") }, nil, true},
+		"tainted before, with other taints": {func(_ *Declaration, node *corev1.Node) {
+			node.Annotations = map[string]string{v1alpha1.AppliedTaintsAnnotation: "[]"}
+		}, nil, false},
+		"manager crashed between the Node write and the status write": {func(d *Declaration, node *corev1.Node) {
+			node.Annotations = map[string]string{v1alpha1.AppliedTaintsAnnotation: taints.EncodeRecord(d.Taints)}
+			node.Spec.Taints = []corev1.Taint{{Key: "workload", Effect: "NoSchedule"}}
+		}, []string{"workload"}, true},
+		"held": {func(_ *Declaration, node *corev1.Node) { addPendingTaint(node) }, []string{"workload"}, true},
+		"held, before the closing taint is added": {func(d *Declaration, node *corev1.Node) {
+			d.Closing = true
+			addPendingTaint(node)
+		}, []string{v1alpha1.PendingTaint, "workload"}, true},
+		"held, after the closing taint is added": {func(d *Declaration, node *corev1.Node) {
+			d.Closing = true
+			addPendingTaint(node)
+			taints.Close(machineCreated)(node)
+		}, []string{v1alpha1.ClosingTaint, "workload"}, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g, d, node := NewWithT(t), newDeclaration(), readyNode("a", "host://1")
+			d.InGracePeriod = true
+			row.setup(d, node)
+			g.Expect(keep(t, d, node)).To(Equal(row.keys))
+			g.Expect(conditions.IsTrue(d.Object, v1alpha1.NodeTaintedCondition)).To(Equal(row.tainted))
+		})
+	}
+}
