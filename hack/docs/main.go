@@ -14,9 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Command docs makes a website of README.md and docs/ in bin/docs. It fails where a link
-// leads nowhere, and where a page is not in docs/README.md, which is the site's menu.
-// Links to other sites are not tried.
+// Command docs renders the Markdown documentation as a website in bin/docs. It fails if a link is broken or if a
+// page is missing from docs/README.md, which is the menu of the site. It does not check external links.
 package main
 
 import (
@@ -29,8 +28,8 @@ import (
 )
 
 const (
-	start = "README.md"
-	menu  = "docs/README.md"
+	homePage = "README.md"
+	menu     = "docs/README.md"
 )
 
 func main() {
@@ -45,8 +44,8 @@ func run(site string) error {
 	if err != nil {
 		return err
 	}
-	files, wrong := check(pages)
-	if err := errors.Join(wrong...); err != nil {
+	files, problems := check(pages)
+	if err := errors.Join(problems...); err != nil {
 		return err
 	}
 	if err := os.RemoveAll(site); err != nil {
@@ -63,17 +62,17 @@ func run(site string) error {
 	}
 	for _, p := range pages {
 		if err := p.write(site, pages[menu]); err != nil {
-			return fmt.Errorf("writing the page of %s: %w", p.name, err)
+			return fmt.Errorf("rendering %s: %w", p.name, err)
 		}
 	}
-	fmt.Printf("%d pages, every link leads somewhere: %s\n", len(pages), filepath.Join(site, address(start)))
+	fmt.Printf("Rendered %d pages with no broken links. Open %s\n", len(pages), filepath.Join(site, sitePath(homePage)))
 	return nil
 }
 
-// readAll reads all pages, by their names.
+// readAll parses all pages and returns them by path.
 func readAll() (map[string]*page, error) {
 	pages := map[string]*page{}
-	for _, root := range []string{start, "docs"} {
+	for _, root := range []string{homePage, "docs"} {
 		if err := filepath.WalkDir(root, func(name string, _ fs.DirEntry, err error) error {
 			if err == nil && path.Ext(name) == ".md" {
 				pages[name], err = read(name)
@@ -86,20 +85,21 @@ func readAll() (map[string]*page, error) {
 	return pages, nil
 }
 
-// check says what is wrong, and returns the files that pages refer to.
-func check(pages map[string]*page) (files map[string]bool, wrong []error) {
-	files, listed := map[string]bool{}, map[string]bool{start: true, menu: true}
+// check returns the non-Markdown files that the pages link to, and an error for each broken link or unlisted
+// page.
+func check(pages map[string]*page) (files map[string]bool, problems []error) {
+	files, listed := map[string]bool{}, map[string]bool{homePage: true, menu: true}
 	for _, p := range pages {
 		for _, l := range p.links {
 			target, isPage := pages[l.file]
 			switch {
-			case isPage && l.part != "" && !target.parts[l.part]:
-				wrong = append(wrong, fmt.Errorf("%s: %s has no heading #%s", p.name, l.file, l.part))
+			case isPage && l.anchor != "" && !target.anchors[l.anchor]:
+				problems = append(problems, fmt.Errorf("%s: %s has no heading #%s", p.name, l.file, l.anchor))
 			case isPage:
 				listed[l.file] = listed[l.file] || p.name == menu
 			default:
 				if info, err := os.Stat(l.file); err != nil || info.IsDir() {
-					wrong = append(wrong, fmt.Errorf("%s: there is no file %s", p.name, l.file))
+					problems = append(problems, fmt.Errorf("%s: linked file %s does not exist", p.name, l.file))
 				}
 				files[l.file] = true
 			}
@@ -107,10 +107,10 @@ func check(pages map[string]*page) (files map[string]bool, wrong []error) {
 	}
 	for name := range pages {
 		if !listed[name] {
-			wrong = append(wrong, fmt.Errorf("%s is not in %s", name, menu))
+			problems = append(problems, fmt.Errorf("%s is missing from the menu; add a link to it in %s", name, menu))
 		}
 	}
-	return files, wrong
+	return files, problems
 }
 
 func writeFile(name string, data []byte) error {

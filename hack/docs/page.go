@@ -36,31 +36,31 @@ import (
 	"github.com/yuin/goldmark/text"
 )
 
-// page is a Markdown file. Names are paths in the repository.
+// page is a parsed Markdown file. Its name is its path in the repository.
 type page struct {
 	name, title string
 	source      []byte
 	root        ast.Node
-	parts       map[string]bool // its headings, as links name them
-	links       []link          // to files of the repository
+	anchors     map[string]bool // anchors of the headings
+	links       []link          // links to files in the repository
 }
 
-// link leads to a file, and maybe to a heading there.
-type link struct{ file, part, title string }
+// link points to a file in the repository and, optionally, to a heading in that file.
+type link struct{ file, anchor, title string }
 
 var markdown = goldmark.New(goldmark.WithExtensions(extension.GFM),
 	goldmark.WithParserOptions(parser.WithAutoHeadingID()), goldmark.WithRendererOptions(html.WithUnsafe()))
 
-// picture finds the files that HTML in a page refers to.
-var picture = regexp.MustCompile(`\bsrc(?:set)?="([^"]+)"`)
+// imageSource matches the image paths in inline HTML.
+var imageSource = regexp.MustCompile(`\bsrc(?:set)?="([^"]+)"`)
 
 func read(name string) (*page, error) {
 	source, err := os.ReadFile(name)
 	if err != nil {
 		return nil, err
 	}
-	p := &page{name: name, source: source, parts: map[string]bool{}}
-	p.root = markdown.Parser().Parse(text.NewReader(source), parser.WithContext(parser.NewContext(parser.WithIDs(headings{p.parts}))))
+	p := &page{name: name, source: source, anchors: map[string]bool{}}
+	p.root = markdown.Parser().Parse(text.NewReader(source), parser.WithContext(parser.NewContext(parser.WithIDs(headingIDs{p.anchors}))))
 	return p, ast.Walk(p.root, func(node ast.Node, entering bool) (ast.WalkStatus, error) {
 		if !entering {
 			return ast.WalkContinue, nil
@@ -71,12 +71,12 @@ func read(name string) (*page, error) {
 				p.title = p.textOf(node)
 			}
 		case *ast.Link:
-			node.Destination = p.follow(node.Destination, p.textOf(node))
+			node.Destination = p.recordLink(node.Destination, p.textOf(node))
 		case *ast.Image:
-			node.Destination = p.follow(node.Destination, "")
-		case *ast.HTMLBlock: // It stays as it is: files are where they were.
-			for _, found := range picture.FindAllSubmatch(node.Lines().Value(p.source), -1) {
-				p.follow(found[1], "")
+			node.Destination = p.recordLink(node.Destination, "")
+		case *ast.HTMLBlock: // Images keep their relative paths in the site, so the HTML needs no rewriting.
+			for _, found := range imageSource.FindAllSubmatch(node.Lines().Value(p.source), -1) {
+				p.recordLink(found[1], "")
 			}
 		}
 		return ast.WalkContinue, nil
@@ -95,34 +95,35 @@ func (p *page) textOf(node ast.Node) string {
 	return all.String()
 }
 
-// follow notes where a link leads, and returns its destination in the site.
-func (p *page) follow(destination []byte, title string) []byte {
-	file, part, _ := strings.Cut(string(destination), "#")
+// recordLink adds a relative link to p.links and returns its URL in the site. It returns external links
+// unchanged.
+func (p *page) recordLink(destination []byte, title string) []byte {
+	file, anchor, _ := strings.Cut(string(destination), "#")
 	if strings.Contains(file, "://") {
 		return destination
 	}
-	l := link{file: p.name, part: part, title: title}
+	l := link{file: p.name, anchor: anchor, title: title}
 	if file != "" {
 		l.file = path.Join(path.Dir(p.name), file)
 	}
 	p.links = append(p.links, l)
-	return []byte(p.to(l))
+	return []byte(p.relativeURL(l))
 }
 
-// to is how the page's HTML refers to a file.
-func (p *page) to(l link) string {
-	relative, err := filepath.Rel(path.Dir(p.name), address(l.file))
+// relativeURL returns the URL of a link target relative to this page.
+func (p *page) relativeURL(l link) string {
+	relative, err := filepath.Rel(path.Dir(p.name), sitePath(l.file))
 	if err != nil {
-		panic(err) // Both are paths in the repository.
+		panic(err) // Rel cannot fail, because both paths are relative to the repository root.
 	}
-	if l.part != "" {
-		relative += "#" + l.part
+	if l.anchor != "" {
+		relative += "#" + l.anchor
 	}
 	return relative
 }
 
-// address is where a file of the repository is in the site.
-func address(name string) string {
+// sitePath returns the path of a repository file within the site.
+func sitePath(name string) string {
 	if base, is := strings.CutSuffix(name, "README.md"); is {
 		return base + "index.html"
 	}
@@ -132,10 +133,10 @@ func address(name string) string {
 	return name
 }
 
-// headings names them as GitHub does, so that links work in both places.
-type headings struct{ taken map[string]bool }
+// headingIDs generates the same heading anchors as GitHub, so that links work both there and in the site.
+type headingIDs struct{ taken map[string]bool }
 
-func (h headings) Generate(value []byte, _ ast.NodeKind) []byte {
+func (h headingIDs) Generate(value []byte, _ ast.NodeKind) []byte {
 	id := strings.Map(func(r rune) rune {
 		switch {
 		case r == ' ':
@@ -153,15 +154,15 @@ func (h headings) Generate(value []byte, _ ast.NodeKind) []byte {
 	return []byte(unique)
 }
 
-func (h headings) Put(value []byte) { h.taken[string(value)] = true }
+func (h headingIDs) Put(value []byte) { h.taken[string(value)] = true }
 
 //go:embed page.html
 var layout string
 
-var frame = template.Must(template.New("page").Parse(layout))
+var pageTemplate = template.Must(template.New("page").Parse(layout))
 
-// entry is a line of the menu.
-type entry struct {
+// menuEntry is one link in the navigation menu.
+type menuEntry struct {
 	Title, Address string
 	Here           bool
 }
@@ -171,15 +172,15 @@ func (p *page) write(site string, menu *page) error {
 	if err := markdown.Renderer().Render(&body, p.source, p.root); err != nil {
 		return err
 	}
-	entries := []entry{{"Overview", p.to(link{file: start}), p.name == start}}
+	entries := []menuEntry{{"Overview", p.relativeURL(link{file: homePage}), p.name == homePage}}
 	for _, l := range menu.links {
-		entries = append(entries, entry{l.title, p.to(l), p.name == l.file})
+		entries = append(entries, menuEntry{l.title, p.relativeURL(l), p.name == l.file})
 	}
 	var whole bytes.Buffer
-	if err := frame.Execute(&whole, map[string]any{
-		"Title": p.title, "Menu": entries, "Body": template.HTML(body.String()), //nolint:gosec // It is our own.
+	if err := pageTemplate.Execute(&whole, map[string]any{
+		"Title": p.title, "Menu": entries, "Body": template.HTML(body.String()), //nolint:gosec // The HTML is rendered from files in this repository.
 	}); err != nil {
 		return err
 	}
-	return writeFile(filepath.Join(site, address(p.name)), whole.Bytes())
+	return writeFile(filepath.Join(site, sitePath(p.name)), whole.Bytes())
 }

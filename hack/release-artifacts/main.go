@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Command release-artifacts writes the files of a release, as `make release-artifacts`: what clusterctl installs, and
-// the kubectl plugin. As `make local-repository` it adds them to a clusterctl repository, with a configuration for that.
+// Command release-artifacts writes the release files: the manifests for clusterctl and the kubectl plugin. With
+// --repository, it adds the manifests to a local clusterctl repository instead.
 package main
 
 import (
@@ -30,11 +30,11 @@ import (
 
 func main() {
 	o := release.Options{Root: "."}
-	flag.StringVar(&o.Version, "version", release.NextVersion, "version of the release; metadata.yaml has to know its series")
-	flag.StringVar(&o.Registry, "registry", manifests.Registry, "registry and path that the manager's image is pulled from")
-	flag.StringVar(&o.Tag, "tag", release.DevelopmentTag, "tag of the manager's image")
-	out := flag.String("out", "bin/release", "folder for the files, emptied before")
-	repository := flag.String("repository", "", "folder of a clusterctl repository to have them instead; other versions in it stay")
+	flag.StringVar(&o.Version, "version", release.NextVersion, "Release version; metadata.yaml must list its release series")
+	flag.StringVar(&o.Registry, "registry", manifests.Registry, "Registry and path of the manager image")
+	flag.StringVar(&o.Tag, "tag", release.DevelopmentTag, "Tag of the manager image")
+	out := flag.String("out", "bin/release", "Output directory; its contents are replaced")
+	repository := flag.String("repository", "", "Add the release to the clusterctl repository in this directory instead of writing to --out")
 	flag.Parse()
 	if err := run(context.Background(), *out, *repository, o); err != nil {
 		fmt.Fprintln(os.Stderr, "release-artifacts:", err)
@@ -55,7 +55,7 @@ func run(ctx context.Context, out, repository string, o release.Options) error {
 		err = release.WritePlugin(ctx, out, o, release.PluginPlatforms...)
 	}
 	if err == nil {
-		fmt.Printf("wrote %s of %s\n", out, o.Version)
+		fmt.Printf("Wrote release %s to %s\n", o.Version, out)
 	}
 	return err
 }

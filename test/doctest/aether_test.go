@@ -27,7 +27,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 )
 
-// An API server takes any patch. Only rendering tells whether it finds what it is for.
+// The API server accepts any patch. Only rendering shows whether a patch matches its target.
 func TestPatchesOfDocumentedAetherAddonsApply(t *testing.T) {
 	g := NewWithT(t)
 	all, err := doctest.All()
@@ -39,7 +39,7 @@ func TestPatchesOfDocumentedAetherAddonsApply(t *testing.T) {
 			if yaml.UnmarshalStrict([]byte(text), addon) != nil || len(addon.Spec.Patches) == 0 {
 				continue
 			}
-			_, err := aether.Install(addon.Spec.AetherSpec)
+			_, err := aether.NewDefaultRenderer().Install(addon.Spec.AetherSpec)
 			g.Expect(err).NotTo(HaveOccurred(), "%s: %s", page.Name, name)
 			tried++
 		}

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package doctest reads what the documentation and examples/ have their readers do, for tests that
-// do it.
+// Package doctest extracts the manifests and commands from the documentation and from examples/, so that tests
+// can run them.
 package doctest
 
 import (
@@ -30,18 +30,18 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
 )
 
-// Page is a page of the documentation, or an example.
+// Page is a documentation page or an example manifest.
 type Page struct {
-	// Name is its path in the repository.
+	// Name is the path relative to the repository root.
 	Name string
-	// Manifests are those that begin with a comment that names the file to save them in; for an
-	// example it is that file.
+	// Manifests holds the YAML blocks that start with a comment such as "# name.yaml", by that name. For an example,
+	// it holds the file itself.
 	Manifests map[string]string
-	// Commands are to be typed, in their order.
+	// Commands holds the commands of the unindented console blocks, in order.
 	Commands []Command
 }
 
-// Command is a command of a console, with what is said to follow.
+// Command is a shell command and its documented output.
 type Command struct {
 	Line, Output string
 }
@@ -51,8 +51,8 @@ var (
 	console  = regexp.MustCompile("(?s)```console\n(.*?)```")
 )
 
-// content reads a file, by its path in the repository.
-func content(name string) ([]byte, error) {
+// readFile reads a file by its path relative to the repository root.
+func readFile(name string) ([]byte, error) {
 	root, err := binaries.Repository()
 	if err != nil {
 		return nil, err
@@ -60,9 +60,9 @@ func content(name string) ([]byte, error) {
 	return os.ReadFile(filepath.Join(root, name))
 }
 
-// Read reads a page, by its path in the repository.
+// Read parses a page by its path relative to the repository root.
 func Read(name string) (*Page, error) {
-	text, err := content(name)
+	text, err := readFile(name)
 	if err != nil {
 		return nil, err
 	}
@@ -93,8 +93,8 @@ func All() ([]*Page, error) {
 	}
 	readme, err := Read("README.md")
 	pages := []*Page{readme}
-	for _, folder := range []string{"docs", "examples"} {
-		err = errors.Join(err, filepath.WalkDir(filepath.Join(root, folder), func(file string, _ fs.DirEntry, err error) error {
+	for _, dir := range []string{"docs", "examples"} {
+		err = errors.Join(err, filepath.WalkDir(filepath.Join(root, dir), func(file string, _ fs.DirEntry, err error) error {
 			if ext := filepath.Ext(file); err != nil || ext != ".md" && ext != ".yaml" {
 				return err
 			}
@@ -110,18 +110,18 @@ func All() ([]*Page, error) {
 	return pages, err
 }
 
-// Save writes the page's manifests into a folder.
-func (p *Page) Save(folder string) error {
+// Save writes the page's manifests to a directory.
+func (p *Page) Save(dir string) error {
 	for name, text := range p.Manifests {
-		if err := os.WriteFile(filepath.Join(folder, name), []byte(text), 0o600); err != nil {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
 			return fmt.Errorf("saving %s of %s: %w", name, p.Name, err)
 		}
 	}
 	return nil
 }
 
-// Pattern is what the documented output matches: blanks stand for any others, and an
-// ellipsis for anything.
+// Pattern returns a regular expression for the documented output. Whitespace matches any whitespace, and an
+// ellipsis matches any text.
 func (c Command) Pattern() string {
 	words := strings.Fields(c.Output)
 	for i, word := range words {

@@ -38,8 +38,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/crds"
 )
 
-// expectAll looks at whatever a pattern finds in pages and templates, which a reader types.
-func expectAll(t *testing.T, pattern string, expect func(g Gomega, found []string, file string)) {
+// forEachMatch calls expect for every match of a pattern in the pages, examples and templates.
+func forEachMatch(t *testing.T, pattern string, expect func(g Gomega, found []string, file string)) {
 	t.Helper()
 	g, tried := NewWithT(t), 0
 	for _, folder := range []string{"README.md", "docs/*.md", "docs/*/*.md", "examples/*.yaml", "templates/*.yaml"} {
@@ -57,24 +57,25 @@ func expectAll(t *testing.T, pattern string, expect func(g Gomega, found []strin
 	g.Expect(tried).To(BeNumerically(">", 3))
 }
 
-// The Docker provider pulls an image of just the version that a Machine names, and there is not
-// one for each.
+// The Docker provider pulls the kind image for a Machine's exact version, and not every version has an image.
 func TestDocumentedVersionsHaveAnImageForDocker(t *testing.T) {
-	expectAll(t, `(?:[vV]ersion:?|Kubernetes|such as) (v1\.[0-9]+\.[0-9]+)`, func(g Gomega, found []string, file string) {
+	forEachMatch(t, `(?:[vV]ersion:?|Kubernetes|such as) (v1\.[0-9]+\.[0-9]+)`, func(g Gomega, found []string, file string) {
 		g.Expect(kind.GetKubernetesVersions()).To(ContainElement(found[1]), file)
 	})
 }
 
-// clusterctl has no version by default, and no workers: it overrules the template's own number.
+// clusterctl has no default Kubernetes version, and its default of zero workers overrides the template's
+// default.
 func TestDocumentedClustersHaveWorkers(t *testing.T) {
-	expectAll(t, "clusterctl generate cluster .*--from [^ ]*cluster-template[^`|\n]*", func(g Gomega, found []string, file string) {
+	forEachMatch(t, "clusterctl generate cluster .*--from [^ ]*cluster-template[^`|\n]*", func(g Gomega, found []string, file string) {
 		if !strings.Contains(found[0], "--list-variables") {
 			g.Expect(found[0]).To(And(ContainSubstring("--kubernetes-version v"), MatchRegexp("--worker-machine-count [1-9]")), file)
 		}
 	})
 }
 
-// What is embedded in a ScheduledMachine is looked at by the API server of whoever copies it.
+// The ScheduledMachine CRD does not validate embedded objects, so they are checked against their providers'
+// CRDs.
 func TestDocumentedObjectsOfProvidersAreAccepted(t *testing.T) {
 	g := NewWithT(t)
 	definitions := map[string]*apiextensionsv1.CustomResourceDefinition{}
@@ -92,7 +93,7 @@ func TestDocumentedObjectsOfProvidersAreAccepted(t *testing.T) {
 		}
 	}
 	tried := map[string]bool{}
-	expectAll(t, "(?s)```yaml\n(.*?)```", func(g Gomega, found []string, file string) {
+	forEachMatch(t, "(?s)```yaml\n(.*?)```", func(g Gomega, found []string, file string) {
 		type embedded struct{ BootstrapSpec, InfrastructureSpec *v1alpha1.EmbeddedObject }
 		for manifest := range strings.SplitSeq(found[1], "\n---\n") {
 			var whole struct {
@@ -100,7 +101,7 @@ func TestDocumentedObjectsOfProvidersAreAccepted(t *testing.T) {
 				Spec embedded
 			}
 			if yaml.Unmarshal([]byte(manifest), &whole) != nil {
-				continue // Not all is about ScheduledMachines.
+				continue // The block is not part of a ScheduledMachine.
 			}
 			for _, o := range []*v1alpha1.EmbeddedObject{whole.BootstrapSpec, whole.InfrastructureSpec, whole.Spec.BootstrapSpec, whole.Spec.InfrastructureSpec} {
 				if o == nil || definitions[o.Kind] == nil {
@@ -108,10 +109,10 @@ func TestDocumentedObjectsOfProvidersAreAccepted(t *testing.T) {
 				}
 				object, spec := map[string]any{}, map[string]any{}
 				g.Expect(json.Unmarshal(o.Spec.Raw, &spec)).To(Succeed(), file)
-				if len(spec) > 0 { // One that says nothing is left out.
+				if len(spec) > 0 { // The manager omits an empty spec.
 					object["spec"] = spec
 				}
-				g.Expect(refusals(g, definitions[o.Kind], o.APIVersion, object)).To(BeEmpty(), file)
+				g.Expect(validationErrors(g, definitions[o.Kind], o.APIVersion, object)).To(BeEmpty(), file)
 				tried[o.Kind] = true
 			}
 		}
@@ -119,7 +120,7 @@ func TestDocumentedObjectsOfProvidersAreAccepted(t *testing.T) {
 	g.Expect(tried).To(And(HaveKey("KubeadmConfig"), HaveKey("AWSMachine")))
 }
 
-func refusals(g Gomega, crd *apiextensionsv1.CustomResourceDefinition, apiVersion string, object map[string]any) field.ErrorList {
+func validationErrors(g Gomega, crd *apiextensionsv1.CustomResourceDefinition, apiVersion string, object map[string]any) field.ErrorList {
 	for _, version := range crd.Spec.Versions {
 		if crd.Spec.Group+"/"+version.Name != apiVersion {
 			continue
@@ -133,7 +134,7 @@ func refusals(g Gomega, crd *apiextensionsv1.CustomResourceDefinition, apiVersio
 	return field.ErrorList{field.NotFound(field.NewPath("apiVersion"), apiVersion)}
 }
 
-func TestSnippetsForEndToEndTestsAreFromOne(t *testing.T) {
+func TestE2EFrameworkSnippetsComeFromARealTest(t *testing.T) {
 	g := NewWithT(t)
 	page, err := os.ReadFile("../../docs/how-to/e2e-framework.md")
 	g.Expect(err).NotTo(HaveOccurred())
@@ -147,17 +148,17 @@ func TestSnippetsForEndToEndTestsAreFromOne(t *testing.T) {
 	}
 }
 
-func TestThePluginIsInstalledBeforeItIsUsed(t *testing.T) {
+func TestPagesLinkToPluginBeforeUsingIt(t *testing.T) {
 	installed := regexp.MustCompile(`kubectl\.md|make plugin`)
-	expectAll(t, "(?s)^(.*?[`$] ?kubectl 5spot .*?)\n", func(g Gomega, found []string, file string) {
-		g.Expect(installed.MatchString(found[1])).To(BeTrue(), "%s: link to docs/kubectl.md before the first command", file)
+	forEachMatch(t, "(?s)^(.*?[`$] ?kubectl 5spot .*?)\n", func(g Gomega, found []string, file string) {
+		g.Expect(installed.MatchString(found[1])).To(BeTrue(), "%s: link to docs/reference/kubectl.md before the first command", file)
 	})
 }
 
-func TestDockerCanBeReachedInKind(t *testing.T) {
+func TestKindConfigurationMountsDockerSocket(t *testing.T) {
 	g := NewWithT(t)
-	readme, err := doctest.Read("README.md")
+	page, err := doctest.Read("docs/installation.md")
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(readme.Commands).To(ContainElement(HaveField("Line", "kind create cluster --config kind.yaml")))
-	g.Expect(readme.Manifests["kind.yaml"]).To(ContainSubstring("hostPath: /var/run/docker.sock, containerPath: /var/run/docker.sock"))
+	g.Expect(page.Commands).To(ContainElement(HaveField("Line", "kind create cluster --config kind.yaml")))
+	g.Expect(page.Manifests["kind.yaml"]).To(ContainSubstring("hostPath: /var/run/docker.sock, containerPath: /var/run/docker.sock"))
 }

@@ -35,7 +35,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 )
 
-func TestArgoCDKnowsHealth(t *testing.T) {
+func TestArgoCDHealthCheck(t *testing.T) {
 	g := NewWithT(t)
 	page, err := doctest.Read("docs/how-to/gitops.md")
 	g.Expect(err).NotTo(HaveOccurred())
@@ -46,10 +46,10 @@ func TestArgoCDKnowsHealth(t *testing.T) {
 		g.Expect(script).NotTo(BeEmpty(), kind)
 		for _, row := range []struct{ conditions, health string }{
 			{"", "Progressing: Waiting for the manager"},
-			{condition(v1alpha1.ReadyCondition, "True", v1alpha1.OutOfWindowReason, 1), "Progressing: Waiting for the manager"}, // Of the spec before.
+			{condition(v1alpha1.ReadyCondition, "True", v1alpha1.OutOfWindowReason, 1), "Progressing: Waiting for the manager"}, // The condition is from the previous generation.
 			{condition(v1alpha1.ReadyCondition, "True", v1alpha1.OutOfWindowReason, 2), "Healthy: why"},
 			{condition(v1alpha1.ReadyCondition, "False", v1alpha1.MachineNotReadyReason, 2), "Progressing: why"},
-			{condition(v1alpha1.ReadyCondition, "False", v1alpha1.ClusterNotFoundReason, 2), "Progressing: why"}, // It may come in this sync.
+			{condition(v1alpha1.ReadyCondition, "False", v1alpha1.ClusterNotFoundReason, 2), "Progressing: why"}, // The same sync may still create the Cluster.
 			{condition(v1alpha1.ReadyCondition, "Unknown", v1alpha1.ClusterUnreachableReason, 2), "Progressing: why"},
 			{condition(v1alpha1.ReadyCondition, "True", v1alpha1.RolledOutReason, 2) + condition(v1alpha1.PausedCondition, "False", "NotPaused", 2), "Healthy: why"},
 			{condition(v1alpha1.ReadyCondition, "True", v1alpha1.RolledOutReason, 2) + condition(v1alpha1.ClustersReadyCondition, "False", v1alpha1.ClustersNotReadyReason, 2), "Healthy: why"},
@@ -66,7 +66,7 @@ func TestArgoCDKnowsHealth(t *testing.T) {
 	}
 }
 
-// stalled are the conditions of what has not been Ready for long, as controllers set them.
+// stalled returns, as Lua, the conditions of an object that has been unready for an hour.
 func stalled(reason string, generation int64) (texts string) {
 	sm := &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{Generation: generation}}
 	long := metav1.NewTime(time.Now().Add(-time.Hour))
@@ -80,12 +80,12 @@ func stalled(reason string, generation int64) (texts string) {
 	return texts
 }
 
-// condition is one as Argo CD hands it to Lua.
+// condition formats a condition as the Lua table that Argo CD passes to a health check.
 func condition(name, status, reason string, generation int) string {
 	return fmt.Sprintf("{type = %q, status = %q, reason = %q, message = 'why', observedGeneration = %d},", name, status, reason, generation)
 }
 
-// health runs a check with the libraries that Argo CD has for it:
+// health runs a health check script with the Lua libraries that Argo CD loads:
 // https://github.com/argoproj/argo-cd/blob/master/util/lua/lua.go
 func health(g Gomega, script, object string) string {
 	state := lua.NewState(lua.Options{SkipOpenLibs: true})
@@ -99,7 +99,7 @@ func health(g Gomega, script, object string) string {
 	return fmt.Sprintf("%s: %s", result.RawGetString("status"), result.RawGetString("message"))
 }
 
-// Terraform takes what appears in a manifest after it was applied for a mistake, and fails.
+// Terraform fails if a finalizer that is not in the manifest appears after the apply.
 func TestTerraformHasTheFinalizerThatTheManagerWouldAdd(t *testing.T) {
 	g := NewWithT(t)
 	page, err := os.ReadFile("../../docs/how-to/gitops.md")

@@ -29,7 +29,7 @@ import (
 // Rows reads the tables of a page in docs/reference. Under "heading: first column" stand the other
 // columns, of so many; those after them are for people.
 func Rows(page string, columns int) (map[string]string, error) {
-	text, err := content("docs/reference/" + page)
+	text, err := readFile("docs/reference/" + page)
 	rows, heading := map[string]string{}, ""
 	for line := range strings.Lines(string(text)) {
 		if title, found := strings.CutPrefix(line, "## "); found {
@@ -42,28 +42,29 @@ func Rows(page string, columns int) (map[string]string, error) {
 	return rows, err
 }
 
-// CheckFlags tells which flags that the reference has for a command are gone, or have another default.
-// make verify holds the reference against what was released, but only after it has built all programs.
+// CheckFlags returns an error if a flag in docs/reference/flags.md is missing from the command or has a
+// different default. It catches breaking changes in unit tests, without waiting for `make verify` to build every
+// binary.
 func CheckFlags(command string, flags *pflag.FlagSet) error {
 	rows, err := Rows("flags.md", 2)
 	seen := false
 	for _, row := range slices.Sorted(maps.Keys(rows)) {
-		name, ours := strings.CutPrefix(row, command+": --")
-		if !ours {
+		name, matches := strings.CutPrefix(row, command+": --")
+		if !matches {
 			continue
 		}
 		seen = true
-		switch flag, told := flags.Lookup(name), rows[row]; {
+		switch flag, documented := flags.Lookup(name), rows[row]; {
 		case flag == nil:
-			err = errors.Join(err, fmt.Errorf("%s has no --%s, which docs/reference/flags.md has", command, name))
-		case flag.DefValue == "" && strings.HasSuffix(flag.Usage, "(default "+told+")"): // The command fills it in, and says so.
-		case told == "" && slices.Contains([]string{"false", "0", "0s", "[]"}, flag.DefValue): // The reference leaves zeros out.
-		case told != flag.DefValue:
-			err = errors.Join(err, fmt.Errorf("--%s of %s is %q by default, and %q in docs/reference/flags.md", name, command, flag.DefValue, told))
+			err = errors.Join(err, fmt.Errorf("%s is missing the flag --%s, which docs/reference/flags.md lists", command, name))
+		case flag.DefValue == "" && strings.HasSuffix(flag.Usage, "(default "+documented+")"): // The default is computed at run time.
+		case documented == "" && slices.Contains([]string{"false", "0", "0s", "[]"}, flag.DefValue): // The reference omits zero values.
+		case documented != flag.DefValue:
+			err = errors.Join(err, fmt.Errorf("--%s of %s defaults to %q, but docs/reference/flags.md lists %q", name, command, flag.DefValue, documented))
 		}
 	}
 	if err == nil && !seen {
-		return fmt.Errorf("docs/reference/flags.md has no flags of %s: run make generate", command)
+		return fmt.Errorf("docs/reference/flags.md lists no flags for %s; run make generate", command)
 	}
 	return err
 }

@@ -28,8 +28,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
 )
 
-// Cluster API has a table of the Kubernetes versions that each of its own supports, with a mark
-// where that is for workload clusters alone.
+// The Cluster API book has a table of supported Kubernetes versions, which marks those that are supported only
+// for workload clusters.
 func TestDocumentedKubernetesIsWhatClusterAPISupports(t *testing.T) {
 	g := NewWithT(t)
 	capi, err := release.FindClusterAPI(t.Context(), "../..")
@@ -62,10 +62,10 @@ func TestDocumentedKubernetesIsWhatClusterAPISupports(t *testing.T) {
 		}
 	}
 	g.Expect(management).NotTo(BeEmpty())
-	operations, err := os.ReadFile("../../docs/operations/configuration.md")
+	page, err := os.ReadFile("../../docs/installation.md")
 	g.Expect(err).NotTo(HaveOccurred())
-	for cluster, versions := range map[string][]string{"management": management, "workload": workload} {
-		g.Expect(string(operations)).To(MatchRegexp(`\| %s clusters? \| .*%s`, cluster,
+	for cluster, versions := range map[string][]string{"Management": management, "Workload": workload} {
+		g.Expect(string(page)).To(MatchRegexp(`\| %s clusters? \| .*%s`, cluster,
 			fmt.Sprintf("Kubernetes %s to %s", versions[0], versions[len(versions)-1])))
 	}
 }

@@ -27,23 +27,22 @@ import (
 	"sigs.k8s.io/kustomize/api/resmap"
 )
 
-// ClusterAPI is the Go module of Cluster API, with the sources of what clusterctl installs
-// of it.
+// ClusterAPI is Cluster API's Go module, which contains the manifests of its core and kubeadm providers.
 type ClusterAPI struct {
-	// Dir is its folder in the module cache.
+	// Dir is the module's directory in the module cache.
 	Dir string
-	// Version is Cluster API's.
+	// Version is the module version, such as v1.14.2.
 	Version string
 }
 
-// FindClusterAPI finds the Cluster API that the Go module in a folder requires.
+// FindClusterAPI returns the Cluster API module that is required by the go.mod in the given directory.
 func FindClusterAPI(ctx context.Context, module string) (ClusterAPI, error) {
 	version, dir, err := FindModule(ctx, module, "sigs.k8s.io/cluster-api")
 	return ClusterAPI{Dir: dir, Version: version}, err
 }
 
-// FindModule finds the version and the folder of a Go module that the one in another folder
-// requires. What the module cache does not have yet is downloaded.
+// FindModule returns the version and the directory of a dependency of the Go module in the given directory. It
+// downloads the dependency if the module cache does not have it.
 func FindModule(ctx context.Context, module, path string) (version, dir string, err error) {
 	for range 2 {
 		output, err := runGo(ctx, module, "list", "-m", "-f", "{{.Version}} {{.Dir}}", path)
@@ -57,12 +56,12 @@ func FindModule(ctx context.Context, module, path string) (version, dir string, 
 			return "", "", fmt.Errorf("downloading the Go module %s: %w", path, err)
 		}
 	}
-	return "", "", fmt.Errorf("the Go module %s is not in the module cache, though it was downloaded: see whether %s/go.sum has it", path, module)
+	return "", "", fmt.Errorf("the Go module %s is missing from the module cache after the download; check that %s/go.sum lists it", path, module)
 }
 
-func runGo(ctx context.Context, folder string, args ...string) (string, error) {
+func runGo(ctx context.Context, dir string, args ...string) (string, error) {
 	cmd := exec.CommandContext(ctx, "go", args...)
-	cmd.Dir = folder
+	cmd.Dir = dir
 	output, err := cmd.Output()
 	var exit *exec.ExitError
 	if errors.As(err, &exit) {
@@ -71,20 +70,20 @@ func runGo(ctx context.Context, folder string, args ...string) (string, error) {
 	return string(output), err
 }
 
-// Render renders a provider as it is in the sources.
+// Render runs kustomize on a provider's manifests.
 func (c ClusterAPI) Render(p Provider) (resmap.ResMap, error) {
 	return render(filepath.Join(c.Dir, filepath.FromSlash(p.config)))
 }
 
-// Image is a provider's, as it is published.
+// Image returns the name of a provider's published container image.
 func (c ClusterAPI) Image(p Provider) string {
 	return fmt.Sprintf("registry.k8s.io/cluster-api/%s:%s", p.image, c.Version)
 }
 
-// Provider is one of Cluster API's own.
+// Provider describes a provider that is part of the Cluster API repository.
 type Provider struct {
 	name, kind string
-	// label is its folder's name in a repository.
+	// label is the name of the provider's directory in a clusterctl repository.
 	label      string
 	components string
 	config     string
@@ -94,11 +93,10 @@ type Provider struct {
 // Core is the core provider.
 var Core = upstream[0]
 
-// KubeadmBootstrap is the one that has Machines join by kubeadm.
+// KubeadmBootstrap is the kubeadm bootstrap provider.
 var KubeadmBootstrap = upstream[1]
 
-// upstream are the providers that `clusterctl init` adds where none is named, the core
-// provider first.
+// upstream lists the providers that `clusterctl init` installs by default, starting with the core provider.
 var upstream = []Provider{{
 	name: "cluster-api", kind: "CoreProvider", label: "cluster-api",
 	components: "core-components.yaml", config: "core/config/default", image: "cluster-api-controller",

@@ -26,8 +26,8 @@ import (
 	"sigs.k8s.io/kustomize/kyaml/yaml"
 )
 
-// Components renders config/default with the image of a release. clusterctl puts values in
-// place of its variables.
+// Components renders config/default with the release's manager image. It leaves the clusterctl variables
+// unexpanded.
 func Components(o Options) ([]byte, error) {
 	rendered, err := render(filepath.Join(o.Root, "config", "default"))
 	if err != nil {
@@ -36,15 +36,16 @@ func Components(o Options) ([]byte, error) {
 	return withImage(rendered, fmt.Sprintf("%s/%s:%s", o.Registry, ImageName, o.Tag))
 }
 
-func render(folder string) (resmap.ResMap, error) {
-	rendered, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(filesys.MakeFsOnDisk(), folder)
+func render(dir string) (resmap.ResMap, error) {
+	rendered, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(filesys.MakeFsOnDisk(), dir)
 	if err != nil {
-		return nil, fmt.Errorf("rendering %s: %w", folder, err)
+		return nil, fmt.Errorf("rendering %s: %w", dir, err)
 	}
 	return rendered, nil
 }
 
-// withImage gives components the manager's image of a release, which is pulled once.
+// withImage sets the image of the manager container, with the pull policy IfNotPresent, and returns the
+// components as YAML.
 func withImage(components resmap.ResMap, image string) ([]byte, error) {
 	var managers int
 	for _, resource := range components.Resources() {
@@ -61,7 +62,7 @@ func withImage(components resmap.ResMap, image string) ([]byte, error) {
 		}
 	}
 	if managers != 1 {
-		return nil, fmt.Errorf("%d Deployments, where the one of the manager should be: its image cannot be set", managers)
+		return nil, fmt.Errorf("cannot set the manager image: expected one Deployment, found %d", managers)
 	}
 	return components.AsYaml()
 }

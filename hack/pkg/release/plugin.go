@@ -33,34 +33,34 @@ import (
 )
 
 const (
-	// pluginName is the program's; kubectl takes what follows kubectl- for the command.
+	// pluginName is the name of the binary. kubectl exposes it as the command `kubectl 5spot`.
 	pluginName = "kubectl-5spot"
-	// PluginFile is what krew installs the plugin by.
+	// PluginFile is the file name of the krew manifest.
 	PluginFile = "krew-5spot.yaml"
 )
 
-// PluginPlatforms are those that the plugin is released for.
+// PluginPlatforms lists the platforms that the plugin is built for.
 var PluginPlatforms = []v1.Platform{
 	{OS: "linux", Architecture: "amd64"}, {OS: "linux", Architecture: "arm64"},
 	{OS: "darwin", Architecture: "amd64"}, {OS: "darwin", Architecture: "arm64"},
 	{OS: "windows", Architecture: "amd64"}, {OS: "windows", Architecture: "arm64"},
 }
 
-// programOn is the program's file name on a platform.
-func programOn(platform v1.Platform) string {
+// binaryName returns the plugin's file name on a platform.
+func binaryName(platform v1.Platform) string {
 	if platform.OS == "windows" {
 		return pluginName + ".exe"
 	}
 	return pluginName
 }
 
-// object is one of krew's manifest: https://krew.sigs.k8s.io/docs/developer-guide/plugin-manifest/
+// object is a YAML mapping in the krew manifest: https://krew.sigs.k8s.io/docs/developer-guide/plugin-manifest/
 type object map[string]any
 
-// WritePlugin adds the kubectl plugin to the files of a release: an archive for each
-// platform, and the manifest by which krew finds them once they are published.
+// WritePlugin writes one archive of the kubectl plugin per platform to dir, and a krew manifest with their
+// download URLs and checksums.
 func WritePlugin(ctx context.Context, dir string, o Options, platforms ...v1.Platform) error {
-	var on []object
+	var entries []object
 	for _, platform := range platforms {
 		data, err := pluginArchive(ctx, o, platform)
 		if err != nil {
@@ -70,19 +70,19 @@ func WritePlugin(ctx context.Context, dir string, o Options, platforms ...v1.Pla
 		if err := os.WriteFile(filepath.Join(dir, file), data, 0o644); err != nil {
 			return fmt.Errorf("writing the plugin: %w", err)
 		}
-		on = append(on, object{
+		entries = append(entries, object{
 			"selector": object{"matchLabels": object{"os": platform.OS, "arch": platform.Architecture}},
 			"uri":      fmt.Sprintf("%s/releases/download/%s/%s", image.Repository, o.Version, file),
-			"sha256":   fmt.Sprintf("%x", sha256.Sum256(data)), "bin": programOn(platform),
+			"sha256":   fmt.Sprintf("%x", sha256.Sum256(data)), "bin": binaryName(platform),
 		})
 	}
 	data, err := yaml.Marshal(object{
 		"apiVersion": "krew.googlecontainertools.github.com/v1alpha2", "kind": "Plugin", "metadata": object{"name": "5spot"},
 		"spec": object{
-			"version": o.Version, "homepage": image.Repository, "platforms": on,
-			"shortDescription": "Shows when ScheduledMachines run, and why",
-			"description": "Shows a calendar of when ScheduledMachines of Cluster API run, says why a Machine\n" +
-				"or a taint is or is not there, and lists Nodes with their taints by owner.\n",
+			"version": o.Version, "homepage": image.Repository, "platforms": entries,
+			"shortDescription": "Inspect, start and stop ScheduledMachines",
+			"description": "Shows the schedule of a ScheduledMachine as a calendar, explains the state of its Machine\n" +
+				"and taints, starts or stops it temporarily, and lists Node taints by owner.\n",
 		},
 	})
 	if err != nil {
@@ -91,9 +91,9 @@ func WritePlugin(ctx context.Context, dir string, o Options, platforms ...v1.Pla
 	return os.WriteFile(filepath.Join(dir, PluginFile), data, 0o644)
 }
 
-// pluginArchive holds the program and the licences, the same bytes each time.
+// pluginArchive returns a reproducible tar.gz archive with the plugin binary and the license files.
 func pluginArchive(ctx context.Context, o Options, platform v1.Platform) ([]byte, error) {
-	program := image.Binary{Package: "./cmd/" + pluginName, Path: programOn(platform)}
+	program := image.Binary{Package: "./cmd/" + pluginName, Path: binaryName(platform)}
 	files, err := image.Archive(ctx, []image.Binary{program}, "", image.Source{Dir: o.Root, Version: o.Version}, platform)
 	if err != nil {
 		return nil, err

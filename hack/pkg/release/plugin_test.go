@@ -40,7 +40,7 @@ type plugin struct {
 	URI, SHA256, Bin string
 }
 
-func TestThePluginIsWhatItsManifestSays(t *testing.T) {
+func TestWritePluginMatchesKrewManifest(t *testing.T) {
 	g, o, dir := NewWithT(t), options(), t.TempDir()
 	g.Expect(release.WritePlugin(t.Context(), dir, o, v1.Platform{OS: "linux", Architecture: runtime.GOARCH})).To(Succeed())
 	archive := "kubectl-5spot-linux-" + runtime.GOARCH + ".tar.gz"
@@ -76,8 +76,8 @@ func TestThePluginIsWhatItsManifestSays(t *testing.T) {
 	g.Expect(string(out)).To(Equal("kubectl 5spot version v0.1.0\n"))
 }
 
-// Each system wants something of a program: that is seen on one that says nothing.
-func TestThePluginIsMadeForWindowsAndMacs(t *testing.T) {
+// An empty main package is enough to check the binary formats, and is fast to cross-compile.
+func TestWritePluginBuildsForWindowsAndMacOS(t *testing.T) {
 	g, o, dir := NewWithT(t), options(), t.TempDir()
 	o.Root = t.TempDir()
 	for name, text := range map[string]string{

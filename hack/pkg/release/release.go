@@ -14,8 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package release writes what clusterctl looks for: the files of a release of this
-// provider, and a repository on disk that has one beside Cluster API's own providers.
+// Package release writes this provider's release files and a local clusterctl repository that contains them.
 package release
 
 import (
@@ -32,43 +31,42 @@ import (
 )
 
 const (
-	// NextVersion is what is called so before it is released; clusterctl-settings.json
-	// says the same to Cluster API's own tooling.
+	// NextVersion is the version of unreleased builds. It must match clusterctl-settings.json, which Cluster API's
+	// development tools read.
 	NextVersion = "v0.1.99"
 	// DevelopmentTag is the tag of images that were not released.
 	DevelopmentTag = version.Unreleased
 
-	// ComponentsFile is what clusterctl installs.
+	// ComponentsFile is the name of the manifest that clusterctl installs.
 	ComponentsFile = "addon-components.yaml"
-	// metadataFile tells clusterctl which contract of Cluster API a version obeys.
+	// metadataFile maps each release series to the Cluster API contract that it implements.
 	metadataFile = "metadata.yaml"
-	// ImageName is the manager's, as hack/pkg/image builds it.
+	// ImageName is the name of the manager image that hack/pkg/image builds.
 	ImageName = "cluster-api-addon-provider-5spot"
 )
 
-// Options says what is released.
+// Options describes a release.
 type Options struct {
-	// Root is the folder of this repository.
+	// Root is the root directory of the checkout.
 	Root string
-	// Version is the release's, such as v0.1.0.
+	// Version is the release version, such as v0.1.0.
 	Version string
-	// Registry and Tag are those of the manager's image.
+	// Registry and Tag identify the manager image.
 	Registry, Tag string
 }
 
-// Write writes the files of a release into a folder, which it makes.
+// Write replaces the contents of dir with the release files.
 func Write(dir string, o Options) error {
 	files, err := Files(o)
 	if err != nil {
 		return err
 	}
-	return write(dir, files)
+	return replaceDir(dir, files)
 }
 
-// Files are those of a release by their names: the components, the metadata, and the templates
-// that clusterctl looks for by name.
+// Files returns the release files by name: the components manifest, the metadata and the cluster templates.
 func Files(o Options) (map[string][]byte, error) {
-	metadata, err := metadata(o)
+	metadata, err := readMetadata(o)
 	if err != nil {
 		return nil, err
 	}
@@ -91,8 +89,8 @@ func Files(o Options) (map[string][]byte, error) {
 	return files, nil
 }
 
-// write puts files into a folder in place of what was there.
-func write(dir string, files map[string][]byte) error {
+// replaceDir recreates dir so that it contains only the given files.
+func replaceDir(dir string, files map[string][]byte) error {
 	err := errors.Join(os.RemoveAll(dir), os.MkdirAll(dir, 0o755))
 	for name, data := range files {
 		err = errors.Join(err, os.WriteFile(filepath.Join(dir, name), data, 0o644))
@@ -103,12 +101,12 @@ func write(dir string, files map[string][]byte) error {
 	return nil
 }
 
-// metadata reads metadata.yaml. A version that it does not know could be released, but
-// not installed.
-func metadata(o Options) ([]byte, error) {
+// readMetadata returns metadata.yaml. It fails if the file has no release series for the version, because
+// clusterctl could not install such a release.
+func readMetadata(o Options) ([]byte, error) {
 	released, err := utilversion.ParseSemantic(o.Version)
 	if err != nil {
-		return nil, fmt.Errorf("the version %q is not one like v0.1.0: %w", o.Version, err)
+		return nil, fmt.Errorf("version %q is not a semantic version such as v0.1.0: %w", o.Version, err)
 	}
 	data, err := os.ReadFile(filepath.Join(o.Root, metadataFile))
 	if err != nil {
@@ -119,7 +117,7 @@ func metadata(o Options) ([]byte, error) {
 		return nil, fmt.Errorf("reading %s: %w", metadataFile, err)
 	}
 	if known.GetReleaseSeriesForVersion(released) == nil {
-		return nil, fmt.Errorf("%s has no release series for %s: add major %d, minor %d, and the contract that it obeys",
+		return nil, fmt.Errorf("%s has no release series for %s: add major %d, minor %d, and its Cluster API contract",
 			metadataFile, o.Version, released.Major(), released.Minor())
 	}
 	return data, nil

@@ -28,7 +28,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
 )
 
-// options are those of a release out of this checkout.
+// options describes a release built from this checkout.
 func options() release.Options {
 	return release.Options{Root: "../../..", Version: "v0.1.0", Registry: "registry.example.com/team", Tag: "v0.1.0"}
 }
@@ -43,7 +43,7 @@ func names(g Gomega, dir string) []string {
 	return all
 }
 
-func TestAReleaseHasWhatClusterctlLooksFor(t *testing.T) {
+func TestWriteProducesClusterctlFiles(t *testing.T) {
 	g, o, out := NewWithT(t), options(), filepath.Join(t.TempDir(), "out")
 	root := t.TempDir()
 	for _, file := range []string{"config", "metadata.yaml"} {
@@ -67,16 +67,16 @@ func TestAReleaseHasWhatClusterctlLooksFor(t *testing.T) {
 		"image: registry.example.com/team/cluster-api-addon-provider-5spot:v0.1.0\n"))
 }
 
-func TestAVersionThatNobodyCouldInstallIsRefused(t *testing.T) {
+func TestWriteRejectsUninstallableVersion(t *testing.T) {
 	g, o, out := NewWithT(t), options(), filepath.Join(t.TempDir(), "out")
 	o.Version = "v7.3.0"
-	g.Expect(release.Write(out, o)).To(MatchError("metadata.yaml has no release series for v7.3.0: add major 7, minor 3, and the contract that it obeys"))
+	g.Expect(release.Write(out, o)).To(MatchError("metadata.yaml has no release series for v7.3.0: add major 7, minor 3, and its Cluster API contract"))
 	o.Version = "newest"
-	g.Expect(release.Write(out, o)).To(MatchError(ContainSubstring(`"newest" is not one like v0.1.0`)))
+	g.Expect(release.Write(out, o)).To(MatchError(ContainSubstring(`"newest" is not a semantic version such as v0.1.0`)))
 	g.Expect(out).NotTo(BeADirectory())
 }
 
-func TestClusterAPIsOwnToolingIsToldTheSame(t *testing.T) {
+func TestNextVersionMatchesClusterctlSettings(t *testing.T) {
 	g := NewWithT(t)
 	data, err := os.ReadFile("../../../clusterctl-settings.json")
 	g.Expect(err).NotTo(HaveOccurred())
@@ -90,10 +90,10 @@ func TestClusterAPIsOwnToolingIsToldTheSame(t *testing.T) {
 	g.Expect(settings.Config.NextVersion).To(Equal(release.NextVersion))
 	o := options()
 	o.Version = release.NextVersion
-	g.Expect(release.Write(filepath.Join(t.TempDir(), "out"), o)).To(Succeed(), "metadata.yaml knows its series")
+	g.Expect(release.Write(filepath.Join(t.TempDir(), "out"), o)).To(Succeed(), "metadata.yaml must list the release series")
 }
 
-func TestARepositoryKeepsWhatToUpgradeFrom(t *testing.T) {
+func TestWriteRepositoryKeepsEarlierVersions(t *testing.T) {
 	g, o, dir := NewWithT(t), options(), t.TempDir()
 	var path string
 	for _, o.Version = range []string{"v0.1.0", "v0.1.1"} {
@@ -121,7 +121,7 @@ func TestARepositoryKeepsWhatToUpgradeFrom(t *testing.T) {
 			g.Expect(file).To(HaveSuffix("/addon-5spot/v0.1.1/addon-components.yaml"))
 			continue
 		}
-		// A release's image, not the newest of the main branch at each start.
+		// Cluster API's sources default to the image of its main branch, which must be replaced.
 		g.Expect(components).To(And(
 			MatchRegexp(`image: registry\.k8s\.io/cluster-api/\S+:%s\n`, capi.Version),
 			ContainSubstring("imagePullPolicy: IfNotPresent")))

@@ -61,7 +61,7 @@ func WriteRepository(ctx context.Context, dir string, o Options) (string, error)
 			return "", fmt.Errorf("%s of Cluster API: %w", p.label, err)
 		}
 		folder := add(p.name, p.kind, p.label, capi.Version, p.components)
-		if err := write(folder, map[string][]byte{p.components: components, metadataFile: metadata}); err != nil {
+		if err := replaceDir(folder, map[string][]byte{p.components: components, metadataFile: metadata}); err != nil {
 			return "", err
 		}
 	}
