@@ -23,10 +23,22 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"path/filepath"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
 )
+
+const installHelp = `Added version %s to %s.
+
+To install it on a management cluster that already runs Cluster API:
+
+  clusterctl init --addon 5spot --config %s
+
+To install it on a new cluster, together with Cluster API:
+
+  clusterctl init --addon 5spot --config %s
+`
 
 func main() {
 	o := release.Options{Root: "."}
@@ -46,7 +58,7 @@ func run(ctx context.Context, out, repository string, o release.Options) error {
 	if repository != "" {
 		config, err := release.WriteRepository(ctx, repository, o)
 		if err == nil {
-			fmt.Printf("%s is in %s. To install it:\n\n  clusterctl init --addon 5spot --config %s\n", o.Version, repository, config)
+			fmt.Printf(installHelp, o.Version, repository, filepath.Join(filepath.Dir(config), release.AddonConfigFile), config)
 		}
 		return err
 	}

@@ -48,7 +48,7 @@ func startManagement(ctx context.Context, network *nodes.Network, broken func(er
 	machines := serveMachines(ctx, c, broken)
 	return &cluster{
 		plane: c.ControlPlane, nodes: 1,
-		next: "\nand go on in README.md with `make local-repository`.\n",
+		next: "\nThen run `make local-repository` and continue with docs/installation.md.\n",
 		stop: func() error {
 			machines()
 			return errors.Join(c.Stop(), registry.Close())
@@ -63,7 +63,7 @@ func serveMachines(ctx context.Context, c *management.Cluster, broken func(error
 	go func() {
 		defer close(ended)
 		err := c.ServeMachines(ctx, func() {
-			fmt.Printf("Cluster API is installed. There is a Cluster %s now, whose Machines are nodes here: README.md has a first one.\n", management.Workload)
+			fmt.Printf("Cluster API is installed. Created Cluster %s, whose Machines run on this host. See docs/installation.md to add a ScheduledMachine.\n", management.Workload)
 		})
 		if err != nil && ctx.Err() == nil {
 			broken(fmt.Errorf("serving the machines of Cluster %s: %w", management.Workload, err))

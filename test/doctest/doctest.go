@@ -66,14 +66,32 @@ func Read(name string) (*Page, error) {
 	if err != nil {
 		return nil, err
 	}
+	return parse(name, string(text)), nil
+}
+
+// ReadSection parses only the part of a page that is under the given second-level heading.
+func ReadSection(name, heading string) (*Page, error) {
+	text, err := readFile(name)
+	if err != nil {
+		return nil, err
+	}
+	_, section, found := strings.Cut(string(text), "\n## "+heading+"\n")
+	if !found {
+		return nil, fmt.Errorf("%s has no section %q", name, heading)
+	}
+	section, _, _ = strings.Cut(section, "\n## ")
+	return parse(name, section), nil
+}
+
+func parse(name, text string) *Page {
 	page := &Page{Name: name, Manifests: map[string]string{}}
 	if filepath.Ext(name) == ".yaml" {
-		page.Manifests[filepath.Base(name)] = string(text)
+		page.Manifests[filepath.Base(name)] = text
 	}
-	for _, found := range manifest.FindAllStringSubmatch(string(text), -1) {
+	for _, found := range manifest.FindAllStringSubmatch(text, -1) {
 		page.Manifests[found[1]] = found[2]
 	}
-	for _, block := range console.FindAllStringSubmatch(string(text), -1) {
+	for _, block := range console.FindAllStringSubmatch(text, -1) {
 		for line := range strings.Lines(block[1]) {
 			if command, is := strings.CutPrefix(line, "$ "); is {
 				page.Commands = append(page.Commands, Command{Line: strings.TrimSuffix(command, "\n")})
@@ -82,7 +100,7 @@ func Read(name string) (*Page, error) {
 			}
 		}
 	}
-	return page, nil
+	return page
 }
 
 // All reads README.md, every page below docs/, and the examples.

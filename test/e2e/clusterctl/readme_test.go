@@ -31,14 +31,14 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/management"
 )
 
-// elsewhere has a shell pass over the commands of README.md that have no place in a test:
-// two that run it, one that started the cluster, and one that needs a container engine.
-const elsewhere = `
-make() { case "$1" in demo | test | cluster) echo "not here: make $*" ;; *) command make "$@" ;; esac; }
-kind() { echo "not here: kind $*"; }
+// skippedCommands defines shell functions that skip two documented commands: `make cluster`, because the suite
+// has already started the cluster, and kind, which needs a container engine.
+const skippedCommands = `
+make() { case "$1" in cluster) echo "skipped: make $*" ;; *) command make "$@" ;; esac; }
+kind() { echo "skipped: kind $*"; }
 `
 
-// serveMachines has the Cluster there that make cluster brings, until it is stopped.
+// serveMachines runs the workload cluster that `make cluster` provides, until stop is called.
 func serveMachines(on *management.Cluster) (stop func()) {
 	serving, cancel := context.WithCancel(ctx)
 	ended := make(chan error, 1)
@@ -51,21 +51,31 @@ func serveMachines(on *management.Cluster) (stop func()) {
 	return stop
 }
 
-// followReadme runs the commands of README.md on a management cluster, in their order, in a
-// copy of this repository, as a reader would, who then sees what it shows.
+// followReadme installs the provider as docs/installation.md describes, then runs the README's example and compares
+// the output with the documented output. The commands run in a copy of the repository. The README's own install
+// command needs GitHub, so test/integration/release runs it against a fake.
 func followReadme(on *management.Cluster) {
 	GinkgoHelper()
 	root, err := binaries.Repository()
 	Expect(err).NotTo(HaveOccurred())
-	readme, err := doctest.Read("README.md")
-	Expect(err).NotTo(HaveOccurred())
 	copied := work.Path("readme")
 	Expect(os.Mkdir(copied, 0o755)).To(Succeed())
 	run(on, "bash", "-c", fmt.Sprintf("tar -C %q --exclude=./bin --exclude=./.git -c . | tar -C %q -x", root, copied))
-	Expect(readme.Save(copied)).To(Succeed())
-	Expect(readme.Commands).To(ContainElement(HaveField("Line", HavePrefix("clusterctl init --addon 5spot"))))
-	for _, command := range readme.Commands {
-		script := fmt.Sprintf("cd %q\n%s%s", copied, elsewhere, command.Line)
+	var commands []doctest.Command
+	for _, source := range []struct{ page, heading string }{
+		{"docs/installation.md", "Install without a container engine"},
+		{"docs/installation.md", "Install in kind"},
+		{"README.md", "Example"},
+	} {
+		section, err := doctest.ReadSection(source.page, source.heading)
+		Expect(err).NotTo(HaveOccurred())
+		Expect(section.Commands).NotTo(BeEmpty(), source.heading)
+		Expect(section.Save(copied)).To(Succeed())
+		commands = append(commands, section.Commands...)
+	}
+	Expect(commands).To(ContainElement(HaveField("Line", HavePrefix("clusterctl init --addon 5spot"))))
+	for _, command := range commands {
+		script := fmt.Sprintf("cd %q\n%s%s", copied, skippedCommands, command.Line)
 		expectations.Shows(command.Line, command.Pattern(), func() (string, error) { return try(on, "bash", "-c", script) })
 	}
 }

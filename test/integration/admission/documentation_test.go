@@ -23,7 +23,6 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	rbacv1 "k8s.io/api/rbac/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -67,10 +66,8 @@ var _ = It("The documented Role is enough for the README's ScheduledMachine, and
 	Expect(yaml.UnmarshalStrict([]byte(security.Manifests["scheduler-role.yaml"]), role)).To(Succeed())
 	readme, err := doctest.Read("README.md")
 	Expect(err).NotTo(HaveOccurred())
-	inDocker := parse(readme.Manifests["batch-worker.yaml"])
-	Expect(unstructured.SetNestedField(inDocker.Object, "DevMachine", "spec", "infrastructureSpec", "kind")).To(Succeed())
 	team := user(ctx, "team", role.Rules...)
-	Expect(try(ctx, team, inDocker)).To(Succeed())
+	Expect(try(ctx, team, parse(readme.Manifests["batch-worker.yaml"]))).To(Succeed())
 	example, err := doctest.Read("examples/scheduledmachine-tainted.yaml")
 	Expect(err).NotTo(HaveOccurred())
 	Expect(try(ctx, team, parse(example.Manifests["scheduledmachine-tainted.yaml"]))).To(Succeed())

@@ -54,15 +54,14 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/ports"
 )
 
-// installProviders installs what the providers that our templates are for have in a management
-// cluster, without their controllers: the CRDs of what is in the templates, and the webhooks of
-// those that are in modules of Cluster API's own.
+// installProviders installs the CRDs of the provider kinds that the templates and the README use. It also runs
+// the webhooks of the providers in Cluster API's own modules. It starts no controllers.
 func installProviders() {
 	GinkgoHelper()
 	root, err := binaries.Repository()
 	Expect(err).NotTo(HaveOccurred())
 	used := ""
-	for _, template := range files(ours) {
+	for _, template := range append(files(ours), filepath.Join(root, "README.md")) {
 		text, err := os.ReadFile(template)
 		Expect(err).NotTo(HaveOccurred())
 		used += string(text)

@@ -1,0 +1,148 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package release_test
+
+import (
+	"context"
+	"crypto/tls"
+	"fmt"
+	"net"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterctlv1 "sigs.k8s.io/cluster-api/cmd/clusterctl/api/v1alpha3"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/config"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers"
+	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/crds"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/issuer"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/pki"
+)
+
+// installedCoreVersion differs from the Cluster API version in go.mod, so the local repository does not have it.
+const installedCoreVersion = "v1.14.0"
+
+func TestReadmeInstallsOnClusterWithAnotherCoreVersion(t *testing.T) {
+	g, ctx, checkout := NewWithT(t), t.Context(), t.TempDir()
+	root, err := binaries.Repository()
+	g.Expect(err).NotTo(HaveOccurred())
+	core, err := release.FindClusterAPI(ctx, root)
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(core.Version).NotTo(Equal(installedCoreVersion))
+	bin, err := binaries.Ensure(ctx, os.Stderr, binaries.Clusterctl)
+	g.Expect(err).NotTo(HaveOccurred())
+	management, kubeconfig := startManagementCluster(t, core)
+
+	install, err := doctest.ReadSection("README.md", "Install")
+	g.Expect(err).NotTo(HaveOccurred())
+	options := release.Options{Root: root, Version: release.NextVersion, Registry: "registry.example.com/team", Tag: "build-1"}
+	g.Expect(install.Commands).To(HaveExactElements(
+		HaveField("Line", ContainSubstring("local-repository REGISTRY=%s TAG=%s ", options.Registry, options.Tag)),
+		HaveField("Line", HavePrefix("clusterctl init ")),
+	))
+	_, err = release.WriteRepository(ctx, filepath.Join(checkout, "bin", "repository"), options)
+	g.Expect(err).NotTo(HaveOccurred())
+
+	cmd := exec.CommandContext(ctx, bin.Path(binaries.Clusterctl), strings.Fields(install.Commands[1].Line)[1:]...)
+	cmd.Dir = checkout
+	cmd.Env = append(startFakeGitHub(t, core), "KUBECONFIG="+kubeconfig, "HOME="+t.TempDir())
+	out, err := cmd.CombinedOutput()
+	g.Expect(err).NotTo(HaveOccurred(), string(out))
+
+	manager := &appsv1.Deployment{}
+	g.Expect(management.Get(ctx, client.ObjectKey{Namespace: config.Namespace, Name: "caap5spot-controller-manager"}, manager)).To(Succeed())
+	g.Expect(manager.Spec.Template.Spec.Containers[0].Image).To(Equal(options.Registry + "/" + release.ImageName + ":" + options.Tag))
+	inventory := &clusterctlv1.ProviderList{}
+	g.Expect(management.List(ctx, inventory)).To(Succeed())
+	g.Expect(inventory.Items).To(ConsistOf(
+		And(HaveField("ProviderName", "cluster-api"), HaveField("Version", installedCoreVersion)),
+		And(HaveField("ProviderName", "5spot"), HaveField("Version", release.NextVersion)),
+	))
+}
+
+// startManagementCluster starts an API server whose clusterctl inventory lists Cluster API at installedCoreVersion.
+// It returns a client and the path of a kubeconfig.
+func startManagementCluster(t *testing.T, core release.ClusterAPI) (client.Client, string) {
+	t.Helper()
+	g, ctx := NewWithT(t), context.WithoutCancel(t.Context()) // The cleanup functions stop the servers.
+	cluster, err := controlplane.Start(ctx, controlplane.Options{Name: "management", Out: t.Output()})
+	g.Expect(err).NotTo(HaveOccurred())
+	t.Cleanup(func() { g.Expect(cluster.Stop()).To(Succeed()) })
+	stopIssuer, err := issuer.Start(ctx, cluster.Config())
+	g.Expect(err).NotTo(HaveOccurred())
+	t.Cleanup(func() { g.Expect(stopIssuer()).To(Succeed()) })
+	g.Expect(capi.Install(ctx, cluster.Config())).To(Succeed())
+	g.Expect(crds.InstallFiles(ctx, cluster.Config(), filepath.Join(core.Dir, "cmd/clusterctl/config/manifest/clusterctl-api.yaml"))).To(Succeed())
+
+	scheme := controllers.NewScheme()
+	g.Expect(clusterctlv1.AddToScheme(scheme)).To(Succeed())
+	c, err := client.New(cluster.Config(), client.Options{Scheme: scheme})
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(c.Create(ctx, &clusterctlv1.Provider{
+		ObjectMeta:   metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "cluster-api"},
+		ProviderName: "cluster-api", Type: string(clusterctlv1.CoreProviderType), Version: installedCoreVersion,
+	})).To(Succeed())
+	kubeconfig, err := cluster.WriteKubeconfig("admin.kubeconfig", cluster.Config())
+	g.Expect(err).NotTo(HaveOccurred())
+	return c, kubeconfig
+}
+
+// startFakeGitHub serves the version list and the release metadata of Cluster API. It returns the environment
+// variables that send all of clusterctl's internet requests to this server.
+func startFakeGitHub(t *testing.T, core release.ClusterAPI) []string {
+	t.Helper()
+	g, mux := NewWithT(t), http.NewServeMux()
+	mux.HandleFunc("proxy.golang.org/github.com/kubernetes-sigs/cluster-api/@v/list", func(w http.ResponseWriter, _ *http.Request) {
+		_, _ = fmt.Fprintf(w, "%s\n%s\n", installedCoreVersion, core.Version)
+	})
+	mux.HandleFunc("github.com/kubernetes-sigs/cluster-api/releases/download/{version}/metadata.yaml", func(w http.ResponseWriter, r *http.Request) {
+		http.ServeFile(w, r, filepath.Join(core.Dir, "metadata.yaml"))
+	})
+
+	ca, err := pki.NewCA("fake-github")
+	g.Expect(err).NotTo(HaveOccurred())
+	caFile := filepath.Join(t.TempDir(), "ca.crt")
+	g.Expect(os.WriteFile(caFile, ca.Cert, 0o600)).To(Succeed())
+	pair, err := ca.Serving("github.com", "proxy.golang.org")
+	g.Expect(err).NotTo(HaveOccurred())
+	certificate, err := tls.X509KeyPair(pair.Cert, pair.Key)
+	g.Expect(err).NotTo(HaveOccurred())
+	server := httptest.NewUnstartedServer(mux)
+	server.TLS = &tls.Config{Certificates: []tls.Certificate{certificate}, MinVersion: tls.VersionTLS12}
+	server.StartTLS()
+	t.Cleanup(server.Close)
+
+	proxy := httptest.NewServer(controlplane.Tunnel(func(ctx context.Context, network, _ string) (net.Conn, error) {
+		return (&net.Dialer{}).DialContext(ctx, network, server.Listener.Addr().String())
+	}))
+	t.Cleanup(proxy.Close)
+	return []string{"HTTPS_PROXY=" + proxy.URL, "SSL_CERT_FILE=" + caFile}
+}
