@@ -32,19 +32,19 @@ import (
 // CacheOptions make a manager's cache hold what the guard reads and no more: a whole Node
 // is some ten times as large, and there may be thousands.
 func CacheOptions() cache.Options {
-	ours := map[string]cache.Config{agent.Namespace: {}}
+	aetherNamespace := map[string]cache.Config{agent.Namespace: {}}
 	return cache.Options{
 		// Nothing here changes what it reads.
 		DefaultUnsafeDisableDeepCopy: new(true),
 		ByObject: map[client.Object]cache.ByObject{
-			&corev1.Node{}: {Transform: ofNode},
+			&corev1.Node{}: {Transform: trimNode},
 			&corev1.Pod{}: {
-				Namespaces: ours,
+				Namespaces: aetherNamespace,
 				Label:      labels.SelectorFromSet(labels.Set{agent.NameLabel: agent.Name}),
-				Transform:  ofPod,
+				Transform:  trimPod,
 			},
 			&appsv1.DaemonSet{}: {
-				Namespaces: ours,
+				Namespaces: aetherNamespace,
 				Field:      fields.OneTermEqualSelector(metav1.ObjectNameField, agent.Name),
 				Transform:  cache.TransformStripManagedFields(),
 			},
@@ -53,7 +53,7 @@ func CacheOptions() cache.Options {
 }
 
 // ofNode keeps of a Node what decides where a DaemonSet runs, and which boot it is in.
-func ofNode(in any) (any, error) {
+func trimNode(in any) (any, error) {
 	node, ok := in.(*corev1.Node)
 	if !ok {
 		return in, nil
@@ -68,7 +68,7 @@ func ofNode(in any) (any, error) {
 }
 
 // ofPod keeps of a Pod whose it is, where, and whether it serves.
-func ofPod(in any) (any, error) {
+func trimPod(in any) (any, error) {
 	pod, ok := in.(*corev1.Pod)
 	if !ok {
 		return in, nil

@@ -67,15 +67,15 @@ func TestTheCacheKeepsWhatDecidesAndNoMore(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			pod.Spec.Containers = []corev1.Container{{Name: "agent"}}
-			keptNode, err := ofNode(node)
+			keptNode, err := trimNode(node)
 			g.Expect(err).NotTo(HaveOccurred())
-			keptPod, err := ofPod(&pod)
+			keptPod, err := trimPod(&pod)
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(keptNode.(*corev1.Node).Annotations).To(BeEmpty())
 			g.Expect(keptNode.(*corev1.Node).Status).To(Equal(corev1.NodeStatus{NodeInfo: corev1.NodeSystemInfo{BootID: "a"}}))
 			g.Expect(keptPod.(*corev1.Pod).Spec).To(Equal(corev1.PodSpec{}))
 
-			live := facts{node: node, daemonSet: newDaemonSet(selecting("a")), pods: []corev1.Pod{pod}, now: now}
+			live := decisionInput{node: node, daemonSet: newDaemonSet(selecting("a")), pods: []corev1.Pod{pod}, now: now}
 			cached := live
 			cached.node, cached.pods = keptNode.(*corev1.Node), []corev1.Pod{*keptPod.(*corev1.Pod)}
 			g.Expect(decide(cached)).To(Equal(decide(live)))

@@ -70,103 +70,103 @@ type Reconciler struct {
 	elected <-chan struct{}
 	// beginning is held while every Node is looked at for the first time. The queue is not worked
 	// on before all that was there at the start has been shown to the memory.
-	beginning sync.Mutex
-	memory    memory
+	initMu sync.Mutex
+	store  stateStore
 	// counting is held from when closed Nodes are counted until the one more is among them.
-	counting sync.Mutex
+	limitMu sync.Mutex
 }
 
 // Reconcile decides about one Node.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
-	if err := r.begin(ctx); err != nil {
+	if err := r.initialize(ctx); err != nil {
 		return ctrl.Result{}, err
 	}
-	s, d, err := r.look(ctx, req.Name)
-	if err != nil || s == nil {
+	in, d, err := r.evaluate(ctx, req.Name)
+	if err != nil || in == nil {
 		return ctrl.Result{}, err
 	}
-	if d.add != "" || d.open {
-		if left := d.leftToLeader(s.now); left > 0 && !r.leads() {
-			return ctrl.Result{RequeueAfter: left}, nil
+	if d.addReason != "" || d.remove {
+		if remaining := d.standbyWait(in.now); remaining > 0 && !r.isLeader() {
+			return ctrl.Result{RequeueAfter: remaining}, nil
 		}
-		if d, err = r.write(ctx, *s, d.add); err != nil {
+		if d, err = r.updateTaint(ctx, *in, d.addReason); err != nil {
 			return ctrl.Result{}, client.IgnoreNotFound(err)
 		}
 	}
-	news := d.seen.held != "" && !d.seen.told && r.leads()
-	d.seen.told = d.seen.told || news
-	if r.memory.keep(s.node.Name, s.seen, d.seen) && news {
-		r.recorder.Event(s.node, corev1.EventTypeWarning, HeldOpenEvent, d.why)
+	emitEvent := d.state.heldOpenBy != "" && !d.state.eventEmitted && r.isLeader()
+	d.state.eventEmitted = d.state.eventEmitted || emitEvent
+	if r.store.compareAndSwap(in.node.Name, in.state, d.state) && emitEvent {
+		r.recorder.Event(in.node, corev1.EventTypeWarning, HeldOpenEvent, d.message)
 	}
-	return ctrl.Result{RequeueAfter: d.wait}, nil
+	return ctrl.Result{RequeueAfter: d.requeueAfter}, nil
 }
 
 // begin looks at every Node before the first is closed: how many may be depends on all.
-func (r *Reconciler) begin(ctx context.Context) error {
-	r.beginning.Lock()
-	defer r.beginning.Unlock()
-	if r.memory.began.Load() {
+func (r *Reconciler) initialize(ctx context.Context) error {
+	r.initMu.Lock()
+	defer r.initMu.Unlock()
+	if r.store.initialized.Load() {
 		return nil
 	}
-	for _, request := range r.allNodes(ctx) {
-		if _, _, err := r.look(ctx, request.Name); err != nil {
+	for _, request := range r.allNodeRequests(ctx) {
+		if _, _, err := r.evaluate(ctx, request.Name); err != nil {
 			return err
 		}
 	}
-	r.memory.began.Store(true)
+	r.store.initialized.Store(true)
 	return nil
 }
 
 // look decides about a Node by what the cache knows, and remembers that. It returns nil where
 // the Node is gone, or is yet to be shown to the memory.
-func (r *Reconciler) look(ctx context.Context, name string) (*facts, decision, error) {
-	s := &facts{now: r.Clock.Now()}
-	r.count(s)
-	if err := r.read(ctx, r.client, name, s); err != nil {
+func (r *Reconciler) evaluate(ctx context.Context, name string) (*decisionInput, decision, error) {
+	in := &decisionInput{now: r.Clock.Now()}
+	r.loadCounts(in)
+	if err := r.readNodeAndPods(ctx, r.client, name, in); err != nil {
 		return nil, decision{}, client.IgnoreNotFound(err)
 	}
-	var shown bool
-	if s.seen, shown = r.memory.of(s.node); !shown {
+	var observed bool
+	if in.state, observed = r.store.get(in.node); !observed {
 		return nil, decision{}, nil // The event that shows it is on its way.
 	}
-	if err := r.readDaemonSet(ctx, s); err != nil {
+	if err := r.readDaemonSet(ctx, in); err != nil {
 		return nil, decision{}, err
 	}
-	d := decide(*s)
-	r.memory.keep(name, s.seen, d.seen)
-	if d.wait > 0 {
-		ctrl.LoggerFrom(ctx).V(1).Info("No agent serves the Node", "since", d.seen.missing, "decided again in", d.wait.String())
+	d := decide(*in)
+	r.store.compareAndSwap(name, in.state, d.state)
+	if d.requeueAfter > 0 {
+		ctrl.LoggerFrom(ctx).V(1).Info("No agent serves the Node", "since", d.state.missingSince, "decided again in", d.requeueAfter.String())
 	}
-	s.seen = d.seen
-	return s, d, nil
+	in.state = d.state
+	return in, d, nil
 }
 
 // count finds out what the other Nodes mean for one.
-func (r *Reconciler) count(s *facts) {
-	s.fleet, s.nothingServes = r.memory.count(s.now)
-	s.maxClosed = *cmp.Or(r.MaxClosed, &DefaultMaxClosed)
+func (r *Reconciler) loadCounts(in *decisionInput) {
+	in.counts, in.clusterOutage = r.store.summarize(in.now)
+	in.maxClosed = *cmp.Or(r.MaxClosed, &DefaultMaxClosed)
 }
 
 // read reads a Node and the Pods on it, in this order: whoever took the startup taint off
 // the Node knew of a Ready Pod, which then is among those read.
-func (r *Reconciler) read(ctx context.Context, from client.Reader, name string, s *facts) error {
+func (r *Reconciler) readNodeAndPods(ctx context.Context, reader client.Reader, name string, in *decisionInput) error {
 	node := &corev1.Node{}
-	if err := from.Get(ctx, client.ObjectKey{Name: name}, node); err != nil {
+	if err := reader.Get(ctx, client.ObjectKey{Name: name}, node); err != nil {
 		return fmt.Errorf("reading Node %s: %w", name, err)
 	}
 	pods := &corev1.PodList{}
-	if err := from.List(ctx, pods, client.InNamespace(agent.Namespace), client.MatchingFields{nodeNameField: name}); err != nil {
+	if err := reader.List(ctx, pods, client.InNamespace(agent.Namespace), client.MatchingFields{nodeNameField: name}); err != nil {
 		return fmt.Errorf("reading the agent's Pods on Node %s: %w", name, err)
 	}
-	s.node, s.pods = node, pods.Items
+	in.node, in.pods = node, pods.Items
 	return nil
 }
 
-func (r *Reconciler) readDaemonSet(ctx context.Context, s *facts) error {
+func (r *Reconciler) readDaemonSet(ctx context.Context, in *decisionInput) error {
 	ds := &appsv1.DaemonSet{}
 	switch err := r.client.Get(ctx, client.ObjectKey{Namespace: agent.Namespace, Name: agent.Name}, ds); {
 	case err == nil:
-		s.daemonSet = ds
+		in.daemonSet = ds
 	case !apierrors.IsNotFound(err):
 		return fmt.Errorf("reading the agent's DaemonSet: %w", err)
 	}
@@ -177,40 +177,40 @@ func (r *Reconciler) readDaemonSet(ctx context.Context, s *facts) error {
 // that still asks for it. The cache does not suffice: it learns of Nodes and of Pods one after
 // the other, so that a Node whose agent has just come back, and has taken the taint off,
 // could look like one that lacks both.
-func (r *Reconciler) write(ctx context.Context, s facts, why reason) (decision, error) {
-	if why == agentMissing {
-		r.counting.Lock()
-		defer r.counting.Unlock()
+func (r *Reconciler) updateTaint(ctx context.Context, in decisionInput, cause reason) (decision, error) {
+	if cause == reasonAgentMissing {
+		r.limitMu.Lock()
+		defer r.limitMu.Unlock()
 	}
-	var written *corev1.Node
-	d := decision{seen: s.seen}
+	var updated *corev1.Node
+	d := decision{state: in.state}
 	err := retry.RetryOnConflict(retry.DefaultBackoff, func() (err error) {
-		if err := r.read(ctx, r.live, s.node.Name, &s); err != nil {
+		if err := r.readNodeAndPods(ctx, r.live, in.node.Name, &in); err != nil {
 			return err
 		}
-		if s.node.UID != s.seen.uid {
-			d = decision{seen: s.seen}
+		if in.node.UID != in.state.uid {
+			d = decision{state: in.state}
 			return nil // Another Node of that name, which has events of its own.
 		}
-		r.count(&s)
-		switch d = decide(s); {
-		case d.open:
-			written, err = taints.Write(ctx, r.client, s.node, agent.GuardName, gate.Withdraw)
-		case d.add != "":
-			written, err = taints.Write(ctx, r.client, s.node, agent.GuardName, gate.Close(s.now))
+		r.loadCounts(&in)
+		switch d = decide(in); {
+		case d.remove:
+			updated, err = taints.Write(ctx, r.client, in.node, agent.GuardName, gate.Withdraw)
+		case d.addReason != "":
+			updated, err = taints.Write(ctx, r.client, in.node, agent.GuardName, gate.Close(in.now))
 		}
 		return err
 	})
 	switch {
 	case err != nil:
-	case d.open:
-		r.recorder.Event(s.node, corev1.EventTypeNormal, AgentNotMeantEvent, d.why)
-		ctrl.LoggerFrom(ctx).Info("Removed the startup taint", "why", d.why)
-	case d.add != "":
-		r.memory.closed(written, s.now)
-		taintsAdded.WithLabelValues(string(d.add)).Inc()
-		r.recorder.Event(s.node, corev1.EventTypeWarning, AgentNotReadyEvent, d.why)
-		ctrl.LoggerFrom(ctx).Info("Added the startup taint", "reason", d.add, "why", d.why)
+	case d.remove:
+		r.recorder.Event(in.node, corev1.EventTypeNormal, AgentNotMeantEvent, d.message)
+		ctrl.LoggerFrom(ctx).Info("Removed the startup taint", "why", d.message)
+	case d.addReason != "":
+		r.store.recordTaint(updated, in.now)
+		taintsAdded.WithLabelValues(string(d.addReason)).Inc()
+		r.recorder.Event(in.node, corev1.EventTypeWarning, AgentNotReadyEvent, d.message)
+		ctrl.LoggerFrom(ctx).Info("Added the startup taint", "reason", d.addReason, "why", d.message)
 	}
 	return d, err
 }
@@ -218,13 +218,13 @@ func (r *Reconciler) write(ctx context.Context, s facts, why reason) (decision, 
 // Ready is a readiness check, which passes once the guard has seen the cluster: a replica
 // that has not must not take the place of one that has.
 func (r *Reconciler) Ready(*http.Request) error {
-	if !r.memory.began.Load() {
+	if !r.store.initialized.Load() {
 		return errors.New("the guard has not seen the cluster yet")
 	}
 	return nil
 }
 
-func (r *Reconciler) leads() bool {
+func (r *Reconciler) isLeader() bool {
 	select {
 	case <-r.elected:
 		return true

@@ -75,7 +75,7 @@ func TestACacheThatLagsDoesNotTaint(t *testing.T) {
 			g := NewWithT(t)
 			cached := holding(newNode(), agentsDaemonSet(), missing.DeepCopy())
 			r, events := leading(cached, holding(row.live...))
-			r.memory.see(newNode(), now)
+			r.store.observe(newNode(), now)
 			_, err := r.Reconcile(t.Context(), requestFor("node"))
 			g.Expect(err).NotTo(HaveOccurred())
 
@@ -94,15 +94,15 @@ func TestABootIsHandledByTheWrite(t *testing.T) {
 	pod := agentPod(onNode, ready())
 	c := holding(newNode(boot("b")), agentsDaemonSet(), &pod)
 	r, events := leading(c, c)
-	r.memory.see(newNode(boot("a")), now)
-	r.memory.see(newNode(boot("b")), now)
+	r.store.observe(newNode(boot("a")), now)
+	r.store.observe(newNode(boot("b")), now)
 	_, err := r.Reconcile(t.Context(), requestFor("node"))
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(events.Events).To(Receive(ContainSubstring("The Node has rebooted")))
-	s, _ := r.memory.of(newNode())
-	g.Expect(s.start.due(now)).To(BeFalse())
-	all, _ := r.memory.count(now)
-	g.Expect(all).To(Equal(fleet{nodes: 1, closed: 1}))
+	s, _ := r.store.get(newNode())
+	g.Expect(s.startup.needsTaint(now)).To(BeFalse())
+	all, _ := r.store.summarize(now)
+	g.Expect(all).To(Equal(nodeCounts{nodes: 1, gatedNodes: 1}))
 }
 
 // TestADecisionReadsTheAgentsOfOneNode is why it costs as much in a large cluster as in a
@@ -126,8 +126,8 @@ func TestADecisionReadsTheAgentsOfOneNode(t *testing.T) {
 		},
 	})
 	r, _ := leading(c, c)
-	r.memory.see(newNode(), now)
-	g.Expect(r.begin(t.Context())).To(Succeed())
+	r.store.observe(newNode(), now)
+	g.Expect(r.initialize(t.Context())).To(Succeed())
 	read = 0
 	_, err := r.Reconcile(t.Context(), requestFor("node"))
 	g.Expect(err).NotTo(HaveOccurred())

@@ -38,8 +38,8 @@ var (
 
 func init() {
 	metrics.Registry.MustRegister(taintsAdded)
-	for _, why := range []reason{joined, rebooted, agentMissing} {
-		taintsAdded.WithLabelValues(string(why)) // The first one is an increase, too.
+	for _, label := range []reason{reasonNewNode, reasonReboot, reasonAgentMissing} {
+		taintsAdded.WithLabelValues(string(label)) // The first one is an increase, too.
 	}
 }
 
@@ -56,10 +56,10 @@ func (r *Reconciler) Describe(descs chan<- *prometheus.Desc) {
 // registration where the kubelet may have set it; where neither is known, from when this
 // replica first saw it.
 func (r *Reconciler) Collect(metrics chan<- prometheus.Metric) {
-	if !r.memory.began.Load() {
+	if !r.store.initialized.Load() {
 		return
 	}
-	nodes, first, held := r.memory.gated()
+	nodes, first, held := r.store.gatedStats()
 	longest := 0.0
 	if nodes > 0 {
 		// Clocks differ.
@@ -67,7 +67,7 @@ func (r *Reconciler) Collect(metrics chan<- prometheus.Metric) {
 	}
 	metrics <- prometheus.MustNewConstMetric(gatedNodes, prometheus.GaugeValue, float64(nodes))
 	metrics <- prometheus.MustNewConstMetric(longestGated, prometheus.GaugeValue, longest)
-	for _, why := range []state{maxClosed, nothingServes, neverServed} {
-		metrics <- prometheus.MustNewConstMetric(heldOpenNodes, prometheus.GaugeValue, float64(held[why]), string(why))
+	for _, label := range []phase{phaseMaxClosed, phaseNothingServes, phaseNeverServed} {
+		metrics <- prometheus.MustNewConstMetric(heldOpenNodes, prometheus.GaugeValue, float64(held[label]), string(label))
 	}
 }

@@ -47,8 +47,8 @@ const (
 	reconcileTimeout = 15 * time.Second
 	// A write that failed is tried again after 50 ms at first and at the latest every 5 s:
 	// meanwhile Pods may go to a Node that cannot network them.
-	firstRetry = 50 * time.Millisecond
-	lastRetry  = 5 * time.Second
+	minRetryDelay = 50 * time.Millisecond
+	maxRetryDelay = 5 * time.Second
 )
 
 // SetupWithManager adds the guard to a manager that was made with CacheOptions.
@@ -70,13 +70,13 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 			ReconciliationTimeout:   reconcileTimeout,
 			// A standby decides as well, so that it knows what the leader knows.
 			NeedLeaderElection: new(false),
-			RateLimiter:        workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](firstRetry, lastRetry),
+			RateLimiter:        workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](minRetryDelay, maxRetryDelay),
 			NewQueue:           r.newQueue,
 		}).
-		WatchesRawSource(r.nodes(mgr.GetCache())).
-		WatchesRawSource(r.pods(mgr.GetCache())).
-		WatchesRawSource(r.daemonSets(mgr.GetCache())).
-		WatchesRawSource(source.Func(r.election)).
+		WatchesRawSource(r.nodeSource(mgr.GetCache())).
+		WatchesRawSource(r.podSource(mgr.GetCache())).
+		WatchesRawSource(r.daemonSetSource(mgr.GetCache())).
+		WatchesRawSource(source.Func(r.enqueueAllWhenElected)).
 		Complete(r)
 }
 
@@ -95,19 +95,19 @@ func requestFor(node string) reconcile.Request {
 }
 
 // nodes shows the memory each version of a Node in which something that matters changed.
-func (r *Reconciler) nodes(c cache.Cache) source.Source {
-	see := func(node *corev1.Node, q queue) {
-		r.memory.see(node, r.Clock.Now())
+func (r *Reconciler) nodeSource(c cache.Cache) source.Source {
+	observe := func(node *corev1.Node, q queue) {
+		r.store.observe(node, r.Clock.Now())
 		q.Add(requestFor(node.Name))
 	}
 	return source.Kind(c, &corev1.Node{}, handler.TypedFuncs[*corev1.Node, reconcile.Request]{
-		CreateFunc: func(_ context.Context, e event.TypedCreateEvent[*corev1.Node], q queue) { see(e.Object, q) },
-		UpdateFunc: func(_ context.Context, e event.TypedUpdateEvent[*corev1.Node], q queue) { see(e.ObjectNew, q) },
-		DeleteFunc: func(_ context.Context, e event.TypedDeleteEvent[*corev1.Node], _ queue) { r.memory.forget(e.Object) },
+		CreateFunc: func(_ context.Context, e event.TypedCreateEvent[*corev1.Node], q queue) { observe(e.Object, q) },
+		UpdateFunc: func(_ context.Context, e event.TypedUpdateEvent[*corev1.Node], q queue) { observe(e.ObjectNew, q) },
+		DeleteFunc: func(_ context.Context, e event.TypedDeleteEvent[*corev1.Node], _ queue) { r.store.forget(e.Object) },
 	}, predicate.TypedFuncs[*corev1.Node]{UpdateFunc: func(e event.TypedUpdateEvent[*corev1.Node]) bool {
 		// A watch that breaks right after a write may never show the Node as that left it.
-		known, _ := r.memory.of(e.ObjectNew)
-		return nodeChanged(e) || known.written != ""
+		known, _ := r.store.get(e.ObjectNew)
+		return nodeChanged(e) || known.writtenVersion != ""
 	}})
 }
 
@@ -121,7 +121,7 @@ func nodeChanged(e event.TypedUpdateEvent[*corev1.Node]) bool {
 }
 
 // pods maps each Pod of the agent to its Node.
-func (r *Reconciler) pods(c cache.Cache) source.Source {
+func (r *Reconciler) podSource(c cache.Cache) source.Source {
 	return source.Kind(c, &corev1.Pod{}, handler.TypedEnqueueRequestsFromMapFunc(
 		func(_ context.Context, pod *corev1.Pod) []reconcile.Request {
 			if pod.Spec.NodeName == "" {
@@ -132,9 +132,9 @@ func (r *Reconciler) pods(c cache.Cache) source.Source {
 }
 
 // daemonSets maps the agent's DaemonSet to all Nodes, whenever what it asks for changes.
-func (r *Reconciler) daemonSets(c cache.Cache) source.Source {
+func (r *Reconciler) daemonSetSource(c cache.Cache) source.Source {
 	return source.Kind(c, &appsv1.DaemonSet{}, handler.TypedEnqueueRequestsFromMapFunc(
-		func(ctx context.Context, _ *appsv1.DaemonSet) []reconcile.Request { return r.allNodes(ctx) },
+		func(ctx context.Context, _ *appsv1.DaemonSet) []reconcile.Request { return r.allNodeRequests(ctx) },
 	), predicate.TypedFuncs[*appsv1.DaemonSet]{UpdateFunc: func(e event.TypedUpdateEvent[*appsv1.DaemonSet]) bool {
 		// Its deletion counts as a change as well.
 		return e.ObjectOld.UID != e.ObjectNew.UID || e.ObjectOld.Generation != e.ObjectNew.Generation
@@ -143,11 +143,11 @@ func (r *Reconciler) daemonSets(c cache.Cache) source.Source {
 
 // election brings all Nodes when this replica begins to lead: what it decided before then
 // was not written.
-func (r *Reconciler) election(ctx context.Context, q queue) error {
+func (r *Reconciler) enqueueAllWhenElected(ctx context.Context, q queue) error {
 	go func() {
 		select {
 		case <-r.elected:
-			for _, request := range r.allNodes(ctx) {
+			for _, request := range r.allNodeRequests(ctx) {
 				q.Add(request)
 			}
 		case <-ctx.Done():
@@ -156,7 +156,7 @@ func (r *Reconciler) election(ctx context.Context, q queue) error {
 	return nil
 }
 
-func (r *Reconciler) allNodes(ctx context.Context) []reconcile.Request {
+func (r *Reconciler) allNodeRequests(ctx context.Context) []reconcile.Request {
 	nodes := &corev1.NodeList{}
 	if err := r.client.List(ctx, nodes); err != nil {
 		// The cache has ended, and the guard with it.

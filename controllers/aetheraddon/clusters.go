@@ -43,29 +43,29 @@ type fleet struct {
 	// members are the Clusters that are selected and this AetherAddon's, by name.
 	members []*member
 	// taken says of each Cluster that is selected and another AetherAddon's why it is.
-	taken []string
+	conflicts []string
 	// disputed: one of those has other than this AetherAddon asks for.
-	disputed bool
+	specConflict bool
 	// leaving are the Clusters that are to lose Aether, by name.
 	leaving []*member
 	// heirs says of each Cluster that is given up who takes it over: Aether stays there.
-	heirs []string
+	handovers []string
 	// reprieve is the time until which a deleted AetherAddon waits for an heir; zero: it is past.
-	reprieve time.Time
+	handoverDeadline time.Time
 	// badSelector and badPatch are what a person has to mend.
-	badSelector, badPatch error
+	selectorErr, patchErr error
 }
 
 // read returns what the cache has where nothing is to be done, and else what the API server says at that
 // moment. It returns nothing where the AetherAddon was edited, paused or deleted since it was cached: that is
 // an event, which brings the next reconcile.
-func (r *Reconciler) read(ctx context.Context, addon *v1alpha1.AetherAddon) (*fleet, error) {
-	var badPatch error
+func (r *Reconciler) readFleet(ctx context.Context, addon *v1alpha1.AetherAddon) (*fleet, error) {
+	var patchErr error
 	if addon.DeletionTimestamp.IsZero() { // Before any Cluster is given what none can have.
-		_, badPatch = aether.Install(addon.Spec.AetherSpec)
+		_, patchErr = aether.Install(addon.Spec.AetherSpec)
 	}
-	f, err := r.readFrom(ctx, r.Client, addon, badPatch)
-	if err != nil || !f.pending() {
+	f, err := r.buildFleet(ctx, r.Client, addon, patchErr)
+	if err != nil || !f.hasWork() {
 		return f, err
 	}
 	live := &v1alpha1.AetherAddon{}
@@ -75,10 +75,10 @@ func (r *Reconciler) read(ctx context.Context, addon *v1alpha1.AetherAddon) (*fl
 	if live.UID != addon.UID || live.Generation != addon.Generation || annotations.HasPaused(live) {
 		return nil, nil
 	}
-	return r.readFrom(ctx, r.APIReader, addon, badPatch)
+	return r.buildFleet(ctx, r.APIReader, addon, patchErr)
 }
 
-func (r *Reconciler) readFrom(ctx context.Context, from client.Reader, addon *v1alpha1.AetherAddon, badPatch error) (*fleet, error) {
+func (r *Reconciler) buildFleet(ctx context.Context, reader client.Reader, addon *v1alpha1.AetherAddon, patchErr error) (*fleet, error) {
 	var (
 		installations v1alpha1.AetherInstallationList
 		clusters      clusterv1.ClusterList
@@ -86,22 +86,22 @@ func (r *Reconciler) readFrom(ctx context.Context, from client.Reader, addon *v1
 	)
 	for _, list := range []client.ObjectList{&installations, &clusters, &addons} {
 		// Where they are the cache's own, nothing changes them.
-		if err := from.List(ctx, list, client.InNamespace(addon.Namespace), client.UnsafeDisableDeepCopy); err != nil {
+		if err := reader.List(ctx, list, client.InNamespace(addon.Namespace), client.UnsafeDisableDeepCopy); err != nil {
 			return nil, fmt.Errorf("reading what concerns the AetherAddon: %w", err)
 		}
 	}
 	// Caches have no order, and a status that names them in another one each time would never rest.
 	slices.SortFunc(clusters.Items, func(a, b clusterv1.Cluster) int { return strings.Compare(a.Name, b.Name) })
 	slices.SortFunc(installations.Items, func(a, b v1alpha1.AetherInstallation) int { return strings.Compare(a.Name, b.Name) })
-	f, claims := &fleet{addon: addon, badPatch: badPatch}, r.claims(addons.Items)
+	f, claims := &fleet{addon: addon, patchErr: patchErr}, r.buildClaims(addons.Items)
 	if !addon.DeletionTimestamp.IsZero() {
-		f.reprieve = r.reprieve(addon)
-		r.leaveAll(f, claims, installations.Items, byName(clusters.Items))
+		f.handoverDeadline = r.handoverDeadline(addon)
+		r.releaseAllClusters(f, claims, installations.Items, byName(clusters.Items))
 		return f, nil
 	}
-	own, err := metav1.LabelSelectorAsSelector(&addon.Spec.ClusterSelector)
+	selector, err := metav1.LabelSelectorAsSelector(&addon.Spec.ClusterSelector)
 	if err != nil {
-		f.badSelector = err
+		f.selectorErr = err
 		return f, nil
 	}
 	installed := byName(installations.Items)
@@ -111,48 +111,48 @@ func (r *Reconciler) readFrom(ctx context.Context, from client.Reader, addon *v1
 			continue // The AetherInstallation of a Cluster that is deleted goes with it.
 		}
 		installation := installed[cluster.Name]
-		holder := claims.holder(cluster, installation)
-		selected := own.Matches(labels.Set(cluster.Labels))
+		owner := claims.owner(cluster, installation)
+		selected := selector.Matches(labels.Set(cluster.Labels))
 		switch {
-		case selected && holder == addon.Name:
+		case selected && owner == addon.Name:
 			m := newMember(cluster, installation, v1alpha1.AetherInstallationSpec{
 				ClusterName: cluster.Name, AddonName: addon.Name, Release: r.Release, AetherSpec: *addon.Spec.AetherSpec.DeepCopy(),
 			})
-			if f.badPatch != nil {
-				m.hold()
+			if f.patchErr != nil {
+				m.suspendUpdates()
 			}
 			f.members = append(f.members, m)
 		case selected:
-			f.taken = append(f.taken, claims.tell(cluster, holder))
-			f.disputed = f.disputed || !claims.agree(holder, addon)
+			f.conflicts = append(f.conflicts, claims.conflictMessage(cluster, owner))
+			f.specConflict = f.specConflict || !claims.hasSameSpec(owner, addon)
 		case installation != nil && installation.Spec.AddonName == addon.Name:
-			f.giveUp(cluster, installation, holder)
+			f.releaseCluster(cluster, installation, owner)
 		}
 	}
 	return f, nil
 }
 
 // leaveAll gives up every Cluster of a deleted AetherAddon.
-func (r *Reconciler) leaveAll(f *fleet, claims claims, installations []v1alpha1.AetherInstallation, clusters map[string]*clusterv1.Cluster) {
+func (r *Reconciler) releaseAllClusters(f *fleet, claims claims, installations []v1alpha1.AetherInstallation, clusters map[string]*clusterv1.Cluster) {
 	for i := range installations {
 		installation := &installations[i]
 		if installation.Spec.AddonName != f.addon.Name {
 			continue
 		}
-		cluster, holder := clusters[installation.Name], f.addon.Name
+		cluster, owner := clusters[installation.Name], f.addon.Name
 		switch {
 		case cluster == nil: // It is gone, and the AetherInstallation about to be.
 			cluster = &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Name: installation.Name, DeletionTimestamp: f.addon.DeletionTimestamp}}
 		case cluster.DeletionTimestamp.IsZero() && index.Ours(cluster, r.WatchFilterValue):
-			holder = claims.holder(cluster, installation)
+			owner = claims.owner(cluster, installation)
 		}
-		f.giveUp(cluster, installation, holder)
+		f.releaseCluster(cluster, installation, owner)
 	}
 }
 
 // reprieve is the time until which Aether stays everywhere for an heir of a deleted AetherAddon
 // to come; zero: it is past, or nothing would be removed.
-func (r *Reconciler) reprieve(addon *v1alpha1.AetherAddon) time.Time {
+func (r *Reconciler) handoverDeadline(addon *v1alpha1.AetherAddon) time.Time {
 	until := addon.DeletionTimestamp.Add(r.HandoverTime)
 	if addon.Spec.DeletionPolicy == v1alpha1.DeletionPolicyOrphan || !until.After(time.Now()) {
 		return time.Time{}
@@ -161,11 +161,11 @@ func (r *Reconciler) reprieve(addon *v1alpha1.AetherAddon) time.Time {
 }
 
 // giveUp has a Cluster lose Aether, unless another AetherAddon is to have it.
-func (f *fleet) giveUp(cluster *clusterv1.Cluster, installation *v1alpha1.AetherInstallation, holder string) {
-	if holder == f.addon.Name {
-		f.leaving = append(f.leaving, newLeaver(cluster, installation, f.addon))
+func (f *fleet) releaseCluster(cluster *clusterv1.Cluster, installation *v1alpha1.AetherInstallation, owner string) {
+	if owner == f.addon.Name {
+		f.leaving = append(f.leaving, newLeavingMember(cluster, installation, f.addon))
 	} else {
-		f.heirs = append(f.heirs, fmt.Sprintf("%s (by AetherAddon %s)", cluster.Name, holder))
+		f.handovers = append(f.handovers, fmt.Sprintf("%s (by AetherAddon %s)", cluster.Name, owner))
 	}
 }
 
@@ -186,32 +186,32 @@ type claim struct {
 	// selector is nil where the one in spec is invalid.
 	selector labels.Selector
 	// foreign: another manager looks after it.
-	foreign bool
+	otherManager bool
 }
 
 // selects tells whether an AetherAddon is to have a Cluster that nobody has.
 func (c claim) selects(cluster *clusterv1.Cluster) bool {
-	return !c.foreign && c.addon.DeletionTimestamp.IsZero() && c.selector != nil && c.selector.Matches(labels.Set(cluster.Labels))
+	return !c.otherManager && c.addon.DeletionTimestamp.IsZero() && c.selector != nil && c.selector.Matches(labels.Set(cluster.Labels))
 }
 
 // keeps tells whether an AetherAddon keeps a Cluster that it has: where it is not known what it
 // selects, nothing is taken from it.
-func (c claim) keeps(cluster *clusterv1.Cluster) bool { return c.rests() || c.selects(cluster) }
+func (c claim) keeps(cluster *clusterv1.Cluster) bool { return c.isFrozen() || c.selects(cluster) }
 
 // rests tells whether nothing is changed in an AetherAddon's name.
-func (c claim) rests() bool {
+func (c claim) isFrozen() bool {
 	_, moved := c.addon.Annotations[clusterctlv1.DeleteForMoveAnnotation]
-	return c.foreign || moved || annotations.HasPaused(c.addon) || c.selector == nil && c.addon.DeletionTimestamp.IsZero()
+	return c.otherManager || moved || annotations.HasPaused(c.addon) || c.selector == nil && c.addon.DeletionTimestamp.IsZero()
 }
 
 // claims are those of all AetherAddons of a namespace, the oldest first.
 type claims []claim
 
-func (r *Reconciler) claims(addons []v1alpha1.AetherAddon) claims {
+func (r *Reconciler) buildClaims(addons []v1alpha1.AetherAddon) claims {
 	all := make(claims, len(addons))
 	for i := range addons {
 		selector, _ := metav1.LabelSelectorAsSelector(&addons[i].Spec.ClusterSelector)
-		all[i] = claim{addon: &addons[i], selector: selector, foreign: !index.Ours(&addons[i], r.WatchFilterValue)}
+		all[i] = claim{addon: &addons[i], selector: selector, otherManager: !index.Ours(&addons[i], r.WatchFilterValue)}
 	}
 	slices.SortFunc(all, func(a, b claim) int {
 		return cmp.Or(a.addon.CreationTimestamp.Compare(b.addon.CreationTimestamp.Time), strings.Compare(a.addon.Name, b.addon.Name))
@@ -222,34 +222,34 @@ func (r *Reconciler) claims(addons []v1alpha1.AetherAddon) claims {
 // holder is the name of the AetherAddon that is to have a Cluster: the one that has it, unless it
 // gives the Cluster up and another selects it; empty: none. So a new name, or another selector,
 // takes Aether off no Cluster that has it before and after.
-func (all claims) holder(cluster *clusterv1.Cluster, installation *v1alpha1.AetherInstallation) string {
-	has := ""
+func (all claims) owner(cluster *clusterv1.Cluster, installation *v1alpha1.AetherInstallation) string {
+	current := ""
 	if installation != nil {
-		has = installation.Spec.AddonName
+		current = installation.Spec.AddonName
 	}
-	if slices.ContainsFunc(all, func(c claim) bool { return c.addon.Name == has && c.keeps(cluster) }) {
-		return has
+	if slices.ContainsFunc(all, func(c claim) bool { return c.addon.Name == current && c.keeps(cluster) }) {
+		return current
 	}
-	if heir := slices.IndexFunc(all, func(c claim) bool { return c.selects(cluster) }); heir >= 0 {
-		return all[heir].addon.Name
+	if successor := slices.IndexFunc(all, func(c claim) bool { return c.selects(cluster) }); successor >= 0 {
+		return all[successor].addon.Name
 	}
-	return has
+	return current
 }
 
 // agree tells whether an AetherAddon, by its name, asks for the same Aether as another. Then a Cluster
 // has what both ask for, whichever has the Cluster: so it is while one is renamed.
-func (all claims) agree(name string, other *v1alpha1.AetherAddon) bool {
+func (all claims) hasSameSpec(name string, other *v1alpha1.AetherAddon) bool {
 	return slices.ContainsFunc(all, func(c claim) bool {
-		asked := c.addon.Spec.AetherSpec
-		asked.DeletionPolicy = other.Spec.DeletionPolicy
-		return c.addon.Name == name && equality.Semantic.DeepEqual(asked, other.Spec.AetherSpec)
+		spec := c.addon.Spec.AetherSpec
+		spec.DeletionPolicy = other.Spec.DeletionPolicy
+		return c.addon.Name == name && equality.Semantic.DeepEqual(spec, other.Spec.AetherSpec)
 	})
 }
 
 // tell says who has a Cluster that another AetherAddon selects too, and what to do about it.
-func (all claims) tell(cluster *clusterv1.Cluster, holder string) string {
-	if slices.ContainsFunc(all, func(c claim) bool { return c.addon.Name == holder && c.selects(cluster) }) {
-		return fmt.Sprintf("%s is AetherAddon %s's: change one of the two selectors", cluster.Name, holder)
+func (all claims) conflictMessage(cluster *clusterv1.Cluster, owner string) string {
+	if slices.ContainsFunc(all, func(c claim) bool { return c.addon.Name == owner && c.selects(cluster) }) {
+		return fmt.Sprintf("%s is AetherAddon %s's: change one of the two selectors", cluster.Name, owner)
 	}
-	return fmt.Sprintf("%s is AetherAddon %s's until that is paused no more and its clusterSelector is valid", cluster.Name, holder)
+	return fmt.Sprintf("%s is AetherAddon %s's until that is paused no more and its clusterSelector is valid", cluster.Name, owner)
 }

@@ -101,81 +101,81 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, err // What is written is an event that brings the next reconcile.
 	}
 
-	f, err := r.read(ctx, addon)
+	f, err := r.readFleet(ctx, addon)
 	if err != nil || f == nil {
 		return ctrl.Result{}, err
 	}
-	if f.gone() {
+	if f.canFinalize() {
 		ctrl.LoggerFrom(ctx).Info("The deleted AetherAddon has no Cluster any more")
 		_, err := status.Metadata(ctx, r.Client, addon, func(a *v1alpha1.AetherAddon) { controllerutil.RemoveFinalizer(a, v1alpha1.AetherAddonFinalizer) })
 		return ctrl.Result{}, err
 	}
-	failed := r.act(ctx, f)
-	f.tell(failed)
+	writeErr := r.applyChanges(ctx, f)
+	f.setStatus(writeErr)
 	result := ctrl.Result{}
-	if !f.reprieve.IsZero() {
-		result.RequeueAfter = max(time.Until(f.reprieve), time.Millisecond)
+	if !f.handoverDeadline.IsZero() {
+		result.RequeueAfter = max(time.Until(f.handoverDeadline), time.Millisecond)
 	}
 	result = status.Stall(addon, result)
-	return result, errors.Join(failed, status.Write(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, part, original, addon))
+	return result, errors.Join(writeErr, status.Write(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, ownedStatus, original, addon))
 }
 
 // act does all that is pending. What fails for one Cluster does not keep others waiting.
-func (r *Reconciler) act(ctx context.Context, f *fleet) error {
-	var failed []error
-	did := map[string][]string{}
-	for _, m := range f.next() {
-		event, err := r.change(ctx, f.addon, m)
+func (r *Reconciler) applyChanges(ctx context.Context, f *fleet) error {
+	var errs []error
+	changed := map[string][]string{}
+	for _, m := range f.nextBatch() {
+		event, err := r.applyChange(ctx, f.addon, m)
 		if err == nil {
-			did[event] = append(did[event], m.cluster.Name)
+			changed[event] = append(changed[event], m.cluster.Name)
 		} else if !status.IsStaleWrite(err) {
-			failed = append(failed, err)
+			errs = append(errs, err)
 		}
 	}
-	for _, told := range []struct{ event, text, more string }{
+	for _, action := range []struct{ event, text, suffix string }{
 		{v1alpha1.TakingOverEvent, "Taking over Aether in", ""},
-		{v1alpha1.RemovingEvent, "Removing Aether from", f.spared()},
+		{v1alpha1.RemovingEvent, "Removing Aether from", f.pendingRemovalNote()},
 		{v1alpha1.InstallingEvent, "Installing Aether into", ""},
 		{v1alpha1.UpdatingEvent, "Updating Aether in", ""},
 	} {
-		if clusters := did[told.event]; len(clusters) > 0 {
-			r.Recorder.Eventf(f.addon, corev1.EventTypeNormal, told.event, "%s %s%s", told.text, status.JoinTruncated(clusters), told.more)
-			ctrl.LoggerFrom(ctx).Info(told.text, "Clusters", clusters)
+		if clusters := changed[action.event]; len(clusters) > 0 {
+			r.Recorder.Eventf(f.addon, corev1.EventTypeNormal, action.event, "%s %s%s", action.text, status.JoinTruncated(clusters), action.suffix)
+			ctrl.LoggerFrom(ctx).Info(action.text, "Clusters", clusters)
 		}
 	}
-	return errors.Join(failed...)
+	return errors.Join(errs...)
 }
 
 // change does what is next for one Cluster, and returns the Event that tells of it.
-func (r *Reconciler) change(ctx context.Context, addon *v1alpha1.AetherAddon, m *member) (event string, err error) {
-	event, doing := v1alpha1.UpdatingEvent, "giving Aether to"
+func (r *Reconciler) applyChange(ctx context.Context, addon *v1alpha1.AetherAddon, m *member) (event string, err error) {
+	event, operation := v1alpha1.UpdatingEvent, "giving Aether to"
 	switch {
 	case m.leaving:
-		event, doing, err = v1alpha1.RemovingEvent, "removing Aether from", r.remove(ctx, addon, m)
-	case m.place == inherited:
-		event, doing, err = v1alpha1.TakingOverEvent, "taking over Aether in", r.takeOver(ctx, m)
+		event, operation, err = v1alpha1.RemovingEvent, "removing Aether from", r.deleteInstallation(ctx, addon, m)
+	case m.state == stateAwaitingTakeover:
+		event, operation, err = v1alpha1.TakingOverEvent, "taking over Aether in", r.takeOver(ctx, m)
 	case m.installation == nil:
-		event, err = v1alpha1.InstallingEvent, r.install(ctx, m)
+		event, err = v1alpha1.InstallingEvent, r.createInstallation(ctx, m)
 	default:
-		err = r.write(ctx, m, m.wanted)
+		err = r.patchSpec(ctx, m, m.desired)
 	}
 	if err != nil {
-		return "", fmt.Errorf("%s Cluster %s: %w", doing, m.cluster.Name, err)
+		return "", fmt.Errorf("%s Cluster %s: %w", operation, m.cluster.Name, err)
 	}
 	if event != v1alpha1.TakingOverEvent {
-		m.place = underway
+		m.state = stateInProgress
 	}
 	return event, nil
 }
 
 // write makes a Cluster's AetherInstallation say something else.
-func (r *Reconciler) write(ctx context.Context, m *member, spec v1alpha1.AetherInstallationSpec) error {
-	given := m.given(spec)
+func (r *Reconciler) patchSpec(ctx context.Context, m *member, spec v1alpha1.AetherInstallationSpec) error {
+	installation := m.withSpec(spec)
 	lock := client.MergeFromWithOptions(m.installation, client.MergeFromWithOptimisticLock{})
-	if err := r.Client.Patch(ctx, given, lock, client.FieldOwner(v1alpha1.FieldManager)); err != nil {
+	if err := r.Client.Patch(ctx, installation, lock, client.FieldOwner(v1alpha1.FieldManager)); err != nil {
 		return err
 	}
-	m.installation = given
+	m.installation = installation
 	return nil
 }
 
@@ -184,51 +184,51 @@ func (r *Reconciler) write(ctx context.Context, m *member, spec v1alpha1.AetherI
 // still there, and is adopted.
 func (r *Reconciler) takeOver(ctx context.Context, m *member) error {
 	spec := m.installation.Spec
-	spec.AddonName = m.wanted.AddonName
-	if m.removing() {
+	spec.AddonName = m.desired.AddonName
+	if m.isRemoving() {
 		spec.DeletionPolicy = v1alpha1.DeletionPolicyOrphan
 	}
-	if err := r.write(ctx, m, spec); err != nil {
+	if err := r.patchSpec(ctx, m, spec); err != nil {
 		return err
 	}
-	*m = *newMember(m.cluster, m.installation, m.wanted)
+	*m = *newMember(m.cluster, m.installation, m.desired)
 	return nil
 }
 
 // install makes an AetherInstallation that goes with its Cluster, when that is deleted and when
 // `clusterctl move` takes it elsewhere.
-func (r *Reconciler) install(ctx context.Context, m *member) error {
-	given := &v1alpha1.AetherInstallation{
+func (r *Reconciler) createInstallation(ctx context.Context, m *member) error {
+	installation := &v1alpha1.AetherInstallation{
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: m.cluster.Namespace,
 			Name:      m.cluster.Name,
 			Labels:    map[string]string{clusterv1.ClusterNameLabel: m.cluster.Name},
 		},
-		Spec: m.wanted,
+		Spec: m.desired,
 	}
 	if r.WatchFilterValue != "" {
-		given.Labels[clusterv1.WatchLabel] = r.WatchFilterValue
+		installation.Labels[clusterv1.WatchLabel] = r.WatchFilterValue
 	}
-	if err := controllerutil.SetOwnerReference(m.cluster, given, r.Client.Scheme()); err != nil {
+	if err := controllerutil.SetOwnerReference(m.cluster, installation, r.Client.Scheme()); err != nil {
 		return err
 	}
-	if err := r.Client.Create(ctx, given, client.FieldOwner(v1alpha1.FieldManager)); err != nil {
+	if err := r.Client.Create(ctx, installation, client.FieldOwner(v1alpha1.FieldManager)); err != nil {
 		return err
 	}
-	m.installation = given
+	m.installation = installation
 	return nil
 }
 
 // remove deletes an AetherInstallation by the deletionPolicy of now, which a rollout that
 // stopped may have kept from it. One that another AetherAddon takes over meanwhile stays.
-func (r *Reconciler) remove(ctx context.Context, addon *v1alpha1.AetherAddon, m *member) error {
+func (r *Reconciler) deleteInstallation(ctx context.Context, addon *v1alpha1.AetherAddon, m *member) error {
 	if spec := m.installation.Spec; spec.DeletionPolicy != addon.Spec.DeletionPolicy {
 		spec.DeletionPolicy = addon.Spec.DeletionPolicy
-		if err := r.write(ctx, m, spec); err != nil {
+		if err := r.patchSpec(ctx, m, spec); err != nil {
 			return err
 		}
 	}
-	if m.removing() {
+	if m.isRemoving() {
 		return nil
 	}
 	return r.Client.Delete(ctx, m.installation, client.Preconditions{UID: &m.installation.UID, ResourceVersion: &m.installation.ResourceVersion})

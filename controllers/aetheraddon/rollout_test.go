@@ -25,12 +25,12 @@ import (
 )
 
 // pick tells which Clusters are begun of those at these places.
-func pick(places []place, most int) (picked []int) {
+func pick(places []rolloutState, maxClusters int) (picked []int) {
 	all := make([]*member, len(places))
 	for i, p := range places {
-		all[i] = &member{place: p}
+		all[i] = &member{state: p}
 	}
-	for _, m := range begin(all, most) {
+	for _, m := range selectBatch(all, maxClusters) {
 		picked = append(picked, slices.Index(all, m))
 	}
 	return picked
@@ -38,32 +38,32 @@ func pick(places []place, most int) (picked []int) {
 
 func TestBegin(t *testing.T) {
 	for _, row := range []struct {
-		name   string
-		places []place
-		most   int
-		picked []int
+		name        string
+		places      []rolloutState
+		maxClusters int
+		picked      []int
 	}{
 		{"nothing is selected", nil, 1, nil},
-		{"everything is done", []place{done, done}, 1, nil},
-		{"one after the other, in their order", []place{done, due, due}, 1, []int{1}},
-		{"as many as may be", []place{due, due, due}, 2, []int{0, 1}},
-		{"no more than there are", []place{due, done, due}, 5, []int{0, 2}},
-		{"one that is not Ready with the change stops the next", []place{underway, due}, 1, nil},
-		{"and leaves the other places to others", []place{underway, due, due}, 2, []int{1}},
-		{"one that cannot be reached holds no place, and is not begun", []place{away, due}, 1, []int{1}},
-		{"what an earlier change broke is mended first", []place{due, halfway}, 1, []int{1}},
-		{"and holds its place until then", []place{underway, halfway, due}, 2, []int{1}},
-		{"a smaller budget begins nothing more", []place{underway, underway, halfway, due}, 1, nil},
-		{"and hands a correction on one by one", []place{halfway, halfway, due}, 1, []int{0}},
-		{"Aether is removed from one after the other as well", []place{unwanted, unwanted, done}, 1, []int{0}},
-		{"which is a change like any other", []place{underway, unwanted}, 1, nil},
-		{"and the last to be made", []place{unwanted, due, halfway}, 2, []int{2, 1}},
-		{"what another one has given up is taken over at once", []place{inherited, due, inherited, underway}, 1, []int{0, 2}},
-		{"and takes no place", []place{due, due, inherited}, 1, []int{2, 0}},
-		{"but leaves no place unused", []place{unwanted, unwanted, due, underway}, 3, []int{2, 0}},
+		{"everything is done", []rolloutState{stateUpToDate, stateUpToDate}, 1, nil},
+		{"one after the other, in their order", []rolloutState{stateUpToDate, stateAwaitingUpdate, stateAwaitingUpdate}, 1, []int{1}},
+		{"as many as may be", []rolloutState{stateAwaitingUpdate, stateAwaitingUpdate, stateAwaitingUpdate}, 2, []int{0, 1}},
+		{"no more than there are", []rolloutState{stateAwaitingUpdate, stateUpToDate, stateAwaitingUpdate}, 5, []int{0, 2}},
+		{"one that is not Ready with the change stops the next", []rolloutState{stateInProgress, stateAwaitingUpdate}, 1, nil},
+		{"and leaves the other places to others", []rolloutState{stateInProgress, stateAwaitingUpdate, stateAwaitingUpdate}, 2, []int{1}},
+		{"one that cannot be reached holds no place, and is not begun", []rolloutState{stateUnavailable, stateAwaitingUpdate}, 1, []int{1}},
+		{"what an earlier change broke is mended first", []rolloutState{stateAwaitingUpdate, stateSuperseded}, 1, []int{1}},
+		{"and holds its place until then", []rolloutState{stateInProgress, stateSuperseded, stateAwaitingUpdate}, 2, []int{1}},
+		{"a smaller budget begins nothing more", []rolloutState{stateInProgress, stateInProgress, stateSuperseded, stateAwaitingUpdate}, 1, nil},
+		{"and hands a correction on one by one", []rolloutState{stateSuperseded, stateSuperseded, stateAwaitingUpdate}, 1, []int{0}},
+		{"Aether is removed from one after the other as well", []rolloutState{stateAwaitingRemoval, stateAwaitingRemoval, stateUpToDate}, 1, []int{0}},
+		{"which is a change like any other", []rolloutState{stateInProgress, stateAwaitingRemoval}, 1, nil},
+		{"and the last to be made", []rolloutState{stateAwaitingRemoval, stateAwaitingUpdate, stateSuperseded}, 2, []int{2, 1}},
+		{"what another one has given up is taken over at once", []rolloutState{stateAwaitingTakeover, stateAwaitingUpdate, stateAwaitingTakeover, stateInProgress}, 1, []int{0, 2}},
+		{"and takes no place", []rolloutState{stateAwaitingUpdate, stateAwaitingUpdate, stateAwaitingTakeover}, 1, []int{2, 0}},
+		{"but leaves no place unused", []rolloutState{stateAwaitingRemoval, stateAwaitingRemoval, stateAwaitingUpdate, stateInProgress}, 3, []int{2, 0}},
 	} {
 		t.Run(row.name, func(t *testing.T) {
-			NewWithT(t).Expect(pick(row.places, row.most)).To(Equal(row.picked))
+			NewWithT(t).Expect(pick(row.places, row.maxClusters)).To(Equal(row.picked))
 		})
 	}
 }
@@ -72,14 +72,14 @@ func TestBegin(t *testing.T) {
 // and budgets that are edited.
 func TestNoMoreThanTheBudgetIsEverInTheMiddle(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		fleet := make([]place, rapid.IntRange(0, 20).Draw(t, "clusters"))
-		most := rapid.IntRange(1, 5).Draw(t, "most")
+		fleet := make([]rolloutState, rapid.IntRange(0, 20).Draw(t, "clusters"))
+		maxClusters := rapid.IntRange(1, 5).Draw(t, "most")
 		for i := range fleet {
-			fleet[i] = due
+			fleet[i] = stateAwaitingUpdate
 		}
 		middle := func() (n int) {
 			for _, p := range fleet {
-				if p == underway || p == halfway {
+				if p == stateInProgress || p == stateSuperseded {
 					n++
 				}
 			}
@@ -87,20 +87,20 @@ func TestNoMoreThanTheBudgetIsEverInTheMiddle(t *testing.T) {
 		}
 		roll := func() (begun int) {
 			before := middle()
-			picked := pick(fleet, most)
+			picked := pick(fleet, maxClusters)
 			for _, i := range picked {
-				if fleet[i] != due && fleet[i] != halfway && fleet[i] != unwanted {
+				if fleet[i] != stateAwaitingUpdate && fleet[i] != stateSuperseded && fleet[i] != stateAwaitingRemoval {
 					t.Fatalf("a Cluster was begun at %v", fleet[i])
 				}
-				if fleet[i] == unwanted && slices.Contains(fleet, due) {
+				if fleet[i] == stateAwaitingRemoval && slices.Contains(fleet, stateAwaitingUpdate) {
 					t.Fatalf("Aether is removed before others have theirs: %v", fleet)
 				}
-				fleet[i] = underway
+				fleet[i] = stateInProgress
 			}
-			if now := middle(); now > max(before, most) {
-				t.Fatalf("%d were in the middle, now %d, of at most %d", before, now, most)
+			if now := middle(); now > max(before, maxClusters) {
+				t.Fatalf("%d were in the middle, now %d, of at most %d", before, now, maxClusters)
 			}
-			if middle() < most && (slices.Contains(fleet, due) || slices.Contains(fleet, unwanted)) {
+			if middle() < maxClusters && (slices.Contains(fleet, stateAwaitingUpdate) || slices.Contains(fleet, stateAwaitingRemoval)) {
 				t.Fatalf("a place is free and a Cluster has its turn: %v", fleet)
 			}
 			return len(picked)
@@ -110,17 +110,17 @@ func TestNoMoreThanTheBudgetIsEverInTheMiddle(t *testing.T) {
 			"a new change": func(*rapid.T) {
 				for i, p := range fleet {
 					switch p {
-					case done:
-						fleet[i] = due
-					case underway:
-						fleet[i] = halfway
+					case stateUpToDate:
+						fleet[i] = stateAwaitingUpdate
+					case stateInProgress:
+						fleet[i] = stateSuperseded
 					}
 				}
 			},
 			"another selector": func(t *rapid.T) {
 				for i, p := range fleet {
-					if p == done || p == unwanted {
-						fleet[i] = rapid.SampledFrom([]place{done, unwanted}).Draw(t, "to")
+					if p == stateUpToDate || p == stateAwaitingRemoval {
+						fleet[i] = rapid.SampledFrom([]rolloutState{stateUpToDate, stateAwaitingRemoval}).Draw(t, "to")
 					}
 				}
 			},
@@ -130,31 +130,31 @@ func TestNoMoreThanTheBudgetIsEverInTheMiddle(t *testing.T) {
 				}
 				i := rapid.IntRange(0, len(fleet)-1).Draw(t, "cluster")
 				switch fleet[i] {
-				case underway:
-					fleet[i] = rapid.SampledFrom([]place{done, underway, away}).Draw(t, "to")
-				case away:
-					fleet[i] = due
+				case stateInProgress:
+					fleet[i] = rapid.SampledFrom([]rolloutState{stateUpToDate, stateInProgress, stateUnavailable}).Draw(t, "to")
+				case stateUnavailable:
+					fleet[i] = stateAwaitingUpdate
 				default:
-					fleet[i] = rapid.SampledFrom([]place{fleet[i], away}).Draw(t, "to")
+					fleet[i] = rapid.SampledFrom([]rolloutState{fleet[i], stateUnavailable}).Draw(t, "to")
 				}
 			},
-			"another budget": func(t *rapid.T) { most = rapid.IntRange(1, 5).Draw(t, "most") },
+			"another budget": func(t *rapid.T) { maxClusters = rapid.IntRange(1, 5).Draw(t, "most") },
 		})
 		// Where every change succeeds, all have it in the end.
 		for i, p := range fleet {
-			if p == away {
-				fleet[i] = due
+			if p == stateUnavailable {
+				fleet[i] = stateAwaitingUpdate
 			}
 		}
 		for begun := 1; begun > 0; {
 			for i, p := range fleet {
-				if p == underway {
-					fleet[i] = done
+				if p == stateInProgress {
+					fleet[i] = stateUpToDate
 				}
 			}
 			begun = roll()
 		}
-		if slices.ContainsFunc(fleet, func(p place) bool { return p != done }) {
+		if slices.ContainsFunc(fleet, func(p rolloutState) bool { return p != stateUpToDate }) {
 			t.Fatalf("the rollout ended with %v", fleet)
 		}
 	})

@@ -38,7 +38,7 @@ import (
 
 // gather is how long an AetherAddon waits for more of its Clusters to change: where many do at
 // once, that is one reconcile and one status, not as many.
-const gather = 100 * time.Millisecond
+const debounceDelay = 100 * time.Millisecond
 
 // SetupWithManager registers the controller with the manager.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) error {
@@ -49,39 +49,45 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		WithOptions(options).
 		For(&v1alpha1.AetherAddon{}, builder.WithPredicates(filter)).
 		// An AetherAddon that goes, or selects otherwise, leaves Clusters to others.
-		Watches(&v1alpha1.AetherAddon{}, later(r.all), builder.WithPredicates(filter, predicate.GenerationChangedPredicate{})).
-		Watches(&clusterv1.Cluster{}, later(r.all), builder.WithPredicates(filter, clusterMatters())).
+		Watches(&v1alpha1.AetherAddon{}, debouncedHandler(r.addonsInNamespace), builder.WithPredicates(filter, predicate.GenerationChangedPredicate{})).
+		Watches(&clusterv1.Cluster{}, debouncedHandler(r.addonsInNamespace), builder.WithPredicates(filter, clusterChanged())).
 		Watches(&v1alpha1.AetherInstallation{}, handler.Funcs{
-			CreateFunc: func(ctx context.Context, e event.CreateEvent, q queue) { add(q, decider(ctx, e.Object)) },
+			CreateFunc: func(ctx context.Context, e event.CreateEvent, q queue) {
+				enqueueDebounced(q, owningAddon(ctx, e.Object))
+			},
 			UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q queue) {
-				add(q, decider(ctx, e.ObjectNew))
-				add(q, decider(ctx, e.ObjectOld)) // It may have changed hands.
+				enqueueDebounced(q, owningAddon(ctx, e.ObjectNew))
+				enqueueDebounced(q, owningAddon(ctx, e.ObjectOld)) // It may have changed hands.
 			},
 			// Another AetherAddon may have waited for the Cluster.
-			DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q queue) { add(q, r.all(ctx, e.Object)) },
+			DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q queue) {
+				enqueueDebounced(q, r.addonsInNamespace(ctx, e.Object))
+			},
 		}).
 		Complete(r)
 }
 
 type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
-func add(q queue, requests []reconcile.Request) {
+func enqueueDebounced(q queue, requests []reconcile.Request) {
 	for _, request := range requests {
-		q.AddAfter(request, gather)
+		q.AddAfter(request, debounceDelay)
 	}
 }
 
 // later queues what a function finds when it has gathered.
-func later(find handler.MapFunc) handler.EventHandler {
+func debouncedHandler(mapFunc handler.MapFunc) handler.EventHandler {
 	return handler.Funcs{
-		CreateFunc: func(ctx context.Context, e event.CreateEvent, q queue) { add(q, find(ctx, e.Object)) },
-		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q queue) { add(q, find(ctx, e.ObjectNew)) },
-		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q queue) { add(q, find(ctx, e.Object)) },
+		CreateFunc: func(ctx context.Context, e event.CreateEvent, q queue) { enqueueDebounced(q, mapFunc(ctx, e.Object)) },
+		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q queue) {
+			enqueueDebounced(q, mapFunc(ctx, e.ObjectNew))
+		},
+		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q queue) { enqueueDebounced(q, mapFunc(ctx, e.Object)) },
 	}
 }
 
 // decider is the AetherAddon that an AetherInstallation is by.
-func decider(_ context.Context, o client.Object) []reconcile.Request {
+func owningAddon(_ context.Context, o client.Object) []reconcile.Request {
 	return []reconcile.Request{{NamespacedName: client.ObjectKey{
 		Namespace: o.GetNamespace(), Name: o.(*v1alpha1.AetherInstallation).Spec.AddonName,
 	}}}
@@ -89,7 +95,7 @@ func decider(_ context.Context, o client.Object) []reconcile.Request {
 
 // all are the AetherAddons of an object's namespace: which of them are concerned is found out
 // by looking, and there are few.
-func (r *Reconciler) all(ctx context.Context, o client.Object) []reconcile.Request {
+func (r *Reconciler) addonsInNamespace(ctx context.Context, o client.Object) []reconcile.Request {
 	list := &v1alpha1.AetherAddonList{}
 	if err := r.Client.List(ctx, list, client.InNamespace(o.GetNamespace())); err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "Listing the AetherAddons of a namespace", "namespace", o.GetNamespace())
@@ -103,8 +109,8 @@ func (r *Reconciler) all(ctx context.Context, o client.Object) []reconcile.Reque
 }
 
 // clusterMatters passes what of a Cluster is read here.
-func clusterMatters() predicate.Predicate {
+func clusterChanged() predicate.Predicate {
 	return predicate.Or(index.ClusterLifecycle(), predicate.LabelChangedPredicate{}, predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
-		return connected(e.ObjectOld.(*clusterv1.Cluster)) != connected(e.ObjectNew.(*clusterv1.Cluster))
+		return isConnected(e.ObjectOld.(*clusterv1.Cluster)) != isConnected(e.ObjectNew.(*clusterv1.Cluster))
 	}})
 }

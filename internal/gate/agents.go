@@ -42,50 +42,50 @@ func MeantFor(ds *appsv1.DaemonSet, node *corev1.Node) bool {
 	}
 	// Only an API server that knows the operators Gt and Lt lets them into a toleration.
 	const comparisonOperators = true
-	_, repelled := scheduling.FindMatchingUntoleratedTaint(logr.Discard(),
-		append(slices.Clone(node.Spec.Taints), corev1.Taint{Key: TaintKey, Value: TaintValue, Effect: TaintEffect}), tolerations(&pod.Spec), keepsOut, comparisonOperators)
-	return !repelled
+	_, untolerated := scheduling.FindMatchingUntoleratedTaint(logr.Discard(),
+		append(slices.Clone(node.Spec.Taints), corev1.Taint{Key: TaintKey, Value: TaintValue, Effect: TaintEffect}), daemonPodTolerations(&pod.Spec), blocksScheduling, comparisonOperators)
+	return !untolerated
 }
 
 // Lasting is a Node without the taints that pass: what Kubernetes says of one in trouble, and those
 // that it registers with until its cloud or Cluster API has looked at it. An agent comes back, or
 // is to come, when they are gone.
 func Lasting(node *corev1.Node) *corev1.Node {
-	if !slices.ContainsFunc(node.Spec.Taints, passes) {
+	if !slices.ContainsFunc(node.Spec.Taints, isTemporary) {
 		return node
 	}
 	lasting := *node
-	lasting.Spec.Taints = slices.DeleteFunc(slices.Clone(node.Spec.Taints), passes)
+	lasting.Spec.Taints = slices.DeleteFunc(slices.Clone(node.Spec.Taints), isTemporary)
 	return &lasting
 }
 
-func passes(t corev1.Taint) bool {
+func isTemporary(t corev1.Taint) bool {
 	return strings.HasPrefix(t.Key, "node.kubernetes.io/") ||
 		t.Key == "node.cloudprovider.kubernetes.io/uninitialized" || t.Key == "node.cluster.x-k8s.io/uninitialized"
 }
 
-func keepsOut(t *corev1.Taint) bool {
+func blocksScheduling(t *corev1.Taint) bool {
 	return t.Effect == corev1.TaintEffectNoSchedule || t.Effect == corev1.TaintEffectNoExecute
 }
 
 // tolerations are those of a DaemonSet's Pod: its template's, and what the controller adds
 // to each (AddOrUpdateDaemonPodTolerations there).
-func tolerations(spec *corev1.PodSpec) []corev1.Toleration {
+func daemonPodTolerations(spec *corev1.PodSpec) []corev1.Toleration {
 	all := append(slices.Clone(spec.Tolerations),
-		exists(corev1.TaintNodeNotReady, corev1.TaintEffectNoExecute),
-		exists(corev1.TaintNodeUnreachable, corev1.TaintEffectNoExecute),
-		exists(corev1.TaintNodeDiskPressure, corev1.TaintEffectNoSchedule),
-		exists(corev1.TaintNodeMemoryPressure, corev1.TaintEffectNoSchedule),
-		exists(corev1.TaintNodePIDPressure, corev1.TaintEffectNoSchedule),
-		exists(corev1.TaintNodeUnschedulable, corev1.TaintEffectNoSchedule),
+		existsToleration(corev1.TaintNodeNotReady, corev1.TaintEffectNoExecute),
+		existsToleration(corev1.TaintNodeUnreachable, corev1.TaintEffectNoExecute),
+		existsToleration(corev1.TaintNodeDiskPressure, corev1.TaintEffectNoSchedule),
+		existsToleration(corev1.TaintNodeMemoryPressure, corev1.TaintEffectNoSchedule),
+		existsToleration(corev1.TaintNodePIDPressure, corev1.TaintEffectNoSchedule),
+		existsToleration(corev1.TaintNodeUnschedulable, corev1.TaintEffectNoSchedule),
 	)
 	if spec.HostNetwork {
-		all = append(all, exists(corev1.TaintNodeNetworkUnavailable, corev1.TaintEffectNoSchedule))
+		all = append(all, existsToleration(corev1.TaintNodeNetworkUnavailable, corev1.TaintEffectNoSchedule))
 	}
 	return all
 }
 
-func exists(key string, effect corev1.TaintEffect) corev1.Toleration {
+func existsToleration(key string, effect corev1.TaintEffect) corev1.Toleration {
 	return corev1.Toleration{Key: key, Operator: corev1.TolerationOpExists, Effect: effect}
 }
 

@@ -38,15 +38,15 @@ const (
 
 // Is says whether a taint is the startup taint: the key, with an effect that keeps Pods off. People
 // and autoscalers give it NoExecute as well.
-func Is(t corev1.Taint) bool { return t.Key == TaintKey && keepsOut(&t) }
+func Is(t corev1.Taint) bool { return t.Key == TaintKey && blocksScheduling(&t) }
 
 // Tainted says whether a Node has the startup taint, and so is closed to Pods.
 func Tainted(node *corev1.Node) bool { return slices.ContainsFunc(node.Spec.Taints, Is) }
 
 // Added says whether a Node has the taint as Close adds it: nobody else says when.
-func Added(node *corev1.Node) bool { return slices.ContainsFunc(node.Spec.Taints, added) }
+func Added(node *corev1.Node) bool { return slices.ContainsFunc(node.Spec.Taints, addedByGuard) }
 
-func added(t corev1.Taint) bool { return Is(t) && t.Effect == TaintEffect && t.TimeAdded != nil }
+func addedByGuard(t corev1.Taint) bool { return Is(t) && t.Effect == TaintEffect && t.TimeAdded != nil }
 
 // Close puts the taint on a Node that lacks it.
 func Close(now time.Time) func(*corev1.Node) {
@@ -61,17 +61,19 @@ func Close(now time.Time) func(*corev1.Node) {
 func Open(node *corev1.Node) { node.Spec.Taints = slices.DeleteFunc(node.Spec.Taints, Is) }
 
 // Withdraw takes off what Close has added, and leaves what others have.
-func Withdraw(node *corev1.Node) { node.Spec.Taints = slices.DeleteFunc(node.Spec.Taints, added) }
+func Withdraw(node *corev1.Node) {
+	node.Spec.Taints = slices.DeleteFunc(node.Spec.Taints, addedByGuard)
+}
 
 // Since tells when a Node got the taint that it has: as the taint says; now, if the Node
 // was last seen free of it; or when the kubelet registered the Node, which sets no value.
 // It is zero where nothing tells: somebody else added the taint, unseen.
-func Since(node *corev1.Node, free bool, now time.Time) time.Time {
+func Since(node *corev1.Node, wasUntainted bool, now time.Time) time.Time {
 	taint := node.Spec.Taints[slices.IndexFunc(node.Spec.Taints, Is)]
 	switch {
 	case taint.TimeAdded != nil:
 		return taint.TimeAdded.Time
-	case free:
+	case wasUntainted:
 		return now
 	case taint.Value == "":
 		return node.CreationTimestamp.Time

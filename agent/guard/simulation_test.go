@@ -78,8 +78,8 @@ func (s *server) List(_ context.Context, list client.ObjectList, options ...clie
 			list.Items = append(list.Items, *node)
 		}
 	case *corev1.PodList:
-		asked := (&client.ListOptions{}).ApplyOptions(options)
-		name, _ := asked.FieldSelector.RequiresExactMatch(nodeNameField)
+		requested := (&client.ListOptions{}).ApplyOptions(options)
+		name, _ := requested.FieldSelector.RequiresExactMatch(nodeNameField)
 		list.Items = []corev1.Pod{*s.pods[name]}
 	}
 	return nil
@@ -179,7 +179,7 @@ func (w *world) leave(name string) {
 		return
 	}
 	w.show(len(w.late))
-	w.guard.memory.forget(w.nodes[name])
+	w.guard.store.forget(w.nodes[name])
 	delete(w.shown, name)
 	delete(w.nodes, name)
 	delete(w.pods, name)
@@ -208,7 +208,7 @@ func (w *world) open(name string) {
 func (w *world) show(versions int) {
 	for _, node := range w.late[:versions] {
 		w.shown[node.Name] = node
-		w.guard.memory.see(node, w.clock.Now())
+		w.guard.store.observe(node, w.clock.Now())
 	}
 	w.late = w.late[versions:]
 }
@@ -232,7 +232,7 @@ func (w *world) decide(name string) {
 func (w *world) expectFew() {
 	nodes, closed := 0, 0
 	for name, node := range w.shown {
-		if !keptOff(node) {
+		if !hasNotReadyTaint(node) {
 			nodes++
 			if w.closed[name] {
 				closed++
@@ -249,7 +249,7 @@ func (w *world) settle() {
 	}
 	w.show(len(w.late))
 	for _, ready := range []corev1.ConditionStatus{corev1.ConditionTrue, corev1.ConditionFalse, corev1.ConditionFalse} {
-		w.clock.Step(grace)
+		w.clock.Step(gracePeriod)
 		for _, name := range w.names() {
 			w.report(name, ready)
 			w.decide(name)
@@ -260,8 +260,8 @@ func (w *world) settle() {
 		closed += len(node.Spec.Taints)
 	}
 	w.Expect(closed).To(Equal(fifth(len(w.nodes))))
-	all, _ := w.guard.memory.count(w.clock.Now())
-	w.Expect(all).To(Equal(fleet{nodes: len(w.nodes), closed: closed}))
+	all, _ := w.guard.store.summarize(w.clock.Now())
+	w.Expect(all).To(Equal(nodeCounts{nodes: len(w.nodes), gatedNodes: closed}))
 }
 
 // fifth is rounded up.

@@ -28,120 +28,122 @@ import (
 )
 
 // facts are all that a decision is made from.
-type facts struct {
+type decisionInput struct {
 	node *corev1.Node
 	// daemonSet is the agent's; nil: there is none.
 	daemonSet *appsv1.DaemonSet
 	// pods are those on the Node that may be the agent's.
-	pods []corev1.Pod
-	seen seen
+	pods  []corev1.Pod
+	state nodeState
 	// nothingServes says whether no agent has served on any Node for long.
-	nothingServes bool
+	clusterOutage bool
 	// fleet counts the Nodes, and maxClosed says how many of them may be closed when agents are missing.
-	fleet     fleet
+	counts    nodeCounts
 	maxClosed Share
 	now       time.Time
 }
 
 // agents are the Pods that the DaemonSet controls.
-func (f facts) agents() []*corev1.Pod {
-	if f.daemonSet == nil {
+func (in decisionInput) agentPods() []*corev1.Pod {
+	if in.daemonSet == nil {
 		return nil
 	}
 	var agents []*corev1.Pod
-	for i := range f.pods {
-		if metav1.IsControlledBy(&f.pods[i], f.daemonSet) {
-			agents = append(agents, &f.pods[i])
+	for i := range in.pods {
+		if metav1.IsControlledBy(&in.pods[i], in.daemonSet) {
+			agents = append(agents, &in.pods[i])
 		}
 	}
 	return agents
 }
 
 // remember is what is to be known of the Node when it is decided about again.
-func (f facts) remember(agents []*corev1.Pod) seen {
-	s := f.seen
-	s.held, s.told = "", false
-	s.meant = f.daemonSet != nil && f.daemonSet.DeletionTimestamp.IsZero() && gate.MeantFor(f.daemonSet, gate.Lasting(f.node))
-	if !s.start.looked {
-		s.start.looked, s.start.paper = true, f.onPaper(agents)
+func (in decisionInput) nextState(agents []*corev1.Pod) nodeState {
+	s := in.state
+	s.heldOpenBy, s.eventEmitted = "", false
+	s.eligible = in.daemonSet != nil && in.daemonSet.DeletionTimestamp.IsZero() && gate.MeantFor(in.daemonSet, gate.Lasting(in.node))
+	if !s.startup.evaluated {
+		s.startup.evaluated, s.startup.staleReadyAt = true, in.lastStaleReadyTime(agents)
 	}
-	s.proven = s.meant && slices.ContainsFunc(agents, func(pod *corev1.Pod) bool { return s.start.proves(pod, f.now) })
-	s.served = s.served || s.proven
-	if s.meant {
-		s.exempt = time.Time{}
-	} else if s.exempt.IsZero() {
-		s.exempt = f.now
+	s.agentReady = s.eligible && slices.ContainsFunc(agents, func(pod *corev1.Pod) bool { return s.startup.isReadySince(pod, in.now) })
+	s.everReady = s.everReady || s.agentReady
+	if s.eligible {
+		s.ineligibleSince = time.Time{}
+	} else if s.ineligibleSince.IsZero() {
+		s.ineligibleSince = in.now
 	}
-	s.missing = time.Time{}
-	if s.meant && !slices.ContainsFunc(agents, gate.Serves) && !keptOff(f.node) {
-		s.missing = f.missingSince(agents)
+	s.missingSince = time.Time{}
+	if s.eligible && !slices.ContainsFunc(agents, gate.Serves) && !hasNotReadyTaint(in.node) {
+		s.missingSince = in.missingSince(agents)
 	}
-	s.looked = true
+	s.evaluated = true
 	return s
 }
 
 // start is the latest start that was seen of a Node: its own, or a boot.
-type start struct {
-	at time.Time
-	by reason
+type startup struct {
+	at     time.Time
+	reason reason
 	// closed says whether the Node has had the startup taint since.
-	closed bool
+	tainted bool
 	// looked says whether a decision was made since. An agent that was Ready then, and turned so
 	// at paper or before, was Ready before the start: nobody has looked at it yet.
-	looked bool
-	paper  time.Time
+	evaluated    bool
+	staleReadyAt time.Time
 }
 
 // due says whether the Node is to be closed because of it. After a grace the ordinary rule has had
 // its say.
-func (s start) due(now time.Time) bool { return !s.closed && now.Before(s.at.Add(grace)) }
+func (s startup) needsTaint(now time.Time) bool {
+	return !s.tainted && now.Before(s.at.Add(gracePeriod))
+}
 
 // proves says whether an agent that is Ready has become so since. No clocks are compared but the
 // kubelet's with itself: it says that a Pod is not Ready before it starts its containers again.
-func (s start) proves(pod *corev1.Pod, now time.Time) bool {
+func (s startup) isReadySince(pod *corev1.Pod, now time.Time) bool {
 	return gate.Serves(pod) &&
-		(gate.Readiness(pod).LastTransitionTime.After(s.paper) || !now.Before(s.at.Add(grace)))
+		(gate.Readiness(pod).LastTransitionTime.After(s.staleReadyAt) || !now.Before(s.at.Add(gracePeriod)))
 }
 
 // onPaper is when that agent turned Ready which was so last before the start; zero: none was.
-func (f facts) onPaper(agents []*corev1.Pod) time.Time {
+func (in decisionInput) lastStaleReadyTime(agents []*corev1.Pod) time.Time {
 	var latest time.Time
 	for _, pod := range agents {
 		// A Pod that is younger than its Node was started by this one's kubelet.
-		if f.seen.start.by == joined && !pod.CreationTimestamp.Before(&f.node.CreationTimestamp) {
+		if in.state.startup.reason == reasonNewNode && !pod.CreationTimestamp.Before(&in.node.CreationTimestamp) {
 			continue
 		}
 		if gate.Serves(pod) {
-			latest = later(latest, gate.Readiness(pod).LastTransitionTime.Time)
+			latest = maxTime(latest, gate.Readiness(pod).LastTransitionTime.Time)
 		}
 	}
 	return latest
 }
 
 // missingSince is since when no agent has served the Node, given that none does.
-func (f facts) missingSince(agents []*corev1.Pod) time.Time {
+func (in decisionInput) missingSince(agents []*corev1.Pod) time.Time {
 	switch {
-	case !f.seen.missing.IsZero():
-		return f.seen.missing
-	case f.seen.looked:
-		return f.now
+	case !in.state.missingSince.IsZero():
+		return in.state.missingSince
+	case in.state.evaluated:
+		return in.now
 	}
-	since := f.node.CreationTimestamp.Time
-	if len(agents) == 0 && f.now.Sub(since) > grace {
+	since := in.node.CreationTimestamp.Time
+	if len(agents) == 0 && in.now.Sub(since) > gracePeriod {
 		// A Pod may have served until just now, and left nothing behind.
-		return f.now
+		return in.now
 	}
 	for _, pod := range agents {
-		since = later(since, servedUntil(pod))
+		since = maxTime(since, lastPossibleReadyTime(pod))
 	}
-	if since.After(f.now) {
-		return f.now // Clocks differ.
+	if since.After(in.now) {
+		return in.now // Clocks differ.
 	}
 	return since
 }
 
 // servedUntil is the latest instant at which a Pod that does not serve may have done so.
-func servedUntil(pod *corev1.Pod) time.Time {
+func lastPossibleReadyTime(pod *corev1.Pod) time.Time {
 	ready := gate.Readiness(pod)
 	until := ready.LastTransitionTime.Time
 	if until.IsZero() {
@@ -150,17 +152,17 @@ func servedUntil(pod *corev1.Pod) time.Time {
 	if pod.DeletionTimestamp.IsZero() {
 		return until
 	}
-	asked := pod.DeletionTimestamp.Time
+	requested := pod.DeletionTimestamp.Time
 	if period := pod.DeletionGracePeriodSeconds; period != nil {
-		asked = asked.Add(-time.Duration(*period) * time.Second)
+		requested = requested.Add(-time.Duration(*period) * time.Second)
 	}
-	if ready.Status == corev1.ConditionTrue || asked.Before(until) {
-		return asked
+	if ready.Status == corev1.ConditionTrue || requested.Before(until) {
+		return requested
 	}
 	return until
 }
 
-func later(a, b time.Time) time.Time {
+func maxTime(a, b time.Time) time.Time {
 	if a.After(b) {
 		return a
 	}

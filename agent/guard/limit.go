@@ -34,24 +34,24 @@ func (s Share) MarshalText() ([]byte, error) { return []byte(s.String()), nil }
 
 // UnmarshalText reads a number or a percentage.
 func (s *Share) UnmarshalText(text []byte) error {
-	read := Share{intstr.Parse(string(text))}
-	if n, err := intstr.GetScaledValueFromIntOrPercent(&read.IntOrString, 100, true); err != nil || n < 0 {
+	parsed := Share{intstr.Parse(string(text))}
+	if n, err := intstr.GetScaledValueFromIntOrPercent(&parsed.IntOrString, 100, true); err != nil || n < 0 {
 		return fmt.Errorf("write a number of Nodes, such as 2, or a percentage, such as 20%%")
 	}
-	*s = read
+	*s = parsed
 	return nil
 }
 
 // of is the share of that many Nodes.
-func (s Share) of(nodes int) int {
+func (s Share) scaledTo(nodes int) int {
 	n, _ := intstr.GetScaledValueFromIntOrPercent(&s.IntOrString, nodes, true) // What cannot be read is no Share.
 	return n
 }
 
 // brake says why no more Nodes may be closed for want of an agent; empty: one may.
-func (f facts) brake() string {
-	if f.fleet.closed < f.maxClosed.of(f.fleet.nodes) {
+func (in decisionInput) limitMessage() string {
+	if in.counts.gatedNodes < in.maxClosed.scaledTo(in.counts.nodes) {
 		return ""
 	}
-	return fmt.Sprintf("%d of %d Nodes are closed, and maxClosed is %s", f.fleet.closed, f.fleet.nodes, f.maxClosed.String())
+	return fmt.Sprintf("%d of %d Nodes are closed, and maxClosed is %s", in.counts.gatedNodes, in.counts.nodes, in.maxClosed.String())
 }

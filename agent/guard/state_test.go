@@ -41,30 +41,30 @@ func TestMemoryNotesEachStartOnce(t *testing.T) {
 		{"the boot that a Node is found in", []*corev1.Node{newNode(boot("a"))}, none},
 		{"the same boot", []*corev1.Node{newNode(boot("a")), newNode(boot("a"))}, none},
 		{"the first that the kubelet tells of", []*corev1.Node{newNode(), newNode(boot("a"))}, none},
-		{"another one", []*corev1.Node{newNode(boot("a")), newNode(boot("b"))}, rebooted},
+		{"another one", []*corev1.Node{newNode(boot("a")), newNode(boot("b"))}, reasonReboot},
 		{"another one, and the taint was there all along",
 			[]*corev1.Node{newNode(boot("a"), tainted(startupTaint)), newNode(boot("b"), tainted(startupTaint)), newNode(boot("b"))}, none},
 		{"another one, and the taint came and went",
 			[]*corev1.Node{newNode(boot("a")), newNode(boot("b")), newNode(boot("b"), tainted(startupTaint)), newNode(boot("b"))}, none},
 		{"the next one after that",
-			[]*corev1.Node{newNode(boot("a")), newNode(boot("b"), tainted(startupTaint)), newNode(boot("b")), newNode(boot("c"))}, rebooted},
-		{"another Node of that name", []*corev1.Node{newNode(boot("a")), newNode(boot("b"), uid("node-2"))}, joined},
+			[]*corev1.Node{newNode(boot("a")), newNode(boot("b"), tainted(startupTaint)), newNode(boot("b")), newNode(boot("c"))}, reasonReboot},
+		{"another Node of that name", []*corev1.Node{newNode(boot("a")), newNode(boot("b"), uid("node-2"))}, reasonNewNode},
 		{"another Node of that name, which registers with the taint",
 			[]*corev1.Node{newNode(boot("a")), newNode(boot("b"), uid("node-2"), tainted(startupTaint)), newNode(boot("b"), uid("node-2"))}, none},
-		{"a Node that is found and has just been made", []*corev1.Node{newNode(boot("a"), made(ago(time.Second)))}, joined},
+		{"a Node that is found and has just been made", []*corev1.Node{newNode(boot("a"), made(ago(time.Second)))}, reasonNewNode},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)
-			var m memory
+			var m stateStore
 			for _, node := range row.versions {
-				m.see(node, now)
-				m.began.Store(true)
+				m.observe(node, now)
+				m.initialized.Store(true)
 			}
-			s, shown := m.of(row.versions[len(row.versions)-1])
+			s, shown := m.get(row.versions[len(row.versions)-1])
 			g.Expect(shown).To(BeTrue())
-			g.Expect(s.start.due(now)).To(Equal(row.want != none))
+			g.Expect(s.startup.needsTaint(now)).To(Equal(row.want != none))
 			if row.want != none {
-				g.Expect(s.start.by).To(Equal(row.want))
+				g.Expect(s.startup.reason).To(Equal(row.want))
 			}
 		})
 	}
@@ -72,9 +72,9 @@ func TestMemoryNotesEachStartOnce(t *testing.T) {
 
 func TestMemoryKnowsSinceWhenNodesAreGated(t *testing.T) {
 	g := NewWithT(t)
-	var m memory
+	var m stateStore
 	gated := func() []any {
-		nodes, first, _ := m.gated()
+		nodes, first, _ := m.gatedStats()
 		return []any{nodes, first}
 	}
 	named := func(name string) func(*corev1.Node) {
@@ -83,18 +83,18 @@ func TestMemoryKnowsSinceWhenNodesAreGated(t *testing.T) {
 	g.Expect(gated()).To(Equal([]any{0, time.Time{}}))
 
 	unknown := newNode(named("unknown"), tainted(startupTaint))
-	m.see(unknown, ago(time.Minute))
-	m.see(unknown, now)
+	m.observe(unknown, ago(time.Minute))
+	m.observe(unknown, now)
 	g.Expect(gated()).To(Equal([]any{1, ago(time.Minute)}), "from when it was first seen")
 
 	registered := startupTaint
 	registered.Value = ""
-	m.see(newNode(named("registered"), tainted(registered)), now)
+	m.observe(newNode(named("registered"), tainted(registered)), now)
 	g.Expect(gated()).To(Equal([]any{2, ago(time.Hour)}), "from the Node's registration")
 
-	m.see(newNode(named("registered")), now)
+	m.observe(newNode(named("registered")), now)
 	g.Expect(gated()).To(Equal([]any{1, ago(time.Minute)}))
-	m.see(newNode(named("registered"), tainted(registered)), now)
+	m.observe(newNode(named("registered"), tainted(registered)), now)
 	m.forget(unknown)
 	g.Expect(gated()).To(Equal([]any{1, now}), "it was seen without the taint since")
 }
@@ -106,53 +106,53 @@ func version(v string) func(*corev1.Node) {
 // TestMemoryKnowsWhatWasWrittenBeforeItIsShown: how many Nodes may be closed goes by it.
 func TestMemoryKnowsWhatWasWrittenBeforeItIsShown(t *testing.T) {
 	g := NewWithT(t)
-	var m memory
-	count := func() fleet {
-		all, _ := m.count(now)
+	var m stateStore
+	count := func() nodeCounts {
+		all, _ := m.summarize(now)
 		return all
 	}
-	m.see(newNode(version("9")), now)
-	s, _ := m.of(newNode())
-	m.keep("node", s, seen{uid: "node-1", meant: true})
-	g.Expect(count()).To(Equal(fleet{nodes: 1}))
+	m.observe(newNode(version("9")), now)
+	s, _ := m.get(newNode())
+	m.compareAndSwap("node", s, nodeState{uid: "node-1", eligible: true})
+	g.Expect(count()).To(Equal(nodeCounts{nodes: 1}))
 
-	m.closed(newNode(version("11"), tainted(startupTaint)), now)
-	g.Expect(count()).To(Equal(fleet{nodes: 1, closed: 1}))
-	m.see(newNode(version("10"), boot("a")), now)
-	g.Expect(count()).To(Equal(fleet{nodes: 1, closed: 1}), "that was before the write")
-	s, _ = m.of(newNode())
-	g.Expect(s.written).To(Equal("11"))
+	m.recordTaint(newNode(version("11"), tainted(startupTaint)), now)
+	g.Expect(count()).To(Equal(nodeCounts{nodes: 1, gatedNodes: 1}))
+	m.observe(newNode(version("10"), boot("a")), now)
+	g.Expect(count()).To(Equal(nodeCounts{nodes: 1, gatedNodes: 1}), "that was before the write")
+	s, _ = m.get(newNode())
+	g.Expect(s.writtenVersion).To(Equal("11"))
 
-	m.see(newNode(version("12"), boot("a")), now)
-	g.Expect(count()).To(Equal(fleet{nodes: 1}), "opened, and never shown closed")
-	s, _ = m.of(newNode())
-	g.Expect(s.written).To(BeEmpty())
+	m.observe(newNode(version("12"), boot("a")), now)
+	g.Expect(count()).To(Equal(nodeCounts{nodes: 1}), "opened, and never shown closed")
+	s, _ = m.get(newNode())
+	g.Expect(s.writtenVersion).To(BeEmpty())
 
-	m.closed(newNode(uid("node-2"), version("13")), now)
-	g.Expect(count()).To(Equal(fleet{nodes: 1}), "another Node of that name")
+	m.recordTaint(newNode(uid("node-2"), version("13")), now)
+	g.Expect(count()).To(Equal(nodeCounts{nodes: 1}), "another Node of that name")
 	m.forget(newNode())
 	g.Expect(count()).To(BeZero())
 }
 
 func TestMemoryIsOfOneNodeNotOfAName(t *testing.T) {
 	g := NewWithT(t)
-	var m memory
+	var m stateStore
 	first, second := newNode(uid("node-1")), newNode(uid("node-2"))
-	_, shown := m.of(first)
+	_, shown := m.get(first)
 	g.Expect(shown).To(BeFalse())
 
-	m.see(first, now)
-	s, _ := m.of(first)
-	m.keep("node", s, seen{uid: "node-1", looked: true, missing: ago(time.Minute)})
-	_, shown = m.of(second)
+	m.observe(first, now)
+	s, _ := m.get(first)
+	m.compareAndSwap("node", s, nodeState{uid: "node-1", evaluated: true, missingSince: ago(time.Minute)})
+	_, shown = m.get(second)
 	g.Expect(shown).To(BeFalse())
 
-	m.see(second, now)
-	s, _ = m.of(second)
+	m.observe(second, now)
+	s, _ = m.get(second)
 	g.Expect(s.uid).To(BeEquivalentTo("node-2"))
-	g.Expect([]any{s.looked, s.missing}).To(HaveEach(BeZero()))
+	g.Expect([]any{s.evaluated, s.missingSince}).To(HaveEach(BeZero()))
 	m.forget(first)
-	_, shown = m.of(second)
+	_, shown = m.get(second)
 	g.Expect(shown).To(BeTrue())
 	m.forget(second)
 	g.Expect(m.nodes).To(BeEmpty())
@@ -160,45 +160,45 @@ func TestMemoryIsOfOneNodeNotOfAName(t *testing.T) {
 
 func TestMemoryKeepsNoDecisionAboutWhatHasChangedMeanwhile(t *testing.T) {
 	g := NewWithT(t)
-	var m memory
-	m.see(newNode(boot("a")), now)
-	before, _ := m.of(newNode())
-	m.see(newNode(boot("b")), now)
+	var m stateStore
+	m.observe(newNode(boot("a")), now)
+	before, _ := m.get(newNode())
+	m.observe(newNode(boot("b")), now)
 
 	after := before
-	after.looked = true
-	m.keep("node", before, after)
-	s, _ := m.of(newNode())
-	g.Expect(s.looked).To(BeFalse())
-	g.Expect(s.start).To(Equal(start{at: now, by: rebooted}))
+	after.evaluated = true
+	m.compareAndSwap("node", before, after)
+	s, _ := m.get(newNode())
+	g.Expect(s.evaluated).To(BeFalse())
+	g.Expect(s.startup).To(Equal(startup{at: now, reason: reasonReboot}))
 }
 
 func TestMemoryKnowsForHowLongNothingServes(t *testing.T) {
 	g := NewWithT(t)
-	var m memory
-	add := func(name string, proven bool) {
+	var m stateStore
+	add := func(name string, agentReady bool) {
 		node := newNode(uid(types.UID(name)), func(n *corev1.Node) { n.Name = name })
-		m.see(node, now)
-		before, _ := m.of(node)
+		m.observe(node, now)
+		before, _ := m.get(node)
 		after := before
-		after.meant, after.proven = true, proven
-		m.keep(name, before, after)
+		after.eligible, after.agentReady = true, agentReady
+		m.compareAndSwap(name, before, after)
 	}
-	nothingServes := func(d time.Duration) bool {
-		_, nothing := m.count(now.Add(d))
+	clusterOutage := func(d time.Duration) bool {
+		_, nothing := m.summarize(now.Add(d))
 		return nothing
 	}
 	add("a", false)
 	add("b", false)
-	g.Expect(nothingServes(0)).To(BeFalse())
-	g.Expect(nothingServes(time.Hour)).To(BeFalse(), "two Nodes say little")
+	g.Expect(clusterOutage(0)).To(BeFalse())
+	g.Expect(clusterOutage(time.Hour)).To(BeFalse(), "two Nodes say little")
 	add("c", false)
-	g.Expect(nothingServes(time.Hour)).To(BeFalse())
-	g.Expect(nothingServes(time.Hour + silence - 1)).To(BeFalse())
-	g.Expect(nothingServes(time.Hour + silence)).To(BeTrue())
+	g.Expect(clusterOutage(time.Hour)).To(BeFalse())
+	g.Expect(clusterOutage(time.Hour + outageDelay - 1)).To(BeFalse())
+	g.Expect(clusterOutage(time.Hour + outageDelay)).To(BeTrue())
 	add("d", true)
-	g.Expect(nothingServes(2 * time.Hour)).To(BeFalse())
+	g.Expect(clusterOutage(2 * time.Hour)).To(BeFalse())
 	add("d", false)
-	g.Expect(nothingServes(3 * time.Hour)).To(BeFalse())
-	g.Expect(nothingServes(4 * time.Hour)).To(BeTrue())
+	g.Expect(clusterOutage(3 * time.Hour)).To(BeFalse())
+	g.Expect(clusterOutage(4 * time.Hour)).To(BeTrue())
 }
