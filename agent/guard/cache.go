@@ -29,12 +29,12 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 )
 
-// CacheOptions make a manager's cache hold what the guard reads and no more: a whole Node
-// is some ten times as large, and there may be thousands.
+// CacheOptions returns cache options that keep only the objects and fields that the guard reads. A full
+// Node object is about ten times larger, and a cluster may have thousands of them.
 func CacheOptions() cache.Options {
 	aetherNamespace := map[string]cache.Config{agent.Namespace: {}}
 	return cache.Options{
-		// Nothing here changes what it reads.
+		// The guard never modifies cached objects.
 		DefaultUnsafeDisableDeepCopy: new(true),
 		ByObject: map[client.Object]cache.ByObject{
 			&corev1.Node{}: {Transform: trimNode},
@@ -52,7 +52,7 @@ func CacheOptions() cache.Options {
 	}
 }
 
-// ofNode keeps of a Node what decides where a DaemonSet runs, and which boot it is in.
+// trimNode is a cache transform that keeps a Node's boot ID and the fields that affect DaemonSet placement.
 func trimNode(in any) (any, error) {
 	node, ok := in.(*corev1.Node)
 	if !ok {
@@ -67,7 +67,7 @@ func trimNode(in any) (any, error) {
 	return kept, nil
 }
 
-// ofPod keeps of a Pod whose it is, where, and whether it serves.
+// trimPod is a cache transform that keeps a Pod's identity, owners, Node name and Ready condition.
 func trimPod(in any) (any, error) {
 	pod, ok := in.(*corev1.Pod)
 	if !ok {

@@ -26,7 +26,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/event"
 )
 
-func TestAHeartbeatIsNoChange(t *testing.T) {
+func TestNodeChangedIgnoresHeartbeats(t *testing.T) {
 	heartbeat := func(n *corev1.Node) {
 		n.ResourceVersion = "2"
 		n.Annotations = map[string]string{"some": "annotation"}
@@ -50,9 +50,8 @@ func TestAHeartbeatIsNoChange(t *testing.T) {
 	}
 }
 
-// TestTheCacheKeepsWhatDecidesAndNoMore takes any decision as proof: it must be the same
-// for what the API server holds and for what the cache keeps of it.
-func TestTheCacheKeepsWhatDecidesAndNoMore(t *testing.T) {
+// decide must return the same result for full objects and for their trimmed copies in the cache.
+func TestCacheTransformsPreserveDecisions(t *testing.T) {
 	node := newNode(made(ago(20*time.Second)), boot("a"), func(n *corev1.Node) {
 		n.Annotations = map[string]string{"some": "annotation"}
 		n.Status.Images = []corev1.ContainerImage{{Names: []string{"image"}}}

@@ -38,45 +38,44 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
-// nodeNameField is a field selector of the API server's for Pods; the cache has an
-// index of that name, so that both are asked in the same words.
+// nodeNameField is the field selector for the Pods on a Node. The cache has an index with the same
+// name, so one List call works against both the cache and the API server.
 const nodeNameField = "spec.nodeName"
 
 // Reasons of the guard's Events on a Node.
 const (
-	// AgentNotReadyEvent: the startup taint was added, and why.
+	// AgentNotReadyEvent: the guard added the startup taint because the Node is new, has rebooted or has no Ready agent.
 	AgentNotReadyEvent = "AgentNotReady"
-	// HeldOpenEvent: the Node stays open to Pods though its agent is missing, and why.
+	// HeldOpenEvent: the Node has no Ready agent, but the guard did not add the startup taint. The message gives the reason.
 	HeldOpenEvent = "HeldOpen"
-	// AgentNotMeantEvent: the startup taint was removed, as the Node is to have no agent any more.
+	// AgentNotMeantEvent: the guard removed the startup taint because the agent DaemonSet no longer targets the Node.
 	AgentNotMeantEvent = "AgentNotMeant"
 )
 
-// Reconciler adds the startup taint to Nodes that lack an agent, and withdraws it where none is
-// meant to be any more.
+// Reconciler adds the startup taint to Nodes that have no Ready agent. It removes its own taint from
+// Nodes that the agent DaemonSet no longer targets.
 type Reconciler struct {
-	// Clock tells the time and when a grace is over; the real clock in production.
+	// Clock measures grace periods and requeue delays. Production code uses the real clock.
 	Clock clock.WithTicker
-	// MaxClosed is how many of the Nodes that are meant to have an agent may be closed when the
-	// next one is closed because its agent is missing; nil: DefaultMaxClosed. New Nodes and
-	// boots do not ask for it.
+	// MaxClosed is the number of tainted Nodes at which the guard stops tainting Nodes whose agent is
+	// missing. New and rebooted Nodes are tainted regardless. If nil, DefaultMaxClosed is used.
 	MaxClosed *Share
 
-	// client reads from the cache, live from the API server.
+	// client reads from the cache. live reads directly from the API server.
 	client   client.Client
 	live     client.Reader
 	recorder record.EventRecorder
-	// elected is closed when this replica begins to lead. It ends when it ceases to.
+	// elected is closed when this replica becomes the leader. The process exits if it loses leadership.
 	elected <-chan struct{}
-	// beginning is held while every Node is looked at for the first time. The queue is not worked
-	// on before all that was there at the start has been shown to the memory.
+	// initMu is held during the first evaluation of all Nodes. Workers start only after the event
+	// handlers have added all existing Nodes to the store.
 	initMu sync.Mutex
 	store  stateStore
-	// counting is held from when closed Nodes are counted until the one more is among them.
+	// limitMu makes checking the maxClosed limit and tainting one more Node a single atomic step.
 	limitMu sync.Mutex
 }
 
-// Reconcile decides about one Node.
+// Reconcile evaluates one Node and adds or removes the startup taint if needed.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	if err := r.initialize(ctx); err != nil {
 		return ctrl.Result{}, err
@@ -101,7 +100,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	return ctrl.Result{RequeueAfter: d.requeueAfter}, nil
 }
 
-// begin looks at every Node before the first is closed: how many may be depends on all.
+// initialize evaluates every Node once before any Node is tainted, because the maxClosed limit
+// depends on the state of all Nodes.
 func (r *Reconciler) initialize(ctx context.Context) error {
 	r.initMu.Lock()
 	defer r.initMu.Unlock()
@@ -117,8 +117,8 @@ func (r *Reconciler) initialize(ctx context.Context) error {
 	return nil
 }
 
-// look decides about a Node by what the cache knows, and remembers that. It returns nil where
-// the Node is gone, or is yet to be shown to the memory.
+// evaluate computes the decision for a Node from cached objects and stores the resulting state. The
+// returned input is nil if the Node was deleted or is not in the store yet.
 func (r *Reconciler) evaluate(ctx context.Context, name string) (*decisionInput, decision, error) {
 	in := &decisionInput{now: r.Clock.Now()}
 	r.loadCounts(in)
@@ -127,7 +127,7 @@ func (r *Reconciler) evaluate(ctx context.Context, name string) (*decisionInput,
 	}
 	var observed bool
 	if in.state, observed = r.store.get(in.node); !observed {
-		return nil, decision{}, nil // The event that shows it is on its way.
+		return nil, decision{}, nil // The Node's pending watch event triggers another reconcile.
 	}
 	if err := r.readDaemonSet(ctx, in); err != nil {
 		return nil, decision{}, err
@@ -135,20 +135,20 @@ func (r *Reconciler) evaluate(ctx context.Context, name string) (*decisionInput,
 	d := decide(*in)
 	r.store.compareAndSwap(name, in.state, d.state)
 	if d.requeueAfter > 0 {
-		ctrl.LoggerFrom(ctx).V(1).Info("No agent serves the Node", "since", d.state.missingSince, "decided again in", d.requeueAfter.String())
+		ctrl.LoggerFrom(ctx).V(1).Info("Node has no Ready Aether agent", "since", d.state.missingSince, "requeueAfter", d.requeueAfter.String())
 	}
 	in.state = d.state
 	return in, d, nil
 }
 
-// count finds out what the other Nodes mean for one.
+// loadCounts fills in the cluster-wide inputs of a decision: the Node counts and the maxClosed limit.
 func (r *Reconciler) loadCounts(in *decisionInput) {
 	in.counts, in.clusterOutage = r.store.summarize(in.now)
 	in.maxClosed = *cmp.Or(r.MaxClosed, &DefaultMaxClosed)
 }
 
-// read reads a Node and the Pods on it, in this order: whoever took the startup taint off
-// the Node knew of a Ready Pod, which then is among those read.
+// readNodeAndPods reads a Node and then its Pods. The order matters: an agent removes the startup taint
+// only after its Pod is Ready, so Pods read after the untainted Node include that Ready Pod.
 func (r *Reconciler) readNodeAndPods(ctx context.Context, reader client.Reader, name string, in *decisionInput) error {
 	node := &corev1.Node{}
 	if err := reader.Get(ctx, client.ObjectKey{Name: name}, node); err != nil {
@@ -173,10 +173,9 @@ func (r *Reconciler) readDaemonSet(ctx context.Context, in *decisionInput) error
 	return nil
 }
 
-// write decides again from what the API server says now, and adds or withdraws the taint where
-// that still asks for it. The cache does not suffice: it learns of Nodes and of Pods one after
-// the other, so that a Node whose agent has just come back, and has taken the taint off,
-// could look like one that lacks both.
+// updateTaint repeats the decision with objects read from the API server, and adds or removes the
+// taint if that is still needed. The Node and Pod caches lag independently, so a Node whose agent has
+// just recovered could appear in them with neither the taint nor a Ready agent.
 func (r *Reconciler) updateTaint(ctx context.Context, in decisionInput, cause reason) (decision, error) {
 	if cause == reasonAgentMissing {
 		r.limitMu.Lock()
@@ -190,7 +189,7 @@ func (r *Reconciler) updateTaint(ctx context.Context, in decisionInput, cause re
 		}
 		if in.node.UID != in.state.uid {
 			d = decision{state: in.state}
-			return nil // Another Node of that name, which has events of its own.
+			return nil // The Node was recreated. Its own watch events trigger a reconcile.
 		}
 		r.loadCounts(&in)
 		switch d = decide(in); {
@@ -205,21 +204,21 @@ func (r *Reconciler) updateTaint(ctx context.Context, in decisionInput, cause re
 	case err != nil:
 	case d.remove:
 		r.recorder.Event(in.node, corev1.EventTypeNormal, AgentNotMeantEvent, d.message)
-		ctrl.LoggerFrom(ctx).Info("Removed the startup taint", "why", d.message)
+		ctrl.LoggerFrom(ctx).Info("Removed the startup taint", "details", d.message)
 	case d.addReason != "":
 		r.store.recordTaint(updated, in.now)
 		taintsAdded.WithLabelValues(string(d.addReason)).Inc()
 		r.recorder.Event(in.node, corev1.EventTypeWarning, AgentNotReadyEvent, d.message)
-		ctrl.LoggerFrom(ctx).Info("Added the startup taint", "reason", d.addReason, "why", d.message)
+		ctrl.LoggerFrom(ctx).Info("Added the startup taint", "reason", d.addReason, "details", d.message)
 	}
 	return d, err
 }
 
-// Ready is a readiness check, which passes once the guard has seen the cluster: a replica
-// that has not must not take the place of one that has.
+// Ready is a readiness check that passes once the guard has evaluated all Nodes. It keeps a rolling
+// update from replacing a working replica with one that has no state yet.
 func (r *Reconciler) Ready(*http.Request) error {
 	if !r.store.initialized.Load() {
-		return errors.New("the guard has not seen the cluster yet")
+		return errors.New("the guard has not finished its initial evaluation of the Nodes")
 	}
 	return nil
 }

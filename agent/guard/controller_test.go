@@ -58,7 +58,7 @@ func agentsDaemonSet() client.Object {
 
 func onNode(p *corev1.Pod) { p.Namespace, p.Spec.NodeName = agent.Namespace, "node" }
 
-func TestACacheThatLagsDoesNotTaint(t *testing.T) {
+func TestReconcileDoesNotTaintFromStaleCache(t *testing.T) {
 	missing, back := agentPod(onNode, notReady(ago(time.Minute))), agentPod(onNode, ready())
 
 	for _, row := range []struct {
@@ -87,9 +87,8 @@ func TestACacheThatLagsDoesNotTaint(t *testing.T) {
 	}
 }
 
-// TestABootIsHandledByTheWrite is about a watch that breaks right after it, and never
-// shows the Node with the taint.
-func TestABootIsHandledByTheWrite(t *testing.T) {
+// The watch may be interrupted right after the write and never deliver the tainted Node.
+func TestReconcileMarksBootHandledAfterWrite(t *testing.T) {
 	g := NewWithT(t)
 	pod := agentPod(onNode, ready())
 	c := holding(newNode(boot("b")), agentsDaemonSet(), &pod)
@@ -105,9 +104,8 @@ func TestABootIsHandledByTheWrite(t *testing.T) {
 	g.Expect(all).To(Equal(nodeCounts{nodes: 1, gatedNodes: 1}))
 }
 
-// TestADecisionReadsTheAgentsOfOneNode is why it costs as much in a large cluster as in a
-// small one.
-func TestADecisionReadsTheAgentsOfOneNode(t *testing.T) {
+// The cost of one reconcile must not grow with the size of the cluster.
+func TestReconcileReadsOnlyThePodsOfOneNode(t *testing.T) {
 	g := NewWithT(t)
 	objects := []client.Object{newNode(), agentsDaemonSet()}
 	for i := range 20 {

@@ -29,20 +29,19 @@ import (
 )
 
 const (
-	// grace is how long a Node may be without a Ready agent. Within it a routine roll replaces
-	// a Pod, image and all, and so never taints. It is no longer than that, because Pods that
-	// are bound to the Node meanwhile cannot start there.
+	// gracePeriod is how long a Node may have no Ready agent before it is tainted. It is long enough
+	// for a rolling update to pull an image and replace the agent. It is no longer, because Pods that
+	// are scheduled to the Node in the meantime cannot start.
 	gracePeriod = 30 * time.Second
-	// recheck is after how long a Node is decided about again that is held open for the sake of
-	// others.
+	// recheckInterval is the requeue delay for a Node whose taint depends on the state of other Nodes.
 	recheckInterval = 10 * time.Second
-	// patience is how long a standby leaves the taint of a boot to the leader, which adds
-	// it within milliseconds. The leader may have been on the very node that went down,
-	// and its lease outlives it by far.
-	standbyDelay = 900 * time.Millisecond // The taint is there within a second.
+	// standbyDelay is how long the standby waits for the leader to taint a new or rebooted Node before
+	// adding the taint itself. A healthy leader needs milliseconds, but the leader may have been running
+	// on the rebooted Node, and its lease takes much longer to expire.
+	standbyDelay = 900 * time.Millisecond // Leaves time to write the taint within one second.
 )
 
-// reason is why a Node is closed; it labels the metric.
+// reason is the cause for tainting a Node. It is a label of aether_guard_taints_added_total.
 type reason string
 
 const (
@@ -51,7 +50,8 @@ const (
 	reasonAgentMissing reason = "AgentMissing"
 )
 
-// state is how a Node does. Where it stays open though its agent is missing, that labels the metric.
+// phase identifies the rule in decide that matched a Node. The phases that leave a Node untainted
+// although its agent is missing are labels of aether_guard_held_open_nodes.
 type phase string
 
 const (
@@ -65,23 +65,23 @@ const (
 	phaseMaxClosed     phase = "MaxClosed"
 )
 
-// decision is what follows from facts.
+// decision is the result of evaluating one Node.
 type decision struct {
 	phase phase
-	// add is why the startup taint is to be added now; empty: it is not.
+	// addReason is the reason to add the startup taint now. It is empty if no taint should be added.
 	addReason reason
-	// open says whether that which the guard has added is to be withdrawn now.
+	// remove is true if the guard should now remove the startup taint that it added.
 	remove bool
-	// why says to people why it is, or is not though the agent is missing, and since when.
+	// message explains the decision in Events and logs.
 	message string
-	// wait is after what time to decide again; zero: nothing happens by itself.
+	// requeueAfter is the delay before the Node is evaluated again. Zero means no requeue.
 	requeueAfter time.Duration
-	// seen is what to remember.
+	// state is the Node's state to store for the next evaluation.
 	state nodeState
 }
 
-// decide goes by the first of its rows that fits. Where an agent is meant to be nothing here opens a
-// Node: the agent does.
+// decide determines whether to add or remove a Node's startup taint. The first matching case wins.
+// It never removes the taint from a Node that should run an agent; the agent does that.
 func decide(in decisionInput) decision {
 	agents := in.agentPods()
 	d := decision{state: in.nextState(agents)}
@@ -94,11 +94,11 @@ func decide(in decisionInput) decision {
 	case in.clusterOutage:
 		d.phase, d.requeueAfter = phaseNothingServes, recheckInterval
 	case !d.state.everReady && in.node.CreationTimestamp.Before(&in.daemonSet.CreationTimestamp):
-		// It had Pods before it was to have an agent.
+		// The Node was in use before Aether was installed, so wait for its first Ready agent.
 		d.phase, d.requeueAfter = phaseNeverServed, max(remaining, 0)
 	case d.state.startup.needsTaint(in.now):
 		d.phase, d.addReason = phaseStarting, d.state.startup.reason
-	case slices.ContainsFunc(agents, gate.Serves): // On paper.
+	case slices.ContainsFunc(agents, gate.Serves): // The Ready status is left over from before the boot.
 		d.phase, d.requeueAfter = phaseStarting, d.state.startup.at.Add(gracePeriod).Sub(in.now)
 	case hasNotReadyTaint(in.node):
 		d.phase = phaseNodeNotReady
@@ -111,36 +111,37 @@ func decide(in decisionInput) decision {
 	}
 	if gate.Tainted(in.node) {
 		d.addReason, d.requeueAfter = "", 0
-		// Whoever else has closed a Node that is to have no agent has a reason, and would do it again.
+		// Remove only the guard's own taint. Another writer would probably add its taint again.
 		if d.phase == phaseNotEligible && gate.Added(in.node) {
 			d.requeueAfter = max(d.state.ineligibleSince.Add(gracePeriod).Sub(in.now), 0)
 			d.remove = d.requeueAfter == 0
-			d.message = "Pods may come to the Node: no agent has been meant for it since " + formatTime(d.state.ineligibleSince)
+			d.message = "Removed the startup taint because the aether-agent DaemonSet has not targeted this Node since " + formatTime(d.state.ineligibleSince)
 		}
 		return d
 	}
 	if cause := in.heldOpenCause(d.phase); cause != "" && !d.state.missingSince.IsZero() && remaining <= 0 {
 		d.state.heldOpenBy, d.state.eventEmitted = d.phase, in.state.eventEmitted
-		d.message = fmt.Sprintf("%s. The Node stays open to Pods, as %s. %s", missingAgentMessage(d.state.missingSince, agents), cause, heldOpenRemedy)
+		d.message = fmt.Sprintf("%s. The startup taint was not added because %s. %s", missingAgentMessage(d.state.missingSince, agents), cause, heldOpenRemedy)
 	}
 	switch d.addReason {
 	case reasonNewNode:
-		d.message = "The Node is new, seen at " + formatTime(d.state.startup.at)
+		d.message = "The Node is new and is tainted until its Aether agent is Ready. It was first seen at " + formatTime(d.state.startup.at)
 	case reasonReboot:
-		d.message = "The Node has rebooted, seen at " + formatTime(d.state.startup.at)
+		d.message = "The Node has rebooted and is tainted until its Aether agent is Ready. The reboot was detected at " + formatTime(d.state.startup.at)
 	case reasonAgentMissing:
 		d.message = missingAgentMessage(d.state.missingSince, agents)
 	}
 	return d
 }
 
-// heldOpen says why a Node stays open in a state in which its agent may be missing for long.
-func (in decisionInput) heldOpenCause(s phase) string {
-	switch s {
+// heldOpenCause explains why a Node in the given phase stays untainted although its agent is missing.
+// It returns "" for all other phases.
+func (in decisionInput) heldOpenCause(p phase) string {
+	switch p {
 	case phaseNothingServes:
-		return "no agent serves on any Node"
+		return "no Node in the cluster has a Ready agent"
 	case phaseNeverServed:
-		return "none has ever served there"
+		return "the Node is older than the agent DaemonSet and has never had a Ready agent"
 	case phaseMaxClosed:
 		return in.limitMessage()
 	default:
@@ -148,8 +149,9 @@ func (in decisionInput) heldOpenCause(s phase) string {
 	}
 }
 
-// leftToLeader is for how long a standby leaves the taint to the leader. That of a missing agent
-// it never adds: two that count would close more than one that does. Nor does it open a Node.
+// standbyWait returns how long the standby should wait for the leader to carry out the decision. The
+// standby never removes a taint. It also never taints a Node for a missing agent, because two replicas
+// that count independently could exceed the maxClosed limit.
 func (d decision) standbyWait(now time.Time) time.Duration {
 	if d.addReason == reasonAgentMissing || d.remove {
 		return recheckInterval
@@ -157,21 +159,21 @@ func (d decision) standbyWait(now time.Time) time.Duration {
 	return d.state.startup.at.Add(standbyDelay).Sub(now)
 }
 
-// remedy is for an agent that is missing where others may be as well.
-const heldOpenRemedy = "`kubectl -n " + agent.Namespace + " describe pods` and the agents' logs name the cause; " +
-	"where many fail it is a common one, such as their image, a setting or the CNI configuration"
+// heldOpenRemedy is the troubleshooting advice at the end of a HeldOpen Event.
+const heldOpenRemedy = "To find the cause, run `kubectl -n " + agent.Namespace + " describe pods` and check the agent logs. " +
+	"If many agents are failing, check their image, their settings and the CNI configuration"
 
-// lacking says since when no agent has served, and what is wrong with those that there are.
+// missingAgentMessage reports since when a Node has had no Ready agent, and the state of its agent Pods.
 func missingAgentMessage(since time.Time, agents []*corev1.Pod) string {
 	return fmt.Sprintf("No agent has been Ready since %s: %s", formatTime(since), describeUnreadyPods(agents))
 }
 
 func formatTime(t time.Time) string { return t.UTC().Format(time.RFC3339) }
 
-// describe says what is wrong with agents none of which serves.
+// describeUnreadyPods reports for each agent Pod whether it is unready or terminating.
 func describeUnreadyPods(agents []*corev1.Pod) string {
 	if len(agents) == 0 {
-		return "no Pod of the DaemonSet is on the Node"
+		return "no Pod of the aether-agent DaemonSet is on the Node"
 	}
 	var texts []string
 	for _, pod := range agents {

@@ -116,9 +116,8 @@ func ownedBy(uid types.UID) func(*corev1.Pod) {
 	return func(p *corev1.Pod) { p.OwnerReferences[0].UID = uid }
 }
 
-// A standby counts from the start, not from when it looked last, and leaves a missing agent to the
-// leader for good.
-func TestWhatAStandbyLeavesToTheLeader(t *testing.T) {
+// The standby's delay starts at the reboot. The standby never taints a Node for a missing agent.
+func TestStandbyWait(t *testing.T) {
 	g := NewWithT(t)
 	s := decisionInput{node: newNode(), daemonSet: newDaemonSet(), counts: calm, maxClosed: DefaultMaxClosed, now: now, state: nodeState{startup: startup{at: ago(standbyDelay / 4), reason: reasonReboot}}}
 	g.Expect(decide(s).standbyWait(now)).To(Equal(standbyDelay * 3 / 4))
@@ -126,9 +125,9 @@ func TestWhatAStandbyLeavesToTheLeader(t *testing.T) {
 	g.Expect(decide(s).standbyWait(now)).To(BeNumerically(">", 0))
 }
 
-// TestTheFirstRowThatFitsCounts begins with a Node that is closed because its agent is missing, and
-// changes one thing after the other: each brings the row before.
-func TestTheFirstRowThatFitsCounts(t *testing.T) {
+// The test starts with a Node that must be tainted for a missing agent. Each row changes one more
+// input, so that the preceding rule of decide matches.
+func TestDecideUsesTheFirstMatchingRule(t *testing.T) {
 	long := ago(time.Hour)
 	base := func() decisionInput {
 		ds := newDaemonSet()
@@ -180,16 +179,16 @@ func TestTheFirstRowThatFitsCounts(t *testing.T) {
 	}
 }
 
-// TestEachRowAloneKeepsANodeOpen changes one thing about a Node that would be closed.
-func TestEachRowAloneKeepsANodeOpen(t *testing.T) {
+// Each row changes one input for a Node that would otherwise be tainted.
+func TestDecideHoldsNodeOpenForEachCause(t *testing.T) {
 	for name, row := range map[string]struct {
 		change func(*decisionInput)
 		phase  phase
 		held   string
 	}{
-		"served":         {func(f *decisionInput) { f.state.everReady = false }, phaseNeverServed, "none has ever served there"},
-		"nothing serves": {func(f *decisionInput) { f.clusterOutage = true }, phaseNothingServes, "no agent serves on any Node"},
-		"the brake":      {func(f *decisionInput) { f.counts.gatedNodes = 2 }, phaseMaxClosed, "2 of 10 Nodes are closed, and maxClosed is 20%"},
+		"served":         {func(f *decisionInput) { f.state.everReady = false }, phaseNeverServed, "the Node is older than the agent DaemonSet and has never had a Ready agent"},
+		"nothing serves": {func(f *decisionInput) { f.clusterOutage = true }, phaseNothingServes, "no Node in the cluster has a Ready agent"},
+		"the brake":      {func(f *decisionInput) { f.counts.gatedNodes = 2 }, phaseMaxClosed, "2 of 10 Nodes already have the taint, and the maxClosed limit is 20%"},
 		"a lost node": {func(f *decisionInput) {
 			f.node = newNode(tainted(corev1.Taint{Key: corev1.TaintNodeNotReady, Effect: corev1.TaintEffectNoExecute}))
 		}, phaseNodeNotReady, ""},
@@ -311,8 +310,8 @@ func TestDecide(t *testing.T) {
 	}
 }
 
-// TestWhatTheGuardHasClosedOpensWhereNoAgentIsMeantToBe: nobody else would open it.
-func TestWhatTheGuardHasClosedOpensWhereNoAgentIsMeantToBe(t *testing.T) {
+// An ineligible Node has no agent that could remove the taint.
+func TestDecideRemovesOwnTaintFromIneligibleNode(t *testing.T) {
 	ours := startupTaint
 	ours.TimeAdded = ptr.To(metav1.NewTime(ago(time.Hour)))
 	evicting := ours
@@ -358,12 +357,12 @@ func TestDecideDoesNothingWithoutADaemonSet(t *testing.T) {
 	}
 }
 
-func TestDecideSaysWhyAndSinceWhen(t *testing.T) {
+func TestDecideMessages(t *testing.T) {
 	for _, row := range []struct {
 		pods []corev1.Pod
 		want string
 	}{
-		{nil, "no Pod of the DaemonSet is on the Node"},
+		{nil, "no Pod of the aether-agent DaemonSet is on the Node"},
 		{[]corev1.Pod{agentPod(notReady(ago(time.Minute)))}, "Pod agent is not Ready"},
 		{[]corev1.Pod{agentPod(ready(), deleted(now)), agentPod()}, "Pod agent is being deleted, Pod agent is not Ready"},
 	} {
@@ -371,7 +370,7 @@ func TestDecideSaysWhyAndSinceWhen(t *testing.T) {
 		NewWithT(t).Expect(d.message).To(Equal("No agent has been Ready since 2026-12-24T11:59:00Z: " + row.want))
 	}
 	d := decide(decisionInput{node: newNode(), daemonSet: newDaemonSet(), now: now, state: nodeState{startup: startup{at: ago(time.Second), reason: reasonReboot}}})
-	NewWithT(t).Expect(d.message).To(Equal("The Node has rebooted, seen at 2026-12-24T11:59:59Z"))
+	NewWithT(t).Expect(d.message).To(Equal("The Node has rebooted and is tainted until its Aether agent is Ready. The reboot was detected at 2026-12-24T11:59:59Z"))
 	d = decide(decisionInput{node: newNode(), daemonSet: newDaemonSet(), now: now, state: nodeState{startup: startup{at: now, reason: reasonNewNode}}})
-	NewWithT(t).Expect(d.message).To(Equal("The Node is new, seen at 2026-12-24T12:00:00Z"))
+	NewWithT(t).Expect(d.message).To(Equal("The Node is new and is tainted until its Aether agent is Ready. It was first seen at 2026-12-24T12:00:00Z"))
 }

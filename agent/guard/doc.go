@@ -14,63 +14,62 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package guard adds the startup taint to Nodes whose Aether agent is missing, and never
-// removes it where one is meant to be.
+// Package guard adds the startup taint to Nodes that have no Ready Aether agent. A Node with that
+// taint is "gated". A Node is "eligible" if the agent DaemonSet would run a Pod on it.
 //
-// A Node is tainted when the agent's DaemonSet is meant for it, by the rules of the
-// DaemonSet controller, and no agent Pod on it has been Ready for 30 s; and at once when
-// it is new or has rebooted. An agent Pod counts where the DaemonSet controls it, it is not being
-// deleted, and it is Ready. The agent takes the taint off by that same signal, so that the
-// two never undo each other's work. All of this is one decision, whose first row that fits counts:
-// see decide.
+// The guard taints an eligible Node immediately if the Node is new or has rebooted, and otherwise
+// after it has had no Ready agent for a 30-second grace period. An agent counts as Ready if the
+// DaemonSet controls its Pod, the Pod is Ready, and the Pod is not terminating. The agent removes the
+// taint based on the same signal, so the two never undo each other's writes. The function decide
+// holds all of these rules.
 //
-// A patch or an upgrade may leave a Node out that the guard has closed, and no agent is there then to
-// open it. So the guard does, after 30 s. A taint that does not say when it was added is somebody
-// else's: who sets it where no agent is meant to be has a reason, and might set it again for ever.
+// The guard never removes the taint from an eligible Node. However, a patch or an upgrade can make a
+// gated Node ineligible, and then no agent is left to remove the taint. In that case the guard removes
+// its own taint after the grace period. It leaves a taint without timeAdded in place, because another
+// user or controller added that one and might add it again.
 //
-// # The brake
+// # The maxClosed limit
 //
-// Agents that stop together have a common cause, and to close every Node for it would help nobody. So
-// only a share of the Nodes may be closed when the next one is closed for want of an agent. That one is
-// counted as soon as it is written, before a watch brings it: all may be due at one instant. The
-// leader alone closes Nodes for that reason, once it has looked at each, since two that count would
-// close more. New Nodes and reboots do not ask, but count; where no agent has served anywhere for ten
-// minutes they stay open as well. A Node that is older than the DaemonSet stays open until an agent has
-// served there once: nobody who installs Aether loses a Node by that.
+// If many agents fail together, they usually share a cause, and tainting every Node would only make
+// the cluster unschedulable. The guard therefore stops tainting Nodes for missing agents once the
+// number of gated Nodes reaches the maxClosed limit. It counts each taint as soon as it is written,
+// without waiting for the watch, because many grace periods can end at the same time. Only the leader
+// adds these taints, and only after it has evaluated every Node: two replicas that count independently
+// would exceed the limit.
 //
-// # What the API server remembers, and what it does not
+// New and rebooted Nodes are tainted regardless of the limit, but count toward it. If no agent has
+// been Ready anywhere for 10 minutes, the guard adds no taints at all. A Node that is older than the
+// DaemonSet is not tainted until it has had a Ready agent, so installing Aether never takes an existing
+// Node out of service.
 //
-// The guard runs in two replicas, one of which leads. Both watch and decide; the leader
-// writes. So when it dies, the other knows since when each agent has been missing and goes
-// on from there. A taint for a new Node or a boot that the leader leaves due for a second is added by
-// the other before it leads: the node that reboots may be the leader's own. Should both write, the
-// second finds the taint there.
+// # Replicas and restarts
 //
-// A replica that sees an agent stop goes by its own clock, as the node lifecycle controller
-// does: those of kubelets differ. One that comes later goes by what the API server
-// remembers, which is the latest instant at which an agent may have served: when a Pod
-// ceased to be Ready, when its deletion was asked for, when it or the Node was made. A Pod
-// that is gone leaves nothing there. So a Node without any is taken to have lost its agent
-// just now, unless it is itself younger than the grace. A Node that was deleted and made
-// again has another UID, and nothing is known of it. Nor does anything tell whether an agent has ever
-// served a Node that is older than the DaemonSet, unless one does: it stays open.
+// By default the guard runs two replicas with leader election. Both watch and evaluate Nodes, so a new
+// leader knows how long each agent has been missing. Normally only the leader writes. If the leader has
+// not tainted a new or rebooted Node within a second, the standby does, because the leader may have been
+// running on that Node. If both try, the second finds the taint already present.
+//
+// A replica that observes an agent failing measures the grace period with its own clock, like the node
+// lifecycle controller, because kubelet clocks may be skewed. A replica that starts later derives the
+// last time at which an agent could have been Ready from the API objects: when a Pod became unready, when
+// its deletion was requested, or when the Pod or Node was created. A deleted Pod leaves no trace, so a
+// Node without agent Pods gets a full grace period, unless the Node itself is newer than that. A recreated
+// Node has a different UID and starts with no state.
 //
 // # New Nodes and reboots
 //
-// A reboot keeps the Node's taints and its Pods, and the agent's may be shown Ready from
-// before until the kubelet has looked at it. So with a changed status.nodeInfo.bootID an agent counts
-// only if it has turned Ready since, and the Node is tainted without waiting; once for each boot,
-// because the agent takes the taint off as soon as it serves, and must not find it back. Each
-// replica notes a boot when it sees the ID change, and strikes it out when
+// A Node keeps its taints and Pods across a reboot, and the agent Pod may still be reported Ready until
+// the kubelet updates it. So after status.nodeInfo.bootID changes, an agent counts only if it has become
+// Ready since. The Node is tainted once per boot, so that the taint does not come back after the agent
+// removes it. A replica considers a boot handled when one of the following happens:
 //
-//   - it sees the taint on the Node, whoever added it. Each change of the taints is looked
-//     at, not only the last, so that a standby knows what the leader has handled, however
-//     quick the agent was;
-//   - its own write has succeeded;
-//   - the grace is over. From then on the ordinary rule has had its say. This ends what is
-//     left: writes that keep failing, and a watch that broke just while the taint was there.
+//   - It observes the taint on the Node, regardless of who added it. Every change to the taints is
+//     processed, so the standby notices the leader's taint even if the agent removes it quickly.
+//   - Its own write succeeds.
+//   - The grace period ends, after which the rule for missing agents applies. This covers writes that
+//     keep failing, and a watch that was interrupted while the taint was present.
 //
-// The boot that a Node is in when a replica first sees it counts as handled: nothing tells
-// when it began. So a boot is missed only where no replica runs before and after it. A Node that
-// joins is as one that has rebooted, with an agent that is older than itself.
+// A replica cannot tell when the first boot ID that it sees for a Node took effect, so it treats that boot
+// as handled. A reboot is therefore missed if no replica runs both before and after it. A new Node is
+// treated like a rebooted one, and the readiness of an agent Pod that is older than the Node is stale.
 package guard

@@ -27,23 +27,23 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 )
 
-// facts are all that a decision is made from.
+// decisionInput holds everything that decide needs to evaluate one Node.
 type decisionInput struct {
 	node *corev1.Node
-	// daemonSet is the agent's; nil: there is none.
+	// daemonSet is the agent DaemonSet, or nil if it does not exist.
 	daemonSet *appsv1.DaemonSet
-	// pods are those on the Node that may be the agent's.
+	// pods are the Pods on the Node that may belong to the agent DaemonSet.
 	pods  []corev1.Pod
 	state nodeState
-	// nothingServes says whether no agent has served on any Node for long.
+	// clusterOutage is true if no Node has had a Ready agent for at least outageDelay.
 	clusterOutage bool
-	// fleet counts the Nodes, and maxClosed says how many of them may be closed when agents are missing.
+	// counts holds the cluster-wide Node counts that the maxClosed limit is checked against.
 	counts    nodeCounts
 	maxClosed Share
 	now       time.Time
 }
 
-// agents are the Pods that the DaemonSet controls.
+// agentPods returns the Pods on the Node that the agent DaemonSet controls.
 func (in decisionInput) agentPods() []*corev1.Pod {
 	if in.daemonSet == nil {
 		return nil
@@ -57,7 +57,7 @@ func (in decisionInput) agentPods() []*corev1.Pod {
 	return agents
 }
 
-// remember is what is to be known of the Node when it is decided about again.
+// nextState returns the Node's stored state, updated from the current Node, Pods and DaemonSet.
 func (in decisionInput) nextState(agents []*corev1.Pod) nodeState {
 	s := in.state
 	s.heldOpenBy, s.eventEmitted = "", false
@@ -80,36 +80,38 @@ func (in decisionInput) nextState(agents []*corev1.Pod) nodeState {
 	return s
 }
 
-// start is the latest start that was seen of a Node: its own, or a boot.
+// startup describes the most recent time that a Node joined the cluster or rebooted.
 type startup struct {
 	at     time.Time
 	reason reason
-	// closed says whether the Node has had the startup taint since.
+	// tainted is true if the Node has had the startup taint since it joined or rebooted.
 	tainted bool
-	// looked says whether a decision was made since. An agent that was Ready then, and turned so
-	// at paper or before, was Ready before the start: nobody has looked at it yet.
+	// evaluated is true once staleReadyAt has been computed. An agent Pod that became Ready at or
+	// before staleReadyAt still shows its status from before the Node started.
 	evaluated    bool
 	staleReadyAt time.Time
 }
 
-// due says whether the Node is to be closed because of it. After a grace the ordinary rule has had
-// its say.
+// needsTaint reports whether the Node still has to be tainted for having joined or rebooted. After
+// the grace period it returns false, because the rule for missing agents takes over.
 func (s startup) needsTaint(now time.Time) bool {
 	return !s.tainted && now.Before(s.at.Add(gracePeriod))
 }
 
-// proves says whether an agent that is Ready has become so since. No clocks are compared but the
-// kubelet's with itself: it says that a Pod is not Ready before it starts its containers again.
+// isReadySince reports whether the agent Pod is Ready and became Ready after the Node started. Clock
+// skew does not matter, because both timestamps come from the kubelet, which marks a Pod unready before
+// restarting its containers. After the grace period, any Ready Pod counts.
 func (s startup) isReadySince(pod *corev1.Pod, now time.Time) bool {
 	return gate.Serves(pod) &&
 		(gate.Readiness(pod).LastTransitionTime.After(s.staleReadyAt) || !now.Before(s.at.Add(gracePeriod)))
 }
 
-// onPaper is when that agent turned Ready which was so last before the start; zero: none was.
+// lastStaleReadyTime returns the latest Ready transition among the agent Pods whose Ready status is left
+// over from before the Node joined or rebooted. It returns the zero time if there is no such Pod.
 func (in decisionInput) lastStaleReadyTime(agents []*corev1.Pod) time.Time {
 	var latest time.Time
 	for _, pod := range agents {
-		// A Pod that is younger than its Node was started by this one's kubelet.
+		// A Pod created after the Node joined was started by the current kubelet, so its status is fresh.
 		if in.state.startup.reason == reasonNewNode && !pod.CreationTimestamp.Before(&in.node.CreationTimestamp) {
 			continue
 		}
@@ -120,7 +122,8 @@ func (in decisionInput) lastStaleReadyTime(agents []*corev1.Pod) time.Time {
 	return latest
 }
 
-// missingSince is since when no agent has served the Node, given that none does.
+// missingSince returns the time since which the Node has had no Ready agent. The caller has checked
+// that no agent is Ready now.
 func (in decisionInput) missingSince(agents []*corev1.Pod) time.Time {
 	switch {
 	case !in.state.missingSince.IsZero():
@@ -130,19 +133,20 @@ func (in decisionInput) missingSince(agents []*corev1.Pod) time.Time {
 	}
 	since := in.node.CreationTimestamp.Time
 	if len(agents) == 0 && in.now.Sub(since) > gracePeriod {
-		// A Pod may have served until just now, and left nothing behind.
+		// A Ready agent Pod may have been deleted a moment ago, so allow a full grace period.
 		return in.now
 	}
 	for _, pod := range agents {
 		since = maxTime(since, lastPossibleReadyTime(pod))
 	}
 	if since.After(in.now) {
-		return in.now // Clocks differ.
+		return in.now // Clock skew can put the timestamp in the future.
 	}
 	return since
 }
 
-// servedUntil is the latest instant at which a Pod that does not serve may have done so.
+// lastPossibleReadyTime returns the latest time at which an unready or terminating Pod could still
+// have counted as Ready.
 func lastPossibleReadyTime(pod *corev1.Pod) time.Time {
 	ready := gate.Readiness(pod)
 	until := ready.LastTransitionTime.Time

@@ -22,36 +22,37 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 )
 
-// Share is a number of Nodes, or a percentage of them. That is rounded up: a fifth of three
-// Nodes is one.
+// Share is an absolute number of Nodes or a percentage. A percentage is rounded up, so 20% of
+// 3 Nodes is 1.
 type Share struct{ intstr.IntOrString }
 
-// DefaultMaxClosed is how many Nodes may be closed when agents stop, where nobody says so.
+// DefaultMaxClosed is the default limit on the Nodes that are tainted when agents fail.
 var DefaultMaxClosed = Share{intstr.FromString("20%")}
 
-// MarshalText and UnmarshalText let a flag have it.
+// MarshalText implements encoding.TextMarshaler, so that a Share can be used as a flag value.
 func (s Share) MarshalText() ([]byte, error) { return []byte(s.String()), nil }
 
-// UnmarshalText reads a number or a percentage.
+// UnmarshalText parses a non-negative number or a percentage.
 func (s *Share) UnmarshalText(text []byte) error {
 	parsed := Share{intstr.Parse(string(text))}
 	if n, err := intstr.GetScaledValueFromIntOrPercent(&parsed.IntOrString, 100, true); err != nil || n < 0 {
-		return fmt.Errorf("write a number of Nodes, such as 2, or a percentage, such as 20%%")
+		return fmt.Errorf("must be a number of Nodes, such as 2, or a percentage, such as 20%%")
 	}
 	*s = parsed
 	return nil
 }
 
-// of is the share of that many Nodes.
+// scaledTo converts the Share to a number of Nodes, given the total number of Nodes.
 func (s Share) scaledTo(nodes int) int {
-	n, _ := intstr.GetScaledValueFromIntOrPercent(&s.IntOrString, nodes, true) // What cannot be read is no Share.
+	n, _ := intstr.GetScaledValueFromIntOrPercent(&s.IntOrString, nodes, true) // UnmarshalText has already validated the value.
 	return n
 }
 
-// brake says why no more Nodes may be closed for want of an agent; empty: one may.
+// limitMessage returns an explanation if the maxClosed limit is reached, or "" if another Node may
+// be tainted.
 func (in decisionInput) limitMessage() string {
 	if in.counts.gatedNodes < in.maxClosed.scaledTo(in.counts.nodes) {
 		return ""
 	}
-	return fmt.Sprintf("%d of %d Nodes are closed, and maxClosed is %s", in.counts.gatedNodes, in.counts.nodes, in.maxClosed.String())
+	return fmt.Sprintf("%d of %d Nodes already have the taint, and the maxClosed limit is %s", in.counts.gatedNodes, in.counts.nodes, in.maxClosed.String())
 }

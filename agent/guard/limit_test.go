@@ -45,11 +45,11 @@ func TestShareIsANumberOrAPercentageRoundedUp(t *testing.T) {
 	}
 }
 
-func TestWhatIsNoShareIsRefusedWithARemedy(t *testing.T) {
+func TestShareRejectsInvalidValues(t *testing.T) {
 	for _, text := range []string{"", "-1", "-1%", "a fifth", "0.2", "5000000000"} {
 		s := DefaultMaxClosed
 		g := NewWithT(t)
-		g.Expect(s.UnmarshalText([]byte(text))).To(MatchError("write a number of Nodes, such as 2, or a percentage, such as 20%"), text)
+		g.Expect(s.UnmarshalText([]byte(text))).To(MatchError("must be a number of Nodes, such as 2, or a percentage, such as 20%"), text)
 		g.Expect(s).To(Equal(DefaultMaxClosed))
 	}
 }

@@ -25,36 +25,35 @@ var (
 	taintsAdded = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Namespace: "aether",
 		Name:      "guard_taints_added_total",
-		Help:      "Startup taints added to Nodes, by reason: NewNode, Reboot or AgentMissing.",
+		Help:      "Number of times the guard added the startup taint to a Node, by reason: NewNode, Reboot or AgentMissing.",
 	}, []string{"reason"})
 	gatedNodes = prometheus.NewDesc("aether_guard_gated_nodes",
-		"Nodes that have the startup taint.", nil, nil)
+		"Number of Nodes that have the startup taint.", nil, nil)
 	longestGated = prometheus.NewDesc("aether_guard_longest_gated_seconds",
-		"Time for which a Node has had the startup taint, of the one that has had it longest; 0 where none has it.", nil, nil)
+		"Age in seconds of the oldest startup taint on any Node, or 0 if no Node has the taint.", nil, nil)
 	heldOpenNodes = prometheus.NewDesc("aether_guard_held_open_nodes",
-		"Nodes that stay open to Pods though their agent is missing, by reason: MaxClosed (as many are closed as may be), "+
-			"NothingServes (on no Node does one serve) or NeverServed (none ever has on that Node).", []string{"reason"}, nil)
+		"Number of Nodes that have no Ready agent but were not tainted, by reason: MaxClosed (the maxClosed limit is reached), "+
+			"NothingServes (no Node has a Ready agent) or NeverServed (the Node has never had a Ready agent).", []string{"reason"}, nil)
 )
 
 func init() {
 	metrics.Registry.MustRegister(taintsAdded)
 	for _, label := range []reason{reasonNewNode, reasonReboot, reasonAgentMissing} {
-		taintsAdded.WithLabelValues(string(label)) // The first one is an increase, too.
+		taintsAdded.WithLabelValues(string(label)) // Start the series at 0, so that rate() sees the first increment.
 	}
 }
 
-// Describe and Collect make a guard a collector, for the registry of its process.
+// Describe implements prometheus.Collector.
 func (r *Reconciler) Describe(descs chan<- *prometheus.Desc) {
 	descs <- gatedNodes
 	descs <- longestGated
 	descs <- heldOpenNodes
 }
 
-// Collect tells of the Nodes that have the startup taint, whether this replica leads or
-// not; nothing before it has seen the cluster. A Node that had the taint before this
-// replica began counts from when the taint says that it was added, or from the Node's
-// registration where the kubelet may have set it; where neither is known, from when this
-// replica first saw it.
+// Collect implements prometheus.Collector. Both the leader and the standby report the gauges, once
+// they have evaluated all Nodes. The age of a taint that predates this replica is measured from its
+// timeAdded, or from the Node's creation if the kubelet registered with it. If neither applies, it is
+// measured from when this replica first saw the taint.
 func (r *Reconciler) Collect(metrics chan<- prometheus.Metric) {
 	if !r.store.initialized.Load() {
 		return
@@ -62,7 +61,7 @@ func (r *Reconciler) Collect(metrics chan<- prometheus.Metric) {
 	nodes, first, held := r.store.gatedStats()
 	longest := 0.0
 	if nodes > 0 {
-		// Clocks differ.
+		// Clock skew can put the taint's timestamp in the future.
 		longest = max(0, r.Clock.Since(first).Seconds())
 	}
 	metrics <- prometheus.MustNewConstMetric(gatedNodes, prometheus.GaugeValue, float64(nodes))

@@ -36,9 +36,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// TestAgentsThatStopNeverCloseMoreThanTheShare has agents stop and return, Nodes join, leave and
-// reboot, in an order that a seed picks. The memory is shown Nodes late.
-func TestAgentsThatStopNeverCloseMoreThanTheShare(t *testing.T) {
+// Agents fail and recover, and Nodes join, leave and reboot, in a seeded random order. Watch events
+// are delivered late.
+func TestReconcileNeverExceedsMaxClosed(t *testing.T) {
 	for seed := range uint64(20) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			w := newWorld(t, seed)
@@ -51,8 +51,8 @@ func TestAgentsThatStopNeverCloseMoreThanTheShare(t *testing.T) {
 	}
 }
 
-// server is an API server of few words, and the guard's cache as well: a fake client of
-// controller-runtime's takes a millisecond for each.
+// server is a minimal fake that acts as both the API server and the guard's cache. controller-runtime's
+// fake client is too slow for this test, at a millisecond per call.
 type server struct {
 	client.WithWatch
 	agents  *appsv1.DaemonSet

@@ -30,61 +30,62 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 )
 
-// seen is what a replica has seen of a Node and the API server does not tell.
+// nodeState holds what this replica has observed about a Node and cannot read back from the Node object.
 type nodeState struct {
 	uid     types.UID
 	bootID  string
 	startup startup
-	// gated is since when the Node has the startup taint; zero: it has none.
+	// gatedSince is when the Node got the startup taint. It is zero if the Node does not have the taint.
 	gatedSince time.Time
-	// keptOff says whether Kubernetes itself keeps Pods off the Node.
+	// nodeNotReady is true if the Node has the not-ready or unreachable taint.
 	nodeNotReady bool
-	// written is the Node's version with the taint that this replica has added, until it is
-	// shown that or a later one.
+	// writtenVersion is the Node's resourceVersion after this replica added the taint. It is cleared
+	// when the watch delivers that version or a later one.
 	writtenVersion string
 
-	// What follows is as of the last decision.
+	// The remaining fields are set by the most recent call to decide.
 
-	// looked says whether there was one.
+	// evaluated is true if the Node has been evaluated at least once.
 	evaluated bool
-	// meant says whether an agent is to be on the Node, proven whether one serves there, and
-	// served whether one ever has.
+	// eligible is true if the agent DaemonSet targets the Node. agentReady is true if the Node has a
+	// Ready agent now, and everReady if it has had one at any time.
 	eligible, agentReady, everReady bool
-	// exempt is since when no agent is meant to be on the Node; zero: one is.
+	// ineligibleSince is when the agent DaemonSet stopped targeting the Node. It is zero while the Node is eligible.
 	ineligibleSince time.Time
-	// missing is since when no agent has been Ready on the Node; zero: one is, none is meant to
-	// be, or Kubernetes itself keeps Pods off.
+	// missingSince is when the Node lost its last Ready agent. It is zero if an agent is Ready, the Node
+	// is not eligible, or the Node itself is not Ready.
 	missingSince time.Time
-	// held is the state in which the Node stays open though its agent has been missing for a
-	// grace; empty: it does not. told says whether this replica has told people so.
+	// heldOpenBy is the phase that keeps the Node untainted although its grace period has ended, or
+	// empty. eventEmitted is true once this replica has emitted the HeldOpen Event for it.
 	heldOpenBy   phase
 	eventEmitted bool
 }
 
 const (
-	// silence is for how long no agent may have served on any of a few Nodes before it counts as
-	// their common fault. A cluster that begins its day has some Nodes before its first agent.
+	// If a cluster with at least outageMinNodes eligible Nodes has no Ready agent for outageDelay, the
+	// guard assumes a cluster-wide fault and stops tainting. The delay allows for a cluster that scales
+	// up from zero, where several Nodes join before the first agent is Ready.
 	outageDelay    = 10 * time.Minute
 	outageMinNodes = 3
 )
 
-// fleet counts the Nodes that are meant to have an agent, and that Kubernetes itself keeps no Pods
-// off: those of a zone that is lost are no measure for the others.
+// nodeCounts counts the Ready Nodes that should run an agent. Unready and unreachable Nodes are
+// excluded, so that the loss of a zone does not distort the maxClosed limit for the other Nodes.
 type nodeCounts struct {
 	nodes int
-	// closed are those with the startup taint, whoever added it; proven those on which an agent
-	// serves.
+	// gatedNodes counts the Nodes with the startup taint, regardless of who added it. readyNodes counts
+	// the Nodes with a Ready agent.
 	gatedNodes, readyNodes int
 }
 
-// keptOff says whether Kubernetes itself keeps Pods off a Node, as it does where that is not Ready.
+// hasNotReadyTaint reports whether Kubernetes has tainted the Node as not ready or unreachable.
 func hasNotReadyTaint(node *corev1.Node) bool {
 	return slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool {
 		return t.Key == corev1.TaintNodeNotReady || t.Key == corev1.TaintNodeUnreachable
 	})
 }
 
-// count adds a Node, or takes it out again where by is -1.
+// add includes a Node in the counts if delta is 1, and removes it if delta is -1.
 func (c *nodeCounts) add(s nodeState, delta int) {
 	if !s.eligible || s.nodeNotReady {
 		return
@@ -98,20 +99,21 @@ func (c *nodeCounts) add(s nodeState, delta int) {
 	}
 }
 
-// memory holds what was seen of each Node.
+// stateStore holds the in-memory state of every Node. It is safe for concurrent use.
 type stateStore struct {
-	// began is set once every Node has been looked at. One that is shown later is new.
+	// initialized is set once every existing Node has been evaluated. A Node first observed after that is new.
 	initialized atomic.Bool
 
 	mu    sync.Mutex
 	nodes map[string]nodeState
-	// fleet sums it up; silent is since when no agent has served on any of a few Nodes.
+	// counts is kept in sync with nodes. noAgentSince is the time since which no Node has had a Ready
+	// agent. It is zero in clusters with fewer than outageMinNodes eligible Nodes.
 	counts       nodeCounts
 	noAgentSince time.Time
 }
 
-// see takes in a version of a Node. It must be shown each in which the boot or the taints
-// changed, in their order.
+// observe updates a Node's state from a watch event. It must be called, in order, for every version
+// of the Node in which the boot ID or the taints changed.
 func (store *stateStore) observe(node *corev1.Node, now time.Time) {
 	store.mu.Lock()
 	defer store.mu.Unlock()
@@ -125,7 +127,7 @@ func (store *stateStore) observe(node *corev1.Node, now time.Time) {
 			s.startup.at = now
 		}
 	case boot != s.bootID:
-		// A Node may be made before its kubelet says anything of itself.
+		// A Node can be created before its kubelet reports a boot ID. The first boot ID is not a reboot.
 		if s.bootID != "" {
 			s.startup = startup{at: now, reason: reasonReboot}
 		}
@@ -148,14 +150,14 @@ func (store *stateStore) observe(node *corev1.Node, now time.Time) {
 	store.set(node.Name, s)
 }
 
-// isOlder compares two versions of a Node. Where one is none, it is not.
+// isOlder reports whether one resourceVersion precedes another. It returns false if either is empty or invalid.
 func isOlder(version, than string) bool {
 	order, err := resourceversion.CompareResourceVersion(version, than)
 	return err == nil && order < 0
 }
 
-// closed takes in the startup taint that this replica has added. Nodes are counted before a
-// watch brings it: several may be due at one instant.
+// recordTaint records that this replica added the startup taint. The Node counts toward the maxClosed
+// limit immediately, because other Nodes may be tainted before the watch event arrives.
 func (store *stateStore) recordTaint(node *corev1.Node, now time.Time) {
 	store.mu.Lock()
 	defer store.mu.Unlock()
@@ -165,12 +167,12 @@ func (store *stateStore) recordTaint(node *corev1.Node, now time.Time) {
 	}
 	s.startup.tainted, s.writtenVersion = true, node.ResourceVersion
 	if s.gatedSince.IsZero() {
-		s.gatedSince = cmp.Or(gate.Since(node, true, now), now) // As see has it, whichever comes first.
+		s.gatedSince = cmp.Or(gate.Since(node, true, now), now) // observe computes the same time if it runs first.
 	}
 	store.set(node.Name, s)
 }
 
-// set replaces what was seen of a Node.
+// set replaces a Node's state and updates the counts. The caller must hold the lock.
 func (store *stateStore) set(node string, s nodeState) {
 	if store.nodes == nil {
 		store.nodes = map[string]nodeState{}
@@ -180,7 +182,7 @@ func (store *stateStore) set(node string, s nodeState) {
 	store.nodes[node] = s
 }
 
-// forget drops a Node that is gone, unless another one has its name already.
+// forget removes the state of a deleted Node, unless a new Node with the same name has replaced it.
 func (store *stateStore) forget(node *corev1.Node) {
 	store.mu.Lock()
 	defer store.mu.Unlock()
@@ -190,7 +192,7 @@ func (store *stateStore) forget(node *corev1.Node) {
 	}
 }
 
-// count sums up what was seen of all Nodes, and says whether no agent has served on any for long.
+// summarize returns the Node counts, and whether no Node has had a Ready agent for at least outageDelay.
 func (store *stateStore) summarize(now time.Time) (_ nodeCounts, clusterOutage bool) {
 	store.mu.Lock()
 	defer store.mu.Unlock()
@@ -202,7 +204,7 @@ func (store *stateStore) summarize(now time.Time) (_ nodeCounts, clusterOutage b
 	return store.counts, !store.noAgentSince.IsZero() && now.Sub(store.noAgentSince) >= outageDelay
 }
 
-// of returns what was seen of a Node; false where this one was not shown yet.
+// get returns a Node's state. It returns false if no Node with this name and UID has been observed.
 func (store *stateStore) get(node *corev1.Node) (nodeState, bool) {
 	store.mu.Lock()
 	defer store.mu.Unlock()
@@ -210,8 +212,8 @@ func (store *stateStore) get(node *corev1.Node) (nodeState, bool) {
 	return s, found && s.uid == node.UID
 }
 
-// gated tells how many Nodes have the startup taint, and since when the one has it that
-// has had it longest; held how many stay open though their agent is missing, by reason.
+// gatedStats returns the number of Nodes with the startup taint, the time of the oldest such taint,
+// and, by phase, the number of Nodes that stay untainted although their agent is missing.
 func (store *stateStore) gatedStats() (nodes int, first time.Time, held map[phase]int) {
 	store.mu.Lock()
 	defer store.mu.Unlock()
@@ -228,9 +230,9 @@ func (store *stateStore) gatedStats() (nodes int, first time.Time, held map[phas
 	return nodes, first, held
 }
 
-// keep replaces what was seen of a Node. Where see has changed it meanwhile, it stays: a
-// decision made from what is outdated is made again.
-func (store *stateStore) compareAndSwap(node string, before, after nodeState) (kept bool) {
+// compareAndSwap replaces a Node's state if it still equals before. If a watch event changed the state
+// in the meantime, the update is dropped, and that event causes the Node to be evaluated again.
+func (store *stateStore) compareAndSwap(node string, before, after nodeState) (swapped bool) {
 	store.mu.Lock()
 	defer store.mu.Unlock()
 	if store.nodes[node] != before {

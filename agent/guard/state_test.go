@@ -31,7 +31,7 @@ func boot(id string) func(*corev1.Node) {
 
 func uid(id types.UID) func(*corev1.Node) { return func(n *corev1.Node) { n.UID = id } }
 
-func TestMemoryNotesEachStartOnce(t *testing.T) {
+func TestStateStoreRecordsEachStartupOnce(t *testing.T) {
 	const none = reason("")
 	for _, row := range []struct {
 		name     string
@@ -70,7 +70,7 @@ func TestMemoryNotesEachStartOnce(t *testing.T) {
 	}
 }
 
-func TestMemoryKnowsSinceWhenNodesAreGated(t *testing.T) {
+func TestStateStoreTracksTaintAge(t *testing.T) {
 	g := NewWithT(t)
 	var m stateStore
 	gated := func() []any {
@@ -103,8 +103,8 @@ func version(v string) func(*corev1.Node) {
 	return func(n *corev1.Node) { n.ResourceVersion = v }
 }
 
-// TestMemoryKnowsWhatWasWrittenBeforeItIsShown: how many Nodes may be closed goes by it.
-func TestMemoryKnowsWhatWasWrittenBeforeItIsShown(t *testing.T) {
+// The maxClosed limit depends on taints being counted as soon as they are written.
+func TestStateStoreCountsWritesBeforeWatchEvents(t *testing.T) {
 	g := NewWithT(t)
 	var m stateStore
 	count := func() nodeCounts {
@@ -134,7 +134,7 @@ func TestMemoryKnowsWhatWasWrittenBeforeItIsShown(t *testing.T) {
 	g.Expect(count()).To(BeZero())
 }
 
-func TestMemoryIsOfOneNodeNotOfAName(t *testing.T) {
+func TestStateStoreResetsRecreatedNode(t *testing.T) {
 	g := NewWithT(t)
 	var m stateStore
 	first, second := newNode(uid("node-1")), newNode(uid("node-2"))
@@ -158,7 +158,7 @@ func TestMemoryIsOfOneNodeNotOfAName(t *testing.T) {
 	g.Expect(m.nodes).To(BeEmpty())
 }
 
-func TestMemoryKeepsNoDecisionAboutWhatHasChangedMeanwhile(t *testing.T) {
+func TestStateStoreRejectsStaleUpdate(t *testing.T) {
 	g := NewWithT(t)
 	var m stateStore
 	m.observe(newNode(boot("a")), now)
@@ -173,7 +173,7 @@ func TestMemoryKeepsNoDecisionAboutWhatHasChangedMeanwhile(t *testing.T) {
 	g.Expect(s.startup).To(Equal(startup{at: now, reason: reasonReboot}))
 }
 
-func TestMemoryKnowsForHowLongNothingServes(t *testing.T) {
+func TestStateStoreDetectsClusterOutage(t *testing.T) {
 	g := NewWithT(t)
 	var m stateStore
 	add := func(name string, agentReady bool) {

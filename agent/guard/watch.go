@@ -40,21 +40,22 @@ import (
 )
 
 const (
-	// concurrency is for the day on which many Nodes lose their agents at once: a write
-	// takes a few milliseconds, a decision without one some microseconds.
+	// concurrency is the number of workers. It is sized for many Nodes losing their agents at once:
+	// a write takes milliseconds, while an evaluation without a write takes microseconds.
 	concurrency = 10
-	// reconcileTimeout frees a worker that waits for an answer which does not come.
+	// reconcileTimeout keeps an unresponsive API server from blocking a worker indefinitely.
 	reconcileTimeout = 15 * time.Second
-	// A write that failed is tried again after 50 ms at first and at the latest every 5 s:
-	// meanwhile Pods may go to a Node that cannot network them.
+	// Failed writes are retried with exponential backoff between these two delays. They are short because,
+	// until the taint is written, Pods can be scheduled to a Node on which they cannot start.
 	minRetryDelay = 50 * time.Millisecond
 	maxRetryDelay = 5 * time.Second
 )
 
-// SetupWithManager adds the guard to a manager that was made with CacheOptions.
+// SetupWithManager registers the guard with a manager. The manager's cache must use CacheOptions.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) error {
 	r.client, r.live, r.elected = mgr.GetClient(), mgr.GetAPIReader(), mgr.Elected()
-	// The newer API makes a series of a Node's Events and loses all notes but the first.
+	// Use the core/v1 recorder. The events.k8s.io recorder merges similar Events into a series and keeps
+	// only the first message.
 	r.recorder = mgr.GetEventRecorderFor(agent.GuardName)
 	if err := mgr.GetFieldIndexer().IndexField(ctx, &corev1.Pod{}, nodeNameField, func(o client.Object) []string {
 		return []string{o.(*corev1.Pod).Spec.NodeName}
@@ -64,11 +65,11 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 	return ctrl.NewControllerManagedBy(mgr).
 		Named("guard").
 		WithOptions(controller.Options{
-			// The name is unique in a process but for tests.
+			// Tests run several guards with the same controller name in one process.
 			SkipNameValidation:      new(true),
 			MaxConcurrentReconciles: concurrency,
 			ReconciliationTimeout:   reconcileTimeout,
-			// A standby decides as well, so that it knows what the leader knows.
+			// The standby also evaluates Nodes, so that it has the same state as the leader when it takes over.
 			NeedLeaderElection: new(false),
 			RateLimiter:        workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](minRetryDelay, maxRetryDelay),
 			NewQueue:           r.newQueue,
@@ -80,8 +81,8 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 		Complete(r)
 }
 
-// newQueue makes client-go's queue, whose delays go by a clock that can be chosen, unlike
-// those of controller-runtime's own.
+// newQueue returns a client-go work queue. Unlike controller-runtime's default queue, it accepts an
+// injected clock.
 func (r *Reconciler) newQueue(name string, limiter workqueue.TypedRateLimiter[reconcile.Request]) workqueue.TypedRateLimitingInterface[reconcile.Request] {
 	return workqueue.NewTypedRateLimitingQueueWithConfig(limiter, workqueue.TypedRateLimitingQueueConfig[reconcile.Request]{
 		Name: name, Clock: r.Clock,
@@ -94,7 +95,7 @@ func requestFor(node string) reconcile.Request {
 	return reconcile.Request{NamespacedName: types.NamespacedName{Name: node}}
 }
 
-// nodes shows the memory each version of a Node in which something that matters changed.
+// nodeSource watches Nodes. For each relevant change it updates the state store and enqueues the Node.
 func (r *Reconciler) nodeSource(c cache.Cache) source.Source {
 	observe := func(node *corev1.Node, q queue) {
 		r.store.observe(node, r.Clock.Now())
@@ -105,13 +106,14 @@ func (r *Reconciler) nodeSource(c cache.Cache) source.Source {
 		UpdateFunc: func(_ context.Context, e event.TypedUpdateEvent[*corev1.Node], q queue) { observe(e.ObjectNew, q) },
 		DeleteFunc: func(_ context.Context, e event.TypedDeleteEvent[*corev1.Node], _ queue) { r.store.forget(e.Object) },
 	}, predicate.TypedFuncs[*corev1.Node]{UpdateFunc: func(e event.TypedUpdateEvent[*corev1.Node]) bool {
-		// A watch that breaks right after a write may never show the Node as that left it.
+		// If the watch is interrupted right after the guard adds the taint, the tainted version may never
+		// be delivered. Process every update until the store has caught up with that write.
 		known, _ := r.store.get(e.ObjectNew)
 		return nodeChanged(e) || known.writtenVersion != ""
 	}})
 }
 
-// nodeChanged lets a kubelet's heartbeats pass by.
+// nodeChanged reports whether a Node update can affect the decision. It filters out kubelet heartbeats.
 func nodeChanged(e event.TypedUpdateEvent[*corev1.Node]) bool {
 	before, after := e.ObjectOld, e.ObjectNew
 	return before.UID != after.UID ||
@@ -120,29 +122,29 @@ func nodeChanged(e event.TypedUpdateEvent[*corev1.Node]) bool {
 		!equality.Semantic.DeepEqual(before.Spec.Taints, after.Spec.Taints)
 }
 
-// pods maps each Pod of the agent to its Node.
+// podSource watches agent Pods and enqueues the Node of each Pod that changes.
 func (r *Reconciler) podSource(c cache.Cache) source.Source {
 	return source.Kind(c, &corev1.Pod{}, handler.TypedEnqueueRequestsFromMapFunc(
 		func(_ context.Context, pod *corev1.Pod) []reconcile.Request {
 			if pod.Spec.NodeName == "" {
-				return nil // The scheduler has not bound it yet.
+				return nil // The Pod is not scheduled yet.
 			}
 			return []reconcile.Request{requestFor(pod.Spec.NodeName)}
 		}))
 }
 
-// daemonSets maps the agent's DaemonSet to all Nodes, whenever what it asks for changes.
+// daemonSetSource enqueues all Nodes when the agent DaemonSet is created or deleted, or its spec changes.
 func (r *Reconciler) daemonSetSource(c cache.Cache) source.Source {
 	return source.Kind(c, &appsv1.DaemonSet{}, handler.TypedEnqueueRequestsFromMapFunc(
 		func(ctx context.Context, _ *appsv1.DaemonSet) []reconcile.Request { return r.allNodeRequests(ctx) },
 	), predicate.TypedFuncs[*appsv1.DaemonSet]{UpdateFunc: func(e event.TypedUpdateEvent[*appsv1.DaemonSet]) bool {
-		// Its deletion counts as a change as well.
+		// Setting deletionTimestamp also increments the generation.
 		return e.ObjectOld.UID != e.ObjectNew.UID || e.ObjectOld.Generation != e.ObjectNew.Generation
 	}})
 }
 
-// election brings all Nodes when this replica begins to lead: what it decided before then
-// was not written.
+// enqueueAllWhenElected enqueues all Nodes when this replica becomes the leader, so that it performs
+// the writes that it skipped as the standby.
 func (r *Reconciler) enqueueAllWhenElected(ctx context.Context, q queue) error {
 	go func() {
 		select {
@@ -159,8 +161,8 @@ func (r *Reconciler) enqueueAllWhenElected(ctx context.Context, q queue) error {
 func (r *Reconciler) allNodeRequests(ctx context.Context) []reconcile.Request {
 	nodes := &corev1.NodeList{}
 	if err := r.client.List(ctx, nodes); err != nil {
-		// The cache has ended, and the guard with it.
-		ctrl.LoggerFrom(ctx).Error(err, "Listing the Nodes")
+		// Listing from the cache fails only while the guard is shutting down.
+		ctrl.LoggerFrom(ctx).Error(err, "Failed to list Nodes")
 		return nil
 	}
 	requests := make([]reconcile.Request, 0, len(nodes.Items))

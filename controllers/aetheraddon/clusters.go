@@ -37,31 +37,32 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
 )
 
-// fleet is everything that one reconcile reads, and decides from.
+// fleet is a snapshot of an AetherAddon and its Clusters, taken for one reconcile.
 type fleet struct {
 	addon *v1alpha1.AetherAddon
-	// members are the Clusters that are selected and this AetherAddon's, by name.
+	// members are the selected Clusters that this AetherAddon manages, sorted by name.
 	members []*member
-	// taken says of each Cluster that is selected and another AetherAddon's why it is.
+	// conflicts has one message for each selected Cluster that another AetherAddon manages.
 	conflicts []string
-	// disputed: one of those has other than this AetherAddon asks for.
+	// specConflict is true if another AetherAddon manages a selected Cluster with a different Aether configuration.
 	specConflict bool
-	// leaving are the Clusters that are to lose Aether, by name.
+	// leaving are the Clusters whose AetherInstallation should be deleted, sorted by name.
 	leaving []*member
-	// heirs says of each Cluster that is given up who takes it over: Aether stays there.
+	// handovers names each Cluster that another AetherAddon is about to take over. Aether stays installed in them.
 	handovers []string
-	// reprieve is the time until which a deleted AetherAddon waits for an heir; zero: it is past.
+	// handoverDeadline is when a deleted AetherAddon stops waiting for another AetherAddon to take over
+	// its Clusters. It is zero if the AetherAddon is not waiting.
 	handoverDeadline time.Time
-	// badSelector and badPatch are what a person has to mend.
+	// selectorErr and patchErr are set if spec.clusterSelector or spec.patches is invalid.
 	selectorErr, patchErr error
 }
 
-// read returns what the cache has where nothing is to be done, and else what the API server says at that
-// moment. It returns nothing where the AetherAddon was edited, paused or deleted since it was cached: that is
-// an event, which brings the next reconcile.
+// readFleet returns a snapshot of the AetherAddon's Clusters. If the cached objects call for a write, it
+// reads them again from the API server. It returns nil if the AetherAddon has been edited, paused or
+// deleted since it was cached; that change triggers another reconcile.
 func (r *Reconciler) readFleet(ctx context.Context, addon *v1alpha1.AetherAddon) (*fleet, error) {
 	var patchErr error
-	if addon.DeletionTimestamp.IsZero() { // Before any Cluster is given what none can have.
+	if addon.DeletionTimestamp.IsZero() { // Validate the patches before any Cluster receives them.
 		_, patchErr = aether.Install(addon.Spec.AetherSpec)
 	}
 	f, err := r.buildFleet(ctx, r.Client, addon, patchErr)
@@ -85,12 +86,12 @@ func (r *Reconciler) buildFleet(ctx context.Context, reader client.Reader, addon
 		addons        v1alpha1.AetherAddonList
 	)
 	for _, list := range []client.ObjectList{&installations, &clusters, &addons} {
-		// Where they are the cache's own, nothing changes them.
+		// Skipping the deep copy is safe, because the listed objects are never modified.
 		if err := reader.List(ctx, list, client.InNamespace(addon.Namespace), client.UnsafeDisableDeepCopy); err != nil {
-			return nil, fmt.Errorf("reading what concerns the AetherAddon: %w", err)
+			return nil, fmt.Errorf("listing the Clusters, AetherAddons and AetherInstallations in namespace %s: %w", addon.Namespace, err)
 		}
 	}
-	// Caches have no order, and a status that names them in another one each time would never rest.
+	// The cache returns objects in random order. Sort them, or the status would change on every reconcile.
 	slices.SortFunc(clusters.Items, func(a, b clusterv1.Cluster) int { return strings.Compare(a.Name, b.Name) })
 	slices.SortFunc(installations.Items, func(a, b v1alpha1.AetherInstallation) int { return strings.Compare(a.Name, b.Name) })
 	f, claims := &fleet{addon: addon, patchErr: patchErr}, r.buildClaims(addons.Items)
@@ -108,7 +109,7 @@ func (r *Reconciler) buildFleet(ctx context.Context, reader client.Reader, addon
 	for i := range clusters.Items {
 		cluster := &clusters.Items[i]
 		if !cluster.DeletionTimestamp.IsZero() || !index.Ours(cluster, r.WatchFilterValue) {
-			continue // The AetherInstallation of a Cluster that is deleted goes with it.
+			continue // A deleted Cluster's AetherInstallation is garbage collected.
 		}
 		installation := installed[cluster.Name]
 		owner := claims.owner(cluster, installation)
@@ -132,7 +133,7 @@ func (r *Reconciler) buildFleet(ctx context.Context, reader client.Reader, addon
 	return f, nil
 }
 
-// leaveAll gives up every Cluster of a deleted AetherAddon.
+// releaseAllClusters marks every Cluster of a deleted AetherAddon for removal or handover.
 func (r *Reconciler) releaseAllClusters(f *fleet, claims claims, installations []v1alpha1.AetherInstallation, clusters map[string]*clusterv1.Cluster) {
 	for i := range installations {
 		installation := &installations[i]
@@ -141,7 +142,7 @@ func (r *Reconciler) releaseAllClusters(f *fleet, claims claims, installations [
 		}
 		cluster, owner := clusters[installation.Name], f.addon.Name
 		switch {
-		case cluster == nil: // It is gone, and the AetherInstallation about to be.
+		case cluster == nil: // The Cluster was deleted, and its AetherInstallation will be garbage collected.
 			cluster = &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Name: installation.Name, DeletionTimestamp: f.addon.DeletionTimestamp}}
 		case cluster.DeletionTimestamp.IsZero() && index.Ours(cluster, r.WatchFilterValue):
 			owner = claims.owner(cluster, installation)
@@ -150,8 +151,8 @@ func (r *Reconciler) releaseAllClusters(f *fleet, claims claims, installations [
 	}
 }
 
-// reprieve is the time until which Aether stays everywhere for an heir of a deleted AetherAddon
-// to come; zero: it is past, or nothing would be removed.
+// handoverDeadline returns the time until which a deleted AetherAddon waits for another one to take over
+// its Clusters. It returns the zero time if that time has passed or the deletionPolicy is Orphan.
 func (r *Reconciler) handoverDeadline(addon *v1alpha1.AetherAddon) time.Time {
 	until := addon.DeletionTimestamp.Add(r.HandoverTime)
 	if addon.Spec.DeletionPolicy == v1alpha1.DeletionPolicyOrphan || !until.After(time.Now()) {
@@ -160,7 +161,7 @@ func (r *Reconciler) handoverDeadline(addon *v1alpha1.AetherAddon) time.Time {
 	return until
 }
 
-// giveUp has a Cluster lose Aether, unless another AetherAddon is to have it.
+// releaseCluster marks a Cluster for the removal of Aether, or for handover if another AetherAddon should own it.
 func (f *fleet) releaseCluster(cluster *clusterv1.Cluster, installation *v1alpha1.AetherInstallation, owner string) {
 	if owner == f.addon.Name {
 		f.leaving = append(f.leaving, newLeavingMember(cluster, installation, f.addon))
@@ -180,31 +181,32 @@ func byName[T any, P interface {
 	return named
 }
 
-// claim is an AetherAddon with what it selects.
+// claim is an AetherAddon together with its parsed clusterSelector.
 type claim struct {
 	addon *v1alpha1.AetherAddon
-	// selector is nil where the one in spec is invalid.
+	// selector is nil if spec.clusterSelector is invalid.
 	selector labels.Selector
-	// foreign: another manager looks after it.
+	// otherManager is true if the AetherAddon does not match this manager's watch filter.
 	otherManager bool
 }
 
-// selects tells whether an AetherAddon is to have a Cluster that nobody has.
+// selects reports whether the AetherAddon would manage the Cluster if no other AetherAddon did.
 func (c claim) selects(cluster *clusterv1.Cluster) bool {
 	return !c.otherManager && c.addon.DeletionTimestamp.IsZero() && c.selector != nil && c.selector.Matches(labels.Set(cluster.Labels))
 }
 
-// keeps tells whether an AetherAddon keeps a Cluster that it has: where it is not known what it
-// selects, nothing is taken from it.
+// keeps reports whether the AetherAddon retains a Cluster that it already manages. An AetherAddon that
+// is not being reconciled retains all its Clusters.
 func (c claim) keeps(cluster *clusterv1.Cluster) bool { return c.isFrozen() || c.selects(cluster) }
 
-// rests tells whether nothing is changed in an AetherAddon's name.
+// isFrozen reports whether the AetherAddon's Clusters must be left unchanged, because it is paused, is
+// being moved, belongs to another manager or has an invalid selector.
 func (c claim) isFrozen() bool {
 	_, moved := c.addon.Annotations[clusterctlv1.DeleteForMoveAnnotation]
 	return c.otherManager || moved || annotations.HasPaused(c.addon) || c.selector == nil && c.addon.DeletionTimestamp.IsZero()
 }
 
-// claims are those of all AetherAddons of a namespace, the oldest first.
+// claims holds the claims of all AetherAddons in a namespace, oldest first.
 type claims []claim
 
 func (r *Reconciler) buildClaims(addons []v1alpha1.AetherAddon) claims {
@@ -219,9 +221,9 @@ func (r *Reconciler) buildClaims(addons []v1alpha1.AetherAddon) claims {
 	return all
 }
 
-// holder is the name of the AetherAddon that is to have a Cluster: the one that has it, unless it
-// gives the Cluster up and another selects it; empty: none. So a new name, or another selector,
-// takes Aether off no Cluster that has it before and after.
+// owner returns the name of the AetherAddon that should manage the Cluster, or "" if there is none. This
+// is the current owner, unless it has released the Cluster and another AetherAddon selects it. Renaming
+// an AetherAddon therefore does not uninstall Aether from a Cluster that stays selected.
 func (all claims) owner(cluster *clusterv1.Cluster, installation *v1alpha1.AetherInstallation) string {
 	current := ""
 	if installation != nil {
@@ -236,8 +238,8 @@ func (all claims) owner(cluster *clusterv1.Cluster, installation *v1alpha1.Aethe
 	return current
 }
 
-// agree tells whether an AetherAddon, by its name, asks for the same Aether as another. Then a Cluster
-// has what both ask for, whichever has the Cluster: so it is while one is renamed.
+// hasSameSpec reports whether the named AetherAddon configures Aether in the same way as other, ignoring
+// deletionPolicy. If so, it does not matter which of the two manages a Cluster, as during a rename.
 func (all claims) hasSameSpec(name string, other *v1alpha1.AetherAddon) bool {
 	return slices.ContainsFunc(all, func(c claim) bool {
 		spec := c.addon.Spec.AetherSpec
@@ -246,10 +248,10 @@ func (all claims) hasSameSpec(name string, other *v1alpha1.AetherAddon) bool {
 	})
 }
 
-// tell says who has a Cluster that another AetherAddon selects too, and what to do about it.
+// conflictMessage reports which other AetherAddon manages a selected Cluster, and how to resolve the conflict.
 func (all claims) conflictMessage(cluster *clusterv1.Cluster, owner string) string {
 	if slices.ContainsFunc(all, func(c claim) bool { return c.addon.Name == owner && c.selects(cluster) }) {
-		return fmt.Sprintf("%s is AetherAddon %s's: change one of the two selectors", cluster.Name, owner)
+		return fmt.Sprintf("Cluster %s is already managed by AetherAddon %s; change one of the two clusterSelectors", cluster.Name, owner)
 	}
-	return fmt.Sprintf("%s is AetherAddon %s's until that is paused no more and its clusterSelector is valid", cluster.Name, owner)
+	return fmt.Sprintf("Cluster %s is still managed by AetherAddon %s, which cannot release it while paused or while its clusterSelector is invalid", cluster.Name, owner)
 }

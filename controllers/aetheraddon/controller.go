@@ -14,20 +14,21 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package aetheraddon decides which Clusters have Aether, and when each is given a change.
+// Package aetheraddon reconciles AetherAddons. It decides which Clusters run Aether, and in which order
+// they receive a change.
 //
-// What it decides stands in an AetherInstallation, one for each Cluster and of the Cluster's
-// name, so that a second AetherAddon finds the name taken. Another controller brings that to
-// the workload cluster and reports on it; the two meet in the API alone. Nothing is remembered
-// between reconciles: how far a rollout is can be read from the AetherInstallations.
+// The controller creates one AetherInstallation for each selected Cluster. The AetherInstallation has the
+// Cluster's name, so two AetherAddons cannot both create one. A separate controller applies it to the
+// workload cluster and reports its status; the two communicate only through the API. No state is kept
+// between reconciles, because the progress of a rollout can be derived from the AetherInstallations.
 //
-// A Cluster that one AetherAddon gives up and another selects changes hands by one write to its
-// AetherInstallation, and nothing changes in the workload cluster: who renames an AetherAddon in
-// Git makes a new one and deletes the old one, in either order.
+// If one AetherAddon stops selecting a Cluster that another selects, a single write to the
+// AetherInstallation hands the Cluster over, and the workload cluster is not changed. This makes it safe
+// to rename an AetherAddon in Git, which creates one object and deletes another in either order.
 //
-// The cache is enough to see that nothing is to be done. What is done is decided once more
-// from what the API server says at that moment: a stale answer could put one Cluster too many
-// in the middle of a change, or take Aether off one that is selected again.
+// The cache is used only to determine that there is nothing to do. Before any write, the decision is
+// repeated with objects read from the API server. Stale data could otherwise exceed maxClusters, or
+// uninstall Aether from a Cluster that is selected again.
 package aetheraddon
 
 import (
@@ -52,42 +53,42 @@ import (
 
 const controllerName = "aetheraddon"
 
-// The AetherAddon itself: read, finalizer, status.
+// Read AetherAddons, manage their finalizer and update their status.
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=aetheraddons,verbs=get;list;watch;patch
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=aetheraddons/status,verbs=patch
-// AetherInstallations are what this controller makes, changes and deletes.
+// Create, update and delete the AetherInstallation of each selected Cluster.
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=aetherinstallations,verbs=get;list;watch;create;patch;delete
-// Clusters are selected by their labels, and read for pause, deletion and connection.
+// Select Clusters by label, and check whether they are paused, being deleted or unreachable.
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=clusters,verbs=get;list;watch
-// What happened is told by Events.
+// Emit Events about the progress of an Aether rollout.
 // +kubebuilder:rbac:groups="",resources=events,verbs=create;patch
 
-// Reconciler makes an AetherInstallation for every Cluster that an AetherAddon selects.
+// Reconciler maintains an AetherInstallation for every Cluster that an AetherAddon selects.
 type Reconciler struct {
 	// Client reads through the manager's cache.
 	Client client.Client
-	// APIReader reads from the API server, where a stale answer would do harm.
+	// APIReader reads directly from the API server, to confirm a decision before writing.
 	APIReader client.Reader
-	// Recorder takes the Events.
+	// Recorder emits Events.
 	Recorder record.EventRecorder
-	// Release identifies the manifests that this build of the provider brings.
+	// Release identifies the Aether manifests and default images of this build of the provider.
 	Release string
-	// WatchFilterValue limits the controller to objects with that value of the
-	// label cluster.x-k8s.io/watch-filter; empty means all.
+	// WatchFilterValue restricts the controller to objects whose cluster.x-k8s.io/watch-filter label
+	// has this value. If it is empty, all objects are reconciled.
 	WatchFilterValue string
-	// HandoverTime is how long a deleted AetherAddon waits, before it takes Aether off the first
-	// Cluster, for another one to select its Clusters.
+	// HandoverTime is how long a deleted AetherAddon waits before it starts to uninstall Aether. The delay
+	// lets a replacement AetherAddon take over its Clusters.
 	HandoverTime time.Duration
 }
 
-// Reconcile does what is due now for one AetherAddon.
+// Reconcile advances the rollout of one AetherAddon and updates its status.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	addon := &v1alpha1.AetherAddon{}
 	if err := r.Client.Get(ctx, req.NamespacedName, addon); err != nil || !index.Ours(addon, r.WatchFilterValue) {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	if _, moved := addon.Annotations[clusterctlv1.DeleteForMoveAnnotation]; moved {
-		return ctrl.Result{}, nil // It lives on in another management cluster, and its Clusters keep what they have.
+		return ctrl.Result{}, nil // clusterctl moved the AetherAddon to another management cluster, so do not uninstall.
 	}
 	original := addon.DeepCopy()
 	if paused, err := status.Paused(ctx, r.Client, nil, addon); err != nil || paused {
@@ -95,10 +96,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	}
 	if !controllerutil.ContainsFinalizer(addon, v1alpha1.AetherAddonFinalizer) {
 		if !addon.DeletionTimestamp.IsZero() {
-			return ctrl.Result{}, nil // What keeps it is somebody else's.
+			return ctrl.Result{}, nil // Only finalizers of other controllers remain.
 		}
 		_, err := status.Metadata(ctx, r.Client, addon, func(a *v1alpha1.AetherAddon) { controllerutil.AddFinalizer(a, v1alpha1.AetherAddonFinalizer) })
-		return ctrl.Result{}, err // What is written is an event that brings the next reconcile.
+		return ctrl.Result{}, err // Adding the finalizer triggers the next reconcile.
 	}
 
 	f, err := r.readFleet(ctx, addon)
@@ -106,7 +107,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, err
 	}
 	if f.canFinalize() {
-		ctrl.LoggerFrom(ctx).Info("The deleted AetherAddon has no Cluster any more")
+		ctrl.LoggerFrom(ctx).Info("Removing the finalizer because the deleted AetherAddon no longer manages any Cluster")
 		_, err := status.Metadata(ctx, r.Client, addon, func(a *v1alpha1.AetherAddon) { controllerutil.RemoveFinalizer(a, v1alpha1.AetherAddonFinalizer) })
 		return ctrl.Result{}, err
 	}
@@ -120,7 +121,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	return result, errors.Join(writeErr, status.Write(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, ownedStatus, original, addon))
 }
 
-// act does all that is pending. What fails for one Cluster does not keep others waiting.
+// applyChanges writes the AetherInstallations of the next batch of Clusters and emits Events for them.
+// A failure for one Cluster does not stop the others.
 func (r *Reconciler) applyChanges(ctx context.Context, f *fleet) error {
 	var errs []error
 	changed := map[string][]string{}
@@ -140,15 +142,16 @@ func (r *Reconciler) applyChanges(ctx context.Context, f *fleet) error {
 	} {
 		if clusters := changed[action.event]; len(clusters) > 0 {
 			r.Recorder.Eventf(f.addon, corev1.EventTypeNormal, action.event, "%s %s%s", action.text, status.JoinTruncated(clusters), action.suffix)
-			ctrl.LoggerFrom(ctx).Info(action.text, "Clusters", clusters)
+			ctrl.LoggerFrom(ctx).Info(action.text+" workload clusters", "Clusters", clusters)
 		}
 	}
 	return errors.Join(errs...)
 }
 
-// change does what is next for one Cluster, and returns the Event that tells of it.
+// applyChange creates, updates, takes over or deletes the AetherInstallation of one Cluster. It returns
+// the reason of the Event to emit.
 func (r *Reconciler) applyChange(ctx context.Context, addon *v1alpha1.AetherAddon, m *member) (event string, err error) {
-	event, operation := v1alpha1.UpdatingEvent, "giving Aether to"
+	event, operation := v1alpha1.UpdatingEvent, "writing the AetherInstallation of"
 	switch {
 	case m.leaving:
 		event, operation, err = v1alpha1.RemovingEvent, "removing Aether from", r.deleteInstallation(ctx, addon, m)
@@ -168,7 +171,7 @@ func (r *Reconciler) applyChange(ctx context.Context, addon *v1alpha1.AetherAddo
 	return event, nil
 }
 
-// write makes a Cluster's AetherInstallation say something else.
+// patchSpec replaces the spec of a Cluster's AetherInstallation, using optimistic locking.
 func (r *Reconciler) patchSpec(ctx context.Context, m *member, spec v1alpha1.AetherInstallationSpec) error {
 	installation := m.withSpec(spec)
 	lock := client.MergeFromWithOptions(m.installation, client.MergeFromWithOptimisticLock{})
@@ -179,9 +182,9 @@ func (r *Reconciler) patchSpec(ctx context.Context, m *member, spec v1alpha1.Aet
 	return nil
 }
 
-// takeOver makes what another AetherAddon has given up this one's, and nothing else of it: what
-// spec says comes there as any change. Where Aether is being removed it stays, as far as it is
-// still there, and is adopted.
+// takeOver assigns an AetherInstallation that another AetherAddon has released to this AetherAddon. Other
+// differences in the spec are left to the normal rollout. If the AetherInstallation is being deleted,
+// takeOver sets its deletionPolicy to Orphan, so that its replacement adopts the remaining objects.
 func (r *Reconciler) takeOver(ctx context.Context, m *member) error {
 	spec := m.installation.Spec
 	spec.AddonName = m.desired.AddonName
@@ -195,8 +198,8 @@ func (r *Reconciler) takeOver(ctx context.Context, m *member) error {
 	return nil
 }
 
-// install makes an AetherInstallation that goes with its Cluster, when that is deleted and when
-// `clusterctl move` takes it elsewhere.
+// createInstallation creates an AetherInstallation that is owned by its Cluster, so that it is deleted
+// with the Cluster and `clusterctl move` moves it with the Cluster.
 func (r *Reconciler) createInstallation(ctx context.Context, m *member) error {
 	installation := &v1alpha1.AetherInstallation{
 		ObjectMeta: metav1.ObjectMeta{
@@ -219,8 +222,9 @@ func (r *Reconciler) createInstallation(ctx context.Context, m *member) error {
 	return nil
 }
 
-// remove deletes an AetherInstallation by the deletionPolicy of now, which a rollout that
-// stopped may have kept from it. One that another AetherAddon takes over meanwhile stays.
+// deleteInstallation deletes a Cluster's AetherInstallation. It first copies the AetherAddon's current
+// deletionPolicy, which a stalled rollout may not have delivered. The delete has preconditions, so it
+// fails if another AetherAddon has taken over the Cluster in the meantime.
 func (r *Reconciler) deleteInstallation(ctx context.Context, addon *v1alpha1.AetherAddon, m *member) error {
 	if spec := m.installation.Spec; spec.DeletionPolicy != addon.Spec.DeletionPolicy {
 		spec.DeletionPolicy = addon.Spec.DeletionPolicy

@@ -33,32 +33,32 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// place is where a Cluster is in the rollout of a change.
+// rolloutState is the state of one Cluster in a rollout.
 type rolloutState int
 
 const (
-	// done: it was given the change, and Aether became Ready with it.
+	// stateUpToDate means that the Cluster has the desired spec and Aether became Ready with it.
 	stateUpToDate rolloutState = iota
-	// underway: it was given the change, and Aether was not Ready with it yet; or Aether is
-	// being removed from it.
+	// stateInProgress means that the Cluster has the desired spec but Aether has not become Ready with
+	// it yet, or that Aether is being uninstalled.
 	stateInProgress
-	// halfway: it is in the middle of an earlier change.
+	// stateSuperseded means that the Cluster has not finished an earlier change, and a newer one is waiting.
 	stateSuperseded
-	// due: it has an earlier state of things, or nothing, and is well with that.
+	// stateAwaitingUpdate means that the Cluster became Ready with an older spec, or does not have Aether yet.
 	stateAwaitingUpdate
-	// unwanted: it has Aether, is well with that, and is to have it no more.
+	// stateAwaitingRemoval means that the Cluster is no longer selected, and uninstalling has not started.
 	stateAwaitingRemoval
-	// away: it is in no state to be changed, such as one that cannot be reached.
+	// stateUnavailable means that the Cluster cannot be changed now, for example because it is unreachable.
 	stateUnavailable
-	// inherited: another AetherAddon has given it up, and nothing changes in it by taking it over.
+	// stateAwaitingTakeover means that another AetherAddon has released the Cluster. Taking it over does
+	// not change the workload cluster.
 	stateAwaitingTakeover
 )
 
-// begin picks the Clusters that are given the change now, where at most so many may be in
-// the middle of one; all are in the order in which they have their turn. Those that an
-// earlier change left in the middle come first: they hold a place anyway, and what is new may
-// be what mends them. Those that are well and to lose Aether come last: a selector may be
-// mistyped, and whoever mends it finds them as they were. What is inherited takes no place.
+// selectBatch returns the Clusters to change now, so that at most maxClusters are in progress. Clusters
+// with an unfinished earlier change come first, because the new change may fix them. Removals come last,
+// which gives the user time to correct a mistyped selector. Otherwise, the input order is kept.
+// Takeovers do not count toward the limit.
 func selectBatch(all []*member, maxClusters int) (picked []*member) {
 	free := maxClusters
 	for _, m := range all {
@@ -80,23 +80,23 @@ func selectBatch(all []*member, maxClusters int) (picked []*member) {
 	return picked
 }
 
-// pending tells whether anything is to be done.
+// hasWork reports whether this reconcile has to write an AetherInstallation or remove the finalizer.
 func (f *fleet) hasWork() bool { return f.canFinalize() || len(f.nextBatch()) > 0 }
 
-// gone tells whether a deleted AetherAddon has nothing left to wait for.
+// canFinalize reports whether the AetherAddon is being deleted and no longer manages any Cluster.
 func (f *fleet) canFinalize() bool {
 	return !f.addon.DeletionTimestamp.IsZero() && len(f.leaving) == 0 && len(f.handovers) == 0
 }
 
-// all are the Clusters that this AetherAddon changes, those that are to lose Aether first: one
-// that is given up holds a place no longer than it takes to say so.
+// allMembers returns every Cluster that this AetherAddon manages. Deselected Clusters come first,
+// because orphaning one frees its rollout slot immediately.
 func (f *fleet) allMembers() []*member { return slices.Concat(f.leaving, f.members) }
 
-// next are the Clusters that are given a change now.
+// nextBatch returns the Clusters to change in this reconcile.
 func (f *fleet) nextBatch() []*member { return selectBatch(f.allMembers(), f.rolloutLimit()) }
 
-// budget is how many Clusters may be in the middle of a change: all of them where nothing
-// changes in any, as it is with those that a deleted AetherAddon leaves Aether to.
+// rolloutLimit returns how many Clusters may have a change in progress. A deleted AetherAddon with
+// deletionPolicy Orphan releases all Clusters at once, because that changes no workload cluster.
 func (f *fleet) rolloutLimit() int {
 	switch {
 	case !f.handoverDeadline.IsZero():
@@ -107,16 +107,16 @@ func (f *fleet) rolloutLimit() int {
 	return max(int(f.addon.Spec.Rollout.MaxClusters), 1)
 }
 
-// member is a Cluster that is to have Aether, or to have it no more.
+// member is a Cluster that the AetherAddon manages, together with its rollout state.
 type member struct {
 	cluster      *clusterv1.Cluster
-	installation *v1alpha1.AetherInstallation // nil: there is none yet
-	// wanted is what that should say.
+	installation *v1alpha1.AetherInstallation // nil if the Cluster has no AetherInstallation yet
+	// desired is the spec that the Cluster's AetherInstallation should have.
 	desired v1alpha1.AetherInstallationSpec
-	// leaving: what is wanted is no AetherInstallation.
+	// leaving is true if the Cluster's AetherInstallation should be deleted.
 	leaving bool
 	state   rolloutState
-	// why it is away.
+	// unavailableCause explains why the Cluster cannot be changed now. It is empty if the Cluster can be changed.
 	unavailableCause string
 }
 
@@ -140,16 +140,17 @@ func newMember(cluster *clusterv1.Cluster, installation *v1alpha1.AetherInstalla
 	return m
 }
 
-// newLeaver is a Cluster that is to lose Aether.
+// newLeavingMember returns the member for a Cluster whose AetherInstallation should be deleted.
 func newLeavingMember(cluster *clusterv1.Cluster, installation *v1alpha1.AetherInstallation, addon *v1alpha1.AetherAddon) *member {
 	const orphan = v1alpha1.DeletionPolicyOrphan
 	m := &member{cluster: cluster, installation: installation, leaving: true}
-	// No connection is needed to a Cluster that Aether stays in, never came to, or goes with.
+	// The workload cluster need not be reachable if Aether is orphaned, was never installed, or is being
+	// deleted along with the Cluster.
 	m.unavailableCause = m.findUnavailableCause(addon.Spec.DeletionPolicy != orphan && cluster.DeletionTimestamp.IsZero() &&
 		controllerutil.ContainsFinalizer(installation, v1alpha1.AetherInstallationFinalizer))
-	// One that is being deleted is told to leave Aether where it is: so a person gives Clusters up
-	// that do not answer. Never the reverse: who says Orphan to one AetherInstallation gives up
-	// that Cluster.
+	// Copy deletionPolicy Orphan even to an AetherInstallation that is already being deleted, so that users
+	// can abandon unreachable Clusters. Never copy Delete to it: a user may have set Orphan directly on that
+	// AetherInstallation to abandon a single Cluster.
 	needsOrphanPolicy := addon.Spec.DeletionPolicy == orphan && installation.Spec.DeletionPolicy != orphan
 	switch {
 	case m.unavailableCause != "":
@@ -164,7 +165,7 @@ func newLeavingMember(cluster *clusterv1.Cluster, installation *v1alpha1.AetherI
 	return m
 }
 
-// hold leaves a Cluster as it is, while there is nothing that it could be given.
+// suspendUpdates keeps the Cluster out of the next batch. It is used while spec.patches is invalid.
 func (m *member) suspendUpdates() {
 	switch m.state {
 	case stateSuperseded:
@@ -174,26 +175,26 @@ func (m *member) suspendUpdates() {
 	}
 }
 
-// removing tells whether the AetherInstallation is being deleted. A Cluster that is selected
-// has another one afterwards.
+// isRemoving reports whether the AetherInstallation is being deleted. If the Cluster is still selected,
+// a new AetherInstallation is created afterwards.
 func (m *member) isRemoving() bool {
 	return m.installation != nil && !m.installation.DeletionTimestamp.IsZero()
 }
 
-// updated tells whether the Cluster was given what the AetherAddon says now.
+// hasDesiredSpec reports whether the Cluster's AetherInstallation matches the AetherAddon's current spec.
 func (m *member) hasDesiredSpec() bool {
 	return m.installation != nil && !m.isRemoving() && equality.Semantic.DeepEqual(m.installation.Spec, m.desired)
 }
 
-// settled tells whether Aether became Ready with what the Cluster was given last. That it
-// broke later is no matter of the rollout: in a large fleet some node is always down.
+// becameReady reports whether Aether has been Ready at some point with the AetherInstallation's current
+// spec. Later failures do not block the rollout, because in a large fleet some node is always down.
 func (m *member) becameReady() bool {
 	i := m.installation
 	return i.Status.ReadyGeneration == i.Generation || i.Annotations[v1alpha1.AetherReadyGenerationAnnotation] == strconv.FormatInt(i.Generation, 10)
 }
 
-// given is the Cluster's AetherInstallation with another spec. Where that says the same of how
-// Aether runs, what was settled stays so, whatever broke since.
+// withSpec returns a copy of the AetherInstallation with the given spec. If only addonName or
+// deletionPolicy changes, an annotation carries the result of becameReady over to the new generation.
 func (m *member) withSpec(spec v1alpha1.AetherInstallationSpec) *v1alpha1.AetherInstallation {
 	installation, before := m.installation.DeepCopy(), m.installation.Spec
 	installation.Spec = spec
@@ -205,53 +206,53 @@ func (m *member) withSpec(spec v1alpha1.AetherInstallationSpec) *v1alpha1.Aether
 	return installation
 }
 
-// running tells whether Aether is Ready there, with whatever it was given.
+// isReady reports whether the Cluster's AetherInstallation is Ready, even if its spec is outdated.
 func (m *member) isReady() bool {
 	return m.installation != nil && conditions.IsTrue(m.installation, v1alpha1.ReadyCondition)
 }
 
-// hindrance says what keeps the Cluster as it is, or nothing. The state of the workload cluster matters
-// only where the change is one within it.
+// findUnavailableCause returns why the Cluster cannot be changed now, or "" if it can. The state of the
+// workload cluster is checked only if needsConnection is true.
 func (m *member) findUnavailableCause(needsConnection bool) string {
 	i := m.installation
 	switch {
 	case ptr.Deref(m.cluster.Spec.Paused, false):
-		return "it is paused"
+		return "the Cluster is paused"
 	case i != nil && annotations.HasPaused(i):
 		return "its AetherInstallation is paused"
 	case !needsConnection:
 		return ""
 	case i != nil && conditions.GetReason(i, v1alpha1.AppliedCondition) == v1alpha1.ClusterUnreachableReason:
-		return "it cannot be reached"
+		return "the workload cluster is unreachable"
 	case !isConnected(m.cluster):
-		return "Cluster API has no connection to it"
-	case m.isRemoving() && m.becameReady(): // It stays where nobody can take it off.
-		return "only single nodes still have Aether"
+		return "Cluster API has no connection to the workload cluster"
+	case m.isRemoving() && m.becameReady(): // The uninstall is stuck on a few nodes and must not block other Clusters.
+		return "Aether is uninstalled from all but a few nodes"
 	case !m.leaving && i != nil && !m.isReady() && ptr.Deref(i.Status.Agents.Desired, 1) == 0:
-		// As outside the hours of all its machines: no change could prove right or wrong there.
-		return "it has no node that Aether could come to"
+		// This happens when all Machines are outside their schedule. A change cannot be verified without nodes.
+		return "the Cluster has no Node that can run an agent"
 	}
 	return ""
 }
 
-// connected tells whether Cluster API reaches the workload cluster: not before it is
-// provisioned.
+// isConnected reports whether Cluster API can reach the workload cluster. It is false until the Cluster
+// is provisioned.
 func isConnected(cluster *clusterv1.Cluster) bool {
 	return conditions.IsTrue(cluster, clusterv1.ClusterRemoteConnectionProbeCondition)
 }
 
-// state tells how Aether is in the Cluster, as its AetherInstallation reports.
+// describeProgress returns the Cluster's name and the status that its AetherInstallation reports.
 func (m *member) describeProgress() string {
 	if m.installation == nil {
-		return fmt.Sprintf("%s (it waits for its turn)", m.cluster.Name)
+		return fmt.Sprintf("%s (the rollout has not reached this Cluster yet)", m.cluster.Name)
 	}
 	ready := conditions.Get(m.installation, v1alpha1.ReadyCondition)
 	switch {
 	case ready != nil && ready.ObservedGeneration == m.installation.Generation && ready.Status != metav1.ConditionTrue:
 		return fmt.Sprintf("%s (not Ready since %s: %s)", m.cluster.Name, ready.LastTransitionTime.UTC().Format(time.RFC3339), excerpt(ready.Message))
 	case m.leaving || m.isRemoving():
-		return fmt.Sprintf("%s (Aether is being removed from it)", m.cluster.Name)
+		return fmt.Sprintf("%s (Aether is being removed)", m.cluster.Name)
 	default:
-		return fmt.Sprintf("%s (nothing reported yet)", m.cluster.Name)
+		return fmt.Sprintf("%s (its AetherInstallation has not reported a status yet)", m.cluster.Name)
 	}
 }

@@ -36,7 +36,7 @@ func pick(places []rolloutState, maxClusters int) (picked []int) {
 	return picked
 }
 
-func TestBegin(t *testing.T) {
+func TestSelectBatch(t *testing.T) {
 	for _, row := range []struct {
 		name        string
 		places      []rolloutState
@@ -70,7 +70,7 @@ func TestBegin(t *testing.T) {
 
 // A fleet lives through changes that succeed or fail, Clusters that go away and come back,
 // and budgets that are edited.
-func TestNoMoreThanTheBudgetIsEverInTheMiddle(t *testing.T) {
+func TestSelectBatchNeverExceedsMaxClusters(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		fleet := make([]rolloutState, rapid.IntRange(0, 20).Draw(t, "clusters"))
 		maxClusters := rapid.IntRange(1, 5).Draw(t, "most")

@@ -32,7 +32,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// part is all of an AetherAddon's status. News is what a person has to mend, and the end of a rollout.
+// ownedStatus declares that this controller owns the entire status of an AetherAddon. It emits Events for
+// problems that need user action and for the completion of a rollout.
 var ownedStatus = status.OwnedFields[*v1alpha1.AetherAddon]{
 	Copy: func(from, to *v1alpha1.AetherAddon) { to.Status = from.Status },
 	Events: func(before, after *v1alpha1.AetherAddon, emit status.EmitFunc) {
@@ -49,12 +50,12 @@ var ownedStatus = status.OwnedFields[*v1alpha1.AetherAddon]{
 	},
 }
 
-// tell says in status what was read and done.
+// setStatus computes the AetherAddon's counts and conditions. writeErr is the error returned by applyChanges.
 func (f *fleet) setStatus(writeErr error) {
 	addon := f.addon
 	addon.Status.ObservedGeneration = addon.Generation
 	if !addon.DeletionTimestamp.IsZero() {
-		// Nothing is selected any more, nor rolled out.
+		// A deleted AetherAddon selects no Clusters and has no rollout, so clear the status fields for both.
 		addon.Status.Clusters = ptr.To(int32(len(f.leaving) + len(f.handovers)))
 		addon.Status.UpdatedClusters, addon.Status.ReadyClusters = nil, nil
 		conditions.Delete(addon, v1alpha1.ClustersSelectedCondition)
@@ -90,7 +91,7 @@ func newCondition(conditionType string, value metav1.ConditionStatus, reason, fo
 	return metav1.Condition{Type: conditionType, Status: value, Reason: reason, Message: fmt.Sprintf(format, args...)}
 }
 
-// say adds what there is to say of Clusters, where there are any.
+// appendClusterList appends prefix and the list of Clusters to the message parts, unless the list is empty.
 func appendClusterList(parts []string, prefix string, clusters []string) []string {
 	if len(clusters) > 0 {
 		parts = append(parts, prefix+status.JoinTruncated(clusters))
@@ -102,13 +103,13 @@ func clustersSelectedCondition(f *fleet) metav1.Condition {
 	const conditionType = v1alpha1.ClustersSelectedCondition
 	switch {
 	case f.selectorErr != nil:
-		return newCondition(conditionType, metav1.ConditionFalse, v1alpha1.InvalidSelectorReason, "spec.clusterSelector: %v; nothing is changed until it is mended", f.selectorErr)
+		return newCondition(conditionType, metav1.ConditionFalse, v1alpha1.InvalidSelectorReason, "spec.clusterSelector: %v; no Cluster is changed until the selector is fixed", f.selectorErr)
 	case len(f.conflicts) > 0:
-		return newCondition(conditionType, metav1.ConditionFalse, v1alpha1.ClusterTakenReason, "A Cluster has Aether by one AetherAddon alone: %s", status.JoinTruncated(f.conflicts))
+		return newCondition(conditionType, metav1.ConditionFalse, v1alpha1.ClusterTakenReason, "Only one AetherAddon can manage a Cluster: %s", status.JoinTruncated(f.conflicts))
 	case len(f.leaving) > 0:
 		return newCondition(conditionType, metav1.ConditionTrue, v1alpha1.ClustersSelectedReason, "Aether is being removed from %s%s", status.JoinTruncated(f.describeLeaving()), f.pendingRemovalNote())
 	case len(f.members) == 0:
-		return newCondition(conditionType, metav1.ConditionTrue, v1alpha1.ClustersSelectedReason, "No Cluster in namespace %s has the labels that spec.clusterSelector asks for", f.addon.Namespace)
+		return newCondition(conditionType, metav1.ConditionTrue, v1alpha1.ClustersSelectedReason, "No Cluster in namespace %s matches spec.clusterSelector", f.addon.Namespace)
 	default:
 		return newCondition(conditionType, metav1.ConditionTrue, v1alpha1.ClustersSelectedReason, "")
 	}
@@ -130,21 +131,21 @@ func rolledOutCondition(f *fleet, writeErr error) metav1.Condition {
 			skipped = append(skipped, fmt.Sprintf("%s (%s)", m.cluster.Name, m.unavailableCause))
 		}
 	}
-	parts := []string{fmt.Sprintf("%d of %d Clusters have what spec says", updated, len(f.members))}
+	parts := []string{fmt.Sprintf("%d of %d Clusters are up to date", updated, len(f.members))}
 	if len(f.leaving) > 0 {
-		parts = append(parts, fmt.Sprintf("selected no more, and to lose Aether: %d", len(f.leaving)))
+		parts = append(parts, fmt.Sprintf("deselected Clusters that still have Aether: %d", len(f.leaving)))
 	}
 	parts = appendClusterList(parts, "waiting for ", waiting)
 	if len(waiting) > 0 && hasQueued {
-		parts = append(parts, fmt.Sprintf("no other is begun before, as spec.rollout.maxClusters is %d", f.rolloutLimit()))
+		parts = append(parts, fmt.Sprintf("the remaining Clusters are queued because spec.rollout.maxClusters is %d", f.rolloutLimit()))
 	}
-	parts = appendClusterList(parts, "later, when they can be changed: ", skipped)
+	parts = appendClusterList(parts, "skipped until they become available: ", skipped)
 	message := strings.Join(parts, "; ")
 	switch {
 	case f.selectorErr != nil:
-		return newCondition(conditionType, metav1.ConditionFalse, v1alpha1.InvalidSelectorReason, "Nothing is changed until spec.clusterSelector is mended")
+		return newCondition(conditionType, metav1.ConditionFalse, v1alpha1.InvalidSelectorReason, "The rollout is blocked until spec.clusterSelector is fixed")
 	case f.patchErr != nil:
-		return newCondition(conditionType, metav1.ConditionFalse, v1alpha1.InvalidPatchesReason, "Nothing is changed until this is mended: %v", f.patchErr)
+		return newCondition(conditionType, metav1.ConditionFalse, v1alpha1.InvalidPatchesReason, "The rollout is blocked by an invalid patch: %v", f.patchErr)
 	case writeErr != nil:
 		return newCondition(conditionType, metav1.ConditionFalse, v1alpha1.WriteFailedReason, "%v; %s", writeErr, message)
 	case updated == len(f.members) && len(f.leaving) == 0:
@@ -156,7 +157,8 @@ func rolledOutCondition(f *fleet, writeErr error) metav1.Condition {
 	}
 }
 
-// clustersReady tells of trouble that is no matter of the rollout, such as that of single nodes.
+// clustersReadyCondition reports the current health of Aether in all Clusters. It includes problems that
+// do not block the rollout, such as a single failed node.
 func clustersReadyCondition(f *fleet) metav1.Condition {
 	const conditionType = v1alpha1.ClustersReadyCondition
 	var broken, skipped []string
@@ -168,8 +170,8 @@ func clustersReadyCondition(f *fleet) metav1.Condition {
 			broken = append(broken, m.describeProgress())
 		}
 	}
-	parts := appendClusterList(nil, "Aether does not run everywhere in ", broken)
-	parts = appendClusterList(parts, "nothing can be changed in ", skipped)
+	parts := appendClusterList(nil, "Aether is not Ready in ", broken)
+	parts = appendClusterList(parts, "Aether cannot currently be updated in ", skipped)
 	switch message := strings.Join(parts, "; "); {
 	case len(broken) > 0:
 		return newCondition(conditionType, metav1.ConditionFalse, v1alpha1.ClustersNotReadyReason, "%s", message)
@@ -180,10 +182,10 @@ func clustersReadyCondition(f *fleet) metav1.Condition {
 	}
 }
 
-// ready is what tools wait for after they have applied an AetherAddon: each selected Cluster that
-// can be changed has Aether as spec says. What else is wrong in a fleet is in its message, or that none is
-// selected. A tool may wait for this before it deletes the old one of an AetherAddon that is renamed, which
-// still has the Clusters.
+// readyCondition computes Ready, which GitOps tools wait for. It is True when the spec is rolled out to
+// every selected Cluster that can be changed. Other problems, or an empty selection, appear only in the
+// message. A conflict with an identically configured AetherAddon does not make it False, because during a
+// rename a tool may wait for the new AetherAddon to be Ready before it deletes the old one.
 func readyCondition(f *fleet) metav1.Condition {
 	const conditionType = v1alpha1.ReadyCondition
 	for _, source := range []string{v1alpha1.ClustersSelectedCondition, v1alpha1.RolledOutCondition} {
@@ -204,30 +206,31 @@ func deletingCondition(f *fleet, writeErr error) metav1.Condition {
 	if len(f.leaving) > 0 {
 		parts = append(parts, "Aether is being removed from "+status.JoinTruncated(f.describeLeaving())+f.pendingRemovalNote())
 	}
-	parts = appendClusterList(parts, "Aether stays, and is about to be taken over, in ", f.handovers)
+	parts = appendClusterList(parts, "Aether stays installed in these Clusters, which are being taken over: ", f.handovers)
 	if slices.ContainsFunc(f.leaving, func(m *member) bool { return m.state == stateUnavailable }) {
-		parts = append(parts, "set spec.deletionPolicy to Orphan to give up those that cannot be changed")
+		parts = append(parts, "set spec.deletionPolicy to Orphan to stop waiting for unavailable Clusters and leave Aether installed")
 	}
 	return newCondition(v1alpha1.ReadyCondition, metav1.ConditionFalse, v1alpha1.DeletingReason, "%s", strings.Join(parts, "; "))
 }
 
-// leavers are the Clusters that Aether is being taken off, with what is known of each.
+// describeLeaving returns the name and status of each Cluster from which Aether is being removed.
 func (f *fleet) describeLeaving() []string {
 	all := make([]string, 0, len(f.leaving))
 	for _, m := range f.leaving {
-		unavailableCause := m.unavailableCause
-		if unavailableCause == "" && m.isRemoving() {
-			unavailableCause = excerpt(conditions.GetMessage(m.installation, v1alpha1.ReadyCondition))
+		detail := m.unavailableCause
+		if detail == "" && m.isRemoving() {
+			detail = excerpt(conditions.GetMessage(m.installation, v1alpha1.ReadyCondition))
 		}
-		if unavailableCause != "" {
-			unavailableCause = " (" + unavailableCause + ")"
+		if detail != "" {
+			detail = " (" + detail + ")"
 		}
-		all = append(all, m.cluster.Name+unavailableCause)
+		all = append(all, m.cluster.Name+detail)
 	}
 	return all
 }
 
-// spared says of the Clusters that have not begun to lose Aether how long that is so.
+// pendingRemovalNote returns a message suffix that counts the Clusters in which uninstalling has not
+// started, and explains how to keep Aether in them. It returns "" if there are none.
 func (f *fleet) pendingRemovalNote() string {
 	waiting := 0
 	for _, m := range f.leaving {
@@ -238,14 +241,14 @@ func (f *fleet) pendingRemovalNote() string {
 	if waiting == 0 {
 		return ""
 	}
-	turn, selected := fmt.Sprintf("for their turn, as spec.rollout.maxClusters is %d", f.rolloutLimit()), "they are selected again"
+	delay, cancelIf := fmt.Sprintf("because spec.rollout.maxClusters is %d", f.rolloutLimit()), "they are selected again"
 	if !f.addon.DeletionTimestamp.IsZero() {
-		selected = "another AetherAddon selects them"
+		cancelIf = "another AetherAddon selects them"
 	}
 	if !f.handoverDeadline.IsZero() {
-		turn = "until " + f.handoverDeadline.UTC().Format(time.RFC3339)
+		delay = "until " + f.handoverDeadline.UTC().Format(time.RFC3339)
 	}
-	return fmt.Sprintf("; %d wait %s, and keep it if %s before", waiting, turn, selected)
+	return fmt.Sprintf("; removal from %d Cluster(s) is delayed %s, and is canceled if %s first", waiting, delay, cancelIf)
 }
 
 // excerpt is the beginning of what an AetherInstallation says, where all is told.

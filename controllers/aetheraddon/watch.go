@@ -36,8 +36,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/index"
 )
 
-// gather is how long an AetherAddon waits for more of its Clusters to change: where many do at
-// once, that is one reconcile and one status, not as many.
+// debounceDelay postpones a reconcile, so that simultaneous changes to many Clusters cause one reconcile
+// and one status update.
 const debounceDelay = 100 * time.Millisecond
 
 // SetupWithManager registers the controller with the manager.
@@ -48,7 +48,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		Named(controllerName).
 		WithOptions(options).
 		For(&v1alpha1.AetherAddon{}, builder.WithPredicates(filter)).
-		// An AetherAddon that goes, or selects otherwise, leaves Clusters to others.
+		// Deleting an AetherAddon or changing its selector can release Clusters to other AetherAddons.
 		Watches(&v1alpha1.AetherAddon{}, debouncedHandler(r.addonsInNamespace), builder.WithPredicates(filter, predicate.GenerationChangedPredicate{})).
 		Watches(&clusterv1.Cluster{}, debouncedHandler(r.addonsInNamespace), builder.WithPredicates(filter, clusterChanged())).
 		Watches(&v1alpha1.AetherInstallation{}, handler.Funcs{
@@ -57,9 +57,9 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 			},
 			UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q queue) {
 				enqueueDebounced(q, owningAddon(ctx, e.ObjectNew))
-				enqueueDebounced(q, owningAddon(ctx, e.ObjectOld)) // It may have changed hands.
+				enqueueDebounced(q, owningAddon(ctx, e.ObjectOld)) // After a handover, the previous AetherAddon must be reconciled too.
 			},
-			// Another AetherAddon may have waited for the Cluster.
+			// Another AetherAddon may be waiting to install Aether in this Cluster.
 			DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q queue) {
 				enqueueDebounced(q, r.addonsInNamespace(ctx, e.Object))
 			},
@@ -75,7 +75,7 @@ func enqueueDebounced(q queue, requests []reconcile.Request) {
 	}
 }
 
-// later queues what a function finds when it has gathered.
+// debouncedHandler returns an event handler that enqueues the requests from mapFunc after debounceDelay.
 func debouncedHandler(mapFunc handler.MapFunc) handler.EventHandler {
 	return handler.Funcs{
 		CreateFunc: func(ctx context.Context, e event.CreateEvent, q queue) { enqueueDebounced(q, mapFunc(ctx, e.Object)) },
@@ -86,19 +86,19 @@ func debouncedHandler(mapFunc handler.MapFunc) handler.EventHandler {
 	}
 }
 
-// decider is the AetherAddon that an AetherInstallation is by.
+// owningAddon maps an AetherInstallation to the AetherAddon that manages it.
 func owningAddon(_ context.Context, o client.Object) []reconcile.Request {
 	return []reconcile.Request{{NamespacedName: client.ObjectKey{
 		Namespace: o.GetNamespace(), Name: o.(*v1alpha1.AetherInstallation).Spec.AddonName,
 	}}}
 }
 
-// all are the AetherAddons of an object's namespace: which of them are concerned is found out
-// by looking, and there are few.
+// addonsInNamespace maps an object to all AetherAddons in its namespace. A namespace has few of them, so
+// they are not filtered by selector here.
 func (r *Reconciler) addonsInNamespace(ctx context.Context, o client.Object) []reconcile.Request {
 	list := &v1alpha1.AetherAddonList{}
 	if err := r.Client.List(ctx, list, client.InNamespace(o.GetNamespace())); err != nil {
-		ctrl.LoggerFrom(ctx).Error(err, "Listing the AetherAddons of a namespace", "namespace", o.GetNamespace())
+		ctrl.LoggerFrom(ctx).Error(err, "Failed to list AetherAddons", "namespace", o.GetNamespace())
 		return nil
 	}
 	requests := make([]reconcile.Request, 0, len(list.Items))
@@ -108,7 +108,7 @@ func (r *Reconciler) addonsInNamespace(ctx context.Context, o client.Object) []r
 	return requests
 }
 
-// clusterMatters passes what of a Cluster is read here.
+// clusterChanged accepts changes to a Cluster's lifecycle, labels or connection status.
 func clusterChanged() predicate.Predicate {
 	return predicate.Or(index.ClusterLifecycle(), predicate.LabelChangedPredicate{}, predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		return isConnected(e.ObjectOld.(*clusterv1.Cluster)) != isConnected(e.ObjectNew.(*clusterv1.Cluster))

@@ -27,29 +27,28 @@ import (
 	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
 )
 
-// MeantFor says whether the DaemonSet controller would run a Pod of ds on a Node with the
-// startup taint. It is that controller's NodeShouldRunDaemonPod (pkg/controller/daemon in
-// Kubernetes), asked about the Node as it would be: a DaemonSet that does not tolerate the
-// taint could never bring back the agent which takes it off.
+// MeantFor reports whether the DaemonSet controller would run a Pod of ds on the Node if the Node had
+// the startup taint. It follows NodeShouldRunDaemonPod in Kubernetes' pkg/controller/daemon. The taint
+// is included because a DaemonSet that does not tolerate it could never start the agent that removes it.
 func MeantFor(ds *appsv1.DaemonSet, node *corev1.Node) bool {
 	pod := &corev1.Pod{Spec: ds.Spec.Template.Spec}
 	if pod.Spec.NodeName != "" && pod.Spec.NodeName != node.Name {
 		return false
 	}
-	// Terms that cannot be read match nothing, and are no error there either.
+	// As in the DaemonSet controller, an invalid affinity term matches no Node and is not an error.
 	if fits, _ := nodeaffinity.GetRequiredNodeAffinity(pod).Match(node); !fits {
 		return false
 	}
-	// Only an API server that knows the operators Gt and Lt lets them into a toleration.
+	// Always evaluate the Gt and Lt toleration operators. An API server accepts them only if it supports them.
 	const comparisonOperators = true
 	_, untolerated := scheduling.FindMatchingUntoleratedTaint(logr.Discard(),
 		append(slices.Clone(node.Spec.Taints), corev1.Taint{Key: TaintKey, Value: TaintValue, Effect: TaintEffect}), daemonPodTolerations(&pod.Spec), blocksScheduling, comparisonOperators)
 	return !untolerated
 }
 
-// Lasting is a Node without the taints that pass: what Kubernetes says of one in trouble, and those
-// that it registers with until its cloud or Cluster API has looked at it. An agent comes back, or
-// is to come, when they are gone.
+// Lasting returns the Node without its temporary taints, such as the node condition taints and those that
+// are removed once the Node is initialized. They only delay the agent, so they must not decide whether
+// the Node should run one. The argument is not modified.
 func Lasting(node *corev1.Node) *corev1.Node {
 	if !slices.ContainsFunc(node.Spec.Taints, isTemporary) {
 		return node
@@ -68,8 +67,8 @@ func blocksScheduling(t *corev1.Taint) bool {
 	return t.Effect == corev1.TaintEffectNoSchedule || t.Effect == corev1.TaintEffectNoExecute
 }
 
-// tolerations are those of a DaemonSet's Pod: its template's, and what the controller adds
-// to each (AddOrUpdateDaemonPodTolerations there).
+// daemonPodTolerations returns the tolerations of a Pod template, plus those that the DaemonSet controller
+// adds to every Pod (see AddOrUpdateDaemonPodTolerations in Kubernetes).
 func daemonPodTolerations(spec *corev1.PodSpec) []corev1.Toleration {
 	all := append(slices.Clone(spec.Tolerations),
 		existsToleration(corev1.TaintNodeNotReady, corev1.TaintEffectNoExecute),
@@ -89,13 +88,13 @@ func existsToleration(key string, effect corev1.TaintEffect) corev1.Toleration {
 	return corev1.Toleration{Key: key, Operator: corev1.TolerationOpExists, Effect: effect}
 }
 
-// Serves says whether an agent's Pod is Ready, and to stay. The guard and the agent both
-// go by it, so that they cannot undo each other's work in turn.
+// Serves reports whether an agent Pod is Ready and not terminating. The guard and the agent both use
+// this check, so that they do not add and remove the startup taint in a loop.
 func Serves(pod *corev1.Pod) bool {
 	return pod.DeletionTimestamp.IsZero() && Readiness(pod).Status == corev1.ConditionTrue
 }
 
-// Readiness is a Pod's Ready condition; the zero value where the kubelet has set none yet.
+// Readiness returns the Pod's Ready condition, or the zero value if the kubelet has not set it yet.
 func Readiness(pod *corev1.Pod) corev1.PodCondition {
 	for _, c := range pod.Status.Conditions {
 		if c.Type == corev1.PodReady {

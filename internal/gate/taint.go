@@ -14,10 +14,11 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package gate says when a Node is closed to Pods because its Aether agent cannot network them yet. It is pure:
-// the startup taint, which Nodes are meant to have an agent, and whether one serves there. The guard adds the
-// taint; the agent takes it off, whoever set it, and never adds it. Where no agent is meant to be the guard
-// withdraws what it has added itself.
+// Package gate defines Aether's startup taint, which keeps Pods off a Node until its agent is Ready. It
+// also determines which Nodes should run an agent and whether an agent is Ready. It makes no API calls.
+//
+// The guard adds the taint. The agent removes it, regardless of who added it. On a Node that should not
+// run an agent, the guard removes the taint if it was the one that added it.
 package gate
 
 import (
@@ -28,27 +29,28 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// TaintKey identifies the taint, whoever set it. TaintEffect and TaintValue are what the guard adds
-// it with, and kubelets register with no value.
+// TaintKey is the key of the startup taint. The guard adds the taint with TaintEffect and TaintValue.
+// Kubelets register it without a value.
 const (
 	TaintKey    = "aether.io/agent-not-ready"
 	TaintEffect = corev1.TaintEffectNoSchedule
 	TaintValue  = "true"
 )
 
-// Is says whether a taint is the startup taint: the key, with an effect that keeps Pods off. People
-// and autoscalers give it NoExecute as well.
+// Is reports whether t is the startup taint. It accepts NoExecute as well as NoSchedule, because users
+// and autoscalers set the taint with either effect.
 func Is(t corev1.Taint) bool { return t.Key == TaintKey && blocksScheduling(&t) }
 
-// Tainted says whether a Node has the startup taint, and so is closed to Pods.
+// Tainted reports whether the Node has the startup taint.
 func Tainted(node *corev1.Node) bool { return slices.ContainsFunc(node.Spec.Taints, Is) }
 
-// Added says whether a Node has the taint as Close adds it: nobody else says when.
+// Added reports whether the Node has a startup taint that the guard added. Only the guard sets
+// timeAdded on a NoSchedule taint.
 func Added(node *corev1.Node) bool { return slices.ContainsFunc(node.Spec.Taints, addedByGuard) }
 
 func addedByGuard(t corev1.Taint) bool { return Is(t) && t.Effect == TaintEffect && t.TimeAdded != nil }
 
-// Close puts the taint on a Node that lacks it.
+// Close returns a function that adds the startup taint to a Node, unless the Node already has it.
 func Close(now time.Time) func(*corev1.Node) {
 	return func(node *corev1.Node) {
 		if !Tainted(node) {
@@ -57,17 +59,17 @@ func Close(now time.Time) func(*corev1.Node) {
 	}
 }
 
-// Open takes the taint off a Node, whoever set it.
+// Open removes the startup taint from the Node, regardless of who added it.
 func Open(node *corev1.Node) { node.Spec.Taints = slices.DeleteFunc(node.Spec.Taints, Is) }
 
-// Withdraw takes off what Close has added, and leaves what others have.
+// Withdraw removes the startup taint from the Node only if the guard added it.
 func Withdraw(node *corev1.Node) {
 	node.Spec.Taints = slices.DeleteFunc(node.Spec.Taints, addedByGuard)
 }
 
-// Since tells when a Node got the taint that it has: as the taint says; now, if the Node
-// was last seen free of it; or when the kubelet registered the Node, which sets no value.
-// It is zero where nothing tells: somebody else added the taint, unseen.
+// Since returns when the Node got the startup taint, which the Node must have. It returns the taint's
+// timeAdded if set, or now if the caller last saw the Node untainted. Otherwise, a taint without a value
+// is assumed to date from the Node's registration. In all other cases it returns the zero time.
 func Since(node *corev1.Node, wasUntainted bool, now time.Time) time.Time {
 	taint := node.Spec.Taints[slices.IndexFunc(node.Spec.Taints, Is)]
 	switch {

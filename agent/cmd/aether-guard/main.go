@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// The guard of Aether: see package guard.
+// Command aether-guard adds the startup taint to Nodes that have no Ready Aether agent. See package guard.
 package main
 
 import (
@@ -44,21 +44,21 @@ type options struct {
 	maxClosed      guard.Share
 }
 
-// flags are all there are: controller-runtime adds one of its own to flag.CommandLine,
-// which is not read.
+// flags returns the guard's command-line flags. It uses a separate FlagSet because controller-runtime
+// registers a flag on flag.CommandLine that the guard does not offer.
 func (o *options) flags() *flag.FlagSet {
 	fs := flag.NewFlagSet(agent.GuardName, flag.ExitOnError)
-	fs.TextVar(&o.logLevel, "log-level", slog.LevelInfo, "Least `level` of what is logged: debug, info, warn or error.")
-	fs.StringVar(&o.metricsAddress, "metrics-bind-address", ":8080", "`Address` that serves /metrics; 0 serves none.")
-	fs.TextVar(&o.maxClosed, "max-closed", guard.DefaultMaxClosed, "How many Nodes may be closed when agents stop, as a `number` or a percentage of those that are meant to have one.")
-	fs.BoolVar(&o.version, "version", false, "Print the version, and end.")
+	fs.TextVar(&o.logLevel, "log-level", slog.LevelInfo, "Minimum log `level`: debug, info, warn or error.")
+	fs.StringVar(&o.metricsAddress, "metrics-bind-address", ":8080", "`Address` on which to serve /metrics. Set to 0 to disable metrics.")
+	fs.TextVar(&o.maxClosed, "max-closed", guard.DefaultMaxClosed, "Maximum `number` of Nodes to taint when agents fail, or a percentage of the Nodes that should run an agent.")
+	fs.BoolVar(&o.version, "version", false, "Print the version and exit.")
 	return fs
 }
 
 func main() {
 	var o options
 	fs := o.flags()
-	_ = fs.Parse(os.Args[1:]) // It exits by itself.
+	_ = fs.Parse(os.Args[1:]) // With flag.ExitOnError, Parse exits instead of returning an error.
 	if o.version {
 		fmt.Print(version.Line(agent.GuardName))
 		return
@@ -66,9 +66,9 @@ func main() {
 	log := logr.FromSlogHandler(slog.NewJSONHandler(os.Stderr, &slog.HandlerOptions{Level: o.logLevel}))
 	ctrl.SetLogger(log)
 	klog.SetLogger(log)
-	log.Info("Starting", "version", version.Get().Version)
+	log.Info("Starting the Aether guard", "version", version.Get().Version)
 	if err := run(ctrl.SetupSignalHandler(), o); err != nil {
-		log.Error(err, "The guard has ended")
+		log.Error(err, "The guard exited with an error")
 		os.Exit(1)
 	}
 }
@@ -76,7 +76,7 @@ func main() {
 func run(ctx context.Context, o options) error {
 	cfg, err := ctrl.GetConfig()
 	if err != nil {
-		return fmt.Errorf("finding the cluster: %w", err)
+		return fmt.Errorf("loading the Kubernetes client configuration: %w", err)
 	}
 	cfg.UserAgent = version.UserAgent(agent.GuardName)
 	mgr, err := ctrl.NewManager(cfg, ctrl.Options{
@@ -84,9 +84,9 @@ func run(ctx context.Context, o options) error {
 		LeaderElection:          true,
 		LeaderElectionID:        agent.GuardName,
 		LeaderElectionNamespace: agent.Namespace,
-		// A guard that stops on purpose hands over at once.
+		// Release the lease on a graceful shutdown, so that the standby takes over immediately.
 		LeaderElectionReleaseOnCancel: true,
-		// The guard's Pod has a network of its own, so nobody else wants the port.
+		// The guard does not use the host network, so a fixed port cannot conflict with other processes.
 		HealthProbeBindAddress: ":8081",
 		Metrics:                metricsserver.Options{BindAddress: o.metricsAddress},
 	})

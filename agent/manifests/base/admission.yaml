@@ -1,9 +1,9 @@
-# RBAC can let somebody patch Nodes, or not. What the agents and the guard need of that is
-# one taint: an agent to take it off the Node that it runs on, whoever gave it which effect, the
-# guard to put it on any with NoSchedule, which evicts nothing, and to withdraw that. It does so
-# where no agent is meant to be any more, and nobody else would.
-# Each agent's token says in a claim which Node its Pod is on, so one that was stolen is of
-# no use for another. Kubernetes sets the claim since 1.30.
+# RBAC cannot restrict a Node patch to one field, so this policy limits Aether to its startup taint:
+# - An agent may remove the taint from its own Node, whether the effect is NoSchedule or NoExecute.
+# - The guard may add the taint to any Node with the effect NoSchedule, which evicts no Pods. It may
+#   also remove that taint again, which it does on Nodes that should no longer run an agent.
+# Since Kubernetes 1.30, a Pod's ServiceAccount token includes the name of its Node. A stolen agent
+# token therefore cannot be used to change other Nodes.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -24,17 +24,16 @@ spec:
   variables:
   - name: agent
     expression: request.userInfo.username.endsWith(':aether-agent')
-  - name: home
+  - name: callerNode
     expression: request.userInfo.?extra[?'authentication.kubernetes.io/node-name'][?0].orValue('')
-  # Fields are compared by whatever names they have, so that those of later versions of
-  # Kubernetes are too: hence no types.
+  # Use untyped objects, so that fields added in later Kubernetes versions are compared too.
   - name: new
     expression: dyn(object)
   - name: old
     expression: dyn(oldObject)
-  # managedFields is the API server's own record of who set what, but clients may write it
-  # too. What somebody is said to have applied goes from the Node when that one applies
-  # anything else, so nobody may get more of it; who applied taints loses them to us.
+  # Clients can write managedFields. Assigning a field to a server-side apply manager would make that
+  # manager's next apply delete the field, so no such manager may gain fields. A manager may lose
+  # fields, which happens to the previous owner of spec.taints.
   - name: sameAppliers
     expression: >-
       variables.new.metadata.?managedFields.orValue([]).filter(now, now.operation == 'Apply').all(now,
@@ -50,27 +49,27 @@ spec:
         node.spec.all(field, field == 'taints' || variables.new.spec[?field] == variables.old.spec[?field]))
   - name: taints
     expression: "[variables.old, variables.new].map(node, node.spec.?taints.orValue([]))"
-  # The guard's say when they were added, and nobody else's do.
+  # The taints that the caller must not change. The guard's own taint is recognized by its timeAdded.
   - name: others
     expression: >-
       variables.taints.map(taints, taints.filter(t, t.key != 'aether.io/agent-not-ready' ||
         (variables.agent ? t.effect == 'PreferNoSchedule' : t.effect != 'NoSchedule' || !has(t.timeAdded))))
   validations:
-  - expression: variables.home != ''
+  - expression: variables.callerNode != ''
     reason: Forbidden
     message: >-
-      the token does not say on which Node it is used: only those that Kubernetes gives to a running Pod may change Nodes here
-  - expression: "!variables.agent || request.name == variables.home"
+      the ServiceAccount token has no node name claim; Aether may modify Nodes only with a token that is bound to a running Pod
+  - expression: "!variables.agent || request.name == variables.callerNode"
     reason: Forbidden
-    messageExpression: "'the agent of Node ' + variables.home + ' may change that Node alone'"
-  # All others stay, in the same order, and an agent leaves no more than these.
+    messageExpression: "'the agent of Node ' + variables.callerNode + ' may only modify that Node'"
+  # All other taints must stay unchanged and in the same order. An agent must not add the startup taint.
   - expression: >-
       request.operation == 'UPDATE' && variables.onlyTaints &&
       variables.others[0] == (variables.agent ? variables.taints[1] : variables.others[1])
     reason: Forbidden
     messageExpression: >-
-      (variables.agent ? 'aether-agent may take the taint aether.io/agent-not-ready off its Node'
-      : 'aether-guard may put the taint aether.io/agent-not-ready:NoSchedule on a Node, with timeAdded, and withdraw it') + ', and change nothing else'
+      (variables.agent ? 'aether-agent may only remove the taint aether.io/agent-not-ready from its own Node'
+      : 'aether-guard may only add or remove the taint aether.io/agent-not-ready:NoSchedule with timeAdded set') + '; no other change is allowed'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -80,7 +79,7 @@ spec:
   policyName: aether-nodes
   validationActions: [Deny]
 ---
-# Nor may an agent tell stories of other Nodes.
+# This policy prevents an agent from writing Events about anything but its own Node.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -97,14 +96,14 @@ spec:
   - name: agent
     expression: request.userInfo.username == 'system:serviceaccount:aether-system:aether-agent'
   variables:
-  - name: home
+  - name: callerNode
     expression: request.userInfo.?extra[?'authentication.kubernetes.io/node-name'][?0].orValue('')
   validations:
   - expression: >-
-      variables.home != '' && [dyn(object), dyn(oldObject)].all(event, event == null ||
-      event.involvedObject.?kind.orValue('') == 'Node' && event.involvedObject.?name.orValue('') == variables.home)
+      variables.callerNode != '' && [dyn(object), dyn(oldObject)].all(event, event == null ||
+      event.involvedObject.?kind.orValue('') == 'Node' && event.involvedObject.?name.orValue('') == variables.callerNode)
     reason: Forbidden
-    message: an aether-agent may write Events of the Node that it runs on alone
+    message: aether-agent may only write Events about its own Node
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

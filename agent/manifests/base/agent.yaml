@@ -11,14 +11,14 @@ spec:
       app.kubernetes.io/name: aether-agent
   updateStrategy:
     type: RollingUpdate
-    # The new agent is Ready before the old one ends, and takes over its socket: no Pod has
-    # to wait for the update. Two on a node share their ports, which a `ports` list here
-    # would forbid.
+    # Surge, so that the new agent is Ready and takes over the CNI socket before the old one exits. Pods
+    # can then start throughout an update. Both agents share the same host ports, so the container must
+    # not declare `ports`: the scheduler would not place both on one node.
     rollingUpdate:
       maxSurge: 10%
       maxUnavailable: 0
-  # The old agent may answer the new one's probes. One that cannot run is told by its
-  # restarts alone: it must not take the place of one that works, on node after node.
+  # The old agent may answer the new agent's probes, so a broken new agent shows only by restarting.
+  # Wait long enough to notice that, or it would replace the working agent on every node.
   minReadySeconds: 5
   template:
     metadata:
@@ -27,26 +27,24 @@ spec:
     spec:
       serviceAccountName: aether-agent
       priorityClassName: system-node-critical
-      # Pods need the agent to have a network, so it must not need one of theirs, nor the
-      # cluster's DNS.
+      # Pod networking depends on the agent, so the agent must not depend on the Pod network or on cluster DNS.
       hostNetwork: true
       dnsPolicy: Default
-      # Calls of the plugin that were accepted are answered within this time.
+      # Long enough to finish the CNI requests that are in progress.
       terminationGracePeriodSeconds: 10
       nodeSelector:
         kubernetes.io/os: linux
-      # The guard closes no Node that is left out here, and opens those that it had closed before.
+      # The guard does not taint Nodes that this affinity excludes, and removes its taint from them.
       affinity:
         nodeAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             nodeSelectorTerms:
             - matchExpressions:
-              # Those that there are images for.
+              # Images are built only for these architectures.
               - key: kubernetes.io/arch
                 operator: In
                 values: [amd64, arm64]
-              # AWS Fargate and virtual nodes, such as Azure's, run no DaemonSet's Pods, whatever
-              # these tolerate.
+              # AWS Fargate and virtual nodes, such as Azure's, cannot run DaemonSet Pods.
               - key: eks.amazonaws.com/compute-type
                 operator: NotIn
                 values: [fargate]
@@ -54,16 +52,16 @@ spec:
                 operator: NotIn
                 values: [virtual-kubelet]
       tolerations:
-      # The startup taint, which the agent takes off once it serves, whatever effect somebody gave it.
+      # Tolerate the startup taint with any effect. The agent removes it once it is Ready.
       - key: aether.io/agent-not-ready
         operator: Exists
-      # All others. A node without the agent networks no Pod, whatever it is kept for:
-      # control planes, nodes that are not ready yet, those with taints of a ScheduledMachine.
+      # Tolerate all other taints too. Every node that runs Pods needs an agent, including control plane
+      # nodes, nodes that are not Ready yet, and nodes tainted by a ScheduledMachine.
       - operator: Exists
       securityContext:
         seccompProfile:
           type: RuntimeDefault
-        # Where SELinux is enforced, other types may not write to the node's folders.
+        # If SELinux is enforcing, the default container type cannot write to the host's CNI directories.
         seLinuxOptions:
           type: spc_t
           level: s0
@@ -84,8 +82,8 @@ spec:
           readOnlyRootFilesystem: true
           capabilities:
             drop: [ALL]
-            # The folders, and the configuration of the base CNI, may belong to another user
-            # than root, and are to stay so.
+            # The CNI directories and configuration files may belong to a user other than root. These
+            # capabilities are needed to write to them and to preserve their owner.
             add: [CHOWN, DAC_OVERRIDE]
         terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
@@ -107,8 +105,8 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.name
-        # Pods wait for the agent to be Ready. It has to fail three times in a row: what the agent
-        # puts back on the node by itself takes less.
+        # Probe every second, because the Node stays tainted until the agent is Ready. The agent repairs
+        # its files within the default threshold of three failures, so a repair does not make it unready.
         readinessProbe:
           httpGet:
             host: 127.0.0.1
@@ -132,13 +130,14 @@ spec:
           mountPath: /host/opt/cni/bin
         - name: run
           mountPath: /run/aether
-        # Runtimes name sandboxes by this path. Those that end must end here as well.
+        # Container runtimes refer to Pod network namespaces by this path. Mount propagation ensures that
+        # a namespace unmounted on the host is also unmounted in this container.
         - name: netns
           mountPath: /var/run/netns
           mountPropagation: HostToContainer
           readOnly: true
-        # The container runtime is asked here which CNI configuration it uses. Its socket is another
-        # one after each restart, and where it is differs: hence the whole folder.
+        # The agent queries the container runtime for the CNI configuration in use. All of /run is mounted
+        # because the runtime recreates its socket on restart, and the path varies by distribution.
         - name: runtimes
           mountPath: /host/run
           mountPropagation: HostToContainer

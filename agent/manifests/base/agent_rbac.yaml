@@ -9,8 +9,8 @@ kind: ClusterRole
 metadata:
   name: aether-agent
 rules:
-# The agent watches its own Node for the startup taint, and takes that off. admission.yaml
-# lets it write nothing else.
+# Watch the agent's own Node and remove the startup taint from it. The admission policy aether-nodes
+# rejects all other changes.
 - apiGroups: [""]
   resources: [nodes]
   verbs: [get, list, watch, patch]
@@ -34,7 +34,7 @@ metadata:
   name: aether-agent
   namespace: aether-system
 rules:
-# The agent watches its own Pod, to know whether the API server knows it to be Ready.
+# Watch the agent's own Pod, because the startup taint is removed only after the Pod is reported Ready.
 - apiGroups: [""]
   resources: [pods]
   verbs: [list, watch]
@@ -57,10 +57,10 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   name: aether-agent
-  # Events of Nodes are here.
+  # Events about Nodes are stored in the default namespace.
   namespace: default
 rules:
-# The agent tells when Pods may come to its Node, or what is in the way; the same again is a patch.
+# Emit Events when the agent removes the startup taint or finds a problem on its Node. Repeated Events are patched.
 - apiGroups: [""]
   resources: [events]
   verbs: [create, patch]

@@ -6,7 +6,7 @@ metadata:
   labels:
     app.kubernetes.io/name: aether-guard
 spec:
-  # One leads; the other has seen what it has seen, and takes over.
+  # One replica is the leader. The other tracks the same state, so that it can take over at any time.
   replicas: 2
   selector:
     matchLabels:
@@ -15,7 +15,7 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/name: aether-guard
-        # Cluster API lets it run until the Machine goes, and does not wait for its end.
+        # Cluster API neither evicts this Pod nor waits for it when it drains a Node.
         cluster.x-k8s.io/drain: skip
     spec:
       serviceAccountName: aether-guard
@@ -28,18 +28,19 @@ spec:
           requiredDuringSchedulingIgnoredDuringExecution:
             nodeSelectorTerms:
             - matchExpressions:
-              # Those that there are images for.
+              # Images are built only for these architectures.
               - key: kubernetes.io/arch
                 operator: In
                 values: [amd64, arm64]
       tolerations:
-      # All nodes may have the startup taint at once, and with the effect NoExecute.
+      # The guard must run even if every Node has the startup taint, with any effect. It does not tolerate
+      # all taints, because it would then be scheduled to cordoned and unreachable Nodes.
       - key: aether.io/agent-not-ready
         operator: Exists
       - key: node-role.kubernetes.io/control-plane
         operator: Exists
         effect: NoSchedule
-      # On one node if there is but one.
+      # Prefer separate nodes, but allow both replicas on the same node in a single-node cluster.
       topologySpreadConstraints:
       - maxSkew: 1
         topologyKey: kubernetes.io/hostname
@@ -85,9 +86,10 @@ spec:
             drop: [ALL]
         terminationMessagePolicy: FallbackToLogsOnError
 ---
-# It refuses nothing. Where the last workers go, as at the end of a window, no other node takes a
-# guard, and a drain would wait for that in vain. A guard that comes later finds nearly all on the API
-# server. The budget is here still since patches may name it, and would be refused without it.
+# This PodDisruptionBudget allows every eviction. When the last workers are drained, for example at the
+# end of a schedule window, no node is left for a replacement guard, and a stricter budget would block the
+# drain forever. A new guard rebuilds nearly all of its state from the API server. The object is kept
+# because users' patches may target it, and a patch without a matching object is rejected.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

@@ -9,8 +9,8 @@ kind: ClusterRole
 metadata:
   name: aether-guard
 rules:
-# The guard watches all Nodes, puts the startup taint on those that lack an agent, and withdraws it
-# where none is meant to be any more. admission.yaml lets it write nothing else.
+# Watch all Nodes, add the startup taint to those without a Ready agent, and remove it from those that
+# should no longer run an agent. The admission policy aether-nodes rejects all other changes.
 - apiGroups: [""]
   resources: [nodes]
   verbs: [get, list, watch, patch]
@@ -34,15 +34,15 @@ metadata:
   name: aether-guard
   namespace: aether-system
 rules:
-# The guard has to know which Nodes have an agent.
+# Watch the agent Pods to determine which Nodes have a Ready agent.
 - apiGroups: [""]
   resources: [pods]
   verbs: [list, watch]
-# The DaemonSet says which Nodes are meant to have one.
+# Watch the agent DaemonSet to determine which Nodes should run an agent.
 - apiGroups: [apps]
   resources: [daemonsets]
   verbs: [list, watch]
-# One of the guards leads. RBAC cannot restrict a create to a name.
+# Elect a leader among the guard replicas. RBAC cannot restrict a create request by name.
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
   verbs: [create]
@@ -50,7 +50,7 @@ rules:
   resources: [leases]
   resourceNames: [aether-guard]
   verbs: [get, update]
-# Which one does is told in Events of the lease.
+# Emit leader election Events.
 - apiGroups: [""]
   resources: [events]
   verbs: [create, patch]
@@ -73,10 +73,10 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   name: aether-guard
-  # Events of Nodes are here.
+  # Events about Nodes are stored in the default namespace.
   namespace: default
 rules:
-# The guard tells why it closed a Node to Pods; the same again is a patch.
+# Emit Events that explain why a Node was or was not tainted. Repeated Events are patched.
 - apiGroups: [""]
   resources: [events]
   verbs: [create, patch]

@@ -1,5 +1,5 @@
-# Aether in a workload cluster. The names are fixed: the parts know each other by them, so
-# neither a prefix nor another namespace may be set on top of this.
+# Installs Aether in a workload cluster. The components find each other by name, so an overlay must not
+# add a name prefix or change the namespace.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -3,5 +3,5 @@ kind: Namespace
 metadata:
   name: aether-system
   labels:
-    # The agent works on the node's own folders and network.
+    # The agent needs hostPath volumes and the host network.
     pod-security.kubernetes.io/enforce: privileged

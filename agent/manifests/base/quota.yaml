@@ -1,5 +1,5 @@
-# Some clusters, such as GKE's, let no Pod of system priority into a namespace without a quota for
-# them. This one names no resource: so it limits and counts nothing, and no Pod waits for it.
+# Some clusters, such as GKE, admit Pods with a system priority class only in namespaces that have a
+# matching ResourceQuota. This quota lists no resources, so it never limits or delays a Pod.
 apiVersion: v1
 kind: ResourceQuota
 metadata:

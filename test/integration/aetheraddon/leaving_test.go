@@ -41,12 +41,12 @@ var _ = Describe("A clusterSelector that is mistyped", func() {
 		}
 		expectations.Edit(ctx, admin, addon, selecting("aether=yse"))
 		Eventually(told(addon, v1alpha1.ClustersSelectedCondition)).Should(Equal("True/Selected: Aether is being removed from a, b, c, d, e and 1 more; " +
-			"4 wait for their turn, as spec.rollout.maxClusters is 2, and keep it if they are selected again before"))
-		Expect(told(addon, v1alpha1.ReadyCondition)(Default)).To(Equal("False/RollingOut: RolledOut: 0 of 0 Clusters have what spec says; " +
-			"selected no more, and to lose Aether: 6; waiting for a (Aether is being removed from it), b (Aether is being removed from it); " +
-			"no other is begun before, as spec.rollout.maxClusters is 2"))
+			"removal from 4 Cluster(s) is delayed because spec.rollout.maxClusters is 2, and is canceled if they are selected again first"))
+		Expect(told(addon, v1alpha1.ReadyCondition)(Default)).To(Equal("False/RollingOut: RolledOut: 0 of 0 Clusters are up to date; " +
+			"deselected Clusters that still have Aether: 6; waiting for a (Aether is being removed), b (Aether is being removed); " +
+			"the remaining Clusters are queued because spec.rollout.maxClusters is 2"))
 		Eventually(expectations.Events(ctx, admin, addon, "Removing")).Should(ContainElement("Removing Aether from a, b; " +
-			"4 wait for their turn, as spec.rollout.maxClusters is 2, and keep it if they are selected again before"))
+			"removal from 4 Cluster(s) is delayed because spec.rollout.maxClusters is 2, and is canceled if they are selected again first"))
 		m.expectRest(addon)
 		Expect(installed(ns, leaving)(Default)).To(Equal([]string{"a leaves", "b leaves", "c", "d", "e", "f"}))
 
@@ -62,8 +62,8 @@ var _ = Describe("A clusterSelector that is mistyped", func() {
 
 		By("mending the selector, where what has begun keeps its place")
 		expectations.Edit(ctx, admin, addon, selecting("aether=yes"))
-		Eventually(told(addon, v1alpha1.RolledOutCondition)).Should(Equal("False/RollingOut: 3 of 6 Clusters have what spec says; " +
-			"waiting for b (Aether is being removed from it), c (Aether is being removed from it); later, when they can be changed: a (it cannot be reached)"))
+		Eventually(told(addon, v1alpha1.RolledOutCondition)).Should(Equal("False/RollingOut: 3 of 6 Clusters are up to date; " +
+			"waiting for b (Aether is being removed), c (Aether is being removed); skipped until they become available: a (the workload cluster is unreachable)"))
 		p.now(everywhere(runs))
 		Eventually(whole(addon)).Should(BeTrue())
 		Expect(installed(ns, identity)(Default)).To(And(HaveLen(6), ContainElements(untouched)))
@@ -79,8 +79,8 @@ var _ = Describe("A clusterSelector that is mistyped", func() {
 		Eventually(counts(addon)).Should(Equal("2 2 1"))
 		relabel(a, "")
 		relabel(b, "")
-		Eventually(told(addon, v1alpha1.RolledOutCondition)).Should(Equal("False/WaitingForClusters: 0 of 0 Clusters have what spec says; " +
-			"selected no more, and to lose Aether: 1; later, when they can be changed: a (it cannot be reached)"))
+		Eventually(told(addon, v1alpha1.RolledOutCondition)).Should(Equal("False/WaitingForClusters: 0 of 0 Clusters are up to date; " +
+			"deselected Clusters that still have Aether: 1; skipped until they become available: a (the workload cluster is unreachable)"))
 		Expect(installed(ns, leaving)(Default)).To(Equal([]string{"a"}))
 
 		By("giving them up")
@@ -97,7 +97,7 @@ var _ = Describe("A deleted AetherAddon", func() {
 		Eventually(counts(addon)).Should(Equal("5 5 5"))
 		Expect(admin.Delete(ctx, addon)).To(Succeed())
 		Eventually(told(addon, v1alpha1.ReadyCondition)).Should(Equal("False/Deleting: Aether is being removed from a, b, c, d, e; " +
-			"3 wait for their turn, as spec.rollout.maxClusters is 2, and keep it if another AetherAddon selects them before"))
+			"removal from 3 Cluster(s) is delayed because spec.rollout.maxClusters is 2, and is canceled if another AetherAddon selects them first"))
 		m.expectRest(addon)
 		Expect(installed(ns, leaving)(Default)).To(Equal([]string{"a leaves", "b leaves", "c", "d", "e"}))
 		Expect(counts(addon)(Default)).To(Equal("5 -1 -1"))
@@ -119,7 +119,7 @@ var _ = Describe("A deleted AetherAddon", func() {
 		})
 		Expect(admin.Delete(ctx, addon)).To(Succeed())
 		Eventually(told(addon, v1alpha1.ReadyCondition)).Should(Equal("False/Deleting: Aether is being removed from " +
-			"b (its AetherInstallation is paused), c (it cannot be reached), d (it cannot be reached); set spec.deletionPolicy to Orphan to give up those that cannot be changed"))
+			"b (its AetherInstallation is paused), c (the workload cluster is unreachable), d (the workload cluster is unreachable); set spec.deletionPolicy to Orphan to stop waiting for unavailable Clusters and leave Aether installed"))
 		Expect(installed(ns, leaving)(Default)).To(ConsistOf("b", "c", "d"))
 		Expect(counts(addon)(Default)).To(Equal("3 -1 -1"))
 		m.expectRest(addon)
@@ -130,7 +130,7 @@ var _ = Describe("A deleted AetherAddon", func() {
 		expectations.Edit(ctx, admin, c, func(i *v1alpha1.AetherInstallation) { i.Spec.DeletionPolicy = v1alpha1.DeletionPolicyOrphan })
 		Expect(admin.Delete(ctx, c)).To(Succeed())
 		Eventually(expectations.Gone(ctx, admin, c)).Should(BeTrue())
-		Eventually(told(addon, v1alpha1.ReadyCondition)).Should(HavePrefix("False/Deleting: Aether is being removed from b (it cannot be reached), d (it cannot be reached); set"))
+		Eventually(told(addon, v1alpha1.ReadyCondition)).Should(HavePrefix("False/Deleting: Aether is being removed from b (the workload cluster is unreachable), d (the workload cluster is unreachable); set"))
 		m.expectRest(addon)
 
 		By("giving all up that are left")

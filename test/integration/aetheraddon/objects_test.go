@@ -103,7 +103,7 @@ func told(addon *v1alpha1.AetherAddon, conditionType string) func(Gomega) string
 	}
 }
 
-// whole tells whether all Clusters have what spec says, and Aether runs in them.
+// whole tells whether all Clusters are up to date, and Aether runs in them.
 func whole(addon *v1alpha1.AetherAddon) func(Gomega) bool {
 	return func(g Gomega) bool {
 		is := expectations.Get(ctx, admin, addon)(g)

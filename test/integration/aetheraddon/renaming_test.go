@@ -53,7 +53,7 @@ var _ = Describe("An AetherAddon that is renamed in Git", func() {
 		var renamed *v1alpha1.AetherAddon
 		rename(old, func() { renamed = newAddon(ns, "new", image("agent:v1")) })
 		Eventually(expectations.Gone(ctx, admin, old)).Should(BeTrue())
-		Eventually(told(renamed, v1alpha1.RolledOutCondition)).Should(Equal("True/RolledOut: 3 of 3 Clusters have what spec says"))
+		Eventually(told(renamed, v1alpha1.RolledOutCondition)).Should(Equal("True/RolledOut: 3 of 3 Clusters are up to date"))
 		Expect(installed(ns, holder)(Default)).To(Equal([]string{"a new", "b new", "c new"}))
 		Expect(installed(ns, uid)(Default)).To(Equal(before))
 		Eventually(expectations.Events(ctx, admin, renamed, v1alpha1.TakingOverEvent)).Should(ContainElement(HavePrefix("Taking over Aether in a")))
@@ -67,7 +67,7 @@ var _ = Describe("An AetherAddon that is renamed in Git", func() {
 		Entry("made after", func(old *v1alpha1.AetherAddon, create func()) {
 			Expect(admin.Delete(ctx, old)).To(Succeed())
 			Eventually(told(old, v1alpha1.ReadyCondition)).Should(MatchRegexp(
-				`^False/Deleting: Aether is being removed from a, b, c; 3 wait until \S+Z, and keep it if another AetherAddon selects them before$`))
+				`^False/Deleting: Aether is being removed from a, b, c; removal from 3 Cluster\(s\) is delayed until \S+Z, and is canceled if another AetherAddon selects them first$`))
 			create()
 		}),
 	)

@@ -45,8 +45,8 @@ var _ = Describe("A rollout", func() {
 		})
 		expectations.Edit(ctx, admin, addon, image("agent:bad"))
 		const why = `not Ready since \S+Z: 0 of 3 agents are Ready: ImagePullBackOff`
-		Eventually(told(addon, v1alpha1.RolledOutCondition)).Should(MatchRegexp(`^False/RollingOut: 1 of 4 Clusters have what spec says; ` +
-			`waiting for b \(` + why + `\), c \(` + why + `\); no other is begun before, as spec.rollout.maxClusters is 2$`))
+		Eventually(told(addon, v1alpha1.RolledOutCondition)).Should(MatchRegexp(`^False/RollingOut: 1 of 4 Clusters are up to date; ` +
+			`waiting for b \(` + why + `\), c \(` + why + `\); the remaining Clusters are queued because spec.rollout.maxClusters is 2$`))
 		Expect(told(addon, v1alpha1.ReadyCondition)(Default)).To(HavePrefix("False/RollingOut: RolledOut: 1 of 4"))
 		Expect(counts(addon)(Default)).To(Equal("4 3 2"))
 		m.expectRest(addon)
@@ -58,7 +58,7 @@ var _ = Describe("A rollout", func() {
 		Eventually(whole(addon)).Should(BeTrue())
 		Expect(p.begun()).To(Equal([]string{"b", "c", "a", "d"}))
 		Expect(p.mostAtOnce()).To(BeNumerically("<=", 2))
-		Eventually(expectations.Events(ctx, admin, addon, "RolledOut")).Should(ContainElement("4 of 4 Clusters have what spec says"))
+		Eventually(expectations.Events(ctx, admin, addon, "RolledOut")).Should(ContainElement("4 of 4 Clusters are up to date"))
 	})
 
 	It("passes Clusters over that cannot be reached, or have no nodes, and comes back to them", func() {
@@ -72,12 +72,12 @@ var _ = Describe("A rollout", func() {
 		connect(young, false)
 		relabel(young, "aether=yes")
 		addon := newAddon(ns, "addon")
-		const away = "0-young (Cluster API has no connection to it), a (it has no node that Aether could come to), b (it cannot be reached)"
-		Eventually(told(addon, v1alpha1.RolledOutCondition)).Should(Equal("False/WaitingForClusters: 2 of 5 Clusters have what spec says; later, when they can be changed: " + away))
+		const away = "0-young (Cluster API has no connection to the workload cluster), a (the Cluster has no Node that can run an agent), b (the workload cluster is unreachable)"
+		Eventually(told(addon, v1alpha1.RolledOutCondition)).Should(Equal("False/WaitingForClusters: 2 of 5 Clusters are up to date; skipped until they become available: " + away))
 		Expect(counts(addon)(Default)).To(Equal("5 4 2"))
 		// Who waits for Ready has all that there is to wait for.
-		Expect(told(addon, v1alpha1.ClustersReadyCondition)(Default)).To(Equal("False/WaitingForClusters: nothing can be changed in " + away))
-		Expect(told(addon, v1alpha1.ReadyCondition)(Default)).To(Equal("True/RolledOut: nothing can be changed in " + away))
+		Expect(told(addon, v1alpha1.ClustersReadyCondition)(Default)).To(Equal("False/WaitingForClusters: Aether cannot currently be updated in " + away))
+		Expect(told(addon, v1alpha1.ReadyCondition)(Default)).To(Equal("True/RolledOut: Aether cannot currently be updated in " + away))
 
 		By("giving nothing new to what is away")
 		expectations.Edit(ctx, admin, addon, image("agent:v2"))
@@ -96,8 +96,8 @@ var _ = Describe("A rollout", func() {
 		Eventually(counts(addon)).Should(Equal("1 1 1"))
 		p.now(but(broken, "a"))
 		Eventually(told(addon, v1alpha1.ClustersReadyCondition)).Should(MatchRegexp(
-			`^False/ClustersNotReady: Aether does not run everywhere in a \(not Ready since \S+: 0 of 3 agents are Ready: ImagePullBackOff\)$`))
-		Expect(told(addon, v1alpha1.ReadyCondition)(Default)).To(HavePrefix("True/RolledOut: Aether does not run everywhere in a"))
+			`^False/ClustersNotReady: Aether is not Ready in a \(not Ready since \S+: 0 of 3 agents are Ready: ImagePullBackOff\)$`))
+		Expect(told(addon, v1alpha1.ReadyCondition)(Default)).To(HavePrefix("True/RolledOut: Aether is not Ready in a"))
 		newCluster(ns, "b", "aether=yes")
 		Eventually(counts(addon)).Should(Equal("2 2 1"))
 		Expect(told(addon, v1alpha1.RolledOutCondition)(Default)).To(HavePrefix("True"))
@@ -109,7 +109,7 @@ var _ = Describe("A rollout", func() {
 		newCluster(ns, "a", "aether=yes")
 		addon := newAddon(ns, "addon")
 		Eventually(told(addon, v1alpha1.ReadyCondition)).Should(And(
-			HavePrefix("False/WriteFailed: RolledOut: giving Aether to Cluster a: "), ContainSubstring("spec.release: Too long")))
+			HavePrefix("False/WriteFailed: RolledOut: writing the AetherInstallation of Cluster a: "), ContainSubstring("spec.release: Too long")))
 		Expect(counts(addon)(Default)).To(Equal("1 0 0"))
 	})
 
@@ -122,7 +122,7 @@ var _ = Describe("A rollout", func() {
 			a.Spec.Images.Agent, a.Spec.Patches = "agent:v2", []v1alpha1.Patch{{Patch: "[{op: remove, path: /spec/replicas}]"}}
 		})
 		Eventually(told(addon, v1alpha1.ReadyCondition)).Should(HavePrefix(
-			"False/InvalidPatches: RolledOut: Nothing is changed until this is mended: spec.patches[0]"))
+			"False/InvalidPatches: RolledOut: The rollout is blocked by an invalid patch: spec.patches[0]"))
 		relabel(gone, "")
 		Eventually(installed(ns, agentImage)).Should(ConsistOf("a agent:v1"), "to remove Aether takes no patches")
 		m.expectRest(addon)
@@ -147,7 +147,7 @@ var _ = Describe("An upgrade of the provider", func() {
 			return runs
 		})
 		m := startManager(ns, "r2")
-		Eventually(told(addon, v1alpha1.RolledOutCondition)).Should(HavePrefix("False/RollingOut: 2 of 4 Clusters have what spec says; waiting for c (not Ready since"))
+		Eventually(told(addon, v1alpha1.RolledOutCondition)).Should(HavePrefix("False/RollingOut: 2 of 4 Clusters are up to date; waiting for c (not Ready since"))
 		m.expectRest(addon)
 		Expect(installed(ns, release)(Default)).To(ConsistOf("a r2", "b r2", "c r2", "d r1"))
 		p.now(everywhere(runs))
@@ -187,7 +187,7 @@ var _ = Describe("Many Clusters at once", func() {
 			newCluster(ns, fmt.Sprintf("c-%02d", i), "aether=soon")
 		}
 		addon := newAddon(ns, "addon", maxClusters(clusters))
-		Eventually(told(addon, v1alpha1.ReadyCondition)).Should(Equal("True/RolledOut: No Cluster in namespace " + ns + " has the labels that spec.clusterSelector asks for"))
+		Eventually(told(addon, v1alpha1.ReadyCondition)).Should(Equal("True/RolledOut: No Cluster in namespace " + ns + " matches spec.clusterSelector"))
 		before := len(writes(ns))
 		expectations.Edit(ctx, admin, addon, func(a *v1alpha1.AetherAddon) { a.Spec.ClusterSelector.MatchLabels = with("aether=soon") })
 		Eventually(counts(addon)).Should(Equal("30 30 30"))

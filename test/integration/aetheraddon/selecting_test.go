@@ -38,7 +38,7 @@ var _ = Describe("The clusterSelector", func() {
 		Eventually(whole(addon)).Should(BeTrue())
 		Expect(told(addon, v1alpha1.ReadyCondition)(Default)).To(Equal("True/RolledOut: "))
 		Expect(counts(addon)(Default)).To(Equal("1 1 1"))
-		Expect(told(addon, v1alpha1.RolledOutCondition)(Default)).To(Equal("True/RolledOut: 1 of 1 Clusters have what spec says"))
+		Expect(told(addon, v1alpha1.RolledOutCondition)(Default)).To(Equal("True/RolledOut: 1 of 1 Clusters are up to date"))
 		made := &v1alpha1.AetherInstallation{}
 		Expect(admin.Get(ctx, client.ObjectKeyFromObject(first), made)).To(Succeed())
 		Expect(made.Spec).To(Equal(v1alpha1.AetherInstallationSpec{
@@ -66,7 +66,7 @@ var _ = Describe("The clusterSelector", func() {
 		expectations.Edit(ctx, admin, addon, func(a *v1alpha1.AetherAddon) { a.Spec.ClusterSelector.MatchLabels = with("a b=c") })
 		Eventually(told(addon, v1alpha1.ReadyCondition)).Should(And(HavePrefix("False/InvalidSelector: ClustersSelected: spec.clusterSelector: "), ContainSubstring(`"a b"`)))
 		Expect(told(addon, v1alpha1.StalledCondition)(Default)).To(HavePrefix("True/InvalidSelector: "))
-		Expect(told(addon, v1alpha1.RolledOutCondition)(Default)).To(Equal("False/InvalidSelector: Nothing is changed until spec.clusterSelector is mended"))
+		Expect(told(addon, v1alpha1.RolledOutCondition)(Default)).To(Equal("False/InvalidSelector: The rollout is blocked until spec.clusterSelector is fixed"))
 		m.expectRest(addon)
 		Expect(installed(ns, nothing)(Default)).To(ConsistOf("a"))
 		expectations.Edit(ctx, admin, addon, func(a *v1alpha1.AetherAddon) { a.Spec.ClusterSelector.MatchLabels = with("aether=yes") })
@@ -99,7 +99,7 @@ var _ = Describe("Two AetherAddons that select one Cluster", func() {
 
 		Eventually(whole(older)).Should(BeTrue())
 		Eventually(told(younger, v1alpha1.ReadyCondition)).Should(Equal(
-			"False/ClusterTaken: ClustersSelected: A Cluster has Aether by one AetherAddon alone: a is AetherAddon a-first's: change one of the two selectors"))
+			"False/ClusterTaken: ClustersSelected: Only one AetherAddon can manage a Cluster: Cluster a is already managed by AetherAddon a-first; change one of the two clusterSelectors"))
 		Expect(counts(younger)(Default)).To(Equal("1 0 0"))
 		Expect(installed(ns, holder)(Default)).To(ConsistOf("a a-first"))
 		Eventually(expectations.Events(ctx, admin, younger, "ClusterTaken")).Should(HaveLen(1))
@@ -135,9 +135,9 @@ var _ = Describe("What is paused", func() {
 		expectations.Edit(ctx, admin, a, func(c *clusterv1.Cluster) { c.Spec.Paused = new(true) })
 		expectations.Edit(ctx, admin, addon, image("agent:v2"))
 		Eventually(told(addon, v1alpha1.RolledOutCondition)).Should(Equal(
-			"False/WaitingForClusters: 1 of 2 Clusters have what spec says; later, when they can be changed: a (it is paused)"))
+			"False/WaitingForClusters: 1 of 2 Clusters are up to date; skipped until they become available: a (the Cluster is paused)"))
 		relabel(a, "")
-		Eventually(told(addon, v1alpha1.ClustersSelectedCondition)).Should(Equal("True/Selected: Aether is being removed from a (it is paused)"))
+		Eventually(told(addon, v1alpha1.ClustersSelectedCondition)).Should(Equal("True/Selected: Aether is being removed from a (the Cluster is paused)"))
 		Expect(installed(ns, agentImage)(Default)).To(ConsistOf("a agent:v1", "b agent:v2"))
 		expectations.Edit(ctx, admin, a, func(c *clusterv1.Cluster) { c.Spec.Paused = nil })
 		Eventually(installed(ns, nothing)).Should(ConsistOf("b"))

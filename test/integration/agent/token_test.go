@@ -39,8 +39,8 @@ import (
 )
 
 const (
-	agentMay = "aether-agent may take the taint aether.io/agent-not-ready off its Node, and change nothing else"
-	guardMay = "aether-guard may put the taint aether.io/agent-not-ready:NoSchedule on a Node, with timeAdded, and withdraw it, and change nothing else"
+	agentMay = "aether-agent may only remove the taint aether.io/agent-not-ready from its own Node; no other change is allowed"
+	guardMay = "aether-guard may only add or remove the taint aether.io/agent-not-ready:NoSchedule with timeAdded set; no other change is allowed"
 )
 
 // waitForPolicy returns when the admission policies are in force.
@@ -49,7 +49,7 @@ func waitForPolicy(ctx context.Context) {
 	node := expectations.Node(ctx, admin)
 	c := asAgent(ctx, node)
 	Eventually(try).WithContext(ctx).WithArguments(c, node, func(n *corev1.Node) { n.Labels["a"] = "b" }).Should(refusal(agentMay))
-	Eventually(tell).WithContext(ctx).WithArguments(c, expectations.Registered("another")).Should(refusal("an aether-agent may write Events of the Node that it runs on alone"))
+	Eventually(tell).WithContext(ctx).WithArguments(c, expectations.Registered("another")).Should(refusal("aether-agent may only write Events about its own Node"))
 }
 
 // asAgent and asGuard are clients with the tokens of such Pods on a Node.
@@ -141,9 +141,9 @@ var _ = Describe("The token of", Ordered, func() {
 
 		It("is of no use for another Node", func(ctx SpecContext) {
 			there := asAgent(ctx, open)
-			Expect(try(ctx, there, closed, gate.Open)).To(refusal(fmt.Sprintf("the agent of Node %s may change that Node alone", open.Name)))
+			Expect(try(ctx, there, closed, gate.Open)).To(refusal(fmt.Sprintf("the agent of Node %s may only modify that Node", open.Name)))
 			Expect(tell(ctx, here, closed)).To(Succeed())
-			Expect(tell(ctx, here, open)).To(refusal("an aether-agent may write Events of the Node that it runs on alone"))
+			Expect(tell(ctx, here, open)).To(refusal("aether-agent may only write Events about its own Node"))
 		})
 
 		It("does not put the taint on, nor change it", func(ctx SpecContext) {
@@ -213,10 +213,10 @@ var _ = Describe("The token of", Ordered, func() {
 	})
 
 	It("either is refused where it does not say on which Node its Pod is", func(ctx SpecContext) {
-		const silent = "the token does not say on which Node it is used"
+		const silent = "the ServiceAccount token has no node name claim"
 		Expect(try(ctx, unbound(ctx, agent.Name), closed, gate.Open)).To(refusal(silent))
 		Expect(try(ctx, unbound(ctx, agent.GuardName), open, add)).To(refusal(silent))
-		Expect(tell(ctx, unbound(ctx, agent.Name), closed)).To(refusal("an aether-agent may write Events"))
+		Expect(tell(ctx, unbound(ctx, agent.Name), closed)).To(refusal("aether-agent may only write Events"))
 	})
 
 	It("an agent does no more where somebody has given it all rights to Nodes", func(ctx SpecContext) {
@@ -237,7 +237,7 @@ var _ = Describe("The token of", Ordered, func() {
 		// RBAC reads its rules from a cache.
 		Eventually(func() error { return here.Delete(ctx, node.DeepCopy(), client.DryRunAll) }).Should(refusal(agentMay))
 		Expect(here.Create(ctx, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "ghost"}}, client.DryRunAll)).
-			To(refusal(fmt.Sprintf("the agent of Node %s may change that Node alone", closed.Name)))
+			To(refusal(fmt.Sprintf("the agent of Node %s may only modify that Node", closed.Name)))
 		// Who may not delete a Node is kept from it by the API server itself.
 		Expect(try(ctx, here, closed, own)).To(refusal(agentMay))
 		status := node.DeepCopy()

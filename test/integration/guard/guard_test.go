@@ -218,7 +218,7 @@ var _ = It("Of ten Nodes whose agents all stop at once two are closed, the other
 	for node := range agents {
 		if len(taints(ctx, node)(Default)) == 0 {
 			Eventually(expectations.Events(ctx, admin, node, "HeldOpen")).Should(ConsistOf(
-				ContainSubstring("2 of 10 Nodes are closed, and maxClosed is 20%")))
+				ContainSubstring("2 of 10 Nodes already have the taint, and the maxClosed limit is 20%")))
 		}
 	}
 	r.clock.Step(time.Hour)
