@@ -37,44 +37,44 @@ var (
 // Entry is the text of our plugin's entry in a configuration list, nil where there is
 // none, and whether it is the last plugin. Errors: ErrMalformed, ErrNewer, ErrNoPlugins.
 func Entry(data []byte) (entry []byte, last bool, err error) {
-	list, err := parse(data)
+	list, err := parsePlugins(data)
 	if err != nil {
 		return nil, false, err
 	}
-	i := slices.Index(list.kinds, agent.PluginType)
+	i := slices.Index(list.types, agent.PluginType)
 	if i < 0 {
 		return nil, false, nil
 	}
-	return list.texts[i], i == len(list.texts)-1, nil
+	return list.entries[i], i == len(list.entries)-1, nil
 }
 
 // Chain makes entry the last plugin of a configuration list. A list that has an entry of
 // ours comes back as it is, also where other plugins follow it: one that wants to be the
 // last would move itself back, for ever. Errors: ErrEntry, ErrMalformed, ErrNewer, ErrNoPlugins.
 func Chain(data, entry []byte) ([]byte, error) {
-	if err := check(entry); err != nil {
+	if err := validateEntry(entry); err != nil {
 		return nil, err
 	}
-	list, err := parse(data)
+	list, err := parsePlugins(data)
 	if err != nil {
 		return nil, err
 	}
-	if slices.Contains(list.kinds, agent.PluginType) {
+	if slices.Contains(list.types, agent.PluginType) {
 		return data, nil
 	}
 	// Ours is indented like the one before it.
-	last := list.texts[len(list.texts)-1]
+	last := list.entries[len(list.entries)-1]
 	before := data[:list.end-len(last)]
-	indent := before[len(bytes.TrimRight(before, blank)):]
-	return slices.Concat(data[:list.end], []byte(","), indent, bytes.Trim(entry, blank), data[list.end:]), nil
+	indent := before[len(bytes.TrimRight(before, jsonWhitespace)):]
+	return slices.Concat(data[:list.end], []byte(","), indent, bytes.Trim(entry, jsonWhitespace), data[list.end:]), nil
 }
 
 // blank is what JSON allows between values.
-const blank = " \t\r\n"
+const jsonWhitespace = " \t\r\n"
 
 // check refuses what would break the configuration that it is put into. The version is
 // the list's to say: one of our own would be outdated by the owner's next upgrade.
-func check(entry []byte) error {
+func validateEntry(entry []byte) error {
 	conf, err := libcni.NetworkPluginConfFromBytes(entry)
 	switch {
 	case err != nil:

@@ -31,11 +31,11 @@ import (
 var ErrUnseen = errors.New("CRI-O may have it in another folder, and passes over the file if not: set cniBinDir to the folder that has it, or remove the file")
 
 // programs are those of CRI-O's plugins, as far as they are seen from here.
-type programs struct {
+type binaryLookup struct {
 	// missing says that one is not in the folder that we have, and old that the one there knows no CNI 1.0.
-	missing, old func(program string) bool
+	missing, predatesCNI1 func(binary string) bool
 	// all says that CRI-O has no other folder.
-	all bool
+	onlyDir bool
 }
 
 // ofCRIO finds the configurations that CRI-O may use, in its order; at least one where there is no error. It
@@ -45,26 +45,26 @@ type programs struct {
 // network, it waits for that.
 //
 // unseen is the program that is to make a Pod's interface by the first, if it may be in a folder that we do not have.
-func ofCRIO(dir, network string, bin programs) (found []string, unseen string, err error) {
-	files, err := configurations(dir)
+func crioCandidates(dir, network string, bin binaryLookup) (found []string, unverifiedBinary string, err error) {
+	files, err := listConfigFiles(dir)
 	if err != nil {
 		return nil, "", err
 	}
 	for _, path := range files {
-		c, err := glance(path)
-		missing := slices.IndexFunc(c.kinds, bin.missing)
+		c, err := readSummary(path)
+		missing := slices.IndexFunc(c.types, bin.missing)
 		switch {
 		case errors.Is(err, ErrMalformed), errors.Is(err, ErrNoPlugins), network != "" && c.name != network,
-			bin.all && missing >= 0, c.version >= "1" && slices.ContainsFunc(c.kinds, bin.old):
+			bin.onlyDir && missing >= 0, c.version >= "1" && slices.ContainsFunc(c.types, bin.predatesCNI1):
 			continue
 		case len(found) == 0 && missing == 0:
-			unseen = c.kinds[0]
+			unverifiedBinary = c.types[0]
 		}
 		found = append(found, path)
 	}
 	switch {
 	case len(found) > 0:
-		return found, unseen, nil
+		return found, unverifiedBinary, nil
 	case network != "":
 		return nil, "", fmt.Errorf("%w in %s for the network %s, which CRI-O was told to use: install it, or change cni_default_network", ErrNone, dir, network)
 	}
@@ -73,35 +73,35 @@ func ofCRIO(dir, network string, bin programs) (found []string, unseen string, e
 
 // contents are what CRI-O goes by in a configuration: the name of its network, its version of CNI, and the types
 // of its plugins.
-type contents struct {
+type summary struct {
 	name, version string
-	kinds         []string
+	types         []string
 }
 
 // glance reads a configuration. Errors: those of types, and others where it could not be read.
-func glance(path string) (contents, error) {
-	data, err := readAny(path)
+func readSummary(path string) (summary, error) {
+	data, err := readFile(path)
 	if err != nil {
-		return contents{}, err
+		return summary{}, err
 	}
 	if !isList(path) {
 		conf, err := libcni.NetworkPluginConfFromBytes(data)
 		if err != nil {
-			return contents{}, fmt.Errorf("%w: %w", ErrMalformed, err)
+			return summary{}, fmt.Errorf("%w: %w", ErrMalformed, err)
 		}
-		return contents{conf.Network.Name, conf.Network.CNIVersion, []string{conf.Network.Type}}, known(conf.Network.CNIVersion)
+		return summary{conf.Network.Name, conf.Network.CNIVersion, []string{conf.Network.Type}}, checkVersion(conf.Network.CNIVersion)
 	}
 	list, err := libcni.NetworkConfFromBytes(data)
 	if err != nil {
-		return contents{}, fmt.Errorf("%w: %w", ErrMalformed, err)
+		return summary{}, fmt.Errorf("%w: %w", ErrMalformed, err)
 	}
-	kinds, err := types(path, data)
-	return contents{list.Name, list.CNIVersion, kinds}, err
+	types, err := pluginTypes(path, data)
+	return summary{list.Name, list.CNIVersion, types}, err
 }
 
 // isOld says that a program was made with a CNI library of before 1.0, as Go notes in it.
-func isOld(program string) bool {
-	info, err := buildinfo.ReadFile(program)
+func predatesCNI1(binary string) bool {
+	info, err := buildinfo.ReadFile(binary)
 	return err == nil && slices.ContainsFunc(info.Deps, func(m *debug.Module) bool {
 		return m.Path == "github.com/containernetworking/cni" && strings.HasPrefix(m.Version, "v0.")
 	})

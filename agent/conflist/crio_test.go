@@ -40,13 +40,13 @@ func TestWhatCRIOMayUse(t *testing.T) {
 		files   map[string]string
 		network string
 		// more is whether CRI-O has another folder of programs.
-		more   bool
-		want   []string
-		unseen string
+		more             bool
+		want             []string
+		unverifiedBinary string
 	}{
 		{name: "the first, as for containerd, or the next", files: map[string]string{"10-a.conflist": plain, "20-b.conflist": plain}, want: []string{"10-a.conflist", "20-b.conflist"}},
 		{name: "not one that names a program that is missing", files: map[string]string{"00-m.conf": multus, "05-p.conflist": portmap, "10-a.conflist": plain}, want: []string{"10-a.conflist"}},
-		{name: "unless that may be elsewhere", files: map[string]string{"00-m.conf": multus, "10-a.conflist": plain}, more: true, want: []string{"00-m.conf", "10-a.conflist"}, unseen: "multus"},
+		{name: "unless that may be elsewhere", files: map[string]string{"00-m.conf": multus, "10-a.conflist": plain}, more: true, want: []string{"00-m.conf", "10-a.conflist"}, unverifiedBinary: "multus"},
 		{name: "as what comes after the first plugin mostly is", files: map[string]string{"05-p.conflist": portmap, "10-m.conf": multus}, more: true, want: []string{"05-p.conflist", "10-m.conf"}},
 		{name: "nor one that is malformed, or has no plugins or type", files: map[string]string{
 			"00-a.conflist": "{", "01-b.conflist": `{"name":"b","plugins":[]}`, "02-c.conf": `{"name":"c"}`, "10-d.conflist": plain,
@@ -73,10 +73,10 @@ func TestWhatCRIOMayUse(t *testing.T) {
 				}
 				write(t, filepath.Join(dir, name), text)
 			}
-			found, unseen, err := ofCRIO(dir, row.network, programs{
-				missing: func(program string) bool { return program == "multus" || program == "portmap" },
-				old:     func(program string) bool { return program == "old" },
-				all:     !row.more,
+			found, unverifiedBinary, err := crioCandidates(dir, row.network, binaryLookup{
+				missing:      func(binary string) bool { return binary == "multus" || binary == "portmap" },
+				predatesCNI1: func(binary string) bool { return binary == "old" },
+				onlyDir:      !row.more,
 			})
 			if row.want == nil {
 				g.Expect(err).To(MatchError(ErrNone))
@@ -88,7 +88,7 @@ func TestWhatCRIOMayUse(t *testing.T) {
 				found[i] = filepath.Base(path)
 			}
 			g.Expect(found).To(Equal(row.want))
-			g.Expect(unseen).To(Equal(row.unseen))
+			g.Expect(unverifiedBinary).To(Equal(row.unverifiedBinary))
 		})
 	}
 }
@@ -101,10 +101,10 @@ func TestKeeperEditsWhatCRIOUses(t *testing.T) {
 	first := filepath.Join(dir, "00-first.conflist")
 	write(t, first, `{"name":"first","plugins":[{"type":"first"}]}`)
 	bin := t.TempDir()
-	for _, program := range []string{"bridge", agent.PluginType} {
-		write(t, filepath.Join(bin, program), "")
+	for _, binary := range []string{"bridge", agent.PluginType} {
+		write(t, filepath.Join(bin, binary), "")
 	}
-	r := &talker{says: cri.Config{ConfDir: dir, PluginDirs: []string{bin}}}
+	r := &fakeRuntime{says: cri.Config{ConfDir: dir, PluginDirs: []string{bin}}}
 	k := keep(t, dir, func(k *Keeper) {
 		k.Bin, k.Ask, k.NodeDir, k.NodeBin = bin, r.ask, Folder{Name: dir}, Folder{Name: bin}
 	})
@@ -124,7 +124,7 @@ func TestKeeperSaysWhatItCannotSee(t *testing.T) {
 	bin := t.TempDir()
 	write(t, filepath.Join(bin, agent.PluginType), "")
 	k := &Keeper{Dir: dir, Bin: bin, NodeDir: Folder{Name: dir}, NodeBin: Folder{Name: bin}}
-	k.word.said = &cri.Config{ConfDir: dir, PluginDirs: []string{bin, "/usr/lib/cni"}}
+	k.runtimeConfig.reported = &cri.Config{ConfDir: dir, PluginDirs: []string{bin, "/usr/lib/cni"}}
 	g.Expect(k.Steady()).To(MatchError(ContainSubstring("missing in "+path)), "there is no other")
 
 	write(t, filepath.Join(dir, "20-other.conflist"), chained)

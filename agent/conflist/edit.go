@@ -41,7 +41,7 @@ var ErrTooLarge = errors.New("CNI configuration of more than 2 MiB, which is not
 // Errors: those of edit, ErrNotList, ErrTooLarge, and ErrChanged where somebody else wrote the
 // file meanwhile; it is as they left it then.
 func Edit(path string, edit func([]byte) ([]byte, error)) (bool, error) {
-	data, err := read(path)
+	data, err := readList(path)
 	if err != nil {
 		return false, err
 	}
@@ -64,17 +64,17 @@ func rewrite(path string, data []byte, edit func([]byte) ([]byte, error)) (bool,
 }
 
 // read reads a configuration list.
-func read(path string) ([]byte, error) {
+func readList(path string) ([]byte, error) {
 	if !isList(path) {
 		return nil, fmt.Errorf("%s: %w", path, ErrNotList)
 	}
-	return readAny(path)
+	return readFile(path)
 }
 
 // isList says whether runtimes take a file for a configuration list: by its name, not its text.
 func isList(path string) bool { return filepath.Ext(path) == ".conflist" }
 
-func readAny(path string) ([]byte, error) {
+func readFile(path string) ([]byte, error) {
 	info, err := os.Stat(path)
 	if err != nil {
 		return nil, fmt.Errorf("reading a CNI configuration: %w", err)

@@ -42,7 +42,7 @@ var ErrNone = errors.New("no CNI configuration")
 //
 // Errors: ErrNone, and fs.ErrNotExist where there is no such folder.
 func InForce(dir string) (string, error) {
-	files, err := configurations(dir)
+	files, err := listConfigFiles(dir)
 	if err != nil {
 		return "", err
 	}
@@ -51,7 +51,7 @@ func InForce(dir string) (string, error) {
 
 // configurations are those of a folder, in the order of their names; at least one where there is
 // no error.
-func configurations(dir string) ([]string, error) {
+func listConfigFiles(dir string) ([]string, error) {
 	files, err := libcni.ConfFiles(dir, []string{".conf", ".conflist", ".json"})
 	if err == nil && len(files) == 0 {
 		// ConfFiles does not tell a missing folder from an empty one.

@@ -33,12 +33,12 @@ const (
 	// Recheck is the time between two looks at a folder in which nothing seems to happen.
 	Recheck = time.Minute
 	// settle is what a writer is given to finish what it began.
-	settle = 100 * time.Millisecond
+	debounceDelay = 100 * time.Millisecond
 	// pace is the least time between two writes of ours. Another program may take the
 	// entry out as fast as it likes; it is back within 2.5 s, a slow disk included.
-	pace = time.Second
+	minRepairInterval = time.Second
 	// fight is how many repairs within Recheck are more than upgrades of a base CNI.
-	fight = 4
+	repairLogLimit = 4
 )
 
 // Keeper keeps our plugin's entry in the configuration that the runtime uses. It puts
@@ -68,48 +68,48 @@ type Keeper struct {
 	// entry is the one last seen; nil before. It and the next three are Run's alone.
 	entry []byte
 	// told are the configurations that were said last to be possible.
-	told []string
+	loggedCandidates []string
 	// repairs counts since counting.
-	repairs  int
-	counting time.Time
+	repairs           int
+	repairWindowStart time.Time
 
-	mu      sync.Mutex
-	trouble trouble
-	word    word
+	mu            sync.Mutex
+	chainProblem  chainProblem
+	runtimeConfig runtimeConfig
 }
 
 // Run keeps the entry in until ctx ends. It never returns an error: whatever is wrong
 // with the folder, it may be mended.
 func (k *Keeper) Run(ctx context.Context) error {
-	dir := folder{path: k.Dir, programs: k.Bin}
-	defer dir.close()
-	blind := false
+	watcher := dirWatcher{path: k.Dir, binDir: k.Bin}
+	defer watcher.close()
+	polling := false
 	for ctx.Err() == nil {
 		// First the watch and then the look, so that nothing happens unseen in between.
-		err := dir.watch()
-		if err != nil && !blind {
+		err := watcher.watch()
+		if err != nil && !polling {
 			k.Log.Error(err, "Cannot watch the folder of CNI configurations; looking at it every second", "folder", k.Dir)
 		}
-		blind = err != nil
+		polling = err != nil
 
-		if k.heard().at.IsZero() {
-			k.listen(ctx) // What is written depends on it.
+		if k.lastRuntimeConfig().queriedAt.IsZero() {
+			k.queryRuntime(ctx) // What is written depends on it.
 		}
 		repaired, err := k.repair()
-		k.note(repaired, err)
-		var limit time.Duration
-		pause := settle
+		k.recordResult(repaired, err)
+		var timeout time.Duration
+		debounce := debounceDelay
 		if repaired != "" {
-			k.tell(repaired)
-			limit, pause = pace, pace // Whether it stays is soon to be known.
+			k.reportRepair(repaired)
+			timeout, debounce = minRepairInterval, minRepairInterval // Whether it stays is soon to be known.
 		} else {
-			limit = k.listen(ctx)
+			timeout = k.queryRuntime(ctx)
 		}
 		// These two end without a change in the folders: plugins may have one of their own.
-		if blind || errors.Is(err, ErrChanged) || errors.Is(err, ErrNoPlugins) {
-			limit = pace
+		if polling || errors.Is(err, ErrChanged) || errors.Is(err, ErrNoPlugins) {
+			timeout = minRepairInterval
 		}
-		dir.wait(ctx, k.clock(), limit, pause)
+		watcher.wait(ctx, k.clock(), timeout, debounce)
 	}
 	return nil
 }
@@ -123,15 +123,15 @@ func (k *Keeper) clock() clock.WithTicker {
 
 // tell tells of a repaired file. In a fight with another program the log gets no more
 // than four lines a minute.
-func (k *Keeper) tell(file string) {
-	if now := k.clock().Now(); now.Sub(k.counting) >= Recheck {
-		k.counting, k.repairs = now, 0
+func (k *Keeper) reportRepair(file string) {
+	if now := k.clock().Now(); now.Sub(k.repairWindowStart) >= Recheck {
+		k.repairWindowStart, k.repairs = now, 0
 	}
 	k.repairs++
 	switch {
-	case k.repairs < fight:
+	case k.repairs < repairLogLimit:
 		k.Log.Info("Put "+agent.PluginType+" into the CNI configuration", "file", file)
-	case k.repairs == fight:
+	case k.repairs == repairLogLimit:
 		k.Log.Error(nil, "Another program keeps taking "+agent.PluginType+" out of the CNI configuration; it is put back once a second", "file", file)
 	}
 	if k.Reasserted != nil {

@@ -100,7 +100,7 @@ func TestKeeperCase28(t *testing.T) {
 		return func(path string) {
 			for _, write := range writes {
 				write(path)
-				time.Sleep(settle * 3 / 2) // Longer than the Keeper takes for the end.
+				time.Sleep(debounceDelay * 3 / 2) // Longer than the Keeper takes for the end.
 			}
 		}
 	}
@@ -143,7 +143,7 @@ func TestKeeperCase28(t *testing.T) {
 			g.Eventually(k.Chained, soon, "5ms").Should(BeTrue())
 			g.Expect(content(t, path)).To(Equal(strings.Replace(plain, "}]", "},"+fancy+"]", 1)))
 			g.Eventually(k.reasserts.Load, "5s").Should(BeEquivalentTo(1))
-			g.Consistently(k.reasserts.Load, pace*3/2).Should(BeEquivalentTo(1))
+			g.Consistently(k.reasserts.Load, minRepairInterval*3/2).Should(BeEquivalentTo(1))
 			g.Expect(names(t, dir)).To(ConsistOf("10-n.conflist"))
 		})
 	}
@@ -160,7 +160,7 @@ func TestKeeperWithGarbageAsTheDurableEntry(t *testing.T) {
 	// It is looked at again with each change in the folder.
 	for range 10 {
 		write(t, filepath.Join(dir, "other"), "x")
-		time.Sleep(settle * 3 / 2)
+		time.Sleep(debounceDelay * 3 / 2)
 	}
 	g.Expect(k.logged()).To(HaveLen(1))
 	g.Expect(stat(t, path)).To(Equal(before))
@@ -193,7 +193,7 @@ func TestKeeperCase30(t *testing.T) {
 			k := keep(t, dir, nil)
 			g.Eventually(k.logged, "10s").Should(ContainElement(ContainSubstring(row.why)))
 			lines := len(k.logged())
-			g.Consistently(k.logged, pace*3/2).Should(HaveLen(lines))
+			g.Consistently(k.logged, minRepairInterval*3/2).Should(HaveLen(lines))
 			g.Expect(k.Chained()).To(BeFalse())
 			if row.file == "" {
 				g.Expect(filepath.Dir(dir)).NotTo(BeADirectory())
@@ -246,7 +246,7 @@ func TestKeeperInAFolderThatLivesOn(t *testing.T) {
 
 	g.Expect(os.Remove(dir)).To(Succeed())
 	g.Expect(os.Mkdir(dir, 0o755)).To(Succeed())
-	time.Sleep(3 * settle) // Nothing else happens that could give it away.
+	time.Sleep(3 * debounceDelay) // Nothing else happens that could give it away.
 	write(t, filepath.Join(dir, agent.EntryFile), ours)
 	write(t, filepath.Join(dir, "10-n.conflist"), plain)
 	g.Eventually(k.Chained, soon, "5ms").Should(BeTrue())
@@ -258,17 +258,17 @@ func TestKeeperAgainstAProgramThatFightsIt(t *testing.T) {
 	dir, path := conf(t)
 	write(t, filepath.Join(dir, agent.EntryFile), ours)
 	k := keep(t, dir, nil)
-	const rounds = fight
+	const rounds = repairLogLimit
 	began := time.Now()
 	for range rounds {
 		g.Eventually(k.Chained, soon, "1ms").Should(BeTrue())
 		write(t, path, plain)
 	}
-	g.Expect(time.Since(began)).To(BeNumerically(">=", (rounds-1)*pace), "no faster than that")
+	g.Expect(time.Since(began)).To(BeNumerically(">=", (rounds-1)*minRepairInterval), "no faster than that")
 	g.Eventually(k.Chained, soon, "1ms").Should(BeTrue())
 	g.Eventually(k.reasserts.Load, "5s").Should(BeEquivalentTo(rounds + 1))
-	g.Expect(k.logged()).To(HaveLen(fight))
-	g.Expect(k.logged()[fight-1]).To(ContainSubstring("keeps taking"))
+	g.Expect(k.logged()).To(HaveLen(repairLogLimit))
+	g.Expect(k.logged()[repairLogLimit-1]).To(ContainSubstring("keeps taking"))
 }
 
 // TestKeeperLooksEveryMinute: what a link leads to changes unheard.
@@ -303,7 +303,7 @@ func TestKeeperDoesNotWakeItself(t *testing.T) {
 	})
 	k := keep(t, dir, nil)
 	g.Eventually(attempts.Load, "10s").Should(BeEquivalentTo(1))
-	g.Consistently(attempts.Load, 5*settle).Should(BeEquivalentTo(1))
+	g.Consistently(attempts.Load, 5*debounceDelay).Should(BeEquivalentTo(1))
 	g.Expect(content(t, path)).To(Equal(plain))
 	g.Expect(k.logged()).To(ConsistOf(ContainSubstring("permission denied")))
 }

@@ -42,20 +42,20 @@ var (
 // plugins are those of a configuration list, in their order.
 type plugins struct {
 	// kinds are their types, which are their programs' names as well.
-	kinds []string
-	texts []json.RawMessage
+	types   []string
+	entries []json.RawMessage
 	// end is where the last one ends in the list's text.
 	end int
 }
 
 // parse finds the plugins of a configuration list. It has at least one where there is
 // no error. What libcni refuses is refused: the runtime would not load it.
-func parse(data []byte) (plugins, error) {
-	found, err := scan(data)
+func parsePlugins(data []byte) (plugins, error) {
+	found, err := scanPlugins(data)
 	if err != nil {
 		return plugins{}, fmt.Errorf("%w: %w", ErrMalformed, err)
 	}
-	if len(found.texts) == 0 {
+	if len(found.entries) == 0 {
 		return plugins{}, ErrNoPlugins
 	}
 	list, err := libcni.NetworkConfFromBytes(data)
@@ -63,13 +63,13 @@ func parse(data []byte) (plugins, error) {
 		return plugins{}, fmt.Errorf("%w: %w", ErrMalformed, err)
 	}
 	for _, p := range list.Plugins {
-		found.kinds = append(found.kinds, p.Network.Type)
+		found.types = append(found.types, p.Network.Type)
 	}
-	return found, known(list.CNIVersion)
+	return found, checkVersion(list.CNIVersion)
 }
 
 // known says why our plugin cannot be called with a version of CNI. It knows all that there are.
-func known(cniVersion string) error {
+func checkVersion(cniVersion string) error {
 	if cniVersion == "" || slices.Contains(version.All.SupportedVersions(), cniVersion) {
 		return nil
 	}
@@ -81,7 +81,7 @@ func known(cniVersion string) error {
 
 // scan looks for "plugins" in the text. Where that key is there more than once, the last
 // one counts, as for encoding/json.
-func scan(data []byte) (found plugins, err error) {
+func scanPlugins(data []byte) (found plugins, err error) {
 	dec := json.NewDecoder(bytes.NewReader(data))
 	if token, err := dec.Token(); err != nil {
 		return found, err
@@ -98,9 +98,9 @@ func scan(data []byte) (found plugins, err error) {
 			return found, err
 		}
 		if key == "plugins" {
-			found.texts = nil
-			_ = json.Unmarshal(value, &found.texts) // What is no list has none.
-			inside := bytes.TrimRight(value[:len(value)-1], blank)
+			found.entries = nil
+			_ = json.Unmarshal(value, &found.entries) // What is no list has none.
+			inside := bytes.TrimRight(value[:len(value)-1], jsonWhitespace)
 			found.end = int(dec.InputOffset()) - len(value) + len(inside)
 		}
 	}

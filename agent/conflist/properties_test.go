@@ -30,7 +30,7 @@ import (
 // Configuration lists as nobody would write them, but the runtime would load them.
 
 var (
-	genBlank = rapid.OneOf(rapid.Just(""), rapid.StringOfN(rapid.RuneFrom([]rune(blank)), 0, 4, -1))
+	genBlank = rapid.OneOf(rapid.Just(""), rapid.StringOfN(rapid.RuneFrom([]rune(jsonWhitespace)), 0, 4, -1))
 	// None of them is a field that libcni knows, in any case.
 	genKey    = rapid.SampledFrom([]string{`"a"`, `"mtu"`, `"a\"]b"`, `"\u0061"`, `"π"`, `""`, `"list"`})
 	genScalar = rapid.SampledFrom([]string{`null`, `true`, `0`, `-0`, `1.50E+2`, `12345678901234567890`, `""`, `"}]\\"`, `"aether-cni"`, `"\ud83d\ude00"`, `"<&>"`})
@@ -158,7 +158,7 @@ func rest(t *rapid.T, text string) map[string]any {
 // TestHalfWrittenListsAreRefused: whatever a writer has not finished is left alone.
 func TestHalfWrittenListsAreRefused(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		whole := strings.TrimRight(genList.Draw(t, "list"), blank)
+		whole := strings.TrimRight(genList.Draw(t, "list"), jsonWhitespace)
 		part := whole[:rapid.IntRange(0, len(whole)-1).Draw(t, "length")]
 		if _, err := Chain([]byte(part), []byte(ours)); !errors.Is(err, ErrMalformed) {
 			t.Fatalf("%v", err)

@@ -28,19 +28,19 @@ import (
 
 const (
 	// patience is how long a node may wait for its first CNI configuration before Ready says so.
-	patience = 3 * Recheck
+	firstConfigTimeout = 3 * Recheck
 	// lost is how many repairs in a row are more than a base CNI that writes its file anew.
-	lost = 3
+	maxConsecutiveRepairs = 3
 )
 
 var (
-	errTakenOut = errors.New("another program takes it out whenever it is put back: have that leave the file as it is; for Cilium, set cni.exclusive=false")
-	errYoung    = errors.New("it was put back a moment ago, and has yet to be seen to stay")
-	errNoBinary = errors.New("it is put back within seconds; where the folder itself was removed, delete the agent's Pod")
+	errRepeatedlyRemoved = errors.New("another program takes it out whenever it is put back: have that leave the file as it is; for Cilium, set cni.exclusive=false")
+	errRecentlyRestored  = errors.New("it was put back a moment ago, and has yet to be seen to stay")
+	errNoBinary          = errors.New("it is put back within seconds; where the folder itself was removed, delete the agent's Pod")
 )
 
 // trouble is why the entry is missing, and since when; zero where it was there without us.
-type trouble struct {
+type chainProblem struct {
 	err   error
 	since time.Time
 	// repairs is how often the entry was put back since then. Only another look tells
@@ -53,28 +53,28 @@ type trouble struct {
 // Chained says whether the configuration in force has our entry at this moment. Where
 // that cannot be known, it has not.
 func (k *Keeper) Chained() bool {
-	_, chained, _ := k.look()
+	_, chained, _ := k.inspect()
 	return chained
 }
 
 // look finds the configuration in force, and whether it has our entry. An error says why no Pod
 // would go through our plugin, entry or not.
-func (k *Keeper) look() (path string, chained bool, err error) {
-	found, err := k.inForce()
+func (k *Keeper) inspect() (path string, chained bool, err error) {
+	found, err := k.activeCandidates()
 	if err != nil {
 		return "", false, err
 	}
 	path = found[0]
-	data, err := read(path)
+	data, err := readList(path)
 	if err != nil {
 		return path, false, err
 	}
-	kinds, err := types(path, data)
+	types, err := pluginTypes(path, data)
 	if err != nil {
 		return path, false, fmt.Errorf("%s: %w", path, err)
 	}
-	chained = slices.Contains(kinds, agent.PluginType)
-	if err := k.findable(path, data, chained); err != nil {
+	chained = slices.Contains(types, agent.PluginType)
+	if err := k.checkBinaries(path, data, chained); err != nil {
 		return path, chained, fmt.Errorf("%s: %w", path, err)
 	}
 	return path, chained, nil
@@ -84,7 +84,7 @@ func (k *Keeper) look() (path string, chained bool, err error) {
 // is put back within seconds needs none: the kubelet asks three times before it believes an error.
 func (k *Keeper) Ready() error {
 	err := k.Steady()
-	if errors.Is(err, ErrNone) && k.expected() {
+	if errors.Is(err, ErrNone) && k.awaitsFirstConfig() {
 		return nil
 	}
 	return err
@@ -98,38 +98,38 @@ func (k *Keeper) Stays() bool { return k.Steady() == nil }
 // back has to be seen to stay: it is there for an instant also where another program takes it out
 // each time.
 func (k *Keeper) Steady() error {
-	path, chained, err := k.look()
-	heard := k.heard()
-	if k.Ask != nil && heard.at.IsZero() {
-		return errUnasked
+	path, chained, err := k.inspect()
+	runtime := k.lastRuntimeConfig()
+	if k.Ask != nil && runtime.queriedAt.IsZero() {
+		return errRuntimeNotQueried
 	}
 	// What is wrong in a folder that the runtime does not use is beside the point.
-	if err := heard.against(k.NodeDir, k.NodeBin, chained); err != nil {
+	if err := runtime.checkDirs(k.NodeDir, k.NodeBin, chained); err != nil {
 		return err
 	}
 	if err != nil {
 		return err
 	}
-	switch t := k.known(); {
-	case t.repairs >= lost:
-		return fmt.Errorf("%s does not stay in %s: %w", agent.PluginType, path, errTakenOut)
-	case chained && t.repairs > 0:
-		return fmt.Errorf("%s was missing in %s: %w", agent.PluginType, path, errYoung)
+	switch problem := k.currentProblem(); {
+	case problem.repairs >= maxConsecutiveRepairs:
+		return fmt.Errorf("%s does not stay in %s: %w", agent.PluginType, path, errRepeatedlyRemoved)
+	case chained && problem.repairs > 0:
+		return fmt.Errorf("%s was missing in %s: %w", agent.PluginType, path, errRecentlyRestored)
 	case chained:
 		return nil
-	case t.err != nil && t.repairs == 0:
-		return fmt.Errorf("%s is missing in %s: %w", agent.PluginType, path, t.err)
+	case problem.err != nil && problem.repairs == 0:
+		return fmt.Errorf("%s is missing in %s: %w", agent.PluginType, path, problem.err)
 	}
 	return fmt.Errorf("%s is missing in %s", agent.PluginType, path)
 }
 
 // findable says why the runtime would not find our plugin's program.
-func (k *Keeper) findable(path string, data []byte, chained bool) error {
+func (k *Keeper) checkBinaries(path string, data []byte, chained bool) error {
 	if k.Bin == "" || Missing(k.Bin) {
 		return nil
 	}
-	if said := k.heard().said; said != nil {
-		if err := finds(*said, k.NodeBin); err != nil {
+	if reported := k.lastRuntimeConfig().reported; reported != nil {
+		if err := checkBinDir(*reported, k.NodeBin); err != nil {
 			return err
 		}
 		// Pods that came through the plugin prove more than any file.
@@ -138,46 +138,46 @@ func (k *Keeper) findable(path string, data []byte, chained bool) error {
 			return err
 		}
 	}
-	if program := filepath.Join(k.Bin, agent.PluginType); Missing(program) {
-		return fmt.Errorf("%s is missing: %w", program, errNoBinary)
+	if binary := filepath.Join(k.Bin, agent.PluginType); Missing(binary) {
+		return fmt.Errorf("%s is missing: %w", binary, errNoBinary)
 	}
 	return nil
 }
 
 // expected says whether a configuration that is not there may be yet to come.
-func (k *Keeper) expected() bool {
-	t := k.known()
-	return (k.Pods == nil || !k.Pods()) && (t.err == nil || k.clock().Since(t.since) < patience)
+func (k *Keeper) awaitsFirstConfig() bool {
+	problem := k.currentProblem()
+	return (k.Pods == nil || !k.Pods()) && (problem.err == nil || k.clock().Since(problem.since) < firstConfigTimeout)
 }
 
-func (k *Keeper) known() trouble {
+func (k *Keeper) currentProblem() chainProblem {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	return k.trouble
+	return k.chainProblem
 }
 
 // note keeps the outcome of a look for Ready, and logs it where it is news.
-func (k *Keeper) note(repaired string, err error) {
+func (k *Keeper) recordResult(repaired string, err error) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	before := k.trouble
+	previous := k.chainProblem
 	if err == nil && repaired == "" {
-		k.trouble = trouble{}
-		if before.err != nil && before.repairs == 0 {
+		k.chainProblem = chainProblem{}
+		if previous.err != nil && previous.repairs == 0 {
 			k.Log.Info("Somebody else put "+agent.PluginType+" into the CNI configuration", "folder", k.Dir)
 		}
 		return
 	}
-	if before.err == nil {
-		k.trouble.since = k.clock().Now()
+	if previous.err == nil {
+		k.chainProblem.since = k.clock().Now()
 	}
-	k.trouble.err = err
+	k.chainProblem.err = err
 	if repaired != "" {
-		k.trouble.err = errTakenOut
-		k.trouble.repairs++
+		k.chainProblem.err = errRepeatedlyRemoved
+		k.chainProblem.repairs++
 	}
-	if err != nil && before.logged != err.Error() {
-		k.trouble.logged = err.Error()
+	if err != nil && previous.logged != err.Error() {
+		k.chainProblem.logged = err.Error()
 		k.Log.Error(err, "Cannot put "+agent.PluginType+" into the CNI configuration", "folder", k.Dir)
 	}
 }

@@ -93,7 +93,7 @@ func TestReadyWaitsForTheFirstConfiguration(t *testing.T) {
 	clock := clocktesting.NewFakeClock(time.Now())
 	k := keep(t, dir, func(k *Keeper) { k.Clock = clock })
 	g.Eventually(clock.HasWaiters, "10s").Should(BeTrue())
-	clock.Step(patience - time.Second)
+	clock.Step(firstConfigTimeout - time.Second)
 	g.Expect(k.Ready()).To(Succeed())
 	g.Expect(k.Steady()).To(MatchError(ErrNone))
 	clock.Step(time.Second)

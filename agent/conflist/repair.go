@@ -29,16 +29,16 @@ import (
 // repair looks at the configuration in force once, and puts our entry into it if it is
 // missing; it returns the file's path then. An error says why the entry is still missing.
 func (k *Keeper) repair() (repaired string, err error) {
-	found, err := k.inForce()
+	found, err := k.activeCandidates()
 	if err != nil {
 		return "", err
 	}
-	if len(found) > 1 && !slices.Equal(found, k.told) {
-		k.told = found
+	if len(found) > 1 && !slices.Equal(found, k.loggedCandidates) {
+		k.loggedCandidates = found
 		k.Log.Info("Taking the first of these CNI configurations for the one in use. CRI-O uses the next if a program of the first is missing or does not know its cniVersion, which cannot be seen from here", "files", found)
 	}
 	path := found[0]
-	if err := k.withdraw(path); err != nil {
+	if err := k.unchainIfWrongBinDir(path); err != nil {
 		return "", err
 	}
 	changed, err := Edit(path, func(data []byte) ([]byte, error) {
@@ -47,26 +47,26 @@ func (k *Keeper) repair() (repaired string, err error) {
 			return nil, err
 		}
 		if entry != nil {
-			if check(entry) == nil {
+			if validateEntry(entry) == nil {
 				k.entry = entry
 			}
 			return data, nil
 		}
 		// The runtime would start no Pod for want of a program that it does not find.
-		if err := k.findable(path, data, false); err != nil {
+		if err := k.checkBinaries(path, data, false); err != nil {
 			return nil, err
 		}
-		if entry, err = k.lastSeen(); err != nil {
+		if entry, err = k.entryToRestore(); err != nil {
 			return nil, err
 		}
 		return Chain(data, entry)
 	})
 	if errors.Is(err, ErrNoPlugins) {
-		changed, err = chainBeside(path, func(data []byte) ([]byte, error) {
-			if err := k.findable(path, data, false); err != nil {
+		changed, err = addDropIn(path, func(data []byte) ([]byte, error) {
+			if err := k.checkBinaries(path, data, false); err != nil {
 				return nil, fmt.Errorf("%s: %w", path, err)
 			}
-			return k.lastSeen()
+			return k.entryToRestore()
 		})
 	}
 	if !changed {
@@ -78,22 +78,22 @@ func (k *Keeper) repair() (repaired string, err error) {
 // withdraw takes our entry out where the runtime says that it looks for programs elsewhere, and says
 // so: no Pod would start for want of ours. Once Pods came through it the entry stays, for the folder
 // may have a name that is not known here.
-func (k *Keeper) withdraw(path string) error {
-	said := k.heard().said
-	if said == nil || k.Attached != nil && k.Attached() {
+func (k *Keeper) unchainIfWrongBinDir(path string) error {
+	reported := k.lastRuntimeConfig().reported
+	if reported == nil || k.Attached != nil && k.Attached() {
 		return nil
 	}
-	wrong := finds(*said, k.NodeBin)
-	if wrong == nil {
+	mismatch := checkBinDir(*reported, k.NodeBin)
+	if mismatch == nil {
 		return nil
 	}
-	_, within := Edit(path, Unchain)
-	_, beside := UnchainBeside(k.Dir)
-	return errors.Join(wrong, within, beside)
+	_, inlineErr := Edit(path, Unchain)
+	_, dropInErr := UnchainBeside(k.Dir)
+	return errors.Join(mismatch, inlineErr, dropInErr)
 }
 
 // lastSeen is what to put back.
-func (k *Keeper) lastSeen() ([]byte, error) {
+func (k *Keeper) entryToRestore() ([]byte, error) {
 	if k.entry != nil {
 		return k.entry, nil
 	}
@@ -102,7 +102,7 @@ func (k *Keeper) lastSeen() ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("reading the entry that cni-install wrote: %w", err)
 	}
-	if err := check(entry); err != nil {
+	if err := validateEntry(entry); err != nil {
 		return nil, fmt.Errorf("%s: %w", file, err)
 	}
 	return entry, nil

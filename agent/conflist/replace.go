@@ -34,7 +34,7 @@ import (
 var ErrChanged = errors.New("somebody else changed it meanwhile")
 
 // lateness is the time from a writer's open call to its write, with much to spare.
-const lateness = 10 * time.Millisecond
+const lateWriteDelay = 10 * time.Millisecond
 
 // replace puts data where a file holds old, and keeps its mode and owner. Of a symbolic
 // link the file that it leads to is replaced.
@@ -71,9 +71,9 @@ func replace(path string, old, data []byte) (err error) {
 		return err
 	}
 
-	if now, err := os.ReadFile(target); err != nil {
+	if current, err := os.ReadFile(target); err != nil {
 		return err
-	} else if !bytes.Equal(now, old) {
+	} else if !bytes.Equal(current, old) {
 		return ErrChanged
 	}
 	switch err := exchange(t.Name(), target); {
@@ -83,14 +83,14 @@ func replace(path string, old, data []byte) (err error) {
 		return err
 	}
 	// The second look is for those who had the former file open, and write into it now.
-	for _, wait := range []time.Duration{0, lateness} {
+	for _, wait := range []time.Duration{0, lateWriteDelay} {
 		time.Sleep(wait)
-		former, err := os.ReadFile(t.Name())
+		replaced, err := os.ReadFile(t.Name())
 		if err != nil {
 			return err
 		}
-		if !bytes.Equal(former, old) {
-			return giveBack(t, target)
+		if !bytes.Equal(replaced, old) {
+			return undoExchange(t, target)
 		}
 	}
 	return nil
@@ -99,38 +99,38 @@ func replace(path string, old, data []byte) (err error) {
 // Named has the error of a write name the file that was to be written. That of the temporary one is
 // another at each attempt, and what is told once would be told each time.
 func Named(path string, err error) error {
-	if at, ok := errors.AsType[*fs.PathError](err); ok {
-		at.Path = path
+	if pathErr, ok := errors.AsType[*fs.PathError](err); ok {
+		pathErr.Path = path
 	}
-	if link, ok := errors.AsType[*os.LinkError](err); ok {
-		link.Old = path
+	if linkErr, ok := errors.AsType[*os.LinkError](err); ok {
+		linkErr.Old = path
 	}
 	return err
 }
 
 // giveBack ends an exchange with a file that was newer than we knew. If what comes out is
 // not what had been put there, somebody has written yet another, and that goes back too.
-func giveBack(ours *renameio.PendingFile, target string) error {
-	there, err := ours.Stat()
+func undoExchange(pending *renameio.PendingFile, target string) error {
+	expected, err := pending.Stat()
 	if err != nil {
 		return err
 	}
 	for {
-		newer, err := os.Lstat(ours.Name())
+		newer, err := os.Lstat(pending.Name())
 		if err != nil {
 			return err
 		}
-		if err := exchange(ours.Name(), target); err != nil {
+		if err := exchange(pending.Name(), target); err != nil {
 			return err
 		}
-		out, err := os.Lstat(ours.Name())
+		swappedOut, err := os.Lstat(pending.Name())
 		if err != nil {
 			return err
 		}
-		if os.SameFile(out, there) {
+		if os.SameFile(swappedOut, expected) {
 			return ErrChanged
 		}
-		there = newer
+		expected = newer
 	}
 }
 

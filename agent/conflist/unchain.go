@@ -34,31 +34,31 @@ func Unchain(data []byte) ([]byte, error) {
 	if !json.Valid(data) { // It also bounds how deep values lie in each other.
 		return nil, fmt.Errorf("%w: it is no JSON", ErrMalformed)
 	}
-	c := cutter{text: data, dec: json.NewDecoder(bytes.NewReader(data))}
-	if c.value() == kind(agent.PluginType) {
+	c := entryFinder{text: data, dec: json.NewDecoder(bytes.NewReader(data))}
+	if c.readValue() == pluginType(agent.PluginType) {
 		return nil, cmp.Or(c.err, ErrOnlyOurs)
 	}
 	if c.err != nil {
 		return nil, c.err
 	}
 	slices.SortFunc(c.cuts, func(a, b span) int { return cmp.Compare(a.start, b.start) })
-	var left []byte
-	at := 0
+	var result []byte
+	offset := 0
 	for _, cut := range c.cuts {
-		left = append(left, data[at:cut.start]...)
-		at = cut.end
+		result = append(result, data[offset:cut.start]...)
+		offset = cut.end
 	}
-	return append(left, data[at:]...), nil
+	return append(result, data[offset:]...), nil
 }
 
 // kind is an object, as which plugin's configuration it may be.
-type kind string
+type pluginType string
 
 // span is a part of a text.
 type span struct{ start, end int }
 
 // cutter finds what to cut out of a text that is valid.
-type cutter struct {
+type entryFinder struct {
 	text []byte
 	dec  *json.Decoder
 	cuts []span
@@ -67,61 +67,61 @@ type cutter struct {
 }
 
 // value reads the next one. It returns a scalar as it is, of an object its kind, of a list nothing.
-func (c *cutter) value() any {
+func (c *entryFinder) readValue() any {
 	token, err := c.dec.Token()
 	c.err = cmp.Or(c.err, err) // A number may be too large.
 	switch token {
 	case json.Delim('{'):
-		return c.object()
+		return c.readObject()
 	case json.Delim('['):
-		c.list()
+		c.readArray()
 		return nil
 	}
 	return token
 }
 
-func (c *cutter) object() (is kind) {
+func (c *entryFinder) readObject() (objectType pluginType) {
 	for c.dec.More() {
 		key, _ := c.dec.Token()
-		value := c.value()
+		value := c.readValue()
 		if strings.EqualFold(key.(string), "type") { // As encoding/json, and so the runtime, reads it.
 			text, _ := value.(string)
-			is = kind(text)
+			objectType = pluginType(text)
 		}
 	}
 	_, _ = c.dec.Token() // The closing brace.
-	return is
+	return objectType
 }
 
-func (c *cutter) list() {
+func (c *entryFinder) readArray() {
 	// before is where the element before ends; leading, where ours begin that no other is before.
-	before, leading, others := 0, -1, false
+	previousEnd, leadingStart, seenOther := 0, -1, false
 	for c.dec.More() {
-		start, inside := c.next(), len(c.cuts)
-		value := c.value()
+		start, outerCuts := c.nextOffset(), len(c.cuts)
+		value := c.readValue()
 		end := int(c.dec.InputOffset())
-		if value == kind(agent.PluginType) {
-			c.cuts = c.cuts[:inside] // That goes with it.
-			if others {
-				c.cuts = append(c.cuts, span{before, end})
-			} else if leading < 0 {
-				leading = start
+		if value == pluginType(agent.PluginType) {
+			c.cuts = c.cuts[:outerCuts] // That goes with it.
+			if seenOther {
+				c.cuts = append(c.cuts, span{previousEnd, end})
+			} else if leadingStart < 0 {
+				leadingStart = start
 			}
 		} else {
-			if leading >= 0 {
-				c.cuts = append(c.cuts, span{leading, start})
+			if leadingStart >= 0 {
+				c.cuts = append(c.cuts, span{leadingStart, start})
 			}
-			leading, others = -1, true
+			leadingStart, seenOther = -1, true
 		}
-		before = end
+		previousEnd = end
 	}
-	if leading >= 0 {
+	if leadingStart >= 0 {
 		c.err = cmp.Or(c.err, ErrOnlyOurs)
 	}
 	_, _ = c.dec.Token() // The closing bracket.
 }
 
 // next is where the next element of a list begins.
-func (c *cutter) next() int {
-	return len(c.text) - len(bytes.TrimLeft(c.text[c.dec.InputOffset():], blank+","))
+func (c *entryFinder) nextOffset() int {
+	return len(c.text) - len(bytes.TrimLeft(c.text[c.dec.InputOffset():], jsonWhitespace+","))
 }

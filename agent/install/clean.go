@@ -32,39 +32,39 @@ import (
 const (
 	// calm is how long nobody may name our plugin anew before its program goes: who copies a
 	// configuration may have read it just before we changed it.
-	calm = 500 * time.Millisecond
+	settleDelay = 500 * time.Millisecond
 	// looks is how often clean looks for that.
-	looks = 10
+	maxCleanPasses = 10
 )
 
 // clean takes our plugin out of each file that names it, and says why some go on doing so.
-func (o Options) clean(all []agent.Folders) []error {
-	for look := 1; ; look++ {
+func (o Options) clean(dirs []agent.Folders) []error {
+	for pass := 1; ; pass++ {
 		var changed []string
-		var left []error
-		for _, f := range all {
-			c, l := o.cleanOnce(f.Conf)
-			changed, left = append(changed, c...), append(left, l...)
+		var failures []error
+		for _, f := range dirs {
+			dirChanged, dirFailures := o.cleanOnce(f.Conf)
+			changed, failures = append(changed, dirChanged...), append(failures, dirFailures...)
 		}
 		switch {
 		case len(changed) == 0:
-			return left
-		case look == looks:
-			return append(left, fmt.Errorf("another program keeps putting %s into %s", agent.PluginType, strings.Join(changed, ", ")))
+			return failures
+		case pass == maxCleanPasses:
+			return append(failures, fmt.Errorf("another program keeps putting %s into %s", agent.PluginType, strings.Join(changed, ", ")))
 		}
-		time.Sleep(calm)
+		time.Sleep(settleDelay)
 	}
 }
 
 // cleanOnce also counts as changed what somebody else has written meanwhile.
-func (o Options) cleanOnce(dir string) (changed []string, left []error) {
+func (o Options) cleanOnce(dir string) (changed []string, failures []error) {
 	changed, err := conflist.UnchainBeside(dir)
 	if err != nil {
-		left = append(left, err)
+		failures = append(failures, err)
 	}
 	files, err := conflist.Naming(dir)
 	if err != nil {
-		left = append(left, err)
+		failures = append(failures, err)
 	}
 	for _, path := range files {
 		erased, err := conflist.Erase(path)
@@ -75,28 +75,28 @@ func (o Options) cleanOnce(dir string) (changed []string, left []error) {
 		case errors.Is(err, conflist.ErrChanged), errors.Is(err, fs.ErrNotExist):
 			changed = append(changed, path)
 		case err != nil:
-			left = append(left, err)
+			failures = append(failures, err)
 		}
 	}
-	return changed, left
+	return changed, failures
 }
 
 // cleanFormer takes what is ours out of the folders that were used before. What goes wrong there is
 // no reason to do without Aether, and is tried again by Uninstall.
-func (o Options) cleanFormer(former []agent.Folders, binary []byte) {
-	confs := slices.DeleteFunc(slices.Clone(former), func(f agent.Folders) bool { return same(f.Conf, o.ConfDir) })
-	left := o.clean(confs)
-	errs := left
+func (o Options) cleanPreviousDirs(previous []agent.Folders, binary []byte) {
+	confs := slices.DeleteFunc(slices.Clone(previous), func(f agent.Folders) bool { return sameDir(f.Conf, o.ConfDir) })
+	failures := o.clean(confs)
+	errs := failures
 	for _, f := range confs {
-		errs = append(errs, remove(o, entryFile(f)))
+		errs = append(errs, removeFile(o, entryFile(f)))
 	}
-	for _, f := range former {
+	for _, f := range previous {
 		switch {
-		case same(f.Bin, o.BinDir) || conflist.Missing(program(f)):
-		case len(left) > 0 || o.mayCall(f):
-			errs = append(errs, o.write(file{program(f), binary, 0o755}))
+		case sameDir(f.Bin, o.BinDir) || conflist.Missing(binaryPath(f)):
+		case len(failures) > 0 || o.runtimeMayUse(f):
+			errs = append(errs, o.write(file{binaryPath(f), binary, 0o755}))
 		default:
-			errs = append(errs, remove(o, program(f)))
+			errs = append(errs, removeFile(o, binaryPath(f)))
 		}
 	}
 	if err := errors.Join(errs...); err != nil {
@@ -106,7 +106,7 @@ func (o Options) cleanFormer(former []agent.Folders, binary []byte) {
 
 // mayCall says whether the runtime may look for our program in a former folder, whatever we were
 // told: it would find the other plugins there as well. Then that stays until Uninstall.
-func (o Options) mayCall(f agent.Folders) bool {
+func (o Options) runtimeMayUse(f agent.Folders) bool {
 	path, err := conflist.InForce(o.ConfDir)
 	if err == nil {
 		_, err = conflist.Edit(path, func(data []byte) ([]byte, error) { return data, conflist.CheckPrograms(path, data, f.Bin) })
@@ -115,7 +115,7 @@ func (o Options) mayCall(f agent.Folders) bool {
 }
 
 // same says whether two paths lead to one folder, which may be mounted twice.
-func same(a, b string) bool {
+func sameDir(a, b string) bool {
 	first, _ := os.Stat(a)
 	second, _ := os.Stat(b)
 	return os.SameFile(first, second) // False where one is missing.

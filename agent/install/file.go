@@ -39,7 +39,7 @@ type file struct {
 // returns false where the file is as it should be, and does not touch it.
 func (f file) write() (written bool, err error) {
 	defer func() { err = conflist.Named(f.path, err) }()
-	if err := removeUnfinished(f.path); err != nil {
+	if err := removeTempFiles(f.path); err != nil {
 		return false, err
 	}
 	if info, err := os.Lstat(f.path); err == nil && info.Mode() == f.mode {
@@ -60,7 +60,7 @@ func (f file) write() (written bool, err error) {
 
 // removeUnfinished removes what is left of earlier writes of a file of ours: the node may go
 // down in the middle of one, and the plugin takes megabytes.
-func removeUnfinished(path string) error {
+func removeTempFiles(path string) error {
 	// These are the names that renameio gives.
 	files, err := filepath.Glob(filepath.Join(filepath.Dir(path), "."+filepath.Base(path)+"[0-9]*"))
 	for _, f := range files {

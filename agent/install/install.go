@@ -73,7 +73,7 @@ type Options struct {
 // any more, for it would put back what is ours. A configuration that cannot be chained, or
 // does not exist yet, is no error: the agent chains it as soon as it can.
 func Install(o Options) error {
-	former, err := o.former()
+	previous, err := o.previousDirs()
 	if err != nil {
 		return err
 	}
@@ -105,7 +105,7 @@ func Install(o Options) error {
 	case chained:
 		o.Log.Info("Put "+agent.PluginType+" into the CNI configuration", "file", path)
 	}
-	o.cleanFormer(former, files[0].data)
+	o.cleanPreviousDirs(previous, files[0].data)
 	return nil
 }
 
@@ -125,7 +125,7 @@ func (o Options) files() ([]file, error) {
 func (o Options) write(f file) error {
 	written, err := f.write()
 	if err != nil {
-		return fmt.Errorf("installing %s: %w", f.path, advise(err))
+		return fmt.Errorf("installing %s: %w", f.path, withReadOnlyHint(err))
 	}
 	if written {
 		o.Log.Info("Wrote file", "file", f.path)
@@ -135,7 +135,7 @@ func (o Options) write(f file) error {
 
 // advise says what helps where nobody can write: on Google's Container-Optimized OS plugins are not
 // where they are elsewhere.
-func advise(err error) error {
+func withReadOnlyHint(err error) error {
 	if errors.Is(err, syscall.EROFS) {
 		return fmt.Errorf("%w: set cniBinDir and cniConfDir to the folders that the runtime uses", err)
 	}

@@ -29,20 +29,20 @@ import (
 )
 
 // recheck is how often Keep looks: no new Pod starts without the plugin.
-const recheck = time.Second
+const restoreInterval = time.Second
 
 // Keep puts back what Install wrote and somebody removed, as an upgrade of the distribution may
 // that replaces all CNI plugins, until ctx ends. What is there stays, even if it is another
 // version's: in a rolling update the newer one is there first.
 func Keep(ctx context.Context, o Options) error {
-	said := ""
+	lastError := ""
 	wait.UntilWithContext(ctx, func(context.Context) {
 		err := o.restore()
-		if err != nil && err.Error() != said {
-			said = err.Error()
+		if err != nil && err.Error() != lastError {
+			lastError = err.Error()
 			o.Log.Error(err, "Cannot put back what was removed from the node")
 		}
-	}, recheck)
+	}, restoreInterval)
 	return nil
 }
 

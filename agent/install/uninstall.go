@@ -37,41 +37,41 @@ var ErrNamed = errors.New("files go on naming " + agent.PluginType)
 // program. It does what it can, and returns all that went wrong; another run does the rest. The
 // agent must be gone, for it would put the entry back. Errors: ErrNamed where nothing else is wrong.
 func Uninstall(o Options) error {
-	former, err := o.former()
+	previous, err := o.previousDirs()
 	if err != nil {
 		return err
 	}
-	all := slices.Concat([]agent.Folders{{Conf: o.ConfDir, Bin: o.BinDir}}, former)
-	there := slices.DeleteFunc(slices.Clone(all), func(f agent.Folders) bool { return conflist.Missing(program(f)) })
+	dirs := slices.Concat([]agent.Folders{{Conf: o.ConfDir, Bin: o.BinDir}}, previous)
+	withBinary := slices.DeleteFunc(slices.Clone(dirs), func(f agent.Folders) bool { return conflist.Missing(binaryPath(f)) })
 	// No agent answers the plugin any more, and Pods start also before all files are clean.
-	if err := o.standIn(there); err != nil {
+	if err := o.installStandIn(withBinary); err != nil {
 		o.Log.Error(err, "Pods do not start until "+agent.PluginType+" is out of the CNI configuration")
 	}
-	named := o.clean(all)
+	cleanErrs := o.clean(dirs)
 	var errs []error
-	for _, f := range all {
-		errs = append(errs, remove(o, entryFile(f)))
+	for _, f := range dirs {
+		errs = append(errs, removeFile(o, entryFile(f)))
 	}
-	if len(named) > 0 {
+	if len(cleanErrs) > 0 {
 		// Which folder the runtime has them in is its own affair.
-		errs = append(errs, o.standIn(all))
+		errs = append(errs, o.installStandIn(dirs))
 	} else {
-		for _, f := range all {
-			errs = append(errs, remove(o, program(f)))
+		for _, f := range dirs {
+			errs = append(errs, removeFile(o, binaryPath(f)))
 		}
 	}
-	if err := errors.Join(errs...); err != nil || len(named) == 0 {
-		return errors.Join(append(errs, named...)...)
+	if err := errors.Join(errs...); err != nil || len(cleanErrs) == 0 {
+		return errors.Join(append(errs, cleanErrs...)...)
 	}
-	return fmt.Errorf("%w: %w", ErrNamed, errors.Join(named...))
+	return fmt.Errorf("%w: %w", ErrNamed, errors.Join(cleanErrs...))
 }
 
-func program(f agent.Folders) string   { return filepath.Join(f.Bin, agent.PluginType) }
-func entryFile(f agent.Folders) string { return filepath.Join(f.Conf, agent.EntryFile) }
+func binaryPath(f agent.Folders) string { return filepath.Join(f.Bin, agent.PluginType) }
+func entryFile(f agent.Folders) string  { return filepath.Join(f.Conf, agent.EntryFile) }
 
 // standIn puts what asks no agent in the plugin's place.
-func (o Options) standIn(all []agent.Folders) error {
-	if o.StandIn == "" || len(all) == 0 {
+func (o Options) installStandIn(dirs []agent.Folders) error {
+	if o.StandIn == "" || len(dirs) == 0 {
 		return nil
 	}
 	binary, err := os.ReadFile(o.StandIn)
@@ -79,20 +79,20 @@ func (o Options) standIn(all []agent.Folders) error {
 		return fmt.Errorf("reading what takes the plugin's place: %w", err)
 	}
 	var errs []error
-	for _, f := range all {
+	for _, f := range dirs {
 		if conflist.Missing(f.Bin) {
 			continue
 		}
-		err := o.write(file{program(f), binary, 0o755})
-		if !errors.Is(err, syscall.EROFS) || !conflist.Missing(program(f)) { // Else none was ever there.
+		err := o.write(file{binaryPath(f), binary, 0o755})
+		if !errors.Is(err, syscall.EROFS) || !conflist.Missing(binaryPath(f)) { // Else none was ever there.
 			errs = append(errs, err)
 		}
 	}
 	return errors.Join(errs...)
 }
 
-func remove(o Options, path string) error {
-	if err := removeUnfinished(path); err != nil {
+func removeFile(o Options, path string) error {
+	if err := removeTempFiles(path); err != nil {
 		return err
 	}
 	err := os.Remove(path)

@@ -31,10 +31,10 @@ import (
 // What is not well is said in the answer.
 func Handler(server func(context.Context) error, chain func() error) http.Handler {
 	mux := http.NewServeMux()
-	answers := func(r *http.Request) error { return server(r.Context()) }
-	mux.Handle("GET /healthz", healthz.CheckHandler{Checker: answers})
+	checkServer := func(r *http.Request) error { return server(r.Context()) }
+	mux.Handle("GET /healthz", healthz.CheckHandler{Checker: checkServer})
 	mux.Handle("GET /readyz", healthz.CheckHandler{Checker: func(r *http.Request) error {
-		return errors.Join(answers(r), chain())
+		return errors.Join(checkServer(r), chain())
 	}})
 	return mux
 }

@@ -41,12 +41,12 @@ type Condition struct {
 }
 
 // patience is how long a condition may take to be answered.
-const patience = time.Second
+const conditionTimeout = time.Second
 
 // open tells whether all conditions are met, now, and logs which is the first that is
 // not whenever that is another than before.
-func (r *Reconciler) open(ctx context.Context) bool {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+func (r *Reconciler) conditionsMet(ctx context.Context) bool {
+	ctx, cancel := context.WithTimeout(ctx, conditionTimeout)
 	defer cancel()
 	conditions := append([]Condition{{Name: "the agent's Pod is Ready", Met: r.podReady}}, r.Gate...)
 	for _, c := range conditions {
@@ -54,8 +54,8 @@ func (r *Reconciler) open(ctx context.Context) bool {
 		if err == nil {
 			continue
 		}
-		if r.gated.waitsFor != c.Name {
-			r.gated.waitsFor = c.Name
+		if r.gated.unmetCondition != c.Name {
+			r.gated.unmetCondition = c.Name
 			ctrl.LoggerFrom(ctx).Info("The startup taint stays on the Node", "until", c.Name, "because", err.Error())
 		}
 		return false
@@ -69,7 +69,7 @@ func (r *Reconciler) podReady(ctx context.Context) error {
 	if err := r.Client.Get(ctx, client.ObjectKey{Namespace: agent.Namespace, Name: r.Pod}, pod); err != nil {
 		return fmt.Errorf("reading Pod %s: %w", r.Pod, err)
 	}
-	if !counts(pod) {
+	if !isReadyAgent(pod) {
 		return errors.New("the API server knows it not to be Ready, to be about to end, or not to be the DaemonSet's")
 	}
 	return nil
@@ -77,7 +77,7 @@ func (r *Reconciler) podReady(ctx context.Context) error {
 
 // counts tells whether a Pod counts as an agent for the guard: it serves, and it is the
 // DaemonSet's.
-func counts(pod *corev1.Pod) bool {
+func isReadyAgent(pod *corev1.Pod) bool {
 	owner := metav1.GetControllerOf(pod)
 	return owner != nil && owner.Kind == "DaemonSet" && owner.Name == agent.Name && gate.Serves(pod)
 }

@@ -49,14 +49,14 @@ const (
 
 	// recheck is the interval at which the gate is tried while the Node has the taint.
 	// It costs a call within the node, and Pods wait for it.
-	recheck = 500 * time.Millisecond
+	recheckInterval = 500 * time.Millisecond
 	// requestTimeout bounds one removal, so that an API server that does not answer is
 	// asked again.
 	requestTimeout = 5 * time.Second
 	// Removals that failed are tried again after retryFirst, then after twice that, and
 	// so on up to retryLast: the agents of a whole cluster may be doing the same.
-	retryFirst = 100 * time.Millisecond
-	retryLast  = 10 * time.Second
+	minRetryDelay = 100 * time.Millisecond
+	maxRetryDelay = 10 * time.Second
 )
 
 // Reasons of an agent's Events on its Node.
@@ -89,35 +89,35 @@ type Reconciler struct {
 	// uid is that of the Node that the next two are about: it may be deleted and made again.
 	uid types.UID
 	// seenFree is whether the Node has been seen without the taint.
-	seenFree bool
+	seenUntainted bool
 	// gated is what is known of the taint that the Node has; nil while it has none.
-	gated *gated
+	gated *gatedState
 }
 
 // gated is a Node's time behind the taint.
-type gated struct {
+type gatedState struct {
 	// since is when it began; zero where nobody knows.
 	since time.Time
 	// waitsFor is the condition that was last seen unmet.
-	waitsFor string
+	unmetCondition string
 }
 
 // SetupWithManager registers the controller with a manager that was made with
 // ManagerOptions. Its start waits for the API server for as long as that takes.
 func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
-	own := reconcile.Request{NamespacedName: client.ObjectKey{Name: r.Node}}
+	nodeRequest := reconcile.Request{NamespacedName: client.ObjectKey{Name: r.Node}}
 	err := ctrl.NewControllerManagedBy(mgr).
 		Named(controllerName).
 		WithOptions(controller.Options{
 			CacheSyncTimeout: math.MaxInt64,
 			// The name is unique in a process but for tests.
 			SkipNameValidation: new(true),
-			RateLimiter:        workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](retryFirst, retryLast),
+			RateLimiter:        workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](minRetryDelay, maxRetryDelay),
 		}).
-		For(&corev1.Node{}, builder.WithPredicates(taintMatters())).
+		For(&corev1.Node{}, builder.WithPredicates(startupTaintPredicate())).
 		Watches(&corev1.Pod{}, handler.EnqueueRequestsFromMapFunc(func(context.Context, client.Object) []reconcile.Request {
-			return []reconcile.Request{own}
-		}), builder.WithPredicates(podCounts())).
+			return []reconcile.Request{nodeRequest}
+		}), builder.WithPredicates(readyAgentPredicate())).
 		Complete(r)
 	if err != nil {
 		return fmt.Errorf("setting up the controller %s: %w", controllerName, err)
@@ -132,54 +132,54 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	if r.uid != node.UID {
-		r.uid, r.seenFree, r.gated = node.UID, false, nil
+		r.uid, r.seenUntainted, r.gated = node.UID, false, nil
 	}
 	if !gate.Tainted(node) {
-		r.seenFree, r.gated = true, nil
+		r.seenUntainted, r.gated = true, nil
 		return ctrl.Result{}, nil
 	}
 	if r.gated == nil {
-		r.gated = &gated{since: gate.Since(node, r.seenFree, r.Clock.Now())}
+		r.gated = &gatedState{since: gate.Since(node, r.seenUntainted, r.Clock.Now())}
 	}
-	if !r.open(ctx) {
-		return ctrl.Result{RequeueAfter: recheck}, nil
+	if !r.conditionsMet(ctx) {
+		return ctrl.Result{RequeueAfter: recheckInterval}, nil
 	}
-	return ctrl.Result{}, r.remove(ctx)
+	return ctrl.Result{}, r.removeTaint(ctx)
 }
 
 // remove takes the taint off the Node as it is cached, and as it is now where that is refused. A Node
 // that others write to all the time is read and written a few times; then the queue waits longer and longer.
-func (r *Reconciler) remove(ctx context.Context) error {
+func (r *Reconciler) removeTaint(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
 	var node *corev1.Node
-	var from client.Reader = r.Client
+	var reader client.Reader = r.Client
 	err := retry.RetryOnConflict(retry.DefaultRetry, func() error {
 		node = &corev1.Node{}
-		if err := from.Get(ctx, client.ObjectKey{Name: r.Node}, node); err != nil {
+		if err := reader.Get(ctx, client.ObjectKey{Name: r.Node}, node); err != nil {
 			return fmt.Errorf("reading Node %s: %w", r.Node, err)
 		}
-		from = r.APIReader
+		reader = r.APIReader
 		_, err := taints.Write(ctx, r.Client, node, agent.Name, gate.Open)
 		return err
 	})
 	if err == nil && gate.Tainted(node) { // It was when it was read.
-		r.removed(ctx, node)
+		r.reportRemoval(ctx, node)
 	}
 	return client.IgnoreNotFound(err)
 }
 
 // removed tells of a removal.
-func (r *Reconciler) removed(ctx context.Context, node *corev1.Node) {
-	note, log := "Pods may come to the Node", ctrl.LoggerFrom(ctx)
+func (r *Reconciler) reportRemoval(ctx context.Context, node *corev1.Node) {
+	message, log := "Pods may come to the Node", ctrl.LoggerFrom(ctx)
 	if since := r.gated.since; !since.IsZero() {
 		waited := max(0, r.Clock.Since(since)).Round(time.Second)
-		note += fmt.Sprintf("; it was closed to them for %s", waited)
+		message += fmt.Sprintf("; it was closed to them for %s", waited)
 		log = log.WithValues("gated", waited.String())
 		gatedSeconds.Observe(waited.Seconds())
 	}
 	log.Info("Removed the startup taint")
 	taintsRemoved.Inc()
-	r.Recorder.Event(node, corev1.EventTypeNormal, AgentReadyEvent, note)
-	r.seenFree, r.gated = true, nil
+	r.Recorder.Event(node, corev1.EventTypeNormal, AgentReadyEvent, message)
+	r.seenUntainted, r.gated = true, nil
 }

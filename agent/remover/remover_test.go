@@ -113,7 +113,7 @@ func TestWakesForTheTaintAlone(t *testing.T) {
 	g := NewWithT(t)
 	free, tainted := &corev1.Node{}, &corev1.Node{Spec: corev1.NodeSpec{Taints: []corev1.Taint{{Key: gate.TaintKey, Effect: gate.TaintEffect}}}}
 	other := &corev1.Node{Spec: corev1.NodeSpec{Taints: []corev1.Taint{{Key: "other", Effect: gate.TaintEffect}}}}
-	wakes := taintMatters()
+	wakes := startupTaintPredicate()
 	g.Expect(wakes.Update(event.UpdateEvent{ObjectOld: free, ObjectNew: other})).To(BeFalse())
 	g.Expect(wakes.Update(event.UpdateEvent{ObjectOld: free, ObjectNew: tainted})).To(BeTrue())
 	g.Expect(wakes.Update(event.UpdateEvent{ObjectOld: tainted, ObjectNew: tainted})).To(BeTrue())
@@ -133,6 +133,6 @@ func TestCountsAPodAsTheGuardDoes(t *testing.T) {
 	} {
 		pod := servingPod()
 		row.change(pod)
-		NewWithT(t).Expect(counts(pod)).To(Equal(row.want), name)
+		NewWithT(t).Expect(isReadyAgent(pod)).To(Equal(row.want), name)
 	}
 }

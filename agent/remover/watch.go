@@ -53,25 +53,27 @@ func ManagerOptions(node, pod string) ctrl.Options {
 		Cache: cache.Options{
 			ReaderFailOnMissingInformer: true,
 			ByObject: map[client.Object]cache.ByObject{
-				&corev1.Node{}: {Field: named(node)},
-				&corev1.Pod{}:  {Namespaces: map[string]cache.Config{agent.Namespace: {FieldSelector: named(pod)}}},
+				&corev1.Node{}: {Field: nameSelector(node)},
+				&corev1.Pod{}:  {Namespaces: map[string]cache.Config{agent.Namespace: {FieldSelector: nameSelector(pod)}}},
 			},
 		},
 	}
 }
 
-func named(name string) fields.Selector { return fields.OneTermEqualSelector("metadata.name", name) }
+func nameSelector(name string) fields.Selector {
+	return fields.OneTermEqualSelector("metadata.name", name)
+}
 
 // taintMatters passes what a Node without the taint is when it is first seen, and then
 // only what has to do with the taint. A Node that has it before and after an update may
 // have lost it in between, if the watch was interrupted.
-func taintMatters() predicate.Predicate {
+func startupTaintPredicate() predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		return gate.Tainted(e.ObjectOld.(*corev1.Node)) || gate.Tainted(e.ObjectNew.(*corev1.Node))
 	}}
 }
 
 // podCounts passes what opens the gate; what closes it is asked for when it matters.
-func podCounts() predicate.Predicate {
-	return predicate.NewPredicateFuncs(func(o client.Object) bool { return counts(o.(*corev1.Pod)) })
+func readyAgentPredicate() predicate.Predicate {
+	return predicate.NewPredicateFuncs(func(o client.Object) bool { return isReadyAgent(o.(*corev1.Pod)) })
 }

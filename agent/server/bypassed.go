@@ -24,28 +24,28 @@ import (
 )
 
 // podNetwork is how runtimes name the network namespace of a Pod. People make others in the same folder.
-var podNetwork = regexp.MustCompile(`^(cni-)?[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$`)
+var podNetnsName = regexp.MustCompile(`^(cni-)?[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$`)
 
 // underWay is how long a Pod's network may be made before our plugin is called for it.
-const underWay = 30 * time.Second
+const sandboxSetupTimeout = 30 * time.Second
 
 // Bypassed counts the Pods whose network is in a folder and on no record: those that started before our
 // plugin was there.
 func (s *Server) Bypassed(netns string) int {
-	networks, err := os.ReadDir(netns)
+	namespaces, err := os.ReadDir(netns)
 	if err != nil {
 		return 0
 	}
 	attached := map[string]bool{}
-	for _, a := range (&record{dir: s.Dir, log: s.Log}).all() {
+	for _, a := range (&store{dir: s.Dir, log: s.Log}).all() {
 		attached[filepath.Base(a.Netns)] = true
 	}
 	n := 0
-	for _, network := range networks {
-		if attached[network.Name()] || !podNetwork.MatchString(network.Name()) {
+	for _, namespace := range namespaces {
+		if attached[namespace.Name()] || !podNetnsName.MatchString(namespace.Name()) {
 			continue
 		}
-		if info, err := network.Info(); err == nil && time.Since(info.ModTime()) > underWay {
+		if info, err := namespace.Info(); err == nil && time.Since(info.ModTime()) > sandboxSetupTimeout {
 			n++
 		}
 	}

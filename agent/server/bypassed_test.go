@@ -43,7 +43,7 @@ func TestPodsThatStartedBeforeThePluginAreCounted(t *testing.T) {
 	begun("5b1f2a52-3c55-4a0e-8d1a-2f6f3f1f9c01", time.Hour)     // CRI-O's
 	begun("cni-7c0ed7f4-92f5-4a4b-8a9e-cf1c3c4f8a77", time.Second)
 	begun("vpn", time.Hour)
-	r, err := openRecord(s.Dir, s.Log)
+	r, err := openStore(s.Dir, s.Log)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(r.put(socket.Attachment{
 		ContainerID: "a", IfName: "eth0", Netns: begun("cni-11111111-2222-3333-4444-555555555555", time.Hour),

@@ -26,7 +26,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
 )
 
-func (s *Server) do(ctx context.Context, request socket.Request) error {
+func (s *Server) dispatch(ctx context.Context, request socket.Request) error {
 	switch request.Command {
 	case socket.Add:
 		return s.add(ctx, request.Attachment)
@@ -45,20 +45,20 @@ func (s *Server) do(ctx context.Context, request socket.Request) error {
 // add records what the network has done, not what it is to do: a runtime deletes what it
 // failed to add, and then the network is asked to detach it, recorded or not.
 func (s *Server) add(ctx context.Context, a socket.Attachment) error {
-	defer s.record.lock(a)()
+	defer s.store.lock(a)()
 	if err := s.Network.Attach(ctx, a); err != nil {
 		return err
 	}
-	if err := s.record.put(a); err != nil {
+	if err := s.store.put(a); err != nil {
 		return types.NewError(types.ErrIOFailure, err.Error(), "")
 	}
-	s.Log.Info("Attached a Pod", logged(a)...)
+	s.Log.Info("Attached a Pod", logValues(a)...)
 	return nil
 }
 
 func (s *Server) check(ctx context.Context, a socket.Attachment) error {
-	defer s.record.lock(a)()
-	recorded, ok := s.record.get(a)
+	defer s.store.lock(a)()
+	recorded, ok := s.store.get(a)
 	switch {
 	case !ok:
 		return types.NewError(types.ErrUnknownContainer,
@@ -72,9 +72,9 @@ func (s *Server) check(ctx context.Context, a socket.Attachment) error {
 }
 
 // del succeeds for what is not attached, as the CNI specification asks.
-func (s *Server) del(ctx context.Context, a socket.Attachment, why string) error {
-	defer s.record.lock(a)()
-	recorded, ok := s.record.get(a)
+func (s *Server) del(ctx context.Context, a socket.Attachment, reason string) error {
+	defer s.store.lock(a)()
+	recorded, ok := s.store.get(a)
 	if ok {
 		a = recorded
 	}
@@ -84,10 +84,10 @@ func (s *Server) del(ctx context.Context, a socket.Attachment, why string) error
 	if !ok {
 		return nil
 	}
-	if err := s.record.drop(a); err != nil {
+	if err := s.store.remove(a); err != nil {
 		return types.NewError(types.ErrIOFailure, err.Error(), "")
 	}
-	s.Log.Info("Detached a Pod", append(logged(a), "why", why)...)
+	s.Log.Info("Detached a Pod", append(logValues(a), "why", reason)...)
 	return nil
 }
 
@@ -99,7 +99,7 @@ func (s *Server) gc(ctx context.Context, network string, valid []types.GCAttachm
 		keep[v] = true
 	}
 	var errs []error
-	for _, a := range s.record.all() {
+	for _, a := range s.store.all() {
 		if a.Network == network && !keep[types.GCAttachment{ContainerID: a.ContainerID, IfName: a.IfName}] {
 			errs = append(errs, s.del(ctx, a, "the runtime does not list it"))
 		}
@@ -110,6 +110,6 @@ func (s *Server) gc(ctx context.Context, network string, valid []types.GCAttachm
 	return nil
 }
 
-func logged(a socket.Attachment) []any {
+func logValues(a socket.Attachment) []any {
 	return []any{"pod", a.Pod.Namespace + "/" + a.Pod.Name, "containerID", a.ContainerID, "interface", a.IfName, "sandbox", a.Netns}
 }

@@ -83,7 +83,7 @@ func TestAttachments(t *testing.T) {
 			Command: socket.GC, Attachment: socket.Attachment{Network: "pods"},
 			Valid: []types.GCAttachment{{ContainerID: "listed", IfName: "eth0"}, {ContainerID: "elsewhere", IfName: "eth0"}},
 		})).To(Succeed())
-		g.Expect(a.record.all()).To(ConsistOf(HaveField("ContainerID", "listed"), HaveField("ContainerID", "other")))
+		g.Expect(a.store.all()).To(ConsistOf(HaveField("ContainerID", "listed"), HaveField("ContainerID", "other")))
 	})
 }
 
@@ -101,7 +101,7 @@ func TestSandboxesThatAreGone(t *testing.T) {
 
 	clock := testclock.NewFakeClock(time.Now())
 	a = serving(t, dir, func(s *Server) { s.clock = clock })
-	onRecord := func() []socket.Attachment { return a.record.all() }
+	onRecord := func() []socket.Attachment { return a.store.all() }
 	g.Eventually(onRecord, "5s").Should(ConsistOf(HaveField("ContainerID", "late"), HaveField("ContainerID", "unseen")))
 	g.Expect(os.Remove(late.Netns)).To(Succeed())
 	g.Eventually(clock.HasWaiters, "5s").Should(BeTrue())

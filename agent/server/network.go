@@ -63,16 +63,16 @@ func verify(a socket.Attachment) error {
 		return err
 	}
 	if len(result.IPs) == 0 {
-		return invalid("the plugins before aether-cni gave the Pod no address")
+		return invalidConfigError("the plugins before aether-cni gave the Pod no address")
 	}
 	for _, ip := range result.IPs {
 		if i := ip.Interface; i != nil && (*i < 0 || *i >= len(result.Interfaces)) {
-			return invalid("prevResult has address %s on interface %d of %d", ip.Address.String(), *i, len(result.Interfaces))
+			return invalidConfigError("prevResult has address %s on interface %d of %d", ip.Address.String(), *i, len(result.Interfaces))
 		}
 	}
 	for _, i := range result.Interfaces {
 		if i.Name == a.IfName && i.Sandbox != "" && i.Sandbox != a.Netns {
-			return invalid("prevResult has interface %s in sandbox %s, and the Pod is in %s", i.Name, i.Sandbox, a.Netns)
+			return invalidConfigError("prevResult has interface %s in sandbox %s, and the Pod is in %s", i.Name, i.Sandbox, a.Netns)
 		}
 	}
 	return nil
@@ -88,7 +88,7 @@ func prevResult(config []byte) (*types100.Result, error) {
 		return nil, types.NewError(types.ErrDecodingFailure, err.Error(), "")
 	}
 	if conf.PrevResult == nil {
-		return nil, invalid("there is no prevResult")
+		return nil, invalidConfigError("there is no prevResult")
 	}
 	result, err := types100.GetResult(conf.PrevResult)
 	if err != nil {
@@ -97,6 +97,6 @@ func prevResult(config []byte) (*types100.Result, error) {
 	return result, nil
 }
 
-func invalid(format string, args ...any) *types.Error {
+func invalidConfigError(format string, args ...any) *types.Error {
 	return types.NewError(types.ErrInvalidNetworkConfig, fmt.Sprintf(format, args...), "")
 }

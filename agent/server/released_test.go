@@ -29,8 +29,8 @@ func TestTheRecordOfARelease(t *testing.T) {
 	const stored = "../../hack/compatibility/released/stored/attachments"
 	const hurts = "hurts those whose Pods run through an upgrade, or a rollback: their networks are not known"
 	g := NewWithT(t)
-	open := func(dir string) *record {
-		r, err := openRecord(dir, logr.Discard())
+	open := func(dir string) *store {
+		r, err := openStore(dir, logr.Discard())
 		g.Expect(err).NotTo(HaveOccurred())
 		return r
 	}

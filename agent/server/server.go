@@ -35,7 +35,7 @@ import (
 
 // maxCalls are answered at once; more wait to be accepted. A kubelet starts far fewer Pods
 // at a time, and each call may hold a request of a megabyte.
-const maxCalls = 64
+const maxConcurrentCalls = 64
 
 // Server is the agent's end of the socket.
 type Server struct {
@@ -53,8 +53,8 @@ type Server struct {
 	// for none. Both texts come from small sets, fit for a metric's labels. It may be nil.
 	Observe func(command string, took time.Duration, cause string)
 
-	clock  clock.WithTicker // nil: the real one
-	record *record
+	clock clock.WithTicker // nil: the real one
+	store *store
 }
 
 // Run serves until ctx ends and the calls it has accepted are answered. While another agent
@@ -66,7 +66,7 @@ func (s *Server) Run(ctx context.Context) error {
 	if s.clock == nil {
 		s.clock = clock.RealClock{}
 	}
-	release, err := claim(ctx, s.Socket, s.Log)
+	release, err := lockSocketDir(ctx, s.Socket, s.Log)
 	if err != nil {
 		if ctx.Err() != nil {
 			return nil
@@ -74,7 +74,7 @@ func (s *Server) Run(ctx context.Context) error {
 		return err
 	}
 	defer release()
-	if s.record, err = openRecord(s.Dir, s.Log); err != nil {
+	if s.store, err = openStore(s.Dir, s.Log); err != nil {
 		return err
 	}
 	listener, err := listen(ctx, s.Socket)
@@ -99,7 +99,7 @@ func (s *Server) Run(ctx context.Context) error {
 // accept takes calls until the listener is closed, and returns when all are answered.
 func (s *Server) accept(ctx context.Context, listener *net.UnixListener) error {
 	var calls errgroup.Group
-	calls.SetLimit(maxCalls)
+	calls.SetLimit(maxConcurrentCalls)
 	for {
 		conn, err := listener.AcceptUnix()
 		if err != nil {
@@ -107,14 +107,14 @@ func (s *Server) accept(ctx context.Context, listener *net.UnixListener) error {
 			return err
 		}
 		calls.Go(func() error {
-			s.answer(ctx, conn)
+			s.handleConnection(ctx, conn)
 			return nil
 		})
 	}
 }
 
 // Attached says whether there is a Pod on record, whichever agent attached it.
-func (s *Server) Attached() bool { return len((&record{dir: s.Dir}).files("*.json")) > 0 }
+func (s *Server) Attached() bool { return len((&store{dir: s.Dir}).files("*.json")) > 0 }
 
 // Ready asks for STATUS through the socket, the plugin's way. Whichever agent serves on
 // this node may answer: a new one is ready to take over while the old one still runs.

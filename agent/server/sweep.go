@@ -35,12 +35,12 @@ func (s *Server) sweep(ctx context.Context) {
 	ticker := s.clock.NewTicker(sweepInterval)
 	defer ticker.Stop()
 	for {
-		for _, a := range s.record.all() {
+		for _, a := range s.store.all() {
 			if !gone(a.Netns) {
 				continue
 			}
 			if err := s.del(ctx, a, "its sandbox is gone"); err != nil {
-				s.Log.Error(err, "Cannot detach a Pod whose sandbox is gone", logged(a)...)
+				s.Log.Error(err, "Cannot detach a Pod whose sandbox is gone", logValues(a)...)
 			}
 		}
 		select {

@@ -36,8 +36,8 @@ var ErrNoAnswer = errors.New("the Aether agent on this node does not answer")
 // told of an error would try the Pod again seconds later, so a call that nobody has heard
 // is made again every retry for as long as takeover.
 const (
-	takeover = 500 * time.Millisecond
-	retry    = 5 * time.Millisecond
+	handoverTimeout = 500 * time.Millisecond
+	retryInterval   = 5 * time.Millisecond
 )
 
 // Call asks the agent that listens on the socket at path, and waits for its answer until
@@ -49,22 +49,22 @@ func Call(ctx context.Context, path string, request Request) error {
 	if err != nil {
 		return fmt.Errorf("writing the request to the Aether agent: %w", err)
 	}
-	if len(data) > maxRequest {
-		return fmt.Errorf("the request to the Aether agent has %d bytes, more than %d", len(data), maxRequest)
+	if len(data) > maxRequestBytes {
+		return fmt.Errorf("the request to the Aether agent has %d bytes, more than %d", len(data), maxRequestBytes)
 	}
 	ctx, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
 	reply, err := exchange(ctx, path, data)
-	for began := time.Now(); unheard(err) && time.Since(began) < takeover; {
-		time.Sleep(retry)
+	for start := time.Now(); isUndelivered(err) && time.Since(start) < handoverTimeout; {
+		time.Sleep(retryInterval)
 		next, nextErr := exchange(ctx, path, data)
-		if late(nextErr) || nextErr != nil && ctx.Err() != nil {
+		if isTimeout(nextErr) || nextErr != nil && ctx.Err() != nil {
 			break // What kept the agent from answering was said before.
 		}
 		reply, err = next, nextErr
 	}
 	if err != nil {
-		return fmt.Errorf("%w on %s: %w", ErrNoAnswer, path, explain(err))
+		return fmt.Errorf("%w on %s: %w", ErrNoAnswer, path, describeError(err))
 	}
 	if reply.Error != nil {
 		return reply.Error
@@ -72,10 +72,10 @@ func Call(ctx context.Context, path string, request Request) error {
 	return nil
 }
 
-func exchange(ctx context.Context, path string, request []byte) (answer, error) {
+func exchange(ctx context.Context, path string, request []byte) (response, error) {
 	conn, err := (&net.Dialer{}).DialContext(ctx, "unix", path)
 	if err != nil {
-		return answer{}, err
+		return response{}, err
 	}
 	defer func() { _ = conn.Close() }()
 	stop := context.AfterFunc(ctx, func() { _ = conn.SetDeadline(time.Unix(1, 0)) })
@@ -84,9 +84,9 @@ func exchange(ctx context.Context, path string, request []byte) (answer, error) 
 	// An agent that refuses a request may answer and hang up before it has read all of it:
 	// its answer says more than the error of writing.
 	_, writeErr := conn.Write(request)
-	var reply answer
-	if err := read(conn, maxAnswer, &reply); err != nil {
-		return answer{}, errors.Join(writeErr, err)
+	var reply response
+	if err := readMessage(conn, maxResponseBytes, &reply); err != nil {
+		return response{}, errors.Join(writeErr, err)
 	}
 	return reply, nil
 }
@@ -94,23 +94,23 @@ func exchange(ctx context.Context, path string, request []byte) (answer, error) 
 // unheard tells whether no agent has read the request, so that it can be made again: there
 // was no socket, nobody listened, or the one who did hung up with the request unread, of
 // which Linux tells by ECONNRESET.
-func unheard(err error) bool {
+func isUndelivered(err error) bool {
 	return errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ECONNREFUSED) || errors.Is(err, syscall.ECONNRESET)
 }
 
 // late tells whether the time for a call was over. A connection may say so before ctx does.
-func late(err error) bool {
+func isTimeout(err error) bool {
 	return errors.Is(err, os.ErrDeadlineExceeded) || errors.Is(err, context.DeadlineExceeded)
 }
 
 // explain says in words what the errors mean that come of an agent's life and death.
-func explain(err error) error {
+func describeError(err error) error {
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		return fmt.Errorf("none has started since the node booted (%w)", fs.ErrNotExist)
 	case errors.Is(err, syscall.ECONNREFUSED):
 		return fmt.Errorf("it has ended (%w)", syscall.ECONNREFUSED)
-	case late(err):
+	case isTimeout(err):
 		return fmt.Errorf("it runs and does nothing (%w)", context.DeadlineExceeded)
 	case errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF), errors.Is(err, syscall.ECONNRESET):
 		return errors.New("it ended while it was asked")

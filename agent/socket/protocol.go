@@ -47,8 +47,8 @@ const (
 	Timeout = 10 * time.Second
 	// maxRequest and maxAnswer are in bytes. The longest request is a GC that lists the
 	// attachments of a node, about 100 bytes each.
-	maxRequest = 1 << 20
-	maxAnswer  = 64 << 10
+	maxRequestBytes  = 1 << 20
+	maxResponseBytes = 64 << 10
 )
 
 // Request is what the plugin asks the agent to do.
@@ -87,12 +87,12 @@ type Pod struct {
 }
 
 // answer is empty where the agent did as it was asked.
-type answer struct {
+type response struct {
 	Error *types.Error `json:"error,omitempty"`
 }
 
 // read reads one message of at most limit bytes.
-func read(r io.Reader, limit int64, message any) error {
+func readMessage(r io.Reader, limit int64, message any) error {
 	limited := &io.LimitedReader{R: r, N: limit}
 	err := json.NewDecoder(limited).Decode(message)
 	if err != nil && limited.N == 0 {
@@ -104,7 +104,7 @@ func read(r io.Reader, limit int64, message any) error {
 // Receive reads the Request on a connection that the agent accepted.
 func Receive(conn io.Reader) (Request, error) {
 	var request Request
-	if err := read(conn, maxRequest, &request); err != nil {
+	if err := readMessage(conn, maxRequestBytes, &request); err != nil {
 		return Request{}, types.NewError(types.ErrDecodingFailure, fmt.Sprintf("reading the request: %v", err), "")
 	}
 	return request, nil
@@ -112,7 +112,7 @@ func Receive(conn io.Reader) (Request, error) {
 
 // Answer writes what came of the Request: nil where it was done.
 func Answer(conn io.Writer, failure *types.Error) error {
-	data, err := json.Marshal(answer{Error: failure})
+	data, err := json.Marshal(response{Error: failure})
 	if err != nil {
 		return fmt.Errorf("writing the answer: %w", err)
 	}

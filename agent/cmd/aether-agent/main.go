@@ -87,10 +87,10 @@ func run(ctx context.Context, o options, log logr.Logger) error {
 		HealthAddress: net.JoinHostPort("127.0.0.1", cmp.Or(os.Getenv("HEALTH_PORT"), "9441")), MetricsAddress: o.metricsAddress, Log: log,
 	}
 	var err error
-	if a.Node, err = downward("NODE_NAME"); err != nil {
+	if a.Node, err = requiredEnv("NODE_NAME"); err != nil {
 		return err
 	}
-	if a.Pod, err = downward("POD_NAME"); err != nil {
+	if a.Pod, err = requiredEnv("POD_NAME"); err != nil {
 		return err
 	}
 	if a.Config, err = ctrl.GetConfig(); err != nil {
@@ -101,7 +101,7 @@ func run(ctx context.Context, o options, log logr.Logger) error {
 }
 
 // downward reads what the manifest sets from the downward API.
-func downward(name string) (string, error) {
+func requiredEnv(name string) (string, error) {
 	value := os.Getenv(name)
 	if value == "" {
 		return "", fmt.Errorf("the environment variable %s is not set: the agent's Pod has it from the downward API", name)

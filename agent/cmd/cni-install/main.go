@@ -59,7 +59,7 @@ folder is at ` + agent.NodeRoot + `. Both commands clean them:
 `
 
 // termination is the file whose text the kubelet has in the Pod's status.
-const termination = "/dev/termination-log"
+const terminationLog = "/dev/termination-log"
 
 func main() {
 	if os.Getenv("CNI_COMMAND") != "" { // A container runtime calls.
@@ -70,19 +70,19 @@ func main() {
 }
 
 func start() int {
-	program, err := os.Executable()
+	executable, err := os.Executable()
 	if err != nil {
 		fmt.Fprintf(os.Stderr, "cni-install: finding itself: %s\n", err)
 		return 1
 	}
 	o := install.Options{
-		Plugin: install.Program, BinDir: install.Dir, ConfDir: conflist.Dir, StandIn: program,
+		Plugin: install.Program, BinDir: install.Dir, ConfDir: conflist.Dir, StandIn: executable,
 		Former: os.Getenv(agent.FormerFolders), Root: agent.NodeRoot,
 	}
-	var left strings.Builder
-	code := run(os.Args[1:], o, os.Stdout, os.Stderr, &left)
-	if left.Len() > 0 {
-		if err := os.WriteFile(termination, []byte(left.String()), 0o600); err != nil {
+	var leftovers strings.Builder
+	code := run(os.Args[1:], o, os.Stdout, os.Stderr, &leftovers)
+	if leftovers.Len() > 0 {
+		if err := os.WriteFile(terminationLog, []byte(leftovers.String()), 0o600); err != nil {
 			fmt.Fprintf(os.Stderr, "cni-install: telling what is left: %s\n", err)
 		}
 	}
@@ -91,8 +91,8 @@ func start() int {
 
 // run returns the exit code: 1 where something went wrong on the node, 2 where the
 // arguments are wrong. What is left on a node where all went well is written to left.
-func run(args []string, o install.Options, out, problems, left io.Writer) int {
-	o.Log = logr.FromSlogHandler(slog.NewTextHandler(problems, nil))
+func run(args []string, o install.Options, stdout, stderr, leftovers io.Writer) int {
+	o.Log = logr.FromSlogHandler(slog.NewTextHandler(stderr, nil))
 	verb := "install"
 	if len(args) > 0 {
 		verb = args[0]
@@ -100,35 +100,35 @@ func run(args []string, o install.Options, out, problems, left io.Writer) int {
 	var err error
 	switch {
 	case len(args) > 1:
-		fmt.Fprintf(problems, "cni-install: too many arguments\n\n%s", usage)
+		fmt.Fprintf(stderr, "cni-install: too many arguments\n\n%s", usage)
 		return 2
 	case verb == "install":
 		err = install.Install(o)
 	case verb == "uninstall":
 		err = install.Uninstall(o)
 	case verb == "--version":
-		fmt.Fprint(out, version.Line("cni-install"))
+		fmt.Fprint(stdout, version.Line("cni-install"))
 		return 0
 	case verb == "help", verb == "-h", verb == "-help", verb == "--help":
-		fmt.Fprint(out, usage)
+		fmt.Fprint(stdout, usage)
 		return 0
 	default:
-		fmt.Fprintf(problems, "cni-install: unknown command %q\n\n%s", verb, usage)
+		fmt.Fprintf(stderr, "cni-install: unknown command %q\n\n%s", verb, usage)
 		return 2
 	}
 	if err == nil {
 		return 0
 	}
-	fmt.Fprintf(problems, "cni-install: %s: %s\n", verb, onNode(err))
+	fmt.Fprintf(stderr, "cni-install: %s: %s\n", verb, withHostPaths(err))
 	if !errors.Is(err, install.ErrNamed) {
 		return 1
 	}
-	fmt.Fprint(left, onNode(err))
+	fmt.Fprint(leftovers, withHostPaths(err))
 	return 0
 }
 
 // onNode is an error that names the node's folders as the node does. It is read in the Pod's status.
-func onNode(err error) string {
+func withHostPaths(err error) string {
 	node := install.OnNode()
 	return strings.NewReplacer(conflist.Dir, node.Conf, install.Dir, node.Bin, agent.NodeRoot, "").Replace(err.Error())
 }

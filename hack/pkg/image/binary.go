@@ -43,7 +43,7 @@ func compile(ctx context.Context, pkg, out string, source Source, platform v1.Pl
 	}
 	cmd := exec.CommandContext(ctx, "go", "build", "-trimpath", "-buildvcs=false", "-ldflags", ldflags, "-o", out, pkg)
 	cmd.Dir = source.Dir
-	cmd.Env = append(environment(platform), "GOTMPDIR="+filepath.Dir(out)) // What a killed build leaves goes with that folder.
+	cmd.Env = append(goEnv(platform), "GOTMPDIR="+filepath.Dir(out)) // What a killed build leaves goes with that folder.
 	if text, err := cmd.CombinedOutput(); err != nil {
 		return fmt.Errorf("building %s: %w\n%s", pkg, err, strings.TrimSpace(string(text)))
 	}
@@ -51,6 +51,6 @@ func compile(ctx context.Context, pkg, out string, source Source, platform v1.Pl
 }
 
 // environment has Go work for a platform.
-func environment(platform v1.Platform) []string {
+func goEnv(platform v1.Platform) []string {
 	return append(os.Environ(), "CGO_ENABLED=0", "GOOS="+platform.OS, "GOARCH="+platform.Architecture)
 }

@@ -88,7 +88,7 @@ func Build(ctx context.Context, spec Spec, source Source, platform v1.Platform) 
 	if len(spec.Binaries) == 0 {
 		return nil, fmt.Errorf("image %s: no binary", spec.Name)
 	}
-	layer, err := layerOf(ctx, spec.Binaries, source, platform)
+	layer, err := buildLayer(ctx, spec.Binaries, source, platform)
 	if err != nil {
 		return nil, fmt.Errorf("image %s for %s: %w", spec.Name, platform, err)
 	}
@@ -131,7 +131,7 @@ func labels(spec Spec, source Source) map[string]string {
 	return all
 }
 
-func layerOf(ctx context.Context, binaries []Binary, source Source, platform v1.Platform) (v1.Layer, error) {
+func buildLayer(ctx context.Context, binaries []Binary, source Source, platform v1.Platform) (v1.Layer, error) {
 	// People look for the licences there.
 	content, err := Archive(ctx, binaries, "licenses/", source, platform)
 	if err != nil {

@@ -32,7 +32,7 @@ import (
 )
 
 // legal is how files are called that have to be passed on with a program.
-var legal = regexp.MustCompile(`(?i)^(licen[cs]e|copying|copyright|notice|patents)([.-][a-z0-9.-]+)?$`)
+var licenceFileName = regexp.MustCompile(`(?i)^(licen[cs]e|copying|copyright|notice|patents)([.-][a-z0-9.-]+)?$`)
 
 // licences are the module's own, which is in a folder, and in one file those of all that others
 // wrote in its commands, Go's library included: each text once, below the names of the files that
@@ -48,43 +48,43 @@ func licences(ctx context.Context, dir string, platform v1.Platform, commands ..
 	}
 	files, licensed := map[string]string{}, map[string]bool{}
 	for _, p := range packages {
-		found, err := p.legalFiles()
+		found, err := p.licenceFiles()
 		if err != nil {
 			return nil, fmt.Errorf("looking for the licence of %s: %w", p.module, err)
 		}
 		maps.Copy(files, found)
 		licensed[p.module] = licensed[p.module] || len(found) > 0
 	}
-	for module, is := range licensed {
+	for module, hasLicence := range licensed {
 		// A distribution may keep that of Go elsewhere. The modules in golang.org/x have the same.
-		if !is && module != standard {
+		if !hasLicence && module != standardLibrary {
 			return nil, fmt.Errorf("%s has no licence, so nobody may pass it on: do without it", module)
 		}
 	}
-	return []file{{"LICENSE", own, 0o644}, {"THIRD-PARTY-LICENSES", join(files), 0o644}}, nil
+	return []file{{"LICENSE", own, 0o644}, {"THIRD-PARTY-LICENSES", joinLicences(files), 0o644}}, nil
 }
 
 // standard is what we call Go's own library.
-const standard = "Go"
+const standardLibrary = "Go"
 
 // dependency is a package: the module that it is in, the folder of that, and its own.
-type dependency struct{ module, root, folder string }
+type dependency struct{ module, root, dir string }
 
 // dependencies are the packages that others wrote of which commands consist.
 func dependencies(ctx context.Context, dir string, platform v1.Platform, commands []string) ([]dependency, error) {
-	const format = "{{if .Standard}}" + standard + "\t{{.Root}}\t{{.Dir}}{{else if not .Module.Main}}{{.Module}}\t{{.Module.Dir}}\t{{.Dir}}{{end}}"
+	const format = "{{if .Standard}}" + standardLibrary + "\t{{.Root}}\t{{.Dir}}{{else if not .Module.Main}}{{.Module}}\t{{.Module.Dir}}\t{{.Dir}}{{end}}"
 	cmd := exec.CommandContext(ctx, "go", append([]string{"list", "-deps", "-f", format}, commands...)...)
-	cmd.Dir, cmd.Env = dir, environment(platform)
-	var problems bytes.Buffer
-	cmd.Stderr = &problems
+	cmd.Dir, cmd.Env = dir, goEnv(platform)
+	var stderr bytes.Buffer
+	cmd.Stderr = &stderr
 	out, err := cmd.Output()
 	if err != nil {
-		return nil, fmt.Errorf("listing what %s consists of: %w\n%s", strings.Join(commands, " and "), err, &problems)
+		return nil, fmt.Errorf("listing what %s consists of: %w\n%s", strings.Join(commands, " and "), err, &stderr)
 	}
 	var all []dependency
 	for line := range strings.Lines(string(out)) {
 		if fields := strings.Split(strings.TrimSpace(line), "\t"); len(fields) == 3 {
-			all = append(all, dependency{module: strings.ReplaceAll(fields[0], " ", "@"), root: fields[1], folder: fields[2]})
+			all = append(all, dependency{module: strings.ReplaceAll(fields[0], " ", "@"), root: fields[1], dir: fields[2]})
 		}
 	}
 	return all, nil
@@ -92,18 +92,18 @@ func dependencies(ctx context.Context, dir string, platform v1.Platform, command
 
 // legalFiles are the texts of a package, by the names of their files: what is in its folder, and in
 // those above it within the module.
-func (d dependency) legalFiles() (map[string]string, error) {
+func (d dependency) licenceFiles() (map[string]string, error) {
 	texts := map[string]string{}
-	for folder := d.folder; strings.HasPrefix(folder, d.root); folder = filepath.Dir(folder) {
-		entries, err := os.ReadDir(folder)
+	for dir := d.dir; strings.HasPrefix(dir, d.root); dir = filepath.Dir(dir) {
+		entries, err := os.ReadDir(dir)
 		if err != nil {
 			return nil, err
 		}
 		for _, entry := range entries {
-			if !entry.Type().IsRegular() || !legal.MatchString(entry.Name()) || filepath.Ext(entry.Name()) == ".go" {
+			if !entry.Type().IsRegular() || !licenceFileName.MatchString(entry.Name()) || filepath.Ext(entry.Name()) == ".go" {
 				continue
 			}
-			file := filepath.Join(folder, entry.Name())
+			file := filepath.Join(dir, entry.Name())
 			data, err := os.ReadFile(file)
 			if err != nil {
 				return nil, err
@@ -117,7 +117,7 @@ func (d dependency) legalFiles() (map[string]string, error) {
 var separator = "\n" + strings.Repeat("=", 80) + "\n\n"
 
 // join writes each text once, in an order that is always the same.
-func join(files map[string]string) []byte {
+func joinLicences(files map[string]string) []byte {
 	names := map[string][]string{}
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		names[files[name]] = append(names[files[name]], name)

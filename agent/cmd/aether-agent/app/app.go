@@ -76,11 +76,11 @@ type Agent struct {
 // Run serves until ctx ends or a part of the agent fails. No part waits for another:
 // Pods start and end also while the API server cannot be reached.
 func (a *Agent) Run(ctx context.Context) error {
-	cni := &server.Server{Socket: a.Socket, Dir: a.Record, Network: a.Network, Log: a.Log.WithName("cni"), Observe: observe}
+	cni := &server.Server{Socket: a.Socket, Dir: a.Record, Network: a.Network, Log: a.Log.WithName("cni"), Observe: observeCNICall}
 	keeper := &conflist.Keeper{
 		Dir: a.Conflists, Bin: a.Plugins, Log: a.Log.WithName("conflist"), Reasserted: reasserts.Inc,
-		Pods: a.pods, Attached: cni.Attached,
-		NodeDir: onNode(a.Conflists, a.NodeConflists), NodeBin: onNode(a.Plugins, a.NodePlugins),
+		Pods: a.hasPodSandboxes, Attached: cni.Attached,
+		NodeDir: hostDir(a.Conflists, a.NodeConflists), NodeBin: hostDir(a.Plugins, a.NodePlugins),
 	}
 	if a.Runtimes != "" {
 		keeper.Ask = func(ctx context.Context) (cri.Config, error) { return cri.Ask(ctx, a.Runtimes, a.Pod) }
@@ -94,15 +94,15 @@ func (a *Agent) Run(ctx context.Context) error {
 	gate := []remover.Condition{{Name: "the agent answers the CNI plugin", Met: cni.Ready}}
 	chain := func() error { return nil }
 	if a.Reassert {
-		steady := a.asOnNode(keeper.Steady)
+		steady := a.withHostPaths(keeper.Steady)
 		gate = append(gate, remover.Condition{Name: "our plugin is in the CNI configuration", Met: func(context.Context) error { return steady() }})
-		chain = a.asOnNode(keeper.Ready)
+		chain = a.withHostPaths(keeper.Ready)
 	}
-	mgr, err := a.manager(ctx, gate, chain, func() int { return cni.Bypassed(a.Netns) })
+	mgr, err := a.newManager(ctx, gate, chain, func() int { return cni.Bypassed(a.Netns) })
 	if err != nil {
 		return err
 	}
-	health, err := listening.Listen(ctx, "tcp", a.HealthAddress)
+	health, err := reusePort.Listen(ctx, "tcp", a.HealthAddress)
 	if err != nil {
 		return fmt.Errorf("listening for the kubelet's probes: %w; if another program of the node has that port, set healthPort", err)
 	}
@@ -126,10 +126,10 @@ func (a *Agent) Run(ctx context.Context) error {
 }
 
 // manager runs what writes to the Node, and serves the metrics.
-func (a *Agent) manager(ctx context.Context, gate []remover.Condition, chain func() error, bypassed func() int) (ctrl.Manager, error) {
+func (a *Agent) newManager(ctx context.Context, gate []remover.Condition, chain func() error, bypassed func() int) (ctrl.Manager, error) {
 	options := remover.ManagerOptions(a.Node, a.Pod)
 	options.Logger = a.Log
-	options.Metrics = metricsserver.Options{BindAddress: a.metricsAddress(ctx), ListenConfig: listening}
+	options.Metrics = metricsserver.Options{BindAddress: a.metricsAddress(ctx), ListenConfig: reusePort}
 	mgr, err := ctrl.NewManager(a.Config, options)
 	if err != nil {
 		return nil, fmt.Errorf("creating the manager: %w", err)
@@ -142,13 +142,13 @@ func (a *Agent) manager(ctx context.Context, gate []remover.Condition, chain fun
 		}
 		return ""
 	}}
-	before := remover.Teller{Tell: remover.Bypassed, Every: 3 * time.Second, Look: func() string {
+	bypassedPods := remover.Teller{Tell: remover.Bypassed, Every: 3 * time.Second, Look: func() string {
 		if n := bypassed(); n > 0 {
 			return strconv.Itoa(n)
 		}
 		return ""
 	}}
-	for _, teller := range []*remover.Teller{&unchained, &before} {
+	for _, teller := range []*remover.Teller{&unchained, &bypassedPods} {
 		teller.Client, teller.Node, teller.Recorder, teller.Clock = mgr.GetClient(), a.Node, recorder, clock.RealClock{}
 		if err := mgr.Add(teller); err != nil {
 			return nil, fmt.Errorf("setting up what tells on the Node: %w", err)

@@ -48,6 +48,6 @@ func TestPortsThatAnotherProgramHas(t *testing.T) {
 
 func TestOnNodeTellsWhereAFolderIs(t *testing.T) {
 	g := NewWithT(t)
-	g.Expect(onNode("/proc", "/node/proc")).To(Equal(conflist.Folder{Name: "/node/proc", Root: "/"}))
-	g.Expect(onNode(t.TempDir(), "/none")).To(Equal(conflist.Folder{Name: "/none"}))
+	g.Expect(hostDir("/proc", "/node/proc")).To(Equal(conflist.Folder{Name: "/node/proc", Root: "/"}))
+	g.Expect(hostDir(t.TempDir(), "/none")).To(Equal(conflist.Folder{Name: "/none"}))
 }

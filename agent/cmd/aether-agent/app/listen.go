@@ -26,7 +26,7 @@ import (
 
 // listening lets two agents have a port of the node at once: in a rolling update the new
 // one is there before the old one ends, and either may answer.
-var listening = net.ListenConfig{Control: func(_, _ string, conn syscall.RawConn) error {
+var reusePort = net.ListenConfig{Control: func(_, _ string, conn syscall.RawConn) error {
 	var optErr error
 	if err := conn.Control(func(fd uintptr) {
 		optErr = unix.SetsockoptInt(int(fd), unix.SOL_SOCKET, unix.SO_REUSEPORT, 1)
@@ -43,7 +43,7 @@ func (a *Agent) metricsAddress(ctx context.Context) string {
 	if a.MetricsAddress == none {
 		return none
 	}
-	listener, err := listening.Listen(ctx, "tcp", a.MetricsAddress)
+	listener, err := reusePort.Listen(ctx, "tcp", a.MetricsAddress)
 	if err != nil {
 		a.Log.Error(err, "Serving no metrics; if another program of the node has that port, set metricsPort")
 		return none

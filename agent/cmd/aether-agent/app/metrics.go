@@ -74,7 +74,7 @@ func chainedGauge(chained func() bool) prometheus.Collector {
 }
 
 // observe notes a call that the CNI server has answered.
-func observe(command string, took time.Duration, cause string) {
+func observeCNICall(command string, took time.Duration, cause string) {
 	cniDuration.WithLabelValues(command).Observe(took.Seconds())
 	if cause != "" {
 		cniFailures.WithLabelValues(command, cause).Inc()

@@ -75,7 +75,7 @@ func TestCallersThatHangHarmNobody(t *testing.T) {
 	a := serving(t, t.TempDir())
 	pod := attachment(t, "a")
 	// More than are served at once never send anything, and as many never read.
-	for range maxCalls + 10 {
+	for range maxConcurrentCalls + 10 {
 		dial(t, a.Socket)
 		_, _ = io.WriteString(dial(t, a.Socket), `{"command":"STATUS"}`)
 	}
@@ -97,7 +97,7 @@ func TestManyAtOnce(t *testing.T) {
 	}
 	group.Wait()
 	g.Expect(errs).To(HaveEach(BeNil()))
-	g.Expect(a.record.all()).To(HaveLen(pods))
+	g.Expect(a.store.all()).To(HaveLen(pods))
 	g.Eventually(seen.all, "10s").Should(And(HaveLen(pods), HaveEach("ADD")))
 }
 

@@ -45,7 +45,7 @@ func Naming(dir string) ([]string, error) {
 	var files []string
 	for _, entry := range slices.Backward(entries) {
 		path := filepath.Join(dir, entry.Name())
-		if entry.Name() != agent.EntryFile && mentions(path) {
+		if entry.Name() != agent.EntryFile && mentionsPlugin(path) {
 			files = append(files, path)
 		}
 	}
@@ -53,7 +53,7 @@ func Naming(dir string) ([]string, error) {
 }
 
 // mentions reads a file in pieces, for it may be one of any size.
-func mentions(path string) bool {
+func mentionsPlugin(path string) bool {
 	info, err := os.Stat(path)
 	if err != nil || !info.Mode().IsRegular() {
 		return err != nil && !errors.Is(err, fs.ErrNotExist) // As of a link that leads nowhere.
@@ -63,28 +63,28 @@ func mentions(path string) bool {
 		return !errors.Is(err, fs.ErrNotExist)
 	}
 	defer func() { _ = file.Close() }()
-	piece, kept := make([]byte, 64<<10), 0
+	buffer, kept := make([]byte, 64<<10), 0
 	for {
-		n, err := file.Read(piece[kept:])
-		text := piece[:kept+n]
+		n, err := file.Read(buffer[kept:])
+		text := buffer[:kept+n]
 		if bytes.Contains(text, []byte(agent.PluginType)) {
 			return true
 		}
 		if err != nil {
 			return !errors.Is(err, io.EOF)
 		}
-		kept = copy(piece, text[max(0, len(text)-len(agent.PluginType)+1):])
+		kept = copy(buffer, text[max(0, len(text)-len(agent.PluginType)+1):])
 	}
 }
 
 // Erase takes our plugin out of a file, whatever its name, and says whether that changed anything.
 // Errors: ErrMalformed, ErrOnlyOurs, ErrTooLarge, ErrChanged.
 func Erase(path string) (bool, error) {
-	if temporary(path) { // An edit of ours was killed.
+	if isTempFile(path) { // An edit of ours was killed.
 		err := os.Remove(path)
 		return err == nil, err
 	}
-	data, err := readAny(path)
+	data, err := readFile(path)
 	if err != nil {
 		return false, err
 	}

@@ -33,57 +33,57 @@ import (
 )
 
 // record keeps attachments, a file each. There is no copy in memory that could differ.
-type record struct {
+type store struct {
 	dir   string
 	log   logr.Logger
 	locks [256]sync.Mutex
 }
 
-func openRecord(dir string, log logr.Logger) (*record, error) {
+func openStore(dir string, log logr.Logger) (*store, error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, fmt.Errorf("making the folder of attachments: %w", err)
 	}
-	r := &record{dir: dir, log: log}
+	s := &store{dir: dir, log: log}
 	// An agent that was killed while it wrote leaves these.
-	for _, file := range r.files(".*.json*") {
+	for _, file := range s.files(".*.json*") {
 		log.Info("Removing a record that was never finished", "file", file, "removed", os.Remove(file) == nil)
 	}
-	return r, nil
+	return s, nil
 }
 
-func (r *record) files(pattern string) []string {
-	names, err := fs.Glob(os.DirFS(r.dir), pattern)
+func (s *store) files(pattern string) []string {
+	names, err := fs.Glob(os.DirFS(s.dir), pattern)
 	if err != nil {
 		panic(err) // It says that the pattern is malformed, and nothing else.
 	}
 	for i, name := range names {
-		names[i] = filepath.Join(r.dir, name)
+		names[i] = filepath.Join(s.dir, name)
 	}
 	return names
 }
 
 // key identifies an attachment in a form that any file system takes, whatever characters
 // the runtime has put into the container ID.
-func key(a socket.Attachment) [sha256.Size]byte {
+func attachmentKey(a socket.Attachment) [sha256.Size]byte {
 	return sha256.Sum256(fmt.Appendf(nil, "%q %q", a.ContainerID, a.IfName))
 }
 
-func (r *record) path(a socket.Attachment) string {
-	return filepath.Join(r.dir, fmt.Sprintf("%x.json", key(a)))
+func (s *store) path(a socket.Attachment) string {
+	return filepath.Join(s.dir, fmt.Sprintf("%x.json", attachmentKey(a)))
 }
 
 // lock keeps others from the attachment until unlock is called: a runtime that lost patience
 // with an ADD sends the DEL while the ADD still runs. Few attachments share a lock.
-func (r *record) lock(a socket.Attachment) (unlock func()) {
-	lock := &r.locks[key(a)[0]]
+func (s *store) lock(a socket.Attachment) (unlock func()) {
+	lock := &s.locks[attachmentKey(a)[0]]
 	lock.Lock()
 	return lock.Unlock
 }
 
-func (r *record) put(a socket.Attachment) error {
+func (s *store) put(a socket.Attachment) error {
 	data, err := json.Marshal(a)
 	if err == nil {
-		err = renameio.WriteFile(r.path(a), data, 0o600, renameio.WithTempDir(r.dir))
+		err = renameio.WriteFile(s.path(a), data, 0o600, renameio.WithTempDir(s.dir))
 	}
 	if err != nil {
 		return fmt.Errorf("recording the attachment: %w", err)
@@ -91,21 +91,21 @@ func (r *record) put(a socket.Attachment) error {
 	return nil
 }
 
-func (r *record) drop(a socket.Attachment) error {
-	if err := os.Remove(r.path(a)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+func (s *store) remove(a socket.Attachment) error {
+	if err := os.Remove(s.path(a)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("forgetting the attachment: %w", err)
 	}
 	return nil
 }
 
 // get finds the attachment with the container ID and the interface of a.
-func (r *record) get(a socket.Attachment) (socket.Attachment, bool) { return r.read(r.path(a)) }
+func (s *store) get(a socket.Attachment) (socket.Attachment, bool) { return s.read(s.path(a)) }
 
 // all are the attachments on record, in no order.
-func (r *record) all() []socket.Attachment {
+func (s *store) all() []socket.Attachment {
 	var list []socket.Attachment
-	for _, file := range r.files("*.json") {
-		if a, ok := r.read(file); ok {
+	for _, file := range s.files("*.json") {
+		if a, ok := s.read(file); ok {
 			list = append(list, a)
 		}
 	}
@@ -113,22 +113,22 @@ func (r *record) all() []socket.Attachment {
 }
 
 // read removes a file that is no record of ours: it would be found broken for ever.
-func (r *record) read(file string) (socket.Attachment, bool) {
+func (s *store) read(file string) (socket.Attachment, bool) {
 	data, err := os.ReadFile(file)
 	if errors.Is(err, fs.ErrNotExist) {
 		return socket.Attachment{}, false
 	}
 	if err != nil {
-		r.log.Error(err, "Cannot read the record of an attachment")
+		s.log.Error(err, "Cannot read the record of an attachment")
 		return socket.Attachment{}, false
 	}
 	var a socket.Attachment
 	err = json.Unmarshal(data, &a)
-	if err == nil && r.path(a) != file {
+	if err == nil && s.path(a) != file {
 		err = errors.New("its name and its content differ")
 	}
 	if err != nil {
-		r.log.Error(err, "Removing a broken record of an attachment", "file", file, "removed", os.Remove(file) == nil)
+		s.log.Error(err, "Removing a broken record of an attachment", "file", file, "removed", os.Remove(file) == nil)
 		return socket.Attachment{}, false
 	}
 	return a, true

@@ -33,21 +33,21 @@ import (
 
 // claimRetry is how soon an agent takes over from one that has ended. The plugin calls
 // again for longer than that.
-const claimRetry = 50 * time.Millisecond
+const lockRetryInterval = 50 * time.Millisecond
 
 // claim locks the folder of the socket, so that one agent at a time serves there. The
 // kernel gives the lock back however the agent ends; release does it sooner.
-func claim(ctx context.Context, path string, log logr.Logger) (release func(), err error) {
-	folder := filepath.Dir(path)
-	if err := os.MkdirAll(folder, 0o700); err != nil {
+func lockSocketDir(ctx context.Context, path string, log logr.Logger) (release func(), err error) {
+	socketDir := filepath.Dir(path)
+	if err := os.MkdirAll(socketDir, 0o700); err != nil {
 		return nil, fmt.Errorf("making the folder of the agent's socket: %w", err)
 	}
-	dir, err := os.Open(folder)
+	dir, err := os.Open(socketDir)
 	if err != nil {
 		return nil, fmt.Errorf("opening the folder of the agent's socket: %w", err)
 	}
 	waiting := false
-	err = wait.PollUntilContextCancel(ctx, claimRetry, true, func(context.Context) (bool, error) {
+	err = wait.PollUntilContextCancel(ctx, lockRetryInterval, true, func(context.Context) (bool, error) {
 		err := syscall.Flock(int(dir.Fd()), syscall.LOCK_EX|syscall.LOCK_NB)
 		if !errors.Is(err, syscall.EWOULDBLOCK) {
 			return err == nil, err
@@ -60,7 +60,7 @@ func claim(ctx context.Context, path string, log logr.Logger) (release func(), e
 	})
 	if err != nil {
 		_ = dir.Close()
-		return nil, fmt.Errorf("locking %s: %w", folder, err)
+		return nil, fmt.Errorf("locking %s: %w", socketDir, err)
 	}
 	return func() { _ = dir.Close() }, nil
 }

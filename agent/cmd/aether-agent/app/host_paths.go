@@ -27,29 +27,29 @@ import (
 )
 
 // onNode tells a folder of the node that is mounted at path, and that our settings call name.
-func onNode(path, name string) conflist.Folder {
-	folder := conflist.Folder{Name: name}
+func hostDir(path, name string) conflist.Folder {
+	dir := conflist.Folder{Name: name}
 	mounts, _ := procfs.GetMounts() // Without them the name has to do.
 	for _, mount := range mounts {
 		if mount.MountPoint == path {
-			folder.Root = mount.Root
+			dir.Root = mount.Root
 		}
 	}
-	return folder
+	return dir
 }
 
 // pods says whether there are Pods with a network on the node: runtimes keep it in that folder.
-func (a *Agent) pods() bool {
-	networks, err := os.ReadDir(a.Netns)
-	return err == nil && len(networks) > 0
+func (a *Agent) hasPodSandboxes() bool {
+	namespaces, err := os.ReadDir(a.Netns)
+	return err == nil && len(namespaces) > 0
 }
 
 // asOnNode has errors name the node's folders as the node does: whoever reads them looks there.
-func (a *Agent) asOnNode(check func() error) func() error {
+func (a *Agent) withHostPaths(check func() error) func() error {
 	var names []string
-	for _, folder := range [][2]string{{a.Conflists, a.NodeConflists}, {a.Plugins, a.NodePlugins}} {
-		if folder[0] != "" && folder[1] != "" {
-			names = append(names, folder[0], folder[1])
+	for _, dir := range [][2]string{{a.Conflists, a.NodeConflists}, {a.Plugins, a.NodePlugins}} {
+		if dir[0] != "" && dir[1] != "" {
+			names = append(names, dir[0], dir[1])
 		}
 	}
 	replacer := strings.NewReplacer(names...)

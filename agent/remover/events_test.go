@@ -41,7 +41,7 @@ func TestTellsOnceWhatLasts(t *testing.T) {
 	pass := func(seconds int) {
 		for range seconds {
 			now = now.Add(time.Second)
-			teller.look(t.Context(), now)
+			teller.poll(t.Context(), now)
 		}
 	}
 	pass(10)
@@ -53,12 +53,12 @@ func TestTellsOnceWhatLasts(t *testing.T) {
 
 	wrong = "00-single.conf is in the way"
 	pass(4)
-	const told = "Warning AgentUnchained Pods on this Node do not go through Aether: 00-single.conf is in the way"
-	g.Expect(events.Events).To(Receive(Equal(told)))
+	const want = "Warning AgentUnchained Pods on this Node do not go through Aether: 00-single.conf is in the way"
+	g.Expect(events.Events).To(Receive(Equal(want)))
 	pass(1799)
 	g.Expect(events.Events).To(BeEmpty())
 	pass(1)
-	g.Expect(events.Events).To(Receive(Equal(told)), "an Event lives for an hour")
+	g.Expect(events.Events).To(Receive(Equal(want)), "an Event lives for an hour")
 
 	wrong = "something else"
 	pass(4)

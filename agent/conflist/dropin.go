@@ -31,22 +31,22 @@ import (
 )
 
 // besideFile is our entry in a folder of plugins. Runtimes take them in the order of their names.
-const besideFile = "zz-" + agent.PluginType + ".conf"
+const dropInFile = "zz-" + agent.PluginType + ".conf"
 
 // types are those of the plugins that the runtime calls for a configuration list, in their order.
 // Errors: ErrMalformed, ErrNewer, ErrNoPlugins.
-func types(path string, data []byte) ([]string, error) {
-	list, err := parse(data)
+func pluginTypes(path string, data []byte) ([]string, error) {
+	list, err := parsePlugins(data)
 	if errors.Is(err, ErrNoPlugins) {
-		_, kinds, err := beside(path, data)
-		return kinds, err
+		_, types, err := dropInPlugins(path, data)
+		return types, err
 	}
-	return list.kinds, err
+	return list.types, err
 }
 
 // beside finds the plugins of a list that has none itself: since CNI 1.1 runtimes load them from a
 // folder beside it that bears the network's name. Errors: those of types.
-func beside(path string, data []byte) (folder string, kinds []string, err error) {
+func dropInPlugins(path string, data []byte) (dropInDir string, types []string, err error) {
 	list, err := libcni.NetworkConfFromBytes(data)
 	if err != nil || list.LoadOnlyInlinedPlugins || utils.ValidateNetworkName(list.Name) != nil {
 		return "", nil, ErrNoPlugins
@@ -59,47 +59,47 @@ func beside(path string, data []byte) (folder string, kinds []string, err error)
 		return "", nil, ErrNoPlugins
 	}
 	for _, conf := range confs {
-		kinds = append(kinds, conf.Network.Type)
+		types = append(types, conf.Network.Type)
 	}
-	return filepath.Join(filepath.Dir(path), list.Name), kinds, known(list.CNIVersion)
+	return filepath.Join(filepath.Dir(path), list.Name), types, checkVersion(list.CNIVersion)
 }
 
 // ChainBeside is Chain for a list that has its plugins in the folder beside it: the entry becomes
 // a file there. It says whether there was none. Errors: ErrEntry, ErrMalformed, ErrNewer, ErrNoPlugins.
 func ChainBeside(path string, entry []byte) (bool, error) {
-	if err := check(entry); err != nil {
+	if err := validateEntry(entry); err != nil {
 		return false, err
 	}
-	return chainBeside(path, func([]byte) ([]byte, error) { return entry, nil })
+	return addDropIn(path, func([]byte) ([]byte, error) { return entry, nil })
 }
 
 // chainBeside asks for the entry only where there is none, with the list's text.
-func chainBeside(path string, missing func([]byte) ([]byte, error)) (bool, error) {
-	data, err := read(path)
+func addDropIn(path string, getEntry func([]byte) ([]byte, error)) (bool, error) {
+	data, err := readList(path)
 	if err != nil {
 		return false, err
 	}
-	folder, kinds, err := beside(path, data)
+	dropInDir, types, err := dropInPlugins(path, data)
 	if err != nil {
 		return false, fmt.Errorf("%s: %w", path, err)
 	}
-	if slices.Contains(kinds, agent.PluginType) {
+	if slices.Contains(types, agent.PluginType) {
 		return false, nil
 	}
-	entry, err := missing(data)
+	entry, err := getEntry(data)
 	if err != nil {
 		return false, err
 	}
-	file := filepath.Join(folder, besideFile)
-	if err := renameio.WriteFile(file, entry, 0o644, renameio.WithTempDir(folder)); err != nil {
+	file := filepath.Join(dropInDir, dropInFile)
+	if err := renameio.WriteFile(file, entry, 0o644, renameio.WithTempDir(dropInDir)); err != nil {
 		return false, fmt.Errorf("adding to the plugins of %s: %w", path, Named(file, err))
 	}
-	return true, stir(filepath.Dir(path))
+	return true, triggerReload(filepath.Dir(path))
 }
 
 // UnchainBeside takes out what ChainBeside put beside any list of a folder, and names the files.
 func UnchainBeside(dir string) ([]string, error) {
-	files, err := filepath.Glob(filepath.Join(dir, "*", besideFile))
+	files, err := filepath.Glob(filepath.Join(dir, "*", dropInFile))
 	if err != nil || len(files) == 0 {
 		return nil, err
 	}
@@ -107,12 +107,12 @@ func UnchainBeside(dir string) ([]string, error) {
 	for _, file := range files {
 		errs = append(errs, os.Remove(file))
 	}
-	return files, errors.Join(append(errs, stir(dir))...)
+	return files, errors.Join(append(errs, triggerReload(dir))...)
 }
 
 // stir has containerd load its configuration again: it hears of what is written or removed in
 // that folder itself alone (cniNetConfSyncer).
-func stir(dir string) error {
+func triggerReload(dir string) error {
 	f, err := os.CreateTemp(dir, "."+agent.PluginType+".conflist") // Digits follow, so nobody loads it.
 	if err != nil {
 		return fmt.Errorf("having the runtime read %s again: %w", dir, Named(dir, err))

@@ -32,7 +32,7 @@ import (
 const (
 	// lasting is how long something has to be wrong to be told: as long as the kubelet takes to
 	// hold the agent for not Ready.
-	lasting = 3 * time.Second
+	minProblemDuration = 3 * time.Second
 	// Reminder is when it is told again. Kubernetes keeps Events for an hour.
 	Reminder = agent.EventRepeatInterval
 )
@@ -54,8 +54,8 @@ type Teller struct {
 	Clock clock.WithTicker
 
 	// seen is what was to be told at the last look, since when, and when that was done.
-	seen        string
-	since, told time.Time
+	lastResult       string
+	since, emittedAt time.Time
 }
 
 // Start looks again and again until ctx ends. It is for a manager to call.
@@ -67,35 +67,35 @@ func (t *Teller) Start(ctx context.Context) error {
 		case <-ctx.Done():
 			return nil
 		case now := <-ticker.C():
-			t.look(ctx, now)
+			t.poll(ctx, now)
 		}
 	}
 }
 
-func (t *Teller) look(ctx context.Context, now time.Time) {
-	what := t.Look()
-	if t.seen != what {
-		t.seen, t.since, t.told = what, now, time.Time{}
+func (t *Teller) poll(ctx context.Context, now time.Time) {
+	result := t.Look()
+	if t.lastResult != result {
+		t.lastResult, t.since, t.emittedAt = result, now, time.Time{}
 	}
-	if what == "" || now.Sub(t.since) < lasting || now.Sub(t.told) < Reminder {
+	if result == "" || now.Sub(t.since) < minProblemDuration || now.Sub(t.emittedAt) < Reminder {
 		return
 	}
 	node := &corev1.Node{}
 	if err := t.Client.Get(ctx, client.ObjectKey{Name: t.Node}, node); err != nil {
 		return // The cache is not filled yet, or the Node is not there: next time.
 	}
-	t.told = now
-	t.Tell(t.Recorder, node, what)
+	t.emittedAt = now
+	t.Tell(t.Recorder, node, result)
 }
 
 // Unchained tells why Pods do not go through our plugin. The kubelet's own Event has the status code of
 // a probe that failed, and never its text.
-func Unchained(recorder record.EventRecorder, node *corev1.Node, why string) {
-	recorder.Event(node, corev1.EventTypeWarning, AgentUnchainedEvent, "Pods on this Node do not go through Aether: "+why)
+func Unchained(recorder record.EventRecorder, node *corev1.Node, cause string) {
+	recorder.Event(node, corev1.EventTypeWarning, AgentUnchainedEvent, "Pods on this Node do not go through Aether: "+cause)
 }
 
 // Bypassed tells how many Pods run that our plugin was never called for.
-func Bypassed(recorder record.EventRecorder, node *corev1.Node, number string) {
-	recorder.AnnotatedEventf(node, map[string]string{PodsAnnotation: number}, corev1.EventTypeNormal, PodsBypassedEvent,
-		"Pods here that run without Aether, as they had started before it was there: %s. Restart them", number)
+func Bypassed(recorder record.EventRecorder, node *corev1.Node, count string) {
+	recorder.AnnotatedEventf(node, map[string]string{PodsAnnotation: count}, corev1.EventTypeNormal, PodsBypassedEvent,
+		"Pods here that run without Aether, as they had started before it was there: %s. Restart them", count)
 }

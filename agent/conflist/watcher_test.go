@@ -30,7 +30,7 @@ import (
 // the Keeper, which would leave Pods without our plugin and say nothing.
 func TestFolderThatIsReplacedAllTheTime(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "net.d")
-	watched := folder{path: path}
+	watched := dirWatcher{path: path}
 	ended := make(chan struct{})
 	go func() {
 		defer close(ended)
@@ -40,7 +40,7 @@ func TestFolderThatIsReplacedAllTheTime(t *testing.T) {
 			watched.wait(t.Context(), clock.RealClock{}, 100*time.Microsecond, 100*time.Microsecond)
 		}
 	}()
-	end := time.After(30 * time.Second)
+	deadline := time.After(30 * time.Second)
 	for {
 		_ = os.Mkdir(path, 0o755)
 		_ = os.Rename(path, path+".old")
@@ -48,7 +48,7 @@ func TestFolderThatIsReplacedAllTheTime(t *testing.T) {
 		select {
 		case <-ended:
 			return
-		case <-end:
+		case <-deadline:
 			NewWithT(t).Expect(ended).To(BeClosed(), "the watch hangs")
 		case <-time.After(100 * time.Microsecond):
 		}

@@ -39,10 +39,10 @@ func TestWhatTheRuntimeSaysAgainstWhatWeHave(t *testing.T) {
 	bin := Folder{Name: "/opt/cni/bin"}
 	ours, others := []string{"bridge", agent.PluginType}, []string{"bridge"}
 	for _, row := range []struct {
-		name    string
-		said    cri.Config
-		chained bool
-		want    string
+		name     string
+		reported cri.Config
+		chained  bool
+		want     string
 	}{
 		{"all is well", cri.Config{ConfDir: "/etc/cni/net.d", Loaded: ours}, true, ""},
 		{"CRI-O, which tells nothing loaded", cri.Config{ConfDir: "/etc/cni/net.d/"}, true, ""},
@@ -59,7 +59,7 @@ func TestWhatTheRuntimeSaysAgainstWhatWeHave(t *testing.T) {
 		{"the file lacks it, which is told by that", cri.Config{ConfDir: "/etc/cni/net.d", Loaded: others}, false, ""},
 	} {
 		t.Run(row.name, func(t *testing.T) {
-			err := word{said: &row.said}.against(usual, bin, row.chained)
+			err := runtimeConfig{reported: &row.reported}.checkDirs(usual, bin, row.chained)
 			if row.want == "" {
 				NewWithT(t).Expect(err).NotTo(HaveOccurred())
 				return
@@ -68,11 +68,11 @@ func TestWhatTheRuntimeSaysAgainstWhatWeHave(t *testing.T) {
 		})
 	}
 	g := NewWithT(t)
-	g.Expect(word{}.against(usual, bin, true)).To(Succeed(), "files decide where none answers")
+	g.Expect(runtimeConfig{}.checkDirs(usual, bin, true)).To(Succeed(), "files decide where none answers")
 
-	g.Expect(finds(cri.Config{PluginDirs: []string{"/usr/lib/cni/", "/opt/cni/bin/"}}, bin)).To(Succeed())
-	g.Expect(finds(cri.Config{}, bin)).To(Succeed())
-	g.Expect(finds(cri.Config{PluginDirs: []string{"/a", "/b"}}, bin)).To(MatchError("the runtime finds its plugins in /a or /b: set cniBinDir to that"))
+	g.Expect(checkBinDir(cri.Config{PluginDirs: []string{"/usr/lib/cni/", "/opt/cni/bin/"}}, bin)).To(Succeed())
+	g.Expect(checkBinDir(cri.Config{}, bin)).To(Succeed())
+	g.Expect(checkBinDir(cri.Config{PluginDirs: []string{"/a", "/b"}}, bin)).To(MatchError("the runtime finds its plugins in /a or /b: set cniBinDir to that"))
 }
 
 func TestFolderByItsNames(t *testing.T) {
@@ -89,32 +89,32 @@ func TestFolderByItsNames(t *testing.T) {
 		{"/opt/cni/bin", "/", "/usr/lib/cni", false},
 		{"/opt/cni/bin", "/cni", "/usr/mycni", false},
 	} {
-		NewWithT(t).Expect(Folder{row.name, row.root}.is(row.path)).To(Equal(row.want), "%+v", row)
+		NewWithT(t).Expect(Folder{row.name, row.root}.matches(row.path)).To(Equal(row.want), "%+v", row)
 	}
 }
 
 // talker is a runtime that a Keeper asks.
-type talker struct {
+type fakeRuntime struct {
 	mu    sync.Mutex
 	says  cri.Config
 	err   error
 	asked int
 }
 
-func (r *talker) ask(context.Context) (cri.Config, error) {
+func (r *fakeRuntime) ask(context.Context) (cri.Config, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.asked++
 	return r.says, r.err
 }
 
-func (r *talker) set(says cri.Config, err error) {
+func (r *fakeRuntime) set(says cri.Config, err error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.says, r.err = says, err
 }
 
-func (r *talker) times() int {
+func (r *fakeRuntime) times() int {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return r.asked
@@ -126,16 +126,16 @@ func TestKeeperGoesByTheRuntimesWord(t *testing.T) {
 	dir, path := conf(t)
 	write(t, path, chained)
 	loaded := []string{"bridge", agent.PluginType}
-	r := &talker{says: cri.Config{ConfDir: "/k3s/net.d", Loaded: []string{"flannel"}}}
+	r := &fakeRuntime{says: cri.Config{ConfDir: "/k3s/net.d", Loaded: []string{"flannel"}}}
 	clock := clocktesting.NewFakeClock(time.Now())
-	g.Expect((&Keeper{Dir: dir, Ask: r.ask}).Ready()).To(MatchError(errUnasked))
+	g.Expect((&Keeper{Dir: dir, Ask: r.ask}).Ready()).To(MatchError(errRuntimeNotQueried))
 	k := keep(t, dir, func(k *Keeper) { k.Ask, k.Clock, k.NodeDir = r.ask, clock, Folder{Name: "/etc/cni/net.d"} })
 	g.Eventually(clock.HasWaiters, "10s").Should(BeTrue())
 	g.Expect(k.Ready()).To(MatchError(ContainSubstring("from /k3s/net.d: set cniConfDir to that")))
 	g.Expect(r.times()).To(Equal(1))
 
 	r.set(cri.Config{ConfDir: "/etc/cni/net.d", Loaded: loaded}, nil)
-	clock.Step(quiet)
+	clock.Step(minQueryInterval)
 	g.Eventually(k.Ready, "10s").Should(Succeed())
 	g.Eventually(clock.HasWaiters, "10s").Should(BeTrue())
 	g.Expect(r.times()).To(Equal(2))
@@ -155,7 +155,7 @@ func TestKeeperHasTheRuntimeLoadAgain(t *testing.T) {
 	g := NewWithT(t)
 	dir, path := conf(t)
 	write(t, path, chained)
-	r := &talker{says: cri.Config{ConfDir: dir, Loaded: []string{"bridge"}}}
+	r := &fakeRuntime{says: cri.Config{ConfDir: dir, Loaded: []string{"bridge"}}}
 	events := watch(t, dir)
 	go func() {
 		for event := range events {
@@ -167,12 +167,12 @@ func TestKeeperHasTheRuntimeLoadAgain(t *testing.T) {
 	clock := clocktesting.NewFakeClock(time.Now())
 	k := keep(t, dir, func(k *Keeper) { k.Ask, k.Clock, k.NodeDir = r.ask, clock, Folder{Name: dir} })
 	g.Eventually(clock.HasWaiters, "10s").Should(BeTrue())
-	g.Expect(k.Steady()).To(MatchError(errUnloaded))
+	g.Expect(k.Steady()).To(MatchError(errNotReloaded))
 	g.Eventually(func() []string {
 		says, _ := r.ask(t.Context())
 		return says.Loaded
 	}, "10s").Should(ContainElement(agent.PluginType))
-	clock.Step(quiet)
+	clock.Step(minQueryInterval)
 	g.Eventually(k.Steady, "10s").Should(Succeed())
 	g.Expect(names(t, dir)).To(ConsistOf(filepath.Base(path)))
 }
@@ -202,14 +202,14 @@ func TestKeeperTakesOutWhatTheRuntimeWouldNotFind(t *testing.T) {
 			g := NewWithT(t)
 			dir, path := conf(t)
 			write(t, path, chained)
-			beside := filepath.Join(dir, "n", besideFile)
+			beside := filepath.Join(dir, "n", dropInFile)
 			g.Expect(os.Mkdir(filepath.Dir(beside), 0o755)).To(Succeed())
 			write(t, beside, ours)
 			bin := t.TempDir()
 			for _, program := range []string{"bridge", agent.PluginType} {
 				write(t, filepath.Join(bin, program), "")
 			}
-			r := &talker{says: cri.Config{ConfDir: dir, PluginDirs: []string{"/usr/lib/cni"}, Loaded: []string{"bridge", agent.PluginType}}}
+			r := &fakeRuntime{says: cri.Config{ConfDir: dir, PluginDirs: []string{"/usr/lib/cni"}, Loaded: []string{"bridge", agent.PluginType}}}
 			k := keep(t, dir, func(k *Keeper) {
 				k.Bin, k.Ask, k.NodeDir, k.NodeBin = bin, r.ask, Folder{Name: dir}, Folder{Name: bin}
 				k.Attached = func() bool { return attached }

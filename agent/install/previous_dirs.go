@@ -28,47 +28,47 @@ import (
 )
 
 // former are the folders that were used before, where this process has them.
-func (o Options) former() ([]agent.Folders, error) {
+func (o Options) previousDirs() ([]agent.Folders, error) {
 	if o.Former == "" {
 		return nil, nil
 	}
-	var all []agent.Folders
-	if err := json.Unmarshal([]byte(o.Former), &all); err != nil {
+	var dirs []agent.Folders
+	if err := json.Unmarshal([]byte(o.Former), &dirs); err != nil {
 		return nil, fmt.Errorf(`reading the former folders, which are to be a list such as [{"conf":"/etc/cni/net.d","bin":"/opt/cni/bin"}]: %w`, err)
 	}
-	for i := range all {
-		for _, folder := range []*string{&all[i].Conf, &all[i].Bin} {
-			found, err := below(o.Root, *folder)
+	for i := range dirs {
+		for _, dir := range []*string{&dirs[i].Conf, &dirs[i].Bin} {
+			found, err := resolveInRoot(o.Root, *dir)
 			if err != nil {
-				return nil, fmt.Errorf("finding %s on the node: %w", *folder, err)
+				return nil, fmt.Errorf("finding %s on the node: %w", *dir, err)
 			}
-			*folder = found
+			*dir = found
 		}
 	}
-	return all, nil
+	return dirs, nil
 }
 
 // mostLinks is how many links Linux follows in a path.
-const mostLinks = 40
+const maxSymlinks = 40
 
 // below follows links as the node does, for which root is where absolute ones begin.
-func below(root, path string) (string, error) {
-	at, rest, links := "/", strings.Split(path, "/"), 0
+func resolveInRoot(root, path string) (string, error) {
+	resolved, rest, links := "/", strings.Split(path, "/"), 0
 	for len(rest) > 0 {
-		next := filepath.Join(at, rest[0]) // Nothing is above the root.
+		next := filepath.Join(resolved, rest[0]) // Nothing is above the root.
 		rest = rest[1:]
 		target, err := os.Readlink(filepath.Join(root, next))
 		if err != nil { // It is no link, or not there.
-			at = next
+			resolved = next
 			continue
 		}
-		if links++; links > mostLinks {
+		if links++; links > maxSymlinks {
 			return "", &os.PathError{Op: "readlink", Path: path, Err: syscall.ELOOP}
 		}
 		if filepath.IsAbs(target) {
-			at = "/"
+			resolved = "/"
 		}
 		rest = append(strings.Split(target, "/"), rest...)
 	}
-	return filepath.Join(root, at), nil
+	return filepath.Join(root, resolved), nil
 }

@@ -27,81 +27,81 @@ import (
 )
 
 // folder tells when something happens in a folder, or in one that takes its place.
-type folder struct {
+type dirWatcher struct {
 	path string
 	// programs is another that tells as well, if it is there: CRI-O chooses anew when one of them comes or goes.
-	programs string
-	watcher  *fsnotify.Watcher
+	binDir  string
+	watcher *fsnotify.Watcher
 	// lost has a value when the watcher had an error: that events were lost, for instance.
-	lost chan struct{}
+	failed chan struct{}
 }
 
 // watch has to be called before each look: the path may lead to another folder by now.
-func (f *folder) watch() error {
-	if f.watcher == nil {
+func (w *dirWatcher) watch() error {
+	if w.watcher == nil {
 		watcher, err := fsnotify.NewWatcher()
 		if err != nil {
 			return err
 		}
-		f.watcher, f.lost = watcher, make(chan struct{}, 1)
+		w.watcher, w.failed = watcher, make(chan struct{}, 1)
 		// Nobody else may keep the watcher waiting: it holds a lock while it tells of some
 		// errors, and Add takes the same.
 		go func() {
 			for range watcher.Errors {
 				select {
-				case f.lost <- struct{}{}:
+				case w.failed <- struct{}{}:
 				default:
 				}
 			}
 		}()
 	}
-	if !Missing(f.programs) {
-		if err := f.watcher.Add(f.programs); err != nil {
+	if !Missing(w.binDir) {
+		if err := w.watcher.Add(w.binDir); err != nil {
 			return err
 		}
 	}
 	// Only the parent is sure to tell that a folder was replaced: one that is mounted
 	// somewhere, as into a container, lives on.
-	return errors.Join(f.watcher.Add(filepath.Dir(f.path)), f.watcher.Add(f.path))
+	return errors.Join(w.watcher.Add(filepath.Dir(w.path)), w.watcher.Add(w.path))
 }
 
 // wait returns a pause after something happened, or after limit, or when ctx ends.
-func (f *folder) wait(ctx context.Context, clock clock.Clock, limit, pause time.Duration) {
+func (w *dirWatcher) wait(ctx context.Context, clock clock.Clock, timeout, debounce time.Duration) {
 	var events <-chan fsnotify.Event
-	if f.watcher != nil {
-		events = f.watcher.Events
+	if w.watcher != nil {
+		events = w.watcher.Events
 	}
-	end := clock.NewTimer(limit)
-	defer func() { end.Stop() }()
-	for paused := false; ; {
+	deadline := clock.NewTimer(timeout)
+	defer func() { deadline.Stop() }()
+	for debouncing := false; ; {
 		select {
 		case <-ctx.Done():
 			return
-		case <-end.C():
+		case <-deadline.C():
 			return
 		case event := <-events:
-			if paused || temporary(event.Name) {
+			if debouncing || isTempFile(event.Name) {
 				continue
 			}
-		case <-f.lost:
-			if paused {
+		case <-w.failed:
+			if debouncing {
 				continue
 			}
 		}
-		end.Stop()
-		end, paused = clock.NewTimer(pause), true
+		deadline.Stop()
+		deadline, debouncing = clock.NewTimer(debounce), true
 	}
 }
 
 // temporary says whether a file is one of those that renameio writes, we among others,
 // before they take their place. An attempt of ours that fails must not lead to the next.
-func temporary(path string) bool {
+func isTempFile(path string) bool {
 	match, err := filepath.Match(".*.conflist[0-9]*", filepath.Base(path))
 	return err == nil && match
 }
 
-func (f *folder) close() {
-	if f.watcher != nil {
-		_ = f.watcher.Close()
+func (w *dirWatcher) close() {
+	if w.watcher != nil {
+		_ = w.watcher.Close()
 	}
 }

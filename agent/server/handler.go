@@ -39,25 +39,25 @@ const requestTimeout = 2 * time.Second
 const errForbidden uint = 100
 
 // answer serves one connection.
-func (s *Server) answer(ctx context.Context, conn *net.UnixConn) {
+func (s *Server) handleConnection(ctx context.Context, conn *net.UnixConn) {
 	defer func() { _ = conn.Close() }()
-	began := time.Now()
+	start := time.Now()
 	request, err := receive(conn)
 	if err == nil {
 		// What was accepted is done to its end, also where the agent is to end.
-		ctx, cancel := context.WithDeadline(context.WithoutCancel(ctx), began.Add(socket.Timeout))
+		ctx, cancel := context.WithDeadline(context.WithoutCancel(ctx), start.Add(socket.Timeout))
 		defer cancel()
-		err = s.do(ctx, request)
+		err = s.dispatch(ctx, request)
 	}
-	failure := failureOf(err)
-	log := s.Log.WithValues("command", commandOf(request)).WithValues(logged(request.Attachment)...)
+	failure := toCNIError(err)
+	log := s.Log.WithValues("command", commandLabel(request)).WithValues(logValues(request.Attachment)...)
 	if failure != nil {
-		log.Error(failure, "Refused a call of the CNI plugin", "cause", causeOf(failure))
+		log.Error(failure, "Refused a call of the CNI plugin", "cause", causeLabel(failure))
 	}
 	if s.Observe != nil {
-		s.Observe(commandOf(request), time.Since(began), causeOf(failure))
+		s.Observe(commandLabel(request), time.Since(start), causeLabel(failure))
 	}
-	_ = conn.SetWriteDeadline(began.Add(socket.Timeout))
+	_ = conn.SetWriteDeadline(start.Add(socket.Timeout))
 	if err := socket.Answer(conn, failure); err != nil {
 		log.Error(err, "The CNI plugin did not wait for its answer")
 	}
@@ -78,7 +78,7 @@ func receive(conn *net.UnixConn) (socket.Request, error) {
 }
 
 // failureOf gives an error the form in which the plugin hands it to the runtime.
-func failureOf(err error) *types.Error {
+func toCNIError(err error) *types.Error {
 	var failure *types.Error
 	if err == nil || errors.As(err, &failure) {
 		return failure
@@ -86,7 +86,7 @@ func failureOf(err error) *types.Error {
 	return types.NewError(types.ErrInternal, err.Error(), "")
 }
 
-func commandOf(r socket.Request) string {
+func commandLabel(r socket.Request) string {
 	switch r.Command {
 	case socket.Add, socket.Check, socket.Del, socket.GC, socket.Status:
 		return r.Command
@@ -106,7 +106,7 @@ var causes = map[uint]string{
 	errForbidden:                         "Forbidden",
 }
 
-func causeOf(failure *types.Error) string {
+func causeLabel(failure *types.Error) string {
 	if failure == nil {
 		return ""
 	}

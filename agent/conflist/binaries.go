@@ -35,16 +35,16 @@ var ErrElsewhere = errors.New("the runtime finds its plugins in another folder: 
 // which makes the Pod's interface. The
 // others say less, for they come from packages that may have a folder of their own, and
 // runtimes can look in several. Errors: ErrElsewhere, ErrMalformed, ErrNoPlugins.
-func CheckPrograms(path string, data []byte, folder string) error {
-	kinds, err := types(path, data)
+func CheckPrograms(path string, data []byte, binDir string) error {
+	types, err := pluginTypes(path, data)
 	if err != nil {
 		return err
 	}
-	i := slices.IndexFunc(kinds, func(kind string) bool { return kind != agent.PluginType })
-	if i < 0 || !Missing(filepath.Join(folder, kinds[i])) {
+	i := slices.IndexFunc(types, func(pluginType string) bool { return pluginType != agent.PluginType })
+	if i < 0 || !Missing(filepath.Join(binDir, types[i])) {
 		return nil
 	}
-	return fmt.Errorf("%s is not in %s: %w", kinds[i], folder, ErrElsewhere)
+	return fmt.Errorf("%s is not in %s: %w", types[i], binDir, ErrElsewhere)
 }
 
 // Missing says whether there is nothing of a name. A link counts for what it leads to: that

@@ -35,11 +35,11 @@ func TestBrokenRecordsAreRemoved(t *testing.T) {
 	good, torn := attachment(t, "good"), attachment(t, "torn")
 	g.Expect(a.call(socket.Add, good)).To(Succeed())
 	g.Expect(a.call(socket.Add, torn)).To(Succeed())
-	whole, err := os.ReadFile(a.record.path(torn))
+	whole, err := os.ReadFile(a.store.path(torn))
 	g.Expect(err).NotTo(HaveOccurred())
 	copied := filepath.Join(a.Dir, "copy.json")
 	for file, content := range map[string]string{
-		a.record.path(torn):                string(whole[:len(whole)/2]),
+		a.store.path(torn):                 string(whole[:len(whole)/2]),
 		copied:                             string(whole),
 		filepath.Join(a.Dir, "empty.json"): "",
 		filepath.Join(a.Dir, ".abc.json12345678"): "{",
@@ -60,7 +60,7 @@ func TestAnyNameIsSafe(t *testing.T) {
 	dir := t.TempDir()
 	rapid.Check(t, func(t *rapid.T) {
 		g := NewWithT(t)
-		r, err := openRecord(dir, logr.Discard())
+		r, err := openStore(dir, logr.Discard())
 		g.Expect(err).NotTo(HaveOccurred())
 		text := rapid.OneOf(rapid.String(), rapid.SampledFrom([]string{"", ".", "..", "../../etc/passwd", "a/b", "a b", `a" "b`, strings.Repeat("x", 5000)}))
 		one := socket.Attachment{ContainerID: text.Draw(t, "container"), IfName: text.Draw(t, "interface")}
@@ -72,8 +72,8 @@ func TestAnyNameIsSafe(t *testing.T) {
 		_, ok = r.get(two)
 		g.Expect(ok).To(Equal(one.ContainerID == two.ContainerID && one.IfName == two.IfName))
 		g.Expect(r.all()).To(HaveLen(1))
-		g.Expect(r.drop(one)).To(Succeed())
-		g.Expect(r.drop(one)).To(Succeed())
+		g.Expect(r.remove(one)).To(Succeed())
+		g.Expect(r.remove(one)).To(Succeed())
 		g.Expect(r.all()).To(BeEmpty())
 	})
 }

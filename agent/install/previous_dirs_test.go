@@ -40,14 +40,14 @@ func TestFormerFoldersAreFoundAsTheNodeFindsThem(t *testing.T) {
 		"/etc/cni/net.d": "etc/cni/net.d", "/snap/current/net.d": "snap/2346/net.d", "/data/current/bin": "data/1/bin", "/up/1": "data/1", "/late": "snap/2346/x",
 	} {
 		g := NewWithT(t)
-		found, err := Options{Root: root, Former: `[{"conf":"` + path + `","bin":"/opt"}]`}.former()
+		found, err := Options{Root: root, Former: `[{"conf":"` + path + `","bin":"/opt"}]`}.previousDirs()
 		g.Expect(err).NotTo(HaveOccurred())
 		g.Expect(found).To(Equal([]agent.Folders{{Conf: in(want), Bin: in("opt")}}))
 	}
 	g := NewWithT(t)
-	_, err := Options{Root: root, Former: `[{"conf":"/round","bin":"/opt"}]`}.former()
+	_, err := Options{Root: root, Former: `[{"conf":"/round","bin":"/opt"}]`}.previousDirs()
 	g.Expect(err).To(MatchError(syscall.ELOOP))
-	_, err = Options{Root: root, Former: "/etc/cni/net.d"}.former()
+	_, err = Options{Root: root, Former: "/etc/cni/net.d"}.previousDirs()
 	g.Expect(err).To(MatchError(ContainSubstring("reading the former folders, which are to be a list such as")))
-	g.Expect(Options{Root: root}.former()).To(BeEmpty())
+	g.Expect(Options{Root: root}.previousDirs()).To(BeEmpty())
 }

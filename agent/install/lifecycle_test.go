@@ -235,7 +235,7 @@ func TestUninstallWhereACopyIsMadeAnew(t *testing.T) {
 			}
 			ended <- errors.Join(errs...)
 		}()
-		time.Sleep(calm / 4)
+		time.Sleep(settleDelay / 4)
 		g.Expect(Uninstall(o)).To(Succeed())
 		g.Expect(<-ended).To(Succeed())
 		g.Expect(m.startPod(t.Context())).To(Succeed())
@@ -252,7 +252,7 @@ func copyLate(dir, aside string) error {
 	if err != nil {
 		return err
 	}
-	time.Sleep(calm / 2)
+	time.Sleep(settleDelay / 2)
 	return errors.Join(os.MkdirAll(aside, 0o755), put(aside, original, string(read)), istio(aside),
 		os.Rename(filepath.Join(aside, own), filepath.Join(dir, own)))
 }

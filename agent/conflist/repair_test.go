@@ -34,22 +34,22 @@ func TestKeeperThatLosesIsNotReady(t *testing.T) {
 	dir, path := conf(t)
 	write(t, filepath.Join(dir, agent.EntryFile), ours)
 	k := &Keeper{Dir: dir}
-	look := func() { k.note(k.repair()) }
+	look := func() { k.recordResult(k.repair()) }
 
 	look()
 	look()
 	g.Expect(k.Steady()).To(Succeed(), "nobody has taken it out")
-	for range lost - 1 {
+	for range maxConsecutiveRepairs - 1 {
 		write(t, path, plain)
 		look()
-		g.Expect(k.Ready()).To(MatchError(errYoung), "nobody knows yet whether it stays")
+		g.Expect(k.Ready()).To(MatchError(errRecentlyRestored), "nobody knows yet whether it stays")
 	}
 	write(t, path, plain)
 	look()
 	g.Expect(k.Chained()).To(BeTrue(), "it is there for an instant")
 	g.Expect(k.Ready()).To(MatchError(And(ContainSubstring(path), ContainSubstring("set cni.exclusive=false"))))
 	write(t, path, plain)
-	g.Expect(k.Ready()).To(MatchError(errTakenOut))
+	g.Expect(k.Ready()).To(MatchError(errRepeatedlyRemoved))
 	look()
 	look()
 	g.Expect(k.Ready()).To(Succeed(), "it stays")
@@ -68,8 +68,8 @@ func TestKeeperDoesNotFillTheLog(t *testing.T) {
 	k := &Keeper{Dir: dir, Log: funcr.New(func(_, _ string) { lines++ }, funcr.Options{})}
 	for range 10 {
 		write(t, path, plain)
-		k.note("", ErrChanged)
-		k.note(k.repair())
+		k.recordResult("", ErrChanged)
+		k.recordResult(k.repair())
 	}
 	g.Expect(lines).To(Equal(1))
 }
