@@ -14,53 +14,55 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package agent holds the names that the parts of Aether in a workload cluster share:
-// the guard and the agent, the chained CNI plugin, its installer, and their manifests.
-// It has no dependencies, for the plugin runs once for each Pod and must start at once.
+// Package agent defines the names shared by Aether's components in a workload cluster: the guard, the
+// agent, the chained CNI plugin, its installer, and their manifests. It imports only the standard
+// library, because the plugin is executed for every Pod and must start quickly.
 package agent
 
 const (
-	// Namespace is where all of it runs. Pods in it are let onto the network also where
-	// the agent does not answer: one of them may be what brings the agent back.
+	// Namespace is the namespace in which Aether runs. The CNI plugin lets Pods in this namespace
+	// start while the agent is unreachable, because they may be needed to restore the agent.
 	Namespace = "aether-system"
 
-	// Name is that of the agent's DaemonSet and ServiceAccount, its field manager on
-	// Nodes, and the value of NameLabel on its Pods.
+	// Name is the name of the agent's DaemonSet and ServiceAccount. It is also the agent's field
+	// manager on Nodes and the value of NameLabel on its Pods.
 	Name = "aether-agent"
-	// GuardName is that of the guard's Deployment and ServiceAccount, and its field
+	// GuardName is the name of the guard's Deployment and ServiceAccount, and the guard's field
 	// manager on Nodes.
 	GuardName = "aether-guard"
-	// NameLabel is on the Pods of both.
+	// NameLabel is the label key that identifies agent Pods and guard Pods.
 	NameLabel = "app.kubernetes.io/name"
 
-	// PluginType is the chained plugin's name in a CNI configuration, and its file's in
-	// the folder of CNI plugins.
+	// PluginType is the type of the chained plugin in a CNI configuration, and the name of its binary
+	// in the CNI binary directory.
 	PluginType = "aether-cni"
-	// EntryFile keeps the plugin's configuration object in the folder of CNI
-	// configurations. Its name ends in none of the extensions that runtimes load.
+	// EntryFile is the file in the CNI configuration directory that stores a copy of the plugin's
+	// configuration entry. Container runtimes ignore it because it has no known file extension.
 	EntryFile = ".aether-cni-entry"
 
-	// ConfDirVariable is the environment variable in which our containers have what the node calls its
-	// folder of CNI configurations, where that is not as usual.
+	// ConfDirVariable is the environment variable that holds the host path of the CNI configuration
+	// directory, if that path is not the default.
 	ConfDirVariable = "CNI_CONF_DIR"
-	// BinDirVariable is that for the folder of CNI plugins.
+	// BinDirVariable is the environment variable that holds the host path of the CNI binary directory,
+	// if that path is not the default.
 	BinDirVariable = "CNI_BIN_DIR"
 
-	// FormerFolders is the environment variable in which the installer has, as a JSON list of
-	// Folders, those that were used on some node before others were chosen.
+	// FormerFolders is the environment variable that lists the previously configured CNI directories
+	// for the installer to clean. Its value is a JSON array of Folders.
 	FormerFolders = "FORMER_CNI_FOLDERS"
-	// NodeRoot is where the installer has the node's root folder then. The former folders are not
-	// mounted themselves: where there is no such folder the runtime would make one, or fail to.
+	// NodeRoot is where the host's root directory is mounted in the installer when FormerFolders is
+	// set. The previous directories are not mounted individually, because mounting one that does not
+	// exist on a node would create it or fail.
 	NodeRoot = "/host/root"
 
-	// RunDir holds what a reboot ends: the socket, and the record of attachments.
+	// RunDir holds the state that must not survive a reboot: the socket and the attachment records.
 	RunDir = "/run/aether"
-	// Socket is where the agent answers the plugin.
+	// Socket is the Unix socket on which the agent serves requests from the CNI plugin.
 	Socket = RunDir + "/cni.sock"
 )
 
-// Folders are those in which a node's container runtime looks for CNI configurations, and for the
-// plugins that these name.
+// Folders are the directories in which a container runtime looks for CNI configuration files and CNI
+// plugin binaries.
 type Folders struct {
 	Conf string `json:"conf"`
 	Bin  string `json:"bin"`

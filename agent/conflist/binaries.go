@@ -27,14 +27,14 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 )
 
-// ErrElsewhere says that the runtime looks for its plugins in another folder than ours is in.
-var ErrElsewhere = errors.New("the runtime finds its plugins in another folder: set cniBinDir to that")
+// ErrElsewhere means that aether-cni is not in the directory from which the container runtime loads
+// CNI plugins.
+var ErrElsewhere = errors.New("the container runtime loads CNI plugins from another directory; set cniBinDir to that directory")
 
-// CheckPrograms finds out whether the runtime would find a program of ours in a folder, by the
-// text of the configuration at path: there has to be that of the first plugin of somebody else's,
-// which makes the Pod's interface. The
-// others say less, for they come from packages that may have a folder of their own, and
-// runtimes can look in several. Errors: ErrElsewhere, ErrMalformed, ErrNoPlugins.
+// CheckPrograms checks whether the container runtime appears to load plugins from binDir. It requires
+// binDir to contain the configuration's first plugin other than aether-cni, which is the one that
+// creates the Pod's interface. Later plugins are not checked, because they may be installed in another
+// of the runtime's directories. It can return ErrElsewhere, ErrMalformed, ErrNewer or ErrNoPlugins.
 func CheckPrograms(path string, data []byte, binDir string) error {
 	types, err := pluginTypes(path, data)
 	if err != nil {
@@ -44,11 +44,11 @@ func CheckPrograms(path string, data []byte, binDir string) error {
 	if i < 0 || !Missing(filepath.Join(binDir, types[i])) {
 		return nil
 	}
-	return fmt.Errorf("%s is not in %s: %w", types[i], binDir, ErrElsewhere)
+	return fmt.Errorf("plugin binary %s is not in %s: %w", types[i], binDir, ErrElsewhere)
 }
 
-// Missing says whether there is nothing of a name. A link counts for what it leads to: that
-// may be outside of what our containers have of the node.
+// Missing reports whether path does not exist. A dangling symlink counts as existing, because its
+// target may be a host path that is not mounted in the container.
 func Missing(path string) bool {
 	_, err := os.Lstat(path)
 	return errors.Is(err, fs.ErrNotExist)

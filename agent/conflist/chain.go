@@ -28,14 +28,14 @@ import (
 )
 
 var (
-	// ErrEntry says that an entry is not one for our plugin.
-	ErrEntry = errors.New("not an entry for " + agent.PluginType)
-	// ErrOnlyOurs says that a configuration would have no plugin without ours.
-	ErrOnlyOurs = errors.New("CNI configuration with no other plugin than " + agent.PluginType)
+	// ErrEntry means that a configuration entry is not a valid entry for aether-cni.
+	ErrEntry = errors.New("invalid CNI configuration entry for " + agent.PluginType)
+	// ErrOnlyOurs means that removing aether-cni would leave a configuration with no plugins.
+	ErrOnlyOurs = errors.New(agent.PluginType + " is the only plugin in the CNI configuration")
 )
 
-// Entry is the text of our plugin's entry in a configuration list, nil where there is
-// none, and whether it is the last plugin. Errors: ErrMalformed, ErrNewer, ErrNoPlugins.
+// Entry returns the aether-cni entry of a configuration list, or nil if there is none, and reports
+// whether it is the last plugin. It can return ErrMalformed, ErrNewer or ErrNoPlugins.
 func Entry(data []byte) (entry []byte, last bool, err error) {
 	list, err := parsePlugins(data)
 	if err != nil {
@@ -48,9 +48,9 @@ func Entry(data []byte) (entry []byte, last bool, err error) {
 	return list.entries[i], i == len(list.entries)-1, nil
 }
 
-// Chain makes entry the last plugin of a configuration list. A list that has an entry of
-// ours comes back as it is, also where other plugins follow it: one that wants to be the
-// last would move itself back, for ever. Errors: ErrEntry, ErrMalformed, ErrNewer, ErrNoPlugins.
+// Chain appends entry to the plugins of a configuration list. An existing aether-cni entry is not
+// moved, even if other plugins follow it: another installer that also wants to be last would keep
+// undoing the move. Chain can return ErrEntry, ErrMalformed, ErrNewer or ErrNoPlugins.
 func Chain(data, entry []byte) ([]byte, error) {
 	if err := validateEntry(entry); err != nil {
 		return nil, err
@@ -62,27 +62,27 @@ func Chain(data, entry []byte) ([]byte, error) {
 	if slices.Contains(list.types, agent.PluginType) {
 		return data, nil
 	}
-	// Ours is indented like the one before it.
+	// Indent the new entry like the previous one.
 	last := list.entries[len(list.entries)-1]
 	before := data[:list.end-len(last)]
 	indent := before[len(bytes.TrimRight(before, jsonWhitespace)):]
 	return slices.Concat(data[:list.end], []byte(","), indent, bytes.Trim(entry, jsonWhitespace), data[list.end:]), nil
 }
 
-// blank is what JSON allows between values.
+// jsonWhitespace contains the whitespace characters that JSON allows between values.
 const jsonWhitespace = " \t\r\n"
 
-// check refuses what would break the configuration that it is put into. The version is
-// the list's to say: one of our own would be outdated by the owner's next upgrade.
+// validateEntry rejects an entry that would break the configuration list. The entry must not set
+// cniVersion, because the value would become outdated when the primary CNI upgrades the list.
 func validateEntry(entry []byte) error {
 	conf, err := libcni.NetworkPluginConfFromBytes(entry)
 	switch {
 	case err != nil:
 		return fmt.Errorf("%w: %w", ErrEntry, err)
 	case conf.Network.Type != agent.PluginType:
-		return fmt.Errorf("%w: its type is %q", ErrEntry, conf.Network.Type)
+		return fmt.Errorf("%w: the entry has type %q", ErrEntry, conf.Network.Type)
 	case conf.Network.CNIVersion != "":
-		return fmt.Errorf("%w: it has a cniVersion of its own", ErrEntry)
+		return fmt.Errorf("%w: the entry must not set cniVersion", ErrEntry)
 	}
 	return nil
 }

@@ -29,18 +29,19 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 )
 
-// Naming are the files in a folder whose text names our plugin, but for agent.EntryFile. Others copy
-// configurations: Cilium puts them aside under names that no runtime loads, Multus and Istio make
-// files of their own of them. Those come before the originals, to be in force, and are last here: a
-// copy that is cleaned first would be made anew from what is not clean yet. A file that cannot be
-// read may name it.
+// Naming returns the files in dir that mention aether-cni or cannot be read, except agent.EntryFile.
+// It checks every file, because other tools copy configurations: Cilium keeps backups under other
+// extensions, and Multus and Istio generate their own files from the original.
+//
+// The result is in reverse name order, so that originals are cleaned before the generated files, which
+// sort first. Otherwise a cleaned file could be regenerated from an uncleaned original.
 func Naming(dir string) ([]string, error) {
 	entries, err := os.ReadDir(dir)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
 	if err != nil {
-		return nil, fmt.Errorf("looking for CNI configurations: %w", err)
+		return nil, fmt.Errorf("listing CNI configuration files: %w", err)
 	}
 	var files []string
 	for _, entry := range slices.Backward(entries) {
@@ -52,11 +53,12 @@ func Naming(dir string) ([]string, error) {
 	return files, nil
 }
 
-// mentions reads a file in pieces, for it may be one of any size.
+// mentionsPlugin reports whether a file contains "aether-cni" or cannot be read. It reads in chunks,
+// because the file can have any size.
 func mentionsPlugin(path string) bool {
 	info, err := os.Stat(path)
 	if err != nil || !info.Mode().IsRegular() {
-		return err != nil && !errors.Is(err, fs.ErrNotExist) // As of a link that leads nowhere.
+		return err != nil && !errors.Is(err, fs.ErrNotExist) // A dangling symlink yields ErrNotExist.
 	}
 	file, err := os.Open(path)
 	if err != nil {
@@ -77,10 +79,10 @@ func mentionsPlugin(path string) bool {
 	}
 }
 
-// Erase takes our plugin out of a file, whatever its name, and says whether that changed anything.
-// Errors: ErrMalformed, ErrOnlyOurs, ErrTooLarge, ErrChanged.
+// Erase removes aether-cni from a file with any extension, and reports whether the file changed. It
+// can return ErrMalformed, ErrOnlyOurs, ErrTooLarge or ErrChanged.
 func Erase(path string) (bool, error) {
-	if isTempFile(path) { // An edit of ours was killed.
+	if isTempFile(path) { // The file was left behind by an interrupted write.
 		err := os.Remove(path)
 		return err == nil, err
 	}

@@ -27,24 +27,29 @@ import (
 	"github.com/containernetworking/cni/libcni"
 )
 
-// ErrUnseen says that CRI-O may use a configuration or pass over it, by what is in a folder that we do not have.
-var ErrUnseen = errors.New("CRI-O may have it in another folder, and passes over the file if not: set cniBinDir to the folder that has it, or remove the file")
+// ErrUnseen means that the agent cannot determine whether CRI-O uses a configuration, because that
+// depends on a binary directory that is not mounted in the agent's container.
+var ErrUnseen = errors.New("cannot determine whether CRI-O uses this file, because the plugin binary may be in another directory; set cniBinDir to the directory that contains the binary, or remove the file")
 
-// programs are those of CRI-O's plugins, as far as they are seen from here.
+// binaryLookup describes the CNI plugin binaries in the directory that the agent has mounted.
 type binaryLookup struct {
-	// missing says that one is not in the folder that we have, and old that the one there knows no CNI 1.0.
+	// missing reports whether a binary is absent from the directory. predatesCNI1 reports whether the
+	// binary is too old to support CNI 1.0.
 	missing, predatesCNI1 func(binary string) bool
-	// all says that CRI-O has no other folder.
+	// onlyDir is true if CRI-O has no other binary directory.
 	onlyDir bool
 }
 
-// ofCRIO finds the configurations that CRI-O may use, in its order; at least one where there is no error. It
-// takes the first that is of use (ocicni's loadNetworks), and passes over one that is malformed, that names a
-// program which none of its folders has, or whose cniVersion one of its programs does not know: it runs them to ask.
-// The agent runs nobody else's programs, so the first may still be of no use. Where CRI-O was told the name of a
-// network, it waits for that.
+// crioCandidates returns the configuration files that CRI-O may be using, in its order of preference.
+// It returns at least one file or an error.
 //
-// unseen is the program that is to make a Pod's interface by the first, if it may be in a folder that we do not have.
+// CRI-O uses the first valid file (see loadNetworks in ocicni). It skips a file that is malformed,
+// refers to a missing binary, or has a cniVersion that one of its plugins does not support. CRI-O
+// checks versions by running the plugins. The agent never runs third-party binaries, so CRI-O may
+// still skip the first candidate. If network is set, CRI-O accepts only the network with that name.
+//
+// unverifiedBinary is the first plugin of the first candidate, if that plugin's binary may be in a
+// directory that the agent cannot read.
 func crioCandidates(dir, network string, bin binaryLookup) (found []string, unverifiedBinary string, err error) {
 	files, err := listConfigFiles(dir)
 	if err != nil {
@@ -66,19 +71,20 @@ func crioCandidates(dir, network string, bin binaryLookup) (found []string, unve
 	case len(found) > 0:
 		return found, unverifiedBinary, nil
 	case network != "":
-		return nil, "", fmt.Errorf("%w in %s for the network %s, which CRI-O was told to use: install it, or change cni_default_network", ErrNone, dir, network)
+		return nil, "", fmt.Errorf("%w in %s for the network %s, which CRI-O is configured to use; install that network, or change cni_default_network", ErrNone, dir, network)
 	}
-	return files[:1], "", nil // What is wrong with the first is the place to begin.
+	return files[:1], "", nil // No file is usable. Return the first, so that its error is reported.
 }
 
-// contents are what CRI-O goes by in a configuration: the name of its network, its version of CNI, and the types
-// of its plugins.
+// summary holds the fields that CRI-O uses to select a configuration: the network name, the CNI
+// version and the plugin types.
 type summary struct {
 	name, version string
 	types         []string
 }
 
-// glance reads a configuration. Errors: those of types, and others where it could not be read.
+// readSummary reads and parses a configuration file. It can return ErrMalformed, ErrNewer,
+// ErrNoPlugins or a read error.
 func readSummary(path string) (summary, error) {
 	data, err := readFile(path)
 	if err != nil {
@@ -99,7 +105,7 @@ func readSummary(path string) (summary, error) {
 	return summary{list.Name, list.CNIVersion, types}, err
 }
 
-// isOld says that a program was made with a CNI library of before 1.0, as Go notes in it.
+// predatesCNI1 reports whether a binary's Go build information lists a CNI library older than 1.0.
 func predatesCNI1(binary string) bool {
 	info, err := buildinfo.ReadFile(binary)
 	return err == nil && slices.ContainsFunc(info.Deps, func(m *debug.Module) bool {

@@ -27,8 +27,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/cri"
 )
 
-// TestWhatCRIOMayUse: test/e2e/crio has its own library say whether this is so.
-func TestWhatCRIOMayUse(t *testing.T) {
+// TestCRIOCandidates: test/e2e/crio has its own library say whether this is so.
+func TestCRIOCandidates(t *testing.T) {
 	const (
 		multus  = `{"name":"m","type":"multus"}`
 		other   = `{"name":"other","type":"bridge"}`
@@ -113,25 +113,25 @@ func TestKeeperEditsWhatCRIOUses(t *testing.T) {
 
 	write(t, filepath.Join(bin, "first"), "")
 	g.Eventually(func() string { return content(t, first) }, soon, "5ms").Should(ContainSubstring(agent.PluginType), "now that one counts")
-	g.Expect(k.logged()).To(ContainElement(And(ContainSubstring("cannot be seen"), ContainSubstring(first), ContainSubstring(path))))
+	g.Expect(k.logged()).To(ContainElement(And(ContainSubstring("cannot verify"), ContainSubstring(first), ContainSubstring(path))))
 }
 
-// TestKeeperSaysWhatItCannotSee: a CNI that was removed leaves its configuration, and a distribution has a folder of
+// TestKeeperReportsUnverifiableCRIOConfig: a CNI that was removed leaves its configuration, and a distribution has a folder of
 // its own for plugins.
-func TestKeeperSaysWhatItCannotSee(t *testing.T) {
+func TestKeeperReportsUnverifiableCRIOConfig(t *testing.T) {
 	g := NewWithT(t)
 	dir, path := conf(t)
 	bin := t.TempDir()
 	write(t, filepath.Join(bin, agent.PluginType), "")
 	k := &Keeper{Dir: dir, Bin: bin, NodeDir: Folder{Name: dir}, NodeBin: Folder{Name: bin}}
 	k.runtimeConfig.reported = &cri.Config{ConfDir: dir, PluginDirs: []string{bin, "/usr/lib/cni"}}
-	g.Expect(k.Steady()).To(MatchError(ContainSubstring("missing in "+path)), "there is no other")
+	g.Expect(k.Steady()).To(MatchError(ContainSubstring("missing from "+path)), "there is no other")
 
 	write(t, filepath.Join(dir, "20-other.conflist"), chained)
-	g.Expect(k.Steady()).To(And(MatchError(ErrUnseen), MatchError(ContainSubstring(path+" names bridge, which is not in "+bin))))
+	g.Expect(k.Steady()).To(And(MatchError(ErrUnseen), MatchError(ContainSubstring(path+" uses plugin bridge, which is not in "+bin))))
 	write(t, path, chained)
 	g.Expect(k.Steady()).To(Succeed(), "it worked before")
 	write(t, path, plain)
 	write(t, filepath.Join(bin, "bridge"), "")
-	g.Expect(k.Steady()).To(MatchError(ContainSubstring("missing in " + path)))
+	g.Expect(k.Steady()).To(MatchError(ContainSubstring("missing from " + path)))
 }

@@ -30,11 +30,12 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 )
 
-// besideFile is our entry in a folder of plugins. Runtimes take them in the order of their names.
+// dropInFile is the name of the aether-cni entry in a drop-in directory. Container runtimes load
+// drop-ins in name order, so the prefix makes aether-cni the last plugin.
 const dropInFile = "zz-" + agent.PluginType + ".conf"
 
-// types are those of the plugins that the runtime calls for a configuration list, in their order.
-// Errors: ErrMalformed, ErrNewer, ErrNoPlugins.
+// pluginTypes returns the types of a configuration list's inline plugins in order, or those of its
+// drop-ins if it has no inline plugins. It can return ErrMalformed, ErrNewer or ErrNoPlugins.
 func pluginTypes(path string, data []byte) ([]string, error) {
 	list, err := parsePlugins(data)
 	if errors.Is(err, ErrNoPlugins) {
@@ -44,8 +45,9 @@ func pluginTypes(path string, data []byte) ([]string, error) {
 	return list.types, err
 }
 
-// beside finds the plugins of a list that has none itself: since CNI 1.1 runtimes load them from a
-// folder beside it that bears the network's name. Errors: those of types.
+// dropInPlugins returns a configuration list's drop-in directory and the plugin types in it. Since CNI
+// 1.1, plugins can be defined in a directory that is next to the list and named after the network. It
+// can return ErrMalformed, ErrNewer or ErrNoPlugins.
 func dropInPlugins(path string, data []byte) (dropInDir string, types []string, err error) {
 	list, err := libcni.NetworkConfFromBytes(data)
 	if err != nil || list.LoadOnlyInlinedPlugins || utils.ValidateNetworkName(list.Name) != nil {
@@ -64,8 +66,9 @@ func dropInPlugins(path string, data []byte) (dropInDir string, types []string, 
 	return filepath.Join(filepath.Dir(path), list.Name), types, checkVersion(list.CNIVersion)
 }
 
-// ChainBeside is Chain for a list that has its plugins in the folder beside it: the entry becomes
-// a file there. It says whether there was none. Errors: ErrEntry, ErrMalformed, ErrNewer, ErrNoPlugins.
+// ChainBeside adds entry as a file in the drop-in directory of the configuration list at path, unless
+// aether-cni is already there. It reports whether it added the file. It can return ErrEntry,
+// ErrMalformed, ErrNewer or ErrNoPlugins.
 func ChainBeside(path string, entry []byte) (bool, error) {
 	if err := validateEntry(entry); err != nil {
 		return false, err
@@ -73,7 +76,8 @@ func ChainBeside(path string, entry []byte) (bool, error) {
 	return addDropIn(path, func([]byte) ([]byte, error) { return entry, nil })
 }
 
-// chainBeside asks for the entry only where there is none, with the list's text.
+// addDropIn implements ChainBeside. It calls getEntry, with the contents of the configuration list,
+// only if the entry is missing.
 func addDropIn(path string, getEntry func([]byte) ([]byte, error)) (bool, error) {
 	data, err := readList(path)
 	if err != nil {
@@ -92,12 +96,13 @@ func addDropIn(path string, getEntry func([]byte) ([]byte, error)) (bool, error)
 	}
 	file := filepath.Join(dropInDir, dropInFile)
 	if err := renameio.WriteFile(file, entry, 0o644, renameio.WithTempDir(dropInDir)); err != nil {
-		return false, fmt.Errorf("adding to the plugins of %s: %w", path, Named(file, err))
+		return false, fmt.Errorf("writing a drop-in file for %s: %w", path, Named(file, err))
 	}
 	return true, triggerReload(filepath.Dir(path))
 }
 
-// UnchainBeside takes out what ChainBeside put beside any list of a folder, and names the files.
+// UnchainBeside removes the aether-cni file from every drop-in directory under dir, and returns the
+// paths of those files.
 func UnchainBeside(dir string) ([]string, error) {
 	files, err := filepath.Glob(filepath.Join(dir, "*", dropInFile))
 	if err != nil || len(files) == 0 {
@@ -110,12 +115,12 @@ func UnchainBeside(dir string) ([]string, error) {
 	return files, errors.Join(append(errs, triggerReload(dir))...)
 }
 
-// stir has containerd load its configuration again: it hears of what is written or removed in
-// that folder itself alone (cniNetConfSyncer).
+// triggerReload makes containerd reload its CNI configuration by creating and deleting a file in dir.
+// containerd's cniNetConfSyncer watches only that directory, not its subdirectories.
 func triggerReload(dir string) error {
-	f, err := os.CreateTemp(dir, "."+agent.PluginType+".conflist") // Digits follow, so nobody loads it.
+	f, err := os.CreateTemp(dir, "."+agent.PluginType+".conflist") // The random suffix keeps runtimes from loading the file.
 	if err != nil {
-		return fmt.Errorf("having the runtime read %s again: %w", dir, Named(dir, err))
+		return fmt.Errorf("making the container runtime reload %s: %w", dir, Named(dir, err))
 	}
 	return errors.Join(f.Close(), os.Remove(f.Name()))
 }

@@ -24,22 +24,23 @@ import (
 	"path/filepath"
 )
 
-// ErrNotList says that a configuration is that of a single plugin, by its file's name:
-// nothing can be chained there.
-var ErrNotList = errors.New("CNI configuration of a single plugin, to which none can be added: have its owner write a .conflist, or let another file come first by name")
+// ErrNotList means that a file's extension marks it as a single-plugin configuration, which does not
+// support chaining.
+var ErrNotList = errors.New("a single-plugin CNI configuration does not support chaining; configure the primary CNI to write a .conflist file, or make a .conflist file sort first by name")
 
-// maxSize is what a CNI configuration may have at most, in bytes, as for containerd. Real ones
-// have some thousand. To parse one takes several times its size, and the agent has 128 MiB.
+// maxSize is the size limit for a CNI configuration in bytes, the same as containerd's. Typical files
+// have a few kilobytes. Parsing needs several times the file size, and the agent's memory limit is 128
+// MiB.
 const maxSize = 2 << 20
 
-// ErrTooLarge says that a configuration was not read for its size.
-var ErrTooLarge = errors.New("CNI configuration of more than 2 MiB, which is not read: have its owner write a smaller one")
+// ErrTooLarge means that a configuration file exceeds the size limit and was not read.
+var ErrTooLarge = errors.New("cannot read a CNI configuration of more than 2 MiB; reduce the size of the file")
 
-// Edit replaces the text of a configuration list by what edit makes of it, atomically,
-// and says whether that changed anything. Where it does not, the file is not touched.
+// Edit atomically replaces the contents of a configuration list with the result of edit, and reports
+// whether the contents changed. An unchanged file is not written.
 //
-// Errors: those of edit, ErrNotList, ErrTooLarge, and ErrChanged where somebody else wrote the
-// file meanwhile; it is as they left it then.
+// It can return the error from edit, ErrNotList or ErrTooLarge. If another process writes the file
+// concurrently, Edit keeps that process's version and returns ErrChanged.
 func Edit(path string, edit func([]byte) ([]byte, error)) (bool, error) {
 	data, err := readList(path)
 	if err != nil {
@@ -48,7 +49,7 @@ func Edit(path string, edit func([]byte) ([]byte, error)) (bool, error) {
 	return rewrite(path, data, edit)
 }
 
-// rewrite is Edit for a file that was read, whatever its name.
+// rewrite is like Edit, but takes the file's current contents and accepts any file name.
 func rewrite(path string, data []byte, edit func([]byte) ([]byte, error)) (bool, error) {
 	edited, err := edit(data)
 	if err != nil {
@@ -63,7 +64,7 @@ func rewrite(path string, data []byte, edit func([]byte) ([]byte, error)) (bool,
 	return true, nil
 }
 
-// read reads a configuration list.
+// readList reads a configuration list. It returns ErrNotList for other configuration files.
 func readList(path string) ([]byte, error) {
 	if !isList(path) {
 		return nil, fmt.Errorf("%s: %w", path, ErrNotList)
@@ -71,7 +72,8 @@ func readList(path string) ([]byte, error) {
 	return readFile(path)
 }
 
-// isList says whether runtimes take a file for a configuration list: by its name, not its text.
+// isList reports whether container runtimes treat a file as a configuration list. They decide by the
+// file extension, not by the contents.
 func isList(path string) bool { return filepath.Ext(path) == ".conflist" }
 
 func readFile(path string) ([]byte, error) {

@@ -14,10 +14,10 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package conflist keeps our plugin in the CNI configuration that the runtime uses.
+// Package conflist keeps aether-cni in the CNI configuration that the container runtime uses.
 //
-// That file belongs to somebody else, the installer of the base CNI: our entry is put
-// into its text, and everything else in it stays byte for byte.
+// The installer of the primary CNI owns that file. This package inserts and removes only the
+// aether-cni entry, and preserves every other byte.
 package conflist
 
 import (
@@ -29,18 +29,17 @@ import (
 	"github.com/containernetworking/cni/libcni"
 )
 
-// Dir is where our containers have the node's folder of CNI configurations.
+// Dir is where the host's CNI configuration directory is mounted in Aether's containers.
 const Dir = "/host/etc/cni/net.d"
 
-// ErrNone says that a folder holds no CNI configuration: no CNI is installed yet.
+// ErrNone means that a directory has no CNI configuration, usually because no CNI is installed yet.
 var ErrNone = errors.New("no CNI configuration")
 
-// InForce finds the configuration that the runtime uses, as containerd's go-cni does
-// (loadFromConfDir): the first by name among .conf, .conflist and .json. Where that one
-// cannot be parsed, the runtime does not go on to the next but has no network at all; so
-// we do not either, and it is its owner who has to mend it.
+// InForce returns the path of the active CNI configuration: the first .conf, .conflist or .json file
+// by name. Like containerd (see loadFromConfDir in go-cni), it does not fall back to the next file if
+// the first is malformed. The node has no Pod network until that file is fixed.
 //
-// Errors: ErrNone, and fs.ErrNotExist where there is no such folder.
+// It returns ErrNone if there is no configuration, and fs.ErrNotExist if dir does not exist.
 func InForce(dir string) (string, error) {
 	files, err := listConfigFiles(dir)
 	if err != nil {
@@ -49,19 +48,19 @@ func InForce(dir string) (string, error) {
 	return files[0], nil
 }
 
-// configurations are those of a folder, in the order of their names; at least one where there is
-// no error.
+// listConfigFiles returns the CNI configuration files in dir, sorted by name. It returns at least one
+// file or an error.
 func listConfigFiles(dir string) ([]string, error) {
 	files, err := libcni.ConfFiles(dir, []string{".conf", ".conflist", ".json"})
 	if err == nil && len(files) == 0 {
-		// ConfFiles does not tell a missing folder from an empty one.
+		// ConfFiles does not distinguish a missing directory from an empty one.
 		_, err = os.Stat(dir)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("looking for CNI configurations: %w", err)
+		return nil, fmt.Errorf("listing CNI configuration files: %w", err)
 	}
 	if len(files) == 0 {
-		return nil, fmt.Errorf("%w in %s: install a CNI, or set cniConfDir to the folder that the runtime uses", ErrNone, dir)
+		return nil, fmt.Errorf("%w in %s; install a CNI, or set cniConfDir to the directory that the container runtime uses", ErrNone, dir)
 	}
 	slices.Sort(files)
 	return files, nil

@@ -30,46 +30,49 @@ import (
 )
 
 const (
-	// Recheck is the time between two looks at a folder in which nothing seems to happen.
+	// Recheck is how often the CNI configuration is checked when no file change is observed.
 	Recheck = time.Minute
-	// settle is what a writer is given to finish what it began.
+	// debounceDelay gives another process time to finish writing before the configuration is read.
 	debounceDelay = 100 * time.Millisecond
-	// pace is the least time between two writes of ours. Another program may take the
-	// entry out as fast as it likes; it is back within 2.5 s, a slow disk included.
+	// minRepairInterval is the minimum time between two repairs of the configuration. A removed entry
+	// is still restored within 2.5 seconds, even on a slow disk.
 	minRepairInterval = time.Second
-	// fight is how many repairs within Recheck are more than upgrades of a base CNI.
+	// repairLogLimit is the number of repairs within Recheck at which the Keeper logs a conflict with
+	// another process and stops logging each repair. A CNI upgrade causes fewer repairs.
 	repairLogLimit = 4
 )
 
-// Keeper keeps our plugin's entry in the configuration that the runtime uses. It puts
-// back the entry that it last saw in one, and that of agent.EntryFile if it never did. It
-// creates no configuration, and leaves those alone that are not in force.
+// Keeper keeps the aether-cni entry in the active CNI configuration. If the entry is removed, it
+// restores the entry that it last observed, or else the one in agent.EntryFile. It never creates a
+// network configuration or adds the entry to an inactive one.
 type Keeper struct {
-	// Dir is the folder of CNI configurations.
+	// Dir is the CNI configuration directory.
 	Dir string
-	// Bin is that of the runtime's plugins. Where it is empty, or there is no such folder,
-	// nothing goes by what is in it: manifests of earlier releases do not mount it.
+	// Bin is the CNI binary directory. If it is empty or does not exist, binaries are not checked. The
+	// manifests of earlier releases do not mount it.
 	Bin string
-	// Pods, if set, says whether there are Pods with a network on the node.
+	// Pods, if set, reports whether any Pod on the node has a network namespace.
 	Pods func() bool
-	// Attached, if set, says whether one of them came through our plugin.
+	// Attached, if set, reports whether any Pod on the node was attached through aether-cni.
 	Attached func() bool
-	// Ask, if set, has the container runtime say which CNI configuration it uses. Files decide
-	// alone where it does not answer.
+	// Ask, if set, queries the container runtime for its CNI settings. If the query fails, the Keeper
+	// relies only on the files on disk.
 	Ask func(context.Context) (cri.Config, error)
-	// NodeDir and NodeBin are Dir and Bin as the runtime may call them.
+	// NodeDir and NodeBin are the host paths of Dir and Bin, for comparison with the paths that the
+	// container runtime reports.
 	NodeDir, NodeBin Folder
 	Log              logr.Logger
-	// Clock is the real one where it is nil.
+	// Clock defaults to the real clock.
 	Clock clock.WithTicker
-	// Reasserted, if set, is called after each time that the entry was put back.
+	// Reasserted, if set, is called each time the entry is restored.
 	Reasserted func()
 
-	// entry is the one last seen; nil before. It and the next three are Run's alone.
+	// entry is the aether-cni entry that was last observed, or nil. Only Run accesses this field and
+	// the next three, so they need no lock.
 	entry []byte
-	// told are the configurations that were said last to be possible.
+	// loggedCandidates are the files that were last logged as possibly used by CRI-O.
 	loggedCandidates []string
-	// repairs counts since counting.
+	// repairs is the number of repairs since repairWindowStart.
 	repairs           int
 	repairWindowStart time.Time
 
@@ -78,22 +81,22 @@ type Keeper struct {
 	runtimeConfig runtimeConfig
 }
 
-// Run keeps the entry in until ctx ends. It never returns an error: whatever is wrong
-// with the folder, it may be mended.
+// Run watches and repairs the CNI configuration until ctx is done. It always returns nil, because any
+// problem with the directory may be fixed while the agent runs.
 func (k *Keeper) Run(ctx context.Context) error {
 	watcher := dirWatcher{path: k.Dir, binDir: k.Bin}
 	defer watcher.close()
 	polling := false
 	for ctx.Err() == nil {
-		// First the watch and then the look, so that nothing happens unseen in between.
+		// Start the watch before reading, so that no change is missed in between.
 		err := watcher.watch()
 		if err != nil && !polling {
-			k.Log.Error(err, "Cannot watch the folder of CNI configurations; looking at it every second", "folder", k.Dir)
+			k.Log.Error(err, "Cannot watch the CNI configuration directory; polling it every second", "directory", k.Dir)
 		}
 		polling = err != nil
 
 		if k.lastRuntimeConfig().queriedAt.IsZero() {
-			k.queryRuntime(ctx) // What is written depends on it.
+			k.queryRuntime(ctx) // The runtime's settings determine which file to repair.
 		}
 		repaired, err := k.repair()
 		k.recordResult(repaired, err)
@@ -101,11 +104,12 @@ func (k *Keeper) Run(ctx context.Context) error {
 		debounce := debounceDelay
 		if repaired != "" {
 			k.reportRepair(repaired)
-			timeout, debounce = minRepairInterval, minRepairInterval // Whether it stays is soon to be known.
+			timeout, debounce = minRepairInterval, minRepairInterval // Check soon whether the entry was removed again.
 		} else {
 			timeout = k.queryRuntime(ctx)
 		}
-		// These two end without a change in the folders: plugins may have one of their own.
+		// Poll if the problem can be resolved without a watch event. For example, drop-in directories
+		// are not watched.
 		if polling || errors.Is(err, ErrChanged) || errors.Is(err, ErrNoPlugins) {
 			timeout = minRepairInterval
 		}
@@ -121,8 +125,8 @@ func (k *Keeper) clock() clock.WithTicker {
 	return k.Clock
 }
 
-// tell tells of a repaired file. In a fight with another program the log gets no more
-// than four lines a minute.
+// reportRepair logs a repair and calls Reasserted. It logs at most repairLogLimit lines per minute, in
+// case another process keeps removing the entry.
 func (k *Keeper) reportRepair(file string) {
 	if now := k.clock().Now(); now.Sub(k.repairWindowStart) >= Recheck {
 		k.repairWindowStart, k.repairs = now, 0
@@ -130,9 +134,9 @@ func (k *Keeper) reportRepair(file string) {
 	k.repairs++
 	switch {
 	case k.repairs < repairLogLimit:
-		k.Log.Info("Put "+agent.PluginType+" into the CNI configuration", "file", file)
+		k.Log.Info("Added "+agent.PluginType+" to the CNI configuration", "file", file)
 	case k.repairs == repairLogLimit:
-		k.Log.Error(nil, "Another program keeps taking "+agent.PluginType+" out of the CNI configuration; it is put back once a second", "file", file)
+		k.Log.Error(nil, "Another process keeps removing "+agent.PluginType+" from the CNI configuration; restoring the entry once per second", "file", file)
 	}
 	if k.Reasserted != nil {
 		k.Reasserted()

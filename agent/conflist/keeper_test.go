@@ -94,7 +94,7 @@ func (k *kept) logged() []string {
 // looked says whether the first look is over.
 func (k *kept) looked() bool { return k.rests.n.Load() > 0 }
 
-func TestKeeperCase28(t *testing.T) {
+func TestKeeperRestoresTheEntryAfterAnOverwrite(t *testing.T) {
 	const fancy = `{"type":"aether-cni", "kept": 1.0}`
 	steps := func(writes ...func(path string)) func(string) {
 		return func(path string) {
@@ -171,7 +171,7 @@ func TestKeeperWithGarbageAsTheDurableEntry(t *testing.T) {
 	g.Expect(content(t, path)).To(Equal(chained))
 }
 
-func TestKeeperCase30(t *testing.T) {
+func TestKeeperLeavesUnusableConfigsUnchanged(t *testing.T) {
 	for _, row := range []struct{ name, file, text, why string }{
 		{"malformed JSON", "10-n.conflist", "{", ErrMalformed.Error()},
 		{"empty plugin list", "10-n.conflist", `{"name":"n","plugins":[]}`, ErrNoPlugins.Error()},
@@ -214,7 +214,7 @@ func TestKeeperCase30(t *testing.T) {
 	}
 }
 
-func TestKeeperCase31(t *testing.T) {
+func TestKeeperFollowsTheActiveConfig(t *testing.T) {
 	t.Run("a new conflist that sorts earlier", func(t *testing.T) {
 		g := NewWithT(t)
 		dir, path := conf(t)
@@ -252,8 +252,8 @@ func TestKeeperInAFolderThatLivesOn(t *testing.T) {
 	g.Eventually(k.Chained, soon, "5ms").Should(BeTrue())
 }
 
-// TestKeeperAgainstAProgramThatFightsIt: the other takes the entry out as soon as it is there.
-func TestKeeperAgainstAProgramThatFightsIt(t *testing.T) {
+// TestKeeperRateLimitsRepairs: the other takes the entry out as soon as it is there.
+func TestKeeperRateLimitsRepairs(t *testing.T) {
 	g := NewWithT(t)
 	dir, path := conf(t)
 	write(t, filepath.Join(dir, agent.EntryFile), ours)
@@ -268,7 +268,7 @@ func TestKeeperAgainstAProgramThatFightsIt(t *testing.T) {
 	g.Eventually(k.Chained, soon, "1ms").Should(BeTrue())
 	g.Eventually(k.reasserts.Load, "5s").Should(BeEquivalentTo(rounds + 1))
 	g.Expect(k.logged()).To(HaveLen(repairLogLimit))
-	g.Expect(k.logged()[repairLogLimit-1]).To(ContainSubstring("keeps taking"))
+	g.Expect(k.logged()[repairLogLimit-1]).To(ContainSubstring("keeps removing"))
 }
 
 // TestKeeperLooksEveryMinute: what a link leads to changes unheard.

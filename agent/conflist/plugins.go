@@ -30,26 +30,26 @@ import (
 )
 
 var (
-	// ErrMalformed says that the runtime cannot parse a configuration list.
-	ErrMalformed = errors.New("malformed CNI configuration, which the runtime cannot use either")
-	// ErrNoPlugins says that a configuration has no list of plugins, or an empty one.
-	ErrNoPlugins = errors.New("CNI configuration without a list of plugins")
-	// ErrNewer says that a configuration has a version of CNI that our plugin does not know: with its
-	// entry no Pod would start.
-	ErrNewer = errors.New("CNI configuration of a newer cniVersion than " + agent.PluginType + " knows: upgrade Aether, or have its owner write an earlier one")
+	// ErrMalformed means that a CNI configuration cannot be parsed.
+	ErrMalformed = errors.New("malformed CNI configuration, which the container runtime cannot load")
+	// ErrNoPlugins means that a configuration's list of plugins is missing or empty.
+	ErrNoPlugins = errors.New("the CNI configuration lists no plugins")
+	// ErrNewer means that a configuration uses a CNI version that aether-cni does not support. Adding
+	// the plugin to it would prevent all Pods from starting.
+	ErrNewer = errors.New("the CNI configuration has a newer cniVersion than " + agent.PluginType + " supports; upgrade Aether, or configure the primary CNI to use an earlier cniVersion")
 )
 
-// plugins are those of a configuration list, in their order.
+// plugins holds the inline plugins of a configuration list, in order.
 type plugins struct {
-	// kinds are their types, which are their programs' names as well.
+	// types are the plugin types, which are also the names of the plugin binaries.
 	types   []string
 	entries []json.RawMessage
-	// end is where the last one ends in the list's text.
+	// end is the byte offset in the file just after the last plugin.
 	end int
 }
 
-// parse finds the plugins of a configuration list. It has at least one where there is
-// no error. What libcni refuses is refused: the runtime would not load it.
+// parsePlugins returns the inline plugins of a configuration list, or an error if there are none. It
+// rejects any list that libcni rejects, because the container runtime would not load it.
 func parsePlugins(data []byte) (plugins, error) {
 	found, err := scanPlugins(data)
 	if err != nil {
@@ -68,7 +68,8 @@ func parsePlugins(data []byte) (plugins, error) {
 	return found, checkVersion(list.CNIVersion)
 }
 
-// known says why our plugin cannot be called with a version of CNI. It knows all that there are.
+// checkVersion returns an error if aether-cni does not support cniVersion. The plugin supports every
+// version up to the current one, so an unknown older version is malformed.
 func checkVersion(cniVersion string) error {
 	if cniVersion == "" || slices.Contains(version.All.SupportedVersions(), cniVersion) {
 		return nil
@@ -76,17 +77,17 @@ func checkVersion(cniVersion string) error {
 	if newer, err := version.GreaterThan(cniVersion, version.Current()); err == nil && newer {
 		return ErrNewer
 	}
-	return fmt.Errorf("%w: there is no cniVersion %q", ErrMalformed, cniVersion)
+	return fmt.Errorf("%w: unknown cniVersion %q", ErrMalformed, cniVersion)
 }
 
-// scan looks for "plugins" in the text. Where that key is there more than once, the last
-// one counts, as for encoding/json.
+// scanPlugins locates the "plugins" array in the JSON text. If the key is repeated, the last
+// occurrence wins, as in encoding/json.
 func scanPlugins(data []byte) (found plugins, err error) {
 	dec := json.NewDecoder(bytes.NewReader(data))
 	if token, err := dec.Token(); err != nil {
 		return found, err
 	} else if token != json.Delim('{') {
-		return found, errors.New("not an object")
+		return found, errors.New("the top-level JSON value is not an object")
 	}
 	for dec.More() {
 		key, err := dec.Token()
@@ -99,11 +100,11 @@ func scanPlugins(data []byte) (found plugins, err error) {
 		}
 		if key == "plugins" {
 			found.entries = nil
-			_ = json.Unmarshal(value, &found.entries) // What is no list has none.
+			_ = json.Unmarshal(value, &found.entries) // A value that is not an array yields no plugins.
 			inside := bytes.TrimRight(value[:len(value)-1], jsonWhitespace)
 			found.end = int(dec.InputOffset()) - len(value) + len(inside)
 		}
 	}
-	_, err = dec.Token() // The closing brace.
+	_, err = dec.Token() // Consume the closing brace.
 	return found, err
 }

@@ -27,38 +27,40 @@ import (
 )
 
 const (
-	// patience is how long a node may wait for its first CNI configuration before Ready says so.
+	// firstConfigTimeout is how long a new node may have no CNI configuration before Ready fails.
 	firstConfigTimeout = 3 * Recheck
-	// lost is how many repairs in a row are more than a base CNI that writes its file anew.
+	// maxConsecutiveRepairs is the number of consecutive repairs that indicates a conflict with
+	// another process, rather than a primary CNI that rewrote its file once.
 	maxConsecutiveRepairs = 3
 )
 
 var (
-	errRepeatedlyRemoved = errors.New("another program takes it out whenever it is put back: have that leave the file as it is; for Cilium, set cni.exclusive=false")
-	errRecentlyRestored  = errors.New("it was put back a moment ago, and has yet to be seen to stay")
-	errNoBinary          = errors.New("it is put back within seconds; where the folder itself was removed, delete the agent's Pod")
+	errRepeatedlyRemoved = errors.New("another process keeps removing the entry; configure that process not to rewrite the file (for Cilium, set cni.exclusive=false)")
+	errRecentlyRestored  = errors.New("the entry was just restored; waiting to confirm that it is not removed again")
+	errNoBinary          = errors.New("the agent restores the binary within seconds; if the directory itself was deleted, delete the agent's Pod")
 )
 
-// trouble is why the entry is missing, and since when; zero where it was there without us.
+// chainProblem records why and since when the aether-cni entry is missing. It is zero if the last
+// check found the entry in place.
 type chainProblem struct {
 	err   error
 	since time.Time
-	// repairs is how often the entry was put back since then. Only another look tells
-	// whether it stays.
+	// repairs counts how often the entry was restored since the problem began. The problem is cleared
+	// only when a later check finds the entry still in place.
 	repairs int
 	// logged is the error that was logged last.
 	logged string
 }
 
-// Chained says whether the configuration in force has our entry at this moment. Where
-// that cannot be known, it has not.
+// Chained reports whether the active CNI configuration currently includes aether-cni. It returns false
+// if the configuration cannot be read.
 func (k *Keeper) Chained() bool {
 	_, chained, _ := k.inspect()
 	return chained
 }
 
-// look finds the configuration in force, and whether it has our entry. An error says why no Pod
-// would go through our plugin, entry or not.
+// inspect returns the path of the active configuration and whether it includes aether-cni. An error
+// means that Pods cannot go through the plugin, even if the entry is present.
 func (k *Keeper) inspect() (path string, chained bool, err error) {
 	found, err := k.activeCandidates()
 	if err != nil {
@@ -80,8 +82,9 @@ func (k *Keeper) inspect() (path string, chained bool, err error) {
 	return path, chained, nil
 }
 
-// Ready is Steady with patience for a node that has no Pods yet, and waits for its base CNI. What
-// is put back within seconds needs none: the kubelet asks three times before it believes an error.
+// Ready is like Steady, but tolerates a missing configuration on a new node that has no Pods and is
+// waiting for its primary CNI. Problems that the agent repairs within seconds need no such tolerance,
+// because the readiness probe must fail three times in a row.
 func (k *Keeper) Ready() error {
 	err := k.Steady()
 	if errors.Is(err, ErrNone) && k.awaitsFirstConfig() {
@@ -90,20 +93,21 @@ func (k *Keeper) Ready() error {
 	return err
 }
 
-// Stays says whether Steady has nothing to say.
+// Stays reports whether Steady returns nil.
 func (k *Keeper) Stays() bool { return k.Steady() == nil }
 
-// Steady is nil where Pods that start now go through our plugin, by the runtime's own word and the
-// node's files. Otherwise the error names the file or folder, and what to do. An entry that was put
-// back has to be seen to stay: it is there for an instant also where another program takes it out
-// each time.
+// Steady returns nil if new Pods go through aether-cni, according to both the container runtime and
+// the files on disk. Otherwise the error names the file or directory and the remedy. A restored entry
+// counts only after a later check finds it still in place, because another process may remove it again
+// immediately.
 func (k *Keeper) Steady() error {
 	path, chained, err := k.inspect()
 	runtime := k.lastRuntimeConfig()
 	if k.Ask != nil && runtime.queriedAt.IsZero() {
 		return errRuntimeNotQueried
 	}
-	// What is wrong in a folder that the runtime does not use is beside the point.
+	// Report a wrong directory first. Errors in a directory that the runtime does not use are
+	// irrelevant.
 	if err := runtime.checkDirs(k.NodeDir, k.NodeBin, chained); err != nil {
 		return err
 	}
@@ -112,18 +116,18 @@ func (k *Keeper) Steady() error {
 	}
 	switch problem := k.currentProblem(); {
 	case problem.repairs >= maxConsecutiveRepairs:
-		return fmt.Errorf("%s does not stay in %s: %w", agent.PluginType, path, errRepeatedlyRemoved)
+		return fmt.Errorf("cannot keep %s in %s: %w", agent.PluginType, path, errRepeatedlyRemoved)
 	case chained && problem.repairs > 0:
-		return fmt.Errorf("%s was missing in %s: %w", agent.PluginType, path, errRecentlyRestored)
+		return fmt.Errorf("%s was missing from %s: %w", agent.PluginType, path, errRecentlyRestored)
 	case chained:
 		return nil
 	case problem.err != nil && problem.repairs == 0:
-		return fmt.Errorf("%s is missing in %s: %w", agent.PluginType, path, problem.err)
+		return fmt.Errorf("%s is missing from %s: %w", agent.PluginType, path, problem.err)
 	}
-	return fmt.Errorf("%s is missing in %s", agent.PluginType, path)
+	return fmt.Errorf("%s is missing from %s", agent.PluginType, path)
 }
 
-// findable says why the runtime would not find our plugin's program.
+// checkBinaries returns an error if the container runtime would not find the aether-cni binary.
 func (k *Keeper) checkBinaries(path string, data []byte, chained bool) error {
 	if k.Bin == "" || Missing(k.Bin) {
 		return nil
@@ -132,7 +136,7 @@ func (k *Keeper) checkBinaries(path string, data []byte, chained bool) error {
 		if err := checkBinDir(*reported, k.NodeBin); err != nil {
 			return err
 		}
-		// Pods that came through the plugin prove more than any file.
+		// An attached Pod proves that the directory is correct, so the next check is then skipped.
 	} else if !chained || k.Attached == nil || !k.Attached() {
 		if err := CheckPrograms(path, data, k.Bin); err != nil {
 			return err
@@ -144,7 +148,7 @@ func (k *Keeper) checkBinaries(path string, data []byte, chained bool) error {
 	return nil
 }
 
-// expected says whether a configuration that is not there may be yet to come.
+// awaitsFirstConfig reports whether the node may still be waiting for its first CNI configuration.
 func (k *Keeper) awaitsFirstConfig() bool {
 	problem := k.currentProblem()
 	return (k.Pods == nil || !k.Pods()) && (problem.err == nil || k.clock().Since(problem.since) < firstConfigTimeout)
@@ -156,7 +160,7 @@ func (k *Keeper) currentProblem() chainProblem {
 	return k.chainProblem
 }
 
-// note keeps the outcome of a look for Ready, and logs it where it is news.
+// recordResult stores the result of a repair attempt for Ready, and logs it if it has changed.
 func (k *Keeper) recordResult(repaired string, err error) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -164,7 +168,7 @@ func (k *Keeper) recordResult(repaired string, err error) {
 	if err == nil && repaired == "" {
 		k.chainProblem = chainProblem{}
 		if previous.err != nil && previous.repairs == 0 {
-			k.Log.Info("Somebody else put "+agent.PluginType+" into the CNI configuration", "folder", k.Dir)
+			k.Log.Info("Another process added "+agent.PluginType+" to the CNI configuration", "directory", k.Dir)
 		}
 		return
 	}
@@ -178,6 +182,6 @@ func (k *Keeper) recordResult(repaired string, err error) {
 	}
 	if err != nil && previous.logged != err.Error() {
 		k.chainProblem.logged = err.Error()
-		k.Log.Error(err, "Cannot put "+agent.PluginType+" into the CNI configuration", "folder", k.Dir)
+		k.Log.Error(err, "Cannot add "+agent.PluginType+" to the CNI configuration", "directory", k.Dir)
 	}
 }

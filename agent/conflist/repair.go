@@ -26,8 +26,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 )
 
-// repair looks at the configuration in force once, and puts our entry into it if it is
-// missing; it returns the file's path then. An error says why the entry is still missing.
+// repair adds the aether-cni entry to the active configuration if it is missing. It returns the path
+// of the configuration if it changed anything, or an error if the repair failed.
 func (k *Keeper) repair() (repaired string, err error) {
 	found, err := k.activeCandidates()
 	if err != nil {
@@ -35,7 +35,7 @@ func (k *Keeper) repair() (repaired string, err error) {
 	}
 	if len(found) > 1 && !slices.Equal(found, k.loggedCandidates) {
 		k.loggedCandidates = found
-		k.Log.Info("Taking the first of these CNI configurations for the one in use. CRI-O uses the next if a program of the first is missing or does not know its cniVersion, which cannot be seen from here", "files", found)
+		k.Log.Info("Assuming that CRI-O uses the first of these CNI configuration files. CRI-O skips a file if a plugin binary is missing or does not support the file's cniVersion, which the agent cannot verify", "files", found)
 	}
 	path := found[0]
 	if err := k.unchainIfWrongBinDir(path); err != nil {
@@ -75,9 +75,9 @@ func (k *Keeper) repair() (repaired string, err error) {
 	return path, nil
 }
 
-// withdraw takes our entry out where the runtime says that it looks for programs elsewhere, and says
-// so: no Pod would start for want of ours. Once Pods came through it the entry stays, for the folder
-// may have a name that is not known here.
+// unchainIfWrongBinDir removes the entry and returns an error if the container runtime loads plugins
+// from another directory, because no Pod could start without the aether-cni binary. The entry is kept
+// if a Pod has been attached: the runtime may know the directory by another path.
 func (k *Keeper) unchainIfWrongBinDir(path string) error {
 	reported := k.lastRuntimeConfig().reported
 	if reported == nil || k.Attached != nil && k.Attached() {
@@ -92,7 +92,7 @@ func (k *Keeper) unchainIfWrongBinDir(path string) error {
 	return errors.Join(mismatch, inlineErr, dropInErr)
 }
 
-// lastSeen is what to put back.
+// entryToRestore returns the entry that was last observed, or else the one that cni-install saved.
 func (k *Keeper) entryToRestore() ([]byte, error) {
 	if k.entry != nil {
 		return k.entry, nil

@@ -26,10 +26,10 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 )
 
-// TestKeeperThatLosesIsNotReady: Cilium, unless told otherwise (cni.exclusive=false), writes
+// TestKeeperIsNotReadyIfTheEntryKeepsBeingRemoved: Cilium, unless told otherwise (cni.exclusive=false), writes
 // its file anew within milliseconds of any change in the folder. Pods then start without our
 // plugin, however often it is put back.
-func TestKeeperThatLosesIsNotReady(t *testing.T) {
+func TestKeeperIsNotReadyIfTheEntryKeepsBeingRemoved(t *testing.T) {
 	g := NewWithT(t)
 	dir, path := conf(t)
 	write(t, filepath.Join(dir, agent.EntryFile), ours)
@@ -55,7 +55,7 @@ func TestKeeperThatLosesIsNotReady(t *testing.T) {
 	g.Expect(k.Ready()).To(Succeed(), "it stays")
 	g.Expect(k.Stays()).To(BeTrue())
 	write(t, path, plain)
-	g.Expect(k.Ready()).To(MatchError(ContainSubstring("is missing in " + path)))
+	g.Expect(k.Ready()).To(MatchError(ContainSubstring("is missing from " + path)))
 	g.Expect(k.Stays()).To(BeFalse())
 }
 

@@ -30,18 +30,18 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// ErrChanged says that somebody else wrote a file since it was read.
-var ErrChanged = errors.New("somebody else changed it meanwhile")
+// ErrChanged means that another process wrote a file after it was read.
+var ErrChanged = errors.New("another process modified the file concurrently")
 
-// lateness is the time from a writer's open call to its write, with much to spare.
+// lateWriteDelay is a generous estimate of the time between another process opening a file and writing
+// to it.
 const lateWriteDelay = 10 * time.Millisecond
 
-// replace puts data where a file holds old, and keeps its mode and owner. Of a symbolic
-// link the file that it leads to is replaced.
+// replace atomically replaces a file's contents with data if they still equal old. It preserves the
+// file's mode and owner. If path is a symlink, its target is replaced.
 //
-// The two files change places, so that the former one is still there to be looked at: a
-// rename would lose what somebody wrote after the last look, and bring back a file that
-// was removed.
+// The new and the old file are swapped, so that the old one can still be checked for concurrent
+// writes. A plain rename would lose such writes, and would recreate a file that was just deleted.
 func replace(path string, old, data []byte) (err error) {
 	target, err := filepath.EvalSymlinks(path)
 	if err != nil {
@@ -52,8 +52,8 @@ func replace(path string, old, data []byte) (err error) {
 		return err
 	}
 	defer func() { err = Named(target, err) }()
-	// The temporary file has to be in the runtime's folder, whatever path leads to:
-	// containerd overlooks files that are moved there from elsewhere (cniNetConfSyncer).
+	// Create the temporary file in the configuration directory, even if path links elsewhere.
+	// containerd's cniNetConfSyncer ignores files that are moved in from another directory.
 	t, err := renameio.NewPendingFile(target,
 		renameio.WithTempDir(filepath.Dir(path)), renameio.WithStaticPermissions(info.Mode().Perm()))
 	if err != nil {
@@ -65,7 +65,7 @@ func replace(path string, old, data []byte) (err error) {
 	}
 	owner := info.Sys().(*syscall.Stat_t)
 	if err := t.Chown(int(owner.Uid), int(owner.Gid)); err != nil {
-		return fmt.Errorf("keeping its owner: %w", err)
+		return fmt.Errorf("preserving the file's owner: %w", err)
 	}
 	if err := t.Sync(); err != nil {
 		return err
@@ -77,12 +77,13 @@ func replace(path string, old, data []byte) (err error) {
 		return ErrChanged
 	}
 	switch err := exchange(t.Name(), target); {
-	case errors.Is(err, unix.EINVAL): // The filesystem cannot do it: NFS, older ZFS.
+	case errors.Is(err, unix.EINVAL): // NFS and older ZFS versions do not support RENAME_EXCHANGE.
 		return t.CloseAtomicallyReplace()
 	case err != nil:
 		return err
 	}
-	// The second look is for those who had the former file open, and write into it now.
+	// Check twice, to catch a process that opened the old file before the swap and writes to it
+	// afterwards.
 	for _, wait := range []time.Duration{0, lateWriteDelay} {
 		time.Sleep(wait)
 		replaced, err := os.ReadFile(t.Name())
@@ -96,8 +97,8 @@ func replace(path string, old, data []byte) (err error) {
 	return nil
 }
 
-// Named has the error of a write name the file that was to be written. That of the temporary one is
-// another at each attempt, and what is told once would be told each time.
+// Named replaces the temporary file name in a write error with path. Temporary names differ on every
+// attempt, which would defeat the deduplication of log lines and Events.
 func Named(path string, err error) error {
 	if pathErr, ok := errors.AsType[*fs.PathError](err); ok {
 		pathErr.Path = path
@@ -108,8 +109,9 @@ func Named(path string, err error) error {
 	return err
 }
 
-// giveBack ends an exchange with a file that was newer than we knew. If what comes out is
-// not what had been put there, somebody has written yet another, and that goes back too.
+// undoExchange swaps back a file that another process modified concurrently, and returns ErrChanged.
+// If the target was replaced again in the meantime, it keeps swapping until the newest file is in
+// place.
 func undoExchange(pending *renameio.PendingFile, target string) error {
 	expected, err := pending.Stat()
 	if err != nil {
@@ -134,7 +136,7 @@ func undoExchange(pending *renameio.PendingFile, target string) error {
 	}
 }
 
-// exchange is a variable for tests, which write between the last look and this.
+// exchange atomically swaps two files. It is a variable so that tests can inject a concurrent write.
 var exchange = func(a, b string) error {
 	return os.NewSyscallError("renameat2", unix.Renameat2(unix.AT_FDCWD, a, unix.AT_FDCWD, b, unix.RENAME_EXCHANGE))
 }

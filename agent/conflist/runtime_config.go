@@ -30,53 +30,55 @@ import (
 )
 
 const (
-	// hearing is what the runtime has to answer. Meanwhile nothing is put back.
+	// queryTimeout limits a query to the container runtime. It is short because repairs wait for it.
 	queryTimeout = 500 * time.Millisecond
-	// quiet is the least time between two questions.
+	// minQueryInterval is the minimum time between two queries to the container runtime.
 	minQueryInterval = 3 * time.Second
 )
 
 var (
-	errRuntimeNotQueried = errors.New("the container runtime has yet to be asked which CNI configuration it uses")
-	errNotReloaded       = errors.New("the runtime has yet to load what is there now: restart it if this lasts")
+	errRuntimeNotQueried = errors.New("the agent has not yet queried the container runtime for its CNI configuration")
+	errNotReloaded       = errors.New("the container runtime has not loaded the current CNI configuration; restart the runtime if this persists")
 )
 
-// word is what the runtime said last.
+// runtimeConfig is the result of the latest query for the container runtime's CNI settings.
 type runtimeConfig struct {
-	// at is when it was asked; zero before.
+	// queriedAt is the time of the query. It is zero before the first query.
 	queriedAt time.Time
-	// said is nil where it did not answer.
+	// reported is the runtime's response, or nil if the query failed.
 	reported *cri.Config
 }
 
-// Folder is one of the node's.
+// Folder identifies a directory on the host.
 type Folder struct {
-	// Name is what our settings call it.
+	// Name is the host path as configured in cniConfDir or cniBinDir.
 	Name string
-	// Root is its path within its filesystem, without links; it may be unknown.
+	// Root is the directory's path within its filesystem, with symlinks resolved. It is empty if
+	// unknown.
 	Root string
 }
 
-// is says whether a path on the node leads to the folder. Links of the node cannot be followed from
-// here, and its filesystems may be mounted anywhere.
+// matches reports whether a host path refers to this directory. It also compares path suffixes,
+// because the container can neither follow the host's symlinks nor see the host's mount points.
 func (f Folder) matches(path string) bool {
 	path = filepath.Clean(path)
 	return path == filepath.Clean(f.Name) || len(f.Root) > 1 && (strings.HasSuffix(path, f.Root) || strings.HasSuffix(f.Root, path))
 }
 
-// against says what the runtime's word has against our folders, where the configuration in force has
-// our entry, or has not. Of two folders that have to be set both are told at once.
+// checkDirs returns an error if the container runtime uses another configuration directory than the
+// agent, or has not loaded the aether-cni entry. chained states whether the entry is on disk. If the
+// binary directory is also wrong, the error reports both directories.
 func (r runtimeConfig) checkDirs(dir, bin Folder, chained bool) error {
 	if r.reported == nil {
 		return nil
 	}
 	switch {
-	case chained && slices.Contains(r.reported.Loaded, agent.PluginType): // Whatever the runtime calls the folder.
+	case chained && slices.Contains(r.reported.Loaded, agent.PluginType): // The plugin is loaded, so the paths need not match.
 		return nil
 	case !dir.matches(r.reported.ConfDir):
-		err := fmt.Errorf("the runtime reads its CNI configuration from %s: set cniConfDir to that", r.reported.ConfDir)
+		err := fmt.Errorf("the container runtime reads its CNI configuration from %s; set cniConfDir to that directory", r.reported.ConfDir)
 		if binErr := checkBinDir(*r.reported, bin); binErr != nil {
-			err = fmt.Errorf("%w; and %w", err, binErr)
+			err = fmt.Errorf("%w; in addition, %w", err, binErr)
 		}
 		return err
 	case chained && r.reported.Loaded != nil:
@@ -85,16 +87,17 @@ func (r runtimeConfig) checkDirs(dir, bin Folder, chained bool) error {
 	return nil
 }
 
-// finds says why a runtime would find no plugin in a folder, if that is known.
+// checkBinDir returns an error if bin is known not to be one of the container runtime's CNI binary
+// directories.
 func checkBinDir(reported cri.Config, bin Folder) error {
 	if len(reported.PluginDirs) == 0 || bin == (Folder{}) || slices.ContainsFunc(reported.PluginDirs, bin.matches) {
 		return nil
 	}
-	return fmt.Errorf("the runtime finds its plugins in %s: set cniBinDir to that", strings.Join(reported.PluginDirs, " or "))
+	return fmt.Errorf("the container runtime loads CNI plugins from %s; set cniBinDir to that directory", strings.Join(reported.PluginDirs, " or "))
 }
 
-// inForce finds the configuration that the runtime uses. Others follow where CRI-O may pass over it, which cannot
-// be known here.
+// activeCandidates returns the configuration file that the container runtime is assumed to use. For
+// CRI-O, it is followed by the files that CRI-O would fall back to.
 func (k *Keeper) activeCandidates() ([]string, error) {
 	reported := k.lastRuntimeConfig().reported
 	if reported == nil || reported.Loaded != nil {
@@ -102,17 +105,18 @@ func (k *Keeper) activeCandidates() ([]string, error) {
 		return []string{path}, err
 	}
 	found, unverifiedBinary, err := crioCandidates(k.Dir, reported.Network, binaryLookup{
-		missing: func(binary string) bool { // Ours is put back.
+		missing: func(binary string) bool { // The agent restores the aether-cni binary itself.
 			return binary != agent.PluginType && checkBinDir(*reported, k.NodeBin) == nil && Missing(filepath.Join(k.Bin, binary))
 		},
-		predatesCNI1: func(binary string) bool { // Of two with a name CRI-O takes that of its first folder.
+		predatesCNI1: func(binary string) bool { // CRI-O prefers the binary in its first directory.
 			return len(reported.PluginDirs) > 0 && k.NodeBin.matches(reported.PluginDirs[0]) && predatesCNI1(filepath.Join(k.Bin, binary))
 		},
 		onlyDir: len(reported.PluginDirs) == 1,
 	})
-	// An entry that is there has worked before: a reboot must not close a Node for want of proof.
+	// Trust a file that already has the entry, because it worked before. Otherwise a working Node
+	// would stay tainted after a reboot.
 	if unverifiedBinary != "" && len(found) > 1 && !mentionsPlugin(found[0]) {
-		return nil, fmt.Errorf("%s names %s, which is not in %s: %w", found[0], unverifiedBinary, k.Bin, ErrUnseen)
+		return nil, fmt.Errorf("%s uses plugin %s, which is not in %s: %w", found[0], unverifiedBinary, k.Bin, ErrUnseen)
 	}
 	return found, err
 }
@@ -123,7 +127,8 @@ func (k *Keeper) lastRuntimeConfig() runtimeConfig {
 	return k.runtimeConfig
 }
 
-// listen asks the runtime, unless it was asked a moment ago, and says when to do so again.
+// queryRuntime refreshes the container runtime's CNI settings, at most once per minQueryInterval. It
+// returns the delay until the next query.
 func (k *Keeper) queryRuntime(ctx context.Context) time.Duration {
 	if k.Ask == nil {
 		return Recheck
@@ -145,15 +150,15 @@ func (k *Keeper) queryRuntime(ctx context.Context) time.Duration {
 
 	switch hadConfig := previous.reported != nil; {
 	case err == nil && !hadConfig:
-		k.Log.Info("The container runtime says which CNI configuration it uses", "folder", reported.ConfDir, "plugins", reported.PluginDirs)
+		k.Log.Info("Read the CNI settings of the container runtime", "directory", reported.ConfDir, "plugins", reported.PluginDirs)
 	case err != nil && (hadConfig || previous.queriedAt.IsZero()):
-		k.Log.Info("Going by the node's files: the container runtime does not say which CNI configuration it uses", "reason", err.Error())
+		k.Log.Info("Cannot read the CNI settings of the container runtime; relying on the files on the node", "reason", err.Error())
 	}
 	switch err := k.Steady(); {
 	case err == nil:
 		return Recheck
 	case errors.Is(err, errNotReloaded):
-		_ = triggerReload(k.Dir) // If it cannot be stirred, a person is told.
+		_ = triggerReload(k.Dir) // If this fails, Steady keeps reporting errNotReloaded to the user.
 	}
 	return minQueryInterval
 }

@@ -33,8 +33,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/cri"
 )
 
-// TestWhatTheRuntimeSaysAgainstWhatWeHave is the whole decision.
-func TestWhatTheRuntimeSaysAgainstWhatWeHave(t *testing.T) {
+// The agent's directories are compared with those that the container runtime reports.
+func TestCheckDirs(t *testing.T) {
 	usual := Folder{Name: "/etc/cni/net.d", Root: "/etc/cni/net.d"}
 	bin := Folder{Name: "/opt/cni/bin"}
 	ours, others := []string{"bridge", agent.PluginType}, []string{"bridge"}
@@ -47,15 +47,15 @@ func TestWhatTheRuntimeSaysAgainstWhatWeHave(t *testing.T) {
 		{"all is well", cri.Config{ConfDir: "/etc/cni/net.d", Loaded: ours}, true, ""},
 		{"CRI-O, which tells nothing loaded", cri.Config{ConfDir: "/etc/cni/net.d/"}, true, ""},
 		{"another folder", cri.Config{ConfDir: "/k3s/net.d", Loaded: others}, true,
-			"the runtime reads its CNI configuration from /k3s/net.d: set cniConfDir to that"},
+			"the container runtime reads its CNI configuration from /k3s/net.d; set cniConfDir to that directory"},
 		{"two other folders", cri.Config{ConfDir: "/k3s/net.d", PluginDirs: []string{"/k3s/bin"}, Loaded: others}, false,
-			"set cniConfDir to that; and the runtime finds its plugins in /k3s/bin: set cniBinDir to that"},
-		{"another folder, and nothing in ours", cri.Config{ConfDir: "/k3s/net.d", Loaded: others}, false, "set cniConfDir to that"},
-		{"another folder of CRI-O's", cri.Config{ConfDir: "/k3s/net.d"}, true, "set cniConfDir to that"},
-		{"another folder, with an entry from before", cri.Config{ConfDir: "/k3s/net.d", Loaded: ours}, false, "set cniConfDir to that"},
+			"set cniConfDir to that directory; in addition, the container runtime loads CNI plugins from /k3s/bin; set cniBinDir to that directory"},
+		{"another folder, and nothing in ours", cri.Config{ConfDir: "/k3s/net.d", Loaded: others}, false, "set cniConfDir to that directory"},
+		{"another folder of CRI-O's", cri.Config{ConfDir: "/k3s/net.d"}, true, "set cniConfDir to that directory"},
+		{"another folder, with an entry from before", cri.Config{ConfDir: "/k3s/net.d", Loaded: ours}, false, "set cniConfDir to that directory"},
 		{"our folder by a name that cannot be followed", cri.Config{ConfDir: "/link/net.d", Loaded: ours}, true, ""},
 		{"the file has the entry, and yet it is not loaded", cri.Config{ConfDir: "/etc/cni/net.d", Loaded: others}, true,
-			"/etc/cni/net.d: the runtime has yet to load what is there now"},
+			"/etc/cni/net.d: the container runtime has not loaded the current CNI configuration"},
 		{"the file lacks it, which is told by that", cri.Config{ConfDir: "/etc/cni/net.d", Loaded: others}, false, ""},
 	} {
 		t.Run(row.name, func(t *testing.T) {
@@ -72,10 +72,10 @@ func TestWhatTheRuntimeSaysAgainstWhatWeHave(t *testing.T) {
 
 	g.Expect(checkBinDir(cri.Config{PluginDirs: []string{"/usr/lib/cni/", "/opt/cni/bin/"}}, bin)).To(Succeed())
 	g.Expect(checkBinDir(cri.Config{}, bin)).To(Succeed())
-	g.Expect(checkBinDir(cri.Config{PluginDirs: []string{"/a", "/b"}}, bin)).To(MatchError("the runtime finds its plugins in /a or /b: set cniBinDir to that"))
+	g.Expect(checkBinDir(cri.Config{PluginDirs: []string{"/a", "/b"}}, bin)).To(MatchError("the container runtime loads CNI plugins from /a or /b; set cniBinDir to that directory"))
 }
 
-func TestFolderByItsNames(t *testing.T) {
+func TestFolderMatches(t *testing.T) {
 	for _, row := range []struct {
 		name, root, path string
 		want             bool
@@ -120,8 +120,8 @@ func (r *fakeRuntime) times() int {
 	return r.asked
 }
 
-// TestKeeperGoesByTheRuntimesWord: k3s with the defaults, on a node that has the usual folders too.
-func TestKeeperGoesByTheRuntimesWord(t *testing.T) {
+// TestKeeperTrustsTheRuntimeOverFiles: k3s with the defaults, on a node that has the usual folders too.
+func TestKeeperTrustsTheRuntimeOverFiles(t *testing.T) {
 	g := NewWithT(t)
 	dir, path := conf(t)
 	write(t, path, chained)
@@ -131,7 +131,7 @@ func TestKeeperGoesByTheRuntimesWord(t *testing.T) {
 	g.Expect((&Keeper{Dir: dir, Ask: r.ask}).Ready()).To(MatchError(errRuntimeNotQueried))
 	k := keep(t, dir, func(k *Keeper) { k.Ask, k.Clock, k.NodeDir = r.ask, clock, Folder{Name: "/etc/cni/net.d"} })
 	g.Eventually(clock.HasWaiters, "10s").Should(BeTrue())
-	g.Expect(k.Ready()).To(MatchError(ContainSubstring("from /k3s/net.d: set cniConfDir to that")))
+	g.Expect(k.Ready()).To(MatchError(ContainSubstring("from /k3s/net.d; set cniConfDir to that directory")))
 	g.Expect(r.times()).To(Equal(1))
 
 	r.set(cri.Config{ConfDir: "/etc/cni/net.d", Loaded: loaded}, nil)
@@ -194,9 +194,9 @@ func TestKeeperDoesNotWaitForARuntimeThatHangs(t *testing.T) {
 	g.Eventually(k.Chained, soon, "5ms").Should(BeTrue())
 }
 
-// TestKeeperTakesOutWhatTheRuntimeWouldNotFind: the same programs are in two folders, so that the
+// TestKeeperUnchainsIfBinDirIsWrong: the same programs are in two folders, so that the
 // installer could not know better.
-func TestKeeperTakesOutWhatTheRuntimeWouldNotFind(t *testing.T) {
+func TestKeeperUnchainsIfBinDirIsWrong(t *testing.T) {
 	for name, attached := range map[string]bool{"no Pod would start": false, "Pods came through it": true} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -215,7 +215,7 @@ func TestKeeperTakesOutWhatTheRuntimeWouldNotFind(t *testing.T) {
 				k.Attached = func() bool { return attached }
 			})
 			g.Eventually(k.looked, "10s", "5ms").Should(BeTrue())
-			g.Expect(k.Ready()).To(MatchError(ContainSubstring("finds its plugins in /usr/lib/cni: set cniBinDir to that")))
+			g.Expect(k.Ready()).To(MatchError(ContainSubstring("loads CNI plugins from /usr/lib/cni; set cniBinDir to that directory")))
 			g.Expect(content(t, path)).To(Equal(map[bool]string{false: plain, true: chained}[attached]))
 			g.Expect(Missing(beside)).To(Equal(!attached))
 		})

@@ -27,12 +27,12 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 )
 
-// Unchain takes our plugin out of every list in a configuration. Chain adds it to one, and others
-// copy that: Multus has the configuration of the base CNI in a list within its own. All else stays
-// byte for byte. Errors: ErrMalformed, and ErrOnlyOurs where a list would be empty.
+// Unchain removes the aether-cni entries from every JSON array in a configuration, and preserves all
+// other bytes. Nested arrays are included because Multus embeds a copy of the primary CNI's
+// configuration in its own. It can return ErrMalformed, or ErrOnlyOurs if an array would become empty.
 func Unchain(data []byte) ([]byte, error) {
-	if !json.Valid(data) { // It also bounds how deep values lie in each other.
-		return nil, fmt.Errorf("%w: it is no JSON", ErrMalformed)
+	if !json.Valid(data) { // Valid also limits the nesting depth, which bounds the recursion.
+		return nil, fmt.Errorf("%w: invalid JSON", ErrMalformed)
 	}
 	c := entryFinder{text: data, dec: json.NewDecoder(bytes.NewReader(data))}
 	if c.readValue() == pluginType(agent.PluginType) {
@@ -51,25 +51,26 @@ func Unchain(data []byte) ([]byte, error) {
 	return append(result, data[offset:]...), nil
 }
 
-// kind is an object, as which plugin's configuration it may be.
+// pluginType is the value of a JSON object's "type" field.
 type pluginType string
 
-// span is a part of a text.
+// span is a range of byte offsets.
 type span struct{ start, end int }
 
-// cutter finds what to cut out of a text that is valid.
+// entryFinder walks valid JSON and collects the byte ranges of the aether-cni entries to remove.
 type entryFinder struct {
 	text []byte
 	dec  *json.Decoder
 	cuts []span
-	// err is the first that there was.
+	// err is the first error encountered.
 	err error
 }
 
-// value reads the next one. It returns a scalar as it is, of an object its kind, of a list nothing.
+// readValue consumes the next JSON value. It returns the token for a scalar, the pluginType for an
+// object, and nil for an array.
 func (c *entryFinder) readValue() any {
 	token, err := c.dec.Token()
-	c.err = cmp.Or(c.err, err) // A number may be too large.
+	c.err = cmp.Or(c.err, err) // Even valid JSON can contain a number that is out of range.
 	switch token {
 	case json.Delim('{'):
 		return c.readObject()
@@ -84,24 +85,25 @@ func (c *entryFinder) readObject() (objectType pluginType) {
 	for c.dec.More() {
 		key, _ := c.dec.Token()
 		value := c.readValue()
-		if strings.EqualFold(key.(string), "type") { // As encoding/json, and so the runtime, reads it.
+		if strings.EqualFold(key.(string), "type") { // Runtimes use encoding/json, which matches keys case-insensitively.
 			text, _ := value.(string)
 			objectType = pluginType(text)
 		}
 	}
-	_, _ = c.dec.Token() // The closing brace.
+	_, _ = c.dec.Token() // Consume the closing brace.
 	return objectType
 }
 
 func (c *entryFinder) readArray() {
-	// before is where the element before ends; leading, where ours begin that no other is before.
+	// previousEnd is the end offset of the previous element. leadingStart is the start offset of the
+	// aether-cni entries at the beginning of the array, or -1 if there are none.
 	previousEnd, leadingStart, seenOther := 0, -1, false
 	for c.dec.More() {
 		start, outerCuts := c.nextOffset(), len(c.cuts)
 		value := c.readValue()
 		end := int(c.dec.InputOffset())
 		if value == pluginType(agent.PluginType) {
-			c.cuts = c.cuts[:outerCuts] // That goes with it.
+			c.cuts = c.cuts[:outerCuts] // Nested entries are removed along with this one.
 			if seenOther {
 				c.cuts = append(c.cuts, span{previousEnd, end})
 			} else if leadingStart < 0 {
@@ -118,10 +120,10 @@ func (c *entryFinder) readArray() {
 	if leadingStart >= 0 {
 		c.err = cmp.Or(c.err, ErrOnlyOurs)
 	}
-	_, _ = c.dec.Token() // The closing bracket.
+	_, _ = c.dec.Token() // Consume the closing bracket.
 }
 
-// next is where the next element of a list begins.
+// nextOffset returns the offset at which the next array element starts.
 func (c *entryFinder) nextOffset() int {
 	return len(c.text) - len(bytes.TrimLeft(c.text[c.dec.InputOffset():], jsonWhitespace+","))
 }

@@ -26,17 +26,19 @@ import (
 	"k8s.io/utils/clock"
 )
 
-// folder tells when something happens in a folder, or in one that takes its place.
+// dirWatcher watches a directory for changes, including the replacement of the directory itself.
 type dirWatcher struct {
 	path string
-	// programs is another that tells as well, if it is there: CRI-O chooses anew when one of them comes or goes.
+	// binDir is the CNI binary directory, which is also watched if it exists. CRI-O selects its
+	// configuration again whenever a binary is added or removed.
 	binDir  string
 	watcher *fsnotify.Watcher
-	// lost has a value when the watcher had an error: that events were lost, for instance.
+	// failed is signaled when the watcher reports an error, such as lost events.
 	failed chan struct{}
 }
 
-// watch has to be called before each look: the path may lead to another folder by now.
+// watch starts or renews the watches. Call it before each read of the directory, because the directory
+// may have been replaced.
 func (w *dirWatcher) watch() error {
 	if w.watcher == nil {
 		watcher, err := fsnotify.NewWatcher()
@@ -44,8 +46,8 @@ func (w *dirWatcher) watch() error {
 			return err
 		}
 		w.watcher, w.failed = watcher, make(chan struct{}, 1)
-		// Nobody else may keep the watcher waiting: it holds a lock while it tells of some
-		// errors, and Add takes the same.
+		// Drain errors in a separate goroutine to avoid a deadlock: fsnotify holds a lock while it
+		// sends some errors, and Add needs the same lock.
 		go func() {
 			for range watcher.Errors {
 				select {
@@ -60,12 +62,13 @@ func (w *dirWatcher) watch() error {
 			return err
 		}
 	}
-	// Only the parent is sure to tell that a folder was replaced: one that is mounted
-	// somewhere, as into a container, lives on.
+	// Watch the parent to detect a replaced directory. A directory that is mounted elsewhere, for
+	// example in a container, emits no event when it is deleted.
 	return errors.Join(w.watcher.Add(filepath.Dir(w.path)), w.watcher.Add(w.path))
 }
 
-// wait returns a pause after something happened, or after limit, or when ctx ends.
+// wait blocks until debounce has passed since the first change, until timeout has passed without a
+// change, or until ctx is done.
 func (w *dirWatcher) wait(ctx context.Context, clock clock.Clock, timeout, debounce time.Duration) {
 	var events <-chan fsnotify.Event
 	if w.watcher != nil {
@@ -93,8 +96,8 @@ func (w *dirWatcher) wait(ctx context.Context, clock clock.Clock, timeout, debou
 	}
 }
 
-// temporary says whether a file is one of those that renameio writes, we among others,
-// before they take their place. An attempt of ours that fails must not lead to the next.
+// isTempFile reports whether path is a temporary file that renameio creates for a configuration list.
+// The watcher ignores these files, so that a failed write does not trigger its own retry.
 func isTempFile(path string) bool {
 	match, err := filepath.Match(".*.conflist[0-9]*", filepath.Base(path))
 	return err == nil && match

@@ -30,14 +30,15 @@ import (
 )
 
 const (
-	// calm is how long nobody may name our plugin anew before its program goes: who copies a
-	// configuration may have read it just before we changed it.
+	// settleDelay is how long the configuration files must stay clean before the plugin binary is
+	// removed. A tool that copies configurations may have read one just before it was cleaned.
 	settleDelay = 500 * time.Millisecond
-	// looks is how often clean looks for that.
+	// maxCleanPasses limits how often clean rescans the configuration directories.
 	maxCleanPasses = 10
 )
 
-// clean takes our plugin out of each file that names it, and says why some go on doing so.
+// clean removes aether-cni from every configuration file in dirs, and repeats until a pass changes
+// nothing. It returns errors for the files that could not be cleaned.
 func (o Options) clean(dirs []agent.Folders) []error {
 	for pass := 1; ; pass++ {
 		var changed []string
@@ -50,13 +51,14 @@ func (o Options) clean(dirs []agent.Folders) []error {
 		case len(changed) == 0:
 			return failures
 		case pass == maxCleanPasses:
-			return append(failures, fmt.Errorf("another program keeps putting %s into %s", agent.PluginType, strings.Join(changed, ", ")))
+			return append(failures, fmt.Errorf("another process keeps adding %s to %s", agent.PluginType, strings.Join(changed, ", ")))
 		}
 		time.Sleep(settleDelay)
 	}
 }
 
-// cleanOnce also counts as changed what somebody else has written meanwhile.
+// cleanOnce removes aether-cni from the files in dir. It returns the files that it changed or that
+// another process changed concurrently, and the errors for files that could not be cleaned.
 func (o Options) cleanOnce(dir string) (changed []string, failures []error) {
 	changed, err := conflist.UnchainBeside(dir)
 	if err != nil {
@@ -71,7 +73,7 @@ func (o Options) cleanOnce(dir string) (changed []string, failures []error) {
 		switch {
 		case erased:
 			changed = append(changed, path)
-			o.Log.Info("Took "+agent.PluginType+" out of a file", "file", path)
+			o.Log.Info("Removed "+agent.PluginType+" from a CNI configuration file", "file", path)
 		case errors.Is(err, conflist.ErrChanged), errors.Is(err, fs.ErrNotExist):
 			changed = append(changed, path)
 		case err != nil:
@@ -81,8 +83,8 @@ func (o Options) cleanOnce(dir string) (changed []string, failures []error) {
 	return changed, failures
 }
 
-// cleanFormer takes what is ours out of the folders that were used before. What goes wrong there is
-// no reason to do without Aether, and is tried again by Uninstall.
+// cleanPreviousDirs removes Aether's files and entries from previously configured CNI directories.
+// Errors are only logged: they should not block the installation, and Uninstall tries again.
 func (o Options) cleanPreviousDirs(previous []agent.Folders, binary []byte) {
 	confs := slices.DeleteFunc(slices.Clone(previous), func(f agent.Folders) bool { return sameDir(f.Conf, o.ConfDir) })
 	failures := o.clean(confs)
@@ -100,12 +102,13 @@ func (o Options) cleanPreviousDirs(previous []agent.Folders, binary []byte) {
 		}
 	}
 	if err := errors.Join(errs...); err != nil {
-		o.Log.Error(err, "Left something in folders that were used before")
+		o.Log.Error(err, "Failed to clean the previously configured CNI directories")
 	}
 }
 
-// mayCall says whether the runtime may look for our program in a former folder, whatever we were
-// told: it would find the other plugins there as well. Then that stays until Uninstall.
+// runtimeMayUse reports whether the container runtime may still load plugins from a previous binary
+// directory, because the primary CNI's binary is there too. In that case, aether-cni must stay in that
+// directory until Uninstall.
 func (o Options) runtimeMayUse(f agent.Folders) bool {
 	path, err := conflist.InForce(o.ConfDir)
 	if err == nil {
@@ -114,9 +117,9 @@ func (o Options) runtimeMayUse(f agent.Folders) bool {
 	return !errors.Is(err, conflist.ErrElsewhere)
 }
 
-// same says whether two paths lead to one folder, which may be mounted twice.
+// sameDir reports whether two paths refer to the same directory, which may be mounted twice.
 func sameDir(a, b string) bool {
 	first, _ := os.Stat(a)
 	second, _ := os.Stat(b)
-	return os.SameFile(first, second) // False where one is missing.
+	return os.SameFile(first, second) // SameFile returns false if either path is missing.
 }

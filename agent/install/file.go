@@ -28,15 +28,15 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/conflist"
 )
 
-// file is one that is ours alone.
+// file is a file that Aether installs on the node and fully owns.
 type file struct {
 	path string
 	data []byte
 	mode fs.FileMode
 }
 
-// write replaces the file atomically, which also works while the runtime executes it. It
-// returns false where the file is as it should be, and does not touch it.
+// write replaces the file atomically, which is safe even while the file is being executed. If the
+// contents and mode are already correct, it writes nothing and returns false.
 func (f file) write() (written bool, err error) {
 	defer func() { err = conflist.Named(f.path, err) }()
 	if err := removeTempFiles(f.path); err != nil {
@@ -58,10 +58,10 @@ func (f file) write() (written bool, err error) {
 	return true, t.CloseAtomicallyReplace()
 }
 
-// removeUnfinished removes what is left of earlier writes of a file of ours: the node may go
-// down in the middle of one, and the plugin takes megabytes.
+// removeTempFiles removes the temporary files left by interrupted writes to path, for example after a
+// node crash. Each copy of the plugin binary takes several megabytes.
 func removeTempFiles(path string) error {
-	// These are the names that renameio gives.
+	// The pattern matches renameio's temporary file names.
 	files, err := filepath.Glob(filepath.Join(filepath.Dir(path), "."+filepath.Base(path)+"[0-9]*"))
 	for _, f := range files {
 		err = errors.Join(err, os.Remove(f))

@@ -14,9 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package install puts what the runtime needs of Aether on a node, and takes it away
-// again: the plugin, its entry in the CNI configuration, and a copy of that entry for
-// the agent.
+// Package install installs and uninstalls Aether's CNI plugin on a node. It manages the plugin binary,
+// its entry in the CNI configuration, and a copy of that entry for the agent.
 package install
 
 import (
@@ -34,17 +33,17 @@ import (
 )
 
 const (
-	// Program is the plugin's in our image.
+	// Program is the path of the plugin binary in the agent image.
 	Program = "/" + agent.PluginType
-	// Dir is where our containers have the node's folder of CNI plugins.
+	// Dir is where the host's CNI binary directory is mounted in Aether's containers.
 	Dir = "/host/opt/cni/bin"
 
-	// entry is our plugin's configuration. It needs none.
+	// entry is the aether-cni entry for a CNI configuration list. The plugin has no settings.
 	entry = `{"type":"` + agent.PluginType + `"}`
 )
 
-// OnNode are the folders that our containers have at conflist.Dir and Dir, as the node calls them: whoever
-// reads of them looks there.
+// OnNode returns the host paths of the directories that are mounted at conflist.Dir and Dir. Messages
+// use host paths, because users look for the files on the node.
 func OnNode() agent.Folders {
 	return agent.Folders{
 		Conf: cmp.Or(os.Getenv(agent.ConfDirVariable), "/etc/cni/net.d"),
@@ -52,26 +51,31 @@ func OnNode() agent.Folders {
 	}
 }
 
-// Options say where things are.
+// Options holds the paths that Install, Keep and Uninstall use.
 type Options struct {
-	// Plugin is the file to copy. Uninstall does not need it.
+	// Plugin is the path of the plugin binary to install. Uninstall does not use it.
 	Plugin string
-	// BinDir is the node's folder of CNI plugins.
+	// BinDir is the node's CNI binary directory.
 	BinDir string
-	// ConfDir is the node's folder of CNI configurations.
+	// ConfDir is the node's CNI configuration directory.
 	ConfDir string
-	// Former are the folders that were used before these, on some node: a JSON list of agent.Folders,
-	// as the node names them. Root is the node's root folder, and not needed where there are none.
+	// Former lists the host paths of previously configured CNI directories, as a JSON array of
+	// agent.Folders. Root is where the host's root directory is mounted; it is needed only if Former
+	// is set.
 	Former, Root string
-	// StandIn is the file that Uninstall puts in the plugin's place where something goes on naming
-	// that. Where it is left out the plugin stays, which lets no Pod start without an agent.
+	// StandIn is a pass-through binary that Uninstall installs in place of the plugin if a
+	// configuration still refers to aether-cni. If StandIn is empty, the real plugin stays and rejects
+	// new Pods, because no agent is running.
 	StandIn string
 	Log     logr.Logger
 }
 
-// Install leaves alone what is there already, and cleans the former folders: no agent may use those
-// any more, for it would put back what is ours. A configuration that cannot be chained, or
-// does not exist yet, is no error: the agent chains it as soon as it can.
+// Install installs the plugin and adds it to the active CNI configuration. It is idempotent. A
+// configuration that is missing or cannot be chained is not an error, because the agent adds the entry
+// as soon as it can.
+//
+// Install also cleans the directories in o.Former. No running agent may still use them, because it
+// would restore the removed files.
 func Install(o Options) error {
 	previous, err := o.previousDirs()
 	if err != nil {
@@ -101,16 +105,16 @@ func Install(o Options) error {
 	}
 	switch {
 	case err != nil:
-		o.Log.Info("Left the CNI configuration to the agent", "reason", err.Error())
+		o.Log.Info("Cannot add "+agent.PluginType+" to the CNI configuration yet; the agent will retry", "reason", err.Error())
 	case chained:
-		o.Log.Info("Put "+agent.PluginType+" into the CNI configuration", "file", path)
+		o.Log.Info("Added "+agent.PluginType+" to the CNI configuration", "file", path)
 	}
 	o.cleanPreviousDirs(previous, files[0].data)
 	return nil
 }
 
-// files are those that are ours. The runtime must find what its configuration names, so the
-// plugin comes first.
+// files returns the files to install. The binary is first, because it must exist before any
+// configuration refers to it.
 func (o Options) files() ([]file, error) {
 	binary, err := os.ReadFile(o.Plugin)
 	if err != nil {
@@ -133,11 +137,11 @@ func (o Options) write(f file) error {
 	return nil
 }
 
-// advise says what helps where nobody can write: on Google's Container-Optimized OS plugins are not
-// where they are elsewhere.
+// withReadOnlyHint adds a remedy to a read-only filesystem error. The error occurs on systems that use
+// non-default CNI directories, such as Google's Container-Optimized OS.
 func withReadOnlyHint(err error) error {
 	if errors.Is(err, syscall.EROFS) {
-		return fmt.Errorf("%w: set cniBinDir and cniConfDir to the folders that the runtime uses", err)
+		return fmt.Errorf("%w; set cniBinDir and cniConfDir to the directories that the container runtime uses", err)
 	}
 	return err
 }

@@ -240,7 +240,7 @@ func TestInstallFails(t *testing.T) {
 	failed := Install(n.Options)
 	n.Expect(failed).To(HaveOccurred(), "a folder is in the way")
 	n.Expect(Install(n.Options)).To(MatchError(failed.Error()), "people are told what is new")
-	n.Expect(withReadOnlyHint(&fs.PathError{Op: "open", Path: n.binary(), Err: syscall.EROFS})).To(MatchError(HaveSuffix("read-only file system: set cniBinDir and cniConfDir to the folders that the runtime uses")))
+	n.Expect(withReadOnlyHint(&fs.PathError{Op: "open", Path: n.binary(), Err: syscall.EROFS})).To(MatchError(HaveSuffix("read-only file system; set cniBinDir and cniConfDir to the directories that the container runtime uses")))
 }
 
 func TestCase34(t *testing.T) {

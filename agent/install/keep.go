@@ -28,19 +28,20 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/conflist"
 )
 
-// recheck is how often Keep looks: no new Pod starts without the plugin.
+// restoreInterval is how often Keep checks for missing files. It is short because no Pod can start
+// while the plugin binary is missing.
 const restoreInterval = time.Second
 
-// Keep puts back what Install wrote and somebody removed, as an upgrade of the distribution may
-// that replaces all CNI plugins, until ctx ends. What is there stays, even if it is another
-// version's: in a rolling update the newer one is there first.
+// Keep restores the files that Install wrote whenever they are deleted, until ctx is done. An OS
+// upgrade that replaces all CNI plugins can delete them, for example. Existing files are never
+// overwritten, because during a rolling update they belong to the newer agent.
 func Keep(ctx context.Context, o Options) error {
 	lastError := ""
 	wait.UntilWithContext(ctx, func(context.Context) {
 		err := o.restore()
 		if err != nil && err.Error() != lastError {
 			lastError = err.Error()
-			o.Log.Error(err, "Cannot put back what was removed from the node")
+			o.Log.Error(err, "Failed to restore the CNI plugin's files on the node")
 		}
 	}, restoreInterval)
 	return nil

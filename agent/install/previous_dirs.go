@@ -27,20 +27,21 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 )
 
-// former are the folders that were used before, where this process has them.
+// previousDirs parses o.Former and returns the previously configured CNI directories as paths inside
+// this container.
 func (o Options) previousDirs() ([]agent.Folders, error) {
 	if o.Former == "" {
 		return nil, nil
 	}
 	var dirs []agent.Folders
 	if err := json.Unmarshal([]byte(o.Former), &dirs); err != nil {
-		return nil, fmt.Errorf(`reading the former folders, which are to be a list such as [{"conf":"/etc/cni/net.d","bin":"/opt/cni/bin"}]: %w`, err)
+		return nil, fmt.Errorf(`parsing the previous CNI directories, which must be a JSON array such as [{"conf":"/etc/cni/net.d","bin":"/opt/cni/bin"}]: %w`, err)
 	}
 	for i := range dirs {
 		for _, dir := range []*string{&dirs[i].Conf, &dirs[i].Bin} {
 			found, err := resolveInRoot(o.Root, *dir)
 			if err != nil {
-				return nil, fmt.Errorf("finding %s on the node: %w", *dir, err)
+				return nil, fmt.Errorf("resolving path %s on the node: %w", *dir, err)
 			}
 			*dir = found
 		}
@@ -48,17 +49,17 @@ func (o Options) previousDirs() ([]agent.Folders, error) {
 	return dirs, nil
 }
 
-// mostLinks is how many links Linux follows in a path.
+// maxSymlinks is the number of symlinks that Linux follows when it resolves a path.
 const maxSymlinks = 40
 
-// below follows links as the node does, for which root is where absolute ones begin.
+// resolveInRoot resolves the symlinks in path as if root were the root directory.
 func resolveInRoot(root, path string) (string, error) {
 	resolved, rest, links := "/", strings.Split(path, "/"), 0
 	for len(rest) > 0 {
-		next := filepath.Join(resolved, rest[0]) // Nothing is above the root.
+		next := filepath.Join(resolved, rest[0]) // Join keeps ".." from escaping the root.
 		rest = rest[1:]
 		target, err := os.Readlink(filepath.Join(root, next))
-		if err != nil { // It is no link, or not there.
+		if err != nil { // The path is not a symlink or does not exist.
 			resolved = next
 			continue
 		}

@@ -48,6 +48,6 @@ func TestFormerFoldersAreFoundAsTheNodeFindsThem(t *testing.T) {
 	_, err := Options{Root: root, Former: `[{"conf":"/round","bin":"/opt"}]`}.previousDirs()
 	g.Expect(err).To(MatchError(syscall.ELOOP))
 	_, err = Options{Root: root, Former: "/etc/cni/net.d"}.previousDirs()
-	g.Expect(err).To(MatchError(ContainSubstring("reading the former folders, which are to be a list such as")))
+	g.Expect(err).To(MatchError(ContainSubstring("parsing the previous CNI directories, which must be a JSON array such as")))
 	g.Expect(Options{Root: root}.previousDirs()).To(BeEmpty())
 }

@@ -28,14 +28,16 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/conflist"
 )
 
-// ErrNamed says that nothing of Aether is left but files that name our plugin and could not be
-// mended, and its program, without which no Pod would start.
-var ErrNamed = errors.New("files go on naming " + agent.PluginType)
+// ErrNamed means that Uninstall could not remove aether-cni from some configuration files. It left a
+// plugin binary in place, because Pods could not start without one, and removed everything else.
+var ErrNamed = errors.New("some CNI configuration files still refer to " + agent.PluginType)
 
-// Uninstall takes away what Install and the agent put there, in the former folders too: our plugin
-// in each file that names it, also where others have copied it to, the copy of its entry, and its
-// program. It does what it can, and returns all that went wrong; another run does the rest. The
-// agent must be gone, for it would put the entry back. Errors: ErrNamed where nothing else is wrong.
+// Uninstall removes the plugin binary, the saved entry, and the aether-cni entries in all
+// configuration files, including copies made by other tools. It covers the current and the previous
+// CNI directories. The agent must be stopped first, or it will restore the entry.
+//
+// Uninstall continues after errors, returns all of them, and can be run again. The error wraps
+// ErrNamed if the only problem is that some configuration files could not be cleaned.
 func Uninstall(o Options) error {
 	previous, err := o.previousDirs()
 	if err != nil {
@@ -43,9 +45,10 @@ func Uninstall(o Options) error {
 	}
 	dirs := slices.Concat([]agent.Folders{{Conf: o.ConfDir, Bin: o.BinDir}}, previous)
 	withBinary := slices.DeleteFunc(slices.Clone(dirs), func(f agent.Folders) bool { return conflist.Missing(binaryPath(f)) })
-	// No agent answers the plugin any more, and Pods start also before all files are clean.
+	// The agent has stopped, so install the pass-through binary first to let Pods start during
+	// cleanup.
 	if err := o.installStandIn(withBinary); err != nil {
-		o.Log.Error(err, "Pods do not start until "+agent.PluginType+" is out of the CNI configuration")
+		o.Log.Error(err, "Failed to install the pass-through plugin; Pods cannot start until "+agent.PluginType+" is removed from the CNI configuration")
 	}
 	cleanErrs := o.clean(dirs)
 	var errs []error
@@ -53,7 +56,8 @@ func Uninstall(o Options) error {
 		errs = append(errs, removeFile(o, entryFile(f)))
 	}
 	if len(cleanErrs) > 0 {
-		// Which folder the runtime has them in is its own affair.
+		// The container runtime may use any of the binary directories, so install the binary in all of
+		// them.
 		errs = append(errs, o.installStandIn(dirs))
 	} else {
 		for _, f := range dirs {
@@ -69,14 +73,14 @@ func Uninstall(o Options) error {
 func binaryPath(f agent.Folders) string { return filepath.Join(f.Bin, agent.PluginType) }
 func entryFile(f agent.Folders) string  { return filepath.Join(f.Conf, agent.EntryFile) }
 
-// standIn puts what asks no agent in the plugin's place.
+// installStandIn replaces the plugin binary with the pass-through binary, which needs no agent.
 func (o Options) installStandIn(dirs []agent.Folders) error {
 	if o.StandIn == "" || len(dirs) == 0 {
 		return nil
 	}
 	binary, err := os.ReadFile(o.StandIn)
 	if err != nil {
-		return fmt.Errorf("reading what takes the plugin's place: %w", err)
+		return fmt.Errorf("reading the pass-through plugin binary: %w", err)
 	}
 	var errs []error
 	for _, f := range dirs {
@@ -84,7 +88,7 @@ func (o Options) installStandIn(dirs []agent.Folders) error {
 			continue
 		}
 		err := o.write(file{binaryPath(f), binary, 0o755})
-		if !errors.Is(err, syscall.EROFS) || !conflist.Missing(binaryPath(f)) { // Else none was ever there.
+		if !errors.Is(err, syscall.EROFS) || !conflist.Missing(binaryPath(f)) { // Ignore a read-only directory that never had the plugin.
 			errs = append(errs, err)
 		}
 	}
@@ -97,7 +101,7 @@ func removeFile(o Options, path string) error {
 	}
 	err := os.Remove(path)
 	if err != nil && conflist.Missing(path) {
-		return nil // On a read-only disk Linux refuses to remove even what does not exist.
+		return nil // On a read-only filesystem, Remove fails even if the file does not exist.
 	}
 	if err == nil {
 		o.Log.Info("Removed file", "file", path)

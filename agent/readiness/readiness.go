@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package readiness answers the kubelet's probes of the agent.
+// Package readiness serves the agent's readiness and liveness probes.
 package readiness
 
 import (
@@ -25,10 +25,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/healthz"
 )
 
-// Handler serves /readyz, which is well while the CNI server answers and the chain is in
-// order, and /healthz, which is well while the CNI server answers: to start the agent
-// anew mends no CNI configuration, and for as long as that takes no Pod could start.
-// What is not well is said in the answer.
+// Handler serves /readyz and /healthz, and reports the cause of a failure in the response body.
+// /readyz requires both the CNI server check and the plugin chain check to pass. /healthz checks only
+// the CNI server: restarting the agent cannot fix a CNI configuration, and no Pod can start during the
+// restart.
 func Handler(server func(context.Context) error, chain func() error) http.Handler {
 	mux := http.NewServeMux()
 	checkServer := func(r *http.Request) error { return server(r.Context()) }

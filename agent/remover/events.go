@@ -30,35 +30,37 @@ import (
 )
 
 const (
-	// lasting is how long something has to be wrong to be told: as long as the kubelet takes to
-	// hold the agent for not Ready.
+	// minProblemDuration is how long a problem must persist before an Event is emitted. It matches the
+	// time the kubelet takes to mark the agent as not Ready.
 	minProblemDuration = 3 * time.Second
-	// Reminder is when it is told again. Kubernetes keeps Events for an hour.
+	// Reminder is an alias of [agent.EventRepeatInterval].
 	Reminder = agent.EventRepeatInterval
 )
 
-// Teller says something on the Node for as long as it is so.
+// Teller polls for a problem and emits Events on the Node while the problem persists.
 type Teller struct {
 	// Client reads through the manager's cache; see ManagerOptions.
 	Client client.Reader
 	// Node is the Node's name.
 	Node string
-	// Look says what is to be told; empty: nothing is. It is asked every second, or as seldom as Every says.
+	// Look describes the current problem, or returns an empty string if there is none. It is called at
+	// the interval Every, which defaults to one second.
 	Look  func() string
 	Every time.Duration
-	// Tell makes an Event of it: Unchained, or Bypassed.
+	// Tell emits an Event for the result of Look. See Unchained and Bypassed.
 	Tell func(record.EventRecorder, *corev1.Node, string)
-	// Recorder takes the Events.
+	// Recorder emits Events on the Node.
 	Recorder record.EventRecorder
-	// Clock is the real one in production.
+	// Clock provides the polling ticker.
 	Clock clock.WithTicker
 
-	// seen is what was to be told at the last look, since when, and when that was done.
+	// lastResult is the latest result of Look. It was first seen at since, and was last reported in an
+	// Event at emittedAt.
 	lastResult       string
 	since, emittedAt time.Time
 }
 
-// Start looks again and again until ctx ends. It is for a manager to call.
+// Start polls until ctx is done. It implements manager.Runnable.
 func (t *Teller) Start(ctx context.Context) error {
 	ticker := t.Clock.NewTicker(cmp.Or(t.Every, time.Second))
 	defer ticker.Stop()
@@ -82,20 +84,20 @@ func (t *Teller) poll(ctx context.Context, now time.Time) {
 	}
 	node := &corev1.Node{}
 	if err := t.Client.Get(ctx, client.ObjectKey{Name: t.Node}, node); err != nil {
-		return // The cache is not filled yet, or the Node is not there: next time.
+		return // The cache has not synced or the Node does not exist. Retry at the next poll.
 	}
 	t.emittedAt = now
 	t.Tell(t.Recorder, node, result)
 }
 
-// Unchained tells why Pods do not go through our plugin. The kubelet's own Event has the status code of
-// a probe that failed, and never its text.
+// Unchained emits a Warning that explains why new Pods do not go through aether-cni. The kubelet's
+// Event for the failed readiness probe has only the HTTP status code, not the cause.
 func Unchained(recorder record.EventRecorder, node *corev1.Node, cause string) {
 	recorder.Event(node, corev1.EventTypeWarning, AgentUnchainedEvent, "Pods on this Node do not go through Aether: "+cause)
 }
 
-// Bypassed tells how many Pods run that our plugin was never called for.
+// Bypassed emits an Event with the number of running Pods that the agent has not attached.
 func Bypassed(recorder record.EventRecorder, node *corev1.Node, count string) {
 	recorder.AnnotatedEventf(node, map[string]string{PodsAnnotation: count}, corev1.EventTypeNormal, PodsBypassedEvent,
-		"Pods here that run without Aether, as they had started before it was there: %s. Restart them", count)
+		"Number of Pods on this Node that run without Aether because they started before it was available: %s. Recreate these Pods to attach them", count)
 }

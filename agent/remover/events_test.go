@@ -27,9 +27,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 )
 
-// TestTellsOnceWhatLasts: a base CNI that is being upgraded is no news, and Events of every node
-// of a cluster go to the same API server.
-func TestTellsOnceWhatLasts(t *testing.T) {
+// Brief problems, such as an upgrade of the primary CNI, must not make every Node emit an Event.
+func TestTellerReportsAPersistentProblemOnce(t *testing.T) {
 	g := NewWithT(t)
 	events := record.NewFakeRecorder(10)
 	wrong := ""

@@ -31,20 +31,20 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 )
 
-// Condition is one of the things that have to be so before Pods may come to a Node.
+// Condition is a requirement that must be met before the startup taint is removed.
 type Condition struct {
-	// Name says what has to be so; it is logged while it is not.
+	// Name describes the requirement. It is logged while the requirement is not met.
 	Name string
-	// Met returns an error that says what is amiss. Not to know is amiss as well. Its
-	// context ends after a second.
+	// Met returns an error if the requirement is not met or cannot be checked. Its context expires
+	// after at most one second.
 	Met func(context.Context) error
 }
 
-// patience is how long a condition may take to be answered.
+// conditionTimeout is the time allowed for checking all conditions.
 const conditionTimeout = time.Second
 
-// open tells whether all conditions are met, now, and logs which is the first that is
-// not whenever that is another than before.
+// conditionsMet reports whether every condition for removing the startup taint is met. It logs the
+// first unmet condition, unless that condition was also the last one logged.
 func (r *Reconciler) conditionsMet(ctx context.Context) bool {
 	ctx, cancel := context.WithTimeout(ctx, conditionTimeout)
 	defer cancel()
@@ -63,20 +63,21 @@ func (r *Reconciler) conditionsMet(ctx context.Context) bool {
 	return true
 }
 
-// podReady is the one condition that the guard can see as well.
+// podReady checks that the API server reports the agent's Pod as Ready. The guard uses the same
+// condition to decide whether to add the taint.
 func (r *Reconciler) podReady(ctx context.Context) error {
 	pod := &corev1.Pod{}
 	if err := r.Client.Get(ctx, client.ObjectKey{Namespace: agent.Namespace, Name: r.Pod}, pod); err != nil {
 		return fmt.Errorf("reading Pod %s: %w", r.Pod, err)
 	}
 	if !isReadyAgent(pod) {
-		return errors.New("the API server knows it not to be Ready, to be about to end, or not to be the DaemonSet's")
+		return errors.New("the agent's Pod is not Ready, is terminating, or is not owned by the agent DaemonSet")
 	}
 	return nil
 }
 
-// counts tells whether a Pod counts as an agent for the guard: it serves, and it is the
-// DaemonSet's.
+// isReadyAgent reports whether the Pod is Ready and belongs to the agent DaemonSet. The guard applies
+// the same rule.
 func isReadyAgent(pod *corev1.Pod) bool {
 	owner := metav1.GetControllerOf(pod)
 	return owner != nil && owner.Kind == "DaemonSet" && owner.Name == agent.Name && gate.Serves(pod)

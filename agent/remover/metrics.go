@@ -26,13 +26,13 @@ var (
 		Namespace: "aether",
 		Subsystem: "agent",
 		Name:      "taints_removed_total",
-		Help:      "Times that the startup taint was removed from the Node.",
+		Help:      "Number of times the agent removed the startup taint from its Node.",
 	})
 	gatedSeconds = prometheus.NewHistogram(prometheus.HistogramOpts{
 		Namespace: "aether",
 		Subsystem: "agent",
 		Name:      "gated_seconds",
-		Help:      "Time that the Node had the startup taint, where it is known when that came.",
+		Help:      "How long the Node had the startup taint, in seconds. Not recorded if the time the taint was added is unknown.",
 		Buckets:   []float64{1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1800, 3600},
 	})
 )

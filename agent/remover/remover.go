@@ -14,10 +14,11 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package remover takes the startup taint off the Node that the agent runs on, once that can network
-// Pods, and says there what is in the way. It writes nothing else. Where an agent is meant to be the
-// guard only adds the taint, and both go by whether the API server knows the agent's Pod to be Ready:
-// so they cannot undo each other's work in turn.
+// Package remover removes the startup taint from the agent's Node once the agent can attach Pods, and
+// emits Events on the Node about problems. It writes nothing else.
+//
+// On Nodes that should run an agent, the guard only adds the taint and the agent only removes it. Both
+// decide by the Ready condition of the agent's Pod, so they do not undo each other's changes.
 package remover
 
 import (
@@ -47,14 +48,13 @@ import (
 const (
 	controllerName = "remover"
 
-	// recheck is the interval at which the gate is tried while the Node has the taint.
-	// It costs a call within the node, and Pods wait for it.
+	// recheckInterval is how often the conditions are checked while the Node has the startup taint. It
+	// is short because Pods are waiting, and the checks are local to the node.
 	recheckInterval = 500 * time.Millisecond
-	// requestTimeout bounds one removal, so that an API server that does not answer is
-	// asked again.
+	// requestTimeout limits one attempt to remove the taint, so that a hung request is retried.
 	requestTimeout = 5 * time.Second
-	// Removals that failed are tried again after retryFirst, then after twice that, and
-	// so on up to retryLast: the agents of a whole cluster may be doing the same.
+	// Failed removals are retried with exponential backoff from minRetryDelay to maxRetryDelay,
+	// because every agent in the cluster may be retrying at the same time.
 	minRetryDelay = 100 * time.Millisecond
 	maxRetryDelay = 10 * time.Second
 )
@@ -75,42 +75,43 @@ const (
 type Reconciler struct {
 	// Client reads through the manager's cache; see ManagerOptions.
 	Client client.Client
-	// APIReader reads the Node where it has changed since it was cached.
+	// APIReader reads the Node from the API server after a conflict.
 	APIReader client.Reader
-	// Node is the name of the Node, Pod that of the agent's own Pod on it.
+	// Node and Pod are the names of the agent's Node and of the agent's own Pod.
 	Node, Pod string
-	// Gate is what has to be so on the Node; see Condition.
+	// Gate lists the conditions for removing the taint, in addition to the agent's Pod being Ready.
 	Gate []Condition
-	// Recorder takes the Events.
+	// Recorder emits Events on the Node.
 	Recorder record.EventRecorder
-	// Clock is asked for the time; the real clock in production.
+	// Clock provides the current time.
 	Clock clock.PassiveClock
 
-	// uid is that of the Node that the next two are about: it may be deleted and made again.
+	// uid identifies the Node that the following fields describe. They are reset if the Node is
+	// deleted and recreated.
 	uid types.UID
-	// seenFree is whether the Node has been seen without the taint.
+	// seenUntainted is true once the Node has been observed without the startup taint.
 	seenUntainted bool
-	// gated is what is known of the taint that the Node has; nil while it has none.
+	// gated describes the Node's current startup taint. It is nil while the Node has none.
 	gated *gatedState
 }
 
-// gated is a Node's time behind the taint.
+// gatedState describes one period during which a Node has the startup taint.
 type gatedState struct {
-	// since is when it began; zero where nobody knows.
+	// since is when the taint was added, or zero if that is unknown.
 	since time.Time
-	// waitsFor is the condition that was last seen unmet.
+	// unmetCondition is the name of the condition that was last logged as unmet.
 	unmetCondition string
 }
 
-// SetupWithManager registers the controller with a manager that was made with
-// ManagerOptions. Its start waits for the API server for as long as that takes.
+// SetupWithManager registers the controller with a manager created from ManagerOptions. At startup,
+// the controller waits indefinitely for the API server.
 func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
 	nodeRequest := reconcile.Request{NamespacedName: client.ObjectKey{Name: r.Node}}
 	err := ctrl.NewControllerManagedBy(mgr).
 		Named(controllerName).
 		WithOptions(controller.Options{
 			CacheSyncTimeout: math.MaxInt64,
-			// The name is unique in a process but for tests.
+			// Tests run several agents, with the same controller name, in one process.
 			SkipNameValidation: new(true),
 			RateLimiter:        workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](minRetryDelay, maxRetryDelay),
 		}).
@@ -125,7 +126,7 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
 	return nil
 }
 
-// Reconcile removes the taint if the Node has it and the gate is open.
+// Reconcile removes the startup taint from the Node if all conditions are met.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	node := &corev1.Node{}
 	if err := r.Client.Get(ctx, req.NamespacedName, node); err != nil {
@@ -147,8 +148,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	return ctrl.Result{}, r.removeTaint(ctx)
 }
 
-// remove takes the taint off the Node as it is cached, and as it is now where that is refused. A Node
-// that others write to all the time is read and written a few times; then the queue waits longer and longer.
+// removeTaint removes the startup taint, using the cached Node for the first attempt. On a conflict it
+// reads the Node from the API server and retries a few times. After that, it returns the error so that
+// the work queue backs off.
 func (r *Reconciler) removeTaint(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
@@ -163,18 +165,18 @@ func (r *Reconciler) removeTaint(ctx context.Context) error {
 		_, err := taints.Write(ctx, r.Client, node, agent.Name, gate.Open)
 		return err
 	})
-	if err == nil && gate.Tainted(node) { // It was when it was read.
+	if err == nil && gate.Tainted(node) { // node still holds the state from before the patch.
 		r.reportRemoval(ctx, node)
 	}
 	return client.IgnoreNotFound(err)
 }
 
-// removed tells of a removal.
+// reportRemoval records the removal of the taint in the log, the metrics and an Event.
 func (r *Reconciler) reportRemoval(ctx context.Context, node *corev1.Node) {
-	message, log := "Pods may come to the Node", ctrl.LoggerFrom(ctx)
+	message, log := "Removed the startup taint from the Node", ctrl.LoggerFrom(ctx)
 	if since := r.gated.since; !since.IsZero() {
 		waited := max(0, r.Clock.Since(since)).Round(time.Second)
-		message += fmt.Sprintf("; it was closed to them for %s", waited)
+		message += fmt.Sprintf(" after %s", waited)
 		log = log.WithValues("gated", waited.String())
 		gatedSeconds.Observe(waited.Seconds())
 	}

@@ -36,9 +36,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 )
 
-// ManagerOptions are those of a manager that knows one Node and one Pod on it, for there
-// is such a manager on every node of a cluster. It is made without asking the API server,
-// which may be out of reach when a node starts.
+// ManagerOptions returns options for a manager that caches only one Node and one Pod, because an agent
+// runs on every node. The REST mapper is static, so that the manager can be created while the API
+// server is unreachable.
 func ManagerOptions(node, pod string) ctrl.Options {
 	scheme := runtime.NewScheme()
 	utilruntime.Must(corev1.AddToScheme(scheme))
@@ -64,16 +64,17 @@ func nameSelector(name string) fields.Selector {
 	return fields.OneTermEqualSelector("metadata.name", name)
 }
 
-// taintMatters passes what a Node without the taint is when it is first seen, and then
-// only what has to do with the taint. A Node that has it before and after an update may
-// have lost it in between, if the watch was interrupted.
+// startupTaintPredicate drops Node updates in which neither version has the startup taint. It passes
+// updates in which both have it, because an interrupted watch may have missed a removal in between.
+// Create events always pass, so that an untainted Node is observed once.
 func startupTaintPredicate() predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		return gate.Tainted(e.ObjectOld.(*corev1.Node)) || gate.Tainted(e.ObjectNew.(*corev1.Node))
 	}}
 }
 
-// podCounts passes what opens the gate; what closes it is asked for when it matters.
+// readyAgentPredicate passes only events for a Ready agent Pod. Other Pod events cannot lead to a
+// taint removal, and Reconcile checks readiness again before each removal.
 func readyAgentPredicate() predicate.Predicate {
 	return predicate.NewPredicateFuncs(func(o client.Object) bool { return isReadyAgent(o.(*corev1.Pod)) })
 }

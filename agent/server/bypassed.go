@@ -23,14 +23,16 @@ import (
 	"time"
 )
 
-// podNetwork is how runtimes name the network namespace of a Pod. People make others in the same folder.
+// podNetnsName matches the names that containerd and CRI-O give to Pod network namespaces. The same
+// directory can also hold namespaces that an administrator created.
 var podNetnsName = regexp.MustCompile(`^(cni-)?[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$`)
 
-// underWay is how long a Pod's network may be made before our plugin is called for it.
+// sandboxSetupTimeout is the time allowed between the creation of a Pod's network namespace and the
+// call to aether-cni. Younger namespaces are not counted as bypassing Aether.
 const sandboxSetupTimeout = 30 * time.Second
 
-// Bypassed counts the Pods whose network is in a folder and on no record: those that started before our
-// plugin was there.
+// Bypassed counts the Pod network namespaces in the directory netns that have no recorded attachment.
+// These usually belong to Pods that started before aether-cni was installed.
 func (s *Server) Bypassed(netns string) int {
 	namespaces, err := os.ReadDir(netns)
 	if err != nil {

@@ -22,7 +22,7 @@ import (
 	"syscall"
 )
 
-// callerUID is the user that a connection was made by, as the kernel noted it.
+// callerUID returns the UID of the process that opened the connection, as reported by the kernel.
 func callerUID(conn *net.UnixConn) (int, error) {
 	raw, err := conn.SyscallConn()
 	if err != nil {

@@ -23,5 +23,5 @@ import (
 	"net"
 )
 
-// callerUID lets nobody call: agents run on Linux.
+// callerUID always fails on this platform, because the agent supports only Linux.
 func callerUID(*net.UnixConn) (int, error) { return 0, errors.ErrUnsupported }

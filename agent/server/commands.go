@@ -33,17 +33,17 @@ func (s *Server) dispatch(ctx context.Context, request socket.Request) error {
 	case socket.Check:
 		return s.check(ctx, request.Attachment)
 	case socket.Del:
-		return s.del(ctx, request.Attachment, "the runtime deleted it")
+		return s.del(ctx, request.Attachment, "the container runtime sent a DEL request")
 	case socket.GC:
 		return s.gc(ctx, request.Network, request.Valid)
 	case socket.Status:
 		return nil
 	}
-	return types.NewError(types.ErrInvalidEnvironmentVariables, fmt.Sprintf("the Aether agent knows no command %q", request.Command), "")
+	return types.NewError(types.ErrInvalidEnvironmentVariables, fmt.Sprintf("the Aether agent does not support the command %q", request.Command), "")
 }
 
-// add records what the network has done, not what it is to do: a runtime deletes what it
-// failed to add, and then the network is asked to detach it, recorded or not.
+// add attaches a Pod and records the attachment only on success. A failed ADD needs no record: the
+// container runtime follows it with a DEL, and del calls Detach with or without a record.
 func (s *Server) add(ctx context.Context, a socket.Attachment) error {
 	defer s.store.lock(a)()
 	if err := s.Network.Attach(ctx, a); err != nil {
@@ -63,7 +63,7 @@ func (s *Server) check(ctx context.Context, a socket.Attachment) error {
 	case !ok:
 		return types.NewError(types.ErrUnknownContainer,
 			fmt.Sprintf("Aether has not attached interface %s of container %s", a.IfName, a.ContainerID),
-			"Pods from before Aether was installed are not attached until they are made anew.")
+			"Pods that started before Aether was installed are not attached until they are recreated.")
 	case recorded.Netns != a.Netns:
 		return types.NewError(types.ErrInvalidNetNS,
 			fmt.Sprintf("interface %s of container %s is attached in sandbox %s, not in %s", a.IfName, a.ContainerID, recorded.Netns, a.Netns), "")
@@ -71,7 +71,8 @@ func (s *Server) check(ctx context.Context, a socket.Attachment) error {
 	return s.Network.Check(ctx, a)
 }
 
-// del succeeds for what is not attached, as the CNI specification asks.
+// del detaches a Pod and deletes its record. It also succeeds for an unknown attachment, as the CNI
+// specification requires.
 func (s *Server) del(ctx context.Context, a socket.Attachment, reason string) error {
 	defer s.store.lock(a)()
 	recorded, ok := s.store.get(a)
@@ -87,12 +88,12 @@ func (s *Server) del(ctx context.Context, a socket.Attachment, reason string) er
 	if err := s.store.remove(a); err != nil {
 		return types.NewError(types.ErrIOFailure, err.Error(), "")
 	}
-	s.Log.Info("Detached a Pod", append(logValues(a), "why", reason)...)
+	s.Log.Info("Detached a Pod", append(logValues(a), "reason", reason)...)
 	return nil
 }
 
-// gc detaches what a network has no more. Runtimes collect each of their networks by
-// itself: the list says nothing of the others.
+// gc detaches every attachment of the given network that is not listed in valid. Other networks are
+// unaffected, because container runtimes send a separate GC for each network.
 func (s *Server) gc(ctx context.Context, network string, valid []types.GCAttachment) error {
 	keep := make(map[types.GCAttachment]bool, len(valid))
 	for _, v := range valid {
@@ -101,7 +102,7 @@ func (s *Server) gc(ctx context.Context, network string, valid []types.GCAttachm
 	var errs []error
 	for _, a := range s.store.all() {
 		if a.Network == network && !keep[types.GCAttachment{ContainerID: a.ContainerID, IfName: a.IfName}] {
-			errs = append(errs, s.del(ctx, a, "the runtime does not list it"))
+			errs = append(errs, s.del(ctx, a, "the container runtime's GC request does not list the attachment"))
 		}
 	}
 	if err := errors.Join(errs...); err != nil {

@@ -30,21 +30,21 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
 )
 
-// requestTimeout is how long a caller may take to send its request. The plugin sends it at
-// once; what hangs must not keep others waiting.
+// requestTimeout is how long a client may take to send its request. It keeps stalled clients from
+// blocking others; the plugin sends its request immediately.
 const requestTimeout = 2 * time.Second
 
-// errForbidden is the code for a caller that is not root. The CNI specification leaves
-// codes from 100 on to plugins.
+// errForbidden is the CNI error code returned to a client that is not root. The CNI specification
+// reserves codes 100 and above for plugins.
 const errForbidden uint = 100
 
-// answer serves one connection.
+// handleConnection reads one request, runs it and writes the response.
 func (s *Server) handleConnection(ctx context.Context, conn *net.UnixConn) {
 	defer func() { _ = conn.Close() }()
 	start := time.Now()
 	request, err := receive(conn)
 	if err == nil {
-		// What was accepted is done to its end, also where the agent is to end.
+		// Finish an accepted request even if the agent is shutting down.
 		ctx, cancel := context.WithDeadline(context.WithoutCancel(ctx), start.Add(socket.Timeout))
 		defer cancel()
 		err = s.dispatch(ctx, request)
@@ -52,32 +52,33 @@ func (s *Server) handleConnection(ctx context.Context, conn *net.UnixConn) {
 	failure := toCNIError(err)
 	log := s.Log.WithValues("command", commandLabel(request)).WithValues(logValues(request.Attachment)...)
 	if failure != nil {
-		log.Error(failure, "Refused a call of the CNI plugin", "cause", causeLabel(failure))
+		log.Error(failure, "Rejected a request from the CNI plugin", "cause", causeLabel(failure))
 	}
 	if s.Observe != nil {
 		s.Observe(commandLabel(request), time.Since(start), causeLabel(failure))
 	}
 	_ = conn.SetWriteDeadline(start.Add(socket.Timeout))
 	if err := socket.Answer(conn, failure); err != nil {
-		log.Error(err, "The CNI plugin did not wait for its answer")
+		log.Error(err, "Failed to send the response to the CNI plugin")
 	}
 }
 
-// receive reads the request of a caller that may call.
+// receive checks that the client is authorized, and then reads its request.
 func receive(conn *net.UnixConn) (socket.Request, error) {
 	uid, err := callerUID(conn)
 	if err != nil {
-		return socket.Request{}, fmt.Errorf("finding out who calls: %w", err)
+		return socket.Request{}, fmt.Errorf("reading the UID of the socket client: %w", err)
 	}
-	// Runtimes run plugins as root, which the agent is as well, but in tests.
+	// Container runtimes run plugins as root. The agent's own UID is also allowed, for tests that do
+	// not run as root.
 	if uid != 0 && uid != os.Getuid() {
-		return socket.Request{}, types.NewError(errForbidden, fmt.Sprintf("user %d may not call the Aether agent, only root", uid), "")
+		return socket.Request{}, types.NewError(errForbidden, fmt.Sprintf("user %d may not call the Aether agent; only root is allowed", uid), "")
 	}
 	_ = conn.SetReadDeadline(time.Now().Add(requestTimeout))
 	return socket.Receive(conn)
 }
 
-// failureOf gives an error the form in which the plugin hands it to the runtime.
+// toCNIError converts err to the CNI error that the plugin returns to the container runtime.
 func toCNIError(err error) *types.Error {
 	var failure *types.Error
 	if err == nil || errors.As(err, &failure) {
@@ -94,7 +95,8 @@ func commandLabel(r socket.Request) string {
 	return "unknown"
 }
 
-// causes are the codes of failures as the table in the CNI specification names them.
+// causes maps CNI error codes to the names used in logs and metric labels. The names follow the CNI
+// specification.
 var causes = map[uint]string{
 	types.ErrUnknownContainer:            "UnknownContainer",
 	types.ErrInvalidEnvironmentVariables: "InvalidEnvironmentVariables",

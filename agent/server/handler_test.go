@@ -45,12 +45,12 @@ func (s *slow) Attach(ctx context.Context, _ socket.Attachment) error {
 	return ctx.Err()
 }
 
-func TestGarbageOnTheSocket(t *testing.T) {
+func TestServerRejectsMalformedRequests(t *testing.T) {
 	for name, row := range map[string]struct{ sent, answered string }{
 		"no JSON":              {"GET / HTTP/1.1\r\n\r\n", `"code":6`},
 		"another type":         {"\"ADD\"\n", `"code":6`},
-		"no command":           {`{}`, `knows no command \"\"`},
-		"an unknown command":   {`{"command":"ATTACH"}`, `knows no command \"ATTACH\"`},
+		"no command":           {`{}`, `does not support the command \"\"`},
+		"an unknown command":   {`{"command":"ATTACH"}`, `does not support the command \"ATTACH\"`},
 		"an ADD about nothing": {`{"command":"ADD"}`, `"code":6`},
 		"an endless request":   {strings.Repeat(" ", 1<<20+1), `longer than 1048576 bytes`},
 	} {

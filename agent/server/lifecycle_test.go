@@ -40,17 +40,16 @@ func TestTheSocketIsItsOwnersFromTheFirstInstantOn(t *testing.T) {
 	g.Expect(info.Mode()).To(Equal(os.ModeSocket | 0o600))
 }
 
-// TestASecondAgentWaitsForTheFirst, and no Pod fails for a takeover: in a rolling update, Pods start
-// all the time.
-func TestASecondAgentWaitsForTheFirst(t *testing.T) {
+// No request may fail during the handover, because Pods keep starting during a rolling update.
+func TestServerWaitsForThePreviousAgent(t *testing.T) {
 	g, dir := NewWithT(t), filepath.Join(t.TempDir(), "run", "aether") // The first makes these folders.
 	serves, pod := serving(t, dir), attachment(t, "a")
 	g.Expect(serves.call(socket.Add, pod)).To(Succeed())
 	waiting := func() *agent {
 		next := newAgent(t, dir).run()
-		g.Eventually(next.log.String, "10s").Should(ContainSubstring("Another agent serves"))
+		g.Eventually(next.log.String, "10s").Should(ContainSubstring("Another agent is serving"))
 		g.Expect(next.Ready(t.Context())).To(Succeed(), "the first one answers")
-		g.Expect(next.log.String()).NotTo(ContainSubstring("Answering the CNI plugin"))
+		g.Expect(next.log.String()).NotTo(ContainSubstring("Serving CNI requests"))
 		return next
 	}
 	g.Expect(waiting().stop()).To(Succeed(), "one that waits can be stopped")
@@ -62,12 +61,12 @@ func TestASecondAgentWaitsForTheFirst(t *testing.T) {
 		g.Expect(next.call(socket.Add, attachment(t, "b"))).To(Succeed())
 		g.Expect(next.call(socket.Check, pod)).To(Succeed())
 		g.Expect(next.Ready(t.Context())).To(Succeed())
-		g.Expect(next.log.String()).To(And(ContainSubstring("Answering the CNI plugin"), Not(ContainSubstring("broken"))))
+		g.Expect(next.log.String()).To(And(ContainSubstring("Serving CNI requests"), Not(ContainSubstring("corrupt"))))
 		serves = next
 	}
 }
 
-func TestKilledWhileItIsAsked(t *testing.T) {
+func TestServerRecoversFromBeingKilledDuringARequest(t *testing.T) {
 	g, dir := NewWithT(t), t.TempDir()
 	killed := newAgent(t, dir)
 	child, err := process.Start(t.Context(), process.Spec{
@@ -85,7 +84,7 @@ func TestKilledWhileItIsAsked(t *testing.T) {
 
 	// The next one finds the socket file, and no record of what was not finished.
 	g.Expect(killed.Socket).To(BeAnExistingFile())
-	g.Expect(killed.Ready(t.Context())).To(MatchError(ContainSubstring("it has ended")))
+	g.Expect(killed.Ready(t.Context())).To(MatchError(ContainSubstring("the agent has exited")))
 	next := serving(t, dir)
 	g.Expect(next.call(socket.Check, pod)).To(MatchError(ContainSubstring("has not attached")))
 	g.Expect(next.call(socket.Add, pod)).To(Succeed())

@@ -31,20 +31,20 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 )
 
-// claimRetry is how soon an agent takes over from one that has ended. The plugin calls
-// again for longer than that.
+// lockRetryInterval is how often a waiting agent tries to take the socket lock. It is shorter than the
+// plugin's retry period, so no request fails during a handover.
 const lockRetryInterval = 50 * time.Millisecond
 
-// claim locks the folder of the socket, so that one agent at a time serves there. The
-// kernel gives the lock back however the agent ends; release does it sooner.
+// lockSocketDir waits for an exclusive lock on the socket's directory, so that only one agent serves
+// the socket at a time. The lock is held until release is called or the process exits.
 func lockSocketDir(ctx context.Context, path string, log logr.Logger) (release func(), err error) {
 	socketDir := filepath.Dir(path)
 	if err := os.MkdirAll(socketDir, 0o700); err != nil {
-		return nil, fmt.Errorf("making the folder of the agent's socket: %w", err)
+		return nil, fmt.Errorf("creating the agent's socket directory: %w", err)
 	}
 	dir, err := os.Open(socketDir)
 	if err != nil {
-		return nil, fmt.Errorf("opening the folder of the agent's socket: %w", err)
+		return nil, fmt.Errorf("opening the agent's socket directory: %w", err)
 	}
 	waiting := false
 	err = wait.PollUntilContextCancel(ctx, lockRetryInterval, true, func(context.Context) (bool, error) {
@@ -53,7 +53,7 @@ func lockSocketDir(ctx context.Context, path string, log logr.Logger) (release f
 			return err == nil, err
 		}
 		if !waiting {
-			log.Info("Another agent serves on this node: waiting for it to end", "socket", path)
+			log.Info("Another agent is serving the CNI socket; waiting for it to exit", "socket", path)
 			waiting = true
 		}
 		return false, nil
@@ -65,12 +65,11 @@ func lockSocketDir(ctx context.Context, path string, log logr.Logger) (release f
 	return func() { _ = dir.Close() }, nil
 }
 
-// listen makes the socket in a claimed folder, where a socket that exists is stale. It is
-// left behind when the listener closes: an agent that removed it could remove its
-// successor's.
+// listen creates the socket and replaces a stale one. The caller must hold the directory lock. Closing
+// the listener leaves the socket file in place, because by then the file may belong to the next agent.
 func listen(ctx context.Context, path string) (*net.UnixListener, error) {
 	if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("removing the socket of the agent before: %w", err)
+		return nil, fmt.Errorf("removing the previous agent's socket: %w", err)
 	}
 	config := net.ListenConfig{Control: ownerOnly}
 	listener, err := config.Listen(ctx, "unix", path)
@@ -82,8 +81,8 @@ func listen(ctx context.Context, path string) (*net.UnixListener, error) {
 	return unix, nil
 }
 
-// ownerOnly sets the mode of a socket that is not bound yet. Linux makes the file with that
-// mode, so that there is no instant at which others could connect.
+// ownerOnly sets a socket's mode to 0600 before it is bound. Linux creates the socket file with that
+// mode, so other users never have a chance to connect.
 func ownerOnly(_, _ string, conn syscall.RawConn) error {
 	var chmodErr error
 	if err := conn.Control(func(fd uintptr) { chmodErr = syscall.Fchmod(int(fd), 0o600) }); err != nil {

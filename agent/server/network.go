@@ -28,27 +28,28 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
 )
 
-// Network is what the agent does for a Pod. It is called for several Pods at once, but for
-// one attachment at a time. The runtime is told its errors; a *types.Error keeps its code.
+// Network configures networking for Pods. Its methods are called concurrently for different
+// attachments, but never concurrently for the same one. Errors are returned to the container runtime;
+// a *types.Error keeps its CNI error code.
 type Network interface {
-	// Attach is called when the plugins before ours are done.
+	// Attach sets up a Pod's networking after the preceding CNI plugins have finished.
 	Attach(ctx context.Context, a socket.Attachment) error
-	// Check fails if what Attach did is no longer so. prevResult is then that of the whole
-	// chain.
+	// Check returns an error if the state that Attach set up is no longer intact. In this call,
+	// prevResult is the result of the whole plugin chain.
 	Check(ctx context.Context, a socket.Attachment) error
-	// Detach undoes Attach. It succeeds for what was never attached, or only in part, and
-	// where the sandbox is gone.
+	// Detach undoes Attach. It must also succeed if Attach never ran or failed partway, and if the
+	// sandbox no longer exists.
 	Detach(ctx context.Context, a socket.Attachment) error
 }
 
-// Verify is the built-in Network. It changes nothing, and sees to it that the plugins
-// before ours have left the Pod a network.
+// Verify is the default Network. It changes nothing, and only checks that the preceding CNI plugins
+// gave the Pod an IP address.
 type Verify struct{}
 
-// Attach fails if prevResult is no network of the Pod's.
+// Attach returns an error if prevResult is missing, is invalid or has no IP address.
 func (Verify) Attach(_ context.Context, a socket.Attachment) error { return verify(a) }
 
-// Check does as Attach.
+// Check performs the same validation as Attach.
 func (Verify) Check(_ context.Context, a socket.Attachment) error { return verify(a) }
 
 // Detach does nothing.
@@ -63,11 +64,11 @@ func verify(a socket.Attachment) error {
 		return err
 	}
 	if len(result.IPs) == 0 {
-		return invalidConfigError("the plugins before aether-cni gave the Pod no address")
+		return invalidConfigError("the CNI plugins before aether-cni assigned no IP address to the Pod")
 	}
 	for _, ip := range result.IPs {
 		if i := ip.Interface; i != nil && (*i < 0 || *i >= len(result.Interfaces)) {
-			return invalidConfigError("prevResult has address %s on interface %d of %d", ip.Address.String(), *i, len(result.Interfaces))
+			return invalidConfigError("prevResult assigns address %s to interface index %d, but lists %d interfaces", ip.Address.String(), *i, len(result.Interfaces))
 		}
 	}
 	for _, i := range result.Interfaces {
@@ -78,7 +79,7 @@ func verify(a socket.Attachment) error {
 	return nil
 }
 
-// prevResult reads the result of the plugins before ours in any version.
+// prevResult parses the result of the preceding plugins and converts it to the current CNI version.
 func prevResult(config []byte) (*types100.Result, error) {
 	var conf types.PluginConf
 	if err := json.Unmarshal(config, &conf); err != nil {
@@ -88,7 +89,7 @@ func prevResult(config []byte) (*types100.Result, error) {
 		return nil, types.NewError(types.ErrDecodingFailure, err.Error(), "")
 	}
 	if conf.PrevResult == nil {
-		return nil, invalidConfigError("there is no prevResult")
+		return nil, invalidConfigError("the network configuration has no prevResult")
 	}
 	result, err := types100.GetResult(conf.PrevResult)
 	if err != nil {

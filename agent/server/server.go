@@ -14,9 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package server answers the chained CNI plugin on the agent's Unix socket, and keeps
-// record of the Pods that are attached, so that CHECK and GC tell the truth after a
-// restart.
+// Package server handles requests from the chained CNI plugin on the agent's Unix socket. It records
+// attachments on disk, so that CHECK and GC remain correct after the agent restarts.
 package server
 
 import (
@@ -33,32 +32,32 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
 )
 
-// maxCalls are answered at once; more wait to be accepted. A kubelet starts far fewer Pods
-// at a time, and each call may hold a request of a megabyte.
+// maxConcurrentCalls limits the requests that are handled at once, because each can use up to 1 MiB of
+// memory. Further connections wait. A kubelet starts far fewer Pods at a time.
 const maxConcurrentCalls = 64
 
-// Server is the agent's end of the socket.
+// Server serves the CNI plugin's requests.
 type Server struct {
-	// Socket is the path of the Unix socket. Its folder is made if missing.
+	// Socket is the path of the Unix socket. Its directory is created if it is missing.
 	Socket string
-	// Dir is the folder of the record, /run/aether/attachments in production: sandboxes
-	// and what is known of them end with the same reboot. It is made if missing.
+	// Dir is the directory for attachment records, and is created if it is missing. In production it
+	// is /run/aether/attachments, so that a reboot clears the records along with the sandboxes.
 	Dir string
-	// Network does the work; nil means Verify.
+	// Network configures each Pod's networking. It defaults to Verify.
 	Network Network
-	// Log takes one line for each decision.
+	// Log receives a line for each attachment, detachment and rejected request.
 	Log logr.Logger
-	// Observe is told of each call before it is answered: the command ("unknown" where it is
-	// none of the protocol's), how long it took, and what kind of failure it ended with, ""
-	// for none. Both texts come from small sets, fit for a metric's labels. It may be nil.
+	// Observe, if set, is called for each request before the response is sent. It receives the command
+	// ("unknown" if unsupported), the duration, and the cause of failure (empty on success). Both
+	// strings have few possible values, so they are safe to use as metric labels.
 	Observe func(command string, took time.Duration, cause string)
 
-	clock clock.WithTicker // nil: the real one
+	clock clock.WithTicker // Defaults to the real clock.
 	store *store
 }
 
-// Run serves until ctx ends and the calls it has accepted are answered. While another agent
-// serves on the same socket, as in a rolling update, it waits for that one to end.
+// Run serves requests until ctx is done, and then finishes the requests in progress. If another agent
+// is serving the same socket, as during a rolling update, Run first waits for it to exit.
 func (s *Server) Run(ctx context.Context) error {
 	if s.Network == nil {
 		s.Network = Verify{}
@@ -81,7 +80,7 @@ func (s *Server) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	s.Log.Info("Answering the CNI plugin", "socket", s.Socket)
+	s.Log.Info("Serving CNI requests", "socket", s.Socket)
 
 	serving, stop := context.WithCancel(ctx)
 	context.AfterFunc(serving, func() { _ = listener.Close() })
@@ -93,10 +92,10 @@ func (s *Server) Run(ctx context.Context) error {
 	if ctx.Err() != nil {
 		return nil
 	}
-	return fmt.Errorf("accepting calls on %s: %w", s.Socket, err)
+	return fmt.Errorf("accepting connections on %s: %w", s.Socket, err)
 }
 
-// accept takes calls until the listener is closed, and returns when all are answered.
+// accept handles connections until the listener is closed, and then waits for requests in progress.
 func (s *Server) accept(ctx context.Context, listener *net.UnixListener) error {
 	var calls errgroup.Group
 	calls.SetLimit(maxConcurrentCalls)
@@ -113,11 +112,11 @@ func (s *Server) accept(ctx context.Context, listener *net.UnixListener) error {
 	}
 }
 
-// Attached says whether there is a Pod on record, whichever agent attached it.
+// Attached reports whether any attachment is recorded, including by a previous agent.
 func (s *Server) Attached() bool { return len((&store{dir: s.Dir}).files("*.json")) > 0 }
 
-// Ready asks for STATUS through the socket, the plugin's way. Whichever agent serves on
-// this node may answer: a new one is ready to take over while the old one still runs.
+// Ready sends a STATUS request through the socket. A response from any agent on the node counts, so
+// that a new agent can become Ready while the old one still holds the socket.
 func (s *Server) Ready(ctx context.Context) error {
 	return socket.Call(ctx, s.Socket, socket.Request{Command: socket.Status})
 }

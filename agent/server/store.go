@@ -32,7 +32,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
 )
 
-// record keeps attachments, a file each. There is no copy in memory that could differ.
+// store persists attachments, one file each. It has no in-memory cache that could become stale.
 type store struct {
 	dir   string
 	log   logr.Logger
@@ -41,12 +41,12 @@ type store struct {
 
 func openStore(dir string, log logr.Logger) (*store, error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
-		return nil, fmt.Errorf("making the folder of attachments: %w", err)
+		return nil, fmt.Errorf("creating the attachments directory: %w", err)
 	}
 	s := &store{dir: dir, log: log}
-	// An agent that was killed while it wrote leaves these.
+	// Remove temporary files left by an agent that was killed during a write.
 	for _, file := range s.files(".*.json*") {
-		log.Info("Removing a record that was never finished", "file", file, "removed", os.Remove(file) == nil)
+		log.Info("Removing a partially written attachment record", "file", file, "removed", os.Remove(file) == nil)
 	}
 	return s, nil
 }
@@ -54,7 +54,7 @@ func openStore(dir string, log logr.Logger) (*store, error) {
 func (s *store) files(pattern string) []string {
 	names, err := fs.Glob(os.DirFS(s.dir), pattern)
 	if err != nil {
-		panic(err) // It says that the pattern is malformed, and nothing else.
+		panic(err) // Glob fails only for a malformed pattern, which is a programming error.
 	}
 	for i, name := range names {
 		names[i] = filepath.Join(s.dir, name)
@@ -62,8 +62,8 @@ func (s *store) files(pattern string) []string {
 	return names
 }
 
-// key identifies an attachment in a form that any file system takes, whatever characters
-// the runtime has put into the container ID.
+// attachmentKey hashes the container ID and interface name. The hash gives a safe file name regardless
+// of the characters in the container ID.
 func attachmentKey(a socket.Attachment) [sha256.Size]byte {
 	return sha256.Sum256(fmt.Appendf(nil, "%q %q", a.ContainerID, a.IfName))
 }
@@ -72,8 +72,9 @@ func (s *store) path(a socket.Attachment) string {
 	return filepath.Join(s.dir, fmt.Sprintf("%x.json", attachmentKey(a)))
 }
 
-// lock keeps others from the attachment until unlock is called: a runtime that lost patience
-// with an ADD sends the DEL while the ADD still runs. Few attachments share a lock.
+// lock serializes operations on an attachment until unlock is called. This is needed because a
+// container runtime that times out on an ADD sends a DEL while the ADD is still running. Attachments
+// are spread over a fixed number of mutexes.
 func (s *store) lock(a socket.Attachment) (unlock func()) {
 	lock := &s.locks[attachmentKey(a)[0]]
 	lock.Lock()
@@ -93,15 +94,15 @@ func (s *store) put(a socket.Attachment) error {
 
 func (s *store) remove(a socket.Attachment) error {
 	if err := os.Remove(s.path(a)); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("forgetting the attachment: %w", err)
+		return fmt.Errorf("deleting the attachment record: %w", err)
 	}
 	return nil
 }
 
-// get finds the attachment with the container ID and the interface of a.
+// get returns the recorded attachment with the same container ID and interface name as a.
 func (s *store) get(a socket.Attachment) (socket.Attachment, bool) { return s.read(s.path(a)) }
 
-// all are the attachments on record, in no order.
+// all returns the recorded attachments in no particular order.
 func (s *store) all() []socket.Attachment {
 	var list []socket.Attachment
 	for _, file := range s.files("*.json") {
@@ -112,23 +113,24 @@ func (s *store) all() []socket.Attachment {
 	return list
 }
 
-// read removes a file that is no record of ours: it would be found broken for ever.
+// read returns the attachment stored in file. It deletes a corrupt file, which would otherwise be
+// reported on every read.
 func (s *store) read(file string) (socket.Attachment, bool) {
 	data, err := os.ReadFile(file)
 	if errors.Is(err, fs.ErrNotExist) {
 		return socket.Attachment{}, false
 	}
 	if err != nil {
-		s.log.Error(err, "Cannot read the record of an attachment")
+		s.log.Error(err, "Failed to read an attachment record")
 		return socket.Attachment{}, false
 	}
 	var a socket.Attachment
 	err = json.Unmarshal(data, &a)
 	if err == nil && s.path(a) != file {
-		err = errors.New("its name and its content differ")
+		err = errors.New("the file name does not match the attachment in the file")
 	}
 	if err != nil {
-		s.log.Error(err, "Removing a broken record of an attachment", "file", file, "removed", os.Remove(file) == nil)
+		s.log.Error(err, "Removing a corrupt attachment record", "file", file, "removed", os.Remove(file) == nil)
 		return socket.Attachment{}, false
 	}
 	return a, true

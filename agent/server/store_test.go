@@ -29,7 +29,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
 )
 
-func TestBrokenRecordsAreRemoved(t *testing.T) {
+func TestStoreRemovesCorruptRecords(t *testing.T) {
 	g, dir := NewWithT(t), t.TempDir()
 	a := serving(t, dir)
 	good, torn := attachment(t, "good"), attachment(t, "torn")
@@ -50,7 +50,7 @@ func TestBrokenRecordsAreRemoved(t *testing.T) {
 
 	a = serving(t, dir)
 	g.Eventually(func() ([]os.DirEntry, error) { return os.ReadDir(a.Dir) }, "5s").Should(HaveLen(1))
-	g.Expect(a.log.String()).To(And(ContainSubstring(copied), ContainSubstring("Removing a broken record"), ContainSubstring("never finished")))
+	g.Expect(a.log.String()).To(And(ContainSubstring(copied), ContainSubstring("Removing a corrupt attachment record"), ContainSubstring("partially written")))
 	g.Expect(a.call(socket.Check, good)).To(Succeed())
 	g.Expect(a.call(socket.Check, torn)).To(MatchError(ContainSubstring("has not attached")))
 }

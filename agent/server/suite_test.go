@@ -118,7 +118,7 @@ func (a *agent) run() *agent {
 func serving(t *testing.T, dir string, change ...func(*Server)) *agent {
 	t.Helper()
 	a := newAgent(t, dir, change...).run()
-	NewWithT(t).Eventually(a.log.String, "10s", "5ms").Should(ContainSubstring("Answering the CNI plugin"))
+	NewWithT(t).Eventually(a.log.String, "10s", "5ms").Should(ContainSubstring("Serving CNI requests"))
 	return a
 }
 

@@ -29,28 +29,27 @@ import (
 	"time"
 )
 
-// ErrNoAnswer is wrapped by the error of a Call that no agent answered.
+// ErrNoAnswer is wrapped by the error that Call returns when no agent responds.
 var ErrNoAnswer = errors.New("the Aether agent on this node does not answer")
 
-// In a rolling update one agent takes over from another in some 50 ms. A runtime that was
-// told of an error would try the Pod again seconds later, so a call that nobody has heard
-// is made again every retry for as long as takeover.
+// During a rolling update, the socket is unserved for about 50 ms while the new agent takes over.
+// Failing the request would delay the Pod by seconds, so an undelivered request is retried every
+// retryInterval for up to handoverTimeout.
 const (
 	handoverTimeout = 500 * time.Millisecond
 	retryInterval   = 5 * time.Millisecond
 )
 
-// Call asks the agent that listens on the socket at path, and waits for its answer until
-// ctx ends, at most Timeout. An error that the agent answered is a *types.Error with a
-// code of the CNI specification; where no agent answered, it wraps ErrNoAnswer and says
-// why.
+// Call sends a request to the agent's socket at path and waits for the response until ctx is done or
+// Timeout expires. If the agent rejects the request, the error is a *types.Error with a CNI error
+// code. If no agent responds, the error wraps ErrNoAnswer and the cause.
 func Call(ctx context.Context, path string, request Request) error {
 	data, err := json.Marshal(request)
 	if err != nil {
-		return fmt.Errorf("writing the request to the Aether agent: %w", err)
+		return fmt.Errorf("encoding the request to the Aether agent: %w", err)
 	}
 	if len(data) > maxRequestBytes {
-		return fmt.Errorf("the request to the Aether agent has %d bytes, more than %d", len(data), maxRequestBytes)
+		return fmt.Errorf("the request to the Aether agent is %d bytes long; it must not be more than %d bytes", len(data), maxRequestBytes)
 	}
 	ctx, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
@@ -59,7 +58,7 @@ func Call(ctx context.Context, path string, request Request) error {
 		time.Sleep(retryInterval)
 		next, nextErr := exchange(ctx, path, data)
 		if isTimeout(nextErr) || nextErr != nil && ctx.Err() != nil {
-			break // What kept the agent from answering was said before.
+			break // Report the previous error, which is more specific than a timeout.
 		}
 		reply, err = next, nextErr
 	}
@@ -81,8 +80,8 @@ func exchange(ctx context.Context, path string, request []byte) (response, error
 	stop := context.AfterFunc(ctx, func() { _ = conn.SetDeadline(time.Unix(1, 0)) })
 	defer stop()
 
-	// An agent that refuses a request may answer and hang up before it has read all of it:
-	// its answer says more than the error of writing.
+	// The agent may reject a request and close the connection before reading all of it. Read the
+	// response even if the write fails, because the response explains the rejection.
 	_, writeErr := conn.Write(request)
 	var reply response
 	if err := readMessage(conn, maxResponseBytes, &reply); err != nil {
@@ -91,29 +90,30 @@ func exchange(ctx context.Context, path string, request []byte) (response, error
 	return reply, nil
 }
 
-// unheard tells whether no agent has read the request, so that it can be made again: there
-// was no socket, nobody listened, or the one who did hung up with the request unread, of
-// which Linux tells by ECONNRESET.
+// isUndelivered reports whether err shows that no agent read the request, so that a retry is safe.
+// This is the case if the socket is missing, has no listener, or was closed with the request unread
+// (ECONNRESET on Linux).
 func isUndelivered(err error) bool {
 	return errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ECONNREFUSED) || errors.Is(err, syscall.ECONNRESET)
 }
 
-// late tells whether the time for a call was over. A connection may say so before ctx does.
+// isTimeout reports whether err is a timeout. The connection's deadline can expire before the context
+// reports an error.
 func isTimeout(err error) bool {
 	return errors.Is(err, os.ErrDeadlineExceeded) || errors.Is(err, context.DeadlineExceeded)
 }
 
-// explain says in words what the errors mean that come of an agent's life and death.
+// describeError translates a socket error into a description of the agent's state.
 func describeError(err error) error {
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		return fmt.Errorf("none has started since the node booted (%w)", fs.ErrNotExist)
+		return fmt.Errorf("no agent has started since the node booted (%w)", fs.ErrNotExist)
 	case errors.Is(err, syscall.ECONNREFUSED):
-		return fmt.Errorf("it has ended (%w)", syscall.ECONNREFUSED)
+		return fmt.Errorf("the agent has exited (%w)", syscall.ECONNREFUSED)
 	case isTimeout(err):
-		return fmt.Errorf("it runs and does nothing (%w)", context.DeadlineExceeded)
+		return fmt.Errorf("the agent is running but did not respond in time (%w)", context.DeadlineExceeded)
 	case errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF), errors.Is(err, syscall.ECONNRESET):
-		return errors.New("it ended while it was asked")
+		return errors.New("the agent exited while handling the request")
 	}
 	return err
 }

@@ -14,13 +14,11 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package socket is the protocol between the chained CNI plugin and the agent of its
-// node: a connection to a Unix socket carries one Request and one answer, both JSON objects,
-// and ends.
+// Package socket implements the protocol between the chained CNI plugin and the agent on the same
+// node. Each Unix socket connection carries one JSON request and one JSON response.
 //
-// The plugin runs for each Pod and must start in a few milliseconds: nothing but the
-// standard library and the types of containernetworking/cni is imported here, and not
-// net/http.
+// The plugin is executed for every Pod and must start within a few milliseconds. This package
+// therefore imports only the CNI types and the standard library, excluding net/http.
 package socket
 
 import (
@@ -32,8 +30,8 @@ import (
 	"github.com/containernetworking/cni/pkg/types"
 )
 
-// The commands of the CNI specification that the plugin passes on, as CNI_COMMAND has them. Status
-// is how an agent finds out whether one answers: the plugin does not ask.
+// These are the CNI commands, as they appear in CNI_COMMAND. The plugin forwards all of them except
+// Status, which the agent uses to check that the socket is being served.
 const (
 	Add    = "ADD"
 	Check  = "CHECK"
@@ -43,55 +41,56 @@ const (
 )
 
 const (
-	// Timeout ends a call. The kubelet gives a sandbox two minutes, and tries again.
+	// Timeout is the maximum duration of a call. It is well below the two minutes that the kubelet
+	// allows for creating a sandbox before it retries.
 	Timeout = 10 * time.Second
-	// maxRequest and maxAnswer are in bytes. The longest request is a GC that lists the
-	// attachments of a node, about 100 bytes each.
+	// maxRequestBytes and maxResponseBytes limit the message size. The largest request is a GC, which
+	// lists every attachment on the node at about 100 bytes each.
 	maxRequestBytes  = 1 << 20
 	maxResponseBytes = 64 << 10
 )
 
-// Request is what the plugin asks the agent to do.
+// Request is a CNI command that the plugin forwards to the agent.
 type Request struct {
-	// Command is one of the constants above.
+	// Command is Add, Check, Del, GC or Status.
 	Command string `json:"command"`
-	// Attachment is the one that Add, Check and Del are about. For GC it has the Network
-	// alone.
+	// Attachment is the target of an Add, Check or Del. For GC, only its Network field is set.
 	Attachment
-	// Valid are the attachments to the network that GC keeps.
+	// Valid lists the attachments that a GC request must keep.
 	Valid []types.GCAttachment `json:"valid,omitempty"`
 }
 
-// Attachment is an interface of a container in a network. ContainerID and IfName identify
-// it.
+// Attachment describes a container's interface on a CNI network. It is identified by ContainerID and
+// IfName.
 type Attachment struct {
-	// ContainerID, IfName and Netns are CNI_CONTAINERID, CNI_IFNAME and CNI_NETNS. Netns is
-	// the path of the sandbox's network namespace; Del may come without.
+	// ContainerID, IfName and Netns hold CNI_CONTAINERID, CNI_IFNAME and CNI_NETNS. Netns is the path
+	// of the sandbox's network namespace, and may be empty in a Del request.
 	ContainerID string `json:"containerID,omitempty"`
 	IfName      string `json:"ifName,omitempty"`
 	Netns       string `json:"netns,omitempty"`
 	// Network is the name of the network configuration.
 	Network string `json:"network,omitempty"`
-	// Pod is the one that the container is the sandbox of.
+	// Pod identifies the Pod that the sandbox belongs to.
 	Pod Pod `json:"pod,omitzero"`
-	// Config is what the runtime gave the plugin: its network configuration, with
-	// prevResult, the result of the plugins before it.
+	// Config is the network configuration that the container runtime passed to the plugin. It includes
+	// prevResult, the result of the preceding plugins in the chain.
 	Config json.RawMessage `json:"config,omitempty"`
 }
 
-// Pod is what a runtime tells of a Pod in CNI_ARGS. Others than Kubernetes' tell nothing.
+// Pod is the Pod identity that the container runtime passes in CNI_ARGS. It is empty for containers
+// that Kubernetes does not manage.
 type Pod struct {
 	Namespace string `json:"namespace,omitempty"`
 	Name      string `json:"name,omitempty"`
 	UID       string `json:"uid,omitempty"`
 }
 
-// answer is empty where the agent did as it was asked.
+// response is the agent's reply to a Request. It is empty on success.
 type response struct {
 	Error *types.Error `json:"error,omitempty"`
 }
 
-// read reads one message of at most limit bytes.
+// readMessage decodes one JSON message of at most limit bytes.
 func readMessage(r io.Reader, limit int64, message any) error {
 	limited := &io.LimitedReader{R: r, N: limit}
 	err := json.NewDecoder(limited).Decode(message)
@@ -110,14 +109,14 @@ func Receive(conn io.Reader) (Request, error) {
 	return request, nil
 }
 
-// Answer writes what came of the Request: nil where it was done.
+// Answer writes the response to a Request. A nil failure means success.
 func Answer(conn io.Writer, failure *types.Error) error {
 	data, err := json.Marshal(response{Error: failure})
 	if err != nil {
-		return fmt.Errorf("writing the answer: %w", err)
+		return fmt.Errorf("encoding the response: %w", err)
 	}
 	if _, err := conn.Write(data); err != nil {
-		return fmt.Errorf("sending the answer: %w", err)
+		return fmt.Errorf("sending the response: %w", err)
 	}
 	return nil
 }

@@ -80,7 +80,7 @@ func TestTheRequestArrivesAndItsAnswerComesBack(t *testing.T) {
 	g.Expect(err).NotTo(MatchError(socket.ErrNoAnswer))
 }
 
-func TestNobodyAnswers(t *testing.T) {
+func TestCallDescribesWhyTheAgentIsUnreachable(t *testing.T) {
 	stale := filepath.Join(t.TempDir(), "cni.sock")
 	listener, err := net.ListenUnix("unix", &net.UnixAddr{Name: stale})
 	if err != nil {
@@ -93,12 +93,12 @@ func TestNobodyAnswers(t *testing.T) {
 		name, path string
 		why        OmegaMatcher
 	}{
-		{"no socket", filepath.Join(t.TempDir(), "cni.sock"), And(MatchError(fs.ErrNotExist), MatchError(ContainSubstring("none has started")))},
-		{"a socket file that a killed agent left", stale, And(MatchError(syscall.ECONNREFUSED), MatchError(ContainSubstring("it has ended")))},
-		{"an agent that hangs", listen(t, func(*net.UnixConn) { <-t.Context().Done() }), And(MatchError(context.DeadlineExceeded), MatchError(ContainSubstring("does nothing")))},
-		{"an agent that ends before it reads", listen(t, func(*net.UnixConn) {}), MatchError(ContainSubstring("ended while it was asked"))},
-		{"an agent that ends before it answers", answering(t, ""), MatchError(ContainSubstring("ended while it was asked"))},
-		{"an agent that ends in its answer", answering(t, `{"error":`), MatchError(ContainSubstring("ended while it was asked"))},
+		{"no socket", filepath.Join(t.TempDir(), "cni.sock"), And(MatchError(fs.ErrNotExist), MatchError(ContainSubstring("no agent has started")))},
+		{"a socket file that a killed agent left", stale, And(MatchError(syscall.ECONNREFUSED), MatchError(ContainSubstring("the agent has exited")))},
+		{"an agent that hangs", listen(t, func(*net.UnixConn) { <-t.Context().Done() }), And(MatchError(context.DeadlineExceeded), MatchError(ContainSubstring("did not respond in time")))},
+		{"an agent that ends before it reads", listen(t, func(*net.UnixConn) {}), MatchError(ContainSubstring("exited while handling the request"))},
+		{"an agent that ends before it answers", answering(t, ""), MatchError(ContainSubstring("exited while handling the request"))},
+		{"an agent that ends in its answer", answering(t, `{"error":`), MatchError(ContainSubstring("exited while handling the request"))},
 		{"garbage", answering(t, "HTTP/1.1 400 Bad Request"), MatchError(ContainSubstring("invalid character 'H'"))},
 		{"an endless answer", answering(t, strings.Repeat(" ", 1<<20)), MatchError(ContainSubstring("longer than 65536 bytes"))},
 	} {

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// The agent of Aether, on every node: it answers the chained CNI plugin, keeps that in
-// the CNI configuration, and takes the startup taint off its Node.
+// Command aether-agent runs on every node. It serves the chained CNI plugin, keeps the plugin in the
+// CNI configuration, and removes the startup taint from its Node.
 package main
 
 import (
@@ -45,21 +45,21 @@ type options struct {
 	metricsAddress string
 }
 
-// flags are all there are: controller-runtime adds one of its own to flag.CommandLine,
-// which is not read.
+// flags returns the agent's flags. It does not use flag.CommandLine, because controller-runtime
+// registers a flag of its own there.
 func (o *options) flags() *flag.FlagSet {
 	fs := flag.NewFlagSet(agent.Name, flag.ExitOnError)
-	fs.BoolVar(&o.reassert, "cni-conflist-reassert", true, "Keep our plugin in the CNI configuration. If false, nothing depends on whether it is there: neither the agent's readiness nor the Node's startup taint.")
-	fs.TextVar(&o.logLevel, "log-level", slog.LevelInfo, "Least `level` of what is logged: debug, info, warn or error.")
-	fs.StringVar(&o.metricsAddress, "metrics-bind-address", ":9442", "`Address` that serves /metrics, on the node's network; 0 serves none.")
-	fs.BoolVar(&o.version, "version", false, "Print the version, and end.")
+	fs.BoolVar(&o.reassert, "cni-conflist-reassert", true, "Restore aether-cni in the CNI configuration whenever it is removed. If false, a missing entry affects neither the agent's readiness nor the Node's startup taint.")
+	fs.TextVar(&o.logLevel, "log-level", slog.LevelInfo, "Minimum log `level`: debug, info, warn or error.")
+	fs.StringVar(&o.metricsAddress, "metrics-bind-address", ":9442", "`Address` on the host network at which to serve /metrics. Set to 0 to disable metrics.")
+	fs.BoolVar(&o.version, "version", false, "Print the version and exit.")
 	return fs
 }
 
 func main() {
 	var o options
 	fs := o.flags()
-	_ = fs.Parse(os.Args[1:]) // It exits by itself.
+	_ = fs.Parse(os.Args[1:]) // With flag.ExitOnError, Parse exits on invalid flags.
 	if o.version {
 		fmt.Print(version.Line(agent.Name))
 		return
@@ -67,9 +67,9 @@ func main() {
 	log := logr.FromSlogHandler(slog.NewJSONHandler(os.Stderr, &slog.HandlerOptions{Level: o.logLevel}))
 	ctrl.SetLogger(log)
 	klog.SetLogger(log)
-	log.Info("Starting", "version", version.Get().Version)
+	log.Info("Starting the Aether agent", "version", version.Get().Version)
 	if err := run(ctrl.SetupSignalHandler(), o, log); err != nil {
-		log.Error(err, "The agent has ended")
+		log.Error(err, "The agent failed")
 		os.Exit(1)
 	}
 }
@@ -77,13 +77,14 @@ func main() {
 func run(ctx context.Context, o options, log logr.Logger) error {
 	node := install.OnNode()
 	a := app.Agent{
-		// A reboot ends the record with the sandboxes.
+		// Attachments are recorded under /run, so that a reboot clears them along with the sandboxes.
 		Socket: agent.Socket, Record: agent.RunDir + "/attachments", Reassert: o.reassert,
 		Conflists: conflist.Dir, NodeConflists: node.Conf,
 		Plugins: install.Dir, NodePlugins: node.Bin, Program: install.Program,
-		// Where the manifest mounts the node's folder of network namespaces, and its /run.
+		// The DaemonSet mounts the host's network namespace directory and /run at these paths.
 		Netns: "/var/run/netns", Runtimes: "/host/run",
-		// The agent shares the node's network, where only the kubelet is to reach this.
+		// The agent uses the host network. Listen on loopback, because only the kubelet needs the
+		// probes.
 		HealthAddress: net.JoinHostPort("127.0.0.1", cmp.Or(os.Getenv("HEALTH_PORT"), "9441")), MetricsAddress: o.metricsAddress, Log: log,
 	}
 	var err error
@@ -94,17 +95,17 @@ func run(ctx context.Context, o options, log logr.Logger) error {
 		return err
 	}
 	if a.Config, err = ctrl.GetConfig(); err != nil {
-		return fmt.Errorf("finding the cluster: %w", err)
+		return fmt.Errorf("loading the Kubernetes client configuration: %w", err)
 	}
 	a.Config.UserAgent = version.UserAgent(agent.Name)
 	return a.Run(ctx)
 }
 
-// downward reads what the manifest sets from the downward API.
+// requiredEnv returns an environment variable that the DaemonSet sets through the downward API.
 func requiredEnv(name string) (string, error) {
 	value := os.Getenv(name)
 	if value == "" {
-		return "", fmt.Errorf("the environment variable %s is not set: the agent's Pod has it from the downward API", name)
+		return "", fmt.Errorf("the environment variable %s is not set; set it in the agent's Pod through the downward API", name)
 	}
 	return value, nil
 }

@@ -14,9 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Command cni-install puts Aether's CNI plugin on a node, as the init container of the
-// agent, and takes it away again when the addon is removed. Where something goes on naming
-// the plugin, it takes the plugin's place itself.
+// Command cni-install installs Aether's CNI plugin on a node, as the agent's init container, and
+// uninstalls it when the add-on is removed. If a CNI configuration still refers to the plugin after
+// that, this binary replaces the plugin and passes results through unchanged.
 package main
 
 import (
@@ -40,30 +40,29 @@ import (
 
 const usage = `Usage: cni-install [install|uninstall|--version]
 
-  install    Copy the plugin ` + agent.PluginType + ` to the node, and make it the last plugin of the CNI
-             configuration that the container runtime uses. What is there already is not
-             touched. This is what happens without an argument.
-  uninstall  Take the plugin out of every file that names it, and remove its own. Do this when
-             the agent is gone, for the agent puts the plugin back. Where a file cannot be
-             mended, this program stays in the plugin's place, and lets all Pods start.
+  install    Copy the ` + agent.PluginType + ` plugin to the node and append it to the active CNI
+             configuration. Files that are up to date are not changed. This is the default.
+  uninstall  Remove the plugin from all CNI configuration files and delete its binary. Stop
+             the agent first, or it will restore the plugin. If a file cannot be cleaned, the
+             binary is replaced with a pass-through plugin so that Pods can still start.
 
-The node's folders have to be mounted:
+Mount these host directories in the container:
 
   /etc/cni/net.d  at ` + conflist.Dir + `
   /opt/cni/bin    at ` + install.Dir + `
 
-Where Aether had other folders before, ` + agent.FormerFolders + ` names them, and the node's root
-folder is at ` + agent.NodeRoot + `. Both commands clean them:
+If Aether previously used other CNI directories, list them in ` + agent.FormerFolders + ` and mount
+the host's root directory at ` + agent.NodeRoot + `. Both commands then clean those directories:
 
   ` + agent.FormerFolders + `='[{"conf":"/etc/cni/net.d","bin":"/opt/cni/bin"}]'
 `
 
-// termination is the file whose text the kubelet has in the Pod's status.
+// terminationLog is the file whose contents the kubelet copies into the Pod's status.
 const terminationLog = "/dev/termination-log"
 
 func main() {
-	if os.Getenv("CNI_COMMAND") != "" { // A container runtime calls.
-		skel.PluginMainFuncs(plugin.StandIn(), cniversion.All, agent.PluginType+" after Aether was removed, as a CNI configuration still names it: remove it from there, and then this file")
+	if os.Getenv("CNI_COMMAND") != "" { // A container runtime is running this binary as a CNI plugin.
+		skel.PluginMainFuncs(plugin.StandIn(), cniversion.All, agent.PluginType+" (pass-through): Aether was uninstalled, but a CNI configuration still refers to this plugin. Remove that entry, and then delete this file")
 		return
 	}
 	os.Exit(start())
@@ -72,7 +71,7 @@ func main() {
 func start() int {
 	executable, err := os.Executable()
 	if err != nil {
-		fmt.Fprintf(os.Stderr, "cni-install: finding itself: %s\n", err)
+		fmt.Fprintf(os.Stderr, "cni-install: locating the cni-install executable: %s\n", err)
 		return 1
 	}
 	o := install.Options{
@@ -83,14 +82,15 @@ func start() int {
 	code := run(os.Args[1:], o, os.Stdout, os.Stderr, &leftovers)
 	if leftovers.Len() > 0 {
 		if err := os.WriteFile(terminationLog, []byte(leftovers.String()), 0o600); err != nil {
-			fmt.Fprintf(os.Stderr, "cni-install: telling what is left: %s\n", err)
+			fmt.Fprintf(os.Stderr, "cni-install: writing the termination message: %s\n", err)
 		}
 	}
 	return code
 }
 
-// run returns the exit code: 1 where something went wrong on the node, 2 where the
-// arguments are wrong. What is left on a node where all went well is written to left.
+// run executes the command and returns the exit code: 1 if the operation failed, and 2 for invalid
+// arguments. If an otherwise successful uninstall could not clean some files, run describes them in
+// leftovers.
 func run(args []string, o install.Options, stdout, stderr, leftovers io.Writer) int {
 	o.Log = logr.FromSlogHandler(slog.NewTextHandler(stderr, nil))
 	verb := "install"
@@ -127,7 +127,8 @@ func run(args []string, o install.Options, stdout, stderr, leftovers io.Writer) 
 	return 0
 }
 
-// onNode is an error that names the node's folders as the node does. It is read in the Pod's status.
+// withHostPaths returns the error text with container paths replaced by host paths, for users who read
+// it in the Pod's status.
 func withHostPaths(err error) string {
 	node := install.OnNode()
 	return strings.NewReplacer(conflist.Dir, node.Conf, install.Dir, node.Bin, agent.NodeRoot, "").Replace(err.Error())

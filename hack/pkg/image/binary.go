@@ -27,30 +27,31 @@ import (
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 )
 
-// versionVariable is where a program finds its version, which is the tag of its images as well.
+// versionVariable is the Go variable that the linker sets to the version, which is also the image tag.
 const versionVariable = "github.com/5spot/cluster-api-addon-provider-5spot/internal/version.released"
 
-// compile compiles one command of the module in a folder, static and the same each time:
-// no paths of this machine, no state of the checkout, and a build ID only where one is needed.
+// compile builds a static, reproducible binary. The binary contains no local paths and no VCS
+// information, and has a build ID only on macOS.
 func compile(ctx context.Context, pkg, out string, source Source, platform v1.Platform) error {
 	ldflags := "-s -w"
 	for _, variable := range append([]string{versionVariable}, source.Variables...) {
 		ldflags += fmt.Sprintf(" -X %s=%s", variable, source.Version)
 	}
-	// macOS keeps a program off the local network that has no UUID. The linker makes that of the ID.
+	// macOS denies local network access to a binary without a UUID, and the linker derives the UUID
+	// from the build ID.
 	if platform.OS != "darwin" {
 		ldflags += " -buildid="
 	}
 	cmd := exec.CommandContext(ctx, "go", "build", "-trimpath", "-buildvcs=false", "-ldflags", ldflags, "-o", out, pkg)
 	cmd.Dir = source.Dir
-	cmd.Env = append(goEnv(platform), "GOTMPDIR="+filepath.Dir(out)) // What a killed build leaves goes with that folder.
+	cmd.Env = append(goEnv(platform), "GOTMPDIR="+filepath.Dir(out)) // Files of an interrupted build are deleted with the output directory.
 	if text, err := cmd.CombinedOutput(); err != nil {
 		return fmt.Errorf("building %s: %w\n%s", pkg, err, strings.TrimSpace(string(text)))
 	}
 	return nil
 }
 
-// environment has Go work for a platform.
+// goEnv returns the environment in which the go command builds for platform.
 func goEnv(platform v1.Platform) []string {
 	return append(os.Environ(), "CGO_ENABLED=0", "GOOS="+platform.OS, "GOARCH="+platform.Architecture)
 }

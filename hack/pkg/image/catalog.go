@@ -16,41 +16,40 @@ limitations under the License.
 
 package image
 
-// Release are the images that users run.
+// Release returns the images that are part of a release.
 func Release() []Spec {
 	return []Spec{{
 		Name:        "cluster-api-addon-provider-5spot",
-		Description: "Cluster API addon provider for Machines that exist by schedule",
+		Description: "Cluster API add-on provider that runs Machines on a schedule",
 		Binaries:    []Binary{{Package: ".", Path: "/manager"}},
 		User:        NonRoot,
 	}, {
 		Name:        "aether-agent",
-		Description: "Agent of Aether on each node, with its CNI plugin and the installer of that",
+		Description: "Aether node agent, with its CNI plugin and the plugin's installer",
 		Binaries: []Binary{
 			{Package: "./agent/cmd/aether-agent", Path: "/aether-agent"},
 			{Package: "./agent/cmd/aether-cni", Path: "/aether-cni"},
 			{Package: "./agent/cmd/cni-install", Path: "/cni-install"},
 		},
-		// Root: it writes to the node's folders.
+		// The agent runs as root, because it writes to host directories.
 	}, {
 		Name:        "aether-guard",
-		Description: "Guard of Aether: keeps Pods off Nodes that lack an agent",
+		Description: "Aether guard, which taints Nodes that have no Ready agent",
 		Binaries:    []Binary{{Package: "./agent/cmd/aether-guard", Path: "/aether-guard"}},
 		User:        NonRoot,
 	}}
 }
 
-// Test are the images that real nodes in tests run: the sandbox of each Pod, and a
-// workload that does as it is told.
+// Test returns the images that tests run on real nodes: the Pod sandbox and a controllable workload.
 func Test() []Spec {
 	return []Spec{{
 		Name:        "pause",
-		Description: "Sandbox of Pods on the nodes of tests",
+		Description: "Pod sandbox for test nodes",
 		Binaries:    []Binary{{Package: "./test/images/pause", Path: "/pause"}},
 		User:        NonRoot,
 	}, {
 		Name:        "workload",
-		Description: "Workload of tests: serves HTTP, takes its time to end, dies on demand",
+		Description: "Test workload that serves HTTP, can delay its shutdown, and exits on request",
 		Binaries:    []Binary{{Package: "./test/images/workload", Path: "/workload"}},
 		User:        NonRoot,
 	}}

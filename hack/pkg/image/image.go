@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package image builds container images from this module's commands, without a
-// container engine: static binaries in a layer of their own, the same bytes each time.
+// Package image builds reproducible container images from this module's commands, without a container
+// engine. Each image has a single layer with static binaries.
 package image
 
 import (
@@ -38,52 +38,50 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/types"
 )
 
-// Spec says what an image holds.
+// Spec describes the contents of an image.
 type Spec struct {
 	// Name is the image's repository without its registry.
 	Name string
-	// Description is for people, in the image's labels.
+	// Description is the value of the image's description label.
 	Description string
-	// Binaries are built into the image; the first is what it runs.
+	// Binaries are the executables in the image. The first is the entrypoint.
 	Binaries []Binary
-	// User runs them, as UID:GID; empty means root.
+	// User is the UID:GID that the image runs as. It defaults to root.
 	User string
 }
 
 // Binary is a command in an image.
 type Binary struct {
-	// Package is its import path or a path below the module, such as ./agent/cmd/guard.
+	// Package is the command's import path or relative path, such as ./agent/cmd/aether-guard.
 	Package string
-	// File is the command itself, where it was built already, for that platform.
+	// File is the path of a prebuilt binary for the target platform. If it is set, Package is ignored.
 	File string
-	// Path is where it stands in the image, such as /manager.
+	// Path is the binary's location in the image, such as /manager.
 	Path string
 }
 
-// Source says where the code comes from; it is written into the labels.
+// Source identifies the source code to build. Its version and revision are written to image labels.
 type Source struct {
-	// Dir is the module's folder.
+	// Dir is the module's root directory.
 	Dir string
-	// Version is that of the image, such as v0.1.0, which the manager shows as its own and
-	// installs Aether's images by; Revision is the commit.
+	// Version is the image version, such as v0.1.0. The manager reports it as its own version and uses
+	// it as the tag of Aether's images. Revision is the Git commit.
 	Version, Revision string
-	// Variables are those that earlier sources have the version in.
+	// Variables lists additional Go variables to set to Version, for building older releases.
 	Variables []string
 }
 
-// NonRoot is the user that images run as where they can; it is that of the
-// distroless images.
+// NonRoot is the user for images that do not need root. Distroless images use the same IDs.
 const NonRoot = "65532:65532"
 
-// Repository is where the sources are.
+// Repository is the URL of the source repository.
 const Repository = "https://github.com/5spot/cluster-api-addon-provider-5spot"
 
-// epoch is the time of all that an image holds: one of its own each time would make
-// each build another image.
+// epoch is the timestamp of everything in an image. It is fixed to make builds reproducible.
 var epoch = time.Unix(0, 0).UTC()
 
-// Build builds the image for one platform, of which the operating system is linux. It
-// runs the Go toolchain; its errors carry what that said.
+// Build builds the image for one Linux platform. It runs the Go toolchain and includes the toolchain's
+// output in errors.
 func Build(ctx context.Context, spec Spec, source Source, platform v1.Platform) (v1.Image, error) {
 	if len(spec.Binaries) == 0 {
 		return nil, fmt.Errorf("image %s: no binary", spec.Name)
@@ -94,7 +92,7 @@ func Build(ctx context.Context, spec Spec, source Source, platform v1.Platform) 
 	}
 	img := mutate.ConfigMediaType(mutate.MediaType(empty.Image, types.OCIManifestSchema1), types.OCIConfigJSON)
 	img, err = mutate.ConfigFile(img, &v1.ConfigFile{
-		// Without these two containerd leaves the image out.
+		// containerd ignores an image that has no OS and architecture.
 		OS: platform.OS, Architecture: platform.Architecture,
 		Created: v1.Time{Time: epoch},
 		RootFS:  v1.RootFS{Type: "layers"},
@@ -114,7 +112,7 @@ func Build(ctx context.Context, spec Spec, source Source, platform v1.Platform) 
 	})
 }
 
-// labels are those that tools for bills of materials look for:
+// labels returns the standard OCI labels, which SBOM tools read. See
 // https://github.com/opencontainers/image-spec/blob/v1.1.1/annotations.md
 func labels(spec Spec, source Source) map[string]string {
 	const prefix = "org.opencontainers.image."
@@ -132,18 +130,18 @@ func labels(spec Spec, source Source) map[string]string {
 }
 
 func buildLayer(ctx context.Context, binaries []Binary, source Source, platform v1.Platform) (v1.Layer, error) {
-	// People look for the licences there.
+	// /licenses is the conventional location for licence texts in an image.
 	content, err := Archive(ctx, binaries, "licenses/", source, platform)
 	if err != nil {
 		return nil, err
 	}
 	return tarball.LayerFromOpener(func() (io.ReadCloser, error) {
 		return io.NopCloser(bytes.NewReader(content)), nil
-	}, tarball.WithMediaType(types.OCILayer), tarball.WithCompressedCaching) // It is read for its digest, and for each place that it goes to.
+	}, tarball.WithMediaType(types.OCILayer), tarball.WithCompressedCaching) // The layer is read for its digest and again for each destination.
 }
 
-// Archive is a tar of binaries, and, in a folder, of the licences of those that it compiles, the same bytes
-// each time.
+// Archive returns a reproducible tar archive of the binaries. The licences of the binaries that it
+// compiles are added under the directory prefix given by folder.
 func Archive(ctx context.Context, binaries []Binary, folder string, source Source, platform v1.Platform) ([]byte, error) {
 	dir, err := os.MkdirTemp("", "image-")
 	if err != nil {
@@ -180,14 +178,14 @@ func Archive(ctx context.Context, binaries []Binary, folder string, source Sourc
 	return pack(files)
 }
 
-// file is one of an archive. The name of a folder ends in a slash.
+// file is an entry in a tar archive. Directory names end in a slash.
 type file struct {
 	Name string
 	Data []byte
 	Mode int64
 }
 
-// pack writes files into a tar, each after the folders that it is in.
+// pack writes files to a tar archive, adding each parent directory before its contents.
 func pack(files []file) ([]byte, error) {
 	var packed bytes.Buffer
 	archive := tar.NewWriter(&packed)

@@ -79,7 +79,7 @@ func TestTwoBuildsGiveTheSameDigest(t *testing.T) {
 	g.Expect(first.Digest()).To(Equal(digest))
 }
 
-func TestConfigIsWhatARuntimeAndABillOfMaterialsNeed(t *testing.T) {
+func TestBuildSetsConfigAndLabels(t *testing.T) {
 	g := NewWithT(t)
 	img, err := pauses["arm64"]()
 	g.Expect(err).NotTo(HaveOccurred())
@@ -91,7 +91,7 @@ func TestConfigIsWhatARuntimeAndABillOfMaterialsNeed(t *testing.T) {
 	g.Expect(config.Created.Time).To(BeTemporally("==", time.Unix(0, 0)))
 	g.Expect(config.Config.Labels).To(Equal(map[string]string{
 		"org.opencontainers.image.title":       "pause",
-		"org.opencontainers.image.description": "Sandbox of Pods on the nodes of tests",
+		"org.opencontainers.image.description": "Pod sandbox for test nodes",
 		"org.opencontainers.image.source":      "https://github.com/5spot/cluster-api-addon-provider-5spot",
 		"org.opencontainers.image.licenses":    "Apache-2.0",
 		"org.opencontainers.image.vendor":      "5-Spot",

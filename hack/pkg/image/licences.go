@@ -31,12 +31,12 @@ import (
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 )
 
-// legal is how files are called that have to be passed on with a program.
+// licenceFileName matches the licence and notice files that must be distributed with a binary.
 var licenceFileName = regexp.MustCompile(`(?i)^(licen[cs]e|copying|copyright|notice|patents)([.-][a-z0-9.-]+)?$`)
 
-// licences are the module's own, which is in a folder, and in one file those of all that others
-// wrote in its commands, Go's library included: each text once, below the names of the files that
-// have it. They come out of Go's module cache.
+// licences returns two files: the LICENSE of the module in dir, and THIRD-PARTY-LICENSES for all
+// dependencies of the commands, including the Go standard library. The texts are read from the module
+// cache. Each distinct text appears once, below the names of the files that contain it.
 func licences(ctx context.Context, dir string, platform v1.Platform, commands ...string) ([]file, error) {
 	own, err := os.ReadFile(filepath.Join(dir, "LICENSE"))
 	if err != nil {
@@ -56,21 +56,22 @@ func licences(ctx context.Context, dir string, platform v1.Platform, commands ..
 		licensed[p.module] = licensed[p.module] || len(found) > 0
 	}
 	for module, hasLicence := range licensed {
-		// A distribution may keep that of Go elsewhere. The modules in golang.org/x have the same.
+		// Linux distributions may move Go's licence out of GOROOT. The golang.org/x modules include
+		// the same text.
 		if !hasLicence && module != standardLibrary {
-			return nil, fmt.Errorf("%s has no licence, so nobody may pass it on: do without it", module)
+			return nil, fmt.Errorf("%s has no licence file and cannot be redistributed; remove the dependency", module)
 		}
 	}
 	return []file{{"LICENSE", own, 0o644}, {"THIRD-PARTY-LICENSES", joinLicences(files), 0o644}}, nil
 }
 
-// standard is what we call Go's own library.
+// standardLibrary is the module name under which the Go standard library is listed.
 const standardLibrary = "Go"
 
-// dependency is a package: the module that it is in, the folder of that, and its own.
+// dependency describes a package by its module, the module's root directory and its own directory.
 type dependency struct{ module, root, dir string }
 
-// dependencies are the packages that others wrote of which commands consist.
+// dependencies returns the packages outside this module that the commands depend on.
 func dependencies(ctx context.Context, dir string, platform v1.Platform, commands []string) ([]dependency, error) {
 	const format = "{{if .Standard}}" + standardLibrary + "\t{{.Root}}\t{{.Dir}}{{else if not .Module.Main}}{{.Module}}\t{{.Module.Dir}}\t{{.Dir}}{{end}}"
 	cmd := exec.CommandContext(ctx, "go", append([]string{"list", "-deps", "-f", format}, commands...)...)
@@ -79,7 +80,7 @@ func dependencies(ctx context.Context, dir string, platform v1.Platform, command
 	cmd.Stderr = &stderr
 	out, err := cmd.Output()
 	if err != nil {
-		return nil, fmt.Errorf("listing what %s consists of: %w\n%s", strings.Join(commands, " and "), err, &stderr)
+		return nil, fmt.Errorf("listing the dependencies of %s: %w\n%s", strings.Join(commands, " and "), err, &stderr)
 	}
 	var all []dependency
 	for line := range strings.Lines(string(out)) {
@@ -90,8 +91,8 @@ func dependencies(ctx context.Context, dir string, platform v1.Platform, command
 	return all, nil
 }
 
-// legalFiles are the texts of a package, by the names of their files: what is in its folder, and in
-// those above it within the module.
+// licenceFiles returns a package's licence texts by file name. It searches the package directory and
+// its parents up to the module root.
 func (d dependency) licenceFiles() (map[string]string, error) {
 	texts := map[string]string{}
 	for dir := d.dir; strings.HasPrefix(dir, d.root); dir = filepath.Dir(dir) {
@@ -116,7 +117,7 @@ func (d dependency) licenceFiles() (map[string]string, error) {
 
 var separator = "\n" + strings.Repeat("=", 80) + "\n\n"
 
-// join writes each text once, in an order that is always the same.
+// joinLicences concatenates the distinct licence texts in a deterministic order.
 func joinLicences(files map[string]string) []byte {
 	names := map[string][]string{}
 	for _, name := range slices.Sorted(maps.Keys(files)) {

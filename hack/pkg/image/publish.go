@@ -34,8 +34,7 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/types"
 )
 
-// Index joins images of one kind for several platforms into the one thing that a
-// registry serves under a tag.
+// Index combines the per-platform images into a multi-platform OCI image index.
 func Index(images map[string]v1.Image, order []v1.Platform) v1.ImageIndex {
 	index := mutate.IndexMediaType(empty.Index, types.OCIImageIndex)
 	for i := range order {
@@ -47,7 +46,7 @@ func Index(images map[string]v1.Image, order []v1.Platform) v1.ImageIndex {
 	return index
 }
 
-// WriteLayout writes an OCI image layout into a folder, in place of what is there.
+// WriteLayout replaces the contents of dir with an OCI image layout.
 func WriteLayout(dir string, index v1.ImageIndex) error {
 	if err := os.RemoveAll(dir); err != nil {
 		return err
@@ -58,8 +57,7 @@ func WriteLayout(dir string, index v1.ImageIndex) error {
 	return nil
 }
 
-// WriteTar writes what `docker load` and `ctr images import` read. The file appears
-// whole or not at all.
+// WriteTar atomically writes an image archive for `docker load` or `ctr images import`.
 func WriteTar(file string, tag name.Tag, img v1.Image) error {
 	if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
 		return err
@@ -75,8 +73,8 @@ func WriteTar(file string, tag name.Tag, img v1.Image) error {
 	return nil
 }
 
-// Push writes an index to the registry that the tag names, with the credentials that
-// docker has for it, and returns the reference by digest.
+// Push uploads an index to the tag's registry with Docker's credentials, and returns the image
+// reference by digest.
 func Push(ctx context.Context, tag name.Tag, index v1.ImageIndex) (string, error) {
 	if err := remote.WriteIndex(tag, index, remote.WithContext(ctx), remote.WithAuthFromKeychain(authn.DefaultKeychain)); err != nil {
 		return "", fmt.Errorf("pushing %s: %w", tag, err)

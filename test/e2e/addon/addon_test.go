@@ -84,12 +84,12 @@ var _ = Describe("An AetherAddon", Ordered, func() {
 		AddReportEntry("from then on to running pods in all clusters", time.Since(began))
 	})
 
-	It("has no agent Ready whose folder the runtime does not use, by its own word", func() {
+	It("keeps an agent unready if the container runtime reports another CNI configuration directory", func() {
 		pause(true)
 		installation := &v1alpha1.AetherInstallation{ObjectMeta: metav1.ObjectMeta{Namespace: south.Cluster.Namespace, Name: south.Cluster.Name}}
 		expectations.Edit(ctx, env.Client, installation, func(i *v1alpha1.AetherInstallation) { i.Spec.Agent.CNIConfDir = elsewhere })
 		Eventually(expectations.Events(ctx, south.Client, south.getNode(), remover.AgentUnchainedEvent)).Should(
-			ContainElement(ContainSubstring("the runtime reads its CNI configuration from /etc/cni/net.d: set cniConfDir to that")))
+			ContainElement(ContainSubstring("the container runtime reads its CNI configuration from /etc/cni/net.d; set cniConfDir to that directory")))
 		Expect(south.node.Path(filepath.Join(elsewhere, agent.EntryFile))).To(BeAnExistingFile())
 	})
 

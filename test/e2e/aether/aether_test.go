@@ -71,7 +71,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		}
 		AddReportEntry("from the manifests to running pods", time.Since(began))
 		Eventually(expectations.Events(ctx, aether.Client, getNode(one), remover.PodsBypassedEvent)).Should(
-			ContainElement(MatchRegexp(`started before it was there: [12]\.`)), "the one that tolerates the taint, and a guard that was quicker than the agent")
+			ContainElement(MatchRegexp(`started before it was available: [12]\.`)), "the one that tolerates the taint, and a guard that was quicker than the agent")
 	})
 
 	It("leaves it to flannel to connect pods of two nodes", func() {
@@ -155,7 +155,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		pod, ours := createPod(metav1.NamespaceDefault, two), createPod(agent.Namespace, two)
 		Eventually(troubles(pod)).Should(ContainElement(And(
 			ContainSubstring(`plugin type="aether-cni"`),
-			ContainSubstring("the Aether agent on this node does not answer on /run/aether/cni.sock: it has ended"),
+			ContainSubstring("the Aether agent on this node does not answer on /run/aether/cni.sock: the agent has exited"),
 		)))
 		Expect(networkReady(two)).To(BeTrue(), "the kubelet would start no pod at all")
 		Eventually(state(ours)).Should(Equal(running))

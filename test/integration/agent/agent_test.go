@@ -58,7 +58,7 @@ func writes(node *corev1.Node) []controlplane.AuditEvent {
 }
 
 var _ = Describe("The agent", func() {
-	It("takes the startup taint off its own Node in one write, whenever it is there, and leaves the others as they are", func(ctx SpecContext) {
+	It("removes the startup taint from its own Node in one write, and keeps the other taints", func(ctx SpecContext) {
 		node, other := expectations.Node(ctx, admin, "first=1:NoSchedule", k, "aether.io/agent-not-ready:PreferNoSchedule", "last:NoExecute", noExecute), expectations.Node(ctx, admin, k)
 		added := metav1.NewTime(time.Now().Add(-time.Hour).Truncate(time.Second))
 		expectations.Edit(ctx, admin, node, func(n *corev1.Node) { n.Spec.Taints[3].TimeAdded = &added })
@@ -69,7 +69,7 @@ var _ = Describe("The agent", func() {
 		Expect(node.Spec.Taints).To(Equal(append(before.Spec.Taints[:1:1], before.Spec.Taints[2:4]...)))
 		Expect(node.Spec.Taints[2].TimeAdded.Equal(&added)).To(BeTrue())
 		Eventually(expectations.Events(ctx, admin, node, "AgentReady")).Should(ConsistOf(
-			MatchRegexp(`^Pods may come to the Node; it was closed to them for \d+s$`)))
+			MatchRegexp(`^Removed the startup taint from the Node after \d+s$`)))
 		Expect(writes(node)).To(ConsistOf(And(HaveField("Verb", "patch"), HaveField("FieldManager", "aether-agent"))))
 
 		By("somebody puts it back")
@@ -88,7 +88,7 @@ var _ = Describe("The agent", func() {
 		Expect(reads).To(HaveEach(HaveField("RequestURI", ContainSubstring("fieldSelector=metadata.name%3Dnode-"))))
 	})
 
-	It("keeps the taint until its Pod is Ready, it answers the plugin, and that is in the CNI configuration", func(ctx SpecContext) {
+	It("keeps the taint until its Pod is Ready, it serves CNI requests, and the plugin is chained", func(ctx SpecContext) {
 		node := expectations.Node(ctx, admin, k)
 		h := newHost(ctx, node)
 		expectations.ReportReady(ctx, admin, h.pod, corev1.ConditionFalse, time.Now())
@@ -101,8 +101,8 @@ var _ = Describe("The agent", func() {
 			mend  func()
 		}{
 			{"the agent's Pod is Ready", func() { expectations.ReportReady(ctx, admin, h.pod, corev1.ConditionTrue, time.Now()) }},
-			{"the agent answers the CNI plugin", vacate},
-			{"our plugin is in the CNI configuration", func() { h.configure(chained) }},
+			{"the agent is serving CNI requests", vacate},
+			{"aether-cni is in the CNI configuration", func() { h.configure(chained) }},
 		} {
 			Eventually(func() []string {
 				said = append(said, h.logged("The startup taint stays on the Node")...)
@@ -115,14 +115,14 @@ var _ = Describe("The agent", func() {
 		Expect(said).To(HaveLen(3), "one reason, one line")
 	})
 
-	It("does not ask for the plugin in the CNI configuration where it is not to keep it there", func(ctx SpecContext) {
+	It("does not require the plugin to be chained if conflistReassert is false", func(ctx SpecContext) {
 		node := expectations.Node(ctx, admin, "aether.io/agent-not-ready=true:NoSchedule")
 		h := newHost(ctx, node)
 		h.configure(unchained)
 		h.Reassert = false
 		h.start()
 		Eventually(gated(ctx, node)).Should(BeFalse())
-		Eventually(expectations.Events(ctx, admin, node, "AgentReady")).Should(ConsistOf("Pods may come to the Node"), "nobody knows for how long it was closed")
+		Eventually(expectations.Events(ctx, admin, node, "AgentReady")).Should(ConsistOf("Removed the startup taint from the Node"), "the time the taint was added is unknown")
 		Expect(os.ReadFile(filepath.Join(h.Conflists, conflist))).To(BeEquivalentTo(unchained))
 	})
 
@@ -142,7 +142,7 @@ var _ = Describe("The agent", func() {
 		Eventually(gated(ctx, node)).Should(BeFalse())
 	})
 
-	It("tries ever more slowly while the Node always changes first, and lives", func(ctx SpecContext) {
+	It("backs off and keeps serving while its Node patches conflict", func(ctx SpecContext) {
 		node := expectations.Node(ctx, admin, k)
 		h := newHost(ctx, node)
 		proxy := throughProxy(h)
@@ -175,14 +175,14 @@ var _ = Describe("The agent", func() {
 		Eventually(gated(ctx, node)).Should(BeFalse())
 	})
 
-	It("is not Ready where Pods do not go through the plugin, and tells on its Node what is in the way", func(ctx SpecContext) {
+	It("is not Ready if Pods bypass the plugin, and reports the cause in a Node Event", func(ctx SpecContext) {
 		node := expectations.Node(ctx, admin, k)
 		h := newHost(ctx, node)
 		single := filepath.Join(h.Conflists, "00-multus.conf")
 		Expect(os.WriteFile(single, []byte(`{"cniVersion":"0.3.1","name":"multus-cni-network","type":"multus"}`), 0o600)).To(Succeed())
 		h.NodeConflists = "/etc/cni/net.d"
 		h.start()
-		inTheWay := ContainSubstring("/etc/cni/net.d/00-multus.conf: CNI configuration of a single plugin")
+		inTheWay := ContainSubstring("/etc/cni/net.d/00-multus.conf: a single-plugin CNI configuration does not support chaining")
 		Eventually(h.ready).Should(MatchError(inTheWay))
 		Eventually(expectations.Events(ctx, admin, node, remover.AgentUnchainedEvent)).Should(ConsistOf(inTheWay))
 		Expect(gated(ctx, node)(Default)).To(BeTrue())

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package app makes one agent of its parts: the CNI server, the keeper of the CNI
-// configuration, the remover of the startup taint, and what the kubelet probes.
+// Package app assembles the agent from its components: the CNI server, the CNI configuration keeper,
+// the startup taint remover and the health probes.
 package app
 
 import (
@@ -43,38 +43,40 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/server"
 )
 
-// Agent is the agent of one node.
+// Agent holds the configuration of the agent on one node.
 type Agent struct {
-	// Config reaches the API server.
+	// Config is the client configuration for the API server.
 	Config *rest.Config
 	// Node and Pod are the names of the Node and of the agent's own Pod on it.
 	Node, Pod string
-	// Socket is where the CNI plugin is answered, Record the folder in which attachments
-	// are kept, and Conflists that of the node's CNI configurations.
+	// Socket is the path of the socket for the CNI plugin. Record is the directory for attachment
+	// records. Conflists is the node's CNI configuration directory.
 	Socket, Record, Conflists string
-	// Plugins is the folder of the node's CNI plugins, Netns that of its Pods' networks. What
-	// is left out is not looked at.
+	// Plugins is the node's CNI binary directory. Netns is the directory that holds the Pods' network
+	// namespaces. If either is empty, the checks that need it are skipped.
 	Plugins, Netns string
-	// Runtimes is the node's /run, where container runtimes have their sockets. None is asked
-	// where it is left out.
+	// Runtimes is the mount point of the host's /run, which holds the container runtime's socket. If
+	// it is empty, the runtime is not queried.
 	Runtimes string
-	// Program is our plugin's, to be put back into Plugins where it vanishes.
+	// Program is the path of the aether-cni binary to copy to Plugins if the installed copy is
+	// deleted.
 	Program string
-	// NodeConflists and NodePlugins are what the node calls these folders, for people.
+	// NodeConflists and NodePlugins are the host paths of Conflists and Plugins. They are shown in
+	// messages and compared with the container runtime's settings.
 	NodeConflists, NodePlugins string
-	// Network is what is done for each Pod; nil means server.Verify.
+	// Network configures each Pod's networking. It defaults to server.Verify.
 	Network server.Network
-	// Reassert keeps our plugin in the CNI configuration. Without it nothing goes by
-	// whether the plugin is there.
+	// Reassert enables restoring aether-cni in the CNI configuration. If it is false, a missing entry
+	// affects neither readiness nor the startup taint.
 	Reassert bool
-	// HealthAddress serves /healthz and /readyz, MetricsAddress /metrics; "0" serves none
-	// of the latter.
+	// HealthAddress is the listen address for /healthz and /readyz. MetricsAddress is the listen
+	// address for /metrics, or "0" to disable metrics.
 	HealthAddress, MetricsAddress string
 	Log                           logr.Logger
 }
 
-// Run serves until ctx ends or a part of the agent fails. No part waits for another:
-// Pods start and end also while the API server cannot be reached.
+// Run runs the agent until ctx is done or a component fails. The components start independently, so
+// Pods can be created and deleted while the API server is unreachable.
 func (a *Agent) Run(ctx context.Context) error {
 	cni := &server.Server{Socket: a.Socket, Dir: a.Record, Network: a.Network, Log: a.Log.WithName("cni"), Observe: observeCNICall}
 	keeper := &conflist.Keeper{
@@ -91,11 +93,11 @@ func (a *Agent) Run(ctx context.Context) error {
 	}
 	defer metrics.Registry.Unregister(chained)
 
-	gate := []remover.Condition{{Name: "the agent answers the CNI plugin", Met: cni.Ready}}
+	gate := []remover.Condition{{Name: "the agent is serving CNI requests", Met: cni.Ready}}
 	chain := func() error { return nil }
 	if a.Reassert {
 		steady := a.withHostPaths(keeper.Steady)
-		gate = append(gate, remover.Condition{Name: "our plugin is in the CNI configuration", Met: func(context.Context) error { return steady() }})
+		gate = append(gate, remover.Condition{Name: "aether-cni is in the CNI configuration", Met: func(context.Context) error { return steady() }})
 		chain = a.withHostPaths(keeper.Ready)
 	}
 	mgr, err := a.newManager(ctx, gate, chain, func() int { return cni.Bypassed(a.Netns) })
@@ -104,7 +106,7 @@ func (a *Agent) Run(ctx context.Context) error {
 	}
 	health, err := reusePort.Listen(ctx, "tcp", a.HealthAddress)
 	if err != nil {
-		return fmt.Errorf("listening for the kubelet's probes: %w; if another program of the node has that port, set healthPort", err)
+		return fmt.Errorf("listening for the kubelet's probes: %w; if another process on the node uses that port, set healthPort", err)
 	}
 	probes := &manager.Server{Name: "probes", Listener: health, Server: &http.Server{
 		Handler: readiness.Handler(cni.Ready, chain), ReadHeaderTimeout: 10 * time.Second,
@@ -116,7 +118,7 @@ func (a *Agent) Run(ctx context.Context) error {
 	group.Go(func() error { return mgr.Start(ctx) })
 	if a.Reassert {
 		group.Go(func() error { return keeper.Run(ctx) })
-		if !conflist.Missing(a.Plugins) { // Manifests of earlier releases do not mount it.
+		if !conflist.Missing(a.Plugins) { // Earlier releases do not mount the CNI binary directory.
 			group.Go(func() error {
 				return install.Keep(ctx, install.Options{Plugin: a.Program, BinDir: a.Plugins, ConfDir: a.Conflists, Log: a.Log.WithName("install")})
 			})
@@ -125,7 +127,7 @@ func (a *Agent) Run(ctx context.Context) error {
 	return group.Wait()
 }
 
-// manager runs what writes to the Node, and serves the metrics.
+// newManager creates the manager that removes the startup taint, emits Events and serves metrics.
 func (a *Agent) newManager(ctx context.Context, gate []remover.Condition, chain func() error, bypassed func() int) (ctrl.Manager, error) {
 	options := remover.ManagerOptions(a.Node, a.Pod)
 	options.Logger = a.Log
@@ -134,7 +136,8 @@ func (a *Agent) newManager(ctx context.Context, gate []remover.Condition, chain 
 	if err != nil {
 		return nil, fmt.Errorf("creating the manager: %w", err)
 	}
-	// The newer API makes a series of a Node's Events and loses all notes but the first.
+	// Use the core Events API. The events.k8s.io recorder merges a Node's Events into a series and
+	// keeps only the first message.
 	recorder := mgr.GetEventRecorderFor(agent.Name)
 	unchained := remover.Teller{Tell: remover.Unchained, Look: func() string {
 		if err := chain(); err != nil {
@@ -151,7 +154,7 @@ func (a *Agent) newManager(ctx context.Context, gate []remover.Condition, chain 
 	for _, teller := range []*remover.Teller{&unchained, &bypassedPods} {
 		teller.Client, teller.Node, teller.Recorder, teller.Clock = mgr.GetClient(), a.Node, recorder, clock.RealClock{}
 		if err := mgr.Add(teller); err != nil {
-			return nil, fmt.Errorf("setting up what tells on the Node: %w", err)
+			return nil, fmt.Errorf("setting up Node Event reporting: %w", err)
 		}
 	}
 	r := &remover.Reconciler{

@@ -28,8 +28,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/conflist"
 )
 
-// TestPortsThatAnotherProgramHas: that of the probes is needed, and that of metrics is not.
-func TestPortsThatAnotherProgramHas(t *testing.T) {
+// A port conflict is fatal for the probes, but only disables the metrics.
+func TestAgentWithPortsInUse(t *testing.T) {
 	g := NewWithT(t)
 	other, err := net.Listen("tcp", "127.0.0.1:0")
 	g.Expect(err).NotTo(HaveOccurred())
@@ -39,14 +39,14 @@ func TestPortsThatAnotherProgramHas(t *testing.T) {
 		Config: &rest.Config{Host: taken}, Node: "a", Pod: "a", Socket: filepath.Join(t.TempDir(), "cni.sock"),
 		HealthAddress: taken, MetricsAddress: taken, Log: funcr.New(func(_, line string) { lines = append(lines, line) }, funcr.Options{}),
 	}
-	g.Expect(a.Run(t.Context())).To(MatchError(ContainSubstring("address already in use; if another program of the node has that port, set healthPort")))
+	g.Expect(a.Run(t.Context())).To(MatchError(ContainSubstring("address already in use; if another process on the node uses that port, set healthPort")))
 	g.Expect(lines).To(ConsistOf(ContainSubstring("set metricsPort")))
 	g.Expect(a.metricsAddress(t.Context())).To(Equal("0"))
 	g.Expect(other.Close()).To(Succeed())
 	g.Expect(a.metricsAddress(t.Context())).To(Equal(taken))
 }
 
-func TestOnNodeTellsWhereAFolderIs(t *testing.T) {
+func TestHostDir(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(hostDir("/proc", "/node/proc")).To(Equal(conflist.Folder{Name: "/node/proc", Root: "/"}))
 	g.Expect(hostDir(t.TempDir(), "/none")).To(Equal(conflist.Folder{Name: "/none"}))

@@ -26,10 +26,10 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/conflist"
 )
 
-// onNode tells a folder of the node that is mounted at path, and that our settings call name.
+// hostDir describes the host directory that is mounted at path. name is its configured host path.
 func hostDir(path, name string) conflist.Folder {
 	dir := conflist.Folder{Name: name}
-	mounts, _ := procfs.GetMounts() // Without them the name has to do.
+	mounts, _ := procfs.GetMounts() // If the mounts cannot be read, only the configured path is used.
 	for _, mount := range mounts {
 		if mount.MountPoint == path {
 			dir.Root = mount.Root
@@ -38,13 +38,14 @@ func hostDir(path, name string) conflist.Folder {
 	return dir
 }
 
-// pods says whether there are Pods with a network on the node: runtimes keep it in that folder.
+// hasPodSandboxes reports whether the directory of Pod network namespaces has any entries.
 func (a *Agent) hasPodSandboxes() bool {
 	namespaces, err := os.ReadDir(a.Netns)
 	return err == nil && len(namespaces) > 0
 }
 
-// asOnNode has errors name the node's folders as the node does: whoever reads them looks there.
+// withHostPaths wraps check so that its errors show host paths instead of container paths, because
+// users look for the files on the node.
 func (a *Agent) withHostPaths(check func() error) func() error {
 	var names []string
 	for _, dir := range [][2]string{{a.Conflists, a.NodeConflists}, {a.Plugins, a.NodePlugins}} {

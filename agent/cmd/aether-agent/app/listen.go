@@ -24,8 +24,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// listening lets two agents have a port of the node at once: in a rolling update the new
-// one is there before the old one ends, and either may answer.
+// reusePort sets SO_REUSEPORT, so that the old and the new agent can listen on the same host port
+// during a rolling update. Either of them may receive a request.
 var reusePort = net.ListenConfig{Control: func(_, _ string, conn syscall.RawConn) error {
 	var optErr error
 	if err := conn.Control(func(fd uintptr) {
@@ -36,8 +36,8 @@ var reusePort = net.ListenConfig{Control: func(_, _ string, conn syscall.RawConn
 	return optErr
 }}
 
-// metricsAddress is where metrics can be served: without them Pods start as well, so a port that
-// another program has is no reason to end.
+// metricsAddress returns a.MetricsAddress, or "0" to disable metrics if that address is unavailable. A
+// port conflict must not stop the agent, because Pods do not depend on metrics.
 func (a *Agent) metricsAddress(ctx context.Context) string {
 	const none = "0"
 	if a.MetricsAddress == none {
@@ -45,7 +45,7 @@ func (a *Agent) metricsAddress(ctx context.Context) string {
 	}
 	listener, err := reusePort.Listen(ctx, "tcp", a.MetricsAddress)
 	if err != nil {
-		a.Log.Error(err, "Serving no metrics; if another program of the node has that port, set metricsPort")
+		a.Log.Error(err, "Metrics are disabled because the metrics port is unavailable; if another process on the node uses that port, set metricsPort")
 		return none
 	}
 	_ = listener.Close()

@@ -34,21 +34,21 @@ const (
 var (
 	reasserts = prometheus.NewCounter(prometheus.CounterOpts{
 		Namespace: namespace, Subsystem: subsystem, Name: "conflist_reasserts_total",
-		Help: "Times that our plugin was put back into the CNI configuration.",
+		Help: "Number of times the agent restored aether-cni in the CNI configuration.",
 	})
 	cniDuration = prometheus.NewHistogramVec(prometheus.HistogramOpts{
 		Namespace: namespace, Subsystem: subsystem, Name: "cni_request_duration_seconds",
-		Help: "Time that calls of the CNI plugin took the agent, by CNI command.",
-		// From what a call takes to the 10 s after which the plugin gives up.
+		Help: "Time the agent took to handle requests from the CNI plugin, in seconds, by CNI command.",
+		// The buckets range from a typical request to the plugin's 10-second timeout.
 		Buckets: []float64{.0005, .001, .0025, .005, .01, .025, .05, .1, .25, .5, 1, 2.5, 5, 10},
 	}, []string{"command"})
 	cniFailures = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Namespace: namespace, Subsystem: subsystem, Name: "cni_failures_total",
-		Help: "Calls of the CNI plugin that failed, by CNI command and cause.",
+		Help: "Number of failed requests from the CNI plugin, by CNI command and cause.",
 	}, []string{"command", "cause"})
 	buildInfo = prometheus.NewGaugeFunc(prometheus.GaugeOpts{
 		Namespace: namespace, Subsystem: subsystem, Name: "build_info",
-		Help:        "1, with the agent's version.",
+		Help:        "Always 1. The version label holds the agent's version.",
 		ConstLabels: prometheus.Labels{"version": version.Get().Version},
 	}, func() float64 { return 1 })
 )
@@ -56,15 +56,15 @@ var (
 func init() {
 	metrics.Registry.MustRegister(reasserts, cniDuration, cniFailures, buildInfo)
 	for _, command := range []string{socket.Add, socket.Check, socket.Del, socket.GC, socket.Status} {
-		cniDuration.WithLabelValues(command) // The first call is an increase, too.
+		cniDuration.WithLabelValues(command) // Start each series at zero, so that rate() counts the first request.
 	}
 }
 
-// chainedGauge looks at the CNI configuration whenever it is asked.
+// chainedGauge returns a gauge that checks the CNI configuration on every scrape.
 func chainedGauge(chained func() bool) prometheus.Collector {
 	return prometheus.NewGaugeFunc(prometheus.GaugeOpts{
 		Namespace: namespace, Subsystem: subsystem, Name: "chained",
-		Help: "1 while our plugin is in the CNI configuration in force.",
+		Help: "1 if aether-cni is in the active CNI configuration, otherwise 0.",
 	}, func() float64 {
 		if chained() {
 			return 1
@@ -73,7 +73,7 @@ func chainedGauge(chained func() bool) prometheus.Collector {
 	})
 }
 
-// observe notes a call that the CNI server has answered.
+// observeCNICall records the duration and outcome of a CNI request in the metrics.
 func observeCNICall(command string, took time.Duration, cause string) {
 	cniDuration.WithLabelValues(command).Observe(took.Seconds())
 	if cause != "" {
