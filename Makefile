@@ -1,4 +1,4 @@
-# The two commands to know: `make demo` and `make test`. `make help` lists all.
+# Start with `make demo` and `make test`. `make help` lists all targets.
 
 SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
@@ -6,214 +6,198 @@ SHELL := /bin/bash
 
 BIN := bin
 TOOLS := $(BIN)/tools
-GO ?= go
-# ARGS goes to the demo (ARGS=--exit ends it by itself) and to the images.
-ARGS ?=
-# The demo and the cluster fetch released servers. SERVERS=build builds them instead,
-# SERVERS=https://mirror.example.com/servers names a mirror.
-# GOTEST_ARGS goes to every go test, such as GOTEST_ARGS='-run TestPlan -v'.
-GOTEST_ARGS ?=
+PREPARE := hack/scripts/prepare.sh
+export GO ?= go
 
-# What is compiled for one command serves all others, but for tests with the race detector,
-# which needs cgo.
+# Arguments for the targets demo, cluster, images and bench, for example ARGS=--help.
+ARGS ?=
+# Arguments for go test, for example GOTEST_ARGS='-run TestPlan -v'.
+GOTEST_ARGS ?=
+# The targets demo and cluster download released server binaries. SERVERS=build builds them from
+# source instead, and SERVERS=https://mirror.example.com/servers downloads them from a mirror.
+
+# All targets except test-race compile with the same settings, so they share Go's build cache.
 export CGO_ENABLED := 0
 export GOFLAGS := $(strip $(GOFLAGS) -trimpath)
-# Compilers and the linter spend a fifth less time where they collect their garbage less often.
-# What they make is to run as it does elsewhere.
-HASTE := GOGC=400
-# Dozens of servers wake each other all the time. As batch jobs of Linux they let whoever runs go on
-# for its turn, and need a tenth less processor time. Not for the demo, nor for what measures.
-BATCH = $(shell chrt --batch 0 true 2> /dev/null && echo chrt --batch 0)
-# The linter vets. go test would do it again, dependencies included, for each way of compiling them.
-TEST := $(GO) test -vet=off
-RACE = $(BATCH) env $(HASTE) CGO_ENABLED=1 $(TEST) -exec 'env -u GOGC' -race -trimpath=false
 
-# Go's flag with which tools and servers are kept beside the programs of tests. It is for .ci/run, whose bin/ is new each time.
+# Optional build tuning. It is off by default; .ci/run turns it on.
+# BUILD_ENV holds environment variables for compilers, tests and the linter, for example GOGC=400.
+BUILD_ENV ?=
+# LINKED is a directory in which linked test binaries are cached.
+LINKED ?=
+# LINK_ONCE is a flag for go build that caches linked tools and servers.
 LINK_ONCE ?=
 
-# build-tool NAME PACKAGE: builds a pinned tool once for each state of hack/tools/go.sum.
+# build-tool NAME PACKAGE defines a rule that builds a tool whose version is pinned in hack/tools.
 define build-tool
 $(TOOLS)/$(1): hack/tools/go.mod hack/tools/go.sum
 	@echo "building $(1) (once, cached in $(TOOLS))"
-	@env $(HASTE) $(GO) -C hack/tools build $(LINK_ONCE) -ldflags "-s -w" -o $(CURDIR)/$(TOOLS)/$(1) $(2)
+	@env $(BUILD_ENV) $(GO) -C hack/tools build $(LINK_ONCE) -ldflags "-s -w" -o $(CURDIR)/$(TOOLS)/$(1) $(2)
 	@touch $$@
 endef
 $(eval $(call build-tool,controller-gen,sigs.k8s.io/controller-tools/cmd/controller-gen))
 $(eval $(call build-tool,crd-ref-docs,github.com/elastic/crd-ref-docs))
 $(eval $(call build-tool,golangci-lint,github.com/golangci/golangci-lint/v2/cmd/golangci-lint))
 
-# prepare PROGRAMS: has programs ready, and says all the while how far it is. What does so has to
-# be compiled itself: Go names each package whose turn comes, which are counted here, and told by the
-# clock, since one package or the linker may take long. The bash of macOS tells the end of what is
-# read from a timeout by nothing but the time that it took.
-define prepare
-@mkdir -p $(BIN)
-@env $(HASTE) GOTMPDIR=$(CURDIR)/$(BIN) $(GO) build -v -o $(BIN)/binaries ./test/harness/cmd/binaries 2>&1 | { \
-	n=0; told=$$SECONDS; while asked=$$SECONDS; do \
-		if IFS= read -r -t 2 line; then case "$$line" in *' '*) echo "$$line" ;; *) n=$$((n + 1)) ;; esac; \
-		elif ((SECONDS == asked)); then break; fi; \
-		if ((SECONDS - told >= 3)); then told=$$SECONDS; echo "step 1 of $(if $(1),3,2): compiling what builds the rest: $$n of some 200 packages"; fi; \
-	done; }
-@exec $(BIN)/binaries $(1)
-endef
+CONTROL_PLANE_BINARIES := etcd kube-apiserver kube-controller-manager kubectl
+NODE_BINARIES := kube-scheduler kubelet kube-proxy
 
-##@ Use
+##@ Run and build
 
 .PHONY: demo
-demo: ## Show the main job on real control planes; NODES=kubelet with real nodes, ARGS=--exit ends it by itself
-	$(call prepare,demo kubectl-5spot etcd kube-apiserver kube-controller-manager capi-core kubectl \
-		$(if $(filter kubelet,$(NODES)),kube-scheduler kubelet kube-proxy) > /dev/null)
+demo: ## Run the demo on local control planes. NODES=kubelet uses real nodes; ARGS=--exit exits at the end
+	@exec $(PREPARE) demo kubectl-5spot $(CONTROL_PLANE_BINARIES) capi-core $(if $(filter kubelet,$(NODES)),$(NODE_BINARIES))
 	@exec $(BIN)/demo $(if $(NODES),--nodes=$(NODES)) $(ARGS)
 
 .PHONY: cluster
-cluster: ## Run a cluster of real nodes until Ctrl-C, as root; NODES=2 says how many
-	$(call prepare,cluster etcd kube-apiserver kube-controller-manager kube-scheduler kubelet kube-proxy kubectl clusterctl \
-		$(if $(findstring management,$(ARGS)),capi-core capi-kubeadm-bootstrap kubeadm) > /dev/null)
+cluster: ## Run a local cluster with real nodes until Ctrl-C (needs root). NODES=3 sets the number of nodes
+	@exec $(PREPARE) cluster $(CONTROL_PLANE_BINARIES) $(NODE_BINARIES) clusterctl \
+		$(if $(findstring management,$(ARGS)),capi-core capi-kubeadm-bootstrap kubeadm)
 	@exec $(BIN)/cluster $(if $(NODES),--nodes=$(NODES)) $(ARGS)
 
 .PHONY: build
-build: ## Build the manager into bin/manager
-	env $(HASTE) $(GO) build -ldflags "-s -w" -o $(BIN)/manager .
+build: ## Build the manager as bin/manager
+	env $(BUILD_ENV) $(GO) build -ldflags "-s -w" -o $(BIN)/manager .
 
 .PHONY: plugin
-plugin: ## Build the kubectl plugin into bin/kubectl-5spot; kubectl finds it in the PATH
-	env $(HASTE) $(GO) build -ldflags "-s -w" -o $(BIN)/kubectl-5spot ./cmd/kubectl-5spot
+plugin: ## Build the kubectl plugin as bin/kubectl-5spot. Put it on your PATH to use it
+	env $(BUILD_ENV) $(GO) build -ldflags "-s -w" -o $(BIN)/kubectl-5spot ./cmd/kubectl-5spot
 
-# What is released is called so; without VERSION it is what comes next, with images tagged dev.
+##@ Release (these targets accept VERSION, REGISTRY and TAG)
+
+# Without VERSION, these targets build a development version whose images are tagged dev.
 VERSION ?=
 REGISTRY ?=
 TAG ?= $(VERSION)
-IMAGE := $(if $(REGISTRY),--registry=$(REGISTRY)) $(if $(TAG),--tag=$(TAG))
-RELEASE := $(if $(VERSION),--version=$(VERSION)) $(IMAGE)
-# Another Go makes other bytes of the same sources, if only its last number differs. A release is
-# built by this one wherever that is done: the go command fetches it (https://go.dev/doc/toolchain).
+IMAGE_FLAGS := $(if $(REGISTRY),--registry=$(REGISTRY)) $(if $(TAG),--tag=$(TAG))
+RELEASE_FLAGS := $(if $(VERSION),--version=$(VERSION)) $(IMAGE_FLAGS)
+# Each Go patch version produces different binaries. To be reproducible, a release is always built
+# with this version. The go command downloads it if necessary (https://go.dev/doc/toolchain).
 ifneq ($(VERSION),)
 images release-artifacts: export GOTOOLCHAIN := go1.26.8
 endif
 
 .PHONY: images
-images: ## Build the container images into bin/images; REGISTRY=R ARGS=--push pushes them, ARGS=--help tells more
-	$(GO) run ./hack/images $(IMAGE) $(ARGS)
+images: ## Build the container images in bin/images. ARGS=--push also pushes them
+	$(GO) run ./hack/images $(IMAGE_FLAGS) $(ARGS)
 
 .PHONY: release-artifacts
-release-artifacts: ## Write the files of a release into bin/release; VERSION=v0.1.0, REGISTRY and TAG say which
-	@$(GO) run ./hack/release-artifacts $(RELEASE)
+release-artifacts: ## Write the release files to bin/release
+	@$(GO) run ./hack/release-artifacts $(RELEASE_FLAGS)
 
 .PHONY: local-repository
-local-repository: ## Add a release to a clusterctl repository in bin/repository; VERSION, REGISTRY and TAG as above
-	@$(GO) run ./hack/release-artifacts --repository=bin/repository $(RELEASE)
+local-repository: ## Add a release to a local clusterctl repository in bin/repository
+	@$(GO) run ./hack/release-artifacts --repository=bin/repository $(RELEASE_FLAGS)
+
+.PHONY: release-draft
+release-draft: release-artifacts ## Create a draft GitHub release with the release files (needs gh and a pushed tag)
+	$(if $(VERSION),,$(error VERSION is not set. Set it to the tag of the release, for example VERSION=v0.1.2))
+	gh release create $(VERSION) --draft --verify-tag --generate-notes $(BIN)/release/*
 
 ##@ Test
 
-# What needs no server.
-UNITS := . ./agent/... ./api/... ./cmd/... ./config/... ./controllers/... ./exp/... ./internal/... ./test/cluster/ ./test/environment/ ./test/images/... ./test/doctest/ ./test/run/
-# Suites on real API servers, whose specs labelled thorough are left to test-all. Those that take
-# longest come first.
-SUITES := $(addprefix ./test/integration/,nodetaints lifecycle installation crash agent guard kubectl topology extension aetheraddon taints admission noadmission)
-# What test-all runs besides: suites that show what only a clean machine, clusterctl, Prometheus
-# or a browser can, and the tests of what builds images and releases, and of the tools of tests.
-OTHERS := $(addprefix ./test/integration/,outage scale kubeadm templates metrics release install move gitops) ./test/infrastructure/... ./test/alerts ./test/calendar \
-	./hack/compatibility ./hack/pkg/... \
-	$(addprefix ./test/harness/,binaries capi cmd/... controlplane crds fault kubeconfig ports process prometheus versions workdir)
-# Where goroutines of ours share memory.
-RACED := $(addprefix ./agent/,conflist guard remover server socket) ./controllers/... ./internal/queue ./internal/nodes ./test/integration/nodetaints
+# Every directory with a test file belongs to exactly one of the next four groups.
+TEST_PACKAGES := $(sort $(patsubst %/,%,$(dir $(shell find . \( -path ./bin -o -name '.?*' -o -name testdata \) -prune -o -name '*_test.go' -print))))
+# Suites on real nodes, which need root.
+E2E_PACKAGES := $(filter ./test/e2e% ./test/harness/nodes,$(TEST_PACKAGES))
+# Tests that `make test` leaves out. They are slow, need Prometheus or a browser, or test our tooling.
+EXTRA_PACKAGES := $(addprefix ./test/integration/,outage scale kubeadm templates metrics release install move gitops) \
+	$(filter-out $(E2E_PACKAGES),$(filter ./hack/% ./test/harness/% ./test/infrastructure% ./test/alerts ./test/calendar,$(TEST_PACKAGES)))
+# Suites on real API servers.
+INTEGRATION_PACKAGES := $(filter-out $(EXTRA_PACKAGES),$(filter ./test/integration/%,$(TEST_PACKAGES)))
+# Tests that need no server.
+UNIT_PACKAGES := $(filter-out $(E2E_PACKAGES) $(EXTRA_PACKAGES) $(INTEGRATION_PACKAGES),$(TEST_PACKAGES))
 
-# Where the programs of tests are kept, to be linked again only when their code has changed.
-LINKED ?= $(BIN)/tests
-ONCE = '-toolexec=$(abspath $(BIN)/linkonce $(LINKED))'
+# Packages whose goroutines share memory. They also run with the race detector.
+RACE_PACKAGES := $(addprefix ./agent/,conflist guard remover server socket) ./controllers/... ./internal/queue ./internal/nodes ./test/integration/nodetaints
+# Suites that have specs with the label thorough. test-race already runs all specs of its suites.
+THOROUGH_PACKAGES = $(filter $(patsubst %/,./%,$(dir $(shell grep -lr expectations.Thorough test/integration))),\
+	$(filter-out $(RACE_PACKAGES),$(INTEGRATION_PACKAGES)))
 
-# Suites mostly wait, so more of them run side by side than there are processors.
-RUN = $(BATCH) env $(HASTE) $(BIN)/run -vet=off -p $(LANES) -timeout 30m $(ONCE)
+# slowest-first PACKAGES reorders packages, because a run ends sooner if the slowest suites start first.
+SLOWEST := $(addprefix ./test/integration/,nodetaints lifecycle installation crash) $(addprefix ./test/e2e/,clusterctl aether kubeadm)
+slowest-first = $(filter $(1),$(SLOWEST)) $(filter-out $(SLOWEST),$(1))
+
+# The number of packages that are tested in parallel. Suites mostly wait, so it may exceed the number of CPUs.
 LANES ?= 4
-
-.PHONY: runner
-runner:
-	$(call prepare,run linkonce manager kubectl-5spot etcd kube-apiserver kube-controller-manager capi-core kubectl > /dev/null)
+LINK_CACHE_FLAG = $(if $(LINKED),'-toolexec=$(abspath $(BIN)/linkonce $(LINKED))')
+# Tests run with -vet=off, because `make lint` runs go vet.
+GO_TEST := $(GO) test -vet=off
+RUN_SUITES = env $(BUILD_ENV) $(BIN)/run -vet=off -p $(LANES) -timeout 30m $(LINK_CACHE_FLAG) $(GOTEST_ARGS)
+# SUBMAKE runs up to three targets in parallel, without rebuilding the binaries.
+SUBMAKE = $(MAKE) --no-print-directory -j 3 -o runner -o binaries
 
 .PHONY: test
-test: runner ## Run what proves a change within minutes: unit tests, and suites on real control planes
-	@SPECS='!thorough' $(RUN) $(GOTEST_ARGS) $(SUITES) $(UNITS)
-
-# No more side by side than keeps the processors busy: servers, kubelets and specs that wait use them too,
-# for as long as their suite lasts.
-THEN = $(MAKE) --no-print-directory -j 3 -o runner -o binaries
+test: runner ## Run the unit tests and the main suites on real control planes (a few minutes)
+	@SPECS='!thorough' $(RUN_SUITES) $(call slowest-first,$(INTEGRATION_PACKAGES)) $(UNIT_PACKAGES)
 
 .PHONY: test-all
-test-all: test binaries ## Run every test; installs with apt-get what is missing, and has real nodes, as root
-	@+$(THEN) test-e2e test-race test-schedules
-	@+$(THEN) LANES=2 test-specs test-others
-
-.PHONY: servers
-servers: runner ## Keep control planes up for suites that one runs again and again, until Ctrl-C
-	@exec $(BIN)/run host
+test-all: test binaries ## Run all tests (needs root; installs missing packages with apt-get)
+	@+$(SUBMAKE) test-e2e test-race test-schedules
+	@+$(SUBMAKE) LANES=2 test-specs test-others
 
 .PHONY: test-unit
-test-unit: ## Run the unit and property tests alone
-	$(TEST) $(GOTEST_ARGS) $(UNITS)
+test-unit: ## Run only the unit and property tests
+	@$(GO_TEST) $(GOTEST_ARGS) $(UNIT_PACKAGES)
 
-.PHONY: test-integration test-punctual test-patient
-test-integration test-punctual test-patient: runner binaries ## Run all suites on real control planes, whole
-	@$(RUN) $(GOTEST_ARGS) $(SUITES) $(OTHERS)
+.PHONY: test-integration
+test-integration: runner binaries ## Run all specs of all suites on real control planes
+	@$(RUN_SUITES) $(call slowest-first,$(INTEGRATION_PACKAGES)) $(EXTRA_PACKAGES)
 
-.PHONY: test-thorough test-specs test-others
-test-thorough: test-specs test-others ## Run what make test leaves out, but for test-race and test-e2e
+.PHONY: test-thorough
+test-thorough: test-specs test-others ## Run test-specs and test-others
 
-# Suites that test-race runs are whole there. Those without such specs need not be linked.
-test-specs: runner
-	@SPECS=thorough $(RUN) $(GOTEST_ARGS) $(filter $(patsubst %/,./%,$(dir $(shell grep -lr expectations.Thorough test/integration))),$(filter-out $(RACED),$(SUITES)))
+.PHONY: test-specs
+test-specs: runner ## Run the specs with the label thorough, which `make test` leaves out
+	@SPECS=thorough $(RUN_SUITES) $(call slowest-first,$(THOROUGH_PACKAGES))
 
-test-others: runner binaries
-	@$(RUN) $(GOTEST_ARGS) $(OTHERS)
+.PHONY: test-others
+test-others: runner binaries ## Run the slow suites and the tests of the tooling, which `make test` leaves out
+	@$(RUN_SUITES) $(EXTRA_PACKAGES)
 
 .PHONY: test-race
-test-race: runner ## Run what shares memory between goroutines with the race detector, which needs a C compiler
-	$(RACE) -p 2 -timeout 30m $(ONCE) $(GOTEST_ARGS) $(RACED)
+test-race: runner ## Test concurrent code with the race detector (needs a C compiler)
+	env $(BUILD_ENV) CGO_ENABLED=1 $(GO_TEST) -exec 'env -u GOGC' -race -trimpath=false -p 2 -timeout 30m \
+		$(LINK_CACHE_FLAG) $(GOTEST_ARGS) $(RACE_PACKAGES)
 
-# As many as two minutes of a processor allow.
+# The default takes about two minutes of CPU time. nice keeps it from slowing down parallel suites.
 SCHEDULES ?= 100000
 
-# With nice, they take what suites beside them leave idle.
 .PHONY: test-schedules
-test-schedules: ## Hold random schedules against a reading of the clock; SCHEDULES=1000000 makes it a million
-	nice -n 19 $(TEST) -count=1 -v -timeout 0 -run '^TestManySchedules$$' ./internal/schedule -rapid.checks=$(SCHEDULES) $(GOTEST_ARGS)
+test-schedules: ## Compare random schedules with a reference implementation. SCHEDULES=1000000 sets the number
+	nice -n 19 $(GO_TEST) -count=1 -v -timeout 0 -run '^TestManySchedules$$' ./internal/schedule -rapid.checks=$(SCHEDULES) $(GOTEST_ARGS)
 
-# How many times in a row test-e2e runs.
 REPEAT ?= 1
-# Those that take longest come first.
-ON_NODES := ./test/e2e/clusterctl ./test/e2e/aether ./test/e2e/kubeadm ./test/e2e/... ./test/harness/nodes/
 
-# The suites build the same images, by go commands of their own: GOFLAGS reaches those.
+# The suites run go build for their images, so the link cache is passed through GOFLAGS.
 .PHONY: test-e2e
-test-e2e: runner binaries ## Run the suites on real nodes, as root; REPEAT=10 runs them ten times
-	@$(GO) build -o $(BIN)/clean ./test/harness/cmd/clean
-	@for run in $$(seq $(REPEAT)); do \
-		echo "run $$run of $(REPEAT)"; \
-		: > $(BIN)/told; \
-		passed=0; $(BATCH) $(BIN)/clean env $(HASTE) GOFLAGS="$(GOFLAGS) $(ONCE)" TOLD=$(abspath $(BIN))/told $(TEST) -count=1 -p 3 -timeout 30m $(GOTEST_ARGS) $(ON_NODES) || passed=$$?; \
-		cat $(BIN)/told; ((passed == 0)); \
-	done
+test-e2e: runner binaries ## Run the suites on real nodes (needs root). REPEAT=10 runs them ten times
+	@env $(BUILD_ENV) GOFLAGS="$(GOFLAGS) $(LINK_CACHE_FLAG)" \
+		hack/scripts/test-e2e.sh $(REPEAT) $(GOTEST_ARGS) $(call slowest-first,$(E2E_PACKAGES))
+
+.PHONY: servers
+servers: runner ## Keep control planes running for repeated runs of a suite, until Ctrl-C
+	@exec $(BIN)/run host
 
 .PHONY: bench
-bench: binaries ## Take every figure of docs/benchmarks.md, as root; ARGS=NAME takes one, ARGS=--help tells more
-	@echo "compiling the measurements"
+bench: binaries ## Run the benchmarks of docs/benchmarks.md (some need root). ARGS=NAME runs one
+	@echo "compiling the benchmarks"
 	@$(GO) build -v -o $(BIN)/bench ./test/bench
 	@exec $(BIN)/bench $(ARGS)
 
-# The rows that they took before there was one table.
-.PHONY: measure measure-fleet
-measure: override ARGS += starts reboots nodes
-measure-fleet: override ARGS += clusters
-measure measure-fleet: bench
+.PHONY: runner
+runner: ## Build the test runner and the binaries that `make test` needs
+	@exec $(PREPARE) run $(if $(LINKED),linkonce) manager kubectl-5spot $(CONTROL_PLANE_BINARIES) capi-core
 
 .PHONY: binaries
 binaries: export SERVERS := $(or $(SERVERS),build)
-binaries: ## Build etcd, Kubernetes and Cluster API from their Go modules into bin/, once
-	$(call prepare)
+binaries: ## Build etcd, Kubernetes and Cluster API from their Go modules, and cache them in bin/
+	@exec $(PREPARE)
 
 ##@ Develop
 
 .PHONY: generate
-generate: $(TOOLS)/controller-gen $(TOOLS)/crd-ref-docs ## Regenerate deepcopy, CRDs, RBAC, the references in docs/ and the dashboards
+generate: $(TOOLS)/controller-gen $(TOOLS)/crd-ref-docs ## Regenerate deepcopy functions, CRDs, RBAC, reference pages and dashboards
 	$(TOOLS)/controller-gen object:headerFile=hack/boilerplate.go.txt paths=./api/... paths=./test/infrastructure/api/...
 	$(TOOLS)/controller-gen crd paths=./api/... output:crd:dir=config/crd/bases
 	$(TOOLS)/controller-gen crd paths=./test/infrastructure/api/... output:crd:dir=test/infrastructure/config/crd
@@ -223,56 +207,59 @@ generate: $(TOOLS)/controller-gen $(TOOLS)/crd-ref-docs ## Regenerate deepcopy, 
 	$(GO) run ./hack/dashboards
 	$(GO) run ./hack/reference
 
-.PHONY: time-zones
-time-zones: ## Take over the current time zone rules, on Debian; they change several times a year
-	$(GO) run ./hack/timezones
+.PHONY: verify
+verify: generate ## Check that generated files are up to date and that no released interface is broken
+	@hack/scripts/verify.sh $(LINK_ONCE)
 
-# Some npm packages have Go files; the go command sees none in a folder with that first letter.
-PAGE := $(BIN)/_pictures
+.PHONY: lint
+lint: $(TOOLS)/golangci-lint ## Run gofmt and golangci-lint, which includes go vet
+	@env $(BUILD_ENV) hack/scripts/lint.sh
+
+.PHONY: lint-workflows
+lint-workflows: ## Check the GitHub workflows with actionlint
+	$(GO) run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
+
+.PHONY: vulncheck
+vulncheck: ## Check for known vulnerabilities with govulncheck (needs internet access)
+	$(GO) run golang.org/x/vuln/cmd/govulncheck@v1.10.0 ./...
+
+.PHONY: ci
+ci: ## Run all checks that a change must pass (needs root)
+	@.ci/run
+
+.PHONY: docs
+docs: ## Build the documentation website in bin/docs and check its links
+	@$(GO) run ./hack/docs
+
+# Some npm packages contain Go files. The go command ignores directories that start with an underscore.
+PICTURES_DIR := $(BIN)/_pictures
 
 .PHONY: pictures
-pictures: binaries ## Draw the pictures in docs/images anew; needs npm, and some minutes
-	@mkdir -p $(PAGE) && cp hack/pictures/* $(PAGE)/
-	npm --prefix $(PAGE) install --ignore-scripts --no-audit --no-fund --loglevel=error
-	npm --prefix $(PAGE) run build
+pictures: binaries ## Regenerate the pictures in docs/images (needs npm; takes several minutes)
+	@mkdir -p $(PICTURES_DIR) && cp hack/pictures/* $(PICTURES_DIR)/
+	npm --prefix $(PICTURES_DIR) install --ignore-scripts --no-audit --no-fund --loglevel=error
+	npm --prefix $(PICTURES_DIR) run build
 	ARTIFACTS=$(CURDIR)/docs/images $(GO) test -count=1 ./test/calendar/
 	PICTURES=$(CURDIR)/docs/images $(GO) test -count=1 -timeout 20m ./test/integration/metrics/ -ginkgo.focus='are seen on the dashboards'
 
-.PHONY: verify
-verify: generate ## Fail where a generated file or go.mod is stale, or what was released would break
-	$(GO) mod tidy
-	$(GO) -C hack/binaries mod tidy
-	$(GO) -C hack/gitops mod tidy
-	$(GO) -C hack/flannel mod tidy
-	$(GO) -C hack/runtimes mod tidy
-	@dirty="$$(git status --porcelain -- api config docs templates test/infrastructure go.mod go.sum hack)"; \
-	if [ -n "$$dirty" ]; then echo "stale, or not committed; run 'make generate' and commit:"; echo "$$dirty"; git --no-pager diff -- api config docs templates test/infrastructure go.mod go.sum hack | head -100; exit 1; fi
-	@broken=0; $(GO) run ./hack/compatibility || broken=1; \
-	$(TEST) $(LINK_ONCE) -run 'OfARelease$$' $(addprefix ./,$(dir $(shell git ls-files '*/released_test.go'))) || broken=1; exit $$broken
-	@forgotten="$$(comm -13 <($(GO) list $(UNITS) $(SUITES) $(OTHERS) $(ON_NODES) | sort -u) \
-		<($(GO) list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' ./... | sort -u))"; \
-	if [ -n "$$forgotten" ]; then echo "no target runs the tests of these; add them to UNITS, SUITES or OTHERS:"; echo "$$forgotten"; exit 1; fi
-	@echo "generated files are up to date, and what was released goes on working"
-
-.PHONY: docs
-docs: ## Make a website of the documentation in bin/docs, and fail where a link leads nowhere
-	@$(GO) run ./hack/docs
-
-# To read all dependencies takes the linter minutes, so what it has learnt is kept wherever Go's cache is.
-# But for findings in other checkouts: it would look for their files there, which may be gone.
-lint: export GOLANGCI_LINT_CACHE = $(shell $(GO) env GOCACHE)/lint
-
-.PHONY: lint
-lint: $(TOOLS)/golangci-lint ## Run gofmt, and the linter with all that go vet finds
-	@unformatted="$$(gofmt -l $$(git ls-files '*.go'))"; if [ -n "$$unformatted" ]; then echo "gofmt these:"; echo "$$unformatted"; exit 1; fi
-	@grep -rlsF FromLinter "$$GOLANGCI_LINT_CACHE" | while read -r found; do \
-		if grep -qsF .go "$$found" && ! grep -qsF "$(CURDIR)/" "$$found"; then rm -f "$$found"; fi; done || true
-	env $(HASTE) $(TOOLS)/golangci-lint run --allow-parallel-runners
+.PHONY: time-zones
+time-zones: ## Update the embedded time zone rules, which change several times a year (needs Debian)
+	$(GO) run ./hack/timezones
 
 .PHONY: clean
-clean: ## Remove everything that was built
+clean: ## Delete all build output
 	rm -rf $(BIN)
 
 .PHONY: help
 help: ## Show this help
 	@awk 'BEGIN {FS = ":.*##"; printf "Usage: make TARGET\n"} /^[a-zA-Z0-9_-]+:.*?##/ {printf "  %-18s %s\n", $$1, $$2} /^##@/ {printf "\n%s\n", substr($$0, 5)}' $(MAKEFILE_LIST)
+
+##@ Deprecated
+
+.PHONY: test-punctual test-patient measure measure-fleet
+test-punctual: test-integration ## Use test-integration
+test-patient: test-integration ## Use test-integration
+measure: override ARGS += starts reboots nodes
+measure: bench ## Use bench with ARGS='starts reboots nodes'
+measure-fleet: override ARGS += clusters
+measure-fleet: bench ## Use bench with ARGS=clusters

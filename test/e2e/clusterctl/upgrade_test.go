@@ -126,7 +126,7 @@ func unnoticed(version, next string, install func()) {
 func tell(text string) {
 	GinkgoHelper()
 	AddReportEntry(text)
-	if path := os.Getenv("TOLD"); path != "" {
+	if path := os.Getenv("E2E_REPORT"); path != "" {
 		file, err := os.OpenFile(path, os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o600)
 		Expect(err).NotTo(HaveOccurred())
 		_, err = file.WriteString(text)

@@ -1,0 +1,24 @@
+#!/usr/bin/env bash
+# Runs gofmt and golangci-lint, which includes go vet. "make lint" runs this script.
+set -euo pipefail
+
+unformatted=$(git ls-files -z '*.go' | xargs -0 gofmt -l)
+if [ -n "$unformatted" ]; then
+  echo "These files are not formatted. Run 'gofmt -w' on them:"
+  echo "$unformatted"
+  exit 1
+fi
+
+# Analyzing the dependencies takes minutes, so all checkouts share one cache inside Go's build cache.
+GOLANGCI_LINT_CACHE="$("${GO:-go}" env GOCACHE)/lint"
+export GOLANGCI_LINT_CACHE
+
+# Delete cached findings of other checkouts. They contain absolute paths that may no longer exist.
+grep -rlsF FromLinter "$GOLANGCI_LINT_CACHE" | while read -r entry; do
+  if grep -qsF .go "$entry" && ! grep -qsF "$PWD/" "$entry"; then
+    rm -f "$entry"
+  fi
+done || true
+
+echo "running golangci-lint (the first run takes several minutes)"
+exec bin/tools/golangci-lint run --allow-parallel-runners
