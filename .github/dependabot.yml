@@ -1,0 +1,23 @@
+version: 2
+updates:
+- package-ecosystem: github-actions
+  directory: /
+  schedule:
+    interval: monthly
+  groups:
+    actions:
+      patterns: ["*"]
+- package-ecosystem: gomod
+  directories: [/, /hack/tools]
+  schedule:
+    interval: weekly
+  groups:
+    go:
+      patterns: ["*"]
+  # Minor versions of these modules must match Cluster API's and those in hack/binaries.
+  # Update them together by hand.
+  ignore:
+  - dependency-name: k8s.io/*
+    update-types: [version-update:semver-major, version-update:semver-minor]
+  - dependency-name: sigs.k8s.io/*
+    update-types: [version-update:semver-major, version-update:semver-minor]
