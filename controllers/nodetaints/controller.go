@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package nodetaints keeps spec.nodeTaints of a ScheduledMachine on its Node.
+// Package nodetaints contains the controller that applies a ScheduledMachine's spec.nodeTaints to its Node.
 package nodetaints
 
 import (
@@ -48,36 +48,36 @@ import (
 
 const controllerName = "nodetaints"
 
-// The ScheduledMachine's status is written by two controllers, each its own fields.
+// Read the declared taints of ScheduledMachines, and report the state of their Nodes in the status.
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=scheduledmachines,verbs=get;list;watch
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=scheduledmachines/status,verbs=patch
-// A Machine that an override or a SharedSchedule keeps, or ends, is judged by that.
+// Evaluate overrides and shared schedules to find out whether a Machine is shutting down.
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=scheduleoverrides;sharedschedules,verbs=get;list;watch
-// The Machine names the Node; the Cluster names the workload cluster.
+// Find the Node and the workload cluster of each ScheduledMachine.
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machines;clusters,verbs=get;list;watch
-// Cluster API's ClusterCache reads the Secrets CLUSTER-kubeconfig; only those with the cluster-name label are cached.
+// Read the CLUSTER-kubeconfig Secrets to connect to workload clusters. Only Secrets with the cluster-name label are cached.
 // +kubebuilder:rbac:groups="",resources=secrets,verbs=get;list;watch
-// What was changed on a Node is told by Events.
+// Emit Events about taint changes, taint conflicts and held Nodes.
 // +kubebuilder:rbac:groups="",resources=events,verbs=create;patch
 
-// Reconciler keeps the declared taints of a ScheduledMachine on its Node.
+// Reconciler applies the declared taints of a ScheduledMachine to its Node and corrects drift.
 type Reconciler struct {
 	// Client reads through the manager's cache.
 	Client client.Client
-	// Nodes keeps the taints there.
+	// Nodes reads and writes the Nodes of workload clusters.
 	Nodes *nodes.Keeper
-	// Clock is what schedules are read by; nil means the real clock.
+	// Clock provides the time at which schedules are evaluated. It defaults to the real clock.
 	Clock clock.PassiveClock
-	// Leaving tells whether a Machine is to go now, in place of its schedule and all else
-	// that decides.
+	// Leaving reports whether a Machine is due to be deleted. If set, it replaces the evaluation of the schedule.
 	//
-	// Deprecated: set Clock, and the same is asked as by the scheduledmachine controller.
+	// Deprecated: Set Clock instead. The schedule is then evaluated in the same way as in the scheduledmachine
+	// controller.
 	Leaving func(*v1alpha1.ScheduledMachine, *clusterv1.Cluster, *clusterv1.Machine) bool
-	// WatchFilterValue limits the controller to objects with that value of the
-	// label cluster.x-k8s.io/watch-filter; empty means all.
+	// WatchFilterValue limits the controller to objects whose cluster.x-k8s.io/watch-filter label has this value. If
+	// it is empty, all objects are reconciled.
 	WatchFilterValue string
-	// Inherited are the taints that a Cluster declares for the Nodes of all its Machines;
-	// nil where none can.
+	// Inherited returns the taints that a Cluster declares for all its Nodes, and their validation errors. If it is
+	// nil, no taints are inherited.
 	Inherited func(*clusterv1.Cluster) ([]v1alpha1.NodeTaint, field.ErrorList)
 }
 
@@ -100,7 +100,8 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		r, index.ScheduledMachinesOf(r.Client), options.MaxConcurrentReconciles)
 }
 
-// Reconcile brings the taints of one ScheduledMachine's Node to what is declared.
+// Reconcile updates the taints of one ScheduledMachine's Node to match the spec, and reports the result in the
+// status.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	sm := &v1alpha1.ScheduledMachine{}
 	if err := r.Client.Get(ctx, req.NamespacedName, sm); err != nil || !index.Ours(sm, r.WatchFilterValue) {
@@ -110,8 +111,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err != nil {
 		return ctrl.Result{}, err
 	}
+	// The scheduledmachine controller writes the first status of a new object. Wait for that, to avoid write conflicts.
 	if isPausedOrDeleting(objects) || objects.Machine == nil && !conditions.Has(sm, v1alpha1.ReadyCondition) {
-		return ctrl.Result{}, nil // Of a new one the scheduledmachine controller tells first: two would be in each other's way.
+		return ctrl.Result{}, nil
 	}
 	ctx = ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx).WithValues("cluster", sm.Spec.ClusterName))
 	if stage := r.stageOf(objects); stage != running {
@@ -125,11 +127,12 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	return result, errors.Join(err, r.writeStatus(ctx, original, sm))
 }
 
-func (r *Reconciler) writeStatus(ctx context.Context, before, now *v1alpha1.ScheduledMachine) error {
-	return status.Write(ctx, status.Writer{Client: r.Client, Live: r.Nodes.APIReader, Cache: r.Nodes.StatusCache, Recorder: r.Nodes.Recorder}, ownedStatus, before, now)
+func (r *Reconciler) writeStatus(ctx context.Context, before, after *v1alpha1.ScheduledMachine) error {
+	return status.Write(ctx, status.Writer{Client: r.Client, Live: r.Nodes.APIReader, Cache: r.Nodes.StatusCache, Recorder: r.Nodes.Recorder}, ownedStatus, before, after)
 }
 
-// part is what this controller alone says in status.
+// ownedStatus lists the ScheduledMachine status fields that this controller writes. The scheduledmachine
+// controller writes the others.
 var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 	Conditions: nodes.Conditions,
 	Copy: func(from, to *v1alpha1.ScheduledMachine) {
@@ -138,8 +141,8 @@ var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 	Events: nodes.EmitWarnings[*v1alpha1.ScheduledMachine],
 }
 
-// declare puts together what the Node is to carry: the ScheduledMachine's own taints and
-// those that its Cluster declares for every Node.
+// newDeclaration builds the desired state of the Node from the ScheduledMachine's taints and the taints that its
+// Cluster declares for every Node.
 func (r *Reconciler) newDeclaration(objects inputs.Objects, stage machineStage) *nodes.Declaration {
 	sm := objects.ScheduledMachine
 	tainted := conditions.Get(sm, v1alpha1.NodeTaintedCondition)
@@ -165,7 +168,7 @@ func (r *Reconciler) newDeclaration(objects inputs.Objects, stage machineStage) 
 func (r *Reconciler) reconcileNode(ctx context.Context, req ctrl.Request, objects inputs.Objects, d *nodes.Declaration) (ctrl.Result, error) {
 	switch {
 	case objects.Cluster == nil:
-		d.NoNode(fmt.Sprintf("There is no Cluster %s", objects.ScheduledMachine.Spec.ClusterName))
+		d.NoNode(fmt.Sprintf("Cluster %s does not exist", objects.ScheduledMachine.Spec.ClusterName))
 		return ctrl.Result{}, nil
 	case objects.Machine == nil:
 		return r.Nodes.DeleteLeftNode(ctx, req, d)
@@ -184,21 +187,21 @@ func (r *Reconciler) readObjects(ctx context.Context, sm *v1alpha1.ScheduledMach
 	case err != nil:
 		return objects, fmt.Errorf("reading Machine %s: %w", sm.Name, err)
 	case metav1.IsControlledBy(machine, sm) && machine.Spec.ClusterName == objects.Cluster.Name:
-		// A Node of another Cluster may bear the same name.
+		// Ignore a Machine of another Cluster: its Node name could match an unrelated Node in this Cluster.
 		objects.Machine = machine
 	}
 	return objects, nil
 }
 
-// untouchable tells whether the ScheduledMachine is being deleted or paused.
+// isPausedOrDeleting reports whether the ScheduledMachine is being deleted, or it or its Cluster is paused.
 func isPausedOrDeleting(objects inputs.Objects) bool {
 	sm := objects.ScheduledMachine
 	return !sm.DeletionTimestamp.IsZero() || annotations.HasPaused(sm) || objects.Cluster != nil && annotations.IsPaused(objects.Cluster, sm)
 }
 
-// outdated tells whether something that forbids or changes a write has happened since
-// the ScheduledMachine and its Machine were cached: an admin may edit the Node in the
-// instant after a killSwitch, and the cache of the workload cluster may be the faster one.
+// isCacheOutdated reads the ScheduledMachine and its Machine from the API server, and reports whether they have
+// changed in a way that affects the Node write. For example, an administrator may set killSwitch and then edit the
+// Node, and the Node event may arrive first.
 func (r *Reconciler) isCacheOutdated(ctx context.Context, objects inputs.Objects, stage machineStage) (bool, error) {
 	live := objects
 	live.ScheduledMachine, live.Machine = &v1alpha1.ScheduledMachine{}, &clusterv1.Machine{}

@@ -65,8 +65,8 @@ func (r *Reconciler) isShuttingDown(objects inputs.Objects) bool {
 	return objects.Going() || objects.Leaving(r.Clock.Now())
 }
 
-// shutdownSince is from when the grace counts of a Machine that goes once its Node is idle; zero: the
-// Machine has none, or its ScheduledMachine does not ask for that.
+// idleShutdownSince returns the start of the grace period of a Machine that waits for its Node to become idle. It
+// returns the zero time if shutdownWhenIdle is false or no grace period is running.
 func idleShutdownSince(objects inputs.Objects, now time.Time) time.Time {
 	if objects.ScheduledMachine.Spec.ShutdownWhenIdle && objects.Machine.DeletionTimestamp.IsZero() {
 		if plan, _ := objects.Plan(); plan.At(now).Wants == schedule.Off {

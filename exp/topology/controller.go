@@ -14,13 +14,13 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package topology keeps the taints of the variable nodeTaints on the Nodes of Clusters
-// that are made from a ClusterClass: of each MachineDeployment, MachinePool and control
-// plane, in place, so that no Machine is replaced when a taint changes.
+// Package topology applies the taints in the ClusterClass variable nodeTaints to the Nodes of a Cluster's
+// MachineDeployments, MachinePools and control plane. Nodes are updated in place, so changing a taint replaces no
+// Machine.
 //
-// What became of them stands in conditions of the Machine, NodeTainted and
-// TaintOwnershipConflict. Cluster API leaves conditions of others on its Machines alone and
-// lets them be readiness gates, so that a Machine can be Ready only once it is tainted.
+// The result is reported in the Machine conditions NodeTainted, TaintOwnershipConflict and NodeHeld. Cluster API
+// preserves these conditions. NodeTainted can be used as a readiness gate, so that a Machine becomes Ready only
+// after its Node is tainted.
 package topology
 
 import (
@@ -46,22 +46,22 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// ControllerName names the controller.
+// ControllerName is the name of the controller in logs and metrics.
 const ControllerName = "topologytaints"
 
-// The Cluster's topology declares taints; its Machines name the Nodes.
+// Read the taints declared in a Cluster's topology, and find the Nodes of its Machines.
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=clusters;machines,verbs=get;list;watch
-// Conditions of the Machine tell what became of its Node's taints.
+// Report the state of a Node's taints in the conditions of its Machine.
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machines/status,verbs=patch
 
-// Reconciler keeps the taints that a topology declares on the Node of a Machine.
+// Reconciler applies the taints declared in a Cluster's topology to the Node of each Machine.
 type Reconciler struct {
 	// Client reads through the manager's cache.
 	Client client.Client
-	// Nodes keeps the taints there.
+	// Nodes reads and writes the Nodes of workload clusters.
 	Nodes *nodes.Keeper
-	// WatchFilterValue limits the controller to objects with that value of the
-	// label cluster.x-k8s.io/watch-filter; empty means all.
+	// WatchFilterValue limits the controller to objects whose cluster.x-k8s.io/watch-filter label has this value. If
+	// it is empty, all objects are reconciled.
 	WatchFilterValue string
 }
 
@@ -77,13 +77,13 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		WithOptions(options).
 		For(&clusterv1.Machine{}, builder.WithPredicates(filter, predicate.NewPredicateFuncs(isEligibleMachine), nodes.MachineChanged())).
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(r.clusterToMachines), builder.WithPredicates(filter, predicate.GenerationChangedPredicate{})).
-		// Its Machine bears its name.
+		// A ScheduledMachine has the same name as its Machine, so its key can be enqueued directly.
 		Watches(&v1alpha1.ScheduledMachine{}, &handler.EnqueueRequestForObject{}, builder.WithPredicates(filter)),
 		r, r.clusterToMachines, options.MaxConcurrentReconciles)
 }
 
-// Reconcile brings the taints of one Machine's Node to what its pool declares, and says on the Machine what
-// came of it.
+// Reconcile updates the taints of one Machine's Node to match those declared for its pool, and reports the result
+// in the Machine's conditions.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	machine, cluster := &clusterv1.Machine{}, &clusterv1.Cluster{}
 	if err := r.Client.Get(ctx, req.NamespacedName, machine); err != nil {
@@ -92,7 +92,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err := r.Client.Get(ctx, client.ObjectKey{Namespace: machine.Namespace, Name: machine.Spec.ClusterName}, cluster); err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
-	pool, _ := variables.PoolOf(machine) // None: it has what is declared for the whole Cluster.
+	pool, _ := variables.PoolOf(machine) // A Machine outside any pool gets the Cluster-wide taints.
 	list, declared, invalid := declaredTaints(cluster, pool)
 	hasCondition := conditions.Has(machine, v1alpha1.NodeTaintedCondition)
 	if !cluster.Spec.Topology.IsDefined() || !isEligibleMachine(machine) || isPausedOrDeleting(cluster, machine) || !declared && !hasCondition {
@@ -105,9 +105,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, errors.Join(r.mirrorConditions(ctx, machine, declared), r.writeStatus(ctx, before, machine))
 	}
 	if !hasCondition {
-		// It comes before the first taint: where it is missing nothing of ours is on the Node.
+		// Write the condition before the first taint. A Machine without the condition is then known to have no taints to
+		// clean up, even after a crash.
 		conditions.Set(machine, metav1.Condition{
-			Type: v1alpha1.NodeTaintedCondition, Status: metav1.ConditionUnknown, Reason: v1alpha1.NoNodeYetReason, Message: "The Node has not been looked at yet",
+			Type: v1alpha1.NodeTaintedCondition, Status: metav1.ConditionUnknown, Reason: v1alpha1.NoNodeYetReason, Message: "The Node has not been checked yet",
 		})
 		if err := r.writeStatus(ctx, before, machine); err != nil {
 			return ctrl.Result{}, err
@@ -125,12 +126,13 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	return result, errors.Join(err, r.writeStatus(ctx, before, machine))
 }
 
-// part is what this controller says in the status of a Machine. Of a conflict a ScheduledMachine tells itself.
+// ownedStatus lists the Machine conditions that this controller writes. It emits no Events for the Machine of a
+// ScheduledMachine, because the nodetaints controller emits them on the ScheduledMachine.
 var ownedStatus = status.OwnedFields[*clusterv1.Machine]{
 	Conditions: nodes.Conditions,
-	Events: func(before, now *clusterv1.Machine, emit status.EmitFunc) {
-		if !nodes.OfScheduledMachine(now) {
-			nodes.EmitWarnings(before, now, emit)
+	Events: func(before, after *clusterv1.Machine, emit status.EmitFunc) {
+		if !nodes.OfScheduledMachine(after) {
+			nodes.EmitWarnings(before, after, emit)
 		}
 	},
 }
@@ -139,7 +141,8 @@ func (r *Reconciler) writeStatus(ctx context.Context, before, machine *clusterv1
 	return status.Write(ctx, status.Writer{Client: r.Client, Live: r.Nodes.APIReader, Cache: r.Nodes.StatusCache, Recorder: r.Nodes.Recorder}, ownedStatus, before, machine)
 }
 
-// untouchable tells whether a Machine is leaving, with the taints that it has, or paused.
+// isPausedOrDeleting reports whether the Machine or its Cluster is paused or being deleted. The Node's taints are
+// not changed in that case.
 func isPausedOrDeleting(cluster *clusterv1.Cluster, machine *clusterv1.Machine) bool {
 	return !machine.DeletionTimestamp.IsZero() || !cluster.DeletionTimestamp.IsZero() || annotations.IsPaused(cluster, machine)
 }
@@ -153,15 +156,15 @@ func isCleanedUp(d *nodes.Declaration) bool {
 	return len(d.Applied) == 0 && !conditions.IsTrue(d.Object, v1alpha1.NodeHeldCondition) && (tainted.Status == metav1.ConditionTrue || nodeDeleted)
 }
 
-// forget removes our conditions from a Machine that nothing is declared for.
+// removeConditions removes this controller's conditions from a Machine whose taints it no longer manages.
 func removeConditions(machine *clusterv1.Machine) {
 	for _, t := range nodes.Conditions {
 		conditions.Delete(machine, t)
 	}
 }
 
-// repeat tells on the Machine of a ScheduledMachine what that says of its Node: one
-// controller writes there, for both lists of taints.
+// mirrorConditions copies the taint conditions of a ScheduledMachine to its Machine. The nodetaints controller
+// applies both the ScheduledMachine's and the Cluster's taints, so that only one controller writes the Node.
 func (r *Reconciler) mirrorConditions(ctx context.Context, machine *clusterv1.Machine, declared bool) error {
 	if !declared {
 		removeConditions(machine)
@@ -181,8 +184,8 @@ func (r *Reconciler) mirrorConditions(ctx context.Context, machine *clusterv1.Ma
 	return nil
 }
 
-// outdated tells whether the topology was edited, or the Machine deleted or paused, since
-// they were cached.
+// isCacheOutdated reads the Cluster and the Machine from the API server. It reports whether the Cluster's spec has
+// changed, or either object was deleted or paused, since they were cached.
 func (r *Reconciler) isCacheOutdated(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) (bool, error) {
 	liveCluster, liveMachine := &clusterv1.Cluster{}, &clusterv1.Machine{}
 	reads, ctx := errgroup.WithContext(ctx)

@@ -40,7 +40,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 )
 
-// The variable is gone, and both Machines are looked at in the same moment.
+// The nodeTaints variable was removed, and two Machines are reconciled at the same time.
 func TestReconcileRemovesUndeclaredTaintsAfterWaitingForLimiter(t *testing.T) {
 	g, scheme := NewWithT(t), runtime.NewScheme()
 	g.Expect(clusterv1.AddToScheme(scheme)).To(Succeed())

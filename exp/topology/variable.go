@@ -25,19 +25,19 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
-// declaredTaints are those of a pool, whether the variable is set at all, and what is wrong
-// with its value.
+// declaredTaints returns the taints of a pool, whether the Cluster's variables enable taint management for the
+// pool, and any validation errors.
 func declaredTaints(cluster *clusterv1.Cluster, pool variables.Pool) (list []v1alpha1.NodeTaint, declared bool, invalid field.ErrorList) {
 	path := field.NewPath("variable " + variables.NodeTaints + " of " + pool.String())
 	list, declared, err := variables.NodeTaintsOf(cluster, pool)
 	if err != nil {
-		return nil, true, field.ErrorList{field.Invalid(path, field.OmitValueType{}, "write a list of taints, each with key, effect and maybe a value: "+err.Error())}
+		return nil, true, field.ErrorList{field.Invalid(path, field.OmitValueType{}, "must be a list of taints, each with a key, an effect and an optional value: "+err.Error())}
 	}
 	return list, declared, taints.Validate(list, path)
 }
 
-// Inherited are the taints that a Cluster declares for the Nodes of all its Machines, those
-// of ScheduledMachines included, and what is wrong with them.
+// Inherited returns the taints that a Cluster declares for all its Nodes, including the Nodes of
+// ScheduledMachines, and any validation errors.
 func Inherited(cluster *clusterv1.Cluster) ([]v1alpha1.NodeTaint, field.ErrorList) {
 	list, _, invalid := declaredTaints(cluster, variables.Pool{})
 	return list, invalid

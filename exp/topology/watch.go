@@ -28,11 +28,12 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 )
 
-// machinesOf maps a Cluster to its Machines that are concerned.
+// clusterToMachines maps a Cluster to reconcile requests for the Machines that its topology can declare taints
+// for.
 func (r *Reconciler) clusterToMachines(ctx context.Context, o client.Object) []reconcile.Request {
-	machines := &clusterv1.MachineList{} // The cache's own, which are not changed.
+	machines := &clusterv1.MachineList{} // The items share memory with the cache and must not be modified.
 	if err := r.Client.List(ctx, machines, client.InNamespace(o.GetNamespace()), client.MatchingLabels{clusterv1.ClusterNameLabel: o.GetName()}, client.UnsafeDisableDeepCopy); err != nil {
-		ctrl.LoggerFrom(ctx).Error(err, "Listing the Machines of a Cluster", "Cluster", client.ObjectKeyFromObject(o))
+		ctrl.LoggerFrom(ctx).Error(err, "Failed to list the Machines of a Cluster", "Cluster", client.ObjectKeyFromObject(o))
 		return nil
 	}
 	var requests []reconcile.Request
@@ -44,8 +45,8 @@ func (r *Reconciler) clusterToMachines(ctx context.Context, o client.Object) []r
 	return requests
 }
 
-// concerned tells whether a topology can declare taints for a Machine: one of its pools, or of a
-// ScheduledMachine.
+// isEligibleMachine reports whether a Cluster's topology can declare taints for a Machine. That is the case if the
+// Machine belongs to a pool of the topology or to a ScheduledMachine.
 func isEligibleMachine(o client.Object) bool {
 	machine, ok := o.(*clusterv1.Machine)
 	if !ok {

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package access reaches workload clusters: through Cluster API's ClusterCache, and where
-// that does not know of new credentials yet, with what the kubeconfig Secret holds now.
+// Package access connects to workload clusters through Cluster API's ClusterCache. If the cached credentials are
+// rejected, it falls back to the current content of the kubeconfig Secret.
 package access
 
 import (
@@ -44,39 +44,39 @@ import (
 )
 
 const (
-	// UnreachableAfter is how long a workload cluster may leave Cluster API's health
-	// probe, sent every 10 s, unanswered before what is in it counts as unknown: two
-	// probes missed.
+	// UnreachableAfter is how long Cluster API's health probes must fail before a workload cluster counts as
+	// unreachable. Probes run every 10 seconds, so this allows for two missed probes.
 	UnreachableAfter = 25 * time.Second
-	// Retry is the interval at which an unreachable cluster is looked at again: a probe
-	// that succeeds without a reconnect raises no event.
+	// Retry is the requeue interval while a workload cluster is unreachable. Polling is needed because the
+	// ClusterCache sends no event if a cluster recovers without a reconnect.
 	Retry = 5 * time.Second
 
-	// freshTimeout bounds each request of a fresh client, as the ClusterCache's own.
+	// directClientTimeout is the request timeout of the clients that Connect creates. It matches the ClusterCache's
+	// timeout.
 	directClientTimeout = 10 * time.Second
 )
 
-// ErrKubeconfig says that a Cluster has no kubeconfig that can be used.
+// ErrKubeconfig means that a Cluster's kubeconfig Secret is missing, unreadable or invalid.
 var ErrKubeconfig = errors.New("no usable kubeconfig")
 
-// Clusters are the workload clusters, as one controller reaches them.
+// Clusters gives one controller access to the workload clusters.
 type Clusters struct {
 	clustercache.ClusterCache
-	// Secrets reads kubeconfig Secrets, as Cluster API does: where through a cache, those with a
-	// Cluster's label alone.
+	// Secrets reads kubeconfig Secrets. As in Cluster API, a cached reader sees only Secrets with the cluster-name
+	// label.
 	Secrets client.Reader
-	// Live reads from the API server, to tell a Secret without that label from none; it may be nil.
+	// Live is an optional uncached reader. It is used to distinguish a missing Secret from one without the
+	// cluster-name label.
 	Live client.Reader
-	// Scheme holds the types that are read and written.
+	// Scheme contains the types that are read from and written to workload clusters.
 	Scheme *runtime.Scheme
-	// Controller is the controller's name, for user agents.
+	// Controller is the name of the controller. It is used in the User-Agent header.
 	Controller string
 }
 
-// Do calls do with a client that asks the API server itself. The ClusterCache notices a
-// rotation of the kubeconfig with its next probe; what is due does not wait for it: do
-// is called once more, with new credentials, where it returns that the old ones were
-// refused.
+// Do calls do with an uncached client for a workload cluster. If do returns Unauthorized, it is called once more
+// with the current credentials from the kubeconfig Secret. This avoids waiting until the ClusterCache notices
+// rotated credentials at its next health probe.
 func (c Clusters) Do(ctx context.Context, cluster client.ObjectKey, do func(client.Client) error) error {
 	live, err := c.GetUncachedClient(ctx, cluster)
 	if err != nil {
@@ -91,7 +91,7 @@ func (c Clusters) Do(ctx context.Context, cluster client.ObjectKey, do func(clie
 	return do(live)
 }
 
-// Connect makes a client from what the kubeconfig Secret holds now; it needs no ClusterCache.
+// Connect creates a client from the current content of the kubeconfig Secret, without using the ClusterCache.
 func (c Clusters) Connect(ctx context.Context, cluster client.ObjectKey) (client.Client, error) {
 	cfg, err := c.restConfig(ctx, cluster)
 	if err != nil {
@@ -102,7 +102,7 @@ func (c Clusters) Connect(ctx context.Context, cluster client.ObjectKey) (client
 	return client.New(cfg, client.Options{Scheme: c.Scheme})
 }
 
-// config reads the kubeconfig Secret. Its errors quote nothing of what it holds.
+// restConfig builds a client configuration from the kubeconfig Secret. Its errors never include credentials.
 func (c Clusters) restConfig(ctx context.Context, cluster client.ObjectKey) (*rest.Config, error) {
 	data, err := kubeconfig.FromSecret(ctx, c.Secrets, cluster)
 	if apierrors.IsNotFound(err) {
@@ -113,58 +113,61 @@ func (c Clusters) restConfig(ctx context.Context, cluster client.ObjectKey) (*re
 	}
 	loaded, err := clientcmd.Load(data)
 	if err != nil || len(loaded.Contexts) == 0 {
-		return nil, fmt.Errorf("%w: what Secret %s holds is not a kubeconfig", ErrKubeconfig, SecretName(cluster))
+		return nil, fmt.Errorf("%w: the value in Secret %s is not a kubeconfig", ErrKubeconfig, SecretName(cluster))
 	}
 	if _, found := loaded.Contexts[loaded.CurrentContext]; !found {
-		return nil, fmt.Errorf("%w: the kubeconfig in Secret %s has no context of the name that current-context gives, %q: write one of %q there",
+		return nil, fmt.Errorf("%w: the kubeconfig in Secret %s has an unknown current-context %q: set it to one of %q",
 			ErrKubeconfig, SecretName(cluster), loaded.CurrentContext, slices.Sorted(maps.Keys(loaded.Contexts)))
 	}
 	cfg, err := clientcmd.NewDefaultClientConfig(*loaded, nil).ClientConfig()
 	if err != nil {
-		return nil, fmt.Errorf("%w: the kubeconfig in Secret %s is not complete: its current context needs a cluster with a server, and a user", ErrKubeconfig, SecretName(cluster))
+		return nil, fmt.Errorf("%w: the kubeconfig in Secret %s is incomplete: its current context needs a user and a cluster with a server address", ErrKubeconfig, SecretName(cluster))
 	}
 	if cfg.ExecProvider != nil || cfg.AuthProvider != nil {
-		// A Secret must not be able to have the manager run a program.
-		return nil, fmt.Errorf("%w: Secret %s names an exec or auth provider plugin; put a token or a client certificate there", ErrKubeconfig, SecretName(cluster))
+		// Reject credential plugins, which would let the author of the Secret run commands in the manager.
+		return nil, fmt.Errorf("%w: Secret %s names an exec or auth provider plugin, which is not allowed: use a token or a client certificate in the kubeconfig", ErrKubeconfig, SecretName(cluster))
 	}
 	return cfg, nil
 }
 
-// whyNotFound tells why there is no kubeconfig Secret for those who know Secrets by their label.
+// explainMissingSecret explains why the kubeconfig Secret is not in the cache: it does not exist, or it lacks the
+// cluster-name label.
 func (c Clusters) explainMissingSecret(ctx context.Context, cluster client.ObjectKey) string {
-	found := &metav1.PartialObjectMetadata{}
-	found.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Secret"))
+	metadata := &metav1.PartialObjectMetadata{}
+	metadata.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Secret"))
 	key := client.ObjectKey{Namespace: cluster.Namespace, Name: SecretName(cluster)}
-	if c.Live == nil || c.Live.Get(ctx, key, found) != nil || found.Labels[clusterv1.ClusterNameLabel] != "" {
+	if c.Live == nil || c.Live.Get(ctx, key, metadata) != nil || metadata.Labels[clusterv1.ClusterNameLabel] != "" {
 		return "does not exist"
 	}
-	return fmt.Sprintf("has no label %[1]s, without which Cluster API does not see it either: kubectl label secret -n %[2]s %[3]s %[1]s=%[4]s",
+	return fmt.Sprintf("has no label %[1]s, which Cluster API and this provider require. To add it, run: kubectl label secret -n %[2]s %[3]s %[1]s=%[4]s",
 		clusterv1.ClusterNameLabel, key.Namespace, key.Name, cluster.Name)
 }
 
-// SecretName is the name of the Secret with a Cluster's kubeconfig.
+// SecretName returns the name of a Cluster's kubeconfig Secret.
 func SecretName(cluster client.ObjectKey) string { return secret.Name(cluster.Name, secret.Kubeconfig) }
 
-// WhyUnreachable says what a person should look at.
+// WhyUnreachable returns a message for users about an unreachable workload cluster: the problem with its
+// kubeconfig if there is one, and otherwise what to check.
 func (c Clusters) WhyUnreachable(ctx context.Context, cluster client.ObjectKey) string {
 	if _, err := c.restConfig(ctx, cluster); err != nil {
 		return err.Error()
 	}
-	return fmt.Sprintf("is its API server up, and does Secret %s hold valid credentials?", SecretName(cluster))
+	return fmt.Sprintf("check that its API server is running and that Secret %s has valid credentials", SecretName(cluster))
 }
 
-// Silent tells whether a workload cluster has left Cluster API's health probes unanswered
-// for so long that what is in it counts as unknown.
+// Silent reports whether a workload cluster has failed Cluster API's health probes for longer than
+// [UnreachableAfter].
 func (c Clusters) Silent(ctx context.Context, cluster client.ObjectKey, now time.Time) bool {
 	state := c.GetHealthCheckingState(ctx, cluster)
 	return state.ConsecutiveFailures > 0 && now.Sub(state.LastProbeSuccessTime) > UnreachableAfter
 }
 
-// Untried tells whether Cluster API has yet to try to connect to a Cluster: this manager has just started, or the
-// credentials that it had were refused, as tokens are that have expired. What status says stands until then.
+// Untried reports whether the ClusterCache has not yet tried to connect to a Cluster, either since the manager
+// started or since its credentials were rejected (for example, an expired token). Callers should keep the existing
+// status until that attempt is made.
 func (c Clusters) Untried(ctx context.Context, cluster *clusterv1.Cluster) bool {
 	if cluster == nil || !ptr.Deref(cluster.Status.Initialization.InfrastructureProvisioned, false) {
-		return false // Cluster API does not connect before.
+		return false // The ClusterCache connects only after the infrastructure is provisioned.
 	}
 	key := client.ObjectKeyFromObject(cluster)
 	state := c.GetHealthCheckingState(ctx, key)
@@ -172,13 +175,13 @@ func (c Clusters) Untried(ctx context.Context, cluster *clusterv1.Cluster) bool 
 		return state.LastProbeTime.IsZero()
 	}
 	_, err := c.GetReader(ctx, key)
-	return err != nil // Only a refusal ends a connection at the first failure. That to connect again is the second.
+	return err != nil // Only rejected credentials cause a disconnect after one failure. A failed reconnect counts as the second.
 }
 
-// Answers asks a workload cluster now, and tells whether it says anything at all. last is when it
-// last answered a probe.
-func (c Clusters) Answers(ctx context.Context, cluster client.ObjectKey) (now bool, last time.Time) {
-	const probeTimeout = 500 * time.Millisecond // Others wait to hear of it.
+// Answers sends a request to a workload cluster and reports whether the API server responds, even with an error.
+// last is the time of the last successful health probe.
+func (c Clusters) Answers(ctx context.Context, cluster client.ObjectKey) (reachable bool, last time.Time) {
+	const probeTimeout = 500 * time.Millisecond // The timeout is short because other reconciles wait for the result.
 	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
 	live, err := c.GetUncachedClient(ctx, cluster)
@@ -189,7 +192,7 @@ func (c Clusters) Answers(ctx context.Context, cluster client.ObjectKey) (now bo
 	return err == nil || errors.As(err, &apiStatus), c.GetHealthCheckingState(ctx, cluster).LastProbeSuccessTime
 }
 
-// TimedOut tells whether a request failed for want of an answer.
+// TimedOut reports whether err is a context deadline or a network timeout.
 func TimedOut(err error) bool {
 	var timeout net.Error
 	return errors.Is(err, context.DeadlineExceeded) || errors.As(err, &timeout) && timeout.Timeout()

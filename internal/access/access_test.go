@@ -55,20 +55,20 @@ func reader(secrets ...client.Object) client.Reader {
 	return fake.NewClientBuilder().WithObjects(secrets...).Build()
 }
 
-func TestAKubeconfigThatCannotBeUsedIsToldWithItsRemedy(t *testing.T) {
-	for name, c := range map[string]struct{ kubeconfig, told string }{
-		"no YAML":                       {"users: [{name: a, user: {token: hunter2}}", "what Secret prod-kubeconfig holds is not a kubeconfig"},
-		"another document":              {"token: hunter2", "what Secret prod-kubeconfig holds is not a kubeconfig"},
-		"a context that was renamed":    {complete + "admin@prod", `has no context of the name that current-context gives, "admin@prod": write one of ["prod"] there`},
-		"a context that was not chosen": {complete, `has no context of the name that current-context gives, "": write one of ["prod"] there`},
+func TestRestConfigExplainsInvalidKubeconfig(t *testing.T) {
+	for name, c := range map[string]struct{ kubeconfig, message string }{
+		"no YAML":                       {"users: [{name: a, user: {token: hunter2}}", "the value in Secret prod-kubeconfig is not a kubeconfig"},
+		"another document":              {"token: hunter2", "the value in Secret prod-kubeconfig is not a kubeconfig"},
+		"a context that was renamed":    {complete + "admin@prod", `has an unknown current-context "admin@prod": set it to one of ["prod"]`},
+		"a context that was not chosen": {complete, `has an unknown current-context "": set it to one of ["prod"]`},
 		"a context without a cluster": {"contexts: [{name: prod, context: {user: hunter2}}]\ncurrent-context: prod",
-			"its current context needs a cluster with a server, and a user"},
+			"its current context needs a user and a cluster with a server address"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			_, err := configOf(reader(holding(c.kubeconfig)), nil)
 			g.Expect(err).To(MatchError(ErrKubeconfig))
-			g.Expect(err).To(MatchError(And(ContainSubstring(c.told), Not(ContainSubstring("hunter2")))))
+			g.Expect(err).To(MatchError(And(ContainSubstring(c.message), Not(ContainSubstring("hunter2")))))
 		})
 	}
 	g := NewWithT(t)
@@ -118,7 +118,7 @@ func TestUntried(t *testing.T) {
 	}
 }
 
-func TestASecretWithoutTheClustersLabelIsToldFromNone(t *testing.T) {
+func TestRestConfigDistinguishesUnlabeledFromMissingSecret(t *testing.T) {
 	g := NewWithT(t)
 	none := reader()
 	_, err := configOf(none, none)

@@ -34,8 +34,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 )
 
-// OfKubeconfig maps a kubeconfig Secret to what a Cluster is mapped to. The Cluster that it
-// passes on has a name and no more.
+// OfKubeconfig turns a MapFunc for Clusters into a MapFunc for their kubeconfig Secrets. The Cluster passed to
+// ofCluster has only its name and namespace set.
 func OfKubeconfig(ofCluster handler.MapFunc) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
 		name, purpose, err := secret.ParseSecretName(o.GetName())
@@ -46,20 +46,19 @@ func OfKubeconfig(ofCluster handler.MapFunc) handler.MapFunc {
 	}
 }
 
-// KubeconfigChanged passes Secrets whose content is another one: conditions say what is wrong
-// with a kubeconfig.
+// KubeconfigChanged filters out Secret updates that do not change the data. A change of the data needs a
+// reconcile, because conditions report problems with the kubeconfig.
 func KubeconfigChanged() predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		return !equality.Semantic.DeepEqual(e.ObjectOld.(*corev1.Secret).Data, e.ObjectNew.(*corev1.Secret).Data)
 	}}
 }
 
-// Source queues what requests names for a Cluster once Cluster API's ClusterCache has
-// connected to it or let go of it, and once it has been silent for UnreachableAfter.
+// Source enqueues the requests for a Cluster when the ClusterCache connects to it or disconnects from it, and when
+// its health probes have failed for [UnreachableAfter].
 //
-// It outlives the controller. The ClusterCache hands each event over in person and waits
-// until it is taken, also when the manager stops and nobody asks any more: then it would
-// keep the manager from ending, and that the lease from its successor.
+// The source keeps running after the controller stops. The ClusterCache blocks until each event is received, so a
+// stopped source would prevent the manager from exiting and releasing its leader election lease.
 func (c Clusters) Source(requests handler.MapFunc) source.Source {
 	events := c.GetClusterSource(c.Controller, requests, clustercache.WatchForProbeFailure(UnreachableAfter))
 	return source.Func(func(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {

@@ -42,8 +42,7 @@ func (d *Declaration) setCondition(conditionType string, conditionStatus metav1.
 	status.Set(d.Object, metav1.Condition{Type: conditionType, Status: conditionStatus, Reason: reason, Message: message})
 }
 
-// NoNode says that there is no Node to taint, or that it is to be left alone. Cluster and
-// Machine may be nil.
+// NoNode sets the conditions to report that there is no Node to taint. d.Cluster and d.Machine may be nil.
 func (d *Declaration) NoNode(message string) {
 	d.markNoNode(message)
 	d.Seen, d.held = true, false
@@ -60,12 +59,13 @@ func (d *Declaration) markNoNode(message string) {
 	d.setCondition(v1alpha1.TaintOwnershipConflictCondition, metav1.ConditionFalse, v1alpha1.NoConflictReason, "")
 }
 
-const noNodeMessage = "Cluster API has found no Node for the Machine yet"
+const noNodeMessage = "Cluster API has not found a Node for the Machine yet"
 
-// unreachable: what status says of the Node was true when last seen, and stays, but for what works there.
-// Cluster API finds none in a cluster that it cannot reach.
+// markUnreachable reports that the workload cluster is unreachable. The last observed Node and taints stay in the
+// status, but the Pod count is cleared. A Machine without a Node keeps the reason NoNodeYet, because Cluster API
+// cannot find a Node in an unreachable cluster.
 func (d *Declaration) markUnreachable(message string) {
-	message = fmt.Sprintf("Workload cluster %s cannot be reached: %s", d.Cluster.Name, message)
+	message = fmt.Sprintf("Workload cluster %s is unreachable: %s", d.Cluster.Name, message)
 	if d.Machine != nil && !d.Machine.Status.NodeRef.IsDefined() {
 		d.markNoNode(noNodeMessage + ". " + message)
 		d.Seen = false
@@ -79,7 +79,8 @@ func (d *Declaration) markInvalid() {
 	d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.InvalidTaintsReason, d.Invalid.ToAggregate().Error())
 }
 
-// see mirrors what stands on a Node, whether or not the plan can be applied.
+// observeNode records the Node's reference, applied taints and ownership conflicts for the status. It does not set
+// NodeTainted, so it can be used whether or not the plan was applied.
 func (d *Declaration) observeNode(node *corev1.Node, plan taints.Plan) {
 	d.NodeRef = nodeReference(node.Name, string(node.UID))
 	d.Applied, d.Seen, d.held = recordedTaints(node), true, taints.IsHeld(node)
@@ -95,9 +96,8 @@ func (d *Declaration) conflicts(plan taints.Plan) []taints.Conflict {
 	return slices.Concat(plan.Conflicts, d.Clashes)
 }
 
-// mirrored is the record on a Node, less what cannot have been applied by us: anybody
-// who may annotate the Node can write anything there, and the API refuses a status
-// with an entry that is no taint.
+// recordedTaints returns the valid entries of the Node's ownership annotation. Any user who can annotate the Node
+// can add invalid entries, and the API server would reject a status that contains them.
 func recordedTaints(node *corev1.Node) []v1alpha1.NodeTaint {
 	record, _ := taints.DecodeRecord(node.Annotations[v1alpha1.AppliedTaintsAnnotation])
 	valid := slices.DeleteFunc(record, func(taint v1alpha1.NodeTaint) bool {
@@ -106,7 +106,7 @@ func recordedTaints(node *corev1.Node) []v1alpha1.NodeTaint {
 	return valid[:min(len(valid), taints.MaxTaints)]
 }
 
-// report mirrors a Node and its plan, which is applied or has nothing to apply.
+// reportNode updates the status, including NodeTainted, after the plan was applied or no write was due.
 func (d *Declaration) reportNode(node *corev1.Node, plan taints.Plan) {
 	if !node.DeletionTimestamp.IsZero() {
 		d.NoNode(fmt.Sprintf("Node %s is being deleted", node.Name))
@@ -116,7 +116,7 @@ func (d *Declaration) reportNode(node *corev1.Node, plan taints.Plan) {
 	switch {
 	case !util.IsNodeReady(node):
 		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.NodeNotReadyReason,
-			fmt.Sprintf("Node %s is not Ready; taints are applied once it is", node.Name))
+			fmt.Sprintf("Node %s is not Ready; the declared taints will be applied when it becomes Ready", node.Name))
 	case plan.Complete() && len(d.Clashes) == 0:
 		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionTrue, v1alpha1.TaintsAppliedReason, annotationProblem(node))
 	default:
@@ -131,14 +131,14 @@ func (d *Declaration) reportNode(node *corev1.Node, plan taints.Plan) {
 	}
 }
 
-// recordProblem says that the Node's record cannot be read, and what follows; it is
-// empty where the record is in order.
+// annotationProblem returns a message for users if the Node's ownership annotation cannot be parsed, and ""
+// otherwise.
 func annotationProblem(node *corev1.Node) string {
 	_, err := taints.DecodeRecord(node.Annotations[v1alpha1.AppliedTaintsAnnotation])
 	if err == nil {
 		return ""
 	}
-	return fmt.Sprintf("No taint on Node %s counts as ours until its record is mended or the next change replaces it: %v", node.Name, err)
+	return fmt.Sprintf("The existing taints of Node %s are not managed because its ownership annotation is invalid. Fix the annotation, or the next taint change will replace it: %v", node.Name, err)
 }
 
 func nodeReference(name, uid string) *v1alpha1.NodeReference {
@@ -153,8 +153,8 @@ func joinConflicts(conflicts []taints.Conflict) string {
 	return strings.Join(texts, "; ")
 }
 
-// explainEmptyCache asks the workload cluster what the cache cannot tell: why it has
-// not listed the Nodes. Once it has, each Node is an event.
+// diagnoseUnsyncedCache lists Nodes without the cache to find out why the Node cache has not synced, and reports
+// the cause in the conditions. When the cache syncs, its Node events trigger another reconcile.
 func (k *Keeper) diagnoseUnsyncedCache(ctx context.Context, d *Declaration) (ctrl.Result, error) {
 	live, err := k.Clusters.GetUncachedClient(ctx, d.clusterKey())
 	if err != nil {
@@ -167,14 +167,14 @@ func (k *Keeper) diagnoseUnsyncedCache(ctx context.Context, d *Declaration) (ctr
 	case err != nil:
 		return k.handleRequestError(ctx, d, fmt.Errorf("listing the Nodes of Cluster %s: %w", d.Cluster.Name, err))
 	case !conditions.Has(d.Object, v1alpha1.NodeTaintedCondition):
-		d.markUnreachable("its Nodes are being listed")
+		d.markUnreachable("waiting for the Node cache to sync")
 	}
 	return ctrl.Result{RequeueAfter: access.Retry}, nil
 }
 
-// failed says in the conditions what became of a request: the API server refused it,
-// refused us, or gave no answer. Addresses and times stay in the log, since a message
-// that is another each time would be a write each time.
+// handleRequestError reports a failed workload cluster request in the conditions and decides when to retry.
+// Network errors are only logged: they contain changing addresses and times, which would cause a status write on
+// every attempt.
 func (k *Keeper) handleRequestError(ctx context.Context, d *Declaration, err error) (ctrl.Result, error) {
 	var apiStatus apierrors.APIStatus
 	switch {
@@ -184,11 +184,11 @@ func (k *Keeper) handleRequestError(ctx context.Context, d *Declaration, err err
 	case errors.Is(err, taints.ErrStale):
 		return ctrl.Result{RequeueAfter: staleRetry}, nil
 	case errors.As(err, &apiStatus):
-		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.PatchFailedReason, fmt.Sprintf("The workload cluster refused: %v", err))
+		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.PatchFailedReason, fmt.Sprintf("The workload cluster rejected the request: %v", err))
 	case access.TimedOut(err):
 		k.limiter.recordTimeout(d.clusterKey(), time.Now())
 		d.markUnreachable(k.Clusters.WhyUnreachable(ctx, d.clusterKey()))
-		ctrl.LoggerFrom(ctx).Info("A workload cluster gave no answer; it is asked again once it answers Cluster API's health probe", "error", err.Error())
+		ctrl.LoggerFrom(ctx).Info("Request to the workload cluster timed out; retrying after the next successful health probe", "error", err.Error())
 		return ctrl.Result{RequeueAfter: access.Retry}, nil
 	default:
 		d.markUnreachable(k.Clusters.WhyUnreachable(ctx, d.clusterKey()))
@@ -196,12 +196,13 @@ func (k *Keeper) handleRequestError(ctx context.Context, d *Declaration, err err
 	return ctrl.Result{}, err
 }
 
-// TellConflict tells of each change of what is in conflict.
-func EmitWarnings[T status.Object](_, now T, emit status.EmitFunc) {
-	if conditions.IsTrue(now, v1alpha1.TaintOwnershipConflictCondition) {
-		emit(corev1.EventTypeWarning, v1alpha1.TaintConflictEvent, conditions.GetMessage(now, v1alpha1.TaintOwnershipConflictCondition))
+// EmitWarnings emits Warning Events for ownership conflicts, for a Node that has been held too long, and for a
+// Node that registered without the pending taint. emit drops an Event if the condition's message has not changed.
+func EmitWarnings[T status.Object](_, object T, emit status.EmitFunc) {
+	if conditions.IsTrue(object, v1alpha1.TaintOwnershipConflictCondition) {
+		emit(corev1.EventTypeWarning, v1alpha1.TaintConflictEvent, conditions.GetMessage(object, v1alpha1.TaintOwnershipConflictCondition))
 	}
-	if held := conditions.Get(now, v1alpha1.NodeHeldCondition); held != nil && held.Reason != v1alpha1.WaitingForTaintsReason {
+	if held := conditions.Get(object, v1alpha1.NodeHeldCondition); held != nil && held.Reason != v1alpha1.WaitingForTaintsReason {
 		emit(corev1.EventTypeWarning, held.Reason, held.Message)
 	}
 }

@@ -30,7 +30,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
-// w=1:NoSchedule is declared. What else status says is in the suite "nodetaints".
+// Every case declares w=1:NoSchedule. The nodetaints integration suite covers the other status fields.
 func TestReportNode(t *testing.T) {
 	const applied = `{"key":"w","value":"1","effect":"NoSchedule"}`
 	for what, row := range map[string]struct {

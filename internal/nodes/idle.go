@@ -37,25 +37,26 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
-// lookEvery is the pause between looks at what works on a Node that is to be idle. The first comes as
-// long after its taint: the scheduler may have chosen it for a Pod the moment before.
+// idlePollInterval is the interval between checks of whether a Node is idle. The first check also waits this long
+// after the closing taint is added, because the scheduler may have just selected the Node for a Pod.
 const idlePollInterval = 10 * time.Second
 
-// Close keeps new Pods off the Node of a Machine that goes once that is idle, and says in d.Work what
-// works there. since is when its shutdown began, and now the time, by the clock of schedules.
+// Close implements shutdownWhenIdle. It adds the closing taint to keep new Pods off the Machine's Node, and sets
+// d.Work to the Pods that still run there. since is the start of the shutdown. Both since and now come from the
+// clock that evaluates schedules.
 func (k *Keeper) Close(ctx context.Context, req reconcile.Request, d *Declaration, since, now time.Time) (ctrl.Result, error) {
 	if d.nodeKey().Name == "" {
-		return ctrl.Result{}, nil // Cluster API may yet find one. That is an event.
+		return ctrl.Result{}, nil // If Cluster API finds a Node later, the Machine update triggers a reconcile.
 	}
 	return k.withCluster(ctx, req, d, func(ctx context.Context, d *Declaration) (ctrl.Result, error) { return k.checkIdle(ctx, d, since, now) })
 }
 
 func (k *Keeper) checkIdle(ctx context.Context, d *Declaration, since, now time.Time) (ctrl.Result, error) {
-	d.Work = nil // No answer: not idle.
+	d.Work = nil // The Node does not count as idle if its Pods cannot be listed.
 	node, result, err := k.getCachedNode(ctx, d)
 	if node == nil {
 		if err == nil && result.IsZero() {
-			d.setWork(nil, since) // It was deleted, and its Pods with it.
+			d.setWork(nil, since) // A deleted Node has no Pods, so it is idle.
 		}
 		return result, err
 	}
@@ -77,7 +78,7 @@ func (k *Keeper) checkIdle(ctx context.Context, d *Declaration, since, now time.
 func (d *Declaration) setWork(pods []string, since time.Time) {
 	d.Work = &v1alpha1.NodeWork{ShutdownSince: metav1.NewTime(since).Rfc3339Copy(), Pods: ptr.To(int32(len(pods)))}
 	if len(pods) > 0 {
-		d.Work.Example = slices.Min(pods) // The same one each time, or each look would write status.
+		d.Work.Example = slices.Min(pods) // Always pick the same Pod, to avoid a status write on every check.
 	}
 }
 
@@ -92,14 +93,15 @@ func (k *Keeper) addClosingTaint(ctx context.Context, d *Declaration, node *core
 	case err != nil:
 		return k.handleRequestError(ctx, d, err)
 	}
-	ctrl.LoggerFrom(ctx).Info("Keeping new Pods away: the Machine goes once its Node is idle", "Node", node.Name)
+	ctrl.LoggerFrom(ctx).Info("Added the closing taint to keep new Pods off the Node; the Machine will be deleted when the Node is idle", "Node", node.Name)
 	nodeWrites.WithLabelValues("added").Inc()
 	k.Recorder.Eventf(d.Object, corev1.EventTypeNormal, v1alpha1.NodeTaintsAppliedEvent, "Node %s: added %s:%s",
 		node.Name, v1alpha1.ClosingTaint, corev1.TaintEffectNoSchedule)
 	return ctrl.Result{RequeueAfter: idlePollInterval}, nil
 }
 
-// working asks the API server which Pods keep a Node from being idle. No cache has them.
+// listBlockingPods returns the Pods that keep a Node from being idle, as namespace/name. It queries the API
+// server, because Pods are not cached.
 func (k *Keeper) listBlockingPods(ctx context.Context, d *Declaration, node string) (names []string, err error) {
 	pods := &metav1.PartialObjectMetadataList{}
 	pods.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("PodList"))
@@ -117,9 +119,9 @@ func (k *Keeper) listBlockingPods(ctx context.Context, d *Declaration, node stri
 	return names, err
 }
 
-// works tells whether a Pod that has not ended keeps its Node from being idle. One that is being deleted
-// does, until it is gone. Those of DaemonSets and static ones never end, and Cluster API's drain passes
-// by those whose label says so.
+// blocksShutdown reports whether an unfinished Pod keeps its Node from being idle. Terminating Pods do. DaemonSet
+// Pods and static Pods do not, because they never finish. Neither do Pods that are labeled to be skipped by
+// Cluster API's drain.
 func blocksShutdown(pod metav1.Object) bool {
 	owner := metav1.GetControllerOfNoCopy(pod)
 	_, static := pod.GetAnnotations()[corev1.MirrorPodAnnotationKey]

@@ -63,7 +63,7 @@ func TestBlocksShutdown(t *testing.T) {
 	}
 }
 
-// keeperOf goes to the workload cluster of a declaration.
+// newKeeper returns a Keeper that uses the given client for the declaration's workload cluster.
 func newKeeper(workload client.Client, d *Declaration) *Keeper {
 	return &Keeper{
 		Clusters: access.Clusters{
@@ -75,7 +75,7 @@ func newKeeper(workload client.Client, d *Declaration) *Keeper {
 	}
 }
 
-// One look after the other at a Node that is to be idle.
+// TestClose runs a sequence of idle checks on one Node.
 func TestClose(t *testing.T) {
 	g, now := NewWithT(t), time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 	since := now.Add(-time.Second)

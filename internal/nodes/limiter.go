@@ -30,23 +30,23 @@ import (
 
 type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
-// turns let only so many reconciles talk to one workload cluster at once. A cluster
-// that leaves requests unanswered holds a worker for each until it times out; it
-// must not hold them all, or every other cluster would wait with it.
+// clusterLimiter limits the number of reconciles that access one workload cluster at the same time. Each request
+// to an unresponsive cluster blocks a worker until it times out. Without a limit, one such cluster could block all
+// workers.
 type clusterLimiter struct {
-	// limit is the number of reconciles for each cluster.
+	// limit is the maximum number of concurrent reconciles per cluster.
 	limit int
 
 	mu      sync.Mutex
 	queue   queue
 	active  map[client.ObjectKey]int
 	waiting map[client.ObjectKey]sets.Set[reconcile.Request]
-	// hung is when a cluster last left a request unanswered.
+	// lastTimeout is the time at which a request to each cluster last timed out.
 	lastTimeout map[client.ObjectKey]time.Time
 }
 
-// share is the part of the workers that one cluster may hold: four clusters that
-// hang in the same instant leave workers for the others.
+// workerShareDivisor limits each cluster to 20% of the workers, so that four unresponsive clusters still leave
+// workers for the others.
 const workerShareDivisor = 5
 
 func newClusterLimiter(workers int) *clusterLimiter {
@@ -56,7 +56,7 @@ func newClusterLimiter(workers int) *clusterLimiter {
 	}
 }
 
-// source hands the controller's queue over, into which those that wait are put back.
+// source returns a source that captures the controller's queue, so that the limiter can requeue waiting requests.
 func (l *clusterLimiter) source() source.Source {
 	return source.Func(func(_ context.Context, q queue) error {
 		l.mu.Lock()
@@ -66,8 +66,8 @@ func (l *clusterLimiter) source() source.Source {
 	})
 }
 
-// enter tells whether a reconcile may talk to a cluster now; it must leave then.
-// Where it may not, it is queued again once another has left.
+// tryAcquire takes one of the cluster's slots and reports whether it succeeded. On success, the caller must call
+// release. On failure, req is requeued when a slot becomes free.
 func (l *clusterLimiter) tryAcquire(cluster client.ObjectKey, req reconcile.Request) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -83,7 +83,7 @@ func (l *clusterLimiter) tryAcquire(cluster client.ObjectKey, req reconcile.Requ
 	return true
 }
 
-// leave lets the next one in.
+// release frees one of the cluster's slots and requeues one waiting request.
 func (l *clusterLimiter) release(cluster client.ObjectKey) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -97,8 +97,8 @@ func (l *clusterLimiter) release(cluster client.ObjectKey) {
 	}
 }
 
-// gaveUp notes that a cluster, talked to at this moment, left a request unanswered.
-// All that wait for their turn are queued: they have a condition to set.
+// recordTimeout records that a request to the cluster timed out. It requeues all waiting requests, so that they
+// can report the cluster as unreachable.
 func (l *clusterLimiter) recordTimeout(cluster client.ObjectKey, now time.Time) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -109,8 +109,7 @@ func (l *clusterLimiter) recordTimeout(cluster client.ObjectKey, now time.Time) 
 	delete(l.waiting, cluster)
 }
 
-// hangs tells whether a cluster left a request unanswered and has answered none of
-// Cluster API's health probes since.
+// timedOutSince reports whether a request to the cluster timed out after the last successful health probe.
 func (l *clusterLimiter) timedOutSince(cluster client.ObjectKey, lastProbeSuccess time.Time) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -27,47 +27,44 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
-// staleRetry is the pause after a Node changed under several writes in a row.
-const staleRetry = 50 * time.Millisecond
-
-// nodeWrites counts the requests that changed a Node. In the steady state it
-// stands still.
+// nodeWrites counts the requests that changed a Node. It does not increase in the steady state.
 var nodeWrites = prometheus.NewCounterVec(prometheus.CounterOpts{
 	Namespace: "caap5spot",
 	Name:      "node_writes_total",
-	Help:      "Writes to Nodes, by what they changed: taints added, updated, removed, several of these, or the ownership record alone.",
+	Help:      "Number of writes to Nodes. The reason label is the taint change: added, updated, removed, several (more than one kind), or record (only the ownership annotation).",
 }, []string{"reason"})
 
-// taintDelay is how long Pods that a taint is to keep away could come to a Node.
+// taintDelay measures how long a Node was Ready without its declared taints.
 var taintDelay = prometheus.NewHistogram(prometheus.HistogramOpts{
 	Namespace: "caap5spot",
 	Name:      "node_taint_delay_seconds",
-	Help:      "Time from when a Node turned Ready, known to the second, to when it had the taints that waited for that.",
+	Help:      "Seconds from a Node becoming Ready until its declared taints were applied. The Ready timestamp has a resolution of one second.",
 	Buckets:   []float64{1, 2, 5, 10, 30, 60, 300, 3600},
 })
 
 func init() {
 	metrics.Registry.MustRegister(nodeWrites, taintDelay)
 	for _, reason := range []string{"added", "updated", "removed", "several", "record"} {
-		nodeWrites.WithLabelValues(reason) // The first write is an increase, too.
+		nodeWrites.WithLabelValues(reason) // Export each series at zero, so that rate() sees the first write.
 	}
 }
 
-// observeDelay notes that a Node has its taints now, if they waited for it: before is what
-// NodeTainted said until now. Others were declared later, or are put back.
-func observeDelay(before string, node *corev1.Node, now time.Time) {
-	if before != v1alpha1.NoNodeYetReason && before != v1alpha1.NodeNotReadyReason {
+// observeDelay records the time from the Node becoming Ready until now. previousReason is the reason of
+// NodeTainted before the write. Only writes that waited for the Node are recorded, not spec changes or drift
+// corrections.
+func observeDelay(previousReason string, node *corev1.Node, now time.Time) {
+	if previousReason != v1alpha1.NoNodeYetReason && previousReason != v1alpha1.NodeNotReadyReason {
 		return
 	}
 	for _, c := range node.Status.Conditions {
 		if c.Type == corev1.NodeReady {
-			taintDelay.Observe(max(0, now.Sub(c.LastTransitionTime.Time).Seconds())) // Clocks differ.
+			taintDelay.Observe(max(0, now.Sub(c.LastTransitionTime.Time).Seconds())) // Clock skew can make the delay negative.
 		}
 	}
 }
 
-// writeReason is why a Node was written, for the metric: what the plan contains,
-// the weightiest first.
+// writeReason returns the reason label of the Node write metric: the kind of taint change, "several" for more than
+// one kind, or "record" if only the ownership annotation changed.
 func writeReason(plan taints.Plan) string {
 	reason := "record"
 	for change, list := range map[string][]v1alpha1.NodeTaint{"added": plan.Added, "updated": plan.Updated, "removed": plan.Removed} {

@@ -29,10 +29,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 )
 
-// DeleteLeftNode sees to it that the Node of a Machine that is gone is gone as well. Cluster API deletes it, but
-// tries for ten seconds at most: where the workload cluster was silent then, the Node is left, and the
-// next host of its name could not join, or would never be given a Pod. Until that is settled NodeRef
-// names it.
+// DeleteLeftNode deletes a Node that still exists after its Machine was deleted. Cluster API tries to delete the
+// Node for only 10 seconds, so an outage of the workload cluster can leave it behind. The next host with the same
+// name would then fail to join, or never get Pods. d.NodeRef keeps referring to the Node until the cleanup is
+// finished.
 func (k *Keeper) DeleteLeftNode(ctx context.Context, req reconcile.Request, d *Declaration) (ctrl.Result, error) {
 	if d.NodeRef == nil || d.NodeRef.UID == "" {
 		d.NoNode("There is no Machine")
@@ -48,24 +48,24 @@ func (k *Keeper) deleteNode(ctx context.Context, d *Declaration) (ctrl.Result, e
 			return err
 		}
 		if string(node.UID) != d.NodeRef.UID || node.Annotations[clusterv1.MachineAnnotation] != d.Object.GetName() {
-			return nil // It is another's.
+			return nil // The Node was recreated or belongs to another Machine.
 		}
-		// The Machine may merely have lost its owner.
+		// Confirm that the Machine was deleted. It may only have lost its owner reference.
 		switch err := k.APIReader.Get(ctx, client.ObjectKeyFromObject(d.Object), &clusterv1.Machine{}); {
 		case err == nil:
 			return nil
 		case !apierrors.IsNotFound(err):
 			return fmt.Errorf("%w: %w", errManagementCluster, err)
 		}
-		ctrl.LoggerFrom(ctx).Info("Deleting the Node that the last Machine left", "Node", node.Name)
+		ctrl.LoggerFrom(ctx).Info("Deleting the orphaned Node of the previous Machine", "Node", node.Name)
 		uid := types.UID(d.NodeRef.UID)
 		return live.Delete(ctx, node, client.Preconditions{UID: &uid})
 	})
 	switch {
-	case apierrors.IsForbidden(err): // Without that right Machines are made all the same.
-		d.NoNode(fmt.Sprintf("There is no Machine. Its Node %s is left: %v", d.NodeRef.Name, err))
+	case apierrors.IsForbidden(err): // A missing permission to delete Nodes must not block the next Machine.
+		d.NoNode(fmt.Sprintf("There is no Machine. Node %s of the previous Machine could not be deleted and must be removed manually: %v", d.NodeRef.Name, err))
 	case client.IgnoreNotFound(err) != nil && !apierrors.IsConflict(err):
-		return k.handleRequestError(ctx, d, fmt.Errorf("deleting Node %s, which the last Machine left: %w", d.NodeRef.Name, err))
+		return k.handleRequestError(ctx, d, fmt.Errorf("deleting orphaned Node %s of the previous Machine: %w", d.NodeRef.Name, err))
 	default:
 		d.NoNode("There is no Machine")
 	}

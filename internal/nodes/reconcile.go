@@ -14,14 +14,13 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package nodes keeps declared taints on the Nodes of workload clusters, for every
-// controller that has some to declare.
+// Package nodes reconciles declared taints on the Nodes of workload clusters. The nodetaints and topologytaints
+// controllers share it.
 //
-// A Node is watched in its cluster through Cluster API's ClusterCache; nothing polls but
-// what waits for one to be idle. A plan is made from the Node as cached, and only where it is not
-// empty one request is sent. The API server refuses it where the Node has changed since: then the
-// Node itself is read. The record of what is ours stands on the Node and is written in that same
-// request, so that a crash at any instant loses nothing.
+// Nodes are watched through Cluster API's ClusterCache; only the wait for an idle Node polls. Changes are planned
+// from the cached Node and sent in a single request. If the API server reports a conflict, the Node is read again
+// without the cache. The ownership annotation is part of the same request, so a crash cannot lose track of a
+// taint.
 package nodes
 
 import (
@@ -52,71 +51,75 @@ import (
 )
 
 const (
-	// crowdedRetry is for those that wait for their turn and were overlooked: one that
-	// was let in instead of them had nothing to do there.
+	// limiterRetry is the fallback requeue delay for a reconcile that waits for the per-cluster limiter. It is needed
+	// if the waiter that was woken instead no longer uses its slot, and therefore wakes no other waiter.
 	limiterRetry = 5 * time.Second
-	// requestTimeout bounds what one reconcile asks of a workload cluster, and
-	// cacheTimeout the wait for the cache of its Nodes to be filled.
+	// requestTimeout limits the total time of one operation on a workload cluster. cacheSyncTimeout limits the wait
+	// for the cluster's Node cache to sync.
 	requestTimeout   = 5 * time.Second
 	cacheSyncTimeout = 250 * time.Millisecond
-	// writeAttempts bounds how often one reconcile writes a Node that others keep changing;
-	// the Node's own event brings the next reconcile.
+	// maxWriteAttempts limits how often one reconcile tries to write a Node that keeps changing. After that, the
+	// reconcile is requeued.
 	maxWriteAttempts = 5
+	// staleRetry is the requeue delay after a Node write failed because of concurrent changes.
+	staleRetry = 50 * time.Millisecond
 )
 
 var (
-	// errOutdated says that something has happened that forbids or changes a write.
-	errOutdated = errors.New("something has happened since the caches were read")
-	// errManagement marks errors that say nothing of the workload cluster.
-	errManagementCluster = errors.New("asking the management cluster first")
+	// errOutdated means that a Node write was skipped because it was planned from stale cached objects.
+	errOutdated = errors.New("the cached objects are out of date")
+	// errManagementCluster wraps errors from the management cluster, so that they are not reported as workload cluster
+	// failures.
+	errManagementCluster = errors.New("reading from the management cluster before changing the Node")
 )
 
-// Keeper keeps taints on Nodes for one controller.
+// Keeper reconciles the taints of workload cluster Nodes on behalf of one controller.
 type Keeper struct {
-	// APIReader reads the management cluster's API server, where a stale answer would do harm.
+	// APIReader reads from the management cluster without the cache. It is used before writes that stale data would
+	// make unsafe.
 	APIReader client.Reader
 	// StatusCache is shared by the controllers that write the status of the same objects. It is optional.
 	StatusCache *status.WriteCache
 	// Clusters connects to workload clusters.
 	Clusters access.Clusters
-	// Recorder takes the Events.
+	// Recorder emits Events.
 	Recorder record.EventRecorder
-	// Requests maps the Nodes of a Cluster to what the controller reconciles.
+	// Requests returns a function that maps the Nodes of a Cluster to the controller's reconcile requests.
 	Requests func(cluster client.ObjectKey) handler.MapFunc
 
 	controller controller.Controller
 	limiter    *clusterLimiter
 }
 
-// Source puts those that waited for their turn at a cluster back into the queue of the controller,
-// which reconciles so many at once.
+// Source creates the per-cluster concurrency limiter and returns the source that requeues waiting reconciles.
+// workers is the controller's maximum number of concurrent reconciles.
 func (k *Keeper) Source(workers int) source.Source {
 	k.limiter = newClusterLimiter(workers)
 	return k.limiter.source()
 }
 
-// Conditions are the types of the conditions that a Keeper sets.
+// Conditions lists the condition types that a Keeper sets.
 var Conditions = []string{v1alpha1.NodeTaintedCondition, v1alpha1.TaintOwnershipConflictCondition, v1alpha1.NodeHeldCondition}
 
-// Declaration is what is declared for the Node of a Machine.
+// Declaration holds the desired taints for the Node of one Machine, and receives the results of reconciling them.
 type Declaration struct {
-	// Object is told what came of it, by conditions and Events.
+	// Object is the ScheduledMachine or Machine that receives the conditions and Events.
 	Object status.Object
-	// Cluster and Machine lead to the Node.
+	// Cluster and Machine identify the Node.
 	Cluster *clusterv1.Cluster
 	Machine *clusterv1.Machine
-	// Taints are to be on the Node, and Invalid says why they cannot be: then those that
-	// it has of us stand.
+	// Taints are the desired taints, and Invalid holds their validation errors. If there are errors, the Node keeps
+	// the taints that were applied earlier.
 	Taints  []v1alpha1.NodeTaint
 	Invalid field.ErrorList
-	// Clashes are taints that are declared twice, with two values.
+	// Clashes lists the taints that the ScheduledMachine and its Cluster declare with different values.
 	Clashes []taints.Conflict
-	// Outdated asks the API server whether something has happened, unseen by the caches,
-	// that forbids or changes a write. What happened is an event, which brings the next
-	// reconcile.
+	// Outdated reports whether the management cluster has a change that the cache does not show yet and that affects
+	// the Node write. The write is then skipped, and the watch event for that change triggers another reconcile.
 	Outdated func(context.Context) (bool, error)
-	// New tells that the declaration brought this reconcile, and no change of the Node, which may be known
-	// before what forbids a write. Then Outdated is asked only once the Node turns out to have changed.
+	// New is true if a spec change triggered this reconcile. The cached spec is then fresh, so Outdated is called only
+	// after a write conflict. Otherwise it is called before the first write, because a Node event can arrive before
+	// the event for an earlier change in the management cluster.
 	New bool
 	// HoldUntilTainted is true if the Node is expected to register with the pending taint.
 	HoldUntilTainted bool
@@ -126,13 +129,13 @@ type Declaration struct {
 	// until [Keeper.Close] has added the closing taint.
 	Closing bool
 
-	// NodeRef and Applied are the Node and its record as last seen.
+	// NodeRef is the last observed Node, and Applied lists the taints in its ownership annotation.
 	NodeRef *v1alpha1.NodeReference
 	Applied []v1alpha1.NodeTaint
-	// Work is what Close found on the Node; nil: that is not known.
+	// Work is set by Close to the Pods that keep the Node from being idle. It is nil if they are unknown.
 	Work *v1alpha1.NodeWork
-	// Seen: it was found out now what is on the Node, or that there is none. Else what was said of it stands,
-	// but where its cluster cannot be reached.
+	// Seen is true if this reconcile reported the current state of the Node, or found that there is no Node. If it is
+	// false, the status may describe an earlier state.
 	Seen bool
 
 	// held is true if this reconcile saw the pending taint on the Node and did not remove it.
@@ -141,13 +144,14 @@ type Declaration struct {
 
 func (d *Declaration) clusterKey() client.ObjectKey { return client.ObjectKeyFromObject(d.Cluster) }
 
-// nodeKey is the Node that Cluster API found for the Machine.
+// nodeKey returns the key of the Node in the Machine's status.nodeRef. The name is empty until Cluster API sets
+// that field.
 func (d *Declaration) nodeKey() client.ObjectKey {
 	return client.ObjectKey{Name: d.Machine.Status.NodeRef.Name}
 }
 
-// Keep plans and applies, and says in the conditions what came of it. req is what the
-// controller reconciles.
+// Keep applies the declared taints to the Machine's Node and reports the result in the conditions of d.Object. req
+// is the request that the controller is reconciling.
 func (k *Keeper) Keep(ctx context.Context, req reconcile.Request, d *Declaration) (ctrl.Result, error) {
 	result, err := k.withCluster(ctx, req, d, k.reconcileNode)
 	untilWarning := d.reportHold(time.Now())
@@ -157,15 +161,16 @@ func (k *Keeper) Keep(ctx context.Context, req reconcile.Request, d *Declaration
 	return util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: untilWarning}), nil
 }
 
-// visit goes to the workload cluster where that answers and it is the reconcile's turn.
+// withCluster runs action with a timeout, if the workload cluster is reachable and the per-cluster limiter has a
+// free slot.
 func (k *Keeper) withCluster(ctx context.Context, req reconcile.Request, d *Declaration, action func(context.Context, *Declaration) (ctrl.Result, error)) (ctrl.Result, error) {
-	// Watches end with the connection: asking for them again is how they come back.
+	// A watch ends when its cluster disconnects, so every reconcile makes sure that the Node watch exists.
 	switch err := k.watchNodes(ctx, d.clusterKey()); {
 	case errors.Is(err, clustercache.ErrClusterNotConnected) && conditions.Has(d.Object, v1alpha1.NodeTaintedCondition) && k.Clusters.Untried(ctx, d.Cluster):
 		return ctrl.Result{RequeueAfter: access.Retry}, nil
 	case errors.Is(err, clustercache.ErrClusterNotConnected):
 		d.markUnreachable(k.Clusters.WhyUnreachable(ctx, d.clusterKey()))
-		return ctrl.Result{}, nil // The connection is an event.
+		return ctrl.Result{}, nil // The ClusterCache triggers a reconcile when it connects.
 	case k.isUnreachable(ctx, d):
 		d.markUnreachable(k.Clusters.WhyUnreachable(ctx, d.clusterKey()))
 		return ctrl.Result{RequeueAfter: access.Retry}, nil
@@ -181,14 +186,16 @@ func (k *Keeper) withCluster(ctx context.Context, req reconcile.Request, d *Decl
 	return action(ctx, d)
 }
 
-// silent tells whether the workload cluster leaves requests unanswered: then none is
-// sent, since each would hold a worker until it times out.
+// isUnreachable reports whether the workload cluster is failing its health probes, or a request has timed out
+// since the last successful probe. No requests are sent to such a cluster, because each would block a worker until
+// it times out.
 func (k *Keeper) isUnreachable(ctx context.Context, d *Declaration) bool {
 	return k.Clusters.Silent(ctx, d.clusterKey(), time.Now()) ||
 		k.limiter.timedOutSince(d.clusterKey(), k.Clusters.GetHealthCheckingState(ctx, d.clusterKey()).LastProbeSuccessTime)
 }
 
-// read returns the Node as it is cached. Where it is not, the conditions say why.
+// getCachedNode returns the Machine's Node from the cache. If it returns nil, the error or the conditions give the
+// reason.
 func (k *Keeper) getCachedNode(ctx context.Context, d *Declaration) (*corev1.Node, ctrl.Result, error) {
 	cached, err := k.Clusters.GetClient(ctx, d.clusterKey())
 	if err != nil {
@@ -215,7 +222,7 @@ func (k *Keeper) getCachedNode(ctx context.Context, d *Declaration) (*corev1.Nod
 	return node, ctrl.Result{}, nil
 }
 
-// keepNode applies the plan for the Node as it is cached.
+// reconcileNode plans the taint changes from the cached Node and applies them.
 func (k *Keeper) reconcileNode(ctx context.Context, d *Declaration) (ctrl.Result, error) {
 	if len(d.Invalid) > 0 {
 		defer d.markInvalid()
@@ -253,16 +260,16 @@ func (d *Declaration) plan(node *corev1.Node) taints.Plan {
 	return taints.ForWithOptions(node, desired, taints.Options{KeepPending: invalid || d.Closing && !closed, KeepClosing: d.InGracePeriod})
 }
 
-// settled tells whether a Node is to be left as it is. One that is not Ready may need Pods for that which do
-// not tolerate the taints.
+// shouldSkipWrite reports whether the Node must not, or need not, be written. A Node is not tainted before it is
+// Ready, because the Pods that make it Ready may not tolerate the declared taints.
 func (d *Declaration) shouldSkipWrite(node *corev1.Node, plan taints.Plan) bool {
 	return !util.IsNodeReady(node) || !node.DeletionTimestamp.IsZero() || plan.Empty() || d.isFrozen(node)
 }
 
-// write applies the plan for a Node, and for the one that is there now where the API server says that it
-// has changed: the cache may be older than our own last write.
+// applyWithRetry applies a plan to the Node. After a conflict, it reads the Node from the API server and plans
+// again, because the cache may not even show the controller's own last write.
 func (k *Keeper) applyWithRetry(ctx context.Context, d *Declaration, live client.Client, node *corev1.Node, plan taints.Plan) error {
-	// Once is enough, and leaves less time between reading a Node and writing it for others to come first.
+	// Check the management cluster only once. Each check delays the Node write and makes another conflict more likely.
 	checkAtAttempt := 1
 	if d.New {
 		checkAtAttempt = 2
@@ -300,7 +307,7 @@ func (k *Keeper) applyWithRetry(ctx context.Context, d *Declaration, live client
 	return nil
 }
 
-// applied tells of a write that was made.
+// recordWrite reports a successful Node write in the log, the metrics, an Event and the conditions.
 func (k *Keeper) recordWrite(ctx context.Context, d *Declaration, node *corev1.Node, plan taints.Plan) {
 	ctrl.LoggerFrom(ctx).Info("Applied taints", "Node", node.Name, "change", plan.Summary())
 	nodeWrites.WithLabelValues(writeReason(plan)).Inc()
@@ -309,7 +316,7 @@ func (k *Keeper) recordWrite(ctx context.Context, d *Declaration, node *corev1.N
 		k.Recorder.Eventf(d.Object, corev1.EventTypeNormal, v1alpha1.NodeTaintsAppliedEvent, "Node %s: %s", node.Name, plan.Summary())
 	}
 	if plan.RecordError != nil {
-		ctrl.LoggerFrom(ctx).Error(plan.RecordError, "The ownership record on the Node was unreadable and is replaced; taints applied before it broke stay and count as somebody else's", "Node", node.Name)
+		ctrl.LoggerFrom(ctx).Error(plan.RecordError, "Replaced the Node's invalid taint ownership annotation; previously applied taints stay on the Node but are no longer managed", "Node", node.Name)
 	}
 	d.reportNode(node, plan)
 }

@@ -42,18 +42,18 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
-// nodeOf is what a Machine's Node is known by: the name that Cluster API found, and until it has the
-// providerID, by which it looks.
+// nodeIdentifier returns the name of the Machine's Node, or the Machine's providerID if Cluster API has not found
+// the Node yet.
 func nodeIdentifier(m *clusterv1.Machine) string {
 	return cmp.Or(m.Status.NodeRef.Name, m.Spec.ProviderID)
 }
 
-// Index is that of Machines by Cluster and Node, which MachinesOf reads.
+// Index is the name of the cache index of Machines by Cluster and Node. [MachinesOf] requires it.
 const Index = "5spot.node"
 
 func nodeIndexValue(cluster, node string) string { return cluster + "/" + node }
 
-// ByNode gives the values of a Machine in the Index.
+// ByNode returns a Machine's keys for [Index].
 func ByNode(o client.Object) []string {
 	m := o.(*clusterv1.Machine)
 	if nodeIdentifier(m) == "" {
@@ -62,7 +62,8 @@ func ByNode(o client.Object) []string {
 	return []string{nodeIndexValue(m.Spec.ClusterName, nodeIdentifier(m))}
 }
 
-// MachinesOf maps the Nodes of a Cluster to those of their Machines that are wanted.
+// MachinesOf returns, for each Cluster, a function that maps a Node to a reconcile request for its Machine.
+// Machines for which wanted returns false are skipped.
 func MachinesOf(c client.Reader, wanted func(*clusterv1.Machine) bool) func(cluster client.ObjectKey) handler.MapFunc {
 	return func(cluster client.ObjectKey) handler.MapFunc {
 		return func(ctx context.Context, o client.Object) (requests []reconcile.Request) {
@@ -70,7 +71,7 @@ func MachinesOf(c client.Reader, wanted func(*clusterv1.Machine) bool) func(clus
 				machines := &clusterv1.MachineList{}
 				if err := c.List(ctx, machines, client.InNamespace(cluster.Namespace),
 					client.MatchingFields{Index: nodeIndexValue(cluster.Name, node)}); err != nil {
-					ctrl.LoggerFrom(ctx).Error(err, "Looking for the Machine of a Node", "Cluster", cluster, "Node", o.GetName())
+					ctrl.LoggerFrom(ctx).Error(err, "Failed to look up the Machine of a Node", "Cluster", cluster, "Node", o.GetName())
 					return nil
 				}
 				for i := range machines.Items {
@@ -84,8 +85,9 @@ func MachinesOf(c client.Reader, wanted func(*clusterv1.Machine) bool) func(clus
 	}
 }
 
-// find reads the Machine's Node; nil: it has none yet. Where Cluster API has not named it there it is the one
-// that it will find: it looks at a Machine at most once a second, and Pods would come until then.
+// findNode returns the Machine's Node, or nil if there is none yet. If status.nodeRef is not set, it searches by
+// providerID. Cluster API reconciles a Machine at most once per second, so waiting for nodeRef would leave time
+// for Pods to be scheduled on the untainted Node.
 func (d *Declaration) findNode(ctx context.Context, c client.Reader) (*corev1.Node, error) {
 	if key := d.nodeKey(); key.Name != "" {
 		node := &corev1.Node{}
@@ -94,21 +96,22 @@ func (d *Declaration) findNode(ctx context.Context, c client.Reader) (*corev1.No
 	if d.Machine.Spec.ProviderID == "" {
 		return nil, nil
 	}
-	// With an index the ClusterCache would keep the Nodes of every cluster, and connect to none that hides them.
-	all := &corev1.NodeList{} // The cache's own, which are not changed.
+	// List all Nodes instead of using a providerID index. An index would make the ClusterCache cache the Nodes of
+	// every cluster, and fail to connect to clusters in which it may not list Nodes.
+	all := &corev1.NodeList{} // The items share memory with the cache and must not be modified.
 	if err := c.List(ctx, all, client.UnsafeDisableDeepCopy); err != nil {
 		return nil, err
 	}
 	matches := slices.DeleteFunc(all.Items, func(n corev1.Node) bool { return n.Spec.ProviderID != d.Machine.Spec.ProviderID })
-	if len(matches) != 1 || !d.isMachineNode(&matches[0]) { // Of two Cluster API takes neither.
+	if len(matches) != 1 || !d.isMachineNode(&matches[0]) { // Like Cluster API, ignore a providerID that several Nodes share.
 		return nil, nil
 	}
 	return &matches[0], nil
 }
 
-// has tells whether a Node is the Machine's: the one that Cluster API found for it, or will find, by the
-// providerID. Hosts that stay keep theirs, so one that is older than the Machine may be the last one's: that,
-// and what is noted as another Machine's, is left to Cluster API.
+// isMachineNode reports whether a Node belongs to the Machine, by status.nodeRef or else by providerID. A reused
+// host keeps its providerID. A match by providerID is therefore ignored if the Node is older than the Machine or
+// is annotated with another Machine's name.
 func (d *Declaration) isMachineNode(node *corev1.Node) bool {
 	m, annotatedMachine := d.Machine, node.Annotations[clusterv1.MachineAnnotation]
 	if m.Status.NodeRef.IsDefined() {
@@ -117,8 +120,8 @@ func (d *Declaration) isMachineNode(node *corev1.Node) bool {
 	return node.Spec.ProviderID == m.Spec.ProviderID && !node.CreationTimestamp.Before(&m.CreationTimestamp) && (annotatedMachine == "" || annotatedMachine == m.Name)
 }
 
-// Build has a controller that reconciles so many at once watch as well what brings workload clusters, and their Nodes,
-// within reach. ofCluster maps a Cluster to what is reconciled.
+// Build adds watches for kubeconfig Secrets and workload cluster connections to b, and builds the controller.
+// ofCluster maps a Cluster to reconcile requests. workers is the maximum number of concurrent reconciles.
 func (k *Keeper) Build(b *builder.Builder, r reconcile.Reconciler, ofCluster handler.MapFunc, workers int) (err error) {
 	k.controller, err = b.
 		Watches(&corev1.Secret{}, handler.EnqueueRequestsFromMapFunc(access.OfKubeconfig(ofCluster)), builder.WithPredicates(access.KubeconfigChanged())).
@@ -128,7 +131,7 @@ func (k *Keeper) Build(b *builder.Builder, r reconcile.Reconciler, ofCluster han
 	return err
 }
 
-// watch watches the Nodes of a workload cluster.
+// watchNodes starts a watch on the Nodes of a workload cluster, unless one is already running.
 func (k *Keeper) watchNodes(ctx context.Context, cluster client.ObjectKey) error {
 	return k.Clusters.Watch(ctx, cluster, clustercache.NewWatcher(clustercache.WatcherOptions{
 		Name:         k.Clusters.Controller + "-nodes",
@@ -139,8 +142,8 @@ func (k *Keeper) watchNodes(ctx context.Context, cluster client.ObjectKey) error
 	}))
 }
 
-// nodeMatters passes what a plan is made from: taints, our record and Cluster
-// API's, readiness, identity. A kubelet's heartbeat is none of these.
+// nodeChanged accepts Node updates that change the Node's identity, readiness, deletion state, taints or taint
+// ownership annotations. It filters out kubelet heartbeats.
 func nodeChanged() predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		before, after := e.ObjectOld.(*corev1.Node), e.ObjectNew.(*corev1.Node)
@@ -154,14 +157,15 @@ func nodeChanged() predicate.Predicate {
 	}}
 }
 
-// OfScheduledMachine tells whether a Machine is a ScheduledMachine's, whose name it bears.
+// OfScheduledMachine reports whether a Machine is controlled by a ScheduledMachine. If so, both have the same
+// name.
 func OfScheduledMachine(machine *clusterv1.Machine) bool {
 	owner := metav1.GetControllerOf(machine)
 	return owner != nil && owner.Kind == "ScheduledMachine"
 }
 
-// MachineChanged passes what of a Machine decides which Node is tainted, and whether. One that was
-// just made has none.
+// MachineChanged accepts the Machine events that affect which Node is tainted, or whether it may be tainted. It
+// ignores the creation of a Machine that has neither a Node nor a providerID.
 func MachineChanged() predicate.Predicate {
 	return predicate.Funcs{CreateFunc: func(e event.CreateEvent) bool {
 		return nodeIdentifier(e.Object.(*clusterv1.Machine)) != ""

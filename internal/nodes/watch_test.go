@@ -38,7 +38,7 @@ import (
 
 var machineCreated = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 
-// unnamed declares a taint for the Node of a Machine in which Cluster API names none yet.
+// newDeclaration declares one taint for a Machine that has a providerID but no nodeRef yet.
 func newDeclaration() *Declaration {
 	return &Declaration{
 		Object:  &v1alpha1.ScheduledMachine{},
@@ -52,7 +52,7 @@ func newDeclaration() *Declaration {
 	}
 }
 
-// joined is a Node that is Ready, and came a minute after the Machine.
+// readyNode returns a Ready Node that was created one minute after the Machine.
 func readyNode(name, providerID string) *corev1.Node {
 	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name, UID: "1", CreationTimestamp: metav1.NewTime(machineCreated.Add(time.Minute))}}
 	node.Spec.ProviderID = providerID
@@ -141,7 +141,7 @@ func TestMachineChanged(t *testing.T) {
 	}
 }
 
-// The Node was changed since it was cached, and may be noted as a Machine's by now.
+// The Node changes after it was cached: Cluster API annotates it with the name of a Machine.
 func TestKeepRetriesConflictOnlyOnTheMachinesNode(t *testing.T) {
 	for annotatedMachine, writes := range map[string]int{"worker": 2, "other": 1} {
 		t.Run(annotatedMachine, func(t *testing.T) {

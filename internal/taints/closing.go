@@ -26,11 +26,11 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// closing is the taint that keeps new Pods off a Node whose Machine goes once that is idle. [For], which
-// is for Machines that stay, takes it off.
+// closingTaint keeps new Pods off a Node while its Machine waits for the Node to become idle (shutdownWhenIdle).
+// [For] removes it if the shutdown is cancelled.
 var closingTaint = corev1.Taint{Key: v1alpha1.ClosingTaint, Effect: corev1.TaintEffectNoSchedule}
 
-// Close puts the closing taint on a Node, for [Write].
+// Close returns a function for [Write] that adds the closing taint to a Node, with now as its timeAdded.
 func Close(now time.Time) func(*corev1.Node) {
 	return func(node *corev1.Node) {
 		taint := closingTaint
@@ -39,7 +39,8 @@ func Close(now time.Time) func(*corev1.Node) {
 	}
 }
 
-// Closed tells whether a Node has the closing taint, and since when; zero: nobody says.
+// Closed reports whether a Node has the closing taint, and when the taint was added. The time is zero if the taint
+// has no timeAdded.
 func Closed(node *corev1.Node) (since time.Time, closed bool) {
 	i := slices.IndexFunc(node.Spec.Taints, func(t corev1.Taint) bool { return t.MatchTaint(&closingTaint) })
 	if i < 0 || node.Spec.Taints[i].TimeAdded == nil {

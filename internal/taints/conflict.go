@@ -22,51 +22,51 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// ConflictReason says who stands in the way of a taint. But for the last it is the name of a rule.
+// ConflictReason identifies why a taint cannot be changed as declared. Every reason except DeclaredTwice is also
+// the name of an entry in [Rules].
 type ConflictReason string
 
-// What each is for is in [Rules].
+// Reasons of a [Conflict]. [Rules] defines when each one applies.
 const (
 	ClaimedByMachine ConflictReason = "ClaimedByMachine"
 	HeldByMachine    ConflictReason = "HeldByMachine"
-	// ChangedByOther leaves our value in the record, so that the taint is ours again when theirs goes.
+	// ChangedByOther keeps the applied value in the ownership annotation, so that the provider manages the taint again
+	// when the other user's change is undone.
 	ChangedByOther ConflictReason = "ChangedByOther"
 	HeldByOther    ConflictReason = "HeldByOther"
-	// ChangedUndeclared is reported once, by the plan that gives ownership up.
+	// ChangedUndeclared is reported only once, by the plan that removes the taint from the ownership annotation.
 	ChangedUndeclared ConflictReason = "ChangedUndeclared"
-	// DeclaredTwice is: declared by a Cluster for all its Nodes, and with another value,
-	// which stands, for this one.
+	// DeclaredTwice means that a ScheduledMachine and its Cluster declare different values for the same taint. The
+	// ScheduledMachine's value takes precedence.
 	DeclaredTwice ConflictReason = "DeclaredTwice"
 )
 
-// Conflict is a taint that was left as it is because it is not ours to change.
+// Conflict describes a taint that the provider leaves unchanged because another user or controller owns it.
 type Conflict struct {
 	// Key and Effect identify the taint.
 	Key    string
 	Effect v1alpha1.TaintEffect
-	// Declared is the value that spec.nodeTaints asks for. It means nothing where
-	// Undeclared.
+	// Declared is the desired value of the taint. It is unused if the taint is no longer declared.
 	Declared string
-	// Present is the value on the Node. It means nothing for ClaimedByMachine, and is the
-	// value that stands for DeclaredTwice.
+	// Present is the taint's value on the Node. It is unused for ClaimedByMachine. For DeclaredTwice, it is the
+	// ScheduledMachine's value.
 	Present string
-	// Applied is the value that we applied, for ChangedByOther and
-	// ChangedUndeclared.
+	// Applied is the value that the provider last applied. It is used for ChangedByOther and ChangedUndeclared.
 	Applied string
-	// Reason says what is in the way.
+	// Reason is the kind of conflict.
 	Reason ConflictReason
 
 	// appliedUnknown is true if the ownership annotation lists the taint without a value.
 	appliedUnknown bool
 }
 
-// Undeclared says that the taint is not in spec.nodeTaints any more: nothing that
-// was asked for is missing.
+// Undeclared reports whether the conflicting taint is no longer declared. Such a conflict does not mean that a
+// declared taint is missing from the Node.
 func (c Conflict) Undeclared() bool {
 	return c.Reason == ChangedUndeclared
 }
 
-// String names the taint, both values and what to do, for a condition's message.
+// String describes the taint and its conflicting values, for use in a condition message.
 func (c Conflict) String() string {
 	name := c.Key + ":" + string(c.Effect)
 	switch c.Reason {
@@ -74,13 +74,13 @@ func (c Conflict) String() string {
 		if c.appliedUnknown {
 			return fmt.Sprintf("%s is declared as %q but is %q on the Node, and the previous controller did not record the value that it applied", name, c.Declared, c.Present)
 		}
-		return fmt.Sprintf("%s is declared as %q, was applied as %q and has been changed to %q by somebody else",
+		return fmt.Sprintf("%s is declared as %q, was applied as %q and has been changed to %q by another user or controller",
 			name, c.Declared, c.Applied, c.Present)
 	case ChangedUndeclared:
 		if c.appliedUnknown {
 			return fmt.Sprintf("%s is no longer declared but stays on the Node as %q, because the previous controller did not record the value that it applied", name, c.Present)
 		}
-		return fmt.Sprintf("%s is declared no more, was applied as %q and has been changed to %q by somebody else: it is kept",
+		return fmt.Sprintf("%s is no longer declared, was applied as %q and has been changed to %q by another user or controller, so it stays on the Node",
 			name, c.Applied, c.Present)
 	case HeldByMachine:
 		return fmt.Sprintf("%s is declared as %q and is kept at %q by the Machine's own spec.taints",
@@ -89,9 +89,9 @@ func (c Conflict) String() string {
 		return fmt.Sprintf("%s is declared as %q, is not on the Node, and belongs to the Machine's own spec.taints (Node annotation %s)",
 			name, c.Declared, MachineTaintsAnnotation)
 	case DeclaredTwice:
-		return fmt.Sprintf("%s is declared as %q by the ScheduledMachine, which stands, and as %q by its Cluster's variable nodeTaints",
+		return fmt.Sprintf("%s is declared as %q by the ScheduledMachine, which takes precedence, and as %q by its Cluster's variable nodeTaints",
 			name, c.Present, c.Declared)
 	default:
-		return fmt.Sprintf("%s is declared as %q and was set to %q by somebody else", name, c.Declared, c.Present)
+		return fmt.Sprintf("%s is declared as %q and was set to %q by another user or controller", name, c.Declared, c.Present)
 	}
 }

@@ -14,19 +14,18 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package taints keeps the declared taints of a Node there without ever touching
-// anybody else's.
+// Package taints applies declared taints to a Node without changing the taints of other users and controllers.
 //
-// It has two halves. [For] is the plan: a pure, total function from the Node as
-// read and the declared taints to the list that should stand on the Node. [Apply]
-// carries a plan out, and [Write] makes the changes that need none: each in one
-// request that the API server accepts only if the Node is still the one that was read.
+// [For] is a pure function that computes a [Plan] from a Node and its declared taints. [Apply] executes a plan,
+// and [Write] makes changes that need no plan. Both send a single request, which the API server accepts only if
+// the Node has not changed since it was read.
 //
-// A taint is identified by key and effect; its value may change. What makes a
-// taint ours is the record, the annotation v1alpha1.AppliedTaintsAnnotation on the
-// Node itself, which holds each taint together with the value that we applied. It
-// travels in the same request as the list, so the two cannot disagree. A taint
-// that is not in the record, or that no longer has the recorded value, is
-// somebody else's: it is reported where it stands in the way of a declared one,
-// and left as it is. [Rules] has each case.
+// A taint is identified by its key and effect; its value may change. The provider owns the taints that are listed
+// in the Node's ownership annotation, v1alpha1.AppliedTaintsAnnotation (called the record in identifiers). The
+// annotation stores the applied value of each taint. It is written in the same request as the taints, so the two
+// are always consistent.
+//
+// A taint that is not in the annotation, or whose value differs from the recorded one, belongs to another user or
+// controller. It is left unchanged, and is reported if it conflicts with a declared taint. [Rules] lists all
+// cases.
 package taints

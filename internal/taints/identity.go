@@ -25,8 +25,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// identity is what the API server takes a taint's identity to be: a Node cannot
-// have two taints with the same key and effect.
+// identity identifies a taint on a Node. The API server rejects a Node that has two taints with the same key and
+// effect.
 type identity struct {
 	key    string
 	effect v1alpha1.TaintEffect
@@ -36,7 +36,7 @@ func identityOf(t v1alpha1.NodeTaint) identity {
 	return identity{key: t.Key, effect: t.Effect}
 }
 
-// fromNode drops timeAdded, which is no part of what is declared or recorded.
+// toNodeTaint converts a Kubernetes taint to this provider's API type, which has no timeAdded.
 func toNodeTaint(t corev1.Taint) v1alpha1.NodeTaint {
 	return v1alpha1.NodeTaint{Key: t.Key, Value: t.Value, Effect: v1alpha1.TaintEffect(t.Effect)}
 }
@@ -45,8 +45,7 @@ func compareIdentity(a, b v1alpha1.NodeTaint) int {
 	return cmp.Or(cmp.Compare(a.Key, b.Key), cmp.Compare(a.Effect, b.Effect))
 }
 
-// Format writes a taint as kubectl does: key=value:Effect, or key:Effect where the
-// value is empty.
+// Format returns a taint in kubectl's notation: key=value:Effect, or key:Effect if the value is empty.
 func Format(t v1alpha1.NodeTaint) string {
 	if t.Value == "" {
 		return t.Key + ":" + string(t.Effect)

@@ -22,9 +22,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// Merge adds to the taints that an object declares for a Node those that it inherits from
-// its Cluster. Where both declare a taint with two values the object's own stands, and the
-// clash is returned.
+// Merge combines an object's own taints with the taints that it inherits from its Cluster. If both declare the
+// same taint with different values, the object's own value is used and a conflict is returned.
 func Merge(own, inherited []v1alpha1.NodeTaint) (all []v1alpha1.NodeTaint, clashes []Conflict) {
 	all = slices.Clone(own)
 	for _, taint := range inherited {

@@ -26,44 +26,42 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// Plan is what has to happen to a Node's taints, and what the Node looks like
-// afterwards.
+// Plan lists the changes that a Node's taints need, and the resulting state of the Node.
 type Plan struct {
-	// Added, Updated (with the new value) and Removed are the changes to the list.
+	// Added, Updated and Removed are the changes to the Node's spec.taints. Updated has the new values.
 	Added, Updated, Removed []v1alpha1.NodeTaint
-	// Forgotten leave the record because they are neither declared nor on the Node.
+	// Forgotten taints are dropped from the ownership annotation because they are neither declared nor on the Node.
 	Forgotten []v1alpha1.NodeTaint
-	// GivenUp leave the record because they are somebody else's now: changed, or
-	// claimed by Cluster API. They stay on the Node.
+	// GivenUp taints are dropped from the ownership annotation because another user changed them or Cluster API now
+	// manages them. They stay on the Node.
 	GivenUp []v1alpha1.NodeTaint
 	// Adopted lists the taints whose entry in the ownership annotation had no value and now gets the declared value.
 	// They are also listed in Unchanged.
 	Adopted []v1alpha1.NodeTaint
 
-	// Unchanged and Satisfied are declared and on the Node already: the former ours,
-	// the latter set by somebody else, so that they will never be removed by us.
+	// Unchanged and Satisfied list the declared taints that the Node already has. The provider owns the Unchanged
+	// taints. Another user or controller set the Satisfied taints, so the provider never removes them.
 	Unchanged, Satisfied []v1alpha1.NodeTaint
-	// Conflicts are left as they are and do not keep the other taints back.
+	// Conflicts lists the taints that cannot be changed. They do not prevent the other declared taints from being
+	// applied.
 	Conflicts []Conflict
-	// Refused are declared taints that were not considered, because the key is
-	// reserved or because an earlier one has the same key and effect. [Validate]
-	// says so in words.
+	// Refused lists the declared taints that were ignored because they have a reserved key or duplicate an earlier
+	// entry. [Validate] returns the matching error messages.
 	Refused []v1alpha1.NodeTaint
 
-	// Taints is the whole list for the Node: what was there in its order and with
-	// its timeAdded, then what was added in the order of declaration.
+	// Taints is the Node's complete new spec.taints. Existing taints keep their order and timeAdded. New taints follow
+	// in the declared order.
 	//
-	// What is added has no timeAdded. Nobody reads it: taint eviction counts
-	// tolerationSeconds from when it notices the taint (k8s.io/kubernetes v1.36,
-	// pkg/controller/tainteviction, handleNodeUpdate), and kubectl sets none either.
+	// New taints have no timeAdded, as with kubectl. Taint eviction does not use that field: it counts
+	// tolerationSeconds from when it first sees the taint (k8s.io/kubernetes v1.36, pkg/controller/tainteviction,
+	// handleNodeUpdate).
 	Taints []corev1.Taint
-	// Owned is the whole record, sorted by key and effect.
+	// Owned is the complete new content of the ownership annotation, sorted by key and effect.
 	Owned []v1alpha1.NodeTaint
 
-	// RecordError says why the record could not be read. Nothing is owned then, so
-	// everything on the Node is left as it is. The next write for another reason
-	// replaces the record; there is none for this reason alone, so that a person
-	// can still see, and mend, what is there.
+	// RecordError is set if the ownership annotation cannot be parsed. The provider then treats the existing taints as
+	// owned by others. The error alone causes no write, so that an administrator can inspect and fix the annotation.
+	// The next write for any other reason replaces it.
 	RecordError error
 
 	// valueless lists the entries of Owned that were read without a value. They are written back without one, so
@@ -79,9 +77,8 @@ type Options struct {
 	KeepClosing bool
 }
 
-// For plans what has to happen on a Node so that it carries the desired taints. It
-// reads the Node's taints and annotations, changes nothing, and has an answer for
-// any input, also for what Validate refuses.
+// For computes the changes that give a Node the desired taints. It reads only the Node's taints and annotations
+// and does not modify the Node. It accepts any input, including taints that [Validate] rejects.
 func For(node *corev1.Node, desired []v1alpha1.NodeTaint) Plan {
 	return ForWithOptions(node, desired, Options{})
 }
@@ -104,7 +101,8 @@ func ForWithOptions(node *corev1.Node, desired []v1alpha1.NodeTaint, options Opt
 	return p
 }
 
-// declare takes in what is desired, and returns what counts of it.
+// addDeclared adds the desired taints to the index and returns the accepted ones. Duplicates and taints with
+// reserved keys are added to p.Refused instead.
 func (p *Plan) addDeclared(index factIndex, desired []v1alpha1.NodeTaint) (declared []v1alpha1.NodeTaint) {
 	for _, taint := range desired {
 		f := index.lookup(taint)
@@ -118,7 +116,8 @@ func (p *Plan) addDeclared(index factIndex, desired []v1alpha1.NodeTaint) (decla
 	return declared
 }
 
-// walkRecord deals with what is recorded, but for what changes with its taint.
+// planRecorded decides which entries of the ownership annotation to keep, adopt or drop. Entries that change
+// together with their taint are handled by planPresent and planMissing.
 func (p *Plan) planRecorded(index factIndex, record []v1alpha1.NodeTaint) {
 	for _, taint := range record {
 		f := index.lookup(taint)
@@ -140,7 +139,7 @@ func (p *Plan) planRecorded(index factIndex, record []v1alpha1.NodeTaint) {
 	}
 }
 
-// walkNode deals with each taint that is on the Node.
+// planPresent decides whether to keep, update or remove each taint that is on the Node.
 func (p *Plan) planPresent(index factIndex, taints []corev1.Taint) {
 	for i := range taints {
 		taint := taints[i].DeepCopy()
@@ -165,7 +164,7 @@ func (p *Plan) planPresent(index factIndex, taints []corev1.Taint) {
 	}
 }
 
-// walkAbsent deals with what is declared and not on the Node.
+// planMissing adds the declared taints that are not on the Node, unless Cluster API manages them.
 func (p *Plan) planMissing(index factIndex, declared []v1alpha1.NodeTaint) {
 	for _, taint := range declared {
 		f := index.lookup(taint)
@@ -190,20 +189,18 @@ func (p *Plan) addConflict(taint v1alpha1.NodeTaint, f *Facts, reason ConflictRe
 	}
 }
 
-// Empty says that there is nothing to write: neither the Node's taints nor the
-// record would change.
+// Empty reports whether the plan changes neither the Node's taints nor its ownership annotation.
 func (p Plan) Empty() bool {
 	return len(p.Added) == 0 && len(p.Updated) == 0 && len(p.Removed) == 0 && len(p.Forgotten) == 0 && len(p.GivenUp) == 0 && len(p.Adopted) == 0
 }
 
-// Complete says that, once the plan is applied, every declared taint is on the Node
-// with its declared value.
+// Complete reports whether the Node will have every declared taint, with the declared value, after the plan is
+// applied.
 func (p Plan) Complete() bool {
 	return len(p.Refused) == 0 && !slices.ContainsFunc(p.Conflicts, func(c Conflict) bool { return !c.Undeclared() })
 }
 
-// Summary lists what the plan writes, as key=value:Effect, for an Event or a log
-// line. It is empty where the plan is.
+// Summary describes the plan's changes for an Event or a log line. It returns "" for an empty plan.
 func (p Plan) Summary() string {
 	var parts []string
 	for _, change := range []struct {
@@ -214,8 +211,8 @@ func (p Plan) Summary() string {
 		{"updated", p.Updated},
 		{"removed", p.Removed},
 		{"adopted", p.Adopted},
-		{"forgot", p.Forgotten},
-		{"gave up", p.GivenUp},
+		{"stopped tracking", p.Forgotten},
+		{"gave up ownership of", p.GivenUp},
 	} {
 		if len(change.list) == 0 {
 			continue

@@ -27,27 +27,23 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// recordEntry is one element of the record. It differs from v1alpha1.NodeTaint in
-// that an empty value is written out: the record states a value for each taint.
+// recordEntry is one entry of the ownership annotation. Unlike v1alpha1.NodeTaint, it distinguishes an empty value
+// from a value that was not recorded.
 type recordEntry struct {
 	Key    string               `json:"key"`
 	Value  *string              `json:"value,omitempty"`
 	Effect v1alpha1.TaintEffect `json:"effect"`
 }
 
-// DecodeRecord reads the value of v1alpha1.AppliedTaintsAnnotation. No annotation
-// ("") and null are an empty record. It is an error if the text is no JSON array,
-// if an entry lacks a key or a known effect, or if two entries for one key and
-// effect give different values; then nothing is known about what we own. Members
-// that it does not know are ignored.
+// DecodeRecord parses the ownership annotation, v1alpha1.AppliedTaintsAnnotation. An empty string or null means
+// that no taints are owned. Unknown fields are ignored. It returns an error if the text is not a JSON array, if an
+// entry lacks a key or a valid effect, or if one taint is listed with two different values.
 //
-// An entry without a value means the empty value. Older controllers wrote such
-// entries, some because they left empty values out and some because they recorded
-// no values at all, and the two look alike. Taking "no value" to mean "whatever is
-// there" would let us overwrite or remove a value that somebody has set since. The
-// empty value never does: a taint that has a value then counts as changed by
-// somebody else, so that the worst case is one that is kept, and reported, when it
-// could have been removed.
+// An entry without a value is returned with the empty value. Older controllers wrote such entries, either because
+// they omitted empty values or because they recorded no values at all. Treating the entry as matching any value
+// could overwrite or remove a value that a user has set since. With the empty value, the worst case is that a
+// taint is kept and reported although it could have been removed. [For] adopts such an entry if the Node has the
+// declared value.
 func DecodeRecord(annotation string) ([]v1alpha1.NodeTaint, error) {
 	record, _, err := decodeRecord(annotation)
 	return record, err
@@ -68,7 +64,7 @@ func decodeRecord(annotation string) (record []v1alpha1.NodeTaint, valueless set
 	for i, entry := range entries {
 		taint := v1alpha1.NodeTaint{Key: entry.Key, Value: ptr.Deref(entry.Value, ""), Effect: entry.Effect}
 		if taint.Key == "" || !slices.Contains(validEffects, taint.Effect) {
-			return nil, nil, fmt.Errorf("reading annotation %s: entry %d (%q) needs a key and an effect NoSchedule, PreferNoSchedule or NoExecute",
+			return nil, nil, fmt.Errorf("reading annotation %s: entry %d (%q) must have a key and one of the effects NoSchedule, PreferNoSchedule or NoExecute",
 				v1alpha1.AppliedTaintsAnnotation, i, Format(taint))
 		}
 		value, seen := values[identityOf(taint)]
@@ -87,8 +83,8 @@ func decodeRecord(annotation string) (record []v1alpha1.NodeTaint, valueless set
 	return record, valueless, nil
 }
 
-// EncodeRecord writes the value of v1alpha1.AppliedTaintsAnnotation, sorted by key
-// and effect, so that equal records are equal texts. An empty record is "[]".
+// EncodeRecord returns the ownership annotation for a list of taints. Entries are sorted by key and effect, so the
+// same taints always give the same text. An empty list is encoded as "[]".
 func EncodeRecord(list []v1alpha1.NodeTaint) string {
 	return encodeRecord(list, nil)
 }
@@ -105,7 +101,7 @@ func encodeRecord(list []v1alpha1.NodeTaint, valueless []identity) string {
 	}
 	text, err := json.Marshal(entries)
 	if err != nil {
-		// Strings always marshal: encoding/json replaces what is not UTF-8.
+		// Marshaling strings cannot fail, because encoding/json replaces invalid UTF-8.
 		panic(err)
 	}
 	return string(text)

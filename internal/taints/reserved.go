@@ -18,14 +18,12 @@ package taints
 
 import "strings"
 
-// ReservedKey says whether a taint key belongs to Kubernetes, to Cluster API's
-// Node taints, to Aether or to this provider itself. Taints with such keys are
-// part of protocols, mostly of others: nobody declares them, and but for the closing
-// taint we change and remove none. Only the prefix before the slash is looked at: a
-// key without a prefix is private to the user.
+// ReservedKey reports whether a taint key is reserved for Kubernetes, Cluster API, Aether or this provider. Users
+// cannot declare such taints, and a [Plan] never changes them, except to remove the closing and pending taints.
+// Only the prefix before the slash is checked, so a key without a prefix is never reserved.
 func ReservedKey(key string) bool { return reservedOwner(key) != "" }
 
-// reservedFor says whose keys a key is one of; nobody's, for one that users may declare.
+// reservedOwner returns the component for which a taint key is reserved, or "" if users may declare the key.
 func reservedOwner(key string) Owner {
 	prefix, _, found := strings.Cut(key, "/")
 	if !found {

@@ -27,17 +27,18 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// Facts are what is known of a taint. A value is nil where there is none.
+// Facts holds the inputs from which [Rules] decide how to handle one taint.
 type Facts struct {
-	// Declared is the value that it is to have. A reserved key has none.
+	// Declared is the desired value. It is nil if the taint is not declared or its key is reserved.
 	Declared *string
-	// Present is its value on the Node, and Applied the one in our record there.
+	// Present is the taint's value on the Node, and Applied is its value in the ownership annotation. Each is nil if
+	// the taint is not listed there.
 	Present, Applied *string
-	// Claimed: it is in Cluster API's record.
+	// Claimed is true if Cluster API manages the taint, according to [MachineTaintsAnnotation].
 	Claimed bool
-	// Reserved is whose key it has; nobody's, for one that users may declare.
+	// Reserved is the component for which the key is reserved. It is empty if users may declare the key.
 	Reserved Owner
-	// Closing: it is what keeps Pods off the Node of a Machine that shuts down.
+	// Closing is true for the closing taint, which keeps new Pods off the Node of a Machine that is shutting down.
 	Closing bool
 	// Pending is true for the pending taint, which keeps Pods off a new Node until its declared taints are applied.
 	Pending bool
@@ -47,90 +48,94 @@ type Facts struct {
 	AppliedUnknown bool
 }
 
-// Change is what becomes of a taint on its Node, or of its entry in our record.
+// Change is the action that a rule takes on a Node's taint, or on the taint's entry in the ownership annotation.
 type Change string
 
-// The changes, as docs/node-taints.md has them.
+// Actions of a [Rule]. The values appear in the generated table in docs/api/node-taints.md.
 const (
-	Keep   Change = "–"
+	Keep   Change = "unchanged"
 	Set    Change = "set as declared"
 	Remove Change = "removed"
-	// GiveUp takes out of the record what cannot have been applied by us.
-	GiveUp Change = "given up"
+	// GiveUp drops the annotation entry, if there is one, of a taint that the provider must not manage as a declared
+	// taint.
+	GiveUp Change = "removed if listed"
 )
 
-// Owner says whose a taint is, for people.
+// Owner is the display name of the user or component that owns a taint.
 type Owner string
 
 // The owners of taints.
 const (
-	// Ours are the taints that we applied and that nobody has changed since, and our own keys.
+	// Ours is this provider. It owns the taints that it applied, unless they were changed since, and the taints with
+	// its own reserved keys.
 	Ours Owner = "5-Spot"
-	// Admin owns what nobody else does: a person, or a program that we do not know.
+	// Admin is a user or an unknown controller. It owns every taint that has no other owner.
 	Admin Owner = "admin"
-	// ClusterAPI owns its own keys and what it keeps for the Machine's spec.taints.
+	// ClusterAPI owns the taints with its reserved prefix and the taints that it propagates from Machine.spec.taints.
 	ClusterAPI Owner = "Cluster API"
 	// Aether owns its startup taint.
 	Aether Owner = "Aether"
-	// System is Kubernetes itself, its cloud providers included.
+	// System is Kubernetes itself, including its cloud providers.
 	System Owner = "system"
 )
 
-// Rule says what becomes of some taints, and whose they are.
+// Rule defines the owner of the taints that match it, and the action to take on them.
 type Rule struct {
-	// Name and When, which says Fits in words, are for docs/node-taints.md.
-	Name, When   string
+	// Name and When appear in the generated table in docs/api/node-taints.md. When describes the Fits predicate.
+	Name, When string
+	// List is the action on the Node's spec.taints, and Record is the action on the ownership annotation.
 	List, Record Change
-	// Conflict is empty where nothing keeps a taint from being as it was asked for.
+	// Conflict is the conflict to report for a matching taint. It is empty if there is no conflict.
 	Conflict ConflictReason
-	// Owner is empty where the key says whose it is.
+	// Owner is the owner of a matching taint. If it is empty, the key's reserved prefix determines the owner.
 	Owner Owner
-	Fits  func(Facts) bool
+	// Fits reports whether the rule matches a taint.
+	Fits func(Facts) bool
 }
 
-// Rules say who owns a taint: the first that fits does.
+// Rules determine who owns a taint and how it is handled. The first matching rule applies.
 var Rules = []Rule{
-	{"ClaimedByMachine", "Cluster API's and declared, but not on the Node: Cluster API adds it, or claims it no more", Keep, GiveUp, ClaimedByMachine, ClusterAPI,
+	{"ClaimedByMachine", "The taint is declared and Cluster API manages it, but it is not on the Node. Cluster API will add it or stop managing it.", Keep, GiveUp, ClaimedByMachine, ClusterAPI,
 		func(f Facts) bool { return f.Claimed && f.Declared != nil && f.Present == nil }},
-	{"HeldByMachine", "Cluster API's, and declared with another value", Keep, GiveUp, HeldByMachine, ClusterAPI,
+	{"HeldByMachine", "Cluster API manages the taint, and it is declared with a different value.", Keep, GiveUp, HeldByMachine, ClusterAPI,
 		func(f Facts) bool { return f.Claimed && f.Declared != nil && !ptr.Equal(f.Declared, f.Present) }},
-	{"OfMachine", "Cluster API's", Keep, GiveUp, "", ClusterAPI,
+	{"OfMachine", "Cluster API manages the taint.", Keep, GiveUp, "", ClusterAPI,
 		func(f Facts) bool { return f.Claimed }},
 	{"StillNeeded", "The taint is the pending taint and a declared taint cannot be applied yet, or it is the closing taint and the Machine is shutting down.", Keep, GiveUp, "", Ours,
 		func(f Facts) bool { return f.StillNeeded }},
 	{"Released", "The taint is the pending taint of `holdUntilTainted`, and the Node has every declared taint after this write.", Remove, GiveUp, "", Ours,
 		func(f Facts) bool { return f.Pending }},
-	{"Reopened", "`5spot.finos.org/closing`, of a Machine that is to stay", Remove, GiveUp, "", Ours,
+	{"Reopened", "The taint is `5spot.finos.org/closing`, and the Machine is not shutting down.", Remove, GiveUp, "", Ours,
 		func(f Facts) bool { return f.Closing }},
-	// A kubelet can write our record but not the taints of its own Node (admission plugin
-	// NodeRestriction), and must not be able to have us do it.
-	{"ReservedKey", "of a reserved key", Keep, GiveUp, "", "",
+	// The NodeRestriction admission plugin lets a kubelet edit its Node's annotations but not its taints. A forged
+	// ownership annotation must not make the provider remove a reserved taint on the kubelet's behalf.
+	{"ReservedKey", "The taint has a reserved key.", Keep, GiveUp, "", "",
 		func(f Facts) bool { return f.Reserved != "" }},
-	{"Missing", "declared, and not on the Node", Set, Set, "", Ours,
+	{"Missing", "The taint is declared but is not on the Node.", Set, Set, "", Ours,
 		func(f Facts) bool { return f.Declared != nil && f.Present == nil }},
 	{"Adopted", "The Node has the taint with the declared value, and the ownership annotation lists the taint without a value.", Keep, Set, "", Ours,
 		func(f Facts) bool {
 			return f.AppliedUnknown && ptr.Deref(f.Declared, "") != "" && ptr.Equal(f.Declared, f.Present)
 		}},
-	// Whatever value is recorded: where the spec has given way to somebody else's, the record keeps
-	// the old one, so that the taint will not be removed as ours.
-	{"InPlace", "declared as it is on the Node, and recorded", Keep, Keep, "", Ours,
+	// This rule ignores the recorded value. If the spec was changed to match a value that another user set, the
+	// annotation keeps the old value, so that the provider does not remove that user's taint later.
+	{"InPlace", "The Node has the taint with the declared value, and the ownership annotation lists it.", Keep, Keep, "", Ours,
 		func(f Facts) bool { return f.Declared != nil && ptr.Equal(f.Declared, f.Present) && f.Applied != nil }},
-	{"Satisfied", "declared as it is on the Node, and not recorded", Keep, Keep, "", Admin,
+	{"Satisfied", "The Node has the taint with the declared value, but the ownership annotation does not list it.", Keep, Keep, "", Admin,
 		func(f Facts) bool { return f.Declared != nil && ptr.Equal(f.Declared, f.Present) }},
-	{"Outdated", "declared anew, and on the Node as we applied it", Set, Set, "", Ours,
+	{"Outdated", "The declared value has changed, and the Node still has the value that the provider applied.", Set, Set, "", Ours,
 		func(f Facts) bool { return f.Declared != nil && ptr.Equal(f.Applied, f.Present) }},
-	{"ChangedByOther", "declared, and changed by somebody since we applied it", Keep, Keep, ChangedByOther, Admin,
+	{"ChangedByOther", "The taint is declared, but another user or controller changed its value after the provider applied it.", Keep, Keep, ChangedByOther, Admin,
 		func(f Facts) bool { return f.Declared != nil && f.Applied != nil }},
-	{"HeldByOther", "declared, and set to another value by somebody else", Keep, Keep, HeldByOther, Admin,
+	{"HeldByOther", "The taint is declared, but another user or controller had already set it with a different value.", Keep, Keep, HeldByOther, Admin,
 		func(f Facts) bool { return f.Declared != nil }},
-	{"Undeclared", "declared no more, and on the Node as we applied it", Remove, Remove, "", Ours,
+	{"Undeclared", "The taint is no longer declared, and the Node still has the value that the provider applied.", Remove, Remove, "", Ours,
 		func(f Facts) bool { return f.Applied != nil && ptr.Equal(f.Applied, f.Present) }},
-	{"ChangedUndeclared", "declared no more, and changed by somebody since we applied it", Keep, Remove, ChangedUndeclared, Admin,
+	{"ChangedUndeclared", "The taint is no longer declared, and another user or controller changed its value after the provider applied it.", Keep, Remove, ChangedUndeclared, Admin,
 		func(f Facts) bool { return f.Applied != nil && f.Present != nil }},
-	{"Gone", "declared no more, and not on the Node", Keep, Remove, "", Ours,
+	{"Gone", "The taint is in the ownership annotation, but is neither declared nor on the Node.", Keep, Remove, "", Ours,
 		func(f Facts) bool { return f.Applied != nil }},
-	{"NotOurs", "none of these", Keep, Keep, "", Admin,
+	{"NotOurs", "No other rule matches the taint.", Keep, Keep, "", Admin,
 		func(Facts) bool { return true }},
 }
 
@@ -138,7 +143,7 @@ func (f *Facts) matchRule() Rule {
 	return Rules[slices.IndexFunc(Rules, func(r Rule) bool { return r.Fits(*f) })]
 }
 
-// known are the facts of all taints, by key and effect.
+// factIndex maps the key and effect of each taint to its Facts.
 type factIndex map[identity]*Facts
 
 func (index factIndex) lookup(t v1alpha1.NodeTaint) *Facts {
@@ -149,8 +154,8 @@ func (index factIndex) lookup(t v1alpha1.NodeTaint) *Facts {
 	return index[id]
 }
 
-// factsOf are those that a Node tells of its taints, with our record there. Nothing is ours where
-// that cannot be read.
+// collectFacts indexes the taints in a Node's spec and annotations, and returns the parsed ownership annotation.
+// If the annotation cannot be parsed, it returns the error together with an index in which no taint is recorded.
 func collectFacts(node *corev1.Node) (index factIndex, record []v1alpha1.NodeTaint, err error) {
 	record, valueless, err := decodeRecord(node.Annotations[v1alpha1.AppliedTaintsAnnotation])
 	index = factIndex{}
@@ -169,21 +174,22 @@ func collectFacts(node *corev1.Node) (index factIndex, record []v1alpha1.NodeTai
 	return index, record, err
 }
 
-// MachineTaintsAnnotation is where Cluster API records the taints that it keeps on
-// a Node for Machine.spec.taints: key:effect, separated by commas. It is
-// clusterv1.TaintsFromMachineAnnotation, written by propagateMachineTaintsToNode in
-// core/reconcilers/machine (feature gate MachineTaintPropagation). It sets their values
-// and adds and removes them as the Machine says; were we to do the same the two would
-// undo each other's writes for ever.
+// MachineTaintsAnnotation is the Node annotation in which Cluster API lists the taints that it propagates from
+// Machine.spec.taints, as comma-separated key:effect pairs. The provider never changes these taints, because the
+// two controllers would undo each other's writes forever.
+//
+// It equals clusterv1.TaintsFromMachineAnnotation, which propagateMachineTaintsToNode in Cluster API's
+// core/reconcilers/machine writes (feature gate MachineTaintPropagation).
 const MachineTaintsAnnotation = "cluster.x-k8s.io/taints-from-machine"
 
-// Owned is a taint on a Node.
+// Owned is a taint on a Node, together with its owner.
 type Owned struct {
 	v1alpha1.NodeTaint
 	Owner Owner
 }
 
-// Owners says whose each taint of a Node is, in their order there, whatever is declared.
+// Owners returns the taints of a Node, in order, with the owner of each. The result does not depend on the
+// declared taints.
 func Owners(node *corev1.Node) []Owned {
 	index, _, _ := collectFacts(node)
 	all := make([]Owned, 0, len(node.Spec.Taints))

@@ -28,7 +28,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// MaxTaints is how many taints may be declared for one Node.
+// MaxTaints is the maximum number of taints that can be declared for one Node.
 const MaxTaints = 50
 
 var validEffects = []v1alpha1.TaintEffect{
@@ -37,11 +37,10 @@ var validEffects = []v1alpha1.TaintEffect{
 	v1alpha1.TaintEffect(corev1.TaintEffectNoExecute),
 }
 
-// Validate checks declared taints against the rules that the API server has for
-// those of a Node (validateNodeTaints in k8s.io/kubernetes,
-// pkg/apis/core/validation) and against ours: no reserved key, at most
-// [MaxTaints]. path is the field that holds the list, such as spec.nodeTaints.
-// Admission checks the same; this is for clusters where the policy is missing.
+// Validate checks declared taints against the API server's rules for Node taints (validateNodeTaints in
+// k8s.io/kubernetes, pkg/apis/core/validation). It also rejects reserved keys and more than [MaxTaints] entries.
+// path is the field that holds the list, such as spec.nodeTaints. Admission runs the same checks, but an object
+// may have been stored without them.
 func Validate(list []v1alpha1.NodeTaint, path *field.Path) field.ErrorList {
 	var errs field.ErrorList
 	if len(list) > MaxTaints {
@@ -50,22 +49,22 @@ func Validate(list []v1alpha1.NodeTaint, path *field.Path) field.ErrorList {
 	}
 
 	for i, taint := range list {
-		at := path.Index(i)
-		errs = append(errs, validateKey(taint.Key, at.Child("key"))...)
+		itemPath := path.Index(i)
+		errs = append(errs, validateKey(taint.Key, itemPath.Child("key"))...)
 		if problems := validation.IsValidLabelValue(taint.Value); len(problems) > 0 {
-			errs = append(errs, field.Invalid(at.Child("value"), taint.Value, "write a label value, such as batch, or leave it out: "+
+			errs = append(errs, field.Invalid(itemPath.Child("value"), taint.Value, "must be empty or a valid label value, such as batch: "+
 				strings.Join(problems, "; ")))
 		}
 		if taint.Effect == "" {
-			errs = append(errs, field.Required(at.Child("effect"), "write NoSchedule, PreferNoSchedule or NoExecute"))
+			errs = append(errs, field.Required(itemPath.Child("effect"), "must be NoSchedule, PreferNoSchedule or NoExecute"))
 		} else if !slices.Contains(validEffects, taint.Effect) {
-			errs = append(errs, field.NotSupported(at.Child("effect"), taint.Effect, validEffects))
+			errs = append(errs, field.NotSupported(itemPath.Child("effect"), taint.Effect, validEffects))
 		}
 
 		if j := slices.IndexFunc(list[:i], func(t v1alpha1.NodeTaint) bool { return identityOf(t) == identityOf(taint) }); j >= 0 {
-			duplicate := field.Duplicate(at, Format(taint))
-			duplicate.Detail = fmt.Sprintf("a Node has at most one taint for each key and effect, and %s has these already: "+
-				"keep one of the two or use another effect", path.Index(j))
+			duplicate := field.Duplicate(itemPath, Format(taint))
+			duplicate.Detail = fmt.Sprintf("a Node has at most one taint for each key and effect, and %s has the same key and effect: "+
+				"remove the duplicate entry or change its effect", path.Index(j))
 			errs = append(errs, duplicate)
 		}
 	}
@@ -74,17 +73,17 @@ func Validate(list []v1alpha1.NodeTaint, path *field.Path) field.ErrorList {
 
 func validateKey(key string, path *field.Path) field.ErrorList {
 	if key == "" {
-		return field.ErrorList{field.Required(path, "write a taint key, such as workload or example.com/workload")}
+		return field.ErrorList{field.Required(path, "must be a taint key, such as workload or example.com/workload")}
 	}
 	if problems := validation.IsQualifiedName(key); len(problems) > 0 {
-		return field.ErrorList{field.Invalid(path, key, "write a qualified name, such as workload or example.com/workload: "+
+		return field.ErrorList{field.Invalid(path, key, "must be a qualified name, such as workload or example.com/workload: "+
 			strings.Join(problems, "; "))}
 	}
 	if ReservedKey(key) {
 		prefix, _, _ := strings.Cut(key, "/")
 		if prefix == "node-role.kubernetes.io" {
-			return field.ErrorList{field.Forbidden(path, "a Node's role is a label: write it in spec.machineTemplate.labels, "+
-				"or for a pool in metadata.labels, and give the taint a key of your own")}
+			return field.ErrorList{field.Forbidden(path, "node roles are set with labels: add the role to spec.machineTemplate.labels "+
+				"(for a pool, to metadata.labels) and use a different key for the taint")}
 		}
 		return field.ErrorList{field.Forbidden(path, fmt.Sprintf("%q has the prefix %s/, which is reserved: "+
 			"use a key without a prefix or with a domain of your own, such as example.com/workload", key, prefix))}

@@ -35,34 +35,29 @@ import (
 )
 
 var (
-	// ErrStale says that the Node has changed since it was read. Read it again, plan
-	// again. It may turn out to be another Node of that name: the API server compares
-	// the resourceVersion before the UID.
+	// ErrStale means that the Node has changed since it was read. The caller should read it again and compute a new
+	// plan. The Node may also have been recreated, because the API server compares the resourceVersion before the UID.
 	ErrStale = errors.New("the Node has changed since it was read")
-	// ErrNodeGone says that the Node that was read does not exist any more. Another one
-	// may bear its name, on which nothing is ours.
-	ErrNodeGone = errors.New("the Node that was read does not exist any more")
+	// ErrNodeGone means that the Node was deleted after it was read. A new Node with the same name may exist, but the
+	// provider owns none of its taints.
+	ErrNodeGone = errors.New("the Node was deleted after it was read")
 )
 
-// Apply carries a plan out in one server-side apply and returns the Node as it is
-// afterwards. node must be the Node that the plan was made for. A plan that is
-// Empty sends nothing and returns node.
+// Apply executes a plan in one server-side apply and returns the updated Node. node must be the Node from which
+// the plan was computed. If the plan is empty, Apply sends no request and returns node.
 //
-// The request is forced, because spec.taints is one atomic list and
-// kube-controller-manager owns it on nearly every Node. What protects the taints of
-// others is not field ownership but the resourceVersion of the Node read: the list
-// holds theirs as of that version, and the API server refuses it for any other. The
-// UID keeps the request from creating a Node where there is none any more and from
-// tainting another one of the same name.
+// The apply is forced, because spec.taints is an atomic list that kube-controller-manager owns on nearly every
+// Node. The resourceVersion in the request protects the taints of other users: the API server rejects the write if
+// the Node has changed. The UID prevents the request from recreating a deleted Node or tainting a new Node with
+// the same name.
 //
-// The error is [ErrStale] or [ErrNodeGone] where the API server says that the Node
-// read is not the one there, else what the API server answered.
+// The error wraps [ErrStale] or [ErrNodeGone] if the Node was changed or deleted after it was read.
 func Apply(ctx context.Context, c client.Client, node *corev1.Node, p Plan) (*corev1.Node, error) {
 	if p.Empty() {
 		return node, nil
 	}
 	if node.UID == "" || node.ResourceVersion == "" {
-		return nil, fmt.Errorf("applying taints to Node %s: it was not read from an API server: uid %q, resourceVersion %q",
+		return nil, fmt.Errorf("applying taints to Node %s: the object was not read from an API server: uid (%q) and resourceVersion (%q) are required",
 			node.Name, node.UID, node.ResourceVersion)
 	}
 
@@ -77,26 +72,23 @@ func Apply(ctx context.Context, c client.Client, node *corev1.Node, p Plan) (*co
 	}
 
 	result := &corev1.Node{}
-	// A typed read leaves kind and apiVersion empty; so that the two can be compared,
-	// this does too.
+	// Clear kind and apiVersion, so that the result equals a Node that a typed client has read.
 	request.SetGroupVersionKind(schema.GroupVersionKind{})
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(request.Object, result); err != nil {
-		return nil, fmt.Errorf("reading Node %s as the API server returned it: %w", node.Name, err)
+		return nil, fmt.Errorf("decoding the apply response for Node %s: %w", node.Name, err)
 	}
 	return result, nil
 }
 
-// requestFor builds the apply configuration. It is unstructured because the typed
-// one leaves an empty list out, and a list that is left out is removed only if
-// nobody else owns it.
+// applyConfiguration builds the server-side apply request for a plan. It is unstructured because the typed
+// configuration omits an empty taint list, and an omitted field is removed only if no other field manager owns it.
 //
-// The annotation is always part of it, "[]" where nothing is owned any more, for
-// the same reason: whoever has ever edited it owns it as well, leaving it out would
-// then leave the old record in place, and we would try to mend that for ever.
+// For the same reason, the request always includes the ownership annotation, as "[]" if no taints are owned. If a
+// user had edited the annotation, omitting it would leave the old value in place and cause endless retries.
 func applyConfiguration(node *corev1.Node, p Plan) (*unstructured.Unstructured, error) {
 	spec, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&struct {
 		Taints []corev1.Taint `json:"taints"`
-	}{append([]corev1.Taint{}, p.Taints...)}) // Not null, where there is none.
+	}{append([]corev1.Taint{}, p.Taints...)}) // Encode an empty list as [] instead of null.
 	if err != nil {
 		return nil, err
 	}
@@ -115,18 +107,18 @@ func applyConfiguration(node *corev1.Node, p Plan) (*unstructured.Unstructured, 
 	}}, nil
 }
 
-// Write changes the taints of a Node as it was read, from a cache or not, and returns it as it is
-// afterwards. It is for the taints that close a Node, whoever set them, and needs no record. A
-// change that leaves the Node as it is sends nothing.
+// Write calls change on a copy of the Node, patches the difference, and returns the updated Node. It sends no
+// request if nothing changed. node may come from a cache. Write is used for the closing taint and Aether's startup
+// taint, which are not tracked in the ownership annotation.
 //
-// It is a merge patch, protected as [Apply] is, and with the same errors: admission lets the guard and
-// the agents change the list of taints alone, not what an apply would note of who applied what.
+// It has the same preconditions and errors as [Apply], but sends a merge patch. The admission policies allow
+// Aether's guard and agents to change only the taints, and not to make the managedFields changes of an apply.
 func Write(ctx context.Context, c client.Client, node *corev1.Node, owner string, change func(*corev1.Node)) (*corev1.Node, error) {
 	base, changed := *node, node.DeepCopy()
 	if change(changed); equality.Semantic.DeepEqual(node, changed) {
 		return node, nil
 	}
-	base.UID = "" // So that the patch names it.
+	base.UID = "" // Clearing the UID in the base makes the patch include it as a precondition.
 	patch := client.MergeFromWithOptions(&base, client.MergeFromWithOptimisticLock{})
 	if err := c.Patch(ctx, changed, patch, client.FieldOwner(owner)); err != nil {
 		return nil, fmt.Errorf("writing the taints of Node %s: %w", node.Name, classifyWriteError(err))
@@ -134,16 +126,15 @@ func Write(ctx context.Context, c client.Client, node *corev1.Node, owner string
 	return changed, nil
 }
 
-// classify tells apart what a kube-apiserver answers to the request:
+// classifyWriteError wraps the error of a Node write in [ErrStale] or [ErrNodeGone] if one of them applies.
+// The API server responds as follows:
 //
-//   - 409 Conflict where the resourceVersion is not current. It cannot be a conflict
-//     between field managers, since an apply is forced.
-//   - 409 Conflict as well where there is no Node of that name to apply to (applyPatch in
-//     k8s.io/apiserver, pkg/endpoints/handlers/patch.go). Nothing but the message
-//     tells the two apart; were it to change, ErrStale makes the caller read again
-//     and find no Node.
-//   - 422 Invalid with the cause metadata.uid where the Node of that name is another
-//     and has the same resourceVersion; an ordinary one is answered as not current.
+//   - 409 Conflict if the resourceVersion is stale. A forced apply has no field manager conflicts.
+//   - 409 Conflict with "uid mismatch" if the Node does not exist (applyPatch in k8s.io/apiserver,
+//     pkg/endpoints/handlers/patch.go). Only the message identifies this case. If the message changes, the
+//     caller gets ErrStale, reads the Node again, and finds that it was deleted.
+//   - 422 Invalid for metadata.uid if a different Node has the same name and resourceVersion. A recreated
+//     Node normally has a new resourceVersion, which is the first case.
 func classifyWriteError(err error) error {
 	invalid, _ := apierrors.StatusCause(err, metav1.CauseTypeFieldValueInvalid)
 	switch {

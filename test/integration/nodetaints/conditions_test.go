@@ -43,7 +43,7 @@ var _ = Describe("A write that the workload cluster refuses", func() {
 		Expect(message(sm, v1alpha1.NodeTaintedCondition)(Default)).To(And(ContainSubstring(sm.Name), ContainSubstring("failed by the test's proxy")))
 		Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("False/PatchFailed"))
 		Expect(condition(sm, v1alpha1.TaintOwnershipConflictCondition)(Default)).To(Equal("False/NoConflict"))
-		Expect(ours(sm)(Default)).To(Equal([]string{"w=1:NoSchedule"}))
+		Expect(ownedTaints(sm)(Default)).To(Equal([]string{"w=1:NoSchedule"}))
 
 		By("it is tried again, and status says the same without being written again")
 		version, tried := sm.ResourceVersion, attempts.Load()
@@ -65,7 +65,7 @@ var _ = Describe("Status that somebody wiped or falsified", func() {
 				sm.Status = status
 				return env.Client.Status().Update(ctx, sm)
 			}).Should(Succeed())
-			Eventually(ours(sm)).Should(Equal([]string{"w=1:NoSchedule"}))
+			Eventually(ownedTaints(sm)).Should(Equal([]string{"w=1:NoSchedule"}))
 			Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 			Expect(condition(sm, v1alpha1.TaintOwnershipConflictCondition)(Default)).To(Equal("False/NoConflict"))
 		}

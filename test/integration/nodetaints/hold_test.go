@@ -49,6 +49,7 @@ var _ = Describe("holdUntilTainted", func() {
 		}).Should(Succeed())
 		Eventually(condition(sm, v1alpha1.NodeHeldCondition)).Should(Equal("True/NodeHeldTooLong"))
 		Eventually(events(sm, v1alpha1.NodeHeldTooLongReason)).Should(HaveExactElements(ContainSubstring("Node " + sm.Name + " is not Ready")))
+		Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("False/NodeHeldTooLong"))
 		Expect(node(sm)(Default)).To(havePendingTaint)
 		Expect(requests(sm)).To(BeEmpty())
 
@@ -70,7 +71,7 @@ var _ = Describe("holdUntilTainted", func() {
 	It("warns once if the Node registered without the pending taint", func() {
 		sm := createTainted([]string{"w=1:NoSchedule"}, holdUntilTainted)
 		edit(sm, environment.Taints("w=2:NoSchedule"))
-		Eventually(ours(sm)).Should(Equal([]string{"w=2:NoSchedule"}))
+		Eventually(ownedTaints(sm)).Should(Equal([]string{"w=2:NoSchedule"}))
 		Expect(condition(sm, v1alpha1.NodeHeldCondition)(Default)).To(Equal("False/PendingTaintMissing"))
 		Eventually(events(sm, v1alpha1.PendingTaintMissingReason)).Should(HaveExactElements(ContainSubstring(v1alpha1.PendingTaint)))
 	})

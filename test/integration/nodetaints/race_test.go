@@ -31,8 +31,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/fault"
 )
 
-// onPatch is a hook for our patches of a Node. It runs beside the polls, which write the
-// ScheduledMachine, so it has its name alone.
+// onPatch returns a proxy hook for the manager's patches of a Node. It takes a name instead of the
+// ScheduledMachine, because the test updates that object concurrently.
 func onPatch(name string, do func() fault.Action) func(*http.Request) fault.Action {
 	return func(r *http.Request) fault.Action {
 		d := fault.Describe(r)
@@ -43,8 +43,8 @@ func onPatch(name string, do func() fault.Action) func(*http.Request) fault.Acti
 	}
 }
 
-// makeAgain deletes the Node and has its machine join anew.
-func makeAgain(sm *v1alpha1.ScheduledMachine) {
+// recreateNode deletes the Node and makes its host register again.
+func recreateNode(sm *v1alpha1.ScheduledMachine) {
 	GinkgoHelper()
 	Expect(env.Backend.RecreateNode(ctx, client.ObjectKeyFromObject(workload.Cluster), sm.Name)).To(Succeed())
 }
@@ -75,24 +75,24 @@ var _ = Describe("While our patch is on its way", func() {
 		n := node(sm)(Default)
 		Expect(workload.Client.Delete(ctx, n)).To(Succeed())
 		release()
-		Eventually(func() int { return len(refused(sm)) }).Should(BeNumerically(">=", 1))
+		Eventually(func() int { return len(rejectedWrites(sm)) }).Should(BeNumerically(">=", 1))
 		Eventually(condition(sm, v1alpha1.NodeTaintedCondition)).Should(Equal("Unknown/NoNodeYet"))
 		expectations.Look(ctx, env.Client, sm)
 		Expect(expectations.Gone(ctx, workload.Client, n)(Default)).To(BeTrue())
 		Expect(writes(sm)).To(BeEmpty())
 
 		By("a Node that comes later under that name is tainted afresh")
-		makeAgain(sm)
+		recreateNode(sm)
 		setReady(sm, true)
-		Eventually(ours(sm)).Should(Equal([]string{"w=1:NoSchedule"}))
+		Eventually(ownedTaints(sm)).Should(Equal([]string{"w=1:NoSchedule"}))
 		Expect(node(sm)(Default).UID).NotTo(Equal(first))
 	})
 
 	It("an admin's taint that lands before it is kept", func() {
-		editTaints(sm, set("admin=1:NoSchedule"))
+		editTaints(sm, setTaint("admin=1:NoSchedule"))
 		release()
 		Eventually(nodeTaints(sm)).Should(Equal([]string{"admin=1:NoSchedule", "w=1:NoSchedule"}))
-		Expect(refused(sm)).NotTo(BeEmpty())
+		Expect(rejectedWrites(sm)).NotTo(BeEmpty())
 		Expect(writes(sm)).To(HaveLen(1))
 		Eventually(events(sm, v1alpha1.NodeTaintsAppliedEvent)).Should(HaveLen(1))
 	})
@@ -124,7 +124,7 @@ var _ = Describe("A patch whose answer is lost", func() {
 		}))
 		setReady(sm, true)
 		Eventually(condition(sm, v1alpha1.NodeTaintedCondition)).Should(Equal("True/Applied"))
-		Eventually(ours(sm)).Should(Equal([]string{"w=1:NoSchedule"}))
+		Eventually(ownedTaints(sm)).Should(Equal([]string{"w=1:NoSchedule"}))
 		expectations.Look(ctx, env.Client, sm)
 		Expect(writes(sm)).To(HaveLen(1))
 	})

@@ -28,15 +28,15 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 )
 
-// machine is the Machine of a ScheduledMachine, to be read or written.
+// machine returns an empty Machine with the name and namespace of the ScheduledMachine.
 func machine(sm *v1alpha1.ScheduledMachine) *clusterv1.Machine {
 	return &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: sm.Name}}
 }
 
-// When else a Node is left alone is in TestWhenANodeIsWritten, and what the caches do not show yet in
-// TestOutdated.
-var _ = Describe("From the moment the Machine is on its way out", func() {
-	It("not a single request goes to its Node", func() {
+// TestReconcileWritesNode covers the other cases in which a Node is not written. TestIsCacheOutdated covers stale
+// caches.
+var _ = Describe("A ScheduledMachine with killSwitch set", func() {
+	It("sends no requests for its Node", func() {
 		sm := createTainted([]string{"a=1:NoSchedule", "b=1:NoSchedule"})
 		const hook = clusterv1.PreDrainDeleteHookAnnotationPrefix + "/test"
 		expectations.Edit(ctx, env.Client, machine(sm), func(m *clusterv1.Machine) { metav1.SetMetaDataAnnotation(&m.ObjectMeta, hook, "held") })
@@ -47,8 +47,8 @@ var _ = Describe("From the moment the Machine is on its way out", func() {
 
 		By("killSwitch, with other taints in the same edit")
 		edit(sm, environment.Taints("a=2:NoSchedule", "c=1:NoExecute"), func(sm *v1alpha1.ScheduledMachine) { sm.Spec.KillSwitch = true })
-		By("an admin takes one of ours off, changes another, adds one")
-		editTaints(sm, take("a=1:NoSchedule"), set("b=admin:NoSchedule"), set("c=admin:NoSchedule"))
+		By("removing, changing and adding taints as an administrator")
+		editTaints(sm, removeTaint("a=1:NoSchedule"), setTaint("b=admin:NoSchedule"), setTaint("c=admin:NoSchedule"))
 		expectations.Look(ctx, env.Client, sm)
 		Expect(nodeTaints(sm)(Default)).To(Equal([]string{"b=admin:NoSchedule", "c=admin:NoSchedule"}))
 		Expect(requests(sm)).To(HaveLen(before))
@@ -67,7 +67,7 @@ var _ = Describe("A Node that first becomes Ready during the grace period", func
 
 		setReady(sm, true)
 		Eventually(condition(sm, v1alpha1.NodeTaintedCondition)).Should(Equal("True/Applied"))
-		Expect(ours(sm)(Default)).To(Equal([]string{"w=1:NoSchedule"}))
+		Expect(ownedTaints(sm)(Default)).To(Equal([]string{"w=1:NoSchedule"}))
 
 		By("ignoring later edits, which could evict Pods during the grace period")
 		edit(sm, environment.Taints("w=1:NoExecute"))

@@ -71,7 +71,7 @@ var _ = It("A second writer, while declared taints change, loses nothing and get
 	}()
 
 	Eventually(condition(sm, v1alpha1.NodeTaintedCondition)).Should(Equal("True/Applied"))
-	Eventually(ours(sm)).Should(HaveLen(len(declaredIn(rounds - 1))))
+	Eventually(ownedTaints(sm)).Should(HaveLen(len(declaredIn(rounds - 1))))
 	Expect(events(sm, v1alpha1.TaintConflictEvent)(Default)).To(BeEmpty())
 	final := node(sm)(Default)
 	var declared []v1alpha1.NodeTaint
@@ -96,11 +96,11 @@ var _ = It("A second writer, while declared taints change, loses nothing and get
 		}
 		previous = version
 	}
-	AddReportEntry("hammer", fmt.Sprintf("%d writes of ours, %d refused as stale, %d writes of theirs", ourVersions, len(refused(sm)), theirVersions))
+	AddReportEntry("hammer", fmt.Sprintf("%d writes of ours, %d refused as stale, %d writes of theirs", ourVersions, len(rejectedWrites(sm)), theirVersions))
 	Expect(writes(sm)).To(HaveLen(ourVersions+1), "a write of ours changed nothing")
 	Expect(ourVersions).To(BeNumerically(">", rounds/4), "the controller hardly wrote: nothing is shown")
 	Expect(theirVersions).To(BeNumerically(">", rounds/4), "the other writer hardly wrote: nothing is shown")
-	Expect(refused(sm)).NotTo(BeEmpty(), "no write of ours was ever stale: nothing is shown")
+	Expect(rejectedWrites(sm)).NotTo(BeEmpty(), "no write of ours was ever stale: nothing is shown")
 })
 
 // declaredIn differs from round to round by an addition, a removal or a new value.

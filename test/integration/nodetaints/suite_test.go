@@ -14,9 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package nodetaints_test shows the main job on real API servers: the taints that a
-// ScheduledMachine declares are on its Node, and nobody else's are touched. Whose a taint is
-// and what becomes of it is in TestOwnershipTable and its neighbours.
+// Package nodetaints_test checks on real API servers that a ScheduledMachine's taints are applied to its Node, and
+// that the taints of other users are preserved. The ownership rules are tested in internal/taints.
 package nodetaints_test
 
 import (
@@ -45,7 +44,7 @@ const cluster = "taints"
 var (
 	env      *environment.Environment
 	workload *environment.Workload
-	// proxy is on everybody's way to the workload cluster.
+	// proxy injects faults into the controllers' requests to the workload cluster.
 	proxy *fault.Proxy
 	ctx   context.Context
 )
@@ -56,7 +55,7 @@ var _ = BeforeSuite(func() {
 	ctx, env = expectations.Start(environment.Options{
 		Shared: true, CoreFeatureGates: map[string]bool{"MachineTaintPropagation": true}, CoreUnlimited: true,
 	})
-	// A real kube-controller-manager: it owns .spec.taints of every Node.
+	// Run a real kube-controller-manager, because it is the field manager of spec.taints on every Node.
 	workload, proxy = expectations.AddProxiedWorkload(ctx, env, cluster, controlplane.Options{ControllerManager: true, Audit: true})
 	expectations.StartManager(env, environment.ManagerOptions{})
 })
@@ -65,13 +64,13 @@ type change = func(*v1alpha1.ScheduledMachine)
 
 var serial atomic.Int32
 
-// create makes a ScheduledMachine with a name of its own, which its Node will bear.
+// create creates a ScheduledMachine with a unique name. Its Node gets the same name.
 func create(changes ...change) *v1alpha1.ScheduledMachine {
 	GinkgoHelper()
 	return expectations.Create(ctx, env.Client, environment.ScheduledMachine(cluster, fmt.Sprintf("host-%d", serial.Add(1)), changes...))
 }
 
-// createTainted is create, waiting until all is as declared.
+// createTainted creates a ScheduledMachine with the given taints and waits until it is Ready.
 func createTainted(list []string, changes ...change) *v1alpha1.ScheduledMachine {
 	GinkgoHelper()
 	sm := create(append(changes, environment.Taints(list...))...)
@@ -96,7 +95,7 @@ func events(sm *v1alpha1.ScheduledMachine, reason string) func(Gomega) []string 
 	return expectations.Events(ctx, env.Client, sm, reason)
 }
 
-// readyOnRequest makes a host machine whose Node turns Ready when setReady says so.
+// readyOnRequest keeps the simulated Node NotReady until setReady is called.
 func readyOnRequest(sm *v1alpha1.ScheduledMachine) {
 	sm.Spec.InfrastructureSpec.Spec.Raw = []byte(`{"simulated":{"readyAfter":"1h"}}`)
 }
@@ -114,8 +113,8 @@ func nodeTaints(sm *v1alpha1.ScheduledMachine) func(Gomega) []string {
 	return expectations.NodeTaints(ctx, workload.Client, sm.Name)
 }
 
-// ours reads which taints a Node's record says are ours; status says the same of the same Node.
-func ours(sm *v1alpha1.ScheduledMachine) func(Gomega) []string {
+// ownedTaints returns the taints in the Node's ownership annotation, and asserts that the status agrees with them.
+func ownedTaints(sm *v1alpha1.ScheduledMachine) func(Gomega) []string {
 	return func(g Gomega) []string {
 		n := node(sm)(g)
 		record, err := taints.DecodeRecord(n.Annotations[v1alpha1.AppliedTaintsAnnotation])
@@ -141,8 +140,8 @@ func editTaints(sm *v1alpha1.ScheduledMachine, changes ...func([]corev1.Taint) [
 	})
 }
 
-// set puts a taint on, or gives it another value where it is.
-func set(text string) func([]corev1.Taint) []corev1.Taint {
+// setTaint adds a taint, or changes its value if the Node already has it.
+func setTaint(text string) func([]corev1.Taint) []corev1.Taint {
 	taint := environment.ParseTaint(text)
 	return func(list []corev1.Taint) []corev1.Taint {
 		for i := range list {
@@ -155,14 +154,14 @@ func set(text string) func([]corev1.Taint) []corev1.Taint {
 	}
 }
 
-// take takes a taint off.
-func take(text string) func([]corev1.Taint) []corev1.Taint {
+// removeTaint removes a taint.
+func removeTaint(text string) func([]corev1.Taint) []corev1.Taint {
 	return func(list []corev1.Taint) []corev1.Taint {
 		return slices.DeleteFunc(list, func(t corev1.Taint) bool { return t.ToString() == text })
 	}
 }
 
-// requests are all of ours that name a Node, those that only read it included.
+// requests returns the manager's read and write requests for the Node, from the audit log.
 func requests(sm *v1alpha1.ScheduledMachine) []controlplane.AuditEvent {
 	GinkgoHelper()
 	found, err := workload.Audit(func(e controlplane.AuditEvent) bool {
@@ -172,14 +171,14 @@ func requests(sm *v1alpha1.ScheduledMachine) []controlplane.AuditEvent {
 	return found
 }
 
-// writes are those of ours that changed a Node.
+// writes returns the manager's requests that changed the Node.
 func writes(sm *v1alpha1.ScheduledMachine) []controlplane.AuditEvent {
 	GinkgoHelper()
 	return expectations.Writes(workload.ControlPlane, expectations.Us, "nodes", client.ObjectKey{Name: sm.Name})
 }
 
-// refused are those of ours that the API server refused, because the Node had changed.
-func refused(sm *v1alpha1.ScheduledMachine) []controlplane.AuditEvent {
+// rejectedWrites returns the manager's writes to the Node that the API server rejected.
+func rejectedWrites(sm *v1alpha1.ScheduledMachine) []controlplane.AuditEvent {
 	GinkgoHelper()
 	return slices.DeleteFunc(requests(sm), func(e controlplane.AuditEvent) bool { return !e.Write() || e.Code < 300 })
 }

@@ -43,7 +43,7 @@ var _ = Describe("Declared taints", func() {
 		Expect(nodeTaints(sm)(Default)).To(Equal([]string{"workload=batch:NoSchedule", "dedicated=ml:NoExecute"}))
 		Expect(node(sm)(Default).Annotations).To(HaveKeyWithValue("5spot.finos.org/applied-taints",
 			`[{"key":"dedicated","value":"ml","effect":"NoExecute"},{"key":"workload","value":"batch","effect":"NoSchedule"}]`))
-		Eventually(ours(sm)).Should(HaveLen(2))
+		Eventually(ownedTaints(sm)).Should(HaveLen(2))
 		Expect(sm.Status.AppliedNodeTaints).To(Equal(sm.Spec.NodeTaints), "the status lists the taints in the order of the spec")
 		Expect(condition(sm, v1alpha1.TaintOwnershipConflictCondition)(Default)).To(Equal("False/NoConflict"))
 		Eventually(events(sm, v1alpha1.NodeTaintsAppliedEvent)).Should(Equal([]string{"Node " + sm.Name + ": added workload=batch:NoSchedule, dedicated=ml:NoExecute"}))
@@ -90,7 +90,7 @@ var _ = Describe("Declared taints", func() {
 		Expect(writes(sm)).To(HaveLen(2))
 
 		By("an admin takes one off")
-		editTaints(sm, take("b=2:NoSchedule"))
+		editTaints(sm, removeTaint("b=2:NoSchedule"))
 		Eventually(nodeTaints(sm)).Should(Equal([]string{"c=1:NoSchedule", "b=2:NoSchedule"}))
 	})
 
@@ -103,8 +103,8 @@ var _ = Describe("Declared taints", func() {
 			metav1.SetMetaDataAnnotation(&m.ObjectMeta, clusterv1.PausedAnnotation, "")
 		})
 		Eventually(expectations.Condition(ctx, env.Client, machine(sm), clusterv1.PausedCondition)).Should(HavePrefix("True/"))
-		makeAgain(sm)
-		Eventually(ours(sm)).Should(Equal([]string{"w=1:NoSchedule"}))
+		recreateNode(sm)
+		Eventually(ownedTaints(sm)).Should(Equal([]string{"w=1:NoSchedule"}))
 		Expect(expectations.Get(ctx, env.Client, machine(sm))(Default).Status.NodeRef.IsDefined()).To(BeFalse())
 
 		expectations.Edit(ctx, env.Client, machine(sm), func(m *clusterv1.Machine) { delete(m.Annotations, clusterv1.PausedAnnotation) })
@@ -114,7 +114,7 @@ var _ = Describe("Declared taints", func() {
 
 	It("stand beside those of kube-controller-manager, which owns the list alone; without any, its Node is left alone", func() {
 		sm := createTainted(nil)
-		editTaints(sm, set("admin=1:NoSchedule"))
+		editTaints(sm, setTaint("admin=1:NoSchedule"))
 		expectations.Look(ctx, env.Client, sm)
 		Expect(requests(sm)).To(BeEmpty())
 
@@ -134,13 +134,13 @@ var _ = Describe("Declared taints", func() {
 	})
 })
 
-var _ = Describe("A taint that somebody else changed", func() {
-	It("is a conflict, not a fight, until they take it off; declared no more, it is theirs", func() {
+var _ = Describe("A taint that another user changed", func() {
+	It("is reported as a conflict until that user removes it, and stays on the Node if it is no longer declared", func() {
 		log := gbytes.NewBuffer()
 		GinkgoWriter.TeeTo(log)
 		DeferCleanup(GinkgoWriter.ClearTeeWriters)
 		sm := createTainted([]string{"w=batch:NoSchedule"})
-		editTaints(sm, set("w=admin:NoSchedule"))
+		editTaints(sm, setTaint("w=admin:NoSchedule"))
 		Eventually(condition(sm, v1alpha1.NodeTaintedCondition)).Should(Equal("False/TaintOwnershipConflict"))
 		const changed = `w:NoSchedule is declared as "batch", was applied as "batch" and has been changed to "admin"`
 		Expect(message(sm, v1alpha1.TaintOwnershipConflictCondition)(Default)).To(ContainSubstring(changed))
@@ -149,16 +149,16 @@ var _ = Describe("A taint that somebody else changed", func() {
 		expectations.Look(ctx, env.Client, sm)
 		Expect(writes(sm)).To(HaveLen(1))
 
-		editTaints(sm, take("w=admin:NoSchedule"))
+		editTaints(sm, removeTaint("w=admin:NoSchedule"))
 		Eventually(nodeTaints(sm)).Should(Equal([]string{"w=batch:NoSchedule"}))
 		Eventually(condition(sm, v1alpha1.TaintOwnershipConflictCondition)).Should(Equal("False/NoConflict"))
 
-		editTaints(sm, set("w=admin:NoSchedule"))
+		editTaints(sm, setTaint("w=admin:NoSchedule"))
 		Eventually(condition(sm, v1alpha1.NodeTaintedCondition)).Should(Equal("False/TaintOwnershipConflict"))
 		edit(sm, environment.Taints())
-		Eventually(ours(sm)).Should(BeEmpty())
+		Eventually(ownedTaints(sm)).Should(BeEmpty())
 		Eventually(events(sm, v1alpha1.TaintConflictEvent)).Should(HaveExactElements(
-			ContainSubstring(changed), ContainSubstring(changed), ContainSubstring("it is kept")))
+			ContainSubstring(changed), ContainSubstring(changed), ContainSubstring("so it stays on the Node")))
 		Expect(nodeTaints(sm)(Default)).To(Equal([]string{"w=admin:NoSchedule"}))
 	})
 
@@ -170,7 +170,7 @@ var _ = Describe("A taint that somebody else changed", func() {
 		declare(clusterv1.MachineTaint{Key: "w", Value: "machine", Effect: corev1.TaintEffectNoSchedule, Propagation: clusterv1.MachineTaintPropagationAlways})
 		Eventually(message(sm, v1alpha1.TaintOwnershipConflictCondition)).Should(ContainSubstring(
 			`w:NoSchedule is declared as "batch" and is kept at "machine" by the Machine's own spec.taints`))
-		Eventually(ours(sm)).Should(Equal([]string{"d=1:NoSchedule"}))
+		Eventually(ownedTaints(sm)).Should(Equal([]string{"d=1:NoSchedule"}))
 		written := len(writes(sm))
 		expectations.Look(ctx, env.Client, sm)
 		Expect(nodeTaints(sm)(Default)).To(Equal([]string{"w=machine:NoSchedule", "d=1:NoSchedule"}))
@@ -179,6 +179,6 @@ var _ = Describe("A taint that somebody else changed", func() {
 		declare()
 		Eventually(nodeTaints(sm)).Should(ConsistOf("w=batch:NoSchedule", "d=1:NoSchedule"))
 		Eventually(condition(sm, v1alpha1.TaintOwnershipConflictCondition)).Should(Equal("False/NoConflict"))
-		Eventually(ours(sm)).Should(HaveLen(2))
+		Eventually(ownedTaints(sm)).Should(HaveLen(2))
 	})
 })

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package taints_test shows on a real API server what internal/taints relies on: what it answers,
-// and who owns which field. That nobody's taint is ever lost is shown by the suite nodetaints.
+// Package taints_test checks the API server behavior that internal/taints relies on: its error responses and field
+// ownership. The nodetaints suite checks that concurrent writers lose no taints.
 package taints_test
 
 import (
@@ -41,8 +41,8 @@ var _ = BeforeSuite(func() {
 	_, admin = expectations.StartServer(controlplane.Options{Name: "taints"})
 })
 
-// reconcile is what a controller does: read, plan, apply, and again where the Node has changed in
-// between. It returns the Node as it was answered.
+// reconcile reads the Node, plans and applies the taints, and retries on conflict, as a controller does. It
+// returns the updated Node.
 func reconcile(ctx context.Context, c client.Client, node *corev1.Node, declared ...string) *corev1.Node {
 	GinkgoHelper()
 	for {
