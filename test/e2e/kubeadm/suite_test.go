@@ -38,6 +38,8 @@ var (
 	workload *environment.Workload
 	now      = &environment.Clock{}
 	ctx      context.Context
+	// restartManager stops the manager, runs the given functions, and starts a new manager.
+	restartManager func(whileStopped ...func())
 )
 
 func TestKubeadm(t *testing.T) { expectations.Run(t, "Real nodes that kubeadm joins") }
@@ -49,5 +51,5 @@ var _ = BeforeSuite(func(SpecContext) { // After a Ctrl-C ginkgo waits for what 
 	var err error
 	workload, err = env.AddNodeWorkload(ctx, cluster, controlplane.Options{Audit: true})
 	Expect(err).NotTo(HaveOccurred())
-	expectations.StartManager(env, environment.ManagerOptions{Clock: now})
+	restartManager = expectations.StartManagers(env, environment.ManagerOptions{Clock: now})
 })

@@ -1,0 +1,106 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package kubeadm_test
+
+import (
+	"encoding/json"
+	"fmt"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	bootstrapv1 "sigs.k8s.io/cluster-api/api/bootstrap/kubeadm/v1beta2"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
+)
+
+// fromReadme uses the spec of the README's ScheduledMachine, with this suite's Cluster, infrastructure
+// and schedule. It delays the node's CNI configuration, and adds the given kubelet arguments.
+func fromReadme(kubeletArgs ...bootstrapv1.Arg) change {
+	GinkgoHelper()
+	page, err := doctest.Read("README.md")
+	Expect(err).NotTo(HaveOccurred())
+	readme := &v1alpha1.ScheduledMachine{}
+	Expect(yaml.UnmarshalStrict([]byte(page.Manifests["batch-worker.yaml"]), readme)).To(Succeed())
+	spec := readme.Spec
+
+	var config bootstrapv1.KubeadmConfigSpec
+	Expect(json.Unmarshal(spec.BootstrapSpec.Spec.Raw, &config)).To(Succeed())
+	config.PreKubeadmCommands = append(config.PreKubeadmCommands, environment.DelayCNICommand)
+	config.JoinConfiguration.NodeRegistration.KubeletExtraArgs = kubeletArgs
+	spec.BootstrapSpec.Spec.Raw, err = json.Marshal(config)
+	Expect(err).NotTo(HaveOccurred())
+
+	return func(sm *v1alpha1.ScheduledMachine) {
+		spec.ClusterName, spec.Schedule, spec.Version = sm.Spec.ClusterName, sm.Spec.Schedule, sm.Spec.Version
+		spec.InfrastructureSpec, spec.InfrastructureRef = sm.Spec.InfrastructureSpec, nil
+		sm.Spec = spec
+	}
+}
+
+func expectRunning(pod *corev1.Pod) {
+	GinkgoHelper()
+	Eventually(expectations.Get(ctx, workload.Client, pod)).Should(HaveField("Status.Phase", corev1.PodRunning))
+}
+
+var _ = DescribeTable("holdUntilTainted keeps pending Pods off the Node of the README's ScheduledMachine",
+	func(name string, stopManager bool, kubeletArgs []bootstrapv1.Arg, wantTaints []string) {
+		var intolerant []*corev1.Pod
+		for i := range 10 {
+			intolerant = append(intolerant, createPod(fmt.Sprint(name, "-", i), name, func(p *corev1.Pod) { p.Spec.Tolerations = nil }))
+		}
+		tolerant := createPod(name+"-tolerant", name)
+		sm := create(name, fromReadme(kubeletArgs...))
+
+		By("waiting until Cluster API has initialized the Node, which has no CNI yet")
+		node := expectations.Get(ctx, workload.Client, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}})
+		Eventually(node).Should(HaveField("Annotations", HaveKey(clusterv1.MachineAnnotation)))
+		Expect(node(Default)).NotTo(Satisfy(util.IsNodeReady))
+
+		installCNI := func() { Expect(env.InstallCNI(ctx, client.ObjectKeyFromObject(sm))).To(Succeed()) }
+		if stopManager {
+			restartManager(installCNI, func() {
+				By("checking that the pending taint is the only thing that keeps Pods off the Node")
+				expectRunning(createPod(name+"-early", name, func(p *corev1.Pod) {
+					p.Spec.Tolerations = []corev1.Toleration{{Key: v1alpha1.PendingTaint, Operator: corev1.TolerationOpExists}}
+				}))
+			})
+		} else {
+			installCNI()
+		}
+
+		expectRunning(tolerant)
+		Eventually(expectations.Condition(ctx, env.Client, sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
+		Expect(environment.TaintTexts(node(Default))).To(ConsistOf(wantTaints))
+		for _, pod := range intolerant {
+			Expect(expectations.Get(ctx, workload.Client, pod)(Default).Spec.NodeName).To(BeEmpty(), "Pod %s", pod.Name)
+		}
+	},
+	Entry("while the manager runs", "held", false, nil, []string{batch}),
+	Entry("if the manager is stopped when the Node becomes Ready", "held-stopped", true, nil, []string{batch}),
+	Entry("if a kubelet argument registers another taint", "held-argument", true,
+		[]bootstrapv1.Arg{{Name: "register-with-taints", Value: new("dedicated=ml:PreferNoSchedule")}},
+		[]string{batch, "dedicated=ml:PreferNoSchedule"}),
+)
