@@ -41,7 +41,7 @@ type starter func(context.Context, controlplane.Options) (*cluster.Cluster, erro
 // startAether starts a cluster of real nodes, and Aether there. managerArgs are those of
 // kube-controller-manager.
 func startAether(ctx context.Context, start starter, managerArgs []string, names ...string) (_ *cluster.Cluster, _ []*nodes.Node, err error) {
-	say("starting a cluster")
+	setActivity("starting a cluster")
 	c, err := start(ctx, controlplane.Options{Name: "bench", Out: os.Stderr, ControllerManagerArgs: managerArgs})
 	if err != nil {
 		return nil, nil, err
@@ -53,7 +53,7 @@ func startAether(ctx context.Context, start starter, managerArgs []string, names
 	}()
 	var all []*nodes.Node
 	for _, name := range names {
-		say("starting node %s", name)
+		setActivity("starting node %s", name)
 		node, err := c.AddNode(ctx, name, func(o *nodes.Options) { o.Containerd = runtimes })
 		if err != nil {
 			return nil, nil, err
@@ -62,7 +62,7 @@ func startAether(ctx context.Context, start starter, managerArgs []string, names
 	}
 	// The guards are to have a node each.
 	for _, name := range names {
-		say("waiting for node %s", name)
+		setActivity("waiting for node %s", name)
 		if err := untilNode(ctx, c.Client, name, "is Ready", util.IsNodeReady); err != nil {
 			return nil, nil, err
 		}
@@ -71,7 +71,7 @@ func startAether(ctx context.Context, start starter, managerArgs []string, names
 		return nil, nil, err
 	}
 	for _, name := range names {
-		say("waiting for Aether on node %s", name)
+		setActivity("waiting for Aether on node %s", name)
 		if err := untilNode(ctx, c.Client, name, "takes pods", isOpen); err != nil {
 			return nil, nil, err
 		}
@@ -80,13 +80,13 @@ func startAether(ctx context.Context, start starter, managerArgs []string, names
 }
 
 // untilNode waits until a Node is there and something is so.
-func untilNode(ctx context.Context, c client.Client, name, what string, so func(*corev1.Node) bool) error {
+func untilNode(ctx context.Context, c client.Client, name, what string, condition func(*corev1.Node) bool) error {
 	return until(ctx, soon, "Node "+name+" "+what, func(ctx context.Context) (bool, error) {
 		node := &corev1.Node{}
 		if err := c.Get(ctx, client.ObjectKey{Name: name}, node); err != nil {
 			return false, client.IgnoreNotFound(err)
 		}
-		return so(node), nil
+		return condition(node), nil
 	})
 }
 

@@ -36,16 +36,16 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
 )
 
-// clusters has the manager connect to many workload clusters and then put Aether into all.
-func clusters(ctx context.Context, n int) (_ result, err error) {
+// installInClusters connects the manager to many workload clusters and installs Aether in all of them.
+func installInClusters(ctx context.Context, n int) (_ []row, err error) {
 	env, manager, err := startFleet(ctx, environment.Options{CoreUnlimited: true})
 	if err != nil {
-		return result{}, err
+		return nil, err
 	}
 	defer func() { err = errors.Join(err, env.Stop()) }()
 	shares, stop, err := startClusters(ctx, env, n)
 	if err != nil {
-		return result{}, err
+		return nil, err
 	}
 	defer func() { err = errors.Join(err, stop()) }()
 	registered, began := make([]*clusterv1.Cluster, n), time.Now()
@@ -53,7 +53,7 @@ func clusters(ctx context.Context, n int) (_ result, err error) {
 		registered[i], err = env.Register(ctx, shares[i].name, shares[i].config)
 		return err
 	}); err != nil {
-		return result{}, err
+		return nil, err
 	}
 	if err := until(ctx, 100*time.Millisecond, "the manager is connected to all", func(context.Context) (bool, error) {
 		connected := 0
@@ -63,36 +63,38 @@ func clusters(ctx context.Context, n int) (_ result, err error) {
 				connected++
 			}
 		}
-		say("the manager is connected to %d of %d", connected, n)
+		setActivity("the manager is connected to %d of %d", connected, n)
 		return connected == n, nil
 	}); err != nil {
-		return result{}, err
+		return nil, err
 	}
 	connected := time.Since(began)
-	before, err := memoryOf(env, manager)
+	sample := fmt.Sprintf("%d Clusters", n)
+	before, err := peakMemory(env, manager, sample+" without Aether")
 	if err != nil {
-		return result{}, err
+		return nil, err
 	}
 	for _, s := range shares {
 		s.requests.Store(0)
 	}
 	installed, err := install(ctx, env, registered)
 	if err != nil {
-		return result{}, err
+		return nil, err
 	}
-	after, err := memoryOf(env, manager)
+	after, err := peakMemory(env, manager, sample+" with Aether")
 	if err != nil {
-		return result{}, err
+		return nil, err
 	}
 	var requests []int64
 	for _, s := range shares {
 		requests = append(requests, s.requests.Load())
 	}
 	slices.Sort(requests)
-	return result{
-		fmt.Sprintf("%s, %d requests each, %s", text(installed), requests[n/2], after),
-		fmt.Sprintf("%d Clusters, connected in %s; before %s", n, text(connected), before),
-	}, nil
+	return slices.Concat([]row{
+		{"Time to connect to all Clusters", formatDuration(connected), sample},
+		{"Time to install Aether in all Clusters", formatDuration(installed), sample},
+		{"Requests per Cluster to install Aether", fmt.Sprint(requests[n/2]), "Median of " + sample},
+	}, before, after), nil
 }
 
 // startClusters starts one API server and opens its shares.
@@ -126,7 +128,7 @@ func startClusters(ctx context.Context, env *environment.Environment, size int) 
 		}
 		shares = append(shares, s)
 	}
-	return shares, stop, each(size, "making Namespaces", func(i int) error {
+	return shares, stop, each(size, "creating Namespaces", func(i int) error {
 		return c.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: metav1.NamespaceDefault + shares[i].suffix}})
 	})
 }
@@ -153,7 +155,7 @@ func install(ctx context.Context, env *environment.Environment, clusters []*clus
 	err := until(ctx, 100*time.Millisecond, "Aether runs in all clusters", func(ctx context.Context) (bool, error) {
 		err := env.Client.Get(ctx, client.ObjectKeyFromObject(addon), addon)
 		ready := int(ptr.Deref(addon.Status.ReadyClusters, 0))
-		say("Aether runs in %d of %d clusters", ready, len(clusters))
+		setActivity("Aether runs in %d of %d clusters", ready, len(clusters))
 		return ready == len(clusters) && conditions.IsTrue(addon, v1alpha1.ReadyCondition), err
 	})
 	if err != nil {

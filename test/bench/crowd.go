@@ -52,31 +52,30 @@ import (
 // heartless lets kube-controller-manager do without the heartbeats of Nodes that are objects.
 var heartless = []string{"--node-monitor-grace-period=24h", "--node-startup-grace-period=24h"}
 
-// decisions asks the guard, which runs in this process, about Node after Node, among few of
-// them and among many.
-func decisions(ctx context.Context, size int) (_ result, err error) {
-	say("starting a control plane")
+// guardDecisions measures one reconcile of the guard, in a small and in a large cluster.
+func guardDecisions(ctx context.Context, size int) (_ []row, err error) {
+	setActivity("starting a control plane")
 	server, err := controlplane.Start(ctx, controlplane.Options{
 		Name: "bench", ControllerManager: true, Scheduler: true, ControllerManagerArgs: heartless, Out: os.Stderr,
 	})
 	if err != nil {
-		return result{}, err
+		return nil, err
 	}
 	defer func() { err = errors.Join(err, server.Stop()) }()
 	c, err := client.NewWithWatch(server.Config(), client.Options{})
 	if err != nil {
-		return result{}, err
+		return nil, err
 	}
 	if err := (&cluster.Cluster{ControlPlane: server, Client: c}).Apply(ctx, manifests.Base); err != nil {
-		return result{}, err
+		return nil, err
 	}
 	manager, err := ctrl.NewManager(server.Config(), ctrl.Options{Cache: guard.CacheOptions(), Metrics: metricsserver.Options{BindAddress: "0"}})
 	if err != nil {
-		return result{}, err
+		return nil, err
 	}
 	r := &guard.Reconciler{Clock: clock.RealClock{}}
 	if err := r.SetupWithManager(ctx, manager); err != nil {
-		return result{}, err
+		return nil, err
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	ended := make(chan error, 1)
@@ -87,46 +86,46 @@ func decisions(ctx context.Context, size int) (_ result, err error) {
 	}()
 	const calls = 10_000
 	few, known := min(50, size), 0
-	medians := map[int]time.Duration{}
+	var rows []row
 	var took durations
 	for _, n := range []int{few, size} {
 		if err := populate(ctx, c, known, n); err != nil {
-			return result{}, err
+			return nil, err
 		}
 		known, took = n, nil
-		say("asking the guard among %d Nodes", n)
+		setActivity("reconciling with %d Nodes", n)
 		if err := until(ctx, 100*time.Millisecond, "the guard knows all agents", func(ctx context.Context) (bool, error) {
 			pods := &corev1.PodList{}
 			err := manager.GetCache().List(ctx, pods)
 			return len(slices.DeleteFunc(pods.Items, func(pod corev1.Pod) bool { return !isReady(&pod) })) == n, err
 		}); err != nil {
-			return result{}, err
+			return nil, err
 		}
 		for i := range calls {
 			began := time.Now()
 			if _, err := r.Reconcile(ctx, reconcile.Request{NamespacedName: client.ObjectKey{Name: nodeName(i % n)}}); err != nil {
-				return result{}, err
+				return nil, err
 			}
 			took = append(took, time.Since(began))
 		}
-		medians[n] = took.median()
+		rows = append(rows, took.medianRow(fmt.Sprintf("One decision of the guard with %d Nodes", n)))
 	}
-	return result{fmt.Sprintf("%s with %d Nodes, %s with %d", text(medians[size]), size, text(medians[few]), few), took.taken()}, nil
+	return rows, nil
 }
 
-// memory looks at the guard and the agent on the one real node of a cluster whose other
-// Nodes are objects.
-func memory(ctx context.Context, size int) (_ result, err error) {
+// aetherMemory measures the memory of the guard and the agent on a real node, in a cluster whose other
+// Nodes are simulated.
+func aetherMemory(ctx context.Context, size int) (_ []row, err error) {
 	c, all, err := startAether(ctx, cluster.Start, heartless, "real")
 	if err != nil {
-		return result{}, err
+		return nil, err
 	}
 	defer func() { err = errors.Join(err, c.Stop()) }()
 	if err := populate(ctx, c.Client, 0, size-1); err != nil {
-		return result{}, err
+		return nil, err
 	}
 	if err := startAnew(ctx, c.Client, "real"); err != nil {
-		return result{}, err
+		return nil, err
 	}
 	// Its garbage is part of what the programs need.
 	if err := each(size-1, "heartbeats", func(i int) error {
@@ -135,11 +134,11 @@ func memory(ctx context.Context, size int) (_ result, err error) {
 		node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue, LastHeartbeatTime: metav1.Now()}}
 		return c.Client.Status().Patch(ctx, node, before)
 	}); err != nil {
-		return result{}, err
+		return nil, err
 	}
 	statuses, err := filepath.Glob(all[0].Path("/proc/[0-9]*/status"))
 	if err != nil {
-		return result{}, err
+		return nil, err
 	}
 	resident := map[string]int{}
 	for _, file := range statuses {
@@ -150,9 +149,9 @@ func memory(ctx context.Context, size int) (_ result, err error) {
 		kilobytes, _ := strconv.Atoi(strings.TrimSuffix(fields["VmRSS"], " kB"))
 		resident[fields["Name"]] = max(resident[fields["Name"]], kilobytes)
 	}
-	return result{
-		fmt.Sprintf("a guard %d MiB, an agent %d MiB", resident[agent.GuardName]>>10, resident[agent.Name]>>10),
-		fmt.Sprintf("resident, after a heartbeat of each of %d Nodes", size),
+	return []row{
+		{"Resident memory of a guard", fmt.Sprintf("%d MiB", resident[agent.GuardName]>>10), fmt.Sprintf("%d Nodes", size)},
+		{"Resident memory of an agent", fmt.Sprintf("%d MiB", resident[agent.Name]>>10), fmt.Sprintf("%d Nodes", size)},
 	}, nil
 }
 
@@ -188,7 +187,7 @@ func populate(ctx context.Context, c client.WithWatch, from, to int) (err error)
 		return err
 	}
 	return until(ctx, 100*time.Millisecond, "each Node has an agent", func(context.Context) (bool, error) {
-		say("%d of %d Nodes have an agent", ready.Load(), to-from)
+		setActivity("%d of %d Nodes have an agent", ready.Load(), to-from)
 		return int(ready.Load()) >= to-from, nil
 	})
 }
@@ -220,7 +219,7 @@ func register(name string) *corev1.Node {
 // startAnew replaces the guards and the agent of a node, so that they start among all
 // others, and waits until their successors are Ready.
 func startAnew(ctx context.Context, c client.Client, node string) error {
-	say("starting guard and agent anew")
+	setActivity("restarting the guards and the agent")
 	here := client.MatchingFields{"spec.nodeName": node}
 	old, pods := &corev1.PodList{}, &corev1.PodList{}
 	if err := c.List(ctx, old, client.InNamespace(agent.Namespace), here); err != nil {

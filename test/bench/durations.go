@@ -22,7 +22,7 @@ import (
 	"time"
 )
 
-// durations are what several runs took.
+// durations holds the results of repeated measurements.
 type durations []time.Duration
 
 func (d durations) median() time.Duration {
@@ -30,13 +30,13 @@ func (d durations) median() time.Duration {
 	return sorted[len(sorted)/2]
 }
 
-// taken says of how many runs the median is, and from where to where they went.
-func (d durations) taken() string {
-	return fmt.Sprintf("median of %d, %s to %s", len(d), text(slices.Min(d)), text(slices.Max(d)))
+// medianRow returns a row with the median as its result, and the count and range as its sample.
+func (d durations) medianRow(measurement string) row {
+	return row{measurement, formatDuration(d.median()), fmt.Sprintf("Median of %d; %s to %s", len(d), formatDuration(slices.Min(d)), formatDuration(slices.Max(d)))}
 }
 
-// text has three digits of a duration, in the unit in which people would say it.
-func text(d time.Duration) string {
+// formatDuration formats a duration with three significant digits in a suitable unit.
+func formatDuration(d time.Duration) string {
 	switch size := d.Abs(); {
 	case size < time.Microsecond:
 		return fmt.Sprintf("%d ns", d)

@@ -34,7 +34,7 @@ import (
 // own with default flags, and the rights that it is installed with.
 func startFleet(ctx context.Context, options environment.Options) (_ *environment.Environment, manager *process.Process, err error) {
 	options.ControllerManager, options.Out = true, os.Stderr
-	options.Step = func(what string) { say("starting %s", what) }
+	options.Step = func(what string) { setActivity("starting %s", what) }
 	env, err := environment.Start(ctx, options)
 	if err != nil {
 		return nil, nil, err
@@ -44,16 +44,19 @@ func startFleet(ctx context.Context, options environment.Options) (_ *environmen
 			err = errors.Join(err, env.Stop())
 		}
 	}()
-	say("compiling and starting the manager")
+	setActivity("compiling and starting the manager")
 	manager, err = env.StartManagerProcess(ctx, nil)
 	return env, manager, err
 }
 
-// memoryOf tells the most memory that the manager ever had, and Cluster API's own.
-func memoryOf(env *environment.Environment, manager *process.Process) (string, error) {
+// peakMemory returns one row each for the peak memory of this provider's manager and Cluster API's.
+func peakMemory(env *environment.Environment, manager *process.Process, sample string) ([]row, error) {
 	ours, err := process.UsageOf(manager.Pid())
 	theirs, other := process.UsageOf(env.Core.Process().Pid())
-	return fmt.Sprintf("%d MiB of the manager, %d MiB of Cluster API's", ours.Peak>>20, theirs.Peak>>20), errors.Join(err, other)
+	return []row{
+		{"Peak memory of this provider's manager", fmt.Sprintf("%d MiB", ours.Peak>>20), sample},
+		{"Peak memory of Cluster API's manager", fmt.Sprintf("%d MiB", theirs.Peak>>20), sample},
+	}, errors.Join(err, other)
 }
 
 // machinesOf lists the Machines of a Cluster.
@@ -73,7 +76,7 @@ func untilRunning(ctx context.Context, env *environment.Environment, cluster str
 				run++
 			}
 		}
-		say("%d of %d Machines run", run, n)
+		setActivity("%d of %d Machines run", run, n)
 		return run == n, err
 	})
 }

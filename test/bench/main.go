@@ -14,8 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Command bench takes the figures of docs/benchmarks.md, as `make bench`, and prints them
-// as the table there.
+// Command bench runs the benchmarks and prints the table of docs/benchmarks.md. Run it with `make bench`.
 package main
 
 import (
@@ -36,72 +35,72 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 )
 
-// measurement takes one row of the table.
-type measurement struct {
-	// name chooses it, and what is its first column.
-	name, what string
-	// size is how many there are of what counted says; 0 leaves the row out.
-	size    int
-	counted string
-	// root is set where it has real nodes.
+// benchmark is a scenario that produces one or more rows of the table.
+type benchmark struct {
+	// name selects the benchmark on the command line.
+	name, description string
+	// size is the number of objects or repetitions, and unit says which. A size of 0 skips the benchmark.
+	size int
+	unit string
+	// root is true if the benchmark uses real nodes, which need root.
 	root bool
-	take func(ctx context.Context, size int) (result, error)
+	run  func(ctx context.Context, size int) ([]row, error)
 }
 
-// result is a figure, and how it was taken.
-type result struct{ figure, taken string }
+// row is one measurement with its result and the sample that the result is based on.
+type row struct{ measurement, result, sample string }
 
-var measurements = []measurement{
-	{"schedule", "the next edge of a schedule", 1_000_000, "times to ask each schedule", false, edges},
-	{"windows", "windows that open in the same instant", 500, "of them", false, windows},
-	{"shared", "a SharedSchedule of many is edited", 1000, "ScheduledMachines that refer to it", false, shared},
-	{"silent", "a new Machine waits for Cluster API while a silent cluster's windows close", 100, "of its windows", false, silent},
-	{"taints", "a changed taint, or a deleted one, on the Node", 60, "changes and deletions", false, changes},
-	{"ready", "a Node Ready → its taints are there", 5, "nodes", true, firstTaints},
-	{"starts", "the startup of a Pod behind Aether's plugin", 50, "Pods with the plugin, and without", true, starts},
-	{"reboots", "a reboot: Pods bound while no agent answers", 10, "reboots of each of two nodes", true, reboots},
-	{"guard", "a decision of Aether's guard", 5000, "Nodes", false, decisions},
-	{"nodes", "the memory of Aether in a large cluster", 5000, "Nodes", true, memory},
-	{"open", "the memory of managers while many windows are open", 1000, "of them", false, open},
-	{"clusters", "Aether into many Clusters at once", 200, "Clusters", false, clusters},
+var benchmarks = []benchmark{
+	{"schedule", "Compute the next schedule transition", 1_000_000, "calls per schedule", false, nextTransition},
+	{"windows", "Open many windows at the same time", 500, "windows", false, openWindows},
+	{"shared", "Edit a SharedSchedule", 1000, "ScheduledMachines that use it", false, editSharedSchedule},
+	{"silent", "Close the windows of an unreachable cluster", 100, "windows", false, unreachableCluster},
+	{"taints", "Edit taints, compared with Cluster API", 60, "edits of each kind", false, editTaints},
+	{"ready", "Join Nodes while Pods are pending", 5, "Nodes with and without holdUntilTainted", true, joinWithPendingPods},
+	{"starts", "Start Pods with and without Aether's CNI plugin", 50, "Pods of each kind", true, startPods},
+	{"reboots", "Reboot Nodes that run Aether", 10, "reboots of each of two Nodes", true, rebootNodes},
+	{"guard", "Reconcile Nodes with Aether's guard", 5000, "Nodes", false, guardDecisions},
+	{"nodes", "Measure Aether's memory in a large cluster", 5000, "Nodes", true, aetherMemory},
+	{"open", "Measure the manager's memory with many open windows", 1000, "windows", false, managerMemory},
+	{"clusters", "Install Aether in many Clusters", 200, "Clusters", false, installInClusters},
 }
 
-// patience is after how long a measurement has failed.
-const patience = time.Hour
+// timeout is the time after which a benchmark fails.
+const timeout = time.Hour
 
 func main() {
-	// Not the process's own: a library adds its flag to that.
+	// Use a separate flag set, because a library registers a flag in the global one.
 	flags := pflag.NewFlagSet("bench", pflag.ExitOnError)
 	flags.SortFlags = false
 	var names []string
-	for i := range measurements {
-		m := &measurements[i]
-		names = append(names, m.name)
-		flags.IntVar(&m.size, m.name, m.size, m.what+": how many "+m.counted)
+	for i := range benchmarks {
+		b := &benchmarks[i]
+		names = append(names, b.name)
+		flags.IntVar(&b.size, b.name, b.size, b.description+": number of "+b.unit)
 	}
 	flags.Usage = func() {
-		fmt.Printf(`make bench takes the figures of docs/benchmarks.md and prints their table. As root it has all rows.
+		fmt.Printf(`make bench runs the benchmarks of docs/benchmarks.md and prints their table. Benchmarks with real nodes need root.
 
 Usage: make bench [ARGS='NAME… --NAME=SIZE…']
 
-A NAME chooses a row, --NAME=SIZE sets how much is measured for it; 0 leaves it out:
+NAME selects a benchmark. --NAME=SIZE sets its size, and a size of 0 skips it.
 
 %s`, flags.FlagUsages())
 	}
-	_ = flags.Parse(os.Args[1:]) // It ends the process itself.
+	_ = flags.Parse(os.Args[1:]) // Parse exits on an error.
 	for _, name := range flags.Args() {
 		if !slices.Contains(names, name) {
-			fmt.Fprintf(os.Stderr, "bench: there is no row %q: choose from %s\n", name, strings.Join(names, ", "))
+			fmt.Fprintf(os.Stderr, "bench: unknown benchmark %q; choose from %s\n", name, strings.Join(names, ", "))
 			os.Exit(2)
 		}
 	}
-	chosen := slices.DeleteFunc(measurements, func(m measurement) bool {
-		return m.size <= 0 || flags.NArg() > 0 && !slices.Contains(flags.Args(), m.name)
+	chosen := slices.DeleteFunc(benchmarks, func(b benchmark) bool {
+		return b.size <= 0 || flags.NArg() > 0 && !slices.Contains(flags.Args(), b.name)
 	})
 	ctrl.SetLogger(logr.Discard())
 	klog.SetLogger(logr.Discard())
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
-	// What reads the output may end before this does, as tee does at a Ctrl-C.
+	// Survive a closed pipe. For example, tee exits first on Ctrl-C.
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
 	ok := run(ctx, chosen)
 	stop()
@@ -110,29 +109,29 @@ A NAME chooses a row, --NAME=SIZE sets how much is measured for it; 0 leaves it 
 	}
 }
 
-// run takes one row after the other and prints them all in the end, also where somebody
-// interrupts it. It tells whether none failed.
-func run(ctx context.Context, chosen []measurement) bool {
+// run runs the benchmarks in order and then prints the table, even after an interrupt. It reports whether
+// all of them succeeded.
+func run(ctx context.Context, chosen []benchmark) bool {
 	ok := true
 	table := tabwriter.NewWriter(os.Stdout, 0, 0, 1, ' ', 0)
-	row := func(cells ...string) { fmt.Fprintf(table, "| %s\t|\n", strings.Join(cells, "\t| ")) }
-	row("row", "what", "figure", "taken from")
-	row("---", "---", "---", "---")
-	for i, m := range chosen {
-		if m.root && os.Geteuid() != 0 {
-			row("`"+m.name+"`", m.what, "missing", "real nodes need root")
+	printRow := func(cells ...string) { fmt.Fprintf(table, "| %s\t|\n", strings.Join(cells, "\t| ")) }
+	printRow("Benchmark", "Measurement", "Result", "Sample")
+	printRow("---", "---", "---", "---")
+	for i, b := range chosen {
+		if b.root && os.Geteuid() != 0 {
+			printRow("`"+b.name+"`", b.description, "skipped", "Real nodes need root")
 			continue
 		}
-		silence := tell(fmt.Sprintf("%d of %d, %s", i+1, len(chosen), m.name))
-		limited, cancel := context.WithTimeoutCause(ctx, patience, fmt.Errorf("it took more than %s", patience))
-		r, err := m.take(limited, m.size)
+		stopProgress := printProgress(fmt.Sprintf("%d of %d, %s", i+1, len(chosen), b.name))
+		limited, cancel := context.WithTimeoutCause(ctx, timeout, fmt.Errorf("timed out after %s", timeout))
+		rows, err := b.run(limited, b.size)
 		if limited.Err() != nil {
 			err = errors.Join(context.Cause(limited), err)
 		}
 		cancel()
-		silence()
+		stopProgress()
 		if ctx.Err() != nil && i == 0 {
-			return false // Nothing is there to print.
+			return false // There are no results to print.
 		}
 		if ctx.Err() != nil {
 			ok = false
@@ -140,10 +139,12 @@ func run(ctx context.Context, chosen []measurement) bool {
 		}
 		if err != nil {
 			ok = false
-			fmt.Fprintf(os.Stderr, "%s failed: %v\n", m.name, err)
-			r.figure, r.taken = "failed", strings.SplitN(err.Error(), "\n", 2)[0]
+			fmt.Fprintf(os.Stderr, "%s failed: %v\n", b.name, err)
+			rows = []row{{b.description, "failed", strings.SplitN(err.Error(), "\n", 2)[0]}}
 		}
-		row("`"+m.name+"`", m.what, r.figure, r.taken)
+		for _, r := range rows {
+			printRow("`"+b.name+"`", r.measurement, r.result, r.sample)
+		}
 	}
 	fmt.Println()
 	return table.Flush() == nil && ok

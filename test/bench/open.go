@@ -26,16 +26,16 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
 )
 
-// open has many windows open, each with a Node that says nothing once it is Ready: heartbeats of
-// thousands would be all that this machine does.
-func open(ctx context.Context, n int) (_ result, err error) {
+// managerMemory measures memory while many windows are open. The Nodes send no heartbeats, because
+// thousands of heartbeats would use all the CPU time of a small machine.
+func managerMemory(ctx context.Context, n int) (_ []row, err error) {
 	env, manager, err := startFleet(ctx, environment.Options{})
 	if err != nil {
-		return result{}, err
+		return nil, err
 	}
 	defer func() { err = errors.Join(err, env.Stop()) }()
 	if _, err := env.AddWorkload(ctx, "bench", controlplane.Options{}); err != nil {
-		return result{}, err
+		return nil, err
 	}
 	began := time.Now()
 	const atOnce = 250 // With more this machine is so busy that requests time out, and are sent again.
@@ -45,14 +45,15 @@ func open(ctx context.Context, n int) (_ result, err error) {
 			sm.Spec.InfrastructureSpec.Spec.Raw = []byte(`{"simulated":{"heartbeatInterval":"24h"}}`)
 			return env.Client.Create(ctx, sm)
 		}); err != nil {
-			return result{}, err
+			return nil, err
 		}
 		// To list thousands of Machines is work for the API server as well.
 		if err := untilRunning(ctx, env, "bench", min(made+atOnce, n), 3*time.Second); err != nil {
-			return result{}, err
+			return nil, err
 		}
 	}
 	took := time.Since(began)
-	memory, err := memoryOf(env, manager)
-	return result{memory, fmt.Sprintf("%d ScheduledMachines, whose Nodes were there after %s", n, text(took))}, err
+	sample := fmt.Sprintf("%d ScheduledMachines", n)
+	memory, err := peakMemory(env, manager, sample)
+	return append(memory, row{"Time until all Machines are running", formatDuration(took), sample}), err
 }

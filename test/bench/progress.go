@@ -27,21 +27,20 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 )
 
-// doing is what goes on.
-var doing atomic.Value
+// activity describes what the current benchmark is doing.
+var activity atomic.Value
 
-func say(format string, args ...any) { doing.Store(fmt.Sprintf(format, args...)) }
+func setActivity(format string, args ...any) { activity.Store(fmt.Sprintf(format, args...)) }
 
-// tell prints what goes on, at once and then every five seconds until it is stopped, so that
-// nobody waits in silence.
-func tell(who string) (stop func()) {
-	say("begins")
+// printProgress prints the activity immediately and then every five seconds, until stop is called.
+func printProgress(who string) (stop func()) {
+	setActivity("starting")
 	ctx, cancel := context.WithCancel(context.Background())
 	ended, began := make(chan struct{}), time.Now()
 	go func() {
 		defer close(ended)
 		wait.UntilWithContext(ctx, func(context.Context) {
-			fmt.Fprintf(os.Stderr, "%s, %3.0f s: %s\n", who, time.Since(began).Seconds(), doing.Load())
+			fmt.Fprintf(os.Stderr, "%s, %3.0f s: %s\n", who, time.Since(began).Seconds(), activity.Load())
 		}, 5*time.Second)
 	}()
 	return func() {
@@ -50,21 +49,21 @@ func tell(who string) (stop func()) {
 	}
 }
 
-// until asks again and again whether something is so.
-func until(ctx context.Context, every time.Duration, what string, so wait.ConditionWithContextFunc) error {
-	if err := wait.PollUntilContextCancel(ctx, every, true, so); err != nil {
+// until polls a condition until it is true.
+func until(ctx context.Context, every time.Duration, what string, condition wait.ConditionWithContextFunc) error {
+	if err := wait.PollUntilContextCancel(ctx, every, true, condition); err != nil {
 		return fmt.Errorf("waiting until %s: %w", what, err)
 	}
 	return nil
 }
 
-// each does something n times, many at once, and tells how far it is.
+// each calls do n times with limited concurrency, and reports its progress.
 func each(n int, what string, do func(i int) error) error {
 	var group errgroup.Group
 	group.SetLimit(20)
 	for i := range n {
 		group.Go(func() error {
-			say("%s, %d of %d", what, i+1, n)
+			setActivity("%s, %d of %d", what, i+1, n)
 			return do(i)
 		})
 	}

@@ -30,24 +30,23 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/e2e/aether/cluster"
 )
 
-// reboots reboots two nodes, whose Pods flannel networks, again and again: each time first the one
-// from which the guard does not lead, and then the one from which it does. The other guard adds the
-// taint a second later there, by design.
-func reboots(ctx context.Context, n int) (_ result, err error) {
+// rebootNodes alternately reboots the node of the standby guard and the node of the leader, with flannel
+// as the CNI. When the leader's node reboots, the standby waits one second before it adds the taint.
+func rebootNodes(ctx context.Context, n int) (_ []row, err error) {
 	c, all, err := startAether(ctx, cluster.StartWithFlannel, nil, "one", "two")
 	if err != nil {
-		return result{}, err
+		return nil, err
 	}
 	defer func() { err = errors.Join(err, c.Stop()) }()
 	var told durations
 	// later is for how long Pods were bound once the reboot was known, at most.
 	later := map[bool]time.Duration{}
 	for i := range 2 * n {
-		say("reboot %d of %d", i+1, 2*n)
+		setActivity("reboot %d of %d", i+1, 2*n)
 		leads := i%2 == 1
 		leader, err := guardWithStandby(ctx, c.Client)
 		if err != nil {
-			return result{}, err
+			return nil, err
 		}
 		node := all[0]
 		if (leader.Spec.NodeName == node.Name()) != leads {
@@ -55,14 +54,15 @@ func reboots(ctx context.Context, n int) (_ result, err error) {
 		}
 		boot, err := cluster.Reboot(ctx, c.Client, node)
 		if err != nil {
-			return result{}, err
+			return nil, err
 		}
 		told = append(told, boot.Told)
 		later[leads] = max(later[leads], boot.Bound-boot.Told)
 	}
-	return result{
-		fmt.Sprintf("%.3g s after the kubelet tells of it at most, or %.3g s where the leading guard was there", later[false].Seconds(), later[true].Seconds()),
-		fmt.Sprintf("most of %d each, with flannel; it tells after %s, %s", n, text(told.median()), told.taken()),
+	return []row{
+		told.medianRow("Time until the kubelet reports a reboot"),
+		{"Last Pod bound after that report, on the standby guard's Node", formatDuration(later[false]), fmt.Sprintf("Maximum of %d", n)},
+		{"Last Pod bound after that report, on the leading guard's Node", formatDuration(later[true]), fmt.Sprintf("Maximum of %d", n)},
 	}, nil
 }
 

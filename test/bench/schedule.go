@@ -30,9 +30,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 )
 
-// edges asks schedules of every kind for their next edge, the plain ones and those for
-// which it has to look far.
-func edges(ctx context.Context, calls int) (result, error) {
+// nextTransition measures how long it takes to find the next transition, for simple schedules and for
+// schedules whose next transition is far away.
+func nextTransition(ctx context.Context, calls int) ([]row, error) {
 	now := time.Date(2026, 1, 5, 15, 0, 0, 0, time.UTC)
 	office := v1alpha1.Schedule{DaysOfWeek: []string{"mon-fri"}, HoursOfDay: []string{"9-17"}, Timezone: "America/New_York"}
 	holidays, far := office, v1alpha1.Schedule{Timezone: office.Timezone}
@@ -47,10 +47,10 @@ func edges(ctx context.Context, calls int) (result, error) {
 	allocations := 0.0
 	specs := []v1alpha1.Schedule{office, holidays, far, environment.AlwaysOpen(), environment.Window(now, now.Add(time.Hour))}
 	for i, spec := range specs {
-		say("schedule %d of %d", i+1, len(specs))
+		setActivity("schedule %d of %d", i+1, len(specs))
 		s, errs := schedule.NewPlan(schedule.Inputs{Own: spec}, nil)
 		if len(errs) > 0 {
-			return result{}, errs.ToAggregate()
+			return nil, errs.ToAggregate()
 		}
 		began := time.Now()
 		for range calls {
@@ -59,8 +59,9 @@ func edges(ctx context.Context, calls int) (result, error) {
 		took = append(took, time.Since(began)/time.Duration(calls))
 		allocations += testing.AllocsPerRun(100, func() { s.Next(now) })
 	}
-	return result{
-		fmt.Sprintf("%s to %s, %.0f allocations", text(slices.Min(took)), text(slices.Max(took)), allocations),
-		fmt.Sprintf("%d schedules, %d calls each", len(specs), calls),
+	return []row{
+		{"Next transition of the simplest schedule", formatDuration(slices.Min(took)), fmt.Sprintf("Mean of %d calls", calls)},
+		{"Next transition of the hardest schedule", formatDuration(slices.Max(took)), fmt.Sprintf("Mean of %d calls", calls)},
+		{"Allocations to find the next transition", fmt.Sprintf("%.0f", allocations), fmt.Sprintf("%d schedules", len(specs))},
 	}, ctx.Err()
 }

@@ -29,52 +29,53 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
 )
 
-// shared has one SharedSchedule edited that many ScheduledMachines go by.
-func shared(ctx context.Context, n int) (_ result, err error) {
+// editSharedSchedule measures how long an edit of a SharedSchedule takes to reach the ScheduledMachines
+// that use it.
+func editSharedSchedule(ctx context.Context, n int) (_ []row, err error) {
 	env, _, err := startFleet(ctx, environment.Options{})
 	if err != nil {
-		return result{}, err
+		return nil, err
 	}
 	defer func() { err = errors.Join(err, env.Stop()) }()
 	if _, err := env.AddWorkload(ctx, "bench", controlplane.Options{}); err != nil {
-		return result{}, err
+		return nil, err
 	}
 	opens := time.Now().Add(6 * time.Hour).Truncate(time.Minute)
 	hours := &v1alpha1.SharedSchedule{
 		ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "hours"}, Spec: environment.Window(opens, opens.Add(time.Hour)),
 	}
 	if err := env.Client.Create(ctx, hours); err != nil {
-		return result{}, err
+		return nil, err
 	}
 	if err := each(n, "creating ScheduledMachines", func(i int) error {
 		return env.Client.Create(ctx, environment.ScheduledMachine("bench", fmt.Sprintf("shared-%d", i), func(sm *v1alpha1.ScheduledMachine) {
 			sm.Spec.Schedule = v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: hours.Name}}
 		}))
 	}); err != nil {
-		return result{}, err
+		return nil, err
 	}
 	if err := untilAll(ctx, env, "are at rest", atRest); err != nil {
-		return result{}, err
+		return nil, err
 	}
 
 	opens = opens.Add(time.Hour)
 	began := time.Now()
 	if err := environment.Edit(ctx, env.Client, hours, func(s *v1alpha1.SharedSchedule) { s.Spec = environment.Window(opens, opens.Add(time.Hour)) }); err != nil {
-		return result{}, err
+		return nil, err
 	}
 	if err := untilAll(ctx, env, "have the new times", func(sm *v1alpha1.ScheduledMachine) bool {
 		return knowsEdge(sm) && sm.Status.NextActivation.Time.Equal(opens)
 	}); err != nil {
-		return result{}, err
+		return nil, err
 	}
 	written, err := env.Management.Audit(func(e controlplane.AuditEvent) bool {
 		return e.Resource == "scheduledmachines" && e.Subresource == "status" && e.Write() && e.Code == 200 && e.Answered.After(began)
 	})
 	if err != nil {
-		return result{}, err
+		return nil, err
 	}
-	return result{
-		"all have the new times after " + text(written[len(written)-1].Answered.Sub(began)),
-		fmt.Sprintf("%d ScheduledMachines, whose status was written %d times", n, len(written)),
+	return []row{
+		{"Time until an edited SharedSchedule is in every status", formatDuration(written[len(written)-1].Answered.Sub(began)), fmt.Sprintf("%d ScheduledMachines", n)},
+		{"Status writes after the edit", fmt.Sprint(len(written)), fmt.Sprintf("%d ScheduledMachines", n)},
 	}, nil
 }

@@ -20,7 +20,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -32,21 +31,21 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
 )
 
-// silent has many windows of a cluster close that has just stopped answering, and looks at how long a new
-// Machine of another cluster waits for Cluster API meanwhile.
-func silent(ctx context.Context, n int) (_ result, err error) {
+// unreachableCluster closes many windows of a cluster that has just become unreachable. It measures how
+// long new Machines of another cluster wait for Cluster API during that time.
+func unreachableCluster(ctx context.Context, n int) (_ []row, err error) {
 	// As many as it is shipped with; tests have fewer.
 	env, _, err := startFleet(ctx, environment.Options{CoreArgs: []string{"--machine-concurrency=100"}})
 	if err != nil {
-		return result{}, err
+		return nil, err
 	}
 	defer func() { err = errors.Join(err, env.Stop()) }()
 	down, err := env.AddWorkload(ctx, "down", controlplane.Options{})
 	if err != nil {
-		return result{}, err
+		return nil, err
 	}
 	if _, err := env.AddWorkload(ctx, "well", controlplane.Options{}); err != nil {
-		return result{}, err
+		return nil, err
 	}
 	closing := make([]*v1alpha1.ScheduledMachine, n)
 	if err := each(n, "creating ScheduledMachines", func(i int) error {
@@ -54,10 +53,10 @@ func silent(ctx context.Context, n int) (_ result, err error) {
 		closing[i].Spec.NodeDrainTimeout, closing[i].Spec.NodeVolumeDetachTimeout = "5s", "5s"
 		return env.Client.Create(ctx, closing[i])
 	}); err != nil {
-		return result{}, err
+		return nil, err
 	}
 	if err := untilRunning(ctx, env, "down", n, time.Second); err != nil {
-		return result{}, err
+		return nil, err
 	}
 
 	others := 0
@@ -69,35 +68,36 @@ func silent(ctx context.Context, n int) (_ result, err error) {
 	if err := until(ctx, time.Second, "Machines are made", func(ctx context.Context) (bool, error) {
 		return others == calm, other(ctx)
 	}); err != nil {
-		return result{}, err
+		return nil, err
 	}
 	if err := syscall.Kill(down.Pids()[0], syscall.SIGSTOP); err != nil {
-		return result{}, err
+		return nil, err
 	}
 	defer func() { err = errors.Join(err, syscall.Kill(down.Pids()[0], syscall.SIGCONT)) }()
 	began := time.Now()
 	if err := each(n, "closing windows", func(i int) error {
 		return environment.Edit(ctx, env.Client, closing[i], func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule = environment.NeverOpen() })
 	}); err != nil {
-		return result{}, err
+		return nil, err
 	}
 	if err := until(ctx, 2*time.Second, "all Machines are gone", func(ctx context.Context) (bool, error) {
 		left, err := machinesOf(ctx, env, "down")
-		say("%d of %d Machines are left", len(left), n)
+		setActivity("%d of %d Machines are left", len(left), n)
 		return len(left) == 0, errors.Join(err, other(ctx))
 	}); err != nil {
-		return result{}, err
+		return nil, err
 	}
 	took := time.Since(began)
 
 	waits, err := waits(env.Management)
 	if err != nil {
-		return result{}, err
+		return nil, err
 	}
 	before, meanwhile := waits[:calm], waits[calm:]
-	return result{
-		fmt.Sprintf("%s, at most %s; calm %s, at most %s", text(meanwhile.median()), text(slices.Max(meanwhile)), text(before.median()), text(slices.Max(before))),
-		fmt.Sprintf("medians of %d and %d; %d windows, whose Machines were gone after %s", len(meanwhile), calm, n, text(took)),
+	return []row{
+		before.medianRow("Wait of a new Machine for Cluster API, before the outage"),
+		meanwhile.medianRow("Wait of a new Machine for Cluster API, during another cluster's outage"),
+		{"Time until the unreachable cluster's Machines are deleted", formatDuration(took), fmt.Sprintf("%d windows", n)},
 	}, nil
 }
 

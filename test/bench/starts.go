@@ -51,27 +51,26 @@ runtime_type = "io.containerd.runc.v2"
 cni_conf_dir = "/etc/cni/` + without + `"
 `
 
-// starts starts pods on one node, one after the other, in turn with our plugin in their CNI
-// configuration and without it.
-func starts(ctx context.Context, n int) (_ result, err error) {
+// startPods starts Pods on one node, alternately with and without Aether's CNI plugin.
+func startPods(ctx context.Context, n int) (_ []row, err error) {
 	c, all, err := startAether(ctx, cluster.Start, nil, "one")
 	if err != nil {
-		return result{}, err
+		return nil, err
 	}
 	defer func() { err = errors.Join(err, c.Stop()) }()
 	if err := configureWithout(ctx, c.Client, all[0]); err != nil {
-		return result{}, err
+		return nil, err
 	}
 	// Of each class, the time in which containerd made the sandbox, network included, and that
 	// from the pod's creation until the API server knew it to be Ready.
 	sandboxes, readies := map[string]durations{}, map[string]durations{}
 	classes := []string{"", without}
 	for i := range n + 1 {
-		say("Pod %d of %d, with the plugin and without", i, n)
+		setActivity("Pod %d of %d, with the plugin and without", i, n)
 		for _, class := range classes {
 			sandbox, ready, err := start(ctx, c.Client, all[0], class)
 			if err != nil {
-				return result{}, err
+				return nil, err
 			}
 			if i > 0 { // Nothing was in any cache for the first.
 				sandboxes[class], readies[class] = append(sandboxes[class], sandbox), append(readies[class], ready)
@@ -79,9 +78,11 @@ func starts(ctx context.Context, n int) (_ result, err error) {
 		}
 		slices.Reverse(classes)
 	}
-	return result{
-		fmt.Sprintf("sandbox %s, until Ready %s", text(sandboxes[""].median()), text(readies[""].median())),
-		fmt.Sprintf("medians of %d; without it %s and %s", n, text(sandboxes[without].median()), text(readies[without].median())),
+	return []row{
+		sandboxes[""].medianRow("Sandbox creation with Aether's plugin"),
+		sandboxes[without].medianRow("Sandbox creation without the plugin"),
+		readies[""].medianRow("Time until a Pod is Ready with Aether's plugin"),
+		readies[without].medianRow("Time until a Pod is Ready without the plugin"),
 	}, nil
 }
 

@@ -19,7 +19,6 @@ package main
 import (
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"strconv"
 	"time"
@@ -28,23 +27,21 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/watch"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/e2e/aether/cluster"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/versions"
 )
 
-// version is one that a Node had, and when it came.
+// version is a version of a Node, with the time at which the watch delivered it.
 type version struct {
 	node *corev1.Node
 	at   time.Time
 }
 
-// history has all versions of a Node, each once.
+// history delivers every version of one Node, in order.
 type history chan version
 
 func follow(ctx context.Context, c client.WithWatch, node string) (history, error) {
@@ -57,12 +54,12 @@ func follow(ctx context.Context, c client.WithWatch, node string) (history, erro
 	return h, err
 }
 
-// next is when the next version came of which something is so.
-func (h history) next(ctx context.Context, so func(*corev1.Node) bool) (time.Time, error) {
+// next waits for a version of the Node that matches a condition, and returns the time at which it arrived.
+func (h history) next(ctx context.Context, condition func(*corev1.Node) bool) (time.Time, error) {
 	for {
 		select {
 		case v := <-h:
-			if so(v.node) {
+			if condition(v.node) {
 				return v.at, nil
 			}
 		case <-ctx.Done():
@@ -71,21 +68,28 @@ func (h history) next(ctx context.Context, so func(*corev1.Node) bool) (time.Tim
 	}
 }
 
+// timeUntil returns the time from now until the Node matches a condition.
+func (h history) timeUntil(ctx context.Context, condition func(*corev1.Node) bool) (time.Duration, error) {
+	start := time.Now()
+	matched, err := h.next(ctx, condition)
+	return matched.Sub(start), err
+}
+
 func tainted(text string) func(*corev1.Node) bool {
 	return func(n *corev1.Node) bool { return slices.Contains(environment.TaintTexts(n), text) }
 }
 
-// changes edits the taints of a ScheduledMachine and takes them off its Node, and by turns edits those of
-// another Machine, which Cluster API itself brings to the Node.
-func changes(ctx context.Context, n int) (_ result, err error) {
+// editTaints measures how long a taint edit takes to reach the Node. It compares a ScheduledMachine's
+// nodeTaints with a Machine's spec.taints, which Cluster API applies.
+func editTaints(ctx context.Context, n int) (_ []row, err error) {
 	env, _, err := startFleet(ctx, environment.Options{CoreFeatureGates: map[string]bool{"MachineTaintPropagation": true}})
 	if err != nil {
-		return result{}, err
+		return nil, err
 	}
 	defer func() { err = errors.Join(err, env.Stop()) }()
 	workload, err := env.AddWorkload(ctx, "bench", controlplane.Options{})
 	if err != nil {
-		return result{}, err
+		return nil, err
 	}
 	begin := func(name string, taints ...string) (*v1alpha1.ScheduledMachine, history, error) {
 		node, err := follow(ctx, workload.Client, name)
@@ -97,121 +101,91 @@ func changes(ctx context.Context, n int) (_ result, err error) {
 	}
 	sm, node, err := begin("ours", "bench=start:NoSchedule")
 	if err != nil {
-		return result{}, err
+		return nil, err
 	}
 	_, other, err := begin("theirs")
 	if err != nil {
-		return result{}, err
+		return nil, err
 	}
 	if _, err := node.next(ctx, tainted("bench=start:NoSchedule")); err != nil {
-		return result{}, err
+		return nil, err
 	}
 	machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "theirs"}}
 	if err := until(ctx, 100*time.Millisecond, "the other Machine runs", func(ctx context.Context) (bool, error) {
 		err := env.Client.Get(ctx, client.ObjectKeyFromObject(machine), machine)
 		return machine.Status.Phase == string(clusterv1.MachinePhaseRunning), client.IgnoreNotFound(err)
 	}); err != nil {
-		return result{}, err
+		return nil, err
 	}
-	// since is how long ago an edit was when its taint came.
-	since := func(h history, taint string, edit error) (time.Duration, error) {
-		edited := time.Now()
-		if edit != nil {
-			return 0, edit
+	ours := func(value string) (time.Duration, error) {
+		if err := environment.Edit(ctx, env.Client, sm, environment.Taints(benchTaint(value))); err != nil {
+			return 0, err
 		}
-		there, err := h.next(ctx, tainted(taint))
-		return there.Sub(edited), err
+		return node.timeUntil(ctx, tainted(benchTaint(value)))
 	}
-	var changed, theirs, mended durations
-	for i := range n {
-		say("change %d of %d", i+1, n)
-		value := strconv.Itoa(i)
-		taint := "bench=" + value + ":NoSchedule"
-		took, err := since(node, taint, environment.Edit(ctx, env.Client, sm, environment.Taints(taint)))
-		if err != nil {
-			return result{}, err
-		}
-		changed = append(changed, took)
-		took, err = since(other, taint, environment.Edit(ctx, env.Client, machine, func(m *clusterv1.Machine) {
+	theirs := func(value string) (time.Duration, error) {
+		if err := environment.Edit(ctx, env.Client, machine, func(m *clusterv1.Machine) {
 			m.Spec.Taints = []clusterv1.MachineTaint{{
 				Key: "bench", Value: value, Effect: corev1.TaintEffectNoSchedule, Propagation: clusterv1.MachineTaintPropagationAlways,
 			}}
-		}))
-		if err != nil {
-			return result{}, err
+		}); err != nil {
+			return 0, err
 		}
-		theirs = append(theirs, took)
-		if err := environment.Edit(ctx, workload.Client, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "ours"}},
-			func(n *corev1.Node) { n.Spec.Taints = nil }); err != nil {
-			return result{}, err
-		}
-		gone, err := node.next(ctx, func(n *corev1.Node) bool { return !tainted(taint)(n) })
-		if err != nil {
-			return result{}, err
-		}
-		back, err := node.next(ctx, tainted(taint))
-		if err != nil {
-			return result{}, err
-		}
-		mended = append(mended, back.Sub(gone))
+		return other.timeUntil(ctx, tainted(benchTaint(value)))
 	}
-	return result{
-		fmt.Sprintf("changed after %s, Cluster API's own after %s, put back after %s", text(changed.median()), text(theirs.median()), text(mended.median())),
-		fmt.Sprintf("medians of %d, by turns; at most %s, %s and %s", n, text(slices.Max(changed)), text(slices.Max(theirs)), text(slices.Max(mended))),
+	restore := func(value string) (time.Duration, error) {
+		if err := environment.Edit(ctx, workload.Client, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: sm.Name}},
+			func(n *corev1.Node) { n.Spec.Taints = nil }); err != nil {
+			return 0, err
+		}
+		removed, err := node.next(ctx, func(n *corev1.Node) bool { return !tainted(benchTaint(value))(n) })
+		if err != nil {
+			return 0, err
+		}
+		restored, err := node.next(ctx, tainted(benchTaint(value)))
+		return restored.Sub(removed), err
+	}
+	paced, err := alternate(ctx, "paced", n, editPause, ours, theirs, restore)
+	if err != nil {
+		return nil, err
+	}
+	burst, err := alternate(ctx, "burst", n, 0, ours, theirs)
+	if err != nil {
+		return nil, err
+	}
+	return []row{
+		paced[0].medianRow("Paced edit reaches the Node: this provider"),
+		paced[1].medianRow("Paced edit reaches the Node: Cluster API"),
+		burst[0].medianRow("Edit in a burst reaches the Node: this provider"),
+		burst[1].medianRow("Edit in a burst reaches the Node: Cluster API"),
+		paced[2].medianRow("A removed taint is restored"),
 	}, nil
 }
 
-// firstTaints has real nodes join for which Pods wait that tolerate nothing.
-func firstTaints(ctx context.Context, n int) (_ result, err error) {
-	const taint, waiting = "bench=yes:NoSchedule", 10
-	env, _, err := startFleet(ctx, environment.Options{Nodes: true})
-	if err != nil {
-		return result{}, err
-	}
-	defer func() { err = errors.Join(err, env.Stop()) }()
-	workload, err := env.AddNodeWorkload(ctx, "bench", controlplane.Options{})
-	if err != nil {
-		return result{}, err
-	}
-	var took durations
-	for i := range n {
-		say("node %d of %d", i+1, n)
-		name := fmt.Sprintf("bench-%d", i)
-		for range waiting {
-			if err := workload.Client.Create(ctx, cluster.PodFor(name)); err != nil {
-				return result{}, err
+// editPause is longer than Cluster API's rate limit of one reconcile per Machine per second. Without the
+// pause, the comparison would only show that limit.
+const editPause = 1200 * time.Millisecond
+
+func benchTaint(value string) string { return "bench=" + value + ":NoSchedule" }
+
+// alternate runs the edits in turn for n rounds, with a new taint value in each round and a pause before
+// each edit. It returns the durations of each edit.
+func alternate(ctx context.Context, name string, n int, pause time.Duration, edits ...func(value string) (time.Duration, error)) ([]durations, error) {
+	results := make([]durations, len(edits))
+	for round := range n {
+		setActivity("%s edit %d of %d", name, round+1, n)
+		for i, edit := range edits {
+			select {
+			case <-time.After(pause):
+			case <-ctx.Done():
+				return nil, ctx.Err()
 			}
-		}
-		node, err := follow(ctx, workload.Client, name)
-		if err != nil {
-			return result{}, err
-		}
-		if err := env.Client.Create(ctx, environment.ScheduledMachine("bench", name, environment.Taints(taint), func(sm *v1alpha1.ScheduledMachine) {
-			sm.Spec.InfrastructureSpec = environment.Embedded("infrastructure.cluster.x-k8s.io/v1beta2", "HostMachine", `{"backend":"kubelet"}`)
-		})); err != nil {
-			return result{}, err
-		}
-		ready, err := node.next(ctx, util.IsNodeReady)
-		if err != nil {
-			return result{}, err
-		}
-		there, err := node.next(ctx, tainted(taint))
-		if err != nil {
-			return result{}, err
-		}
-		took = append(took, there.Sub(ready))
-	}
-	pods := &corev1.PodList{}
-	if err := workload.Client.List(ctx, pods, client.InNamespace(metav1.NamespaceDefault)); err != nil {
-		return result{}, err
-	}
-	early := 0
-	for i := range pods.Items {
-		if pods.Items[i].Spec.NodeName != "" {
-			early++
+			took, err := edit(name + strconv.Itoa(round))
+			if err != nil {
+				return nil, err
+			}
+			results[i] = append(results[i], took)
 		}
 	}
-	return result{
-		fmt.Sprintf("%s, and %d of %d Pods that waited came before", text(took.median()), early, len(pods.Items)), took.taken(),
-	}, nil
+	return results, nil
 }

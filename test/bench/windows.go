@@ -36,15 +36,16 @@ import (
 // urgent begins the names of those with the highest priority.
 const urgent = "urgent"
 
-// windows has many open in the same instant.
-func windows(ctx context.Context, n int) (_ result, err error) {
+// openWindows measures how long it takes to create the Machines of many windows that open at the same
+// time.
+func openWindows(ctx context.Context, n int) (_ []row, err error) {
 	env, _, err := startFleet(ctx, environment.Options{})
 	if err != nil {
-		return result{}, err
+		return nil, err
 	}
 	defer func() { err = errors.Join(err, env.Stop()) }()
 	if _, err := env.AddWorkload(ctx, "bench", controlplane.Options{}); err != nil {
-		return result{}, err
+		return nil, err
 	}
 	// Until then the manager has looked at all, on a slow machine as well.
 	edge := time.Now().Add(30*time.Second + time.Duration(n)*100*time.Millisecond).Truncate(time.Minute).Add(time.Minute)
@@ -56,31 +57,31 @@ func windows(ctx context.Context, n int) (_ result, err error) {
 		sm.Spec.Schedule = environment.Window(edge, edge.Add(time.Hour))
 		return env.Client.Create(ctx, sm)
 	}); err != nil {
-		return result{}, err
+		return nil, err
 	}
 	if err := untilAll(ctx, env, "are at rest", atRest); err != nil {
-		return result{}, err
+		return nil, err
 	}
 	if !time.Now().Before(edge) {
-		return result{}, errors.New("the windows opened before the manager knew of them all: this machine is too busy, try again later")
+		return nil, errors.New("the windows opened before the manager knew of them all: this machine is too busy, try again later")
 	}
 	if err := until(ctx, time.Second, "all Machines exist", func(ctx context.Context) (bool, error) {
 		if wait := time.Until(edge); wait > 0 {
-			say("the windows open in %.0f s", wait.Seconds())
+			setActivity("the windows open in %.0f s", wait.Seconds())
 			return false, nil
 		}
 		machines := &clusterv1.MachineList{}
 		err := env.Client.List(ctx, machines, client.InNamespace(environment.Namespace))
-		say("%d of %d Machines exist", len(machines.Items), n)
+		setActivity("%d of %d Machines exist", len(machines.Items), n)
 		return len(machines.Items) == n, err
 	}); err != nil {
-		return result{}, err
+		return nil, err
 	}
 	created, err := env.Management.Audit(func(e controlplane.AuditEvent) bool {
 		return e.Verb == "create" && !e.DryRun && e.Resource == "machines" && e.Code == 201
 	})
 	if err != nil {
-		return result{}, err
+		return nil, err
 	}
 	var first, last time.Duration
 	for _, e := range created {
@@ -90,9 +91,9 @@ func windows(ctx context.Context, n int) (_ result, err error) {
 			first = max(first, took)
 		}
 	}
-	return result{
-		fmt.Sprintf("all Machines exist after %s, the urgent ones after %s", text(last), text(first)),
-		fmt.Sprintf("%d windows, a fifth of them urgent", n),
+	return []row{
+		{"Time until all Machines exist", formatDuration(last), fmt.Sprintf("%d windows", n)},
+		{"Time until the Machines with the highest priority exist", formatDuration(first), fmt.Sprintf("20%% of %d windows", n)},
 	}, nil
 }
 
@@ -104,17 +105,17 @@ func atRest(sm *v1alpha1.ScheduledMachine) bool {
 }
 
 // untilAll waits until something is so of all ScheduledMachines.
-func untilAll(ctx context.Context, env *environment.Environment, what string, so func(*v1alpha1.ScheduledMachine) bool) error {
+func untilAll(ctx context.Context, env *environment.Environment, what string, condition func(*v1alpha1.ScheduledMachine) bool) error {
 	return until(ctx, 2*time.Second, "all "+what, func(ctx context.Context) (bool, error) {
 		all := &v1alpha1.ScheduledMachineList{}
 		err := env.Client.List(ctx, all)
 		n := 0
 		for i := range all.Items {
-			if so(&all.Items[i]) {
+			if condition(&all.Items[i]) {
 				n++
 			}
 		}
-		say("%d of %d %s", n, len(all.Items), what)
+		setActivity("%d of %d %s", n, len(all.Items), what)
 		return n == len(all.Items), err
 	})
 }
