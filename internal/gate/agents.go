@@ -25,6 +25,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	scheduling "k8s.io/component-helpers/scheduling/corev1"
 	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
 // MeantFor reports whether the DaemonSet controller would run a Pod of ds on the Node if the Node had
@@ -60,7 +62,8 @@ func Lasting(node *corev1.Node) *corev1.Node {
 
 func isTemporary(t corev1.Taint) bool {
 	return strings.HasPrefix(t.Key, "node.kubernetes.io/") ||
-		t.Key == "node.cloudprovider.kubernetes.io/uninitialized" || t.Key == "node.cluster.x-k8s.io/uninitialized"
+		t.Key == "node.cloudprovider.kubernetes.io/uninitialized" || t.Key == "node.cluster.x-k8s.io/uninitialized" ||
+		t.Key == v1alpha1.PendingTaint || t.Key == v1alpha1.ClosingTaint
 }
 
 func blocksScheduling(t *corev1.Taint) bool {

@@ -23,6 +23,8 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
 func selecting(pool string) func(*corev1.PodSpec) {
@@ -98,11 +100,12 @@ func TestMeantForAsTheDaemonSetControllerDecides(t *testing.T) {
 	}
 }
 
-func TestLastingTaintsAreThoseThatDoNotPass(t *testing.T) {
+func TestLastingDropsTemporaryTaints(t *testing.T) {
 	g := NewWithT(t)
 	node := &corev1.Node{Spec: corev1.NodeSpec{Taints: []corev1.Taint{
 		{Key: corev1.TaintNodeNotReady}, {Key: "mine"}, {Key: "node.cloudprovider.kubernetes.io/uninitialized"},
 		{Key: "node-role.kubernetes.io/control-plane"}, {Key: "node.cluster.x-k8s.io/uninitialized"},
+		{Key: v1alpha1.PendingTaint}, {Key: v1alpha1.ClosingTaint},
 	}}}
 	before := node.DeepCopy()
 	lasting := Lasting(node)
