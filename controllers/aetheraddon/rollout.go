@@ -242,14 +242,14 @@ func isConnected(cluster *clusterv1.Cluster) bool {
 }
 
 // describeProgress returns the Cluster's name and the status that its AetherInstallation reports.
-func (m *member) describeProgress() string {
+func (m *member) describeProgress(q *quoter) string {
 	if m.installation == nil {
 		return fmt.Sprintf("%s (the rollout has not reached this Cluster yet)", m.cluster.Name)
 	}
 	ready := conditions.Get(m.installation, v1alpha1.ReadyCondition)
 	switch {
 	case ready != nil && ready.ObservedGeneration == m.installation.Generation && ready.Status != metav1.ConditionTrue:
-		return fmt.Sprintf("%s (not Ready since %s: %s)", m.cluster.Name, ready.LastTransitionTime.UTC().Format(time.RFC3339), excerpt(ready.Message))
+		return fmt.Sprintf("%s (not Ready since %s: %s)", m.cluster.Name, ready.LastTransitionTime.UTC().Format(time.RFC3339), q.quote(ready.Message))
 	case m.leaving || m.isRemoving():
 		return fmt.Sprintf("%s (Aether is being removed)", m.cluster.Name)
 	default:

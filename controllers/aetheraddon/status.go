@@ -118,13 +118,14 @@ func clustersSelectedCondition(f *fleet) metav1.Condition {
 func rolledOutCondition(f *fleet, writeErr error) metav1.Condition {
 	const conditionType = v1alpha1.RolledOutCondition
 	var waiting, skipped []string
+	var q quoter
 	updated, hasQueued := 0, false
 	for _, m := range f.allMembers() {
 		switch m.state {
 		case stateUpToDate:
 			updated++
 		case stateInProgress, stateSuperseded:
-			waiting = append(waiting, m.describeProgress())
+			waiting = append(waiting, m.describeProgress(&q))
 		case stateAwaitingUpdate, stateAwaitingRemoval, stateAwaitingTakeover:
 			hasQueued = true
 		case stateUnavailable:
@@ -162,12 +163,13 @@ func rolledOutCondition(f *fleet, writeErr error) metav1.Condition {
 func clustersReadyCondition(f *fleet) metav1.Condition {
 	const conditionType = v1alpha1.ClustersReadyCondition
 	var broken, skipped []string
+	var q quoter
 	for _, m := range f.allMembers() {
 		switch running := m.isReady(); {
 		case m.unavailableCause != "" && (m.state == stateUnavailable || !running):
 			skipped = append(skipped, fmt.Sprintf("%s (%s)", m.cluster.Name, m.unavailableCause))
 		case !m.leaving && !running:
-			broken = append(broken, m.describeProgress())
+			broken = append(broken, m.describeProgress(&q))
 		}
 	}
 	parts := appendClusterList(nil, "Aether is not Ready in ", broken)
@@ -216,10 +218,11 @@ func deletingCondition(f *fleet, writeErr error) metav1.Condition {
 // describeLeaving returns the name and status of each Cluster from which Aether is being removed.
 func (f *fleet) describeLeaving() []string {
 	all := make([]string, 0, len(f.leaving))
+	var q quoter
 	for _, m := range f.leaving {
 		detail := m.unavailableCause
 		if detail == "" && m.isRemoving() {
-			detail = excerpt(conditions.GetMessage(m.installation, v1alpha1.ReadyCondition))
+			detail = q.quote(conditions.GetMessage(m.installation, v1alpha1.ReadyCondition))
 		}
 		if detail != "" {
 			detail = " (" + detail + ")"
@@ -251,5 +254,20 @@ func (f *fleet) pendingRemovalNote() string {
 	return fmt.Sprintf("; removal from %d Cluster(s) is delayed %s, and is canceled if %s first", waiting, delay, cancelIf)
 }
 
-// excerpt is the beginning of what an AetherInstallation says, where all is told.
-func excerpt(message string) string { return status.Shorten(message, 300) }
+const (
+	// quoteBudget is how many bytes of AetherInstallation messages one condition quotes in full.
+	quoteBudget = 2048
+	// excerptLength is how many bytes of each further message the condition quotes.
+	excerptLength = 300
+)
+
+// quoter shortens the AetherInstallation messages that one condition of the AetherAddon quotes. The
+// first messages are kept whole, because the cause of a failure often comes last. Later ones are
+// truncated, so that the condition has room to name several Clusters.
+type quoter struct{ used int }
+
+func (q *quoter) quote(message string) string {
+	message = status.Shorten(message, max(quoteBudget-q.used, excerptLength))
+	q.used += len(message)
+	return message
+}
