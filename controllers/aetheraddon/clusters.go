@@ -34,7 +34,6 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/index"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
 )
 
 // fleet is a snapshot of an AetherAddon and its Clusters, taken for one reconcile.
@@ -63,7 +62,7 @@ type fleet struct {
 func (r *Reconciler) readFleet(ctx context.Context, addon *v1alpha1.AetherAddon) (*fleet, error) {
 	var patchErr error
 	if addon.DeletionTimestamp.IsZero() { // Validate the patches before any Cluster receives them.
-		_, patchErr = aether.Install(addon.Spec.AetherSpec)
+		_, patchErr = r.renderer().Install(addon.Spec.AetherSpec)
 	}
 	f, err := r.buildFleet(ctx, r.Client, addon, patchErr)
 	if err != nil || !f.hasWork() {

@@ -48,6 +48,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -73,6 +74,8 @@ type Reconciler struct {
 	Recorder record.EventRecorder
 	// Release identifies the Aether manifests and default images of this build of the provider.
 	Release string
+	// Renderer is used to validate spec.patches. If nil, a Renderer for the default images is used.
+	Renderer *aether.Renderer
 	// WatchFilterValue restricts the controller to objects whose cluster.x-k8s.io/watch-filter label
 	// has this value. If it is empty, all objects are reconciled.
 	WatchFilterValue string
@@ -119,6 +122,14 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	}
 	result = status.Stall(addon, result)
 	return result, errors.Join(writeErr, status.Write(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, ownedStatus, original, addon))
+}
+
+// renderer returns r.Renderer, or a new default Renderer if none is set.
+func (r *Reconciler) renderer() *aether.Renderer {
+	if r.Renderer != nil {
+		return r.Renderer
+	}
+	return aether.NewDefaultRenderer()
 }
 
 // applyChanges writes the AetherInstallations of the next batch of Clusters and emits Events for them.
