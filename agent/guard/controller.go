@@ -69,8 +69,9 @@ type Reconciler struct {
 	elected <-chan struct{}
 	// initMu is held during the first evaluation of all Nodes. Workers start only after the event
 	// handlers have added all existing Nodes to the store.
-	initMu sync.Mutex
-	store  stateStore
+	initMu  sync.Mutex
+	store   stateStore
+	history readyHistory
 	// limitMu makes checking the maxClosed limit and tainting one more Node a single atomic step.
 	limitMu sync.Mutex
 }
@@ -108,6 +109,10 @@ func (r *Reconciler) initialize(ctx context.Context) error {
 	if r.store.initialized.Load() {
 		return nil
 	}
+	if _, err := r.loadHistory(ctx); err != nil {
+		// Continue, because the history matters only for Nodes that are older than the DaemonSet.
+		ctrl.LoggerFrom(ctx).Error(err, "Failed to load which Nodes have had a Ready agent; will retry")
+	}
 	for _, request := range r.allNodeRequests(ctx) {
 		if _, _, err := r.evaluate(ctx, request.Name); err != nil {
 			return err
@@ -132,7 +137,11 @@ func (r *Reconciler) evaluate(ctx context.Context, name string) (*decisionInput,
 	if err := r.readDaemonSet(ctx, in); err != nil {
 		return nil, decision{}, err
 	}
+	in.inReadyHistory = r.history.has(in.node.UID)
 	d := decide(*in)
+	if d.state.everReady && in.predatesDaemonSet() {
+		r.history.add(string(in.node.UID))
+	}
 	r.store.compareAndSwap(name, in.state, d.state)
 	if d.requeueAfter > 0 {
 		ctrl.LoggerFrom(ctx).V(1).Info("Node has no Ready Aether agent", "since", d.state.missingSince, "requeueAfter", d.requeueAfter.String())

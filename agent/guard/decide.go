@@ -93,7 +93,7 @@ func decide(in decisionInput) decision {
 		d.phase = phaseAgentReady
 	case in.clusterOutage:
 		d.phase, d.requeueAfter = phaseNothingServes, recheckInterval
-	case !d.state.everReady && in.node.CreationTimestamp.Before(&in.daemonSet.CreationTimestamp):
+	case !d.state.everReady && in.predatesDaemonSet():
 		// The Node was in use before Aether was installed, so wait for its first Ready agent.
 		d.phase, d.requeueAfter = phaseNeverServed, max(remaining, 0)
 	case d.state.startup.needsTaint(in.now):

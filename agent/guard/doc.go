@@ -56,6 +56,9 @@ limitations under the License.
 // Node without agent Pods gets a full grace period, unless the Node itself is newer than that. A recreated
 // Node has a different UID and starts with no state.
 //
+// The API objects do not show whether a Node has had a Ready agent in the past. The guard stores that
+// in the ConfigMap aether-system/aether-guard; see readyHistory.
+//
 // # New Nodes and reboots
 //
 // A Node keeps its taints and Pods across a reboot, and the agent Pod may still be reported Ready until

@@ -35,12 +35,19 @@ type decisionInput struct {
 	// pods are the Pods on the Node that may belong to the agent DaemonSet.
 	pods  []corev1.Pod
 	state nodeState
+	// inReadyHistory is true if any guard replica has recorded that the Node once had a Ready agent.
+	inReadyHistory bool
 	// clusterOutage is true if no Node has had a Ready agent for at least outageDelay.
 	clusterOutage bool
 	// counts holds the cluster-wide Node counts that the maxClosed limit is checked against.
 	counts    nodeCounts
 	maxClosed Share
 	now       time.Time
+}
+
+// predatesDaemonSet reports whether the Node was created before the agent DaemonSet.
+func (in decisionInput) predatesDaemonSet() bool {
+	return in.daemonSet != nil && in.node.CreationTimestamp.Before(&in.daemonSet.CreationTimestamp)
 }
 
 // agentPods returns the Pods on the Node that the agent DaemonSet controls.
@@ -66,7 +73,7 @@ func (in decisionInput) nextState(agents []*corev1.Pod) nodeState {
 		s.startup.evaluated, s.startup.staleReadyAt = true, in.lastStaleReadyTime(agents)
 	}
 	s.agentReady = s.eligible && slices.ContainsFunc(agents, func(pod *corev1.Pod) bool { return s.startup.isReadySince(pod, in.now) })
-	s.everReady = s.everReady || s.agentReady
+	s.everReady = s.everReady || s.agentReady || in.inReadyHistory
 	if s.eligible {
 		s.ineligibleSince = time.Time{}
 	} else if s.ineligibleSince.IsZero() {

@@ -78,6 +78,10 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 		WatchesRawSource(r.podSource(mgr.GetCache())).
 		WatchesRawSource(r.daemonSetSource(mgr.GetCache())).
 		WatchesRawSource(source.Func(r.enqueueAllWhenElected)).
+		WatchesRawSource(source.Func(func(ctx context.Context, q queue) error {
+			go r.runHistorySync(ctx, q)
+			return nil
+		})).
 		Complete(r)
 }
 
@@ -149,13 +153,17 @@ func (r *Reconciler) enqueueAllWhenElected(ctx context.Context, q queue) error {
 	go func() {
 		select {
 		case <-r.elected:
-			for _, request := range r.allNodeRequests(ctx) {
-				q.Add(request)
-			}
+			r.enqueueAllNodes(ctx, q)
 		case <-ctx.Done():
 		}
 	}()
 	return nil
+}
+
+func (r *Reconciler) enqueueAllNodes(ctx context.Context, q queue) {
+	for _, request := range r.allNodeRequests(ctx) {
+		q.Add(request)
+	}
 }
 
 func (r *Reconciler) allNodeRequests(ctx context.Context) []reconcile.Request {

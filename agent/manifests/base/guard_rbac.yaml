@@ -42,7 +42,7 @@ rules:
 - apiGroups: [apps]
   resources: [daemonsets]
   verbs: [list, watch]
-# Elect a leader among the guard replicas. RBAC cannot restrict a create request by name.
+# Elect a leader among the guard replicas. The Lease is created with a POST request, which RBAC cannot restrict by name.
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
   verbs: [create]
@@ -54,6 +54,11 @@ rules:
 - apiGroups: [""]
   resources: [events]
   verbs: [create, patch]
+# Record which Nodes have had a Ready agent, so that this survives a restart of all guard replicas.
+- apiGroups: [""]
+  resources: [configmaps]
+  resourceNames: [aether-guard]
+  verbs: [get, create, patch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
