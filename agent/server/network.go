@@ -55,9 +55,11 @@ func (Verify) Check(_ context.Context, a socket.Attachment) error { return verif
 // Detach does nothing.
 func (Verify) Detach(context.Context, socket.Attachment) error { return nil }
 
-// verify asks no more of prevResult than that it does not contradict itself. Calico names
-// the host's end of the Pod's interface alone, and versions before 0.3.0 of the
-// specification have no interfaces at all.
+// verify checks that prevResult has an IP address and that its interface indexes are valid.
+//
+// It does not check interface names or sandbox paths, because CNIs report them differently. Calico
+// lists only the host's end of the veth pair, Antrea prefixes the sandbox path with /host, and results
+// before CNI 0.3.0 have no interfaces.
 func verify(a socket.Attachment) error {
 	result, err := prevResult(a.Config)
 	if err != nil {
@@ -69,11 +71,6 @@ func verify(a socket.Attachment) error {
 	for _, ip := range result.IPs {
 		if i := ip.Interface; i != nil && (*i < 0 || *i >= len(result.Interfaces)) {
 			return invalidConfigError("prevResult assigns address %s to interface index %d, but lists %d interfaces", ip.Address.String(), *i, len(result.Interfaces))
-		}
-	}
-	for _, i := range result.Interfaces {
-		if i.Name == a.IfName && i.Sandbox != "" && i.Sandbox != a.Netns {
-			return invalidConfigError("prevResult has interface %s in sandbox %s, and the Pod is in %s", i.Name, i.Sandbox, a.Netns)
 		}
 	}
 	return nil
