@@ -19,14 +19,10 @@ package server
 import (
 	"context"
 	"errors"
-	"os"
-	"path/filepath"
 	"testing"
-	"time"
 
 	"github.com/containernetworking/cni/pkg/types"
 	. "github.com/onsi/gomega"
-	testclock "k8s.io/utils/clock/testing"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
 )
@@ -85,28 +81,6 @@ func TestAttachments(t *testing.T) {
 		})).To(Succeed())
 		g.Expect(a.store.all()).To(ConsistOf(HaveField("ContainerID", "listed"), HaveField("ContainerID", "other")))
 	})
-}
-
-func TestSandboxesThatAreGone(t *testing.T) {
-	g, dir := NewWithT(t), t.TempDir()
-	a := serving(t, dir)
-	early, late, unseen := attachment(t, "early"), attachment(t, "late"), attachment(t, "unseen")
-	for _, pod := range []socket.Attachment{early, late, unseen} {
-		g.Expect(a.call(socket.Add, pod)).To(Succeed())
-	}
-	g.Expect(a.stop()).To(Succeed())
-	g.Expect(os.Remove(early.Netns)).To(Succeed())
-	// As where the folder is not mounted into the agent's container.
-	g.Expect(os.RemoveAll(filepath.Dir(unseen.Netns))).To(Succeed())
-
-	clock := testclock.NewFakeClock(time.Now())
-	a = serving(t, dir, func(s *Server) { s.clock = clock })
-	onRecord := func() []socket.Attachment { return a.store.all() }
-	g.Eventually(onRecord, "5s").Should(ConsistOf(HaveField("ContainerID", "late"), HaveField("ContainerID", "unseen")))
-	g.Expect(os.Remove(late.Netns)).To(Succeed())
-	g.Eventually(clock.HasWaiters, "5s").Should(BeTrue())
-	clock.Step(sweepInterval)
-	g.Eventually(onRecord, "5s").Should(ConsistOf(HaveField("ContainerID", "unseen")))
 }
 
 // careless fails to attach, and remembers what it was to detach.

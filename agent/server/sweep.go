@@ -22,27 +22,23 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
 )
 
-// sweepInterval is how often sandboxes are looked for. Few are ever missed by a DEL, and
-// what is left of one takes no more than a file.
+// sweepInterval is how often the agent looks for attachments whose sandbox was deleted. The interval
+// can be long, because missed DEL requests are rare and each leaves only one small file behind.
 const sweepInterval = 5 * time.Minute
 
-// sweep detaches Pods whose sandbox is gone, at once and from time to time: the DEL came
-// while no agent ran, and few runtimes ask for GC.
+// sweep detaches deleted sandboxes at startup and then periodically. It is needed because a DEL is
+// lost if no agent is running, and few container runtimes send GC requests.
 func (s *Server) sweep(ctx context.Context) {
 	ticker := s.clock.NewTicker(sweepInterval)
 	defer ticker.Stop()
 	for {
-		for _, a := range s.store.all() {
-			if !gone(a.Netns) {
-				continue
-			}
-			if err := s.del(ctx, a, "its sandbox is gone"); err != nil {
-				s.Log.Error(err, "Cannot detach a Pod whose sandbox is gone", logValues(a)...)
-			}
-		}
+		s.detachDeletedSandboxes(ctx)
 		select {
 		case <-ctx.Done():
 			return
@@ -51,12 +47,35 @@ func (s *Server) sweep(ctx context.Context) {
 	}
 }
 
-// gone says whether a network namespace is known to be removed. Where the agent does not
-// see the folder that runtimes keep them in, nothing is known.
-func gone(netns string) bool {
-	if _, err := os.Stat(filepath.Dir(netns)); err != nil || !filepath.IsAbs(netns) {
-		return false
+// detachDeletedSandboxes detaches every Pod whose network namespace is known to have been deleted.
+func (s *Server) detachDeletedSandboxes(ctx context.Context) {
+	attachments := s.store.all()
+	keptByDir := map[string]int{}
+	for _, a := range attachments {
+		if _, err := os.Lstat(a.Netns); !errors.Is(err, fs.ErrNotExist) || !filepath.IsAbs(a.Netns) {
+			continue
+		}
+		if dir := filepath.Dir(a.Netns); !showsSandboxes(dir, attachments) {
+			keptByDir[dir]++
+			continue
+		}
+		if err := s.del(ctx, a, "the Pod's network namespace no longer exists"); err != nil {
+			s.Log.Error(err, "Failed to detach a Pod whose network namespace no longer exists", logValues(a)...)
+		}
 	}
-	_, err := os.Lstat(netns)
-	return errors.Is(err, fs.ErrNotExist)
+	for dir, count := range keptByDir {
+		s.Log.Info("Keeping attachments because no Pod network namespace is visible. If Pods are running on this node, check the agent's netns volume",
+			"directory", dir, "attachments", count)
+	}
+}
+
+// showsSandboxes reports whether dir contains the network namespace of at least one Pod. If it does
+// not, the agent may have the wrong host directory mounted, so a missing namespace proves nothing.
+func showsSandboxes(dir string, attachments []socket.Attachment) bool {
+	entries, err := os.ReadDir(dir)
+	return err == nil && slices.ContainsFunc(entries, func(entry fs.DirEntry) bool {
+		path := filepath.Join(dir, entry.Name())
+		return podNetnsName.MatchString(entry.Name()) ||
+			slices.ContainsFunc(attachments, func(a socket.Attachment) bool { return a.Netns == path })
+	})
 }
