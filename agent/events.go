@@ -18,11 +18,22 @@ package agent
 
 import "time"
 
-// These constants describe the agent's Events that the manager reads from workload clusters.
+// Reasons of the Events that an agent emits on its Node.
 const (
-	// PodsBypassedEvent is the reason of the Event that an agent emits on its Node while Pods run
-	// there that the agent has not attached.
+	// AgentReadyEvent means that the agent removed the startup taint from the Node.
+	AgentReadyEvent = "AgentReady"
+	// AgentUnchainedEvent means that new Pods on the Node do not go through the Aether CNI plugin. The
+	// message gives the cause. The agent is not Ready until the cause is fixed.
+	AgentUnchainedEvent = "AgentUnchained"
+	// PodsBypassedEvent means that some Pods on the Node run without Aether, because they started
+	// before it was available.
 	PodsBypassedEvent = "PodsBypassed"
+	// TaintConflictEvent means that another controller keeps adding the startup taint after the agent
+	// removes it. The agent backs off, so the Node stays tainted most of the time.
+	TaintConflictEvent = "TaintConflict"
+)
+
+const (
 	// PodsAnnotation is the annotation on a PodsBypassed Event that holds the number of Pods.
 	PodsAnnotation = "aether.io/pods"
 	// EventRepeatInterval is how often an agent repeats an Event while the problem persists.

@@ -59,16 +59,13 @@ const (
 	maxRetryDelay = 10 * time.Second
 )
 
-// Reasons of an agent's Events on its Node.
+// These constants are aliases of those in package agent, which can be imported without registering
+// the agent's metrics.
 const (
-	// AgentReadyEvent: the startup taint was removed, and Pods may come.
-	AgentReadyEvent = "AgentReady"
-	// AgentUnchainedEvent: Pods do not go through Aether, and why; the agent is not Ready until that is mended.
-	AgentUnchainedEvent = "AgentUnchained"
-	// PodsBypassedEvent: Pods had started on the Node before Aether was there, and run without it.
-	PodsBypassedEvent = agent.PodsBypassedEvent
-	// PodsAnnotation says in that Event how many.
-	PodsAnnotation = agent.PodsAnnotation
+	AgentReadyEvent     = agent.AgentReadyEvent
+	AgentUnchainedEvent = agent.AgentUnchainedEvent
+	PodsBypassedEvent   = agent.PodsBypassedEvent
+	PodsAnnotation      = agent.PodsAnnotation
 )
 
 // Reconciler removes the startup taint from one Node.
@@ -93,6 +90,8 @@ type Reconciler struct {
 	seenUntainted bool
 	// gated describes the Node's current startup taint. It is nil while the Node has none.
 	gated *gatedState
+	// backoff delays removals while another controller keeps adding the taint.
+	backoff conflictBackoff
 }
 
 // gatedState describes one period during which a Node has the startup taint.
@@ -133,7 +132,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	if r.uid != node.UID {
-		r.uid, r.seenUntainted, r.gated = node.UID, false, nil
+		r.uid, r.seenUntainted, r.gated, r.backoff = node.UID, false, nil, conflictBackoff{}
 	}
 	if !gate.Tainted(node) {
 		r.seenUntainted, r.gated = true, nil
@@ -141,9 +140,14 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	}
 	if r.gated == nil {
 		r.gated = &gatedState{since: gate.Since(node, r.seenUntainted, r.Clock.Now())}
+		r.backoff.observeTaint(node, r.Clock.Now())
 	}
 	if !r.conditionsMet(ctx) {
 		return ctrl.Result{RequeueAfter: recheckInterval}, nil
+	}
+	if delay := r.backoff.remaining(r.Clock.Now()); delay > 0 {
+		r.reportConflict(ctx, node)
+		return ctrl.Result{RequeueAfter: delay}, nil
 	}
 	return ctrl.Result{}, r.removeTaint(ctx)
 }
@@ -182,6 +186,10 @@ func (r *Reconciler) reportRemoval(ctx context.Context, node *corev1.Node) {
 	}
 	log.Info("Removed the startup taint")
 	taintsRemoved.Inc()
-	r.Recorder.Event(node, corev1.EventTypeNormal, AgentReadyEvent, message)
+	// During a conflict the taint is about to return, so an AgentReady Event would be misleading.
+	if !r.backoff.active() {
+		r.Recorder.Event(node, corev1.EventTypeNormal, AgentReadyEvent, message)
+	}
+	r.backoff.observeRemoval(r.Clock.Now())
 	r.seenUntainted, r.gated = true, nil
 }
