@@ -48,9 +48,10 @@ func Entry(data []byte) (entry []byte, last bool, err error) {
 	return list.entries[i], i == len(list.entries)-1, nil
 }
 
-// Chain appends entry to the plugins of a configuration list. An existing aether-cni entry is not
-// moved, even if other plugins follow it: another installer that also wants to be last would keep
-// undoing the move. Chain can return ErrEntry, ErrMalformed, ErrNewer or ErrNoPlugins.
+// Chain appends entry to the plugins of a configuration list, and removes a duplicate that Multus
+// copied into its default network. An existing aether-cni entry is not moved, even if other plugins
+// follow it: another installer that also wants to be last would keep undoing the move. Chain can
+// return ErrEntry, ErrMalformed, ErrNewer or ErrNoPlugins.
 func Chain(data, entry []byte) ([]byte, error) {
 	if err := validateEntry(entry); err != nil {
 		return nil, err
@@ -60,13 +61,14 @@ func Chain(data, entry []byte) ([]byte, error) {
 		return nil, err
 	}
 	if slices.Contains(list.types, agent.PluginType) {
-		return data, nil
+		return unchainMultusDelegate(data, list), nil
 	}
 	// Indent the new entry like the previous one.
 	last := list.entries[len(list.entries)-1]
 	before := data[:list.end-len(last)]
 	indent := before[len(bytes.TrimRight(before, jsonWhitespace)):]
-	return slices.Concat(data[:list.end], []byte(","), indent, bytes.Trim(entry, jsonWhitespace), data[list.end:]), nil
+	data = slices.Concat(data[:list.end], []byte(","), indent, bytes.Trim(entry, jsonWhitespace), data[list.end:])
+	return unchainMultusDelegate(data, list), nil
 }
 
 // jsonWhitespace contains the whitespace characters that JSON allows between values.

@@ -45,8 +45,8 @@ func TestChain(t *testing.T) {
 	}
 }
 
-// TestChainLooksAtOneList: what a plugin calls itself, as Multus does, is another matter.
-func TestChainLooksAtOneList(t *testing.T) {
+// An entry in the settings of an unknown plugin is not part of the chain.
+func TestChainIgnoresNestedEntries(t *testing.T) {
 	g := NewWithT(t)
 	chained, err := Chain([]byte(`{"plugins":[{"type":"b","plugins":[`+ours+`]}],"name":"n"}`), []byte(ours))
 	g.Expect(err).NotTo(HaveOccurred())

@@ -28,6 +28,7 @@ import (
 	"github.com/google/renameio/v2"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent/cri"
 )
 
 // dropInFile is the name of the aether-cni entry in a drop-in directory. Container runtimes load
@@ -66,6 +67,38 @@ func dropInPlugins(path string, data []byte) (dropInDir string, types []string, 
 	return filepath.Join(filepath.Dir(path), list.Name), types, checkVersion(list.CNIVersion)
 }
 
+// HasDropIn reports whether aether-cni is in the drop-in directory of the configuration list that has
+// the given path and contents.
+func HasDropIn(path string, data []byte) bool {
+	_, types, _ := dropInPlugins(path, data)
+	return slices.Contains(types, agent.PluginType)
+}
+
+// needsDropIn reports whether aether-cni must be in the drop-in directory to be the last plugin.
+//
+// Drop-ins run after inline plugins, but older container runtimes ignore them. If a list has both, the
+// entry therefore becomes a drop-in only if the runtime reports that it loaded the other drop-ins.
+// While the runtime is unreachable, the entry stays where it is.
+func needsDropIn(path string, data []byte, runtime *cri.Config) bool {
+	list, err := parsePlugins(data)
+	if err != nil {
+		return errors.Is(err, ErrNoPlugins)
+	}
+	_, types, err := dropInPlugins(path, data)
+	inline, dropIns := withoutAether(list.types), withoutAether(types)
+	if err != nil || len(inline) == 0 || len(dropIns) == 0 {
+		return false
+	}
+	if runtime == nil {
+		return slices.Contains(types, agent.PluginType)
+	}
+	return slices.Equal(withoutAether(runtime.Loaded), slices.Concat(inline, dropIns))
+}
+
+func withoutAether(types []string) []string {
+	return slices.DeleteFunc(slices.Clone(types), func(t string) bool { return t == agent.PluginType })
+}
+
 // ChainBeside adds entry as a file in the drop-in directory of the configuration list at path, unless
 // aether-cni is already there. It reports whether it added the file. It can return ErrEntry,
 // ErrMalformed, ErrNewer or ErrNoPlugins.
@@ -97,6 +130,24 @@ func addDropIn(path string, getEntry func([]byte) ([]byte, error)) (bool, error)
 	file := filepath.Join(dropInDir, dropInFile)
 	if err := renameio.WriteFile(file, entry, 0o644, renameio.WithTempDir(dropInDir)); err != nil {
 		return false, fmt.Errorf("writing a drop-in file for %s: %w", path, Named(file, err))
+	}
+	return true, triggerReload(filepath.Dir(path))
+}
+
+// removeDropIn removes the aether-cni file from the drop-in directory of the configuration list at
+// path, and reports whether the file existed.
+func removeDropIn(path string) (bool, error) {
+	data, err := readList(path)
+	if err != nil {
+		return false, err
+	}
+	dropInDir, _, _ := dropInPlugins(path, data)
+	file := filepath.Join(dropInDir, dropInFile)
+	if dropInDir == "" || Missing(file) {
+		return false, nil
+	}
+	if err := os.Remove(file); err != nil {
+		return false, err
 	}
 	return true, triggerReload(filepath.Dir(path))
 }

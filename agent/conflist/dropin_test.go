@@ -26,6 +26,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent/cri"
 )
 
 // TestKeeperWhereThePluginsAreInAFolder: the runtime's own library says what it would call.
@@ -96,5 +97,39 @@ func TestChainBesideRefusals(t *testing.T) {
 			g.Expect(err).To(MatchError(ErrNoPlugins))
 			g.Expect(names(t, filepath.Join(dir, "..", "n"))).To(HaveLen(1))
 		})
+	}
+}
+
+func TestKeeperWithInlineAndDropInPlugins(t *testing.T) {
+	g := NewWithT(t)
+	dir, path := conf(t)
+	write(t, path, chained)
+	g.Expect(os.Mkdir(filepath.Join(dir, "n"), 0o755)).To(Succeed())
+	write(t, filepath.Join(dir, "n", "20-portmap.conf"), `{"type":"portmap"}`)
+	inline, last := []string{"bridge", "aether-cni", "portmap"}, []string{"bridge", "portmap", "aether-cni"}
+	k := &Keeper{Dir: dir, NodeDir: Folder{Name: dir}}
+	for _, step := range []struct {
+		name    string
+		runtime *cri.Config
+		want    []string
+	}{
+		{"the runtime is unknown", nil, inline},
+		{"CRI-O does not report its plugins", &cri.Config{}, inline},
+		{"containerd loads drop-ins", &cri.Config{Loaded: inline}, last},
+		{"containerd has reloaded", &cri.Config{Loaded: last}, last},
+		{"containerd is restarting", nil, last},
+		{"containerd is downgraded and ignores drop-ins", &cri.Config{Loaded: []string{"bridge"}}, inline},
+	} {
+		k.runtimeConfig.reported = step.runtime
+		g.Expect(k.repair()).Error().NotTo(HaveOccurred(), step.name)
+		g.Expect(k.repair()).To(BeEmpty(), step.name)
+		g.Expect(k.Chained()).To(BeTrue(), step.name)
+		loaded, err := libcni.NetworkConfFromFile(path)
+		g.Expect(err).NotTo(HaveOccurred())
+		var called []string
+		for _, plugin := range loaded.Plugins {
+			called = append(called, plugin.Network.Type)
+		}
+		g.Expect(called).To(Equal(step.want), step.name)
 	}
 }

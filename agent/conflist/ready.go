@@ -75,7 +75,8 @@ func (k *Keeper) inspect() (path string, chained bool, err error) {
 	if err != nil {
 		return path, false, fmt.Errorf("%s: %w", path, err)
 	}
-	chained = slices.Contains(types, agent.PluginType)
+	chained = slices.Contains(types, agent.PluginType) ||
+		HasDropIn(path, data) && needsDropIn(path, data, k.lastRuntimeConfig().reported)
 	if err := k.checkBinaries(path, data, chained); err != nil {
 		return path, chained, fmt.Errorf("%s: %w", path, err)
 	}

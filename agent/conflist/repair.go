@@ -41,38 +41,66 @@ func (k *Keeper) repair() (repaired string, err error) {
 	if err := k.unchainIfWrongBinDir(path); err != nil {
 		return "", err
 	}
-	changed, err := Edit(path, func(data []byte) ([]byte, error) {
-		entry, _, err := Entry(data)
+	data, err := readList(path)
+	if err != nil {
+		return "", err
+	}
+	if entry, _, _ := Entry(data); validateEntry(entry) == nil {
+		k.entry = entry
+	}
+	ensureEntry := k.ensureInline
+	if needsDropIn(path, data, k.lastRuntimeConfig().reported) {
+		ensureEntry = k.ensureDropIn
+	}
+	changed, err := ensureEntry(path)
+	if !changed {
+		return "", err
+	}
+	return path, err
+}
+
+// ensureInline adds the entry to the configuration list and then removes a duplicate from the drop-in
+// directory. In that order, no Pod can start without the plugin. It reports whether it changed a file.
+func (k *Keeper) ensureInline(path string) (bool, error) {
+	added, err := Edit(path, func(data []byte) ([]byte, error) {
+		list, err := parsePlugins(data)
 		if err != nil {
 			return nil, err
 		}
-		if entry != nil {
-			if validateEntry(entry) == nil {
-				k.entry = entry
-			}
-			return data, nil
+		if slices.Contains(list.types, agent.PluginType) {
+			return unchainMultusDelegate(data, list), nil
 		}
-		// The runtime would start no Pod for want of a program that it does not find.
+		// An entry whose binary the runtime cannot find would prevent all Pods from starting.
 		if err := k.checkBinaries(path, data, false); err != nil {
 			return nil, err
 		}
-		if entry, err = k.entryToRestore(); err != nil {
+		entry, err := k.entryToRestore()
+		if err != nil {
 			return nil, err
 		}
 		return Chain(data, entry)
 	})
-	if errors.Is(err, ErrNoPlugins) {
-		changed, err = addDropIn(path, func(data []byte) ([]byte, error) {
-			if err := k.checkBinaries(path, data, false); err != nil {
-				return nil, fmt.Errorf("%s: %w", path, err)
-			}
-			return k.entryToRestore()
-		})
+	if err != nil {
+		return false, err
 	}
-	if !changed {
-		return "", err
+	removed, err := removeDropIn(path)
+	return added || removed, err
+}
+
+// ensureDropIn adds the entry to the drop-in directory and then removes a duplicate from the
+// configuration list. It reports whether it changed a file.
+func (k *Keeper) ensureDropIn(path string) (bool, error) {
+	added, err := addDropIn(path, func(data []byte) ([]byte, error) {
+		if err := k.checkBinaries(path, data, false); err != nil {
+			return nil, fmt.Errorf("%s: %w", path, err)
+		}
+		return k.entryToRestore()
+	})
+	if err != nil {
+		return added, err
 	}
-	return path, nil
+	removed, err := Edit(path, Unchain)
+	return added || removed, err
 }
 
 // unchainIfWrongBinDir removes the entry and returns an error if the container runtime loads plugins

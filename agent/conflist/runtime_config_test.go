@@ -202,7 +202,7 @@ func TestKeeperUnchainsIfBinDirIsWrong(t *testing.T) {
 			g := NewWithT(t)
 			dir, path := conf(t)
 			write(t, path, chained)
-			beside := filepath.Join(dir, "n", dropInFile)
+			beside := filepath.Join(dir, "other", dropInFile)
 			g.Expect(os.Mkdir(filepath.Dir(beside), 0o755)).To(Succeed())
 			write(t, beside, ours)
 			bin := t.TempDir()

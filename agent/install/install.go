@@ -97,6 +97,9 @@ func Install(o Options) error {
 			if err := conflist.CheckPrograms(path, data, o.BinDir); err != nil {
 				return nil, err
 			}
+			if conflist.HasDropIn(path, data) {
+				return data, nil
+			}
 			return conflist.Chain(data, []byte(entry))
 		})
 		if errors.Is(err, conflist.ErrNoPlugins) {

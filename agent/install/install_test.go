@@ -116,7 +116,7 @@ func (n node) stats(paths ...string) []syscall.Stat_t {
 	return stats
 }
 
-func TestCase27(t *testing.T) {
+func TestInstall(t *testing.T) {
 	t.Run("install twice", func(t *testing.T) {
 		n := newNode(t)
 		n.write(n.conf("10-n.conflist"), plain)
@@ -243,7 +243,7 @@ func TestInstallFails(t *testing.T) {
 	n.Expect(withReadOnlyHint(&fs.PathError{Op: "open", Path: n.binary(), Err: syscall.EROFS})).To(MatchError(HaveSuffix("read-only file system; set cniBinDir and cniConfDir to the directories that the container runtime uses")))
 }
 
-func TestCase34(t *testing.T) {
+func TestUninstall(t *testing.T) {
 	t.Run("uninstall", func(t *testing.T) {
 		n := newNode(t)
 		others := map[string]string{
@@ -288,9 +288,9 @@ func TestUninstallGoesOn(t *testing.T) {
 	n.Expect(n.files()).To(Equal(others))
 }
 
-// TestUninstallTellsOfWhatItCannotMend and leaves a plugin that is called: the runtime would fail to
+// TestUninstallReportsFilesItCannotClean and leaves a plugin that is called: the runtime would fail to
 // delete Pods without it.
-func TestUninstallTellsOfWhatItCannotMend(t *testing.T) {
+func TestUninstallReportsFilesItCannotClean(t *testing.T) {
 	n := newNode(t)
 	const alone = `{"name":"n","plugins":[{"type":"aether-cni"}]}`
 	const half = `{"name":"m","plugins":[{"type":"bridge"},{"type":"aether-cni"}`
@@ -332,4 +332,14 @@ func TestUninstallWhereADiskIsReadOnly(t *testing.T) {
 		done <- err
 	}()
 	n.Expect(<-done).To(Succeed())
+}
+
+func TestInstallDoesNotDuplicateADropInEntry(t *testing.T) {
+	n := newNode(t)
+	n.write(n.conf("10-n.conflist"), plain)
+	n.Expect(os.Mkdir(n.conf("n"), 0o755)).To(Succeed())
+	n.write(n.conf("n/20-portmap.conf"), `{"type":"portmap"}`)
+	n.write(n.conf("n/zz-aether-cni.conf"), entry)
+	n.Expect(Install(n.Options)).To(Succeed())
+	n.Expect(os.ReadFile(n.conf("10-n.conflist"))).To(BeEquivalentTo(plain))
 }
