@@ -19,31 +19,24 @@ package cri
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 
-	"google.golang.org/protobuf/encoding/protowire"
+	runtimeapi "k8s.io/cri-api/pkg/apis/runtime/v1"
 )
 
-var errSilent = errors.New("it does not tell its CNI configuration")
-
-func (r runtime) askContainerd(ctx context.Context) (Config, error) {
-	verbose := protowire.AppendVarint(protowire.AppendTag(nil, 1, protowire.VarintType), 1) // StatusRequest.verbose
-	answer, err := r.call(ctx, "Status", verbose)
+// queryContainerd reads the CNI settings from containerd's verbose CRI status.
+func queryContainerd(ctx context.Context, client runtimeapi.RuntimeServiceClient) (Config, error) {
+	status, err := client.Status(ctx, &runtimeapi.StatusRequest{Verbose: true})
 	if err != nil {
-		return Config{}, err
+		return Config{}, fmt.Errorf("reading containerd's status: %w", err)
 	}
-	cniconfig, err := entry(answer, 2, "cniconfig") // StatusResponse.info
-	if err != nil {
-		return Config{}, fmt.Errorf("reading its status: %w", err)
-	}
-	return containerd(cniconfig)
+	return parseContainerdConfig([]byte(status.GetInfo()["cniconfig"]))
 }
 
-// containerd reads what containerd tells as "cniconfig", go-cni's ConfigResult. Of several networks
-// the first makes the interface that has the Pod's address.
-func containerd(cniconfig []byte) (Config, error) {
-	var told struct {
+// parseContainerdConfig parses the "cniconfig" entry of containerd's status, which is a go-cni
+// ConfigResult. If there are several networks, it uses the first, which provides the Pod's IP address.
+func parseContainerdConfig(cniconfig []byte) (Config, error) {
+	var reported struct {
 		PluginDirs    []string
 		PluginConfDir string
 		Networks      []struct {
@@ -54,17 +47,17 @@ func containerd(cniconfig []byte) (Config, error) {
 		}
 	}
 	if len(cniconfig) == 0 {
-		return Config{}, errSilent
+		return Config{}, errNoCNISettings
 	}
-	if err := json.Unmarshal(cniconfig, &told); err != nil {
-		return Config{}, fmt.Errorf("reading its CNI configuration: %w", err)
+	if err := json.Unmarshal(cniconfig, &reported); err != nil {
+		return Config{}, fmt.Errorf("parsing containerd's CNI settings: %w", err)
 	}
-	if told.PluginConfDir == "" {
-		return Config{}, errSilent
+	if reported.PluginConfDir == "" {
+		return Config{}, errNoCNISettings
 	}
-	config := Config{ConfDir: told.PluginConfDir, PluginDirs: told.PluginDirs, Loaded: []string{}}
-	for _, network := range told.Networks {
-		if network.IFName == "lo" { // containerd may have a network of its own for that.
+	config := Config{ConfDir: reported.PluginConfDir, PluginDirs: reported.PluginDirs, Loaded: []string{}}
+	for _, network := range reported.Networks {
+		if network.IFName == "lo" { // Skip containerd's built-in loopback network.
 			continue
 		}
 		for _, plugin := range network.Config.Plugins {

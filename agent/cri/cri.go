@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package cri asks the container runtime of a node which CNI configuration it uses. What it says
-// counts for more than any file: the next Pod gets just that.
+// Package cri queries a node's container runtime for its CNI settings. They are more reliable than the
+// files on disk, because the runtime uses them for the next Pod.
 package cri
 
 import (
@@ -23,71 +23,96 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"net"
 	"os"
 	"path/filepath"
+
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/credentials/insecure"
+	runtimeapi "k8s.io/cri-api/pkg/apis/runtime/v1"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 )
 
-// Config is what a runtime says.
+// Config holds the CNI settings that a container runtime reports.
 type Config struct {
-	// ConfDir is its folder of CNI configurations, and PluginDirs are those of plugins.
-	ConfDir    string
+	// ConfDir is the CNI configuration directory.
+	ConfDir string
+	// PluginDirs are the CNI binary directories, in search order.
 	PluginDirs []string
-	// Loaded are the types of the plugins that the next Pod gets. CRI-O does not tell: it is nil.
+	// Loaded lists the types of the plugins that the runtime will call for the next Pod. It is nil for
+	// CRI-O, which does not report them.
 	Loaded []string
-	// Network is the one that CRI-O is told to use. Where it is empty, that takes the first it can.
+	// Network is CRI-O's cni_default_network. If it is empty, CRI-O uses the first valid network.
 	Network string
 }
 
-// crioSocket is CRI-O's. The others are containerd's.
-const crioSocket = "crio/crio.sock"
+const (
+	// crioSocket is the path of CRI-O's socket, relative to /run.
+	crioSocket = "crio/crio.sock"
+	// podNameLabel is the label in which the kubelet records a sandbox's Pod name.
+	podNameLabel = "io.kubernetes.pod.name"
+	// maxResponseBytes limits the size of a runtime's response. Typical ones have tens of kilobytes.
+	maxResponseBytes = 4 << 20
+)
 
-// sockets are those that runtimes have below /run.
+// sockets lists the known runtime sockets, relative to /run. All except crioSocket are containerd's.
 var sockets = []string{
 	"containerd/containerd.sock",
-	"k3s/containerd/containerd.sock", // RKE2's as well.
+	"k3s/containerd/containerd.sock", // RKE2 uses the same path as k3s.
 	"k0s/containerd.sock",
 	crioSocket,
-	"containerd.sock", // MicroK8s has a folder of its own in place of /run.
+	"containerd.sock", // On MicroK8s, the snap's run directory is mounted instead of /run.
 }
 
-// Ask asks the runtime that runs a Pod of ours. A node may have others, such as Docker's, which know
-// nothing of the kubelet's Pods. Sockets are looked for in folder, which is the node's /run.
-func Ask(ctx context.Context, folder, pod string) (Config, error) {
-	errs := []error{errors.New("no container runtime that runs this Pod answers")}
+var errNoCNISettings = errors.New("the container runtime does not report its CNI settings")
+
+// Ask returns the CNI settings of the container runtime that runs the named Pod. It looks for runtime
+// sockets under runDir, the mount point of the host's /run. The Pod identifies the kubelet's runtime,
+// because a node can have others, such as Docker's containerd.
+func Ask(ctx context.Context, runDir, pod string) (Config, error) {
+	errs := []error{errors.New("cannot query the container runtime that runs the agent's Pod")}
 	for _, socket := range sockets {
-		r := runtime{filepath.Join(folder, socket)}
-		if _, err := os.Stat(r.socket); errors.Is(err, fs.ErrNotExist) {
+		path := filepath.Join(runDir, socket)
+		if _, err := os.Stat(path); errors.Is(err, fs.ErrNotExist) {
 			continue
 		}
-		ask := r.askContainerd
-		if socket == crioSocket {
-			ask = r.askCRIO
-		}
-		err := r.runs(ctx, pod)
+		config, err := queryRuntime(ctx, path, pod, socket == crioSocket)
 		if err == nil {
-			var config Config
-			if config, err = ask(ctx); err == nil {
-				return config, nil
-			}
+			return config, nil
 		}
-		errs = append(errs, fmt.Errorf("asking %s: %w", r.socket, err))
+		errs = append(errs, fmt.Errorf("querying %s: %w", path, err))
 	}
 	return Config{}, errors.Join(errs...)
 }
 
-// runs says why a runtime is not the kubelet's.
-func (r runtime) runs(ctx context.Context, pod string) error {
-	// The kubelet's label is asked for: ListPodSandboxRequest.filter.label_selector.
-	label := append(field(1, []byte("io.kubernetes.pod.name")), field(2, []byte(pod))...)
-	answer, err := r.call(ctx, "ListPodSandbox", field(1, field(3, label)))
+// queryRuntime returns the CNI settings of the runtime at socket, or an error if that runtime does not
+// run the named Pod.
+func queryRuntime(ctx context.Context, socket, pod string, isCRIO bool) (Config, error) {
+	conn, err := grpc.NewClient("passthrough:///localhost",
+		grpc.WithContextDialer(func(ctx context.Context, _ string) (net.Conn, error) { return dialUnix(ctx, socket) }),
+		grpc.WithTransportCredentials(insecure.NewCredentials()),
+		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(maxResponseBytes)))
 	if err != nil {
-		return err
+		return Config{}, fmt.Errorf("creating the CRI client: %w", err)
 	}
-	items, err := values(answer, 1)
-	if err == nil && len(items) == 0 {
-		err = fmt.Errorf("it does not run %s/%s", agent.Namespace, pod)
+	defer func() { _ = conn.Close() }()
+	client := runtimeapi.NewRuntimeServiceClient(conn)
+	sandboxes, err := client.ListPodSandbox(ctx, &runtimeapi.ListPodSandboxRequest{
+		Filter: &runtimeapi.PodSandboxFilter{LabelSelector: map[string]string{podNameLabel: pod}},
+	})
+	if err != nil {
+		return Config{}, fmt.Errorf("listing Pod sandboxes: %w", err)
 	}
-	return err
+	if len(sandboxes.GetItems()) == 0 {
+		return Config{}, fmt.Errorf("this container runtime does not run Pod %s/%s", agent.Namespace, pod)
+	}
+	if isCRIO {
+		return queryCRIO(ctx, socket)
+	}
+	return queryContainerd(ctx, client)
+}
+
+func dialUnix(ctx context.Context, socket string) (net.Conn, error) {
+	return (&net.Dialer{}).DialContext(ctx, "unix", socket)
 }

@@ -53,11 +53,11 @@ func (f fake) Status(_ context.Context, r *runtimeapi.StatusRequest) (*runtimeap
 }
 
 // serve has a runtime listen in folder. CRI-O does so for gRPC and for HTTP.
-func (f fake) serve(t *testing.T, folder, socket string) {
+func (f fake) serve(t *testing.T, runDir, socket string) {
 	t.Helper()
 	server := grpc.NewServer()
 	runtimeapi.RegisterRuntimeServiceServer(server, f)
-	listener := listen(t, folder, socket)
+	listener := listen(t, runDir, socket)
 	if socket != crioSocket {
 		go func() { _ = server.Serve(listener) }()
 		t.Cleanup(server.Stop)
@@ -80,10 +80,10 @@ func (f fake) serve(t *testing.T, folder, socket string) {
 	t.Cleanup(func() { _ = web.Close() })
 }
 
-func listen(t *testing.T, folder, socket string) net.Listener {
+func listen(t *testing.T, runDir, socket string) net.Listener {
 	t.Helper()
 	g := NewWithT(t)
-	path := filepath.Join(folder, socket)
+	path := filepath.Join(runDir, socket)
 	g.Expect(os.MkdirAll(filepath.Dir(path), 0o755)).To(Succeed())
 	listener, err := net.Listen("unix", path)
 	g.Expect(err).NotTo(HaveOccurred())
@@ -92,29 +92,29 @@ func listen(t *testing.T, folder, socket string) net.Listener {
 }
 
 func TestAsk(t *testing.T) {
-	told := Config{ConfDir: "/etc/cni/net.d", PluginDirs: []string{"/opt/cni/bin"}, Loaded: []string{"bridge", "aether-cni"}}
+	reported := Config{ConfDir: "/etc/cni/net.d", PluginDirs: []string{"/opt/cni/bin"}, Loaded: []string{"bridge", "aether-cni"}}
 	for _, row := range []struct {
 		name  string
 		run   map[string]fake
 		want  Config
 		fails string
 	}{
-		{"containerd", map[string]fake{"containerd/containerd.sock": {pod: "ours", cniconfig: containerd1}}, told, ""},
+		{"containerd", map[string]fake{"containerd/containerd.sock": {pod: "ours", cniconfig: containerd1}}, reported, ""},
 		{"k3s and Docker", map[string]fake{
 			"containerd/containerd.sock": {pod: "other", cniconfig: containerd2}, "k3s/containerd/containerd.sock": {pod: "ours", cniconfig: containerd1},
-		}, told, ""},
+		}, reported, ""},
 		{"CRI-O", map[string]fake{crioSocket: {pod: "ours"}}, Config{ConfDir: "/etc/cni/net.d/", PluginDirs: []string{"/opt/cni/bin/", "/usr/lib/cni/"}}, ""},
-		{"silent", map[string]fake{"containerd/containerd.sock": {pod: "ours"}}, Config{}, errSilent.Error()},
-		{"none", nil, Config{}, "no container runtime that runs this Pod answers"},
-		{"another's", map[string]fake{"containerd/containerd.sock": {pod: "other"}}, Config{}, "it does not run aether-system/ours"},
+		{"silent", map[string]fake{"containerd/containerd.sock": {pod: "ours"}}, Config{}, errNoCNISettings.Error()},
+		{"none", nil, Config{}, "cannot query the container runtime that runs the agent's Pod"},
+		{"another's", map[string]fake{"containerd/containerd.sock": {pod: "other"}}, Config{}, "does not run Pod aether-system/ours"},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)
-			folder := t.TempDir()
+			runDir := t.TempDir()
 			for socket, runtime := range row.run {
-				runtime.serve(t, folder, socket)
+				runtime.serve(t, runDir, socket)
 			}
-			got, err := Ask(t.Context(), folder, "ours")
+			got, err := Ask(t.Context(), runDir, "ours")
 			if row.fails != "" {
 				g.Expect(err).To(MatchError(ContainSubstring(row.fails)))
 				return
@@ -128,12 +128,12 @@ func TestAsk(t *testing.T) {
 // TestAskIsBounded: a runtime that hangs has accepted the call, and says nothing.
 func TestAskIsBounded(t *testing.T) {
 	g := NewWithT(t)
-	folder := t.TempDir()
-	listen(t, folder, "containerd/containerd.sock")
+	runDir := t.TempDir()
+	listen(t, runDir, "containerd/containerd.sock")
 	ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
 	defer cancel()
 	began := time.Now()
-	_, err := Ask(ctx, folder, "ours")
+	_, err := Ask(ctx, runDir, "ours")
 	g.Expect(err).To(MatchError(ContainSubstring("containerd.sock")))
 	g.Expect(time.Since(began)).To(BeNumerically("<", 5*time.Second))
 }

@@ -19,27 +19,42 @@ package cri
 import (
 	"context"
 	"fmt"
+	"io"
+	"net"
 	"net/http"
 
 	"github.com/pelletier/go-toml/v2"
 )
 
-// askCRIO asks on the same socket, but by plain HTTP: there is nothing of it in CRI.
-func (r runtime) askCRIO(ctx context.Context) (Config, error) {
+// queryCRIO reads the CNI settings from CRI-O's HTTP endpoint, which shares the CRI socket. CRI-O does
+// not report these settings through CRI.
+func queryCRIO(ctx context.Context, socket string) (Config, error) {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://localhost/config", http.NoBody)
 	if err != nil {
 		return Config{}, err
 	}
-	_, text, err := do(r.client((*http.Protocols).SetHTTP1), request)
+	client := &http.Client{Transport: &http.Transport{
+		DisableKeepAlives: true,
+		DialContext:       func(ctx context.Context, _, _ string) (net.Conn, error) { return dialUnix(ctx, socket) },
+	}}
+	response, err := client.Do(request)
 	if err != nil {
-		return Config{}, err
+		return Config{}, fmt.Errorf("requesting CRI-O's configuration: %w", err)
 	}
-	return crio(text)
+	defer func() { _ = response.Body.Close() }()
+	if response.StatusCode != http.StatusOK {
+		return Config{}, fmt.Errorf("requesting CRI-O's configuration: %s", response.Status)
+	}
+	body, err := io.ReadAll(io.LimitReader(response.Body, maxResponseBytes))
+	if err != nil {
+		return Config{}, fmt.Errorf("reading CRI-O's configuration: %w", err)
+	}
+	return parseCRIOConfig(body)
 }
 
-// crio reads CRI-O's configuration, as that prints it.
-func crio(config []byte) (Config, error) {
-	var told struct {
+// parseCRIOConfig extracts the CNI settings from CRI-O's TOML configuration.
+func parseCRIOConfig(config []byte) (Config, error) {
+	var reported struct {
 		CRIO struct {
 			Network struct {
 				Default    string   `toml:"cni_default_network"`
@@ -48,12 +63,12 @@ func crio(config []byte) (Config, error) {
 			} `toml:"network"`
 		} `toml:"crio"`
 	}
-	if err := toml.Unmarshal(config, &told); err != nil {
-		return Config{}, fmt.Errorf("reading its configuration: %w", err)
+	if err := toml.Unmarshal(config, &reported); err != nil {
+		return Config{}, fmt.Errorf("parsing CRI-O's configuration: %w", err)
 	}
-	network := told.CRIO.Network
+	network := reported.CRIO.Network
 	if network.Dir == "" {
-		return Config{}, errSilent
+		return Config{}, errNoCNISettings
 	}
 	return Config{ConfDir: network.Dir, PluginDirs: network.PluginDirs, Network: network.Default}, nil
 }

@@ -58,29 +58,29 @@ const (
 	crioMultus = "[crio]\n  [crio.network]\n    cni_default_network = \"multus-cni-network\"\n    network_dir = \"/etc/kubernetes/cni/net.d/\"\n    plugin_dirs = [\"/var/lib/cni/bin\"]\n"
 )
 
-func TestWhatRuntimesTell(t *testing.T) {
+func TestParseRuntimeConfig(t *testing.T) {
 	for _, row := range []struct {
 		name, text string
 		read       func([]byte) (Config, error)
 		want       Config
 		fails      string
 	}{
-		{"containerd 1.6", containerd1, containerd,
+		{"containerd 1.6", containerd1, parseContainerdConfig,
 			Config{ConfDir: "/etc/cni/net.d", PluginDirs: []string{"/opt/cni/bin"}, Loaded: []string{"bridge", "aether-cni"}}, ""},
-		{"containerd 1.6 of k3s, without a network", containerd1Empty, containerd,
+		{"containerd 1.6 of k3s, without a network", containerd1Empty, parseContainerdConfig,
 			Config{ConfDir: "/var/lib/rancher/k3s/agent/etc/cni/net.d", PluginDirs: []string{"/var/lib/rancher/k3s/data/6ab6/bin"}, Loaded: []string{}}, ""},
-		{"containerd 2, with two networks", containerd2, containerd,
+		{"containerd 2, with two networks", containerd2, parseContainerdConfig,
 			Config{ConfDir: "/etc/cni/net.d", PluginDirs: []string{"/opt/cni/bin", "/opt/local/cni/bin"}, Loaded: []string{"flannel", "portmap"}}, ""},
-		{"containerd 2, without a network", containerd2Empty, containerd,
+		{"containerd 2, without a network", containerd2Empty, parseContainerdConfig,
 			Config{ConfDir: "/etc/cni/net.d", PluginDirs: []string{"/opt/cni/bin"}, Loaded: []string{}}, ""},
-		{"containerd that tells nothing", "", containerd, Config{}, errSilent.Error()},
-		{"containerd that tells something else", `{"Networks":[]}`, containerd, Config{}, errSilent.Error()},
-		{"no JSON", "OK", containerd, Config{}, "invalid character"},
-		{"CRI-O", crioDefault, crio, Config{ConfDir: "/etc/cni/net.d/", PluginDirs: []string{"/opt/cni/bin/", "/usr/lib/cni/"}}, ""},
-		{"CRI-O with a network by name", crioMultus, crio,
+		{"containerd that tells nothing", "", parseContainerdConfig, Config{}, errNoCNISettings.Error()},
+		{"containerd that tells something else", `{"Networks":[]}`, parseContainerdConfig, Config{}, errNoCNISettings.Error()},
+		{"no JSON", "OK", parseContainerdConfig, Config{}, "invalid character"},
+		{"CRI-O", crioDefault, parseCRIOConfig, Config{ConfDir: "/etc/cni/net.d/", PluginDirs: []string{"/opt/cni/bin/", "/usr/lib/cni/"}}, ""},
+		{"CRI-O with a network by name", crioMultus, parseCRIOConfig,
 			Config{ConfDir: "/etc/kubernetes/cni/net.d/", PluginDirs: []string{"/var/lib/cni/bin"}, Network: "multus-cni-network"}, ""},
-		{"CRI-O that tells something else", "[crio]", crio, Config{}, errSilent.Error()},
-		{"no TOML", "404 page not found", crio, Config{}, "toml"},
+		{"CRI-O that tells something else", "[crio]", parseCRIOConfig, Config{}, errNoCNISettings.Error()},
+		{"no TOML", "404 page not found", parseCRIOConfig, Config{}, "toml"},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -95,22 +95,17 @@ func TestWhatRuntimesTell(t *testing.T) {
 	}
 }
 
-// FuzzParsers: whoever listens on a runtime's socket may answer anything. CRI-O alone tells nothing
-// loaded, and what is read has a folder.
+// FuzzParsers checks that any accepted response has a ConfDir, and that Loaded is nil only for CRI-O.
 func FuzzParsers(f *testing.F) {
-	f.Add(field(2, append(field(1, []byte("cniconfig")), field(2, []byte(containerd1))...)))
 	for _, seed := range []string{containerd1, containerd1Empty, containerd2, containerd2Empty, crioDefault, crioMultus, "", "{}", "[crio.network]"} {
 		f.Add([]byte(seed))
 	}
 	f.Fuzz(func(t *testing.T, text []byte) {
-		if config, err := containerd(text); err == nil && (config.ConfDir == "" || config.Loaded == nil) {
+		if config, err := parseContainerdConfig(text); err == nil && (config.ConfDir == "" || config.Loaded == nil) {
 			t.Errorf("%q is read as containerd's: %+v", text, config)
 		}
-		if config, err := crio(text); err == nil && (config.ConfDir == "" || config.Loaded != nil) {
+		if config, err := parseCRIOConfig(text); err == nil && (config.ConfDir == "" || config.Loaded != nil) {
 			t.Errorf("%q is read as CRI-O's: %+v", text, config)
-		}
-		if found, err := entry(text, 2, "cniconfig"); err == nil && len(found) > len(text) {
-			t.Errorf("%q has more in it than there is: %q", text, found)
 		}
 	})
 }

@@ -32,7 +32,7 @@ const versionVariable = "github.com/5spot/cluster-api-addon-provider-5spot/inter
 
 // compile builds a static, reproducible binary. The binary contains no local paths and no VCS
 // information, and has a build ID only on macOS.
-func compile(ctx context.Context, pkg, out string, source Source, platform v1.Platform) error {
+func compile(ctx context.Context, binary Binary, out string, source Source, platform v1.Platform) error {
 	ldflags := "-s -w"
 	for _, variable := range append([]string{versionVariable}, source.Variables...) {
 		ldflags += fmt.Sprintf(" -X %s=%s", variable, source.Version)
@@ -42,11 +42,12 @@ func compile(ctx context.Context, pkg, out string, source Source, platform v1.Pl
 	if platform.OS != "darwin" {
 		ldflags += " -buildid="
 	}
-	cmd := exec.CommandContext(ctx, "go", "build", "-trimpath", "-buildvcs=false", "-ldflags", ldflags, "-o", out, pkg)
+	cmd := exec.CommandContext(ctx, "go", "build", "-trimpath", "-buildvcs=false", "-ldflags", ldflags,
+		"-tags="+strings.Join(binary.Tags, ","), "-o", out, binary.Package)
 	cmd.Dir = source.Dir
 	cmd.Env = append(goEnv(platform), "GOTMPDIR="+filepath.Dir(out)) // Files of an interrupted build are deleted with the output directory.
 	if text, err := cmd.CombinedOutput(); err != nil {
-		return fmt.Errorf("building %s: %w\n%s", pkg, err, strings.TrimSpace(string(text)))
+		return fmt.Errorf("building %s: %w\n%s", binary.Package, err, strings.TrimSpace(string(text)))
 	}
 	return nil
 }

@@ -27,7 +27,9 @@ func Release() []Spec {
 		Name:        "aether-agent",
 		Description: "Aether node agent, with its CNI plugin and the plugin's installer",
 		Binaries: []Binary{
-			{Package: "./agent/cmd/aether-agent", Path: "/aether-agent"},
+			// gRPC tracing imports html/template, which keeps the linker from dropping unused methods.
+			// Disabling it makes the agent about 11 MB smaller.
+			{Package: "./agent/cmd/aether-agent", Path: "/aether-agent", Tags: []string{"grpcnotrace"}},
 			{Package: "./agent/cmd/aether-cni", Path: "/aether-cni"},
 			{Package: "./agent/cmd/cni-install", Path: "/cni-install"},
 		},

@@ -54,6 +54,8 @@ type Spec struct {
 type Binary struct {
 	// Package is the command's import path or relative path, such as ./agent/cmd/aether-guard.
 	Package string
+	// Tags are the Go build tags with which Package is compiled.
+	Tags []string
 	// File is the path of a prebuilt binary for the target platform. If it is set, Package is ignored.
 	File string
 	// Path is the binary's location in the image, such as /manager.
@@ -154,7 +156,7 @@ func Archive(ctx context.Context, binaries []Binary, folder string, source Sourc
 		built := b.File
 		if built == "" {
 			built = filepath.Join(dir, fmt.Sprint(i))
-			if err := compile(ctx, b.Package, built, source, platform); err != nil {
+			if err := compile(ctx, b, built, source, platform); err != nil {
 				return nil, err
 			}
 			commands = append(commands, b.Package)
