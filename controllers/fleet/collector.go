@@ -55,7 +55,7 @@ var _ prometheus.Collector = &Collector{}
 // Describe implements prometheus.Collector.
 func (c *Collector) Describe(descs chan<- *prometheus.Desc) {
 	for _, desc := range []*prometheus.Desc{
-		scheduledMachines, nextTransition, upcomingTransitions, taintConflicts, longestConflict, clusters, installations, longestUnready,
+		scheduledMachines, nextTransition, upcomingTransitions, taintConflicts, longestConflict, longestHold, clusters, installations, longestUnready,
 	} {
 		descs <- desc
 	}
@@ -75,11 +75,13 @@ func (c *Collector) Collect(metrics chan<- prometheus.Metric) {
 	defer cancel()
 	now := time.Now()
 	scheduled, clusterList, installed := &v1alpha1.ScheduledMachineList{}, &clusterv1.ClusterList{}, &v1alpha1.AetherInstallationList{}
+	machines := &clusterv1.MachineList{}
 	for _, source := range []struct {
 		list      client.ObjectList
 		toMetrics func() []prometheus.Metric
 	}{
 		{scheduled, func() []prometheus.Metric { return scheduledMachineMetrics(scheduled.Items, now) }},
+		{machines, func() []prometheus.Metric { return holdMetrics(scheduled.Items, machines.Items, now) }},
 		{clusterList, func() []prometheus.Metric { return c.clusterMetrics(ctx, clusterList.Items, now) }},
 		{installed, func() []prometheus.Metric { return installationMetrics(installed.Items, now) }},
 	} {

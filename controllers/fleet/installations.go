@@ -43,7 +43,7 @@ var (
 	installationStates = append([]string{
 		v1alpha1.RunningReason, v1alpha1.StartingReason, v1alpha1.NotInstalledReason, v1alpha1.ApplyFailedReason,
 		v1alpha1.InvalidPatchesReason, v1alpha1.NodesWouldLoseAgentReason, v1alpha1.BeingDeletedReason, v1alpha1.RemovingReason,
-		v1alpha1.ChangedByOthersReason,
+		v1alpha1.ChangedByOthersReason, v1alpha1.PodRejectedReason, v1alpha1.NodesLostAgentReason,
 	}, waitingStates...)
 )
 

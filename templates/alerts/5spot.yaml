@@ -67,6 +67,17 @@ groups:
         The manager does not overwrite it. The TaintOwnershipConflict condition shows the taint and both values.
       runbook_url: *runbook
 
+  - alert: FiveSpotNodeHeld
+    expr: max by (cluster) (caap5spot_longest_node_hold_seconds) > 600
+    labels:
+      severity: warning
+    annotations:
+      summary: A new Node has been waiting for its declared taints for {{ $value | humanizeDuration }}.
+      description: >-
+        The Node still has the taint startup-taint.cluster-autoscaler.kubernetes.io/5spot-pending, which keeps
+        Pods off it. The NodeHeld condition of its ScheduledMachine or Machine shows the cause and the remedy.
+      runbook_url: *runbook
+
   - alert: FiveSpotClusterUnreachable
     expr: max by (cluster) (caap5spot_clusters{connection="down"}) > 0
     for: 10m

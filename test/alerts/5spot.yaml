@@ -90,6 +90,20 @@ tests:
     - {labels: 'ALERTS{alertname="FiveSpotTaintConflict", alertstate="firing", severity="warning", cluster="a"}', value: 1}
   - {expr: *firing, eval_time: 17m}
 
+- name: a Node is held for more than ten minutes; in another cluster, several Nodes are held briefly
+  interval: 1m
+  input_series:
+  - *leader
+  - {series: 'caap5spot_longest_node_hold_seconds{cluster="a"}', values: '0+60x11 0x5'}
+  - {series: 'caap5spot_longest_node_hold_seconds{cluster="b"}', values: '30+60x5 30+60x5 30+60x5'}
+  promql_expr_test:
+  - {expr: *firing, eval_time: 10m}
+  - expr: *firing
+    eval_time: 11m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="FiveSpotNodeHeld", alertstate="firing", severity="warning", cluster="a"}', value: 1}
+  - {expr: *firing, eval_time: 12m}
+
 - name: one workload cluster is unreachable for ten minutes, another only briefly
   interval: 1m
   input_series:

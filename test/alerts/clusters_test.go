@@ -34,6 +34,7 @@ var alertCases = map[string]struct{ metric, healthy, failing, labels string }{
 	"FiveSpotEdgeMissed":         {`caap5spot_next_edge_timestamp_seconds{edge="activation"}`, "86400x70", "60x70", `severity="critical", edge="activation"`},
 	"FiveSpotMachineMissing":     {`caap5spot_scheduledmachines{phase="Error"}`, "0x70", "1x70", `severity="warning"`},
 	"FiveSpotTaintConflict":      {`caap5spot_longest_taint_conflict_seconds{}`, "0x70", "1000x70", `severity="warning"`},
+	"FiveSpotNodeHeld":           {`caap5spot_longest_node_hold_seconds{}`, "0x70", "700x70", `severity="warning"`},
 	"FiveSpotClusterUnreachable": {`caap5spot_clusters{connection="down"}`, "0x70", "1x70", `severity="warning"`},
 	"FiveSpotInstallationStuck":  {`caap5spot_aether_longest_unready_seconds{}`, "0x70", "2000x70", `severity="warning"`},
 	"FiveSpotWithoutLeader":      {`leader_election_master_status{name="controller-leader-election-caap5spot"}`, "1x70", "0x70", `severity="critical"`},
