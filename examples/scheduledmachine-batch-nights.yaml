@@ -14,6 +14,8 @@ spec:
   version: v1.36.4
   machineTemplate:
     labels: {node-role.kubernetes.io/batch: ""}          # Cluster API copies this label to the Node.
+  # Keep Pods off the new Node until its taints are applied.
+  holdUntilTainted: true
   nodeTaints:
   - {key: workload, value: batch, effect: NoSchedule}
   shutdownWhenIdle: true                                 # After the window ends, wait for running jobs to finish.

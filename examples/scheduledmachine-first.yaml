@@ -11,11 +11,16 @@ spec:
   bootstrapSpec:                         # HostConfig and HostMachine exist only in the demo and in tests.
     apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
     kind: HostConfig
-    spec: {}
+    spec:
+      # holdUntilTainted needs the Node to register with this taint. A KubeadmConfig gets it automatically.
+      nodeTaints:
+      - {key: startup-taint.cluster-autoscaler.kubernetes.io/5spot-pending, effect: NoSchedule}
   infrastructureSpec:
     apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
     kind: HostMachine
     spec: {}
   version: v1.36.4
+  # Keep Pods off the new Node until its taints are applied.
+  holdUntilTainted: true
   nodeTaints:
   - {key: workload, value: batch, effect: NoSchedule}

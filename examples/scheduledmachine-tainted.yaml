@@ -14,6 +14,8 @@ spec:
   infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DevMachineTemplate, name: my-cluster-worker}   # Use a template that has a GPU.
   version: v1.36.4
   priority: 200                                             # Start before lower-priority Machines that are due at the same time.
+  # Keep Pods off the new Node until its taints are applied.
+  holdUntilTainted: true
   nodeTaints:
   # NoSchedule keeps off new Pods that do not tolerate the taint. Running Pods stay.
   - {key: nvidia.com/gpu, value: present, effect: NoSchedule}

@@ -129,5 +129,7 @@ spec:
     apiGroup: infrastructure.cluster.x-k8s.io
     kind: DevMachineTemplate
     name: "${CLUSTER_NAME}-worker"
+  # Keep Pods off the new Node until its taints are applied.
+  holdUntilTainted: true
   nodeTaints:
   - {key: workload, value: batch, effect: NoSchedule}

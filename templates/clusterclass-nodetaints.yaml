@@ -57,6 +57,15 @@ spec:
       openAPIV3Schema:
         type: object
         x-kubernetes-preserve-unknown-fields: true
+  - name: holdUntilTainted
+    required: false
+    schema:
+      openAPIV3Schema:
+        type: boolean
+        description: >-
+          Keeps Pods off new worker Nodes until their nodeTaints are applied. Off by default. Changing it for an
+          existing pool replaces that pool's Machines. Requires the TopologyTaints feature gate of the 5-Spot
+          provider, which is enabled by default.
   - name: imageRepository
     required: true
     schema:
@@ -66,6 +75,23 @@ spec:
         example: registry.example.com/mirror
         description: The registry from which control plane images are pulled. If empty, registry.k8s.io is used.
   patches:
+  # The Nodes of a pool that opts in register with a startup taint, which the manager removes when it applies
+  # nodeTaints. The templates of other pools do not change, so adding this patch to a class replaces no Machine.
+  - name: holdUntilTainted
+    enabledIf: '{{ if .holdUntilTainted }}true{{ end }}'
+    definitions:
+    - selector:
+        apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
+        kind: KubeadmConfigTemplate
+        matchResources:
+          machineDeploymentClass:
+            names: [default-worker]
+      jsonPatches:
+      # This sets the whole list. If your template already has taints, append one entry to taints/- instead.
+      - op: add
+        path: /spec/template/spec/joinConfiguration/nodeRegistration/taints
+        value:
+        - {key: startup-taint.cluster-autoscaler.kubernetes.io/5spot-pending, effect: NoSchedule}
   - name: imageRepository
     enabledIf: '{{ ne .imageRepository "" }}'
     definitions:

@@ -35,6 +35,9 @@ const (
 	NodeTaints = "nodeTaints"
 	// Schedule is the name of the variable whose value is a PoolSchedule.
 	Schedule = "schedule"
+	// HoldUntilTainted is the name of the boolean variable that makes a pool's Nodes register with
+	// v1alpha1.PendingTaint. A patch in the ClusterClass adds the taint, and the manager removes it.
+	HoldUntilTainted = "holdUntilTainted"
 )
 
 // PoolSchedule specifies how many Machines a pool has at which times.
@@ -89,9 +92,20 @@ func (r Replicas) Validate(path *field.Path) field.ErrorList {
 
 // NodeTaintsOf returns the taints declared for a pool. declared is true if the variable is set, even to an
 // empty list. It returns an error if the value is not a list of taints.
+//
+// A pool that sets only holdUntilTainted declares an empty list, so that the manager still removes the pending
+// taint from its Nodes.
 func NodeTaintsOf(cluster *clusterv1.Cluster, pool Pool) (list []v1alpha1.NodeTaint, declared bool, err error) {
 	declared, err = decodeVariable(cluster, pool, NodeTaints, &list)
-	return list, declared, err
+	return list, declared || holdsUntilTainted(cluster, pool), err
+}
+
+// holdsUntilTainted reports whether the pool's holdUntilTainted variable is true. A value of another type
+// belongs to an unrelated variable with the same name.
+func holdsUntilTainted(cluster *clusterv1.Cluster, pool Pool) bool {
+	var hold bool
+	_, err := decodeVariable(cluster, pool, HoldUntilTainted, &hold)
+	return err == nil && hold
 }
 
 // ScheduleOf returns a pool's schedule, or nil if the variable is not set. It returns an error if the value

@@ -32,7 +32,7 @@ func variable(name, value string) clusterv1.ClusterVariable {
 	return clusterv1.ClusterVariable{Name: name, Value: apiextensionsv1.JSON{Raw: []byte(value)}}
 }
 
-func TestOverridesReplaceTheClustersValue(t *testing.T) {
+func TestNodeTaintsOfPrefersThePoolsOverride(t *testing.T) {
 	cluster := &clusterv1.Cluster{}
 	topology := &cluster.Spec.Topology
 	topology.Variables = []clusterv1.ClusterVariable{variable("nodeTaints", `[{"key":"a","effect":"NoSchedule"}]`)}
@@ -82,7 +82,18 @@ func TestOverridesReplaceTheClustersValue(t *testing.T) {
 	}
 }
 
-func TestScheduleHoldsAScheduleAndReplicas(t *testing.T) {
+func TestNodeTaintsOfTreatsAHoldAsAnEmptyList(t *testing.T) {
+	for value, want := range map[string]bool{`true`: true, `false`: false, `"unrelated"`: false} {
+		cluster := &clusterv1.Cluster{}
+		cluster.Spec.Topology.Variables = []clusterv1.ClusterVariable{variable("holdUntilTainted", value)}
+		list, declared, err := variables.NodeTaintsOf(cluster, variables.Pool{})
+		if len(list) > 0 || declared != want || err != nil {
+			t.Errorf("holdUntilTainted: %s: got %v, %t, %v; want no taints, %t, no error", value, list, declared, err, want)
+		}
+	}
+}
+
+func TestScheduleOfDecodesScheduleAndReplicas(t *testing.T) {
 	cluster := &clusterv1.Cluster{}
 	if got, err := variables.ScheduleOf(cluster, variables.Pool{}); got != nil || err != nil {
 		t.Errorf("without the variable: %v, %v", got, err)
