@@ -44,6 +44,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/aetherinstallation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/fleet"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/autoscaler"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/nodetaints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/sharedschedule"
@@ -153,6 +154,8 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		taints.Inherited = topology.Inherited
 		all = append(all, namedController{topology.ControllerName, o.NodeTaintsConcurrency, &topology.Reconciler{
 			Client: mgr.GetClient(), Nodes: newKeeper(topology.ControllerName), WatchFilterValue: o.WatchFilterValue,
+		}}, namedController{autoscaler.ControllerName, lightConcurrency, &autoscaler.Reconciler{
+			Client: mgr.GetClient(), Recorder: recorder, WatchFilterValue: o.WatchFilterValue,
 		}})
 	}
 	if feature.Gates.Enabled(feature.ScheduledPools) {
@@ -195,7 +198,7 @@ type reconciler interface {
 	SetupWithManager(context.Context, ctrl.Manager, controller.Options) error
 }
 
-// lightConcurrency is the number of workers of the MachineDeployment and SharedSchedule controllers. It has
+// lightConcurrency is the number of workers of the controllers for pools and SharedSchedules. It has
 // no flag, because their reconciles make only about one request each.
 const lightConcurrency = 10
 

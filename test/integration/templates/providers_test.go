@@ -85,9 +85,10 @@ func installProviders() {
 			switch r.GetKind() {
 			case "CustomResourceDefinition":
 				crd := typed[apiextensionsv1.CustomResourceDefinition](r)
-				// Nobody converts here, and nobody reads another version than the stored one.
+				// No conversion webhook runs here, and only the storage version is read.
 				crd.Spec.Conversion = nil
-				if strings.Contains(used, "kind: "+crd.Spec.Names.Kind+"\n") {
+				// The topology controller also needs the kinds that it creates from templates.
+				if kind := "kind: " + crd.Spec.Names.Kind; strings.Contains(used, kind+"\n") || strings.Contains(used, kind+"Template\n") {
 					kinds = append(kinds, crd)
 				}
 			case "MutatingWebhookConfiguration":
