@@ -65,6 +65,18 @@ groups:
         Terminating. The agent's log shows the affected Pods and the errors.
       runbook_url: *runbook
 
+  # An agent whose startup taint keeps returning backs off to one removal a minute.
+  - alert: AetherTaintConflict
+    expr: max by (cluster, instance) (increase(aether_agent_taints_removed_total[15m])) > 10
+    labels:
+      severity: warning
+    annotations:
+      summary: Another controller keeps adding Aether's startup taint to Node {{ $labels.instance }}.
+      description: >-
+        The agent removed the taint {{ $value | humanize }} times in 15 minutes. See the Node's TaintConflict Event.
+        If the Machine's spec.taints lists the taint, set its propagation to OnInitialization.
+      runbook_url: *runbook
+
   - alert: AetherGuardMissing
     expr: count by (cluster) (aether_agent_chained) unless count by (cluster) (aether_guard_gated_nodes)
     for: 5m

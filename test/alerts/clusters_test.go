@@ -43,6 +43,7 @@ var alertCases = map[string]struct{ metric, healthy, failing, labels string }{
 	"AetherGuardMissing":         {`aether_guard_gated_nodes{}`, "0x70", "0x10 stale", `severity="critical"`},
 	"AetherAgentUnchained":       {`aether_agent_chained{}`, "1x70", "0x70", `severity="warning", instance="node"`},
 	"AetherPluginTakenOut":       {`aether_agent_conflist_reasserts_total{}`, "0x70", "0+1x70", `severity="warning", instance="node"`},
+	"AetherTaintConflict":        {`aether_agent_taints_removed_total{}`, "1x60 3x10", "0+1x70", `severity="warning", instance="node"`},
 	"AetherPluginFailing": {`aether_agent_cni_failures_total{command="ADD",cause="Timeout"}`, "0x70", "0+1x70",
 		`severity="warning", instance="node", command="ADD", cause="Timeout"`},
 }
