@@ -26,18 +26,18 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/workdir"
 )
 
-// kubeconfig is a file that one cluster holds while it runs: the kernel lets go of it in the
-// end, however that comes.
+// kubeconfig is a file that a running cluster keeps locked. The kernel releases the lock when the process
+// exits, even if it is killed.
 type kubeconfig struct{ *os.File }
 
-// claim takes the file of that name, or where another cluster holds it the next one, such as
-// kubeconfig-2.
-func claim(name string) (kubeconfig, error) {
+// lockKubeconfig opens and locks the named file. If another cluster has locked it, the next free name is
+// used, such as kubeconfig-2.
+func lockKubeconfig(name string) (kubeconfig, error) {
 	extension := filepath.Ext(name)
 	for path, n := name, 2; ; n++ {
 		file, err := os.OpenFile(path, os.O_CREATE|os.O_RDWR, 0o600)
 		if err != nil {
-			return kubeconfig{}, fmt.Errorf("making the kubeconfig: %w", err)
+			return kubeconfig{}, fmt.Errorf("creating the kubeconfig: %w", err)
 		}
 		if err = workdir.Own(file); err == nil {
 			return kubeconfig{file}, nil
@@ -49,10 +49,10 @@ func claim(name string) (kubeconfig, error) {
 	}
 }
 
-// write puts a kubeconfig into the file, in place of what a cluster left that was killed.
+// write replaces the file's contents, which may be left over from a cluster that was killed.
 func (k kubeconfig) write(data []byte) error {
 	if err := k.Truncate(0); err != nil {
-		return fmt.Errorf("emptying the kubeconfig: %w", err)
+		return fmt.Errorf("truncating the kubeconfig: %w", err)
 	}
 	if _, err := k.WriteAt(data, 0); err != nil {
 		return fmt.Errorf("writing the kubeconfig: %w", err)
@@ -60,5 +60,5 @@ func (k kubeconfig) write(data []byte) error {
 	return nil
 }
 
-// remove removes the file before it lets go of it.
+// remove deletes the file and then releases the lock.
 func (k kubeconfig) remove() error { return errors.Join(os.Remove(k.Name()), k.Close()) }

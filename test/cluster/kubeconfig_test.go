@@ -24,13 +24,13 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-func TestEachClusterHasAKubeconfigOfItsOwn(t *testing.T) {
+func TestLockKubeconfigGivesEachClusterItsOwnFile(t *testing.T) {
 	g := NewWithT(t)
 	name := filepath.Join(t.TempDir(), "kubeconfig")
 	g.Expect(os.WriteFile(name, []byte("longer, of a cluster that was killed"), 0o600)).To(Succeed())
-	first, err := claim(name)
+	first, err := lockKubeconfig(name)
 	g.Expect(err).NotTo(HaveOccurred())
-	second, err := claim(name)
+	second, err := lockKubeconfig(name)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect([]string{first.Name(), second.Name()}).To(Equal([]string{name, name + "-2"}))
 	g.Expect(first.write([]byte("first"))).To(Succeed())
@@ -39,9 +39,9 @@ func TestEachClusterHasAKubeconfigOfItsOwn(t *testing.T) {
 
 	g.Expect(first.remove()).To(Succeed())
 	g.Expect(name).NotTo(BeAnExistingFile())
-	third, err := claim(name)
+	third, err := lockKubeconfig(name)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(third.Name()).To(Equal(name))
-	_, err = claim(filepath.Join(name, "no-folder"))
-	g.Expect(err).To(MatchError(ContainSubstring("making the kubeconfig")))
+	_, err = lockKubeconfig(filepath.Join(name, "no-folder"))
+	g.Expect(err).To(MatchError(ContainSubstring("creating the kubeconfig")))
 }

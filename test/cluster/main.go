@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Command cluster runs a cluster of real nodes on this machine until Ctrl-C, as
-// `make cluster`.
+// Command cluster runs a Kubernetes cluster with real nodes on this host until it is interrupted. Start it
+// with `make cluster`.
 package main
 
 import (
@@ -45,25 +45,25 @@ import (
 )
 
 func main() {
-	// Not the process's own: a library adds its flag to that, of the same name.
+	// Use a separate flag set, because controller-runtime adds its own --kubeconfig to the global one.
 	flags := flag.NewFlagSet("cluster", flag.ExitOnError)
-	n := flags.Int("nodes", 2, "how many nodes, from 1 to 20")
-	file := flags.String("kubeconfig", "bin/kubeconfig", "where to write the administrator's kubeconfig; a second cluster adds -2 to the name")
-	forProviders := flags.Bool("management", false, "have what clusterctl needs to install this provider, on one node")
-	_ = flags.Parse(os.Args[1:]) // It ends the process itself.
+	n := flags.Int("nodes", 2, "Number of nodes, from 1 to 20")
+	file := flags.String("kubeconfig", "bin/kubeconfig", "Path to write the admin kubeconfig to. If another cluster is using it, a suffix such as -2 is added")
+	asManagement := flags.Bool("management", false, "Start a single-node management cluster in which clusterctl can install this provider")
+	_ = flags.Parse(os.Args[1:]) // Parse exits on error.
 	if *n < 1 || *n > 20 {
-		fmt.Fprintln(os.Stderr, "cluster: --nodes has to be from 1 to 20")
+		fmt.Fprintln(os.Stderr, "cluster: --nodes must be between 1 and 20")
 		os.Exit(2)
 	}
-	// What its libraries log is of no use here, and they complain where nobody asks for it.
+	// Discard library logs. controller-runtime prints a warning if no logger is set.
 	ctrl.SetLogger(logr.Discard())
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
-	// What reads the output may end before this does, as tee does at a Ctrl-C.
+	// Survive SIGPIPE so that cleanup runs. A reader of the output, such as tee, can exit first on Ctrl-C.
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
-	start := func(ctx context.Context, network *nodes.Network, broken func(error)) (*cluster, error) {
-		return startPlain(ctx, network, *n, broken)
+	start := func(ctx context.Context, network *nodes.Network, failed func(error)) (*cluster, error) {
+		return startPlain(ctx, network, *n, failed)
 	}
-	if *forProviders {
+	if *asManagement {
 		start = startManagement
 	}
 	err := run(ctx, start, *file)
@@ -77,22 +77,22 @@ func main() {
 	}
 }
 
-// cluster is what runs until Ctrl-C.
+// cluster is a running cluster.
 type cluster struct {
 	plane *controlplane.ControlPlane
 	nodes int
-	// next says what to do with it.
-	next string
-	stop func() error
+	// nextSteps holds the instructions to print once the cluster is ready.
+	nextSteps string
+	stop      func() error
 }
 
 func run(ctx context.Context, start func(context.Context, *nodes.Network, func(error)) (*cluster, error), file string) (err error) {
 	began := time.Now()
-	own, err := claim(file)
+	locked, err := lockKubeconfig(file)
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, own.remove()) }()
+	defer func() { err = errors.Join(err, locked.remove()) }()
 	network, err := nodes.NewNetwork(ctx, os.Stdout)
 	if err != nil {
 		return err
@@ -102,39 +102,39 @@ func run(ctx context.Context, start func(context.Context, *nodes.Network, func(e
 	if err != nil {
 		return err
 	}
-	broken := make(chan error, 20)
-	c, err := start(ctx, network, func(err error) { broken <- err })
+	failed := make(chan error, 20)
+	c, err := start(ctx, network, func(err error) { failed <- err })
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, c.stop()) }()
-	if err := untilReady(ctx, c.plane, c.nodes, broken); err != nil {
+	if err := waitForReadyNodes(ctx, c.plane, c.nodes, failed); err != nil {
 		return err
 	}
 	admin, err := c.plane.Kubeconfig(c.plane.Config())
 	if err != nil {
 		return err
 	}
-	if err := own.write(admin); err != nil {
+	if err := locked.write(admin); err != nil {
 		return err
 	}
-	fmt.Printf(`Ready after %.0f s, nodes: %d. In another terminal:
+	fmt.Printf(`The cluster is ready after %.0f seconds (nodes: %d). Run in another terminal:
 
   export KUBECONFIG=%s PATH=%s:$PATH
 %s
-Ctrl-C takes it all down.
-`, time.Since(began).Seconds(), c.nodes, own.Name(), filepath.Dir(bin.Path(binaries.Kubectl)), c.next)
+Press Ctrl-C to stop and delete the cluster.
+`, time.Since(began).Seconds(), c.nodes, locked.Name(), filepath.Dir(bin.Path(binaries.Kubectl)), c.nextSteps)
 	select {
 	case <-ctx.Done():
-		fmt.Println("\ntaking it down")
+		fmt.Println("\nstopping the cluster")
 		return nil
-	case err := <-broken:
-		return fmt.Errorf("a node broke down: %w", err)
+	case err := <-failed:
+		return fmt.Errorf("a node failed: %w", err)
 	}
 }
 
-// startPlain starts a cluster of n nodes for any Pods.
-func startPlain(ctx context.Context, network *nodes.Network, n int, broken func(error)) (_ *cluster, err error) {
+// startPlain starts a general-purpose cluster with n nodes.
+func startPlain(ctx context.Context, network *nodes.Network, n int, failed func(error)) (_ *cluster, err error) {
 	work, err := workdir.New("images")
 	if err != nil {
 		return nil, err
@@ -146,7 +146,7 @@ func startPlain(ctx context.Context, network *nodes.Network, n int, broken func(
 			err = errors.Join(err, started.Stop())
 		}
 	}()
-	fmt.Println("building the images pause and workload")
+	fmt.Println("building the pause and workload images")
 	built, err := images.Build(ctx)
 	if err != nil {
 		return nil, err
@@ -168,24 +168,24 @@ func startPlain(ctx context.Context, network *nodes.Network, n int, broken func(
 		fmt.Println("starting", name)
 		if _, err := network.Start(ctx, nodes.Options{
 			Name: name, ProviderID: "host://default/" + name, Credentials: plane.NodeCredentials,
-			Images: files, SandboxImage: images.Pause, Broken: broken,
+			Images: files, SandboxImage: images.Pause, Broken: failed,
 		}); err != nil {
 			return nil, err
 		}
 	}
-	return &cluster{plane: plane, nodes: n, stop: started.Stop, next: fmt.Sprintf("  kubectl get nodes\n  kubectl run workload --image=%s\n", images.Workload)}, nil
+	return &cluster{plane: plane, nodes: n, stop: started.Stop, nextSteps: fmt.Sprintf("  kubectl get nodes\n  kubectl run workload --image=%s\n", images.Workload)}, nil
 }
 
-// untilReady waits until all nodes are.
-func untilReady(ctx context.Context, plane *controlplane.ControlPlane, n int, broken <-chan error) error {
+// waitForReadyNodes waits until n Nodes are Ready.
+func waitForReadyNodes(ctx context.Context, plane *controlplane.ControlPlane, n int, failed <-chan error) error {
 	c, err := kubernetes.NewForConfig(plane.Config())
 	if err != nil {
 		return err
 	}
 	return wait.PollUntilContextTimeout(ctx, 200*time.Millisecond, 2*time.Minute, true, func(ctx context.Context) (bool, error) {
 		select {
-		case err := <-broken:
-			return false, fmt.Errorf("a node broke down: %w", err)
+		case err := <-failed:
+			return false, fmt.Errorf("a node failed: %w", err)
 		default:
 		}
 		list, err := c.CoreV1().Nodes().List(ctx, metav1.ListOptions{})

@@ -30,9 +30,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/management"
 )
 
-// startManagement starts a cluster that lacks nothing but the providers.
-func startManagement(ctx context.Context, network *nodes.Network, broken func(error)) (*cluster, error) {
-	// What goes wrong in a controller, its object tells.
+// startManagement starts a management cluster that is ready for `clusterctl init`.
+func startManagement(ctx context.Context, network *nodes.Network, failed func(error)) (*cluster, error) {
+	// Discard controller logs. The controllers report problems in the status of their objects.
 	ctrl.SetLogger(logr.Discard())
 	klog.SetLogger(logr.Discard())
 	fmt.Println("building the images of Cluster API and this provider")
@@ -41,23 +41,24 @@ func startManagement(ctx context.Context, network *nodes.Network, broken func(er
 		return nil, err
 	}
 	fmt.Println("starting the cluster")
-	c, err := management.Start(ctx, management.Options{Name: "management", Network: network, Registry: registry, Out: os.Stdout, Broken: broken})
+	c, err := management.Start(ctx, management.Options{Name: "management", Network: network, Registry: registry, Out: os.Stdout, Broken: failed})
 	if err != nil {
 		return nil, errors.Join(err, registry.Close())
 	}
-	machines := serveMachines(ctx, c, broken)
+	stopMachines := serveMachines(ctx, c, failed)
 	return &cluster{
 		plane: c.ControlPlane, nodes: 1,
-		next: "\nThen run `make local-repository` and continue with docs/installation.md.\n",
+		nextSteps: "\nThen run `make local-repository` and continue with docs/installation.md#install-without-a-container-engine.\n",
 		stop: func() error {
-			machines()
+			stopMachines()
 			return errors.Join(c.Stop(), registry.Close())
 		},
 	}, nil
 }
 
-// serveMachines has a Cluster there once Cluster API is. What it returns ends that.
-func serveMachines(ctx context.Context, c *management.Cluster, broken func(error)) (stop func()) {
+// serveMachines waits in the background until Cluster API is installed, then creates a workload Cluster and
+// provisions its Machines. The returned function stops it.
+func serveMachines(ctx context.Context, c *management.Cluster, failed func(error)) (stop func()) {
 	ctx, cancel := context.WithCancel(ctx)
 	ended := make(chan struct{})
 	go func() {
@@ -66,7 +67,7 @@ func serveMachines(ctx context.Context, c *management.Cluster, broken func(error
 			fmt.Printf("Cluster API is installed. Created Cluster %s, whose Machines run on this host. See docs/installation.md to add a ScheduledMachine.\n", management.Workload)
 		})
 		if err != nil && ctx.Err() == nil {
-			broken(fmt.Errorf("serving the machines of Cluster %s: %w", management.Workload, err))
+			failed(fmt.Errorf("provisioning the Machines of Cluster %s: %w", management.Workload, err))
 		}
 	}()
 	return func() {

@@ -26,13 +26,13 @@ import (
 	"strings"
 )
 
-func (s *story) status(ctx context.Context) string {
-	out, err := s.run(ctx, s.management, "describe", "scheduledmachine", name)
+func (s *scenario) status(ctx context.Context) string {
+	out, err := s.runKubectl(ctx, s.management, "describe", "scheduledmachine", name)
 	return fmt.Sprint(string(out), errText(err))
 }
 
-// run runs kubectl, which leaves nothing in the person's home.
-func (s *story) run(ctx context.Context, kubeconfig string, args ...string) ([]byte, error) {
+// runKubectl runs kubectl with a temporary cache directory, so that it writes nothing to the user's home.
+func (s *scenario) runKubectl(ctx context.Context, kubeconfig string, args ...string) ([]byte, error) {
 	cmd := exec.CommandContext(ctx, s.kubectl, args...)
 	cmd.Env = append(os.Environ(), "PATH="+s.path, "KUBECONFIG="+kubeconfig, "KUBECACHEDIR="+filepath.Join(filepath.Dir(kubeconfig), "cache"))
 	return cmd.CombinedOutput()
@@ -45,34 +45,34 @@ func errText(err error) string {
 	return err.Error()
 }
 
-// show runs kubectl as a person would who has typed what howToLookAround prints first, and prints
-// what it says.
-func (s *story) show(ctx context.Context, kubeconfig string, args ...string) error {
-	typed := "kubectl " + strings.Join(args, " ")
+// showKubectl runs kubectl and prints the command and its output. The command is shown as the user would type
+// it after running the export line of printNextSteps.
+func (s *scenario) showKubectl(ctx context.Context, kubeconfig string, args ...string) error {
+	command := "kubectl " + strings.Join(args, " ")
 	if kubeconfig == s.cluster {
-		typed = "kubectl --kubeconfig $WORKLOAD " + strings.Join(args, " ")
+		command = "kubectl --kubeconfig $WORKLOAD " + strings.Join(args, " ")
 	}
-	s.say("$ %s", typed)
-	out, err := s.run(ctx, kubeconfig, args...)
+	s.printf("$ %s", command)
+	out, err := s.runKubectl(ctx, kubeconfig, args...)
 	for line := range strings.Lines(string(out)) {
 		fmt.Fprintf(s.out, "            %s", line)
 	}
 	if err != nil {
-		return errors.Join(fmt.Errorf("running %s: %w", typed, err), ctx.Err())
+		return errors.Join(fmt.Errorf("running %s: %w", command, err), ctx.Err())
 	}
 	return nil
 }
 
-func (s *story) events(ctx context.Context) error {
-	return s.show(ctx, s.management, "get", "events", "--field-selector", "involvedObject.kind=ScheduledMachine",
+func (s *scenario) showEvents(ctx context.Context) error {
+	return s.showKubectl(ctx, s.management, "get", "events", "--field-selector", "involvedObject.kind=ScheduledMachine",
 		"-o", "custom-columns=REASON:.reason,MESSAGE:.message")
 }
 
-func (s *story) howToLookAround() {
+func (s *scenario) printNextSteps() {
 	fmt.Fprintf(s.out, `
-          Look around
-          ───────────
-          In another terminal:
+          Next steps
+          ──────────
+          The clusters are still running. To explore them, run in another terminal:
 
 export KUBECONFIG=%[1]s WORKLOAD=%[2]s PATH=%[3]s:$PATH
 
@@ -80,6 +80,6 @@ export KUBECONFIG=%[1]s WORKLOAD=%[2]s PATH=%[3]s:$PATH
           kubectl describe scheduledmachine %[4]s
           kubectl 5spot explain %[4]s
 
-          docs/quick-start.md goes on from here. Ctrl-C stops everything.
+          Continue with docs/quick-start.md. Press Ctrl-C to stop the demo.
 `, s.management, s.cluster, s.path, name)
 }

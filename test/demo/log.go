@@ -25,27 +25,27 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 )
 
-// tail is the end of the log of all controllers that run in this process.
-type tail struct {
+// logTail keeps the last lines logged by the controllers in this process.
+type logTail struct {
 	mu    sync.Mutex
 	lines []string
 }
 
-// quiet keeps the log of the controllers out of the timeline. Its end is shown where a step
-// does not come.
-func quiet(verbose bool) *tail {
-	end := &tail{}
+// captureLogs keeps controller logs out of the demo's output unless verbose is set. The last lines are
+// printed if a step times out.
+func captureLogs(verbose bool) *logTail {
+	captured := &logTail{}
 	if verbose {
 		ctrl.SetLogger(klog.Background())
-		return end
+		return captured
 	}
-	logger := textlogger.NewLogger(textlogger.NewConfig(textlogger.Output(end)))
+	logger := textlogger.NewLogger(textlogger.NewConfig(textlogger.Output(captured)))
 	ctrl.SetLogger(logger)
 	klog.SetLogger(logger)
-	return end
+	return captured
 }
 
-func (t *tail) Write(line []byte) (int, error) {
+func (t *logTail) Write(line []byte) (int, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.lines = append(t.lines, string(line))
@@ -53,7 +53,7 @@ func (t *tail) Write(line []byte) (int, error) {
 	return len(line), nil
 }
 
-func (t *tail) String() string {
+func (t *logTail) String() string {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	return strings.TrimSpace(strings.Join(t.lines, ""))

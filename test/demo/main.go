@@ -14,10 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// The demo shows the main job on real control planes: a window opens, a Machine
-// and its Node appear, taints are applied, an admin's are left alone, somebody works
-// late, everything goes. It checks each step and ends with an error, saying which and
-// why, where one does not come.
+// Command demo shows the lifecycle of a ScheduledMachine on real control planes. A Machine is created and its
+// Node is tainted, an administrator's taints are preserved, an override extends the schedule, and the Machine
+// is deleted. The demo verifies each step, and exits with an error that names the step if one fails.
 package main
 
 import (
@@ -39,86 +38,86 @@ import (
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
 )
 
-const usage = `The demo shows the main job on real control planes.
+const usage = `Show the lifecycle of a ScheduledMachine on real control planes.
 
 Usage: make demo [NODES=kubelet] [ARGS=--exit]
 
 `
 
 func main() {
-	// Cluster API's packages add flags to the program's own, of which none means anything here.
+	// Use a separate flag set, because Cluster API's packages add irrelevant flags to the global one.
 	flags := flag.NewFlagSet("demo", flag.ExitOnError)
-	exit := flags.Bool("exit", false, "end after the last step instead of waiting for Ctrl-C")
+	exit := flags.Bool("exit", false, "Exit after the last step instead of waiting for Ctrl-C")
 	backend := flags.String("nodes", string(infrav1.SimulatedBackend),
-		"simulated: Node objects that are kept alive; kubelet: real nodes of this machine, which needs root, and installs what is missing with apt-get")
-	verbose := flags.Bool("verbose", false, "print the log of the controllers that run in this process")
+		"Type of Nodes: simulated (Node objects without a kubelet) or kubelet (real nodes on this host; requires root and installs missing packages with apt-get)")
+	verbose := flags.Bool("verbose", false, "Print the logs of the controllers that run in this process")
 	flags.Usage = func() {
 		fmt.Fprint(flags.Output(), usage)
 		flags.PrintDefaults()
 	}
-	_ = flags.Parse(os.Args[1:]) // It exits by itself.
-	log := quiet(*verbose)
+	_ = flags.Parse(os.Args[1:]) // Parse exits on error.
+	log := captureLogs(*verbose)
 	if err := demo(infrav1.BackendType(*backend), *exit, log); err != nil {
 		fmt.Fprintf(os.Stderr, "\ndemo: %v\n", err)
 		os.Exit(1)
 	}
 }
 
-// demo runs until the story is told or somebody interrupts it, which is no error.
-func demo(backend infrav1.BackendType, exit bool, log *tail) error {
+// demo runs the scenario and then, unless exit is set, waits for an interrupt. An interrupt is not an error.
+func demo(backend infrav1.BackendType, exit bool, log *logTail) error {
 	if backend != infrav1.SimulatedBackend && backend != infrav1.KubeletBackend {
-		return fmt.Errorf("--nodes: %q is neither simulated nor kubelet", backend)
+		return fmt.Errorf("--nodes must be simulated or kubelet, not %q", backend)
 	}
 	ctx, cancel := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 	defer cancel()
-	// What reads the output may end before this does, as tee does at a Ctrl-C.
+	// Survive SIGPIPE so that cleanup runs. A reader of the output, such as tee, can exit first on Ctrl-C.
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
 	t := &timeline{out: os.Stdout, start: time.Now()}
-	t.silence = time.AfterFunc(silence, func() { t.say("still at it") })
-	defer t.silence.Stop()
+	t.heartbeat = time.AfterFunc(heartbeatInterval, func() { t.printf("still working") })
+	defer t.heartbeat.Stop()
 	err := run(ctx, t, backend, exit, log)
 	if err != nil && ctx.Err() != nil {
-		t.say("stopped")
+		t.printf("interrupted")
 		return nil
 	}
 	return err
 }
 
-// timeline prints what happens, each line with the time since the demo began.
+// timeline prints progress messages, each prefixed with the time since the demo started.
 type timeline struct {
 	out   io.Writer
 	start time.Time
-	// silence ends where a step takes long.
-	silence *time.Timer
+	// heartbeat prints a progress message if a step is slow.
+	heartbeat *time.Timer
 }
 
-// silence is how long the timeline may say nothing.
-const silence = 8 * time.Second
+// heartbeatInterval is the longest time that the demo runs without printing anything.
+const heartbeatInterval = 8 * time.Second
 
-func (t *timeline) say(format string, args ...any) {
+func (t *timeline) printf(format string, args ...any) {
 	fmt.Fprintf(t.out, "%7.1fs  %s\n", time.Since(t.start).Seconds(), fmt.Sprintf(format, args...))
-	t.silence.Reset(silence)
+	t.heartbeat.Reset(heartbeatInterval)
 }
 
-// chapter prints a headline.
-func (t *timeline) chapter(title string) {
+// heading prints the title of a step.
+func (t *timeline) heading(title string) {
 	fmt.Fprintf(t.out, "\n          %s\n          %s\n", title, strings.Repeat("─", len([]rune(title))))
 }
 
-func run(ctx context.Context, t *timeline, backend infrav1.BackendType, exit bool, log *tail) (err error) {
-	fmt.Fprintln(t.out, "A ScheduledMachine on real control planes.")
-	t.chapter("Setting up")
-	real := backend == infrav1.KubeletBackend
-	programs := []binaries.Name{binaries.Etcd, binaries.KubeAPIServer, binaries.KubeControllerManager, binaries.CAPICore, binaries.Kubectl}
-	if real {
-		programs = append(programs, binaries.KubeScheduler, binaries.Kubelet, binaries.KubeProxy)
+func run(ctx context.Context, t *timeline, backend infrav1.BackendType, exit bool, log *logTail) (err error) {
+	fmt.Fprintln(t.out, "This demo runs a ScheduledMachine on real Kubernetes control planes.")
+	t.heading("Setting up")
+	realNodes := backend == infrav1.KubeletBackend
+	required := []binaries.Name{binaries.Etcd, binaries.KubeAPIServer, binaries.KubeControllerManager, binaries.CAPICore, binaries.Kubectl}
+	if realNodes {
+		required = append(required, binaries.KubeScheduler, binaries.Kubelet, binaries.KubeProxy)
 	}
-	bin, err := binaries.Ensure(ctx, t.out, programs...)
+	bin, err := binaries.Ensure(ctx, t.out, required...)
 	if err != nil {
 		return err
 	}
 	e, err := environment.Start(ctx, environment.Options{
-		Nodes: real, ControllerManager: true, Out: t.out, Step: func(what string) { t.say("starting %s", what) },
+		Nodes: realNodes, ControllerManager: true, Out: t.out, Step: func(what string) { t.printf("starting %s", what) },
 	})
 	if err != nil {
 		return err
@@ -126,45 +125,45 @@ func run(ctx context.Context, t *timeline, backend infrav1.BackendType, exit boo
 	defer func() {
 		err = errors.Join(err, e.Stop())
 		if err == nil {
-			t.say("everything is stopped")
+			t.printf("all processes stopped")
 		}
 	}()
-	t.say("starting workload cluster workload-1, with kube-controller-manager")
+	t.printf("starting workload cluster workload-1, with kube-controller-manager")
 	add := e.AddWorkload
-	if real {
+	if realNodes {
 		add = e.AddNodeWorkload
 	}
 	w, err := add(ctx, "workload-1", controlplane.Options{ControllerManager: true})
 	if err != nil {
 		return err
 	}
-	t.say("starting this provider's manager, with the rights of its ServiceAccount and no others")
-	ended := make(chan error, 1)
+	t.printf("starting the provider's manager with the RBAC permissions of its ServiceAccount")
+	managerExited := make(chan error, 1)
 	clock := &environment.Clock{}
-	if _, err := e.StartManager(environment.ManagerOptions{Clock: clock, Ended: func(err error) { ended <- err }}); err != nil {
+	if _, err := e.StartManager(environment.ManagerOptions{Clock: clock, Ended: func(err error) { managerExited <- err }}); err != nil {
 		return err
 	}
 	kubectl := bin.Path(binaries.Kubectl)
-	s := &story{
-		timeline: t, backend: backend, env: e, workload: w, clock: clock, log: log, ended: ended,
+	s := &scenario{
+		timeline: t, backend: backend, env: e, workload: w, clock: clock, log: log, managerExited: managerExited,
 		kubectl: kubectl, path: filepath.Dir(bin.Path(binaries.Plugin)) + ":" + filepath.Dir(kubectl),
 	}
 	if err := s.writeKubeconfigs(); err != nil {
 		return err
 	}
-	if err := s.tell(ctx); err != nil {
+	if err := s.run(ctx); err != nil {
 		return err
 	}
-	t.say("done: every step came as it should")
+	t.printf("done: all steps passed")
 	if exit {
 		return nil
 	}
-	s.howToLookAround()
-	t.silence.Stop()
+	s.printNextSteps()
+	t.heartbeat.Stop()
 	select {
 	case <-ctx.Done():
-	case err := <-ended:
-		return fmt.Errorf("the manager ended by itself: %w", err)
+	case err := <-managerExited:
+		return fmt.Errorf("the manager exited unexpectedly: %w", err)
 	}
 	return nil
 }

@@ -29,37 +29,38 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 )
 
-// patience is how long a step may take before the demo gives up on it.
-const patience = 2 * time.Minute
+// stepTimeout is how long the demo waits for each expected result.
+const stepTimeout = 2 * time.Minute
 
 func found(err error) (bool, error) { return err == nil, client.IgnoreNotFound(err) }
 
 func isGone(err error) (bool, error) { return apierrors.IsNotFound(err), client.IgnoreNotFound(err) }
 
-func (s *story) untilPhase(ctx context.Context, phase v1alpha1.Phase) error {
+func (s *scenario) waitForPhase(ctx context.Context, phase v1alpha1.Phase) error {
 	sm := &v1alpha1.ScheduledMachine{}
-	return s.until(ctx, fmt.Sprintf("phase %s", phase), func() (bool, error) {
+	return s.waitFor(ctx, fmt.Sprintf("phase %s", phase), func() (bool, error) {
 		err := s.env.Client.Get(ctx, key, sm)
 		return sm.Status.Phase == phase, err
 	})
 }
 
-// untilCondition waits for a condition, written as Status or Status/Reason.
-func (s *story) untilCondition(ctx context.Context, conditionType, is string) error {
+// waitForCondition waits until a condition matches want, which has the form Status or Status/Reason.
+func (s *scenario) waitForCondition(ctx context.Context, conditionType, want string) error {
 	sm := &v1alpha1.ScheduledMachine{}
-	return s.until(ctx, fmt.Sprintf("condition %s to be %s", conditionType, is), func() (bool, error) {
+	return s.waitFor(ctx, fmt.Sprintf("condition %s to be %s", conditionType, want), func() (bool, error) {
 		err := s.env.Client.Get(ctx, key, sm)
-		return strings.HasPrefix(environment.Condition(sm, conditionType), is), err
+		return strings.HasPrefix(environment.Condition(sm, conditionType), want), err
 	})
 }
 
-// until waits for something, and where it does not come says how things stand.
-func (s *story) until(ctx context.Context, what string, come func() (bool, error)) error {
-	timeout := time.After(patience)
+// waitFor polls until done returns true. On timeout, the error includes the ScheduledMachine's status and the
+// last log lines.
+func (s *scenario) waitFor(ctx context.Context, what string, done func() (bool, error)) error {
+	timeout := time.After(stepTimeout)
 	tick := time.NewTicker(20 * time.Millisecond)
 	defer tick.Stop()
 	for {
-		ok, err := come()
+		ok, err := done()
 		if err != nil && ctx.Err() == nil {
 			return fmt.Errorf("waiting for %s: %w", what, err)
 		}
@@ -70,10 +71,10 @@ func (s *story) until(ctx context.Context, what string, come func() (bool, error
 		case <-tick.C:
 		case <-ctx.Done():
 			return ctx.Err()
-		case err := <-s.ended:
-			return fmt.Errorf("waiting for %s: the manager ended by itself: %w", what, err)
+		case err := <-s.managerExited:
+			return fmt.Errorf("waiting for %s: the manager exited unexpectedly: %w", what, err)
 		case <-timeout:
-			return fmt.Errorf("waited in vain for %s; the ScheduledMachine says:\n%s\nthe controllers' log ends:\n%s", what, s.status(ctx), s.log)
+			return fmt.Errorf("timed out waiting for %s\nScheduledMachine:\n%s\nLast controller log lines:\n%s", what, s.status(ctx), s.log)
 		}
 	}
 }
