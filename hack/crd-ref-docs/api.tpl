@@ -3,7 +3,7 @@
 {{ range . }}
 {{ .Doc }}
 
-Kinds of `{{ .GroupVersionString }}`:
+Kinds in `{{ .GroupVersionString }}`:
 {{- range .SortedKinds }}
 - [{{ . }}](#{{ lower . }})
 {{- end }}
@@ -12,17 +12,17 @@ Kinds of `{{ .GroupVersionString }}`:
 
 {{ .Doc }}
 {{ with .SortedReferences }}
-Part of {{ range $i, $type := . }}{{ if $i }}, {{ end }}{{ markdownRenderTypeLink $type }}{{ end }}.
+Appears in {{ range $i, $type := . }}{{ if $i }}, {{ end }}{{ markdownRenderTypeLink $type }}{{ end }}.
 {{ end }}
 {{- if .Members }}
-| field | type | meaning | default | rules |
+| Field | Type | Description | Default | Validation |
 | --- | --- | --- | --- | --- |
 {{ range .Members -}}
-| `{{ .Name }}` | {{ markdownRenderType .Type }} | {{ if eq .Name "metadata" }}name, labels and the like{{ else }}{{ markdownRenderFieldDoc .Doc | replace "<br />" " " }}{{ end }} | {{ markdownRenderDefault .Default }} | {{ template "rules" .Validation }} |
+| `{{ .Name }}` | {{ markdownRenderType .Type }} | {{ if eq .Name "metadata" }}Standard Kubernetes object metadata.{{ else }}{{ markdownRenderFieldDoc .Doc | replace "<br />" " " }}{{ end }} | {{ markdownRenderDefault .Default }} | {{ template "rules" .Validation }} |
 {{ end }}
 {{- end }}
 {{- if .EnumValues }}
-| value | meaning |
+| Value | Description |
 | --- | --- |
 {{ range .EnumValues -}}
 | `{{ .Name }}` | {{ markdownRenderFieldDoc .Doc | replace "<br />" " " }} |
@@ -32,7 +32,7 @@ Part of {{ range $i, $type := . }}{{ if $i }}, {{ end }}{{ markdownRenderTypeLin
 {{- end }}
 {{- end -}}
 
-{{- /* Rules in CEL are left out: what they refuse is told with what to write instead. */ -}}
+{{- /* CEL rules are omitted because they are hard to read. Their error messages explain how to fix a rejected value. */ -}}
 {{- define "rules" -}}
 {{- $rules := list -}}
 {{- range . }}{{ if and (not (contains "XValidation" .)) (not (hasPrefix "Optional" .)) }}{{ $rules = append $rules (. | trimSuffix " {}" | trimSuffix ":") }}{{ end }}{{ end -}}

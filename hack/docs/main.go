@@ -72,7 +72,7 @@ func run(site string) error {
 // readAll parses all pages and returns them by path.
 func readAll() (map[string]*page, error) {
 	pages := map[string]*page{}
-	for _, root := range []string{homePage, "docs"} {
+	for _, root := range []string{homePage, "CONTRIBUTING.md", "SECURITY.md", "docs"} {
 		if err := filepath.WalkDir(root, func(name string, _ fs.DirEntry, err error) error {
 			if err == nil && path.Ext(name) == ".md" {
 				pages[name], err = read(name)

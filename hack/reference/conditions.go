@@ -21,84 +21,129 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"maps"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 )
 
-// told are the packages that set conditions or send Events, in the order of the page.
-var told = []string{"api/v1alpha1", "exp/pools", "exp/extension", "agent/guard", "agent/remover"}
+// constantPackages are the packages that declare condition types, condition reasons or Event reasons.
+var constantPackages = []string{"api/v1alpha1", "exp/pools", "exp/extension", "agent", "agent/guard"}
 
-// conditions lists the types and reasons of conditions, and the reasons of Events. They are
-// constants whose names end so, in groups whose comments say whose they are.
-func conditions() (string, error) {
-	page := &strings.Builder{}
-	page.WriteString(`# Conditions and Events
+// documentedName matches the names of the constants that the page must list.
+var documentedName = regexp.MustCompile(`^[A-Z]\w*(Condition|Reason|Event)$`)
 
-What objects say of themselves: ` + "`kubectl describe`" + ` shows both, and ` + "[`kubectl 5spot explain`](../kubectl.md)" + ` puts them into
-sentences. A condition's message names what is wrong and what to do about it. [Taints do not appear](../debugging-taints.md) says in
-which order to read them.
-`)
-	for _, folder := range told {
-		files, err := filepath.Glob(filepath.Join(folder, "*.go"))
-		if err != nil {
-			return "", err
-		}
-		for _, file := range files {
-			if err := writeConstants(page, file); err != nil {
-				return "", fmt.Errorf("%s: %w", folder, err)
-			}
-		}
-	}
-	return page.String(), nil
-}
+// constant is a condition type, a condition reason or an Event reason.
+type constant struct{ name, value, description string }
 
-// writeConstants writes the groups of constants of a file.
-func writeConstants(page *strings.Builder, name string) error {
-	if strings.HasSuffix(name, "_test.go") {
-		return nil
-	}
-	file, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.ParseComments)
+// conditionsPage returns the reference of conditions and Events. conditionSections defines its layout, and the
+// descriptions are the doc comments of the constants. It fails if a constant appears in no section.
+func conditionsPage() (string, error) {
+	blocks, err := readConstantBlocks()
 	if err != nil {
-		return err
+		return "", err
 	}
-	for _, declaration := range file.Decls {
-		if group, is := declaration.(*ast.GenDecl); is && group.Tok == token.CONST {
-			if err := writeGroup(page, group); err != nil {
-				return err
+	byName, blockOf := map[string]constant{}, map[string][]string{}
+	for _, block := range blocks {
+		names := make([]string, len(block))
+		for i, c := range block {
+			if _, duplicate := byName[c.name]; duplicate {
+				return "", fmt.Errorf("two packages declare the constant %s; rename one of them", c.name)
+			}
+			names[i], byName[c.name], blockOf[c.name] = c.name, c, names
+		}
+	}
+	unlisted, page := maps.Clone(byName), &strings.Builder{}
+	for _, s := range conditionSections {
+		fmt.Fprintf(page, "%s\n\n", s.text)
+		if s.block != "" && blockOf[s.block] == nil {
+			return "", fmt.Errorf("conditionSections refers to the unknown constant %s", s.block)
+		}
+		names := slices.Concat(blockOf[s.block], s.add)
+		names = slices.DeleteFunc(names, func(name string) bool { return slices.Contains(s.omit, name) })
+		if len(names) == 0 {
+			continue
+		}
+		fmt.Fprintf(page, "<!-- table-id: %s -->\n\n%s", s.id, header("Name", "Description"))
+		for _, name := range names {
+			c, found := byName[name]
+			if !found {
+				return "", fmt.Errorf("conditionSections refers to the unknown constant %s", name)
+			}
+			delete(unlisted, name)
+			page.WriteString(row("`"+c.value+"`", c.description))
+		}
+		page.WriteString("\n")
+	}
+	if len(unlisted) > 0 {
+		return "", fmt.Errorf("the constants %v are not listed; add them to conditionSections in hack/reference", slices.Sorted(maps.Keys(unlisted)))
+	}
+	return strings.TrimSuffix(page.String(), "\n"), nil
+}
+
+// readConstantBlocks returns the documented constants of constantPackages, grouped by const declaration.
+func readConstantBlocks() ([][]constant, error) {
+	var files []string
+	for _, dir := range constantPackages {
+		matches, err := filepath.Glob(filepath.Join(dir, "*.go"))
+		if err != nil {
+			return nil, err
+		}
+		files = append(files, matches...)
+	}
+	var blocks [][]constant
+	for _, name := range files {
+		if strings.HasSuffix(name, "_test.go") {
+			continue
+		}
+		file, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.ParseComments)
+		if err != nil {
+			return nil, err
+		}
+		for _, declaration := range file.Decls {
+			if group, ok := declaration.(*ast.GenDecl); ok && group.Tok == token.CONST {
+				block, err := parseConstants(group)
+				if err != nil {
+					return nil, fmt.Errorf("%s: %w", name, err)
+				}
+				blocks = append(blocks, block)
 			}
 		}
 	}
-	return nil
+	return blocks, nil
 }
 
-func writeGroup(page *strings.Builder, group *ast.GenDecl) error {
-	about := strings.Join(strings.Fields(group.Doc.Text()), " ")
-	title := about[:max(strings.IndexAny(about, ".,"), 0)]
-	begun := false
+// parseConstants returns the constants of one declaration whose names match documentedName. It skips aliases.
+func parseConstants(group *ast.GenDecl) ([]constant, error) {
+	var block []constant
 	for _, spec := range group.Specs {
 		value := spec.(*ast.ValueSpec)
 		name := value.Names[0].Name
-		if !strings.HasSuffix(name, "Condition") && !strings.HasSuffix(name, "Reason") && !strings.HasSuffix(name, "Event") {
+		if !documentedName.MatchString(name) || len(value.Values) == 0 {
 			continue
 		}
-		text, err := strconv.Unquote(value.Values[0].(*ast.BasicLit).Value)
+		literal, ok := value.Values[0].(*ast.BasicLit)
+		if !ok {
+			continue
+		}
+		text, err := strconv.Unquote(literal.Value)
 		if err != nil {
-			return err
+			return nil, fmt.Errorf("reading the value of %s: %w", name, err)
 		}
-		meaning, described := strings.CutPrefix(value.Doc.Text(), name)
-		if !described || title == "" {
-			return fmt.Errorf("%s, or the group that it is in, has no comment that says what it means", name)
+		doc := value.Doc
+		if !group.Lparen.IsValid() {
+			doc = group.Doc
 		}
-		if !begun {
-			begun = true
-			fmt.Fprintf(page, "\n## %s\n\n", title)
-			if more := strings.Trim(about[len(title):], "., "); more != "" {
-				fmt.Fprintf(page, "%s\n\n", sentence(more))
-			}
-			page.WriteString(row("name", "meaning") + row("---", "---"))
+		description, found := strings.CutPrefix(doc.Text(), name)
+		if !found {
+			return nil, fmt.Errorf("%s needs a doc comment that starts with its name", name)
 		}
-		page.WriteString(row("`"+text+"`", sentence(strings.TrimPrefix(meaning, ":"))))
+		for _, prefix := range []string{":", " means that ", " is "} {
+			description = strings.TrimPrefix(description, prefix)
+		}
+		block = append(block, constant{name: name, value: text, description: sentence(description)})
 	}
-	return nil
+	return block, nil
 }

@@ -23,32 +23,31 @@ import (
 	"strings"
 )
 
-// flag is what a program says to --help of one: the name, maybe the sort of value, and what it
-// does. Lines that follow go on with that; where the program uses Go's own package for flags, all
-// of it.
-var flag = regexp.MustCompile(`(?m)^ +(?:-\w, )?--?([\w.-]+)(?: \S+)?((?: {2,}.*)?(?:\n[ \t]+[^-\s].*)*)$`)
+// flagHelp matches one flag in --help output: its name, an optional type and its description. The description
+// may continue on the following lines, or start there if the binary uses the standard flag package.
+var flagHelp = regexp.MustCompile(`(?m)^ +(?:-\w, )?--?([\w.-]+)(?: \S+)?((?: {2,}.*)?(?:\n[ \t]+[^-\s].*)*)$`)
 
-// fold is between two of its lines.
-var fold = regexp.MustCompile(`\s*\n\s*`)
+// lineBreak matches a line break within the description of a flag.
+var lineBreak = regexp.MustCompile(`\s*\n\s*`)
 
-// byDefault is how that ends.
-var byDefault = regexp.MustCompile(` \(default (.*)\)$`)
+// defaultSuffix matches the default value at the end of the description of a flag.
+var defaultSuffix = regexp.MustCompile(` \(default (.*)\)$`)
 
-// flags lists the flags of every program that users start, and the commands of those that
-// have some.
-func flags() (string, error) {
+// flagsPage returns the flag reference, which it builds from the --help output of each binary and subcommand.
+func flagsPage() (string, error) {
 	page := &strings.Builder{}
 	page.WriteString(`# Flags
 
-With clusterctl most of the manager's are set by [variables](../operations.md#with-clusterctl).
+This page lists the command-line flags of each binary. If you install with clusterctl, set the common manager flags through
+[variables](../operations/configuration.md#clusterctl-variables).
 `)
-	for _, program := range []struct{ name, folder string }{
+	for _, program := range []struct{ name, dir string }{
 		{"manager", "."},
 		{"aether-agent", "./agent/cmd/aether-agent"},
 		{"aether-guard", "./agent/cmd/aether-guard"},
 		{"kubectl 5spot", "./cmd/kubectl-5spot"},
 	} {
-		if err := writeFlags(page, program.name, "run", program.folder); err != nil {
+		if err := writeFlags(page, program.name, "run", program.dir); err != nil {
 			return "", err
 		}
 	}
@@ -59,19 +58,19 @@ With clusterctl most of the manager's are set by [variables](../operations.md#wi
 func writeFlags(page *strings.Builder, program string, run ...string) error {
 	output, err := exec.Command("go", append(run, "--help")...).CombinedOutput()
 	if err != nil {
-		return fmt.Errorf("asking %s for its flags: %w: %s", program, err, output)
+		return fmt.Errorf("running %s --help: %w: %s", program, err, output)
 	}
-	// Those of all commands are told once.
+	// Global flags are listed only for the root command.
 	help, _, _ := strings.Cut(string(output), "\nGlobal Flags:")
 	fmt.Fprintf(page, "\n## %s\n\n", program)
-	page.WriteString(row("flag", "default", "meaning") + row("---", "---", "---"))
-	for _, found := range flag.FindAllStringSubmatch(help, -1) {
-		name, meaning, value := found[1], fold.ReplaceAllString(strings.TrimSpace(found[2]), "<br>"), ""
-		if ends := byDefault.FindStringSubmatch(meaning); ends != nil {
-			value = "`" + strings.Trim(ends[1], `"`) + "`"
-			meaning = strings.TrimSuffix(meaning, ends[0])
+	page.WriteString(header("Flag", "Default", "Description"))
+	for _, found := range flagHelp.FindAllStringSubmatch(help, -1) {
+		name, description, value := found[1], lineBreak.ReplaceAllString(strings.TrimSpace(found[2]), "<br>"), ""
+		if suffix := defaultSuffix.FindStringSubmatch(description); suffix != nil {
+			value = "`" + strings.Trim(suffix[1], `"`) + "`"
+			description = strings.TrimSuffix(description, suffix[0])
 		}
-		page.WriteString(row("`--"+name+"`", value, sentence(meaning)))
+		page.WriteString(row("`--"+name+"`", value, sentence(description)))
 	}
 	_, commands, _ := strings.Cut(help, "\nAvailable Commands:\n")
 	commands, _, _ = strings.Cut(commands, "\n\n")

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Command reference writes the pages of docs/reference that say again what the code says:
-// conditions and Events, flags, and rights, each with its reason; and who owns a taint.
+// Command reference generates documentation from the code: the references of conditions, flags and RBAC rules,
+// and the table of taint ownership rules.
 package main
 
 import (
@@ -27,15 +27,15 @@ import (
 
 func main() {
 	for _, page := range []struct {
-		name  string
-		write func() (string, error)
+		name   string
+		render func() (string, error)
 	}{
-		{"conditions.md", conditions},
-		{"flags.md", flags},
-		{"rbac.md", rights},
-		{"../api/node-taints.md", owners},
+		{"conditions.md", conditionsPage},
+		{"flags.md", flagsPage},
+		{"rbac.md", rbacPage},
+		{"../api/node-taints.md", nodeTaintsPage},
 	} {
-		text, err := page.write()
+		text, err := page.render()
 		if err == nil {
 			err = os.WriteFile(filepath.Join("docs", "reference", page.name), []byte(text), 0o644)
 		}
@@ -46,7 +46,12 @@ func main() {
 	}
 }
 
-// row is a line of a Markdown table.
+// header formats the first two lines of a Markdown table.
+func header(titles ...string) string {
+	return row(titles...) + strings.Repeat("| --- ", len(titles)) + "|\n"
+}
+
+// row formats one line of a Markdown table.
 func row(cells ...string) string {
 	for i, cell := range cells {
 		cells[i] = strings.ReplaceAll(cell, "|", "\\|")
@@ -54,7 +59,8 @@ func row(cells ...string) string {
 	return "| " + strings.Join(cells, " | ") + " |\n"
 }
 
-// sentence makes a sentence of a comment. A field's name at its beginning stays as it is.
+// sentence joins the lines of a comment and ends it with a period. It capitalizes the first word unless that
+// word looks like a field name.
 func sentence(comment string) string {
 	text := strings.TrimSuffix(strings.Join(strings.Fields(comment), " "), ".") + "."
 	if first, _, _ := strings.Cut(text, " "); first == strings.ToLower(first) && !strings.Contains(strings.TrimSuffix(first, "."), ".") {

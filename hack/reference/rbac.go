@@ -19,8 +19,10 @@ package main
 import (
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"sigs.k8s.io/kustomize/kyaml/kio"
@@ -29,25 +31,27 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/config"
 )
 
-// rights lists every rule of RBAC that is installed, each with its reason, which is the
-// comment above it.
-func rights() (string, error) {
+const rbacMarker = "// +kubebuilder:rbac:"
+
+// rbacPage returns the reference of all installed RBAC rules. The purpose of a rule is the comment above it.
+func rbacPage() (string, error) {
 	page := &strings.Builder{}
-	page.WriteString(`# Rights
+	page.WriteString(`# RBAC
 
-Every rule, and what it is for. [Security](../security.md) says what somebody could do who had them.
+This page lists the RBAC permissions of each component and why it needs them. [Security](../security.md) describes the risks of
+these permissions and the Roles that users need.
 
-## The manager, in the management cluster
+## Manager: cluster-wide
 
 `)
 	if err := writeMarkers(page); err != nil {
 		return "", err
 	}
 	for _, part := range []struct{ title, file string }{
-		{"The manager, for the kinds of Cluster API's providers", "config/rbac/provider_role.yaml"},
-		{"The manager, in its own namespace", "config/rbac/leader_election_role.yaml"},
-		{"Aether's guard, in a workload cluster", "agent/manifests/base/guard_rbac.yaml"},
-		{"Aether's agent, in a workload cluster", "agent/manifests/base/agent_rbac.yaml"},
+		{"Manager: provider kinds", "config/rbac/provider_role.yaml"},
+		{"Manager: its own namespace", "config/rbac/leader_election_role.yaml"},
+		{"Aether guard, in workload clusters", "agent/manifests/base/guard_rbac.yaml"},
+		{"Aether agent, in workload clusters", "agent/manifests/base/agent_rbac.yaml"},
 	} {
 		fmt.Fprintf(page, "\n## %s\n\n", part.title)
 		if err := writeRoles(page, part.file); err != nil {
@@ -57,35 +61,83 @@ Every rule, and what it is for. [Security](../security.md) says what somebody co
 	return page.String(), nil
 }
 
-const marker = "// +kubebuilder:rbac:"
+// permission combines all kubebuilder markers for one resource.
+type permission struct{ verbs, purposes []string }
 
-// writeMarkers writes a table of the rules that stand in the code that needs them.
+// writeMarkers writes the manager's kubebuilder RBAC markers as a table with one row per resource.
 func writeMarkers(page *strings.Builder) error {
-	page.WriteString(row("why", "may", "what", "in") + row("---", "---", "---", "---"))
-	return filepath.WalkDir(".", func(path string, entry fs.DirEntry, err error) error {
-		if err != nil || entry.IsDir() || filepath.Ext(path) != ".go" || strings.HasPrefix(path, "test") || strings.HasPrefix(path, "hack") {
+	permissions := map[string]permission{}
+	// These are the paths from which `make generate` builds the manager's ClusterRole.
+	roots, err := filepath.Glob("*.go")
+	if err != nil {
+		return err
+	}
+	for _, root := range append(roots, "controllers", "exp") {
+		if err := filepath.WalkDir(root, func(path string, _ fs.DirEntry, err error) error {
+			if err != nil || filepath.Ext(path) != ".go" {
+				return err
+			}
+			return readMarkers(path, permissions)
+		}); err != nil {
 			return err
 		}
-		data, err := os.ReadFile(path)
-		why := ""
-		for line := range strings.SplitSeq(string(data), "\n") {
-			rule, found := strings.CutPrefix(line, marker)
-			if !found {
-				why = strings.TrimPrefix(line, "// ")
-				continue
-			}
-			of := map[string]string{}
-			for _, part := range strings.Split(rule, ",") {
-				key, value, _ := strings.Cut(part, "=")
-				of[key] = strings.ReplaceAll(strings.Trim(value, `"`), ";", ", ")
-			}
-			page.WriteString(row(sentence(why), of["verbs"], what(of["resources"], of["groups"], of["resourceNames"]), "`"+path+"`"))
-		}
-		return err
-	})
+	}
+	page.WriteString(header("Resource", "Verbs", "Purpose"))
+	for _, resource := range slices.Sorted(maps.Keys(permissions)) {
+		p := permissions[resource]
+		page.WriteString(row(resource, strings.Join(p.verbs, ", "), strings.Join(p.purposes, "<br>")))
+	}
+	return nil
 }
 
-func what(resources, group, names string) string {
+// readMarkers adds the RBAC markers of a Go file to permissions. Consecutive markers share the comment above them.
+func readMarkers(path string, permissions map[string]permission) error {
+	data, err := os.ReadFile(path)
+	if err != nil {
+		return err
+	}
+	comment, purpose := "", ""
+	for line := range strings.SplitSeq(string(data), "\n") {
+		rule, isMarker := strings.CutPrefix(line, rbacMarker)
+		if !isMarker {
+			if text, isComment := strings.CutPrefix(line, "// "); isComment {
+				comment += " " + text
+			} else {
+				comment = ""
+			}
+			purpose = comment
+			continue
+		}
+		comment = ""
+		if purpose == "" {
+			return fmt.Errorf("%s: the RBAC marker %s needs a comment that explains its purpose", path, rule)
+		}
+		args := map[string]string{}
+		for arg := range strings.SplitSeq(rule, ",") {
+			key, value, _ := strings.Cut(arg, "=")
+			args[key] = strings.Trim(value, `"`)
+		}
+		for resource := range strings.SplitSeq(args["resources"], ";") {
+			key := describeResource(resource, args["groups"], args["resourceNames"])
+			permissions[key] = permission{
+				verbs:    appendMissing(permissions[key].verbs, strings.Split(args["verbs"], ";")...),
+				purposes: appendMissing(permissions[key].purposes, sentence(purpose)),
+			}
+		}
+	}
+	return nil
+}
+
+func appendMissing(list []string, items ...string) []string {
+	for _, item := range items {
+		if !slices.Contains(list, item) {
+			list = append(list, item)
+		}
+	}
+	return list
+}
+
+func describeResource(resources, group, names string) string {
 	text := resources
 	if group != "" {
 		text += " (" + group + ")"
@@ -96,8 +148,8 @@ func what(resources, group, names string) string {
 	return text
 }
 
-// writeRoles writes a table of the rules of a file's roles. A rule without a comment is for
-// the same as the one before.
+// writeRoles writes the rules of the roles in a YAML file as a table. A rule without a comment has the same
+// purpose as the previous rule.
 func writeRoles(page *strings.Builder, file string) error {
 	data, err := os.ReadFile(file)
 	if err != nil {
@@ -107,33 +159,33 @@ func writeRoles(page *strings.Builder, file string) error {
 	if err != nil {
 		return err
 	}
-	page.WriteString(row("why", "may", "what", "where") + row("---", "---", "---", "---"))
+	page.WriteString(header("Resources", "Verbs", "Scope", "Purpose"))
 	for _, object := range objects {
 		rules, err := object.Pipe(yaml.Lookup("rules"))
 		if err != nil || rules == nil {
-			continue // A ServiceAccount, or a binding.
+			continue // ServiceAccounts and bindings have no rules.
 		}
-		where := "everywhere"
+		scope := "Cluster-wide"
 		switch namespace := object.GetNamespace(); namespace {
 		case "":
-		case "system": // Which the package names.
-			where = "namespace " + config.Namespace
+		case "system": // Kustomize replaces this placeholder.
+			scope = "Namespace " + config.Namespace
 		default:
-			where = "namespace " + namespace
+			scope = "Namespace " + namespace
 		}
-		why := ""
+		purpose := ""
 		err = rules.VisitElements(func(rule *yaml.RNode) error {
 			if comment := rule.YNode().HeadComment; comment != "" {
-				why = strings.ReplaceAll(strings.TrimPrefix(comment, "# "), "\n# ", " ")
+				purpose = strings.ReplaceAll(strings.TrimPrefix(comment, "# "), "\n# ", " ")
 			}
-			if why == "" {
-				return fmt.Errorf("a rule of %s has no comment that says what it is for", object.GetName())
+			if purpose == "" {
+				return fmt.Errorf("a rule of %s needs a comment that explains its purpose", object.GetName())
 			}
 			list := func(field string) string {
-				values, _ := rule.GetSlice(field) // A rule need not have it.
+				values, _ := rule.GetSlice(field) // The field is optional.
 				return strings.Trim(strings.ReplaceAll(fmt.Sprint(values), " ", ", "), "[]")
 			}
-			page.WriteString(row(sentence(why), list("verbs"), what(list("resources"), list("apiGroups"), list("resourceNames")), where))
+			page.WriteString(row(describeResource(list("resources"), list("apiGroups"), list("resourceNames")), list("verbs"), scope, sentence(purpose)))
 			return nil
 		})
 		if err != nil {

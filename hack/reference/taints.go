@@ -25,9 +25,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
-// owners writes the rules of who owns a taint into the page that tells the rest.
-func owners() (string, error) {
-	const begin, end = "<!-- The rules of internal/taints, by make generate -->\n\n", "\n<!-- -->\n"
+// nodeTaintsPage returns docs/api/node-taints.md with its table of ownership rules regenerated.
+func nodeTaintsPage() (string, error) {
+	const begin, end = "<!-- Generated from internal/taints by make generate. Do not edit. -->\n\n", "\n<!-- End of generated table. -->\n"
 	page, err := os.ReadFile("docs/api/node-taints.md")
 	if err != nil {
 		return "", err
@@ -35,15 +35,15 @@ func owners() (string, error) {
 	before, rest, begun := strings.Cut(string(page), begin)
 	_, after, ended := strings.Cut(rest, end)
 	if !begun || !ended {
-		return "", fmt.Errorf("the table's place is lost: write %q before it and %q behind it", begin, end)
+		return "", fmt.Errorf("the markers of the generated table are missing; add %q before the table and %q after it", begin, end)
 	}
-	table := row("rule", "a taint that is", "on the Node", "in the record", "whose") + row("---", "---", "---", "---", "---")
+	table := header("Rule", "Applies if", "Taint on the Node", "Ownership annotation", "Owner")
 	for _, rule := range taints.Rules {
 		list := string(rule.List)
 		if rule.Conflict != "" {
 			list = "conflict"
 		}
-		table += row("`"+rule.Name+"`", rule.When, list, string(rule.Record), cmp.Or(string(rule.Owner), "as its key says"))
+		table += row("`"+rule.Name+"`", rule.When, list, string(rule.Record), cmp.Or(string(rule.Owner), "depends on the key"))
 	}
 	return before + begin + table + end + after, nil
 }

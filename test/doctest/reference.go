@@ -26,17 +26,21 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// Rows reads the tables of a page in docs/reference. Under "heading: first column" stand the other
-// columns, of so many; those after them are for people.
+// Rows reads the first columns of the tables of a page in docs/reference. Each key is "table ID: first cell",
+// and the value holds the remaining cells. The ID of a table is its second-level heading, unless a table-id
+// comment precedes the table. That comment lets a heading change without changing the keys that
+// hack/compatibility has recorded.
 func Rows(page string, columns int) (map[string]string, error) {
 	text, err := readFile("docs/reference/" + page)
-	rows, heading := map[string]string{}, ""
+	rows, tableID := map[string]string{}, ""
 	for line := range strings.Lines(string(text)) {
 		if title, found := strings.CutPrefix(line, "## "); found {
-			heading = strings.TrimSpace(title)
+			tableID = strings.TrimSpace(title)
+		} else if id, found := strings.CutPrefix(line, "<!-- table-id: "); found {
+			tableID = strings.TrimSuffix(id, " -->\n")
 		} else if strings.HasPrefix(line, "| `") {
 			cells := strings.Split(strings.ReplaceAll(line[len("| "):], "`", ""), " | ")[:columns]
-			rows[heading+": "+cells[0]] = strings.TrimSpace(strings.Join(cells[1:], " "))
+			rows[tableID+": "+cells[0]] = strings.TrimSpace(strings.Join(cells[1:], " "))
 		}
 	}
 	return rows, err

@@ -1,0 +1,173 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package main
+
+// section is a heading of the conditions reference, with an optional table of constants.
+type section struct {
+	// text is the heading and the introduction, in Markdown.
+	text string
+	// id is the key under which hack/compatibility records the rows of the table. It must not change after a
+	// release, even if the heading does. Tables that were split after a release share their id.
+	id string
+	// block names a constant. The table lists all constants of the const declaration that contains it.
+	block string
+	// add and omit name constants to add to the table or to remove from it.
+	add, omit []string
+}
+
+// conditionSections is the layout of the conditions reference, by kind and then by condition.
+var conditionSections = []section{{
+	text: "# Conditions and Events\n\n" +
+		"This page lists the conditions, condition reasons and Event reasons of each kind. `kubectl describe` shows them for\n" +
+		"an object. To diagnose a problem by its symptom, see [Troubleshooting](../troubleshooting.md).",
+}, {
+	text: "## ScheduledMachine\n\n" +
+		"A ScheduledMachine has the following conditions, and the sections below list their reasons. `Stalled` has the same\n" +
+		"reason as `Ready`.",
+	id:    "Condition types of a ScheduledMachine",
+	block: "ReadyCondition",
+	add:   []string{"NodeHeldCondition"},
+}, {
+	text: "### Ready\n\n" +
+		"If no Machine is scheduled, `Ready` has the reason of `ScheduleActive`. If another condition reports a problem,\n" +
+		"`Ready` has the reason of that condition. Otherwise it has one of these reasons.",
+	id:    "Reasons of MachineReady",
+	block: "MachineStartingReason",
+	add:   []string{"WaitingForShutdownGraceReason"},
+}, {
+	text:  "### ScheduleActive",
+	id:    "Reasons of ScheduleActive and ScheduleValid",
+	block: "InWindowReason",
+	omit:  []string{"ScheduleValidReason"},
+}, {
+	text: "### ScheduleValid",
+	id:   "Reasons of ScheduleActive and ScheduleValid",
+	add:  []string{"ScheduleValidReason", "InvalidSpecReason"},
+}, {
+	text:  "### ObjectsValid",
+	id:    "Reasons of ObjectsValid",
+	block: "ObjectsAcceptedReason",
+	add:   []string{"NameTakenReason", "CreateFailedReason", "TemplateNotFoundReason", "VersionMissingReason"},
+}, {
+	text: "### MachineReady\n\n" +
+		"If none of these reasons applies, the condition mirrors the Machine's `Ready` condition, including its reason.",
+	id:    "Reasons of MachineReady",
+	block: "NoMachineReason",
+}, {
+	text:  "### MachineUpToDate",
+	id:    "Reasons of MachineUpToDate",
+	block: "MachineUpToDateReason",
+}, {
+	text:  "### NodeTainted",
+	id:    "Reasons of NodeTainted and TaintOwnershipConflict",
+	block: "TaintsAppliedReason",
+	omit:  []string{"NoConflictReason"},
+}, {
+	text: "### TaintOwnershipConflict",
+	id:   "Reasons of NodeTainted and TaintOwnershipConflict",
+	add:  []string{"TaintOwnershipConflictReason", "NoConflictReason"},
+}, {
+	text:  "### NodeHeld",
+	id:    "Reasons of NodeHeld",
+	block: "WaitingForTaintsReason",
+}, {
+	text: "### ScheduledMachine Events\n\n" +
+		"A problem that needs user action also produces a Warning Event with the same reason as its condition.",
+	id:    "Reasons of Events on a ScheduledMachine",
+	block: "MachineCreatedEvent",
+}, {
+	text: "## SharedSchedule\n\n" +
+		"A SharedSchedule has the conditions `Ready` and `Stalled`. If the schedule can be evaluated, `Ready` is True and\n" +
+		"has one of the [reasons of ScheduleActive](#scheduleactive). `Ready` is False if the spec is invalid\n" +
+		"(`InvalidSpec`) or refers to a missing SharedSchedule (`ScheduleNotFound`). In that case the manager emits a\n" +
+		"Warning Event with the same reason and sets `Stalled`. It emits an `Overridden` Event when a ScheduleOverride takes\n" +
+		"effect.",
+}, {
+	text: "## AetherAddon\n\n" +
+		"An AetherAddon has these conditions in addition to `Ready`, `Stalled` and `Paused`.",
+	id:    "Condition types of an AetherAddon",
+	block: "ClustersSelectedCondition",
+}, {
+	text: "### ClustersSelected",
+	id:   "Reasons of an AetherAddon's conditions",
+	add:  []string{"ClustersSelectedReason", "InvalidSelectorReason", "ClusterTakenReason"},
+}, {
+	text: "### RolledOut",
+	id:   "Reasons of an AetherAddon's conditions",
+	add:  []string{"RolledOutReason", "RollingOutReason", "WaitingForClustersReason", "InvalidPatchesReason", "WriteFailedReason"},
+}, {
+	text: "### ClustersReady",
+	id:   "Reasons of an AetherAddon's conditions",
+	add:  []string{"ClustersReadyReason", "ClustersNotReadyReason"},
+}, {
+	text:  "### AetherAddon Events",
+	id:    "Reasons of Events on an AetherAddon",
+	block: "InstallingEvent",
+}, {
+	text: "## AetherInstallation\n\n" +
+		"An AetherInstallation has these conditions in addition to `Ready`, `Stalled` and `Paused`.",
+	id:    "Condition types of an AetherInstallation",
+	block: "AppliedCondition",
+}, {
+	text: "### Applied\n\n" +
+		"The reason can also be `InvalidPatches`, `ClusterUnreachable`, `ClusterNotFound` or `ClusterDeleting`.",
+	id:    "Reasons of an AetherInstallation's conditions",
+	block: "AetherAppliedReason",
+	omit:  []string{"RunningReason", "StartingReason", "PodRejectedReason", "NodesLostAgentReason", "NotInstalledReason"},
+}, {
+	text: "### AgentsReady and GuardReady",
+	id:   "Reasons of an AetherInstallation's conditions",
+	add:  []string{"RunningReason", "StartingReason", "PodRejectedReason", "NodesLostAgentReason", "NotInstalledReason"},
+}, {
+	text:  "### AetherInstallation Events",
+	id:    "Reasons of Events on an AetherInstallation",
+	block: "InstalledEvent",
+}, {
+	text: "## Machine\n\n" +
+		"If a pool sets the ClusterClass variable `nodeTaints`, its Machines have the conditions\n" +
+		"[NodeTainted](#nodetainted), [TaintOwnershipConflict](#taintownershipconflict) and [NodeHeld](#nodeheld).",
+}, {
+	text: "## MachineDeployment\n\n" +
+		"A MachineDeployment has this condition if the ClusterClass variable `schedule` applies to it.",
+	id:  "Condition types of a MachineDeployment that has a schedule",
+	add: []string{"ReplicasScheduledCondition"},
+}, {
+	text:  "### ReplicasScheduled",
+	id:    "Reasons of ReplicasScheduled and of Events on a MachineDeployment",
+	block: "ReplicasPinnedReason",
+	omit:  []string{"ScaledEvent"},
+}, {
+	text: "### MachineDeployment Events",
+	id:   "Reasons of ReplicasScheduled and of Events on a MachineDeployment",
+	add:  []string{"ScaledEvent"},
+}, {
+	text: "## ExtensionConfig\n\n" +
+		"The manager emits this Event for the ExtensionConfig `5spot`.",
+	id:    "Reasons of Events on an ExtensionConfig",
+	block: "RefusedEvent",
+}, {
+	text: "## Node\n\n" +
+		"Aether emits these Events for Nodes in the workload cluster.",
+}, {
+	text:  "### Guard Events",
+	id:    "Reasons of the guard's Events on a Node",
+	block: "HeldOpenEvent",
+}, {
+	text:  "### Agent Events",
+	id:    "Reasons of an agent's Events on its Node",
+	block: "AgentReadyEvent",
+}}
