@@ -93,6 +93,10 @@ const (
 	// TaintOwnershipConflictCondition lists the declared taints that another user or controller has set on the
 	// Node with a different value.
 	TaintOwnershipConflictCondition = "TaintOwnershipConflict"
+	// NodeHeldCondition reports whether the Node still has the pending taint of holdUntilTainted, and why. It is
+	// False if holdUntilTainted is true but the Node registered without that taint. It is absent in all other
+	// cases in which the Node does not have the taint.
+	NodeHeldCondition = "NodeHeld"
 	// PausedCondition reports whether the ScheduledMachine or its Cluster is paused.
 	PausedCondition = "Paused"
 )
@@ -227,6 +231,18 @@ const (
 	ClusterUnreachableReason = "ClusterUnreachable"
 	// InvalidTaintsReason: spec.nodeTaints is invalid, so no taints are applied.
 	InvalidTaintsReason = "InvalidTaints"
+)
+
+// Reasons of NodeHeld.
+const (
+	// WaitingForTaintsReason: the Node has had the pending taint for less than 5 minutes. This is normal for a new Node.
+	WaitingForTaintsReason = "WaitingForTaints"
+	// NodeHeldTooLongReason: the Node has had the pending taint for more than 5 minutes. The manager emits a
+	// Warning Event, and the ScheduledMachine is not Ready.
+	NodeHeldTooLongReason = "NodeHeldTooLong"
+	// PendingTaintMissingReason: holdUntilTainted is true, but the Node registered without the pending taint. The
+	// manager emits a Warning Event. Add the taint to the bootstrap configuration.
+	PendingTaintMissingReason = "PendingTaintMissing"
 )
 
 // Reasons of Events on a ScheduledMachine. A problem that needs user action also produces a Warning Event
