@@ -30,12 +30,13 @@ import (
 )
 
 // constantPackages are the packages that declare condition types, condition reasons or Event reasons.
-var constantPackages = []string{"api/v1alpha1", "exp/pools", "exp/extension", "agent", "agent/guard"}
+var constantPackages = []string{"api/v1alpha1", "controllers/internal/autoscaler", "exp/pools", "exp/extension", "agent", "agent/guard"}
 
 // documentedName matches the names of the constants that the page must list.
 var documentedName = regexp.MustCompile(`^[A-Z]\w*(Condition|Reason|Event)$`)
 
-// constant is a condition type, a condition reason or an Event reason.
+// constant is a condition type, a condition reason or an Event reason. Its name is qualified with the
+// package name, unless it is declared in v1alpha1.
 type constant struct{ name, value, description string }
 
 // conditionsPage returns the reference of conditions and Events. conditionSections defines its layout, and the
@@ -49,9 +50,6 @@ func conditionsPage() (string, error) {
 	for _, block := range blocks {
 		names := make([]string, len(block))
 		for i, c := range block {
-			if _, duplicate := byName[c.name]; duplicate {
-				return "", fmt.Errorf("two packages declare the constant %s; rename one of them", c.name)
-			}
 			names[i], byName[c.name], blockOf[c.name] = c.name, c, names
 		}
 	}
@@ -104,7 +102,7 @@ func readConstantBlocks() ([][]constant, error) {
 		}
 		for _, declaration := range file.Decls {
 			if group, ok := declaration.(*ast.GenDecl); ok && group.Tok == token.CONST {
-				block, err := parseConstants(group)
+				block, err := parseConstants(file.Name.Name, group)
 				if err != nil {
 					return nil, fmt.Errorf("%s: %w", name, err)
 				}
@@ -116,7 +114,7 @@ func readConstantBlocks() ([][]constant, error) {
 }
 
 // parseConstants returns the constants of one declaration whose names match documentedName. It skips aliases.
-func parseConstants(group *ast.GenDecl) ([]constant, error) {
+func parseConstants(pkg string, group *ast.GenDecl) ([]constant, error) {
 	var block []constant
 	for _, spec := range group.Specs {
 		value := spec.(*ast.ValueSpec)
@@ -143,7 +141,7 @@ func parseConstants(group *ast.GenDecl) ([]constant, error) {
 		for _, prefix := range []string{":", " means that ", " is "} {
 			description = strings.TrimPrefix(description, prefix)
 		}
-		block = append(block, constant{name: name, value: text, description: sentence(description)})
+		block = append(block, constant{name: strings.TrimPrefix(pkg+"."+name, "v1alpha1."), value: text, description: sentence(description)})
 	}
 	return block, nil
 }

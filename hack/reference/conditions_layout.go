@@ -144,30 +144,31 @@ var conditionSections = []section{{
 	text: "## MachineDeployment\n\n" +
 		"A MachineDeployment has this condition if the ClusterClass variable `schedule` applies to it.",
 	id:  "Condition types of a MachineDeployment that has a schedule",
-	add: []string{"ReplicasScheduledCondition"},
+	add: []string{"pools.ReplicasScheduledCondition"},
 }, {
 	text:  "### ReplicasScheduled",
 	id:    "Reasons of ReplicasScheduled and of Events on a MachineDeployment",
-	block: "ReplicasPinnedReason",
-	omit:  []string{"ScaledEvent"},
+	block: "pools.ReplicasPinnedReason",
+	omit:  []string{"pools.ScaledEvent"},
 }, {
-	text: "### MachineDeployment Events",
-	id:   "Reasons of ReplicasScheduled and of Events on a MachineDeployment",
-	add:  []string{"ScaledEvent"},
+	text: "### MachineDeployment Events\n\n" +
+		"The manager also emits `AutoscalerTaintsFailed` for MachinePools.",
+	id:  "Reasons of ReplicasScheduled and of Events on a MachineDeployment",
+	add: []string{"pools.ScaledEvent", "autoscaler.AutoscalerTaintsFailedEvent"},
 }, {
 	text: "## ExtensionConfig\n\n" +
 		"The manager emits this Event for the ExtensionConfig `5spot`.",
 	id:    "Reasons of Events on an ExtensionConfig",
-	block: "RefusedEvent",
+	block: "extension.RefusedEvent",
 }, {
 	text: "## Node\n\n" +
 		"Aether emits these Events for Nodes in the workload cluster.",
 }, {
 	text:  "### Guard Events",
 	id:    "Reasons of the guard's Events on a Node",
-	block: "HeldOpenEvent",
+	block: "guard.HeldOpenEvent",
 }, {
 	text:  "### Agent Events",
 	id:    "Reasons of an agent's Events on its Node",
-	block: "AgentReadyEvent",
+	block: "agent.AgentReadyEvent",
 }}

@@ -69,3 +69,14 @@ func TestDocumentedKubernetesIsWhatClusterAPISupports(t *testing.T) {
 			fmt.Sprintf("Kubernetes %s to %s", versions[0], versions[len(versions)-1])))
 	}
 }
+
+func TestSupportMatrixListsTheVersionsThatTestsRun(t *testing.T) {
+	g := NewWithT(t)
+	for _, module := range []string{"k8s.io/kubernetes", "sigs.k8s.io/cluster-api"} {
+		version, _, err := release.FindModule(t.Context(), "../../hack/binaries", module)
+		g.Expect(err).NotTo(HaveOccurred())
+		for _, page := range []string{"README.md", "docs/installation.md"} {
+			g.Expect(os.ReadFile("../../"+page)).To(ContainSubstring(" %s |", strings.TrimPrefix(version, "v")), "%s: %s", page, module)
+		}
+	}
+}
