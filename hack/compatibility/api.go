@@ -45,17 +45,26 @@ func (a *api) declarations() (string, error) {
 	if a.others, err = compiled(libraries); err != nil {
 		return "", err
 	}
-	archive := &txtar.Archive{}
+	var all []*types.Package
 	for _, path := range libraries {
 		p, err := a.others.Import(path)
 		if err != nil {
 			return "", err
 		}
-		text, err := declare(p)
+		all = append(all, p)
+	}
+	return declareAll(all)
+}
+
+// declareAll returns an archive with the exported declarations of each package.
+func declareAll(all []*types.Package) (string, error) {
+	archive, exporters := &txtar.Archive{}, reexporters(all)
+	for _, p := range all {
+		text, err := declare(p, exporters)
 		if err != nil {
-			return "", fmt.Errorf("%s: %w", path, err)
+			return "", fmt.Errorf("%s: %w", p.Path(), err)
 		}
-		archive.Files = append(archive.Files, txtar.File{Name: path, Data: text})
+		archive.Files = append(archive.Files, txtar.File{Name: p.Path(), Data: text})
 	}
 	return string(txtar.Format(archive)), nil
 }

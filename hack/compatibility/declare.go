@@ -17,6 +17,7 @@ limitations under the License.
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"go/format"
 	"go/token"
@@ -27,10 +28,35 @@ import (
 	"strings"
 )
 
-// declare writes what a package exports as source.
-func declare(p *types.Package) ([]byte, error) {
+// isMovedType reports whether o is an exported alias of an internal type with the same name. Moving a
+// type behind such an alias does not affect importers, but apidiff would report it as another type.
+func isMovedType(o types.Object) bool {
+	name, isType := o.(*types.TypeName)
+	named, isNamed := types.Unalias(o.Type()).(*types.Named)
+	return isType && isNamed && name.IsAlias() && name.Exported() &&
+		named.Obj().Name() == name.Name() && private.MatchString(named.Obj().Pkg().Path())
+}
+
+// reexporters maps the path of each internal package that holds moved types to the public package
+// that has their aliases.
+func reexporters(all []*types.Package) map[string]*types.Package {
+	exporters := map[string]*types.Package{}
+	for _, p := range all {
+		for _, name := range p.Scope().Names() {
+			if o := p.Scope().Lookup(name); isMovedType(o) {
+				exporters[types.Unalias(o.Type()).(*types.Named).Obj().Pkg().Path()] = p
+			}
+		}
+	}
+	return exporters
+}
+
+// declare returns the exported declarations of p as Go source. Moved types are written as if they were
+// still defined in their public package, so that their fields and methods are compared.
+func declare(p *types.Package, exporters map[string]*types.Package) ([]byte, error) {
 	imports := imports{}
 	in := func(other *types.Package) string {
+		other = cmp.Or(exporters[other.Path()], other)
 		if other == p {
 			return ""
 		}
@@ -57,11 +83,11 @@ func declare(p *types.Package) ([]byte, error) {
 		case *types.Func:
 			function("", o)
 		case *types.TypeName:
-			if alias, is := o.Type().(*types.Alias); is {
+			if alias, is := o.Type().(*types.Alias); is && !isMovedType(o) {
 				fmt.Fprintf(&rest, "\ntype %s = %s\n", name, of(alias.Rhs()))
 				continue
 			}
-			named := o.Type().(*types.Named)
+			named := types.Unalias(o.Type()).(*types.Named)
 			fmt.Fprintf(&rest, "\ntype %s %s\n", name, of(exported(named.Underlying())))
 			for method := range named.Methods() {
 				if method.Exported() {
