@@ -28,7 +28,7 @@ import (
 	"github.com/google/renameio/v2"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
-	"github.com/5spot/cluster-api-addon-provider-5spot/agent/cri"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/criconfig"
 )
 
 // dropInFile is the name of the aether-cni entry in a drop-in directory. Container runtimes load
@@ -79,7 +79,7 @@ func HasDropIn(path string, data []byte) bool {
 // Drop-ins run after inline plugins, but older container runtimes ignore them. If a list has both, the
 // entry therefore becomes a drop-in only if the runtime reports that it loaded the other drop-ins.
 // While the runtime is unreachable, the entry stays where it is.
-func needsDropIn(path string, data []byte, runtime *cri.Config) bool {
+func needsDropIn(path string, data []byte, runtime *criconfig.Config) bool {
 	list, err := parsePlugins(data)
 	if err != nil {
 		return errors.Is(err, ErrNoPlugins)

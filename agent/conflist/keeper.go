@@ -26,7 +26,7 @@ import (
 	"k8s.io/utils/clock"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
-	"github.com/5spot/cluster-api-addon-provider-5spot/agent/cri"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/criconfig"
 )
 
 const (
@@ -57,7 +57,7 @@ type Keeper struct {
 	Attached func() bool
 	// Ask, if set, queries the container runtime for its CNI settings. If the query fails, the Keeper
 	// relies only on the files on disk.
-	Ask func(context.Context) (cri.Config, error)
+	Ask func(context.Context) (criconfig.Config, error)
 	// NodeDir and NodeBin are the host paths of Dir and Bin, for comparison with the paths that the
 	// container runtime reports.
 	NodeDir, NodeBin Folder

@@ -26,7 +26,7 @@ import (
 	"time"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
-	"github.com/5spot/cluster-api-addon-provider-5spot/agent/cri"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/criconfig"
 )
 
 const (
@@ -46,7 +46,7 @@ type runtimeConfig struct {
 	// queriedAt is the time of the query. It is zero before the first query.
 	queriedAt time.Time
 	// reported is the runtime's response, or nil if the query failed.
-	reported *cri.Config
+	reported *criconfig.Config
 }
 
 // Folder identifies a directory on the host.
@@ -89,7 +89,7 @@ func (r runtimeConfig) checkDirs(dir, bin Folder, chained bool) error {
 
 // checkBinDir returns an error if bin is known not to be one of the container runtime's CNI binary
 // directories.
-func checkBinDir(reported cri.Config, bin Folder) error {
+func checkBinDir(reported criconfig.Config, bin Folder) error {
 	if len(reported.PluginDirs) == 0 || bin == (Folder{}) || slices.ContainsFunc(reported.PluginDirs, bin.matches) {
 		return nil
 	}

@@ -32,20 +32,11 @@ import (
 	runtimeapi "k8s.io/cri-api/pkg/apis/runtime/v1"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/criconfig"
 )
 
 // Config holds the CNI settings that a container runtime reports.
-type Config struct {
-	// ConfDir is the CNI configuration directory.
-	ConfDir string
-	// PluginDirs are the CNI binary directories, in search order.
-	PluginDirs []string
-	// Loaded lists the types of the plugins that the runtime will call for the next Pod. It is nil for
-	// CRI-O, which does not report them.
-	Loaded []string
-	// Network is CRI-O's cni_default_network. If it is empty, CRI-O uses the first valid network.
-	Network string
-}
+type Config = criconfig.Config
 
 const (
 	// crioSocket is the path of CRI-O's socket, relative to /run.
