@@ -21,7 +21,8 @@ package agent
 
 const (
 	// Namespace is the namespace in which Aether runs. The CNI plugin lets Pods in this namespace
-	// start while the agent is unreachable, because they may be needed to restore the agent.
+	// start without the agent, because they may be needed to restore it. Canary Pods are the
+	// exception.
 	Namespace = "aether-system"
 
 	// Name is the name of the agent's DaemonSet and ServiceAccount. It is also the agent's field

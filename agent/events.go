@@ -25,8 +25,8 @@ const (
 	// AgentUnchainedEvent means that new Pods on the Node do not go through the Aether CNI plugin. The
 	// message gives the cause. The agent is not Ready until the cause is fixed.
 	AgentUnchainedEvent = "AgentUnchained"
-	// PodsBypassedEvent means that some Pods on the Node run without Aether, because they started
-	// before it was available.
+	// PodsBypassedEvent means that some Pods on the Node are not attached to Aether, usually because
+	// they started before it was available.
 	PodsBypassedEvent = "PodsBypassed"
 	// TaintConflictEvent means that another controller keeps adding the startup taint after the agent
 	// removes it. The agent backs off, so the Node stays tainted most of the time.

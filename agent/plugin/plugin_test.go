@@ -39,7 +39,7 @@ func TestWithoutAnAgent(t *testing.T) {
 		_, err := r.AddNetworkList(t.Context(), r.list, pod)
 		g.Expect(err).To(haveCode(types.ErrTryAgainLater))
 		g.Expect(err).To(MatchError(And(
-			ContainSubstring("the Aether agent on this node does not answer on "+socketPath()+": none has started since the node booted"),
+			ContainSubstring("the Aether agent on this node does not answer on "+socketPath()+": no agent has started since the node booted"),
 			ContainSubstring("kubectl get pods -o wide -n aether-system -l app.kubernetes.io/name=aether-agent"))))
 		g.Expect(r.DelNetworkList(t.Context(), r.list, pod)).To(Succeed())
 
@@ -49,7 +49,7 @@ func TestWithoutAnAgent(t *testing.T) {
 		g.Expect(result).NotTo(BeNil())
 		stop()
 		_, err = r.AddNetworkList(t.Context(), r.list, r.pod(t, "default", "late"))
-		g.Expect(err).To(MatchError(ContainSubstring("it has ended")))
+		g.Expect(err).To(MatchError(ContainSubstring("the agent has exited")))
 	})
 	t.Run("STATUS says that all is well, or the Node would be NotReady and start no Pod of Aether's either", func(t *testing.T) {
 		NewWithT(t).Expect(r.GetStatusNetworkList(t.Context(), r.list)).To(Succeed())

@@ -99,5 +99,5 @@ func Unchained(recorder record.EventRecorder, node *corev1.Node, cause string) {
 // Bypassed emits an Event with the number of running Pods that the agent has not attached.
 func Bypassed(recorder record.EventRecorder, node *corev1.Node, count string) {
 	recorder.AnnotatedEventf(node, map[string]string{PodsAnnotation: count}, corev1.EventTypeNormal, PodsBypassedEvent,
-		"Number of Pods on this Node that run without Aether because they started before it was available: %s. Recreate these Pods to attach them", count)
+		"Number of Pods on this Node that are not attached to Aether, usually because they started before it was available: %s. Recreate these Pods to attach them", count)
 }
