@@ -100,22 +100,22 @@ type Reconciler struct {
 	Clock clock.PassiveClock
 	// Answers asks a workload cluster whether it is there, and says when it last was. Where it is nil,
 	// Machines go at once, also many of a cluster that does not answer.
-	Answers func(ctx context.Context, cluster client.ObjectKey) (now bool, last time.Time)
+	Answers func(ctx context.Context, cluster client.ObjectKey) (sm bool, last time.Time)
 	// WatchFilterValue limits the controller to objects with that value of the
 	// label cluster.x-k8s.io/watch-filter; empty means all.
 	WatchFilterValue string
 
-	children childWatch
-	queue    queue
-	unseen   unseen
+	childWatcher childWatcher
+	queue        queue
+	expectations expectations
 	// lines has the line of each workload cluster, by its key.
 	lines sync.Map
 	// verdicts are what was last said of the objects of each ScheduledMachine, by its key, and silent
 	// remembers of which kinds there was no answer.
 	verdicts sync.Map
-	silent   unseen
+	silent   expectations
 	// making counts the Machines that are being made now.
-	making atomic.Int32
+	creationsInFlight atomic.Int32
 	// checking counts those whose objects are checked now.
 	checking atomic.Int32
 }
@@ -126,18 +126,18 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	filter := predicates.ResourceHasFilterLabel(mgr.GetScheme(), log, r.WatchFilterValue)
 	// The priority of a ScheduledMachine is that of its place in the queue.
 	options.UsePriorityQueue = ptr.To(true)
-	r.unseen, r.silent = newUnseen(), remember(silence)
+	r.expectations, r.silent = newExpectations(), remember(timedOutKindBackoff)
 
 	c, err := ctrl.NewControllerManagedBy(mgr).
 		Named(controllerName).
 		WithOptions(options).
-		Watches(&v1alpha1.ScheduledMachine{}, byPriority, builder.WithPredicates(filter)).
-		Watches(&clusterv1.Machine{}, ownerOrNamesake(), builder.WithPredicates(r.unseen.ended())).
+		Watches(&v1alpha1.ScheduledMachine{}, enqueueByPriority, builder.WithPredicates(filter)).
+		Watches(&clusterv1.Machine{}, enqueueOwner(), builder.WithPredicates(r.expectations.clearOnMachineEvents())).
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(index.ScheduledMachinesOf(r.Client)),
 			builder.WithPredicates(filter, index.ClusterLifecycle())).
 		Watches(&v1alpha1.ScheduleOverride{}, handler.EnqueueRequestsFromMapFunc(overrides.Of(v1alpha1.ScheduledMachineOverrideSuffix))).
-		Watches(&v1alpha1.ScheduleOverride{}, sharing(r.Client)).
-		Watches(&v1alpha1.SharedSchedule{}, sharing(r.Client), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
+		Watches(&v1alpha1.ScheduleOverride{}, enqueueScheduleUsers(r.Client)).
+		Watches(&v1alpha1.SharedSchedule{}, enqueueScheduleUsers(r.Client), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		WatchesRawSource(source.Func(func(_ context.Context, q queue) error {
 			r.queue = q
 			return nil
@@ -146,7 +146,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	if err != nil {
 		return err
 	}
-	r.children.controller, r.children.cache, r.children.scheme, r.children.log = c, mgr.GetCache(), mgr.GetScheme(), log
+	r.childWatcher.controller, r.childWatcher.cache, r.childWatcher.scheme, r.childWatcher.log = c, mgr.GetCache(), mgr.GetScheme(), log
 	return nil
 }
 
@@ -160,10 +160,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (_ ctrl.Re
 	}
 	ctx = ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx).WithValues("cluster", sm.Spec.ClusterName))
 	o, err := r.observe(ctx, sm)
-	s := &report{observed: o}
+	s := &statusBuilder{observed: o}
 	defer func() {
 		if reterr != nil {
-			r.atNextEdge(req, s)
+			r.requeueAfterError(req, s)
 		}
 	}()
 	// Before anything else is written, deletion included: in the middle of
@@ -171,12 +171,12 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (_ ctrl.Re
 	if err != nil || o.paused {
 		return ctrl.Result{}, err
 	}
-	if o.unseen {
-		again := lookAgain
+	if o.awaitingCache {
+		result := requeueSoon
 		if o.want != schedule.On { // A killSwitch must not wait behind others' Machines.
-			again.Priority = priorityIn(sm)
+			result.Priority = requeuePriority(sm)
 		}
-		return again, nil
+		return result, nil
 	}
 	written, err := r.ensureMetadata(ctx, o)
 	if written {
@@ -184,28 +184,28 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (_ ctrl.Re
 	}
 	next := step{}
 	if err == nil || o.want != schedule.On { // What is to go needs no owner.
-		var failed error
-		o, next, failed = r.act(ctx, o)
-		err = errors.Join(err, failed)
+		var stepErr error
+		o, next, stepErr = r.runSteps(ctx, o)
+		err = errors.Join(err, stepErr)
 	}
-	if !isThere(o.sm) && len(o.sm.Finalizers) == 0 {
+	if isDeleting(o.sm) && len(o.sm.Finalizers) == 0 {
 		return ctrl.Result{}, err // It is gone.
 	}
-	s = newReport(o, next, err)
-	s.noteShutdown()
+	s = newStatusBuilder(o, next, err)
+	s.updateShutdownAnnotation()
 	if err == nil {
-		if r.tellsLater(o.sm, s) {
-			return lookAgain, nil
+		if r.shouldDeferStatus(o.sm, s) {
+			return requeueSoon, nil
 		}
-		r.check(ctx, s)
+		r.runPreflight(ctx, s)
 	}
-	r.compare(ctx, s)
-	s.say(func(gk schema.GroupKind) (schema.GroupVersionKind, error) { return r.served(ctx, gk) })
-	if err = errors.Join(err, r.write(ctx, s, o.sm), r.tendOverride(ctx, s)); err != nil {
-		return ctrl.Result{Priority: priorityIn(sm)}, err
+	r.setMachineUpToDate(ctx, s)
+	s.computeStatus(func(gk schema.GroupKind) (schema.GroupVersionKind, error) { return r.servedVersion(ctx, gk) })
+	if err = errors.Join(err, r.writeStatus(ctx, s, o.sm), r.reconcileOverride(ctx, s)); err != nil {
+		return ctrl.Result{Priority: requeuePriority(sm)}, err
 	}
 	// Not before status is known: what it says may turn with time.
-	return ctrl.Result{Priority: priorityIn(sm), RequeueAfter: s.sleep(r.Clock.Now())}, nil
+	return ctrl.Result{Priority: requeuePriority(sm), RequeueAfter: s.requeueAfter(r.Clock.Now())}, nil
 }
 
 // A ScheduledMachine goes with its Cluster, and with `clusterctl move`, but does not have it as an
@@ -218,20 +218,20 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (_ ctrl.Re
 // put it, in one request. A ScheduledMachine that has not had its Cluster made nothing that would
 // have to be cleaned up.
 func (r *Reconciler) ensureMetadata(ctx context.Context, o observed) (written bool, err error) {
-	if !isThere(o.sm) {
+	if isDeleting(o.sm) {
 		return false, nil
 	}
 	if o.cluster == nil {
-		return r.goWithCluster(ctx, o.sm)
+		return r.deleteIfClusterGone(ctx, o.sm)
 	}
-	told := hadCluster(o.sm) // Status has it.
-	former := func(owner metav1.OwnerReference) bool { return told && owner.UID == o.cluster.UID }
-	if controllerutil.ContainsFinalizer(o.sm, v1alpha1.ScheduledMachineFinalizer) && !slices.ContainsFunc(o.sm.OwnerReferences, former) {
+	clusterRecorded := hadCluster(o.sm) // Status has it.
+	isLegacyOwner := func(owner metav1.OwnerReference) bool { return clusterRecorded && owner.UID == o.cluster.UID }
+	if controllerutil.ContainsFinalizer(o.sm, v1alpha1.ScheduledMachineFinalizer) && !slices.ContainsFunc(o.sm.OwnerReferences, isLegacyOwner) {
 		return false, nil
 	}
 	if _, err = status.Metadata(ctx, r.Client, o.sm.DeepCopy(), func(sm *v1alpha1.ScheduledMachine) {
 		controllerutil.AddFinalizer(sm, v1alpha1.ScheduledMachineFinalizer)
-		sm.OwnerReferences = slices.DeleteFunc(sm.OwnerReferences, former)
+		sm.OwnerReferences = slices.DeleteFunc(sm.OwnerReferences, isLegacyOwner)
 	}); err != nil {
 		return false, asProblem(v1alpha1.CreateFailedReason, fmt.Errorf("writing finalizers and owners: %w", err))
 	}
@@ -251,33 +251,33 @@ func clusterReference(sm *v1alpha1.ScheduledMachine) *v1alpha1.ClusterReference 
 
 // act does what is to be done, step by step, until something has to be waited for. It returns what is
 // there then, and the step at which it came to rest or failed.
-func (r *Reconciler) act(ctx context.Context, o observed) (observed, step, error) {
+func (r *Reconciler) runSteps(ctx context.Context, o observed) (observed, step, error) {
 	if o.want == schedule.On && o.machine == nil {
-		r.making.Add(1)
-		defer r.making.Add(-1)
+		r.creationsInFlight.Add(1)
+		defer r.creationsInFlight.Add(-1)
 	}
-	done := sets.Set[verb]{}
+	done := sets.Set[action]{}
 	for {
 		next := decide(o)
 		switch {
-		case next.do == nothing, done.Has(next.do): // What has no effect is not done again and again.
+		case next.action == actionNone, done.Has(next.action): // What has no effect is not done again and again.
 			return o, next, next.err
-		case o.final(next.do) && !o.live:
-			live, err := r.look(ctx, o, true)
+		case o.needsLiveRead(next.action) && !o.live:
+			live, err := r.readObjects(ctx, o, true)
 			if err != nil {
 				return o, next, err
 			}
 			o = live
 			continue
-		case next.do == deleteMachine:
-			if turn := r.turn(ctx, o); time.Until(turn) > 0 {
-				return o, inLine(o, turn), nil
+		case next.action == actionDeleteMachine:
+			if slot := r.deletionSlot(ctx, o); time.Until(slot) > 0 {
+				return o, waitForDeletionSlot(o, slot), nil
 			}
 		}
-		if next.do != create { // Each creates something else.
-			done.Insert(next.do)
+		if next.action != actionCreate { // Each creates something else.
+			done.Insert(next.action)
 		}
-		after, err := r.do(ctx, o, next)
+		after, err := r.runStep(ctx, o, next)
 		if err != nil {
 			return o, next, err
 		}
@@ -286,17 +286,17 @@ func (r *Reconciler) act(ctx context.Context, o observed) (observed, step, error
 }
 
 // do does one thing, and returns what is there now.
-func (r *Reconciler) do(ctx context.Context, o observed, next step) (observed, error) {
-	switch next.do {
-	case create:
+func (r *Reconciler) runStep(ctx context.Context, o observed, next step) (observed, error) {
+	switch next.action {
+	case actionCreate:
 		return r.createNext(ctx, o)
-	case update:
+	case actionUpdateMachine:
 		return r.updateMachine(ctx, o)
-	case deleteMachine:
-		return r.deleteMachine(ctx, o, next.why)
-	case deleteObjects:
-		return r.deleteObjects(ctx, o)
+	case actionDeleteMachine:
+		return r.deleteMachine(ctx, o, next.deletionCause)
+	case actionDeleteChildren:
+		return r.deleteChildren(ctx, o)
 	default:
-		return r.release(ctx, o)
+		return r.removeFinalizer(ctx, o)
 	}
 }

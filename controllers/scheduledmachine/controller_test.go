@@ -44,7 +44,7 @@ import (
 )
 
 // Its Machine, its Cluster and its override bring requests to every manager.
-func TestWhatAnotherManagerLooksAfterIsLeftAlone(t *testing.T) {
+func TestReconcileHonorsWatchFilter(t *testing.T) {
 	g := NewWithT(t)
 	sm := &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "worker", Labels: map[string]string{clusterv1.WatchLabel: "theirs"}}}
 	c := fake.NewClientBuilder().WithScheme(newScheme()).WithObjects(sm).WithStatusSubresource(sm).Build()
@@ -60,36 +60,36 @@ func TestWhatAnotherManagerLooksAfterIsLeftAlone(t *testing.T) {
 
 // For a moment Cluster API has told of the host, and not that it is provisioned. A cache that does not show the
 // host by then is late, and the host not gone.
-func TestAHostThatTheCacheDoesNotShowEndsNoMachine(t *testing.T) {
+func TestRunStepsKeepsMachineIfInfrastructureIsNotCachedYet(t *testing.T) {
 	g := NewWithT(t)
-	o := scene(schedule.On, func(o *observed) { o.version = "v1.36.4" }, running)
+	o := newObserved(schedule.On, func(o *observed) { o.version = "v1.36.4" }, running)
 	o.machine.Spec.ProviderID, o.machine.Status = "host://1", clusterv1.MachineStatus{}
-	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{o.objects[0].GroupVersionKind().GroupVersion(), o.objects[1].GroupVersionKind().GroupVersion()})
+	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{o.children[0].GroupVersionKind().GroupVersion(), o.children[1].GroupVersionKind().GroupVersion()})
 	there := []client.Object{o.machine}
-	for _, obj := range o.objects {
+	for _, obj := range o.children {
 		obj.SetNamespace(o.sm.Namespace)
-		obj.SetOwnerReferences([]metav1.OwnerReference{ownerReference(o.sm, scheduledMachine)})
+		obj.SetOwnerReferences([]metav1.OwnerReference{ownerReference(o.sm, scheduledMachineKind)})
 		mapper.Add(obj.GroupVersionKind(), meta.RESTScopeNamespace)
 		there = append(there, obj)
 	}
 	c := fake.NewClientBuilder().WithScheme(newScheme()).WithRESTMapper(mapper).WithObjects(there...).Build()
-	r := &Reconciler{Client: c, APIReader: c, Recorder: record.NewFakeRecorder(1), unseen: newUnseen()}
-	o.objects[0] = nil
-	after, next, err := r.act(t.Context(), o)
+	r := &Reconciler{Client: c, APIReader: c, Recorder: record.NewFakeRecorder(1), expectations: newExpectations()}
+	o.children[0] = nil
+	after, next, err := r.runSteps(t.Context(), o)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(next).To(Equal(step{}))
-	g.Expect(isThere(after.machine)).To(BeTrue())
+	g.Expect(!isDeleting(after.machine)).To(BeTrue())
 }
 
 // As OwnerReferencesPermissionEnforcement does it.
-func TestARefusedOwnerIsToldAndStopsNoKillSwitch(t *testing.T) {
+func TestReconcileHonorsKillSwitchIfMetadataPatchIsRejected(t *testing.T) {
 	g := NewWithT(t)
 	meta := metav1.ObjectMeta{Namespace: "team", Name: "worker", UID: "1"}
 	sm := &v1alpha1.ScheduledMachine{ObjectMeta: meta, Spec: validSpec()}
 	sm.Spec.KillSwitch = true
 	sm.Spec.Schedule = v1alpha1.Schedule{Exceptions: []v1alpha1.Exception{{From: "2000-01-01", To: "2000-01-01", Active: ptr.To(true)}}}
 	machine := &clusterv1.Machine{ObjectMeta: meta, Spec: clusterv1.MachineSpec{ClusterName: sm.Spec.ClusterName}}
-	machine.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(sm, scheduledMachine)}
+	machine.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(sm, scheduledMachineKind)}
 	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: sm.Spec.ClusterName, UID: "2"}}
 
 	refusing := interceptor.Funcs{Patch: func(context.Context, client.WithWatch, client.Object, client.Patch, ...client.PatchOption) error {
@@ -107,7 +107,7 @@ func TestARefusedOwnerIsToldAndStopsNoKillSwitch(t *testing.T) {
 		}
 		return c.Get(ctx, key, o, options...)
 	}})
-	r := &Reconciler{Client: c, APIReader: live, Recorder: events, Clock: clocktesting.NewFakePassiveClock(time.Now()), unseen: newUnseen()}
+	r := &Reconciler{Client: c, APIReader: live, Recorder: events, Clock: clocktesting.NewFakePassiveClock(time.Now()), expectations: newExpectations()}
 	r.queue = priorityqueue.New[reconcile.Request]("refused")
 	defer r.queue.ShutDown()
 	request := reconcile.Request{NamespacedName: client.ObjectKeyFromObject(sm)}
@@ -126,7 +126,7 @@ func TestARefusedOwnerIsToldAndStopsNoKillSwitch(t *testing.T) {
 	g.Expect(events.Events).To(Receive(HavePrefix("Warning " + v1alpha1.CreateFailedReason)))
 	g.Expect(apierrors.IsNotFound(c.Get(t.Context(), request.NamespacedName, machine))).To(BeTrue())
 
-	stale, r.unseen = before, newUnseen()
+	stale, r.expectations = before, newExpectations()
 	_, err = r.Reconcile(t.Context(), request)
 	g.Expect(err).To(MatchError(ContainSubstring("can't delete")))
 	g.Expect(events.Events).NotTo(Receive(), "it was told")

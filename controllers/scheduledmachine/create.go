@@ -49,12 +49,12 @@ import (
 // reconcile finds and goes on with; nothing can be made twice.
 func (r *Reconciler) createNext(ctx context.Context, o observed) (observed, error) {
 	if i := o.missing(); i >= 0 {
-		return r.createObject(ctx, o, o.children[i])
+		return r.createChild(ctx, o, o.sources[i])
 	}
 	return r.createMachine(ctx, o)
 }
 
-func (r *Reconciler) createObject(ctx context.Context, o observed, c child) (observed, error) {
+func (r *Reconciler) createChild(ctx context.Context, o observed, c childSource) (observed, error) {
 	if err := r.checkContract(ctx, c); err != nil {
 		return o, err
 	}
@@ -63,32 +63,32 @@ func (r *Reconciler) createObject(ctx context.Context, o observed, c child) (obs
 		return o, err
 	}
 	if template != nil {
-		if err := r.ownTemplate(ctx, o.cluster, template); err != nil {
+		if err := r.ensureTemplateOwner(ctx, o.cluster, template); err != nil {
 			return o, err
 		}
 	}
-	switch err = r.create(ctx, obj); {
+	switch err = r.createObject(ctx, obj); {
 	case err == nil:
 		ctrl.LoggerFrom(ctx).Info("Created object", "kind", obj.GetKind(), "name", obj.GetName())
 	case apierrors.IsAlreadyExists(err): // Made by us a moment ago or before a crash, or by somebody else.
-		obj, err = r.find(ctx, c.kind, o.sm, true)
+		obj, err = r.getChild(ctx, c.kind, o.sm, true)
 		if err == nil && obj == nil { // It went meanwhile, or its version is served in a moment.
 			err = apierrors.NewConflict(schema.GroupResource{Group: c.kind.Group, Resource: c.kind.Kind}, o.sm.Name, errors.New("it exists, and is not found"))
 		}
 	default:
-		err = c.notMade(obj, err)
+		err = c.wrapCreateError(obj, err)
 	}
 	if err != nil {
 		return o, err
 	}
-	return o.with(c.kind, obj), nil
+	return o.withChild(c.kind, obj), nil
 }
 
 // checkContract refuses a kind that may not be a child: its CRD must say that it
 // obeys a Cluster API contract. Without that check a ScheduledMachine could make
 // objects of any kind that the manager may create.
-func (r *Reconciler) checkContract(ctx context.Context, c child) error {
-	crd, err := r.definition(ctx, c.kind)
+func (r *Reconciler) checkContract(ctx context.Context, c childSource) error {
+	crd, err := r.getCRDMetadata(ctx, c.kind)
 	switch {
 	case apierrors.IsNotFound(err):
 		return fmt.Errorf("spec.%s names kind %s, but there is no CustomResourceDefinition %s: install its provider", c.specField(), c.kind, crd.Name)
@@ -105,7 +105,7 @@ func (r *Reconciler) checkContract(ctx context.Context, c child) error {
 }
 
 // newChild returns the child as it is to be made, and the template that it is a clone of.
-func (r *Reconciler) newChild(ctx context.Context, o observed, c child) (obj, template *unstructured.Unstructured, err error) {
+func (r *Reconciler) newChild(ctx context.Context, o observed, c childSource) (obj, template *unstructured.Unstructured, err error) {
 	if c.embedded != nil {
 		obj, err = fromEmbedded(c.embedded)
 	} else {
@@ -122,12 +122,12 @@ func (r *Reconciler) newChild(ctx context.Context, o observed, c child) (obj, te
 	obj.SetName(o.sm.Name)
 	obj.SetNamespace(o.sm.Namespace)
 	labels, _ := templateMetadata(o.sm.Spec)
-	obj.SetLabels(ownLabels(o.sm, labels, obj.GetLabels()))
+	obj.SetLabels(withManagedLabels(o.sm, labels, obj.GetLabels()))
 	annotations.AddAnnotations(obj, map[string]string{v1alpha1.SourceHashAnnotation: c.hash})
 	// Not the controller: Cluster API's Machine controller becomes that one.
-	obj.SetOwnerReferences([]metav1.OwnerReference{ownerReference(o.sm, scheduledMachine)})
-	if secret := o.userDataSecret(obj); secret != "" && o.machine == nil {
-		_, err = r.lookForSecret(ctx, o, secret)
+	obj.SetOwnerReferences([]metav1.OwnerReference{ownerReference(o.sm, scheduledMachineKind)})
+	if secret := o.userDataSecretName(obj); secret != "" && o.machine == nil {
+		_, err = r.checkSecretName(ctx, o, secret)
 	}
 	return obj, template, err
 }
@@ -151,12 +151,12 @@ func fromEmbedded(e *v1alpha1.EmbeddedObject) (*unstructured.Unstructured, error
 }
 
 // fromTemplate clones the template as MachineDeployments do, and returns both.
-func (r *Reconciler) fromTemplate(ctx context.Context, sm *v1alpha1.ScheduledMachine, c child) (obj, template *unstructured.Unstructured, err error) {
+func (r *Reconciler) fromTemplate(ctx context.Context, sm *v1alpha1.ScheduledMachine, c childSource) (obj, template *unstructured.Unstructured, err error) {
 	template, err = external.GetObjectFromContractVersionedRef(ctx, r.APIReader, clusterv1.ContractVersionedObjectReference{
 		APIGroup: c.template.APIGroup, Kind: c.template.Kind, Name: c.template.Name,
 	}, sm.Namespace)
 	switch {
-	case apierrors.IsForbidden(err) || err != nil && noAnswer(err):
+	case apierrors.IsForbidden(err) || err != nil && isInconclusive(err):
 		return nil, nil, fmt.Errorf("reading %s %s: %w", c.template.Kind, c.template.Name, err)
 	case apierrors.IsNotFound(err):
 		return nil, nil, &problem{v1alpha1.TemplateNotFoundReason, fmt.Sprintf("spec.%s: %s %s in namespace %s does not exist; create it or name another",
@@ -177,7 +177,7 @@ func (r *Reconciler) fromTemplate(ctx context.Context, sm *v1alpha1.ScheduledMac
 
 // ownTemplate makes the Cluster an owner of the template, as Cluster API does for
 // MachineDeployments: without one `clusterctl move` would leave it behind.
-func (r *Reconciler) ownTemplate(ctx context.Context, cluster *clusterv1.Cluster, template *unstructured.Unstructured) error {
+func (r *Reconciler) ensureTemplateOwner(ctx context.Context, cluster *clusterv1.Cluster, template *unstructured.Unstructured) error {
 	owner := clusterOwner(cluster)
 	if util.HasExactOwnerRef(template.GetOwnerReferences(), owner) {
 		return nil
@@ -191,20 +191,20 @@ func (r *Reconciler) ownTemplate(ctx context.Context, cluster *clusterv1.Cluster
 }
 
 // emptySpecRefused is what the API server says where a CRD forbids an empty spec, though not none.
-const emptySpecRefused = "spec in body should have at least 1 properties"
+const emptySpecError = "spec in body should have at least 1 properties"
 
 // create makes an object, without its spec where that is empty and its kind wants none rather than
 // that. Others get it as it stands: what they need and their defaults may be within it.
-func (r *Reconciler) create(ctx context.Context, o client.Object, options ...client.CreateOption) error {
+func (r *Reconciler) createObject(ctx context.Context, o client.Object, options ...client.CreateOption) error {
 	options = append(options, client.FieldOwner(v1alpha1.FieldManager))
 	err := r.Client.Create(ctx, o, options...)
 	if meta.IsNoMatchError(err) {
-		if served, other := r.Client.RESTMapper().RESTMapping(o.GetObjectKind().GroupVersionKind().GroupKind()); other == nil {
+		if served, mappingErr := r.Client.RESTMapper().RESTMapping(o.GetObjectKind().GroupVersionKind().GroupKind()); mappingErr == nil {
 			return fmt.Errorf("%w: write %s, with the fields of that version", err, served.GroupVersionKind.GroupVersion())
 		}
 	}
 	child, ok := o.(*unstructured.Unstructured)
-	if !ok || !apierrors.IsInvalid(err) || !strings.Contains(err.Error(), emptySpecRefused) {
+	if !ok || !apierrors.IsInvalid(err) || !strings.Contains(err.Error(), emptySpecError) {
 		return err
 	}
 	delete(child.Object, "spec")
@@ -212,26 +212,26 @@ func (r *Reconciler) create(ctx context.Context, o client.Object, options ...cli
 }
 
 // notMade says of which field of spec it was that an object could not be made.
-func (c child) notMade(obj *unstructured.Unstructured, err error) error {
+func (c childSource) wrapCreateError(obj *unstructured.Unstructured, err error) error {
 	return fmt.Errorf("creating %s %s from spec.%s: %w", obj.GetKind(), obj.GetName(), c.specField(), err)
 }
 
 func (r *Reconciler) createMachine(ctx context.Context, o observed) (observed, error) {
-	machine := o.newMachine(o.objects[0], o.objects[1])
-	r.unseen.note(o.sm.UID)
+	machine := o.newMachine(o.children[0], o.children[1])
+	r.expectations.expect(o.sm.UID)
 	err := r.Client.Create(ctx, machine, client.FieldOwner(v1alpha1.FieldManager))
 	if err != nil {
-		r.unseen.forget(o.sm.UID)
+		r.expectations.forget(o.sm.UID)
 	}
 	switch {
 	case apierrors.IsAlreadyExists(err): // As with its objects.
-		return r.look(ctx, o, true)
+		return r.readObjects(ctx, o, true)
 	case err != nil:
 		return o, fmt.Errorf("creating Machine %s: %w", machine.Name, err)
 	}
-	o.machine, o.made = machine, true
-	edgeActedUpon("activation", o, r.Clock.Now())
-	r.Recorder.Eventf(o.sm, corev1.EventTypeNormal, v1alpha1.MachineCreatedEvent, "Created Machine %s: %s", machine.Name, o.why)
+	o.machine, o.justCreated = machine, true
+	observeLateness("activation", o, r.Clock.Now())
+	r.Recorder.Eventf(o.sm, corev1.EventTypeNormal, v1alpha1.MachineCreatedEvent, "Created Machine %s: %s", machine.Name, o.message)
 	ctrl.LoggerFrom(ctx).Info("Created Machine", "Machine", machine.Name, "reason", o.reason)
 	return o, nil
 }
@@ -244,11 +244,11 @@ func (o observed) newMachine(infrastructure, bootstrap *unstructured.Unstructure
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace:   o.sm.Namespace,
 			Name:        o.sm.Name,
-			Labels:      ownLabels(o.sm, labels),
+			Labels:      withManagedLabels(o.sm, labels),
 			Annotations: annotations,
 			// The Cluster, too, though it controls nothing: Cluster API deletes those of a Cluster's own
 			// when its hooks allow that, also while nobody of us runs.
-			OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(o.sm, scheduledMachine), clusterOwner(o.cluster)},
+			OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(o.sm, scheduledMachineKind), clusterOwner(o.cluster)},
 			// As MachineSets do: the Machine cannot go without its deletion by Cluster API, and that
 			// need not add the finalizer first.
 			Finalizers: []string{clusterv1.MachineFinalizer},
@@ -258,7 +258,7 @@ func (o observed) newMachine(infrastructure, bootstrap *unstructured.Unstructure
 			Version:           o.version,
 			InfrastructureRef: contractReference(infrastructure),
 			Bootstrap:         clusterv1.Bootstrap{ConfigRef: contractReference(bootstrap)},
-			Deletion:          bounded(clusterv1.MachineDeletionSpec{}, spec),
+			Deletion:          withDeletionTimeouts(clusterv1.MachineDeletionSpec{}, spec),
 		},
 	}
 }
@@ -279,15 +279,15 @@ const (
 
 // bounded is how a Machine is deleted, within the bounds of a spec. To Cluster API zero means for
 // ever; to our users 0s means not at all, for which the shortest bound stands.
-func bounded(d clusterv1.MachineDeletionSpec, spec v1alpha1.ScheduledMachineSpec) clusterv1.MachineDeletionSpec {
-	seconds := func(value string) *int32 { return ptr.To(max(int32(timeout(value)/time.Second), 1)) }
+func withDeletionTimeouts(d clusterv1.MachineDeletionSpec, spec v1alpha1.ScheduledMachineSpec) clusterv1.MachineDeletionSpec {
+	seconds := func(value string) *int32 { return ptr.To(max(int32(parseTimeout(value)/time.Second), 1)) }
 	d.NodeDrainTimeoutSeconds = seconds(spec.NodeDrainTimeout)
 	d.NodeVolumeDetachTimeoutSeconds = seconds(cmp.Or(spec.NodeVolumeDetachTimeout, defaultDetachTimeout))
 	return d
 }
 
 // timeout parses a duration of a valid spec; what is left out is 5m.
-func timeout(value string) time.Duration {
+func parseTimeout(value string) time.Duration {
 	d, err := time.ParseDuration(value)
 	if err != nil {
 		return defaultTimeout
@@ -301,7 +301,7 @@ func templateMetadata(spec v1alpha1.ScheduledMachineSpec) (labels, annotations m
 }
 
 // ownLabels adds to labels, of which later ones win, those that everything we make carries.
-func ownLabels(sm *v1alpha1.ScheduledMachine, labels ...map[string]string) map[string]string {
+func withManagedLabels(sm *v1alpha1.ScheduledMachine, labels ...map[string]string) map[string]string {
 	all := map[string]string{}
 	for _, more := range labels {
 		maps.Copy(all, more)
@@ -314,15 +314,4 @@ func ownLabels(sm *v1alpha1.ScheduledMachine, labels ...map[string]string) map[s
 		all[clusterv1.WatchLabel] = value
 	}
 	return all
-}
-
-var scheduledMachine = v1alpha1.GroupVersion.WithKind("ScheduledMachine")
-
-func ownerReference(owner metav1.Object, gvk schema.GroupVersionKind) metav1.OwnerReference {
-	apiVersion, kind := gvk.ToAPIVersionAndKind()
-	return metav1.OwnerReference{APIVersion: apiVersion, Kind: kind, Name: owner.GetName(), UID: owner.GetUID()}
-}
-
-func clusterOwner(cluster *clusterv1.Cluster) metav1.OwnerReference {
-	return ownerReference(cluster, clusterv1.GroupVersion.WithKind("Cluster"))
 }

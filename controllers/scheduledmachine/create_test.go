@@ -35,7 +35,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-func TestAnEmptySpecIsLeftOutWhereItsKindRefusesIt(t *testing.T) {
+func TestCreateObjectOmitsRejectedEmptySpec(t *testing.T) {
 	spec := field.NewPath("spec")
 	for name, row := range map[string]struct {
 		refused *field.Error // of an object that has a spec
@@ -57,13 +57,13 @@ func TestAnEmptySpecIsLeftOutWhereItsKindRefusesIt(t *testing.T) {
 					return nil
 				},
 			}).Build()
-			err = (&Reconciler{Client: c}).create(t.Context(), obj)
+			err = (&Reconciler{Client: c}).createObject(t.Context(), obj)
 			g.Expect(err == nil).To(Equal(row.made), "%v", err)
 		})
 	}
 }
 
-func TestAVersionThatIsNotServedIsToldWithOneThatIs(t *testing.T) {
+func TestCreateObjectSuggestsServedVersion(t *testing.T) {
 	g, kind := NewWithT(t), schema.GroupKind{Group: "infrastructure.cluster.x-k8s.io", Kind: "HostMachine"}
 	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{{Group: kind.Group, Version: "v1beta2"}})
 	mapper.Add(kind.WithVersion("v1beta2"), meta.RESTScopeNamespace)
@@ -74,16 +74,16 @@ func TestAVersionThatIsNotServedIsToldWithOneThatIs(t *testing.T) {
 	r := &Reconciler{Client: fake.NewClientBuilder().WithRESTMapper(mapper).WithInterceptorFuncs(mapping).Build()}
 	obj := &unstructured.Unstructured{}
 	obj.SetGroupVersionKind(kind.WithVersion("v1beta2"))
-	g.Expect(r.create(t.Context(), obj)).To(Succeed())
+	g.Expect(r.createObject(t.Context(), obj)).To(Succeed())
 	obj.SetGroupVersionKind(kind.WithVersion("v1"))
-	g.Expect(r.create(t.Context(), obj)).To(MatchError(
+	g.Expect(r.createObject(t.Context(), obj)).To(MatchError(
 		`no matches for kind "HostMachine" in version "infrastructure.cluster.x-k8s.io/v1": write infrastructure.cluster.x-k8s.io/v1beta2, with the fields of that version`))
 }
 
-func TestNoBoundIsForEver(t *testing.T) {
+func TestWithDeletionTimeoutsIsNeverUnlimited(t *testing.T) {
 	for value, seconds := range map[string][2]int32{"": {300, 1800}, "0s": {1, 1}, "1s": {1, 1}, "90s": {90, 90}, "24h": {86400, 86400}} {
 		spec := v1alpha1.ScheduledMachineSpec{NodeDrainTimeout: value, NodeVolumeDetachTimeout: value}
-		NewWithT(t).Expect(bounded(clusterv1.MachineDeletionSpec{}, spec)).To(Equal(clusterv1.MachineDeletionSpec{
+		NewWithT(t).Expect(withDeletionTimeouts(clusterv1.MachineDeletionSpec{}, spec)).To(Equal(clusterv1.MachineDeletionSpec{
 			NodeDrainTimeoutSeconds: &seconds[0], NodeVolumeDetachTimeoutSeconds: &seconds[1],
 		}), value)
 	}

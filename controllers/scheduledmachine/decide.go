@@ -31,49 +31,48 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
 // wish is what should be, and why.
-type wish struct {
-	want   schedule.Wants
-	reason string // for ScheduleActive
-	why    string
+type desiredState struct {
+	want    schedule.Wants
+	reason  string // for ScheduleActive
+	message string
 }
 
 // verb is one write.
-type verb int
+type action int
 
 const (
 	// nothing: an event or the clock brings the next step.
-	nothing verb = iota
+	actionNone action = iota
 	// create makes what is missing next: infrastructure, bootstrap object, Machine.
-	create
+	actionCreate
 	// update changes the Machine in place.
-	update
+	actionUpdateMachine
 	// deleteMachine has Cluster API drain its Node and delete it with all that belongs to it.
-	deleteMachine
+	actionDeleteMachine
 	// deleteObjects takes away what has no Machine.
-	deleteObjects
+	actionDeleteChildren
 	// release lets the ScheduledMachine go: nothing is left of it.
-	release
+	actionRemoveFinalizer
 )
 
 // final tells whether a stale cache could make it a wrong one: a Machine that is wanted would go, since its host is
 // not shown yet.
-func (o observed) final(v verb) bool {
-	return v == deleteObjects || v == release || v == deleteMachine && o.want == schedule.On
+func (o observed) needsLiveRead(a action) bool {
+	return a == actionDeleteChildren || a == actionRemoveFinalizer || a == actionDeleteMachine && o.want == schedule.On
 }
 
 // step is one write or one wait, and what status says of it.
 type step struct {
-	do verb
+	action action
 	// reason and message say what is waited for; empty: the Machine speaks for itself.
 	reason, message string
 	// due is when the clock alone brings the next step; zero: never.
-	due time.Time
+	requeueAt time.Time
 	// why is the Machine's end, for whoever asks who deleted it.
-	why string
+	deletionCause string
 	// problem is what a person has to mend, and err what is tried again until it can be done.
 	problem *problem
 	err     error
@@ -83,16 +82,16 @@ func waitFor(reason, format string, args ...any) step {
 	return step{reason: reason, message: fmt.Sprintf(format, args...)}
 }
 
-func waitUntilGone(obj *unstructured.Unstructured) step {
+func waitForDeletion(obj *unstructured.Unstructured) step {
 	next := waitFor(v1alpha1.WaitingForPreviousReason, "Waiting for %s %s to be gone", obj.GetKind(), obj.GetName())
 	if len(obj.GetFinalizers()) > 0 {
-		next.message += ": " + held(obj)
+		next.message += ": " + describeFinalizers(obj)
 	}
 	return next
 }
 
 // held names who keeps an object that is going: each finalizer is somebody's to take off.
-func held(o metav1.Object) string {
+func describeFinalizers(o metav1.Object) string {
 	return "held by finalizers " + strings.Join(o.GetFinalizers(), ", ")
 }
 
@@ -103,107 +102,107 @@ func decide(o observed) step {
 	case o.machine == nil && o.want == schedule.Keep:
 		return step{}
 	case o.machine == nil:
-		return fill(o)
-	case !isThere(o.machine):
-		next = await(o)
+		return decideAbsent(o)
+	case isDeleting(o.machine):
+		next = decideDeleting(o)
 	default:
-		next = tend(o)
+		next = decideRunning(o)
 	}
-	if next.do == nothing && !equality.Semantic.DeepEqual(o.machine, o.updated()) {
-		next.do = update
+	if next.action == actionNone && !equality.Semantic.DeepEqual(o.machine, o.desiredMachine()) {
+		next.action = actionUpdateMachine
 	}
 	return next
 }
 
 // fill decides where there is no Machine.
-func fill(o observed) step {
-	useless := o.useless()
+func decideAbsent(o observed) step {
+	obsolete := o.obsoleteChildren()
 	switch {
-	case o.unread != nil:
-		return step{err: o.unread}
-	case o.want == schedule.On && o.stranger != nil:
-		return step{problem: taken(o.stranger)}
-	case len(useless) > 0:
-		next := waitUntilGone(useless[0])
-		if slices.ContainsFunc(useless, isThere[*unstructured.Unstructured]) {
-			next.do = deleteObjects
+	case o.readErr != nil:
+		return step{err: o.readErr}
+	case o.want == schedule.On && o.nameConflict != nil:
+		return step{problem: nameTaken(o.nameConflict)}
+	case len(obsolete) > 0:
+		next := waitForDeletion(obsolete[0])
+		if slices.ContainsFunc(obsolete, func(obj *unstructured.Unstructured) bool { return !isDeleting(obj) }) {
+			next.action = actionDeleteChildren
 		}
 		return next
 	case o.want == schedule.On && o.leftover != "":
 		next := waitFor(v1alpha1.WaitingForPreviousReason, "Waiting for %s, which the previous Machine left, to be gone", o.leftover)
-		next.due = o.now.Add(time.Second) // No event tells of it.
+		next.requeueAt = o.now.Add(time.Second) // No event tells of it.
 		return next
 	case o.want == schedule.On:
-		return step{do: create}
+		return step{action: actionCreate}
 	case !o.sm.DeletionTimestamp.IsZero():
-		return step{do: release}
+		return step{action: actionRemoveFinalizer}
 	default:
 		return step{}
 	}
 }
 
 // await decides where the Machine is going.
-func await(o observed) step {
+func decideDeleting(o observed) step {
 	next := waitFor(v1alpha1.MachineDeletingReason, "Waiting for Cluster API to drain and delete Machine %s", o.machine.Name)
 	if o.want == schedule.On {
 		next = waitFor(v1alpha1.MachineDeletingReason, "Waiting for the previous Machine %s to be gone", o.machine.Name)
 	}
-	at := stageOf(o.machine)
-	for _, more := range []string{at.String(), conditions.GetMessage(o.machine, clusterv1.MachineDeletingCondition)} {
-		if more != "" {
-			next.message += ": " + more
+	stage := deletionStageOf(o.machine)
+	for _, detail := range []string{stage.String(), conditions.GetMessage(o.machine, clusterv1.MachineDeletingCondition)} {
+		if detail != "" {
+			next.message += ": " + detail
 		}
 	}
-	if at.wake.After(o.today) {
-		next.due = o.now.Add(at.wake.Sub(o.today))
+	if stage.wakeAt.After(o.realNow) {
+		next.requeueAt = o.now.Add(stage.wakeAt.Sub(o.realNow))
 	}
 	return next
 }
 
 // tend decides where the Machine is there.
-func tend(o observed) step {
-	end := func(why string) step {
-		next := await(o)
-		next.do, next.why = deleteMachine, why
+func decideRunning(o observed) step {
+	deleteBecause := func(cause string) step {
+		next := decideDeleting(o)
+		next.action, next.deletionCause = actionDeleteMachine, cause
 		return next
 	}
 	switch o.want {
 	case schedule.Keep:
 		return step{}
 	case schedule.Gone:
-		return end(o.why)
+		return deleteBecause(o.message)
 	case schedule.WithCluster:
-		if inForeground(o.cluster) {
-			return end(o.why)
+		if isForegroundDeletion(o.cluster) {
+			return deleteBecause(o.message)
 		}
 		return waitFor(v1alpha1.MachineDeletingReason, "Cluster API deletes Machine %s together with Cluster %s", o.machine.Name, o.cluster.Name)
 	case schedule.Off:
-		switch deadline := o.deadline(); {
+		switch deadline := o.gracePeriodEnd(); {
 		case !o.now.Before(deadline):
-			return end(o.why)
-		case o.idle():
-			return end("its Node is idle. " + o.why)
+			return deleteBecause(o.message)
+		case o.isNodeIdle():
+			return deleteBecause("its Node is idle. " + o.message)
 		default:
-			next := waitFor(v1alpha1.WaitingForShutdownGraceReason, "Machine %s is deleted %s", o.machine.Name, o.grace())
-			next.due = deadline
+			next := waitFor(v1alpha1.WaitingForShutdownGraceReason, "Machine %s is deleted %s", o.machine.Name, o.describeGracePeriod())
+			next.requeueAt = deadline
 			return next
 		}
 	}
-	going := slices.IndexFunc(o.objects[:], func(obj *unstructured.Unstructured) bool { return obj != nil && !isThere(obj) })
+	going := slices.IndexFunc(o.children[:], func(obj *unstructured.Unstructured) bool { return obj != nil && isDeleting(obj) })
 	switch {
 	case collections.IsUnhealthyAndOwnerRemediated(o.machine):
-		return end("a MachineHealthCheck found it unhealthy and leaves it to its owner to replace it")
-	case o.unread != nil:
-		return step{err: o.unread}
-	case o.stranger != nil:
-		return step{problem: taken(o.stranger)}
+		return deleteBecause("a MachineHealthCheck found it unhealthy and leaves it to its owner to replace it")
+	case o.readErr != nil:
+		return step{err: o.readErr}
+	case o.nameConflict != nil:
+		return step{problem: nameTaken(o.nameConflict)}
 	case o.missing() == 0 && o.machine.Spec.ProviderID != "":
 		// It was on its way out when clusterctl moved it, which knows no deletions.
-		return end("the host that it had is gone")
+		return deleteBecause("the host that it had is gone")
 	case going >= 0:
-		return waitUntilGone(o.objects[going])
+		return waitForDeletion(o.children[going])
 	case o.missing() >= 0:
-		return step{do: create}
+		return step{action: actionCreate}
 	default:
 		return step{}
 	}
@@ -211,75 +210,9 @@ func tend(o observed) step {
 
 // inForeground tells whether Kubernetes deletes what a Cluster owns before the Cluster, and asks no
 // hooks of Cluster API's. It takes the Cluster off the owners of what somebody else owns as well.
-func inForeground(cluster *clusterv1.Cluster) bool {
+func isForegroundDeletion(cluster *clusterv1.Cluster) bool {
 	return slices.Contains(cluster.Finalizers, metav1.FinalizerDeleteDependents)
 }
 
-// isThere tells whether an object is not going.
-func isThere[O metav1.Object](o O) bool { return o.GetDeletionTimestamp().IsZero() }
-
-// useless are the objects of ours that no Machine will be made of: no one is to be, they are going, or
-// the spec was edited since they were made.
-func (o observed) useless() []*unstructured.Unstructured {
-	useless := slices.Clone(o.former)
-	for i, c := range o.children {
-		if obj := o.objects[i]; obj != nil && (o.want != schedule.On || !isThere(obj) || obj.GetAnnotations()[v1alpha1.SourceHashAnnotation] != c.hash) {
-			useless = append(useless, obj)
-		}
-	}
-	return useless
-}
-
-// The instant from which the grace of a closed window counts is kept in an annotation, so that neither
-// a restart nor `clusterctl move` begins it again.
-
-// deadline is when the grace ends.
-func (o observed) deadline() time.Time {
-	since, _ := o.shutdownSince()
-	return since.Add(timeout(o.sm.Spec.GracefulShutdownTimeout))
-}
-
-// shutdownSince returns the instant from which the grace counts, and whether it
-// is recorded already. It is never in the future: a clock that was set back must
-// not make the grace endless. A record from before the last edge is of a grace that
-// is over, as in a backup that was applied, and would leave none. Without a record
-// it counts from the end that status had announced. Neither counts from before a window
-// that opened while no manager ran: status had announced that, too, though an edit or an
-// override may hide its edges.
-func (o observed) shutdownSince() (since time.Time, recorded bool) {
-	last := o.edge
-	if opened := o.sm.Status.NextActivation; opened != nil && opened.After(last) && !opened.After(o.now) {
-		last = opened.Time
-	}
-	if t := inputs.ShutdownSince(o.sm); !t.IsZero() && !t.Before(last) {
-		if t.After(o.now) {
-			// Counting from an edge instead could leave no grace at all: after an edit
-			// the schedule's last edge says nothing of when the Machine was to stop.
-			return o.now, false
-		}
-		return t, true
-	}
-	switch announced := o.sm.Status.NextCleanup; {
-	case announced != nil && !announced.After(o.now) && (last.Equal(o.edge) || announced.After(last)):
-		// Others may have passed after it while no manager ran.
-		return slices.MaxFunc([]time.Time{announced.Time, o.edge}, time.Time.Compare), false
-	case !o.edge.IsZero() && o.sm.Generation == 1 && !conditions.Has(o.sm, v1alpha1.ScheduleActiveCondition):
-		return o.edge, false // `clusterctl move` takes no status along, and makes a first generation.
-	default:
-		// An edit or an override, not the clock, ended the window: the schedule's last edge
-		// may be long past and would leave no grace at all.
-		return o.now, false
-	}
-}
-
-// noteShutdown keeps that instant until the Machine is gone, also where its grace is over and it cannot go yet:
-// status will announce another end.
-func (s *report) noteShutdown() {
-	since, recorded := s.shutdownSince()
-	switch {
-	case s.want == schedule.Off && s.machine != nil && isThere(s.machine) && !recorded:
-		metav1.SetMetaDataAnnotation(&s.sm.ObjectMeta, v1alpha1.ShutdownSinceAnnotation, since.UTC().Format(time.RFC3339Nano))
-	case s.want == schedule.On, s.reason == v1alpha1.DisabledReason, s.nothingLeft():
-		delete(s.sm.Annotations, v1alpha1.ShutdownSinceAnnotation) // Whatever comes next has a grace of its own.
-	}
-}
+// isDeleting reports whether an object has a deletion timestamp.
+func isDeleting(o metav1.Object) bool { return !o.GetDeletionTimestamp().IsZero() }

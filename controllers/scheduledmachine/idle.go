@@ -31,34 +31,34 @@ import (
 // silent hold up others.
 
 // work is what it found in this shutdown; nil: that is not known.
-func (o observed) work() *v1alpha1.NodeWork {
+func (o observed) currentNodeWork() *v1alpha1.NodeWork {
 	since, recorded := o.shutdownSince()
-	of, found := metav1.NewTime(since).Rfc3339Copy(), o.sm.Status.NodeWork
-	if !o.sm.Spec.ShutdownWhenIdle || !recorded || found == nil || !found.ShutdownSince.Equal(&of) {
+	shutdownStart, work := metav1.NewTime(since).Rfc3339Copy(), o.sm.Status.NodeWork
+	if !o.sm.Spec.ShutdownWhenIdle || !recorded || work == nil || !work.ShutdownSince.Equal(&shutdownStart) {
 		return nil
 	}
-	return found
+	return work
 }
 
-func (o observed) idle() bool {
-	found := o.work()
-	return found != nil && ptr.Deref(found.Pods, 1) == 0
+func (o observed) isNodeIdle() bool {
+	work := o.currentNodeWork()
+	return work != nil && ptr.Deref(work.Pods, 1) == 0
 }
 
 // grace says when a Machine is deleted whose grace runs.
-func (o observed) grace() string {
-	until := o.deadline().UTC().Format(time.RFC3339)
+func (o observed) describeGracePeriod() string {
+	deadline := o.gracePeriodEnd().UTC().Format(time.RFC3339)
 	if !o.sm.Spec.ShutdownWhenIdle {
-		return fmt.Sprintf("at %s unless the window opens again", until)
+		return fmt.Sprintf("at %s unless the window opens again", deadline)
 	}
 	since, _ := o.shutdownSince()
-	what := "to be told what works there"
-	if found := o.work(); found != nil {
-		what = "for Pod " + found.Example
-		if more := ptr.Deref(found.Pods, 1) - 1; more > 0 {
-			what += fmt.Sprintf(" and %d more", more)
+	waitingFor := "to be told what works there"
+	if work := o.currentNodeWork(); work != nil {
+		waitingFor = "for Pod " + work.Example
+		if more := ptr.Deref(work.Pods, 1) - 1; more > 0 {
+			waitingFor += fmt.Sprintf(" and %d more", more)
 		}
 	}
 	return fmt.Sprintf("once its Node is idle, at %s at the latest, unless the window opens again. Since %s it waits %s",
-		until, since.UTC().Format(time.RFC3339), what)
+		deadline, since.UTC().Format(time.RFC3339), waitingFor)
 }

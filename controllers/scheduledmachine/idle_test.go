@@ -27,7 +27,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-func TestIdle(t *testing.T) {
+func TestDecideWithShutdownWhenIdle(t *testing.T) {
 	since := noon.Add(-time.Minute)
 	asked := func(o *observed) {
 		o.sm.Spec.ShutdownWhenIdle = true
@@ -42,21 +42,21 @@ func TestIdle(t *testing.T) {
 	for _, row := range []struct {
 		name string
 		o    observed
-		does verb
+		does action
 		says string
 	}{
-		{"nobody asked for it", scene(schedule.Off, running, found(0, since)), nothing, "Machine worker is deleted at 2026-12-01T12:04:00Z unless the window opens again"},
-		{"nobody has looked yet", scene(schedule.Off, running, asked), nothing, waits + "to be told what works there"},
-		{"a Pod works", scene(schedule.Off, running, asked, found(1, since)), nothing, waits + "for Pod jobs/a"},
-		{"several do", scene(schedule.Off, running, asked, found(3, since)), nothing, waits + "for Pod jobs/a and 2 more"},
-		{"none did in an earlier shutdown", scene(schedule.Off, running, asked, found(0, since.Add(-24*time.Hour))), nothing, waits + "to be told what works there"},
-		{"none does", scene(schedule.Off, running, asked, found(0, since)), deleteMachine, "Waiting for Cluster API to drain and delete Machine worker"},
-		{"none does, and the window is open", scene(schedule.On, running, asked, found(0, since)), nothing, ""},
+		{"nobody asked for it", newObserved(schedule.Off, running, found(0, since)), actionNone, "Machine worker is deleted at 2026-12-01T12:04:00Z unless the window opens again"},
+		{"nobody has looked yet", newObserved(schedule.Off, running, asked), actionNone, waits + "to be told what works there"},
+		{"a Pod works", newObserved(schedule.Off, running, asked, found(1, since)), actionNone, waits + "for Pod jobs/a"},
+		{"several do", newObserved(schedule.Off, running, asked, found(3, since)), actionNone, waits + "for Pod jobs/a and 2 more"},
+		{"none did in an earlier shutdown", newObserved(schedule.Off, running, asked, found(0, since.Add(-24*time.Hour))), actionNone, waits + "to be told what works there"},
+		{"none does", newObserved(schedule.Off, running, asked, found(0, since)), actionDeleteMachine, "Waiting for Cluster API to drain and delete Machine worker"},
+		{"none does, and the window is open", newObserved(schedule.On, running, asked, found(0, since)), actionNone, ""},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)
 			next := decide(row.o)
-			g.Expect(next.do).To(Equal(row.does))
+			g.Expect(next.action).To(Equal(row.does))
 			g.Expect(next.message).To(Equal(row.says))
 		})
 	}

@@ -53,8 +53,8 @@ func init() {
 
 // edgeActedUpon observes the lateness of what was done just now, where an edge of the
 // clock, not an edit, an override or a person, asked for it.
-func edgeActedUpon(edge string, o observed, now time.Time) {
-	if due := o.due(); !due.IsZero() {
+func observeLateness(edge string, o observed, now time.Time) {
+	if due := o.scheduledActionTime(); !due.IsZero() {
 		edgeLateness.WithLabelValues(edge).Observe(max(now.Sub(due).Seconds(), 0))
 	}
 }
@@ -62,15 +62,15 @@ func edgeActedUpon(edge string, o observed, now time.Time) {
 // due is when the Machine was to be made, or deleted, by the last edge; zero: no edge asked for it. One
 // that did was announced in status, or is what the grace counts from. Whose Node is idle goes before that
 // is over.
-func (o observed) due() time.Time {
+func (o observed) scheduledActionTime() time.Time {
 	if o.want == schedule.Off {
-		if since, _ := o.shutdownSince(); !since.Equal(o.edge) || o.now.Before(o.deadline()) {
+		if since, _ := o.shutdownSince(); !since.Equal(o.lastTransition) || o.now.Before(o.gracePeriodEnd()) {
 			return time.Time{}
 		}
-		return o.deadline()
+		return o.gracePeriodEnd()
 	}
-	if announced := o.sm.Status.NextActivation; announced == nil || announced.After(o.edge) {
+	if announced := o.sm.Status.NextActivation; announced == nil || announced.After(o.lastTransition) {
 		return time.Time{}
 	}
-	return o.edge
+	return o.lastTransition
 }

@@ -31,13 +31,13 @@ import (
 )
 
 // Whoever makes its objects may take long, and the Machine is late by that.
-func TestAMachineIsLateByWhatItsObjectsTook(t *testing.T) {
+func TestLatenessIncludesChildCreation(t *testing.T) {
 	g := NewWithT(t)
-	o := scene(schedule.On, ours)
-	o.edge, o.sm.Status.NextActivation = noon, timeOrNil(noon)
+	o := newObserved(schedule.On, withChildren)
+	o.lastTransition, o.sm.Status.NextActivation = noon, timeOrNil(noon)
 	r := &Reconciler{
 		Client: fake.NewClientBuilder().WithScheme(newScheme()).Build(), Recorder: record.NewFakeRecorder(1),
-		Clock: clocktesting.NewFakePassiveClock(noon.Add(40 * time.Second)), unseen: newUnseen(),
+		Clock: clocktesting.NewFakePassiveClock(noon.Add(40 * time.Second)), expectations: newExpectations(),
 	}
 	seconds := func() float64 {
 		is := &dto.Metric{}
@@ -47,4 +47,29 @@ func TestAMachineIsLateByWhatItsObjectsTook(t *testing.T) {
 	before := seconds()
 	g.Expect(r.createMachine(t.Context(), o)).Error().NotTo(HaveOccurred())
 	g.Expect(seconds() - before).To(BeNumerically("~", 40, 0.001))
+}
+
+// What nobody had announced is not late.
+func TestScheduledActionTime(t *testing.T) {
+	edge, never := noon.Add(-time.Hour), time.Time{}
+	for _, row := range []struct {
+		name      string
+		want      schedule.Wants
+		announced time.Time // the next activation, or the next cleanup
+		due       time.Time
+	}{
+		{"the window opened", schedule.On, edge, edge},
+		{"several did while no manager ran", schedule.On, edge.Add(-24 * time.Hour), edge},
+		{"an override ended, or the Machine was deleted, within the window", schedule.On, edge.Add(24 * time.Hour), never},
+		{"it was created within its window", schedule.On, never, never},
+		{"the window closed", schedule.Off, edge, edge.Add(time.Minute)},
+		{"it was edited, or stopped", schedule.Off, edge.Add(24 * time.Hour), never},
+	} {
+		t.Run(row.name, func(t *testing.T) {
+			o := newObserved(row.want, gracePeriodExpired)
+			o.lastTransition, o.sm.Generation = edge, 7
+			o.sm.Status.NextActivation, o.sm.Status.NextCleanup = timeOrNil(row.announced), timeOrNil(row.announced)
+			NewWithT(t).Expect(o.scheduledActionTime()).To(BeTemporally("==", row.due))
+		})
+	}
 }

@@ -29,7 +29,6 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/clock"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -40,7 +39,7 @@ import (
 )
 
 // A status that reads otherwise after each attempt would bring the next one at once.
-func TestWhatCannotBeReadIsToldInTheSameWords(t *testing.T) {
+func TestReadObjectsReturnsStableError(t *testing.T) {
 	g := NewWithT(t)
 	sm := &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "worker"}}
 	sm.Spec.KillSwitch = true
@@ -61,20 +60,20 @@ func TestWhatCannotBeReadIsToldInTheSameWords(t *testing.T) {
 	r := &Reconciler{
 		Client:    fake.NewClientBuilder().WithScheme(newScheme()).WithRESTMapper(mapper).Build(),
 		APIReader: fake.NewClientBuilder().WithScheme(newScheme()).WithInterceptorFuncs(machinesOnly).Build(),
-		Clock:     clock.RealClock{}, unseen: newUnseen(),
+		Clock:     clock.RealClock{}, expectations: newExpectations(),
 	}
 	told := sets.Set[string]{}
 	for range 20 {
-		o, err := r.look(t.Context(), planned(inputs.Objects{ScheduledMachine: sm}, noon), true)
+		o, err := r.readObjects(t.Context(), evaluateSchedule(inputs.Objects{ScheduledMachine: sm}, noon), true)
 		g.Expect(err).NotTo(HaveOccurred())
-		g.Expect(o.unread).To(MatchError(ContainSubstring("forbidden")))
-		told.Insert(o.unread.Error())
+		g.Expect(o.readErr).To(MatchError(ContainSubstring("forbidden")))
+		told.Insert(o.readErr.Error())
 	}
 	g.Expect(told).To(HaveLen(1))
 }
 
 // Talos' provider takes such a Secret, and Metal3's such a claim, for the next Machine's.
-func TestWhatTheLastMachineLeftIsWaitedFor(t *testing.T) {
+func TestFindLeftover(t *testing.T) {
 	const infrastructure = "infrastructure.cluster.x-k8s.io"
 	named := metav1.ObjectMeta{Namespace: "team", Name: "worker"}
 	claim := schema.GroupVersionKind{Group: infrastructure, Version: "v1beta1", Kind: "Metal3DataClaim"}
@@ -99,13 +98,13 @@ func TestWhatTheLastMachineLeftIsWaitedFor(t *testing.T) {
 		left client.Object
 		says string
 	}{
-		{"nothing", scene(schedule.On), nil, ""},
-		{"its Secret", scene(schedule.On), secret, "Secret worker"},
-		{"the Secret of the present object", scene(schedule.On, ours, func(o *observed) { o.objects[1].SetUID("gone") }), secret, ""},
-		{"a Secret that nobody will delete", scene(schedule.On), restored, ""},
-		{"its claim", scene(schedule.On, metal3), claimed, "Metal3DataClaim worker"},
-		{"the claim of the present object", scene(schedule.On, metal3, ours), claimed, ""},
-		{"a claim that its provider does not know", scene(schedule.On), claimed, ""},
+		{"nothing", newObserved(schedule.On), nil, ""},
+		{"its Secret", newObserved(schedule.On), secret, "Secret worker"},
+		{"the Secret of the present object", newObserved(schedule.On, withChildren, func(o *observed) { o.children[1].SetUID("gone") }), secret, ""},
+		{"a Secret that nobody will delete", newObserved(schedule.On), restored, ""},
+		{"its claim", newObserved(schedule.On, metal3), claimed, "Metal3DataClaim worker"},
+		{"the claim of the present object", newObserved(schedule.On, metal3, withChildren), claimed, ""},
+		{"a claim that its provider does not know", newObserved(schedule.On), claimed, ""},
 	} {
 		t.Run(row.what, func(t *testing.T) {
 			g := NewWithT(t)
@@ -114,39 +113,9 @@ func TestWhatTheLastMachineLeftIsWaitedFor(t *testing.T) {
 				build = build.WithObjects(row.left)
 			}
 			c := build.Build()
-			left, err := (&Reconciler{Client: c, APIReader: c}).lookForLeftover(t.Context(), row.o)
+			left, err := (&Reconciler{Client: c, APIReader: c}).findLeftover(t.Context(), row.o)
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(left).To(Equal(row.says))
-		})
-	}
-}
-
-// cluster has a topology of a version, and control planes of others.
-func cluster(topology string, running []clusterv1.StatusVersion) *clusterv1.Cluster {
-	c := &clusterv1.Cluster{}
-	c.Spec.Topology.Version = topology
-	c.Status.ControlPlane = &clusterv1.ClusterControlPlaneStatus{Versions: running}
-	return c
-}
-
-// No kubelet may be newer than the API server that it joins.
-func TestControlPlaneVersion(t *testing.T) {
-	controlPlane := func(spec, status string) *unstructured.Unstructured {
-		return &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"version": spec}, "status": map[string]any{"version": status}}}
-	}
-	for name, row := range map[string]struct {
-		cluster      *clusterv1.Cluster
-		controlPlane *unstructured.Unstructured
-		want         string
-	}{
-		"in the middle of an upgrade":           {cluster("v1.37.0", []clusterv1.StatusVersion{{Version: "v1.36.3"}, {Version: "v1.37.0"}}), &unstructured.Unstructured{}, "v1.36.3"},
-		"by an older provider":                  {cluster("v1.37.0", nil), controlPlane("v1.37.0", "v1.36.3"), "v1.36.3"},
-		"before it runs":                        {cluster("", nil), controlPlane("v1.36.3", ""), "v1.36.3"},
-		"before it is there, of a ClusterClass": {cluster("v1.36.3", nil), &unstructured.Unstructured{}, "v1.36.3"},
-		"of a provider that tells of none":      {&clusterv1.Cluster{}, &unstructured.Unstructured{}, ""},
-	} {
-		t.Run(name, func(t *testing.T) {
-			NewWithT(t).Expect(controlPlaneVersion(row.cluster, row.controlPlane)).To(Equal(row.want))
 		})
 	}
 }

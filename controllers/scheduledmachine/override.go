@@ -26,13 +26,13 @@ import (
 // tendOverride deletes an override that has ended, unless it was changed meanwhile. As long as a Machine
 // shuts down it stays: it says since when. One that was written by hand is made to go with its
 // ScheduledMachine. That of a SharedSchedule is looked after there: here its end may change what status says.
-func (r *Reconciler) tendOverride(ctx context.Context, s *report) error {
-	if s.from.SharedOverride != nil {
-		s.late(s.from.SharedOverride.Spec.Until.Time)
+func (r *Reconciler) reconcileOverride(ctx context.Context, s *statusBuilder) error {
+	if s.inputs.SharedOverride != nil {
+		s.late(s.inputs.SharedOverride.Spec.Until.Time)
 	}
-	if s.from.Override == nil {
+	if s.inputs.Override == nil {
 		return nil
 	}
 	_, shuttingDown := s.sm.Annotations[v1alpha1.ShutdownSinceAnnotation]
-	return overrides.Tend(ctx, r.Client, s.from.Override, s.sm, s.late(s.from.Override.Spec.Until.Time) && !shuttingDown)
+	return overrides.Tend(ctx, r.Client, s.inputs.Override, s.sm, s.late(s.inputs.Override.Spec.Until.Time) && !shuttingDown)
 }

@@ -30,14 +30,14 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
-func until(end time.Time) *v1alpha1.ScheduleOverride {
+func overrideUntil(end time.Time) *v1alpha1.ScheduleOverride {
 	return &v1alpha1.ScheduleOverride{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "worker.scheduledmachine"},
 		Spec:       v1alpha1.ScheduleOverrideSpec{State: v1alpha1.OverrideStarted, Until: metav1.NewTime(end)},
 	}
 }
 
-func TestAnOverrideGoesWhenItHasEnded(t *testing.T) {
+func TestReconcileOverrideDeletesExpiredOverride(t *testing.T) {
 	changed := func(o *v1alpha1.ScheduleOverride) { o.Spec.Reason = "later" }
 	for _, row := range []struct {
 		name          string
@@ -54,11 +54,11 @@ func TestAnOverrideGoesWhenItHasEnded(t *testing.T) {
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)
-			r := &Reconciler{Client: fake.NewClientBuilder().WithScheme(newScheme()).WithObjects(until(row.end)).Build()}
-			now := until(row.end)
+			r := &Reconciler{Client: fake.NewClientBuilder().WithScheme(newScheme()).WithObjects(overrideUntil(row.end)).Build()}
+			now := overrideUntil(row.end)
 			g.Expect(r.Client.Get(t.Context(), client.ObjectKeyFromObject(now), now)).To(Succeed())
-			s := newReport(scene(schedule.On), step{}, nil)
-			s.from.Override = now.DeepCopy()
+			s := newStatusBuilder(newObserved(schedule.On), step{}, nil)
+			s.inputs.Override = now.DeepCopy()
 			if row.shuttingDown {
 				s.sm.Annotations = map[string]string{v1alpha1.ShutdownSinceAnnotation: noon.Format(time.RFC3339)}
 			}
@@ -66,8 +66,8 @@ func TestAnOverrideGoesWhenItHasEnded(t *testing.T) {
 				row.meanwhile(now)
 				g.Expect(r.Client.Update(t.Context(), now)).To(Succeed())
 			}
-			g.Expect(r.tendOverride(t.Context(), s)).To(Succeed())
-			g.Expect(s.turns.IsZero()).To(Equal(row.end.Equal(noon)), "its end may be no edge")
+			g.Expect(r.reconcileOverride(t.Context(), s)).To(Succeed())
+			g.Expect(s.refreshAt.IsZero()).To(Equal(row.end.Equal(noon)), "its end may be no edge")
 			err := r.Client.Get(t.Context(), client.ObjectKeyFromObject(now), now)
 			g.Expect(client.IgnoreNotFound(err)).To(Succeed())
 			g.Expect(err == nil).To(Equal(row.there))
@@ -77,13 +77,13 @@ func TestAnOverrideGoesWhenItHasEnded(t *testing.T) {
 }
 
 // Somebody stopped all of them two minutes before the window closed, until it did.
-func TestAGraceOutlastsTheOverrideOfASharedSchedule(t *testing.T) {
-	g, o, stopped, begun := NewWithT(t), scene(schedule.Off), until(noon), noon.Add(-2*time.Minute)
+func TestShutdownSinceSurvivesSharedOverrideExpiry(t *testing.T) {
+	g, o, stopped, begun := NewWithT(t), newObserved(schedule.Off), overrideUntil(noon), noon.Add(-2*time.Minute)
 	stopped.Spec.State = v1alpha1.OverrideStopped
 	office := &v1alpha1.SharedSchedule{Spec: v1alpha1.Schedule{DaysOfWeek: []string{"mon-sun"}, HoursOfDay: []string{"9-11"}}}
 	o.sm.Spec.Schedule = v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: "office"}}
 	o.sm.Annotations = map[string]string{v1alpha1.ShutdownSinceAnnotation: begun.Format(time.RFC3339Nano)}
-	o = planned(inputs.Objects{
+	o = evaluateSchedule(inputs.Objects{
 		ScheduledMachine: o.sm, Cluster: o.cluster, SharedOverride: stopped, Shared: schedule.Shared{{Namespace: "team", Name: "office"}: office},
 	}, noon)
 	since, recorded := o.shutdownSince()
@@ -92,9 +92,9 @@ func TestAGraceOutlastsTheOverrideOfASharedSchedule(t *testing.T) {
 	g.Expect(recorded).To(BeTrue())
 }
 
-func TestStatusIsLookedAtWhenTheOverrideOfASharedScheduleEnds(t *testing.T) {
-	g, s, end := NewWithT(t), newReport(scene(schedule.On), step{}, nil), noon.Add(time.Second)
-	s.from.SharedOverride = until(end)
-	g.Expect((&Reconciler{}).tendOverride(t.Context(), s)).To(Succeed())
-	g.Expect(s.turns).To(BeTemporally("==", end), "it may be no edge")
+func TestReconcileOverrideRequeuesAtSharedOverrideExpiry(t *testing.T) {
+	g, s, end := NewWithT(t), newStatusBuilder(newObserved(schedule.On), step{}, nil), noon.Add(time.Second)
+	s.inputs.SharedOverride = overrideUntil(end)
+	g.Expect((&Reconciler{}).reconcileOverride(t.Context(), s)).To(Succeed())
+	g.Expect(s.refreshAt).To(BeTemporally("==", end), "it may be no edge")
 }

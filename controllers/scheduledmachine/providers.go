@@ -23,9 +23,39 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
+
+// claims are what providers make under the name of their infrastructure object, and take for the next
+// one's where it is still there.
+var claimKinds = map[string]string{"Metal3Machine": "Metal3DataClaim"}
+
+// dataSecret is the name of the Secret that the bootstrap provider writes for our object. It is the
+// object's own; of the usual providers Talos' alone adds to it.
+func (o observed) bootstrapSecretName() string {
+	if o.sources[1].kind.Kind == "TalosConfig" {
+		return o.sm.Name + "-bootstrap-data"
+	}
+	return o.sm.Name
+}
+
+// userDataSecret is the name of the copy that KubeVirt's provider writes beside it, empty for other
+// infrastructure, and where virtual machines run in another cluster or namespace.
+func (o observed) userDataSecretName(infrastructure *unstructured.Unstructured) string {
+	_, externalCluster, _ := unstructured.NestedFieldNoCopy(infrastructure.Object, "spec", "infraClusterSecretRef")
+	namespace, _, _ := unstructured.NestedString(infrastructure.Object, "spec", "virtualMachineTemplate", "metadata", "namespace")
+	if infrastructure.GetKind() != "KubevirtMachine" || externalCluster || namespace != "" && namespace != o.sm.Namespace {
+		return ""
+	}
+	return o.bootstrapSecretName() + "-userdata"
+}
+
+// kubeadmConfig is the one kind of the usual bootstrap providers that makes nothing for a Machine
+// without a version. Cluster API's contract has no word by which a provider could say so; the
+// others have a version of their own, or take the latest.
+var kubeadmConfig = schema.GroupKind{Group: "bootstrap.cluster.x-k8s.io", Kind: "KubeadmConfig"}
 
 // registerWithTaintsArg is the kubelet argument that lists the taints with which a Node registers.
 const registerWithTaintsArg = "register-with-taints"

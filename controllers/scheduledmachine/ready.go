@@ -30,12 +30,12 @@ import (
 
 // patience is for how long a Machine may start, or go once its Node is drained, and all is still as
 // the schedule asks. Hosts that are installed anew and boot twice take a quarter of an hour.
-const patience = 20 * time.Minute
+const progressDeadline = 20 * time.Minute
 
 // ready says whether all is as the schedule asks now: in the window, a Machine that is Ready with its
 // taints on; outside, no Machine; and on the way from one to the other, that it is on its way. So a
 // GitOps tool that waits for Ready waits neither through the night nor each morning.
-func (s *report) ready() metav1.Condition {
+func (s *statusBuilder) readyCondition() metav1.Condition {
 	ready, held := s.summarizeConditions(), conditions.Get(s.sm, v1alpha1.NodeHeldCondition)
 	switch {
 	case s.machine == nil, held == nil, held.Reason != v1alpha1.NodeHeldTooLongReason:
@@ -43,58 +43,58 @@ func (s *report) ready() metav1.Condition {
 	case status.NeedsUserAction(ready.Reason), ready.Reason == v1alpha1.MachineDeletingReason:
 		return ready // Ready is already False, with a reason that is more useful than the held Node.
 	default:
-		return condition(ready.Type, metav1.ConditionFalse, held.Reason, held.Type+": "+held.Message)
+		return newCondition(ready.Type, metav1.ConditionFalse, held.Reason, held.Type+": "+held.Message)
 	}
 }
 
 // summarizeConditions derives Ready from ObjectsValid, ScheduleValid, MachineReady and NodeTainted.
-func (s *report) summarizeConditions() metav1.Condition {
+func (s *statusBuilder) summarizeConditions() metav1.Condition {
 	const t = v1alpha1.ReadyCondition
-	if s.problem == nil && len(s.invalid) == 0 {
-		switch c := s.objectsValid(); {
+	if s.problem == nil && len(s.specErrors) == 0 {
+		switch c := s.currentObjectsValid(); {
 		case c != nil && c.Status == metav1.ConditionFalse:
-			return condition(t, c.Status, c.Reason, c.Type+": "+c.Message)
-		case s.notFound():
-			return condition(t, metav1.ConditionFalse, s.reason, s.why)
+			return newCondition(t, c.Status, c.Reason, c.Type+": "+c.Message)
+		case s.hasMissingReference():
+			return newCondition(t, metav1.ConditionFalse, s.reason, s.message)
 		case s.want != schedule.On && s.machine == nil && s.next.message == "":
-			return condition(t, metav1.ConditionTrue, s.reason, s.why)
+			return newCondition(t, metav1.ConditionTrue, s.reason, s.message)
 		}
 	}
-	for _, part := range []string{v1alpha1.ScheduleValidCondition, v1alpha1.MachineReadyCondition, v1alpha1.NodeTaintedCondition} {
-		c := conditions.Get(s.sm, part)
+	for _, source := range []string{v1alpha1.ScheduleValidCondition, v1alpha1.MachineReadyCondition, v1alpha1.NodeTaintedCondition} {
+		c := conditions.Get(s.sm, source)
 		if c == nil { // The other controller has yet to tell.
 			c = &metav1.Condition{Status: metav1.ConditionUnknown, Reason: v1alpha1.NoNodeYetReason, Message: "Nothing is reported yet"}
 		} else if c.ObservedGeneration != s.sm.Generation { // Only NodeTainted can be stale, because another controller sets it.
-			return condition(t, metav1.ConditionUnknown, v1alpha1.TaintsNotObservedReason, part+": The Node's taints have not been compared with the updated spec yet")
+			return newCondition(t, metav1.ConditionUnknown, v1alpha1.TaintsNotObservedReason, source+": The Node's taints have not been compared with the updated spec yet")
 		}
-		switch message := part + ": " + c.Message; {
+		switch message := source + ": " + c.Message; {
 		case c.Status == metav1.ConditionTrue:
 		case status.NeedsUserAction(c.Reason) || !s.underway():
-			return condition(t, c.Status, c.Reason, message)
+			return newCondition(t, c.Status, c.Reason, message)
 		case s.want == schedule.Off:
-			return condition(t, metav1.ConditionTrue, v1alpha1.WaitingForShutdownGraceReason, message)
+			return newCondition(t, metav1.ConditionTrue, v1alpha1.WaitingForShutdownGraceReason, message)
 		default:
-			return condition(t, metav1.ConditionTrue, v1alpha1.MachineStartingReason, message)
+			return newCondition(t, metav1.ConditionTrue, v1alpha1.MachineStartingReason, message)
 		}
 	}
-	return condition(t, metav1.ConditionTrue, v1alpha1.MachineReadyReason, "")
+	return newCondition(t, metav1.ConditionTrue, v1alpha1.MachineReadyReason, "")
 }
 
 // underway tells whether the Machine is still expected to start, or to go. Its age is by the API server's clock, not by that of schedules.
-func (s *report) underway() bool {
+func (s *statusBuilder) underway() bool {
 	if s.machine == nil {
 		return s.want == schedule.On && s.next.message == "" // It is about to be made.
 	}
-	if s.want == schedule.Gone || s.want == schedule.WithCluster || finalFailure(s.machine) != "" {
+	if s.want == schedule.Gone || s.want == schedule.WithCluster || terminalFailure(s.machine) != "" {
 		return false
 	}
-	since, most := s.machine.CreationTimestamp.Time, patience
+	since, most := s.machine.CreationTimestamp.Time, progressDeadline
 	switch going := s.machine.DeletionTimestamp; {
 	case s.want == schedule.Off && going == nil:
 		return true // Its grace runs, or it was asked to go a moment ago.
 	case s.want == schedule.Off:
-		bounds := bounded(clusterv1.MachineDeletionSpec{}, s.sm.Spec)
-		since, most = going.Time, patience+time.Duration(*bounds.NodeDrainTimeoutSeconds+*bounds.NodeVolumeDetachTimeoutSeconds)*time.Second
+		bounds := withDeletionTimeouts(clusterv1.MachineDeletionSpec{}, s.sm.Spec)
+		since, most = going.Time, progressDeadline+time.Duration(*bounds.NodeDrainTimeoutSeconds+*bounds.NodeVolumeDetachTimeoutSeconds)*time.Second
 	case going != nil:
 		return false // Somebody else had it deleted.
 	}

@@ -38,27 +38,27 @@ import (
 
 // What Flux, Helm and other tools that wait by kstatus make of a ScheduledMachine in each hour of its
 // life. That of a new one is in the suite "admission", that of a paused one beside status.Paused.
-func TestWhatToolsThatWaitMakeOfIt(t *testing.T) {
+func TestReadyAndKstatus(t *testing.T) {
 	const starts, drains = 20 * time.Minute, 35 * time.Minute
 	ago := func(d time.Duration) metav1.Time { return metav1.NewTime(time.Now().Add(-d)) }
-	wrong := func(is metav1.ConditionStatus, reason string, since time.Duration) func(*report) {
-		return func(s *report) {
+	wrong := func(is metav1.ConditionStatus, reason string, since time.Duration) func(*statusBuilder) {
+		return func(s *statusBuilder) {
 			conditions.Set(s.sm, metav1.Condition{Type: v1alpha1.StalledCondition, Status: is, Reason: reason, LastTransitionTime: ago(since)})
 			s.problem = &problem{reason, "because"}
 		}
 	}
-	tainted := func(is metav1.ConditionStatus, reason string) func(*report) {
-		return func(s *report) { s.setCondition(condition(v1alpha1.NodeTaintedCondition, is, reason, "")) }
+	tainted := func(is metav1.ConditionStatus, reason string) func(*statusBuilder) {
+		return func(s *statusBuilder) { s.setCondition(newCondition(v1alpha1.NodeTaintedCondition, is, reason, "")) }
 	}
-	made := func(age time.Duration, is metav1.ConditionStatus) func(*report) {
-		return func(s *report) {
+	made := func(age time.Duration, is metav1.ConditionStatus) func(*statusBuilder) {
+		return func(s *statusBuilder) {
 			s.machine = &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{CreationTimestamp: ago(age)}}
 			s.machine.Status.Conditions = []metav1.Condition{{Type: clusterv1.MachineReadyCondition, Status: is, Reason: "NotReady", Message: "* NodeHealthy: no Node yet"}}
 		}
 	}
-	closed := func(s *report) { s.want, s.reason = schedule.Off, v1alpha1.OutOfWindowReason }
-	going := func(since time.Duration) func(*report) {
-		return func(s *report) {
+	closed := func(s *statusBuilder) { s.want, s.reason = schedule.Off, v1alpha1.OutOfWindowReason }
+	going := func(since time.Duration) func(*statusBuilder) {
+		return func(s *statusBuilder) {
 			closed(s)
 			made(time.Hour, metav1.ConditionTrue)(s)
 			s.machine.DeletionTimestamp = ptr.To(ago(since))
@@ -67,75 +67,75 @@ func TestWhatToolsThatWaitMakeOfIt(t *testing.T) {
 	}
 	for _, row := range []struct {
 		what  string
-		is    []func(*report)
+		is    []func(*statusBuilder)
 		ready string
 		tools status.Status
 		turns time.Duration // zero: never by time alone
 	}{
 		{"its Machine is about to be made", nil, "True/Starting", status.CurrentStatus, 0},
-		{"its Machine starts", []func(*report){made(0, metav1.ConditionFalse)}, "True/Starting", status.CurrentStatus, starts},
-		{"its Node waits for taints", []func(*report){made(time.Minute, metav1.ConditionTrue), tainted("False", v1alpha1.NodeNotReadyReason)}, "True/Starting", status.CurrentStatus, starts - time.Minute},
-		{"its Machine does not come up", []func(*report){made(starts, metav1.ConditionFalse)}, "False/NotReady", status.InProgressStatus, 0},
-		{"its provider gave up", []func(*report){made(0, metav1.ConditionFalse), func(s *report) {
+		{"its Machine starts", []func(*statusBuilder){made(0, metav1.ConditionFalse)}, "True/Starting", status.CurrentStatus, starts},
+		{"its Node waits for taints", []func(*statusBuilder){made(time.Minute, metav1.ConditionTrue), tainted("False", v1alpha1.NodeNotReadyReason)}, "True/Starting", status.CurrentStatus, starts - time.Minute},
+		{"its Machine does not come up", []func(*statusBuilder){made(starts, metav1.ConditionFalse)}, "False/NotReady", status.InProgressStatus, 0},
+		{"its provider gave up", []func(*statusBuilder){made(0, metav1.ConditionFalse), func(s *statusBuilder) {
 			s.machine.Status.Deprecated = &clusterv1.MachineDeprecatedStatus{V1Beta1: &clusterv1.MachineV1Beta1DeprecatedStatus{FailureMessage: ptr.To("no such flavor")}}
 		}}, "False/NotReady", status.InProgressStatus, 0},
-		{"all is well", []func(*report){made(time.Hour, metav1.ConditionTrue), tainted("True", v1alpha1.TaintsAppliedReason)}, "True/Ready", status.CurrentStatus, 0},
-		{"its Node broke", []func(*report){made(time.Hour, metav1.ConditionFalse)}, "False/NotReady", status.InProgressStatus, 0},
-		{"a taint is another's", []func(*report){made(0, metav1.ConditionTrue), tainted("False", v1alpha1.TaintOwnershipConflictReason)}, "False/TaintOwnershipConflict", status.InProgressStatus, time.Minute},
+		{"all is well", []func(*statusBuilder){made(time.Hour, metav1.ConditionTrue), tainted("True", v1alpha1.TaintsAppliedReason)}, "True/Ready", status.CurrentStatus, 0},
+		{"its Node broke", []func(*statusBuilder){made(time.Hour, metav1.ConditionFalse)}, "False/NotReady", status.InProgressStatus, 0},
+		{"a taint is another's", []func(*statusBuilder){made(0, metav1.ConditionTrue), tainted("False", v1alpha1.TaintOwnershipConflictReason)}, "False/TaintOwnershipConflict", status.InProgressStatus, time.Minute},
 
-		{"its grace runs", []func(*report){closed, made(time.Hour, metav1.ConditionTrue), func(s *report) {
+		{"its grace runs", []func(*statusBuilder){closed, made(time.Hour, metav1.ConditionTrue), func(s *statusBuilder) {
 			s.next = waitFor(v1alpha1.WaitingForShutdownGraceReason, "Machine worker is deleted later")
-			s.next.due = s.now.Add(time.Hour)
+			s.next.requeueAt = s.now.Add(time.Hour)
 		}}, "True/ShuttingDown", status.CurrentStatus, 0},
-		{"its Machine goes", []func(*report){going(0)}, "True/ShuttingDown", status.CurrentStatus, drains + starts},
-		{"its Machine does not go", []func(*report){going(drains + starts)}, "False/Deleting", status.InProgressStatus, 0},
-		{"it is night", []func(*report){closed}, "True/OutOfWindow", status.CurrentStatus, 0},
+		{"its Machine goes", []func(*statusBuilder){going(0)}, "True/ShuttingDown", status.CurrentStatus, drains + starts},
+		{"its Machine does not go", []func(*statusBuilder){going(drains + starts)}, "False/Deleting", status.InProgressStatus, 0},
+		{"it is night", []func(*statusBuilder){closed}, "True/OutOfWindow", status.CurrentStatus, 0},
 
-		{"its spec is wrong", []func(*report){func(s *report) {
-			s.invalid = field.ErrorList{field.Required(field.NewPath("spec"), "")}
+		{"its spec is wrong", []func(*statusBuilder){func(s *statusBuilder) {
+			s.specErrors = field.ErrorList{field.Required(field.NewPath("spec"), "")}
 			s.want, s.reason = schedule.Keep, v1alpha1.InvalidSpecReason
 		}}, "False/InvalidSpec", status.FailedStatus, 0},
-		{"there is no Cluster yet", []func(*report){func(s *report) { s.want, s.reason = schedule.Keep, v1alpha1.ClusterNotFoundReason }},
+		{"there is no Cluster yet", []func(*statusBuilder){func(s *statusBuilder) { s.want, s.reason = schedule.Keep, v1alpha1.ClusterNotFoundReason }},
 			"False/ClusterNotFound", status.InProgressStatus, time.Minute},
-		{"a template is not there yet", []func(*report){func(s *report) { s.problem = &problem{v1alpha1.TemplateNotFoundReason, "because"} }},
+		{"a template is not there yet", []func(*statusBuilder){func(s *statusBuilder) { s.problem = &problem{v1alpha1.TemplateNotFoundReason, "because"} }},
 			"False/TemplateNotFound", status.InProgressStatus, time.Minute},
-		{"a template does not come", []func(*report){wrong("False", v1alpha1.TemplateNotFoundReason, time.Minute)}, "False/TemplateNotFound", status.FailedStatus, 0},
-		{"a name has been taken for long", []func(*report){wrong("True", v1alpha1.NameTakenReason, time.Second)}, "False/NameTaken", status.FailedStatus, 0},
-		{"it was edited since a name was taken", []func(*report){wrong("True", v1alpha1.NameTakenReason, time.Hour), func(s *report) { s.sm.Generation++ }},
+		{"a template does not come", []func(*statusBuilder){wrong("False", v1alpha1.TemplateNotFoundReason, time.Minute)}, "False/TemplateNotFound", status.FailedStatus, 0},
+		{"a name has been taken for long", []func(*statusBuilder){wrong("True", v1alpha1.NameTakenReason, time.Second)}, "False/NameTaken", status.FailedStatus, 0},
+		{"it was edited since a name was taken", []func(*statusBuilder){wrong("True", v1alpha1.NameTakenReason, time.Hour), func(s *statusBuilder) { s.sm.Generation++ }},
 			"False/NameTaken", status.InProgressStatus, time.Minute},
-		{"what was wrong is mended", []func(*report){wrong("True", v1alpha1.NameTakenReason, time.Hour), closed, func(s *report) { s.problem = nil }},
+		{"what was wrong is mended", []func(*statusBuilder){wrong("True", v1alpha1.NameTakenReason, time.Hour), closed, func(s *statusBuilder) { s.problem = nil }},
 			"True/OutOfWindow", status.CurrentStatus, 0},
-		{"it is being deleted", []func(*report){going(0), func(s *report) { s.want, s.sm.DeletionTimestamp = schedule.Gone, ptr.To(ago(0)) }},
+		{"it is being deleted", []func(*statusBuilder){going(0), func(s *statusBuilder) { s.want, s.sm.DeletionTimestamp = schedule.Gone, ptr.To(ago(0)) }},
 			"False/Deleting", status.TerminatingStatus, 0},
 	} {
 		t.Run(row.what, func(t *testing.T) {
 			g := NewWithT(t)
-			s := &report{observed: observed{sm: &v1alpha1.ScheduledMachine{}, timing: timing{now: noon}, wish: wish{want: schedule.On, reason: v1alpha1.InWindowReason}}}
+			s := &statusBuilder{observed: observed{sm: &v1alpha1.ScheduledMachine{}, evaluation: evaluation{now: noon}, desiredState: desiredState{want: schedule.On, reason: v1alpha1.InWindowReason}}}
 			s.sm.Generation, s.sm.Spec.NodeDrainTimeout, s.sm.Spec.NodeVolumeDetachTimeout = 1, "5m", "30m"
 			for _, is := range row.is {
 				is(s)
 			}
-			s.say(func(schema.GroupKind) (schema.GroupVersionKind, error) {
+			s.computeStatus(func(schema.GroupKind) (schema.GroupVersionKind, error) {
 				return schema.GroupVersionKind{}, errors.New("not served")
 			})
 			ready := conditions.Get(s.sm, v1alpha1.ReadyCondition)
 			g.Expect(string(ready.Status) + "/" + ready.Reason).To(Equal(row.ready))
-			g.Expect(toolsSee(g, s.sm)).To(Equal(row.tools))
+			g.Expect(kstatusOf(g, s.sm)).To(Equal(row.tools))
 			if row.turns == 0 {
-				g.Expect(s.turns).To(BeZero())
+				g.Expect(s.refreshAt).To(BeZero())
 			} else {
-				g.Expect(s.soonest()).To(BeTemporally("~", noon.Add(row.turns), 2*time.Second), "status is looked at again then")
+				g.Expect(s.nextRequeueTime()).To(BeTemporally("~", noon.Add(row.turns), 2*time.Second), "status is looked at again then")
 			}
 
 			s.sm.Generation++
 			if s.sm.DeletionTimestamp == nil {
-				g.Expect(toolsSee(g, s.sm)).To(Equal(status.InProgressStatus), "an edit is waited for")
+				g.Expect(kstatusOf(g, s.sm)).To(Equal(status.InProgressStatus), "an edit is waited for")
 			}
 		})
 	}
 }
 
-func toolsSee(g Gomega, sm *v1alpha1.ScheduledMachine) status.Status {
+func kstatusOf(g Gomega, sm *v1alpha1.ScheduledMachine) status.Status {
 	object, err := runtime.DefaultUnstructuredConverter.ToUnstructured(sm)
 	g.Expect(err).NotTo(HaveOccurred())
 	result, err := status.Compute(&unstructured.Unstructured{Object: object})

@@ -49,23 +49,23 @@ func TestObjectsOfARelease(t *testing.T) {
 	for _, text := range stored(g, "made.yaml") {
 		made := &unstructured.Unstructured{}
 		g.Expect(yaml.Unmarshal([]byte(text), &made.Object)).To(Succeed())
-		g.Expect(s.owns(made)).To(BeTrue(), hurts)
-		g.Expect(made.GetLabels()).To(Equal(ownLabels(s.sm, made.GetLabels())), hurts)
+		g.Expect(s.ownsChild(made)).To(BeTrue(), hurts)
+		g.Expect(made.GetLabels()).To(Equal(withManagedLabels(s.sm, made.GetLabels())), hurts)
 		hashes[made.GetKind()] = made.GetAnnotations()[v1alpha1.SourceHashAnnotation]
 	}
-	children := childrenOf(s.sm.Spec)
+	children := childSources(s.sm.Spec)
 	g.Expect(hashes).To(Equal(map[string]string{"Machine": "", "HostMachine": children[0].hash, "HostConfig": children[1].hash}), hurts)
 }
 
 // TestAShutdownOfARelease goes on where it was.
 func TestAShutdownOfARelease(t *testing.T) {
-	g, s := NewWithT(t), &report{observed: observed{sm: &v1alpha1.ScheduledMachine{}, timing: timing{now: time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC)}, wish: wish{want: schedule.Off}}}
+	g, s := NewWithT(t), &statusBuilder{observed: observed{sm: &v1alpha1.ScheduledMachine{}, evaluation: evaluation{now: time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC)}, desiredState: desiredState{want: schedule.Off}}}
 	g.Expect(yaml.Unmarshal([]byte(stored(g, "shutting-down.yaml")[0]), s.sm)).To(Succeed())
 	before := s.sm.DeepCopy()
 	_, recorded := s.shutdownSince()
 	const hurts = "hurts those who upgrade, or roll back, while a window has closed: the grace begins anew"
 	g.Expect(recorded).To(BeTrue(), hurts)
 	s.next = waitFor(v1alpha1.WaitingForShutdownGraceReason, "it runs")
-	s.noteShutdown()
+	s.updateShutdownAnnotation()
 	g.Expect(s.sm).To(Equal(before), hurts)
 }

@@ -42,7 +42,7 @@ import (
 // part is what this controller alone says in status; the Paused condition is written by Cluster API's
 // helper, the rest by the nodetaints controller. News is what a person has to mend, and that somebody
 // overrides the schedule.
-var part = status.OwnedFields[*v1alpha1.ScheduledMachine]{
+var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 	Conditions: []string{
 		v1alpha1.ReadyCondition,
 		v1alpha1.StalledCondition,
@@ -53,18 +53,18 @@ var part = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 		v1alpha1.MachineUpToDateCondition,
 	},
 	Copy: func(from, to *v1alpha1.ScheduledMachine) {
-		others := to.Status
+		existing := to.Status
 		to.Status = *from.Status.DeepCopy()
-		to.Status.NodeRef, to.Status.AppliedNodeTaints, to.Status.NodeWork, to.Status.Conditions = others.NodeRef, others.AppliedNodeTaints, others.NodeWork, others.Conditions
+		to.Status.NodeRef, to.Status.AppliedNodeTaints, to.Status.NodeWork, to.Status.Conditions = existing.NodeRef, existing.AppliedNodeTaints, existing.NodeWork, existing.Conditions
 	},
-	Events: func(_, now *v1alpha1.ScheduledMachine, tell status.EmitFunc) {
-		if c := conditions.Get(now, v1alpha1.ScheduleActiveCondition); c != nil && schedule.Overridden(c.Reason) {
-			tell(corev1.EventTypeNormal, v1alpha1.OverriddenEvent, c.Message)
+	Events: func(_, sm *v1alpha1.ScheduledMachine, emit status.EmitFunc) {
+		if c := conditions.Get(sm, v1alpha1.ScheduleActiveCondition); c != nil && schedule.Overridden(c.Reason) {
+			emit(corev1.EventTypeNormal, v1alpha1.OverriddenEvent, c.Message)
 		}
 		for _, t := range []string{v1alpha1.ScheduleValidCondition, v1alpha1.ScheduleActiveCondition, v1alpha1.MachineReadyCondition, v1alpha1.ObjectsValidCondition} {
-			c := conditions.Get(now, t)
+			c := conditions.Get(sm, t)
 			if c != nil && (c.Status == metav1.ConditionFalse && status.NeedsUserAction(c.Reason) || c.Reason == v1alpha1.TemplateWillGoReason) {
-				tell(corev1.EventTypeWarning, c.Reason, c.Message)
+				emit(corev1.EventTypeWarning, c.Reason, c.Message)
 			}
 		}
 	},
@@ -72,25 +72,25 @@ var part = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 
 // report is what is told of a reconcile: in the end what it observed, which changes no more, and where
 // it came to rest.
-type report struct {
+type statusBuilder struct {
 	observed // Its sm is a copy, into which status is written.
 	next     step
 	// problem is what a person has to mend.
 	problem *problem
 	// turns is when status says something else though nothing has happened, and recheck when to ask
 	// again for what ObjectsValid says; zero: never.
-	turns, recheck time.Time
+	refreshAt, preflightRetryAt time.Time
 }
 
-func newReport(o observed, next step, err error) *report {
-	s := &report{observed: o, next: next, problem: next.problem}
+func newStatusBuilder(o observed, next step, err error) *statusBuilder {
+	s := &statusBuilder{observed: o, next: next, problem: next.problem}
 	s.sm = o.sm.DeepCopy()
-	if s.objectsValid() == nil { // That of another spec would be read as if it spoke of this one.
+	if s.currentObjectsValid() == nil { // That of another spec would be read as if it spoke of this one.
 		conditions.Delete(s.sm, v1alpha1.ObjectsValidCondition)
 	}
 	if s.problem == nil && err != nil && !apierrors.IsConflict(err) { // The retry of a write that lost a race follows at once.
 		reason := v1alpha1.CreateFailedReason
-		if s.want != schedule.On || next.do == deleteMachine || next.do == deleteObjects {
+		if s.want != schedule.On || next.action == actionDeleteMachine || next.action == actionDeleteChildren {
 			reason = v1alpha1.DeleteFailedReason
 		}
 		s.problem = asProblem(reason, err)
@@ -99,28 +99,28 @@ func newReport(o observed, next step, err error) *report {
 }
 
 // nothingLeft tells whether no Machine and no object of ours exists, nor is to.
-func (s *report) nothingLeft() bool {
+func (s *statusBuilder) isFullyShutDown() bool {
 	return s.want != schedule.On && s.want != schedule.Keep && s.machine == nil && s.next.message == "" && s.problem == nil
 }
 
 // write writes the record of a shutdown, and then status, which may rest on it.
-func (r *Reconciler) write(ctx context.Context, s *report, before *v1alpha1.ScheduledMachine) error {
+func (r *Reconciler) writeStatus(ctx context.Context, s *statusBuilder, before *v1alpha1.ScheduledMachine) error {
 	if !equality.Semantic.DeepEqual(before.Annotations, s.sm.Annotations) {
 		written, err := status.Metadata(ctx, r.Client, before, func(sm *v1alpha1.ScheduledMachine) { sm.Annotations = s.sm.Annotations })
 		if !written {
 			return err
 		}
-		r.tellShutdown(ctx, s)
+		r.emitShutdownEvent(ctx, s)
 	}
-	return status.Write(ctx, status.Writer{Client: r.Client, Live: r.APIReader, Cache: r.StatusCache, Recorder: r.Recorder}, part, before, s.sm)
+	return status.Write(ctx, status.Writer{Client: r.Client, Live: r.APIReader, Cache: r.StatusCache, Recorder: r.Recorder}, ownedStatus, before, s.sm)
 }
 
-func (r *Reconciler) tellShutdown(ctx context.Context, s *report) {
-	switch _, begun := s.sm.Annotations[v1alpha1.ShutdownSinceAnnotation]; {
-	case begun:
-		r.Recorder.Eventf(s.sm, corev1.EventTypeNormal, v1alpha1.ShutdownStartedEvent, "%s; %s", strings.TrimSuffix(s.why, "."), s.next.message)
-		ctrl.LoggerFrom(ctx).Info("Shutdown started", "Machine", s.machine.Name, "deadline", s.next.due)
-	case s.want == schedule.On && s.machine != nil && isThere(s.machine):
+func (r *Reconciler) emitShutdownEvent(ctx context.Context, s *statusBuilder) {
+	switch _, started := s.sm.Annotations[v1alpha1.ShutdownSinceAnnotation]; {
+	case started:
+		r.Recorder.Eventf(s.sm, corev1.EventTypeNormal, v1alpha1.ShutdownStartedEvent, "%s; %s", strings.TrimSuffix(s.message, "."), s.next.message)
+		ctrl.LoggerFrom(ctx).Info("Shutdown started", "Machine", s.machine.Name, "deadline", s.next.requeueAt)
+	case s.want == schedule.On && s.machine != nil && !isDeleting(s.machine):
 		r.Recorder.Eventf(s.sm, corev1.EventTypeNormal, v1alpha1.ShutdownCancelledEvent, "The window opened again: Machine %s stays", s.machine.Name)
 		ctrl.LoggerFrom(ctx).Info("Shutdown cancelled: the window opened again", "Machine", s.machine.Name)
 	}
@@ -133,7 +133,7 @@ type problem struct{ reason, message string }
 func (p *problem) Error() string { return p.message }
 
 // taken is the problem that an object has a name that we need, and is not ours.
-func taken(o client.Object) *problem {
+func nameTaken(o client.Object) *problem {
 	kind := o.GetObjectKind().GroupVersionKind().Kind
 	if kind == "" {
 		kind = "Machine" // Typed objects read through a client carry no kind.
@@ -158,24 +158,24 @@ func asProblem(reason string, err error) *problem {
 }
 
 // say says in status what was read and done. served finds the version of a kind that is served.
-func (s *report) say(served func(schema.GroupKind) (schema.GroupVersionKind, error)) {
+func (s *statusBuilder) computeStatus(servedVersion func(schema.GroupKind) (schema.GroupVersionKind, error)) {
 	st := &s.sm.Status
 	st.ObservedGeneration = s.sm.Generation
 	st.InSchedule = ptr.To(s.active)
-	st.NextActivation, st.NextCleanup = timeOrNil(s.activation), timeOrNil(s.cleanup)
-	st.NextChange = timeOrNil(earliest(s.activation, s.cleanup))
-	s.writeReferences(served)
+	st.NextActivation, st.NextCleanup = timeOrNil(s.nextActivation), timeOrNil(s.nextCleanup)
+	st.NextChange = timeOrNil(earliest(s.nextActivation, s.nextCleanup))
+	s.setReferences(servedVersion)
 	if s.cluster != nil {
 		st.ClusterRef = clusterReference(s.sm)
 	}
 	st.Phase = s.phase()
-	s.setCondition(s.scheduleValid())
-	s.setCondition(s.scheduleActive())
-	s.setCondition(s.machineReady())
-	s.setCondition(s.ready())
-	s.noteStart()
-	if again := status.Stall(s.sm, ctrl.Result{}).RequeueAfter; again != 0 {
-		s.late(s.now.Add(again)) // Not yet.
+	s.setCondition(s.scheduleValidCondition())
+	s.setCondition(s.scheduleActiveCondition())
+	s.setCondition(s.machineReadyCondition())
+	s.setCondition(s.readyCondition())
+	s.recordStart()
+	if delay := status.Stall(s.sm, ctrl.Result{}).RequeueAfter; delay != 0 {
+		s.late(s.now.Add(delay)) // Not yet.
 	}
 }
 
@@ -187,48 +187,48 @@ func timeOrNil(t time.Time) *metav1.Time {
 }
 
 // writeReferences names the Machine and its children, or those made so far.
-func (s *report) writeReferences(served func(schema.GroupKind) (schema.GroupVersionKind, error)) {
+func (s *statusBuilder) setReferences(servedVersion func(schema.GroupKind) (schema.GroupVersionKind, error)) {
 	st := &s.sm.Status
 	var children [2]*v1alpha1.ObjectReference
 	if s.machine == nil {
 		st.MachineRef, st.ProviderID = nil, ""
-		for i, obj := range s.objects {
+		for i, obj := range s.children {
 			if obj != nil {
-				children[i] = s.reference(obj.GroupVersionKind())
+				children[i] = s.objectReference(obj.GroupVersionKind())
 			}
 		}
 	} else {
-		st.MachineRef = s.reference(clusterv1.GroupVersion.WithKind("Machine"))
+		st.MachineRef = s.objectReference(clusterv1.GroupVersion.WithKind("Machine"))
 		st.LastScheduledTime = ptr.To(s.machine.CreationTimestamp)
 		st.ProviderID = s.machine.Spec.ProviderID
-		for i, gk := range machineChildren(s.machine) {
-			if gvk, err := served(gk); err == nil { // Else the kind is not served any more.
-				children[i] = s.reference(gvk)
+		for i, gk := range machineChildKinds(s.machine) {
+			if gvk, err := servedVersion(gk); err == nil { // Else the kind is not served any more.
+				children[i] = s.objectReference(gvk)
 			}
 		}
 	}
-	if children[0] != nil || s.nothingLeft() {
+	if children[0] != nil || s.isFullyShutDown() {
 		st.InfrastructureRef = children[0]
 	}
-	if children[1] != nil || s.nothingLeft() {
+	if children[1] != nil || s.isFullyShutDown() {
 		st.BootstrapRef = children[1]
 	}
 }
 
-func (s *report) reference(gvk schema.GroupVersionKind) *v1alpha1.ObjectReference {
+func (s *statusBuilder) objectReference(gvk schema.GroupVersionKind) *v1alpha1.ObjectReference {
 	apiVersion, kind := gvk.ToAPIVersionAndKind()
 	return &v1alpha1.ObjectReference{APIVersion: apiVersion, Kind: kind, Name: s.sm.Name, Namespace: s.sm.Namespace}
 }
 
-func (s *report) phase() v1alpha1.Phase {
+func (s *statusBuilder) phase() v1alpha1.Phase {
 	switch {
-	case s.problem != nil, s.reason == v1alpha1.InvalidSpecReason, len(s.invalid) > 0 && s.want == schedule.Off, s.notFound():
+	case s.problem != nil, s.reason == v1alpha1.InvalidSpecReason, len(s.specErrors) > 0 && s.want == schedule.Off, s.hasMissingReference():
 		return v1alpha1.PhaseError
 	case s.reason == v1alpha1.KillSwitchReason:
 		return v1alpha1.PhaseTerminated
 	case s.want == schedule.Keep:
 		return v1alpha1.PhaseDisabled
-	case s.want == schedule.On && s.machine != nil && isThere(s.machine):
+	case s.want == schedule.On && s.machine != nil && !isDeleting(s.machine):
 		return v1alpha1.PhaseActive
 	case s.want == schedule.On:
 		return v1alpha1.PhasePending
@@ -240,54 +240,54 @@ func (s *report) phase() v1alpha1.Phase {
 }
 
 // notFound tells whether the spec names a Cluster or a schedule that is not there.
-func (s *report) notFound() bool {
+func (s *statusBuilder) hasMissingReference() bool {
 	return s.reason == v1alpha1.ClusterNotFoundReason || s.reason == v1alpha1.ScheduleNotFoundReason
 }
 
-func (s *report) setCondition(c metav1.Condition) {
+func (s *statusBuilder) setCondition(c metav1.Condition) {
 	status.Set(s.sm, c)
 }
 
-func condition(t string, is metav1.ConditionStatus, reason, message string) metav1.Condition {
-	return metav1.Condition{Type: t, Status: is, Reason: reason, Message: message}
+func newCondition(conditionType string, conditionStatus metav1.ConditionStatus, reason, message string) metav1.Condition {
+	return metav1.Condition{Type: conditionType, Status: conditionStatus, Reason: reason, Message: message}
 }
 
-func (s *report) scheduleValid() metav1.Condition {
-	if len(s.invalid) > 0 {
-		return condition(v1alpha1.ScheduleValidCondition, metav1.ConditionFalse, v1alpha1.InvalidSpecReason, s.invalid.ToAggregate().Error())
+func (s *statusBuilder) scheduleValidCondition() metav1.Condition {
+	if len(s.specErrors) > 0 {
+		return newCondition(v1alpha1.ScheduleValidCondition, metav1.ConditionFalse, v1alpha1.InvalidSpecReason, s.specErrors.ToAggregate().Error())
 	}
-	return condition(v1alpha1.ScheduleValidCondition, metav1.ConditionTrue, v1alpha1.ScheduleValidReason, "")
+	return newCondition(v1alpha1.ScheduleValidCondition, metav1.ConditionTrue, v1alpha1.ScheduleValidReason, "")
 }
 
-func (s *report) scheduleActive() metav1.Condition {
-	is := metav1.ConditionFalse
+func (s *statusBuilder) scheduleActiveCondition() metav1.Condition {
+	active := metav1.ConditionFalse
 	switch {
 	case s.want == schedule.On:
-		is = metav1.ConditionTrue
+		active = metav1.ConditionTrue
 	case s.reason == v1alpha1.InvalidSpecReason:
-		is = metav1.ConditionUnknown
+		active = metav1.ConditionUnknown
 	}
-	return condition(v1alpha1.ScheduleActiveCondition, is, s.reason, s.why)
+	return newCondition(v1alpha1.ScheduleActiveCondition, active, s.reason, s.message)
 }
 
-func (s *report) machineReady() metav1.Condition {
+func (s *statusBuilder) machineReadyCondition() metav1.Condition {
 	const t = v1alpha1.MachineReadyCondition
 	switch {
 	case s.problem != nil:
-		return condition(t, metav1.ConditionFalse, s.problem.reason, s.problem.message)
+		return newCondition(t, metav1.ConditionFalse, s.problem.reason, s.problem.message)
 	case s.next.message != "":
-		return condition(t, metav1.ConditionFalse, s.next.reason, s.next.message)
+		return newCondition(t, metav1.ConditionFalse, s.next.reason, s.next.message)
 	case s.machine == nil:
-		return condition(t, metav1.ConditionFalse, v1alpha1.NoMachineReason, s.why)
-	case !isThere(s.machine):
-		return condition(t, metav1.ConditionFalse, v1alpha1.MachineDeletingReason, "")
+		return newCondition(t, metav1.ConditionFalse, v1alpha1.NoMachineReason, s.message)
+	case isDeleting(s.machine):
+		return newCondition(t, metav1.ConditionFalse, v1alpha1.MachineDeletingReason, "")
 	}
 	ready := conditions.Get(s.machine, clusterv1.MachineReadyCondition)
 	if ready == nil {
-		return condition(t, metav1.ConditionUnknown, v1alpha1.MachineNotReadyReason, fmt.Sprintf("Machine %s reports no Ready condition yet", s.machine.Name))
+		return newCondition(t, metav1.ConditionUnknown, v1alpha1.MachineNotReadyReason, fmt.Sprintf("Machine %s reports no Ready condition yet", s.machine.Name))
 	}
 	if ready.Status == metav1.ConditionTrue {
-		return condition(t, ready.Status, ready.Reason, ready.Message)
+		return newCondition(t, ready.Status, ready.Reason, ready.Message)
 	}
-	return condition(t, ready.Status, ready.Reason, s.withUnsaid(ready.Message))
+	return newCondition(t, ready.Status, ready.Reason, s.withDiagnostics(ready.Message))
 }

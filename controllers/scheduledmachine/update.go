@@ -38,62 +38,62 @@ import (
 
 // updateMachine brings to the Machine what may change in place.
 func (r *Reconciler) updateMachine(ctx context.Context, o observed) (observed, error) {
-	after, patch := o.updated(), client.MergeFrom(o.machine)
-	lost := !metav1.IsControlledBy(o.machine, o.sm) && metav1.IsControlledBy(after, o.sm)
-	if !equality.Semantic.DeepEqual(o.machine.OwnerReferences, after.OwnerReferences) {
+	desired, patch := o.desiredMachine(), client.MergeFrom(o.machine)
+	adopted := !metav1.IsControlledBy(o.machine, o.sm) && metav1.IsControlledBy(desired, o.sm)
+	if !equality.Semantic.DeepEqual(o.machine.OwnerReferences, desired.OwnerReferences) {
 		// Owners travel as a whole list, and the cache may not show yet that somebody else has it.
 		patch = client.MergeFromWithOptions(o.machine, client.MergeFromWithOptimisticLock{})
 	}
-	if err := r.Client.Patch(ctx, after, patch, client.FieldOwner(v1alpha1.FieldManager)); err != nil {
+	if err := r.Client.Patch(ctx, desired, patch, client.FieldOwner(v1alpha1.FieldManager)); err != nil {
 		if status.IsStaleWrite(err) {
 			return o, nil // What happened is an event, which brings the next reconcile.
 		}
-		return o, fmt.Errorf("updating Machine %s in place: %w", after.Name, err)
+		return o, fmt.Errorf("updating Machine %s in place: %w", desired.Name, err)
 	}
-	ctrl.LoggerFrom(ctx).Info("Updated Machine in place", "Machine", after.Name)
-	if lost {
+	ctrl.LoggerFrom(ctx).Info("Updated Machine in place", "Machine", desired.Name)
+	if adopted {
 		r.Recorder.Eventf(o.sm, corev1.EventTypeNormal, v1alpha1.MachineTakenBackEvent,
-			"Machine %s had lost its owner, as where a backup is restored; it belongs to this ScheduledMachine again", after.Name)
+			"Machine %s had lost its owner, as where a backup is restored; it belongs to this ScheduledMachine again", desired.Name)
 	}
-	o.machine = after
+	o.machine = desired
 	return o, nil
 }
 
 // updated is the Machine as it should be now, as far as it can change in place. What Cluster API and
 // others put on it stays: a key is taken off only where the managed fields say that it is ours.
-func (o observed) updated() *clusterv1.Machine {
+func (o observed) desiredMachine() *clusterv1.Machine {
 	m := o.machine.DeepCopy()
 	labels, annotations := templateMetadata(o.sm.Spec)
 	if o.want != schedule.Keep {
-		m.Spec.Deletion = bounded(m.Spec.Deletion, o.sm.Spec) // Who shortens one while a drain hangs means that drain.
+		m.Spec.Deletion = withDeletionTimeouts(m.Spec.Deletion, o.sm.Spec) // Who shortens one while a drain hangs means that drain.
 	}
-	if o.want != schedule.Keep && !isThere(m) {
+	if o.want != schedule.Keep && isDeleting(m) {
 		// Who takes a hook out of the template means that drain, too. None is put back that its owner is done with.
 		for _, key := range ownedKeys(m, "annotations") {
-			if _, stays := annotations[key]; !stays && key != v1alpha1.BoundPassedAnnotation {
+			if _, wanted := annotations[key]; !wanted && key != v1alpha1.BoundPassedAnnotation {
 				delete(m.Annotations, key)
 			}
 		}
 	}
-	if at := stageOf(m); !isThere(m) && !at.wake.IsZero() && !at.wake.After(o.today) {
-		metav1.SetMetaDataAnnotation(&m.ObjectMeta, v1alpha1.BoundPassedAnnotation, at.reason)
+	if stage := deletionStageOf(m); isDeleting(m) && !stage.wakeAt.IsZero() && !stage.wakeAt.After(o.realNow) {
+		metav1.SetMetaDataAnnotation(&m.ObjectMeta, v1alpha1.BoundPassedAnnotation, stage.reason)
 	}
-	if !isThere(m) || o.want == schedule.Gone || o.cluster == nil {
+	if isDeleting(m) || o.want == schedule.Gone || o.cluster == nil {
 		return m
 	}
 	if !metav1.IsControlledBy(m, o.sm) {
 		// Others know by that whose it is.
-		m.OwnerReferences = util.EnsureOwnerRef(m.OwnerReferences, *metav1.NewControllerRef(o.sm, scheduledMachine))
+		m.OwnerReferences = util.EnsureOwnerRef(m.OwnerReferences, *metav1.NewControllerRef(o.sm, scheduledMachineKind))
 	}
-	if !inForeground(o.cluster) {
+	if !isForegroundDeletion(o.cluster) {
 		m.OwnerReferences = util.EnsureOwnerRef(m.OwnerReferences, clusterOwner(o.cluster))
 	}
 	if o.want != schedule.On {
 		return m
 	}
-	m.Labels = merge(m.Labels, ownLabels(o.sm, labels), ownedKeys(m, "labels"))
-	m.Annotations = merge(m.Annotations, annotations, ownedKeys(m, "annotations"))
-	if m.Spec.Version == "" && machineChildren(m)[1] == kubeadmConfig {
+	m.Labels = mergeOwned(m.Labels, withManagedLabels(o.sm, labels), ownedKeys(m, "labels"))
+	m.Annotations = mergeOwned(m.Annotations, annotations, ownedKeys(m, "annotations"))
+	if m.Spec.Version == "" && machineChildKinds(m)[1] == kubeadmConfig {
 		m.Spec.Version = o.version // It waits for one, and would for ever.
 	}
 	return m
@@ -101,7 +101,7 @@ func (o observed) updated() *clusterv1.Machine {
 
 // merge returns current with desired laid over it and without the owned keys that
 // are desired no more.
-func merge(current, desired map[string]string, owned []string) map[string]string {
+func mergeOwned(current, desired map[string]string, owned []string) map[string]string {
 	kept := maps.Clone(current)
 	for _, key := range owned {
 		delete(kept, key)

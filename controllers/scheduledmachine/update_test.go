@@ -30,7 +30,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-func TestMerge(t *testing.T) {
+func TestMergeOwned(t *testing.T) {
 	for _, row := range []struct {
 		name                   string
 		current, desired, want map[string]string
@@ -43,7 +43,7 @@ func TestMerge(t *testing.T) {
 		{"ours and declared stays", map[string]string{"a": "1"}, map[string]string{"a": "2"}, map[string]string{"a": "2"}, []string{"a"}},
 	} {
 		t.Run(row.name, func(t *testing.T) {
-			NewWithT(t).Expect(merge(row.current, row.desired, row.owned)).To(Equal(row.want))
+			NewWithT(t).Expect(mergeOwned(row.current, row.desired, row.owned)).To(Equal(row.want))
 		})
 	}
 }
@@ -63,13 +63,13 @@ func TestOwnedKeys(t *testing.T) {
 }
 
 // A Machine that a hook of its template holds back goes once that is taken out there.
-func TestAHookOfTheTemplate(t *testing.T) {
+func TestDesiredMachineRemovesTemplateHooks(t *testing.T) {
 	const hook, theirs = clusterv1.PreDrainDeleteHookAnnotationPrefix + "/ours", clusterv1.PreDrainDeleteHookAnnotationPrefix + "/theirs"
 	template := func(annotations map[string]string) change {
 		return func(o *observed) { o.sm.Spec.MachineTemplate = &v1alpha1.MachineTemplate{Annotations: annotations} }
 	}
 	held := func(o *observed) {
-		ending(o)
+		terminating(o)
 		o.machine.Annotations = map[string]string{hook: "", theirs: "", v1alpha1.BoundPassedAnnotation: "x"}
 		o.machine.ManagedFields = []metav1.ManagedFieldsEntry{{Manager: v1alpha1.FieldManager, FieldsV1: &metav1.FieldsV1{Raw: fmt.Appendf(nil,
 			`{"f:metadata":{"f:annotations":{"f:%s":{},"f:%s":{}}}}`, hook, v1alpha1.BoundPassedAnnotation)}}}
@@ -78,13 +78,13 @@ func TestAHookOfTheTemplate(t *testing.T) {
 		o    observed
 		left []string
 	}{
-		"stays while it is there":           {scene(schedule.Off, held, template(map[string]string{hook: ""})), []string{hook, theirs, v1alpha1.BoundPassedAnnotation}},
-		"goes with it":                      {scene(schedule.Off, held, template(nil)), []string{theirs, v1alpha1.BoundPassedAnnotation}},
-		"is not put back":                   {scene(schedule.Off, ending, template(map[string]string{hook: ""})), nil},
-		"stays where nothing is to be done": {scene(schedule.Keep, held), []string{hook, theirs, v1alpha1.BoundPassedAnnotation}},
+		"stays while it is there":           {newObserved(schedule.Off, held, template(map[string]string{hook: ""})), []string{hook, theirs, v1alpha1.BoundPassedAnnotation}},
+		"goes with it":                      {newObserved(schedule.Off, held, template(nil)), []string{theirs, v1alpha1.BoundPassedAnnotation}},
+		"is not put back":                   {newObserved(schedule.Off, terminating, template(map[string]string{hook: ""})), nil},
+		"stays where nothing is to be done": {newObserved(schedule.Keep, held), []string{hook, theirs, v1alpha1.BoundPassedAnnotation}},
 	} {
 		t.Run(what, func(t *testing.T) {
-			NewWithT(t).Expect(slices.Collect(maps.Keys(row.o.updated().Annotations))).To(ConsistOf(row.left))
+			NewWithT(t).Expect(slices.Collect(maps.Keys(row.o.desiredMachine().Annotations))).To(ConsistOf(row.left))
 		})
 	}
 }

@@ -28,39 +28,39 @@ import (
 )
 
 // compare says in the condition MachineUpToDate what of the spec only the next Machine will have.
-func (r *Reconciler) compare(ctx context.Context, s *report) {
+func (r *Reconciler) setMachineUpToDate(ctx context.Context, s *statusBuilder) {
 	const t = v1alpha1.MachineUpToDateCondition
-	if s.machine == nil || !isThere(s.machine) {
+	if s.machine == nil || isDeleting(s.machine) {
 		conditions.Delete(s.sm, t)
 		return
 	}
-	if len(s.invalid) > 0 {
+	if len(s.specErrors) > 0 {
 		return // What is told already is to be mended first.
 	}
-	edited, err := r.edited(ctx, s.observed)
+	changed, err := r.changedFields(ctx, s.observed)
 	switch {
 	case err != nil: // Of what cannot be read MachineReady tells, where that matters.
-	case len(edited) == 0:
-		s.setCondition(condition(t, metav1.ConditionTrue, v1alpha1.MachineUpToDateReason, ""))
+	case len(changed) == 0:
+		s.setCondition(newCondition(t, metav1.ConditionTrue, v1alpha1.MachineUpToDateReason, ""))
 	default:
-		s.setCondition(condition(t, metav1.ConditionFalse, v1alpha1.NextMachineReason, fmt.Sprintf(
+		s.setCondition(newCondition(t, metav1.ConditionFalse, v1alpha1.NextMachineReason, fmt.Sprintf(
 			"Edited since Machine %s was made: %s. The next Machine has it. To have it now, let this one be drained and made again: kubectl delete machine %s --namespace %s",
-			s.machine.Name, strings.Join(edited, ", "), s.machine.Name, s.machine.Namespace)))
+			s.machine.Name, strings.Join(changed, ", "), s.machine.Name, s.machine.Namespace)))
 	}
 }
 
 // edited names the fields of spec that were another when the Machine was made.
-func (r *Reconciler) edited(ctx context.Context, o observed) ([]string, error) {
+func (r *Reconciler) changedFields(ctx context.Context, o observed) ([]string, error) {
 	var fields []string
 	// Cluster API puts a v before a Machine's version where it is left out.
 	if v := o.sm.Spec.Version; v != "" && "v"+strings.TrimPrefix(v, "v") != o.machine.Spec.Version {
 		fields = append(fields, "spec.version")
 	}
-	for i, c := range o.children {
-		obj := o.objects[i]
+	for i, c := range o.sources {
+		obj := o.children[i]
 		if obj == nil && o.names(i, c.kind) {
 			var err error
-			if obj, err = r.find(ctx, c.kind, o.sm, false); err != nil {
+			if obj, err = r.getChild(ctx, c.kind, o.sm, false); err != nil {
 				return nil, err
 			}
 			if obj == nil {

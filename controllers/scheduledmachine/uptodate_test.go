@@ -26,24 +26,24 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-func TestWhatOnlyTheNextMachineWillHave(t *testing.T) {
+func TestSetMachineUpToDate(t *testing.T) {
 	version := func(o *observed) { o.sm.Spec.Version = "v1.37.0" }
 	for _, row := range []struct {
 		what string
 		o    observed
 		says string // empty: there is no Machine, or none but itself
 	}{
-		{"nothing was edited", scene(schedule.On, running), "True/UpToDate"},
-		{"its version was written without a v", scene(schedule.On, running, func(o *observed) {
+		{"nothing was edited", newObserved(schedule.On, running), "True/UpToDate"},
+		{"its version was written without a v", newObserved(schedule.On, running, func(o *observed) {
 			o.sm.Spec.Version, o.machine.Spec.Version = "1.36.4", "v1.36.4"
 		}), "True/UpToDate"},
-		{"all was edited", scene(schedule.On, running, version, edited), "False/NextMachine"},
-		{"it is going", scene(schedule.Off, ending, version), "/"},
-		{"there is none", scene(schedule.Off, version), "/"},
+		{"all was edited", newObserved(schedule.On, running, version, outdatedInfrastructure), "False/NextMachine"},
+		{"it is going", newObserved(schedule.Off, terminating, version), "/"},
+		{"there is none", newObserved(schedule.Off, version), "/"},
 	} {
 		t.Run(row.what, func(t *testing.T) {
-			g, s := NewWithT(t), newReport(row.o, step{}, nil)
-			(&Reconciler{}).compare(t.Context(), s)
+			g, s := NewWithT(t), newStatusBuilder(row.o, step{}, nil)
+			(&Reconciler{}).setMachineUpToDate(t.Context(), s)
 			is := conditions.Get(s.sm, v1alpha1.MachineUpToDateCondition)
 			if is == nil {
 				g.Expect(row.says).To(Equal("/"))

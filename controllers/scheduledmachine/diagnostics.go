@@ -30,43 +30,43 @@ import (
 )
 
 // bootstrapTime is for how long a bootstrap provider may say the same before we say where to look.
-const bootstrapTime = 2 * time.Minute
+const bootstrapHintDelay = 2 * time.Minute
 
 // withUnsaid adds to what a Machine says of not being Ready what it leaves out there, in lines as
 // Cluster API's own.
-func (s *report) withUnsaid(message string) string {
+func (s *statusBuilder) withDiagnostics(message string) string {
 	lines := []string{message}
-	if failure := finalFailure(s.machine); failure != "" {
+	if failure := terminalFailure(s.machine); failure != "" {
 		lines = append(lines, "* "+failure)
 	}
-	if bereft(s.machine) {
+	if childDeleted(s.machine) {
 		lines = append(lines, fmt.Sprintf("* What is gone is not made again for a Machine that was provisioned. Delete the Machine, and all is made anew: "+
 			"kubectl delete machine %s --namespace %s", s.machine.Name, s.machine.Namespace))
 	}
-	if s.late(s.bootstrapDue()) {
+	if s.late(s.bootstrapOverdueAt()) {
 		config := s.machine.Spec.Bootstrap.ConfigRef
 		lines = append(lines, fmt.Sprintf("* There is no bootstrap data after %.0f minutes: look at %s %s, and for its name in the log of its provider",
-			bootstrapTime.Minutes(), config.Kind, config.Name))
+			bootstrapHintDelay.Minutes(), config.Kind, config.Name))
 	}
-	if s.late(s.lossDue()) {
+	if s.late(s.nodeLostAt()) {
 		lines = append(lines, fmt.Sprintf("* The Node is lost, and no MachineHealthCheck looks after this Machine, so it stays as it is. Delete it, and it is made again. "+
-			"To have that done by itself, put this into a file and apply it: %s", healthCheck(s.machine)))
+			"To have that done by itself, put this into a file and apply it: %s", healthCheckManifest(s.machine)))
 	}
 	return strings.Join(lines, "\n")
 }
 
 // bereft tells whether somebody deleted the infrastructure or the bootstrap object of a Machine that runs on.
-func bereft(machine *clusterv1.Machine) bool {
-	return provisioned(machine) &&
+func childDeleted(machine *clusterv1.Machine) bool {
+	return isProvisioned(machine) &&
 		(conditions.GetReason(machine, clusterv1.MachineInfrastructureReadyCondition) == clusterv1.MachineInfrastructureDeletedReason ||
 			conditions.GetReason(machine, clusterv1.MachineBootstrapConfigReadyCondition) == clusterv1.MachineBootstrapConfigDoesNotExistReason)
 }
 
 // lossTime is for how long a Node may be silent, as at a reboot, before it is called lost.
-const lossTime = 5 * time.Minute
+const nodeLostDelay = 5 * time.Minute
 
 // lossDue is when a Node that was Ready, and is not, is lost; zero where somebody looks after that.
-func (s *report) lossDue() time.Time {
+func (s *statusBuilder) nodeLostAt() time.Time {
 	if !s.machine.Status.NodeRef.IsDefined() || conditions.Has(s.machine, clusterv1.MachineHealthCheckSucceededCondition) {
 		return time.Time{}
 	}
@@ -74,20 +74,20 @@ func (s *report) lossDue() time.Time {
 	if c == nil || c.Status == metav1.ConditionTrue || c.Reason == clusterv1.MachineNodeConnectionDownReason || c.Reason == clusterv1.MachineNodeInternalErrorReason {
 		return time.Time{} // Of a Node that cannot be asked nobody knows.
 	}
-	return c.LastTransitionTime.Add(lossTime)
+	return c.LastTransitionTime.Add(nodeLostDelay)
 }
 
 // healthCheck is one for the Machines of all ScheduledMachines of a Cluster, in one line of YAML.
-func healthCheck(machine *clusterv1.Machine) string {
-	const silent = `{type: Ready, status: "%s", timeoutSeconds: 300}`
+func healthCheckManifest(machine *clusterv1.Machine) string {
+	const unhealthy = `{type: Ready, status: "%s", timeoutSeconds: 300}`
 	return fmt.Sprintf(`{apiVersion: %s, kind: MachineHealthCheck, metadata: {name: %s-scheduled, namespace: %s}, spec: {clusterName: %s, `+
-		`selector: {matchExpressions: [{key: %s, operator: Exists}]}, checks: {nodeStartupTimeoutSeconds: 1200, unhealthyNodeConditions: [`+silent+`, `+silent+`]}}}`,
+		`selector: {matchExpressions: [{key: %s, operator: Exists}]}, checks: {nodeStartupTimeoutSeconds: 1200, unhealthyNodeConditions: [`+unhealthy+`, `+unhealthy+`]}}}`,
 		clusterv1.GroupVersion, machine.Spec.ClusterName, machine.Namespace, machine.Spec.ClusterName, v1alpha1.ScheduledMachineLabel, "Unknown", "False")
 }
 
 // bootstrapDue is when there should be bootstrap data; zero where there is. Of some faults a
 // provider tells its log alone.
-func (s *report) bootstrapDue() time.Time {
+func (s *statusBuilder) bootstrapOverdueAt() time.Time {
 	if ptr.Deref(s.machine.Status.Initialization.BootstrapDataSecretCreated, false) {
 		return time.Time{}
 	}
@@ -95,14 +95,14 @@ func (s *report) bootstrapDue() time.Time {
 	if c == nil {
 		return time.Time{}
 	}
-	return c.LastTransitionTime.Add(bootstrapTime)
+	return c.LastTransitionTime.Add(bootstrapHintDelay)
 }
 
 // finalFailure is where providers of the v1beta1 contract say what they do not recover from. They may
 // say it nowhere else.
 //
 //nolint:staticcheck // It is deprecated together with that contract.
-func finalFailure(machine *clusterv1.Machine) string {
+func terminalFailure(machine *clusterv1.Machine) string {
 	if d := machine.Status.Deprecated; d != nil && d.V1Beta1 != nil {
 		return ptr.Deref(d.V1Beta1.FailureMessage, "")
 	}

@@ -31,7 +31,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-func TestWhatAMachineLeavesOutOfItsReadyCondition(t *testing.T) {
+func TestMachineReadyDiagnostics(t *testing.T) {
 	const ready, failure = "* InfrastructureReady: False", "Failure detected from referenced resource HostMachine: no such flavor"
 	now := time.Now()
 	silent := func(since time.Duration) func(*clusterv1.Machine) {
@@ -61,10 +61,10 @@ func TestWhatAMachineLeavesOutOfItsReadyCondition(t *testing.T) {
 			m.Status.Initialization.InfrastructureProvisioned = ptr.To(true)
 			conditions.Set(m, metav1.Condition{Type: clusterv1.MachineInfrastructureReadyCondition, Status: metav1.ConditionFalse, Reason: clusterv1.MachineInfrastructureDeletedReason})
 		}, ready + "\n* What is gone is not made again", time.Time{}},
-		"that its Node is silent":             {silentNode(time.Minute, now), ready, now.Add(4 * time.Minute)},
-		"that its Node is lost, and for good": {silentNode(5*time.Minute, now), ready + "\n* The Node is lost, and no MachineHealthCheck looks after", time.Time{}},
+		"that its Node is silent":             {unreachableNode(time.Minute, now), ready, now.Add(4 * time.Minute)},
+		"that its Node is lost, and for good": {unreachableNode(5*time.Minute, now), ready + "\n* The Node is lost, and no MachineHealthCheck looks after", time.Time{}},
 		"that somebody looks after its Node": {func(m *clusterv1.Machine) {
-			silentNode(time.Hour, now)(m)
+			unreachableNode(time.Hour, now)(m)
 			conditions.Set(m, metav1.Condition{Type: clusterv1.MachineHealthCheckSucceededCondition, Status: metav1.ConditionTrue})
 		}, ready, time.Time{}},
 	} {
@@ -74,18 +74,18 @@ func TestWhatAMachineLeavesOutOfItsReadyCondition(t *testing.T) {
 			machine.Spec.Bootstrap.ConfigRef = clusterv1.ContractVersionedObjectReference{Kind: "KubeadmConfig", Name: "worker"}
 			machine.Status.Conditions = []metav1.Condition{{Type: clusterv1.MachineReadyCondition, Status: metav1.ConditionFalse, Message: ready}}
 			row.change(machine)
-			s := &report{observed: observed{sm: &v1alpha1.ScheduledMachine{}, machine: machine, timing: timing{now: now, today: now}}}
-			g.Expect(s.machineReady().Message).To(HavePrefix(row.message))
+			s := &statusBuilder{observed: observed{sm: &v1alpha1.ScheduledMachine{}, machine: machine, evaluation: evaluation{now: now, realNow: now}}}
+			g.Expect(s.machineReadyCondition().Message).To(HavePrefix(row.message))
 			if row.message == ready {
-				g.Expect(s.machineReady().Message).To(Equal(ready))
+				g.Expect(s.machineReadyCondition().Message).To(Equal(ready))
 			}
-			g.Expect(s.soonest()).To(Equal(row.next))
+			g.Expect(s.nextRequeueTime()).To(Equal(row.next))
 		})
 	}
 }
 
 // silentNode is a Machine whose Node was there, and is silent.
-func silentNode(since time.Duration, now time.Time) func(*clusterv1.Machine) {
+func unreachableNode(since time.Duration, now time.Time) func(*clusterv1.Machine) {
 	return func(m *clusterv1.Machine) {
 		m.Status.NodeRef.Name = "worker"
 		m.Status.Conditions = append(m.Status.Conditions, metav1.Condition{
@@ -95,11 +95,11 @@ func silentNode(since time.Duration, now time.Time) func(*clusterv1.Machine) {
 }
 
 // What status tells people to apply.
-func TestTheHealthCheckIsOne(t *testing.T) {
+func TestHealthCheckManifestIsValid(t *testing.T) {
 	g, check := NewWithT(t), &clusterv1.MachineHealthCheck{}
 	machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Labels: map[string]string{v1alpha1.ScheduledMachineLabel: "worker"}}}
 	machine.Spec.ClusterName = "prod"
-	g.Expect(yaml.UnmarshalStrict([]byte(healthCheck(machine)), check)).To(Succeed())
+	g.Expect(yaml.UnmarshalStrict([]byte(healthCheckManifest(machine)), check)).To(Succeed())
 	g.Expect(check.Spec.Checks.UnhealthyNodeConditions).To(HaveLen(2))
 	selector, err := metav1.LabelSelectorAsSelector(&check.Spec.Selector)
 	g.Expect(err).NotTo(HaveOccurred())

@@ -46,77 +46,77 @@ const (
 	// edges. A busy API server may take longer than that for all that a check asks.
 	dryRunTimeout = 2 * time.Second
 	// silence is for how long nobody asks of a kind whose webhook did not.
-	silence = time.Minute
+	timedOutKindBackoff = time.Minute
 	// checksAbreast is how many are checked at once. More would have the API server take longer than
 	// dryRunTimeout for each, where many come at once, and keep it from what an edge asks for.
-	checksAbreast = 5
+	maxConcurrentPreflights = 5
 	// firstRecheck and lastRecheck bound how soon what did not pass is asked again. It is after as
 	// long as it has not passed: templates raise no event that we could watch for.
-	firstRecheck, lastRecheck = 3 * time.Second, 10 * time.Minute
+	minPreflightRetry, maxPreflightRetry = 3 * time.Second, 10 * time.Minute
 )
 
 // check asks the management cluster whether it would take what the next Machine is made of, in a
 // dry run, and says so in the condition ObjectsValid: once for each generation, and again
 // until it would. It comes last in a reconcile: what an edge asks for is done by then.
-func (r *Reconciler) check(ctx context.Context, s *report) {
+func (r *Reconciler) runPreflight(ctx context.Context, s *statusBuilder) {
 	last := r.lastVerdict(s.sm)
 	if last != nil {
 		s.setCondition(last.Condition)
 	}
-	if s.problem != nil || s.cluster == nil || !isThere(s.cluster) || !isThere(s.sm) || len(s.invalid) > 0 {
+	if s.problem != nil || s.cluster == nil || isDeleting(s.cluster) || isDeleting(s.sm) || len(s.specErrors) > 0 {
 		return // What is told already is to be mended first, and what goes needs no next Machine.
 	}
 	// What is said of it is an event that brings the next reconcile, which need not ask again.
-	if c := s.objectsValid(); c == nil || c.Status != metav1.ConditionTrue && (last == nil || time.Since(last.at) > unseenFor) {
-		if r.checking.Add(1) <= checksAbreast {
-			s.setCondition(verdict(r.try(ctx, s)))
-			r.verdicts.Store(client.ObjectKeyFromObject(s.sm), &lastSaid{*s.objectsValid(), s.sm.UID, time.Now()})
+	if c := s.currentObjectsValid(); c == nil || c.Status != metav1.ConditionTrue && (last == nil || time.Since(last.at) > expectationTTL) {
+		if r.checking.Add(1) <= maxConcurrentPreflights {
+			s.setCondition(objectsValidCondition(r.dryRunAll(ctx, s)))
+			r.verdicts.Store(client.ObjectKeyFromObject(s.sm), &preflightResult{*s.currentObjectsValid(), s.sm.UID, time.Now()})
 		}
 		r.checking.Add(-1)
 	}
-	switch c := s.objectsValid(); {
+	switch c := s.currentObjectsValid(); {
 	case c == nil: // Others are asked of.
-		s.recheck = s.now.Add(firstRecheck)
+		s.preflightRetryAt = s.now.Add(minPreflightRetry)
 	case c.Reason == v1alpha1.ObjectsAcceptedReason:
-		c.Message = r.outdated(ctx, s) // A provider's upgrade says when, not an edit of the spec.
+		c.Message = r.outdatedVersionWarnings(ctx, s) // A provider's upgrade says when, not an edit of the spec.
 		s.setCondition(*c)
 	case c.Status != metav1.ConditionTrue:
 		// The condition's time is by the real clock, not by that of schedules.
-		s.recheck = s.now.Add(min(max(time.Since(c.LastTransitionTime.Time), firstRecheck), lastRecheck))
+		s.preflightRetryAt = s.now.Add(min(max(time.Since(c.LastTransitionTime.Time), minPreflightRetry), maxPreflightRetry))
 	}
 }
 
 // lastSaid is what was last said of a ScheduledMachine's objects. The cache may not show it yet: status would lose
 // it, be right in the eyes of tools that wait, and with many at once never come to rest.
-type lastSaid struct {
+type preflightResult struct {
 	metav1.Condition
 	of types.UID
 	at time.Time
 }
 
 // lastVerdict is that of the present spec, nil where there is none.
-func (r *Reconciler) lastVerdict(sm *v1alpha1.ScheduledMachine) *lastSaid {
+func (r *Reconciler) lastVerdict(sm *v1alpha1.ScheduledMachine) *preflightResult {
 	found, _ := r.verdicts.Load(client.ObjectKeyFromObject(sm))
-	if last, ok := found.(*lastSaid); ok && last.of == sm.UID && last.ObservedGeneration == sm.Generation {
+	if last, ok := found.(*preflightResult); ok && last.of == sm.UID && last.ObservedGeneration == sm.Generation {
 		return last
 	}
 	return nil
 }
 
 // outdated names embedded versions that still work, and what to write instead.
-func (r *Reconciler) outdated(ctx context.Context, s *report) string {
-	var said []string
-	for _, c := range s.children {
-		if crd, err := r.definition(ctx, c.kind); err == nil {
-			said = append(said, c.outdated(crd.Labels))
+func (r *Reconciler) outdatedVersionWarnings(ctx context.Context, s *statusBuilder) string {
+	var warnings []string
+	for _, c := range s.sources {
+		if crd, err := r.getCRDMetadata(ctx, c.kind); err == nil {
+			warnings = append(warnings, c.outdatedVersionWarning(crd.Labels))
 		}
 	}
-	return strings.Join(slices.DeleteFunc(said, func(text string) bool { return text == "" }), "; ")
+	return strings.Join(slices.DeleteFunc(warnings, func(text string) bool { return text == "" }), "; ")
 }
 
 // outdated tells by the labels of the kind's CRD. A version that others have followed is served for
 // some releases of its provider, and no Machine is made after that.
-func (c child) outdated(labels map[string]string) string {
+func (c childSource) outdatedVersionWarning(labels map[string]string) string {
 	if c.embedded == nil {
 		return ""
 	}
@@ -129,7 +129,7 @@ func (c child) outdated(labels map[string]string) string {
 }
 
 // objectsValid is the condition where it speaks of the present spec.
-func (s *report) objectsValid() *metav1.Condition {
+func (s *statusBuilder) currentObjectsValid() *metav1.Condition {
 	if c := conditions.Get(s.sm, v1alpha1.ObjectsValidCondition); c != nil && c.ObservedGeneration == s.sm.Generation {
 		return c
 	}
@@ -137,35 +137,35 @@ func (s *report) objectsValid() *metav1.Condition {
 }
 
 // try makes the next Machine and its two children in a dry run, and returns all that is wrong.
-func (r *Reconciler) try(ctx context.Context, s *report) []error {
-	var wrong []error
+func (r *Reconciler) dryRunAll(ctx context.Context, s *statusBuilder) []error {
+	var errs []error
 	if s.machine == nil {
-		if _, ok := s.stranger.(*clusterv1.Machine); ok { // Of its objects is asked below.
-			wrong = append(wrong, taken(s.stranger))
+		if _, ok := s.nameConflict.(*clusterv1.Machine); ok { // Of its objects is asked below.
+			errs = append(errs, nameTaken(s.nameConflict))
 		}
-		_, err := r.lookForSecret(ctx, s.observed, s.dataSecret())
-		wrong = append(wrong, err)
+		_, err := r.checkSecretName(ctx, s.observed, s.bootstrapSecretName())
+		errs = append(errs, err)
 	}
 	next := s.observed
 	var err error
-	next.version, err = r.versionFor(ctx, next)
-	wrong = append(wrong, err)
-	var made [2]*unstructured.Unstructured
-	for i, c := range s.children {
-		obj, errs := r.tryChild(ctx, s, c)
-		made[i], wrong = obj, append(wrong, errs...)
+	next.version, err = r.machineVersion(ctx, next)
+	errs = append(errs, err)
+	var children [2]*unstructured.Unstructured
+	for i, c := range s.sources {
+		obj, childErrs := r.dryRunChild(ctx, s, c)
+		children[i], errs = obj, append(errs, childErrs...)
 	}
-	if made[0] != nil && made[1] != nil {
-		machine := next.newMachine(made[0], made[1])
+	if children[0] != nil && children[1] != nil {
+		machine := next.newMachine(children[0], children[1])
 		if err := r.dryRun(ctx, machine, metav1.FieldValidationIgnore); client.IgnoreAlreadyExists(err) != nil {
-			wrong = append(wrong, fmt.Errorf("creating Machine %s: %w", machine.Name, err))
+			errs = append(errs, fmt.Errorf("creating Machine %s: %w", machine.Name, err))
 		}
 	}
-	return slices.DeleteFunc(wrong, func(err error) bool { return err == nil })
+	return slices.DeleteFunc(errs, func(err error) bool { return err == nil })
 }
 
 // tryChild returns the child as it would be made, nil where it would not.
-func (r *Reconciler) tryChild(ctx context.Context, s *report, c child) (*unstructured.Unstructured, []error) {
+func (r *Reconciler) dryRunChild(ctx context.Context, s *statusBuilder, c childSource) (*unstructured.Unstructured, []error) {
 	if err := r.checkContract(ctx, c); err != nil {
 		return nil, []error{err}
 	}
@@ -173,27 +173,27 @@ func (r *Reconciler) tryChild(ctx context.Context, s *report, c child) (*unstruc
 	if err != nil {
 		return nil, []error{err}
 	}
-	wrong := c.doubts(template)
+	errs := c.templateWarnings(template)
 	err = r.dryRun(ctx, obj, metav1.FieldValidationStrict)
 	if fields := unknownFields(err); fields != "" {
-		wrong = append(wrong, &problem{v1alpha1.UnknownFieldReason, fmt.Sprintf("spec.%s: %s: %s in %s has no such field, and Machines are made without it; correct it, or leave it out",
+		errs = append(errs, &problem{v1alpha1.UnknownFieldReason, fmt.Sprintf("spec.%s: %s: %s in %s has no such field, and Machines are made without it; correct it, or leave it out",
 			c.specField(), fields, obj.GetKind(), obj.GetAPIVersion())})
 		err = r.dryRun(ctx, obj, metav1.FieldValidationIgnore) // That answer hid all others.
 	}
 	switch {
 	case apierrors.IsAlreadyExists(err) && s.machine == nil:
-		return obj, append(wrong, r.checkOwner(ctx, s, c))
+		return obj, append(errs, r.checkOwner(ctx, s, c))
 	case client.IgnoreAlreadyExists(err) != nil:
-		return nil, append(wrong, c.notMade(obj, err))
+		return nil, append(errs, c.wrapCreateError(obj, err))
 	}
-	return obj, wrong
+	return obj, errs
 }
 
 // checkOwner refuses a child that is there and somebody else's.
-func (r *Reconciler) checkOwner(ctx context.Context, s *report, c child) error {
-	obj, err := r.find(ctx, c.kind, s.sm, true)
-	if err == nil && obj != nil && !s.owns(obj) {
-		return taken(obj)
+func (r *Reconciler) checkOwner(ctx context.Context, s *statusBuilder, c childSource) error {
+	obj, err := r.getChild(ctx, c.kind, s.sm, true)
+	if err == nil && obj != nil && !s.ownsChild(obj) {
+		return nameTaken(obj)
 	}
 	return err
 }
@@ -202,14 +202,14 @@ func (r *Reconciler) checkOwner(ctx context.Context, s *report, c child) error {
 // name exists.
 func (r *Reconciler) dryRun(ctx context.Context, o client.Object, validation string) error {
 	kind := types.UID(o.GetObjectKind().GroupVersionKind().GroupKind().String())
-	if r.silent.has(kind) {
+	if r.silent.isPending(kind) {
 		return fmt.Errorf("not asked now: %w", context.DeadlineExceeded)
 	}
 	ctx, cancel := context.WithTimeout(ctx, dryRunTimeout)
 	defer cancel()
-	err := r.create(ctx, o.DeepCopyObject().(client.Object), client.DryRunAll, client.FieldValidation(validation))
+	err := r.createObject(ctx, o.DeepCopyObject().(client.Object), client.DryRunAll, client.FieldValidation(validation))
 	if ctx.Err() != nil {
-		r.silent.note(kind)
+		r.silent.expect(kind)
 	}
 	return err
 }
@@ -226,48 +226,48 @@ func unknownFields(err error) string {
 }
 
 // obstacle is what keeps the API server from judging objects until somebody mends it.
-var obstacle = regexp.MustCompile(`failed calling webhook .*|admission webhook .* does not support dry run|(exceeded|status unknown for) quota: [^,]+`)
+var dryRunBlocker = regexp.MustCompile(`failed calling webhook .*|admission webhook .* does not support dry run|(exceeded|status unknown for) quota: [^,]+`)
 
 // verdict sums up what is wrong. What keeps a Machine from being made gives the reason. Which objects
 // were not judged is not said: on a busy API server they are others each time, and status would be
 // written as often as it is asked.
-func verdict(wrong []error) metav1.Condition {
-	var said, obstacles []string
-	reason, answered := "", true
-	for _, err := range wrong {
-		if noAnswer(err) {
-			answered = false
-			if found := obstacle.FindString(err.Error()); found != "" && !slices.Contains(obstacles, found) {
-				obstacles = append(obstacles, found)
+func objectsValidCondition(errs []error) metav1.Condition {
+	var messages, blockers []string
+	reason, conclusive := "", true
+	for _, err := range errs {
+		if isInconclusive(err) {
+			conclusive = false
+			if found := dryRunBlocker.FindString(err.Error()); found != "" && !slices.Contains(blockers, found) {
+				blockers = append(blockers, found)
 			}
 			continue
 		}
 		p := asProblem(v1alpha1.CreateFailedReason, err)
-		if reason == "" || rank[p.reason] < rank[reason] {
+		if reason == "" || reasonRank[p.reason] < reasonRank[reason] {
 			reason = p.reason
 		}
-		said = append(said, p.message)
+		messages = append(messages, p.message)
 	}
 	const t = v1alpha1.ObjectsValidCondition
 	switch {
-	case len(said) > 0 && reason != v1alpha1.TemplateWillGoReason:
-		return condition(t, metav1.ConditionFalse, reason, strings.Join(said, "; "))
-	case !answered:
-		return condition(t, metav1.ConditionUnknown, v1alpha1.ObjectsNotCheckedReason,
-			"It is asked again: "+cmp.Or(strings.Join(obstacles, "; "), "the management cluster gave no answer"))
-	case len(said) > 0:
-		return condition(t, metav1.ConditionTrue, reason, strings.Join(said, "; "))
+	case len(messages) > 0 && reason != v1alpha1.TemplateWillGoReason:
+		return newCondition(t, metav1.ConditionFalse, reason, strings.Join(messages, "; "))
+	case !conclusive:
+		return newCondition(t, metav1.ConditionUnknown, v1alpha1.ObjectsNotCheckedReason,
+			"It is asked again: "+cmp.Or(strings.Join(blockers, "; "), "the management cluster gave no answer"))
+	case len(messages) > 0:
+		return newCondition(t, metav1.ConditionTrue, reason, strings.Join(messages, "; "))
 	default:
-		return condition(t, metav1.ConditionTrue, v1alpha1.ObjectsAcceptedReason, "")
+		return newCondition(t, metav1.ConditionTrue, v1alpha1.ObjectsAcceptedReason, "")
 	}
 }
 
 // rank orders what can be wrong: of several the least counts, which keeps a Machine from being made.
-var rank = map[string]int{v1alpha1.UnknownFieldReason: 1, v1alpha1.TemplateWillGoReason: 2}
+var reasonRank = map[string]int{v1alpha1.UnknownFieldReason: 1, v1alpha1.TemplateWillGoReason: 2}
 
 // noAnswer tells whether an error says nothing of the objects: the API server, or a webhook that it
 // asks, did not answer or cannot do so in a dry run, or it is a matter of the moment.
-func noAnswer(err error) bool {
+func isInconclusive(err error) bool {
 	var status apierrors.APIStatus
 	if !errors.As(err, &status) {
 		var network net.Error // The end of a context is one, too.
@@ -278,6 +278,25 @@ func noAnswer(err error) bool {
 		return true
 	default:
 		return code >= http.StatusInternalServerError ||
-			obstacle.MatchString(err.Error())
+			dryRunBlocker.MatchString(err.Error())
 	}
+}
+
+// doubts are why a template that can be cloned today is the wrong one. It is nil where the object comes
+// from none.
+func (c childSource) templateWarnings(template *unstructured.Unstructured) []error {
+	if template == nil {
+		return nil
+	}
+	var warnings []error
+	warn := func(detail string) {
+		warnings = append(warnings, &problem{v1alpha1.TemplateWillGoReason, fmt.Sprintf("spec.%s: %s %s %s", c.specField(), template.GetKind(), template.GetName(), detail)})
+	}
+	if _, owned := template.GetLabels()[clusterv1.ClusterTopologyOwnedLabel]; owned {
+		warn("belongs to a pool of a ClusterClass, and Cluster API deletes it as soon as the pool has another; copy it under a name of your own")
+	}
+	if reuse, _, _ := unstructured.NestedBool(template.Object, "spec", "nodeReuse"); reuse && template.GetKind() == "Metal3MachineTemplate" {
+		warn("has nodeReuse, which is for MachineDeployments: up to release 1.12 of its provider the Machine would never go; name one without it")
+	}
+	return warnings
 }

@@ -22,63 +22,16 @@ import (
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/controller-runtime/pkg/event"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-// Until its event a Machine that was made may be missing from the cache. After it, a Machine
-// that is missing is gone, however soon, and status is to say so.
-func TestWhatWasDoneIsUnseenUntilAnEventShowsIt(t *testing.T) {
-	machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{
-		UID: "machine", OwnerReferences: []metav1.OwnerReference{{UID: "owner", Controller: ptr.To(true)}},
-	}}
-
-	for _, row := range []struct {
-		what             string
-		happens          func(u unseen)
-		making, deleting bool
-	}{
-		{"nothing", func(unseen) {}, true, true},
-		{"it is there", func(u unseen) { u.ended().Create(event.CreateEvent{Object: machine}) }, false, true},
-		{"it changed", func(u unseen) { u.ended().Update(event.UpdateEvent{ObjectOld: machine, ObjectNew: machine}) }, false, true},
-		{"it is gone", func(u unseen) { u.ended().Delete(event.DeleteEvent{Object: machine}) }, false, false},
-	} {
-		t.Run(row.what, func(t *testing.T) {
-			g := NewWithT(t)
-			u := newUnseen()
-			u.note("owner")
-			u.note("machine")
-			row.happens(u)
-			g.Expect(u.has("owner")).To(Equal(row.making), "a Machine is being made")
-			g.Expect(u.has("machine")).To(Equal(row.deleting), "it is being deleted")
-		})
-	}
-}
-
-func TestTheVersionThatAProvidersLabelsName(t *testing.T) {
-	const old, recent = "cluster.x-k8s.io/v1beta1", "cluster.x-k8s.io/v1beta2"
-	for name, row := range map[string]struct {
-		labels map[string]string
-		want   string
-	}{
-		"the newest contract's":          {map[string]string{old: "v1beta1", recent: "v1beta2"}, "v1beta2"},
-		"the newest of a contract's":     {map[string]string{old: "v1beta2_v1_v1alpha3"}, "v1"},
-		"none, of a kind without labels": {nil, ""},
-	} {
-		t.Run(name, func(t *testing.T) {
-			NewWithT(t).Expect(contractVersion(row.labels)).To(Equal(row.want))
-		})
-	}
-}
-
 // Who restores a backup restores no owners.
-func TestWhatLostItsOwnersIsStillOurs(t *testing.T) {
+func TestOwnershipWithoutOwnerReferences(t *testing.T) {
 	sm := &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "worker", UID: "1"}}
 	sm.Spec.ClusterName = "prod"
 	owner := func(group, kind string, uid types.UID, controller bool) metav1.OwnerReference {
@@ -112,26 +65,26 @@ func TestWhatLostItsOwnersIsStillOurs(t *testing.T) {
 
 			o := observed{sm: sm, machine: &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{UID: "2"}}}
 			child := &metav1.ObjectMeta{Name: "worker", Labels: row.labels, OwnerReferences: row.owners}
-			g.Expect(o.owns(child)).To(BeFalse(), "we never made it")
+			g.Expect(o.ownsChild(child)).To(BeFalse(), "we never made it")
 			child.Annotations = map[string]string{v1alpha1.SourceHashAnnotation: "0"}
-			g.Expect(o.owns(child)).To(Equal(row.child))
+			g.Expect(o.ownsChild(child)).To(Equal(row.child))
 		})
 	}
 }
 
 // Deleting the host under a Machine that somebody took would end it without a drain.
-func TestWhatATakenMachineRunsOnIsNoMoreOurs(t *testing.T) {
-	g, o := NewWithT(t), scene(schedule.Off)
+func TestOwnsChildExcludesChildrenOfForeignMachine(t *testing.T) {
+	g, o := NewWithT(t), newObserved(schedule.Off)
 	taken := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Name: "worker", UID: "2"}}
 	host := &metav1.ObjectMeta{Name: "worker", OwnerReferences: []metav1.OwnerReference{
-		ownerReference(o.sm, scheduledMachine), *metav1.NewControllerRef(taken, clusterv1.GroupVersion.WithKind("Machine")),
+		ownerReference(o.sm, scheduledMachineKind), *metav1.NewControllerRef(taken, clusterv1.GroupVersion.WithKind("Machine")),
 	}}
-	g.Expect(o.owns(host)).To(BeTrue())
-	o.stranger = taken
-	g.Expect(o.owns(host)).To(BeFalse())
+	g.Expect(o.ownsChild(host)).To(BeTrue())
+	o.nameConflict = taken
+	g.Expect(o.ownsChild(host)).To(BeFalse())
 }
 
-func TestWhoseASecretOfOurNameIs(t *testing.T) {
+func TestOwnsSecret(t *testing.T) {
 	const group = "bootstrap.cluster.x-k8s.io/v1beta2"
 	sm := &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{Name: "worker", UID: "1"}, Spec: validSpec()}
 	sm.Spec.ClusterName = "prod"
@@ -159,32 +112,7 @@ func TestWhoseASecretOfOurNameIs(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			secret := &corev1.Secret{Type: row.kind, Data: map[string][]byte{row.key: nil}}
 			secret.OwnerReferences, secret.Labels = row.owners, map[string]string{clusterv1.ClusterNameLabel: row.cluster}
-			NewWithT(t).Expect(observed{sm: sm, children: childrenOf(sm.Spec)}.left(secret)).To(Equal(row.left))
-		})
-	}
-}
-
-func TestWhatSecretsProvidersWrite(t *testing.T) {
-	host := func(kind string, spec map[string]any) *unstructured.Unstructured {
-		return &unstructured.Unstructured{Object: map[string]any{"kind": kind, "spec": spec}}
-	}
-	sm := &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "worker"}}
-	for _, row := range []struct {
-		bootstrap      string
-		infrastructure *unstructured.Unstructured
-		data, userData string
-	}{
-		{"KubeadmConfig", host("DockerMachine", nil), "worker", ""},
-		{"TalosConfig", host("Metal3Machine", nil), "worker-bootstrap-data", ""},
-		{"KubeadmConfig", host("KubevirtMachine", nil), "worker", "worker-userdata"},
-		{"KubeadmConfig", host("KubevirtMachine", map[string]any{"infraClusterSecretRef": map[string]any{"name": "other"}}), "worker", ""},
-	} {
-		t.Run(row.bootstrap+" on "+row.infrastructure.GetKind(), func(t *testing.T) {
-			g := NewWithT(t)
-			sm.Spec.BootstrapSpec = &v1alpha1.EmbeddedObject{APIVersion: "bootstrap.cluster.x-k8s.io/v1beta2", Kind: row.bootstrap}
-			s := observed{sm: sm, children: childrenOf(sm.Spec)}
-			g.Expect(s.dataSecret()).To(Equal(row.data))
-			g.Expect(s.userDataSecret(row.infrastructure)).To(Equal(row.userData))
+			NewWithT(t).Expect(observed{sm: sm, sources: childSources(sm.Spec)}.ownsSecret(secret)).To(Equal(row.left))
 		})
 	}
 }

@@ -39,27 +39,27 @@ import (
 )
 
 // deleteMachine leaves to Cluster API to drain the Node, and to delete what belongs to the Machine.
-func (r *Reconciler) deleteMachine(ctx context.Context, o observed, why string) (observed, error) {
+func (r *Reconciler) deleteMachine(ctx context.Context, o observed, cause string) (observed, error) {
 	machine := o.machine.DeepCopy()
-	r.unseen.note(machine.UID)
+	r.expectations.expect(machine.UID)
 	// The UID keeps a Machine that took the name meanwhile from being deleted.
-	as := client.Preconditions{UID: ptr.To(machine.UID)}
+	preconditions := client.Preconditions{UID: ptr.To(machine.UID)}
 	if !metav1.IsControlledBy(machine, o.sm) { // Nor may somebody else have it since.
-		as.ResourceVersion = ptr.To(machine.ResourceVersion)
+		preconditions.ResourceVersion = ptr.To(machine.ResourceVersion)
 	}
-	err := r.Client.Delete(ctx, machine, as)
+	err := r.Client.Delete(ctx, machine, preconditions)
 	if err != nil {
-		r.unseen.forget(machine.UID)
+		r.expectations.forget(machine.UID)
 	}
 	if err != nil && !status.IsStaleWrite(err) {
 		return o, fmt.Errorf("deleting Machine %s: %w", machine.Name, err)
 	}
 	if err == nil {
 		if o.want == schedule.Off {
-			edgeActedUpon("cleanup", o, r.Clock.Now())
+			observeLateness("cleanup", o, r.Clock.Now())
 		}
-		r.Recorder.Eventf(o.sm, corev1.EventTypeNormal, v1alpha1.MachineDeletedEvent, "Deleting Machine %s: %s", machine.Name, why)
-		ctrl.LoggerFrom(ctx).Info("Deleting Machine", "Machine", machine.Name, "why", why)
+		r.Recorder.Eventf(o.sm, corev1.EventTypeNormal, v1alpha1.MachineDeletedEvent, "Deleting Machine %s: %s", machine.Name, cause)
+		ctrl.LoggerFrom(ctx).Info("Deleting Machine", "Machine", machine.Name, "why", cause)
 	}
 	machine.DeletionTimestamp = ptr.To(metav1.Now()) // If it is not going but gone, the cache will tell.
 	o.machine = machine
@@ -68,9 +68,9 @@ func (r *Reconciler) deleteMachine(ctx context.Context, o observed, why string) 
 
 // deleteObjects deletes infrastructure and bootstrap objects of ours that no Machine is made of, as a
 // crash or an edit halfway through creation leaves them.
-func (r *Reconciler) deleteObjects(ctx context.Context, o observed) (observed, error) {
-	for _, obj := range o.useless() {
-		if !isThere(obj) {
+func (r *Reconciler) deleteChildren(ctx context.Context, o observed) (observed, error) {
+	for _, obj := range o.obsoleteChildren() {
+		if isDeleting(obj) {
 			continue
 		}
 		err := r.Client.Delete(ctx, obj, client.Preconditions{UID: ptr.To(obj.GetUID())})
@@ -79,11 +79,11 @@ func (r *Reconciler) deleteObjects(ctx context.Context, o observed) (observed, e
 		}
 		ctrl.LoggerFrom(ctx).Info("Deleted object that has no Machine", "kind", obj.GetKind(), "name", obj.GetName())
 	}
-	return r.look(ctx, o, true)
+	return r.readObjects(ctx, o, true)
 }
 
 // release takes the finalizer off: nothing is left that somebody would have to look after.
-func (r *Reconciler) release(ctx context.Context, o observed) (observed, error) {
+func (r *Reconciler) removeFinalizer(ctx context.Context, o observed) (observed, error) {
 	sm := o.sm.DeepCopy()
 	if _, err := status.Metadata(ctx, r.Client, sm, func(sm *v1alpha1.ScheduledMachine) {
 		controllerutil.RemoveFinalizer(sm, v1alpha1.ScheduledMachineFinalizer)
@@ -95,7 +95,7 @@ func (r *Reconciler) release(ctx context.Context, o observed) (observed, error) 
 }
 
 // goWithCluster deletes a ScheduledMachine whose Cluster is gone.
-func (r *Reconciler) goWithCluster(ctx context.Context, sm *v1alpha1.ScheduledMachine) (deleted bool, err error) {
+func (r *Reconciler) deleteIfClusterGone(ctx context.Context, sm *v1alpha1.ScheduledMachine) (done bool, err error) {
 	if !hadCluster(sm) {
 		return false, nil
 	}
@@ -113,66 +113,66 @@ func (r *Reconciler) goWithCluster(ctx context.Context, sm *v1alpha1.ScheduledMa
 }
 
 // stage is what Cluster API is at while a Machine goes.
-type stage struct {
-	reason string // of the Machine's condition Deleting
-	what   string
+type deletionStage struct {
+	reason      string // of the Machine's condition Deleting
+	description string
 	// since and until are when it began and when it ends at the latest; zero: nobody tells.
-	since, until time.Time
+	started, timesOut time.Time
 	// wake is when Cluster API has a reason to look again. While a workload cluster is silent it does so
 	// after growing pauses, of up to 17 minutes, unless the Machine changes.
-	wake time.Time
+	wakeAt time.Time
 }
 
 // late is for how long Cluster API is left to itself: clocks differ. Machines of one cluster are woken
 // at different times within spread: where that is silent, each holds one of Cluster API's workers for
 // ten seconds, and other clusters' Machines would wait.
-const late, spread = 5 * time.Second, 30 * time.Second
+const clockSkewMargin, wakeJitter = 5 * time.Second, 30 * time.Second
 
 // stageOf is pure. The times are by the clock of Cluster API's manager.
-func stageOf(machine *clusterv1.Machine) stage {
+func deletionStageOf(machine *clusterv1.Machine) deletionStage {
 	if annotations.HasPaused(machine) {
-		return stage{what: "it is paused; take its annotation " + clusterv1.PausedAnnotation + " off"}
+		return deletionStage{description: "it is paused; take its annotation " + clusterv1.PausedAnnotation + " off"}
 	}
-	begun := ptr.Deref(machine.Status.Deletion, clusterv1.MachineDeletionStatus{})
-	s := stage{reason: conditions.GetReason(machine, clusterv1.MachineDeletingCondition)}
-	bound := func(since metav1.Time, seconds *int32) {
-		if s.since = since.Time; !since.IsZero() && ptr.Deref(seconds, 0) > 0 {
-			s.until = since.Add(time.Duration(*seconds) * time.Second)
-			turn := fnv.New32a()
-			_, _ = turn.Write([]byte(machine.UID)) // It never fails.
-			s.wake = s.until.Add(late + time.Duration(turn.Sum32())%spread)
+	deletion := ptr.Deref(machine.Status.Deletion, clusterv1.MachineDeletionStatus{})
+	s := deletionStage{reason: conditions.GetReason(machine, clusterv1.MachineDeletingCondition)}
+	setTimeout := func(since metav1.Time, seconds *int32) {
+		if s.started = since.Time; !since.IsZero() && ptr.Deref(seconds, 0) > 0 {
+			s.timesOut = since.Add(time.Duration(*seconds) * time.Second)
+			hash := fnv.New32a()
+			_, _ = hash.Write([]byte(machine.UID)) // It never fails.
+			s.wakeAt = s.timesOut.Add(clockSkewMargin + time.Duration(hash.Sum32())%wakeJitter)
 		}
 	}
 	switch s.reason {
 	case clusterv1.MachineDeletingWaitingForPreDrainHookReason:
-		s.what, s.since = "somebody's hook holds it back", begun.WaitForPreDrainHookStartTime.Time
+		s.description, s.started = "somebody's hook holds it back", deletion.WaitForPreDrainHookStartTime.Time
 	case clusterv1.MachineDeletingDrainingNodeReason:
-		s.what = "its Node is drained"
-		bound(begun.NodeDrainStartTime, machine.Spec.Deletion.NodeDrainTimeoutSeconds)
+		s.description = "its Node is drained"
+		setTimeout(deletion.NodeDrainStartTime, machine.Spec.Deletion.NodeDrainTimeoutSeconds)
 	case clusterv1.MachineDeletingWaitingForVolumeDetachReason:
-		s.what = "its volumes are detached"
-		bound(begun.WaitForNodeVolumeDetachStartTime, machine.Spec.Deletion.NodeVolumeDetachTimeoutSeconds)
+		s.description = "its volumes are detached"
+		setTimeout(deletion.WaitForNodeVolumeDetachStartTime, machine.Spec.Deletion.NodeVolumeDetachTimeoutSeconds)
 	case clusterv1.MachineDeletingWaitingForPreTerminateHookReason:
-		s.what, s.since = "somebody's hook holds it back", begun.WaitForPreTerminateHookStartTime.Time
+		s.description, s.started = "somebody's hook holds it back", deletion.WaitForPreTerminateHookStartTime.Time
 	case clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason:
-		s.what = "its provider deletes the host"
+		s.description = "its provider deletes the host"
 	case clusterv1.MachineDeletingDeletingNodeReason:
-		s.what = "its host is gone and costs nothing any more, its Node is yet to be deleted"
+		s.description = "its host is gone and costs nothing any more, its Node is yet to be deleted"
 	case clusterv1.MachineDeletingDeletionCompletedReason:
 		if !controllerutil.ContainsFinalizer(machine, clusterv1.MachineFinalizer) {
-			s.what = held(machine)
+			s.description = describeFinalizers(machine)
 		}
 	}
 	return s
 }
 
-func (s stage) String() string {
-	text := s.what
-	if !s.since.IsZero() {
-		text += " since " + s.since.UTC().Format(time.RFC3339)
+func (s deletionStage) String() string {
+	text := s.description
+	if !s.started.IsZero() {
+		text += " since " + s.started.UTC().Format(time.RFC3339)
 	}
-	if !s.until.IsZero() {
-		text += ", until " + s.until.UTC().Format(time.RFC3339) + " at the latest"
+	if !s.timesOut.IsZero() {
+		text += ", until " + s.timesOut.UTC().Format(time.RFC3339) + " at the latest"
 	}
 	return text
 }

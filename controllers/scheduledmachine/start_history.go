@@ -28,21 +28,21 @@ import (
 )
 
 // remembered is how many starts status has.
-const remembered = 5
+const maxStartHistory = 5
 
 // noteStart notes in status how long the Machine took to start, once it is Ready with its taints on. It
 // does so when the window is open: what is learned may be less than before, and would end an early start.
-func (s *report) noteStart() {
+func (s *statusBuilder) recordStart() {
 	if s.sm.Spec.StartEarly != v1alpha1.StartEarlyAuto || s.want != schedule.On || s.reason == v1alpha1.StartingEarlyReason ||
 		conditions.GetReason(s.sm, v1alpha1.ReadyCondition) != v1alpha1.MachineReadyReason {
 		return
 	}
 	st := &s.sm.Status
-	noted := slices.ContainsFunc(st.LastStarts, func(start v1alpha1.MachineStart) bool {
+	recorded := slices.ContainsFunc(st.LastStarts, func(start v1alpha1.MachineStart) bool {
 		return start.Created.Equal(&s.machine.CreationTimestamp)
 	})
 	// Cluster API writes down a new host in a later generation. What clusterctl moved had one from the first.
-	if noted || s.machine.Generation == 1 {
+	if recorded || s.machine.Generation == 1 {
 		return
 	}
 	start := v1alpha1.MachineStart{Created: s.machine.CreationTimestamp}
@@ -55,5 +55,5 @@ func (s *report) noteStart() {
 		}
 	}
 	st.LastStarts = append(st.LastStarts, start)
-	st.LastStarts = st.LastStarts[max(len(st.LastStarts)-remembered, 0):]
+	st.LastStarts = st.LastStarts[max(len(st.LastStarts)-maxStartHistory, 0):]
 }

@@ -29,7 +29,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
-func TestWhatAStartTeaches(t *testing.T) {
+func TestRecordStart(t *testing.T) {
 	created := noon.Add(-10 * time.Minute)
 	start := func(days int, took time.Duration) v1alpha1.MachineStart {
 		at := created.AddDate(0, 0, -days)
@@ -39,47 +39,47 @@ func TestWhatAStartTeaches(t *testing.T) {
 	this := start(0, 4*time.Minute) // Its taints came a minute after its Machine was Ready.
 	for _, row := range []struct {
 		name   string
-		change func(*report)
+		change func(*statusBuilder)
 		told   []v1alpha1.MachineStart
 	}{
 		{"the window is open", nil, []v1alpha1.MachineStart{this}},
-		{"it is not yet", func(s *report) { s.reason = v1alpha1.StartingEarlyReason }, nil},
-		{"it is told already", func(s *report) { s.sm.Status.LastStarts = []v1alpha1.MachineStart{this} }, []v1alpha1.MachineStart{this}},
-		{"the sixth", func(s *report) { s.sm.Status.LastStarts = before }, append(before[1:], this)},
-		{"nobody wants to know", func(s *report) { s.sm.Spec.StartEarly = "10m" }, nil},
-		{"it is not Ready", func(s *report) {
-			s.setCondition(condition(v1alpha1.ReadyCondition, "True", v1alpha1.MachineStartingReason, ""))
+		{"it is not yet", func(s *statusBuilder) { s.reason = v1alpha1.StartingEarlyReason }, nil},
+		{"it is told already", func(s *statusBuilder) { s.sm.Status.LastStarts = []v1alpha1.MachineStart{this} }, []v1alpha1.MachineStart{this}},
+		{"the sixth", func(s *statusBuilder) { s.sm.Status.LastStarts = before }, append(before[1:], this)},
+		{"nobody wants to know", func(s *statusBuilder) { s.sm.Spec.StartEarly = "10m" }, nil},
+		{"it is not Ready", func(s *statusBuilder) {
+			s.setCondition(newCondition(v1alpha1.ReadyCondition, "True", v1alpha1.MachineStartingReason, ""))
 		}, nil},
-		{"it was disabled, and the Machine stays", func(s *report) { s.want = schedule.Keep }, nil},
-		{"clusterctl moved it", func(s *report) { s.machine.Generation = 1 }, nil},
+		{"it was disabled, and the Machine stays", func(s *statusBuilder) { s.want = schedule.Keep }, nil},
+		{"clusterctl moved it", func(s *statusBuilder) { s.machine.Generation = 1 }, nil},
 	} {
 		t.Run(row.name, func(t *testing.T) {
-			s := newReport(scene(schedule.On, running), step{}, nil)
+			s := newStatusBuilder(newObserved(schedule.On, running), step{}, nil)
 			s.reason, s.sm.Spec.StartEarly = v1alpha1.InWindowReason, "auto"
 			s.machine.CreationTimestamp, s.machine.Generation = metav1.NewTime(created), 3
 			s.machine.Status.Conditions = []metav1.Condition{{Type: clusterv1.MachineReadyCondition, LastTransitionTime: metav1.NewTime(created.Add(3 * time.Minute))}}
-			tainted := condition(v1alpha1.NodeTaintedCondition, "True", v1alpha1.TaintsAppliedReason, "")
+			tainted := newCondition(v1alpha1.NodeTaintedCondition, "True", v1alpha1.TaintsAppliedReason, "")
 			tainted.LastTransitionTime = this.Ready
 			s.setCondition(tainted)
-			s.setCondition(condition(v1alpha1.ReadyCondition, "True", v1alpha1.MachineReadyReason, ""))
+			s.setCondition(newCondition(v1alpha1.ReadyCondition, "True", v1alpha1.MachineReadyReason, ""))
 			if row.change != nil {
 				row.change(s)
 			}
-			s.noteStart()
+			s.recordStart()
 			NewWithT(t).Expect(s.sm.Status.LastStarts).To(Equal(row.told))
 		})
 	}
 }
 
 // The window opens at noon.
-func TestAnEarlyStart(t *testing.T) {
-	g, o := NewWithT(t), scene(schedule.On)
+func TestEvaluateScheduleWithStartEarly(t *testing.T) {
+	g, o := NewWithT(t), newObserved(schedule.On)
 	o.sm.Spec.Schedule = v1alpha1.Schedule{DaysOfWeek: []string{"mon-sun"}, HoursOfDay: []string{"12-17"}}
 	o.sm.Spec.StartEarly = "10m"
 	early := noon.Add(-10 * time.Minute)
 	o.sm.Status.NextActivation = timeOrNil(early)
-	o = planned(inputs.Objects{ScheduledMachine: o.sm, Cluster: o.cluster}, early.Add(time.Second))
+	o = evaluateSchedule(inputs.Objects{ScheduledMachine: o.sm, Cluster: o.cluster}, early.Add(time.Second))
 	g.Expect(o.want).To(Equal(schedule.On))
-	g.Expect(o.due()).To(BeTemporally("==", early), "it is late after that, and not before the window")
-	g.Expect((&report{observed: o}).soonest()).To(BeTemporally("==", noon), "status is looked at again when the window opens")
+	g.Expect(o.scheduledActionTime()).To(BeTemporally("==", early), "it is late after that, and not before the window")
+	g.Expect((&statusBuilder{observed: o}).nextRequeueTime()).To(BeTemporally("==", noon), "status is looked at again when the window opens")
 }

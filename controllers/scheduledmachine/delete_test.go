@@ -39,9 +39,9 @@ import (
 )
 
 // at has Cluster API at a stage of a Machine's deletion, begun at noon.
-func at(reason string) change {
+func atDeletionStage(reason string) change {
 	return func(o *observed) {
-		ending(o)
+		terminating(o)
 		begun := metav1.NewTime(noon)
 		o.machine.Status.Deletion = &clusterv1.MachineDeletionStatus{
 			NodeDrainStartTime: begun, WaitForNodeVolumeDetachStartTime: begun, WaitForPreDrainHookStartTime: begun,
@@ -50,11 +50,11 @@ func at(reason string) change {
 	}
 }
 
-func after(d time.Duration) change { return func(o *observed) { o.today = o.today.Add(d) } }
+func after(d time.Duration) change { return func(o *observed) { o.realNow = o.realNow.Add(d) } }
 
 // Status says what is waited for, since when, and until when. When that time is over Cluster API is
 // woken, which a silent workload cluster may have put to sleep.
-func TestWhatIsWaitedForWhileAMachineGoes(t *testing.T) {
+func TestDecideReportsDeletionStage(t *testing.T) {
 	const draining, detaching = clusterv1.MachineDeletingDrainingNodeReason, clusterv1.MachineDeletingWaitingForVolumeDetachReason
 	for _, row := range []struct {
 		o     observed
@@ -62,17 +62,17 @@ func TestWhatIsWaitedForWhileAMachineGoes(t *testing.T) {
 		due   time.Duration // zero: events tell
 		wakes string
 	}{
-		{scene(schedule.Off, ending), "delete Machine worker", 0, ""},
-		{scene(schedule.Off, at(draining)), "its Node is drained since 2026-12-01T12:00:00Z, until 2026-12-01T12:05:00Z at the latest: * Pod x", 5 * time.Minute, ""},
-		{scene(schedule.Off, at(draining), after(6*time.Minute)), "until 2026-12-01T12:05:00Z at the latest: * Pod x", 0, draining},
-		{scene(schedule.On, at(detaching)), "its volumes are detached since 2026-12-01T12:00:00Z, until 2026-12-01T12:30:00Z at the latest: * Pod x", 30 * time.Minute, ""},
-		{scene(schedule.On, at(detaching), after(time.Hour)), "at the latest: * Pod x", 0, detaching},
-		{scene(schedule.Off, at(clusterv1.MachineDeletingWaitingForPreDrainHookReason)), "somebody's hook holds it back since 2026-12-01T12:00:00Z: * Pod x", 0, ""},
-		{scene(schedule.Off, at(clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason)), "its provider deletes the host: * Pod x", 0, ""},
-		{scene(schedule.Off, at(clusterv1.MachineDeletingDeletingNodeReason)), "costs nothing any more, its Node is yet to be deleted: * Pod x", 0, ""},
-		{scene(schedule.Off, at(clusterv1.MachineDeletingDeletionCompletedReason), func(o *observed) { o.machine.Finalizers = []string{"example.com/mine"} }),
+		{newObserved(schedule.Off, terminating), "delete Machine worker", 0, ""},
+		{newObserved(schedule.Off, atDeletionStage(draining)), "its Node is drained since 2026-12-01T12:00:00Z, until 2026-12-01T12:05:00Z at the latest: * Pod x", 5 * time.Minute, ""},
+		{newObserved(schedule.Off, atDeletionStage(draining), after(6*time.Minute)), "until 2026-12-01T12:05:00Z at the latest: * Pod x", 0, draining},
+		{newObserved(schedule.On, atDeletionStage(detaching)), "its volumes are detached since 2026-12-01T12:00:00Z, until 2026-12-01T12:30:00Z at the latest: * Pod x", 30 * time.Minute, ""},
+		{newObserved(schedule.On, atDeletionStage(detaching), after(time.Hour)), "at the latest: * Pod x", 0, detaching},
+		{newObserved(schedule.Off, atDeletionStage(clusterv1.MachineDeletingWaitingForPreDrainHookReason)), "somebody's hook holds it back since 2026-12-01T12:00:00Z: * Pod x", 0, ""},
+		{newObserved(schedule.Off, atDeletionStage(clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason)), "its provider deletes the host: * Pod x", 0, ""},
+		{newObserved(schedule.Off, atDeletionStage(clusterv1.MachineDeletingDeletingNodeReason)), "costs nothing any more, its Node is yet to be deleted: * Pod x", 0, ""},
+		{newObserved(schedule.Off, atDeletionStage(clusterv1.MachineDeletingDeletionCompletedReason), func(o *observed) { o.machine.Finalizers = []string{"example.com/mine"} }),
 			"held by finalizers example.com/mine: * Pod x", 0, ""},
-		{scene(schedule.Off, at(draining), after(time.Hour), func(o *observed) { o.machine.Annotations = map[string]string{clusterv1.PausedAnnotation: ""} }),
+		{newObserved(schedule.Off, atDeletionStage(draining), after(time.Hour), func(o *observed) { o.machine.Annotations = map[string]string{clusterv1.PausedAnnotation: ""} }),
 			"it is paused; take its annotation cluster.x-k8s.io/paused off: * Pod x", 0, ""},
 	} {
 		t.Run(row.says, func(t *testing.T) {
@@ -80,23 +80,23 @@ func TestWhatIsWaitedForWhileAMachineGoes(t *testing.T) {
 			next := decide(row.o)
 			g.Expect(next.message).To(HaveSuffix(row.says))
 			if row.due == 0 {
-				g.Expect(next.due).To(BeZero())
+				g.Expect(next.requeueAt).To(BeZero())
 			} else {
-				g.Expect(next.due).To(BeTemporally("~", noon.Add(row.due), late+spread))
+				g.Expect(next.requeueAt).To(BeTemporally("~", noon.Add(row.due), clockSkewMargin+wakeJitter))
 			}
-			g.Expect(next.do == update).To(Equal(row.wakes != ""))
-			g.Expect(row.o.updated().Annotations[v1alpha1.BoundPassedAnnotation]).To(Equal(row.wakes))
+			g.Expect(next.action == actionUpdateMachine).To(Equal(row.wakes != ""))
+			g.Expect(row.o.desiredMachine().Annotations[v1alpha1.BoundPassedAnnotation]).To(Equal(row.wakes))
 		})
 	}
 }
 
-func TestWhoHoldsAnObjectIsNamed(t *testing.T) {
-	o := scene(schedule.Off, ours, func(o *observed) { o.objects[0].SetFinalizers([]string{"example.com/mine"}) })
+func TestDecideReportsBlockingFinalizers(t *testing.T) {
+	o := newObserved(schedule.Off, withChildren, func(o *observed) { o.children[0].SetFinalizers([]string{"example.com/mine"}) })
 	NewWithT(t).Expect(decide(o).message).To(Equal("Waiting for DockerMachine worker to be gone: held by finalizers example.com/mine"))
 }
 
 // The finalizer stays for what the cache does not show yet.
-func TestItIsNotReleasedWhileAnythingIsLeft(t *testing.T) {
+func TestRunStepsKeepsFinalizerWhileObjectsExist(t *testing.T) {
 	const infrastructure, bootstrap = "infrastructure.example.com/v1", "bootstrap.example.com/v1"
 	sm := &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "worker", UID: "1"}}
 	sm.Spec.InfrastructureSpec = &v1alpha1.EmbeddedObject{APIVersion: infrastructure, Kind: "Host"}
@@ -133,18 +133,18 @@ func TestItIsNotReleasedWhileAnythingIsLeft(t *testing.T) {
 			r := &Reconciler{
 				Client:    fake.NewClientBuilder().WithScheme(newScheme()).WithRESTMapper(mapper).WithObjects(sm).Build(),
 				APIReader: fake.NewClientBuilder().WithScheme(newScheme()).WithRESTMapper(mapper).WithObjects(row.left...).Build(),
-				Recorder:  record.NewFakeRecorder(1), Clock: clock.RealClock{}, unseen: newUnseen(),
+				Recorder:  record.NewFakeRecorder(1), Clock: clock.RealClock{}, expectations: newExpectations(),
 			}
 			known := &v1alpha1.ScheduledMachine{}
 			g.Expect(r.Client.Get(t.Context(), client.ObjectKeyFromObject(sm), known)).To(Succeed())
-			o, _, _ := r.act(t.Context(), planned(inputs.Objects{ScheduledMachine: known}, time.Now()))
+			o, _, _ := r.runSteps(t.Context(), evaluateSchedule(inputs.Objects{ScheduledMachine: known}, time.Now()))
 			g.Expect(len(o.sm.Finalizers) == 0).To(Equal(row.gone))
 		})
 	}
 }
 
 // clusterctl and backups may bring a ScheduledMachine before its Cluster.
-func TestOnlyAScheduledMachineThatHadItsClusterGoesWithIt(t *testing.T) {
+func TestDeleteIfClusterGone(t *testing.T) {
 	for name, row := range map[string]struct {
 		status  *v1alpha1.ClusterReference
 		another bool // Cluster of that name, which the cache does not show yet.

@@ -41,7 +41,7 @@ import (
 )
 
 // The API server's own words; the suite "life" hears them from one.
-func TestVerdict(t *testing.T) {
+func TestObjectsValidCondition(t *testing.T) {
 	hosts := schema.GroupResource{Group: "infrastructure.cluster.x-k8s.io", Resource: "hostmachines"}
 	host := schema.GroupKind{Group: hosts.Group, Kind: "HostMachine"}
 	unknown := &problem{v1alpha1.UnknownFieldReason, "unknown field"}
@@ -66,14 +66,14 @@ func TestVerdict(t *testing.T) {
 		"what is known counts for the rest": {[]error{context.DeadlineExceeded, unknown}, "False/UnknownField"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			c := verdict(row.wrong)
+			c := objectsValidCondition(row.wrong)
 			NewWithT(t).Expect(fmt.Sprintf("%s/%s", c.Status, c.Reason)).To(Equal(row.want))
 		})
 	}
 }
 
 // Else each recheck would write status.
-func TestWhatIsNotCheckedIsToldInTheSameWords(t *testing.T) {
+func TestObjectsValidConditionHasStableMessage(t *testing.T) {
 	hosts := schema.GroupResource{Group: "infrastructure.cluster.x-k8s.io", Resource: "hostmachines"}
 	late := func(what string) error { return fmt.Errorf("creating %s: %w", what, context.DeadlineExceeded) }
 	down := func(what string) error {
@@ -91,17 +91,17 @@ func TestWhatIsNotCheckedIsToldInTheSameWords(t *testing.T) {
 		{"exceeded quota: team", [][]error{{full(9)}, {full(10), full(10)}}},
 	} {
 		for _, wrong := range row.checks {
-			NewWithT(t).Expect(verdict(wrong).Message).To(Equal("It is asked again: "+row.message), "%v", wrong)
+			NewWithT(t).Expect(objectsValidCondition(wrong).Message).To(Equal("It is asked again: "+row.message), "%v", wrong)
 		}
 	}
 }
 
 // One webhook that does not answer keeps workers for one dry run in a minute, and nobody from being
 // told of other kinds. An API server that is slow, but answers, is asked on.
-func TestOnlyAKindThatDoesNotAnswerIsNotAskedForAWhile(t *testing.T) {
+func TestDryRunBacksOffOnlyKindsThatTimeOut(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var asked []string
-		r := &Reconciler{silent: remember(silence), Client: interceptor.NewClient(fake.NewClientBuilder().Build(), interceptor.Funcs{
+		r := &Reconciler{silent: remember(timedOutKindBackoff), Client: interceptor.NewClient(fake.NewClientBuilder().Build(), interceptor.Funcs{
 			Create: func(ctx context.Context, _ client.WithWatch, o client.Object, _ ...client.CreateOption) error {
 				kind := o.GetObjectKind().GroupVersionKind().Kind
 				asked = append(asked, kind)
@@ -116,7 +116,7 @@ func TestOnlyAKindThatDoesNotAnswerIsNotAskedForAWhile(t *testing.T) {
 			for _, kind := range []string{"Slow", "Hangs", "Slower"} {
 				o := &unstructured.Unstructured{}
 				o.SetGroupVersionKind(schema.GroupVersionKind{Group: "infrastructure.cluster.x-k8s.io", Version: "v1", Kind: kind})
-				if noAnswer(r.dryRun(t.Context(), o, metav1.FieldValidationStrict)) {
+				if isInconclusive(r.dryRun(t.Context(), o, metav1.FieldValidationStrict)) {
 					unanswered = append(unanswered, kind)
 				}
 			}
@@ -127,7 +127,7 @@ func TestOnlyAKindThatDoesNotAnswerIsNotAskedForAWhile(t *testing.T) {
 			g.Expect(check()).To(Equal([]string{"Hangs"}))
 		}
 		g.Expect(asked).To(Equal([]string{"Slow", "Hangs", "Slower", "Slow", "Slower"}))
-		time.Sleep(silence)
+		time.Sleep(timedOutKindBackoff)
 		g.Expect(check()).To(Equal([]string{"Hangs"}))
 		g.Expect(asked[5:]).To(Equal([]string{"Slow", "Hangs", "Slower"}))
 	})
@@ -135,17 +135,17 @@ func TestOnlyAKindThatDoesNotAnswerIsNotAskedForAWhile(t *testing.T) {
 
 // Where many windows open at once the cache lags for longer than anything bounds, and each write that takes the
 // verdict off is an event that brings the next.
-func TestAVerdictThatTheCacheDoesNotShowIsKept(t *testing.T) {
+func TestPreflightKeepsResultWhileCacheLags(t *testing.T) {
 	r := &Reconciler{}
-	r.checking.Store(checksAbreast) // Others are asked of.
+	r.checking.Store(maxConcurrentPreflights) // Others are asked of.
 	kept := func(change func(*v1alpha1.ScheduledMachine)) bool {
-		s := &report{observed: scene(schedule.Off)}
-		last := condition(v1alpha1.ObjectsValidCondition, metav1.ConditionFalse, v1alpha1.TemplateNotFoundReason, "x")
+		s := &statusBuilder{observed: newObserved(schedule.Off)}
+		last := newCondition(v1alpha1.ObjectsValidCondition, metav1.ConditionFalse, v1alpha1.TemplateNotFoundReason, "x")
 		last.ObservedGeneration = s.sm.Generation
-		r.verdicts.Store(client.ObjectKeyFromObject(s.sm), &lastSaid{last, s.sm.UID, time.Now().Add(-time.Hour)})
+		r.verdicts.Store(client.ObjectKeyFromObject(s.sm), &preflightResult{last, s.sm.UID, time.Now().Add(-time.Hour)})
 		change(s.sm)
-		r.check(t.Context(), s)
-		c := s.objectsValid()
+		r.runPreflight(t.Context(), s)
+		c := s.currentObjectsValid()
 		return c != nil && c.Status == metav1.ConditionFalse
 	}
 	g := NewWithT(t)
@@ -162,7 +162,7 @@ func TestUnknownFields(t *testing.T) {
 	g.Expect(unknownFields(nil)).To(BeEmpty())
 }
 
-func TestReadyMindsWhatIsWrongWithTheObjectsOfThePresentSpec(t *testing.T) {
+func TestReadyUsesObjectsValidOfCurrentGeneration(t *testing.T) {
 	for _, row := range []struct {
 		objects    metav1.ConditionStatus
 		generation int64 // that it speaks of; the present one is 2
@@ -173,19 +173,19 @@ func TestReadyMindsWhatIsWrongWithTheObjectsOfThePresentSpec(t *testing.T) {
 		{metav1.ConditionUnknown, 2, metav1.ConditionTrue},
 	} {
 		t.Run(fmt.Sprintf("%s of generation %d", row.objects, row.generation), func(t *testing.T) {
-			s := &report{observed: observed{sm: &v1alpha1.ScheduledMachine{}, cluster: cluster("", nil), wish: wish{want: schedule.Off, reason: v1alpha1.OutOfWindowReason}}}
+			s := &statusBuilder{observed: observed{sm: &v1alpha1.ScheduledMachine{}, cluster: cluster("", nil), desiredState: desiredState{want: schedule.Off, reason: v1alpha1.OutOfWindowReason}}}
 			s.sm.Generation = row.generation
-			s.setCondition(condition(v1alpha1.ObjectsValidCondition, row.objects, v1alpha1.TemplateNotFoundReason, "x"))
+			s.setCondition(newCondition(v1alpha1.ObjectsValidCondition, row.objects, v1alpha1.TemplateNotFoundReason, "x"))
 			s.sm.Generation = 2
 			g := NewWithT(t)
-			g.Expect(s.ready().Status).To(Equal(row.ready))
-			s = newReport(s.observed, step{}, errors.New("no answer"))
+			g.Expect(s.readyCondition().Status).To(Equal(row.ready))
+			s = newStatusBuilder(s.observed, step{}, errors.New("no answer"))
 			g.Expect(conditions.Has(s.sm, v1alpha1.ObjectsValidCondition)).To(Equal(row.generation == 2), "whatever else fails")
 		})
 	}
 }
 
-func TestAnOutdatedVersionIsNamedWithItsSuccessor(t *testing.T) {
+func TestOutdatedVersionWarning(t *testing.T) {
 	const group = "bootstrap.cluster.x-k8s.io/"
 	labels := map[string]string{"cluster.x-k8s.io/v1beta1": "v1beta1", "cluster.x-k8s.io/v1beta2": "v1beta2"}
 	for written, want := range map[string]string{
@@ -195,10 +195,34 @@ func TestAnOutdatedVersionIsNamedWithItsSuccessor(t *testing.T) {
 		"v1":      "",
 	} {
 		t.Run(written, func(t *testing.T) {
-			c := child{field: "bootstrap", embedded: &v1alpha1.EmbeddedObject{APIVersion: group + written, Kind: "KubeadmConfig"}}
+			c := childSource{field: "bootstrap", embedded: &v1alpha1.EmbeddedObject{APIVersion: group + written, Kind: "KubeadmConfig"}}
 			g := NewWithT(t)
-			g.Expect(c.outdated(labels)).To(Equal(want))
-			g.Expect(c.outdated(nil)).To(BeEmpty())
+			g.Expect(c.outdatedVersionWarning(labels)).To(Equal(want))
+			g.Expect(c.outdatedVersionWarning(nil)).To(BeEmpty())
+		})
+	}
+}
+
+func TestTemplateWarnings(t *testing.T) {
+	template := func(kind string, labels, spec map[string]any) *unstructured.Unstructured {
+		return &unstructured.Unstructured{Object: map[string]any{"kind": kind, "metadata": map[string]any{"name": "t", "labels": labels}, "spec": spec}}
+	}
+	c := childSource{field: "infrastructure", template: &v1alpha1.TemplateReference{}}
+	for _, row := range []struct {
+		what     string
+		template *unstructured.Unstructured
+		says     string // in True/TemplateWillGo; empty: True/Accepted
+	}{
+		{"none", nil, ""},
+		{"a template of one's own", template("DockerMachineTemplate", nil, nil), ""},
+		{"that of a pool", template("DockerMachineTemplate", map[string]any{"topology.cluster.x-k8s.io/owned": ""}, nil), "spec.infrastructureRef: DockerMachineTemplate t belongs to a pool"},
+		{"one for MachineDeployments", template("Metal3MachineTemplate", nil, map[string]any{"nodeReuse": true}), "has nodeReuse"},
+	} {
+		t.Run(row.what, func(t *testing.T) {
+			g, is := NewWithT(t), objectsValidCondition(c.templateWarnings(row.template))
+			g.Expect(string(is.Status)).To(Equal("True"))
+			g.Expect(is.Message).To(ContainSubstring(row.says))
+			g.Expect(is.Reason == v1alpha1.TemplateWillGoReason).To(Equal(row.says != ""))
 		})
 	}
 }

@@ -1,0 +1,58 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scheduledmachine
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+)
+
+// Until its event a Machine that was made may be missing from the cache. After it, a Machine
+// that is missing is gone, however soon, and status is to say so.
+func TestExpectationsAreClearedByMachineEvents(t *testing.T) {
+	machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{
+		UID: "machine", OwnerReferences: []metav1.OwnerReference{{UID: "owner", Controller: ptr.To(true)}},
+	}}
+
+	for _, row := range []struct {
+		what             string
+		happens          func(u expectations)
+		making, deleting bool
+	}{
+		{"nothing", func(expectations) {}, true, true},
+		{"it is there", func(u expectations) { u.clearOnMachineEvents().Create(event.CreateEvent{Object: machine}) }, false, true},
+		{"it changed", func(u expectations) {
+			u.clearOnMachineEvents().Update(event.UpdateEvent{ObjectOld: machine, ObjectNew: machine})
+		}, false, true},
+		{"it is gone", func(u expectations) { u.clearOnMachineEvents().Delete(event.DeleteEvent{Object: machine}) }, false, false},
+	} {
+		t.Run(row.what, func(t *testing.T) {
+			g := NewWithT(t)
+			u := newExpectations()
+			u.expect("owner")
+			u.expect("machine")
+			row.happens(u)
+			g.Expect(u.isPending("owner")).To(Equal(row.making), "a Machine is being made")
+			g.Expect(u.isPending("machine")).To(Equal(row.deleting), "it is being deleted")
+		})
+	}
+}

@@ -1,0 +1,92 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scheduledmachine
+
+import (
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+)
+
+func TestShutdownSince(t *testing.T) {
+	edge, later := noon.Add(-time.Hour), noon.Add(time.Hour)
+	for _, row := range []struct {
+		name       string
+		annotation string
+		edge       time.Time
+		generation int64
+		// announced is the next end as status told of it; nil: it has told of nothing.
+		announced *time.Time
+		want      time.Time
+		recorded  bool
+	}{
+		{"the clock ended the window", "", edge, 7, &edge, edge, false},
+		{"several windows ended while no manager ran", "", edge, 7, ptr.To(edge.Add(-48 * time.Hour)), edge, false},
+		{"the clock ended it while nobody looked, status lost in a move, which makes a first generation", "", edge, 1, nil, edge, false},
+		{"an edit ended it, or an override: the schedule's own edge may be long past", "", edge, 7, &later, noon, false},
+		{"an override ended, and is gone", "", edge, 7, ptr.To(noon.Add(-time.Minute)), noon.Add(-time.Minute), false},
+		{"an edit ended it before status told of anything", "", edge, 2, nil, noon, false},
+		{"the schedule has no edge in the past", "", time.Time{}, 7, &later, noon, false},
+		{"recorded", "2026-12-01T11:58:00Z", edge, 7, &later, noon.Add(-2 * time.Minute), true},
+		{"recorded in the future: the clock was set back", "2026-12-01T13:00:00Z", edge, 7, &edge, noon, false},
+		{"recorded in a grace that is long over, as a backup has it", "2026-11-30T11:58:00Z", edge, 1, nil, edge, false},
+		{"recorded as garbage", "yesterday", edge, 7, &edge, edge, false},
+	} {
+		t.Run(row.name, func(t *testing.T) {
+			g := NewWithT(t)
+			s := &statusBuilder{observed: observed{sm: &v1alpha1.ScheduledMachine{}, evaluation: evaluation{lastTransition: row.edge, now: noon}, desiredState: desiredState{want: schedule.Off}, machine: &clusterv1.Machine{}}}
+			s.sm.Generation = row.generation
+			if row.announced != nil {
+				s.sm.Status.NextCleanup = timeOrNil(*row.announced)
+				s.setCondition(metav1.Condition{Type: v1alpha1.ScheduleActiveCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.InWindowReason})
+			}
+			if row.annotation != "" {
+				s.sm.Annotations = map[string]string{v1alpha1.ShutdownSinceAnnotation: row.annotation}
+			}
+			since, recorded := s.shutdownSince()
+			g.Expect(since).To(BeTemporally("==", row.want))
+			g.Expect(recorded).To(Equal(row.recorded))
+			s.updateShutdownAnnotation()
+			s.sm.Status.NextCleanup = timeOrNil(later) // Whether the grace runs, or is over and the Machine waits for its turn.
+			again, recorded := s.shutdownSince()
+			g.Expect(again).To(BeTemporally("==", since), "what is written reads back the same")
+			g.Expect(recorded).To(BeTrue())
+		})
+	}
+}
+
+// The window opened while no manager ran, and somebody stopped the Machine for the rest of it.
+func TestShutdownSinceIgnoresTimesBeforeMissedWindow(t *testing.T) {
+	g, o := NewWithT(t), newObserved(schedule.Off)
+	o.lastTransition = time.Time{} // Nobody knows since when an override counts.
+	before := noon.Add(-12 * time.Hour)
+	o.sm.Annotations = map[string]string{v1alpha1.ShutdownSinceAnnotation: before.Format(time.RFC3339Nano)}
+	o.sm.Status.NextActivation = timeOrNil(noon.Add(-time.Hour))
+	for _, announced := range []time.Time{before, noon.Add(time.Hour)} {
+		o.sm.Status.NextCleanup = timeOrNil(announced)
+		since, recorded := o.shutdownSince()
+		g.Expect(since).To(BeTemporally("==", noon))
+		g.Expect(recorded).To(BeFalse())
+	}
+}

@@ -1,0 +1,171 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scheduledmachine
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/util/workqueue"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/index"
+)
+
+const defaultPriority = 50
+
+type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
+
+// byPriority queues a ScheduledMachine with its own priority, also on start-up:
+// a controller that was down over an edge catches up in the order that the edge
+// itself would have had. What only had its status written comes behind everything
+// else: that is an echo of a reconcile, to be looked at because it may have worked
+// from a stale cache.
+var enqueueByPriority = handler.Funcs{
+	CreateFunc: func(_ context.Context, e event.CreateEvent, q queue) {
+		enqueueWithPriority(q, client.ObjectKeyFromObject(e.Object), priorityOf(e.Object))
+	},
+	UpdateFunc: func(_ context.Context, e event.UpdateEvent, q queue) {
+		priority := priorityOf(e.ObjectNew)
+		if onlyStatusChanged(e.ObjectOld, e.ObjectNew) {
+			priority = handler.LowPriority
+		}
+		enqueueWithPriority(q, client.ObjectKeyFromObject(e.ObjectNew), priority)
+	},
+	DeleteFunc: func(_ context.Context, e event.DeleteEvent, q queue) {
+		enqueueWithPriority(q, client.ObjectKeyFromObject(e.Object), priorityOf(e.Object))
+	},
+}
+
+func priorityOf(sm client.Object) int {
+	return int(ptr.Deref(sm.(*v1alpha1.ScheduledMachine).Spec.Priority, defaultPriority))
+}
+
+func onlyStatusChanged(before, after client.Object) bool {
+	// Cluster API's helper writes the condition Paused in a reconcile of its own: the one that acts comes after it.
+	paused := func(o client.Object) string {
+		return conditions.GetReason(o.(conditions.Getter), clusterv1.PausedCondition)
+	}
+	return before.GetGeneration() == after.GetGeneration() &&
+		before.GetDeletionTimestamp().Equal(after.GetDeletionTimestamp()) &&
+		equality.Semantic.DeepEqual(before.GetAnnotations(), after.GetAnnotations()) &&
+		equality.Semantic.DeepEqual(before.GetLabels(), after.GetLabels()) &&
+		equality.Semantic.DeepEqual(before.GetFinalizers(), after.GetFinalizers()) &&
+		equality.Semantic.DeepEqual(before.GetOwnerReferences(), after.GetOwnerReferences()) &&
+		paused(before) == paused(after)
+}
+
+func enqueueWithPriority(q queue, name types.NamespacedName, priority int) {
+	req := reconcile.Request{NamespacedName: name}
+	if pq, ok := q.(priorityqueue.PriorityQueue[reconcile.Request]); ok {
+		pq.AddWithOpts(priorityqueue.AddOpts{Priority: &priority}, req)
+		return
+	}
+	q.Add(req)
+}
+
+// ownerOrNamesake queues the ScheduledMachine that owns an object, or did before that lost its
+// owners, behind everything that is due: what is to be made comes before news of what exists.
+// When an object goes, it queues the one that bears its name, owner or not: that may have waited for a
+// stranger to make room.
+func enqueueOwner() handler.EventHandler {
+	owner := func(o client.Object) (name string) {
+		if i := slices.IndexFunc(o.GetOwnerReferences(), isScheduledMachine); i >= 0 {
+			return o.GetOwnerReferences()[i].Name
+		} else if _, labelled := o.GetLabels()[v1alpha1.ScheduledMachineLabel]; labelled {
+			return o.GetName()
+		}
+		return ""
+	}
+	enqueue := func(name string, o client.Object, q queue) {
+		if name != "" {
+			enqueueWithPriority(q, types.NamespacedName{Namespace: o.GetNamespace(), Name: name}, handler.LowPriority)
+		}
+	}
+	return handler.Funcs{
+		CreateFunc: func(_ context.Context, e event.CreateEvent, q queue) { enqueue(owner(e.Object), e.Object, q) },
+		UpdateFunc: func(_ context.Context, e event.UpdateEvent, q queue) {
+			oldOwner, newOwner := owner(e.ObjectOld), owner(e.ObjectNew)
+			enqueue(newOwner, e.ObjectNew, q)
+			if oldOwner != newOwner { // Told twice, a worker that is free would reconcile twice.
+				enqueue(oldOwner, e.ObjectOld, q)
+			}
+		},
+		DeleteFunc: func(_ context.Context, e event.DeleteEvent, q queue) {
+			q.Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(e.Object)})
+		},
+	}
+}
+
+// sharing queues the ScheduledMachines that a SharedSchedule decides about, or the override of one, each
+// with its own priority: one edit may open many windows.
+func enqueueScheduleUsers(c client.Reader) handler.EventHandler {
+	enqueue := func(ctx context.Context, o client.Object, q queue) {
+		key := client.ObjectKeyFromObject(o)
+		if _, isOverride := o.(*v1alpha1.ScheduleOverride); isOverride {
+			var shared bool
+			if key.Name, shared = strings.CutSuffix(key.Name, v1alpha1.SharedScheduleOverrideSuffix); !shared {
+				return
+			}
+		}
+		machines, err := listScheduleUsers(ctx, c, key)
+		if err != nil { // The cache is full, and has the index, or the manager would not have started.
+			ctrl.LoggerFrom(ctx).Error(err, "Telling ScheduledMachines of their SharedSchedule")
+		}
+		for i := range machines {
+			enqueueWithPriority(q, client.ObjectKeyFromObject(&machines[i]), priorityOf(&machines[i]))
+		}
+	}
+	return handler.Funcs{
+		CreateFunc: func(ctx context.Context, e event.CreateEvent, q queue) { enqueue(ctx, e.Object, q) },
+		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q queue) { enqueue(ctx, e.ObjectNew, q) },
+		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q queue) { enqueue(ctx, e.Object, q) },
+	}
+}
+
+// sharers are the ScheduledMachines that take from a SharedSchedule, or from one that takes its exceptions.
+func listScheduleUsers(ctx context.Context, c client.Reader, shared client.ObjectKey) ([]v1alpha1.ScheduledMachine, error) {
+	importers := &v1alpha1.SharedScheduleList{}
+	if err := index.TakingFrom(ctx, c, shared, importers); err != nil {
+		return nil, err
+	}
+	schedules := []client.ObjectKey{shared}
+	for i := range importers.Items {
+		schedules = append(schedules, client.ObjectKeyFromObject(&importers.Items[i]))
+	}
+	var all []v1alpha1.ScheduledMachine
+	for _, key := range schedules {
+		list := &v1alpha1.ScheduledMachineList{}
+		if err := index.TakingFrom(ctx, c, key, list); err != nil {
+			return nil, err
+		}
+		all = append(all, list.Items...)
+	}
+	return all, nil
+}

@@ -1,0 +1,81 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scheduledmachine
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/util/workqueue"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+)
+
+func TestOnlyStatusChanged(t *testing.T) {
+	set := func(conditionType string, status metav1.ConditionStatus, reason string) func(*v1alpha1.ScheduledMachine) {
+		return func(sm *v1alpha1.ScheduledMachine) {
+			conditions.Set(sm, metav1.Condition{Type: conditionType, Status: status, Reason: reason})
+		}
+	}
+	for _, row := range []struct {
+		what   string
+		change func(*v1alpha1.ScheduledMachine)
+		behind bool
+	}{
+		{"an echo of a status write", set(v1alpha1.ReadyCondition, metav1.ConditionTrue, v1alpha1.MachineReadyReason), true},
+		{"an edit", func(sm *v1alpha1.ScheduledMachine) { sm.Generation++ }, false},
+		{"an annotation", func(sm *v1alpha1.ScheduledMachine) { sm.Annotations = map[string]string{"a": "b"} }, false},
+		{"it is paused no more", set(clusterv1.PausedCondition, metav1.ConditionFalse, clusterv1.NotPausedReason), false},
+	} {
+		t.Run(row.what, func(t *testing.T) {
+			before := &v1alpha1.ScheduledMachine{}
+			set(clusterv1.PausedCondition, metav1.ConditionTrue, clusterv1.PausedReason)(before)
+			after := before.DeepCopy()
+			row.change(after)
+			NewWithT(t).Expect(onlyStatusChanged(before, after)).To(Equal(row.behind))
+		})
+	}
+}
+
+// counted is a queue whose workers are free: what is added twice is reconciled twice.
+type countingQueue struct {
+	queue
+	added int
+}
+
+func (q *countingQueue) Add(r reconcile.Request) {
+	q.added++
+	q.queue.Add(r)
+}
+
+func TestEnqueueOwnerIncludesPreviousOwner(t *testing.T) {
+	q := &countingQueue{queue: workqueue.NewTypedRateLimitingQueue(workqueue.DefaultTypedControllerRateLimiter[reconcile.Request]())}
+	defer q.ShutDown()
+	o := newObserved(schedule.On, running)
+	lost := o.machine.DeepCopy()
+	lost.OwnerReferences, lost.Labels = nil, nil
+	enqueueOwner().Update(t.Context(), event.UpdateEvent{ObjectOld: o.machine, ObjectNew: lost}, q)
+	NewWithT(t).Expect(q.Len()).To(Equal(1))
+	enqueueOwner().Update(t.Context(), event.UpdateEvent{ObjectOld: o.machine, ObjectNew: o.machine}, q)
+	NewWithT(t).Expect(q.added).To(Equal(2), "once for each event")
+}

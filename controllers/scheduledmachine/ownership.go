@@ -1,0 +1,123 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scheduledmachine
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+// ownsMachine tells it of a Machine of the ScheduledMachine's name.
+func ownsMachine(sm *v1alpha1.ScheduledMachine, machine *clusterv1.Machine) bool {
+	namesOurs := machine.Spec.InfrastructureRef.Name == sm.Name && machine.Spec.Bootstrap.ConfigRef.Name == sm.Name
+	return metav1.IsControlledBy(machine, sm) || namesOurs && isAdoptable(sm, machine, nil)
+}
+
+// owns tells whether this very ScheduledMachine is among the owners of an object, or would be had
+// that not lost them. A name alone is nothing: what merely bears it, or belongs to an earlier
+// ScheduledMachine of our name, is never touched.
+func (o observed) ownsChild(obj metav1.Object) bool {
+	if other, ok := o.nameConflict.(*clusterv1.Machine); ok && metav1.IsControlledBy(obj, other) {
+		return false // It was ours once, as that Machine was, which runs on it.
+	}
+	_, hasSourceHash := obj.GetAnnotations()[v1alpha1.SourceHashAnnotation]
+	return slices.ContainsFunc(obj.GetOwnerReferences(), func(ref metav1.OwnerReference) bool { return ref.UID == o.sm.UID }) ||
+		hasSourceHash && isAdoptable(o.sm, obj, o.machine)
+}
+
+// lost tells whether an object of our name bears our labels and no ScheduledMachine has it, nor
+// anybody else but our Machine, if there is one. Backups are restored without owners, and Kubernetes
+// takes them off what is to outlive its owner. Anybody can write labels: callers ask for more than these.
+func isAdoptable(sm *v1alpha1.ScheduledMachine, obj metav1.Object, machine *clusterv1.Machine) bool {
+	labels := obj.GetLabels()
+	for _, key := range []string{clusterv1.ClusterNameLabel, v1alpha1.ScheduledMachineLabel} {
+		if labels[key] != withManagedLabels(sm)[key] {
+			return false
+		}
+	}
+	return !slices.ContainsFunc(obj.GetOwnerReferences(), func(ref metav1.OwnerReference) bool {
+		isOwnMachine := machine != nil && ref.UID == machine.UID
+		return isScheduledMachine(ref) || ptr.Deref(ref.Controller, false) && !isOwnMachine
+	})
+}
+
+func isScheduledMachine(ref metav1.OwnerReference) bool {
+	return schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind).GroupKind() == scheduledMachineKind.GroupKind()
+}
+
+// lookForSecret refuses to begin where somebody else has a Secret of a name that a provider would
+// write. Some write over it, some hand it to the new node, and some wait for ever until it is gone.
+// It tells whether there is one that Kubernetes is about to delete: the last Machine's.
+func (r *Reconciler) checkSecretName(ctx context.Context, o observed, name string) (orphaned bool, err error) {
+	secret := &corev1.Secret{}
+	err = r.APIReader.Get(ctx, client.ObjectKey{Namespace: o.sm.Namespace, Name: name}, secret)
+	switch {
+	case apierrors.IsNotFound(err):
+		return false, nil
+	case err != nil:
+		return false, fmt.Errorf("looking for a Secret %s: %w", name, err)
+	case o.ownsSecret(secret):
+		return o.isSecretOrphaned(secret), nil
+	}
+	secret.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Secret"))
+	return false, nameTaken(secret)
+}
+
+// left tells whether a Secret is what our last Machine left behind: it names a bootstrap object of our
+// name as an owner, though that may be gone by now, or it has none, as where a backup was restored,
+// and is bootstrap data of our Cluster.
+func (o observed) ownsSecret(secret *corev1.Secret) bool {
+	if len(secret.OwnerReferences) == 0 {
+		_, hasValue := secret.Data["value"]
+		_, hasUserData := secret.Data["userdata"]
+		return (hasValue || hasUserData) && secret.Type == clusterv1.ClusterSecretType && secret.Labels[clusterv1.ClusterNameLabel] == o.sm.Spec.ClusterName
+	}
+	kinds := o.childKinds()
+	return slices.ContainsFunc(secret.OwnerReferences, func(ref metav1.OwnerReference) bool {
+		return ref.Name == o.sm.Name && slices.Contains(kinds, schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind).GroupKind())
+	})
+}
+
+// orphaned tells whether a Secret that our last Machine left behind goes by itself: all that own it
+// are gone.
+func (o observed) isSecretOrphaned(secret *corev1.Secret) bool {
+	bootstrap := o.children[1]
+	return len(secret.OwnerReferences) > 0 && (bootstrap == nil || !slices.ContainsFunc(secret.OwnerReferences,
+		func(ref metav1.OwnerReference) bool { return ref.UID == bootstrap.GetUID() }))
+}
+
+var scheduledMachineKind = v1alpha1.GroupVersion.WithKind("ScheduledMachine")
+
+func ownerReference(owner metav1.Object, gvk schema.GroupVersionKind) metav1.OwnerReference {
+	apiVersion, kind := gvk.ToAPIVersionAndKind()
+	return metav1.OwnerReference{APIVersion: apiVersion, Kind: kind, Name: owner.GetName(), UID: owner.GetUID()}
+}
+
+func clusterOwner(cluster *clusterv1.Cluster) metav1.OwnerReference {
+	return ownerReference(cluster, clusterv1.GroupVersion.WithKind("Cluster"))
+}

@@ -1,0 +1,73 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scheduledmachine
+
+import (
+	"context"
+	"strconv"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+)
+
+func TestDeletionSlotThrottlesUnreachableCluster(t *testing.T) {
+	for name, row := range map[string]struct {
+		answers bool
+		silent  time.Duration
+		// sixth is when the first one goes that has to wait, and last when the twentieth does.
+		sixth, last time.Duration
+	}{
+		"it answers":                         {true, 0, 0, 0},
+		"it answers again, before its probe": {true, time.Minute, 0, 0},
+		"it has just gone silent":            {false, 10 * time.Second, 80 * time.Second, 80*time.Second + 14*deletionInterval},
+		"Cluster API has given it up":        {false, 2 * time.Minute, 0, 14 * deletionInterval},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				g, r, o := NewWithT(t), &Reconciler{}, newObserved(schedule.Off, running)
+				o.machine.Status.NodeRef.Name = "node"
+				for _, night := range []string{"first", "second"} { // Nobody asks by day, when it answers.
+					asked, began := 0, time.Now()
+					r.Answers = func(context.Context, client.ObjectKey) (bool, time.Time) {
+						asked++
+						return row.answers, began.Add(-row.silent)
+					}
+					turn := func(machine int) time.Duration {
+						o.machine.UID = types.UID(night + strconv.Itoa(machine))
+						return r.deletionSlot(t.Context(), o).Sub(began)
+					}
+					var turns []time.Duration
+					for machine := range 20 {
+						turns = append(turns, turn(machine))
+					}
+					g.Expect(turns[maxUnreachableDeletions-1]).To(BeZero(), night)
+					g.Expect(turns[maxUnreachableDeletions]).To(Equal(row.sixth), night)
+					g.Expect(turns[19]).To(Equal(row.last), night)
+					g.Expect(turn(19)).To(Equal(row.last), "its turn is kept")
+					g.Expect(asked).To(Equal(1), "one answer is enough for all")
+					time.Sleep(24 * time.Hour)
+				}
+			})
+		})
+	}
+}
