@@ -34,16 +34,56 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
-// child is the bootstrap or the infrastructure object of a ScheduledMachine: it
-// bears the ScheduledMachine's name, and comes from an embedded spec or a template.
+// childRole distinguishes the two children of a ScheduledMachine: its infrastructure object and its
+// bootstrap object. The value is the prefix of the spec fields that define the child.
+type childRole string
+
+const (
+	infrastructureRole childRole = "infrastructure"
+	bootstrapRole      childRole = "bootstrap"
+)
+
+// other returns the role of the other child.
+func (r childRole) other() childRole {
+	if r == infrastructureRole {
+		return bootstrapRole
+	}
+	return infrastructureRole
+}
+
+// childPair holds one value for the infrastructure object and one for the bootstrap object.
+type childPair[T any] struct {
+	infrastructure, bootstrap T
+}
+
+// all returns both values in creation order. Infrastructure comes first, as in Cluster API's MachineSet
+// controller.
+func (p childPair[T]) all() []T { return []T{p.infrastructure, p.bootstrap} }
+
+func (p childPair[T]) get(role childRole) T {
+	if role == infrastructureRole {
+		return p.infrastructure
+	}
+	return p.bootstrap
+}
+
+func (p *childPair[T]) set(role childRole, value T) {
+	if role == infrastructureRole {
+		p.infrastructure = value
+	} else {
+		p.bootstrap = value
+	}
+}
+
+// childSource describes how to create the bootstrap or infrastructure object, either from an embedded
+// spec or from a template. The object gets the same name as the ScheduledMachine.
 type childSource struct {
-	field    string // of spec, for messages
-	other    string // sort of provider
+	role     childRole
 	embedded *v1alpha1.EmbeddedObject
 	template *v1alpha1.TemplateReference
-	// kind is that of the object itself, also where it is cloned from a template.
+	// kind is the kind of the object to create, not the kind of its template.
 	kind schema.GroupKind
-	// hash identifies what it is made from.
+	// hash is the value of the object's source hash annotation, which is used to detect spec changes.
 	hash string
 	// pendingTaint is true if the controller adds the pending taint to the object.
 	pendingTaint bool
@@ -53,37 +93,40 @@ type childSource struct {
 // a suffix keeps the hashes of all other objects compatible with earlier releases.
 const pendingTaintSuffix = "-hold"
 
-// childrenOf lists the two children, infrastructure first, as Cluster API's own
-// MachineSet creates them.
-func childSources(spec v1alpha1.ScheduledMachineSpec) [2]childSource {
-	children := [2]childSource{
-		{field: "infrastructure", other: "bootstrap", embedded: spec.InfrastructureSpec, template: spec.InfrastructureRef},
-		{field: "bootstrap", other: "infrastructure", embedded: spec.BootstrapSpec, template: spec.BootstrapRef},
+// childSources returns the sources of the infrastructure and bootstrap objects that a spec defines.
+func childSources(spec v1alpha1.ScheduledMachineSpec) childPair[childSource] {
+	sources := childPair[childSource]{
+		infrastructure: newChildSource(infrastructureRole, spec.InfrastructureSpec, spec.InfrastructureRef),
+		bootstrap:      newChildSource(bootstrapRole, spec.BootstrapSpec, spec.BootstrapRef),
 	}
-	for i := range children {
-		children[i].kind, children[i].hash = children[i].groupKind(), children[i].sourceHash()
+	if spec.HoldUntilTainted && supportsPendingTaint(sources.bootstrap.kind) {
+		sources.bootstrap.pendingTaint = true
+		sources.bootstrap.hash += pendingTaintSuffix
 	}
-	if spec.HoldUntilTainted && children[1].kind == kubeadmConfig {
-		children[1].pendingTaint = true
-		children[1].hash += pendingTaintSuffix
-	}
-	return children
+	return sources
+}
+
+func newChildSource(role childRole, embedded *v1alpha1.EmbeddedObject, template *v1alpha1.TemplateReference) childSource {
+	c := childSource{role: role, embedded: embedded, template: template, hash: hashJSON([]any{embedded, template})}
+	c.kind = c.groupKind()
+	return c
 }
 
 // specField is the field of spec that says what the child is.
 func (c childSource) specField() string {
 	if c.template != nil {
-		return c.field + "Ref"
+		return string(c.role) + "Ref"
 	}
-	return c.field + "Spec"
+	return string(c.role) + "Spec"
 }
 
-func (c childSource) sourceHash() string {
-	source, err := json.Marshal([]any{c.embedded, c.template})
+// hashJSON returns a short hash of the JSON encoding of a value.
+func hashJSON(value any) string {
+	data, err := json.Marshal(value)
 	if err != nil {
 		return "" // What cannot be marshalled came from no API server.
 	}
-	sum := sha256.Sum256(source)
+	sum := sha256.Sum256(data)
 	return hex.EncodeToString(sum[:8])
 }
 
@@ -103,8 +146,8 @@ func (c childSource) groupKind() schema.GroupKind {
 // not name was never made, and the manager may have no right to look for it.
 func (o observed) childKinds() []schema.GroupKind {
 	kinds := sets.Set[schema.GroupKind]{}
-	for i, c := range o.sources {
-		if inputs.GroupAdvice(c.kind.Group, c.other) == "" && o.names(i, c.kind) {
+	for _, c := range o.sources.all() {
+		if inputs.GroupAdvice(c.kind.Group, string(c.role.other())) == "" && o.machineUses(c) {
 			kinds.Insert(c.kind)
 		}
 	}
@@ -116,55 +159,66 @@ func (o observed) childKinds() []schema.GroupKind {
 	return slices.SortedFunc(maps.Keys(kinds), func(a, b schema.GroupKind) int { return strings.Compare(a.String(), b.String()) })
 }
 
-// names tells whether a Machine that is there has its infrastructure, or its bootstrap object, of
-// this kind. The next one may have any.
-func (o observed) names(i int, gk schema.GroupKind) bool {
-	return o.machine == nil || machineChildKinds(o.machine)[i] == gk
+// machineUses reports whether the Machine refers to an object of the source's kind. It returns true if
+// there is no Machine, because the next Machine will use the kinds in the spec.
+func (o observed) machineUses(c childSource) bool {
+	return o.machine == nil || machineChildKinds(o.machine).get(c.role) == c.kind
 }
 
 // machineChildren are the kinds of a Machine's infrastructure and bootstrap objects.
-func machineChildKinds(m *clusterv1.Machine) [2]schema.GroupKind {
-	return [2]schema.GroupKind{
-		{Group: m.Spec.InfrastructureRef.APIGroup, Kind: m.Spec.InfrastructureRef.Kind},
-		{Group: m.Spec.Bootstrap.ConfigRef.APIGroup, Kind: m.Spec.Bootstrap.ConfigRef.Kind},
+func machineChildKinds(m *clusterv1.Machine) childPair[schema.GroupKind] {
+	return childPair[schema.GroupKind]{
+		infrastructure: schema.GroupKind{Group: m.Spec.InfrastructureRef.APIGroup, Kind: m.Spec.InfrastructureRef.Kind},
+		bootstrap:      schema.GroupKind{Group: m.Spec.Bootstrap.ConfigRef.APIGroup, Kind: m.Spec.Bootstrap.ConfigRef.Kind},
 	}
 }
 
-// missing is the first of the two objects that is to be made; negative: none is.
-func (o observed) missing() int {
-	if o.machine != nil && isProvisioned(o.machine) {
-		return -1
-	}
-	for i, c := range o.sources {
-		if o.children[i] == nil && o.names(i, c.kind) {
-			return i
+// isMissing reports whether a bootstrap or infrastructure object still has to be created. These objects
+// are never recreated for a Machine that has been provisioned.
+func (o observed) isMissing(c childSource) bool {
+	return (o.machine == nil || !isProvisioned(o.machine)) && o.children.get(c.role) == nil && o.machineUses(c)
+}
+
+// terminatingChild returns the infrastructure or bootstrap object that is being deleted, or nil if
+// neither is.
+func (o observed) terminatingChild() *unstructured.Unstructured {
+	for _, obj := range o.children.all() {
+		if obj != nil && isDeleting(obj) {
+			return obj
 		}
 	}
-	return -1
+	return nil
 }
 
 // useless are the objects of ours that no Machine will be made of: no one is to be, they are going, or
 // the spec was edited since they were made.
 func (o observed) obsoleteChildren() []*unstructured.Unstructured {
 	obsolete := slices.Clone(o.previousKindChildren)
-	for i, c := range o.sources {
-		if obj := o.children[i]; obj != nil && (o.want != schedule.On || isDeleting(obj) || obj.GetAnnotations()[v1alpha1.SourceHashAnnotation] != c.hash) {
+	for _, c := range o.sources.all() {
+		if obj := o.children.get(c.role); obj != nil && (o.want != schedule.On || isDeleting(obj) || obj.GetAnnotations()[v1alpha1.SourceHashAnnotation] != c.hash) {
 			obsolete = append(obsolete, obj)
 		}
 	}
 	return obsolete
 }
 
-// with takes in an object of our name, whosever it is.
+// withChild returns a copy of the observed state that includes obj, an object with the ScheduledMachine's
+// name. Depending on its owner and kind, obj is recorded as a child or as a name conflict.
 func (o observed) withChild(gk schema.GroupKind, obj *unstructured.Unstructured) observed {
-	i := slices.IndexFunc(o.sources[:], func(c childSource) bool { return c.kind == gk })
-	switch ours := o.ownsChild(obj); {
-	case ours && i >= 0:
-		o.children[i] = obj
-	case ours:
+	owned := o.ownsChild(obj)
+	for _, c := range o.sources.all() {
+		if c.kind != gk {
+			continue
+		}
+		if owned {
+			o.children.set(c.role, obj)
+		} else if o.nameConflict == nil {
+			o.nameConflict = obj
+		}
+		return o
+	}
+	if owned {
 		o.previousKindChildren = append(slices.Clone(o.previousKindChildren), obj)
-	case i >= 0 && o.nameConflict == nil:
-		o.nameConflict = obj
 	}
 	return o
 }

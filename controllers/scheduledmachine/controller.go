@@ -29,7 +29,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -108,16 +107,10 @@ type Reconciler struct {
 	childWatcher childWatcher
 	queue        queue
 	expectations expectations
-	// lines has the line of each workload cluster, by its key.
-	lines sync.Map
-	// verdicts are what was last said of the objects of each ScheduledMachine, by its key, and silent
-	// remembers of which kinds there was no answer.
-	verdicts sync.Map
-	silent   expectations
+	preflight    preflight
+	throttle     deletionThrottle
 	// making counts the Machines that are being made now.
 	creationsInFlight atomic.Int32
-	// checking counts those whose objects are checked now.
-	checking atomic.Int32
 }
 
 // SetupWithManager registers the controller with the manager.
@@ -126,7 +119,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	filter := predicates.ResourceHasFilterLabel(mgr.GetScheme(), log, r.WatchFilterValue)
 	// The priority of a ScheduledMachine is that of its place in the queue.
 	options.UsePriorityQueue = ptr.To(true)
-	r.expectations, r.silent = newExpectations(), remember(timedOutKindBackoff)
+	r.expectations = newExpectations()
 
 	c, err := ctrl.NewControllerManagedBy(mgr).
 		Named(controllerName).
@@ -155,7 +148,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (_ ctrl.Result, reterr error) {
 	sm := &v1alpha1.ScheduledMachine{}
 	if err := r.Client.Get(ctx, req.NamespacedName, sm); err != nil || !index.Ours(sm, r.WatchFilterValue) {
-		r.verdicts.Delete(req.NamespacedName)
+		r.preflight.forget(req.NamespacedName)
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	ctx = ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx).WithValues("cluster", sm.Spec.ClusterName))

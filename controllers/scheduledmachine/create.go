@@ -48,8 +48,10 @@ import (
 // that is made of them. Names are fixed, so that a crash between any two writes leaves what the next
 // reconcile finds and goes on with; nothing can be made twice.
 func (r *Reconciler) createNext(ctx context.Context, o observed) (observed, error) {
-	if i := o.missing(); i >= 0 {
-		return r.createChild(ctx, o, o.sources[i])
+	for _, c := range o.sources.all() {
+		if o.isMissing(c) {
+			return r.createChild(ctx, o, c)
+		}
 	}
 	return r.createMachine(ctx, o)
 }
@@ -217,7 +219,7 @@ func (c childSource) wrapCreateError(obj *unstructured.Unstructured, err error) 
 }
 
 func (r *Reconciler) createMachine(ctx context.Context, o observed) (observed, error) {
-	machine := o.newMachine(o.children[0], o.children[1])
+	machine := o.newMachine(o.children.infrastructure, o.children.bootstrap)
 	r.expectations.expect(o.sm.UID)
 	err := r.Client.Create(ctx, machine, client.FieldOwner(v1alpha1.FieldManager))
 	if err != nil {

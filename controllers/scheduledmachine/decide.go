@@ -67,6 +67,8 @@ func (o observed) needsLiveRead(a action) bool {
 // step is one write or one wait, and what status says of it.
 type step struct {
 	action action
+	// waiting is true if the controller is waiting for a grace period or a deletion to finish.
+	waiting bool
 	// reason and message say what is waited for; empty: the Machine speaks for itself.
 	reason, message string
 	// due is when the clock alone brings the next step; zero: never.
@@ -79,7 +81,7 @@ type step struct {
 }
 
 func waitFor(reason, format string, args ...any) step {
-	return step{reason: reason, message: fmt.Sprintf(format, args...)}
+	return step{waiting: true, reason: reason, message: fmt.Sprintf(format, args...)}
 }
 
 func waitForDeletion(obj *unstructured.Unstructured) step {
@@ -188,7 +190,6 @@ func decideRunning(o observed) step {
 			return next
 		}
 	}
-	going := slices.IndexFunc(o.children[:], func(obj *unstructured.Unstructured) bool { return obj != nil && isDeleting(obj) })
 	switch {
 	case collections.IsUnhealthyAndOwnerRemediated(o.machine):
 		return deleteBecause("a MachineHealthCheck found it unhealthy and leaves it to its owner to replace it")
@@ -196,12 +197,12 @@ func decideRunning(o observed) step {
 		return step{err: o.readErr}
 	case o.nameConflict != nil:
 		return step{problem: nameTaken(o.nameConflict)}
-	case o.missing() == 0 && o.machine.Spec.ProviderID != "":
+	case o.isMissing(o.sources.infrastructure) && o.machine.Spec.ProviderID != "":
 		// It was on its way out when clusterctl moved it, which knows no deletions.
 		return deleteBecause("the host that it had is gone")
-	case going >= 0:
-		return waitForDeletion(o.children[going])
-	case o.missing() >= 0:
+	case o.terminatingChild() != nil:
+		return waitForDeletion(o.terminatingChild())
+	case slices.ContainsFunc(o.sources.all(), o.isMissing):
 		return step{action: actionCreate}
 	default:
 		return step{}

@@ -44,10 +44,10 @@ func TestDecide(t *testing.T) {
 		{"open: its Machine", newObserved(schedule.On, running), actionNone, ""},
 		{"open: its Machine, not as the spec has it", newObserved(schedule.On, running, shortDrainTimeout), actionUpdateMachine, ""},
 		{"open: its Machine, which an object is missing of", newObserved(schedule.On, running, func(o *observed) {
-			o.machine.Status.Initialization.InfrastructureProvisioned, o.children[1] = nil, nil
+			o.machine.Status.Initialization.InfrastructureProvisioned, o.children.bootstrap = nil, nil
 		}), actionCreate, ""},
 		{"open: its Machine, moved after its host was gone", newObserved(schedule.On, running, func(o *observed) {
-			o.machine.Status.Initialization.InfrastructureProvisioned, o.machine.Spec.ProviderID, o.children[0] = nil, "host://1", nil
+			o.machine.Status.Initialization.InfrastructureProvisioned, o.machine.Spec.ProviderID, o.children.infrastructure = nil, "host://1", nil
 		}), actionDeleteMachine, deleting},
 		{"open: its Machine, marked by a MachineHealthCheck", newObserved(schedule.On, unhealthy), actionDeleteMachine, deleting},
 		{"open: the last Machine, going", newObserved(schedule.On, terminating), actionNone, deleting},

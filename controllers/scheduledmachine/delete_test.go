@@ -91,7 +91,7 @@ func TestDecideReportsDeletionStage(t *testing.T) {
 }
 
 func TestDecideReportsBlockingFinalizers(t *testing.T) {
-	o := newObserved(schedule.Off, withChildren, func(o *observed) { o.children[0].SetFinalizers([]string{"example.com/mine"}) })
+	o := newObserved(schedule.Off, withChildren, func(o *observed) { o.children.infrastructure.SetFinalizers([]string{"example.com/mine"}) })
 	NewWithT(t).Expect(decide(o).message).To(Equal("Waiting for DockerMachine worker to be gone: held by finalizers example.com/mine"))
 }
 

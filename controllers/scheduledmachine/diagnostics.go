@@ -43,12 +43,15 @@ func (s *statusBuilder) withDiagnostics(message string) string {
 		lines = append(lines, fmt.Sprintf("* What is gone is not made again for a Machine that was provisioned. Delete the Machine, and all is made anew: "+
 			"kubectl delete machine %s --namespace %s", s.machine.Name, s.machine.Namespace))
 	}
-	if s.late(s.bootstrapOverdueAt()) {
+	bootstrapOverdue, nodeLost := s.bootstrapOverdueAt(), s.nodeLostAt()
+	s.scheduleRefresh(bootstrapOverdue)
+	s.scheduleRefresh(nodeLost)
+	if s.hasPassed(bootstrapOverdue) {
 		config := s.machine.Spec.Bootstrap.ConfigRef
 		lines = append(lines, fmt.Sprintf("* There is no bootstrap data after %.0f minutes: look at %s %s, and for its name in the log of its provider",
 			bootstrapHintDelay.Minutes(), config.Kind, config.Name))
 	}
-	if s.late(s.nodeLostAt()) {
+	if s.hasPassed(nodeLost) {
 		lines = append(lines, fmt.Sprintf("* The Node is lost, and no MachineHealthCheck looks after this Machine, so it stays as it is. Delete it, and it is made again. "+
 			"To have that done by itself, put this into a file and apply it: %s", healthCheckManifest(s.machine)))
 	}

@@ -37,10 +37,9 @@ type expectations struct{ toolscache.Store }
 // watch was broken. Where the cache lags for longer, it is done a second time, which does no harm.
 const expectationTTL = 2 * time.Second
 
-func newExpectations() expectations { return remember(expectationTTL) }
-
-func remember(ttl time.Duration) expectations {
-	return expectations{toolscache.NewTTLStore(func(uid any) (string, error) { return string(uid.(types.UID)), nil }, ttl)}
+func newExpectations() expectations {
+	key := func(uid any) (string, error) { return string(uid.(types.UID)), nil }
+	return expectations{toolscache.NewTTLStore(key, expectationTTL)}
 }
 
 func (e expectations) expect(uid types.UID) { _ = e.Add(uid) } // The key function never fails.

@@ -69,19 +69,19 @@ func newObserved(w schedule.Wants, changes ...change) observed {
 
 // ours are the two objects of the next Machine, as the spec has them.
 func withChildren(o *observed) {
-	for i, c := range childSources(o.sm.Spec) {
+	for _, c := range childSources(o.sm.Spec).all() {
 		obj := &unstructured.Unstructured{}
 		obj.SetGroupVersionKind(c.kind.WithVersion("v1"))
 		obj.SetName(o.sm.Name)
 		obj.SetAnnotations(map[string]string{v1alpha1.SourceHashAnnotation: c.hash})
-		o.children[i] = obj
+		o.children.set(c.role, obj)
 	}
 }
 
 // running is our Machine, provisioned, as the spec has it.
 func running(o *observed) {
 	withChildren(o)
-	o.machine = o.newMachine(o.children[0], o.children[1])
+	o.machine = o.newMachine(o.children.infrastructure, o.children.bootstrap)
 	o.machine.Status.Initialization.InfrastructureProvisioned = ptr.To(true)
 	o.machine.ManagedFields = nil
 }
@@ -101,11 +101,11 @@ func unhealthy(o *observed) {
 }
 
 func outdatedInfrastructure(o *observed) {
-	o.children[0].SetAnnotations(map[string]string{v1alpha1.SourceHashAnnotation: "0"})
+	o.children.infrastructure.SetAnnotations(map[string]string{v1alpha1.SourceHashAnnotation: "0"})
 }
 
 func terminatingBootstrap(o *observed) {
-	o.children[1].SetDeletionTimestamp(ptr.To(metav1.NewTime(noon)))
+	o.children.bootstrap.SetDeletionTimestamp(ptr.To(metav1.NewTime(noon)))
 }
 
 func deleted(o *observed) { o.sm.DeletionTimestamp = ptr.To(metav1.NewTime(noon)) }

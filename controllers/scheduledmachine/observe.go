@@ -24,7 +24,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -44,12 +43,12 @@ type observed struct {
 	evaluation
 	desiredState
 	// children are what the spec makes a Machine of.
-	sources [2]childSource
+	sources childPair[childSource]
 
 	machine *clusterv1.Machine // nil: there is none of ours
 	// objects are our infrastructure and bootstrap object. They are read until Cluster API has
 	// provisioned the Machine: one that is missing then is its failure to handle.
-	children [2]*unstructured.Unstructured
+	children childPair[*unstructured.Unstructured]
 	// former are ours of kinds that the spec named before a Machine was made.
 	previousKindChildren []*unstructured.Unstructured
 	// stranger has a name that we need; nil: there is none.
@@ -186,9 +185,8 @@ func (r *Reconciler) findLeftover(ctx context.Context, o observed) (string, erro
 	if orphaned, err := r.checkSecretName(ctx, o, o.bootstrapSecretName()); err != nil || orphaned {
 		return "Secret " + o.bootstrapSecretName(), err
 	}
-	infrastructure := o.sources[0].kind
-	claim := schema.GroupKind{Group: infrastructure.Group, Kind: claimKinds[infrastructure.Kind]}
-	if claim.Kind == "" || o.children[0] != nil {
+	claim, hasClaim := claimKind(o.sources.infrastructure.kind)
+	if !hasClaim || o.children.infrastructure != nil {
 		return "", nil
 	}
 	switch obj, err := r.getChild(ctx, claim, o.sm, true); {

@@ -28,11 +28,13 @@ import (
 // ScheduledMachine. That of a SharedSchedule is looked after there: here its end may change what status says.
 func (r *Reconciler) reconcileOverride(ctx context.Context, s *statusBuilder) error {
 	if s.inputs.SharedOverride != nil {
-		s.late(s.inputs.SharedOverride.Spec.Until.Time)
+		s.scheduleRefresh(s.inputs.SharedOverride.Spec.Until.Time)
 	}
 	if s.inputs.Override == nil {
 		return nil
 	}
+	expiry := s.inputs.Override.Spec.Until.Time
+	s.scheduleRefresh(expiry)
 	_, shuttingDown := s.sm.Annotations[v1alpha1.ShutdownSinceAnnotation]
-	return overrides.Tend(ctx, r.Client, s.inputs.Override, s.sm, s.late(s.inputs.Override.Spec.Until.Time) && !shuttingDown)
+	return overrides.Tend(ctx, r.Client, s.inputs.Override, s.sm, s.hasPassed(expiry) && !shuttingDown)
 }

@@ -93,9 +93,7 @@ func (r *Reconciler) checkSecretName(ctx context.Context, o observed, name strin
 // and is bootstrap data of our Cluster.
 func (o observed) ownsSecret(secret *corev1.Secret) bool {
 	if len(secret.OwnerReferences) == 0 {
-		_, hasValue := secret.Data["value"]
-		_, hasUserData := secret.Data["userdata"]
-		return (hasValue || hasUserData) && secret.Type == clusterv1.ClusterSecretType && secret.Labels[clusterv1.ClusterNameLabel] == o.sm.Spec.ClusterName
+		return hasBootstrapData(secret) && secret.Type == clusterv1.ClusterSecretType && secret.Labels[clusterv1.ClusterNameLabel] == o.sm.Spec.ClusterName
 	}
 	kinds := o.childKinds()
 	return slices.ContainsFunc(secret.OwnerReferences, func(ref metav1.OwnerReference) bool {
@@ -106,7 +104,7 @@ func (o observed) ownsSecret(secret *corev1.Secret) bool {
 // orphaned tells whether a Secret that our last Machine left behind goes by itself: all that own it
 // are gone.
 func (o observed) isSecretOrphaned(secret *corev1.Secret) bool {
-	bootstrap := o.children[1]
+	bootstrap := o.children.bootstrap
 	return len(secret.OwnerReferences) > 0 && (bootstrap == nil || !slices.ContainsFunc(secret.OwnerReferences,
 		func(ref metav1.OwnerReference) bool { return ref.UID == bootstrap.GetUID() }))
 }

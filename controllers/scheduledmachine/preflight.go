@@ -32,7 +32,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/version"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -59,20 +58,19 @@ const (
 // dry run, and says so in the condition ObjectsValid: once for each generation, and again
 // until it would. It comes last in a reconcile: what an edge asks for is done by then.
 func (r *Reconciler) runPreflight(ctx context.Context, s *statusBuilder) {
-	last := r.lastVerdict(s.sm)
+	last := r.preflight.lastResult(s.sm)
 	if last != nil {
-		s.setCondition(last.Condition)
+		s.setCondition(last.condition)
 	}
 	if s.problem != nil || s.cluster == nil || isDeleting(s.cluster) || isDeleting(s.sm) || len(s.specErrors) > 0 {
 		return // What is told already is to be mended first, and what goes needs no next Machine.
 	}
 	// What is said of it is an event that brings the next reconcile, which need not ask again.
-	if c := s.currentObjectsValid(); c == nil || c.Status != metav1.ConditionTrue && (last == nil || time.Since(last.at) > expectationTTL) {
-		if r.checking.Add(1) <= maxConcurrentPreflights {
+	if c := s.currentObjectsValid(); c == nil || c.Status != metav1.ConditionTrue && (last == nil || time.Since(last.checkedAt) > expectationTTL) {
+		r.preflight.runIfBelowLimit(func() {
 			s.setCondition(objectsValidCondition(r.dryRunAll(ctx, s)))
-			r.verdicts.Store(client.ObjectKeyFromObject(s.sm), &preflightResult{*s.currentObjectsValid(), s.sm.UID, time.Now()})
-		}
-		r.checking.Add(-1)
+			r.preflight.record(s.sm, *s.currentObjectsValid(), time.Now())
+		})
 	}
 	switch c := s.currentObjectsValid(); {
 	case c == nil: // Others are asked of.
@@ -86,27 +84,10 @@ func (r *Reconciler) runPreflight(ctx context.Context, s *statusBuilder) {
 	}
 }
 
-// lastSaid is what was last said of a ScheduledMachine's objects. The cache may not show it yet: status would lose
-// it, be right in the eyes of tools that wait, and with many at once never come to rest.
-type preflightResult struct {
-	metav1.Condition
-	of types.UID
-	at time.Time
-}
-
-// lastVerdict is that of the present spec, nil where there is none.
-func (r *Reconciler) lastVerdict(sm *v1alpha1.ScheduledMachine) *preflightResult {
-	found, _ := r.verdicts.Load(client.ObjectKeyFromObject(sm))
-	if last, ok := found.(*preflightResult); ok && last.of == sm.UID && last.ObservedGeneration == sm.Generation {
-		return last
-	}
-	return nil
-}
-
 // outdated names embedded versions that still work, and what to write instead.
 func (r *Reconciler) outdatedVersionWarnings(ctx context.Context, s *statusBuilder) string {
 	var warnings []string
-	for _, c := range s.sources {
+	for _, c := range s.sources.all() {
 		if crd, err := r.getCRDMetadata(ctx, c.kind); err == nil {
 			warnings = append(warnings, c.outdatedVersionWarning(crd.Labels))
 		}
@@ -150,13 +131,14 @@ func (r *Reconciler) dryRunAll(ctx context.Context, s *statusBuilder) []error {
 	var err error
 	next.version, err = r.machineVersion(ctx, next)
 	errs = append(errs, err)
-	var children [2]*unstructured.Unstructured
-	for i, c := range s.sources {
+	var children childPair[*unstructured.Unstructured]
+	for _, c := range s.sources.all() {
 		obj, childErrs := r.dryRunChild(ctx, s, c)
-		children[i], errs = obj, append(errs, childErrs...)
+		children.set(c.role, obj)
+		errs = append(errs, childErrs...)
 	}
-	if children[0] != nil && children[1] != nil {
-		machine := next.newMachine(children[0], children[1])
+	if children.infrastructure != nil && children.bootstrap != nil {
+		machine := next.newMachine(children.infrastructure, children.bootstrap)
 		if err := r.dryRun(ctx, machine, metav1.FieldValidationIgnore); client.IgnoreAlreadyExists(err) != nil {
 			errs = append(errs, fmt.Errorf("creating Machine %s: %w", machine.Name, err))
 		}
@@ -201,15 +183,15 @@ func (r *Reconciler) checkOwner(ctx context.Context, s *statusBuilder, c childSo
 // dryRun has the API server check an object, which it does before it looks whether one of that
 // name exists.
 func (r *Reconciler) dryRun(ctx context.Context, o client.Object, validation string) error {
-	kind := types.UID(o.GetObjectKind().GroupVersionKind().GroupKind().String())
-	if r.silent.isPending(kind) {
+	kind := o.GetObjectKind().GroupVersionKind().GroupKind()
+	if r.preflight.isBackingOff(kind) {
 		return fmt.Errorf("not asked now: %w", context.DeadlineExceeded)
 	}
 	ctx, cancel := context.WithTimeout(ctx, dryRunTimeout)
 	defer cancel()
 	err := r.createObject(ctx, o.DeepCopyObject().(client.Object), client.DryRunAll, client.FieldValidation(validation))
 	if ctx.Err() != nil {
-		r.silent.expect(kind)
+		r.preflight.backOff(kind)
 	}
 	return err
 }
@@ -295,8 +277,8 @@ func (c childSource) templateWarnings(template *unstructured.Unstructured) []err
 	if _, owned := template.GetLabels()[clusterv1.ClusterTopologyOwnedLabel]; owned {
 		warn("belongs to a pool of a ClusterClass, and Cluster API deletes it as soon as the pool has another; copy it under a name of your own")
 	}
-	if reuse, _, _ := unstructured.NestedBool(template.Object, "spec", "nodeReuse"); reuse && template.GetKind() == "Metal3MachineTemplate" {
-		warn("has nodeReuse, which is for MachineDeployments: up to release 1.12 of its provider the Machine would never go; name one without it")
+	if detail := providerTemplateWarning(template); detail != "" {
+		warn(detail)
 	}
 	return warnings
 }

@@ -101,7 +101,7 @@ func TestObjectsValidConditionHasStableMessage(t *testing.T) {
 func TestDryRunBacksOffOnlyKindsThatTimeOut(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var asked []string
-		r := &Reconciler{silent: remember(timedOutKindBackoff), Client: interceptor.NewClient(fake.NewClientBuilder().Build(), interceptor.Funcs{
+		r := &Reconciler{Client: interceptor.NewClient(fake.NewClientBuilder().Build(), interceptor.Funcs{
 			Create: func(ctx context.Context, _ client.WithWatch, o client.Object, _ ...client.CreateOption) error {
 				kind := o.GetObjectKind().GroupVersionKind().Kind
 				asked = append(asked, kind)
@@ -137,12 +137,11 @@ func TestDryRunBacksOffOnlyKindsThatTimeOut(t *testing.T) {
 // verdict off is an event that brings the next.
 func TestPreflightKeepsResultWhileCacheLags(t *testing.T) {
 	r := &Reconciler{}
-	r.checking.Store(maxConcurrentPreflights) // Others are asked of.
+	r.preflight.running.Store(maxConcurrentPreflights) // Others are asked of.
 	kept := func(change func(*v1alpha1.ScheduledMachine)) bool {
 		s := &statusBuilder{observed: newObserved(schedule.Off)}
 		last := newCondition(v1alpha1.ObjectsValidCondition, metav1.ConditionFalse, v1alpha1.TemplateNotFoundReason, "x")
-		last.ObservedGeneration = s.sm.Generation
-		r.verdicts.Store(client.ObjectKeyFromObject(s.sm), &preflightResult{last, s.sm.UID, time.Now().Add(-time.Hour)})
+		r.preflight.record(s.sm, last, time.Now().Add(-time.Hour))
 		change(s.sm)
 		r.runPreflight(t.Context(), s)
 		c := s.currentObjectsValid()
@@ -195,7 +194,7 @@ func TestOutdatedVersionWarning(t *testing.T) {
 		"v1":      "",
 	} {
 		t.Run(written, func(t *testing.T) {
-			c := childSource{field: "bootstrap", embedded: &v1alpha1.EmbeddedObject{APIVersion: group + written, Kind: "KubeadmConfig"}}
+			c := childSource{role: bootstrapRole, embedded: &v1alpha1.EmbeddedObject{APIVersion: group + written, Kind: "KubeadmConfig"}}
 			g := NewWithT(t)
 			g.Expect(c.outdatedVersionWarning(labels)).To(Equal(want))
 			g.Expect(c.outdatedVersionWarning(nil)).To(BeEmpty())
@@ -207,7 +206,7 @@ func TestTemplateWarnings(t *testing.T) {
 	template := func(kind string, labels, spec map[string]any) *unstructured.Unstructured {
 		return &unstructured.Unstructured{Object: map[string]any{"kind": kind, "metadata": map[string]any{"name": "t", "labels": labels}, "spec": spec}}
 	}
-	c := childSource{field: "infrastructure", template: &v1alpha1.TemplateReference{}}
+	c := childSource{role: infrastructureRole, template: &v1alpha1.TemplateReference{}}
 	for _, row := range []struct {
 		what     string
 		template *unstructured.Unstructured

@@ -28,14 +28,30 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// claims are what providers make under the name of their infrastructure object, and take for the next
-// one's where it is still there.
-var claimKinds = map[string]string{"Metal3Machine": "Metal3DataClaim"}
+// This file contains all behavior that is specific to a bootstrap or infrastructure provider.
+
+// claimKind returns the kind of the claim that an infrastructure provider creates under the name of its
+// machine object, if any. Metal3 would reuse a leftover Metal3DataClaim for the next Machine.
+func claimKind(infrastructure schema.GroupKind) (schema.GroupKind, bool) {
+	if infrastructure.Kind != "Metal3Machine" {
+		return schema.GroupKind{}, false
+	}
+	return schema.GroupKind{Group: infrastructure.Group, Kind: "Metal3DataClaim"}, true
+}
+
+// providerTemplateWarning describes a provider-specific setting that makes a template unsuitable for a
+// ScheduledMachine. It returns an empty string if there is none.
+func providerTemplateWarning(template *unstructured.Unstructured) string {
+	if reuse, _, _ := unstructured.NestedBool(template.Object, "spec", "nodeReuse"); reuse && template.GetKind() == "Metal3MachineTemplate" {
+		return "has nodeReuse, which is for MachineDeployments: up to release 1.12 of its provider the Machine would never go; name one without it"
+	}
+	return ""
+}
 
 // dataSecret is the name of the Secret that the bootstrap provider writes for our object. It is the
 // object's own; of the usual providers Talos' alone adds to it.
 func (o observed) bootstrapSecretName() string {
-	if o.sources[1].kind.Kind == "TalosConfig" {
+	if o.sources.bootstrap.kind.Kind == "TalosConfig" {
 		return o.sm.Name + "-bootstrap-data"
 	}
 	return o.sm.Name
@@ -52,10 +68,23 @@ func (o observed) userDataSecretName(infrastructure *unstructured.Unstructured) 
 	return o.bootstrapSecretName() + "-userdata"
 }
 
-// kubeadmConfig is the one kind of the usual bootstrap providers that makes nothing for a Machine
-// without a version. Cluster API's contract has no word by which a provider could say so; the
-// others have a version of their own, or take the latest.
+// hasBootstrapData reports whether a Secret contains bootstrap data, either under the key from the Cluster
+// API contract or under the key that the KubeVirt provider uses for its copy.
+func hasBootstrapData(secret *corev1.Secret) bool {
+	_, hasValue := secret.Data["value"]
+	_, hasUserData := secret.Data["userdata"]
+	return hasValue || hasUserData
+}
+
 var kubeadmConfig = schema.GroupKind{Group: "bootstrap.cluster.x-k8s.io", Kind: "KubeadmConfig"}
+
+// requiresMachineVersion reports whether a bootstrap provider generates no data for a Machine without a
+// version. The Cluster API contract gives providers no way to declare this. Common providers other than
+// kubeadm have their own version field or use the latest version.
+func requiresMachineVersion(bootstrap schema.GroupKind) bool { return bootstrap == kubeadmConfig }
+
+// supportsPendingTaint reports whether addPendingTaint can modify bootstrap objects of this kind.
+func supportsPendingTaint(bootstrap schema.GroupKind) bool { return bootstrap == kubeadmConfig }
 
 // registerWithTaintsArg is the kubelet argument that lists the taints with which a Node registers.
 const registerWithTaintsArg = "register-with-taints"

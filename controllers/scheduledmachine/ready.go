@@ -56,7 +56,7 @@ func (s *statusBuilder) summarizeConditions() metav1.Condition {
 			return newCondition(t, c.Status, c.Reason, c.Type+": "+c.Message)
 		case s.hasMissingReference():
 			return newCondition(t, metav1.ConditionFalse, s.reason, s.message)
-		case s.want != schedule.On && s.machine == nil && s.next.message == "":
+		case s.want != schedule.On && s.machine == nil && !s.next.waiting:
 			return newCondition(t, metav1.ConditionTrue, s.reason, s.message)
 		}
 	}
@@ -67,36 +67,43 @@ func (s *statusBuilder) summarizeConditions() metav1.Condition {
 		} else if c.ObservedGeneration != s.sm.Generation { // Only NodeTainted can be stale, because another controller sets it.
 			return newCondition(t, metav1.ConditionUnknown, v1alpha1.TaintsNotObservedReason, source+": The Node's taints have not been compared with the updated spec yet")
 		}
-		switch message := source + ": " + c.Message; {
-		case c.Status == metav1.ConditionTrue:
-		case status.NeedsUserAction(c.Reason) || !s.underway():
-			return newCondition(t, c.Status, c.Reason, message)
-		case s.want == schedule.Off:
-			return newCondition(t, metav1.ConditionTrue, v1alpha1.WaitingForShutdownGraceReason, message)
-		default:
-			return newCondition(t, metav1.ConditionTrue, v1alpha1.MachineStartingReason, message)
+		if c.Status == metav1.ConditionTrue {
+			continue
 		}
+		message := source + ": " + c.Message
+		inProgress, deadline := s.transitionInProgress()
+		if status.NeedsUserAction(c.Reason) || !inProgress || s.hasPassed(deadline) {
+			return newCondition(t, c.Status, c.Reason, message)
+		}
+		s.scheduleRefresh(deadline)
+		if s.want == schedule.Off {
+			return newCondition(t, metav1.ConditionTrue, v1alpha1.WaitingForShutdownGraceReason, message)
+		}
+		return newCondition(t, metav1.ConditionTrue, v1alpha1.MachineStartingReason, message)
 	}
 	return newCondition(t, metav1.ConditionTrue, v1alpha1.MachineReadyReason, "")
 }
 
-// underway tells whether the Machine is still expected to start, or to go. Its age is by the API server's clock, not by that of schedules.
-func (s *statusBuilder) underway() bool {
+// transitionInProgress reports whether the Machine is starting or shutting down as scheduled. It also
+// returns the time at which the transition becomes overdue, or the zero time if there is no limit.
+func (s *statusBuilder) transitionInProgress() (inProgress bool, deadline time.Time) {
 	if s.machine == nil {
-		return s.want == schedule.On && s.next.message == "" // It is about to be made.
+		return s.want == schedule.On && !s.next.waiting, time.Time{} // If true, the Machine is about to be created.
 	}
 	if s.want == schedule.Gone || s.want == schedule.WithCluster || terminalFailure(s.machine) != "" {
-		return false
+		return false, time.Time{}
 	}
-	since, most := s.machine.CreationTimestamp.Time, progressDeadline
-	switch going := s.machine.DeletionTimestamp; {
-	case s.want == schedule.Off && going == nil:
-		return true // Its grace runs, or it was asked to go a moment ago.
+	started, limit := s.machine.CreationTimestamp.Time, progressDeadline
+	switch {
+	case s.want == schedule.Off && !isDeleting(s.machine):
+		return true, time.Time{} // The Machine is in its grace period or is about to be deleted.
 	case s.want == schedule.Off:
-		bounds := withDeletionTimeouts(clusterv1.MachineDeletionSpec{}, s.sm.Spec)
-		since, most = going.Time, progressDeadline+time.Duration(*bounds.NodeDrainTimeoutSeconds+*bounds.NodeVolumeDetachTimeoutSeconds)*time.Second
-	case going != nil:
-		return false // Somebody else had it deleted.
+		timeouts := withDeletionTimeouts(clusterv1.MachineDeletionSpec{}, s.sm.Spec)
+		started = s.machine.DeletionTimestamp.Time
+		limit += time.Duration(*timeouts.NodeDrainTimeoutSeconds+*timeouts.NodeVolumeDetachTimeoutSeconds) * time.Second
+	case isDeleting(s.machine):
+		return false, time.Time{} // The Machine is being deleted although the schedule does not call for it.
 	}
-	return !s.late(s.now.Add(most - time.Since(since)))
+	// The Machine's timestamps are in real time, so the remaining time is converted to the schedule clock.
+	return true, s.now.Add(limit - time.Since(started))
 }

@@ -54,7 +54,7 @@ func TestObjectsOfARelease(t *testing.T) {
 		hashes[made.GetKind()] = made.GetAnnotations()[v1alpha1.SourceHashAnnotation]
 	}
 	children := childSources(s.sm.Spec)
-	g.Expect(hashes).To(Equal(map[string]string{"Machine": "", "HostMachine": children[0].hash, "HostConfig": children[1].hash}), hurts)
+	g.Expect(hashes).To(Equal(map[string]string{"Machine": "", "HostMachine": children.infrastructure.hash, "HostConfig": children.bootstrap.hash}), hurts)
 }
 
 // TestAShutdownOfARelease goes on where it was.

@@ -49,7 +49,7 @@ var requeueSoon = ctrl.Result{RequeueAfter: 500 * time.Millisecond, Priority: pt
 // Machine. A Machine is talked of when it is ten seconds old, whatever else is being made.
 func (r *Reconciler) shouldDeferStatus(original *v1alpha1.ScheduledMachine, s *statusBuilder) bool {
 	const maxDeferral, imminent = 10 * time.Second, time.Minute
-	if s.want != schedule.On || s.machine == nil || s.next.message != "" || s.problem != nil {
+	if s.want != schedule.On || s.machine == nil || s.next.waiting || s.problem != nil {
 		return false
 	}
 	if !equality.Semantic.DeepEqual(original.Annotations, s.sm.Annotations) {
@@ -90,11 +90,15 @@ func earliest(times ...time.Time) (first time.Time) {
 	return first
 }
 
-// late tells whether an instant has come; zero: it never does. One that is still to come is when status
-// says something else though nothing has happened.
-func (s *statusBuilder) late(due time.Time) bool {
-	if due.After(s.now) {
-		s.refreshAt = earliest(s.refreshAt, due)
+// hasPassed reports whether t is at or before the time of this reconcile. The zero time never passes.
+func (s *statusBuilder) hasPassed(t time.Time) bool {
+	return !t.IsZero() && !t.After(s.now)
+}
+
+// scheduleRefresh requests a reconcile at t, for a status change that no watch event would trigger. It
+// ignores times that are not in the future.
+func (s *statusBuilder) scheduleRefresh(t time.Time) {
+	if t.After(s.now) {
+		s.refreshAt = earliest(s.refreshAt, t)
 	}
-	return !due.IsZero() && !due.After(s.now)
 }

@@ -100,7 +100,7 @@ func newStatusBuilder(o observed, next step, err error) *statusBuilder {
 
 // nothingLeft tells whether no Machine and no object of ours exists, nor is to.
 func (s *statusBuilder) isFullyShutDown() bool {
-	return s.want != schedule.On && s.want != schedule.Keep && s.machine == nil && s.next.message == "" && s.problem == nil
+	return s.want != schedule.On && s.want != schedule.Keep && s.machine == nil && !s.next.waiting && s.problem == nil
 }
 
 // write writes the record of a shutdown, and then status, which may rest on it.
@@ -175,7 +175,7 @@ func (s *statusBuilder) computeStatus(servedVersion func(schema.GroupKind) (sche
 	s.setCondition(s.readyCondition())
 	s.recordStart()
 	if delay := status.Stall(s.sm, ctrl.Result{}).RequeueAfter; delay != 0 {
-		s.late(s.now.Add(delay)) // Not yet.
+		s.scheduleRefresh(s.now.Add(delay))
 	}
 }
 
@@ -189,29 +189,30 @@ func timeOrNil(t time.Time) *metav1.Time {
 // writeReferences names the Machine and its children, or those made so far.
 func (s *statusBuilder) setReferences(servedVersion func(schema.GroupKind) (schema.GroupVersionKind, error)) {
 	st := &s.sm.Status
-	var children [2]*v1alpha1.ObjectReference
+	var children childPair[*v1alpha1.ObjectReference]
 	if s.machine == nil {
 		st.MachineRef, st.ProviderID = nil, ""
-		for i, obj := range s.children {
-			if obj != nil {
-				children[i] = s.objectReference(obj.GroupVersionKind())
+		for _, c := range s.sources.all() {
+			if obj := s.children.get(c.role); obj != nil {
+				children.set(c.role, s.objectReference(obj.GroupVersionKind()))
 			}
 		}
 	} else {
 		st.MachineRef = s.objectReference(clusterv1.GroupVersion.WithKind("Machine"))
 		st.LastScheduledTime = ptr.To(s.machine.CreationTimestamp)
 		st.ProviderID = s.machine.Spec.ProviderID
-		for i, gk := range machineChildKinds(s.machine) {
-			if gvk, err := servedVersion(gk); err == nil { // Else the kind is not served any more.
-				children[i] = s.objectReference(gvk)
+		kinds := machineChildKinds(s.machine)
+		for _, c := range s.sources.all() {
+			if gvk, err := servedVersion(kinds.get(c.role)); err == nil { // Else the kind is not served any more.
+				children.set(c.role, s.objectReference(gvk))
 			}
 		}
 	}
-	if children[0] != nil || s.isFullyShutDown() {
-		st.InfrastructureRef = children[0]
+	if children.infrastructure != nil || s.isFullyShutDown() {
+		st.InfrastructureRef = children.infrastructure
 	}
-	if children[1] != nil || s.isFullyShutDown() {
-		st.BootstrapRef = children[1]
+	if children.bootstrap != nil || s.isFullyShutDown() {
+		st.BootstrapRef = children.bootstrap
 	}
 }
 
@@ -232,7 +233,7 @@ func (s *statusBuilder) phase() v1alpha1.Phase {
 		return v1alpha1.PhaseActive
 	case s.want == schedule.On:
 		return v1alpha1.PhasePending
-	case s.machine != nil || s.next.message != "":
+	case s.machine != nil || s.next.waiting:
 		return v1alpha1.PhaseShuttingDown
 	default:
 		return v1alpha1.PhaseInactive
@@ -275,7 +276,7 @@ func (s *statusBuilder) machineReadyCondition() metav1.Condition {
 	switch {
 	case s.problem != nil:
 		return newCondition(t, metav1.ConditionFalse, s.problem.reason, s.problem.message)
-	case s.next.message != "":
+	case s.next.waiting:
 		return newCondition(t, metav1.ConditionFalse, s.next.reason, s.next.message)
 	case s.machine == nil:
 		return newCondition(t, metav1.ConditionFalse, v1alpha1.NoMachineReason, s.message)

@@ -57,7 +57,7 @@ func TestStatusEmitsOneEventPerProblem(t *testing.T) {
 func TestPhase(t *testing.T) {
 	machine := &clusterv1.Machine{}
 	going := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{DeletionTimestamp: ptr.To(metav1.NewTime(noon))}}
-	waits := step{message: "x"}
+	waits := step{waiting: true}
 	for _, row := range []struct {
 		name    string
 		is      desiredState

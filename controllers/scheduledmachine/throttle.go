@@ -18,6 +18,7 @@ package scheduledmachine
 
 import (
 	"context"
+	"maps"
 	"sync"
 	"time"
 
@@ -40,6 +41,9 @@ const (
 	deletionInterval = 500 * time.Millisecond
 	// current is for how long an answer is taken for that of all Machines of a cluster.
 	probeTTL = 5 * time.Second
+	// throttleIdleTTL is how long the throttle keeps the state of a cluster after its last use. A waiting
+	// Machine is requeued every probeTTL, which keeps the state of its cluster in use.
+	throttleIdleTTL = 10 * time.Minute
 )
 
 // inLine is the wait where many Machines of a cluster that does not answer are to go.
@@ -51,18 +55,6 @@ func waitForDeletionSlot(o observed, slot time.Time) step {
 	return next
 }
 
-// line is what is known of one workload cluster. Machines of one that does not answer wait for each other: a
-// hundred that went at once would take all workers of Cluster API's, and other clusters' Machines would wait for
-// a minute.
-type clusterSlots struct {
-	sync.Mutex
-	asked   time.Time
-	answers bool
-	// turns are when each Machine may go that wanted to since it went silent, and next is when one more may.
-	turns map[types.UID]time.Time
-	next  time.Time
-}
-
 // turn says when a Machine may be deleted without holding up those of other clusters; zero: now. A
 // killSwitch waits for nobody, and one without a Node has nothing to ask its cluster.
 func (r *Reconciler) deletionSlot(ctx context.Context, o observed) time.Time {
@@ -70,37 +62,82 @@ func (r *Reconciler) deletionSlot(ctx context.Context, o observed) time.Time {
 		return time.Time{}
 	}
 	cluster := client.ObjectKey{Namespace: o.machine.Namespace, Name: o.machine.Spec.ClusterName}
-	known, _ := r.lines.LoadOrStore(cluster, &clusterSlots{turns: map[types.UID]time.Time{}})
-	l := known.(*clusterSlots)
-	l.Lock()
-	defer l.Unlock()
+	return r.throttle.forCluster(cluster).reserve(o.machine.UID, func() (bool, time.Time) { return r.Answers(ctx, cluster) })
+}
+
+// deletionThrottle spreads out the deletion of Machines whose workload cluster is unreachable. Deleting a
+// hundred of them at once would occupy all of Cluster API's workers and delay the Machines of other
+// clusters by a minute. The zero value is ready to use.
+type deletionThrottle struct {
+	mu       sync.Mutex
+	clusters map[client.ObjectKey]*clusterSlots
+}
+
+// forCluster returns the deletion slots of a workload cluster. It also drops idle entries, so that entries
+// for deleted Clusters do not accumulate.
+func (t *deletionThrottle) forCluster(cluster client.ObjectKey) *clusterSlots {
+	t.mu.Lock()
+	defer t.mu.Unlock()
 	now := time.Now()
-	if now.Sub(l.asked) > probeTTL {
-		var last time.Time
-		l.answers, last = r.Answers(ctx, cluster)
-		l.asked = now
-		if l.answers || last.After(l.next) { // It may have answered when nobody asked, and be silent anew.
-			clear(l.turns)
+	maps.DeleteFunc(t.clusters, func(_ client.ObjectKey, c *clusterSlots) bool { return now.Sub(c.lastUsed) > throttleIdleTTL })
+	if t.clusters == nil {
+		t.clusters = map[client.ObjectKey]*clusterSlots{}
+	}
+	if t.clusters[cluster] == nil {
+		t.clusters[cluster] = &clusterSlots{slots: map[types.UID]time.Time{}}
+	}
+	t.clusters[cluster].lastUsed = now
+	return t.clusters[cluster]
+}
+
+// clusterSlots assigns deletion times to the Machines of one workload cluster.
+type clusterSlots struct {
+	// lastUsed is guarded by the mutex of the deletionThrottle.
+	lastUsed time.Time
+
+	// mu guards the fields below. Each cluster has its own mutex because it is held during a probe.
+	mu        sync.Mutex
+	probedAt  time.Time
+	reachable bool
+	// slots contains the deletion time assigned to each Machine since the cluster became unreachable.
+	slots map[types.UID]time.Time
+	// nextSlot is the earliest deletion time that has not been assigned yet.
+	nextSlot time.Time
+}
+
+// reserve returns the time at which a Machine may be deleted. A Machine keeps its slot across calls. The
+// probe function reports whether the cluster is reachable now and when it was last reached.
+func (c *clusterSlots) reserve(machine types.UID, probe func() (reachable bool, lastReached time.Time)) time.Time {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	now := time.Now()
+	if now.Sub(c.probedAt) > probeTTL {
+		var lastReached time.Time
+		c.reachable, lastReached = probe()
+		c.probedAt = now
+		// The slots are also reset if the cluster recovered and became unreachable again between two probes.
+		if c.reachable || lastReached.After(c.nextSlot) {
+			clear(c.slots)
 		}
-		if len(l.turns) == 0 {
-			l.next = last.Add(disconnectAfter)
+		if len(c.slots) == 0 {
+			c.nextSlot = lastReached.Add(disconnectAfter)
 		}
 	}
-	turn, waits := l.turns[o.machine.UID]
+	slot, reserved := c.slots[machine]
 	switch {
-	case l.answers:
+	case c.reachable:
 		return now
-	case waits:
-		return turn
-	case len(l.turns) < maxUnreachableDeletions:
-		turn = now
+	case reserved:
+		return slot
+	case len(c.slots) < maxUnreachableDeletions:
+		slot = now
 	default:
-		turn = l.next
-		if turn.Before(now) {
-			turn = now
+		slot = c.nextSlot
+		if slot.Before(now) {
+			slot = now
 		}
-		l.next = turn.Add(deletionInterval)
+		c.nextSlot = slot.Add(deletionInterval)
 	}
-	l.turns[o.machine.UID] = turn
-	return turn
+	c.slots[machine] = slot
+	return slot
 }

@@ -46,7 +46,7 @@ func TestDeletionSlotThrottlesUnreachableCluster(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				g, r, o := NewWithT(t), &Reconciler{}, newObserved(schedule.Off, running)
 				o.machine.Status.NodeRef.Name = "node"
-				for _, night := range []string{"first", "second"} { // Nobody asks by day, when it answers.
+				for i, night := range []string{"first", "second", "third"} { // The cluster recovers unobserved between outages.
 					asked, began := 0, time.Now()
 					r.Answers = func(context.Context, client.ObjectKey) (bool, time.Time) {
 						asked++
@@ -65,9 +65,23 @@ func TestDeletionSlotThrottlesUnreachableCluster(t *testing.T) {
 					g.Expect(turns[19]).To(Equal(row.last), night)
 					g.Expect(turn(19)).To(Equal(row.last), "its turn is kept")
 					g.Expect(asked).To(Equal(1), "one answer is enough for all")
-					time.Sleep(24 * time.Hour)
+					time.Sleep(throttleIdleTTL/2 + time.Duration(i)*24*time.Hour) // The state survives only the first pause.
 				}
 			})
 		})
 	}
+}
+
+func TestDeletionThrottleDropsIdleClusters(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g, throttle := NewWithT(t), &deletionThrottle{}
+		idle, busy := client.ObjectKey{Name: "idle"}, client.ObjectKey{Name: "busy"}
+		throttle.forCluster(idle)
+		slots := throttle.forCluster(busy)
+		for range 3 {
+			time.Sleep(throttleIdleTTL / 2)
+			g.Expect(throttle.forCluster(busy)).To(BeIdenticalTo(slots))
+		}
+		g.Expect(throttle.clusters).NotTo(HaveKey(idle))
+	})
 }

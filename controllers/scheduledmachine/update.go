@@ -93,7 +93,7 @@ func (o observed) desiredMachine() *clusterv1.Machine {
 	}
 	m.Labels = mergeOwned(m.Labels, withManagedLabels(o.sm, labels), ownedKeys(m, "labels"))
 	m.Annotations = mergeOwned(m.Annotations, annotations, ownedKeys(m, "annotations"))
-	if m.Spec.Version == "" && machineChildKinds(m)[1] == kubeadmConfig {
+	if m.Spec.Version == "" && requiresMachineVersion(machineChildKinds(m).bootstrap) {
 		m.Spec.Version = o.version // It waits for one, and would for ever.
 	}
 	return m

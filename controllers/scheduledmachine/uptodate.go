@@ -56,9 +56,9 @@ func (r *Reconciler) changedFields(ctx context.Context, o observed) ([]string, e
 	if v := o.sm.Spec.Version; v != "" && "v"+strings.TrimPrefix(v, "v") != o.machine.Spec.Version {
 		fields = append(fields, "spec.version")
 	}
-	for i, c := range o.sources {
-		obj := o.children[i]
-		if obj == nil && o.names(i, c.kind) {
+	for _, c := range o.sources.all() {
+		obj := o.children.get(c.role)
+		if obj == nil && o.machineUses(c) {
 			var err error
 			if obj, err = r.getChild(ctx, c.kind, o.sm, false); err != nil {
 				return nil, err

@@ -32,7 +32,7 @@ import (
 // versionFor is that of the Machine: what the spec says, or, where its bootstrap provider needs one
 // and the spec has none, that of the Cluster's control plane.
 func (r *Reconciler) machineVersion(ctx context.Context, o observed) (string, error) {
-	if o.sm.Spec.Version != "" || o.sources[1].kind != kubeadmConfig {
+	if o.sm.Spec.Version != "" || !requiresMachineVersion(o.sources.bootstrap.kind) {
 		return o.sm.Spec.Version, nil
 	}
 	controlPlane, err := r.getControlPlane(ctx, o.cluster)
@@ -42,7 +42,7 @@ func (r *Reconciler) machineVersion(ctx context.Context, o observed) (string, er
 	version := controlPlaneVersion(o.cluster, controlPlane)
 	if version == "" {
 		return "", &problem{v1alpha1.VersionMissingReason, fmt.Sprintf("spec.version: a %s needs it, and Cluster %s tells of no version of its control plane; "+
-			"write the Kubernetes version that the control plane has, such as v1.36.4", kubeadmConfig.Kind, o.cluster.Name)}
+			"write the Kubernetes version that the control plane has, such as v1.36.4", o.sources.bootstrap.kind.Kind, o.cluster.Name)}
 	}
 	return version, nil
 }
