@@ -46,13 +46,14 @@ type preflight struct {
 type preflightResult struct {
 	condition metav1.Condition
 	uid       types.UID
+	specHash  string
 	checkedAt time.Time
 }
 
 // record stores the result of a preflight check.
 func (p *preflight) record(sm *v1alpha1.ScheduledMachine, condition metav1.Condition, now time.Time) {
 	condition.ObservedGeneration = sm.Generation
-	p.results.Store(client.ObjectKeyFromObject(sm), &preflightResult{condition: condition, uid: sm.UID, checkedAt: now})
+	p.results.Store(client.ObjectKeyFromObject(sm), &preflightResult{condition: condition, uid: sm.UID, specHash: hashWithoutTaints(sm.Spec), checkedAt: now})
 }
 
 // lastResult returns the stored preflight result if it applies to the current spec, and nil otherwise.
@@ -64,9 +65,18 @@ func (p *preflight) lastResult(sm *v1alpha1.ScheduledMachine) *preflightResult {
 		return nil
 	case last.condition.ObservedGeneration == sm.Generation:
 		return last
+	case last.condition.Reason == v1alpha1.ObjectsAcceptedReason && last.specHash == hashWithoutTaints(sm.Spec):
+		// Taints do not affect the checked objects, and repeating the dry runs would slow down the Node update.
+		return last
 	default:
 		return nil
 	}
+}
+
+// hashWithoutTaints returns a hash of all spec fields except nodeTaints.
+func hashWithoutTaints(spec v1alpha1.ScheduledMachineSpec) string {
+	spec.NodeTaints = nil
+	return hashJSON(spec)
 }
 
 // forget drops the stored result of a ScheduledMachine that this controller no longer reconciles.

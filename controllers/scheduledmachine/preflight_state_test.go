@@ -1,0 +1,47 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scheduledmachine
+
+import (
+	"errors"
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+)
+
+func TestPreflightReusesAcceptedResultAfterTaintEdit(t *testing.T) {
+	for name, row := range map[string]struct {
+		errs   []error
+		hold   bool
+		reused bool
+	}{
+		"only the taints changed":   {reused: true},
+		"another field changed too": {hold: true},
+		"the last check failed":     {errs: []error{errors.New("rejected")}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p, sm := &preflight{}, newObserved(schedule.On).sm
+			p.record(sm, objectsValidCondition(row.errs), noon)
+			sm.Generation++
+			sm.Spec.NodeTaints, sm.Spec.HoldUntilTainted = []v1alpha1.NodeTaint{{Key: "a", Effect: "NoSchedule"}}, row.hold
+			NewWithT(t).Expect(p.lastResult(sm) != nil).To(Equal(row.reused))
+		})
+	}
+}
