@@ -77,7 +77,13 @@ func (s *statusBuilder) updateShutdownAnnotation() {
 	switch {
 	case s.want == schedule.Off && s.machine != nil && !isDeleting(s.machine) && !recorded:
 		metav1.SetMetaDataAnnotation(&s.sm.ObjectMeta, v1alpha1.ShutdownSinceAnnotation, since.UTC().Format(time.RFC3339Nano))
-	case s.want == schedule.On, s.reason == v1alpha1.DisabledReason, s.isFullyShutDown():
+	case s.isScheduledToRun(), s.reason == v1alpha1.DisabledReason, s.isFullyShutDown():
 		delete(s.sm.Annotations, v1alpha1.ShutdownSinceAnnotation) // Whatever comes next has a grace of its own.
 	}
+}
+
+// isScheduledToRun reports whether an existing Machine should be running because its window is open. That
+// includes an invalid spec, which prevents the creation of a Machine but not the cancellation of a shutdown.
+func (o observed) isScheduledToRun() bool {
+	return o.want == schedule.On || o.active && o.reason == v1alpha1.InvalidSpecReason
 }

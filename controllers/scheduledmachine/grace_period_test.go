@@ -22,11 +22,14 @@ import (
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
 func TestShutdownSince(t *testing.T) {
@@ -89,4 +92,31 @@ func TestShutdownSinceIgnoresTimesBeforeMissedWindow(t *testing.T) {
 		g.Expect(since).To(BeTemporally("==", noon))
 		g.Expect(recorded).To(BeFalse())
 	}
+}
+
+func TestShutdownWithInvalidTaint(t *testing.T) {
+	g, o := NewWithT(t), newObserved(schedule.On, running)
+	sm := o.sm
+	sm.Spec.Schedule = v1alpha1.Schedule{DaysOfWeek: []string{"mon-sun"}, HoursOfDay: []string{"9-11", "13"}}
+	sm.Spec.GracefulShutdownTimeout = "2h"
+	sm.Spec.NodeTaints = []v1alpha1.NodeTaint{{Key: "node-restriction.kubernetes.io/pool", Effect: "NoSchedule"}}
+	reconcileAt := func(afterNoon time.Duration, machine *clusterv1.Machine) *statusBuilder {
+		state := evaluateSchedule(inputs.Objects{ScheduledMachine: sm, Cluster: o.cluster, Machine: machine}, noon.Add(afterNoon))
+		s := newStatusBuilder(state, decide(state), nil)
+		s.updateShutdownAnnotation()
+		s.computeStatus(func(gk schema.GroupKind) (schema.GroupVersionKind, error) { return gk.WithVersion("v1"), nil })
+		sm = s.sm
+		g.Expect(sm.Status.Phase).To(Equal(v1alpha1.PhaseError))
+		g.Expect(conditions.GetReason(sm, v1alpha1.ReadyCondition)).To(Equal(v1alpha1.InvalidSpecReason))
+		return s
+	}
+
+	s := reconcileAt(-time.Hour, o.machine)
+	g.Expect(s.next).To(BeZero(), "the Machine keeps running in its window")
+	g.Expect(s.nextRequeueTime()).To(BeTemporally("==", noon))
+	g.Expect(reconcileAt(0, o.machine).sm.Annotations).To(HaveKey(v1alpha1.ShutdownSinceAnnotation), "the grace period starts")
+	g.Expect(reconcileAt(time.Hour, o.machine).sm.Annotations).To(BeEmpty(), "the second window cancels the shutdown")
+	g.Expect(reconcileAt(3*time.Hour, o.machine).next.action).To(Equal(actionNone))
+	g.Expect(reconcileAt(4*time.Hour, o.machine).next.action).To(Equal(actionDeleteMachine))
+	g.Expect(reconcileAt(22*time.Hour, nil).next).To(BeZero(), "no Machine is created the next morning")
 }

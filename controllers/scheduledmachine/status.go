@@ -120,7 +120,7 @@ func (r *Reconciler) emitShutdownEvent(ctx context.Context, s *statusBuilder) {
 	case started:
 		r.Recorder.Eventf(s.sm, corev1.EventTypeNormal, v1alpha1.ShutdownStartedEvent, "%s; %s", strings.TrimSuffix(s.message, "."), s.next.message)
 		ctrl.LoggerFrom(ctx).Info("Shutdown started", "Machine", s.machine.Name, "deadline", s.next.requeueAt)
-	case s.want == schedule.On && s.machine != nil && !isDeleting(s.machine):
+	case s.isScheduledToRun() && s.machine != nil && !isDeleting(s.machine):
 		r.Recorder.Eventf(s.sm, corev1.EventTypeNormal, v1alpha1.ShutdownCancelledEvent, "The window opened again: Machine %s stays", s.machine.Name)
 		ctrl.LoggerFrom(ctx).Info("Shutdown cancelled: the window opened again", "Machine", s.machine.Name)
 	}
