@@ -18,6 +18,7 @@ package scheduledmachine
 
 import (
 	"context"
+	"encoding/json"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -33,6 +34,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
 func TestCreateObjectOmitsRejectedEmptySpec(t *testing.T) {
@@ -86,5 +88,34 @@ func TestWithDeletionTimeoutsIsNeverUnlimited(t *testing.T) {
 		NewWithT(t).Expect(withDeletionTimeouts(clusterv1.MachineDeletionSpec{}, spec)).To(Equal(clusterv1.MachineDeletionSpec{
 			NodeDrainTimeoutSeconds: &seconds[0], NodeVolumeDetachTimeoutSeconds: &seconds[1],
 		}), value)
+	}
+}
+
+func TestNewChildWithHoldUntilTainted(t *testing.T) {
+	const tainted = `{"joinConfiguration": {"nodeRegistration": {"taints": [{"key": "` + v1alpha1.PendingTaint + `", "effect": "NoSchedule"}]}}}`
+	for name, row := range map[string]struct {
+		hold                      bool
+		kind, spec, want, wantErr string
+	}{
+		"option off":       {false, "KubeadmConfig", `{}`, `{}`, ""},
+		"another provider": {true, "TalosConfig", `{}`, `{}`, ""},
+		"empty spec":       {true, "KubeadmConfig", `{}`, tainted, ""},
+		"no spec":          {true, "KubeadmConfig", ``, tainted, ""},
+		"null spec":        {true, "KubeadmConfig", `null`, tainted, ""},
+		"malformed parent": {true, "KubeadmConfig", `{"joinConfiguration": []}`, "", "joinConfiguration must be an object"},
+		"malformed taints": {true, "KubeadmConfig", `{"joinConfiguration": {"nodeRegistration": {"taints": "a"}}}`, "", "taints must be a list"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g, o := NewWithT(t), newObserved(schedule.On, func(o *observed) {
+				o.sm.Spec.HoldUntilTainted, o.sm.Spec.BootstrapSpec.Kind, o.sm.Spec.BootstrapSpec.Spec.Raw = row.hold, row.kind, []byte(row.spec)
+			})
+			obj, _, err := (&Reconciler{}).newChild(t.Context(), o, o.sources.bootstrap)
+			if row.wantErr != "" {
+				g.Expect(err).To(MatchError(And(HavePrefix("spec.bootstrapSpec: "), HaveSuffix(row.wantErr))))
+				return
+			}
+			g.Expect(err).NotTo(HaveOccurred())
+			g.Expect(json.Marshal(obj.Object["spec"])).To(MatchJSON(row.want))
+		})
 	}
 }

@@ -97,13 +97,15 @@ const registerWithTaintsArg = "register-with-taints"
 func addPendingTaint(config *unstructured.Unstructured) error {
 	registration := config.Object
 	for _, name := range []string{"spec", "joinConfiguration", "nodeRegistration"} {
-		if registration[name] == nil {
-			registration[name] = map[string]any{}
-		}
-		var ok bool
-		if registration, ok = registration[name].(map[string]any); !ok {
+		nested, ok := registration[name].(map[string]any)
+		if !ok && registration[name] != nil {
 			return errors.New(name + " must be an object")
 		}
+		if nested == nil {
+			nested = map[string]any{}
+			registration[name] = nested
+		}
+		registration = nested
 	}
 
 	switch args := registration["kubeletExtraArgs"].(type) {

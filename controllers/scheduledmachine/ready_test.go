@@ -56,6 +56,12 @@ func TestReadyAndKstatus(t *testing.T) {
 			s.machine.Status.Conditions = []metav1.Condition{{Type: clusterv1.MachineReadyCondition, Status: is, Reason: "NotReady", Message: "* NodeHealthy: no Node yet"}}
 		}
 	}
+	held := func(reason string) func(*statusBuilder) {
+		return func(s *statusBuilder) {
+			s.setCondition(newCondition(v1alpha1.NodeHeldCondition, metav1.ConditionTrue, reason, ""))
+		}
+	}
+	editSpec := func(s *statusBuilder) { s.sm.Generation++ }
 	closed := func(s *statusBuilder) { s.want, s.reason = schedule.Off, v1alpha1.OutOfWindowReason }
 	going := func(since time.Duration) func(*statusBuilder) {
 		return func(s *statusBuilder) {
@@ -80,6 +86,19 @@ func TestReadyAndKstatus(t *testing.T) {
 			s.machine.Status.Deprecated = &clusterv1.MachineDeprecatedStatus{V1Beta1: &clusterv1.MachineV1Beta1DeprecatedStatus{FailureMessage: ptr.To("no such flavor")}}
 		}}, "False/NotReady", status.InProgressStatus, 0},
 		{"all is well", []func(*statusBuilder){made(time.Hour, metav1.ConditionTrue), tainted("True", v1alpha1.TaintsAppliedReason)}, "True/Ready", status.CurrentStatus, 0},
+		{"NodeTainted describes the previous generation", []func(*statusBuilder){made(time.Hour, "True"), tainted("True", v1alpha1.TaintsAppliedReason), editSpec},
+			"Unknown/TaintsNotObserved", status.InProgressStatus, 0},
+		{"NodeTainted is stale on a new Machine", []func(*statusBuilder){made(0, "True"), tainted("True", v1alpha1.TaintsAppliedReason), editSpec},
+			"Unknown/TaintsNotObserved", status.InProgressStatus, 0},
+		{"NodeTainted is stale during shutdown", []func(*statusBuilder){going(0), tainted("True", v1alpha1.TaintsAppliedReason), editSpec},
+			"True/ShuttingDown", status.CurrentStatus, drains + starts},
+		{"the Node is held", []func(*statusBuilder){made(0, "False"), held(v1alpha1.WaitingForTaintsReason)}, "True/Starting", status.CurrentStatus, starts},
+		{"the Node is held too long while starting", []func(*statusBuilder){made(0, "False"), held(v1alpha1.NodeHeldTooLongReason)},
+			"False/NodeHeldTooLong", status.InProgressStatus, starts},
+		{"the Node is tainted but held too long", []func(*statusBuilder){made(0, "True"), tainted("True", v1alpha1.TaintsAppliedReason), held(v1alpha1.NodeHeldTooLongReason)},
+			"False/NodeHeldTooLong", status.InProgressStatus, 0},
+		{"the Node is held because of a conflict", []func(*statusBuilder){made(0, "True"), tainted("False", v1alpha1.TaintOwnershipConflictReason), held(v1alpha1.NodeHeldTooLongReason)},
+			"False/TaintOwnershipConflict", status.InProgressStatus, time.Minute},
 		{"its Node broke", []func(*statusBuilder){made(time.Hour, metav1.ConditionFalse)}, "False/NotReady", status.InProgressStatus, 0},
 		{"a taint is another's", []func(*statusBuilder){made(0, metav1.ConditionTrue), tainted("False", v1alpha1.TaintOwnershipConflictReason)}, "False/TaintOwnershipConflict", status.InProgressStatus, time.Minute},
 

@@ -56,3 +56,28 @@ func TestSetMachineUpToDate(t *testing.T) {
 		})
 	}
 }
+
+func TestChangedFieldsWithHoldUntilTainted(t *testing.T) {
+	on := func(o *observed) { o.sm.Spec.HoldUntilTainted = true }
+	off := func(o *observed) { o.sm.Spec.HoldUntilTainted = false }
+	talos := func(o *observed) { o.sm.Spec.BootstrapSpec.Kind = "TalosConfig" }
+	editBootstrap := func(o *observed) { o.sm.Spec.BootstrapSpec.Spec.Raw = []byte(`{"format":"ignition"}`) }
+	for name, row := range map[string]struct {
+		changes []change
+		want    []string
+	}{
+		"on from the start":           {[]change{on, running}, nil},
+		"turned on":                   {[]change{running, on}, []string{"spec.holdUntilTainted"}},
+		"turned off":                  {[]change{on, running, off}, []string{"spec.holdUntilTainted"}},
+		"turned on with another edit": {[]change{running, on, editBootstrap}, []string{"spec.bootstrapSpec", "spec.holdUntilTainted"}},
+		"turned on for Talos":         {[]change{talos, running, on}, nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g, o := NewWithT(t), newObserved(schedule.On, row.changes...)
+			g.Expect((&Reconciler{}).changedFields(t.Context(), o)).To(Equal(row.want))
+			g.Expect(decide(o)).To(BeZero(), "a running Machine is not replaced")
+			o.machine = nil
+			g.Expect(decide(o).action == actionDeleteChildren).To(Equal(row.want != nil), "an unused, outdated bootstrap object is recreated")
+		})
+	}
+}
