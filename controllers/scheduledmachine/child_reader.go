@@ -42,10 +42,11 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// find returns the object of that kind and the ScheduledMachine's name, or nil. Unless it is to be
-// live, it also watches the kind from then on; and until the watch has delivered what is there it
-// reads from the API server: where a kind may not be listed, that answers at once, and the cache
-// never would. What is found has metadata alone: nothing else is read, and it would fill the cache.
+// getChild returns the object of the given kind that has the ScheduledMachine's name, or nil if it does
+// not exist. Only metadata is read, which keeps the informer cache small.
+//
+// Unless live is true, getChild also starts watching the kind. It reads from the API server until that
+// watch has synced, because a cached read would block forever if the manager may not list the kind.
 func (r *Reconciler) getChild(ctx context.Context, gk schema.GroupKind, sm *v1alpha1.ScheduledMachine, live bool) (*unstructured.Unstructured, error) {
 	gvk, err := r.servedVersion(ctx, gk)
 	if err != nil {
@@ -57,7 +58,8 @@ func (r *Reconciler) getChild(ctx context.Context, gk schema.GroupKind, sm *v1al
 		if err := r.childWatcher.watch(ctx, obj); err != nil {
 			return nil, err
 		}
-		informer, err := r.Cache.GetInformer(ctx, obj.DeepCopy(), cache.BlockUntilSynced(false)) // It keeps it.
+		// The cache retains the object that it is given, so pass a copy.
+		informer, err := r.Cache.GetInformer(ctx, obj.DeepCopy(), cache.BlockUntilSynced(false))
 		if err != nil {
 			return nil, fmt.Errorf("watching kind %s: %w", gk, err)
 		}
@@ -73,7 +75,7 @@ func (r *Reconciler) getChild(ctx context.Context, gk schema.GroupKind, sm *v1al
 	return &unstructured.Unstructured{Object: content}, err
 }
 
-// reader reads from the API server where it is to be live, and else from the cache.
+// reader returns the API server reader if live is true, and the cached client otherwise.
 func (r *Reconciler) reader(live bool) client.Reader {
 	if live {
 		return r.APIReader
@@ -81,17 +83,18 @@ func (r *Reconciler) reader(live bool) client.Reader {
 	return r.Client
 }
 
-// served is the kind in the version that its provider's CRD names: the one that the API server
-// prefers is known from when it was first asked, and may be served no longer.
+// servedVersion returns the API version to use for a kind. It prefers the version in the contract labels
+// of the CRD, because the RESTMapper caches the preferred version, which a provider upgrade may have
+// removed.
 func (r *Reconciler) servedVersion(ctx context.Context, gk schema.GroupKind) (schema.GroupVersionKind, error) {
 	mapping, err := r.Client.RESTMapper().RESTMapping(gk)
 	if err != nil {
-		return schema.GroupVersionKind{}, fmt.Errorf("finding the API of kind %s: %w", gk, err)
+		return schema.GroupVersionKind{}, fmt.Errorf("looking up the API resource for kind %s: %w", gk, err)
 	}
-	// The right to create something in a namespace must not become one to create it
-	// for the whole cluster.
+	// Permission to create a ScheduledMachine in one namespace must not let a user create cluster-scoped
+	// objects.
 	if mapping.Scope.Name() != meta.RESTScopeNameNamespace {
-		return schema.GroupVersionKind{}, fmt.Errorf("kind %s is cluster-scoped and cannot be made for a ScheduledMachine; name a namespaced kind", gk)
+		return schema.GroupVersionKind{}, fmt.Errorf("kind %s is cluster-scoped and cannot be created by a ScheduledMachine; use a namespaced kind", gk)
 	}
 	crd, err := r.getCRDMetadata(ctx, gk)
 	if client.IgnoreNotFound(err) != nil {
@@ -103,7 +106,8 @@ func (r *Reconciler) servedVersion(ctx context.Context, gk schema.GroupKind) (sc
 	return mapping.GroupVersionKind, nil
 }
 
-// definition reads the metadata of a kind's CRD, through the cache. It has its name also where it is not there.
+// getCRDMetadata reads the metadata of a kind's CRD from the cache. The name of the returned object is set
+// even on error, so that callers can use it in messages.
 func (r *Reconciler) getCRDMetadata(ctx context.Context, gk schema.GroupKind) (*metav1.PartialObjectMetadata, error) {
 	crd := &metav1.PartialObjectMetadata{}
 	crd.SetGroupVersionKind(schema.GroupVersionKind{Group: "apiextensions.k8s.io", Version: "v1", Kind: "CustomResourceDefinition"})
@@ -114,8 +118,8 @@ func (r *Reconciler) getCRDMetadata(ctx context.Context, gk schema.GroupKind) (*
 	return crd, nil
 }
 
-// contractVersion is the version of a kind that its CRD's labels name for the newest contract,
-// which is the one that Cluster API uses; empty where they name none.
+// contractVersion returns the API version that a CRD's labels list for the newest Cluster API contract.
+// Cluster API uses the same version. The result is empty if the CRD has no contract label.
 func contractVersion(labels map[string]string) string {
 	for _, contract := range []string{"v1beta2", "v1beta1"} {
 		if versions := labels[clusterv1.GroupVersion.Group+"/"+contract]; versions != "" {
@@ -125,14 +129,14 @@ func contractVersion(labels map[string]string) string {
 	return ""
 }
 
-// childWatch watches the kinds of children, each from when it is first needed. Unlike Cluster
-// API's ObjectTracker it goes on in another version where an upgrade of the provider ends one.
+// childWatcher starts a watch for each bootstrap and infrastructure kind on first use. Unlike Cluster
+// API's ObjectTracker, it replaces the watch when a provider upgrade changes the API version.
 type childWatcher struct {
 	controller controller.Controller
 	cache      cache.Cache
 	scheme     *runtime.Scheme
 	log        logr.Logger
-	versions   sync.Map // the version of each kind
+	versions   sync.Map // versions maps each GroupKind to the GroupVersionKind being watched.
 }
 
 func (w *childWatcher) watch(ctx context.Context, o *metav1.PartialObjectMetadata) error {
@@ -145,7 +149,7 @@ func (w *childWatcher) watch(ctx context.Context, o *metav1.PartialObjectMetadat
 		old := &metav1.PartialObjectMetadata{}
 		old.SetGroupVersionKind(before.(schema.GroupVersionKind))
 		if err := w.cache.RemoveInformer(ctx, old); err != nil {
-			return fmt.Errorf("watching %s no more: %w", before, err)
+			return fmt.Errorf("stopping the watch for %s: %w", before, err)
 		}
 	}
 	err := w.controller.Watch(source.Kind(w.cache, client.Object(o.DeepCopy()), enqueueOwner(),
@@ -154,6 +158,6 @@ func (w *childWatcher) watch(ctx context.Context, o *metav1.PartialObjectMetadat
 		w.versions.Delete(gvk.GroupKind())
 		return fmt.Errorf("watching %s: %w", gvk, err)
 	}
-	w.log.Info("Watching children", "kind", gvk.String())
+	w.log.Info("Started watching a bootstrap or infrastructure kind", "kind", gvk.String())
 	return nil
 }

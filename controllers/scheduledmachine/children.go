@@ -112,7 +112,7 @@ func newChildSource(role childRole, embedded *v1alpha1.EmbeddedObject, template 
 	return c
 }
 
-// specField is the field of spec that says what the child is.
+// specField returns the name of the spec field that defines the object, such as bootstrapRef.
 func (c childSource) specField() string {
 	if c.template != nil {
 		return string(c.role) + "Ref"
@@ -124,7 +124,7 @@ func (c childSource) specField() string {
 func hashJSON(value any) string {
 	data, err := json.Marshal(value)
 	if err != nil {
-		return "" // What cannot be marshalled came from no API server.
+		return "" // Values decoded from an API server response can always be marshalled.
 	}
 	sum := sha256.Sum256(data)
 	return hex.EncodeToString(sum[:8])
@@ -141,9 +141,12 @@ func (c childSource) groupKind() schema.GroupKind {
 	}
 }
 
-// kinds are those that objects of ours may have, in an order that stays: a failure that names one of
-// them must read the same each time, or each attempt writes status and sends an Event. What a spec may
-// not name was never made, and the manager may have no right to look for it.
+// childKinds returns the kinds that the ScheduledMachine's bootstrap and infrastructure objects can have.
+// It skips API groups that validation rejects: such objects are never created, and the manager may lack
+// permission to read them.
+//
+// The result is sorted so that a failing read produces the same error each time. Otherwise every retry
+// would write status and emit an Event.
 func (o observed) childKinds() []schema.GroupKind {
 	kinds := sets.Set[schema.GroupKind]{}
 	for _, c := range o.sources.all() {
@@ -165,7 +168,8 @@ func (o observed) machineUses(c childSource) bool {
 	return o.machine == nil || machineChildKinds(o.machine).get(c.role) == c.kind
 }
 
-// machineChildren are the kinds of a Machine's infrastructure and bootstrap objects.
+// machineChildKinds returns the kinds of the infrastructure and bootstrap objects that a Machine refers
+// to.
 func machineChildKinds(m *clusterv1.Machine) childPair[schema.GroupKind] {
 	return childPair[schema.GroupKind]{
 		infrastructure: schema.GroupKind{Group: m.Spec.InfrastructureRef.APIGroup, Kind: m.Spec.InfrastructureRef.Kind},
@@ -190,8 +194,8 @@ func (o observed) terminatingChild() *unstructured.Unstructured {
 	return nil
 }
 
-// useless are the objects of ours that no Machine will be made of: no one is to be, they are going, or
-// the spec was edited since they were made.
+// obsoleteChildren returns the bootstrap and infrastructure objects that no Machine will use. An object is
+// obsolete if no Machine is scheduled, if it is being deleted, or if it was created from an older spec.
 func (o observed) obsoleteChildren() []*unstructured.Unstructured {
 	obsolete := slices.Clone(o.previousKindChildren)
 	for _, c := range o.sources.all() {

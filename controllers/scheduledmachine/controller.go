@@ -14,14 +14,6 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package scheduledmachine makes a Machine exist while its ScheduledMachine's
-// window is open.
-//
-// What there is is read into one record (observe.go). From that a pure function says what to do now
-// (decide.go): one write, which is done (create.go, update.go, going.go), and it is asked again, or one
-// wait, which status tells (status.go). Spec, metadata, objects and the clock tell all; between
-// reconciles nothing is remembered but which Machines were made or deleted a moment ago, before the
-// cache shows it.
 package scheduledmachine
 
 import (
@@ -59,49 +51,49 @@ import (
 
 const controllerName = "scheduledmachine"
 
-// The ScheduledMachine itself: read, finalizer and owner references, status.
+// Watch ScheduledMachines, and update their finalizer, annotations, owner references and status.
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=scheduledmachines,verbs=get;list;watch;patch
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=scheduledmachines/status,verbs=patch
-// It is deleted once its Cluster is gone. OwnerReferencesPermissionEnforcement, which OpenShift turns on, asks for this right as well of whoever changes owner references.
+// Delete a ScheduledMachine after its Cluster has been deleted. The OwnerReferencesPermissionEnforcement admission plugin, which OpenShift enables, also requires this permission to change owner references.
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=scheduledmachines,verbs=delete
-// Owner references with blockOwnerDeletion to a ScheduledMachine, where OwnerReferencesPermissionEnforcement is on.
+// Set blockOwnerDeletion on owner references to a ScheduledMachine if OwnerReferencesPermissionEnforcement is enabled.
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=scheduledmachines/finalizers,verbs=update
-// An override takes the schedule's place until it ends, and is deleted then. One that was written by hand gets its ScheduledMachine for an owner.
+// Watch ScheduleOverrides, add the ScheduledMachine as the owner of manually created ones, and delete expired ones.
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=scheduleoverrides,verbs=get;list;watch;patch;delete
-// A SharedSchedule says when the Machines of many exist.
+// Watch the SharedSchedules that ScheduledMachines refer to.
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=sharedschedules,verbs=get;list;watch
-// The Cluster is read for existence, pause and deletion.
+// Check whether the Cluster exists, is paused or is being deleted.
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=clusters,verbs=get;list;watch
-// Machines are what this controller makes, keeps labelled and deletes.
+// Create and delete Machines on schedule, and keep their metadata up to date.
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machines,verbs=get;list;watch;create;patch;delete
-// The contract label of an embedded kind stands on its CRD; only metadata is read.
+// Read the Cluster API contract labels on the CRDs of bootstrap and infrastructure kinds. Only metadata is read.
 // +kubebuilder:rbac:groups=apiextensions.k8s.io,resources=customresourcedefinitions,verbs=get;list;watch
-// A Secret that has the name of the one that a bootstrap provider will write must not be somebody else's.
+// Check that no unrelated Secret has the name that the bootstrap provider will use for bootstrap data.
 // +kubebuilder:rbac:groups="",resources=secrets,verbs=get
-// What happened is told by Events.
+// Emit Events on ScheduledMachines.
 // +kubebuilder:rbac:groups="",resources=events,verbs=create;patch
-// A Metal3DataClaim bears the Metal3Machine's name, and outlives it by a moment.
+// Wait for the previous Machine's Metal3DataClaim to be deleted before creating a Metal3Machine with the same name.
 // +kubebuilder:rbac:groups=infrastructure.cluster.x-k8s.io,resources=metal3dataclaims,verbs=get
 
-// Reconciler makes a Machine exist while its ScheduledMachine's window is open.
+// Reconciler creates and deletes the Machine of a ScheduledMachine according to its schedule.
 type Reconciler struct {
 	// Client reads through the manager's cache.
 	Client client.Client
-	// Cache tells whether a kind's objects are known to it yet.
+	// Cache is used to check whether the informer for a bootstrap or infrastructure kind has synced.
 	Cache cache.Cache
-	// APIReader reads from the API server, where a stale answer would do harm.
+	// APIReader reads directly from the API server. It is used when acting on stale data would be harmful.
 	APIReader client.Reader
 	// StatusCache is shared by the controllers that write the status of the same objects. It is optional.
 	StatusCache *status.WriteCache
-	// Recorder takes the Events.
+	// Recorder emits Events.
 	Recorder record.EventRecorder
-	// Clock is asked for the time; the real clock in production.
+	// Clock provides the time at which schedules are evaluated. It is the real clock in production.
 	Clock clock.PassiveClock
-	// Answers asks a workload cluster whether it is there, and says when it last was. Where it is nil,
-	// Machines go at once, also many of a cluster that does not answer.
-	Answers func(ctx context.Context, cluster client.ObjectKey) (sm bool, last time.Time)
-	// WatchFilterValue limits the controller to objects with that value of the
-	// label cluster.x-k8s.io/watch-filter; empty means all.
+	// Answers reports whether a workload cluster is reachable now, and when it was last reached. If Answers is
+	// nil, Machine deletions in unreachable clusters are not throttled.
+	Answers func(ctx context.Context, cluster client.ObjectKey) (now bool, last time.Time)
+	// WatchFilterValue restricts the controller to objects whose cluster.x-k8s.io/watch-filter label has this
+	// value. If it is empty, all objects are reconciled.
 	WatchFilterValue string
 
 	childWatcher childWatcher
@@ -109,7 +101,7 @@ type Reconciler struct {
 	expectations expectations
 	preflight    preflight
 	throttle     deletionThrottle
-	// making counts the Machines that are being made now.
+	// creationsInFlight is the number of reconciles that are currently creating a Machine.
 	creationsInFlight atomic.Int32
 }
 
@@ -117,7 +109,7 @@ type Reconciler struct {
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) error {
 	log := ctrl.LoggerFrom(ctx).WithValues("controller", controllerName)
 	filter := predicates.ResourceHasFilterLabel(mgr.GetScheme(), log, r.WatchFilterValue)
-	// The priority of a ScheduledMachine is that of its place in the queue.
+	// spec.priority is implemented as the priority in the work queue.
 	options.UsePriorityQueue = ptr.To(true)
 	r.expectations = newExpectations()
 
@@ -143,8 +135,8 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	return nil
 }
 
-// Reconcile brings one ScheduledMachine's Machine into the state that its
-// schedule asks for now.
+// Reconcile creates, updates or deletes the Machine of one ScheduledMachine to match its schedule, and
+// updates the status.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (_ ctrl.Result, reterr error) {
 	sm := &v1alpha1.ScheduledMachine{}
 	if err := r.Client.Get(ctx, req.NamespacedName, sm); err != nil || !index.Ours(sm, r.WatchFilterValue) {
@@ -159,30 +151,32 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (_ ctrl.Re
 			r.requeueAfterError(req, s)
 		}
 	}()
-	// Before anything else is written, deletion included: in the middle of
-	// `clusterctl move` the source must neither gain a finalizer nor lose a Machine.
+	// Stop before any other write if the object is paused, even if it is being deleted. During `clusterctl
+	// move`, the controller must not add a finalizer or delete a Machine in the source cluster.
 	if err != nil || o.paused {
 		return ctrl.Result{}, err
 	}
 	if o.awaitingCache {
 		result := requeueSoon
-		if o.want != schedule.On { // A killSwitch must not wait behind others' Machines.
+		// A deletion, for example by killSwitch, must not be queued behind the creation of other Machines.
+		if o.want != schedule.On {
 			result.Priority = requeuePriority(sm)
 		}
 		return result, nil
 	}
 	written, err := r.ensureMetadata(ctx, o)
 	if written {
-		return ctrl.Result{}, nil // What was written is an event that brings the next reconcile.
+		return ctrl.Result{}, nil // The watch event for the write triggers the next reconcile.
 	}
 	next := step{}
-	if err == nil || o.want != schedule.On { // What is to go needs no owner.
+	// A failed metadata update blocks the creation of a Machine, but not its deletion.
+	if err == nil || o.want != schedule.On {
 		var stepErr error
 		o, next, stepErr = r.runSteps(ctx, o)
 		err = errors.Join(err, stepErr)
 	}
 	if isDeleting(o.sm) && len(o.sm.Finalizers) == 0 {
-		return ctrl.Result{}, err // It is gone.
+		return ctrl.Result{}, err // The last finalizer was removed, so there is no status to write.
 	}
 	s = newStatusBuilder(o, next, err)
 	s.updateShutdownAnnotation()
@@ -197,19 +191,19 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (_ ctrl.Re
 	if err = errors.Join(err, r.writeStatus(ctx, s, o.sm), r.reconcileOverride(ctx, s)); err != nil {
 		return ctrl.Result{Priority: requeuePriority(sm)}, err
 	}
-	// Not before status is known: what it says may turn with time.
+	// The requeue time is computed last, because computing the status can schedule a refresh.
 	return ctrl.Result{Priority: requeuePriority(sm), RequeueAfter: s.requeueAfter(r.Clock.Now())}, nil
 }
 
-// A ScheduledMachine goes with its Cluster, and with `clusterctl move`, but does not have it as an
-// owner: Argo CD would never prune it
-// (https://github.com/argoproj/gitops-engine/blob/b89b0871b414/pkg/cache/cluster.go, GetManagedLiveObjs).
-// clusterctl takes it along, with what it owns, for the label move-hierarchy of its CRD; the end of
-// its Cluster is noticed here.
-
-// ensureMetadata writes the finalizer, and takes the Cluster off the owners, where earlier versions
-// put it, in one request. A ScheduledMachine that has not had its Cluster made nothing that would
-// have to be cleaned up.
+// ensureMetadata adds the finalizer and removes the Cluster owner reference that earlier releases set, in
+// one request. The finalizer is only added once the Cluster exists, because nothing is created before
+// then.
+//
+// The Cluster must not own the ScheduledMachine, because Argo CD does not prune objects that have an owner
+// (see GetManagedLiveObjs in
+// https://github.com/argoproj/gitops-engine/blob/b89b0871b414/pkg/cache/cluster.go). Instead, this
+// function deletes the ScheduledMachine after its Cluster, and the move-hierarchy label on the CRD makes
+// `clusterctl move` include the ScheduledMachine and the objects it owns.
 func (r *Reconciler) ensureMetadata(ctx context.Context, o observed) (written bool, err error) {
 	if isDeleting(o.sm) {
 		return false, nil
@@ -217,7 +211,7 @@ func (r *Reconciler) ensureMetadata(ctx context.Context, o observed) (written bo
 	if o.cluster == nil {
 		return r.deleteIfClusterGone(ctx, o.sm)
 	}
-	clusterRecorded := hadCluster(o.sm) // Status has it.
+	clusterRecorded := hadCluster(o.sm) // Keep the old owner reference until status.clusterRef has replaced it.
 	isLegacyOwner := func(owner metav1.OwnerReference) bool { return clusterRecorded && owner.UID == o.cluster.UID }
 	if controllerutil.ContainsFinalizer(o.sm, v1alpha1.ScheduledMachineFinalizer) && !slices.ContainsFunc(o.sm.OwnerReferences, isLegacyOwner) {
 		return false, nil
@@ -226,24 +220,25 @@ func (r *Reconciler) ensureMetadata(ctx context.Context, o observed) (written bo
 		controllerutil.AddFinalizer(sm, v1alpha1.ScheduledMachineFinalizer)
 		sm.OwnerReferences = slices.DeleteFunc(sm.OwnerReferences, isLegacyOwner)
 	}); err != nil {
-		return false, asProblem(v1alpha1.CreateFailedReason, fmt.Errorf("writing finalizers and owners: %w", err))
+		return false, asProblem(v1alpha1.CreateFailedReason, fmt.Errorf("updating the finalizers and owners of the ScheduledMachine: %w", err))
 	}
 	return true, nil
 }
 
-// hadCluster tells whether status says of this very object that its Cluster was there. One that was
-// moved or restored, with its status or without, may be there before its Cluster.
+// hadCluster reports whether status records that the Cluster existed during the lifetime of this
+// ScheduledMachine. The UID is compared because a moved or restored ScheduledMachine can be created before
+// its Cluster, possibly with its old status.
 func hadCluster(sm *v1alpha1.ScheduledMachine) bool {
 	return ptr.Equal(sm.Status.ClusterRef, clusterReference(sm))
 }
 
-// clusterReference is what status has of a Cluster that is there.
+// clusterReference returns the value of status.clusterRef for a ScheduledMachine whose Cluster exists.
 func clusterReference(sm *v1alpha1.ScheduledMachine) *v1alpha1.ClusterReference {
 	return &v1alpha1.ClusterReference{Name: sm.Spec.ClusterName, ScheduledMachineUID: string(sm.UID)}
 }
 
-// act does what is to be done, step by step, until something has to be waited for. It returns what is
-// there then, and the step at which it came to rest or failed.
+// runSteps repeatedly decides on the next step and runs it, until it has to wait or a step fails. It
+// returns the updated observed state and the last step.
 func (r *Reconciler) runSteps(ctx context.Context, o observed) (observed, step, error) {
 	if o.want == schedule.On && o.machine == nil {
 		r.creationsInFlight.Add(1)
@@ -253,7 +248,8 @@ func (r *Reconciler) runSteps(ctx context.Context, o observed) (observed, step, 
 	for {
 		next := decide(o)
 		switch {
-		case next.action == actionNone, done.Has(next.action): // What has no effect is not done again and again.
+		case next.action == actionNone, done.Has(next.action):
+			// Stop if an action is chosen a second time, so that a write without effect cannot cause an endless loop.
 			return o, next, next.err
 		case o.needsLiveRead(next.action) && !o.live:
 			live, err := r.readObjects(ctx, o, true)
@@ -267,7 +263,7 @@ func (r *Reconciler) runSteps(ctx context.Context, o observed) (observed, step, 
 				return o, waitForDeletionSlot(o, slot), nil
 			}
 		}
-		if next.action != actionCreate { // Each creates something else.
+		if next.action != actionCreate { // actionCreate may repeat, because it creates a different object each time.
 			done.Insert(next.action)
 		}
 		after, err := r.runStep(ctx, o, next)
@@ -278,7 +274,7 @@ func (r *Reconciler) runSteps(ctx context.Context, o observed) (observed, step, 
 	}
 }
 
-// do does one thing, and returns what is there now.
+// runStep performs the action of one step and returns the updated observed state.
 func (r *Reconciler) runStep(ctx context.Context, o observed, next step) (observed, error) {
 	switch next.action {
 	case actionCreate:

@@ -43,7 +43,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-// Its Machine, its Cluster and its override bring requests to every manager.
+// Events for a Machine, Cluster or override enqueue the ScheduledMachine in every manager.
 func TestReconcileHonorsWatchFilter(t *testing.T) {
 	g := NewWithT(t)
 	sm := &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "worker", Labels: map[string]string{clusterv1.WatchLabel: "theirs"}}}
@@ -58,8 +58,8 @@ func TestReconcileHonorsWatchFilter(t *testing.T) {
 	}
 }
 
-// For a moment Cluster API has told of the host, and not that it is provisioned. A cache that does not show the
-// host by then is late, and the host not gone.
+// Cluster API sets providerID shortly before it marks the Machine as provisioned. An infrastructure object
+// that is missing from the cache at that point must not be treated as deleted.
 func TestRunStepsKeepsMachineIfInfrastructureIsNotCachedYet(t *testing.T) {
 	g := NewWithT(t)
 	o := newObserved(schedule.On, func(o *observed) { o.version = "v1.36.4" }, running)
@@ -81,7 +81,7 @@ func TestRunStepsKeepsMachineIfInfrastructureIsNotCachedYet(t *testing.T) {
 	g.Expect(!isDeleting(after.machine)).To(BeTrue())
 }
 
-// As OwnerReferencesPermissionEnforcement does it.
+// The fake client rejects the patch in the same way as OwnerReferencesPermissionEnforcement.
 func TestReconcileHonorsKillSwitchIfMetadataPatchIsRejected(t *testing.T) {
 	g := NewWithT(t)
 	meta := metav1.ObjectMeta{Namespace: "team", Name: "worker", UID: "1"}

@@ -44,9 +44,9 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// createNext makes the first that is missing of the infrastructure, the bootstrap object, and the Machine
-// that is made of them. Names are fixed, so that a crash between any two writes leaves what the next
-// reconcile finds and goes on with; nothing can be made twice.
+// createNext creates the first missing object in this order: infrastructure object, bootstrap object,
+// Machine. All three have the ScheduledMachine's name, so after a crash the next reconcile finds the
+// existing objects and continues without creating duplicates.
 func (r *Reconciler) createNext(ctx context.Context, o observed) (observed, error) {
 	for _, c := range o.sources.all() {
 		if o.isMissing(c) {
@@ -71,11 +71,12 @@ func (r *Reconciler) createChild(ctx context.Context, o observed, c childSource)
 	}
 	switch err = r.createObject(ctx, obj); {
 	case err == nil:
-		ctrl.LoggerFrom(ctx).Info("Created object", "kind", obj.GetKind(), "name", obj.GetName())
-	case apierrors.IsAlreadyExists(err): // Made by us a moment ago or before a crash, or by somebody else.
+		ctrl.LoggerFrom(ctx).Info("Created bootstrap or infrastructure object", "kind", obj.GetKind(), "name", obj.GetName())
+	case apierrors.IsAlreadyExists(err): // The cache is stale. Read the existing object to find out who owns it.
 		obj, err = r.getChild(ctx, c.kind, o.sm, true)
-		if err == nil && obj == nil { // It went meanwhile, or its version is served in a moment.
-			err = apierrors.NewConflict(schema.GroupResource{Group: c.kind.Group, Resource: c.kind.Kind}, o.sm.Name, errors.New("it exists, and is not found"))
+		// The object was deleted in the meantime, or its API version is not served yet. Retry as for a conflict.
+		if err == nil && obj == nil {
+			err = apierrors.NewConflict(schema.GroupResource{Group: c.kind.Group, Resource: c.kind.Kind}, o.sm.Name, errors.New("the API server reported that the object already exists, but reading it returned NotFound"))
 		}
 	default:
 		err = c.wrapCreateError(obj, err)
@@ -86,14 +87,13 @@ func (r *Reconciler) createChild(ctx context.Context, o observed, c childSource)
 	return o.withChild(c.kind, obj), nil
 }
 
-// checkContract refuses a kind that may not be a child: its CRD must say that it
-// obeys a Cluster API contract. Without that check a ScheduledMachine could make
-// objects of any kind that the manager may create.
+// checkContract returns an error unless the CRD of the kind has a Cluster API contract label. Without this
+// check, a user could use a ScheduledMachine to create any kind of object that the manager may create.
 func (r *Reconciler) checkContract(ctx context.Context, c childSource) error {
 	crd, err := r.getCRDMetadata(ctx, c.kind)
 	switch {
 	case apierrors.IsNotFound(err):
-		return fmt.Errorf("spec.%s names kind %s, but there is no CustomResourceDefinition %s: install its provider", c.specField(), c.kind, crd.Name)
+		return fmt.Errorf("spec.%s refers to kind %s, but there is no CustomResourceDefinition %s: install its provider", c.specField(), c.kind, crd.Name)
 	case err != nil:
 		return err
 	}
@@ -102,11 +102,12 @@ func (r *Reconciler) checkContract(ctx context.Context, c childSource) error {
 			return nil
 		}
 	}
-	return fmt.Errorf("spec.%s names kind %s, whose CustomResourceDefinition %s carries no label %s/v1beta*: "+
-		"it is not a Cluster API provider's kind; name one that is", c.specField(), c.kind, crd.Name, clusterv1.GroupVersion.Group)
+	return fmt.Errorf("spec.%s refers to kind %s, whose CustomResourceDefinition %s has no contract label %s/v1beta*; "+
+		"use a kind from a Cluster API provider", c.specField(), c.kind, crd.Name, clusterv1.GroupVersion.Group)
 }
 
-// newChild returns the child as it is to be made, and the template that it is a clone of.
+// newChild builds the bootstrap or infrastructure object without creating it. If the object is cloned,
+// newChild also returns the template.
 func (r *Reconciler) newChild(ctx context.Context, o observed, c childSource) (obj, template *unstructured.Unstructured, err error) {
 	if c.embedded != nil {
 		obj, err = fromEmbedded(c.embedded)
@@ -126,7 +127,7 @@ func (r *Reconciler) newChild(ctx context.Context, o observed, c childSource) (o
 	labels, _ := templateMetadata(o.sm.Spec)
 	obj.SetLabels(withManagedLabels(o.sm, labels, obj.GetLabels()))
 	annotations.AddAnnotations(obj, map[string]string{v1alpha1.SourceHashAnnotation: c.hash})
-	// Not the controller: Cluster API's Machine controller becomes that one.
+	// This is not a controller reference, because Cluster API sets the Machine as the controller.
 	obj.SetOwnerReferences([]metav1.OwnerReference{ownerReference(o.sm, scheduledMachineKind)})
 	if secret := o.userDataSecretName(obj); secret != "" && o.machine == nil {
 		_, err = r.checkSecretName(ctx, o, secret)
@@ -152,7 +153,8 @@ func fromEmbedded(e *v1alpha1.EmbeddedObject) (*unstructured.Unstructured, error
 	return obj, nil
 }
 
-// fromTemplate clones the template as MachineDeployments do, and returns both.
+// fromTemplate clones a template in the same way as a MachineDeployment. It returns the clone and the
+// template.
 func (r *Reconciler) fromTemplate(ctx context.Context, sm *v1alpha1.ScheduledMachine, c childSource) (obj, template *unstructured.Unstructured, err error) {
 	template, err = external.GetObjectFromContractVersionedRef(ctx, r.APIReader, clusterv1.ContractVersionedObjectReference{
 		APIGroup: c.template.APIGroup, Kind: c.template.Kind, Name: c.template.Name,
@@ -161,10 +163,10 @@ func (r *Reconciler) fromTemplate(ctx context.Context, sm *v1alpha1.ScheduledMac
 	case apierrors.IsForbidden(err) || err != nil && isInconclusive(err):
 		return nil, nil, fmt.Errorf("reading %s %s: %w", c.template.Kind, c.template.Name, err)
 	case apierrors.IsNotFound(err):
-		return nil, nil, &problem{v1alpha1.TemplateNotFoundReason, fmt.Sprintf("spec.%s: %s %s in namespace %s does not exist; create it or name another",
+		return nil, nil, &problem{v1alpha1.TemplateNotFoundReason, fmt.Sprintf("spec.%s: %s %s in namespace %s does not exist; create the template or refer to a different one",
 			c.specField(), c.template.Kind, c.template.Name, sm.Namespace)}
 	case err != nil:
-		return nil, nil, &problem{v1alpha1.TemplateNotFoundReason, fmt.Sprintf("spec.%s: %s %s in namespace %s: %v; create it or name another",
+		return nil, nil, &problem{v1alpha1.TemplateNotFoundReason, fmt.Sprintf("spec.%s: %s %s in namespace %s: %v; create the template or refer to a different one",
 			c.specField(), c.template.Kind, c.template.Name, sm.Namespace, err)}
 	}
 	obj, err = external.GenerateTemplate(&external.GenerateTemplateInput{
@@ -177,8 +179,8 @@ func (r *Reconciler) fromTemplate(ctx context.Context, sm *v1alpha1.ScheduledMac
 	return obj, template, err
 }
 
-// ownTemplate makes the Cluster an owner of the template, as Cluster API does for
-// MachineDeployments: without one `clusterctl move` would leave it behind.
+// ensureTemplateOwner adds the Cluster as an owner of the template, as Cluster API does for the templates
+// of MachineDeployments. `clusterctl move` does not move a template that has no owner.
 func (r *Reconciler) ensureTemplateOwner(ctx context.Context, cluster *clusterv1.Cluster, template *unstructured.Unstructured) error {
 	owner := clusterOwner(cluster)
 	if util.HasExactOwnerRef(template.GetOwnerReferences(), owner) {
@@ -192,17 +194,17 @@ func (r *Reconciler) ensureTemplateOwner(ctx context.Context, cluster *clusterv1
 	return nil
 }
 
-// emptySpecRefused is what the API server says where a CRD forbids an empty spec, though not none.
+// emptySpecError is part of the API server's error message for a CRD that rejects an empty spec.
 const emptySpecError = "spec in body should have at least 1 properties"
 
-// create makes an object, without its spec where that is empty and its kind wants none rather than
-// that. Others get it as it stands: what they need and their defaults may be within it.
+// createObject creates an object. If the API server rejects an empty spec, it retries without the spec. An
+// empty spec is not dropped up front, because other kinds require it or need it for defaulting.
 func (r *Reconciler) createObject(ctx context.Context, o client.Object, options ...client.CreateOption) error {
 	options = append(options, client.FieldOwner(v1alpha1.FieldManager))
 	err := r.Client.Create(ctx, o, options...)
 	if meta.IsNoMatchError(err) {
 		if served, mappingErr := r.Client.RESTMapper().RESTMapping(o.GetObjectKind().GroupVersionKind().GroupKind()); mappingErr == nil {
-			return fmt.Errorf("%w: write %s, with the fields of that version", err, served.GroupVersionKind.GroupVersion())
+			return fmt.Errorf("%w: use apiVersion %s and update the fields to match", err, served.GroupVersionKind.GroupVersion())
 		}
 	}
 	child, ok := o.(*unstructured.Unstructured)
@@ -213,7 +215,8 @@ func (r *Reconciler) createObject(ctx context.Context, o client.Object, options 
 	return r.Client.Create(ctx, child, options...)
 }
 
-// notMade says of which field of spec it was that an object could not be made.
+// wrapCreateError adds the object's kind and name, and the spec field that defines it, to a creation
+// error.
 func (c childSource) wrapCreateError(obj *unstructured.Unstructured, err error) error {
 	return fmt.Errorf("creating %s %s from spec.%s: %w", obj.GetKind(), obj.GetName(), c.specField(), err)
 }
@@ -226,7 +229,7 @@ func (r *Reconciler) createMachine(ctx context.Context, o observed) (observed, e
 		r.expectations.forget(o.sm.UID)
 	}
 	switch {
-	case apierrors.IsAlreadyExists(err): // As with its objects.
+	case apierrors.IsAlreadyExists(err): // The cache is stale. Read the existing Machine to find out who owns it.
 		return r.readObjects(ctx, o, true)
 	case err != nil:
 		return o, fmt.Errorf("creating Machine %s: %w", machine.Name, err)
@@ -238,7 +241,7 @@ func (r *Reconciler) createMachine(ctx context.Context, o observed) (observed, e
 	return o, nil
 }
 
-// newMachine is the Machine as it is made of its two objects.
+// newMachine builds a Machine that refers to the given infrastructure and bootstrap objects.
 func (o observed) newMachine(infrastructure, bootstrap *unstructured.Unstructured) *clusterv1.Machine {
 	spec := o.sm.Spec
 	labels, annotations := templateMetadata(spec)
@@ -248,11 +251,11 @@ func (o observed) newMachine(infrastructure, bootstrap *unstructured.Unstructure
 			Name:        o.sm.Name,
 			Labels:      withManagedLabels(o.sm, labels),
 			Annotations: annotations,
-			// The Cluster, too, though it controls nothing: Cluster API deletes those of a Cluster's own
-			// when its hooks allow that, also while nobody of us runs.
+			// The Cluster is an additional owner. When the Cluster is deleted, Cluster API then deletes the Machine as
+			// soon as the Cluster's lifecycle hooks allow it, even if this controller is not running.
 			OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(o.sm, scheduledMachineKind), clusterOwner(o.cluster)},
-			// As MachineSets do: the Machine cannot go without its deletion by Cluster API, and that
-			// need not add the finalizer first.
+			// Set Cluster API's finalizer at creation, as MachineSets do. This guarantees that Cluster API cleans up
+			// after the Machine, and saves it one write.
 			Finalizers: []string{clusterv1.MachineFinalizer},
 		},
 		Spec: clusterv1.MachineSpec{
@@ -275,12 +278,12 @@ func contractReference(obj *unstructured.Unstructured) clusterv1.ContractVersion
 
 const (
 	defaultTimeout = 5 * time.Minute
-	// defaultDetachTimeout is the CRD's, for what an older one has let through.
+	// defaultDetachTimeout repeats the CRD default of nodeVolumeDetachTimeout, for clusters with an older CRD.
 	defaultDetachTimeout = "30m"
 )
 
-// bounded is how a Machine is deleted, within the bounds of a spec. To Cluster API zero means for
-// ever; to our users 0s means not at all, for which the shortest bound stands.
+// withDeletionTimeouts returns d with the drain and volume detach timeouts from the spec. A timeout of 0s
+// means "do not wait" in a ScheduledMachine but "wait forever" in Cluster API, so it becomes one second.
 func withDeletionTimeouts(d clusterv1.MachineDeletionSpec, spec v1alpha1.ScheduledMachineSpec) clusterv1.MachineDeletionSpec {
 	seconds := func(value string) *int32 { return ptr.To(max(int32(parseTimeout(value)/time.Second), 1)) }
 	d.NodeDrainTimeoutSeconds = seconds(spec.NodeDrainTimeout)
@@ -288,7 +291,7 @@ func withDeletionTimeouts(d clusterv1.MachineDeletionSpec, spec v1alpha1.Schedul
 	return d
 }
 
-// timeout parses a duration of a valid spec; what is left out is 5m.
+// parseTimeout parses a timeout from a validated spec. It returns defaultTimeout if the value is empty.
 func parseTimeout(value string) time.Duration {
 	d, err := time.ParseDuration(value)
 	if err != nil {
@@ -302,7 +305,8 @@ func templateMetadata(spec v1alpha1.ScheduledMachineSpec) (labels, annotations m
 	return template.Labels, template.Annotations
 }
 
-// ownLabels adds to labels, of which later ones win, those that everything we make carries.
+// withManagedLabels merges label maps, with later maps taking precedence. It then adds the labels that
+// this controller sets on every object it creates.
 func withManagedLabels(sm *v1alpha1.ScheduledMachine, labels ...map[string]string) map[string]string {
 	all := map[string]string{}
 	for _, more := range labels {
@@ -310,8 +314,8 @@ func withManagedLabels(sm *v1alpha1.ScheduledMachine, labels ...map[string]strin
 	}
 	all[clusterv1.ClusterNameLabel] = sm.Spec.ClusterName
 	all[v1alpha1.ScheduledMachineLabel] = format.MustFormatValue(sm.Name)
-	// Managers started with --watch-filter, Cluster API's among them, see only what
-	// carries the label.
+	// Copy the watch-filter label. Controllers that run with --watch-filter, including Cluster API's, ignore
+	// objects without it.
 	if value, ok := sm.Labels[clusterv1.WatchLabel]; ok {
 		all[clusterv1.WatchLabel] = value
 	}

@@ -79,7 +79,7 @@ func TestCreateObjectSuggestsServedVersion(t *testing.T) {
 	g.Expect(r.createObject(t.Context(), obj)).To(Succeed())
 	obj.SetGroupVersionKind(kind.WithVersion("v1"))
 	g.Expect(r.createObject(t.Context(), obj)).To(MatchError(
-		`no matches for kind "HostMachine" in version "infrastructure.cluster.x-k8s.io/v1": write infrastructure.cluster.x-k8s.io/v1beta2, with the fields of that version`))
+		`no matches for kind "HostMachine" in version "infrastructure.cluster.x-k8s.io/v1": use apiVersion infrastructure.cluster.x-k8s.io/v1beta2 and update the fields to match`))
 }
 
 func TestWithDeletionTimeoutsIsNeverUnlimited(t *testing.T) {

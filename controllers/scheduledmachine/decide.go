@@ -33,49 +33,51 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-// wish is what should be, and why.
+// desiredState specifies whether the Machine should exist, and why.
 type desiredState struct {
 	want    schedule.Wants
-	reason  string // for ScheduleActive
+	reason  string // reason and message are reported in the ScheduleActive condition.
 	message string
 }
 
-// verb is one write.
+// action identifies the write that a reconcile step performs.
 type action int
 
 const (
-	// nothing: an event or the clock brings the next step.
+	// actionNone writes nothing. A watch event or a timed requeue triggers the next reconcile.
 	actionNone action = iota
-	// create makes what is missing next: infrastructure, bootstrap object, Machine.
+	// actionCreate creates the next missing object: the infrastructure object, the bootstrap object or the
+	// Machine.
 	actionCreate
-	// update changes the Machine in place.
+	// actionUpdateMachine patches the Machine in place.
 	actionUpdateMachine
-	// deleteMachine has Cluster API drain its Node and delete it with all that belongs to it.
+	// actionDeleteMachine deletes the Machine. Cluster API then drains the Node and deletes the related
+	// objects.
 	actionDeleteMachine
-	// deleteObjects takes away what has no Machine.
+	// actionDeleteChildren deletes bootstrap and infrastructure objects that no Machine will use.
 	actionDeleteChildren
-	// release lets the ScheduledMachine go: nothing is left of it.
+	// actionRemoveFinalizer removes the ScheduledMachine's finalizer after all its objects have been deleted.
 	actionRemoveFinalizer
 )
 
-// final tells whether a stale cache could make it a wrong one: a Machine that is wanted would go, since its host is
-// not shown yet.
+// needsLiveRead reports whether an action is unsafe to take based on a stale cache. For example, a healthy
+// Machine would be deleted if its infrastructure object were not in the cache yet.
 func (o observed) needsLiveRead(a action) bool {
 	return a == actionDeleteChildren || a == actionRemoveFinalizer || a == actionDeleteMachine && o.want == schedule.On
 }
 
-// step is one write or one wait, and what status says of it.
+// step is the result of decide: the next write to perform or the reason for waiting.
 type step struct {
 	action action
 	// waiting is true if the controller is waiting for a grace period or a deletion to finish.
 	waiting bool
-	// reason and message say what is waited for; empty: the Machine speaks for itself.
+	// reason and message are reported in the MachineReady condition if waiting is true.
 	reason, message string
-	// due is when the clock alone brings the next step; zero: never.
+	// requeueAt is the time at which to reconcile again. It is zero if watch events are sufficient.
 	requeueAt time.Time
-	// why is the Machine's end, for whoever asks who deleted it.
+	// deletionCause explains in the Event and the log why the Machine is being deleted.
 	deletionCause string
-	// problem is what a person has to mend, and err what is tried again until it can be done.
+	// problem needs user action and is reported in status. An error in err is also retried with backoff.
 	problem *problem
 	err     error
 }
@@ -85,19 +87,20 @@ func waitFor(reason, format string, args ...any) step {
 }
 
 func waitForDeletion(obj *unstructured.Unstructured) step {
-	next := waitFor(v1alpha1.WaitingForPreviousReason, "Waiting for %s %s to be gone", obj.GetKind(), obj.GetName())
+	next := waitFor(v1alpha1.WaitingForPreviousReason, "Waiting for %s %s to be deleted", obj.GetKind(), obj.GetName())
 	if len(obj.GetFinalizers()) > 0 {
 		next.message += ": " + describeFinalizers(obj)
 	}
 	return next
 }
 
-// held names who keeps an object that is going: each finalizer is somebody's to take off.
+// describeFinalizers returns a message fragment that lists the finalizers blocking an object's deletion.
 func describeFinalizers(o metav1.Object) string {
-	return "held by finalizers " + strings.Join(o.GetFinalizers(), ", ")
+	return "blocked by finalizers " + strings.Join(o.GetFinalizers(), ", ")
 }
 
-// decide says what is to be done now. It is pure, and all there is to decide.
+// decide returns the next step for the observed state. It is a pure function and makes all decisions about
+// creating, updating and deleting the Machine.
 func decide(o observed) step {
 	var next step
 	switch {
@@ -116,7 +119,7 @@ func decide(o observed) step {
 	return next
 }
 
-// fill decides where there is no Machine.
+// decideAbsent returns the next step if the ScheduledMachine has no Machine.
 func decideAbsent(o observed) step {
 	obsolete := o.obsoleteChildren()
 	switch {
@@ -131,8 +134,8 @@ func decideAbsent(o observed) step {
 		}
 		return next
 	case o.want == schedule.On && o.leftover != "":
-		next := waitFor(v1alpha1.WaitingForPreviousReason, "Waiting for %s, which the previous Machine left, to be gone", o.leftover)
-		next.requeueAt = o.now.Add(time.Second) // No event tells of it.
+		next := waitFor(v1alpha1.WaitingForPreviousReason, "Waiting for %s of the previous Machine to be deleted", o.leftover)
+		next.requeueAt = o.now.Add(time.Second) // Poll, because leftover objects are not watched.
 		return next
 	case o.want == schedule.On:
 		return step{action: actionCreate}
@@ -143,11 +146,11 @@ func decideAbsent(o observed) step {
 	}
 }
 
-// await decides where the Machine is going.
+// decideDeleting returns a step that waits for the Machine's deletion and reports its progress.
 func decideDeleting(o observed) step {
 	next := waitFor(v1alpha1.MachineDeletingReason, "Waiting for Cluster API to drain and delete Machine %s", o.machine.Name)
 	if o.want == schedule.On {
-		next = waitFor(v1alpha1.MachineDeletingReason, "Waiting for the previous Machine %s to be gone", o.machine.Name)
+		next = waitFor(v1alpha1.MachineDeletingReason, "Waiting for the previous Machine %s to be deleted", o.machine.Name)
 	}
 	stage := deletionStageOf(o.machine)
 	for _, detail := range []string{stage.String(), conditions.GetMessage(o.machine, clusterv1.MachineDeletingCondition)} {
@@ -161,7 +164,7 @@ func decideDeleting(o observed) step {
 	return next
 }
 
-// tend decides where the Machine is there.
+// decideRunning returns the next step if the Machine exists and is not being deleted.
 func decideRunning(o observed) step {
 	deleteBecause := func(cause string) step {
 		next := decideDeleting(o)
@@ -177,7 +180,7 @@ func decideRunning(o observed) step {
 		if isForegroundDeletion(o.cluster) {
 			return deleteBecause(o.message)
 		}
-		return waitFor(v1alpha1.MachineDeletingReason, "Cluster API deletes Machine %s together with Cluster %s", o.machine.Name, o.cluster.Name)
+		return waitFor(v1alpha1.MachineDeletingReason, "Waiting for Cluster API to delete Machine %s together with Cluster %s", o.machine.Name, o.cluster.Name)
 	case schedule.Off:
 		switch deadline := o.gracePeriodEnd(); {
 		case !o.now.Before(deadline):
@@ -185,21 +188,22 @@ func decideRunning(o observed) step {
 		case o.isNodeIdle():
 			return deleteBecause("its Node is idle. " + o.message)
 		default:
-			next := waitFor(v1alpha1.WaitingForShutdownGraceReason, "Machine %s is deleted %s", o.machine.Name, o.describeGracePeriod())
+			next := waitFor(v1alpha1.WaitingForShutdownGraceReason, "Machine %s will be deleted %s", o.machine.Name, o.describeGracePeriod())
 			next.requeueAt = deadline
 			return next
 		}
 	}
 	switch {
 	case collections.IsUnhealthyAndOwnerRemediated(o.machine):
-		return deleteBecause("a MachineHealthCheck found it unhealthy and leaves it to its owner to replace it")
+		return deleteBecause("a MachineHealthCheck found it unhealthy, so it will be replaced")
 	case o.readErr != nil:
 		return step{err: o.readErr}
 	case o.nameConflict != nil:
 		return step{problem: nameTaken(o.nameConflict)}
 	case o.isMissing(o.sources.infrastructure) && o.machine.Spec.ProviderID != "":
-		// It was on its way out when clusterctl moved it, which knows no deletions.
-		return deleteBecause("the host that it had is gone")
+		// This happens if clusterctl moved the Machine while it was being deleted, because a move does not
+		// preserve the deletion timestamp.
+		return deleteBecause("its infrastructure object no longer exists")
 	case o.terminatingChild() != nil:
 		return waitForDeletion(o.terminatingChild())
 	case slices.ContainsFunc(o.sources.all(), o.isMissing):
@@ -209,8 +213,10 @@ func decideRunning(o observed) step {
 	}
 }
 
-// inForeground tells whether Kubernetes deletes what a Cluster owns before the Cluster, and asks no
-// hooks of Cluster API's. It takes the Cluster off the owners of what somebody else owns as well.
+// isForegroundDeletion reports whether the Cluster is being deleted with foreground propagation. The
+// garbage collector then deletes its dependents first, without waiting for Cluster API's lifecycle hooks.
+// A dependent with a second owner, such as a scheduled Machine, only loses its owner reference to the
+// Cluster.
 func isForegroundDeletion(cluster *clusterv1.Cluster) bool {
 	return slices.Contains(cluster.Finalizers, metav1.FinalizerDeleteDependents)
 }

@@ -25,7 +25,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-// All that a ScheduledMachine can be in, and the one thing that is done then.
+// The table lists each state of a ScheduledMachine with the expected action.
 func TestDecide(t *testing.T) {
 	const waits, deleting, shutsDown = v1alpha1.WaitingForPreviousReason, v1alpha1.MachineDeletingReason, v1alpha1.WaitingForShutdownGraceReason
 	for _, row := range []struct {

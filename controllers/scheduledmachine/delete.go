@@ -38,13 +38,15 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// deleteMachine leaves to Cluster API to drain the Node, and to delete what belongs to the Machine.
+// deleteMachine requests the deletion of the Machine. Cluster API drains the Node and deletes the
+// bootstrap and infrastructure objects.
 func (r *Reconciler) deleteMachine(ctx context.Context, o observed, cause string) (observed, error) {
 	machine := o.machine.DeepCopy()
 	r.expectations.expect(machine.UID)
-	// The UID keeps a Machine that took the name meanwhile from being deleted.
+	// The UID precondition prevents the deletion of a different Machine that has taken the same name.
 	preconditions := client.Preconditions{UID: ptr.To(machine.UID)}
-	if !metav1.IsControlledBy(machine, o.sm) { // Nor may somebody else have it since.
+	// If the Machine has no controller, make sure that no other controller has adopted it since it was read.
+	if !metav1.IsControlledBy(machine, o.sm) {
 		preconditions.ResourceVersion = ptr.To(machine.ResourceVersion)
 	}
 	err := r.Client.Delete(ctx, machine, preconditions)
@@ -61,13 +63,15 @@ func (r *Reconciler) deleteMachine(ctx context.Context, o observed, cause string
 		r.Recorder.Eventf(o.sm, corev1.EventTypeNormal, v1alpha1.MachineDeletedEvent, "Deleting Machine %s: %s", machine.Name, cause)
 		ctrl.LoggerFrom(ctx).Info("Deleting Machine", "Machine", machine.Name, "why", cause)
 	}
-	machine.DeletionTimestamp = ptr.To(metav1.Now()) // If it is not going but gone, the cache will tell.
+	// Treat the Machine as terminating. If it has already been removed, a watch event triggers another
+	// reconcile.
+	machine.DeletionTimestamp = ptr.To(metav1.Now())
 	o.machine = machine
 	return o, nil
 }
 
-// deleteObjects deletes infrastructure and bootstrap objects of ours that no Machine is made of, as a
-// crash or an edit halfway through creation leaves them.
+// deleteChildren deletes infrastructure and bootstrap objects that no Machine will use. Such objects are
+// left behind if the manager crashes or the spec changes before the Machine has been created.
 func (r *Reconciler) deleteChildren(ctx context.Context, o observed) (observed, error) {
 	for _, obj := range o.obsoleteChildren() {
 		if isDeleting(obj) {
@@ -77,61 +81,65 @@ func (r *Reconciler) deleteChildren(ctx context.Context, o observed) (observed, 
 		if err != nil && !status.IsStaleWrite(err) {
 			return o, fmt.Errorf("deleting %s %s: %w", obj.GetKind(), obj.GetName(), err)
 		}
-		ctrl.LoggerFrom(ctx).Info("Deleted object that has no Machine", "kind", obj.GetKind(), "name", obj.GetName())
+		ctrl.LoggerFrom(ctx).Info("Deleted unused bootstrap or infrastructure object", "kind", obj.GetKind(), "name", obj.GetName())
 	}
 	return r.readObjects(ctx, o, true)
 }
 
-// release takes the finalizer off: nothing is left that somebody would have to look after.
+// removeFinalizer removes the finalizer from a ScheduledMachine whose objects have all been deleted.
 func (r *Reconciler) removeFinalizer(ctx context.Context, o observed) (observed, error) {
 	sm := o.sm.DeepCopy()
 	if _, err := status.Metadata(ctx, r.Client, sm, func(sm *v1alpha1.ScheduledMachine) {
 		controllerutil.RemoveFinalizer(sm, v1alpha1.ScheduledMachineFinalizer)
 	}); err != nil {
-		return o, fmt.Errorf("taking off the finalizer: %w", err)
+		return o, fmt.Errorf("removing the finalizer: %w", err)
 	}
 	o.sm = sm
 	return o, nil
 }
 
-// goWithCluster deletes a ScheduledMachine whose Cluster is gone.
+// deleteIfClusterGone deletes a ScheduledMachine whose Cluster existed and has since been deleted. It
+// returns true if the reconcile should end because a watch event will follow.
 func (r *Reconciler) deleteIfClusterGone(ctx context.Context, sm *v1alpha1.ScheduledMachine) (done bool, err error) {
 	if !hadCluster(sm) {
 		return false, nil
 	}
-	// The cache may not show yet that there is another one of its name. Once it does, that is an event.
+	// Confirm with a live read, because a new Cluster with the same name may not be in the cache yet. If there
+	// is one, its watch event triggers the next reconcile.
 	err = r.APIReader.Get(ctx, client.ObjectKey{Namespace: sm.Namespace, Name: sm.Spec.ClusterName}, &clusterv1.Cluster{})
 	if !apierrors.IsNotFound(err) {
 		return err == nil, err
 	}
-	ctrl.LoggerFrom(ctx).Info("Deleting the ScheduledMachine: its Cluster is gone")
+	ctrl.LoggerFrom(ctx).Info("Deleting the ScheduledMachine because its Cluster was deleted")
 	err = r.Client.Delete(ctx, sm, client.Preconditions{UID: &sm.UID, ResourceVersion: &sm.ResourceVersion})
 	if err == nil || status.IsStaleWrite(err) {
 		return true, nil
 	}
-	return false, asProblem(v1alpha1.DeleteFailedReason, fmt.Errorf("deleting the ScheduledMachine, since its Cluster %s is gone: %w", sm.Spec.ClusterName, err))
+	return false, asProblem(v1alpha1.DeleteFailedReason, fmt.Errorf("deleting the ScheduledMachine after its Cluster %s was deleted: %w", sm.Spec.ClusterName, err))
 }
 
-// stage is what Cluster API is at while a Machine goes.
+// deletionStage describes the step of a Machine's deletion that Cluster API is working on.
 type deletionStage struct {
-	reason      string // of the Machine's condition Deleting
+	reason      string // reason is the reason of the Machine's Deleting condition.
 	description string
-	// since and until are when it began and when it ends at the latest; zero: nobody tells.
+	// started and timesOut are the start time and the deadline of the stage. They are zero if unknown.
 	started, timesOut time.Time
-	// wake is when Cluster API has a reason to look again. While a workload cluster is silent it does so
-	// after growing pauses, of up to 17 minutes, unless the Machine changes.
+	// wakeAt is the time at which to annotate the Machine, so that Cluster API notices the timeout. While a
+	// workload cluster is unreachable, Cluster API backs off for up to 17 minutes unless the Machine changes.
 	wakeAt time.Time
 }
 
-// late is for how long Cluster API is left to itself: clocks differ. Machines of one cluster are woken
-// at different times within spread: where that is silent, each holds one of Cluster API's workers for
-// ten seconds, and other clusters' Machines would wait.
+// After a deletion stage times out, the controller waits for clockSkewMargin plus up to wakeJitter before
+// it prompts Cluster API to reconcile the Machine. The jitter is needed because each Machine of an
+// unreachable cluster blocks a Cluster API worker for ten seconds, which delays the Machines of other
+// clusters.
 const clockSkewMargin, wakeJitter = 5 * time.Second, 30 * time.Second
 
-// stageOf is pure. The times are by the clock of Cluster API's manager.
+// deletionStageOf derives the current deletion stage from a Machine's status. The times in the result are
+// based on the clock of the Cluster API manager.
 func deletionStageOf(machine *clusterv1.Machine) deletionStage {
 	if annotations.HasPaused(machine) {
-		return deletionStage{description: "it is paused; take its annotation " + clusterv1.PausedAnnotation + " off"}
+		return deletionStage{description: "the Machine is paused; remove the annotation " + clusterv1.PausedAnnotation + " to continue"}
 	}
 	deletion := ptr.Deref(machine.Status.Deletion, clusterv1.MachineDeletionStatus{})
 	s := deletionStage{reason: conditions.GetReason(machine, clusterv1.MachineDeletingCondition)}
@@ -139,25 +147,25 @@ func deletionStageOf(machine *clusterv1.Machine) deletionStage {
 		if s.started = since.Time; !since.IsZero() && ptr.Deref(seconds, 0) > 0 {
 			s.timesOut = since.Add(time.Duration(*seconds) * time.Second)
 			hash := fnv.New32a()
-			_, _ = hash.Write([]byte(machine.UID)) // It never fails.
+			_, _ = hash.Write([]byte(machine.UID)) // Writing to a hash never fails.
 			s.wakeAt = s.timesOut.Add(clockSkewMargin + time.Duration(hash.Sum32())%wakeJitter)
 		}
 	}
 	switch s.reason {
 	case clusterv1.MachineDeletingWaitingForPreDrainHookReason:
-		s.description, s.started = "somebody's hook holds it back", deletion.WaitForPreDrainHookStartTime.Time
+		s.description, s.started = "waiting for a pre-drain hook", deletion.WaitForPreDrainHookStartTime.Time
 	case clusterv1.MachineDeletingDrainingNodeReason:
-		s.description = "its Node is drained"
+		s.description = "draining the Node"
 		setTimeout(deletion.NodeDrainStartTime, machine.Spec.Deletion.NodeDrainTimeoutSeconds)
 	case clusterv1.MachineDeletingWaitingForVolumeDetachReason:
-		s.description = "its volumes are detached"
+		s.description = "waiting for volumes to detach"
 		setTimeout(deletion.WaitForNodeVolumeDetachStartTime, machine.Spec.Deletion.NodeVolumeDetachTimeoutSeconds)
 	case clusterv1.MachineDeletingWaitingForPreTerminateHookReason:
-		s.description, s.started = "somebody's hook holds it back", deletion.WaitForPreTerminateHookStartTime.Time
+		s.description, s.started = "waiting for a pre-terminate hook", deletion.WaitForPreTerminateHookStartTime.Time
 	case clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason:
-		s.description = "its provider deletes the host"
+		s.description = "waiting for the infrastructure provider to delete the host"
 	case clusterv1.MachineDeletingDeletingNodeReason:
-		s.description = "its host is gone and costs nothing any more, its Node is yet to be deleted"
+		s.description = "the host has been deleted and no longer incurs costs; waiting for the Node object to be deleted"
 	case clusterv1.MachineDeletingDeletionCompletedReason:
 		if !controllerutil.ContainsFinalizer(machine, clusterv1.MachineFinalizer) {
 			s.description = describeFinalizers(machine)
@@ -167,12 +175,13 @@ func deletionStageOf(machine *clusterv1.Machine) deletionStage {
 }
 
 func (s deletionStage) String() string {
-	text := s.description
-	if !s.started.IsZero() {
-		text += " since " + s.started.UTC().Format(time.RFC3339)
+	started, timesOut := s.started.UTC().Format(time.RFC3339), s.timesOut.UTC().Format(time.RFC3339)
+	switch {
+	case s.started.IsZero():
+		return s.description
+	case s.timesOut.IsZero():
+		return fmt.Sprintf("%s (started %s)", s.description, started)
+	default:
+		return fmt.Sprintf("%s (started %s, times out %s)", s.description, started, timesOut)
 	}
-	if !s.timesOut.IsZero() {
-		text += ", until " + s.timesOut.UTC().Format(time.RFC3339) + " at the latest"
-	}
-	return text
 }

@@ -38,7 +38,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
-// at has Cluster API at a stage of a Machine's deletion, begun at noon.
+// atDeletionStage adds a terminating Machine whose current deletion stage started at noon.
 func atDeletionStage(reason string) change {
 	return func(o *observed) {
 		terminating(o)
@@ -52,8 +52,8 @@ func atDeletionStage(reason string) change {
 
 func after(d time.Duration) change { return func(o *observed) { o.realNow = o.realNow.Add(d) } }
 
-// Status says what is waited for, since when, and until when. When that time is over Cluster API is
-// woken, which a silent workload cluster may have put to sleep.
+// The message contains the stage, its start and its timeout. After the timeout, the Machine is annotated
+// so that Cluster API reconciles it even while backing off.
 func TestDecideReportsDeletionStage(t *testing.T) {
 	const draining, detaching = clusterv1.MachineDeletingDrainingNodeReason, clusterv1.MachineDeletingWaitingForVolumeDetachReason
 	for _, row := range []struct {
@@ -63,17 +63,17 @@ func TestDecideReportsDeletionStage(t *testing.T) {
 		wakes string
 	}{
 		{newObserved(schedule.Off, terminating), "delete Machine worker", 0, ""},
-		{newObserved(schedule.Off, atDeletionStage(draining)), "its Node is drained since 2026-12-01T12:00:00Z, until 2026-12-01T12:05:00Z at the latest: * Pod x", 5 * time.Minute, ""},
-		{newObserved(schedule.Off, atDeletionStage(draining), after(6*time.Minute)), "until 2026-12-01T12:05:00Z at the latest: * Pod x", 0, draining},
-		{newObserved(schedule.On, atDeletionStage(detaching)), "its volumes are detached since 2026-12-01T12:00:00Z, until 2026-12-01T12:30:00Z at the latest: * Pod x", 30 * time.Minute, ""},
-		{newObserved(schedule.On, atDeletionStage(detaching), after(time.Hour)), "at the latest: * Pod x", 0, detaching},
-		{newObserved(schedule.Off, atDeletionStage(clusterv1.MachineDeletingWaitingForPreDrainHookReason)), "somebody's hook holds it back since 2026-12-01T12:00:00Z: * Pod x", 0, ""},
-		{newObserved(schedule.Off, atDeletionStage(clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason)), "its provider deletes the host: * Pod x", 0, ""},
-		{newObserved(schedule.Off, atDeletionStage(clusterv1.MachineDeletingDeletingNodeReason)), "costs nothing any more, its Node is yet to be deleted: * Pod x", 0, ""},
+		{newObserved(schedule.Off, atDeletionStage(draining)), "draining the Node (started 2026-12-01T12:00:00Z, times out 2026-12-01T12:05:00Z): * Pod x", 5 * time.Minute, ""},
+		{newObserved(schedule.Off, atDeletionStage(draining), after(6*time.Minute)), "times out 2026-12-01T12:05:00Z): * Pod x", 0, draining},
+		{newObserved(schedule.On, atDeletionStage(detaching)), "waiting for volumes to detach (started 2026-12-01T12:00:00Z, times out 2026-12-01T12:30:00Z): * Pod x", 30 * time.Minute, ""},
+		{newObserved(schedule.On, atDeletionStage(detaching), after(time.Hour)), "times out 2026-12-01T12:30:00Z): * Pod x", 0, detaching},
+		{newObserved(schedule.Off, atDeletionStage(clusterv1.MachineDeletingWaitingForPreDrainHookReason)), "waiting for a pre-drain hook (started 2026-12-01T12:00:00Z): * Pod x", 0, ""},
+		{newObserved(schedule.Off, atDeletionStage(clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason)), "waiting for the infrastructure provider to delete the host: * Pod x", 0, ""},
+		{newObserved(schedule.Off, atDeletionStage(clusterv1.MachineDeletingDeletingNodeReason)), "no longer incurs costs; waiting for the Node object to be deleted: * Pod x", 0, ""},
 		{newObserved(schedule.Off, atDeletionStage(clusterv1.MachineDeletingDeletionCompletedReason), func(o *observed) { o.machine.Finalizers = []string{"example.com/mine"} }),
-			"held by finalizers example.com/mine: * Pod x", 0, ""},
+			"blocked by finalizers example.com/mine: * Pod x", 0, ""},
 		{newObserved(schedule.Off, atDeletionStage(draining), after(time.Hour), func(o *observed) { o.machine.Annotations = map[string]string{clusterv1.PausedAnnotation: ""} }),
-			"it is paused; take its annotation cluster.x-k8s.io/paused off: * Pod x", 0, ""},
+			"the Machine is paused; remove the annotation cluster.x-k8s.io/paused to continue: * Pod x", 0, ""},
 	} {
 		t.Run(row.says, func(t *testing.T) {
 			g := NewWithT(t)
@@ -92,10 +92,10 @@ func TestDecideReportsDeletionStage(t *testing.T) {
 
 func TestDecideReportsBlockingFinalizers(t *testing.T) {
 	o := newObserved(schedule.Off, withChildren, func(o *observed) { o.children.infrastructure.SetFinalizers([]string{"example.com/mine"}) })
-	NewWithT(t).Expect(decide(o).message).To(Equal("Waiting for DockerMachine worker to be gone: held by finalizers example.com/mine"))
+	NewWithT(t).Expect(decide(o).message).To(Equal("Waiting for DockerMachine worker to be deleted: blocked by finalizers example.com/mine"))
 }
 
-// The finalizer stays for what the cache does not show yet.
+// The finalizer must stay even if the remaining objects are not in the cache yet.
 func TestRunStepsKeepsFinalizerWhileObjectsExist(t *testing.T) {
 	const infrastructure, bootstrap = "infrastructure.example.com/v1", "bootstrap.example.com/v1"
 	sm := &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "worker", UID: "1"}}
@@ -143,7 +143,7 @@ func TestRunStepsKeepsFinalizerWhileObjectsExist(t *testing.T) {
 	}
 }
 
-// clusterctl and backups may bring a ScheduledMachine before its Cluster.
+// A move or restore can create a ScheduledMachine before its Cluster.
 func TestDeleteIfClusterGone(t *testing.T) {
 	for name, row := range map[string]struct {
 		status  *v1alpha1.ClusterReference

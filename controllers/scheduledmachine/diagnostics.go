@@ -29,18 +29,19 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// bootstrapTime is for how long a bootstrap provider may say the same before we say where to look.
+// bootstrapHintDelay is how long bootstrap data may be missing before status suggests checking the
+// provider's logs.
 const bootstrapHintDelay = 2 * time.Minute
 
-// withUnsaid adds to what a Machine says of not being Ready what it leaves out there, in lines as
-// Cluster API's own.
+// withDiagnostics appends failure details and troubleshooting hints to the message of a Machine that is
+// not Ready, in Cluster API's bullet format. It schedules a status refresh for hints that are not due yet.
 func (s *statusBuilder) withDiagnostics(message string) string {
 	lines := []string{message}
 	if failure := terminalFailure(s.machine); failure != "" {
 		lines = append(lines, "* "+failure)
 	}
 	if childDeleted(s.machine) {
-		lines = append(lines, fmt.Sprintf("* What is gone is not made again for a Machine that was provisioned. Delete the Machine, and all is made anew: "+
+		lines = append(lines, fmt.Sprintf("* The bootstrap or infrastructure object was deleted and cannot be recreated for a provisioned Machine. Delete the Machine to replace it: "+
 			"kubectl delete machine %s --namespace %s", s.machine.Name, s.machine.Namespace))
 	}
 	bootstrapOverdue, nodeLost := s.bootstrapOverdueAt(), s.nodeLostAt()
@@ -48,39 +49,43 @@ func (s *statusBuilder) withDiagnostics(message string) string {
 	s.scheduleRefresh(nodeLost)
 	if s.hasPassed(bootstrapOverdue) {
 		config := s.machine.Spec.Bootstrap.ConfigRef
-		lines = append(lines, fmt.Sprintf("* There is no bootstrap data after %.0f minutes: look at %s %s, and for its name in the log of its provider",
+		lines = append(lines, fmt.Sprintf("* There is no bootstrap data after %.0f minutes: check the status of %s %s, and search the bootstrap provider's logs for its name",
 			bootstrapHintDelay.Minutes(), config.Kind, config.Name))
 	}
 	if s.hasPassed(nodeLost) {
-		lines = append(lines, fmt.Sprintf("* The Node is lost, and no MachineHealthCheck looks after this Machine, so it stays as it is. Delete it, and it is made again. "+
-			"To have that done by itself, put this into a file and apply it: %s", healthCheckManifest(s.machine)))
+		lines = append(lines, fmt.Sprintf("* The Node is lost, and no MachineHealthCheck covers this Machine, so it will not be replaced automatically. Delete the Machine to replace it. "+
+			"To replace lost Nodes automatically, apply this manifest: %s", healthCheckManifest(s.machine)))
 	}
 	return strings.Join(lines, "\n")
 }
 
-// bereft tells whether somebody deleted the infrastructure or the bootstrap object of a Machine that runs on.
+// childDeleted reports whether the infrastructure or bootstrap object of a provisioned Machine has been
+// deleted.
 func childDeleted(machine *clusterv1.Machine) bool {
 	return isProvisioned(machine) &&
 		(conditions.GetReason(machine, clusterv1.MachineInfrastructureReadyCondition) == clusterv1.MachineInfrastructureDeletedReason ||
 			conditions.GetReason(machine, clusterv1.MachineBootstrapConfigReadyCondition) == clusterv1.MachineBootstrapConfigDoesNotExistReason)
 }
 
-// lossTime is for how long a Node may be silent, as at a reboot, before it is called lost.
+// nodeLostDelay is how long a Node may be not Ready, for example during a reboot, before status reports it
+// as lost.
 const nodeLostDelay = 5 * time.Minute
 
-// lossDue is when a Node that was Ready, and is not, is lost; zero where somebody looks after that.
+// nodeLostAt returns the time at which a Node that is not Ready is considered lost. It returns the zero
+// time if the Node is Ready or a MachineHealthCheck covers the Machine.
 func (s *statusBuilder) nodeLostAt() time.Time {
 	if !s.machine.Status.NodeRef.IsDefined() || conditions.Has(s.machine, clusterv1.MachineHealthCheckSucceededCondition) {
 		return time.Time{}
 	}
 	c := conditions.Get(s.machine, clusterv1.MachineNodeReadyCondition)
 	if c == nil || c.Status == metav1.ConditionTrue || c.Reason == clusterv1.MachineNodeConnectionDownReason || c.Reason == clusterv1.MachineNodeInternalErrorReason {
-		return time.Time{} // Of a Node that cannot be asked nobody knows.
+		return time.Time{} // The Node is Ready, or Cluster API cannot determine its state.
 	}
 	return c.LastTransitionTime.Add(nodeLostDelay)
 }
 
-// healthCheck is one for the Machines of all ScheduledMachines of a Cluster, in one line of YAML.
+// healthCheckManifest returns a MachineHealthCheck, as one line of YAML, that covers all scheduled
+// Machines in the given Machine's Cluster.
 func healthCheckManifest(machine *clusterv1.Machine) string {
 	const unhealthy = `{type: Ready, status: "%s", timeoutSeconds: 300}`
 	return fmt.Sprintf(`{apiVersion: %s, kind: MachineHealthCheck, metadata: {name: %s-scheduled, namespace: %s}, spec: {clusterName: %s, `+
@@ -88,8 +93,9 @@ func healthCheckManifest(machine *clusterv1.Machine) string {
 		clusterv1.GroupVersion, machine.Spec.ClusterName, machine.Namespace, machine.Spec.ClusterName, v1alpha1.ScheduledMachineLabel, "Unknown", "False")
 }
 
-// bootstrapDue is when there should be bootstrap data; zero where there is. Of some faults a
-// provider tells its log alone.
+// bootstrapOverdueAt returns the time at which missing bootstrap data is considered overdue, or the zero
+// time if the data exists. A deadline is needed because bootstrap providers report some failures only in
+// their logs.
 func (s *statusBuilder) bootstrapOverdueAt() time.Time {
 	if ptr.Deref(s.machine.Status.Initialization.BootstrapDataSecretCreated, false) {
 		return time.Time{}
@@ -101,10 +107,10 @@ func (s *statusBuilder) bootstrapOverdueAt() time.Time {
 	return c.LastTransitionTime.Add(bootstrapHintDelay)
 }
 
-// finalFailure is where providers of the v1beta1 contract say what they do not recover from. They may
-// say it nowhere else.
+// terminalFailure returns the Machine's failureMessage. Providers that implement the v1beta1 contract may
+// report unrecoverable failures only in this field.
 //
-//nolint:staticcheck // It is deprecated together with that contract.
+//nolint:staticcheck // The field is deprecated, but v1beta1 providers still use it.
 func terminalFailure(machine *clusterv1.Machine) string {
 	if d := machine.Status.Deprecated; d != nil && d.V1Beta1 != nil {
 		return ptr.Deref(d.V1Beta1.FailureMessage, "")

@@ -52,7 +52,7 @@ func TestMachineReadyDiagnostics(t *testing.T) {
 		}, ready + "\n* " + failure, time.Time{}},
 		"that the bootstrap provider is at work": {silent(time.Minute), ready, now.Add(time.Minute)},
 		"that it does not come to an end": {silent(2 * time.Minute), ready +
-			"\n* There is no bootstrap data after 2 minutes: look at KubeadmConfig worker, and for its name in the log of its provider", time.Time{}},
+			"\n* There is no bootstrap data after 2 minutes: check the status of KubeadmConfig worker, and search the bootstrap provider's logs for its name", time.Time{}},
 		"that it came to an end": {func(m *clusterv1.Machine) {
 			silent(time.Hour)(m)
 			m.Status.Initialization.BootstrapDataSecretCreated = ptr.To(true)
@@ -60,9 +60,9 @@ func TestMachineReadyDiagnostics(t *testing.T) {
 		"that its host was deleted": {func(m *clusterv1.Machine) {
 			m.Status.Initialization.InfrastructureProvisioned = ptr.To(true)
 			conditions.Set(m, metav1.Condition{Type: clusterv1.MachineInfrastructureReadyCondition, Status: metav1.ConditionFalse, Reason: clusterv1.MachineInfrastructureDeletedReason})
-		}, ready + "\n* What is gone is not made again", time.Time{}},
+		}, ready + "\n* The bootstrap or infrastructure object was deleted", time.Time{}},
 		"that its Node is silent":             {unreachableNode(time.Minute, now), ready, now.Add(4 * time.Minute)},
-		"that its Node is lost, and for good": {unreachableNode(5*time.Minute, now), ready + "\n* The Node is lost, and no MachineHealthCheck looks after", time.Time{}},
+		"that its Node is lost, and for good": {unreachableNode(5*time.Minute, now), ready + "\n* The Node is lost, and no MachineHealthCheck covers", time.Time{}},
 		"that somebody looks after its Node": {func(m *clusterv1.Machine) {
 			unreachableNode(time.Hour, now)(m)
 			conditions.Set(m, metav1.Condition{Type: clusterv1.MachineHealthCheckSucceededCondition, Status: metav1.ConditionTrue})
@@ -84,7 +84,7 @@ func TestMachineReadyDiagnostics(t *testing.T) {
 	}
 }
 
-// silentNode is a Machine whose Node was there, and is silent.
+// unreachableNode gives a Machine a Node that stopped reporting the given duration ago.
 func unreachableNode(since time.Duration, now time.Time) func(*clusterv1.Machine) {
 	return func(m *clusterv1.Machine) {
 		m.Status.NodeRef.Name = "worker"
@@ -94,7 +94,7 @@ func unreachableNode(since time.Duration, now time.Time) func(*clusterv1.Machine
 	}
 }
 
-// What status tells people to apply.
+// Users copy this manifest from a condition message.
 func TestHealthCheckManifestIsValid(t *testing.T) {
 	g, check := NewWithT(t), &clusterv1.MachineHealthCheck{}
 	machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Labels: map[string]string{v1alpha1.ScheduledMachineLabel: "worker"}}}

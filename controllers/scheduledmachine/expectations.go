@@ -27,14 +27,17 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 )
 
-// unseen remembers what was asked of the API server and the cache does not show yet: the
-// UIDs of ScheduledMachines whose Machine is being made, and of Machines that are being
-// deleted. Any other event would else have it done a second time. The Machine's own events
-// end it, so it is noted before the request goes out: its event may be here before its answer.
+// expectations tracks Machine creations and deletions that the informer cache does not reflect yet, so
+// that another reconcile does not repeat the request. A creation is keyed by the UID of the
+// ScheduledMachine, and a deletion by the UID of the Machine.
+//
+// Watch events for the Machine clear the entry. An entry must be added before the request is sent, because
+// the event can arrive before the response.
 type expectations struct{ toolscache.Store }
 
-// unseenFor bounds what no event ends, as that of a Machine that came and went while the
-// watch was broken. Where the cache lags for longer, it is done a second time, which does no harm.
+// expectationTTL expires expectations whose watch event never arrives, for example because the Machine was
+// created and deleted while the watch was down. If the cache lags for longer, the request is repeated,
+// which is harmless.
 const expectationTTL = 2 * time.Second
 
 func newExpectations() expectations {
@@ -42,7 +45,7 @@ func newExpectations() expectations {
 	return expectations{toolscache.NewTTLStore(key, expectationTTL)}
 }
 
-func (e expectations) expect(uid types.UID) { _ = e.Add(uid) } // The key function never fails.
+func (e expectations) expect(uid types.UID) { _ = e.Add(uid) } // Add cannot fail, because the key function returns no error.
 
 func (e expectations) forget(uid types.UID) { _ = e.Delete(uid) }
 
@@ -51,9 +54,9 @@ func (e expectations) isPending(uid types.UID) bool {
 	return exists
 }
 
-// ended is a predicate that lets every event of a Machine pass, and forgets what it ends. Of
-// a Machine that is going a reconcile may have read before its event: that is remembered
-// until it is gone.
+// clearOnMachineEvents returns a predicate that accepts every Machine event and clears the expectations
+// that the event fulfills. A deletion is only cleared by the delete event, because a running reconcile may
+// have read the Machine before its deletion timestamp was set.
 func (e expectations) clearOnMachineEvents() predicate.Funcs {
 	clearCreation := func(machine client.Object) bool {
 		if owner := metav1.GetControllerOfNoCopy(machine); owner != nil {

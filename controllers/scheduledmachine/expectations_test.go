@@ -26,8 +26,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/event"
 )
 
-// Until its event a Machine that was made may be missing from the cache. After it, a Machine
-// that is missing is gone, however soon, and status is to say so.
+// A new Machine can be missing from the cache until its first event. After that, a missing Machine has
+// been deleted.
 func TestExpectationsAreClearedByMachineEvents(t *testing.T) {
 	machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{
 		UID: "machine", OwnerReferences: []metav1.OwnerReference{{UID: "owner", Controller: ptr.To(true)}},

@@ -32,10 +32,10 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-// change makes one thing of what is observed another.
+// change modifies the observed state for a test case.
 type change func(*observed)
 
-// validSpec has what a Machine is made of, and no schedule.
+// validSpec returns a spec with bootstrap and infrastructure sources but no schedule.
 func validSpec() v1alpha1.ScheduledMachineSpec {
 	return v1alpha1.ScheduledMachineSpec{
 		ClusterName:       "workload",
@@ -51,7 +51,7 @@ func newScheme() *runtime.Scheme {
 	return scheme
 }
 
-// scene is a Cluster and a ScheduledMachine, at noon.
+// newObserved returns the state of a Cluster and a ScheduledMachine at noon, with the changes applied.
 func newObserved(w schedule.Wants, changes ...change) observed {
 	o := observed{
 		sm:           &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "worker", UID: "1"}, Spec: validSpec()},
@@ -67,7 +67,7 @@ func newObserved(w schedule.Wants, changes ...change) observed {
 	return o
 }
 
-// ours are the two objects of the next Machine, as the spec has them.
+// withChildren adds bootstrap and infrastructure objects that match the spec.
 func withChildren(o *observed) {
 	for _, c := range childSources(o.sm.Spec).all() {
 		obj := &unstructured.Unstructured{}
@@ -78,7 +78,7 @@ func withChildren(o *observed) {
 	}
 }
 
-// running is our Machine, provisioned, as the spec has it.
+// running adds a provisioned Machine that matches the spec.
 func running(o *observed) {
 	withChildren(o)
 	o.machine = o.newMachine(o.children.infrastructure, o.children.bootstrap)
@@ -86,7 +86,7 @@ func running(o *observed) {
 	o.machine.ManagedFields = nil
 }
 
-// ending is our Machine on its way out.
+// terminating adds a Machine that is being deleted.
 func terminating(o *observed) {
 	running(o)
 	o.machine.DeletionTimestamp = ptr.To(metav1.NewTime(noon))

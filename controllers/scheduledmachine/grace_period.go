@@ -28,22 +28,23 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
-// The instant from which the grace of a closed window counts is kept in an annotation, so that neither
-// a restart nor `clusterctl move` begins it again.
+// The start of the grace period is stored in an annotation, so that a manager restart or `clusterctl move`
+// does not restart the grace period.
 
-// deadline is when the grace ends.
+// gracePeriodEnd returns the time at which gracefulShutdownTimeout expires.
 func (o observed) gracePeriodEnd() time.Time {
 	since, _ := o.shutdownSince()
 	return since.Add(parseTimeout(o.sm.Spec.GracefulShutdownTimeout))
 }
 
-// shutdownSince returns the instant from which the grace counts, and whether it
-// is recorded already. It is never in the future: a clock that was set back must
-// not make the grace endless. A record from before the last edge is of a grace that
-// is over, as in a backup that was applied, and would leave none. Without a record
-// it counts from the end that status had announced. Neither counts from before a window
-// that opened while no manager ran: status had announced that, too, though an edit or an
-// override may hide its edges.
+// shutdownSince returns the start of the grace period, and whether that time is already stored in the
+// shutdown-since annotation. Without a usable annotation, the grace period starts at status.nextCleanup.
+//
+// The result is never in the future, so that setting the clock back cannot extend the grace period
+// indefinitely. Times from an earlier shutdown, for example from a restored backup, are ignored because
+// they would skip the grace period. A time belongs to an earlier shutdown if it precedes the last schedule
+// transition or a past status.nextActivation. The latter reveals a window that opened while the manager
+// was down, even if a spec edit or an override now hides that window.
 func (o observed) shutdownSince() (since time.Time, recorded bool) {
 	notBefore := o.lastTransition
 	if opened := o.sm.Status.NextActivation; opened != nil && opened.After(notBefore) && !opened.After(o.now) {
@@ -51,34 +52,36 @@ func (o observed) shutdownSince() (since time.Time, recorded bool) {
 	}
 	if t := inputs.ShutdownSince(o.sm); !t.IsZero() && !t.Before(notBefore) {
 		if t.After(o.now) {
-			// Counting from an edge instead could leave no grace at all: after an edit
-			// the schedule's last edge says nothing of when the Machine was to stop.
+			// The clock was set back, so restart the grace period now. Starting at the last schedule transition could
+			// skip the grace period if the schedule has been edited.
 			return o.now, false
 		}
 		return t, true
 	}
 	switch announced := o.sm.Status.NextCleanup; {
 	case announced != nil && !announced.After(o.now) && (notBefore.Equal(o.lastTransition) || announced.After(notBefore)):
-		// Others may have passed after it while no manager ran.
+		// More windows may have closed while the manager was down, so use the later time.
 		return slices.MaxFunc([]time.Time{announced.Time, o.lastTransition}, time.Time.Compare), false
 	case !o.lastTransition.IsZero() && o.sm.Generation == 1 && !conditions.Has(o.sm, v1alpha1.ScheduleActiveCondition):
-		return o.lastTransition, false // `clusterctl move` takes no status along, and makes a first generation.
+		// Generation 1 without status indicates `clusterctl move`, so the window closed on schedule.
+		return o.lastTransition, false
 	default:
-		// An edit or an override, not the clock, ended the window: the schedule's last edge
-		// may be long past and would leave no grace at all.
+		// A spec edit or an override closed the window, so the grace period starts now. The last schedule
+		// transition may be so long ago that no grace period would remain.
 		return o.now, false
 	}
 }
 
-// noteShutdown keeps that instant until the Machine is gone, also where its grace is over and it cannot go yet:
-// status will announce another end.
+// updateShutdownAnnotation sets or removes the annotation that stores the start of the grace period. The
+// annotation stays until the Machine has been deleted, even after the grace period, because
+// status.nextCleanup already refers to the next window by then.
 func (s *statusBuilder) updateShutdownAnnotation() {
 	since, recorded := s.shutdownSince()
 	switch {
 	case s.want == schedule.Off && s.machine != nil && !isDeleting(s.machine) && !recorded:
 		metav1.SetMetaDataAnnotation(&s.sm.ObjectMeta, v1alpha1.ShutdownSinceAnnotation, since.UTC().Format(time.RFC3339Nano))
 	case s.isScheduledToRun(), s.reason == v1alpha1.DisabledReason, s.isFullyShutDown():
-		delete(s.sm.Annotations, v1alpha1.ShutdownSinceAnnotation) // Whatever comes next has a grace of its own.
+		delete(s.sm.Annotations, v1alpha1.ShutdownSinceAnnotation) // The next shutdown starts a new grace period.
 	}
 }
 

@@ -79,7 +79,7 @@ func TestShutdownSince(t *testing.T) {
 	}
 }
 
-// The window opened while no manager ran, and somebody stopped the Machine for the rest of it.
+// The window opened while the manager was down, and an override then stopped the Machine.
 func TestShutdownSinceIgnoresTimesBeforeMissedWindow(t *testing.T) {
 	g, o := NewWithT(t), newObserved(schedule.Off)
 	o.lastTransition = time.Time{} // Nobody knows since when an override counts.

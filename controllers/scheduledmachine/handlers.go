@@ -42,11 +42,10 @@ const defaultPriority = 50
 
 type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
-// byPriority queues a ScheduledMachine with its own priority, also on start-up:
-// a controller that was down over an edge catches up in the order that the edge
-// itself would have had. What only had its status written comes behind everything
-// else: that is an echo of a reconcile, to be looked at because it may have worked
-// from a stale cache.
+// enqueueByPriority enqueues a ScheduledMachine with its spec.priority. This also applies at startup, so
+// that schedule transitions missed during downtime are handled in priority order. Status-only updates get
+// the lowest priority. They are still enqueued because the reconcile that wrote the status may have read a
+// stale cache.
 var enqueueByPriority = handler.Funcs{
 	CreateFunc: func(_ context.Context, e event.CreateEvent, q queue) {
 		enqueueWithPriority(q, client.ObjectKeyFromObject(e.Object), priorityOf(e.Object))
@@ -68,7 +67,8 @@ func priorityOf(sm client.Object) int {
 }
 
 func onlyStatusChanged(before, after client.Object) bool {
-	// Cluster API's helper writes the condition Paused in a reconcile of its own: the one that acts comes after it.
+	// A change of the Paused condition does not count as status-only. The reconcile that writes that condition
+	// does nothing else, so the following reconcile must keep its priority.
 	paused := func(o client.Object) string {
 		return conditions.GetReason(o.(conditions.Getter), clusterv1.PausedCondition)
 	}
@@ -90,10 +90,10 @@ func enqueueWithPriority(q queue, name types.NamespacedName, priority int) {
 	q.Add(req)
 }
 
-// ownerOrNamesake queues the ScheduledMachine that owns an object, or did before that lost its
-// owners, behind everything that is due: what is to be made comes before news of what exists.
-// When an object goes, it queues the one that bears its name, owner or not: that may have waited for a
-// stranger to make room.
+// enqueueOwner enqueues the ScheduledMachine that owns an object, or that owned it before its owner
+// references were removed. It uses low priority, so that creating Machines takes precedence over status
+// updates. When an object is deleted, the ScheduledMachine with the same name is enqueued regardless of
+// ownership, because it may be waiting for the name to become free.
 func enqueueOwner() handler.EventHandler {
 	owner := func(o client.Object) (name string) {
 		if i := slices.IndexFunc(o.GetOwnerReferences(), isScheduledMachine); i >= 0 {
@@ -113,7 +113,7 @@ func enqueueOwner() handler.EventHandler {
 		UpdateFunc: func(_ context.Context, e event.UpdateEvent, q queue) {
 			oldOwner, newOwner := owner(e.ObjectOld), owner(e.ObjectNew)
 			enqueue(newOwner, e.ObjectNew, q)
-			if oldOwner != newOwner { // Told twice, a worker that is free would reconcile twice.
+			if oldOwner != newOwner { // Enqueuing the same owner twice could cause two reconciles.
 				enqueue(oldOwner, e.ObjectOld, q)
 			}
 		},
@@ -123,8 +123,8 @@ func enqueueOwner() handler.EventHandler {
 	}
 }
 
-// sharing queues the ScheduledMachines that a SharedSchedule decides about, or the override of one, each
-// with its own priority: one edit may open many windows.
+// enqueueScheduleUsers enqueues the ScheduledMachines affected by a change to a SharedSchedule or its
+// override. Each is enqueued with its spec.priority, because a single edit can open many windows.
 func enqueueScheduleUsers(c client.Reader) handler.EventHandler {
 	enqueue := func(ctx context.Context, o client.Object, q queue) {
 		key := client.ObjectKeyFromObject(o)
@@ -135,8 +135,9 @@ func enqueueScheduleUsers(c client.Reader) handler.EventHandler {
 			}
 		}
 		machines, err := listScheduleUsers(ctx, c, key)
-		if err != nil { // The cache is full, and has the index, or the manager would not have started.
-			ctrl.LoggerFrom(ctx).Error(err, "Telling ScheduledMachines of their SharedSchedule")
+		// An error is unexpected here, because the cache is indexed and synced before the controller starts.
+		if err != nil {
+			ctrl.LoggerFrom(ctx).Error(err, "Failed to list the ScheduledMachines that use a SharedSchedule")
 		}
 		for i := range machines {
 			enqueueWithPriority(q, client.ObjectKeyFromObject(&machines[i]), priorityOf(&machines[i]))
@@ -149,7 +150,8 @@ func enqueueScheduleUsers(c client.Reader) handler.EventHandler {
 	}
 }
 
-// sharers are the ScheduledMachines that take from a SharedSchedule, or from one that takes its exceptions.
+// listScheduleUsers returns the ScheduledMachines that use a SharedSchedule, either directly or through
+// another SharedSchedule that imports its exceptions.
 func listScheduleUsers(ctx context.Context, c client.Reader, shared client.ObjectKey) ([]v1alpha1.ScheduledMachine, error) {
 	importers := &v1alpha1.SharedScheduleList{}
 	if err := index.TakingFrom(ctx, c, shared, importers); err != nil {

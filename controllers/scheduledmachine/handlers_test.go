@@ -57,7 +57,7 @@ func TestOnlyStatusChanged(t *testing.T) {
 	}
 }
 
-// counted is a queue whose workers are free: what is added twice is reconciled twice.
+// countingQueue counts calls to Add, including those that the queue deduplicates.
 type countingQueue struct {
 	queue
 	added int

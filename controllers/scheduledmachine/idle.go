@@ -26,11 +26,12 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// Where spec.shutdownWhenIdle asks for it, a Machine goes before its grace is over if nothing works on its
-// Node. What does the nodetaints controller says in status: it goes to Nodes, and lets no cluster that is
-// silent hold up others.
+// With spec.shutdownWhenIdle, a Machine is deleted before the end of its grace period if no workload Pods
+// run on its Node. The nodetaints controller counts the Pods and writes status.nodeWork, because it
+// already accesses workload clusters without letting an unreachable cluster block the others.
 
-// work is what it found in this shutdown; nil: that is not known.
+// currentNodeWork returns status.nodeWork if it was recorded during the current shutdown, and nil
+// otherwise.
 func (o observed) currentNodeWork() *v1alpha1.NodeWork {
 	since, recorded := o.shutdownSince()
 	shutdownStart, work := metav1.NewTime(since).Rfc3339Copy(), o.sm.Status.NodeWork
@@ -45,20 +46,21 @@ func (o observed) isNodeIdle() bool {
 	return work != nil && ptr.Deref(work.Pods, 1) == 0
 }
 
-// grace says when a Machine is deleted whose grace runs.
+// describeGracePeriod returns a message fragment that explains when a Machine in its grace period will be
+// deleted.
 func (o observed) describeGracePeriod() string {
 	deadline := o.gracePeriodEnd().UTC().Format(time.RFC3339)
 	if !o.sm.Spec.ShutdownWhenIdle {
 		return fmt.Sprintf("at %s unless the window opens again", deadline)
 	}
 	since, _ := o.shutdownSince()
-	waitingFor := "to be told what works there"
+	waitingFor := "for the Pods on the Node to be counted"
 	if work := o.currentNodeWork(); work != nil {
 		waitingFor = "for Pod " + work.Example
 		if more := ptr.Deref(work.Pods, 1) - 1; more > 0 {
 			waitingFor += fmt.Sprintf(" and %d more", more)
 		}
 	}
-	return fmt.Sprintf("once its Node is idle, at %s at the latest, unless the window opens again. Since %s it waits %s",
+	return fmt.Sprintf("once its Node is idle, at %s at the latest, unless the window opens again. Shutdown started at %s and is waiting %s",
 		deadline, since.UTC().Format(time.RFC3339), waitingFor)
 }

@@ -38,18 +38,18 @@ func TestDecideWithShutdownWhenIdle(t *testing.T) {
 			o.sm.Status.NodeWork = &v1alpha1.NodeWork{ShutdownSince: metav1.NewTime(shutdown), Pods: &pods, Example: "jobs/a"}
 		}
 	}
-	const waits = "Machine worker is deleted once its Node is idle, at 2026-12-01T12:04:00Z at the latest, unless the window opens again. Since 2026-12-01T11:59:00Z it waits "
+	const waits = "Machine worker will be deleted once its Node is idle, at 2026-12-01T12:04:00Z at the latest, unless the window opens again. Shutdown started at 2026-12-01T11:59:00Z and is waiting "
 	for _, row := range []struct {
 		name string
 		o    observed
 		does action
 		says string
 	}{
-		{"nobody asked for it", newObserved(schedule.Off, running, found(0, since)), actionNone, "Machine worker is deleted at 2026-12-01T12:04:00Z unless the window opens again"},
-		{"nobody has looked yet", newObserved(schedule.Off, running, asked), actionNone, waits + "to be told what works there"},
+		{"nobody asked for it", newObserved(schedule.Off, running, found(0, since)), actionNone, "Machine worker will be deleted at 2026-12-01T12:04:00Z unless the window opens again"},
+		{"nobody has looked yet", newObserved(schedule.Off, running, asked), actionNone, waits + "for the Pods on the Node to be counted"},
 		{"a Pod works", newObserved(schedule.Off, running, asked, found(1, since)), actionNone, waits + "for Pod jobs/a"},
 		{"several do", newObserved(schedule.Off, running, asked, found(3, since)), actionNone, waits + "for Pod jobs/a and 2 more"},
-		{"none did in an earlier shutdown", newObserved(schedule.Off, running, asked, found(0, since.Add(-24*time.Hour))), actionNone, waits + "to be told what works there"},
+		{"none did in an earlier shutdown", newObserved(schedule.Off, running, asked, found(0, since.Add(-24*time.Hour))), actionNone, waits + "for the Pods on the Node to be counted"},
 		{"none does", newObserved(schedule.Off, running, asked, found(0, since)), actionDeleteMachine, "Waiting for Cluster API to drain and delete Machine worker"},
 		{"none does, and the window is open", newObserved(schedule.On, running, asked, found(0, since)), actionNone, ""},
 	} {

@@ -26,42 +26,44 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
 )
 
-// edgeLateness is how long after an edge of a schedule the controller created
-// (activation) or, the grace having passed, deleted (cleanup) the Machine.
+// edgeLateness measures how late the controller acts on a schedule. For "activation", it is the time from
+// the start of the window to the Machine's creation. For "cleanup", it is the time from the end of the
+// grace period to the deletion request.
 var edgeLateness = prometheus.NewHistogramVec(prometheus.HistogramOpts{
 	Namespace: "caap5spot",
 	Name:      "edge_lateness_seconds",
-	Help:      "Time from an edge of a schedule to the Machine's creation (activation), or from the end of the grace after it to its deletion (cleanup).",
+	Help:      "Delay between the scheduled start and the creation of a Machine (activation), or between the end of its grace period and its deletion (cleanup).",
 	Buckets:   []float64{0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60, 300, 3600},
 }, []string{"edge"})
 
-// timeZoneRules is 1 for the time zone rules that schedules are read by.
+// timeZoneRules is an info metric with the version of the time zone database used to evaluate schedules.
 var timeZoneRules = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 	Namespace: "caap5spot",
 	Name:      "time_zone_rules_info",
-	Help:      "Always 1: the version of the IANA time zone database that schedules are read by.",
+	Help:      "Version of the IANA time zone database used to evaluate schedules. The value is always 1.",
 }, []string{"version"})
 
 func init() {
 	metrics.Registry.MustRegister(edgeLateness, timeZoneRules)
 	timeZoneRules.WithLabelValues(timezone.Version()).Set(1)
-	// The first one that is late shall be an increase.
+	// Initialize both series to zero, so that Prometheus sees the first observation as an increase.
 	for _, edge := range []string{"activation", "cleanup"} {
 		edgeLateness.WithLabelValues(edge)
 	}
 }
 
-// edgeActedUpon observes the lateness of what was done just now, where an edge of the
-// clock, not an edit, an override or a person, asked for it.
+// observeLateness records how late a Machine was created or deleted. It only records actions triggered by
+// a schedule transition, not those triggered by a spec edit, an override or a manual deletion.
 func observeLateness(edge string, o observed, now time.Time) {
 	if due := o.scheduledActionTime(); !due.IsZero() {
 		edgeLateness.WithLabelValues(edge).Observe(max(now.Sub(due).Seconds(), 0))
 	}
 }
 
-// due is when the Machine was to be made, or deleted, by the last edge; zero: no edge asked for it. One
-// that did was announced in status, or is what the grace counts from. Whose Node is idle goes before that
-// is over.
+// scheduledActionTime returns the time at which the last schedule transition required the Machine to be
+// created or deleted. It returns the zero time if the action has another cause: status.nextActivation did
+// not predict the creation, the grace period did not start at the transition, or an idle Node ended the
+// grace period early.
 func (o observed) scheduledActionTime() time.Time {
 	if o.want == schedule.Off {
 		if since, _ := o.shutdownSince(); !since.Equal(o.lastTransition) || o.now.Before(o.gracePeriodEnd()) {

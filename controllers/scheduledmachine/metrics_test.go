@@ -30,7 +30,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-// Whoever makes its objects may take long, and the Machine is late by that.
+// The time taken to create the bootstrap and infrastructure objects counts as lateness.
 func TestLatenessIncludesChildCreation(t *testing.T) {
 	g := NewWithT(t)
 	o := newObserved(schedule.On, withChildren)
@@ -49,7 +49,7 @@ func TestLatenessIncludesChildCreation(t *testing.T) {
 	g.Expect(seconds() - before).To(BeNumerically("~", 40, 0.001))
 }
 
-// What nobody had announced is not late.
+// Lateness is only measured for transitions that the status predicted.
 func TestScheduledActionTime(t *testing.T) {
 	edge, never := noon.Add(-time.Hour), time.Time{}
 	for _, row := range []struct {

@@ -35,59 +35,65 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// observed is all that a decision rests on. Nothing changes it: a step returns another, with what
-// the API server answered.
+// observed is a snapshot of all state that decide needs. It is treated as immutable: each step returns an
+// updated copy that includes the API server's response.
 type observed struct {
 	sm      *v1alpha1.ScheduledMachine
-	cluster *clusterv1.Cluster // nil: there is none
+	cluster *clusterv1.Cluster // cluster is nil if the Cluster does not exist.
 	evaluation
 	desiredState
-	// children are what the spec makes a Machine of.
+	// sources describe the infrastructure and bootstrap objects that the spec defines.
 	sources childPair[childSource]
 
-	machine *clusterv1.Machine // nil: there is none of ours
-	// objects are our infrastructure and bootstrap object. They are read until Cluster API has
-	// provisioned the Machine: one that is missing then is its failure to handle.
+	machine *clusterv1.Machine // machine is nil if the ScheduledMachine owns no Machine.
+	// children are the existing infrastructure and bootstrap objects. They are only read until the Machine is
+	// provisioned. After that, Cluster API handles a missing object.
 	children childPair[*unstructured.Unstructured]
-	// former are ours of kinds that the spec named before a Machine was made.
+	// previousKindChildren are bootstrap or infrastructure objects left over because the kind in the spec
+	// changed before the Machine was created.
 	previousKindChildren []*unstructured.Unstructured
-	// stranger has a name that we need; nil: there is none.
+	// nameConflict is an unrelated object that has a name this ScheduledMachine needs, or nil if there is
+	// none.
 	nameConflict client.Object
-	// version is what a Machine without one is to get.
+	// version is the Kubernetes version to set on a Machine that does not have one yet.
 	version string
-	// leftover is what the last Machine left behind and somebody is about to delete; empty: nothing.
+	// leftover is the kind and name of an object of the previous Machine that another controller has yet to
+	// delete. It is empty if there is none.
 	leftover string
-	// unread is why some of this is not known.
+	// readErr is the error that left this snapshot incomplete, if any.
 	readErr error
-	// live: it was read from the API server, not from a cache that may lag.
+	// live is true if the Machine and its objects were read from the API server instead of the cache.
 	live bool
-	// made: the Machine was made by this reconcile; unseen: by another a moment ago, and the cache does
-	// not show it yet.
+	// justCreated is true if this reconcile created the Machine. awaitingCache is true if a previous reconcile
+	// created the Machine and the cache does not contain it yet.
 	justCreated, awaitingCache bool
-	// paused: it is to be left alone for now, and nothing was looked for.
+	// paused is true if reconciliation is paused. The Machine and its objects are not read in that case.
 	paused bool
 }
 
-// timing is what a spec says by the clock.
+// evaluation is the result of evaluating a ScheduledMachine's schedule at a point in time.
 type evaluation struct {
 	now time.Time
-	// today is what Cluster API has for it: the clock of schedules may be turned.
+	// realNow is the real time, for comparison with Cluster API's timestamps. It differs from now only if a
+	// test or demo injects a clock.
 	realNow    time.Time
 	specErrors field.ErrorList
-	// active says whether the schedule itself is on, and edge since when it is as it is; zero: ever since.
+	// active is true if the schedule is active. lastTransition is the time at which active last changed, or
+	// zero if it never has.
 	active         bool
 	lastTransition time.Time
-	// activation and cleanup are the schedule's next edges; zero: never.
+	// nextActivation and nextCleanup are the next times at which the schedule becomes active and inactive.
+	// They are zero if there is no such transition.
 	nextActivation, nextCleanup time.Time
-	// from is what all this follows from.
+	// inputs are the objects from which the schedule was evaluated.
 	inputs inputs.Objects
-	// opens is when the window opens for which it started early; zero: it did not.
+	// windowOpens is the start of the upcoming window while a Machine is starting early, and zero otherwise.
 	windowOpens time.Time
 }
 
-// observe reads all that a decision rests on. Before it looks for the Machine it asks whether it is to be
-// left alone, which status.Paused tells in status as well. With an error it returns what is known by then:
-// Reconcile needs the next edge.
+// observe reads the state that decide needs. It also updates the Paused condition, and returns before
+// reading the Machine if reconciliation is paused. On error it returns the partial state, so that
+// Reconcile can still requeue at the next schedule transition.
 func (r *Reconciler) observe(ctx context.Context, sm *v1alpha1.ScheduledMachine) (observed, error) {
 	in, err := inputs.Read(ctx, r.Client, sm)
 	if err != nil {
@@ -100,7 +106,8 @@ func (r *Reconciler) observe(ctx context.Context, sm *v1alpha1.ScheduledMachine)
 	return r.readObjects(ctx, o, false)
 }
 
-// planned is what follows from the inputs at an instant. Nothing is read for it but clocks.
+// evaluateSchedule computes the desired state and the schedule transitions at the given time. It makes no
+// API calls.
 func evaluateSchedule(in inputs.Objects, now time.Time) observed {
 	plan, specErrors := in.Plan()
 	state := plan.At(now)
@@ -115,8 +122,8 @@ func evaluateSchedule(in inputs.Objects, now time.Time) observed {
 	return o
 }
 
-// look reads all that has the ScheduledMachine's name, as far as it matters now. It asks the API
-// server itself where live is true: the cache may not have what was made a moment ago.
+// readObjects reads the Machine and any related objects that the next decision depends on. If live is
+// true, it reads from the API server, because recently created objects may not be in the cache yet.
 func (r *Reconciler) readObjects(ctx context.Context, o observed, live bool) (observed, error) {
 	machine := &clusterv1.Machine{}
 	err := r.reader(live).Get(ctx, client.ObjectKeyFromObject(o.sm), machine)
@@ -133,7 +140,8 @@ func (r *Reconciler) readObjects(ctx context.Context, o observed, live bool) (ob
 		machine.DeletionTimestamp = ptr.To(metav1.Now())
 	}
 	o = observed{sm: o.sm, cluster: o.cluster, evaluation: o.evaluation, desiredState: o.desiredState, sources: o.sources, machine: machine}
-	if machine != nil && machine.Spec.ClusterName != o.sm.Spec.ClusterName { // Which the spec may not change.
+	// spec.clusterName was changed although it is immutable. Validate again with the Machine to report that.
+	if machine != nil && machine.Spec.ClusterName != o.sm.Spec.ClusterName {
 		o.inputs.Machine = machine
 		o = evaluateSchedule(o.inputs, o.now)
 	}
@@ -157,8 +165,8 @@ func isProvisioned(machine *clusterv1.Machine) bool {
 	return ptr.Deref(machine.Status.Initialization.InfrastructureProvisioned, false)
 }
 
-// lookForObjects reads the infrastructure and the bootstrap object, and those of kinds that the spec
-// named before. A Machine that is there has those that it names.
+// readChildren reads the infrastructure and bootstrap objects, including objects of kinds that the spec
+// used previously. If a Machine exists, only kinds that it refers to are read.
 func (r *Reconciler) readChildren(ctx context.Context, o observed) observed {
 	for _, gk := range o.childKinds() {
 		obj, err := r.getChild(ctx, gk, o.sm, o.live)
@@ -176,10 +184,12 @@ func (r *Reconciler) readChildren(ctx context.Context, o observed) observed {
 	return o
 }
 
-// lookForLeftover names what the last Machine left behind and a provider would take for the next
-// one's, though somebody is about to delete it; empty: nothing. It fails where a name is taken.
+// findLeftover returns the kind and name of an object of the previous Machine that has yet to be deleted,
+// or an empty string. The next Machine must wait, because a provider could otherwise reuse that object.
+// findLeftover returns an error if an unrelated Secret has the name of the bootstrap data Secret.
 func (r *Reconciler) findLeftover(ctx context.Context, o observed) (string, error) {
-	if ref := o.sm.Status.NodeRef; ref != nil && ref.UID != "" { // The nodetaints controller sees to it.
+	// The nodetaints controller deletes the previous Machine's Node and then clears status.nodeRef.
+	if ref := o.sm.Status.NodeRef; ref != nil && ref.UID != "" {
 		return "Node " + ref.Name, nil
 	}
 	if orphaned, err := r.checkSecretName(ctx, o, o.bootstrapSecretName()); err != nil || orphaned {
@@ -190,21 +200,21 @@ func (r *Reconciler) findLeftover(ctx context.Context, o observed) (string, erro
 		return "", nil
 	}
 	switch obj, err := r.getChild(ctx, claim, o.sm, true); {
-	case err != nil && !meta.IsNoMatchError(err): // Older providers have none.
-		return "", fmt.Errorf("looking for what the last Machine left: %w", err)
+	case err != nil && !meta.IsNoMatchError(err): // Older provider versions do not serve the claim kind.
+		return "", fmt.Errorf("checking for leftover objects of the previous Machine: %w", err)
 	case obj != nil:
 		return claim.Kind + " " + o.sm.Name, nil
 	}
 	return "", nil
 }
 
-// Validate checks again what admission checks, for clusters whose CRD or policy
-// is older or missing. Each message names the field and what to write instead.
+// Validate repeats the admission checks, for clusters whose CRD or admission policy is outdated or
+// missing. Each error names the field and explains how to fix it.
 func Validate(sm *v1alpha1.ScheduledMachine) field.ErrorList { return inputs.Validate(sm) }
 
-// Leaving tells whether a ScheduledMachine's Machine is to go, with or without a
-// grace, as of an instant on the clock that schedules are read by. The machine is
-// its own, the cluster nil where there is none. It is pure.
+// Leaving reports whether a ScheduledMachine's Machine should be shut down at the given time, with or
+// without a grace period. The machine must belong to sm, and cluster is nil if the Cluster does not exist.
+// Leaving has no side effects.
 func Leaving(sm *v1alpha1.ScheduledMachine, cluster *clusterv1.Cluster, machine *clusterv1.Machine, now time.Time) bool {
 	return inputs.Objects{ScheduledMachine: sm, Cluster: cluster, Machine: machine}.Leaving(now)
 }

@@ -38,7 +38,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
-// A status that reads otherwise after each attempt would bring the next one at once.
+// If the error varied, each status write would trigger an immediate retry.
 func TestReadObjectsReturnsStableError(t *testing.T) {
 	g := NewWithT(t)
 	sm := &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "worker"}}
@@ -72,7 +72,7 @@ func TestReadObjectsReturnsStableError(t *testing.T) {
 	g.Expect(told).To(HaveLen(1))
 }
 
-// Talos' provider takes such a Secret, and Metal3's such a claim, for the next Machine's.
+// The Talos provider would reuse a leftover Secret for the next Machine, and Metal3 a leftover claim.
 func TestFindLeftover(t *testing.T) {
 	const infrastructure = "infrastructure.cluster.x-k8s.io"
 	named := metav1.ObjectMeta{Namespace: "team", Name: "worker"}

@@ -23,9 +23,12 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
 )
 
-// tendOverride deletes an override that has ended, unless it was changed meanwhile. As long as a Machine
-// shuts down it stays: it says since when. One that was written by hand is made to go with its
-// ScheduledMachine. That of a SharedSchedule is looked after there: here its end may change what status says.
+// reconcileOverride deletes the ScheduledMachine's override after it expires, unless it was modified
+// concurrently. An expired override is kept during a shutdown, because it determines the start of the
+// grace period. A manually created override gets the ScheduledMachine as its owner.
+//
+// The sharedschedule controller manages the override of a SharedSchedule. For that override, this function
+// only schedules a status refresh at its expiry.
 func (r *Reconciler) reconcileOverride(ctx context.Context, s *statusBuilder) error {
 	if s.inputs.SharedOverride != nil {
 		s.scheduleRefresh(s.inputs.SharedOverride.Spec.Until.Time)

@@ -76,7 +76,7 @@ func TestReconcileOverrideDeletesExpiredOverride(t *testing.T) {
 	}
 }
 
-// Somebody stopped all of them two minutes before the window closed, until it did.
+// An override stopped the SharedSchedule for the last two minutes of its window.
 func TestShutdownSinceSurvivesSharedOverrideExpiry(t *testing.T) {
 	g, o, stopped, begun := NewWithT(t), newObserved(schedule.Off), overrideUntil(noon), noon.Add(-2*time.Minute)
 	stopped.Spec.State = v1alpha1.OverrideStopped

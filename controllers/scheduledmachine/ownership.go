@@ -32,27 +32,28 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// ownsMachine tells it of a Machine of the ScheduledMachine's name.
+// ownsMachine reports whether the ScheduledMachine controls the Machine with its name, or can adopt it.
 func ownsMachine(sm *v1alpha1.ScheduledMachine, machine *clusterv1.Machine) bool {
 	namesOurs := machine.Spec.InfrastructureRef.Name == sm.Name && machine.Spec.Bootstrap.ConfigRef.Name == sm.Name
 	return metav1.IsControlledBy(machine, sm) || namesOurs && isAdoptable(sm, machine, nil)
 }
 
-// owns tells whether this very ScheduledMachine is among the owners of an object, or would be had
-// that not lost them. A name alone is nothing: what merely bears it, or belongs to an earlier
-// ScheduledMachine of our name, is never touched.
+// ownsChild reports whether the ScheduledMachine owns a bootstrap or infrastructure object, or can adopt
+// it. A matching name is not enough: unrelated objects and objects of an earlier ScheduledMachine with the
+// same name are never modified.
 func (o observed) ownsChild(obj metav1.Object) bool {
 	if other, ok := o.nameConflict.(*clusterv1.Machine); ok && metav1.IsControlledBy(obj, other) {
-		return false // It was ours once, as that Machine was, which runs on it.
+		return false // Another owner has taken over the Machine, which still needs this object.
 	}
 	_, hasSourceHash := obj.GetAnnotations()[v1alpha1.SourceHashAnnotation]
 	return slices.ContainsFunc(obj.GetOwnerReferences(), func(ref metav1.OwnerReference) bool { return ref.UID == o.sm.UID }) ||
 		hasSourceHash && isAdoptable(o.sm, obj, o.machine)
 }
 
-// lost tells whether an object of our name bears our labels and no ScheduledMachine has it, nor
-// anybody else but our Machine, if there is one. Backups are restored without owners, and Kubernetes
-// takes them off what is to outlive its owner. Anybody can write labels: callers ask for more than these.
+// isAdoptable reports whether an object has this ScheduledMachine's labels, is not owned by any
+// ScheduledMachine, and has no controller other than the given Machine. Objects lose their owner
+// references in a restore from backup or an orphaning deletion. Anyone can set labels, so callers must
+// check further evidence.
 func isAdoptable(sm *v1alpha1.ScheduledMachine, obj metav1.Object, machine *clusterv1.Machine) bool {
 	labels := obj.GetLabels()
 	for _, key := range []string{clusterv1.ClusterNameLabel, v1alpha1.ScheduledMachineLabel} {
@@ -70,9 +71,10 @@ func isScheduledMachine(ref metav1.OwnerReference) bool {
 	return schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind).GroupKind() == scheduledMachineKind.GroupKind()
 }
 
-// lookForSecret refuses to begin where somebody else has a Secret of a name that a provider would
-// write. Some write over it, some hand it to the new node, and some wait for ever until it is gone.
-// It tells whether there is one that Kubernetes is about to delete: the last Machine's.
+// checkSecretName returns an error if an unrelated Secret has a name that a provider is going to use.
+// Depending on the provider, that Secret would be overwritten, be passed to the new node, or block
+// provisioning. The result is true if the Secret belongs to the previous Machine and is awaiting garbage
+// collection.
 func (r *Reconciler) checkSecretName(ctx context.Context, o observed, name string) (orphaned bool, err error) {
 	secret := &corev1.Secret{}
 	err = r.APIReader.Get(ctx, client.ObjectKey{Namespace: o.sm.Namespace, Name: name}, secret)
@@ -80,7 +82,7 @@ func (r *Reconciler) checkSecretName(ctx context.Context, o observed, name strin
 	case apierrors.IsNotFound(err):
 		return false, nil
 	case err != nil:
-		return false, fmt.Errorf("looking for a Secret %s: %w", name, err)
+		return false, fmt.Errorf("checking whether Secret %s exists: %w", name, err)
 	case o.ownsSecret(secret):
 		return o.isSecretOrphaned(secret), nil
 	}
@@ -88,9 +90,10 @@ func (r *Reconciler) checkSecretName(ctx context.Context, o observed, name strin
 	return false, nameTaken(secret)
 }
 
-// left tells whether a Secret is what our last Machine left behind: it names a bootstrap object of our
-// name as an owner, though that may be gone by now, or it has none, as where a backup was restored,
-// and is bootstrap data of our Cluster.
+// ownsSecret reports whether a Secret was created for one of this ScheduledMachine's Machines. That is the
+// case if its owner, which may no longer exist, has the name and kind of the bootstrap or infrastructure
+// object. A Secret without owners, as after a restore from backup, must contain bootstrap data for the
+// same Cluster.
 func (o observed) ownsSecret(secret *corev1.Secret) bool {
 	if len(secret.OwnerReferences) == 0 {
 		return hasBootstrapData(secret) && secret.Type == clusterv1.ClusterSecretType && secret.Labels[clusterv1.ClusterNameLabel] == o.sm.Spec.ClusterName
@@ -101,8 +104,8 @@ func (o observed) ownsSecret(secret *corev1.Secret) bool {
 	})
 }
 
-// orphaned tells whether a Secret that our last Machine left behind goes by itself: all that own it
-// are gone.
+// isSecretOrphaned reports whether a bootstrap Secret is awaiting garbage collection, because it has
+// owners and the current bootstrap object is not one of them.
 func (o observed) isSecretOrphaned(secret *corev1.Secret) bool {
 	bootstrap := o.children.bootstrap
 	return len(secret.OwnerReferences) > 0 && (bootstrap == nil || !slices.ContainsFunc(secret.OwnerReferences,

@@ -30,7 +30,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-// Who restores a backup restores no owners.
+// A restore from backup drops owner references.
 func TestOwnershipWithoutOwnerReferences(t *testing.T) {
 	sm := &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "worker", UID: "1"}}
 	sm.Spec.ClusterName = "prod"
@@ -72,7 +72,8 @@ func TestOwnershipWithoutOwnerReferences(t *testing.T) {
 	}
 }
 
-// Deleting the host under a Machine that somebody took would end it without a drain.
+// Deleting the infrastructure of a Machine that another owner has taken over would stop it without a
+// drain.
 func TestOwnsChildExcludesChildrenOfForeignMachine(t *testing.T) {
 	g, o := NewWithT(t), newObserved(schedule.Off)
 	taken := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Name: "worker", UID: "2"}}

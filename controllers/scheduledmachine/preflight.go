@@ -41,31 +41,33 @@ import (
 )
 
 const (
-	// dryRunTimeout bounds each dry run: a webhook that does not answer must not keep a worker from
-	// edges. A busy API server may take longer than that for all that a check asks.
+	// dryRunTimeout limits each dry-run request, so that an unresponsive webhook cannot keep a worker from
+	// handling schedule transitions. The limit is per request because a whole check can take longer on a busy
+	// API server.
 	dryRunTimeout = 2 * time.Second
-	// silence is for how long nobody asks of a kind whose webhook did not.
+	// timedOutKindBackoff is how long dry runs of a kind are skipped after one of them has timed out.
 	timedOutKindBackoff = time.Minute
-	// checksAbreast is how many are checked at once. More would have the API server take longer than
-	// dryRunTimeout for each, where many come at once, and keep it from what an edge asks for.
+	// maxConcurrentPreflights limits the number of concurrent preflight checks. Without a limit, a burst of
+	// checks would overload the API server, which makes dry runs time out and delays the creation of Machines.
 	maxConcurrentPreflights = 5
-	// firstRecheck and lastRecheck bound how soon what did not pass is asked again. It is after as
-	// long as it has not passed: templates raise no event that we could watch for.
+	// minPreflightRetry and maxPreflightRetry bound the delay before a failed preflight check is retried.
+	// Within these bounds, the delay equals the time for which the check has been failing. Polling is needed
+	// because templates are not watched.
 	minPreflightRetry, maxPreflightRetry = 3 * time.Second, 10 * time.Minute
 )
 
-// check asks the management cluster whether it would take what the next Machine is made of, in a
-// dry run, and says so in the condition ObjectsValid: once for each generation, and again
-// until it would. It comes last in a reconcile: what an edge asks for is done by then.
+// runPreflight creates the next Machine and its objects in a dry run, and reports the result in the
+// ObjectsValid condition. The check runs after a spec change and is retried until it succeeds. It comes
+// late in the reconcile so that it does not delay the creation or deletion of a Machine.
 func (r *Reconciler) runPreflight(ctx context.Context, s *statusBuilder) {
 	last := r.preflight.lastResult(s.sm)
 	if last != nil {
 		s.setCondition(last.condition)
 	}
 	if s.problem != nil || s.cluster == nil || isDeleting(s.cluster) || isDeleting(s.sm) || len(s.specErrors) > 0 {
-		return // What is told already is to be mended first, and what goes needs no next Machine.
+		return // Skip the check if another problem must be fixed first, or if there will be no next Machine.
 	}
-	// What is said of it is an event that brings the next reconcile, which need not ask again.
+	// Do not retry a check that has only just failed, because writing its result triggers another reconcile.
 	if c := s.currentObjectsValid(); c == nil || c.Status != metav1.ConditionTrue && (last == nil || time.Since(last.checkedAt) > expectationTTL) {
 		r.preflight.runIfBelowLimit(func() {
 			s.setCondition(objectsValidCondition(r.dryRunAll(ctx, s)))
@@ -73,18 +75,20 @@ func (r *Reconciler) runPreflight(ctx context.Context, s *statusBuilder) {
 		})
 	}
 	switch c := s.currentObjectsValid(); {
-	case c == nil: // Others are asked of.
+	case c == nil: // The check was skipped because of the concurrency limit.
 		s.preflightRetryAt = s.now.Add(minPreflightRetry)
 	case c.Reason == v1alpha1.ObjectsAcceptedReason:
-		c.Message = r.outdatedVersionWarnings(ctx, s) // A provider's upgrade says when, not an edit of the spec.
+		// Refresh the warnings on every reconcile, because a provider upgrade changes them without a spec change.
+		c.Message = r.outdatedVersionWarnings(ctx, s)
 		s.setCondition(*c)
 	case c.Status != metav1.ConditionTrue:
-		// The condition's time is by the real clock, not by that of schedules.
+		// LastTransitionTime is in real time, so it cannot be compared with the injected clock.
 		s.preflightRetryAt = s.now.Add(min(max(time.Since(c.LastTransitionTime.Time), minPreflightRetry), maxPreflightRetry))
 	}
 }
 
-// outdated names embedded versions that still work, and what to write instead.
+// outdatedVersionWarnings returns warnings for embedded objects that use an outdated but still served API
+// version.
 func (r *Reconciler) outdatedVersionWarnings(ctx context.Context, s *statusBuilder) string {
 	var warnings []string
 	for _, c := range s.sources.all() {
@@ -95,8 +99,9 @@ func (r *Reconciler) outdatedVersionWarnings(ctx context.Context, s *statusBuild
 	return strings.Join(slices.DeleteFunc(warnings, func(text string) bool { return text == "" }), "; ")
 }
 
-// outdated tells by the labels of the kind's CRD. A version that others have followed is served for
-// some releases of its provider, and no Machine is made after that.
+// outdatedVersionWarning returns a warning if the contract labels of the CRD list a newer API version than
+// the embedded object uses. Providers eventually stop serving old versions, and Machine creation then
+// fails.
 func (c childSource) outdatedVersionWarning(labels map[string]string) string {
 	if c.embedded == nil {
 		return ""
@@ -105,11 +110,12 @@ func (c childSource) outdatedVersionWarning(labels map[string]string) string {
 	if newest == "" || version.CompareKubeAwareVersionStrings(gvk.Version, newest) >= 0 {
 		return ""
 	}
-	return fmt.Sprintf("spec.%s.apiVersion: %s is outdated, and a later release of its provider will refuse it; write %s, with the fields of that version",
+	return fmt.Sprintf("spec.%s.apiVersion: %s is outdated, and a later release of its provider will reject it; use apiVersion %s and update the fields to match",
 		c.specField(), c.embedded.APIVersion, gvk.GroupKind().WithVersion(newest).GroupVersion())
 }
 
-// objectsValid is the condition where it speaks of the present spec.
+// currentObjectsValid returns the ObjectsValid condition, or nil if it is missing or describes an older
+// generation.
 func (s *statusBuilder) currentObjectsValid() *metav1.Condition {
 	if c := conditions.Get(s.sm, v1alpha1.ObjectsValidCondition); c != nil && c.ObservedGeneration == s.sm.Generation {
 		return c
@@ -117,11 +123,13 @@ func (s *statusBuilder) currentObjectsValid() *metav1.Condition {
 	return nil
 }
 
-// try makes the next Machine and its two children in a dry run, and returns all that is wrong.
+// dryRunAll creates the next Machine and its bootstrap and infrastructure objects in a dry run. It returns
+// all errors and warnings.
 func (r *Reconciler) dryRunAll(ctx context.Context, s *statusBuilder) []error {
 	var errs []error
 	if s.machine == nil {
-		if _, ok := s.nameConflict.(*clusterv1.Machine); ok { // Of its objects is asked below.
+		// dryRunChild detects name conflicts of the bootstrap and infrastructure objects.
+		if _, ok := s.nameConflict.(*clusterv1.Machine); ok {
 			errs = append(errs, nameTaken(s.nameConflict))
 		}
 		_, err := r.checkSecretName(ctx, s.observed, s.bootstrapSecretName())
@@ -146,7 +154,8 @@ func (r *Reconciler) dryRunAll(ctx context.Context, s *statusBuilder) []error {
 	return slices.DeleteFunc(errs, func(err error) bool { return err == nil })
 }
 
-// tryChild returns the child as it would be made, nil where it would not.
+// dryRunChild creates a bootstrap or infrastructure object in a dry run. It returns the object, or nil if
+// it was not accepted, together with all errors and warnings.
 func (r *Reconciler) dryRunChild(ctx context.Context, s *statusBuilder, c childSource) (*unstructured.Unstructured, []error) {
 	if err := r.checkContract(ctx, c); err != nil {
 		return nil, []error{err}
@@ -158,9 +167,10 @@ func (r *Reconciler) dryRunChild(ctx context.Context, s *statusBuilder, c childS
 	errs := c.templateWarnings(template)
 	err = r.dryRun(ctx, obj, metav1.FieldValidationStrict)
 	if fields := unknownFields(err); fields != "" {
-		errs = append(errs, &problem{v1alpha1.UnknownFieldReason, fmt.Sprintf("spec.%s: %s: %s in %s has no such field, and Machines are made without it; correct it, or leave it out",
+		errs = append(errs, &problem{v1alpha1.UnknownFieldReason, fmt.Sprintf("spec.%s: %s: %s in %s has no such field, so it is dropped when the object is created; correct or remove the field",
 			c.specField(), fields, obj.GetKind(), obj.GetAPIVersion())})
-		err = r.dryRun(ctx, obj, metav1.FieldValidationIgnore) // That answer hid all others.
+		// Retry without strict validation, because an unknown field hides all other errors.
+		err = r.dryRun(ctx, obj, metav1.FieldValidationIgnore)
 	}
 	switch {
 	case apierrors.IsAlreadyExists(err) && s.machine == nil:
@@ -171,7 +181,8 @@ func (r *Reconciler) dryRunChild(ctx context.Context, s *statusBuilder, c childS
 	return obj, errs
 }
 
-// checkOwner refuses a child that is there and somebody else's.
+// checkOwner returns an error if the bootstrap or infrastructure object exists but does not belong to the
+// ScheduledMachine.
 func (r *Reconciler) checkOwner(ctx context.Context, s *statusBuilder, c childSource) error {
 	obj, err := r.getChild(ctx, c.kind, s.sm, true)
 	if err == nil && obj != nil && !s.ownsChild(obj) {
@@ -180,12 +191,12 @@ func (r *Reconciler) checkOwner(ctx context.Context, s *statusBuilder, c childSo
 	return err
 }
 
-// dryRun has the API server check an object, which it does before it looks whether one of that
-// name exists.
+// dryRun sends a dry-run create request. The API server validates the object before it checks for an
+// existing object with the same name, so an AlreadyExists error means that the object is valid.
 func (r *Reconciler) dryRun(ctx context.Context, o client.Object, validation string) error {
 	kind := o.GetObjectKind().GroupVersionKind().GroupKind()
 	if r.preflight.isBackingOff(kind) {
-		return fmt.Errorf("not asked now: %w", context.DeadlineExceeded)
+		return fmt.Errorf("skipping the dry run because a recent dry run of this kind timed out: %w", context.DeadlineExceeded)
 	}
 	ctx, cancel := context.WithTimeout(ctx, dryRunTimeout)
 	defer cancel()
@@ -196,8 +207,8 @@ func (r *Reconciler) dryRun(ctx context.Context, o client.Object, validation str
 	return err
 }
 
-// unknownFields reads out of a refusal which fields would be dropped, as the API server writes it:
-// unknown field "spec.simulatd", unknown field "spec.x".
+// unknownFields extracts the list of unknown fields from a strict decoding error, such as `unknown field
+// "spec.a", unknown field "spec.b"`. It returns an empty string for other errors.
 func unknownFields(err error) string {
 	const strict = "strict decoding error: "
 	if !apierrors.IsBadRequest(err) {
@@ -207,12 +218,12 @@ func unknownFields(err error) string {
 	return fields
 }
 
-// obstacle is what keeps the API server from judging objects until somebody mends it.
+// dryRunBlocker matches webhook and quota errors that prevent the API server from completing a dry run.
 var dryRunBlocker = regexp.MustCompile(`failed calling webhook .*|admission webhook .* does not support dry run|(exceeded|status unknown for) quota: [^,]+`)
 
-// verdict sums up what is wrong. What keeps a Machine from being made gives the reason. Which objects
-// were not judged is not said: on a busy API server they are others each time, and status would be
-// written as often as it is asked.
+// objectsValidCondition builds the ObjectsValid condition from the dry-run errors. The most severe error
+// determines the reason. The message does not list the objects whose dry run was inconclusive, because on
+// a busy API server that list varies, and every retry would write status.
 func objectsValidCondition(errs []error) metav1.Condition {
 	var messages, blockers []string
 	reason, conclusive := "", true
@@ -236,7 +247,7 @@ func objectsValidCondition(errs []error) metav1.Condition {
 		return newCondition(t, metav1.ConditionFalse, reason, strings.Join(messages, "; "))
 	case !conclusive:
 		return newCondition(t, metav1.ConditionUnknown, v1alpha1.ObjectsNotCheckedReason,
-			"It is asked again: "+cmp.Or(strings.Join(blockers, "; "), "the management cluster gave no answer"))
+			"The dry run could not be completed and will be retried: "+cmp.Or(strings.Join(blockers, "; "), "the management cluster did not respond"))
 	case len(messages) > 0:
 		return newCondition(t, metav1.ConditionTrue, reason, strings.Join(messages, "; "))
 	default:
@@ -244,15 +255,16 @@ func objectsValidCondition(errs []error) metav1.Condition {
 	}
 }
 
-// rank orders what can be wrong: of several the least counts, which keeps a Machine from being made.
+// reasonRank orders the reasons of ObjectsValid by severity, with the lowest rank being the most severe.
+// Reasons that prevent the creation of a Machine are not listed and have rank 0.
 var reasonRank = map[string]int{v1alpha1.UnknownFieldReason: 1, v1alpha1.TemplateWillGoReason: 2}
 
-// noAnswer tells whether an error says nothing of the objects: the API server, or a webhook that it
-// asks, did not answer or cannot do so in a dry run, or it is a matter of the moment.
+// isInconclusive reports whether an error is unrelated to the validity of the object. That includes
+// transient errors, an unreachable API server or webhook, and a webhook that does not support dry runs.
 func isInconclusive(err error) bool {
 	var status apierrors.APIStatus
 	if !errors.As(err, &status) {
-		var network net.Error // The end of a context is one, too.
+		var network net.Error // context.DeadlineExceeded also implements net.Error.
 		return errors.As(err, &network) || errors.Is(err, context.Canceled)
 	}
 	switch code := status.Status().Code; code {
@@ -264,8 +276,8 @@ func isInconclusive(err error) bool {
 	}
 }
 
-// doubts are why a template that can be cloned today is the wrong one. It is nil where the object comes
-// from none.
+// templateWarnings returns warnings for a template that can be cloned now but is likely to cause problems
+// later. The template is nil for an embedded object.
 func (c childSource) templateWarnings(template *unstructured.Unstructured) []error {
 	if template == nil {
 		return nil
@@ -275,7 +287,7 @@ func (c childSource) templateWarnings(template *unstructured.Unstructured) []err
 		warnings = append(warnings, &problem{v1alpha1.TemplateWillGoReason, fmt.Sprintf("spec.%s: %s %s %s", c.specField(), template.GetKind(), template.GetName(), detail)})
 	}
 	if _, owned := template.GetLabels()[clusterv1.ClusterTopologyOwnedLabel]; owned {
-		warn("belongs to a pool of a ClusterClass, and Cluster API deletes it as soon as the pool has another; copy it under a name of your own")
+		warn("belongs to a pool that is managed by a ClusterClass, and Cluster API deletes it when the pool's template changes; copy the template and refer to the copy")
 	}
 	if detail := providerTemplateWarning(template); detail != "" {
 		warn(detail)

@@ -40,7 +40,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-// The API server's own words; the suite "life" hears them from one.
+// The errors imitate those of the API server. The lifecycle suite checks them against a real one.
 func TestObjectsValidCondition(t *testing.T) {
 	hosts := schema.GroupResource{Group: "infrastructure.cluster.x-k8s.io", Resource: "hostmachines"}
 	host := schema.GroupKind{Group: hosts.Group, Kind: "HostMachine"}
@@ -72,7 +72,7 @@ func TestObjectsValidCondition(t *testing.T) {
 	}
 }
 
-// Else each recheck would write status.
+// If the message varied, every retry would write status.
 func TestObjectsValidConditionHasStableMessage(t *testing.T) {
 	hosts := schema.GroupResource{Group: "infrastructure.cluster.x-k8s.io", Resource: "hostmachines"}
 	late := func(what string) error { return fmt.Errorf("creating %s: %w", what, context.DeadlineExceeded) }
@@ -86,18 +86,18 @@ func TestObjectsValidConditionHasStableMessage(t *testing.T) {
 		message string
 		checks  [][]error
 	}{
-		{"the management cluster gave no answer", [][]error{{late("a")}, {late("a"), late("b")}, {late("b"), apierrors.NewTooManyRequests("busy", 1)}}},
+		{"the management cluster did not respond", [][]error{{late("a")}, {late("a"), late("b")}, {late("b"), apierrors.NewTooManyRequests("busy", 1)}}},
 		{`failed calling webhook "x": connection refused`, [][]error{{down("a"), down("b")}, {down("b")}, {down("a"), late("b")}}},
 		{"exceeded quota: team", [][]error{{full(9)}, {full(10), full(10)}}},
 	} {
 		for _, wrong := range row.checks {
-			NewWithT(t).Expect(objectsValidCondition(wrong).Message).To(Equal("It is asked again: "+row.message), "%v", wrong)
+			NewWithT(t).Expect(objectsValidCondition(wrong).Message).To(Equal("The dry run could not be completed and will be retried: "+row.message), "%v", wrong)
 		}
 	}
 }
 
-// One webhook that does not answer keeps workers for one dry run in a minute, and nobody from being
-// told of other kinds. An API server that is slow, but answers, is asked on.
+// An unresponsive webhook blocks a worker for one dry run per minute and does not affect other kinds. A
+// slow API server causes no backoff.
 func TestDryRunBacksOffOnlyKindsThatTimeOut(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var asked []string
@@ -133,8 +133,8 @@ func TestDryRunBacksOffOnlyKindsThatTimeOut(t *testing.T) {
 	})
 }
 
-// Where many windows open at once the cache lags for longer than anything bounds, and each write that takes the
-// verdict off is an event that brings the next.
+// When many windows open at once, the cache can lag for a long time. Each write that dropped the condition
+// would trigger another reconcile.
 func TestPreflightKeepsResultWhileCacheLags(t *testing.T) {
 	r := &Reconciler{}
 	r.preflight.running.Store(maxConcurrentPreflights) // Others are asked of.
@@ -188,8 +188,8 @@ func TestOutdatedVersionWarning(t *testing.T) {
 	const group = "bootstrap.cluster.x-k8s.io/"
 	labels := map[string]string{"cluster.x-k8s.io/v1beta1": "v1beta1", "cluster.x-k8s.io/v1beta2": "v1beta2"}
 	for written, want := range map[string]string{
-		"v1beta1": "spec.bootstrapSpec.apiVersion: " + group + "v1beta1 is outdated, and a later release of its provider will refuse it; write " +
-			group + "v1beta2, with the fields of that version",
+		"v1beta1": "spec.bootstrapSpec.apiVersion: " + group + "v1beta1 is outdated, and a later release of its provider will reject it; use apiVersion " +
+			group + "v1beta2 and update the fields to match",
 		"v1beta2": "",
 		"v1":      "",
 	} {

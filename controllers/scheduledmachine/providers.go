@@ -43,13 +43,13 @@ func claimKind(infrastructure schema.GroupKind) (schema.GroupKind, bool) {
 // ScheduledMachine. It returns an empty string if there is none.
 func providerTemplateWarning(template *unstructured.Unstructured) string {
 	if reuse, _, _ := unstructured.NestedBool(template.Object, "spec", "nodeReuse"); reuse && template.GetKind() == "Metal3MachineTemplate" {
-		return "has nodeReuse, which is for MachineDeployments: up to release 1.12 of its provider the Machine would never go; name one without it"
+		return "has nodeReuse enabled, which requires a MachineDeployment. With Metal3 provider 1.12 or earlier, deleting the Machine would never finish; use a template without nodeReuse"
 	}
 	return ""
 }
 
-// dataSecret is the name of the Secret that the bootstrap provider writes for our object. It is the
-// object's own; of the usual providers Talos' alone adds to it.
+// bootstrapSecretName returns the name of the Secret in which the bootstrap provider stores the bootstrap
+// data. Common providers use the name of the bootstrap object, except for Talos, which adds a suffix.
 func (o observed) bootstrapSecretName() string {
 	if o.sources.bootstrap.kind.Kind == "TalosConfig" {
 		return o.sm.Name + "-bootstrap-data"
@@ -57,8 +57,9 @@ func (o observed) bootstrapSecretName() string {
 	return o.sm.Name
 }
 
-// userDataSecret is the name of the copy that KubeVirt's provider writes beside it, empty for other
-// infrastructure, and where virtual machines run in another cluster or namespace.
+// userDataSecretName returns the name of the Secret into which the KubeVirt provider copies the bootstrap
+// data. It returns an empty string for other providers, and if the virtual machine runs in another cluster
+// or namespace.
 func (o observed) userDataSecretName(infrastructure *unstructured.Unstructured) string {
 	_, externalCluster, _ := unstructured.NestedFieldNoCopy(infrastructure.Object, "spec", "infraClusterSecretRef")
 	namespace, _, _ := unstructured.NestedString(infrastructure.Object, "spec", "virtualMachineTemplate", "metadata", "namespace")

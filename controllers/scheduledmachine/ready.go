@@ -28,13 +28,15 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// patience is for how long a Machine may start, or go once its Node is drained, and all is still as
-// the schedule asks. Hosts that are installed anew and boot twice take a quarter of an hour.
+// progressDeadline is how long Ready stays True while a Machine is starting, or while it is still being
+// deleted after its drain and detach timeouts. It allows for hosts that are reinstalled and boot twice,
+// which takes about 15 minutes.
 const progressDeadline = 20 * time.Minute
 
-// ready says whether all is as the schedule asks now: in the window, a Machine that is Ready with its
-// taints on; outside, no Machine; and on the way from one to the other, that it is on its way. So a
-// GitOps tool that waits for Ready waits neither through the night nor each morning.
+// readyCondition computes Ready, which reports whether the actual state matches the schedule. Inside the
+// window, that means a Ready Machine whose Node has its taints. Outside the window, it means no Machine.
+// Ready also stays True during a normal startup or shutdown, so that GitOps tools do not block at every
+// schedule transition. It is never True while the Node is reported as held for too long.
 func (s *statusBuilder) readyCondition() metav1.Condition {
 	ready, held := s.summarizeConditions(), conditions.Get(s.sm, v1alpha1.NodeHeldCondition)
 	switch {
@@ -62,8 +64,8 @@ func (s *statusBuilder) summarizeConditions() metav1.Condition {
 	}
 	for _, source := range []string{v1alpha1.ScheduleValidCondition, v1alpha1.MachineReadyCondition, v1alpha1.NodeTaintedCondition} {
 		c := conditions.Get(s.sm, source)
-		if c == nil { // The other controller has yet to tell.
-			c = &metav1.Condition{Status: metav1.ConditionUnknown, Reason: v1alpha1.NoNodeYetReason, Message: "Nothing is reported yet"}
+		if c == nil { // The nodetaints controller has not set NodeTainted yet.
+			c = &metav1.Condition{Status: metav1.ConditionUnknown, Reason: v1alpha1.NoNodeYetReason, Message: "The condition has not been reported yet"}
 		} else if c.ObservedGeneration != s.sm.Generation { // Only NodeTainted can be stale, because another controller sets it.
 			return newCondition(t, metav1.ConditionUnknown, v1alpha1.TaintsNotObservedReason, source+": The Node's taints have not been compared with the updated spec yet")
 		}

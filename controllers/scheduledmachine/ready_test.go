@@ -36,8 +36,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-// What Flux, Helm and other tools that wait by kstatus make of a ScheduledMachine in each hour of its
-// life. That of a new one is in the suite "admission", that of a paused one beside status.Paused.
+// Flux and Helm use kstatus to wait for objects. The admission suite covers a new ScheduledMachine, and
+// the tests of status.Paused cover a paused one.
 func TestReadyAndKstatus(t *testing.T) {
 	const starts, drains = 20 * time.Minute, 35 * time.Minute
 	ago := func(d time.Duration) metav1.Time { return metav1.NewTime(time.Now().Add(-d)) }
@@ -103,7 +103,7 @@ func TestReadyAndKstatus(t *testing.T) {
 		{"a taint is another's", []func(*statusBuilder){made(0, metav1.ConditionTrue), tainted("False", v1alpha1.TaintOwnershipConflictReason)}, "False/TaintOwnershipConflict", status.InProgressStatus, time.Minute},
 
 		{"its grace runs", []func(*statusBuilder){closed, made(time.Hour, metav1.ConditionTrue), func(s *statusBuilder) {
-			s.next = waitFor(v1alpha1.WaitingForShutdownGraceReason, "Machine worker is deleted later")
+			s.next = waitFor(v1alpha1.WaitingForShutdownGraceReason, "Machine worker will be deleted later")
 			s.next.requeueAt = s.now.Add(time.Hour)
 		}}, "True/ShuttingDown", status.CurrentStatus, 0},
 		{"its Machine goes", []func(*statusBuilder){going(0)}, "True/ShuttingDown", status.CurrentStatus, drains + starts},

@@ -30,23 +30,23 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-// atNextEdge queues what failed for the instant at which something is due next, unless
-// that had passed when the reconcile began: then the retry is for it. Of the two the queue
-// keeps the earlier. controller-runtime drops RequeueAfter of a reconcile that returns an
-// error, and the retries of one that goes on failing come too seldom to meet an edge.
+// requeueAfterError schedules a reconcile for the next schedule transition or deadline after a failed
+// reconcile. This is needed because controller-runtime ignores RequeueAfter on error, and its exponential
+// backoff could miss the transition. The queue keeps the earlier of this time and the retry. A deadline
+// that has already passed is left to the retry.
 func (r *Reconciler) requeueAfterError(req reconcile.Request, s *statusBuilder) {
 	if s.nextRequeueTime().After(s.now) {
 		r.queue.(priorityqueue.PriorityQueue[reconcile.Request]).AddWithOpts(priorityqueue.AddOpts{After: s.requeueAfter(r.Clock.Now()), Priority: requeuePriority(s.sm)}, req)
 	}
 }
 
-// lookAgain brings the reconcile that tells in status of a Machine that was made, behind
-// everything that is due by then, where no event of the Machine does before.
+// requeueSoon requeues with low priority to write the status for a new Machine, in case no Machine event
+// triggers a reconcile first.
 var requeueSoon = ctrl.Result{RequeueAfter: 500 * time.Millisecond, Priority: ptr.To(handler.LowPriority)}
 
-// tellsLater tells whether status can wait: where many windows open at once, their Machines
-// come before talk of those that exist. To the API server a status is as much work as a
-// Machine. A Machine is talked of when it is ten seconds old, whatever else is being made.
+// shouldDeferStatus reports whether the status write for a new Machine should be postponed. A status write
+// costs the API server as much as creating a Machine, so creations go first when many windows open at
+// once. The write is no longer deferred once the Machine is ten seconds old.
 func (r *Reconciler) shouldDeferStatus(original *v1alpha1.ScheduledMachine, s *statusBuilder) bool {
 	const maxDeferral, imminent = 10 * time.Second, time.Minute
 	if s.want != schedule.On || s.machine == nil || s.next.waiting || s.problem != nil {
@@ -56,31 +56,31 @@ func (r *Reconciler) shouldDeferStatus(original *v1alpha1.ScheduledMachine, s *s
 		return false
 	}
 	if next := s.requeueAfter(r.Clock.Now()); next != 0 && next < imminent {
-		return false // What is due then must not wait behind everything else.
+		return false // A low-priority requeue could delay the upcoming schedule transition.
 	}
-	// The Machine's age is by the API server's clock, not by that of schedules.
+	// CreationTimestamp is in real time, so it cannot be compared with the injected clock.
 	return s.justCreated || r.creationsInFlight.Load() > 0 && time.Since(s.machine.CreationTimestamp.Time) < maxDeferral
 }
 
 func requeuePriority(sm *v1alpha1.ScheduledMachine) *int { return ptr.To(priorityOf(sm)) }
 
-// sleep is the time from now until the next instant at which something is due, or zero.
+// requeueAfter returns the delay until the next timed reconcile, or zero if none is needed.
 func (s *statusBuilder) requeueAfter(now time.Time) time.Duration {
 	next := s.nextRequeueTime()
 	if next.IsZero() {
 		return 0
 	}
-	// At least a millisecond: zero would mean never.
+	// Return at least one millisecond, because a RequeueAfter of zero disables the requeue.
 	return max(next.Sub(now), time.Millisecond)
 }
 
-// soonest is the instant at which something is due next; it has passed where a step that
-// was due could not be done; zero: never.
+// nextRequeueTime returns the time of the next timed reconcile, or the zero time if none is needed. The
+// time is in the past if a step that was due has failed.
 func (s *statusBuilder) nextRequeueTime() time.Time {
 	return earliest(s.nextActivation, s.nextCleanup, s.windowOpens, s.next.requeueAt, s.preflightRetryAt, s.refreshAt)
 }
 
-// earliest leaves out what never comes, which is zero.
+// earliest returns the earliest non-zero time, or the zero time if there is none.
 func earliest(times ...time.Time) (first time.Time) {
 	for _, t := range times {
 		if !t.IsZero() && (first.IsZero() || t.Before(first)) {

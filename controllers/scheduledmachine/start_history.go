@@ -27,11 +27,12 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-// remembered is how many starts status has.
+// maxStartHistory is the maximum number of entries in status.lastStarts.
 const maxStartHistory = 5
 
-// noteStart notes in status how long the Machine took to start, once it is Ready with its taints on. It
-// does so when the window is open: what is learned may be less than before, and would end an early start.
+// recordStart adds the Machine's startup time to status.lastStarts once the Machine is Ready and its Node
+// is tainted. It waits until the window is open, because a fast startup could shorten the lead time of
+// startEarly and shut down the Machine that has just started.
 func (s *statusBuilder) recordStart() {
 	if s.sm.Spec.StartEarly != v1alpha1.StartEarlyAuto || s.want != schedule.On || s.reason == v1alpha1.StartingEarlyReason ||
 		conditions.GetReason(s.sm, v1alpha1.ReadyCondition) != v1alpha1.MachineReadyReason {
@@ -41,7 +42,8 @@ func (s *statusBuilder) recordStart() {
 	recorded := slices.ContainsFunc(st.LastStarts, func(start v1alpha1.MachineStart) bool {
 		return start.Created.Equal(&s.machine.CreationTimestamp)
 	})
-	// Cluster API writes down a new host in a later generation. What clusterctl moved had one from the first.
+	// Skip a Machine that is Ready at generation 1, because it was moved by clusterctl rather than started. On
+	// a new Machine, setting spec.providerID increments the generation.
 	if recorded || s.machine.Generation == 1 {
 		return
 	}

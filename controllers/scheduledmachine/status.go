@@ -39,9 +39,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// part is what this controller alone says in status; the Paused condition is written by Cluster API's
-// helper, the rest by the nodetaints controller. News is what a person has to mend, and that somebody
-// overrides the schedule.
+// ownedStatus defines the status fields and conditions that this controller writes. Cluster API's helper
+// writes Paused, and the nodetaints controller writes the rest. Events are emitted for overrides and for
+// problems that need user action.
 var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 	Conditions: []string{
 		v1alpha1.ReadyCondition,
@@ -70,25 +70,28 @@ var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 	},
 }
 
-// report is what is told of a reconcile: in the end what it observed, which changes no more, and where
-// it came to rest.
+// statusBuilder computes the status and the requeue time from the final observed state and the last step
+// of a reconcile.
 type statusBuilder struct {
-	observed // Its sm is a copy, into which status is written.
+	observed // observed.sm is a deep copy that receives the new status.
 	next     step
-	// problem is what a person has to mend.
+	// problem is the failure to report in the MachineReady condition, if any.
 	problem *problem
-	// turns is when status says something else though nothing has happened, and recheck when to ask
-	// again for what ObjectsValid says; zero: never.
+	// refreshAt is the next time at which the status changes without a watch event. preflightRetryAt is the
+	// time at which to retry the preflight check. Each is zero if not needed.
 	refreshAt, preflightRetryAt time.Time
 }
 
 func newStatusBuilder(o observed, next step, err error) *statusBuilder {
 	s := &statusBuilder{observed: o, next: next, problem: next.problem}
 	s.sm = o.sm.DeepCopy()
-	if s.currentObjectsValid() == nil { // That of another spec would be read as if it spoke of this one.
+	// Remove an ObjectsValid condition from an older generation, which users could mistake for a current
+	// result.
+	if s.currentObjectsValid() == nil {
 		conditions.Delete(s.sm, v1alpha1.ObjectsValidCondition)
 	}
-	if s.problem == nil && err != nil && !apierrors.IsConflict(err) { // The retry of a write that lost a race follows at once.
+	// Conflicts are retried immediately and are not reported in status.
+	if s.problem == nil && err != nil && !apierrors.IsConflict(err) {
 		reason := v1alpha1.CreateFailedReason
 		if s.want != schedule.On || next.action == actionDeleteMachine || next.action == actionDeleteChildren {
 			reason = v1alpha1.DeleteFailedReason
@@ -98,12 +101,14 @@ func newStatusBuilder(o observed, next step, err error) *statusBuilder {
 	return s
 }
 
-// nothingLeft tells whether no Machine and no object of ours exists, nor is to.
+// isFullyShutDown reports whether no Machine is scheduled, and the Machine and its objects have all been
+// deleted.
 func (s *statusBuilder) isFullyShutDown() bool {
 	return s.want != schedule.On && s.want != schedule.Keep && s.machine == nil && !s.next.waiting && s.problem == nil
 }
 
-// write writes the record of a shutdown, and then status, which may rest on it.
+// writeStatus writes the shutdown-since annotation if it has changed, and then the status, which depends
+// on that annotation.
 func (r *Reconciler) writeStatus(ctx context.Context, s *statusBuilder, before *v1alpha1.ScheduledMachine) error {
 	if !equality.Semantic.DeepEqual(before.Annotations, s.sm.Annotations) {
 		written, err := status.Metadata(ctx, r.Client, before, func(sm *v1alpha1.ScheduledMachine) { sm.Annotations = s.sm.Annotations })
@@ -121,43 +126,45 @@ func (r *Reconciler) emitShutdownEvent(ctx context.Context, s *statusBuilder) {
 		r.Recorder.Eventf(s.sm, corev1.EventTypeNormal, v1alpha1.ShutdownStartedEvent, "%s; %s", strings.TrimSuffix(s.message, "."), s.next.message)
 		ctrl.LoggerFrom(ctx).Info("Shutdown started", "Machine", s.machine.Name, "deadline", s.next.requeueAt)
 	case s.isScheduledToRun() && s.machine != nil && !isDeleting(s.machine):
-		r.Recorder.Eventf(s.sm, corev1.EventTypeNormal, v1alpha1.ShutdownCancelledEvent, "The window opened again: Machine %s stays", s.machine.Name)
-		ctrl.LoggerFrom(ctx).Info("Shutdown cancelled: the window opened again", "Machine", s.machine.Name)
+		r.Recorder.Eventf(s.sm, corev1.EventTypeNormal, v1alpha1.ShutdownCancelledEvent, "Cancelled the shutdown of Machine %s because the schedule window opened again", s.machine.Name)
+		ctrl.LoggerFrom(ctx).Info("Cancelled the shutdown because the schedule window opened again", "Machine", s.machine.Name)
 	}
 }
 
-// problem is a reason of MachineReady or ObjectsValid, and a message that names the remedy. It is
-// an error that a person has to mend.
+// problem is an error that needs user action. It has a reason for the MachineReady or ObjectsValid
+// condition, and a message that explains the fix.
 type problem struct{ reason, message string }
 
 func (p *problem) Error() string { return p.message }
 
-// taken is the problem that an object has a name that we need, and is not ours.
+// nameTaken returns the problem for an unrelated object that has a name the ScheduledMachine needs.
 func nameTaken(o client.Object) *problem {
 	kind := o.GetObjectKind().GroupVersionKind().Kind
 	if kind == "" {
-		kind = "Machine" // Typed objects read through a client carry no kind.
+		kind = "Machine" // The client leaves the kind empty on typed objects such as Machine.
 	}
-	return &problem{v1alpha1.NameTakenReason, fmt.Sprintf("%s %s exists and does not belong to this ScheduledMachine; it is left alone. "+
+	return &problem{v1alpha1.NameTakenReason, fmt.Sprintf("%s %s exists and does not belong to this ScheduledMachine, so it will not be modified. "+
 		"Delete it, or give the ScheduledMachine another name", kind, o.GetName())}
 }
 
-// asProblem returns the problem that an error is, or makes one of it, with the remedy where the
-// manager lacks a right.
+// asProblem returns the problem that err wraps, or a new problem with the given reason. For an RBAC error,
+// the message explains how to grant the missing permission.
 func asProblem(reason string, err error) *problem {
 	var p *problem
 	switch {
 	case errors.As(err, &p):
 		return p
-	case apierrors.IsForbidden(err) && strings.Contains(err.Error(), " cannot "): // Quotas and webhooks forbid as well.
-		return &problem{reason, fmt.Sprintf("%v. What the manager may not do is granted with a ClusterRole labelled "+
+	case apierrors.IsForbidden(err) && strings.Contains(err.Error(), " cannot "):
+		// Check the message to recognize RBAC errors, because quotas and webhooks also return Forbidden.
+		return &problem{reason, fmt.Sprintf("%v. To grant the manager this permission, create a ClusterRole labelled "+
 			"5spot.finos.org/aggregate-to-manager: \"true\"", err)}
 	default:
 		return &problem{reason, err.Error()}
 	}
 }
 
-// say says in status what was read and done. served finds the version of a kind that is served.
+// computeStatus sets the status fields and conditions on s.sm. It uses servedVersion to look up the API
+// versions for object references.
 func (s *statusBuilder) computeStatus(servedVersion func(schema.GroupKind) (schema.GroupVersionKind, error)) {
 	st := &s.sm.Status
 	st.ObservedGeneration = s.sm.Generation
@@ -186,7 +193,8 @@ func timeOrNil(t time.Time) *metav1.Time {
 	return ptr.To(metav1.NewTime(t.UTC()))
 }
 
-// writeReferences names the Machine and its children, or those made so far.
+// setReferences sets the status references to the Machine and its bootstrap and infrastructure objects, as
+// far as they exist.
 func (s *statusBuilder) setReferences(servedVersion func(schema.GroupKind) (schema.GroupVersionKind, error)) {
 	st := &s.sm.Status
 	var children childPair[*v1alpha1.ObjectReference]
@@ -203,7 +211,8 @@ func (s *statusBuilder) setReferences(servedVersion func(schema.GroupKind) (sche
 		st.ProviderID = s.machine.Spec.ProviderID
 		kinds := machineChildKinds(s.machine)
 		for _, c := range s.sources.all() {
-			if gvk, err := servedVersion(kinds.get(c.role)); err == nil { // Else the kind is not served any more.
+			// Keep the previous reference if the kind is no longer served.
+			if gvk, err := servedVersion(kinds.get(c.role)); err == nil {
 				children.set(c.role, s.objectReference(gvk))
 			}
 		}
@@ -240,7 +249,7 @@ func (s *statusBuilder) phase() v1alpha1.Phase {
 	}
 }
 
-// notFound tells whether the spec names a Cluster or a schedule that is not there.
+// hasMissingReference reports whether the spec refers to a Cluster or SharedSchedule that does not exist.
 func (s *statusBuilder) hasMissingReference() bool {
 	return s.reason == v1alpha1.ClusterNotFoundReason || s.reason == v1alpha1.ScheduleNotFoundReason
 }

@@ -30,33 +30,35 @@ import (
 )
 
 const (
-	// abreast is how many Machines may go while nobody knows whether their cluster comes back. Each of
-	// them holds one of Cluster API's workers, for as long as it takes a request to time out, again and again.
+	// maxUnreachableDeletions is the number of Machines of an unreachable cluster that are deleted without
+	// delay. Each of them repeatedly blocks a Cluster API worker until its request times out.
 	maxUnreachableDeletions = 5
-	// givenUp is after how long without an answer Cluster API has let go of the connection, after five
-	// probes. From then on a Machine that goes holds none of its workers.
+	// disconnectAfter is how long Cluster API takes to drop its connection to an unreachable cluster, which it
+	// does after five failed health probes. After that, deleting a Machine no longer blocks a worker.
 	disconnectAfter = 90 * time.Second
-	// apart is how long one that goes then is ahead of the next. Each is some forty writes, most of them
-	// Cluster API's, and the API server has others to serve.
+	// deletionInterval is the delay between throttled Machine deletions. It limits the load on the API server,
+	// because each deletion causes about 40 writes, mostly by Cluster API.
 	deletionInterval = 500 * time.Millisecond
-	// current is for how long an answer is taken for that of all Machines of a cluster.
+	// probeTTL is how long the result of a reachability probe is reused for all Machines of a cluster.
 	probeTTL = 5 * time.Second
 	// throttleIdleTTL is how long the throttle keeps the state of a cluster after its last use. A waiting
 	// Machine is requeued every probeTTL, which keeps the state of its cluster in use.
 	throttleIdleTTL = 10 * time.Minute
 )
 
-// inLine is the wait where many Machines of a cluster that does not answer are to go.
+// waitForDeletionSlot returns the step for a Machine whose deletion is throttled because its cluster is
+// unreachable.
 func waitForDeletionSlot(o observed, slot time.Time) step {
-	next := waitFor(v1alpha1.MachineDeletingReason, "Machine %s is deleted once Cluster %s answers, or at %s at the latest. Others of its Machines go first, "+
-		"so that those of other clusters need not wait for this one; spec.killSwitch has this one go at once", o.machine.Name, o.machine.Spec.ClusterName,
+	next := waitFor(v1alpha1.MachineDeletingReason, "Machine %s will be deleted once Cluster %s is reachable, or at %s at the latest. Deletions in an unreachable cluster are throttled "+
+		"so that they do not delay other clusters. Set spec.killSwitch to delete this Machine immediately", o.machine.Name, o.machine.Spec.ClusterName,
 		timezone.Format(slot.UTC()))
 	next.requeueAt = o.now.Add(min(time.Until(slot), probeTTL))
 	return next
 }
 
-// turn says when a Machine may be deleted without holding up those of other clusters; zero: now. A
-// killSwitch waits for nobody, and one without a Node has nothing to ask its cluster.
+// deletionSlot returns the time at which a Machine can be deleted without delaying the Machines of other
+// clusters. The zero time means immediately. Deletion is not throttled for killSwitch, or for a Machine
+// without a Node, whose deletion does not involve the workload cluster.
 func (r *Reconciler) deletionSlot(ctx context.Context, o observed) time.Time {
 	if r.Answers == nil || o.sm.Spec.KillSwitch || !o.machine.Status.NodeRef.IsDefined() {
 		return time.Time{}

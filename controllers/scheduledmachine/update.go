@@ -36,39 +36,43 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// updateMachine brings to the Machine what may change in place.
+// updateMachine patches the fields of the Machine that can be changed in place.
 func (r *Reconciler) updateMachine(ctx context.Context, o observed) (observed, error) {
 	desired, patch := o.desiredMachine(), client.MergeFrom(o.machine)
 	adopted := !metav1.IsControlledBy(o.machine, o.sm) && metav1.IsControlledBy(desired, o.sm)
 	if !equality.Semantic.DeepEqual(o.machine.OwnerReferences, desired.OwnerReferences) {
-		// Owners travel as a whole list, and the cache may not show yet that somebody else has it.
+		// A merge patch replaces the whole list of owner references. Use an optimistic lock so that the patch
+		// cannot remove an owner that is not in the cache yet.
 		patch = client.MergeFromWithOptions(o.machine, client.MergeFromWithOptimisticLock{})
 	}
 	if err := r.Client.Patch(ctx, desired, patch, client.FieldOwner(v1alpha1.FieldManager)); err != nil {
 		if status.IsStaleWrite(err) {
-			return o, nil // What happened is an event, which brings the next reconcile.
+			return o, nil // The watch event for the concurrent change triggers another reconcile.
 		}
 		return o, fmt.Errorf("updating Machine %s in place: %w", desired.Name, err)
 	}
 	ctrl.LoggerFrom(ctx).Info("Updated Machine in place", "Machine", desired.Name)
 	if adopted {
 		r.Recorder.Eventf(o.sm, corev1.EventTypeNormal, v1alpha1.MachineTakenBackEvent,
-			"Machine %s had lost its owner, as where a backup is restored; it belongs to this ScheduledMachine again", desired.Name)
+			"Adopted Machine %s, which had lost its owner reference, for example during a restore from backup", desired.Name)
 	}
 	o.machine = desired
 	return o, nil
 }
 
-// updated is the Machine as it should be now, as far as it can change in place. What Cluster API and
-// others put on it stays: a key is taken off only where the managed fields say that it is ours.
+// desiredMachine returns a copy of the Machine with all in-place changes applied. Labels and annotations
+// set by Cluster API or other clients are preserved: a key is only removed if managedFields shows that
+// this controller set it.
 func (o observed) desiredMachine() *clusterv1.Machine {
 	m := o.machine.DeepCopy()
 	labels, annotations := templateMetadata(o.sm.Spec)
 	if o.want != schedule.Keep {
-		m.Spec.Deletion = withDeletionTimeouts(m.Spec.Deletion, o.sm.Spec) // Who shortens one while a drain hangs means that drain.
+		// Timeouts are also updated on a terminating Machine, so that users can cut a stuck drain short.
+		m.Spec.Deletion = withDeletionTimeouts(m.Spec.Deletion, o.sm.Spec)
 	}
 	if o.want != schedule.Keep && isDeleting(m) {
-		// Who takes a hook out of the template means that drain, too. None is put back that its owner is done with.
+		// Removing a deletion hook annotation from machineTemplate also unblocks a terminating Machine. No
+		// annotations are added, because that would restore hooks that have already finished.
 		for _, key := range ownedKeys(m, "annotations") {
 			if _, wanted := annotations[key]; !wanted && key != v1alpha1.BoundPassedAnnotation {
 				delete(m.Annotations, key)
@@ -82,7 +86,7 @@ func (o observed) desiredMachine() *clusterv1.Machine {
 		return m
 	}
 	if !metav1.IsControlledBy(m, o.sm) {
-		// Others know by that whose it is.
+		// Adopt the Machine. Other controllers find its ScheduledMachine through the controller reference.
 		m.OwnerReferences = util.EnsureOwnerRef(m.OwnerReferences, *metav1.NewControllerRef(o.sm, scheduledMachineKind))
 	}
 	if !isForegroundDeletion(o.cluster) {
@@ -94,13 +98,13 @@ func (o observed) desiredMachine() *clusterv1.Machine {
 	m.Labels = mergeOwned(m.Labels, withManagedLabels(o.sm, labels), ownedKeys(m, "labels"))
 	m.Annotations = mergeOwned(m.Annotations, annotations, ownedKeys(m, "annotations"))
 	if m.Spec.Version == "" && requiresMachineVersion(machineChildKinds(m).bootstrap) {
-		m.Spec.Version = o.version // It waits for one, and would for ever.
+		m.Spec.Version = o.version // Without a version, the bootstrap provider would wait forever.
 	}
 	return m
 }
 
-// merge returns current with desired laid over it and without the owned keys that
-// are desired no more.
+// mergeOwned returns current merged with desired. Keys that are in owned but no longer in desired are
+// removed.
 func mergeOwned(current, desired map[string]string, owned []string) map[string]string {
 	kept := maps.Clone(current)
 	for _, key := range owned {
@@ -109,8 +113,8 @@ func mergeOwned(current, desired map[string]string, owned []string) map[string]s
 	return util.MergeMap(desired, kept)
 }
 
-// ownedKeys lists the keys of metadata.labels or metadata.annotations that our
-// field manager set.
+// ownedKeys returns the keys of metadata.labels or metadata.annotations that this controller's field
+// manager set.
 func ownedKeys(machine *clusterv1.Machine, name string) []string {
 	var keys []string
 	for _, entry := range machine.ManagedFields {

@@ -62,7 +62,7 @@ func TestOwnedKeys(t *testing.T) {
 	g.Expect(ownedKeys(machine, "annotations")).To(ConsistOf("note"))
 }
 
-// A Machine that a hook of its template holds back goes once that is taken out there.
+// Removing a hook from machineTemplate unblocks the deletion of the Machine.
 func TestDesiredMachineRemovesTemplateHooks(t *testing.T) {
 	const hook, theirs = clusterv1.PreDrainDeleteHookAnnotationPrefix + "/ours", clusterv1.PreDrainDeleteHookAnnotationPrefix + "/theirs"
 	template := func(annotations map[string]string) change {

@@ -27,7 +27,8 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// compare says in the condition MachineUpToDate what of the spec only the next Machine will have.
+// setMachineUpToDate sets the MachineUpToDate condition, which lists the spec changes that only apply to
+// the next Machine.
 func (r *Reconciler) setMachineUpToDate(ctx context.Context, s *statusBuilder) {
 	const t = v1alpha1.MachineUpToDateCondition
 	if s.machine == nil || isDeleting(s.machine) {
@@ -35,24 +36,25 @@ func (r *Reconciler) setMachineUpToDate(ctx context.Context, s *statusBuilder) {
 		return
 	}
 	if len(s.specErrors) > 0 {
-		return // What is told already is to be mended first.
+		return // Leave the condition unchanged until the spec is valid again.
 	}
 	changed, err := r.changedFields(ctx, s.observed)
 	switch {
-	case err != nil: // Of what cannot be read MachineReady tells, where that matters.
+	case err != nil: // Keep the previous condition. MachineReady reports read errors that affect the Machine.
 	case len(changed) == 0:
 		s.setCondition(newCondition(t, metav1.ConditionTrue, v1alpha1.MachineUpToDateReason, ""))
 	default:
 		s.setCondition(newCondition(t, metav1.ConditionFalse, v1alpha1.NextMachineReason, fmt.Sprintf(
-			"Edited since Machine %s was made: %s. The next Machine has it. To have it now, let this one be drained and made again: kubectl delete machine %s --namespace %s",
+			"These fields changed after Machine %s was created: %s. The changes apply to the next Machine. To drain and replace the Machine now, run: kubectl delete machine %s --namespace %s",
 			s.machine.Name, strings.Join(changed, ", "), s.machine.Name, s.machine.Namespace)))
 	}
 }
 
-// edited names the fields of spec that were another when the Machine was made.
+// changedFields returns the spec fields that have changed since the Machine was created and cannot be
+// updated in place.
 func (r *Reconciler) changedFields(ctx context.Context, o observed) ([]string, error) {
 	var fields []string
-	// Cluster API puts a v before a Machine's version where it is left out.
+	// Cluster API adds a "v" prefix to the Machine's version if it is missing.
 	if v := o.sm.Spec.Version; v != "" && "v"+strings.TrimPrefix(v, "v") != o.machine.Spec.Version {
 		fields = append(fields, "spec.version")
 	}
@@ -64,7 +66,7 @@ func (r *Reconciler) changedFields(ctx context.Context, o observed) ([]string, e
 				return nil, err
 			}
 			if obj == nil {
-				continue // The Machine tells that it is missing.
+				continue // The Machine's own conditions report the missing object.
 			}
 		}
 		if obj == nil { // The spec now specifies a different kind.

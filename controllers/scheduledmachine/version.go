@@ -29,8 +29,8 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// versionFor is that of the Machine: what the spec says, or, where its bootstrap provider needs one
-// and the spec has none, that of the Cluster's control plane.
+// machineVersion returns the Kubernetes version for the Machine. If spec.version is empty and the
+// bootstrap provider requires a version, it returns the version of the Cluster's control plane.
 func (r *Reconciler) machineVersion(ctx context.Context, o observed) (string, error) {
 	if o.sm.Spec.Version != "" || !requiresMachineVersion(o.sources.bootstrap.kind) {
 		return o.sm.Spec.Version, nil
@@ -41,14 +41,15 @@ func (r *Reconciler) machineVersion(ctx context.Context, o observed) (string, er
 	}
 	version := controlPlaneVersion(o.cluster, controlPlane)
 	if version == "" {
-		return "", &problem{v1alpha1.VersionMissingReason, fmt.Sprintf("spec.version: a %s needs it, and Cluster %s tells of no version of its control plane; "+
-			"write the Kubernetes version that the control plane has, such as v1.36.4", o.sources.bootstrap.kind.Kind, o.cluster.Name)}
+		return "", &problem{v1alpha1.VersionMissingReason, fmt.Sprintf("spec.version: a %s requires a version, and Cluster %s reports no control plane version; "+
+			"set spec.version to the Kubernetes version of the control plane, such as v1.36.4", o.sources.bootstrap.kind.Kind, o.cluster.Name)}
 	}
 	return version, nil
 }
 
-// controlPlane reads the Cluster's control plane, where Cluster API does not tell its version. It
-// is empty where there is none, or none that the manager may read.
+// getControlPlane reads the Cluster's control plane object to find its version. It returns an empty object
+// if the Cluster's status already contains the version, if there is no control plane, or if the manager
+// may not read it.
 func (r *Reconciler) getControlPlane(ctx context.Context, cluster *clusterv1.Cluster) (*unstructured.Unstructured, error) {
 	if !cluster.Spec.ControlPlaneRef.IsDefined() || lowestControlPlaneVersion(cluster) != "" {
 		return &unstructured.Unstructured{}, nil
@@ -63,8 +64,9 @@ func (r *Reconciler) getControlPlane(ctx context.Context, cluster *clusterv1.Clu
 	return controlPlane, nil
 }
 
-// controlPlaneVersion is the lowest that the control plane runs, for no kubelet may be newer; before
-// it runs, the one that it is to have.
+// controlPlaneVersion returns the lowest version that the control plane is running, because a kubelet must
+// not be newer than the API server. If the control plane is not running yet, it returns the desired
+// version.
 func controlPlaneVersion(cluster *clusterv1.Cluster, controlPlane *unstructured.Unstructured) string {
 	versionIn := func(part string) string {
 		version, _, _ := unstructured.NestedString(controlPlane.Object, part, "version")
@@ -73,7 +75,8 @@ func controlPlaneVersion(cluster *clusterv1.Cluster, controlPlane *unstructured.
 	return cmp.Or(lowestControlPlaneVersion(cluster), versionIn("status"), versionIn("spec"), cluster.Spec.Topology.Version)
 }
 
-// lowestVersion is the first of those that Cluster API tells in the Cluster's status, in order.
+// lowestControlPlaneVersion returns the lowest control plane version in the Cluster's status, or an empty
+// string. Cluster API sorts the versions in ascending order.
 func lowestControlPlaneVersion(cluster *clusterv1.Cluster) string {
 	if c := cluster.Status.ControlPlane; c != nil && len(c.Versions) > 0 {
 		return c.Versions[0].Version

@@ -24,7 +24,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 )
 
-// cluster has a topology of a version, and control planes of others.
+// cluster returns a Cluster with the given topology version and running control plane versions.
 func cluster(topology string, running []clusterv1.StatusVersion) *clusterv1.Cluster {
 	c := &clusterv1.Cluster{}
 	c.Spec.Topology.Version = topology

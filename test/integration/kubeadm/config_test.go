@@ -69,7 +69,7 @@ var _ = Describe("A KubeadmConfig", func() {
 			sm.Spec.BootstrapSpec.APIVersion = "bootstrap.cluster.x-k8s.io/v1beta1"
 		}))
 		Eventually(expectations.Condition(ctx, env.Client, sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
-		Expect(expectations.Message(ctx, env.Client, sm, v1alpha1.ObjectsValidCondition)(Default)).To(ContainSubstring("write bootstrap.cluster.x-k8s.io/v1beta2"))
+		Expect(expectations.Message(ctx, env.Client, sm, v1alpha1.ObjectsValidCondition)(Default)).To(ContainSubstring("use apiVersion bootstrap.cluster.x-k8s.io/v1beta2"))
 	})
 
 	It("of a control plane's node is named after minutes, for its provider tells its log alone what is wrong", func() {
@@ -77,6 +77,6 @@ var _ = Describe("A KubeadmConfig", func() {
 		message := expectations.Message(ctx, env.Client, sm, v1alpha1.MachineReadyCondition)
 		Eventually(message).Should(ContainSubstring("DataSecretAvailable: Condition not yet reported"))
 		now.Jump(now.Now().Add(2 * time.Minute))
-		Eventually(message).Should(ContainSubstring("look at KubeadmConfig not-worker, and for its name in the log of its provider"))
+		Eventually(message).Should(ContainSubstring("check the status of KubeadmConfig not-worker, and search the bootstrap provider's logs for its name"))
 	})
 })

@@ -140,7 +140,7 @@ var _ = Describe("A ScheduledMachine in its window", func() {
 		first, firstHost, seen := machine(sm)(Default), host(sm)(Default), phases(sm)
 		Expect(env.Client.Delete(ctx, first)).To(Succeed())
 		reach(sm, v1alpha1.PhasePending)
-		Expect(message(sm, v1alpha1.MachineReadyCondition)(Default)).To(ContainSubstring("Waiting for the previous Machine again to be gone"))
+		Expect(message(sm, v1alpha1.MachineReadyCondition)(Default)).To(ContainSubstring("Waiting for the previous Machine again to be deleted"))
 		expectRest(sm)
 		Expect(machine(sm)(Default).UID).To(Equal(first.UID))
 
@@ -205,7 +205,7 @@ var _ = Describe("Ready", func() {
 		edit(sm, schedule(environment.NeverOpen()))
 		Eventually(isReady).Should(Equal("True/ShuttingDown"))
 		Expect(message(sm, v1alpha1.ReadyCondition)(Default)).To(ContainSubstring("unless the window opens again"))
-		Eventually(events(sm, v1alpha1.ShutdownStartedEvent)).Should(ConsistOf(MatchRegexp(`^Inactive .*[^.]; Machine telling is deleted at `)))
+		Eventually(events(sm, v1alpha1.ShutdownStartedEvent)).Should(ConsistOf(MatchRegexp(`^Inactive .*[^.]; Machine telling will be deleted at `)))
 
 		By("killSwitch takes all along without grace")
 		edit(sm, killed(true))

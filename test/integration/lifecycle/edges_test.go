@@ -170,7 +170,7 @@ var _ = Describe("The edges of a schedule", func() {
 		sm := create("failing", windows(minutes(end, -30), end), fromTemplates("none"))
 		reach(sm, v1alpha1.PhaseError)
 		why := message(sm, v1alpha1.MachineReadyCondition)(Default)
-		Expect(why).To(HavePrefix("spec.infrastructureRef: HostMachineTemplate none in namespace " + environment.Namespace + " does not exist; create it or name another"))
+		Expect(why).To(HavePrefix("spec.infrastructureRef: HostMachineTemplate none in namespace " + environment.Namespace + " does not exist; create the template or refer to a different one"))
 		Eventually(events(sm, v1alpha1.TemplateNotFoundReason)).Should(ConsistOf(why))
 		// The first retry comes after 50 ms, each later one after twice as long: the tenth is later than anybody waits here.
 		Eventually(func(g Gomega) float64 {

@@ -74,14 +74,14 @@ var _ = Describe("A Machine that goes once its Node is idle", func() {
 
 		By("the scheduler had chosen the Node the moment before")
 		Expect(workload.Client.SubResource("binding").Create(ctx, late, &corev1.Binding{Target: corev1.ObjectReference{Kind: "Node", Name: sm.Name}})).To(Succeed())
-		Eventually(waits(sm)).Should(HaveSuffix("it waits for Pod default/batch and 1 more"))
+		Eventually(waits(sm)).Should(HaveSuffix("is waiting for Pod default/batch and 1 more"))
 		Expect(condition(sm, v1alpha1.ReadyCondition)(Default)).To(Equal("True/ShuttingDown"))
 
 		By("one ends")
 		before := client.MergeFrom(batch.DeepCopy())
 		batch.Status.Phase = corev1.PodSucceeded
 		Expect(workload.Client.Status().Patch(ctx, batch, before)).To(Succeed())
-		Eventually(waits(sm)).Should(HaveSuffix("it waits for Pod default/late"))
+		Eventually(waits(sm)).Should(HaveSuffix("is waiting for Pod default/late"))
 		Expect(writes(sm, "machines", "delete")).To(BeEmpty())
 
 		By("the other is deleted")
@@ -98,7 +98,7 @@ var _ = Describe("A Machine that goes once its Node is idle", func() {
 		sm := createReady("busy", windows(minutes(end, -30), end), whenIdle)
 		works("server", sm.Name)
 		now.Jump(end)
-		Eventually(waits(sm)).Should(HaveSuffix("it waits for Pod default/server"))
+		Eventually(waits(sm)).Should(HaveSuffix("is waiting for Pod default/server"))
 
 		override := expectations.Create(ctx, env.Client, environment.Override(sm, v1alpha1.OverrideStarted, until))
 		Eventually(nodeTaints(sm)).Should(BeEmpty())

@@ -63,7 +63,7 @@ var _ = Describe("What the next Machine is made of", func() {
 			func(sm *v1alpha1.ScheduledMachine) {
 				sm.Spec.BootstrapSpec, sm.Spec.BootstrapRef = nil, &v1alpha1.TemplateReference{APIGroup: bootstrapGroup, Kind: "HostConfigTemplate", Name: "absent"}
 				sm.Spec.InfrastructureSpec.Kind = "HostMachin"
-			}, "spec.infrastructureSpec names kind HostMachin", "install its provider", "spec.bootstrapRef: HostConfigTemplate absent", "create it or name another"),
+			}, "spec.infrastructureSpec refers to kind HostMachin", "install its provider", "spec.bootstrapRef: HostConfigTemplate absent", "create the template or refer to a different one"),
 	)
 
 	It("is asked for again until it is right, and never after that", func() {

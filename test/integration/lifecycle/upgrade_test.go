@@ -95,7 +95,7 @@ var _ = It("A provider's upgrade that ends a version reaches a manager that runs
 	Eventually(later).Should(And(ContainSubstring("spec.infrastructureSpec"), ContainSubstring(crd.Name), ContainSubstring("install its provider")))
 	Expect(condition(before, v1alpha1.MachineReadyCondition)(Default)).To(Equal("False/CreateFailed"))
 	expectations.Create(ctx, env.Client, crd)
-	Eventually(later).Should(ContainSubstring(crd.Name + " carries no label cluster.x-k8s.io/v1beta*"))
+	Eventually(later).Should(ContainSubstring(crd.Name + " has no contract label cluster.x-k8s.io/v1beta*"))
 	expectations.Edit(ctx, env.Client, crd, func(crd *apiextensionsv1.CustomResourceDefinition) { crd.Labels = contract })
 	Eventually(func(g Gomega) *clusterv1.Machine { later(g); return machine(before)(g) }).Should(HaveField("Spec.InfrastructureRef.Kind", "RackMachine"))
 
