@@ -107,6 +107,24 @@ var _ = Describe("A spec that breaks a rule", func() {
 		Expect(condition(sm, v1alpha1.ScheduleValidCondition)(Default)).To(Equal("False/InvalidSpec"))
 	})
 
+	It("does not prevent the scheduled shutdown if only a taint is invalid", func() {
+		sm := create("reserved-taint")
+		reach(sm, v1alpha1.PhaseActive)
+		edit(sm, environment.Taints("node-restriction.kubernetes.io/pool=a:NoSchedule"))
+		expectRefused(sm, "spec.nodeTaints[0].key", "reserved")
+		Expect(machine(sm)(Default).DeletionTimestamp).To(BeNil())
+
+		edit(sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule = environment.NeverOpen() })
+		Eventually(expectations.Made(ctx, env.Client, sm)).Should(BeEmpty())
+		Eventually(condition(sm, v1alpha1.MachineReadyCondition)).Should(Equal("False/NoMachine"))
+		Expect(condition(sm, v1alpha1.ReadyCondition)(Default)).To(Equal("False/InvalidSpec"))
+
+		By("creating no Machine in the next window")
+		edit(sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule = environment.AlwaysOpen() })
+		Eventually(condition(sm, v1alpha1.ScheduleActiveCondition)).Should(Equal("Unknown/InvalidSpec"))
+		Expect(expectations.Made(ctx, env.Client, sm)(Default)).To(BeEmpty())
+	})
+
 	It("leaves the taints on the Node as they are", func() {
 		sm := create("tainted", environment.Taints("workload=batch:NoSchedule"))
 		onNode := expectations.NodeTaints(ctx, env.Client, sm.Name)
