@@ -34,7 +34,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
 )
 
-func (p plugin) explain() *cobra.Command {
+func (p plugin) explainCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "explain (NAME | TYPE/NAME...)",
 		Short: "Says why a Machine is or is not there, and its Node is or is not tainted",
@@ -55,49 +55,49 @@ func (p plugin) explain() *cobra.Command {
 			return nil
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			asked, err := names(args, scheduledMachine, machine, node)
+			refs, err := parseObjectRefs(args, scheduledMachineKind, machineKind, nodeKind)
 			if err != nil {
 				return err
 			}
-			management, namespace, err := p.management()
+			management, namespace, err := p.managementReader()
 			if err != nil {
 				return err
 			}
 			var found []explain.Situation
-			for _, one := range asked {
-				of, err := find(cmd.Context(), management, namespace, one)
+			for _, ref := range refs {
+				situations, err := findSituations(cmd.Context(), management, namespace, ref)
 				if err != nil {
 					return err
 				}
-				found = append(found, of...)
+				found = append(found, situations...)
 			}
 			for i, s := range found {
-				if i > 0 { // Also one name may be of Nodes of two Clusters.
+				if i > 0 { // Even a single name can have several results: Nodes in different Clusters.
 					fmt.Fprintln(cmd.OutOrStdout())
 				}
-				answer(cmd.OutOrStdout(), s, explain.Machine(s))
+				printAnswer(cmd.OutOrStdout(), s, explain.Machine(s))
 				fmt.Fprintln(cmd.OutOrStdout())
-				answer(cmd.OutOrStdout(), s, explain.Node(s))
+				printAnswer(cmd.OutOrStdout(), s, explain.Node(s))
 			}
 			return nil
 		},
 	}
 }
 
-func answer(w io.Writer, s explain.Situation, a explain.Answer) {
+func printAnswer(w io.Writer, s explain.Situation, a explain.Answer) {
 	fmt.Fprintln(w, s.ByItsClock(a.Says))
 	for _, reason := range a.Because {
-		// Cluster API's messages are lists, a line each.
+		// Indent continuation lines, because Cluster API condition messages can be multi-line lists.
 		fmt.Fprintln(w, "  "+strings.ReplaceAll(s.ByItsClock(reason), "\n", "\n    "))
 	}
 }
 
-// find reads the ScheduledMachine of a name, or else the Machines that bear it or whose Node
-// does.
-func find(ctx context.Context, management live.Reader, namespace string, asked named) ([]explain.Situation, error) {
-	key := client.ObjectKey{Namespace: namespace, Name: asked.name}
-	if asked.may(scheduledMachine) {
-		s, err := settled(ctx, func() (explain.Situation, error) { return management.Situation(ctx, key) })
+// findSituations reads the ScheduledMachine with the given name. If there is none, it reads the Machines that have
+// this name or whose Node has it.
+func findSituations(ctx context.Context, management live.Reader, namespace string, ref objectRef) ([]explain.Situation, error) {
+	key := client.ObjectKey{Namespace: namespace, Name: ref.name}
+	if ref.matchesKind(scheduledMachineKind) {
+		s, err := waitForFirstStatus(ctx, func() (explain.Situation, error) { return management.Situation(ctx, key) })
 		if err != nil {
 			return nil, err
 		}
@@ -105,39 +105,39 @@ func find(ctx context.Context, management live.Reader, namespace string, asked n
 			return []explain.Situation{s}, nil
 		}
 	}
-	if asked.kind == scheduledMachine {
-		return nil, noScheduledMachine(key)
+	if ref.kind == scheduledMachineKind {
+		return nil, scheduledMachineNotFound(key)
 	}
 	found, err := management.Named(ctx, key)
 	found = slices.DeleteFunc(found, func(s explain.Situation) bool {
-		is := asked.may(machine) && s.Machine.Name == key.Name || asked.may(node) && s.NodeName() == key.Name
-		return !is
+		matches := ref.matchesKind(machineKind) && s.Machine.Name == key.Name || ref.matchesKind(nodeKind) && s.NodeName() == key.Name
+		return !matches
 	})
 	if err != nil || len(found) > 0 {
 		return found, err
 	}
-	none := fmt.Sprintf("%s %s in namespace %s", asked.kind.Kind, key.Name, namespace)
-	if asked.kind.Empty() {
-		none = fmt.Sprintf("ScheduledMachine %s in namespace %s, and no Machine or Node of that name", key.Name, namespace)
+	subject := fmt.Sprintf("%s %s in namespace %s", ref.kind.Kind, key.Name, namespace)
+	if ref.kind.Empty() {
+		subject = fmt.Sprintf("ScheduledMachine %s in namespace %s, and no Machine or Node of that name", key.Name, namespace)
 	}
 	return nil, fmt.Errorf("there is no %s that 5-Spot has to do with: "+
-		"`kubectl get scheduledmachines --all-namespaces` and `kubectl 5spot nodes --all-namespaces` list them, -n names another namespace", none)
+		"`kubectl get scheduledmachines --all-namespaces` and `kubectl 5spot nodes --all-namespaces` list them, -n names another namespace", subject)
 }
 
-// moment is how long the controller may take to look at what was just created.
-const moment = 5 * time.Second
+// firstStatusTimeout is how long explain waits for the controller to write the status of a new ScheduledMachine.
+const firstStatusTimeout = 5 * time.Second
 
-// settled looks again for a moment where a ScheduledMachine is so new that no controller has said
-// anything of it: who has just applied one would be told that the manager is down.
-func settled(ctx context.Context, look func() (explain.Situation, error)) (s explain.Situation, err error) {
-	// After that moment what was seen last counts.
-	_ = wait.PollUntilContextTimeout(ctx, moment/20, moment, true, func(context.Context) (bool, error) {
-		s, err = look()
-		return err != nil || !s.Unseen() || time.Since(s.ScheduledMachine.CreationTimestamp.Time) > moment, nil
+// waitForFirstStatus repeats read while the ScheduledMachine was just created and has no status yet. Otherwise,
+// running explain right after kubectl apply would wrongly suggest that the manager is down.
+func waitForFirstStatus(ctx context.Context, read func() (explain.Situation, error)) (s explain.Situation, err error) {
+	// A timeout is not an error: the result of the last read is returned.
+	_ = wait.PollUntilContextTimeout(ctx, firstStatusTimeout/20, firstStatusTimeout, true, func(context.Context) (bool, error) {
+		s, err = read()
+		return err != nil || !s.Unseen() || time.Since(s.ScheduledMachine.CreationTimestamp.Time) > firstStatusTimeout, nil
 	})
 	return s, cmp.Or(err, ctx.Err())
 }
 
-func noScheduledMachine(key client.ObjectKey) error {
+func scheduledMachineNotFound(key client.ObjectKey) error {
 	return fmt.Errorf("there is no ScheduledMachine %s in namespace %s: `kubectl get scheduledmachines --all-namespaces` lists them, -n names another namespace", key.Name, key.Namespace)
 }

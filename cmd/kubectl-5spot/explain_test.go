@@ -38,7 +38,7 @@ func TestExplainWaitsForTheControllerToLookAtWhatIsNew(t *testing.T) {
 	} {
 		t.Run(row.what, func(t *testing.T) {
 			g, looks := NewWithT(t), 0
-			s, err := settled(t.Context(), func() (explain.Situation, error) {
+			s, err := waitForFirstStatus(t.Context(), func() (explain.Situation, error) {
 				looks++
 				sm := &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{CreationTimestamp: metav1.NewTime(time.Now().Add(-row.age))}}
 				if looks == 3 {

@@ -29,7 +29,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/holidays"
 )
 
-func (p plugin) holidays() *cobra.Command {
+func (p plugin) holidaysCommand() *cobra.Command {
 	var name string
 	var years int
 	var without []string
@@ -48,8 +48,8 @@ func (p plugin) holidays() *cobra.Command {
 			if len(args) != 1 {
 				return errors.New("name one iCalendar file, or - for standard input")
 			}
-			if wrong := apivalidation.NameIsDNSSubdomain(name, false); len(wrong) > 0 {
-				return fmt.Errorf("--name %q: %s", name, wrong[0])
+			if problems := apivalidation.NameIsDNSSubdomain(name, false); len(problems) > 0 {
+				return fmt.Errorf("--name %q: %s", name, problems[0])
 			}
 			read := os.ReadFile
 			if args[0] == "-" {

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Command kubectl-5spot is the plugin `kubectl 5spot`, which shows what ScheduledMachines
-// will do, explains what they did, and starts and stops them for a while.
+// Command kubectl-5spot implements the `kubectl 5spot` plugin. It previews schedules, explains the state of
+// Machines and taints, and temporarily starts or stops ScheduledMachines.
 package main
 
 import (
@@ -34,24 +34,25 @@ import (
 )
 
 func main() {
-	log.SetLogger(logr.Discard()) // What there is to say is said in sentences.
-	// No signal is caught: there is nothing to clean up, and not all that waits heeds a context.
+	log.SetLogger(logr.Discard()) // Keep controller-runtime logs out of the command's output.
+	// Keep the default signal handling so that Ctrl-C exits immediately. There is nothing to clean up, and some
+	// blocking calls ignore context cancellation.
 	if err := newCommand().Execute(); err != nil {
 		fmt.Fprintln(os.Stderr, "error:", err)
 		os.Exit(1)
 	}
 }
 
-// patience is how long a request waits for the management cluster, unless --request-timeout says
-// otherwise. kubectl's own default is for ever.
-const patience = "15s"
+// defaultRequestTimeout is the default of --request-timeout. It replaces the default of kubectl, which waits
+// indefinitely.
+const defaultRequestTimeout = "15s"
 
-// plugin is what the commands share: kubectl's own flags.
+// plugin holds the standard kubectl flags that all subcommands share.
 type plugin struct{ *genericclioptions.ConfigFlags }
 
 func newCommand() *cobra.Command {
 	p := plugin{genericclioptions.NewConfigFlags(true)}
-	*p.Timeout = patience
+	*p.Timeout = defaultRequestTimeout
 	root := &cobra.Command{
 		Use:         "kubectl-5spot",
 		Annotations: map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl 5spot"},
@@ -62,23 +63,23 @@ func newCommand() *cobra.Command {
 			"  kubectl 5spot start batch-worker --until 22:00",
 		Version:           version.Get().Version,
 		CompletionOptions: cobra.CompletionOptions{DisableDefaultCmd: true},
-		// main prints the error, once.
+		// main prints the error, so cobra must not print it as well.
 		SilenceErrors: true,
 		SilenceUsage:  true,
 	}
 	p.AddFlags(root.PersistentFlags())
 	root.PersistentFlags().VisitAll(func(f *pflag.Flag) {
-		f.Hidden = !slices.Contains([]string{"context", "kubeconfig", "namespace"}, f.Name) // `kubectl options` has the others.
+		f.Hidden = !slices.Contains([]string{"context", "kubeconfig", "namespace"}, f.Name) // `kubectl options` documents the hidden flags.
 	})
 	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error {
 		return fmt.Errorf("%w: see `%s --help`", err, cmd.CommandPath())
 	})
-	root.AddCommand(p.preview(), p.explain(), p.nodes(), p.start(), p.stop(), p.resume(), p.holidays())
+	root.AddCommand(p.previewCommand(), p.explainCommand(), p.nodesCommand(), p.startCommand(), p.stopCommand(), p.resumeCommand(), p.holidaysCommand())
 	return root
 }
 
-// management is the cluster that kubectl's flags choose, and the namespace there.
-func (p plugin) management() (live.Reader, string, error) {
+// managementReader returns a reader for the cluster that the kubectl flags select, and the selected namespace.
+func (p plugin) managementReader() (live.Reader, string, error) {
 	namespace, _, err := p.ToRawKubeConfigLoader().Namespace()
 	if err != nil {
 		return live.Reader{}, "", err

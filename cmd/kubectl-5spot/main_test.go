@@ -197,9 +197,9 @@ func TestColoursAreForTerminalsThatWantThem(t *testing.T) {
 	defer func() { _ = file.Close() }()
 
 	t.Setenv("NO_COLOR", "")
-	g.Expect(colourful(terminal)).To(BeTrue())
-	g.Expect(colourful(file)).To(BeFalse())
-	g.Expect(colourful(&bytes.Buffer{})).To(BeFalse())
+	g.Expect(useColor(terminal)).To(BeTrue())
+	g.Expect(useColor(file)).To(BeFalse())
+	g.Expect(useColor(&bytes.Buffer{})).To(BeFalse())
 	t.Setenv("NO_COLOR", "1")
-	g.Expect(colourful(terminal)).To(BeFalse())
+	g.Expect(useColor(terminal)).To(BeFalse())
 }

@@ -31,23 +31,24 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
-// misread is what kubectl's own reader says of a name, a label or an annotation that YAML takes for a
-// number or a boolean.
-var misread = regexp.MustCompile(`cannot unmarshal (number|bool) into Go struct field ObjectMeta\.\S+ of type string$`)
+// unquotedMetadataError matches the error of kubectl's manifest decoder for a name, label or annotation that YAML
+// parses as a number or boolean.
+var unquotedMetadataError = regexp.MustCompile(`cannot unmarshal (number|bool) into Go struct field ObjectMeta\.\S+ of type string$`)
 
-// read finds a ScheduledMachine in files, and the SharedSchedules there, which count as if they were applied.
-// They may hold other objects as well. alone is the SharedSchedule to show in place of one.
-func read(files []string, asked named, namespace string) (of inputs.Objects, alone *v1alpha1.SharedSchedule, err error) {
+// readManifests returns the ScheduledMachine that matches ref and all SharedSchedules in the files. It ignores
+// other kinds. If no ScheduledMachine matches but exactly one SharedSchedule does, it returns that SharedSchedule
+// as standalone.
+func readManifests(files []string, ref objectRef, namespace string) (objects inputs.Objects, standalone *v1alpha1.SharedSchedule, err error) {
 	file := strings.Join(files, " with ")
 	infos, err := resource.NewLocalBuilder().Unstructured().
 		FilenameParam(false, &resource.FilenameOptions{Filenames: files}).Flatten().Do().Infos()
-	if err != nil && misread.MatchString(err.Error()) {
-		return of, nil, fmt.Errorf("%w: put it in quotes", err)
+	if err != nil && unquotedMetadataError.MatchString(err.Error()) {
+		return objects, nil, fmt.Errorf("%w: put it in quotes", err)
 	}
 	if err != nil {
-		return of, nil, err
+		return objects, nil, err
 	}
-	of.Shared = schedule.Shared{}
+	objects.Shared = schedule.Shared{}
 	var found []*unstructured.Unstructured
 	var schedules []*v1alpha1.SharedSchedule
 	for _, info := range infos {
@@ -55,40 +56,40 @@ func read(files []string, asked named, namespace string) (of inputs.Objects, alo
 		if object.GetNamespace() == "" {
 			object.SetNamespace(namespace)
 		}
-		wanted := asked.name == "" || asked.name == object.GetName()
-		if object.GroupVersionKind().GroupKind() == sharedSchedule.GroupKind() {
-			shared, err := acceptSharedSchedule(object)
+		nameMatches := ref.name == "" || ref.name == object.GetName()
+		if object.GroupVersionKind().GroupKind() == sharedScheduleKind.GroupKind() {
+			shared, err := decodeSharedSchedule(object)
 			if err != nil {
-				return of, nil, fmt.Errorf("SharedSchedule %s in %s: %w", object.GetName(), file, err)
+				return objects, nil, fmt.Errorf("SharedSchedule %s in %s: %w", object.GetName(), file, err)
 			}
-			of.Shared[client.ObjectKeyFromObject(shared)] = shared
-			if wanted {
+			objects.Shared[client.ObjectKeyFromObject(shared)] = shared
+			if nameMatches {
 				schedules = append(schedules, shared)
 			}
 		}
-		if object.GroupVersionKind().GroupKind() == scheduledMachine.GroupKind() && wanted && asked.may(scheduledMachine) {
+		if object.GroupVersionKind().GroupKind() == scheduledMachineKind.GroupKind() && nameMatches && ref.matchesKind(scheduledMachineKind) {
 			found = append(found, object)
 		}
 	}
 	n := len(found)
 	if n == 0 {
 		if len(schedules) == 1 {
-			return of, schedules[0], nil
+			return objects, schedules[0], nil
 		}
-		return of, nil, fmt.Errorf("%s has no ScheduledMachine%s: name a file that has, or one SharedSchedule", file, strings.TrimSuffix(" "+asked.name, " "))
+		return objects, nil, fmt.Errorf("%s has no ScheduledMachine%s: name a file that has, or one SharedSchedule", file, strings.TrimSuffix(" "+ref.name, " "))
 	}
 	name := found[0].GetName()
 	if slices.ContainsFunc(found, func(other *unstructured.Unstructured) bool { return other.GetName() != name }) {
-		return of, nil, fmt.Errorf("%s has %d ScheduledMachines: add the name of one to the command, such as %s", file, n, name)
+		return objects, nil, fmt.Errorf("%s has %d ScheduledMachines: add the name of one to the command, such as %s", file, n, name)
 	}
-	if n > 1 { // Each namespace may have one.
-		found = slices.DeleteFunc(found, func(one *unstructured.Unstructured) bool { return one.GetNamespace() != namespace })
+	if n > 1 { // The same name can occur in several namespaces.
+		found = slices.DeleteFunc(found, func(candidate *unstructured.Unstructured) bool { return candidate.GetNamespace() != namespace })
 	}
 	if len(found) != 1 {
-		return of, nil, fmt.Errorf("%s has %d ScheduledMachines of the name %s: say of which namespace with -n, or rename one", file, n, name)
+		return objects, nil, fmt.Errorf("%s has %d ScheduledMachines of the name %s: say of which namespace with -n, or rename one", file, n, name)
 	}
-	if of.ScheduledMachine, err = acceptScheduledMachine(found[0]); err != nil {
-		return of, nil, fmt.Errorf("ScheduledMachine %s in %s: %w", name, file, err)
+	if objects.ScheduledMachine, err = decodeScheduledMachine(found[0]); err != nil {
+		return objects, nil, fmt.Errorf("ScheduledMachine %s in %s: %w", name, file, err)
 	}
-	return of, nil, nil
+	return objects, nil, nil
 }

@@ -32,8 +32,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
-func (p plugin) nodes() *cobra.Command {
-	var all bool
+func (p plugin) nodesCommand() *cobra.Command {
+	var allNamespaces bool
 	var output string
 	cmd := &cobra.Command{
 		Use:   "nodes",
@@ -56,13 +56,13 @@ func (p plugin) nodes() *cobra.Command {
 			if output != "" && output != "wide" {
 				return fmt.Errorf("there is no output %q: say -o wide, or leave it out", output)
 			}
-			management, namespace, err := p.management()
+			management, namespace, err := p.managementReader()
 			if err != nil {
 				return err
 			}
-			where := " in namespace " + namespace
-			if all {
-				namespace, where = "", ""
+			scope := " in namespace " + namespace
+			if allNamespaces {
+				namespace, scope = "", ""
 			}
 			found, err := management.Nodes(cmd.Context(), namespace)
 			if err != nil {
@@ -70,46 +70,47 @@ func (p plugin) nodes() *cobra.Command {
 			}
 			if len(found) == 0 {
 				fmt.Fprintf(cmd.ErrOrStderr(), "No ScheduledMachine%s has a Node now, and no pool with the variable nodeTaints or schedule. "+
-					"`kubectl get scheduledmachines --all-namespaces` says when the next one will.\n", where)
+					"`kubectl get scheduledmachines --all-namespaces` says when the next one will.\n", scope)
 				return nil
 			}
-			return errors.Join(table(cmd.OutOrStdout(), found, output == "wide"), problems(found))
+			return errors.Join(printNodeTable(cmd.OutOrStdout(), found, output == "wide"), nodeReadErrors(found))
 		},
 	}
-	cmd.Flags().BoolVarP(&all, "all-namespaces", "A", false, "list those of all namespaces")
+	cmd.Flags().BoolVarP(&allNamespaces, "all-namespaces", "A", false, "list those of all namespaces")
 	cmd.Flags().StringVarP(&output, "output", "o", "", "wide adds values and effects")
 	return cmd
 }
 
-// owners are the columns of taints.
-var owners = []taints.Owner{taints.Ours, taints.Admin, taints.ClusterAPI, taints.Aether, taints.System}
+// ownerColumns lists the taint owners in the order of their table columns.
+var ownerColumns = []taints.Owner{taints.Ours, taints.Admin, taints.ClusterAPI, taints.Aether, taints.System}
 
-func table(w io.Writer, found []explain.Situation, wide bool) error {
+func printNodeTable(w io.Writer, found []explain.Situation, wide bool) error {
 	tabs := printers.GetNewTabWriter(w)
-	head := []string{"NAMESPACE", "NAME", "CLUSTER", "POOL", "NODE", "READY"}
-	for _, owner := range owners {
-		head = append(head, strings.ToUpper(string(owner)))
+	header := []string{"NAMESPACE", "NAME", "CLUSTER", "POOL", "NODE", "READY"}
+	for _, owner := range ownerColumns {
+		header = append(header, strings.ToUpper(string(owner)))
 	}
-	fmt.Fprintln(tabs, strings.Join(head, "\t"))
+	fmt.Fprintln(tabs, strings.Join(header, "\t"))
 	for _, s := range found {
-		row := []string{s.Machine.Namespace, s.Machine.Name, s.Machine.Spec.ClusterName, pool(s), s.NodeName()}
+		row := []string{s.Machine.Namespace, s.Machine.Name, s.Machine.Spec.ClusterName, poolName(s), s.NodeName()}
 		switch {
 		case s.NodeProblem != nil:
 			row = append(row, "Unknown")
-		case s.Node == nil: // It goes before its Machine.
+		case s.Node == nil: // Cluster API deletes the Node before the Machine.
 			row = append(row, "Gone")
 		default:
 			row = append(row, fmt.Sprint(util.IsNodeReady(s.Node)))
-			row = append(row, cells(s, wide)...)
+			row = append(row, taintCells(s, wide)...)
 		}
-		row = append(row, make([]string, len(head)-len(row))...) // What is below a shorter row would not be aligned.
+		row = append(row, make([]string, len(header)-len(row))...) // Pad short rows to keep the following rows aligned.
 		fmt.Fprintln(tabs, strings.Join(row, "\t"))
 	}
 	return tabs.Flush()
 }
 
-// pool names the pool as the topology does, where a control plane has no name.
-func pool(s explain.Situation) string {
+// poolName returns the value of the POOL column: the pool's name in the Cluster topology, "control plane", or "-"
+// for a ScheduledMachine.
+func poolName(s explain.Situation) string {
 	switch {
 	case s.Pool == nil:
 		return "-"
@@ -119,8 +120,8 @@ func pool(s explain.Situation) string {
 	return s.Pool.Name
 }
 
-// cells are a Node's taints, one cell for each owner.
-func cells(s explain.Situation, wide bool) []string {
+// taintCells formats the taints of a Node as one table cell per owner.
+func taintCells(s explain.Situation, wide bool) []string {
 	conflicts := taints.For(s.Node, s.Declared().Taints).Conflicts
 	texts := map[taints.Owner][]string{}
 	for _, taint := range taints.Owners(s.Node) {
@@ -133,30 +134,30 @@ func cells(s explain.Situation, wide bool) []string {
 		}) {
 			text += " (conflict)"
 		}
-		if !slices.Contains(texts[taint.Owner], text) { // One key may have several effects.
+		if !slices.Contains(texts[taint.Owner], text) { // List a key only once, even if it has several effects.
 			texts[taint.Owner] = append(texts[taint.Owner], text)
 		}
 	}
-	row := make([]string, 0, len(owners))
-	for _, owner := range owners {
+	row := make([]string, 0, len(ownerColumns))
+	for _, owner := range ownerColumns {
 		row = append(row, cmp.Or(strings.Join(texts[owner], ", "), "-"))
 	}
 	return row
 }
 
-// problems says once why Nodes could not be looked at.
-func problems(found []explain.Situation) error {
-	var all []error
-	told := map[string]bool{}
+// nodeReadErrors joins the errors from reading Nodes, without repeating an error for the same Cluster.
+func nodeReadErrors(found []explain.Situation) error {
+	var errs []error
+	seen := map[string]bool{}
 	for _, s := range found {
 		if s.NodeProblem == nil {
 			continue
 		}
 		text := fmt.Sprintf("Cluster %s/%s: %v", s.Machine.Namespace, s.Machine.Spec.ClusterName, s.NodeProblem)
-		if !told[text] {
-			told[text] = true
-			all = append(all, errors.New(text))
+		if !seen[text] {
+			seen[text] = true
+			errs = append(errs, errors.New(text))
 		}
 	}
-	return errors.Join(all...)
+	return errors.Join(errs...)
 }

@@ -45,7 +45,7 @@ func TestTaintsStandBelowTheirOwners(t *testing.T) {
 		{Key: "a-team-with-a-long-name", Effect: corev1.TaintEffectNoSchedule}, {Key: corev1.TaintNodeUnschedulable, Effect: corev1.TaintEffectNoSchedule},
 	}}}
 	var out bytes.Buffer
-	g.Expect(table(&out, []explain.Situation{gone, there}, false)).To(Succeed())
+	g.Expect(printNodeTable(&out, []explain.Situation{gone, there}, false)).To(Succeed())
 	lines := strings.Split(out.String(), "\n")
 	g.Expect(regexp.MustCompile(` {2,}`).Split(lines[0], -1)).To(HaveExactElements(
 		"NAMESPACE", "NAME", "CLUSTER", "POOL", "NODE", "READY", "5-SPOT", "ADMIN", "CLUSTER API", "AETHER", "SYSTEM"))
@@ -58,7 +58,7 @@ func TestClustersThatCannotBeLookedAtAreToldApart(t *testing.T) {
 	for i := range found {
 		found[i].NodeProblem = errors.New("why")
 	}
-	g.Expect(problems(found)).To(MatchError("Cluster team-a/prod: why\nCluster team-b/prod: why"))
+	g.Expect(nodeReadErrors(found)).To(MatchError("Cluster team-a/prod: why\nCluster team-b/prod: why"))
 }
 
 func TestNoNodesInANamespace(t *testing.T) {

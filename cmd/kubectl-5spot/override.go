@@ -35,8 +35,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-func (p plugin) start() *cobra.Command {
-	return p.override(v1alpha1.OverrideStarted, &cobra.Command{
+func (p plugin) startCommand() *cobra.Command {
+	return p.overrideCommand(v1alpha1.OverrideStarted, &cobra.Command{
 		Use:   "start NAME (--until TIME | --for DURATION)",
 		Short: "Has a ScheduledMachine run until a given time, whatever its schedule says",
 		Long: "Has a ScheduledMachine run until a given time, whatever its schedule says. After that the schedule decides\n" +
@@ -50,8 +50,8 @@ func (p plugin) start() *cobra.Command {
 	})
 }
 
-func (p plugin) stop() *cobra.Command {
-	return p.override(v1alpha1.OverrideStopped, &cobra.Command{
+func (p plugin) stopCommand() *cobra.Command {
+	return p.overrideCommand(v1alpha1.OverrideStopped, &cobra.Command{
 		Use:   "stop NAME [--until TIME | --for DURATION]",
 		Short: "Has a ScheduledMachine not run until a given time, whatever its schedule says",
 		Long: "Has a ScheduledMachine not run until a given time, whatever its schedule says; without one, until the window that\n" +
@@ -64,126 +64,129 @@ func (p plugin) stop() *cobra.Command {
 	})
 }
 
-func (p plugin) resume() *cobra.Command {
+func (p plugin) resumeCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:     "resume NAME",
 		Short:   "Lets the schedule decide again, after start or stop",
 		Example: "  kubectl 5spot resume office",
-		RunE:    p.each(resume),
+		RunE:    p.forEachTarget(removeOverride),
 	}
 }
 
-func resume(ctx context.Context, management live.Reader, of target) (string, error) {
-	if err := management.Resume(ctx, of.Object); err != nil {
+func removeOverride(ctx context.Context, management live.Reader, target overrideTarget) (string, error) {
+	if err := management.Resume(ctx, target.Object); err != nil {
 		return "", err
 	}
-	return resumed(of.plan(nil).At(time.Now())), nil
+	return resumeMessage(target.planWith(nil).At(time.Now())), nil
 }
 
-// resumed says what decides without an override of its own.
-func resumed(is schedule.State) string {
+// resumeMessage returns the output of the resume command, given the state after the override was removed.
+func resumeMessage(state schedule.State) string {
 	switch {
-	case schedule.Overridden(is.Reason):
-		return "its SharedSchedule is still overridden. " + is.Message
-	case schedule.Decides(is.Reason):
-		return "the schedule decides. " + is.Message
+	case schedule.Overridden(state.Reason):
+		return "its SharedSchedule is still overridden. " + state.Message
+	case schedule.Decides(state.Reason):
+		return "the schedule decides. " + state.Message
 	}
-	return "no override is left. " + is.Message
+	return "no override is left. " + state.Message
 }
 
-// wish is what the flags of start and stop say.
-type wish struct {
+// overrideOptions holds the requested state and the flags of the start and stop commands.
+type overrideOptions struct {
 	state         v1alpha1.OverrideState
 	until, reason string
-	lasts         time.Duration
+	duration      time.Duration
 }
 
-func (p plugin) override(state v1alpha1.OverrideState, cmd *cobra.Command) *cobra.Command {
-	w := &wish{state: state}
-	cmd.Flags().StringVar(&w.until, "until", "", "until when, such as 22:00 or 2026-12-24T18:00, by the clock of the schedule")
-	cmd.Flags().DurationVar(&w.lasts, "for", 0, "for how long, such as 2h or 1h30m")
-	cmd.Flags().StringVar(&w.reason, "reason", "", "why, for those who wonder")
-	cmd.RunE = p.each(w.write)
+func (p plugin) overrideCommand(state v1alpha1.OverrideState, cmd *cobra.Command) *cobra.Command {
+	o := &overrideOptions{state: state}
+	cmd.Flags().StringVar(&o.until, "until", "", "until when, such as 22:00 or 2026-12-24T18:00, by the clock of the schedule")
+	cmd.Flags().DurationVar(&o.duration, "for", 0, "for how long, such as 2h or 1h30m")
+	cmd.Flags().StringVar(&o.reason, "reason", "", "why, for those who wonder")
+	cmd.RunE = p.forEachTarget(o.apply)
 	return cmd
 }
 
-// each does something with each that is named, and prints what that says.
-func (p plugin) each(do func(context.Context, live.Reader, target) (string, error)) func(*cobra.Command, []string) error {
+// forEachTarget returns a cobra RunE function that calls action for each object on the command line and prints the
+// returned message.
+func (p plugin) forEachTarget(action func(context.Context, live.Reader, overrideTarget) (string, error)) func(*cobra.Command, []string) error {
 	return func(cmd *cobra.Command, args []string) error {
 		if len(args) == 0 {
 			return errors.New("name a ScheduledMachine: `kubectl get scheduledmachines` lists them")
 		}
-		asked, err := names(args, scheduledMachine, sharedSchedule)
+		refs, err := parseObjectRefs(args, scheduledMachineKind, sharedScheduleKind)
 		if err != nil {
 			return err
 		}
-		management, namespace, err := p.management()
+		management, namespace, err := p.managementReader()
 		if err != nil {
 			return err
 		}
-		for _, one := range asked {
-			of, err := findTarget(cmd.Context(), management, one.kind, client.ObjectKey{Namespace: namespace, Name: one.name})
+		for _, ref := range refs {
+			target, err := findTarget(cmd.Context(), management, ref.kind, client.ObjectKey{Namespace: namespace, Name: ref.name})
 			if err != nil {
 				return err
 			}
-			said, err := do(cmd.Context(), management, of)
+			message, err := action(cmd.Context(), management, target)
 			if err != nil {
-				return fmt.Errorf("%s: %w", one.name, err)
+				return fmt.Errorf("%s: %w", ref.name, err)
 			}
-			fmt.Fprintf(cmd.OutOrStdout(), "%s: %s\n", one.name, said)
+			fmt.Fprintf(cmd.OutOrStdout(), "%s: %s\n", ref.name, message)
 		}
 		return nil
 	}
 }
 
-// write writes the override that is wished for, and says what follows, and what it takes the place of.
-func (w *wish) write(ctx context.Context, management live.Reader, of target) (string, error) {
-	now := time.Now().Truncate(time.Second) // As overrides are.
-	was := of.plan(of.override).At(now)
-	if !schedule.Decides(was.Reason) {
-		return "", fmt.Errorf("nothing can override it now: %s", was.Message)
+// apply writes the requested ScheduleOverride. It returns a message that describes the resulting state and any
+// override that was in effect before.
+func (o *overrideOptions) apply(ctx context.Context, management live.Reader, target overrideTarget) (string, error) {
+	now := time.Now().Truncate(time.Second) // ScheduleOverrides store whole seconds.
+	current := target.planWith(target.override).At(now)
+	if !schedule.Decides(current.Reason) {
+		return "", fmt.Errorf("nothing can override it now: %s", current.Message)
 	}
-	if of.paused {
+	if target.paused {
 		return "", errors.New("it is paused, or its Cluster is, and nothing is done until it is not")
 	}
-	plan := of.plan(nil)
-	if w.undoes(was, plan.At(now)) {
-		return resume(ctx, management, of)
+	plan := target.planWith(nil)
+	if o.cancelsStart(current, plan.At(now)) {
+		return removeOverride(ctx, management, target)
 	}
-	end, err := w.end(plan, now)
+	end, err := o.endTime(plan, now)
 	if err != nil {
 		return "", err
 	}
-	override, err := management.Override(ctx, of.Object, v1alpha1.ScheduleOverrideSpec{State: w.state, Until: metav1.NewTime(end), Reason: w.reason})
+	override, err := management.Override(ctx, target.Object, v1alpha1.ScheduleOverrideSpec{State: o.state, Until: metav1.NewTime(end), Reason: o.reason})
 	if err != nil {
 		return "", err
 	}
-	said := untilWhen(of.plan(override), now)
-	if schedule.Overridden(was.Reason) {
-		said += ". It was " + strings.ToLower(was.Message[:1]) + was.Message[1:]
+	message := describeState(target.planWith(override), now)
+	if schedule.Overridden(current.Reason) {
+		message += ". It was " + strings.ToLower(current.Message[:1]) + current.Message[1:]
 	}
-	return said, nil
+	return message, nil
 }
 
-// undoes tells whether to stop is to end an override, without which it would not run. Until the next
-// window has closed would be a day's work too long.
-func (w *wish) undoes(was, without schedule.State) bool {
-	return w.state == v1alpha1.OverrideStopped && w.until == "" && w.lasts == 0 && was.Wants == schedule.On && without.Wants != schedule.On
+// cancelsStart reports whether this is a stop command without an end time for a Machine that runs only because of
+// a start override. That override is then removed, because a stop override would also skip the whole next window.
+func (o *overrideOptions) cancelsStart(current, withoutOverride schedule.State) bool {
+	return o.state == v1alpha1.OverrideStopped && o.until == "" && o.duration == 0 && current.Wants == schedule.On && withoutOverride.Wants != schedule.On
 }
 
-// end is when the override ends, as told by the plan without one.
-func (w *wish) end(plan *schedule.Plan, now time.Time) (time.Time, error) {
-	end, err := now.Add(w.lasts), error(nil)
+// endTime returns the time at which the new override expires. plan must not include the override that is being
+// replaced.
+func (o *overrideOptions) endTime(plan *schedule.Plan, now time.Time) (time.Time, error) {
+	end, err := now.Add(o.duration), error(nil)
 	switch {
-	case w.until != "" && w.lasts != 0:
+	case o.until != "" && o.duration != 0:
 		return end, errors.New("say either --until or --for")
-	case w.until != "":
-		end, err = plan.Instant(w.until, now)
-	case w.lasts == 0 && w.state == v1alpha1.OverrideStopped:
+	case o.until != "":
+		end, err = plan.Instant(o.until, now)
+	case o.duration == 0 && o.state == v1alpha1.OverrideStopped:
 		if _, end = plan.Edges(now); end.IsZero() {
 			return end, errors.New("its schedule has no window that will close: say until when, such as --until 22:00 or --for 2h")
 		}
-	case w.lasts == 0:
+	case o.duration == 0:
 		return end, errors.New("say until when, such as --until 22:00 or --for 2h")
 	}
 	if err == nil && !end.After(now) {
@@ -192,48 +195,48 @@ func (w *wish) end(plan *schedule.Plan, now time.Time) (time.Time, error) {
 	return end, err
 }
 
-// untilWhen says what is wanted now, and for how long.
-func untilWhen(plan *schedule.Plan, now time.Time) string {
-	is, word := plan.At(now), "off"
-	if is.Wants == schedule.On {
-		word = "on"
+// describeState returns a message that states whether the plan is on or off now, and until when.
+func describeState(plan *schedule.Plan, now time.Time) string {
+	state, label := plan.At(now), "off"
+	if state.Wants == schedule.On {
+		label = "on"
 	}
-	if is.Until.IsZero() {
-		return word + " without end, as its schedule has it"
+	if state.Until.IsZero() {
+		return label + " without end, as its schedule has it"
 	}
-	return fmt.Sprintf("%s until %s, %s from now", word, plan.When(is.Until), duration.HumanDuration(is.Until.Sub(now)))
+	return fmt.Sprintf("%s until %s, %s from now", label, plan.When(state.Until), duration.HumanDuration(state.Until.Sub(now)))
 }
 
-// target is what may be overridden: a ScheduledMachine, or a SharedSchedule for all that refer to it.
-type target struct {
+// overrideTarget is the ScheduledMachine or SharedSchedule that start, stop and resume act on.
+type overrideTarget struct {
 	client.Object
 	override *v1alpha1.ScheduleOverride
 	paused   bool
-	// plan is the one with another override.
-	plan func(*v1alpha1.ScheduleOverride) *schedule.Plan
+	// planWith returns the plan that the target would have with the given override, which may be nil.
+	planWith func(*v1alpha1.ScheduleOverride) *schedule.Plan
 }
 
-// findTarget reads what may be overridden. A name that stands alone is that of a ScheduledMachine.
-func findTarget(ctx context.Context, management live.Reader, kind schema.GroupVersionKind, key client.ObjectKey) (target, error) {
-	if kind == sharedSchedule {
-		of, err := management.SharedInputs(ctx, key, schedule.Shared{})
-		return target{Object: of.SharedSchedule, override: of.Override, plan: func(override *v1alpha1.ScheduleOverride) *schedule.Plan {
-			of.Override = override
-			plan, _ := of.Plan()
+// findTarget reads the object to override. If kind is empty, it reads a ScheduledMachine.
+func findTarget(ctx context.Context, management live.Reader, kind schema.GroupVersionKind, key client.ObjectKey) (overrideTarget, error) {
+	if kind == sharedScheduleKind {
+		objects, err := management.SharedInputs(ctx, key, schedule.Shared{})
+		return overrideTarget{Object: objects.SharedSchedule, override: objects.Override, planWith: func(override *v1alpha1.ScheduleOverride) *schedule.Plan {
+			objects.Override = override
+			plan, _ := objects.Plan()
 			return plan
 		}}, err
 	}
-	of, err := management.Inputs(ctx, key)
-	if err == nil && of.ScheduledMachine == nil {
-		err = noScheduledMachine(key)
+	objects, err := management.Inputs(ctx, key)
+	if err == nil && objects.ScheduledMachine == nil {
+		err = scheduledMachineNotFound(key)
 	}
 	if err != nil {
-		return target{}, err
+		return overrideTarget{}, err
 	}
-	paused := of.Cluster != nil && annotations.IsPaused(of.Cluster, of.ScheduledMachine)
-	return target{Object: of.ScheduledMachine, override: of.Override, paused: paused, plan: func(override *v1alpha1.ScheduleOverride) *schedule.Plan {
-		of.Override = override
-		plan, _ := of.Plan()
+	paused := objects.Cluster != nil && annotations.IsPaused(objects.Cluster, objects.ScheduledMachine)
+	return overrideTarget{Object: objects.ScheduledMachine, override: objects.Override, paused: paused, planWith: func(override *v1alpha1.ScheduleOverride) *schedule.Plan {
+		objects.Override = override
+		plan, _ := objects.Plan()
 		return plan
 	}}, nil
 }

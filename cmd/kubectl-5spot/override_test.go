@@ -37,36 +37,36 @@ func TestWhatStartAndStopAnswer(t *testing.T) {
 		name     string
 		schedule v1alpha1.Schedule
 		now      time.Time
-		wish     wish
+		wish     overrideOptions
 		answer   string // or the error
 	}{
-		{"until ten", office, now, wish{state: start, until: "22:00"}, "on until Mon 2026-12-21 22:00 CET (Europe/Berlin), 4h10m from now"},
-		{"for a while", office, now, wish{state: start, lasts: 5 * time.Hour}, "on until Mon 2026-12-21 22:50 CET (Europe/Berlin), 5h from now"},
-		{"start within the window shortens none", office, now, wish{state: start, lasts: time.Minute}, "on until Mon 2026-12-21 18:00 CET (Europe/Berlin), 10m from now"},
-		{"always on", always, now, wish{state: start, lasts: time.Minute}, "on without end, as its schedule has it"},
-		{"stop for the rest of the window", office, now, wish{state: stop}, "off until Tue 2026-12-22 09:00 CET (Europe/Berlin), 15h from now"},
-		{"stop for the next window", office, now.Add(4 * time.Hour), wish{state: stop}, "off until Wed 2026-12-23 09:00 CET (Europe/Berlin), 35h from now"},
-		{"stop for a part of it", office, now, wish{state: stop, until: "17:55"}, "off until Mon 2026-12-21 17:55 CET (Europe/Berlin), 5m from now"},
-		{"start for ever", office, now, wish{state: start}, "say until when, such as --until 22:00 or --for 2h"},
-		{"stop what never closes", always, now, wish{state: stop}, "its schedule has no window that will close: say until when, such as --until 22:00 or --for 2h"},
-		{"both", office, now, wish{state: start, until: "22:00", lasts: time.Hour}, "say either --until or --for"},
-		{"yesterday", office, now, wish{state: start, until: "2026-12-20T22:00"}, "Sun 2026-12-20 22:00 CET (Europe/Berlin) has passed: name a time to come"},
-		{"back in time", office, now, wish{state: stop, lasts: -time.Hour}, "Mon 2026-12-21 16:50 CET (Europe/Berlin) has passed: name a time to come"},
-		{"no time", office, now, wish{state: start, until: "ten"}, `"ten" is no time: write it such as 22:00, 2026-12-24, 2026-12-24T18:00 or 2026-12-24T18:00:00+01:00`},
+		{"until ten", office, now, overrideOptions{state: start, until: "22:00"}, "on until Mon 2026-12-21 22:00 CET (Europe/Berlin), 4h10m from now"},
+		{"for a while", office, now, overrideOptions{state: start, duration: 5 * time.Hour}, "on until Mon 2026-12-21 22:50 CET (Europe/Berlin), 5h from now"},
+		{"start within the window shortens none", office, now, overrideOptions{state: start, duration: time.Minute}, "on until Mon 2026-12-21 18:00 CET (Europe/Berlin), 10m from now"},
+		{"always on", always, now, overrideOptions{state: start, duration: time.Minute}, "on without end, as its schedule has it"},
+		{"stop for the rest of the window", office, now, overrideOptions{state: stop}, "off until Tue 2026-12-22 09:00 CET (Europe/Berlin), 15h from now"},
+		{"stop for the next window", office, now.Add(4 * time.Hour), overrideOptions{state: stop}, "off until Wed 2026-12-23 09:00 CET (Europe/Berlin), 35h from now"},
+		{"stop for a part of it", office, now, overrideOptions{state: stop, until: "17:55"}, "off until Mon 2026-12-21 17:55 CET (Europe/Berlin), 5m from now"},
+		{"start for ever", office, now, overrideOptions{state: start}, "say until when, such as --until 22:00 or --for 2h"},
+		{"stop what never closes", always, now, overrideOptions{state: stop}, "its schedule has no window that will close: say until when, such as --until 22:00 or --for 2h"},
+		{"both", office, now, overrideOptions{state: start, until: "22:00", duration: time.Hour}, "say either --until or --for"},
+		{"yesterday", office, now, overrideOptions{state: start, until: "2026-12-20T22:00"}, "Sun 2026-12-20 22:00 CET (Europe/Berlin) has passed: name a time to come"},
+		{"back in time", office, now, overrideOptions{state: stop, duration: -time.Hour}, "Mon 2026-12-21 16:50 CET (Europe/Berlin) has passed: name a time to come"},
+		{"no time", office, now, overrideOptions{state: start, until: "ten"}, `"ten" is no time: write it such as 22:00, 2026-12-24, 2026-12-24T18:00 or 2026-12-24T18:00:00+01:00`},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)
 			in := schedule.Inputs{Own: row.schedule}
 			plan, errs := schedule.NewPlan(in, nil)
 			g.Expect(errs).To(BeEmpty())
-			end, err := row.wish.end(plan, row.now)
+			end, err := row.wish.endTime(plan, row.now)
 			if err != nil {
 				g.Expect(err).To(MatchError(row.answer))
 				return
 			}
 			in.Override = &v1alpha1.ScheduleOverride{Spec: v1alpha1.ScheduleOverrideSpec{State: row.wish.state, Until: metav1.NewTime(end)}}
 			plan, _ = schedule.NewPlan(in, nil)
-			g.Expect(untilWhen(plan, row.now)).To(Equal(row.answer))
+			g.Expect(describeState(plan, row.now)).To(Equal(row.answer))
 		})
 	}
 }
@@ -75,26 +75,28 @@ func TestStopEndsAnOverrideWithoutWhichItWouldNotRun(t *testing.T) {
 	on, off := schedule.State{Wants: schedule.On}, schedule.State{Wants: schedule.Off}
 	for _, row := range []struct {
 		name         string
-		wish         wish
+		wish         overrideOptions
 		was, without schedule.State
 		undoes       bool
 	}{
-		{"it works late", wish{state: v1alpha1.OverrideStopped}, on, off, true},
-		{"its window is open", wish{state: v1alpha1.OverrideStopped}, on, on, false},
-		{"it does not run: the next window is meant", wish{state: v1alpha1.OverrideStopped}, off, off, false},
-		{"until a given time", wish{state: v1alpha1.OverrideStopped, until: "22:00"}, on, off, false},
-		{"longer", wish{state: v1alpha1.OverrideStarted}, on, off, false},
+		{"it works late", overrideOptions{state: v1alpha1.OverrideStopped}, on, off, true},
+		{"its window is open", overrideOptions{state: v1alpha1.OverrideStopped}, on, on, false},
+		{"it does not run: the next window is meant", overrideOptions{state: v1alpha1.OverrideStopped}, off, off, false},
+		{"until a given time", overrideOptions{state: v1alpha1.OverrideStopped, until: "22:00"}, on, off, false},
+		{"longer", overrideOptions{state: v1alpha1.OverrideStarted}, on, off, false},
 	} {
-		t.Run(row.name, func(t *testing.T) { NewWithT(t).Expect(row.wish.undoes(row.was, row.without)).To(Equal(row.undoes)) })
+		t.Run(row.name, func(t *testing.T) {
+			NewWithT(t).Expect(row.wish.cancelsStart(row.was, row.without)).To(Equal(row.undoes))
+		})
 	}
 }
 
 // What is stopped by its SharedSchedule is not resumed by itself.
 func TestWhatResumeAnswers(t *testing.T) {
 	g := NewWithT(t)
-	g.Expect(resumed(schedule.State{Reason: v1alpha1.InWindowReason, Message: "Active."})).To(Equal("the schedule decides. Active."))
-	g.Expect(resumed(schedule.State{Reason: v1alpha1.OverriddenOffReason, Message: "Inactive."})).To(Equal("its SharedSchedule is still overridden. Inactive."))
-	g.Expect(resumed(schedule.State{Reason: v1alpha1.KillSwitchReason, Message: "spec.killSwitch is true"})).To(Equal("no override is left. spec.killSwitch is true"))
+	g.Expect(resumeMessage(schedule.State{Reason: v1alpha1.InWindowReason, Message: "Active."})).To(Equal("the schedule decides. Active."))
+	g.Expect(resumeMessage(schedule.State{Reason: v1alpha1.OverriddenOffReason, Message: "Inactive."})).To(Equal("its SharedSchedule is still overridden. Inactive."))
+	g.Expect(resumeMessage(schedule.State{Reason: v1alpha1.KillSwitchReason, Message: "spec.killSwitch is true"})).To(Equal("no override is left. spec.killSwitch is true"))
 }
 
 func TestAnEarlierReleaseKnowsNoOverrides(t *testing.T) {

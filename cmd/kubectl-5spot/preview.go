@@ -38,7 +38,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
-func (p plugin) preview() *cobra.Command {
+func (p plugin) previewCommand() *cobra.Command {
 	var files []string
 	var at, output string
 	var weeks int
@@ -57,31 +57,31 @@ func (p plugin) preview() *cobra.Command {
   # The four weeks around the change of the clocks, as a page to share
   kubectl 5spot preview batch-worker --at 2026-10-12 --weeks 4 -o html > calendar.html`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			write, known := outputs[output]
-			if !known && output != "" {
+			write, hasWriter := outputWriters[output]
+			if !hasWriter && output != "" {
 				return fmt.Errorf("there is no output %q: say -o json or -o html, or leave it out for text", output)
 			}
-			asked, err := previewed(args)
+			ref, err := parsePreviewArgs(args)
 			if err != nil {
 				return err
 			}
-			var shown *preview.Preview
+			var result *preview.Preview
 			switch {
 			case len(files) > 0:
-				shown, err = p.previewFiles(cmd.Context(), files, asked, at, weeks)
-			case asked.name != "":
-				shown, err = p.previewLive(cmd.Context(), asked, at, weeks)
+				result, err = p.previewFiles(cmd.Context(), files, ref, at, weeks)
+			case ref.name != "":
+				result, err = p.previewLive(cmd.Context(), ref, at, weeks)
 			default:
 				return errors.New("name a ScheduledMachine, or a file that has one with -f")
 			}
 			if err != nil {
 				return err
 			}
-			if !known {
-				shown.Text(cmd.OutOrStdout(), colourful(cmd.OutOrStdout()))
+			if !hasWriter {
+				result.Text(cmd.OutOrStdout(), useColor(cmd.OutOrStdout()))
 				return nil
 			}
-			return write(shown, cmd.OutOrStdout())
+			return write(result, cmd.OutOrStdout())
 		},
 	}
 	cmd.Flags().StringArrayVarP(&files, "filename", "f", nil, "`file` or URL of a manifest; - reads it from standard input; may be repeated")
@@ -91,23 +91,25 @@ func (p plugin) preview() *cobra.Command {
 	return cmd
 }
 
-// previewed is what is to be shown. Its name is empty where a file has to say it.
-func previewed(args []string) (named, error) {
+// parsePreviewArgs returns the object to preview. Without arguments it returns an empty reference, and the
+// manifest determines the object.
+func parsePreviewArgs(args []string) (objectRef, error) {
 	if len(args) == 0 {
-		return named{}, nil
+		return objectRef{}, nil
 	}
-	asked, err := names(args, scheduledMachine, sharedSchedule)
+	refs, err := parseObjectRefs(args, scheduledMachineKind, sharedScheduleKind)
 	if err != nil {
-		return named{}, err
+		return objectRef{}, err
 	}
-	if len(asked) > 1 {
-		return named{}, errors.New("a preview is of one ScheduledMachine: run the command once for each")
+	if len(refs) > 1 {
+		return objectRef{}, errors.New("a preview is of one ScheduledMachine: run the command once for each")
 	}
-	return asked[0], nil
+	return refs[0], nil
 }
 
-// outputs write a preview, by what --output says; nothing is for text.
-var outputs = map[string]func(*preview.Preview, io.Writer) error{
+// outputWriters maps each value of --output to the function that writes that format. The default text format has
+// no entry.
+var outputWriters = map[string]func(*preview.Preview, io.Writer) error{
 	"json": func(p *preview.Preview, w io.Writer) error {
 		encoder := json.NewEncoder(w)
 		encoder.SetIndent("", "  ")
@@ -116,80 +118,82 @@ var outputs = map[string]func(*preview.Preview, io.Writer) error{
 	"html": (*preview.Preview).HTML,
 }
 
-// colourful tells whether a person looks who wants colours: https://no-color.org
-func colourful(w io.Writer) bool {
+// useColor reports whether w is a terminal and NO_COLOR is not set. See https://no-color.org.
+func useColor(w io.Writer) bool {
 	file, ok := w.(*os.File)
 	return ok && os.Getenv("NO_COLOR") == "" && term.IsTerminal(int(file.Fd()))
 }
 
-func (p plugin) previewLive(ctx context.Context, asked named, at string, weeks int) (*preview.Preview, error) {
-	management, namespace, err := p.management()
+func (p plugin) previewLive(ctx context.Context, ref objectRef, at string, weeks int) (*preview.Preview, error) {
+	management, namespace, err := p.managementReader()
 	if err != nil {
 		return nil, err
 	}
-	key := client.ObjectKey{Namespace: namespace, Name: asked.name}
-	if asked.kind == sharedSchedule {
+	key := client.ObjectKey{Namespace: namespace, Name: ref.name}
+	if ref.kind == sharedScheduleKind {
 		return previewShared(ctx, management, nil, key, schedule.Shared{}, at, weeks)
 	}
-	s, unreachable := management.Situation(ctx, key)
+	s, clusterErr := management.Situation(ctx, key)
 	if s.ScheduledMachine == nil {
-		return nil, cmp.Or(unreachable, noScheduledMachine(key))
+		return nil, cmp.Or(clusterErr, scheduledMachineNotFound(key))
 	}
-	of := inputs.Objects{ScheduledMachine: s.ScheduledMachine, Shared: schedule.Shared{}}
-	shown, err := preview.With(of, management.Shared(ctx, s.ScheduledMachine, of.Shared), time.Now(), at, weeks)
+	objects := inputs.Objects{ScheduledMachine: s.ScheduledMachine, Shared: schedule.Shared{}}
+	result, err := preview.With(objects, management.Shared(ctx, s.ScheduledMachine, objects.Shared), time.Now(), at, weeks)
 	if err == nil {
-		see(ctx, shown, management, of, s, unreachable)
+		addLiveState(ctx, result, management, objects, s, clusterErr)
 	}
-	return shown, err
+	return result, err
 }
 
-// see adds what there is now, or why that could not be looked at.
-func see(ctx context.Context, shown *preview.Preview, management live.Reader, of inputs.Objects, now explain.Situation, unreachable error) {
-	if unreachable != nil {
-		shown.Unseen = fmt.Sprintf("what is there now: %v", unreachable)
+// addLiveState adds the overrides, Node taints and missing prerequisites from the cluster to the preview. If
+// clusterErr is not nil, it records that error instead.
+func addLiveState(ctx context.Context, result *preview.Preview, management live.Reader, objects inputs.Objects, current explain.Situation, clusterErr error) {
+	if clusterErr != nil {
+		result.Unseen = fmt.Sprintf("what is there now: %v", clusterErr)
 		return
 	}
-	missing := management.Missing(ctx, of.ScheduledMachine)
+	missing := management.Missing(ctx, objects.ScheduledMachine)
 	var err error
-	if now.Override, now.SharedOverride, err = management.Overridden(ctx, of.ScheduledMachine, of.Shared); err != nil {
+	if current.Override, current.SharedOverride, err = management.Overridden(ctx, objects.ScheduledMachine, objects.Shared); err != nil {
 		missing = append(missing, fmt.Sprintf("Whether somebody started or stopped it is not known: %v.", err))
 	}
-	shown.See(now, missing)
+	result.See(current, missing)
 }
 
-func (p plugin) previewFiles(ctx context.Context, files []string, asked named, at string, weeks int) (*preview.Preview, error) {
-	management, namespace, unreachable := p.management()
-	of, alone, err := read(files, asked, cmp.Or(namespace, metav1.NamespaceDefault))
+func (p plugin) previewFiles(ctx context.Context, files []string, ref objectRef, at string, weeks int) (*preview.Preview, error) {
+	management, namespace, clusterErr := p.managementReader()
+	objects, standalone, err := readManifests(files, ref, cmp.Or(namespace, metav1.NamespaceDefault))
 	if err != nil {
 		return nil, err
 	}
-	if alone != nil {
-		return previewShared(ctx, management, unreachable, client.ObjectKeyFromObject(alone), of.Shared, at, weeks)
+	if standalone != nil {
+		return previewShared(ctx, management, clusterErr, client.ObjectKeyFromObject(standalone), objects.Shared, at, weeks)
 	}
-	sm := of.ScheduledMachine
+	sm := objects.ScheduledMachine
 	var s explain.Situation
-	if unreachable == nil {
-		s, unreachable = management.Situation(ctx, client.ObjectKeyFromObject(sm))
+	if clusterErr == nil {
+		s, clusterErr = management.Situation(ctx, client.ObjectKeyFromObject(sm))
 	}
-	unread := unreachable
-	if unreachable == nil {
-		unread = management.Shared(ctx, sm, of.Shared)
+	readErr := clusterErr
+	if clusterErr == nil {
+		readErr = management.Shared(ctx, sm, objects.Shared)
 	}
-	shown, err := preview.With(of, unread, time.Now(), at, weeks)
+	result, err := preview.With(objects, readErr, time.Now(), at, weeks)
 	if err == nil {
-		see(ctx, shown, management, of, s, unreachable)
+		addLiveState(ctx, result, management, objects, s, clusterErr)
 	}
-	return shown, err
+	return result, err
 }
 
-// previewShared shows a SharedSchedule: one that is known, as from a file, or else that which is there.
-func previewShared(ctx context.Context, management live.Reader, unread error, key client.ObjectKey, known schedule.Shared, at string, weeks int) (*preview.Preview, error) {
-	of := inputs.SharedObjects{SharedSchedule: known[key], Others: known}
-	if unread == nil {
-		of, unread = management.SharedInputs(ctx, key, known)
+// previewShared previews a SharedSchedule. It prefers the object in known, which comes from a file, to the one in
+// the cluster.
+func previewShared(ctx context.Context, management live.Reader, readErr error, key client.ObjectKey, known schedule.Shared, at string, weeks int) (*preview.Preview, error) {
+	objects := inputs.SharedObjects{SharedSchedule: known[key], Others: known}
+	if readErr == nil {
+		objects, readErr = management.SharedInputs(ctx, key, known)
 	}
-	if of.SharedSchedule == nil {
-		return nil, unread
+	if objects.SharedSchedule == nil {
+		return nil, readErr
 	}
-	return preview.Shared(of, unread, time.Now(), at, weeks)
+	return preview.Shared(objects, readErr, time.Now(), at, weeks)
 }

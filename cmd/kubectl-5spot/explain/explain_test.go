@@ -125,7 +125,7 @@ func TestMachine(t *testing.T) {
 				"It is paused, and nothing is done until it is not: Cluster spec.paused is set to true.", isOpen, "It was Ready when it was last looked at."}}},
 		{"is out of the controller's reach", Situation{ScheduledMachine: scheduled(open, unreachable, machineReady(metav1.ConditionTrue, "Ready", "")), Machine: machine()},
 			Answer{"Machine a is there.", []string{isOpen, "It was Ready when it was last looked at."}}},
-		{"was never looked at", Situation{ScheduledMachine: scheduled()}, Answer{"Machine a is not there.", []string{unseen}}},
+		{"was never looked at", Situation{ScheduledMachine: scheduled()}, Answer{"Machine a is not there.", []string{notReconciledMessage}}},
 		{"was just edited", Situation{ScheduledMachine: func() *v1alpha1.ScheduledMachine { sm := scheduled(closed); sm.Generation++; return sm }()},
 			Answer{"Machine a is not there.", []string{"The controller has not acted upon the latest edit yet; what follows is of the spec before it.", isShut}}},
 	} {

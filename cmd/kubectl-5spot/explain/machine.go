@@ -28,69 +28,70 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-const unseen = "No controller has looked at it yet. Is the manager running (kubectl -n caap5spot-system get pods,leases), " +
+const notReconciledMessage = "No controller has looked at it yet. Is the manager running (kubectl -n caap5spot-system get pods,leases), " +
 	"and do its flags --namespace and --watch-filter let it see this object?"
 
-// Machine says why the Machine of a ScheduledMachine or of a pool is or is not there.
+// Machine explains why the Machine of a ScheduledMachine or pool does or does not exist.
 func Machine(s Situation) Answer {
 	sm := s.ScheduledMachine
-	a := Answer{Says: whetherThere(s)}
+	a := Answer{Says: machineSummary(s)}
 	if sm != nil && !sm.DeletionTimestamp.IsZero() {
-		a.because(fmt.Sprintf("Its ScheduledMachine is being deleted, since %s.", sm.DeletionTimestamp.UTC().Format(time.RFC3339)))
+		a.addReason(fmt.Sprintf("Its ScheduledMachine is being deleted, since %s.", sm.DeletionTimestamp.UTC().Format(time.RFC3339)))
 	}
-	if conditions.IsTrue(s.told(), v1alpha1.PausedCondition) {
-		a.because("It is paused, and nothing is done until it is not: " + sentence(conditions.GetMessage(s.told(), v1alpha1.PausedCondition)))
+	if conditions.IsTrue(s.conditionSource(), v1alpha1.PausedCondition) {
+		a.addReason("It is paused, and nothing is done until it is not: " + withPeriod(conditions.GetMessage(s.conditionSource(), v1alpha1.PausedCondition)))
 	}
 	if s.Pool != nil {
-		return member(s, a)
+		return explainPoolMachine(s, a)
 	}
 	active := conditions.Get(sm, v1alpha1.ScheduleActiveCondition)
 	if active == nil {
 		if len(a.Because) == 0 {
-			a.because(unseen)
+			a.addReason(notReconciledMessage)
 		}
 		return a
 	}
 	if active.ObservedGeneration < sm.Generation {
-		a.because("The controller has not acted upon the latest edit yet; what follows is of the spec before it.")
+		a.addReason("The controller has not acted upon the latest edit yet; what follows is of the spec before it.")
 	}
-	switch said := strings.ToLower(active.Message[:1]) + active.Message[1:]; {
+	switch message := strings.ToLower(active.Message[:1]) + active.Message[1:]; {
 	case schedule.Overridden(active.Reason):
-		a.because("Whatever its schedule says, it is " + said)
+		a.addReason("Whatever its schedule says, it is " + message)
 	case schedule.Decides(active.Reason):
-		a.because("The schedule is " + said)
+		a.addReason("The schedule is " + message)
 	default:
-		a.because(sentence(active.Message))
+		a.addReason(withPeriod(active.Message))
 	}
 	ready := conditions.Get(sm, v1alpha1.MachineReadyCondition)
 	for _, t := range []string{v1alpha1.ScheduleValidCondition, v1alpha1.ObjectsValidCondition, v1alpha1.MachineUpToDateCondition} {
 		if c := conditions.Get(sm, t); c != nil && c.Status == metav1.ConditionFalse && (ready == nil || c.Message != ready.Message) {
-			a.because(sentence(c.Message))
+			a.addReason(withPeriod(c.Message))
 		}
 	}
-	switch own := s.Machine != nil && !s.Foreign(); {
+	switch owned := s.Machine != nil && !s.Foreign(); {
 	case ready == nil, ready.Message == active.Message:
 	case ready.Status == metav1.ConditionTrue:
-		a.because(s.isReady())
-	case own && conditions.GetReason(sm, v1alpha1.ReadyCondition) == v1alpha1.MachineStartingReason:
-		a.because("It is starting: " + sentence(ready.Message))
-	case own && s.Machine.DeletionTimestamp.IsZero() && !conditions.IsTrue(sm, v1alpha1.ReadyCondition):
-		a.because("It is not Ready: " + sentence(ready.Message))
-	default: // Also where all is as the schedule asks, and `kubectl get` says so.
-		a.because(sentence(ready.Message))
+		a.addReason(s.readyMessage())
+	case owned && conditions.GetReason(sm, v1alpha1.ReadyCondition) == v1alpha1.MachineStartingReason:
+		a.addReason("It is starting: " + withPeriod(ready.Message))
+	case owned && s.Machine.DeletionTimestamp.IsZero() && !conditions.IsTrue(sm, v1alpha1.ReadyCondition):
+		a.addReason("It is not Ready: " + withPeriod(ready.Message))
+	default: // Includes expected states, such as the grace period, in which the ScheduledMachine is still Ready.
+		a.addReason(withPeriod(ready.Message))
 	}
 	return a
 }
 
-// isReady is said of a Machine whose condition is True. That stays as it was while nobody looks.
-func (s Situation) isReady() string {
-	if conditions.IsTrue(s.told(), v1alpha1.PausedCondition) || conditions.GetReason(s.told(), v1alpha1.NodeTaintedCondition) == v1alpha1.ClusterUnreachableReason {
+// readyMessage describes a Machine whose Ready condition is True. The condition may be stale while reconciliation
+// is paused or the workload cluster is unreachable.
+func (s Situation) readyMessage() string {
+	if conditions.IsTrue(s.conditionSource(), v1alpha1.PausedCondition) || conditions.GetReason(s.conditionSource(), v1alpha1.NodeTaintedCondition) == v1alpha1.ClusterUnreachableReason {
 		return "It was Ready when it was last looked at."
 	}
 	return "It is Ready."
 }
 
-func whetherThere(s Situation) string {
+func machineSummary(s Situation) string {
 	if s.Machine == nil {
 		return fmt.Sprintf("Machine %s is not there.", s.ScheduledMachine.Name)
 	}
@@ -104,8 +105,8 @@ func whetherThere(s Situation) string {
 	return name + " is there."
 }
 
-// sentence ends a condition's message as one.
-func sentence(message string) string {
+// withPeriod trims a condition message and appends a period, unless it is empty or already ends a sentence.
+func withPeriod(message string) string {
 	message = strings.TrimSpace(message)
 	if message == "" || strings.HasSuffix(message, ".") || strings.HasSuffix(message, "?") {
 		return message

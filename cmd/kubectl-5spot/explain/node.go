@@ -32,61 +32,61 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
-// Node says why the Node of a ScheduledMachine or of a pool is or is not tainted.
+// Node explains why the Node of a ScheduledMachine or pool does or does not have its declared taints.
 func Node(s Situation) Answer {
-	tainted := conditions.Get(s.told(), v1alpha1.NodeTaintedCondition)
+	tainted := conditions.Get(s.conditionSource(), v1alpha1.NodeTaintedCondition)
 	switch {
 	case s.NodeName() == "":
 		a := Answer{Says: "There is no Node."}
 		if tainted != nil && tainted.Reason == v1alpha1.NoNodeYetReason {
-			a.because(sentence(tainted.Message))
+			a.addReason(withPeriod(tainted.Message))
 		}
 		return a
 	case s.Node == nil:
 		a := Answer{Says: fmt.Sprintf("Node %s does not exist any more.", s.NodeName())}
 		if s.NodeProblem != nil {
 			a = Answer{Says: fmt.Sprintf("Node %s could not be looked at.", s.NodeName())}
-			a.because(sentence(s.NodeProblem.Error()))
+			a.addReason(withPeriod(s.NodeProblem.Error()))
 		}
-		if s.leaving() {
-			a.because("Its Machine is on its way out.")
+		if s.isShuttingDown() {
+			a.addReason("Its Machine is on its way out.")
 		}
 		if tainted != nil {
-			a.because(quoted(tainted))
+			a.addReason(describeCondition(tainted))
 		}
 		return a
 	}
 
 	declared := s.Declared()
-	a := Answer{Says: howTainted(s.Node, declared)}
+	a := Answer{Says: taintSummary(s.Node, declared)}
 	if !util.IsNodeReady(s.Node) {
-		a.because("It is not Ready: nothing is changed until it is.")
+		a.addReason("It is not Ready: nothing is changed until it is.")
 	}
-	if s.leaving() {
-		a.because("Its Machine is on its way out: the taints stay as they are.")
+	if s.isShuttingDown() {
+		a.addReason("Its Machine is on its way out: the taints stay as they are.")
 	}
 	switch {
 	case tainted == nil && s.Pool != nil && len(declared.Taints) > 0:
-		a.because(ungated(variables.NodeTaints, feature.TopologyTaints))
-	case tainted != nil && tainted.Status == metav1.ConditionUnknown: // Whoever asks sees more than the controller.
-		a.because(quoted(tainted))
+		a.addReason(featureGateHint(variables.NodeTaints, feature.TopologyTaints))
+	case tainted != nil && tainted.Status == metav1.ConditionUnknown: // The user can read the Node, but the controller may not.
+		a.addReason(describeCondition(tainted))
 	case tainted != nil && (tainted.Reason == v1alpha1.PatchFailedReason || tainted.Reason == v1alpha1.InvalidTaintsReason):
-		a.because(sentence(tainted.Message))
+		a.addReason(withPeriod(tainted.Message))
 	}
 	for _, taint := range Taints(s.Node, declared) {
-		a.because(taint.Text)
+		a.addReason(taint.Text)
 	}
-	for _, taint := range others(s.Node, declared.Taints) {
-		a.because(fmt.Sprintf("%s is there as well: %s.", taints.Format(taint.NodeTaint), whose[taint.Owner]))
+	for _, taint := range unrelatedTaints(s.Node, declared.Taints) {
+		a.addReason(fmt.Sprintf("%s is there as well: %s.", taints.Format(taint.NodeTaint), ownerDescriptions[taint.Owner]))
 	}
 	return a
 }
 
-func quoted(tainted *metav1.Condition) string {
-	return strings.TrimSpace(fmt.Sprintf("The controller says: NodeTainted is %s, %s. %s", tainted.Status, tainted.Reason, sentence(tainted.Message)))
+func describeCondition(c *metav1.Condition) string {
+	return strings.TrimSpace(fmt.Sprintf("The controller says: NodeTainted is %s, %s. %s", c.Status, c.Reason, withPeriod(c.Message)))
 }
 
-func howTainted(node *corev1.Node, declared Declaration) string {
+func taintSummary(node *corev1.Node, declared Declaration) string {
 	if len(declared.Taints) == 0 {
 		return fmt.Sprintf("Node %s is to have no taints: there are none in %s.", node.Name, declared.In)
 	}
@@ -94,15 +94,15 @@ func howTainted(node *corev1.Node, declared Declaration) string {
 	return fmt.Sprintf("Node %s has %d of %d declared taints.", node.Name, len(plan.Unchanged)+len(plan.Satisfied), len(declared.Taints))
 }
 
-var whose = map[taints.Owner]string{
+var ownerDescriptions = map[taints.Owner]string{
 	taints.Admin:      "somebody else set it, and 5-Spot never touches it",
 	taints.ClusterAPI: "Cluster API keeps it",
 	taints.Aether:     "Aether keeps Pods away until its agent on the Node is Ready",
 	taints.System:     "Kubernetes sets and removes it",
 }
 
-// others are the taints that have nothing to do with what is declared or applied.
-func others(node *corev1.Node, declared []v1alpha1.NodeTaint) []taints.Owned {
+// unrelatedTaints returns the taints on the Node that are neither declared nor owned by this provider.
+func unrelatedTaints(node *corev1.Node, declared []v1alpha1.NodeTaint) []taints.Owned {
 	return slices.DeleteFunc(taints.Owners(node), func(t taints.Owned) bool {
 		return t.Owner == taints.Ours || slices.ContainsFunc(declared, func(d v1alpha1.NodeTaint) bool {
 			return d.Key == t.Key && d.Effect == t.Effect

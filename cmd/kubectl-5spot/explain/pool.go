@@ -29,59 +29,61 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/feature"
 )
 
-// Pool is a pool of a Cluster's topology that has taints or a schedule of ours.
+// Pool is a group of Machines in a Cluster's topology for which the nodeTaints or schedule variable is set.
 type Pool struct {
 	variables.Pool
-	// Taints are those of the variable nodeTaints.
+	// Taints is the value of the nodeTaints variable.
 	Taints []v1alpha1.NodeTaint
-	// Scheduled: the variable schedule decides about the number of Machines.
+	// Scheduled is true if the schedule variable controls the number of replicas.
 	Scheduled bool
-	// Timezone is that of its schedule, empty where that names none.
+	// Timezone is the time zone in the schedule variable, or empty if it sets none.
 	Timezone string
-	// Replicas is what the MachineDeployment says of that; nil: nothing, or it was not read.
+	// Replicas is the ReplicasScheduled condition of the MachineDeployment. It is nil if the condition is absent
+	// or was not read.
 	Replicas *metav1.Condition
 }
 
-// PoolOf is the pool of a Machine; nil where the topology says nothing to us about it. What is
-// wrong with a variable is told by conditions.
+// PoolOf returns the pool of a Machine, or nil if neither the nodeTaints nor the schedule variable applies to it.
+// It returns no error for an invalid variable, because the controllers report that in conditions.
 func PoolOf(cluster *clusterv1.Cluster, machine *clusterv1.Machine) *Pool {
-	of, found := variables.PoolOf(machine)
+	topologyPool, found := variables.PoolOf(machine)
 	if !found {
 		return nil
 	}
-	list, tainted, _ := variables.NodeTaintsOf(cluster, of)
-	schedule, err := variables.ScheduleOf(cluster, of)
-	scheduled := of.Kind == variables.MachineDeployment && (schedule != nil || err != nil)
-	if !tainted && !scheduled {
+	declared, hasTaints, _ := variables.NodeTaintsOf(cluster, topologyPool)
+	schedule, err := variables.ScheduleOf(cluster, topologyPool)
+	scheduled := topologyPool.Kind == variables.MachineDeployment && (schedule != nil || err != nil)
+	if !hasTaints && !scheduled {
 		return nil
 	}
-	pool := &Pool{Pool: of, Taints: list, Scheduled: scheduled}
+	pool := &Pool{Pool: topologyPool, Taints: declared, Scheduled: scheduled}
 	if schedule != nil {
 		pool.Timezone = schedule.Timezone
 	}
 	return pool
 }
 
-// member says why the Machine of a pool is there.
-func member(s Situation, a Answer) Answer {
-	a.because(fmt.Sprintf("It belongs to %s of Cluster %s.", s.Pool, s.Machine.Spec.ClusterName))
+// explainPoolMachine adds the Machine's pool, the pool's schedule and the Machine's readiness to the answer.
+func explainPoolMachine(s Situation, a Answer) Answer {
+	a.addReason(fmt.Sprintf("It belongs to %s of Cluster %s.", s.Pool, s.Machine.Spec.ClusterName))
 	switch {
 	case s.Pool.Replicas != nil:
-		a.because(sentence(s.Pool.Replicas.Message))
+		a.addReason(withPeriod(s.Pool.Replicas.Message))
 	case s.Pool.Scheduled:
-		a.because(ungated(variables.Schedule, feature.ScheduledPools))
+		a.addReason(featureGateHint(variables.Schedule, feature.ScheduledPools))
 	}
 	switch ready := conditions.Get(s.Machine, clusterv1.ReadyCondition); {
 	case ready == nil:
 	case ready.Status == metav1.ConditionTrue:
-		a.because(s.isReady())
+		a.addReason(s.readyMessage())
 	default:
-		a.because("It is not Ready: " + sentence(ready.Message))
+		a.addReason("It is not Ready: " + withPeriod(ready.Message))
 	}
 	return a
 }
 
-// ungated says why nobody acts upon a variable that is set.
-func ungated(variable string, gate featuregate.Feature) string {
+// featureGateHint returns the message for a ClusterClass variable that is set but that no controller has
+// processed.
+func featureGateHint(variable string, gate featuregate.Feature) string {
 	return fmt.Sprintf("No controller has acted upon variable %s yet. Is the manager running, with the feature gate %s?", variable, gate)
 }

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package explain says in sentences why a Machine and the taints of its Node are as they
-// are. It is pure: what is there has been read before.
+// Package explain builds the output of `kubectl 5spot explain`, which describes the state of a Machine and of its
+// Node's taints. It makes no API calls; the caller passes in all objects.
 package explain
 
 import (
@@ -35,32 +35,36 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
 )
 
-// Situation is what the API servers have of one ScheduledMachine, or of one Machine of a pool.
+// Situation is a snapshot of the objects that belong to one ScheduledMachine, or to one Machine of a pool.
 type Situation struct {
-	// ScheduledMachine is nil where there is none.
+	// ScheduledMachine is nil if it does not exist, or if the Machine belongs to a pool.
 	ScheduledMachine *v1alpha1.ScheduledMachine
-	// Override takes the place of its schedule for a while, and SharedOverride that of the SharedSchedule
-	// which it refers to; nil: none does, or nobody looked.
+	// Override is the ScheduleOverride of the ScheduledMachine, and SharedOverride is the ScheduleOverride of the
+	// SharedSchedule that it references. Each is nil if it does not exist or was not read.
 	Override, SharedOverride *v1alpha1.ScheduleOverride
-	// Machine bears its name; nil: there is none.
+	// Machine is the Machine with the same name as the ScheduledMachine, or the pool's Machine. It is nil if there
+	// is none.
 	Machine *clusterv1.Machine
-	// Pool is that of the Machine, which then needs no ScheduledMachine.
+	// Pool is set instead of ScheduledMachine if the Machine belongs to a pool in a Cluster's topology.
 	Pool *Pool
-	// Node is that of its own Machine; nil: there is none, there is none any more, or it could
-	// not be read.
+	// Node is the Node of the Machine. It is nil if the Node does not exist or could not be read, or if the
+	// Machine has another owner.
 	Node *corev1.Node
-	// NodeProblem says why a Node that Cluster API knows of could not be read.
+	// NodeProblem is the error from reading the Node in the Machine's status.nodeRef, if any.
 	NodeProblem error
-	// Timezone is that of the SharedSchedule that it refers to; empty: its own counts.
+	// Timezone is the time zone of the referenced SharedSchedule. If it is empty, the time zone of the
+	// ScheduledMachine applies.
 	Timezone string
 }
 
-// Foreign tells whether the Machine is somebody else's. Then nothing is done with it.
+// Foreign reports whether a Machine exists that the ScheduledMachine does not own. The controller never changes
+// such a Machine.
 func (s Situation) Foreign() bool {
 	return s.Machine != nil && s.Pool == nil && (s.ScheduledMachine == nil || !metav1.IsControlledBy(s.Machine, s.ScheduledMachine))
 }
 
-// NodeName is the Node that Cluster API found for its own Machine, or empty.
+// NodeName returns the name in the Machine's status.nodeRef. It returns "" if there is no Machine or the Machine
+// has another owner.
 func (s Situation) NodeName() string {
 	if s.Machine == nil || s.Foreign() {
 		return ""
@@ -68,56 +72,58 @@ func (s Situation) NodeName() string {
 	return s.Machine.Status.NodeRef.Name
 }
 
-// Declaration is a list of taints for a Node, and where it is written.
+// Declaration holds the desired taints of a Node. In names the field or variable that declares them.
 type Declaration struct {
 	Taints []v1alpha1.NodeTaint
 	In     string
 }
 
-// inSpec is where a ScheduledMachine declares taints.
-const inSpec = "spec.nodeTaints"
+// specNodeTaintsPath is the field in which a ScheduledMachine declares taints.
+const specNodeTaintsPath = "spec.nodeTaints"
 
-// Declared are the taints that its Node is to have.
+// Declared returns the taints that the Node should have.
 func (s Situation) Declared() Declaration {
 	if s.Pool != nil {
 		return Declaration{Taints: s.Pool.Taints, In: fmt.Sprintf("variable %s of %s", variables.NodeTaints, s.Pool)}
 	}
-	return Declaration{Taints: s.ScheduledMachine.Spec.NodeTaints, In: inSpec}
+	return Declaration{Taints: s.ScheduledMachine.Spec.NodeTaints, In: specNodeTaintsPath}
 }
 
-// told has the conditions that say what became of it.
-func (s Situation) told() conditions.Getter {
+// conditionSource returns the object on which this provider reports conditions: the Machine for a pool, otherwise
+// the ScheduledMachine.
+func (s Situation) conditionSource() conditions.Getter {
 	if s.Pool != nil {
 		return s.Machine
 	}
 	return s.ScheduledMachine
 }
 
-// Unseen tells whether no controller has said anything of a ScheduledMachine yet.
+// Unseen reports whether the ScheduledMachine exists but has not been reconciled yet.
 func (s Situation) Unseen() bool {
 	return s.ScheduledMachine != nil && conditions.Get(s.ScheduledMachine, v1alpha1.ScheduleActiveCondition) == nil &&
 		!conditions.IsTrue(s.ScheduledMachine, v1alpha1.PausedCondition)
 }
 
-// leaving tells whether the Machine is on its way out.
-func (s Situation) leaving() bool {
+// isShuttingDown reports whether the Machine is in its grace period, or it or its ScheduledMachine is being
+// deleted.
+func (s Situation) isShuttingDown() bool {
 	if s.Pool != nil {
 		return !s.Machine.DeletionTimestamp.IsZero()
 	}
 	return inputs.Objects{ScheduledMachine: s.ScheduledMachine, Machine: s.Machine}.Going()
 }
 
-// instant is how Kubernetes writes one, and so do the messages of controllers, Cluster API's too.
-var instant = regexp.MustCompile(`\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ`)
+// timestampPattern matches the RFC 3339 UTC timestamps in condition messages of this provider and of Cluster API.
+var timestampPattern = regexp.MustCompile(`\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ`)
 
-// ByItsClock writes the instants in a text by the clock of the schedule, as what is said of that one
-// is: an answer with two clocks in it is read wrong.
+// ByItsClock converts the UTC timestamps in text to the time zone of the schedule. Messages about the schedule
+// already use that zone, and output that mixes two time zones is easy to misread.
 func (s Situation) ByItsClock(text string) string {
 	zone, err := timezone.Load(s.timezone())
 	if err != nil {
-		return text // The controller tells of it.
+		return text // The controller reports an invalid time zone in a condition.
 	}
-	return instant.ReplaceAllStringFunc(text, func(utc string) string {
+	return timestampPattern.ReplaceAllStringFunc(text, func(utc string) string {
 		t, err := time.Parse(time.RFC3339, utc)
 		if err != nil {
 			return utc
@@ -133,10 +139,10 @@ func (s Situation) timezone() string {
 	return cmp.Or(s.Timezone, s.ScheduledMachine.Spec.Schedule.Timezone)
 }
 
-// Answer is a statement with its reasons, each a sentence.
+// Answer is one section of the explain output: a summary (Says) and the reasons for it (Because).
 type Answer struct {
 	Says    string
 	Because []string
 }
 
-func (a *Answer) because(sentence string) { a.Because = append(a.Because, sentence) }
+func (a *Answer) addReason(sentence string) { a.Because = append(a.Because, sentence) }

@@ -25,35 +25,36 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
-// Taint is a sentence about a taint that is declared, or that 5-Spot applied.
+// Taint describes the state of one taint that is declared, or that this provider applied earlier.
 type Taint struct {
 	Text string `json:"text"`
-	// Conflict: it is declared, and somebody else keeps it from being there as declared.
+	// Conflict is true if the taint is declared but cannot be applied, because another user or controller owns it.
 	Conflict bool `json:"conflict"`
 }
 
-// Taints says what 5-Spot makes of a Node as it is, conflicts first.
+// Taints describes what the controller will do with each declared or previously applied taint, given the current
+// state of the Node. Conflicts are listed first.
 func Taints(node *corev1.Node, declared Declaration) []Taint {
 	plan := taints.For(node, declared.Taints)
-	var all []Taint
+	var result []Taint
 	if plan.RecordError != nil {
-		all = append(all, Taint{Text: fmt.Sprintf("No taint counts as 5-Spot's until the next change replaces the Node's record, or somebody mends it: %v.", plan.RecordError)})
+		result = append(result, Taint{Text: fmt.Sprintf("No taint counts as 5-Spot's until the next change replaces the Node's record, or somebody mends it: %v.", plan.RecordError)})
 	}
 	for _, c := range plan.Conflicts {
 		if c.Undeclared() {
-			all = append(all, Taint{Text: c.String() + "."})
+			result = append(result, Taint{Text: c.String() + "."})
 			continue
 		}
-		all = append(all, Taint{Text: "Conflict: " + c.String() + ". " + remedy(node.Name, declared.In, c), Conflict: true})
+		result = append(result, Taint{Text: "Conflict: " + c.String() + ". " + conflictRemedy(node.Name, declared.In, c), Conflict: true})
 	}
 	removed := "is not in " + declared.In + ": 5-Spot removes it once the Node is Ready"
-	if declared.In == inSpec {
+	if declared.In == specNodeTaintsPath {
 		removed += ", unless its Cluster declares it"
 	}
 	for _, group := range []struct {
-		list  []v1alpha1.NodeTaint
-		is    string
-		comes bool
+		list        []v1alpha1.NodeTaint
+		description string
+		willApply   bool
 	}{
 		{plan.Unchanged, "is there, applied by 5-Spot", false},
 		{plan.Satisfied, "is there, set by somebody else: 5-Spot never removes it", false},
@@ -62,24 +63,24 @@ func Taints(node *corev1.Node, declared Declaration) []Taint {
 		{plan.Removed, removed, false},
 	} {
 		for _, taint := range group.list {
-			text := taints.Format(taint) + " " + group.is
+			text := taints.Format(taint) + " " + group.description
 			if taint.Key == v1alpha1.ClosingTaint {
 				text = taints.Format(taint) + " keeps new Pods away since the window closed: 5-Spot removes it when that opens again"
 			}
-			if group.comes && taint.Effect == v1alpha1.TaintEffect(corev1.TaintEffectNoExecute) {
+			if group.willApply && taint.Effect == v1alpha1.TaintEffect(corev1.TaintEffectNoExecute) {
 				text += ", and evicts Pods there that do not tolerate it"
 			}
-			all = append(all, Taint{Text: text + "."})
+			result = append(result, Taint{Text: text + "."})
 		}
 	}
-	return all
+	return result
 }
 
-// remedy says how a conflict ends.
-func remedy(node, in string, c taints.Conflict) string {
+// conflictRemedy returns instructions for resolving a taint ownership conflict.
+func conflictRemedy(node, declaredIn string, c taints.Conflict) string {
 	if c.Reason == taints.HeldByMachine || c.Reason == taints.ClaimedByMachine {
-		return fmt.Sprintf("Take it out of %s or out of the Machine's spec.taints.", in)
+		return fmt.Sprintf("Take it out of %s or out of the Machine's spec.taints.", declaredIn)
 	}
 	return fmt.Sprintf("Declare that value in %s, or declare the taint no more, or remove it in the workload cluster: kubectl --kubeconfig $WORKLOAD taint node %s %s:%s-",
-		in, node, c.Key, c.Effect)
+		declaredIn, node, c.Key, c.Effect)
 }

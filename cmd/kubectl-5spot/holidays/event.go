@@ -34,74 +34,75 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
 )
 
-// event is a VEVENT.
+// event is a VEVENT component of an iCalendar file.
 type event struct {
-	// line is where it begins in its file.
+	// line is the line number at which the event begins in the file.
 	line int
-	// values are those of its properties. One that stands there several times is a list.
+	// values maps property names to values. The values of a repeated property are joined with commas.
 	values map[string]string
-	// timezone is the clock that it is told by. A date has none, and needs none.
+	// timezone is the TZID parameter of DTSTART. It is empty for a plain date, which needs no time zone.
 	timezone string
-	// calendar is the clock of its calendar, by which is told what is written in UTC; nil: UTC is.
-	calendar *time.Location
+	// calendarZone is the default time zone of the enclosing calendar, to which UTC times are converted. If it is
+	// nil, they stay in UTC.
+	calendarZone *time.Location
 }
 
-func (e *event) add(property, value string, parameters map[string][]string) {
+func (e *event) addProperty(property, value string, parameters map[string][]string) {
 	e.values[property] = strings.TrimPrefix(e.values[property]+","+value, ",")
 	if zone := parameters["TZID"]; property == "DTSTART" && len(zone) > 0 {
 		e.timezone = zone[0]
 	}
 	if property == "DTSTART" && strings.HasSuffix(value, "T000000Z") {
-		e.calendar = nil // Some programs write a date so, wherever they are.
+		e.calendarZone = nil // Some applications write a plain date as midnight UTC, whatever the time zone.
 	}
 }
 
-// clock finds a zone by its name, or by what Outlook calls it.
-func clock(name string) (*time.Location, error) {
+// loadTimezone returns the time zone for an IANA name, or for a Windows name as used by Outlook.
+func loadTimezone(name string) (*time.Location, error) {
 	if zone := ics.WindowsTimezoneToIANA(name); zone != nil {
 		return zone, nil
 	}
 	return timezone.Load(name)
 }
 
-// name is the event's, as a comment of YAML may have it.
+// name returns the SUMMARY of the event as a single printable line, which is safe to use in a YAML comment.
 func (e *event) name() string {
 	return cmp.Or(strings.Join(strings.FieldsFunc(e.values["SUMMARY"], func(r rune) bool {
-		// Some languages write letters with joiners between them.
+		// Keep zero-width joiners and non-joiners, which are part of the spelling in some languages.
 		return r == ' ' || !unicode.IsPrint(r) && !unicode.Is(unicode.Join_Control, r)
 	}), " "), "without a name")
 }
 
-// moments reads the dates and times of a property, as the event's clock shows them, but in UTC: there
-// each day has 24 hours.
-func (e *event) moments(property string) ([]time.Time, error) {
+// parseTimes parses the dates and times of a property. Each result holds the event's local date and time, but has
+// the location UTC so that every day is 24 hours long.
+func (e *event) parseTimes(property string) ([]time.Time, error) {
 	if e.values[property] == "" {
 		return nil, nil
 	}
-	var all []time.Time
+	var result []time.Time
 	for value := range strings.SplitSeq(e.values[property], ",") {
-		moment, err := e.moment(value)
+		t, err := e.parseTime(value)
 		if err != nil {
 			return nil, fmt.Errorf("its %s: %w", property, err)
 		}
-		all = append(all, moment)
+		result = append(result, t)
 	}
-	return all, nil
+	return result, nil
 }
 
-func (e *event) moment(value string) (time.Time, error) {
+func (e *event) parseTime(value string) (time.Time, error) {
 	for _, layout := range []string{"20060102", "20060102T150405"} {
-		if moment, err := time.Parse(layout, value); err == nil {
-			return moment, nil
+		if t, err := time.Parse(layout, value); err == nil {
+			return t, nil
 		}
 	}
 	instant, err := time.Parse("20060102T150405Z", value)
 	if err != nil {
 		return instant, fmt.Errorf("%q is no date: write one such as 20261225", value)
 	}
-	zone := e.calendar
+	zone := e.calendarZone
 	if zone == nil || e.timezone != "" {
-		if zone, err = clock(e.timezone); err != nil {
+		if zone, err = loadTimezone(e.timezone); err != nil {
 			return instant, fmt.Errorf("%w: name one such as Europe/Berlin in its TZID", err)
 		}
 	}
@@ -109,44 +110,44 @@ func (e *event) moment(value string) (time.Time, error) {
 	return instant.Add(time.Duration(offset) * time.Second), nil
 }
 
-const day = 24 * 60 * 60 // seconds
+const secondsPerDay = 24 * 60 * 60 // seconds
 
-// spans are those of whole days for which the event lasts between today and the horizon, but for the
-// days on which others take its place.
+// spans returns the occurrences of the event between today and horizon, as ranges of whole days. It omits the
+// occurrences in replaced, which other events override with RECURRENCE-ID.
 func (e *event) spans(today, horizon time.Time, replaced []time.Time) ([]span, error) {
 	var err error
-	at := map[string][]time.Time{}
+	times := map[string][]time.Time{}
 	for _, property := range []string{"DTSTART", "DTEND", "RDATE", "EXDATE", "RECURRENCE-ID"} {
-		if at[property], err = e.moments(property); err != nil {
+		if times[property], err = e.parseTimes(property); err != nil {
 			return nil, err
 		}
 	}
-	if len(at["DTSTART"]) != 1 {
+	if len(times["DTSTART"]) != 1 {
 		return nil, errors.New("it has to have one DTSTART")
 	}
-	first := at["DTSTART"][0]
-	days, odd := e.days(first, at["DTEND"])
+	first := times["DTSTART"][0]
+	days, lengthErr := e.lengthInDays(first, times["DTEND"])
 	for _, property := range []string{"RRULE", "EXRULE"} {
-		if at[property], err = e.recurrences(property, first, horizon); err != nil {
+		if times[property], err = e.recurrences(property, first, horizon); err != nil {
 			return nil, err
 		}
 	}
 	if e.values["RRULE"] == "" {
-		at["RRULE"] = at["DTSTART"]
+		times["RRULE"] = times["DTSTART"]
 	}
-	without := slices.Concat(at["EXRULE"], at["EXDATE"], replaced)
-	var all []span
-	for _, begin := range slices.Concat(at["RRULE"], at["RDATE"]) {
-		if slices.ContainsFunc(without, begin.Equal) {
+	excluded := slices.Concat(times["EXRULE"], times["EXDATE"], replaced)
+	var result []span
+	for _, begin := range slices.Concat(times["RRULE"], times["RDATE"]) {
+		if slices.ContainsFunc(excluded, begin.Equal) {
 			continue
 		}
-		begin = begin.Truncate(day * time.Second)
+		begin = begin.Truncate(secondsPerDay * time.Second)
 		end := begin.AddDate(0, 0, days)
 		if !end.After(today) || !begin.Before(horizon) {
 			continue
 		}
-		if odd != nil { // What is past may be as odd as it likes.
-			return nil, odd
+		if lengthErr != nil { // Report an invalid length only if the event has an upcoming occurrence.
+			return nil, lengthErr
 		}
 		if begin.Before(today) {
 			begin = today
@@ -154,19 +155,19 @@ func (e *event) spans(today, horizon time.Time, replaced []time.Time) ([]span, e
 		if end.After(horizon) {
 			end = horizon
 		}
-		all = append(all, span{begin, end, []string{e.name()}})
+		result = append(result, span{begin, end, []string{e.name()}})
 	}
-	return all, nil
+	return result, nil
 }
 
-// days is how many whole ones the event lasts, 1 with an error. What ends when it begins is meant to last
-// a day, and a day's last minute to be its end.
-func (e *event) days(first time.Time, ends []time.Time) (int, error) {
-	lasts, err := duration(e.values["DURATION"])
+// lengthInDays returns the number of whole days that the event lasts. An event of zero length counts as one day,
+// and an end time of 23:59 counts as the end of that day. On error, it returns 1.
+func (e *event) lengthInDays(first time.Time, ends []time.Time) (int, error) {
+	length, err := parseDuration(e.values["DURATION"])
 	if err != nil {
 		return 1, err
 	}
-	end := first.Add(lasts)
+	end := first.Add(length)
 	if len(ends) > 0 {
 		end = ends[0]
 	}
@@ -177,41 +178,43 @@ func (e *event) days(first time.Time, ends []time.Time) (int, error) {
 	switch {
 	case seconds < 0:
 		return 1, errors.New("it ends before it begins")
-	case first.Unix()%day != 0 || seconds%day != 0:
+	case first.Unix()%secondsPerDay != 0 || seconds%secondsPerDay != 0:
 		return 1, fmt.Errorf("it is from %s to %s, not whole days: if that counts, write an exception with start and end", first.Format("15:04"), end.Format("15:04"))
 	}
-	return max(1, int(seconds/day)), nil
+	return max(1, int(seconds/secondsPerDay)), nil
 }
 
 var (
-	durations  = regexp.MustCompile(`^P(\d{1,4}[WD]){0,2}(T(\d{1,6}[HMS]){1,3})?$`)
-	components = regexp.MustCompile(`(\d+)([WDHMS])`)
-	units      = map[string]time.Duration{"W": 7 * 24 * time.Hour, "D": 24 * time.Hour, "H": time.Hour, "M": time.Minute, "S": time.Second}
+	durationPattern     = regexp.MustCompile(`^P(\d{1,4}[WD]){0,2}(T(\d{1,6}[HMS]){1,3})?$`)
+	durationPartPattern = regexp.MustCompile(`(\d+)([WDHMS])`)
+	durationUnits       = map[string]time.Duration{"W": 7 * 24 * time.Hour, "D": 24 * time.Hour, "H": time.Hour, "M": time.Minute, "S": time.Second}
 )
 
-// duration reads one such as P1D, P2W or PT24H; empty is none.
-func duration(value string) (sum time.Duration, err error) {
-	if value != "" && !durations.MatchString(value) {
+// parseDuration parses an iCalendar duration such as P1D, P2W or PT24H. It returns 0 for an empty value.
+func parseDuration(value string) (sum time.Duration, err error) {
+	if value != "" && !durationPattern.MatchString(value) {
 		return 0, fmt.Errorf("its DURATION: %q is none: write one such as P1D", value)
 	}
-	for _, part := range components.FindAllStringSubmatch(value, -1) {
-		number, _ := strconv.Atoi(part[1]) // It has few digits, and nothing else.
-		sum += time.Duration(number) * units[part[2]]
+	for _, part := range durationPartPattern.FindAllStringSubmatch(value, -1) {
+		number, _ := strconv.Atoi(part[1]) // Cannot fail: the pattern allows at most six digits.
+		sum += time.Duration(number) * durationUnits[part[2]]
 	}
 	return sum, nil
 }
 
-var until = regexp.MustCompile(`\bUNTIL=(\w+)`)
+var untilPattern = regexp.MustCompile(`\bUNTIL=(\w+)`)
 
-// recurrences are the days, until the horizon, on which a rule has the event begin.
+// recurrences expands the recurrence rule in property (RRULE or EXRULE) and returns the start of each occurrence
+// up to horizon.
 func (e *event) recurrences(property string, first, horizon time.Time) (days []time.Time, err error) {
 	text := strings.ToUpper(strings.Trim(e.values[property], ";"))
 	if text == "" {
 		return nil, nil
 	}
 	defer func() {
-		// The library looks beyond the end of its tables for what no month has, such as a 50th Monday.
-		if wrong := recover(); wrong != nil {
+		// The rrule library panics with an index out of range for impossible dates, such as the 50th Monday of a
+		// month.
+		if recovered := recover(); recovered != nil {
 			err = errors.New("there are no such days")
 		}
 		if err != nil {
@@ -226,15 +229,15 @@ func (e *event) recurrences(property string, first, horizon time.Time) (days []t
 		return nil, errors.New("only what recurs by days, weeks, months or years is a holiday")
 	}
 	option.Dtstart, option.Byhour, option.Byminute, option.Bysecond = first, nil, nil, nil
-	option.Interval = min(option.Interval, math.MaxInt32) // More would begin again at the first year.
-	option.Until = horizon                                // Left out, it would be 292 years after the first.
-	if last := until.FindStringSubmatch(text); last != nil {
-		moment, err := e.moment(last[1])
+	option.Interval = min(option.Interval, math.MaxInt32) // A larger interval would overflow in the library.
+	option.Until = horizon                                // The library's default is 292 years after the start.
+	if match := untilPattern.FindStringSubmatch(text); match != nil {
+		t, err := e.parseTime(match[1])
 		if err != nil {
 			return nil, err
 		}
-		if moment.Before(horizon) {
-			option.Until = moment
+		if t.Before(horizon) {
+			option.Until = t
 		}
 	}
 	rule, err := rrule.NewRRule(*option)

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package holidays makes a SharedSchedule of an iCalendar file, as programs and people really save them.
-// It is pure.
+// Package holidays converts an iCalendar file into a SharedSchedule manifest. It tolerates common deviations from
+// the iCalendar standard and performs no I/O.
 package holidays
 
 import (
@@ -31,78 +31,79 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// Holidays are the days off that a calendar has from now on.
+// Holidays holds the current and future holidays of a calendar.
 type Holidays struct {
-	// Notes say what is left out, and why.
+	// Notes lists the events and lines that were skipped, with the reason for each.
 	Notes []string
-	// spans are in their order, and none touches the next.
+	// spans are sorted by date. They neither overlap nor touch each other.
 	spans []span
 }
 
-// span is of whole days, from a midnight to another.
+// span is a range of whole days, [from, end), with the names of the holidays in it.
 type span struct {
 	from, end time.Time
 	names     []string
 }
 
-// Read finds the holidays in an iCalendar file, of this year and some that follow, without those whose
-// names have one of some texts in them.
+// Read parses an iCalendar file and returns the holidays in the rest of the current year and the given number of
+// following years. It skips events whose name contains one of the strings in without.
 func Read(data []byte, now time.Time, years int, without []string) (*Holidays, error) {
-	events, notes, err := parse(data)
+	events, notes, err := parseEvents(data)
 	if err != nil {
 		return nil, err
 	}
 	replaced := map[string][]time.Time{}
 	for _, e := range events {
-		days, _ := e.moments("RECURRENCE-ID") // What is wrong with them is noted below.
+		days, _ := e.parseTimes("RECURRENCE-ID") // Parse errors are reported by e.spans below.
 		replaced[e.values["UID"]] = append(replaced[e.values["UID"]], days...)
 	}
-	// The clock of those who will refer to it is not known: what is past has to be so everywhere.
+	// The time zones of the schedules that will use the result are unknown. Drop a day only after it has ended in
+	// the last time zone, UTC-12.
 	today := now.UTC().Add(-12 * time.Hour).Truncate(24 * time.Hour)
 	horizon := time.Date(today.Year()+years+1, time.January, 1, 0, 0, 0, 0, time.UTC)
-	left := map[string][]string{}
+	excludedNames := map[string][]string{}
 	var all []span
 	for _, e := range events {
-		unwanted := false
+		excluded := false
 		for _, text := range without {
 			if strings.Contains(strings.ToLower(e.name()), strings.ToLower(text)) {
-				left[text] = append(left[text], e.name())
-				unwanted = true
+				excludedNames[text] = append(excludedNames[text], e.name())
+				excluded = true
 			}
 		}
-		if unwanted || strings.EqualFold(e.values["STATUS"], "CANCELLED") {
+		if excluded || strings.EqualFold(e.values["STATUS"], "CANCELLED") {
 			continue
 		}
-		var others []time.Time
+		var overridden []time.Time
 		if e.values["RECURRENCE-ID"] == "" {
-			others = replaced[e.values["UID"]]
+			overridden = replaced[e.values["UID"]]
 		}
-		spans, err := e.spans(today, horizon, others)
+		spans, err := e.spans(today, horizon, overridden)
 		if err != nil {
 			notes = append(notes, fmt.Sprintf("line %d (%s) is left out: %v", e.line, e.name(), err))
 		}
 		all = append(all, spans...)
 	}
 	for _, text := range without {
-		if len(left[text]) == 0 {
+		if len(excludedNames[text]) == 0 {
 			return nil, fmt.Errorf("no event is called %q: the names are those that are printed without --without", text)
 		}
-		slices.Sort(left[text])
-		notes = append(notes, fmt.Sprintf("--without %q leaves out %s", text, strings.Join(slices.Compact(left[text]), ", ")))
+		slices.Sort(excludedNames[text])
+		notes = append(notes, fmt.Sprintf("--without %q leaves out %s", text, strings.Join(slices.Compact(excludedNames[text]), ", ")))
 	}
-	return &Holidays{Notes: notes, spans: join(all)}, nil
+	return &Holidays{Notes: notes, spans: mergeSpans(all)}, nil
 }
 
-// join makes one span of those that overlap, or follow each other.
-func join(all []span) []span {
+// mergeSpans sorts the spans and merges those that overlap or are adjacent.
+func mergeSpans(all []span) []span {
 	slices.SortStableFunc(all, func(a, b span) int { return a.from.Compare(b.from) })
-	var joined []span
+	var merged []span
 	for _, next := range all {
-		if len(joined) == 0 || next.from.After(joined[len(joined)-1].end) {
-			joined = append(joined, next)
+		if len(merged) == 0 || next.from.After(merged[len(merged)-1].end) {
+			merged = append(merged, next)
 			continue
 		}
-		last := &joined[len(joined)-1]
+		last := &merged[len(merged)-1]
 		if next.end.After(last.end) {
 			last.end = next.end
 		}
@@ -110,13 +111,14 @@ func join(all []span) []span {
 			last.names = append(last.names, next.names[0])
 		}
 	}
-	return joined
+	return merged
 }
 
-// maxExceptions is how many a SharedSchedule may have.
+// maxExceptions is the maximum number of exceptions that the SharedSchedule CRD allows.
 const maxExceptions = 200
 
-// Manifest is a SharedSchedule that forces the days off, each with its name as a comment.
+// Manifest returns the YAML of a SharedSchedule with an inactive exception for each holiday. A comment on each
+// exception names the holiday.
 func (h *Holidays) Manifest(name, namespace string) (string, error) {
 	switch n := len(h.spans); {
 	case n == 0:
@@ -124,7 +126,7 @@ func (h *Holidays) Manifest(name, namespace string) (string, error) {
 	case n > maxExceptions:
 		return "", fmt.Errorf("there are %d holidays, and a SharedSchedule has room for %d: take fewer --years, or leave some out by --without", n, maxExceptions)
 	}
-	head, err := yaml.Marshal(metav1.PartialObjectMetadata{
+	header, err := yaml.Marshal(metav1.PartialObjectMetadata{
 		TypeMeta:   metav1.TypeMeta{APIVersion: v1alpha1.GroupVersion.String(), Kind: "SharedSchedule"},
 		ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: namespace},
 	})
@@ -132,7 +134,7 @@ func (h *Holidays) Manifest(name, namespace string) (string, error) {
 		return "", err
 	}
 	manifest := &strings.Builder{}
-	fmt.Fprintf(manifest, "%sspec:\n  exceptions:\n", head)
+	fmt.Fprintf(manifest, "%sspec:\n  exceptions:\n", header)
 	for _, s := range h.spans {
 		fmt.Fprintf(manifest, "  - {from: %q, to: %q, active: false} # %s\n",
 			s.from.Format(time.DateOnly), s.end.AddDate(0, 0, -1).Format(time.DateOnly), strings.Join(s.names, ", "))

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package live reads what the management and workload clusters have now, with the rights
-// of whoever asks. All that it writes are overrides of schedules.
+// Package live reads objects from the management and workload clusters for the kubectl plugin, with the user's own
+// permissions. The only objects that it changes are ScheduleOverrides.
 package live
 
 import (
@@ -39,10 +39,10 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
-// Reader reads the management cluster, and through it the workload clusters.
+// Reader reads objects from the management cluster, and from workload clusters by using their kubeconfig Secrets.
 type Reader struct{ management client.Client }
 
-// NewReader asks nothing yet.
+// NewReader returns a Reader for the management cluster. It does not contact the API server.
 func NewReader(management *rest.Config) (Reader, error) {
 	scheme := runtime.NewScheme()
 	kinds := runtime.NewSchemeBuilder(corev1.AddToScheme, authenticationv1.AddToScheme, clusterv1.AddToScheme, v1alpha1.AddToScheme)
@@ -53,40 +53,42 @@ func NewReader(management *rest.Config) (Reader, error) {
 	return Reader{management: c}, err
 }
 
-// Shared adds the SharedSchedules that a ScheduledMachine's schedule takes from to those that are known.
+// Shared reads the SharedSchedules that a ScheduledMachine references and adds them to known.
 func (r Reader) Shared(ctx context.Context, sm *v1alpha1.ScheduledMachine, known schedule.Shared) error {
 	return inputs.ReadShared(ctx, r.management, sm.Spec.Schedule, sm.Namespace, known)
 }
 
-// sharedClock is the time zone of the SharedSchedule that a ScheduledMachine refers to, where it can be read.
-func (r Reader) sharedClock(ctx context.Context, sm *v1alpha1.ScheduledMachine) string {
+// sharedTimezone returns the time zone of the SharedSchedule in spec.schedule.ref. It returns "" if there is no
+// reference or the SharedSchedule cannot be read.
+func (r Reader) sharedTimezone(ctx context.Context, sm *v1alpha1.ScheduledMachine) string {
 	shared := &v1alpha1.SharedSchedule{}
 	if ref := sm.Spec.Schedule.Ref; ref != nil {
-		_ = r.management.Get(ctx, schedule.Named(*ref, sm.Namespace), shared) // Its times are in UTC then.
+		_ = r.management.Get(ctx, schedule.Named(*ref, sm.Namespace), shared) // On error, times are shown in UTC.
 	}
 	return shared.Spec.Timezone
 }
 
-// Situation reads what there is of a ScheduledMachine, which need not exist itself.
+// Situation reads the ScheduledMachine and the Machine with the given key, and the Machine's Node. Objects that do
+// not exist are nil in the result.
 func (r Reader) Situation(ctx context.Context, key client.ObjectKey) (explain.Situation, error) {
 	var s explain.Situation
 	sm, machine := &v1alpha1.ScheduledMachine{}, &clusterv1.Machine{}
 	switch err := r.management.Get(ctx, key, sm); {
 	case err == nil:
-		s.ScheduledMachine, s.Timezone = sm, r.sharedClock(ctx, sm)
+		s.ScheduledMachine, s.Timezone = sm, r.sharedTimezone(ctx, sm)
 	case !apierrors.IsNotFound(err):
-		return s, failed("ScheduledMachine "+key.Name, err)
+		return s, wrapReadError("ScheduledMachine "+key.Name, err)
 	}
 	switch err := r.management.Get(ctx, key, machine); {
 	case err == nil:
 		s.Machine = machine
 	case !apierrors.IsNotFound(err):
-		return s, failed("Machine "+key.Name, err)
+		return s, wrapReadError("Machine "+key.Name, err)
 	}
 	if s.NodeName() == "" {
 		return s, nil
 	}
-	workload, err := r.workload(ctx, clusterOf(machine))
+	workload, err := r.workloadClient(ctx, clusterKey(machine))
 	if err != nil {
 		s.NodeProblem = err
 		return s, nil
@@ -101,17 +103,19 @@ func (r Reader) Situation(ctx context.Context, key client.ObjectKey) (explain.Si
 	return s, nil
 }
 
-func clusterOf(machine *clusterv1.Machine) client.ObjectKey {
+func clusterKey(machine *clusterv1.Machine) client.ObjectKey {
 	return client.ObjectKey{Namespace: machine.Namespace, Name: machine.Spec.ClusterName}
 }
 
-// workload connects to a workload cluster by its kubeconfig Secret, as Cluster API does.
-func (r Reader) workload(ctx context.Context, cluster client.ObjectKey) (client.Client, error) {
+// workloadClient returns a client for a workload cluster. Like Cluster API, it uses the Cluster's kubeconfig
+// Secret.
+func (r Reader) workloadClient(ctx context.Context, cluster client.ObjectKey) (client.Client, error) {
 	return access.Clusters{Secrets: r.management, Scheme: r.management.Scheme(), Controller: "kubectl-5spot"}.Connect(ctx, cluster)
 }
 
-// failed says what to do about a management cluster that does not answer as one.
-func failed(what string, err error) error {
+// wrapReadError adds context to an error from the management cluster. It includes a remedy if the cluster is
+// unreachable or lacks the CRDs.
+func wrapReadError(subject string, err error) error {
 	if meta.IsNoMatchError(err) {
 		return fmt.Errorf("this cluster does not know ScheduledMachines: name the management cluster with --context or --kubeconfig, "+
 			"or install the provider there with `clusterctl init --addon 5spot`: %w", err)
@@ -120,13 +124,13 @@ func failed(what string, err error) error {
 		return fmt.Errorf("the management cluster does not answer: look at its API server, or wait longer with --request-timeout; "+
 			"--context and --kubeconfig say which it is: %w", err)
 	}
-	if unanswered(err) {
+	if isConnectionError(err) {
 		return fmt.Errorf("the management cluster cannot be reached; --context and --kubeconfig say which it is: %w", err)
 	}
-	return fmt.Errorf("reading %s: %w", what, err)
+	return fmt.Errorf("reading %s: %w", subject, err)
 }
 
-// unanswered tells whether an error is not an API server's.
-func unanswered(err error) bool {
+// isConnectionError reports whether a request failed without a status response from the API server.
+func isConnectionError(err error) bool {
 	return err != nil && !meta.IsNoMatchError(err) && apierrors.ReasonForError(err) == metav1.StatusReasonUnknown
 }

@@ -30,69 +30,70 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 )
 
-// atOnce is how many workload clusters are asked at a time.
-const atOnce = 10
+// maxConcurrentClusters limits how many workload clusters are queried in parallel.
+const maxConcurrentClusters = 10
 
-// Nodes reads every Machine of a namespace that has a Node, and the Node: Machines of
-// ScheduledMachines, and of pools that have taints or a schedule of ours. No namespace means all.
+// Nodes returns the Machines that have a Node, together with that Node. It covers ScheduledMachines, and pools
+// that set the nodeTaints or schedule variable. An empty namespace means all namespaces.
 func (r Reader) Nodes(ctx context.Context, namespace string) ([]explain.Situation, error) {
-	return r.machines(ctx, namespace, func(s explain.Situation) bool { return s.NodeName() != "" })
+	return r.listMachines(ctx, namespace, func(s explain.Situation) bool { return s.NodeName() != "" })
 }
 
-// machines reads those that are wanted, with their Nodes, in the order of their names.
-func (r Reader) machines(ctx context.Context, namespace string, wanted func(explain.Situation) bool) ([]explain.Situation, error) {
-	scheduled, err := r.scheduled(ctx, namespace)
+// listMachines returns the Machines that match include, with their Nodes, sorted by namespace and name.
+func (r Reader) listMachines(ctx context.Context, namespace string, include func(explain.Situation) bool) ([]explain.Situation, error) {
+	scheduled, err := r.listScheduledMachines(ctx, namespace)
 	if err != nil {
 		return nil, err
 	}
-	pooled, err := r.pooled(ctx, namespace)
+	pooled, err := r.listPoolMachines(ctx, namespace)
 	if err != nil {
 		return nil, err
 	}
-	all := slices.DeleteFunc(append(scheduled, pooled...), func(s explain.Situation) bool { return !wanted(s) })
-	slices.SortFunc(all, func(a, b explain.Situation) int {
+	situations := slices.DeleteFunc(append(scheduled, pooled...), func(s explain.Situation) bool { return !include(s) })
+	slices.SortFunc(situations, func(a, b explain.Situation) int {
 		return cmp.Or(cmp.Compare(a.Machine.Namespace, b.Machine.Namespace), cmp.Compare(a.Machine.Name, b.Machine.Name))
 	})
-	r.readNodes(ctx, all)
-	return all, nil
+	r.readNodes(ctx, situations)
+	return situations, nil
 }
 
-// scheduled reads ScheduledMachines that have a Machine.
-func (r Reader) scheduled(ctx context.Context, namespace string) ([]explain.Situation, error) {
+// listScheduledMachines returns the ScheduledMachines that currently have a Machine.
+func (r Reader) listScheduledMachines(ctx context.Context, namespace string) ([]explain.Situation, error) {
 	sms, machines := &v1alpha1.ScheduledMachineList{}, &clusterv1.MachineList{}
 	if err := r.management.List(ctx, sms, client.InNamespace(namespace)); err != nil {
-		return nil, failed("ScheduledMachines", err)
+		return nil, wrapReadError("ScheduledMachines", err)
 	}
 	if err := r.management.List(ctx, machines, client.InNamespace(namespace), client.HasLabels{v1alpha1.ScheduledMachineLabel}); err != nil {
-		return nil, failed("Machines", err)
+		return nil, wrapReadError("Machines", err)
 	}
-	machineOf := map[client.ObjectKey]*clusterv1.Machine{}
+	machinesByKey := map[client.ObjectKey]*clusterv1.Machine{}
 	for i := range machines.Items {
-		machineOf[client.ObjectKeyFromObject(&machines.Items[i])] = &machines.Items[i]
+		machinesByKey[client.ObjectKeyFromObject(&machines.Items[i])] = &machines.Items[i]
 	}
-	var all []explain.Situation
+	var situations []explain.Situation
 	for i := range sms.Items {
-		if machine := machineOf[client.ObjectKeyFromObject(&sms.Items[i])]; machine != nil {
-			all = append(all, explain.Situation{ScheduledMachine: &sms.Items[i], Machine: machine})
+		if machine := machinesByKey[client.ObjectKeyFromObject(&sms.Items[i])]; machine != nil {
+			situations = append(situations, explain.Situation{ScheduledMachine: &sms.Items[i], Machine: machine})
 		}
 	}
-	return all, nil
+	return situations, nil
 }
 
-// readNodes asks each cluster once.
-func (r Reader) readNodes(ctx context.Context, all []explain.Situation) {
+// readNodes sets Node or NodeProblem in each Situation whose Machine has a Node. It sends one list request per
+// workload cluster.
+func (r Reader) readNodes(ctx context.Context, situations []explain.Situation) {
 	clusters := map[client.ObjectKey][]*explain.Situation{}
-	for i := range all {
-		if s := &all[i]; s.NodeName() != "" {
-			clusters[clusterOf(s.Machine)] = append(clusters[clusterOf(s.Machine)], s)
+	for i := range situations {
+		if s := &situations[i]; s.NodeName() != "" {
+			clusters[clusterKey(s.Machine)] = append(clusters[clusterKey(s.Machine)], s)
 		}
 	}
 	var group errgroup.Group
-	group.SetLimit(atOnce)
+	group.SetLimit(maxConcurrentClusters)
 	for cluster, members := range clusters {
 		group.Go(func() error {
 			nodes := &corev1.NodeList{}
-			workload, err := r.workload(ctx, cluster)
+			workload, err := r.workloadClient(ctx, cluster)
 			if err == nil {
 				err = workload.List(ctx, nodes)
 			}
@@ -106,5 +107,5 @@ func (r Reader) readNodes(ctx context.Context, all []explain.Situation) {
 			return nil
 		})
 	}
-	_ = group.Wait() // What went wrong is with each Node.
+	_ = group.Wait() // Errors are recorded in the NodeProblem field of each Situation.
 }

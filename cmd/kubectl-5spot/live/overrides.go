@@ -34,7 +34,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// Inputs reads what decides about a ScheduledMachine, which need not exist itself.
+// Inputs reads a ScheduledMachine with its Cluster, SharedSchedules and ScheduleOverrides. The result is empty if
+// the ScheduledMachine does not exist.
 func (r Reader) Inputs(ctx context.Context, key client.ObjectKey) (inputs.Objects, error) {
 	sm := &v1alpha1.ScheduledMachine{}
 	err := r.management.Get(ctx, key, sm)
@@ -42,39 +43,41 @@ func (r Reader) Inputs(ctx context.Context, key client.ObjectKey) (inputs.Object
 		return inputs.Objects{}, nil
 	}
 	if err != nil {
-		return inputs.Objects{}, failed("ScheduledMachine "+key.Name, err)
+		return inputs.Objects{}, wrapReadError("ScheduledMachine "+key.Name, err)
 	}
-	of, err := inputs.Read(ctx, r.management, sm)
-	return of, undecided("ScheduledMachine "+key.Name, err)
+	objects, err := inputs.Read(ctx, r.management, sm)
+	return objects, wrapInputsError("ScheduledMachine "+key.Name, err)
 }
 
-// undecided says why it is not known what decides, if it is not.
-func undecided(about string, err error) error {
+// wrapInputsError adds context to an error from reading the objects that a schedule depends on. It returns nil if
+// err is nil.
+func wrapInputsError(subject string, err error) error {
 	switch {
 	case err == nil:
 		return nil
 	case meta.IsNoMatchError(err):
 		return fmt.Errorf("the provider that is installed there knows no overrides: upgrade it with `clusterctl upgrade apply`: %w", err)
 	default:
-		return failed("what decides about "+about, err)
+		return wrapReadError("what decides about "+subject, err)
 	}
 }
 
-// SharedInputs reads what decides about all that refer to a SharedSchedule, but for what is known, as from a file.
+// SharedInputs reads a SharedSchedule, the SharedSchedules that it references, and its ScheduleOverride.
+// SharedSchedules that are already in known, for example from a file, are not read again.
 func (r Reader) SharedInputs(ctx context.Context, key client.ObjectKey, known schedule.Shared) (inputs.SharedObjects, error) {
 	err := inputs.ReadShared(ctx, r.management, v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: key.Name}}, key.Namespace, known)
-	of := inputs.SharedObjects{SharedSchedule: known[key], Others: known}
-	if err == nil && of.SharedSchedule == nil {
-		return of, fmt.Errorf("there is no SharedSchedule %s in namespace %s: `kubectl get sharedschedules --all-namespaces` lists them, -n names another namespace", key.Name, key.Namespace)
+	objects := inputs.SharedObjects{SharedSchedule: known[key], Others: known}
+	if err == nil && objects.SharedSchedule == nil {
+		return objects, fmt.Errorf("there is no SharedSchedule %s in namespace %s: `kubectl get sharedschedules --all-namespaces` lists them, -n names another namespace", key.Name, key.Namespace)
 	}
 	if err == nil {
-		of.Override, err = inputs.ReadOverride(ctx, r.management, of.SharedSchedule)
+		objects.Override, err = inputs.ReadOverride(ctx, r.management, objects.SharedSchedule)
 	}
-	return of, undecided("SharedSchedule "+key.Name, err)
+	return objects, wrapInputsError("SharedSchedule "+key.Name, err)
 }
 
-// Overridden reads the override of a ScheduledMachine and that of the SharedSchedule that it refers to; nil:
-// there is none, as where an earlier release of the provider is installed.
+// Overridden returns the ScheduleOverrides of a ScheduledMachine and of the SharedSchedule that it references.
+// Each is nil if it does not exist, or if the installed provider version has no ScheduleOverride CRD.
 func (r Reader) Overridden(ctx context.Context, sm *v1alpha1.ScheduledMachine, known schedule.Shared) (own, shared *v1alpha1.ScheduleOverride, err error) {
 	if own, err = inputs.ReadOverride(ctx, r.management, sm); err == nil {
 		shared, err = inputs.ReadSharedOverride(ctx, r.management, sm, known)
@@ -85,30 +88,30 @@ func (r Reader) Overridden(ctx context.Context, sm *v1alpha1.ScheduledMachine, k
 	return own, shared, err
 }
 
-// Override writes an override in the name of whoever asks, in place of the one that there may be.
-func (r Reader) Override(ctx context.Context, of client.Object, spec v1alpha1.ScheduleOverrideSpec) (override *v1alpha1.ScheduleOverride, err error) {
-	who := &authenticationv1.SelfSubjectReview{}
-	if err := r.management.Create(ctx, who); err != nil {
-		return nil, failed("who you are", err)
+// Override creates or replaces the ScheduleOverride of target. It records the current user in spec.by.
+func (r Reader) Override(ctx context.Context, target client.Object, spec v1alpha1.ScheduleOverrideSpec) (override *v1alpha1.ScheduleOverride, err error) {
+	review := &authenticationv1.SelfSubjectReview{}
+	if err := r.management.Create(ctx, review); err != nil {
+		return nil, wrapReadError("who you are", err)
 	}
-	spec.By = who.Status.UserInfo.Username
+	spec.By = review.Status.UserInfo.Username
 	err = retry.OnError(retry.DefaultBackoff, status.IsStaleWrite, func() error {
-		override = overrideOf(of)
+		override = newOverrideFor(target)
 		_, err := controllerutil.CreateOrUpdate(ctx, r.management, override, func() error {
 			override.Spec = spec
-			return controllerutil.SetOwnerReference(of, override, r.management.Scheme())
+			return controllerutil.SetOwnerReference(target, override, r.management.Scheme())
 		})
 		return err
 	})
 	return override, err
 }
 
-// Resume deletes an override, where there is one.
-func (r Reader) Resume(ctx context.Context, of client.Object) error {
-	return client.IgnoreNotFound(r.management.Delete(ctx, overrideOf(of)))
+// Resume deletes the ScheduleOverride of target, if it exists.
+func (r Reader) Resume(ctx context.Context, target client.Object) error {
+	return client.IgnoreNotFound(r.management.Delete(ctx, newOverrideFor(target)))
 }
 
-func overrideOf(of client.Object) *v1alpha1.ScheduleOverride {
-	key := inputs.OverrideKey(of)
+func newOverrideFor(target client.Object) *v1alpha1.ScheduleOverride {
+	key := inputs.OverrideKey(target)
 	return &v1alpha1.ScheduleOverride{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name}}
 }

@@ -27,16 +27,16 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/exp/pools"
 )
 
-// Named reads the Machines that Nodes would and that bear a name, or whose Node does, with
-// what is said of the number of Machines in their pool.
+// Named returns the Machines of ScheduledMachines and pools whose name, or whose Node's name, is key.Name. For a
+// scheduled pool, it also reads the ReplicasScheduled condition of the MachineDeployment.
 func (r Reader) Named(ctx context.Context, key client.ObjectKey) ([]explain.Situation, error) {
-	found, err := r.machines(ctx, key.Namespace, func(s explain.Situation) bool {
+	found, err := r.listMachines(ctx, key.Namespace, func(s explain.Situation) bool {
 		return s.Machine.Name == key.Name || s.NodeName() == key.Name
 	})
 	for i := range found {
 		s := &found[i]
 		if s.ScheduledMachine != nil {
-			s.Timezone = r.sharedClock(ctx, s.ScheduledMachine)
+			s.Timezone = r.sharedTimezone(ctx, s.ScheduledMachine)
 		}
 		if s.Pool == nil || !s.Pool.Scheduled {
 			continue
@@ -44,36 +44,36 @@ func (r Reader) Named(ctx context.Context, key client.ObjectKey) ([]explain.Situ
 		md := &clusterv1.MachineDeployment{}
 		name := s.Machine.Labels[clusterv1.MachineDeploymentNameLabel]
 		if err := r.management.Get(ctx, client.ObjectKey{Namespace: key.Namespace, Name: name}, md); err != nil {
-			return nil, failed("MachineDeployment "+name, err)
+			return nil, wrapReadError("MachineDeployment "+name, err)
 		}
 		s.Pool.Replicas = conditions.Get(md, pools.ReplicasScheduledCondition)
 	}
 	return found, err
 }
 
-// pooled reads the Machines of pools that have taints or a schedule of ours.
-func (r Reader) pooled(ctx context.Context, namespace string) ([]explain.Situation, error) {
+// listPoolMachines returns the Machines of topology pools that set the nodeTaints or schedule variable.
+func (r Reader) listPoolMachines(ctx context.Context, namespace string) ([]explain.Situation, error) {
 	clusters, machines := &clusterv1.ClusterList{}, &clusterv1.MachineList{}
 	if err := r.management.List(ctx, clusters, client.InNamespace(namespace)); err != nil {
-		return nil, failed("Clusters", err)
+		return nil, wrapReadError("Clusters", err)
 	}
 	if err := r.management.List(ctx, machines, client.InNamespace(namespace), client.HasLabels{clusterv1.ClusterTopologyOwnedLabel}); err != nil {
-		return nil, failed("Machines", err)
+		return nil, wrapReadError("Machines", err)
 	}
 	byKey := map[client.ObjectKey]*clusterv1.Cluster{}
 	for i := range clusters.Items {
 		byKey[client.ObjectKeyFromObject(&clusters.Items[i])] = &clusters.Items[i]
 	}
-	var all []explain.Situation
+	var situations []explain.Situation
 	for i := range machines.Items {
 		machine := &machines.Items[i]
-		cluster := byKey[clusterOf(machine)]
-		if cluster == nil { // It went between the two lists.
+		cluster := byKey[clusterKey(machine)]
+		if cluster == nil { // The Cluster was created or deleted around the time of the two list requests.
 			continue
 		}
 		if pool := explain.PoolOf(cluster, machine); pool != nil {
-			all = append(all, explain.Situation{Machine: machine, Pool: pool})
+			situations = append(situations, explain.Situation{Machine: machine, Pool: pool})
 		}
 	}
-	return all, nil
+	return situations, nil
 }

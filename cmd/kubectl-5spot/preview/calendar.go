@@ -25,60 +25,61 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-// Span is a time in which the schedule is on.
+// Span is a period during which the schedule is active.
 type Span struct {
 	From time.Time `json:"from"`
 	To   time.Time `json:"to"`
 }
 
-// ClockChange is an instant at which the clock is put forward or back.
+// ClockChange is a change of the time zone's UTC offset, usually for daylight saving time (DST).
 type ClockChange struct {
 	At   time.Time `json:"at"`
 	Text string    `json:"text"`
 }
 
-// Hour says how much of an hour of the wall clock the schedule is on.
+// Hour is the state of the schedule during one local hour, which is one cell of the calendar.
 type Hour string
 
-// What becomes of an hour. The clock skips one in spring.
+// Values of Hour. Part means active for part of the hour. Skipped means that a DST change skips the hour.
 const (
 	Off     Hour = "off"
 	Part    Hour = "part"
 	On      Hour = "on"
 	Skipped Hour = "skipped"
-	// Early: it runs though its window is not open yet.
+	// Early means that the Machine runs before its window opens, because of startEarly.
 	Early Hour = "early"
 )
 
-// Day is one day by the wall clock of the schedule's zone.
+// Day is one calendar day in the time zone of the schedule.
 type Day struct {
 	Start, End time.Time
-	// On is cut at both midnights.
+	// On lists the active periods, clipped to the start and end of the day.
 	On          []Span
 	Hours       [24]Hour
 	ClockChange *ClockChange
 }
 
-// days are those from the one of an instant on.
-func days(plan *schedule.Plan, at time.Time, n int) []Day {
-	all := make([]Day, 0, n)
-	start := midnight(at.In(plan.Zone()))
+// buildDays returns n calendar days, beginning with the day that contains at.
+func buildDays(plan *schedule.Plan, at time.Time, n int) []Day {
+	result := make([]Day, 0, n)
+	start := startOfDay(at.In(plan.Zone()))
 	for range n {
-		end := midnight(start.Add(36 * time.Hour)) // Days are not all of 24 hours.
-		day := Day{Start: start, End: end, On: spans(plan, start, end)}
-		day.Hours = hours(start, end, day.On)
+		end := startOfDay(start.Add(36 * time.Hour)) // Aim for noon of the next day, because DST changes the length of a day.
+		day := Day{Start: start, End: end, On: activeSpans(plan, start, end)}
+		day.Hours = classifyHours(start, end, day.On)
 		if shift, ok := plan.NextShift(start.Add(-time.Second)); ok && shift.Before(end) {
 			at := shift.In(plan.Zone())
-			day.ClockChange = &ClockChange{At: at, Text: fmt.Sprintf("the clock changes: %s becomes %s", byFormerClock(at).Format("15:04 MST"), at.Format("15:04 MST"))}
+			day.ClockChange = &ClockChange{At: at, Text: fmt.Sprintf("the clock changes: %s becomes %s", withPreviousOffset(at).Format("15:04 MST"), at.Format("15:04 MST"))}
 		}
-		all = append(all, day)
+		result = append(result, day)
 		start = end
 	}
-	return all
+	return result
 }
 
-// midnight is the first minute of a day: 00:00, unless the clock skips that.
-func midnight(t time.Time) time.Time {
+// startOfDay returns the first minute of the day that contains t. That is 00:00, unless a DST change skips
+// midnight.
+func startOfDay(t time.Time) time.Time {
 	t = t.Truncate(time.Minute)
 	for before := t; before.YearDay() == t.YearDay(); before = before.Add(-time.Minute) {
 		t = before
@@ -86,31 +87,32 @@ func midnight(t time.Time) time.Time {
 	return t
 }
 
-// spans lists when the schedule is on between two instants.
-func spans(plan *schedule.Plan, from, to time.Time) []Span {
-	all := []Span{}
+// activeSpans returns the periods between from and to during which the plan is active.
+func activeSpans(plan *schedule.Plan, from, to time.Time) []Span {
+	result := []Span{}
 	for _, span := range plan.Spans(from, to) {
-		all = append(all, Span(span))
+		result = append(result, Span(span))
 	}
-	return all
+	return result
 }
 
-// hours counts minutes: an hour may be there twice, in part or not at all.
-func hours(start, end time.Time, on []Span) (hours [24]Hour) {
-	var there, active [24]int
+// classifyHours returns the state of each local hour of a day. It counts individual minutes, because a DST change
+// can repeat, shorten or skip an hour.
+func classifyHours(start, end time.Time, on []Span) (hours [24]Hour) {
+	var total, active [24]int
 	for t := start; t.Before(end); t = t.Add(time.Minute) {
-		there[t.Hour()]++
+		total[t.Hour()]++
 		if slices.ContainsFunc(on, func(s Span) bool { return !t.Before(s.From) && t.Before(s.To) }) {
 			active[t.Hour()]++
 		}
 	}
 	for i := range hours {
 		switch {
-		case there[i] == 0:
+		case total[i] == 0:
 			hours[i] = Skipped
 		case active[i] == 0:
 			hours[i] = Off
-		case active[i] == there[i]:
+		case active[i] == total[i]:
 			hours[i] = On
 		default:
 			hours[i] = Part
@@ -119,63 +121,64 @@ func hours(start, end time.Time, on []Span) (hours [24]Hour) {
 	return hours
 }
 
-// byFormerClock has an instant told by the clock that ran until then.
-func byFormerClock(at time.Time) time.Time {
+// withPreviousOffset returns the same instant, expressed with the UTC offset that applied one second earlier.
+func withPreviousOffset(at time.Time) time.Time {
 	name, offset := at.Add(-time.Second).Zone()
 	return at.In(time.FixedZone(name, offset))
 }
 
-// Name is the day for people.
+// Name returns the weekday and date, such as "Mon 2026-10-26".
 func (d Day) Name() string { return d.Start.Format("Mon 2006-01-02") }
 
-// Local says when the schedule is on by the clock of its zone.
-func (d Day) Local() string { return d.times(d.Start.Location()) }
+// Local formats the active periods of the day in the time zone of the schedule.
+func (d Day) Local() string { return d.formatSpans(d.Start.Location()) }
 
-// UTC says when the schedule is on in UTC.
-func (d Day) UTC() string { return d.times(time.UTC) }
+// UTC formats the active periods of the day in UTC.
+func (d Day) UTC() string { return d.formatSpans(time.UTC) }
 
-func (d Day) times(zone *time.Location) string {
-	var all []string
+func (d Day) formatSpans(zone *time.Location) string {
+	var result []string
 	for _, span := range d.On {
-		to := d.clock(byFormerClock(span.To.In(zone)))
+		to := d.formatTime(withPreviousOffset(span.To.In(zone)))
 		if zone == d.Start.Location() && span.To.Equal(d.End) {
-			to = "24:00" // Also where the clock skips that midnight.
+			to = "24:00" // Print the end of the day as 24:00 even if a DST change skips midnight.
 		}
-		all = append(all, d.clock(span.From.In(zone))+"-"+to)
+		result = append(result, d.formatTime(span.From.In(zone))+"-"+to)
 	}
-	return strings.Join(all, ", ")
+	return strings.Join(result, ", ")
 }
 
-// clock writes a time of day, with the weekday where it is not this one, and with the zone where that time
-// is there twice.
-func (d Day) clock(t time.Time) string {
+// formatTime formats t as HH:MM. It adds the weekday if t is on another day, and the time zone abbreviation if a
+// DST change makes the time ambiguous.
+func (d Day) formatTime(t time.Time) string {
 	layout := "15:04"
 	if t.Weekday() != d.Start.Weekday() {
 		layout = "Mon " + layout
 	}
-	if d.repeats(t) {
+	if d.isRepeatedTime(t) {
 		layout += " MST"
 	}
 	return t.Format(layout)
 }
 
-// repeats tells whether a time is there twice, since the clock that tells it is put back on this day.
-func (d Day) repeats(t time.Time) bool {
+// isRepeatedTime reports whether the local time of t occurs twice on this day because the clock is set back.
+func (d Day) isRepeatedTime(t time.Time) bool {
 	if zone, _ := t.Zone(); d.ClockChange == nil || zone == "UTC" {
 		return false
 	}
 	at := d.ClockChange.At
-	_, former := byFormerClock(at).Zone()
+	_, previousOffset := withPreviousOffset(at).Zone()
 	_, offset := at.Zone()
-	back := time.Duration(former-offset) * time.Second // Less than none in spring.
-	return !t.Before(at.Add(-back)) && t.Before(at.Add(back))
+	setBack := time.Duration(previousOffset-offset) * time.Second // Negative if the clock is set forward.
+	return !t.Before(at.Add(-setBack)) && t.Before(at.Add(setBack))
 }
 
-// markEarly finds the hours that are Early, by the plan without an early start.
-func (p *Preview) markEarly() {
-	punctual := p.wanted
-	punctual.Early = 0
-	plan, _ := schedule.NewPlan(punctual, nil) // It is valid with one.
+// markEarlyHours marks the hours in which the plan is active only because of startEarly. It finds them by
+// comparing with a plan that has no early start.
+func (p *Preview) markEarlyHours() {
+	withoutEarlyStart := p.planInputs
+	withoutEarlyStart.Early = 0
+	plan, _ := schedule.NewPlan(withoutEarlyStart, nil) // The schedule has already been validated.
 	for i := range p.Days {
 		day := &p.Days[i]
 		for _, span := range day.On {
@@ -188,24 +191,24 @@ func (p *Preview) markEarly() {
 	}
 }
 
-// Sum says for how long it is on in the calendar, and off.
+// Sum returns a summary line with the total active and inactive time in the calendar.
 func (p *Preview) Sum() string {
-	on := length(p.On)
-	return fmt.Sprintf("%d days: on for %s, off for %s", len(p.Days), hoursOf(on), hoursOf(p.To.Sub(p.From)-on))
+	on := totalDuration(p.On)
+	return fmt.Sprintf("%d days: on for %s, off for %s", len(p.Days), formatHours(on), formatHours(p.To.Sub(p.From)-on))
 }
 
-// OnFor says for how long it is on that day.
-func (d Day) OnFor() string { return hoursOf(length(d.On)) }
+// OnFor formats the total time for which the schedule is active on this day.
+func (d Day) OnFor() string { return formatHours(totalDuration(d.On)) }
 
-func length(on []Span) (sum time.Duration) {
+func totalDuration(on []Span) (sum time.Duration) {
 	for _, span := range on {
 		sum += span.To.Sub(span.From)
 	}
 	return sum
 }
 
-// hoursOf writes a duration in hours, also one of many days.
-func hoursOf(d time.Duration) string {
+// formatHours formats a duration in hours and minutes, even if it is longer than a day.
+func formatHours(d time.Duration) string {
 	hours, minutes := int(d.Hours()), int(d.Minutes())%60
 	switch {
 	case minutes == 0:

@@ -71,7 +71,7 @@ func TestDays(t *testing.T) {
 			g.Expect(errs).To(BeEmpty())
 			at, err := time.ParseInLocation("2006-01-02T15:04", row.date+"T12:34", s.Zone())
 			g.Expect(err).NotTo(HaveOccurred())
-			day := days(s, at, 1)[0]
+			day := buildDays(s, at, 1)[0]
 			g.Expect(day.Start.Format(time.DateOnly)).To(Equal(row.date))
 			g.Expect(day.End.Sub(day.Start)).To(Equal(row.length))
 			drawn := ""
@@ -106,7 +106,7 @@ func TestAYearHasEveryDayOnce(t *testing.T) {
 	s, errs := schedule.NewPlan(schedule.Inputs{Own: v1alpha1.Schedule{Timezone: "America/Sao_Paulo", DaysOfWeek: []string{"mon"}, HoursOfDay: []string{"0-23"}}}, nil)
 	g.Expect(errs).To(BeEmpty())
 	// Of that year's clock changes one skipped midnight and one repeated it.
-	year := days(s, time.Date(2018, 1, 1, 12, 0, 0, 0, s.Zone()), 7*MaxWeeks)
+	year := buildDays(s, time.Date(2018, 1, 1, 12, 0, 0, 0, s.Zone()), 7*MaxWeeks)
 	for i, day := range year {
 		g.Expect(day.Name()).To(Equal(time.Date(2018, 1, 1+i, 0, 0, 0, 0, time.UTC).Format("Mon 2006-01-02")))
 		g.Expect(day.HoursOn() > 0).To(Equal(strings.HasPrefix(day.Name(), "Mon")), day.Name())

@@ -27,12 +27,12 @@ var page string
 
 var pageTemplate = template.Must(template.New("page").Parse(page))
 
-// HTML writes the preview as one page that needs nothing else.
+// HTML writes the preview as a self-contained HTML page.
 func (p *Preview) HTML(w io.Writer) error { return pageTemplate.Execute(w, p) }
 
-// HoursOn counts the hours of a day in which the schedule is on, if only for a part.
+// HoursOn returns the number of hours of the day in which the schedule is fully or partly active.
 //
-// Deprecated: OnFor says how long it is on.
+// Deprecated: Use OnFor, which returns the exact duration.
 func (d Day) HoursOn() int {
 	n := 0
 	for _, hour := range d.Hours {

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package preview tells what a ScheduledMachine will do: when it is on, what it creates
-// and which taints go where. It is pure; [Preview.See] adds what is there now.
+// Package preview builds the output of `kubectl 5spot preview`: when a ScheduledMachine runs, which objects it
+// creates and which taints it applies. It makes no API calls; callers add the cluster state with [Preview.See].
 package preview
 
 import (
@@ -38,56 +38,58 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
 )
 
-// MaxWeeks bounds a calendar: a year.
+// MaxWeeks is the maximum length of a calendar, which covers one year.
 const MaxWeeks = 53
 
-// Preview is what a ScheduledMachine will do, or when a SharedSchedule is on, which has no Cluster and creates
-// nothing. Times are of its schedule's zone.
+// Preview describes what a ScheduledMachine will do, or when a SharedSchedule is active. For a SharedSchedule,
+// Cluster and Creates are empty. All times are in the time zone of the schedule.
 type Preview struct {
 	Namespace string `json:"namespace"`
 	Name      string `json:"name"`
 	Cluster   string `json:"cluster,omitempty"`
 	Timezone  string `json:"timezone"`
-	// Rules is the version of the time zone database that says what the clocks show.
+	// Rules is the version of the IANA time zone database that was used.
 	Rules string `json:"timezoneRules"`
 
 	At     time.Time `json:"at"`
 	Active bool      `json:"active"`
 	State  string    `json:"state"`
-	// Notes are what keeps the schedule from being followed, and what is odd about it.
+	// Notes are warnings: reasons why the schedule will not be followed, and likely mistakes in it.
 	Notes []string `json:"notes,omitempty"`
 
 	From time.Time `json:"from"`
 	To   time.Time `json:"to"`
-	// On is cut at From and To.
+	// On lists the active periods, clipped to the range between From and To.
 	On           []Span        `json:"on"`
 	ClockChanges []ClockChange `json:"clockChanges,omitempty"`
-	// Exceptions are those that decide in that time, and where they stand.
+	// Exceptions describes the exceptions in effect between From and To, and where each is declared.
 	Exceptions []string `json:"exceptions,omitempty"`
 	Days       []Day    `json:"-"`
 
 	Creates []Object `json:"creates,omitempty"`
-	// Grace is the time between the end of a window and the deletion of the objects.
+	// Grace is the grace period between the end of a window and the deletion of the Machine.
 	Grace string `json:"grace,omitempty"`
-	// WhenIdle: they are deleted earlier where no Pod works on the Node any more.
+	// WhenIdle is true if the Machine is deleted as soon as its Node is idle, without waiting for the whole grace
+	// period.
 	WhenIdle bool `json:"whenIdle,omitempty"`
 
-	// Node is the one that Taints speaks of; without one it is of each new Node.
+	// Node names the existing Node that Taints describes. If it is empty, Taints describes a newly created Node.
 	Node   string          `json:"node,omitempty"`
 	Taints []explain.Taint `json:"taints,omitempty"`
-	// Unseen is what could not be looked at, and why.
+	// Unseen names the objects that could not be read from the cluster, and gives the error.
 	Unseen string `json:"notLookedAt,omitempty"`
-	// StartsEarly is how long before its windows it starts, such as 10m; empty: it does not.
+	// StartsEarly is how long before each window the Machine is created, such as 10m. It is empty if there is no
+	// early start.
 	StartsEarly string `json:"startsEarly,omitempty"`
 
 	declared explain.Declaration
-	// wanted is what the calendar is of.
-	wanted schedule.Inputs
-	// startEarly is what the spec says of it.
+	// planInputs holds the inputs from which the calendar is computed.
+	planInputs schedule.Inputs
+	// startEarly is the value of spec.startEarly.
 	startEarly string
 }
 
-// Deleted says when what was created goes.
+// Deleted describes when the created objects are deleted, such as "5m after the window closes".
 func (p *Preview) Deleted() string {
 	text := p.Grace + " after it turned off"
 	if p.WhenIdle {
@@ -96,11 +98,12 @@ func (p *Preview) Deleted() string {
 	return text
 }
 
-// Object is made for each window.
+// Object is a Kubernetes object that the controller creates for each window.
 type Object struct {
 	Kind string `json:"kind"`
 	Name string `json:"name"`
-	// Detail is what it is made from, or its version.
+	// Detail is the field or template from which the object is created. For a Machine, it is the Kubernetes
+	// version.
 	Detail string `json:"detail,omitempty"`
 }
 
@@ -111,52 +114,53 @@ func (o Object) String() string {
 	return o.Kind + " " + o.Name + ", " + o.Detail
 }
 
-// New previews a ScheduledMachine from an instant on: now, or one that is written as people do, by
-// the clock of the schedule.
+// New returns a preview of a ScheduledMachine for the given number of weeks. The preview starts at the time in at,
+// which is parsed in the time zone of the schedule, or at now if at is empty.
 func New(sm *v1alpha1.ScheduledMachine, now time.Time, at string, weeks int) (*Preview, error) {
 	return With(inputs.Objects{ScheduledMachine: sm}, nil, now, at, weeks)
 }
 
-// With is New, with the SharedSchedules that the schedule takes from. unread says why not all that there are
-// are known.
-func With(of inputs.Objects, unread error, now time.Time, at string, weeks int) (*Preview, error) {
-	sm := of.ScheduledMachine
-	of.Cluster = &clusterv1.Cluster{} // It is looked for apart.
-	decided, errs := of.Plan()
+// With is like New, but also takes the SharedSchedules that the schedule references. readErr is the error from
+// reading them from the cluster, if any.
+func With(objects inputs.Objects, readErr error, now time.Time, at string, weeks int) (*Preview, error) {
+	sm := objects.ScheduledMachine
+	objects.Cluster = &clusterv1.Cluster{} // Assume that the Cluster exists. The caller checks that separately.
+	actualPlan, errs := objects.Plan()
 	if len(errs) > 0 {
 		return nil, fmt.Errorf("ScheduledMachine %s: %w", sm.Name, errs.ToAggregate())
 	}
-	p, err := upcoming(schedule.Inputs{
-		Own: sm.Spec.Schedule, Shared: of.Shared, Namespace: sm.Namespace, Early: inputs.Early(sm.Spec.StartEarly, sm.Status.LastStarts),
-	}, decided, unread, now, at, weeks)
+	p, err := newCalendar(schedule.Inputs{
+		Own: sm.Spec.Schedule, Shared: objects.Shared, Namespace: sm.Namespace, Early: inputs.Early(sm.Spec.StartEarly, sm.Status.LastStarts),
+	}, actualPlan, readErr, now, at, weeks)
 	if err != nil {
 		return nil, err
 	}
 	p.Name, p.Cluster, p.startEarly = sm.Name, sm.Spec.ClusterName, sm.Spec.StartEarly
-	p.Creates, p.Grace, p.WhenIdle = creates(sm), cmp.Or(sm.Spec.GracefulShutdownTimeout, "5m"), sm.Spec.ShutdownWhenIdle
+	p.Creates, p.Grace, p.WhenIdle = createdObjects(sm), cmp.Or(sm.Spec.GracefulShutdownTimeout, "5m"), sm.Spec.ShutdownWhenIdle
 	p.declared = explain.Situation{ScheduledMachine: sm}.Declared()
 	p.Taints = explain.Taints(&corev1.Node{}, p.declared)
 	return p, nil
 }
 
-// upcoming previews when something is on. decided says what keeps that from being followed.
-func upcoming(wanted schedule.Inputs, decided *schedule.Plan, unread error, now time.Time, at string, weeks int) (*Preview, error) {
+// newCalendar returns a preview with the calendar for planInputs. If actualPlan does not follow the schedule, for
+// example because of the kill switch, the preview gets a note with the reason.
+func newCalendar(planInputs schedule.Inputs, actualPlan *schedule.Plan, readErr error, now time.Time, at string, weeks int) (*Preview, error) {
 	if weeks < 1 || weeks > MaxWeeks {
 		return nil, fmt.Errorf("a calendar has 1 to %d weeks, not %d", MaxWeeks, weeks)
 	}
-	wanted.Since = now
-	wanted, missing := asFollowed(wanted)
-	plan, errs := schedule.NewPlan(wanted, field.NewPath("spec", "schedule"))
+	planInputs.Since = now
+	planInputs, missing := previewableInputs(planInputs)
+	plan, errs := schedule.NewPlan(planInputs, field.NewPath("spec", "schedule"))
 	if len(errs) > 0 {
 		return nil, errs.ToAggregate()
 	}
-	switch is := plan.At(now); {
-	case is.Reason != v1alpha1.ScheduleNotFoundReason:
-	case unread != nil:
+	switch state := plan.At(now); {
+	case state.Reason != v1alpha1.ScheduleNotFoundReason:
+	case readErr != nil:
 		return nil, fmt.Errorf("SharedSchedule %s says when it runs, and could not be looked at; a file may have both: %w",
-			schedule.Named(*wanted.Own.Ref, wanted.Namespace), unread)
+			schedule.Named(*planInputs.Own.Ref, planInputs.Namespace), readErr)
 	default:
-		return nil, errors.New(is.Message)
+		return nil, errors.New(state.Message)
 	}
 	now = now.In(plan.Zone())
 	if at != "" {
@@ -166,32 +170,32 @@ func upcoming(wanted schedule.Inputs, decided *schedule.Plan, unread error, now 
 		}
 	}
 
-	p := &Preview{Namespace: wanted.Namespace, Timezone: plan.Zone().String(), Rules: timezone.Version(), At: now, wanted: wanted}
-	if unread != nil {
-		p.Unseen = unread.Error()
+	p := &Preview{Namespace: planInputs.Namespace, Timezone: plan.Zone().String(), Rules: timezone.Version(), At: now, planInputs: planInputs}
+	if readErr != nil {
+		p.Unseen = readErr.Error()
 	}
-	switch is := decided.At(now); {
-	case is.Reason == v1alpha1.ScheduleNotFoundReason && unread != nil:
+	switch state := actualPlan.At(now); {
+	case state.Reason == v1alpha1.ScheduleNotFoundReason && readErr != nil:
 		p.Notes = []string{fmt.Sprintf("Exceptions of what could not be looked at are missing here: SharedSchedule %s. A file may have them.",
 			strings.Join(missing, ", "))}
-	case !schedule.Decides(is.Reason):
-		p.Notes = []string{is.Message + ". This is what the schedule would do."}
+	case !schedule.Decides(state.Reason):
+		p.Notes = []string{state.Message + ". This is what the schedule would do."}
 	}
 	p.Notes = append(p.Notes, plan.Oddities(now)...)
-	p.draw(plan, 7*weeks)
+	p.fillCalendar(plan, 7*weeks)
 	return p, nil
 }
 
-// draw makes the calendar of a plan.
-func (p *Preview) draw(plan *schedule.Plan, n int) {
+// fillCalendar computes the current state and the calendar days of the preview from plan.
+func (p *Preview) fillCalendar(plan *schedule.Plan, dayCount int) {
 	state := plan.At(p.At)
 	p.Active, p.State = state.Wants == schedule.On, state.Message
-	p.Days = days(plan, p.At, n)
-	p.From, p.To = p.Days[0].Start, p.Days[n-1].End
-	p.On, p.Exceptions = spans(plan, p.From, p.To), plan.Exceptions(p.From, p.To)
-	if p.wanted.Early > 0 {
-		p.StartsEarly = duration.HumanDuration(p.wanted.Early)
-		p.markEarly()
+	p.Days = buildDays(plan, p.At, dayCount)
+	p.From, p.To = p.Days[0].Start, p.Days[dayCount-1].End
+	p.On, p.Exceptions = activeSpans(plan, p.From, p.To), plan.Exceptions(p.From, p.To)
+	if p.planInputs.Early > 0 {
+		p.StartsEarly = duration.HumanDuration(p.planInputs.Early)
+		p.markEarlyHours()
 	}
 	p.ClockChanges = nil
 	for _, day := range p.Days {
@@ -201,8 +205,8 @@ func (p *Preview) draw(plan *schedule.Plan, n int) {
 	}
 }
 
-// creates lists the objects in the order in which they are made.
-func creates(sm *v1alpha1.ScheduledMachine) []Object {
+// createdObjects returns the objects that the controller creates for each window, in order of creation.
+func createdObjects(sm *v1alpha1.ScheduledMachine) []Object {
 	child := func(field string, embedded *v1alpha1.EmbeddedObject, template *v1alpha1.TemplateReference) Object {
 		if embedded != nil {
 			return Object{Kind: embedded.Kind, Name: sm.Name, Detail: "from spec." + field + "Spec"}
@@ -220,16 +224,16 @@ func creates(sm *v1alpha1.ScheduledMachine) []Object {
 	}
 }
 
-// See adds what there is now of the ScheduledMachine, which may have been edited since, and what
-// is missing for its Machine.
+// See updates the preview with the current cluster state in s, whose ScheduledMachine may differ from the
+// previewed manifest. It adds the messages about missing prerequisites to Notes.
 func (p *Preview) See(s explain.Situation, missing []string) {
 	p.Notes = append(p.Notes, missing...)
-	if s.ScheduledMachine != nil { // A file does not know how long its starts take.
-		p.wanted.Early = inputs.Early(p.startEarly, s.ScheduledMachine.Status.LastStarts)
+	if s.ScheduledMachine != nil { // Only the object in the cluster has a history of startup times.
+		p.planInputs.Early = inputs.Early(p.startEarly, s.ScheduledMachine.Status.LastStarts)
 	}
-	p.wanted.Override, p.wanted.SharedOverride = s.Override, s.SharedOverride
-	plan, _ := schedule.NewPlan(p.wanted, nil) // It was valid without.
-	p.draw(plan, len(p.Days))
+	p.planInputs.Override, p.planInputs.SharedOverride = s.Override, s.SharedOverride
+	plan, _ := schedule.NewPlan(p.planInputs, nil) // The schedule has already been validated.
+	p.fillCalendar(plan, len(p.Days))
 	if s.ScheduledMachine != nil && s.ScheduledMachine.Spec.ClusterName != p.Cluster {
 		p.Notes = append(p.Notes, fmt.Sprintf("It cannot be applied: spec.clusterName is %s and cannot be changed. Delete this ScheduledMachine and create another for the other Cluster.",
 			s.ScheduledMachine.Spec.ClusterName))
@@ -245,20 +249,20 @@ func (p *Preview) See(s explain.Situation, missing []string) {
 	}
 }
 
-// Weeks are the days, seven by seven.
+// Weeks returns the days of the calendar in groups of seven.
 func (p *Preview) Weeks() [][]Day {
 	return slices.Collect(slices.Chunk(p.Days, 7))
 }
 
-// Now is the instant of the preview and what the schedule says of it.
+// Now formats the start time of the preview and the state of the schedule at that time.
 func (p *Preview) Now() string {
 	return fmt.Sprintf("%s: %s", p.At.Format("Mon 2006-01-02 15:04 MST"), strings.ToLower(p.State[:1])+p.State[1:])
 }
 
-// InUTC tells whether the clock of the schedule is UTC.
+// InUTC reports whether the time zone of the schedule is UTC.
 func (p *Preview) InUTC() bool { return p.Timezone == "UTC" }
 
-// TaintsTitle says which Node the taints are of.
+// TaintsTitle returns the heading of the taints section, which names the Node if one exists.
 func (p *Preview) TaintsTitle() string {
 	if p.Node == "" {
 		return "Taints of each new Node"

@@ -26,38 +26,39 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
-// Shared previews a SharedSchedule, for whoever refers to it and says nothing else. unread says why not all that
-// decides is known.
-func Shared(of inputs.SharedObjects, unread error, now time.Time, at string, weeks int) (*Preview, error) {
-	shared := of.SharedSchedule
-	decided, errs := of.Plan()
+// Shared returns a preview of a SharedSchedule, without any exceptions or overrides of the objects that reference
+// it. readErr is the error from reading related objects from the cluster, if any.
+func Shared(objects inputs.SharedObjects, readErr error, now time.Time, at string, weeks int) (*Preview, error) {
+	shared := objects.SharedSchedule
+	actualPlan, errs := objects.Plan()
 	if len(errs) > 0 {
 		return nil, fmt.Errorf("SharedSchedule %s: %w", shared.Name, errs.ToAggregate())
 	}
-	p, err := upcoming(schedule.Inputs{Own: shared.Spec, Override: of.Override, Shared: of.Others, Namespace: shared.Namespace}, decided, unread, now, at, weeks)
+	p, err := newCalendar(schedule.Inputs{Own: shared.Spec, Override: objects.Override, Shared: objects.Others, Namespace: shared.Namespace}, actualPlan, readErr, now, at, weeks)
 	if err == nil {
 		p.Name = shared.Name
 	}
 	return p, err
 }
 
-// asFollowed has a schedule enabled, and do without exceptions of SharedSchedules that are not known: what
-// it would do is shown all the same. missing names these.
-func asFollowed(in schedule.Inputs) (followed schedule.Inputs, missing []string) {
+// previewableInputs adjusts the inputs so that a calendar can be shown even if the controller would not follow the
+// schedule. It enables a disabled schedule, and replaces unavailable exceptionsFrom SharedSchedules with empty
+// ones, whose names it returns in missing.
+func previewableInputs(in schedule.Inputs) (adjusted schedule.Inputs, missing []string) {
 	known := schedule.Shared{}
 	maps.Copy(known, in.Shared)
 	in.Own.Enabled, in.Shared = nil, known
-	from := schedule.References(v1alpha1.Schedule{ExceptionsFrom: in.Own.ExceptionsFrom}, in.Namespace)
+	exceptionSources := schedule.References(v1alpha1.Schedule{ExceptionsFrom: in.Own.ExceptionsFrom}, in.Namespace)
 	if in.Own.Ref != nil {
 		key := schedule.Named(*in.Own.Ref, in.Namespace)
 		if known[key] == nil {
-			return in, nil // Nothing says when.
+			return in, nil // No calendar can be computed without the SharedSchedule in ref.
 		}
 		known[key] = known[key].DeepCopy()
 		known[key].Spec.Enabled = nil
-		from = append(from, schedule.References(known[key].Spec, key.Namespace)...)
+		exceptionSources = append(exceptionSources, schedule.References(known[key].Spec, key.Namespace)...)
 	}
-	for _, key := range from {
+	for _, key := range exceptionSources {
 		if known[key] == nil {
 			known[key] = &v1alpha1.SharedSchedule{}
 			missing = append(missing, key.String())

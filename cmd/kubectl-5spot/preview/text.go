@@ -23,39 +23,39 @@ import (
 	"unicode/utf8"
 )
 
-// Glyphs of the hours, and the colours that make them easier to tell apart.
+// The character and the ANSI color code for each state of an hour in the text calendar.
 var (
-	glyphs = map[Hour]string{Off: "·", Part: "▒", On: "█", Skipped: " ", Early: "░"}
-	paints = map[Hour]string{Off: "2", Part: "33", On: "32", Early: "36"}
+	glyphs     = map[Hour]string{Off: "·", Part: "▒", On: "█", Skipped: " ", Early: "░"}
+	hourColors = map[Hour]string{Off: "2", Part: "33", On: "32", Early: "36"}
 )
 
 const (
-	warning = "1;31"
-	shift   = "35"
+	warningColor     = "1;31"
+	clockChangeColor = "35"
 )
 
-// Text writes the preview for a terminal.
-func (p *Preview) Text(w io.Writer, colour bool) {
-	paint := func(text, code string) string {
-		if !colour || code == "" {
+// Text writes the preview as plain text, with ANSI colors if color is true.
+func (p *Preview) Text(w io.Writer, color bool) {
+	colorize := func(text, code string) string {
+		if !color || code == "" {
 			return text
 		}
 		return "\x1b[" + code + "m" + text + "\x1b[0m"
 	}
-	of := "Cluster " + p.Cluster
+	subtitle := "Cluster " + p.Cluster
 	if p.Cluster == "" {
-		of = "SharedSchedule"
+		subtitle = "SharedSchedule"
 	}
-	fmt.Fprintf(w, "%s/%s, %s\n%s\n", p.Namespace, p.Name, of, p.Now())
+	fmt.Fprintf(w, "%s/%s, %s\n%s\n", p.Namespace, p.Name, subtitle, p.Now())
 	for _, note := range p.Notes {
-		fmt.Fprintln(w, paint(note, warning))
+		fmt.Fprintln(w, colorize(note, warningColor))
 	}
 
 	width := utf8.RuneCountInString(p.Timezone)
 	for _, day := range p.Days {
 		width = max(width, len(day.Local()))
 	}
-	// Times of a schedule in UTC are told once.
+	// Omit the separate UTC column if the schedule is already in UTC.
 	times := func(local, utc string) string {
 		if p.InUTC() {
 			return local
@@ -70,7 +70,7 @@ func (p *Preview) Text(w io.Writer, colour bool) {
 		for _, day := range week {
 			bar := ""
 			for _, hour := range day.Hours {
-				bar += paint(glyphs[hour], paints[hour])
+				bar += colorize(glyphs[hour], hourColors[hour])
 			}
 			line := fmt.Sprintf("%-14s  %s", day.Name(), bar)
 			if len(day.On) > 0 {
@@ -78,14 +78,14 @@ func (p *Preview) Text(w io.Writer, colour bool) {
 			}
 			fmt.Fprintln(w, line)
 			if day.ClockChange != nil {
-				fmt.Fprintf(w, "%-14s  %s\n", "", paint(day.ClockChange.Text, shift))
+				fmt.Fprintf(w, "%-14s  %s\n", "", colorize(day.ClockChange.Text, clockChangeColor))
 			}
 		}
 	}
 	fmt.Fprintf(w, "\n%s on  %s for a part of the hour  %s off",
-		paint(glyphs[On], paints[On]), paint(glyphs[Part], paints[Part]), paint(glyphs[Off], paints[Off]))
+		colorize(glyphs[On], hourColors[On]), colorize(glyphs[Part], hourColors[Part]), colorize(glyphs[Off], hourColors[Off]))
 	if p.StartsEarly != "" {
-		fmt.Fprintf(w, "  %s started %s early", paint(glyphs[Early], paints[Early]), p.StartsEarly)
+		fmt.Fprintf(w, "  %s started %s early", colorize(glyphs[Early], hourColors[Early]), p.StartsEarly)
 	}
 	fmt.Fprintln(w)
 
@@ -105,9 +105,9 @@ func (p *Preview) Text(w io.Writer, colour bool) {
 	for _, taint := range p.Taints {
 		code := ""
 		if taint.Conflict {
-			code = warning
+			code = warningColor
 		}
-		fmt.Fprintf(w, "  %s\n", paint(taint.Text, code))
+		fmt.Fprintf(w, "  %s\n", colorize(taint.Text, code))
 	}
 	if p.Unseen != "" {
 		fmt.Fprintf(w, "\nNot looked at\n  %s\n", p.Unseen)

@@ -35,7 +35,7 @@ import (
 // Requests for what is silent are never answered.
 func management(t *testing.T, silent ...string) string {
 	t.Helper()
-	of, _, err := read([]string{manifest(t)}, named{}, "default")
+	of, _, err := readManifests([]string{manifest(t)}, objectRef{}, "default")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -30,36 +30,37 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// Missing says what a ScheduledMachine's Machine needs and the management cluster does not
-// have. What the person who asks may not read is not missing.
+// Missing returns a message for each prerequisite of the Machine that the management cluster lacks: the Cluster, a
+// provider CRD or a template. Objects that the user is not allowed to read are not reported.
 func (r Reader) Missing(ctx context.Context, sm *v1alpha1.ScheduledMachine) []string {
-	missing, err := r.missing(ctx, sm)
+	missing, err := r.missingPrerequisites(ctx, sm)
 	if err != nil {
-		missing = append(missing, fmt.Sprintf("Not all that its Machine needs could be looked at: %v.", failed("what its Machine needs", err)))
+		missing = append(missing, fmt.Sprintf("Not all that its Machine needs could be looked at: %v.", wrapReadError("what its Machine needs", err)))
 	}
 	return missing
 }
 
-// missing ends with the first request that nobody answers: each would wait as long.
-func (r Reader) missing(ctx context.Context, sm *v1alpha1.ScheduledMachine) ([]string, error) {
+// missingPrerequisites implements Missing. It stops at the first connection error, because every further request
+// would wait for the same timeout.
+func (r Reader) missingPrerequisites(ctx context.Context, sm *v1alpha1.ScheduledMachine) ([]string, error) {
 	var missing []string
-	say := func(format string, args ...any) {
+	addMissing := func(format string, args ...any) {
 		missing = append(missing, fmt.Sprintf(format, args...)+": no Machine is created until there is.")
 	}
-	look := func(o client.Object, kind, name string) error {
+	checkExists := func(o client.Object, kind, name string) error {
 		err := r.management.Get(ctx, client.ObjectKey{Namespace: sm.Namespace, Name: name}, o)
 		if apierrors.IsNotFound(err) {
-			say("There is no %s %s in namespace %s", kind, name, sm.Namespace)
+			addMissing("There is no %s %s in namespace %s", kind, name, sm.Namespace)
 		}
-		if unanswered(err) {
+		if isConnectionError(err) {
 			return err
 		}
 		return nil
 	}
-	if err := look(&clusterv1.Cluster{}, "Cluster", sm.Spec.ClusterName); err != nil {
+	if err := checkExists(&clusterv1.Cluster{}, "Cluster", sm.Spec.ClusterName); err != nil {
 		return missing, err
 	}
-	for _, from := range []struct {
+	for _, source := range []struct {
 		embedded *v1alpha1.EmbeddedObject
 		template *v1alpha1.TemplateReference
 	}{
@@ -69,19 +70,19 @@ func (r Reader) missing(ctx context.Context, sm *v1alpha1.ScheduledMachine) ([]s
 		var kind schema.GroupKind
 		var version string
 		switch {
-		case from.template != nil:
-			kind = schema.GroupKind{Group: from.template.APIGroup, Kind: from.template.Kind}
-		case from.embedded != nil:
-			gvk := schema.FromAPIVersionAndKind(from.embedded.APIVersion, from.embedded.Kind)
+		case source.template != nil:
+			kind = schema.GroupKind{Group: source.template.APIGroup, Kind: source.template.Kind}
+		case source.embedded != nil:
+			gvk := schema.FromAPIVersionAndKind(source.embedded.APIVersion, source.embedded.Kind)
 			kind, version = gvk.GroupKind(), gvk.Version
 		default:
-			continue // Admission refuses it.
+			continue // Validation rejects a spec that sets neither field.
 		}
 		mapping, err := r.management.RESTMapper().RESTMapping(kind)
 		if meta.IsNoMatchError(err) {
-			say("There is no provider installed that has the kind %s", kind)
+			addMissing("There is no provider installed that has the kind %s", kind)
 		}
-		if unanswered(err) {
+		if isConnectionError(err) {
 			return missing, err
 		}
 		if err == nil && version != "" {
@@ -90,12 +91,12 @@ func (r Reader) missing(ctx context.Context, sm *v1alpha1.ScheduledMachine) ([]s
 					kind.Kind, kind.Group, version, mapping.GroupVersionKind.GroupVersion()))
 			}
 		}
-		if err != nil || from.template == nil {
+		if err != nil || source.template == nil {
 			continue
 		}
 		template := &metav1.PartialObjectMetadata{}
 		template.SetGroupVersionKind(mapping.GroupVersionKind)
-		if err := look(template, kind.Kind, from.template.Name); err != nil {
+		if err := checkExists(template, kind.Kind, source.template.Name); err != nil {
 			return missing, err
 		}
 	}

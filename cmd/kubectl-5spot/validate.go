@@ -1,0 +1,188 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package main
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	apivalidation "k8s.io/apimachinery/pkg/api/validation"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+	openapierrors "k8s.io/kube-openapi/pkg/validation/errors"
+	"k8s.io/kube-openapi/pkg/validation/spec"
+	"k8s.io/kube-openapi/pkg/validation/strfmt"
+	"k8s.io/kube-openapi/pkg/validation/validate"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/config"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+)
+
+func decodeScheduledMachine(object *unstructured.Unstructured) (*v1alpha1.ScheduledMachine, error) {
+	sm := &v1alpha1.ScheduledMachine{}
+	return sm, decodeAndValidate(object, sm, func() (errs field.ErrorList) {
+		if len(sm.Name) > 63 && len(sm.Finalizers) == 0 { // Same rule as in the admission policy.
+			errs = append(errs, field.TooLong(field.NewPath("metadata", "name"), sm.Name, 63))
+		}
+		return append(errs, inputs.Validate(sm)...)
+	})
+}
+
+func decodeSharedSchedule(object *unstructured.Unstructured) (*v1alpha1.SharedSchedule, error) {
+	shared := &v1alpha1.SharedSchedule{}
+	return shared, decodeAndValidate(object, shared, func() field.ErrorList {
+		_, errs := inputs.SharedObjects{SharedSchedule: shared}.Plan()
+		return errs
+	})
+}
+
+// decodeAndValidate converts a manifest to a typed object and returns the errors that the API server would report.
+// It checks the CRD schema, the object metadata, and the controller's rules in validateSpec. A schema error is
+// dropped if another check reports the same field, because those messages are more helpful.
+func decodeAndValidate(object *unstructured.Unstructured, into client.Object, validateSpec func() field.ErrorList) error {
+	if version := object.GetAPIVersion(); version != v1alpha1.GroupVersion.String() {
+		return field.NotSupported(field.NewPath("apiVersion"), version, []string{v1alpha1.GroupVersion.String()})
+	}
+	typeErrs, schemaErrs, err := validateAgainstCRD(object)
+	if err != nil || len(typeErrs) > 0 {
+		return errors.Join(err, typeErrs.ToAggregate())
+	}
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructuredWithValidation(object.Object, into, true); err != nil {
+		return err
+	}
+	errs := apivalidation.ValidateObjectMetaAccessor(into, true, apivalidation.NameIsDNSSubdomain, field.NewPath("metadata"))
+	errs = append(errs, validateSpec()...)
+	for _, err := range schemaErrs {
+		if !slices.ContainsFunc(errs, func(reported *field.Error) bool { return reported.Field == err.Field }) {
+			errs = append(errs, err)
+		}
+	}
+	return errs.ToAggregate()
+}
+
+// validateAgainstCRD validates an object against the OpenAPI schema of its CRD. It returns type mismatches
+// separately, because they prevent decoding the object.
+func validateAgainstCRD(object *unstructured.Unstructured) (typeErrs, schemaErrs field.ErrorList, err error) {
+	schema, err := crdSchema(object.GroupVersionKind())
+	if err != nil {
+		return nil, nil, err
+	}
+	for _, err := range validate.NewSchemaValidator(schema, nil, "", strfmt.Default).Validate(object.Object).Errors {
+		var violation *openapierrors.Validation
+		if !errors.As(err, &violation) { // This kind of error has the field name only in its text.
+			schemaErrs = append(schemaErrs, field.Invalid(field.NewPath("spec"), field.OmitValueType{}, err.Error()))
+			continue
+		}
+		path := strings.TrimPrefix(violation.Name, ".")
+		_, detail, _ := strings.Cut(violation.Error(), " in body ")
+		switch value := valueAt(object.Object, path); {
+		case violation.Code() == openapierrors.RequiredFailCode:
+			schemaErrs = append(schemaErrs, field.Required(field.NewPath(path), ""))
+		case violation.Code() != openapierrors.InvalidTypeCode: // Omit the value, which may be very long.
+			schemaErrs = append(schemaErrs, field.Invalid(field.NewPath(path), field.OmitValueType{}, detail))
+		case value != nil: // The API server drops null values, so they are not errors.
+			typeErrs = append(typeErrs, field.Invalid(field.NewPath(path), value, typeErrorHint(path, value, detail)))
+		}
+	}
+	return typeErrs, schemaErrs, nil
+}
+
+// crdSchema returns the OpenAPI schema for a kind from the CRDs that are embedded in the binary.
+func crdSchema(kind schema.GroupVersionKind) (*spec.Schema, error) {
+	crds := config.CRDs()
+	crd := crds[slices.IndexFunc(crds, func(crd *apiextensionsv1.CustomResourceDefinition) bool {
+		return crd.Spec.Names.Kind == kind.Kind
+	})]
+	versionIndex := slices.IndexFunc(crd.Spec.Versions, func(v apiextensionsv1.CustomResourceDefinitionVersion) bool {
+		return v.Name == kind.Version
+	})
+	data, err := json.Marshal(crd.Spec.Versions[versionIndex].Schema.OpenAPIV3Schema)
+	if err != nil {
+		return nil, err
+	}
+	schema := &spec.Schema{}
+	return schema, json.Unmarshal(data, schema)
+}
+
+// valueAt returns the value at a path such as spec.schedule.hoursOfDay[0], or nil if there is none. It cannot
+// simply split the path at dots, because label keys may contain dots.
+func valueAt(in any, path string) any {
+	if path == "" {
+		return in
+	}
+	fields, _ := in.(map[string]any)
+	if list, ok := in.([]any); ok {
+		fields = map[string]any{}
+		for i, value := range list {
+			fields[fmt.Sprintf("[%d]", i)] = value
+		}
+	}
+	for key, value := range fields {
+		rest, ok := strings.CutPrefix(path, key)
+		if !ok || rest != "" && rest[0] != '.' && rest[0] != '[' {
+			continue
+		}
+		if found := valueAt(value, strings.TrimPrefix(rest, ".")); found != nil {
+			return found
+		}
+	}
+	return nil
+}
+
+// typeErrorHint explains how to fix a YAML value that has the wrong type, for example by quoting it. If it has no
+// suggestion, it returns the validator's message unchanged.
+func typeErrorHint(path string, value any, message string) string {
+	expects := func(kind string) bool { return strings.Contains(message, "of type "+kind) }
+	var unquoted any
+	switch value := value.(type) {
+	case map[string]any, []any:
+		return message
+	case string:
+		if yaml.Unmarshal([]byte(value), &unquoted) != nil {
+			return message
+		}
+	}
+	_, isInteger := value.(int64)
+	_, isString := unquoted.(string)
+	inExceptionsFrom := strings.Contains(path, ".exceptionsFrom[")
+	switch {
+	case expects("array") && strings.HasSuffix(path, ".exceptionsFrom"):
+		return fmt.Sprintf("write a list: [{name: %v}]", value)
+	case expects("object") && (inExceptionsFrom || strings.HasSuffix(path, "schedule.ref")):
+		return fmt.Sprintf("write {name: %v}", value)
+	case expects("string") && isInteger && (strings.HasSuffix(path, "Timeout") || strings.HasSuffix(path, ".startEarly")):
+		return fmt.Sprintf("write a unit, too, such as %vm for minutes", value)
+	case expects("array"):
+		return fmt.Sprintf(`write a list: ["%v"]`, value)
+	case expects("string") && isInteger:
+		return fmt.Sprintf(`put it in quotes: "%v"`, value)
+	case expects("string"): // The parsed value may differ from the input, such as true for yes or 1.3 for 1.30.
+		return fmt.Sprintf(`put what you wrote in quotes, such as "%v"`, value)
+	case unquoted != nil && !isString:
+		return fmt.Sprintf("write it without quotes: %v", value)
+	}
+	return message
+}
