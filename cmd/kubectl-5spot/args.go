@@ -93,5 +93,5 @@ func invalidArgsError(args []string, kinds []schema.GroupVersionKind) error {
 	for _, kind := range kinds {
 		forms = append(forms, shortNames[kind]+"/NAME for a "+kind.Kind)
 	}
-	return fmt.Errorf("%q is no name that this command takes: write NAME, or %s", strings.Join(args, " "), strings.Join(forms, ", "))
+	return fmt.Errorf("%q is not a valid argument for this command: use NAME, or %s", strings.Join(args, " "), strings.Join(forms, ", "))
 }

@@ -61,7 +61,7 @@ func management(t *testing.T, silent ...string) string {
 		}},
 		ours: metav1.APIResourceList{APIResources: []metav1.APIResource{resource("scheduledmachines", "ScheduledMachine"), resource("sharedschedules", "SharedSchedule")}},
 		capi: metav1.APIResourceList{APIResources: []metav1.APIResource{resource("machines", "Machine"), resource("clusters", "Cluster")}},
-		"/apis/infrastructure.cluster.x-k8s.io/v1beta2": metav1.APIResourceList{APIResources: []metav1.APIResource{resource("hostmachines", "HostMachine")}},
+		"/apis/infrastructure.cluster.x-k8s.io/v1beta2": metav1.APIResourceList{APIResources: []metav1.APIResource{resource("devmachines", "DevMachine")}},
 
 		ours + "/namespaces/default/scheduledmachines":              v1alpha1.ScheduledMachineList{Items: []v1alpha1.ScheduledMachine{*sm}},
 		ours + "/namespaces/default/scheduledmachines/batch-worker": sm,
@@ -94,7 +94,7 @@ func management(t *testing.T, silent ...string) string {
 	return server.URL
 }
 
-func TestNamesAreTakenAsKubectlTakesThem(t *testing.T) {
+func TestCommandsAcceptKubectlArgumentForms(t *testing.T) {
 	logIn(t, management(t))
 	file := manifest(t)
 	for _, name := range []string{
@@ -106,7 +106,7 @@ func TestNamesAreTakenAsKubectlTakesThem(t *testing.T) {
 			for _, command := range []string{"explain ", "preview ", "preview -f " + file + " "} {
 				out, err := execute(t, strings.Fields(command+name)...)
 				g.Expect(err).NotTo(HaveOccurred())
-				g.Expect(out).To(Or(HavePrefix("Machine batch-worker is there."), HavePrefix("default/batch-worker, Cluster my-cluster")))
+				g.Expect(out).To(Or(HavePrefix("Machine batch-worker exists."), HavePrefix("default/batch-worker, Cluster my-cluster")))
 			}
 		})
 	}
@@ -122,20 +122,20 @@ func TestNamesAreTakenAsKubectlTakesThem(t *testing.T) {
 	}
 }
 
-func TestNamesOfNothing(t *testing.T) {
+func TestCommandsRejectUnknownAndInvalidNames(t *testing.T) {
 	logIn(t, management(t))
 	for command, says := range map[string]string{
-		"explain nobody":                "there is no ScheduledMachine nobody in namespace default, and no Machine or Node of that name that 5-Spot has to do with: ",
-		"preview nobody":                "there is no ScheduledMachine nobody in namespace default: `kubectl get scheduledmachines --all-namespaces` lists them",
+		"explain nobody":                "there is no ScheduledMachine nobody in namespace default, and no Machine or Node of that name that 5-Spot manages: ",
+		"preview nobody":                "there is no ScheduledMachine nobody in namespace default: list them with `kubectl get scheduledmachines --all-namespaces`",
 		"explain sm/ip-10-0-42-17":      "there is no ScheduledMachine ip-10-0-42-17 in namespace default: ",
-		"explain machine/ip-10-0-42-17": "there is no Machine ip-10-0-42-17 in namespace default that 5-Spot has to do with: ",
-		"explain node/batch-worker":     "there is no Node batch-worker in namespace default that 5-Spot has to do with: ",
-		"explain pod/a":                 `"pod/a" is no name that this command takes: write NAME, or sm/NAME for a ScheduledMachine, ma/NAME for a Machine, no/NAME for a Node`,
-		"explain sm/a/b":                `"sm/a/b" is no name`,
-		"explain 50%":                   `"50%" is no name`,
-		"preview machine/batch-worker":  `"machine/batch-worker" is no name that this command takes: write NAME, or sm/NAME for a ScheduledMachine`,
+		"explain machine/ip-10-0-42-17": "there is no Machine ip-10-0-42-17 in namespace default that 5-Spot manages: ",
+		"explain node/batch-worker":     "there is no Node batch-worker in namespace default that 5-Spot manages: ",
+		"explain pod/a":                 `"pod/a" is not a valid argument for this command: use NAME, or sm/NAME for a ScheduledMachine, ma/NAME for a Machine, no/NAME for a Node`,
+		"explain sm/a/b":                `"sm/a/b" is not a valid argument`,
+		"explain 50%":                   `"50%" is not a valid argument`,
+		"preview machine/batch-worker":  `"machine/batch-worker" is not a valid argument for this command: use NAME, or sm/NAME for a ScheduledMachine`,
 		"preview sharedschedule/a":      "there is no SharedSchedule a in namespace default: ",
-		"preview sm/a sm/b sm/c":        "a preview is of one ScheduledMachine",
+		"preview sm/a sm/b sm/c":        "preview accepts only one object",
 	} {
 		t.Run(command, func(t *testing.T) {
 			_, err := execute(t, strings.Fields(command)...)

@@ -37,20 +37,21 @@ import (
 func (p plugin) explainCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "explain (NAME | TYPE/NAME...)",
-		Short: "Says why a Machine is or is not there, and its Node is or is not tainted",
-		Long: "Says why a Machine is or is not there, and its Node is or is not tainted. NAME is that of a ScheduledMachine,\n" +
-			"or of a Machine or Node that `kubectl 5spot nodes` lists; TYPE says which, as in kubectl.",
-		Example: `  # Why is there no Machine? Why is its Node not tainted?
+		Short: "Explain why a Machine does or does not exist, and the state of its Node's taints",
+		Long: "Explain why a Machine does or does not exist, and the state of its Node's taints.\n\n" +
+			"NAME is a ScheduledMachine, or a Machine or Node that `kubectl 5spot nodes` lists.\n" +
+			"Use TYPE/NAME, as in kubectl, to select the kind or to explain several objects.",
+		Example: `  # Find out why no Machine was created, or why a taint is missing
   kubectl 5spot explain batch-worker
 
-  # Of another namespace
+  # Explain a ScheduledMachine in another namespace
   kubectl 5spot explain batch-worker -n team-a
 
-  # As kubectl get -o name prints it
+  # Use a name as printed by kubectl get -o name
   kubectl 5spot explain scheduledmachine.5spot.finos.org/batch-worker`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) == 0 {
-				return errors.New("name a ScheduledMachine, or a Machine or Node that `kubectl 5spot nodes` lists")
+				return errors.New("specify a ScheduledMachine, or a Machine or Node that `kubectl 5spot nodes` lists")
 			}
 			return nil
 		},
@@ -120,8 +121,8 @@ func findSituations(ctx context.Context, management live.Reader, namespace strin
 	if ref.kind.Empty() {
 		subject = fmt.Sprintf("ScheduledMachine %s in namespace %s, and no Machine or Node of that name", key.Name, namespace)
 	}
-	return nil, fmt.Errorf("there is no %s that 5-Spot has to do with: "+
-		"`kubectl get scheduledmachines --all-namespaces` and `kubectl 5spot nodes --all-namespaces` list them, -n names another namespace", subject)
+	return nil, fmt.Errorf("there is no %s that 5-Spot manages: "+
+		"list them with `kubectl get scheduledmachines --all-namespaces` and `kubectl 5spot nodes --all-namespaces`, or select another namespace with -n", subject)
 }
 
 // firstStatusTimeout is how long explain waits for the controller to write the status of a new ScheduledMachine.
@@ -139,5 +140,5 @@ func waitForFirstStatus(ctx context.Context, read func() (explain.Situation, err
 }
 
 func scheduledMachineNotFound(key client.ObjectKey) error {
-	return fmt.Errorf("there is no ScheduledMachine %s in namespace %s: `kubectl get scheduledmachines --all-namespaces` lists them, -n names another namespace", key.Name, key.Namespace)
+	return fmt.Errorf("there is no ScheduledMachine %s in namespace %s: list them with `kubectl get scheduledmachines --all-namespaces`, or select another namespace with -n", key.Name, key.Namespace)
 }

@@ -27,7 +27,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 )
 
-func TestExplainWaitsForTheControllerToLookAtWhatIsNew(t *testing.T) {
+func TestExplainWaitsForFirstStatus(t *testing.T) {
 	for _, row := range []struct {
 		what  string
 		age   time.Duration

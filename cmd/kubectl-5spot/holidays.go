@@ -35,18 +35,19 @@ func (p plugin) holidaysCommand() *cobra.Command {
 	var without []string
 	cmd := &cobra.Command{
 		Use:   "holidays FILE",
-		Short: "Makes a SharedSchedule of the holidays in an iCalendar file",
-		Long: "Prints a SharedSchedule that forces off the days of an iCalendar file (.ics), to be read over and applied;\n" +
-			"`exceptionsFrom: [{name: holidays}]` has a schedule heed it. FILE may be -, for standard input. What is past\n" +
-			"is left out, and what is not understood is told beside it, as are times that are no whole days.",
-		Example: `  # Read it over before you apply it
+		Short: "Generate a SharedSchedule from the holidays in an iCalendar file",
+		Long: "Print a SharedSchedule with an inactive exception for each holiday in an iCalendar (.ics) file.\n" +
+			"Review and apply it, then add `exceptionsFrom: [{name: holidays}]` to your schedules.\n\n" +
+			"Use - as FILE to read standard input. Past events are omitted. Events that are invalid or do not cover\n" +
+			"whole days are skipped and reported on standard error.",
+		Example: `  # Write the manifest to a file, so that you can review it before applying it
   kubectl 5spot holidays public.ics --years 3 --without Halloween > holidays.yaml
 
-  # From where it is published, for all teams
+  # Convert a published calendar into a SharedSchedule in the platform namespace
   curl --location https://example.com/public.ics | kubectl 5spot holidays - --name public -n platform`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) != 1 {
-				return errors.New("name one iCalendar file, or - for standard input")
+				return errors.New("specify one iCalendar file, or - for standard input")
 			}
 			if problems := apivalidation.NameIsDNSSubdomain(name, false); len(problems) > 0 {
 				return fmt.Errorf("--name %q: %s", name, problems[0])
@@ -74,8 +75,8 @@ func (p plugin) holidaysCommand() *cobra.Command {
 			return nil
 		},
 	}
-	cmd.Flags().StringVar(&name, "name", "holidays", "name of the SharedSchedule")
-	cmd.Flags().IntVar(&years, "years", 3, "how many years after this one")
-	cmd.Flags().StringArrayVar(&without, "without", nil, "leave out what has this `text` in its name; may be repeated")
+	cmd.Flags().StringVar(&name, "name", "holidays", "Name of the generated SharedSchedule")
+	cmd.Flags().IntVar(&years, "years", 3, "Number of years to include after the current year")
+	cmd.Flags().StringArrayVar(&without, "without", nil, "Skip events whose name contains this `text` (case-insensitive); can be repeated")
 	return cmd
 }

@@ -22,7 +22,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-func TestHolidaysGoWhereTheFlagsSay(t *testing.T) {
+func TestHolidaysUsesNameAndNamespaceFlags(t *testing.T) {
 	g := NewWithT(t)
 	out, err := run(t, "holidays", "holidays/testdata/public.ics", "--years", "1", "--name", "2027", "-n", "platform")
 	g.Expect(err).NotTo(HaveOccurred())

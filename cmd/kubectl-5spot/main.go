@@ -56,9 +56,9 @@ func newCommand() *cobra.Command {
 	root := &cobra.Command{
 		Use:         "kubectl-5spot",
 		Annotations: map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl 5spot"},
-		Short:       "Shows when ScheduledMachines run, and why a Machine or a taint is or is not there",
-		Long: "Shows when ScheduledMachines run, and why a Machine or a taint is or is not there; starts and stops them for a while.\n" +
-			"It has your own rights. All flags of kubectl that say which cluster work here, too.",
+		Short:       "Preview, troubleshoot, start and stop ScheduledMachines",
+		Long: "Preview when ScheduledMachines run, explain the state of their Machines and taints, and start or stop them temporarily.\n\n" +
+			"The plugin uses your own RBAC permissions. Select the management cluster with the same flags as in kubectl.",
 		Example: "  kubectl 5spot preview -f machine.yaml\n  kubectl 5spot explain batch-worker\n  kubectl 5spot nodes --all-namespaces\n" +
 			"  kubectl 5spot start batch-worker --until 22:00",
 		Version:           version.Get().Version,

@@ -68,7 +68,7 @@ func execute(t *testing.T, args ...string) (string, error) {
 	return out.String(), err
 }
 
-func TestEveryCommandHasExamplesThatItTakes(t *testing.T) {
+func TestCommandsHaveValidExamples(t *testing.T) {
 	root := newCommand()
 	for _, cmd := range append([]*cobra.Command{root}, root.Commands()...) {
 		t.Run(cmd.Name(), func(t *testing.T) {
@@ -85,7 +85,7 @@ func TestEveryCommandHasExamplesThatItTakes(t *testing.T) {
 	}
 }
 
-func TestFlagsAreThoseOfTheReference(t *testing.T) {
+func TestFlagsMatchReference(t *testing.T) {
 	root := newCommand()
 	root.InitDefaultVersionFlag()
 	for _, cmd := range append([]*cobra.Command{root}, root.Commands()...) {
@@ -108,9 +108,9 @@ func manifest(t *testing.T) string {
 	return filepath.Join(folder, "batch-worker.yaml")
 }
 
-func TestTheDocumentedPreviewIsWhatThereIs(t *testing.T) {
+func TestPreviewMatchesDocs(t *testing.T) {
 	g := NewWithT(t)
-	page, err := doctest.Read("docs/kubectl.md")
+	page, err := doctest.Read("docs/reference/kubectl.md")
 	g.Expect(err).NotTo(HaveOccurred())
 	shown := 0
 	for _, command := range page.Commands {
@@ -122,7 +122,7 @@ func TestTheDocumentedPreviewIsWhatThereIs(t *testing.T) {
 		out, err := run(t, append([]string{"preview", "-f", manifest(t)}, strings.Fields(args)...)...)
 		g.Expect(err).NotTo(HaveOccurred())
 		g.Expect(out).To(And(HavePrefix(command.Output), ContainSubstring(
-			"\nNot looked at\n  what is there now: the management cluster cannot be reached; --context and --kubeconfig say which it is")))
+			"\nNot checked\n  current cluster state: the management cluster cannot be reached; check --context and --kubeconfig")))
 	}
 	g.Expect(shown).To(Equal(1))
 }
@@ -137,7 +137,7 @@ func TestOutputs(t *testing.T) {
 	g.Expect(out).To(HavePrefix("<!doctype html>"))
 	out, err = run(t, "preview", "-f", "../../examples/scheduledmachine-batch-nights.yaml")
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(out).To(ContainSubstring("and deleted once the Node is idle, at the latest 4h after it turned off"))
+	g.Expect(out).To(ContainSubstring("They are deleted once the Node is idle, at the latest 4h after the window closes"))
 }
 
 func TestErrorsNameTheRemedy(t *testing.T) {
@@ -154,26 +154,26 @@ func TestErrorsNameTheRemedy(t *testing.T) {
 		args  string
 		error string
 	}{
-		{"preview", "name a ScheduledMachine, or a file that has one with -f"},
-		{"explain", "name a ScheduledMachine, or a Machine or Node that `kubectl 5spot nodes` lists"},
+		{"preview", "specify a ScheduledMachine, or a manifest file with -f"},
+		{"explain", "specify a ScheduledMachine, or a Machine or Node that `kubectl 5spot nodes` lists"},
 		{"preview -f " + two, "has 2 ScheduledMachines: add the name of one to the command, such as batch-worker"},
-		{"preview -f " + twice, "has 2 ScheduledMachines of the name batch-worker: say of which namespace with -n, or rename one"},
-		{"preview -f " + twice + " batch-worker", "has 2 ScheduledMachines of the name batch-worker: "},
-		{"preview -f " + everywhere + " -n team-b", "has 2 ScheduledMachines of the name batch-worker: "},
-		{"preview -f " + file + " other", "has no ScheduledMachine other: name a file that has"},
+		{"preview -f " + twice, "has 2 ScheduledMachines named batch-worker: select a namespace with -n, or rename one"},
+		{"preview -f " + twice + " batch-worker", "has 2 ScheduledMachines named batch-worker: "},
+		{"preview -f " + everywhere + " -n team-b", "has 2 ScheduledMachines named batch-worker: "},
+		{"preview -f " + file + " other", "has no ScheduledMachine other: specify a file that contains a ScheduledMachine"},
 		{"preview -f " + typo, `unknown field "spec.schedule.hours"`},
-		{"preview x -o yaml", `there is no output "yaml": say -o json or -o html`},
-		{"nodes -o json", `there is no output "json": say -o wide`},
-		{"nodes a", "nodes lists all and takes no name: `kubectl 5spot explain a` tells of one"},
+		{"preview x -o yaml", `unsupported output format "yaml": use -o json or -o html`},
+		{"nodes -o json", `unsupported output format "json": use -o wide`},
+		{"nodes a", "the nodes command takes no arguments: for a single Node, run `kubectl 5spot explain a`"},
 		{"start x --till 22:00", "unknown flag: --till: see `kubectl 5spot start --help`"},
-		{"start", "name a ScheduledMachine"},
-		{"start pod/a", `"pod/a" is no name that this command takes: write NAME, or sm/NAME for a ScheduledMachine`},
-		{"holidays", "name one iCalendar file, or - for standard input"},
-		{"holidays " + file, file + ": this is no iCalendar file"},
+		{"start", "specify a ScheduledMachine"},
+		{"start pod/a", `"pod/a" is not a valid argument for this command: use NAME, or sm/NAME for a ScheduledMachine`},
+		{"holidays", "specify one iCalendar file, or - for standard input"},
+		{"holidays " + file, file + ": not an iCalendar file"},
 		{"holidays holidays/testdata/public.ics --name Public", `--name "Public": a lowercase RFC 1123 subdomain must consist of lower case`},
-		{"start x --for 2h", "--context and --kubeconfig say which it is"},
-		{"explain x", "--context and --kubeconfig say which it is"},
-		{"nodes", "--context and --kubeconfig say which it is"},
+		{"start x --for 2h", "check --context and --kubeconfig"},
+		{"explain x", "check --context and --kubeconfig"},
+		{"nodes", "check --context and --kubeconfig"},
 	} {
 		t.Run(row.args, func(t *testing.T) {
 			_, err := run(t, strings.Fields(row.args)...)
@@ -187,7 +187,7 @@ func TestErrorsNameTheRemedy(t *testing.T) {
 	NewWithT(t).Expect(out).To(HavePrefix("team-a/batch-worker, "))
 }
 
-func TestColoursAreForTerminalsThatWantThem(t *testing.T) {
+func TestUseColorRequiresTerminal(t *testing.T) {
 	g := NewWithT(t)
 	terminal, err := os.OpenFile("/dev/ptmx", os.O_RDWR, 0)
 	g.Expect(err).NotTo(HaveOccurred())

@@ -43,7 +43,7 @@ func readManifests(files []string, ref objectRef, namespace string) (objects inp
 	infos, err := resource.NewLocalBuilder().Unstructured().
 		FilenameParam(false, &resource.FilenameOptions{Filenames: files}).Flatten().Do().Infos()
 	if err != nil && unquotedMetadataError.MatchString(err.Error()) {
-		return objects, nil, fmt.Errorf("%w: put it in quotes", err)
+		return objects, nil, fmt.Errorf("%w: put the value in quotes", err)
 	}
 	if err != nil {
 		return objects, nil, err
@@ -76,7 +76,7 @@ func readManifests(files []string, ref objectRef, namespace string) (objects inp
 		if len(schedules) == 1 {
 			return objects, schedules[0], nil
 		}
-		return objects, nil, fmt.Errorf("%s has no ScheduledMachine%s: name a file that has, or one SharedSchedule", file, strings.TrimSuffix(" "+ref.name, " "))
+		return objects, nil, fmt.Errorf("%s has no ScheduledMachine%s: specify a file that contains a ScheduledMachine or exactly one SharedSchedule", file, strings.TrimSuffix(" "+ref.name, " "))
 	}
 	name := found[0].GetName()
 	if slices.ContainsFunc(found, func(other *unstructured.Unstructured) bool { return other.GetName() != name }) {
@@ -86,7 +86,7 @@ func readManifests(files []string, ref objectRef, namespace string) (objects inp
 		found = slices.DeleteFunc(found, func(candidate *unstructured.Unstructured) bool { return candidate.GetNamespace() != namespace })
 	}
 	if len(found) != 1 {
-		return objects, nil, fmt.Errorf("%s has %d ScheduledMachines of the name %s: say of which namespace with -n, or rename one", file, n, name)
+		return objects, nil, fmt.Errorf("%s has %d ScheduledMachines named %s: select a namespace with -n, or rename one", file, n, name)
 	}
 	if objects.ScheduledMachine, err = decodeScheduledMachine(found[0]); err != nil {
 		return objects, nil, fmt.Errorf("ScheduledMachine %s in %s: %w", name, file, err)

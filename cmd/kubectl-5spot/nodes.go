@@ -37,24 +37,24 @@ func (p plugin) nodesCommand() *cobra.Command {
 	var output string
 	cmd := &cobra.Command{
 		Use:   "nodes",
-		Short: "Lists the Nodes of ScheduledMachines and of pools with their taints, by who set them",
-		Long: "Lists the Nodes of ScheduledMachines, and of pools for which a Cluster's topology sets the variable\n" +
-			"nodeTaints or schedule, with their taints by who set them: 5-Spot, an admin, Cluster API, Aether or\n" +
-			"Kubernetes. A taint that keeps a declared one away is marked; explain says more about it.",
-		Example: `  # Keys of the taints
+		Short: "List the Nodes of ScheduledMachines and pools, with their taints grouped by owner",
+		Long: "List the Nodes of ScheduledMachines, and of pools whose Cluster topology sets the nodeTaints or schedule variable.\n\n" +
+			"Taints are grouped by owner: 5-Spot, an administrator, Cluster API, Aether or Kubernetes. A taint that conflicts\n" +
+			"with a declared taint is marked (conflict). Run `kubectl 5spot explain` for details.",
+		Example: `  # List Nodes with the keys of their taints
   kubectl 5spot nodes
 
-  # Everywhere, with values and effects
+  # Include all namespaces, and show taint values and effects
   kubectl 5spot nodes --all-namespaces -o wide`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) > 0 {
-				return fmt.Errorf("nodes lists all and takes no name: `kubectl 5spot explain %s` tells of one", args[0])
+				return fmt.Errorf("the nodes command takes no arguments: for a single Node, run `kubectl 5spot explain %s`", args[0])
 			}
 			return nil
 		},
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if output != "" && output != "wide" {
-				return fmt.Errorf("there is no output %q: say -o wide, or leave it out", output)
+				return fmt.Errorf("unsupported output format %q: use -o wide, or omit the flag", output)
 			}
 			management, namespace, err := p.managementReader()
 			if err != nil {
@@ -69,15 +69,15 @@ func (p plugin) nodesCommand() *cobra.Command {
 				return err
 			}
 			if len(found) == 0 {
-				fmt.Fprintf(cmd.ErrOrStderr(), "No ScheduledMachine%s has a Node now, and no pool with the variable nodeTaints or schedule. "+
-					"`kubectl get scheduledmachines --all-namespaces` says when the next one will.\n", scope)
+				fmt.Fprintf(cmd.ErrOrStderr(), "No Nodes found%s for ScheduledMachines, or for pools with the nodeTaints or schedule variable. "+
+					"Run `kubectl get scheduledmachines --all-namespaces` to see when the next Machine starts.\n", scope)
 				return nil
 			}
 			return errors.Join(printNodeTable(cmd.OutOrStdout(), found, output == "wide"), nodeReadErrors(found))
 		},
 	}
-	cmd.Flags().BoolVarP(&allNamespaces, "all-namespaces", "A", false, "list those of all namespaces")
-	cmd.Flags().StringVarP(&output, "output", "o", "", "wide adds values and effects")
+	cmd.Flags().BoolVarP(&allNamespaces, "all-namespaces", "A", false, "List the Nodes of Machines in all namespaces")
+	cmd.Flags().StringVarP(&output, "output", "o", "", "Output format: wide also shows taint values and effects")
 	return cmd
 }
 

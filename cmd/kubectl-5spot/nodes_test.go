@@ -38,7 +38,7 @@ func inPool(namespace string) explain.Situation {
 	}}
 }
 
-func TestTaintsStandBelowTheirOwners(t *testing.T) {
+func TestPrintNodeTableAlignsColumns(t *testing.T) {
 	g := NewWithT(t)
 	gone, there := inPool("default"), inPool("default")
 	there.Node = &corev1.Node{Spec: corev1.NodeSpec{Taints: []corev1.Taint{
@@ -52,7 +52,7 @@ func TestTaintsStandBelowTheirOwners(t *testing.T) {
 	g.Expect(strings.Index(lines[2], "unschedulable")).To(Equal(strings.Index(lines[0], "SYSTEM")), out.String())
 }
 
-func TestClustersThatCannotBeLookedAtAreToldApart(t *testing.T) {
+func TestNodeReadErrorsNamesEachCluster(t *testing.T) {
 	g := NewWithT(t)
 	found := []explain.Situation{inPool("team-a"), inPool("team-a"), inPool("team-b")}
 	for i := range found {
@@ -61,10 +61,10 @@ func TestClustersThatCannotBeLookedAtAreToldApart(t *testing.T) {
 	g.Expect(nodeReadErrors(found)).To(MatchError("Cluster team-a/prod: why\nCluster team-b/prod: why"))
 }
 
-func TestNoNodesInANamespace(t *testing.T) {
+func TestNodesReportsEmptyNamespace(t *testing.T) {
 	g := NewWithT(t)
 	logIn(t, management(t))
 	out, err := execute(t, "nodes", "-n", "empty")
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(out).To(HavePrefix("No ScheduledMachine in namespace empty has a Node now, and no pool"))
+	g.Expect(out).To(HavePrefix("No Nodes found in namespace empty for ScheduledMachines, or for pools"))
 }

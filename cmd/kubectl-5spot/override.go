@@ -38,14 +38,14 @@ import (
 func (p plugin) startCommand() *cobra.Command {
 	return p.overrideCommand(v1alpha1.OverrideStarted, &cobra.Command{
 		Use:   "start NAME (--until TIME | --for DURATION)",
-		Short: "Has a ScheduledMachine run until a given time, whatever its schedule says",
-		Long: "Has a ScheduledMachine run until a given time, whatever its schedule says. After that the schedule decides\n" +
-			"again, so nobody has to switch back. If that time is within a window, the Machine stays until this closes.\n" +
-			"Of a SharedSchedule it is for all that refer to it and are not started or stopped themselves.",
-		Example: `  # We work until ten tonight
+		Short: "Run a ScheduledMachine until a given time, overriding its schedule",
+		Long: "Run a ScheduledMachine until a given time, overriding its schedule. The override expires automatically.\n" +
+			"If it expires during a window, the Machine keeps running until that window closes.\n\n" +
+			"Use sharedschedule/NAME to start everything that references a SharedSchedule and has no override of its own.",
+		Example: `  # Keep the Machine running until 22:00
   kubectl 5spot start office --until 22:00 --reason "release night"
 
-  # For two hours from now on
+  # Run the Machine for the next two hours
   kubectl 5spot start office --for 2h`,
 	})
 }
@@ -53,13 +53,15 @@ func (p plugin) startCommand() *cobra.Command {
 func (p plugin) stopCommand() *cobra.Command {
 	return p.overrideCommand(v1alpha1.OverrideStopped, &cobra.Command{
 		Use:   "stop NAME [--until TIME | --for DURATION]",
-		Short: "Has a ScheduledMachine not run until a given time, whatever its schedule says",
-		Long: "Has a ScheduledMachine not run until a given time, whatever its schedule says; without one, until the window that\n" +
-			"is open, or else the next one, has closed. A Machine that runs has its grace. Where only a start has it run, that ends.",
-		Example: `  # Not tonight
+		Short: "Stop a ScheduledMachine until a given time, overriding its schedule",
+		Long: "Stop a ScheduledMachine until a given time, overriding its schedule. A running Machine is deleted after its\n" +
+			"grace period.\n\n" +
+			"Without --until or --for, the override lasts until the current window closes, or the next window if none is open.\n" +
+			"However, if the Machine runs only because of `kubectl 5spot start`, that override is removed instead.",
+		Example: `  # Skip the current or next window
   kubectl 5spot stop nightly
 
-  # Not before noon, all that refer to a SharedSchedule
+  # Stop everything that references a SharedSchedule until 12:00
   kubectl 5spot stop sharedschedule/office-hours --until 12:00`,
 	})
 }
@@ -67,7 +69,7 @@ func (p plugin) stopCommand() *cobra.Command {
 func (p plugin) resumeCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:     "resume NAME",
-		Short:   "Lets the schedule decide again, after start or stop",
+		Short:   "Remove the override created by start or stop, and return to the schedule",
 		Example: "  kubectl 5spot resume office",
 		RunE:    p.forEachTarget(removeOverride),
 	}
@@ -84,11 +86,11 @@ func removeOverride(ctx context.Context, management live.Reader, target override
 func resumeMessage(state schedule.State) string {
 	switch {
 	case schedule.Overridden(state.Reason):
-		return "its SharedSchedule is still overridden. " + state.Message
+		return "the referenced SharedSchedule still has an override. " + state.Message
 	case schedule.Decides(state.Reason):
-		return "the schedule decides. " + state.Message
+		return "following the schedule. " + state.Message
 	}
-	return "no override is left. " + state.Message
+	return "no override remains. " + state.Message
 }
 
 // overrideOptions holds the requested state and the flags of the start and stop commands.
@@ -100,9 +102,9 @@ type overrideOptions struct {
 
 func (p plugin) overrideCommand(state v1alpha1.OverrideState, cmd *cobra.Command) *cobra.Command {
 	o := &overrideOptions{state: state}
-	cmd.Flags().StringVar(&o.until, "until", "", "until when, such as 22:00 or 2026-12-24T18:00, by the clock of the schedule")
-	cmd.Flags().DurationVar(&o.duration, "for", 0, "for how long, such as 2h or 1h30m")
-	cmd.Flags().StringVar(&o.reason, "reason", "", "why, for those who wonder")
+	cmd.Flags().StringVar(&o.until, "until", "", "End time of the override in the schedule's time zone, such as 22:00 or 2026-12-24T18:00")
+	cmd.Flags().DurationVar(&o.duration, "for", 0, "Duration of the override, such as 2h or 1h30m")
+	cmd.Flags().StringVar(&o.reason, "reason", "", "Reason to record in the ScheduleOverride")
 	cmd.RunE = p.forEachTarget(o.apply)
 	return cmd
 }
@@ -112,7 +114,7 @@ func (p plugin) overrideCommand(state v1alpha1.OverrideState, cmd *cobra.Command
 func (p plugin) forEachTarget(action func(context.Context, live.Reader, overrideTarget) (string, error)) func(*cobra.Command, []string) error {
 	return func(cmd *cobra.Command, args []string) error {
 		if len(args) == 0 {
-			return errors.New("name a ScheduledMachine: `kubectl get scheduledmachines` lists them")
+			return errors.New("specify a ScheduledMachine: list them with `kubectl get scheduledmachines`")
 		}
 		refs, err := parseObjectRefs(args, scheduledMachineKind, sharedScheduleKind)
 		if err != nil {
@@ -143,10 +145,10 @@ func (o *overrideOptions) apply(ctx context.Context, management live.Reader, tar
 	now := time.Now().Truncate(time.Second) // ScheduleOverrides store whole seconds.
 	current := target.planWith(target.override).At(now)
 	if !schedule.Decides(current.Reason) {
-		return "", fmt.Errorf("nothing can override it now: %s", current.Message)
+		return "", fmt.Errorf("the schedule cannot be overridden now: %s", current.Message)
 	}
 	if target.paused {
-		return "", errors.New("it is paused, or its Cluster is, and nothing is done until it is not")
+		return "", errors.New("the ScheduledMachine or its Cluster is paused, so an override would have no effect: unpause it first")
 	}
 	plan := target.planWith(nil)
 	if o.cancelsStart(current, plan.At(now)) {
@@ -162,7 +164,7 @@ func (o *overrideOptions) apply(ctx context.Context, management live.Reader, tar
 	}
 	message := describeState(target.planWith(override), now)
 	if schedule.Overridden(current.Reason) {
-		message += ". It was " + strings.ToLower(current.Message[:1]) + current.Message[1:]
+		message += ". Previously " + strings.ToLower(current.Message[:1]) + current.Message[1:]
 	}
 	return message, nil
 }
@@ -179,18 +181,18 @@ func (o *overrideOptions) endTime(plan *schedule.Plan, now time.Time) (time.Time
 	end, err := now.Add(o.duration), error(nil)
 	switch {
 	case o.until != "" && o.duration != 0:
-		return end, errors.New("say either --until or --for")
+		return end, errors.New("specify either --until or --for, not both")
 	case o.until != "":
 		end, err = plan.Instant(o.until, now)
 	case o.duration == 0 && o.state == v1alpha1.OverrideStopped:
 		if _, end = plan.Edges(now); end.IsZero() {
-			return end, errors.New("its schedule has no window that will close: say until when, such as --until 22:00 or --for 2h")
+			return end, errors.New("the schedule has no window that will close: specify an end time, such as --until 22:00 or --for 2h")
 		}
 	case o.duration == 0:
-		return end, errors.New("say until when, such as --until 22:00 or --for 2h")
+		return end, errors.New("specify an end time, such as --until 22:00 or --for 2h")
 	}
 	if err == nil && !end.After(now) {
-		err = fmt.Errorf("%s has passed: name a time to come", plan.When(end))
+		err = fmt.Errorf("%s is in the past: specify a future time", plan.When(end))
 	}
 	return end, err
 }
@@ -202,7 +204,7 @@ func describeState(plan *schedule.Plan, now time.Time) string {
 		label = "on"
 	}
 	if state.Until.IsZero() {
-		return label + " without end, as its schedule has it"
+		return label + " indefinitely, according to the schedule"
 	}
 	return fmt.Sprintf("%s until %s, %s from now", label, plan.When(state.Until), duration.HumanDuration(state.Until.Sub(now)))
 }

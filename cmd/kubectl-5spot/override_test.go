@@ -28,7 +28,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-func TestWhatStartAndStopAnswer(t *testing.T) {
+func TestStartAndStopMessages(t *testing.T) {
 	now := time.Date(2026, 12, 21, 16, 50, 0, 0, time.UTC) // A Monday, ten to six in Berlin.
 	office := v1alpha1.Schedule{Timezone: "Europe/Berlin", DaysOfWeek: []string{"mon-fri"}, HoursOfDay: []string{"9-17"}}
 	always := v1alpha1.Schedule{Timezone: "Europe/Berlin", DaysOfWeek: []string{"mon-sun"}, HoursOfDay: []string{"0-23"}}
@@ -43,16 +43,16 @@ func TestWhatStartAndStopAnswer(t *testing.T) {
 		{"until ten", office, now, overrideOptions{state: start, until: "22:00"}, "on until Mon 2026-12-21 22:00 CET (Europe/Berlin), 4h10m from now"},
 		{"for a while", office, now, overrideOptions{state: start, duration: 5 * time.Hour}, "on until Mon 2026-12-21 22:50 CET (Europe/Berlin), 5h from now"},
 		{"start within the window shortens none", office, now, overrideOptions{state: start, duration: time.Minute}, "on until Mon 2026-12-21 18:00 CET (Europe/Berlin), 10m from now"},
-		{"always on", always, now, overrideOptions{state: start, duration: time.Minute}, "on without end, as its schedule has it"},
+		{"always on", always, now, overrideOptions{state: start, duration: time.Minute}, "on indefinitely, according to the schedule"},
 		{"stop for the rest of the window", office, now, overrideOptions{state: stop}, "off until Tue 2026-12-22 09:00 CET (Europe/Berlin), 15h from now"},
 		{"stop for the next window", office, now.Add(4 * time.Hour), overrideOptions{state: stop}, "off until Wed 2026-12-23 09:00 CET (Europe/Berlin), 35h from now"},
 		{"stop for a part of it", office, now, overrideOptions{state: stop, until: "17:55"}, "off until Mon 2026-12-21 17:55 CET (Europe/Berlin), 5m from now"},
-		{"start for ever", office, now, overrideOptions{state: start}, "say until when, such as --until 22:00 or --for 2h"},
-		{"stop what never closes", always, now, overrideOptions{state: stop}, "its schedule has no window that will close: say until when, such as --until 22:00 or --for 2h"},
-		{"both", office, now, overrideOptions{state: start, until: "22:00", duration: time.Hour}, "say either --until or --for"},
-		{"yesterday", office, now, overrideOptions{state: start, until: "2026-12-20T22:00"}, "Sun 2026-12-20 22:00 CET (Europe/Berlin) has passed: name a time to come"},
-		{"back in time", office, now, overrideOptions{state: stop, duration: -time.Hour}, "Mon 2026-12-21 16:50 CET (Europe/Berlin) has passed: name a time to come"},
-		{"no time", office, now, overrideOptions{state: start, until: "ten"}, `"ten" is no time: write it such as 22:00, 2026-12-24, 2026-12-24T18:00 or 2026-12-24T18:00:00+01:00`},
+		{"start for ever", office, now, overrideOptions{state: start}, "specify an end time, such as --until 22:00 or --for 2h"},
+		{"stop what never closes", always, now, overrideOptions{state: stop}, "the schedule has no window that will close: specify an end time, such as --until 22:00 or --for 2h"},
+		{"both", office, now, overrideOptions{state: start, until: "22:00", duration: time.Hour}, "specify either --until or --for, not both"},
+		{"yesterday", office, now, overrideOptions{state: start, until: "2026-12-20T22:00"}, "Sun 2026-12-20 22:00 CET (Europe/Berlin) is in the past: specify a future time"},
+		{"back in time", office, now, overrideOptions{state: stop, duration: -time.Hour}, "Mon 2026-12-21 16:50 CET (Europe/Berlin) is in the past: specify a future time"},
+		{"no time", office, now, overrideOptions{state: start, until: "ten"}, `"ten" is not a valid time: use a format such as 22:00, 2026-12-24, 2026-12-24T18:00 or 2026-12-24T18:00:00+01:00`},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -71,7 +71,7 @@ func TestWhatStartAndStopAnswer(t *testing.T) {
 	}
 }
 
-func TestStopEndsAnOverrideWithoutWhichItWouldNotRun(t *testing.T) {
+func TestStopCancelsStartOverride(t *testing.T) {
 	on, off := schedule.State{Wants: schedule.On}, schedule.State{Wants: schedule.Off}
 	for _, row := range []struct {
 		name         string
@@ -80,7 +80,7 @@ func TestStopEndsAnOverrideWithoutWhichItWouldNotRun(t *testing.T) {
 		undoes       bool
 	}{
 		{"it works late", overrideOptions{state: v1alpha1.OverrideStopped}, on, off, true},
-		{"its window is open", overrideOptions{state: v1alpha1.OverrideStopped}, on, on, false},
+		{"invalid window open", overrideOptions{state: v1alpha1.OverrideStopped}, on, on, false},
 		{"it does not run: the next window is meant", overrideOptions{state: v1alpha1.OverrideStopped}, off, off, false},
 		{"until a given time", overrideOptions{state: v1alpha1.OverrideStopped, until: "22:00"}, on, off, false},
 		{"longer", overrideOptions{state: v1alpha1.OverrideStarted}, on, off, false},
@@ -91,21 +91,21 @@ func TestStopEndsAnOverrideWithoutWhichItWouldNotRun(t *testing.T) {
 	}
 }
 
-// What is stopped by its SharedSchedule is not resumed by itself.
-func TestWhatResumeAnswers(t *testing.T) {
+// Resuming a ScheduledMachine does not remove the override of its SharedSchedule.
+func TestResumeMessage(t *testing.T) {
 	g := NewWithT(t)
-	g.Expect(resumeMessage(schedule.State{Reason: v1alpha1.InWindowReason, Message: "Active."})).To(Equal("the schedule decides. Active."))
-	g.Expect(resumeMessage(schedule.State{Reason: v1alpha1.OverriddenOffReason, Message: "Inactive."})).To(Equal("its SharedSchedule is still overridden. Inactive."))
-	g.Expect(resumeMessage(schedule.State{Reason: v1alpha1.KillSwitchReason, Message: "spec.killSwitch is true"})).To(Equal("no override is left. spec.killSwitch is true"))
+	g.Expect(resumeMessage(schedule.State{Reason: v1alpha1.InWindowReason, Message: "Active."})).To(Equal("following the schedule. Active."))
+	g.Expect(resumeMessage(schedule.State{Reason: v1alpha1.OverriddenOffReason, Message: "Inactive."})).To(Equal("the referenced SharedSchedule still has an override. Inactive."))
+	g.Expect(resumeMessage(schedule.State{Reason: v1alpha1.KillSwitchReason, Message: "spec.killSwitch is true"})).To(Equal("no override remains. spec.killSwitch is true"))
 }
 
-func TestAnEarlierReleaseKnowsNoOverrides(t *testing.T) {
+func TestCommandsWithoutScheduleOverrideCRD(t *testing.T) {
 	logIn(t, management(t))
 	for _, command := range []string{"start batch-worker --for 2h", "resume batch-worker"} {
 		_, err := execute(t, strings.Fields(command)...)
-		NewWithT(t).Expect(err).To(MatchError(ContainSubstring("the provider that is installed there knows no overrides: upgrade it")))
+		NewWithT(t).Expect(err).To(MatchError(ContainSubstring("the installed provider version does not support overrides: upgrade it")))
 	}
 	out, err := execute(t, "preview", "batch-worker")
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
-	NewWithT(t).Expect(out).NotTo(ContainSubstring("is not known"))
+	NewWithT(t).Expect(out).NotTo(ContainSubstring("ScheduleOverrides could not be read"))
 }

@@ -44,22 +44,23 @@ func (p plugin) previewCommand() *cobra.Command {
 	var weeks int
 	cmd := &cobra.Command{
 		Use:   "preview (-f FILE [NAME] | NAME)",
-		Short: "Shows when a ScheduledMachine will run, what it creates and which taints go where",
-		Long: "Shows when a ScheduledMachine will run, by the clock of its schedule and in UTC, what it creates, and\n" +
-			"which taints go where and conflict with what is on its Node now. A file is previewed as if it was applied;\n" +
-			"without a cluster the preview says what it could not look at. Of a SharedSchedule there is the calendar alone.",
-		Example: `  # What would this do, if it was applied?
+		Short: "Show when a ScheduledMachine will run, which objects it creates and which taints it applies",
+		Long: "Show a calendar of when a ScheduledMachine will run, in the schedule's time zone and in UTC. The preview also lists\n" +
+			"the objects it creates, the taints it applies, and any conflicts with the taints on its current Node.\n\n" +
+			"With -f, preview a manifest without applying it. This also works without a cluster; the output then lists the\n" +
+			"checks that were skipped. For a SharedSchedule, only the calendar is shown.",
+		Example: `  # Preview a manifest before applying it
   kubectl 5spot preview -f machine.yaml
 
-  # With holidays that stand in a file of their own
+  # Include a SharedSchedule from another file
   kubectl 5spot preview -f machine.yaml -f holidays.yaml
 
-  # The four weeks around the change of the clocks, as a page to share
+  # Save four weeks around a daylight saving time change as an HTML page
   kubectl 5spot preview batch-worker --at 2026-10-12 --weeks 4 -o html > calendar.html`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			write, hasWriter := outputWriters[output]
 			if !hasWriter && output != "" {
-				return fmt.Errorf("there is no output %q: say -o json or -o html, or leave it out for text", output)
+				return fmt.Errorf("unsupported output format %q: use -o json or -o html, or omit the flag for text", output)
 			}
 			ref, err := parsePreviewArgs(args)
 			if err != nil {
@@ -72,7 +73,7 @@ func (p plugin) previewCommand() *cobra.Command {
 			case ref.name != "":
 				result, err = p.previewLive(cmd.Context(), ref, at, weeks)
 			default:
-				return errors.New("name a ScheduledMachine, or a file that has one with -f")
+				return errors.New("specify a ScheduledMachine, or a manifest file with -f")
 			}
 			if err != nil {
 				return err
@@ -84,10 +85,10 @@ func (p plugin) previewCommand() *cobra.Command {
 			return write(result, cmd.OutOrStdout())
 		},
 	}
-	cmd.Flags().StringArrayVarP(&files, "filename", "f", nil, "`file` or URL of a manifest; - reads it from standard input; may be repeated")
-	cmd.Flags().StringVar(&at, "at", "", "first day and moment, such as 2026-12-24, 22:00 or 2026-12-24T18:00, by the schedule's clock (default now)")
-	cmd.Flags().IntVar(&weeks, "weeks", 2, "length of the calendar")
-	cmd.Flags().StringVarP(&output, "output", "o", "", "json or html (default text)")
+	cmd.Flags().StringArrayVarP(&files, "filename", "f", nil, "Manifest `file` or URL, or - for standard input; can be repeated")
+	cmd.Flags().StringVar(&at, "at", "", "Start of the preview in the schedule's time zone, such as 2026-12-24, 22:00 or 2026-12-24T18:00 (default now)")
+	cmd.Flags().IntVar(&weeks, "weeks", 2, "Number of weeks to show in the calendar")
+	cmd.Flags().StringVarP(&output, "output", "o", "", "Output format: json or html (default text)")
 	return cmd
 }
 
@@ -102,7 +103,7 @@ func parsePreviewArgs(args []string) (objectRef, error) {
 		return objectRef{}, err
 	}
 	if len(refs) > 1 {
-		return objectRef{}, errors.New("a preview is of one ScheduledMachine: run the command once for each")
+		return objectRef{}, errors.New("preview accepts only one object: run the command once for each")
 	}
 	return refs[0], nil
 }
@@ -149,13 +150,13 @@ func (p plugin) previewLive(ctx context.Context, ref objectRef, at string, weeks
 // clusterErr is not nil, it records that error instead.
 func addLiveState(ctx context.Context, result *preview.Preview, management live.Reader, objects inputs.Objects, current explain.Situation, clusterErr error) {
 	if clusterErr != nil {
-		result.Unseen = fmt.Sprintf("what is there now: %v", clusterErr)
+		result.Unseen = fmt.Sprintf("current cluster state: %v", clusterErr)
 		return
 	}
 	missing := management.Missing(ctx, objects.ScheduledMachine)
 	var err error
 	if current.Override, current.SharedOverride, err = management.Overridden(ctx, objects.ScheduledMachine, objects.Shared); err != nil {
-		missing = append(missing, fmt.Sprintf("Whether somebody started or stopped it is not known: %v.", err))
+		missing = append(missing, fmt.Sprintf("ScheduleOverrides could not be read, so the calendar may be inaccurate: %v.", err))
 	}
 	result.See(current, missing)
 }

@@ -35,11 +35,11 @@ func TestPreviewTakesSharedSchedulesFromTheFile(t *testing.T) {
 		ContainSubstring("Thu 2026-12-24  ·········█████··········  09:00-14:00"),
 		ContainSubstring("\nExceptions\n  exceptions[0] forces 2026-12-24 14:00 to 24:00 off (SharedSchedule holidays)\n"+
 			"  exceptions[1] forces 2026-12-25 to 2027-01-01 off (SharedSchedule holidays)\n  exceptions[0] forces 2026-12-30 on\n"),
-		Not(ContainSubstring("missing here")),
+		Not(ContainSubstring("omits the exceptions")),
 	))
 	out, err = run(t, "preview", "-f", example, "-o", "html")
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(out).To(ContainSubstring("<title>shared: when it runs</title>"))
+	g.Expect(out).To(ContainSubstring("<title>shared: schedule preview</title>"))
 
 	content, err := os.ReadFile(example)
 	g.Expect(err).NotTo(HaveOccurred())
@@ -50,21 +50,21 @@ func TestPreviewTakesSharedSchedulesFromTheFile(t *testing.T) {
 	out, err = preview(documents[1:]...)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(out).To(And(
-		ContainSubstring("\nExceptions of what could not be looked at are missing here: SharedSchedule default/holidays. A file may have them.\n"),
+		ContainSubstring("\nThe calendar omits the exceptions of SharedSchedule default/holidays, which could not be read. You can also pass it in a file with -f.\n"),
 		ContainSubstring("Thu 2026-12-24  ·········█████████······  09:00-18:00"),
-		ContainSubstring("\nNot looked at\n")))
+		ContainSubstring("\nNot checked\n")))
 	_, err = preview(documents[2])
 	g.Expect(err).To(MatchError(And(
-		ContainSubstring("SharedSchedule default/office-hours says when it runs, and could not be looked at; a file may have both"),
-		ContainSubstring("--context and --kubeconfig say which it is"))))
+		ContainSubstring("SharedSchedule default/office-hours could not be read; you can also pass it in a file with -f"),
+		ContainSubstring("check --context and --kubeconfig"))))
 
 	// Each may have a file of its own, in any order.
 	out, err = run(t, "preview", "--at", "2026-12-24T15:00", "-f", written(t, documents[2]), "-f", written(t, documents[0]), "-f", written(t, documents[1]))
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(out).To(And(ContainSubstring("Thu 2026-12-24  ·········█████··········  09:00-14:00"), Not(ContainSubstring("missing here"))))
+	g.Expect(out).To(And(ContainSubstring("Thu 2026-12-24  ·········█████··········  09:00-14:00"), Not(ContainSubstring("omits the exceptions"))))
 
 	_, err = preview(documents[0], strings.Replace(documents[1], "mon-fri", "Mon-Fri", 1), documents[2])
-	g.Expect(err).To(MatchError(ContainSubstring("spec.daysOfWeek[0]: Invalid value: \"Mon-Fri\": days are mon, tue")))
+	g.Expect(err).To(MatchError(ContainSubstring("spec.daysOfWeek[0]: Invalid value: \"Mon-Fri\": valid days are mon, tue")))
 }
 
 // Who writes one looks at it before anybody refers to it.
@@ -83,12 +83,12 @@ func TestPreviewShowsASharedScheduleAlone(t *testing.T) {
 			g := NewWithT(t)
 			out, err := run(t, append([]string{"preview", "--at", "2026-12-24"}, strings.Fields(args)...)...)
 			g.Expect(err).NotTo(HaveOccurred())
-			g.Expect(out).To(And(HavePrefix("default/office-hours, SharedSchedule\n"), ContainSubstring(says), ContainSubstring("\nNot looked at\n"),
-				Not(ContainSubstring("Created")), Not(ContainSubstring("Taints"))))
+			g.Expect(out).To(And(HavePrefix("default/office-hours, SharedSchedule\n"), ContainSubstring(says), ContainSubstring("\nNot checked\n"),
+				Not(ContainSubstring("Objects created")), Not(ContainSubstring("Taints"))))
 		})
 	}
 	_, err = run(t, "preview", "-f", both)
-	NewWithT(t).Expect(err).To(MatchError(HaveSuffix("has no ScheduledMachine: name a file that has, or one SharedSchedule")))
+	NewWithT(t).Expect(err).To(MatchError(HaveSuffix("has no ScheduledMachine: specify a file that contains a ScheduledMachine or exactly one SharedSchedule")))
 
 	logIn(t, management(t))
 	out, err := execute(t, "preview", "sharedschedule/nights", "--at", "2026-12-24")

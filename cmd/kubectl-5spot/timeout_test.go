@@ -47,13 +47,13 @@ func silent(t *testing.T) (server string, accepted <-chan net.Conn) {
 	return "http://" + listener.Addr().String(), connections
 }
 
-func TestASilentClusterIsGivenUp(t *testing.T) {
+func TestCommandsTimeOutOnUnresponsiveCluster(t *testing.T) {
 	NewWithT(t).Expect(newCommand().PersistentFlags().Lookup("request-timeout").DefValue).To(Equal("15s"))
 	file := manifest(t)
 	server, accepted := silent(t)
 	logIn(t, server)
-	says := And(ContainSubstring("the management cluster does not answer"), ContainSubstring(server),
-		ContainSubstring("--context and --kubeconfig say which it is"), ContainSubstring("--request-timeout"))
+	says := And(ContainSubstring("the request to the management cluster timed out"), ContainSubstring(server),
+		ContainSubstring("select another cluster with --context or --kubeconfig"), ContainSubstring("--request-timeout"))
 	for _, command := range []string{"explain x", "nodes", "preview x", "preview sharedschedule/x", "resume x", "preview -f " + file} {
 		t.Run(command, func(t *testing.T) {
 			g := NewWithT(t)
@@ -62,7 +62,7 @@ func TestASilentClusterIsGivenUp(t *testing.T) {
 			g.Expect(accepted).To(BeEmpty(), "one request is enough to know")
 			if strings.Contains(command, "-f") {
 				g.Expect(err).NotTo(HaveOccurred())
-				g.Expect(out).To(And(ContainSubstring("█ on"), ContainSubstring("\nNot looked at\n  what is there now: "), says))
+				g.Expect(out).To(And(ContainSubstring("█ on"), ContainSubstring("\nNot checked\n  current cluster state: "), says))
 				return
 			}
 			g.Expect(err).To(MatchError(says))
@@ -70,10 +70,10 @@ func TestASilentClusterIsGivenUp(t *testing.T) {
 	}
 }
 
-func TestACalendarNeedsTheScheduledMachineAlone(t *testing.T) {
+func TestPreviewToleratesTimeoutsOnRelatedObjects(t *testing.T) {
 	for silent, says := range map[string]string{
-		"machines/batch-worker": "\nNot looked at\n  what is there now: the management cluster does not answer",
-		"clusters/my-cluster":   "\nNot all that its Machine needs could be looked at: the management cluster does not answer",
+		"machines/batch-worker": "\nNot checked\n  current cluster state: the request to the management cluster timed out",
+		"clusters/my-cluster":   "\nSome prerequisites of the Machine could not be checked: the request to the management cluster timed out",
 	} {
 		t.Run(silent, func(t *testing.T) {
 			g := NewWithT(t)

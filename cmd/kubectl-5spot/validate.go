@@ -170,19 +170,19 @@ func typeErrorHint(path string, value any, message string) string {
 	inExceptionsFrom := strings.Contains(path, ".exceptionsFrom[")
 	switch {
 	case expects("array") && strings.HasSuffix(path, ".exceptionsFrom"):
-		return fmt.Sprintf("write a list: [{name: %v}]", value)
+		return fmt.Sprintf("must be a list: [{name: %v}]", value)
 	case expects("object") && (inExceptionsFrom || strings.HasSuffix(path, "schedule.ref")):
-		return fmt.Sprintf("write {name: %v}", value)
+		return fmt.Sprintf("must be an object: {name: %v}", value)
 	case expects("string") && isInteger && (strings.HasSuffix(path, "Timeout") || strings.HasSuffix(path, ".startEarly")):
-		return fmt.Sprintf("write a unit, too, such as %vm for minutes", value)
+		return fmt.Sprintf("must include a unit, such as %vm for minutes", value)
 	case expects("array"):
-		return fmt.Sprintf(`write a list: ["%v"]`, value)
+		return fmt.Sprintf(`must be a list: ["%v"]`, value)
 	case expects("string") && isInteger:
-		return fmt.Sprintf(`put it in quotes: "%v"`, value)
+		return fmt.Sprintf(`must be a string; put it in quotes: "%v"`, value)
 	case expects("string"): // The parsed value may differ from the input, such as true for yes or 1.3 for 1.30.
-		return fmt.Sprintf(`put what you wrote in quotes, such as "%v"`, value)
+		return fmt.Sprintf(`must be a string; put the value in quotes, such as "%v"`, value)
 	case unquoted != nil && !isString:
-		return fmt.Sprintf("write it without quotes: %v", value)
+		return fmt.Sprintf("must not be a string; remove the quotes: %v", value)
 	}
 	return message
 }

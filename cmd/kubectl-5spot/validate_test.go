@@ -34,27 +34,27 @@ func edited(t *testing.T, old, text string) string {
 	return written(t, strings.Replace(string(content), old, text, 1))
 }
 
-func TestWhatTheAPIServerRefusesIsNotPreviewed(t *testing.T) {
+func TestPreviewRejectsInvalidManifests(t *testing.T) {
 	const hours, value, name, timeout = `hoursOfDay: ["9-17"]`, "value: batch", "name: batch-worker", "gracefulShutdownTimeout: 5m"
 	for _, row := range []struct{ old, text, error string }{
-		{hours, "hoursOfDay: [8-10, 9]", `spec.schedule.hoursOfDay[1]: Invalid value: 9: put it in quotes: "9"`},
-		{hours, "hoursOfDay: 9-17", `spec.schedule.hoursOfDay: Invalid value: "9-17": write a list: ["9-17"]`},
+		{hours, "hoursOfDay: [8-10, 9]", `spec.schedule.hoursOfDay[1]: Invalid value: 9: must be a string; put it in quotes: "9"`},
+		{hours, "hoursOfDay: 9-17", `spec.schedule.hoursOfDay: Invalid value: "9-17": must be a list: ["9-17"]`},
 		{hours, "hoursOfDay: {from: 9}", `spec.schedule.hoursOfDay: Invalid value: {"from":9}: must be of type array: "object"`},
 		{hours, "hoursOfDay: [" + strings.Repeat("9-17, ", 51) + "]", "spec.schedule.hoursOfDay: Invalid value: should have at most 50 items"},
-		{hours, hours + "\n    exceptionsFrom: holidays", `spec.schedule.exceptionsFrom: Invalid value: "holidays": write a list: [{name: holidays}]`},
-		{hours, hours + "\n    exceptionsFrom: [holidays]", `spec.schedule.exceptionsFrom[0]: Invalid value: "holidays": write {name: holidays}`},
-		{hours, "ref: office-hours", `spec.schedule.ref: Invalid value: "office-hours": write {name: office-hours}`},
-		{value, "value: yes", `spec.nodeTaints[0].value: Invalid value: true: put what you wrote in quotes, such as "true"`},
-		{"version: v1.36.4", "version: 1.36", `spec.version: Invalid value: 1.36: put what you wrote in quotes, such as "1.36"`},
-		{timeout, `killSwitch: "false"`, `spec.killSwitch: Invalid value: "false": write it without quotes: false`},
+		{hours, hours + "\n    exceptionsFrom: holidays", `spec.schedule.exceptionsFrom: Invalid value: "holidays": must be a list: [{name: holidays}]`},
+		{hours, hours + "\n    exceptionsFrom: [holidays]", `spec.schedule.exceptionsFrom[0]: Invalid value: "holidays": must be an object: {name: holidays}`},
+		{hours, "ref: office-hours", `spec.schedule.ref: Invalid value: "office-hours": must be an object: {name: office-hours}`},
+		{value, "value: yes", `spec.nodeTaints[0].value: Invalid value: true: must be a string; put the value in quotes, such as "true"`},
+		{"version: v1.36.4", "version: 1.36", `spec.version: Invalid value: 1.36: must be a string; put the value in quotes, such as "1.36"`},
+		{timeout, `killSwitch: "false"`, `spec.killSwitch: Invalid value: "false": must not be a string; remove the quotes: false`},
 		{timeout, "killSwitch: never", `spec.killSwitch: Invalid value: "never": must be of type boolean: "string"`},
 		{timeout, "priority: 4294967306", "spec.priority: Invalid value: should be less than or equal to 255"},
-		{timeout, "gracefulShutdownTimeout: 5", "spec.gracefulShutdownTimeout: Invalid value: 5: write a unit, too, such as 5m for minutes"},
-		{timeout, "startEarly: 10", "spec.startEarly: Invalid value: 10: write a unit, too, such as 10m for minutes"},
-		{timeout, "gracefulShutdownTimeout: 5 minutes", `spec.gracefulShutdownTimeout: Invalid value: "5 minutes": write hours, minutes and seconds`},
-		{"kind: HostMachine\n    spec: {}", "kind: HostMachine", "spec.infrastructureSpec.spec: Required value"},
-		{name, "name: 7", "metadata.name of type string: put it in quotes"},
-		{name, "labels: {example.com/team: 7}", "metadata.labels of type string: put it in quotes"},
+		{timeout, "gracefulShutdownTimeout: 5", "spec.gracefulShutdownTimeout: Invalid value: 5: must include a unit, such as 5m for minutes"},
+		{timeout, "startEarly: 10", "spec.startEarly: Invalid value: 10: must include a unit, such as 10m for minutes"},
+		{timeout, "gracefulShutdownTimeout: 5 minutes", `spec.gracefulShutdownTimeout: Invalid value: "5 minutes": must be a duration of at most 24h in hours, minutes and seconds`},
+		{"kind: DevMachine\n    spec: {backend: {docker: {}}}", "kind: DevMachine", "spec.infrastructureSpec.spec: Required value"},
+		{name, "name: 7", "metadata.name of type string: put the value in quotes"},
+		{name, "labels: {example.com/team: 7}", "metadata.labels of type string: put the value in quotes"},
 		{name, "labels: {a: b}", "metadata.name: Required value"},
 		{name, "name: Batch-Worker", `metadata.name: Invalid value: "Batch-Worker": a lowercase RFC 1123 subdomain must consist of lower case`},
 		{name, "name: " + strings.Repeat("a", 64), "metadata.name: Too long: may not be more than 63 bytes"},
@@ -69,11 +69,11 @@ func TestWhatTheAPIServerRefusesIsNotPreviewed(t *testing.T) {
 	NewWithT(t).Expect(err).NotTo(HaveOccurred(), "the API server drops null")
 }
 
-func TestWhatTheClusterWouldRefuseIsNoted(t *testing.T) {
+func TestPreviewWarnsIfClusterWouldRejectManifest(t *testing.T) {
 	for _, row := range []struct{ old, text, note string }{
-		{"clusterName: my-cluster", "clusterName: other", "It cannot be applied: spec.clusterName is my-cluster and cannot be changed."},
+		{"clusterName: my-cluster", "clusterName: other", "The manifest cannot be applied: spec.clusterName is my-cluster and cannot be changed."},
 		{"infrastructure.cluster.x-k8s.io/v1beta2", "infrastructure.cluster.x-k8s.io/v1",
-			"HostMachine is not served as infrastructure.cluster.x-k8s.io/v1: no Machine is created until you write infrastructure.cluster.x-k8s.io/v1beta2"},
+			"DevMachine is not served as infrastructure.cluster.x-k8s.io/v1: no Machine is created until you change apiVersion to infrastructure.cluster.x-k8s.io/v1beta2"},
 	} {
 		t.Run(row.text, func(t *testing.T) {
 			g, file := NewWithT(t), edited(t, row.old, row.text)

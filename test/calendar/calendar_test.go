@@ -148,9 +148,9 @@ func TestPage(t *testing.T) {
 		g.Expect(said).To(ContainElements(
 			`"heading" "batch-worker"`,
 			`"navigation" "On this page"`,
-			`"region" "When it is on"`, `"table" "When it is on"`, `"columnheader" "Europe/Berlin"`, `"columnheader" "Hours of the day"`,
+			`"region" "Active hours"`, `"table" "Active hours"`, `"columnheader" "Europe/Berlin"`, `"columnheader" "Hours of the day"`,
 			`"rowheader" "Sun 2026-10-25"`, `"image" "On for 7 h"`,
-			`"StaticText" "the clock changes: 03:00 CEST becomes 02:00 CET"`,
+			`"StaticText" "clock change (DST): 03:00 CEST becomes 02:00 CET"`,
 			`"StaticText" "09:00-17:30"`, `"StaticText" "07:00-15:30"`, `"StaticText" "08:00-16:30"`,
 		))
 	})
@@ -163,7 +163,7 @@ func TestPage(t *testing.T) {
 			stops = append(stops, ask[string](t, tab, `document.activeElement.getAttribute('aria-labelledby') || document.activeElement.textContent`))
 			g.Expect(ask[string](t, tab, `getComputedStyle(document.activeElement).outline`)).To(ContainSubstring("solid 3px"), "the focus is seen")
 		}
-		g.Expect(stops).To(Equal([]string{"Week of Thu 2026-10-22", "Week of Thu 2026-10-29", "What is created", "Taints", "calendar"}))
+		g.Expect(stops).To(Equal([]string{"Week of Thu 2026-10-22", "Week of Thu 2026-10-29", "Created objects", "Taints", "calendar"}))
 	})
 
 	t.Run("fits a telephone, and loads nothing", func(t *testing.T) {

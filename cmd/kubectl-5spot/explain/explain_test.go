@@ -88,46 +88,46 @@ func TestMachine(t *testing.T) {
 		says Answer
 	}{
 		{"runs", Situation{ScheduledMachine: scheduled(open, machineReady(metav1.ConditionTrue, "Ready", "")), Machine: machine()},
-			Answer{"Machine a is there.", []string{isOpen, "It is Ready."}}},
+			Answer{"Machine a exists.", []string{isOpen, "The Machine is Ready."}}},
 		{"runs outside its window", Situation{ScheduledMachine: scheduled(condition(v1alpha1.ScheduleActiveCondition, metav1.ConditionTrue, v1alpha1.OverriddenOnReason,
 			`Active until Thu 2026-10-22 22:00 CEST (Europe/Berlin): started by anna, "release night".`)), Machine: machine()},
-			Answer{"Machine a is there.", []string{`Whatever its schedule says, it is active until Thu 2026-10-22 22:00 CEST (Europe/Berlin): started by anna, "release night".`}}},
+			Answer{"Machine a exists.", []string{`A ScheduleOverride makes the schedule active until Thu 2026-10-22 22:00 CEST (Europe/Berlin): started by anna, "release night".`}}},
 		{"is being made, as it should", Situation{ScheduledMachine: scheduled(open, machineReady(metav1.ConditionFalse, "NotReady", "* NodeHealthy: Waiting for a Node"),
 			condition(v1alpha1.ReadyCondition, metav1.ConditionTrue, v1alpha1.MachineStartingReason, "MachineReady: * NodeHealthy: Waiting for a Node")), Machine: machine()},
-			Answer{"Machine a is there.", []string{isOpen, "It is starting: * NodeHealthy: Waiting for a Node."}}},
+			Answer{"Machine a exists.", []string{isOpen, "The Machine is starting: * NodeHealthy: Waiting for a Node."}}},
 		{"takes too long to be made", Situation{ScheduledMachine: scheduled(open, machineReady(metav1.ConditionFalse, "NotReady", "* NodeHealthy: Waiting for a Node")), Machine: machine()},
-			Answer{"Machine a is there.", []string{isOpen, "It is not Ready: * NodeHealthy: Waiting for a Node."}}},
+			Answer{"Machine a exists.", []string{isOpen, "The Machine is not Ready: * NodeHealthy: Waiting for a Node."}}},
 		{"is outside its window", Situation{ScheduledMachine: scheduled(closed, machineReady(metav1.ConditionFalse, "NoMachine", closed.Message))},
-			Answer{"Machine a is not there.", []string{isShut}}},
+			Answer{"Machine a does not exist.", []string{isShut}}},
 		{"is shutting down", Situation{ScheduledMachine: scheduled(closed, machineReady(metav1.ConditionFalse, "ShuttingDown", "Machine a is deleted at 2026-10-22T16:05:00Z unless the window opens again"),
 			condition(v1alpha1.ReadyCondition, metav1.ConditionTrue, "ShuttingDown", "MachineReady: Machine a is deleted at 2026-10-22T16:05:00Z unless the window opens again")), Machine: machine()},
-			Answer{"Machine a is there.", []string{isShut, "Machine a is deleted at 2026-10-22T16:05:00Z unless the window opens again."}}},
+			Answer{"Machine a exists.", []string{isShut, "Machine a is deleted at 2026-10-22T16:05:00Z unless the window opens again."}}},
 		{"is going", Situation{ScheduledMachine: scheduled(closed, machineReady(metav1.ConditionFalse, "Deleting", "Drain not completed yet")), Machine: machine(deleted)},
-			Answer{"Machine a is being deleted, since 2026-10-22T16:05:00Z.", []string{isShut, "Drain not completed yet."}}},
+			Answer{"Machine a is being deleted (since 2026-10-22T16:05:00Z).", []string{isShut, "Drain not completed yet."}}},
 		{"has a name that is taken", Situation{ScheduledMachine: scheduled(open, machineReady(metav1.ConditionFalse, "NameTaken", "Machine a exists and does not belong to this ScheduledMachine")), Machine: machine(foreign)},
-			Answer{"Machine a is there, but it is not this ScheduledMachine's.", []string{isOpen, "Machine a exists and does not belong to this ScheduledMachine."}}},
+			Answer{"Machine a exists, but this ScheduledMachine does not own it.", []string{isOpen, "Machine a exists and does not belong to this ScheduledMachine."}}},
 		{"is killed", Situation{ScheduledMachine: scheduled(condition(v1alpha1.ScheduleActiveCondition, metav1.ConditionFalse, v1alpha1.KillSwitchReason, "spec.killSwitch is true; set it to false"))},
-			Answer{"Machine a is not there.", []string{"spec.killSwitch is true; set it to false."}}},
+			Answer{"Machine a does not exist.", []string{"spec.killSwitch is true; set it to false."}}},
 		{"is invalid", Situation{ScheduledMachine: scheduled(
 			condition(v1alpha1.ScheduleActiveCondition, metav1.ConditionUnknown, v1alpha1.InvalidSpecReason, "The spec is invalid: nothing new starts"),
 			condition(v1alpha1.ScheduleValidCondition, metav1.ConditionFalse, v1alpha1.InvalidSpecReason, "spec.schedule.timezone: write Europe/Berlin"))},
-			Answer{"Machine a is not there.", []string{"The spec is invalid: nothing new starts.", "spec.schedule.timezone: write Europe/Berlin."}}},
+			Answer{"Machine a does not exist.", []string{"The spec is invalid: nothing new starts.", "spec.schedule.timezone: write Europe/Berlin."}}},
 		{"is outside its window, and could not be made", Situation{ScheduledMachine: scheduled(closed, machineReady(metav1.ConditionFalse, "NoMachine", closed.Message),
 			condition(v1alpha1.ObjectsValidCondition, metav1.ConditionFalse, v1alpha1.TemplateNotFoundReason, "spec.bootstrapRef: create it"))},
-			Answer{"Machine a is not there.", []string{isShut, "spec.bootstrapRef: create it."}}},
+			Answer{"Machine a does not exist.", []string{isShut, "spec.bootstrapRef: create it."}}},
 		{"was made before an edit", Situation{ScheduledMachine: scheduled(open, machineReady(metav1.ConditionTrue, "Ready", ""),
 			condition(v1alpha1.MachineUpToDateCondition, metav1.ConditionFalse, v1alpha1.NextMachineReason, "Edited since: spec.version")), Machine: machine()},
-			Answer{"Machine a is there.", []string{isOpen, "Edited since: spec.version.", "It is Ready."}}},
+			Answer{"Machine a exists.", []string{isOpen, "Edited since: spec.version.", "The Machine is Ready."}}},
 		{"is paused", Situation{ScheduledMachine: scheduled(isPaused)},
-			Answer{"Machine a is not there.", []string{"It is paused, and nothing is done until it is not: Cluster spec.paused is set to true."}}},
+			Answer{"Machine a does not exist.", []string{"Reconciliation is paused: Cluster spec.paused is set to true."}}},
 		{"is paused while it is to go", Situation{ScheduledMachine: going(scheduled(open, isPaused, machineReady(metav1.ConditionTrue, "Ready", ""))), Machine: machine()},
-			Answer{"Machine a is there.", []string{"Its ScheduledMachine is being deleted, since 2026-10-22T16:00:00Z.",
-				"It is paused, and nothing is done until it is not: Cluster spec.paused is set to true.", isOpen, "It was Ready when it was last looked at."}}},
+			Answer{"Machine a exists.", []string{"The ScheduledMachine is being deleted (since 2026-10-22T16:00:00Z).",
+				"Reconciliation is paused: Cluster spec.paused is set to true.", isOpen, "The Machine was Ready when it was last checked."}}},
 		{"is out of the controller's reach", Situation{ScheduledMachine: scheduled(open, unreachable, machineReady(metav1.ConditionTrue, "Ready", "")), Machine: machine()},
-			Answer{"Machine a is there.", []string{isOpen, "It was Ready when it was last looked at."}}},
-		{"was never looked at", Situation{ScheduledMachine: scheduled()}, Answer{"Machine a is not there.", []string{notReconciledMessage}}},
+			Answer{"Machine a exists.", []string{isOpen, "The Machine was Ready when it was last checked."}}},
+		{"was never looked at", Situation{ScheduledMachine: scheduled()}, Answer{"Machine a does not exist.", []string{notReconciledMessage}}},
 		{"was just edited", Situation{ScheduledMachine: func() *v1alpha1.ScheduledMachine { sm := scheduled(closed); sm.Generation++; return sm }()},
-			Answer{"Machine a is not there.", []string{"The controller has not acted upon the latest edit yet; what follows is of the spec before it.", isShut}}},
+			Answer{"Machine a does not exist.", []string{"The controller has not processed the latest edit yet. The following describes the previous spec.", isShut}}},
 	} {
 		t.Run(row.what, func(t *testing.T) { NewWithT(t).Expect(Machine(row.is)).To(Equal(row.says)) })
 	}
@@ -163,39 +163,39 @@ func TestNode(t *testing.T) {
 			Answer{"There is no Node.", []string{"There is no Machine."}}},
 		{"has its taints", Situation{ScheduledMachine: scheduled(), Machine: machine(joined), Node: node("True", both, workload("batch"), dedicated)},
 			Answer{"Node n has 2 of 2 declared taints.", []string{
-				"workload=batch:NoSchedule is there, applied by 5-Spot.", "dedicated=ml:NoExecute is there, applied by 5-Spot."}}},
+				"workload=batch:NoSchedule is present, applied by 5-Spot.", "dedicated=ml:NoExecute is present, applied by 5-Spot."}}},
 		{"is not Ready", Situation{ScheduledMachine: scheduled(), Machine: machine(joined), Node: node("False", "", dedicated)},
 			Answer{"Node n has 1 of 2 declared taints.", []string{
-				"It is not Ready: nothing is changed until it is.",
-				"dedicated=ml:NoExecute is there, set by somebody else: 5-Spot never removes it.",
-				"workload=batch:NoSchedule is added by 5-Spot once the Node is Ready."}}},
+				"The Node is not Ready. Its taints are not changed until it becomes Ready.",
+				"dedicated=ml:NoExecute is present, set by another user or controller: 5-Spot never removes it.",
+				"workload=batch:NoSchedule will be added by 5-Spot once the Node is Ready."}}},
 		{"has an admin's taint in the way, and those of others", Situation{ScheduledMachine: scheduled(), Machine: machine(joined),
 			Node: node("True", both, workload("web"), dedicated, other("team"), other("machine"), other("aether.io/agent-not-ready"), other("node.kubernetes.io/unschedulable"))},
 			Answer{"Node n has 1 of 2 declared taints.", []string{
-				`Conflict: workload:NoSchedule is declared as "batch", was applied as "batch" and has been changed to "web" by somebody else. ` +
-					"Declare that value in spec.nodeTaints, or declare the taint no more, or remove it in the workload cluster: kubectl --kubeconfig $WORKLOAD taint node n workload:NoSchedule-",
-				"dedicated=ml:NoExecute is there, applied by 5-Spot.",
-				"team:NoSchedule is there as well: somebody else set it, and 5-Spot never touches it.",
-				"machine:NoSchedule is there as well: Cluster API keeps it.",
+				`Conflict: workload:NoSchedule is declared as "batch", was applied as "batch" and has been changed to "web" by another user or controller. ` +
+					"In spec.nodeTaints, declare the Node's value or delete the entry. Alternatively, remove the taint from the Node: kubectl --kubeconfig $WORKLOAD taint node n workload:NoSchedule-",
+				"dedicated=ml:NoExecute is present, applied by 5-Spot.",
+				"team:NoSchedule is there as well: another user or controller set it, and 5-Spot never changes it.",
+				"machine:NoSchedule is also present: Cluster API manages it.",
 				"aether.io/agent-not-ready:NoSchedule is there as well: Aether keeps Pods away until its agent on the Node is Ready.",
-				"node.kubernetes.io/unschedulable:NoSchedule is there as well: Kubernetes sets and removes it."}}},
+				"node.kubernetes.io/unschedulable:NoSchedule is also present: Kubernetes sets and removes it."}}},
 		{"refuses a write", Situation{ScheduledMachine: tainted(metav1.ConditionFalse, v1alpha1.PatchFailedReason, "The workload cluster refused: ask first"), Machine: machine(joined), Node: node("True", both, workload("batch"))},
 			Answer{"Node n has 1 of 2 declared taints.", []string{"The workload cluster refused: ask first.",
-				"workload=batch:NoSchedule is there, applied by 5-Spot.", "dedicated=ml:NoExecute is added by 5-Spot once the Node is Ready, and evicts Pods there that do not tolerate it."}}},
+				"workload=batch:NoSchedule is present, applied by 5-Spot.", "dedicated=ml:NoExecute will be added by 5-Spot once the Node is Ready, and will evict Pods that do not tolerate it."}}},
 		{"is out of the controller's reach", Situation{ScheduledMachine: scheduled(unreachable), Machine: machine(joined), Node: node("True", both, workload("batch"), dedicated)},
 			Answer{"Node n has 2 of 2 declared taints.", []string{
-				"The controller says: NodeTainted is Unknown, ClusterUnreachable. Workload cluster c cannot be reached: is its API server up?",
-				"workload=batch:NoSchedule is there, applied by 5-Spot.", "dedicated=ml:NoExecute is there, applied by 5-Spot."}}},
+				"The controller reports NodeTainted=Unknown (ClusterUnreachable). Workload cluster c cannot be reached: is its API server up?",
+				"workload=batch:NoSchedule is present, applied by 5-Spot.", "dedicated=ml:NoExecute is present, applied by 5-Spot."}}},
 		{"goes with its ScheduledMachine", Situation{ScheduledMachine: going(scheduled()), Machine: machine(joined), Node: node("True", both, workload("batch"), dedicated)},
-			Answer{"Node n has 2 of 2 declared taints.", []string{"Its Machine is on its way out: the taints stay as they are.",
-				"workload=batch:NoSchedule is there, applied by 5-Spot.", "dedicated=ml:NoExecute is there, applied by 5-Spot."}}},
+			Answer{"Node n has 2 of 2 declared taints.", []string{"The Machine is shutting down, so the declared taints are no longer updated.",
+				"workload=batch:NoSchedule is present, applied by 5-Spot.", "dedicated=ml:NoExecute is present, applied by 5-Spot."}}},
 		{"goes with its Machine", Situation{ScheduledMachine: scheduled(), Machine: machine(joined, deleted), Node: node("True", both, workload("batch"), dedicated)},
-			Answer{"Node n has 2 of 2 declared taints.", []string{"Its Machine is on its way out: the taints stay as they are.",
-				"workload=batch:NoSchedule is there, applied by 5-Spot.", "dedicated=ml:NoExecute is there, applied by 5-Spot."}}},
+			Answer{"Node n has 2 of 2 declared taints.", []string{"The Machine is shutting down, so the declared taints are no longer updated.",
+				"workload=batch:NoSchedule is present, applied by 5-Spot.", "dedicated=ml:NoExecute is present, applied by 5-Spot."}}},
 		{"cannot be read", Situation{ScheduledMachine: tainted(metav1.ConditionTrue, v1alpha1.TaintsAppliedReason, ""), Machine: machine(joined), NodeProblem: errors.New("no answer")},
-			Answer{"Node n could not be looked at.", []string{"no answer.", "The controller says: NodeTainted is True, Applied."}}},
+			Answer{"Node n could not be read.", []string{"no answer.", "The controller reports NodeTainted=True (Applied)."}}},
 		{"has gone before its Machine", Situation{ScheduledMachine: scheduled(), Machine: machine(joined, deleted)},
-			Answer{"Node n does not exist any more.", []string{"Its Machine is on its way out."}}},
+			Answer{"Node n no longer exists.", []string{"The Machine is shutting down."}}},
 	} {
 		t.Run(row.what, func(t *testing.T) { NewWithT(t).Expect(Node(row.is)).To(Equal(row.says)) })
 	}
@@ -208,14 +208,14 @@ func TestTaintsThatChange(t *testing.T) {
 		corev1.Taint{Key: "machine", Value: "x", Effect: "NoSchedule"})
 	declared := Declaration{In: "spec.nodeTaints", Taints: []v1alpha1.NodeTaint{{Key: "workload", Value: "new", Effect: "NoSchedule"}, {Key: "machine", Value: "y", Effect: "NoSchedule"}}}
 	g.Expect(Taints(n, declared)).To(Equal([]Taint{
-		{Text: `kept:NoSchedule is declared no more, was applied as "1" and has been changed to "2" by somebody else: it is kept.`},
-		{Text: `Conflict: machine:NoSchedule is declared as "y" and is kept at "x" by the Machine's own spec.taints. Take it out of spec.nodeTaints or out of the Machine's spec.taints.`, Conflict: true},
-		{Text: "workload=new:NoSchedule replaces the value that 5-Spot applied before, once the Node is Ready."},
+		{Text: `kept:NoSchedule is no longer declared, was applied as "1" and has been changed to "2" by another user or controller, so it stays on the Node.`},
+		{Text: `Conflict: machine:NoSchedule is declared as "y" and is kept at "x" by the Machine's own spec.taints. Remove the taint from spec.nodeTaints or from the Machine's spec.taints.`, Conflict: true},
+		{Text: "workload=new:NoSchedule will replace the value that 5-Spot applied earlier, once the Node is Ready."},
 		{Text: "gone:NoSchedule is not in spec.nodeTaints: 5-Spot removes it once the Node is Ready, unless its Cluster declares it."},
 	}))
 	n.Annotations[v1alpha1.AppliedTaintsAnnotation] = "broken"
-	g.Expect(Taints(n, Declaration{})).To(ConsistOf(HaveField("Text", HavePrefix("No taint counts as 5-Spot's until"))))
+	g.Expect(Taints(n, Declaration{})).To(ConsistOf(HaveField("Text", HavePrefix("The Node's taint ownership annotation is invalid. 5-Spot owns no taints until"))))
 	g.Expect(Taints(node("True", "", corev1.Taint{Key: v1alpha1.ClosingTaint, Effect: "NoSchedule"}), Declaration{})).To(Equal([]Taint{
-		{Text: "5spot.finos.org/closing:NoSchedule keeps new Pods away since the window closed: 5-Spot removes it when that opens again."},
+		{Text: "5spot.finos.org/closing:NoSchedule keeps new Pods off the Node because the window has closed: 5-Spot removes it if the window opens again."},
 	}))
 }

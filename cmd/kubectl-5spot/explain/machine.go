@@ -28,18 +28,18 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-const notReconciledMessage = "No controller has looked at it yet. Is the manager running (kubectl -n caap5spot-system get pods,leases), " +
-	"and do its flags --namespace and --watch-filter let it see this object?"
+const notReconciledMessage = "The ScheduledMachine has not been reconciled yet. Check that the manager is running (kubectl -n caap5spot-system get pods,leases) " +
+	"and that its --namespace and --watch-filter flags include this object."
 
 // Machine explains why the Machine of a ScheduledMachine or pool does or does not exist.
 func Machine(s Situation) Answer {
 	sm := s.ScheduledMachine
 	a := Answer{Says: machineSummary(s)}
 	if sm != nil && !sm.DeletionTimestamp.IsZero() {
-		a.addReason(fmt.Sprintf("Its ScheduledMachine is being deleted, since %s.", sm.DeletionTimestamp.UTC().Format(time.RFC3339)))
+		a.addReason(fmt.Sprintf("The ScheduledMachine is being deleted (since %s).", sm.DeletionTimestamp.UTC().Format(time.RFC3339)))
 	}
 	if conditions.IsTrue(s.conditionSource(), v1alpha1.PausedCondition) {
-		a.addReason("It is paused, and nothing is done until it is not: " + withPeriod(conditions.GetMessage(s.conditionSource(), v1alpha1.PausedCondition)))
+		a.addReason("Reconciliation is paused: " + withPeriod(conditions.GetMessage(s.conditionSource(), v1alpha1.PausedCondition)))
 	}
 	if s.Pool != nil {
 		return explainPoolMachine(s, a)
@@ -52,11 +52,11 @@ func Machine(s Situation) Answer {
 		return a
 	}
 	if active.ObservedGeneration < sm.Generation {
-		a.addReason("The controller has not acted upon the latest edit yet; what follows is of the spec before it.")
+		a.addReason("The controller has not processed the latest edit yet. The following describes the previous spec.")
 	}
 	switch message := strings.ToLower(active.Message[:1]) + active.Message[1:]; {
 	case schedule.Overridden(active.Reason):
-		a.addReason("Whatever its schedule says, it is " + message)
+		a.addReason("A ScheduleOverride makes the schedule " + message)
 	case schedule.Decides(active.Reason):
 		a.addReason("The schedule is " + message)
 	default:
@@ -73,9 +73,9 @@ func Machine(s Situation) Answer {
 	case ready.Status == metav1.ConditionTrue:
 		a.addReason(s.readyMessage())
 	case owned && conditions.GetReason(sm, v1alpha1.ReadyCondition) == v1alpha1.MachineStartingReason:
-		a.addReason("It is starting: " + withPeriod(ready.Message))
+		a.addReason("The Machine is starting: " + withPeriod(ready.Message))
 	case owned && s.Machine.DeletionTimestamp.IsZero() && !conditions.IsTrue(sm, v1alpha1.ReadyCondition):
-		a.addReason("It is not Ready: " + withPeriod(ready.Message))
+		a.addReason("The Machine is not Ready: " + withPeriod(ready.Message))
 	default: // Includes expected states, such as the grace period, in which the ScheduledMachine is still Ready.
 		a.addReason(withPeriod(ready.Message))
 	}
@@ -86,23 +86,23 @@ func Machine(s Situation) Answer {
 // is paused or the workload cluster is unreachable.
 func (s Situation) readyMessage() string {
 	if conditions.IsTrue(s.conditionSource(), v1alpha1.PausedCondition) || conditions.GetReason(s.conditionSource(), v1alpha1.NodeTaintedCondition) == v1alpha1.ClusterUnreachableReason {
-		return "It was Ready when it was last looked at."
+		return "The Machine was Ready when it was last checked."
 	}
-	return "It is Ready."
+	return "The Machine is Ready."
 }
 
 func machineSummary(s Situation) string {
 	if s.Machine == nil {
-		return fmt.Sprintf("Machine %s is not there.", s.ScheduledMachine.Name)
+		return fmt.Sprintf("Machine %s does not exist.", s.ScheduledMachine.Name)
 	}
 	name := "Machine " + s.Machine.Name
 	switch {
 	case s.Foreign():
-		return name + " is there, but it is not this ScheduledMachine's."
+		return name + " exists, but this ScheduledMachine does not own it."
 	case !s.Machine.DeletionTimestamp.IsZero():
-		return fmt.Sprintf("%s is being deleted, since %s.", name, s.Machine.DeletionTimestamp.UTC().Format(time.RFC3339))
+		return fmt.Sprintf("%s is being deleted (since %s).", name, s.Machine.DeletionTimestamp.UTC().Format(time.RFC3339))
 	}
-	return name + " is there."
+	return name + " exists."
 }
 
 // withPeriod trims a condition message and appends a period, unless it is empty or already ends a sentence.

@@ -43,13 +43,13 @@ func Node(s Situation) Answer {
 		}
 		return a
 	case s.Node == nil:
-		a := Answer{Says: fmt.Sprintf("Node %s does not exist any more.", s.NodeName())}
+		a := Answer{Says: fmt.Sprintf("Node %s no longer exists.", s.NodeName())}
 		if s.NodeProblem != nil {
-			a = Answer{Says: fmt.Sprintf("Node %s could not be looked at.", s.NodeName())}
+			a = Answer{Says: fmt.Sprintf("Node %s could not be read.", s.NodeName())}
 			a.addReason(withPeriod(s.NodeProblem.Error()))
 		}
 		if s.isShuttingDown() {
-			a.addReason("Its Machine is on its way out.")
+			a.addReason("The Machine is shutting down.")
 		}
 		if tainted != nil {
 			a.addReason(describeCondition(tainted))
@@ -60,10 +60,10 @@ func Node(s Situation) Answer {
 	declared := s.Declared()
 	a := Answer{Says: taintSummary(s.Node, declared)}
 	if !util.IsNodeReady(s.Node) {
-		a.addReason("It is not Ready: nothing is changed until it is.")
+		a.addReason("The Node is not Ready. Its taints are not changed until it becomes Ready.")
 	}
 	if s.isShuttingDown() {
-		a.addReason("Its Machine is on its way out: the taints stay as they are.")
+		a.addReason("The Machine is shutting down, so the declared taints are no longer updated.")
 	}
 	switch {
 	case tainted == nil && s.Pool != nil && len(declared.Taints) > 0:
@@ -77,26 +77,26 @@ func Node(s Situation) Answer {
 		a.addReason(taint.Text)
 	}
 	for _, taint := range unrelatedTaints(s.Node, declared.Taints) {
-		a.addReason(fmt.Sprintf("%s is there as well: %s.", taints.Format(taint.NodeTaint), ownerDescriptions[taint.Owner]))
+		a.addReason(fmt.Sprintf("%s is also present: %s.", taints.Format(taint.NodeTaint), ownerDescriptions[taint.Owner]))
 	}
 	return a
 }
 
 func describeCondition(c *metav1.Condition) string {
-	return strings.TrimSpace(fmt.Sprintf("The controller says: NodeTainted is %s, %s. %s", c.Status, c.Reason, withPeriod(c.Message)))
+	return strings.TrimSpace(fmt.Sprintf("The controller reports %s=%s (%s). %s", c.Type, c.Status, c.Reason, withPeriod(c.Message)))
 }
 
 func taintSummary(node *corev1.Node, declared Declaration) string {
 	if len(declared.Taints) == 0 {
-		return fmt.Sprintf("Node %s is to have no taints: there are none in %s.", node.Name, declared.In)
+		return fmt.Sprintf("Node %s has no taints declared in %s.", node.Name, declared.In)
 	}
 	plan := taints.For(node, declared.Taints)
 	return fmt.Sprintf("Node %s has %d of %d declared taints.", node.Name, len(plan.Unchanged)+len(plan.Satisfied), len(declared.Taints))
 }
 
 var ownerDescriptions = map[taints.Owner]string{
-	taints.Admin:      "somebody else set it, and 5-Spot never touches it",
-	taints.ClusterAPI: "Cluster API keeps it",
+	taints.Admin:      "another user or controller set it, and 5-Spot never changes it",
+	taints.ClusterAPI: "Cluster API manages it",
 	taints.Aether:     "Aether keeps Pods away until its agent on the Node is Ready",
 	taints.System:     "Kubernetes sets and removes it",
 }

@@ -65,7 +65,7 @@ func PoolOf(cluster *clusterv1.Cluster, machine *clusterv1.Machine) *Pool {
 
 // explainPoolMachine adds the Machine's pool, the pool's schedule and the Machine's readiness to the answer.
 func explainPoolMachine(s Situation, a Answer) Answer {
-	a.addReason(fmt.Sprintf("It belongs to %s of Cluster %s.", s.Pool, s.Machine.Spec.ClusterName))
+	a.addReason(fmt.Sprintf("The Machine belongs to %s of Cluster %s.", s.Pool, s.Machine.Spec.ClusterName))
 	switch {
 	case s.Pool.Replicas != nil:
 		a.addReason(withPeriod(s.Pool.Replicas.Message))
@@ -77,7 +77,7 @@ func explainPoolMachine(s Situation, a Answer) Answer {
 	case ready.Status == metav1.ConditionTrue:
 		a.addReason(s.readyMessage())
 	default:
-		a.addReason("It is not Ready: " + withPeriod(ready.Message))
+		a.addReason("The Machine is not Ready: " + withPeriod(ready.Message))
 	}
 	return a
 }
@@ -85,5 +85,5 @@ func explainPoolMachine(s Situation, a Answer) Answer {
 // featureGateHint returns the message for a ClusterClass variable that is set but that no controller has
 // processed.
 func featureGateHint(variable string, gate featuregate.Feature) string {
-	return fmt.Sprintf("No controller has acted upon variable %s yet. Is the manager running, with the feature gate %s?", variable, gate)
+	return fmt.Sprintf("No controller has processed the %s variable yet. Check that the manager is running with the %s feature gate enabled.", variable, gate)
 }

@@ -94,30 +94,30 @@ func TestMachineOfAPool(t *testing.T) {
 		{"with taints and a schedule",
 			Situation{
 				Pool: gpu(func(p *Pool) {
-					p.Replicas = &metav1.Condition{Message: "Scheduled replicas: 1. Active without end (UTC): in windows[0]."}
+					p.Replicas = &metav1.Condition{Message: "Scheduled replicas: 1. Active indefinitely (UTC): in windows[0]."}
 				}),
 				Machine: machine(joined, inDeployment, told(condition("Ready", metav1.ConditionTrue, "Ready", ""), condition(v1alpha1.NodeTaintedCondition, metav1.ConditionTrue, v1alpha1.TaintsAppliedReason, ""))),
 				Node:    node("True", nodeTaints, batch, corev1.Taint{Key: "team", Effect: corev1.TaintEffectNoSchedule}),
 			},
-			Answer{"Machine a is there.", []string{"It belongs to MachineDeployment gpu of Cluster office.", "Scheduled replicas: 1. Active without end (UTC): in windows[0].", "It is Ready."}},
+			Answer{"Machine a exists.", []string{"The Machine belongs to MachineDeployment gpu of Cluster office.", "Scheduled replicas: 1. Active indefinitely (UTC): in windows[0].", "The Machine is Ready."}},
 			Answer{"Node n has 1 of 1 declared taints.", []string{
-				"workload=batch:NoSchedule is there, applied by 5-Spot.", "team:NoSchedule is there as well: somebody else set it, and 5-Spot never touches it."}}},
+				"workload=batch:NoSchedule is present, applied by 5-Spot.", "team:NoSchedule is there as well: another user or controller set it, and 5-Spot never changes it."}}},
 		{"of which nobody takes care",
 			Situation{
 				Pool:    gpu(func(p *Pool) { p.Scheduled = true }),
 				Machine: machine(joined, inDeployment, told(condition("Ready", metav1.ConditionFalse, "NotReady", "* NodeHealthy: not yet"))),
 				Node:    node("True", ""),
 			},
-			Answer{"Machine a is there.", []string{"It belongs to MachineDeployment gpu of Cluster office.",
-				"No controller has acted upon variable schedule yet. Is the manager running, with the feature gate ScheduledPools?", "It is not Ready: * NodeHealthy: not yet."}},
+			Answer{"Machine a exists.", []string{"The Machine belongs to MachineDeployment gpu of Cluster office.",
+				"No controller has processed the schedule variable yet. Check that the manager is running with the ScheduledPools feature gate enabled.", "The Machine is not Ready: * NodeHealthy: not yet."}},
 			Answer{"Node n has 0 of 1 declared taints.", []string{
-				"No controller has acted upon variable nodeTaints yet. Is the manager running, with the feature gate TopologyTaints?",
-				"workload=batch:NoSchedule is added by 5-Spot once the Node is Ready."}}},
+				"No controller has processed the nodeTaints variable yet. Check that the manager is running with the TopologyTaints feature gate enabled.",
+				"workload=batch:NoSchedule will be added by 5-Spot once the Node is Ready."}}},
 		{"that is no longer to be tainted, on its way out",
 			Situation{Pool: &Pool{Pool: variables.Pool{Kind: "ControlPlane"}}, Machine: machine(joined, deleted, inControlPlane), Node: node("True", nodeTaints, batch)},
-			Answer{"Machine a is being deleted, since 2026-10-22T16:05:00Z.", []string{"It belongs to the ControlPlane of Cluster office."}},
-			Answer{"Node n is to have no taints: there are none in variable nodeTaints of the ControlPlane.", []string{
-				"Its Machine is on its way out: the taints stay as they are.",
+			Answer{"Machine a is being deleted (since 2026-10-22T16:05:00Z).", []string{"The Machine belongs to the ControlPlane of Cluster office."}},
+			Answer{"Node n has no taints declared in variable nodeTaints of the ControlPlane.", []string{
+				"The Machine is shutting down, so the declared taints are no longer updated.",
 				"workload=batch:NoSchedule is not in variable nodeTaints of the ControlPlane: 5-Spot removes it once the Node is Ready."}}},
 	} {
 		t.Run(row.name, func(t *testing.T) {

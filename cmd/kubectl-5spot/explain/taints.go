@@ -38,7 +38,7 @@ func Taints(node *corev1.Node, declared Declaration) []Taint {
 	plan := taints.For(node, declared.Taints)
 	var result []Taint
 	if plan.RecordError != nil {
-		result = append(result, Taint{Text: fmt.Sprintf("No taint counts as 5-Spot's until the next change replaces the Node's record, or somebody mends it: %v.", plan.RecordError)})
+		result = append(result, Taint{Text: fmt.Sprintf("The Node's taint ownership annotation is invalid. 5-Spot owns no taints until you fix the annotation or the next taint change replaces it: %v.", plan.RecordError)})
 	}
 	for _, c := range plan.Conflicts {
 		if c.Undeclared() {
@@ -56,19 +56,19 @@ func Taints(node *corev1.Node, declared Declaration) []Taint {
 		description string
 		willApply   bool
 	}{
-		{plan.Unchanged, "is there, applied by 5-Spot", false},
-		{plan.Satisfied, "is there, set by somebody else: 5-Spot never removes it", false},
-		{plan.Added, "is added by 5-Spot once the Node is Ready", true},
-		{plan.Updated, "replaces the value that 5-Spot applied before, once the Node is Ready", true},
+		{plan.Unchanged, "is present, applied by 5-Spot", false},
+		{plan.Satisfied, "is present, set by another user or controller: 5-Spot never removes it", false},
+		{plan.Added, "will be added by 5-Spot once the Node is Ready", true},
+		{plan.Updated, "will replace the value that 5-Spot applied earlier, once the Node is Ready", true},
 		{plan.Removed, removed, false},
 	} {
 		for _, taint := range group.list {
 			text := taints.Format(taint) + " " + group.description
 			if taint.Key == v1alpha1.ClosingTaint {
-				text = taints.Format(taint) + " keeps new Pods away since the window closed: 5-Spot removes it when that opens again"
+				text = taints.Format(taint) + " keeps new Pods off the Node because the window has closed: 5-Spot removes it if the window opens again"
 			}
 			if group.willApply && taint.Effect == v1alpha1.TaintEffect(corev1.TaintEffectNoExecute) {
-				text += ", and evicts Pods there that do not tolerate it"
+				text += ", and will evict Pods that do not tolerate it"
 			}
 			result = append(result, Taint{Text: text + "."})
 		}
@@ -79,8 +79,8 @@ func Taints(node *corev1.Node, declared Declaration) []Taint {
 // conflictRemedy returns instructions for resolving a taint ownership conflict.
 func conflictRemedy(node, declaredIn string, c taints.Conflict) string {
 	if c.Reason == taints.HeldByMachine || c.Reason == taints.ClaimedByMachine {
-		return fmt.Sprintf("Take it out of %s or out of the Machine's spec.taints.", declaredIn)
+		return fmt.Sprintf("Remove the taint from %s or from the Machine's spec.taints.", declaredIn)
 	}
-	return fmt.Sprintf("Declare that value in %s, or declare the taint no more, or remove it in the workload cluster: kubectl --kubeconfig $WORKLOAD taint node %s %s:%s-",
+	return fmt.Sprintf("In %s, declare the Node's value or delete the entry. Alternatively, remove the taint from the Node: kubectl --kubeconfig $WORKLOAD taint node %s %s:%s-",
 		declaredIn, node, c.Key, c.Effect)
 }

@@ -70,7 +70,7 @@ func (e *event) name() string {
 	return cmp.Or(strings.Join(strings.FieldsFunc(e.values["SUMMARY"], func(r rune) bool {
 		// Keep zero-width joiners and non-joiners, which are part of the spelling in some languages.
 		return r == ' ' || !unicode.IsPrint(r) && !unicode.Is(unicode.Join_Control, r)
-	}), " "), "without a name")
+	}), " "), "unnamed event")
 }
 
 // parseTimes parses the dates and times of a property. Each result holds the event's local date and time, but has
@@ -83,7 +83,7 @@ func (e *event) parseTimes(property string) ([]time.Time, error) {
 	for value := range strings.SplitSeq(e.values[property], ",") {
 		t, err := e.parseTime(value)
 		if err != nil {
-			return nil, fmt.Errorf("its %s: %w", property, err)
+			return nil, fmt.Errorf("invalid %s: %w", property, err)
 		}
 		result = append(result, t)
 	}
@@ -98,19 +98,19 @@ func (e *event) parseTime(value string) (time.Time, error) {
 	}
 	instant, err := time.Parse("20060102T150405Z", value)
 	if err != nil {
-		return instant, fmt.Errorf("%q is no date: write one such as 20261225", value)
+		return instant, fmt.Errorf("%q is not a valid date: use a format such as 20261225", value)
 	}
 	zone := e.calendarZone
 	if zone == nil || e.timezone != "" {
 		if zone, err = loadTimezone(e.timezone); err != nil {
-			return instant, fmt.Errorf("%w: name one such as Europe/Berlin in its TZID", err)
+			return instant, fmt.Errorf("%w: set TZID to a time zone such as Europe/Berlin", err)
 		}
 	}
 	_, offset := instant.In(zone).Zone()
 	return instant.Add(time.Duration(offset) * time.Second), nil
 }
 
-const secondsPerDay = 24 * 60 * 60 // seconds
+const secondsPerDay = 24 * 60 * 60
 
 // spans returns the occurrences of the event between today and horizon, as ranges of whole days. It omits the
 // occurrences in replaced, which other events override with RECURRENCE-ID.
@@ -123,7 +123,7 @@ func (e *event) spans(today, horizon time.Time, replaced []time.Time) ([]span, e
 		}
 	}
 	if len(times["DTSTART"]) != 1 {
-		return nil, errors.New("it has to have one DTSTART")
+		return nil, errors.New("the event must have exactly one DTSTART")
 	}
 	first := times["DTSTART"][0]
 	days, lengthErr := e.lengthInDays(first, times["DTEND"])
@@ -177,9 +177,9 @@ func (e *event) lengthInDays(first time.Time, ends []time.Time) (int, error) {
 	}
 	switch {
 	case seconds < 0:
-		return 1, errors.New("it ends before it begins")
+		return 1, errors.New("the event ends before it begins")
 	case first.Unix()%secondsPerDay != 0 || seconds%secondsPerDay != 0:
-		return 1, fmt.Errorf("it is from %s to %s, not whole days: if that counts, write an exception with start and end", first.Format("15:04"), end.Format("15:04"))
+		return 1, fmt.Errorf("the event lasts from %s to %s, not whole days: to include it, add an exception with start and end", first.Format("15:04"), end.Format("15:04"))
 	}
 	return max(1, int(seconds/secondsPerDay)), nil
 }
@@ -193,7 +193,7 @@ var (
 // parseDuration parses an iCalendar duration such as P1D, P2W or PT24H. It returns 0 for an empty value.
 func parseDuration(value string) (sum time.Duration, err error) {
 	if value != "" && !durationPattern.MatchString(value) {
-		return 0, fmt.Errorf("its DURATION: %q is none: write one such as P1D", value)
+		return 0, fmt.Errorf("invalid DURATION %q: use a format such as P1D", value)
 	}
 	for _, part := range durationPartPattern.FindAllStringSubmatch(value, -1) {
 		number, _ := strconv.Atoi(part[1]) // Cannot fail: the pattern allows at most six digits.
@@ -215,10 +215,10 @@ func (e *event) recurrences(property string, first, horizon time.Time) (days []t
 		// The rrule library panics with an index out of range for impossible dates, such as the 50th Monday of a
 		// month.
 		if recovered := recover(); recovered != nil {
-			err = errors.New("there are no such days")
+			err = errors.New("the rule specifies days that do not exist")
 		}
 		if err != nil {
-			err = fmt.Errorf("its %s is %s: %w", property, text, err)
+			err = fmt.Errorf("invalid %s %s: %w", property, text, err)
 		}
 	}()
 	option, err := rrule.StrToROption(text)
@@ -226,7 +226,7 @@ func (e *event) recurrences(property string, first, horizon time.Time) (days []t
 		return nil, err
 	}
 	if option.Freq > rrule.DAILY {
-		return nil, errors.New("only what recurs by days, weeks, months or years is a holiday")
+		return nil, errors.New("only daily, weekly, monthly and yearly recurrences are supported")
 	}
 	option.Dtstart, option.Byhour, option.Byminute, option.Bysecond = first, nil, nil, nil
 	option.Interval = min(option.Interval, math.MaxInt32) // A larger interval would overflow in the library.

@@ -80,16 +80,16 @@ func Read(data []byte, now time.Time, years int, without []string) (*Holidays, e
 		}
 		spans, err := e.spans(today, horizon, overridden)
 		if err != nil {
-			notes = append(notes, fmt.Sprintf("line %d (%s) is left out: %v", e.line, e.name(), err))
+			notes = append(notes, fmt.Sprintf("line %d (%s) is skipped: %v", e.line, e.name(), err))
 		}
 		all = append(all, spans...)
 	}
 	for _, text := range without {
 		if len(excludedNames[text]) == 0 {
-			return nil, fmt.Errorf("no event is called %q: the names are those that are printed without --without", text)
+			return nil, fmt.Errorf("no event name contains %q: omit --without to see all names", text)
 		}
 		slices.Sort(excludedNames[text])
-		notes = append(notes, fmt.Sprintf("--without %q leaves out %s", text, strings.Join(slices.Compact(excludedNames[text]), ", ")))
+		notes = append(notes, fmt.Sprintf("--without %q skips %s", text, strings.Join(slices.Compact(excludedNames[text]), ", ")))
 	}
 	return &Holidays{Notes: notes, spans: mergeSpans(all)}, nil
 }
@@ -122,9 +122,9 @@ const maxExceptions = 200
 func (h *Holidays) Manifest(name, namespace string) (string, error) {
 	switch n := len(h.spans); {
 	case n == 0:
-		return "", errors.New("there are no holidays to come: take the calendar of this year, or more --years")
+		return "", errors.New("the calendar has no upcoming holidays: use a current calendar, or increase --years")
 	case n > maxExceptions:
-		return "", fmt.Errorf("there are %d holidays, and a SharedSchedule has room for %d: take fewer --years, or leave some out by --without", n, maxExceptions)
+		return "", fmt.Errorf("there are %d holidays, but a SharedSchedule allows at most %d exceptions: reduce --years, or skip some with --without", n, maxExceptions)
 	}
 	header, err := yaml.Marshal(metav1.PartialObjectMetadata{
 		TypeMeta:   metav1.TypeMeta{APIVersion: v1alpha1.GroupVersion.String(), Kind: "SharedSchedule"},

@@ -42,7 +42,7 @@ func public(t testing.TB) []byte {
 	return data
 }
 
-func TestTheDocumentedHolidaysAreWhatThereIs(t *testing.T) {
+func TestManifestMatchesDocs(t *testing.T) {
 	g := NewWithT(t)
 	page, err := doctest.Read("docs/how-to/recipes.md")
 	g.Expect(err).NotTo(HaveOccurred())
@@ -70,7 +70,7 @@ func texts(h *Holidays) (all []string) {
 	return all
 }
 
-func TestWhatEventsSay(t *testing.T) {
+func TestReadConvertsEventsToDays(t *testing.T) {
 	for _, row := range []struct {
 		name  string
 		lines []string
@@ -120,7 +120,7 @@ func TestWhatEventsSay(t *testing.T) {
 			g.Expect(found.Notes).To(BeEmpty())
 			days := texts(found)
 			for i, text := range days {
-				days[i] = strings.TrimSuffix(text, " without a name")
+				days[i] = strings.TrimSuffix(text, " unnamed event")
 			}
 			g.Expect(days).To(Equal(row.days))
 		})
@@ -128,7 +128,7 @@ func TestWhatEventsSay(t *testing.T) {
 }
 
 // Outlook may write a whole day in UTC.
-func TestADayIsWholeByTheClockOfItsCalendar(t *testing.T) {
+func TestReadUsesCalendarTimezone(t *testing.T) {
 	const outlook = "BEGIN:VTIMEZONE\nTZID:W. Europe Standard Time\nEND:VTIMEZONE"
 	for _, zone := range []string{"X-WR-TIMEZONE:Europe/Berlin", outlook, "X-WR-TIMEZONE:Ours\n" + outlook, "X-WR-TIMEZONE:Europe/Berlin\nBEGIN:VTIMEZONE\nTZID:Asia/Tokyo\nEND:VTIMEZONE"} {
 		t.Run(zone, func(t *testing.T) {
@@ -141,33 +141,33 @@ func TestADayIsWholeByTheClockOfItsCalendar(t *testing.T) {
 			found, err := Read([]byte(data), now, 1, nil)
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(texts(found)).To(Equal([]string{"270320-270320 moved", "270327-270327 moved", "270517-270517 a", "270601-270601 of UTC"}))
-			g.Expect(found.Notes).To(ConsistOf(ContainSubstring("(to noon) is left out: it is from 12:00 to 12:00"), ContainSubstring("(of no clock) is left out: it is from 22:00 to 22:00")))
+			g.Expect(found.Notes).To(ConsistOf(ContainSubstring("(to noon) is skipped: the event lasts from 12:00 to 12:00"), ContainSubstring("(of no clock) is skipped: the event lasts from 22:00 to 22:00")))
 		})
 	}
 }
 
-func TestWhatIsNotUnderstoodIsTold(t *testing.T) {
+func TestReadReportsSkippedEvents(t *testing.T) {
 	const date = "DTSTART;VALUE=DATE:20270501"
 	for line, told := range map[string]string{
-		"DTSTART:20270501T140000":                                    "line 2 (Fair) is left out: it is from 14:00 to 14:00, not whole days: if that counts, write an exception with start and end",
-		"DTSTART:20270501T000000\nDURATION:PT4H":                     "it is from 00:00 to 04:00",
-		"DTSTART;VALUE=DATE:2027-05-01":                              `its DTSTART: "2027-05-01" is no date: write one such as 20261225`,
-		"DTEND;VALUE=DATE:20270501":                                  "it has to have one DTSTART",
-		date + "\n" + date:                                           "it has to have one DTSTART",
-		date + "\nDTEND;VALUE=DATE:20270430":                         "it ends before it begins",
-		date + "\nDURATION:a day":                                    `its DURATION: "a day" is none: write one such as P1D`,
-		date + "\nRRULE:FREQ=YEARLY;RSCALE=CHINESE":                  "its RRULE is FREQ=YEARLY;RSCALE=CHINESE: unknown RRULE property: RSCALE",
-		date + "\nRRULE:FREQ=HOURLY":                                 "only what recurs by days, weeks, months or years is a holiday",
+		"DTSTART:20270501T140000":                                    "line 2 (Fair) is skipped: the event lasts from 14:00 to 14:00, not whole days: to include it, add an exception with start and end",
+		"DTSTART:20270501T000000\nDURATION:PT4H":                     "the event lasts from 00:00 to 04:00",
+		"DTSTART;VALUE=DATE:2027-05-01":                              `invalid DTSTART: "2027-05-01" is not a valid date: use a format such as 20261225`,
+		"DTEND;VALUE=DATE:20270501":                                  "the event must have exactly one DTSTART",
+		date + "\n" + date:                                           "the event must have exactly one DTSTART",
+		date + "\nDTEND;VALUE=DATE:20270430":                         "the event ends before it begins",
+		date + "\nDURATION:a day":                                    `invalid DURATION "a day": use a format such as P1D`,
+		date + "\nRRULE:FREQ=YEARLY;RSCALE=CHINESE":                  "invalid RRULE FREQ=YEARLY;RSCALE=CHINESE: unknown RRULE property: RSCALE",
+		date + "\nRRULE:FREQ=HOURLY":                                 "only daily, weekly, monthly and yearly recurrences are supported",
 		date + "\nRRULE:FREQ=YEARLY;BYMONTHDAY=32":                   "bymonthday must be between 1 and 31",
-		date + "\nRRULE:FREQ=MONTHLY;BYDAY=50MO":                     "there are no such days",
+		date + "\nRRULE:FREQ=MONTHLY;BYDAY=50MO":                     "the rule specifies days that do not exist",
 		date + "\nRDATE;VALUE=PERIOD:20270501T0000/P1D":              "its RDATE: ",
-		"DTSTART;TZID=Ours:20270501T000000\nEXDATE:20270501T000000Z": "its EXDATE: unknown time zone Ours: name one such as Europe/Berlin in its TZID",
+		"DTSTART;TZID=Ours:20270501T000000\nEXDATE:20270501T000000Z": "invalid EXDATE: unknown time zone Ours: set TZID to a time zone such as Europe/Berlin",
 	} {
 		t.Run(line, func(t *testing.T) {
 			g := NewWithT(t)
 			found, err := Read(calendar("SUMMARY:Fair", line, "", "SUMMARY:Christmas", "DTSTART:20261225"), now, 1, nil)
 			g.Expect(err).NotTo(HaveOccurred())
-			g.Expect(found.Notes).To(ConsistOf(And(HavePrefix("line 2 (Fair) is left out: "), ContainSubstring(told))))
+			g.Expect(found.Notes).To(ConsistOf(And(HavePrefix("line 2 (Fair) is skipped: "), ContainSubstring(told))))
 			g.Expect(texts(found)).To(Equal([]string{"261225-261225 Christmas"}))
 		})
 	}
@@ -176,45 +176,45 @@ func TestWhatIsNotUnderstoodIsTold(t *testing.T) {
 		g := NewWithT(t)
 		found, err := Read(calendar("DESCRIPTION:folded", " and", "broken", date), now, 1, nil)
 		g.Expect(err).NotTo(HaveOccurred())
-		g.Expect(found.Notes).To(Equal([]string{`line 5 is passed over, since no line of a calendar is like it: "broken"`}))
+		g.Expect(found.Notes).To(Equal([]string{`line 5 is skipped because it is not valid iCalendar syntax: "broken"`}))
 		g.Expect(found.spans).To(HaveLen(1))
 	})
 }
 
-func TestFilesThatAreNoCalendars(t *testing.T) {
+func TestReadRejectsMalformedFiles(t *testing.T) {
 	for text, says := range map[string]string{
-		"":                        "this is no iCalendar file, which begins with BEGIN:VCALENDAR: export the calendar, or download",
-		"<!DOCTYPE html>\n<html>": "this is no iCalendar file",
-		"BEGIN:VCALENDAR\nBEGIN:VEVENT\nDTSTART:2026":   "the file ends within a VEVENT: it was cut off, so export or download it again",
-		"BEGIN:VCALENDAR\nBEGIN:VEVENT\nEND:VCALENDAR":  "line 3 ends a VCALENDAR where none can end: a line is missing, so export or download the file again",
-		"BEGIN:VCALENDAR\nEND:VCALENDAR\nEND:VCALENDAR": "line 3 ends a VCALENDAR",
+		"":                        "not an iCalendar file (it must begin with BEGIN:VCALENDAR): export the calendar, or download",
+		"<!DOCTYPE html>\n<html>": "not an iCalendar file",
+		"BEGIN:VCALENDAR\nBEGIN:VEVENT\nDTSTART:2026":   "the file is truncated inside a VEVENT: export or download it again",
+		"BEGIN:VCALENDAR\nBEGIN:VEVENT\nEND:VCALENDAR":  "line 3 has an unexpected END:VCALENDAR: the file is incomplete, so export or download it again",
+		"BEGIN:VCALENDAR\nEND:VCALENDAR\nEND:VCALENDAR": "line 3 has an unexpected END:VCALENDAR",
 	} {
 		_, err := Read([]byte(text), now, 1, nil)
 		NewWithT(t).Expect(err).To(MatchError(HavePrefix(says)), text)
 	}
 }
 
-func TestADayIsPastWhenItIsSoEverywhere(t *testing.T) {
+func TestReadKeepsDayUntilItEndsInAllZones(t *testing.T) {
 	g := NewWithT(t)
 	found, err := Read(calendar("SUMMARY:a", "DTSTART:20261220"), now.Add(-2*time.Hour), 0, nil)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(texts(found)).To(Equal([]string{"261220-261220 a"}))
 }
 
-func TestWhatIsUnwantedHasToBeThere(t *testing.T) {
+func TestReadRequiresExclusionsToMatch(t *testing.T) {
 	g := NewWithT(t)
 	found, err := Read(public(t), now, 0, []string{"BOXING", "day"})
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(found.Notes).To(Equal([]string{
-		`--without "BOXING" leaves out Boxing Day`,
-		`--without "day" leaves out Boxing Day, Christmas Day, Early May bank holiday, New Year's Day, Spring bank holiday, Summer bank holiday, Works holiday`}))
+		`--without "BOXING" skips Boxing Day`,
+		`--without "day" skips Boxing Day, Christmas Day, Early May bank holiday, New Year's Day, Spring bank holiday, Summer bank holiday, Works holiday`}))
 	_, err = found.Manifest("holidays", "")
-	g.Expect(err).To(MatchError(HavePrefix("there are no holidays to come: ")))
+	g.Expect(err).To(MatchError(HavePrefix("the calendar has no upcoming holidays: ")))
 	_, err = Read(public(t), now, 0, []string{"Haloween"})
-	g.Expect(err).To(MatchError(HavePrefix(`no event is called "Haloween": `)))
+	g.Expect(err).To(MatchError(HavePrefix(`no event name contains "Haloween": `)))
 }
 
-func TestThereAreNoMoreThanASharedScheduleTakes(t *testing.T) {
+func TestManifestEnforcesExceptionLimit(t *testing.T) {
 	g := NewWithT(t)
 	crds := config.CRDs()
 	shared := crds[slices.IndexFunc(crds, func(crd *apiextensionsv1.CustomResourceDefinition) bool {
@@ -225,5 +225,5 @@ func TestThereAreNoMoreThanASharedScheduleTakes(t *testing.T) {
 	found, err := Read(calendar("DTSTART:20270101", "RRULE:FREQ=DAILY;INTERVAL=3;COUNT=201"), now, 3, nil)
 	g.Expect(err).NotTo(HaveOccurred())
 	_, err = found.Manifest("holidays", "")
-	g.Expect(err).To(MatchError("there are 201 holidays, and a SharedSchedule has room for 200: take fewer --years, or leave some out by --without"))
+	g.Expect(err).To(MatchError("there are 201 holidays, but a SharedSchedule allows at most 200 exceptions: reduce --years, or skip some with --without"))
 }

@@ -75,7 +75,7 @@ func parseEvents(data []byte) (events []event, notes []string, err error) {
 		return nil, nil, err
 	}
 	if len(lines) == 0 || !strings.EqualFold(string(bytes.TrimSpace(lines[0].text)), "BEGIN:VCALENDAR") {
-		return nil, nil, errors.New("this is no iCalendar file, which begins with BEGIN:VCALENDAR: export the calendar, or download the file that its page links to")
+		return nil, nil, errors.New("not an iCalendar file (it must begin with BEGIN:VCALENDAR): export the calendar, or download the .ics file instead of its web page")
 	}
 	parseLine := ics.FallbackParser(ics.LooseParser)
 	var openComponents []string // Stack of components that have a BEGIN line but no END line yet.
@@ -83,7 +83,7 @@ func parseEvents(data []byte) (events []event, notes []string, err error) {
 	for _, line := range lines {
 		property, err := parseLine(ics.ContentLine(line.text))
 		if err != nil {
-			notes = append(notes, fmt.Sprintf("line %d is passed over, since no line of a calendar is like it: %.40q", line.number, line.text))
+			notes = append(notes, fmt.Sprintf("line %d is skipped because it is not valid iCalendar syntax: %.40q", line.number, line.text))
 			continue
 		}
 		name, value := strings.ToUpper(strings.TrimSpace(property.IANAToken)), strings.TrimSpace(property.Value)
@@ -98,7 +98,7 @@ func parseEvents(data []byte) (events []event, notes []string, err error) {
 				events = append(events, event{line: line.number, values: map[string]string{}, calendarZone: calendarZone})
 			}
 		case name == "END" && (last < 0 || !strings.EqualFold(value, openComponents[last])):
-			return nil, nil, fmt.Errorf("line %d ends a %s where none can end: a line is missing, so export or download the file again", line.number, value)
+			return nil, nil, fmt.Errorf("line %d has an unexpected END:%s: the file is incomplete, so export or download it again", line.number, value)
 		case name == "END":
 			openComponents = openComponents[:last]
 		case last >= 0 && openComponents[last] == "VEVENT":
@@ -108,7 +108,7 @@ func parseEvents(data []byte) (events []event, notes []string, err error) {
 		}
 	}
 	if len(openComponents) > 0 {
-		return nil, nil, fmt.Errorf("the file ends within a %s: it was cut off, so export or download it again", openComponents[len(openComponents)-1])
+		return nil, nil, fmt.Errorf("the file is truncated inside a %s: export or download it again", openComponents[len(openComponents)-1])
 	}
 	return events, notes, nil
 }

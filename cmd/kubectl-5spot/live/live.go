@@ -117,15 +117,15 @@ func (r Reader) workloadClient(ctx context.Context, cluster client.ObjectKey) (c
 // unreachable or lacks the CRDs.
 func wrapReadError(subject string, err error) error {
 	if meta.IsNoMatchError(err) {
-		return fmt.Errorf("this cluster does not know ScheduledMachines: name the management cluster with --context or --kubeconfig, "+
+		return fmt.Errorf("this cluster has no ScheduledMachine CRD: select the management cluster with --context or --kubeconfig, "+
 			"or install the provider there with `clusterctl init --addon 5spot`: %w", err)
 	}
 	if access.TimedOut(err) {
-		return fmt.Errorf("the management cluster does not answer: look at its API server, or wait longer with --request-timeout; "+
-			"--context and --kubeconfig say which it is: %w", err)
+		return fmt.Errorf("the request to the management cluster timed out: check its API server, increase --request-timeout, "+
+			"or select another cluster with --context or --kubeconfig: %w", err)
 	}
 	if isConnectionError(err) {
-		return fmt.Errorf("the management cluster cannot be reached; --context and --kubeconfig say which it is: %w", err)
+		return fmt.Errorf("the management cluster cannot be reached; check --context and --kubeconfig: %w", err)
 	}
 	return fmt.Errorf("reading %s: %w", subject, err)
 }

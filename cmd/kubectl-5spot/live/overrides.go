@@ -56,9 +56,9 @@ func wrapInputsError(subject string, err error) error {
 	case err == nil:
 		return nil
 	case meta.IsNoMatchError(err):
-		return fmt.Errorf("the provider that is installed there knows no overrides: upgrade it with `clusterctl upgrade apply`: %w", err)
+		return fmt.Errorf("the installed provider version does not support overrides: upgrade it with `clusterctl upgrade apply`: %w", err)
 	default:
-		return wrapReadError("what decides about "+subject, err)
+		return wrapReadError("the objects related to "+subject, err)
 	}
 }
 
@@ -68,7 +68,7 @@ func (r Reader) SharedInputs(ctx context.Context, key client.ObjectKey, known sc
 	err := inputs.ReadShared(ctx, r.management, v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: key.Name}}, key.Namespace, known)
 	objects := inputs.SharedObjects{SharedSchedule: known[key], Others: known}
 	if err == nil && objects.SharedSchedule == nil {
-		return objects, fmt.Errorf("there is no SharedSchedule %s in namespace %s: `kubectl get sharedschedules --all-namespaces` lists them, -n names another namespace", key.Name, key.Namespace)
+		return objects, fmt.Errorf("there is no SharedSchedule %s in namespace %s: list them with `kubectl get sharedschedules --all-namespaces`, or select another namespace with -n", key.Name, key.Namespace)
 	}
 	if err == nil {
 		objects.Override, err = inputs.ReadOverride(ctx, r.management, objects.SharedSchedule)
@@ -92,7 +92,7 @@ func (r Reader) Overridden(ctx context.Context, sm *v1alpha1.ScheduledMachine, k
 func (r Reader) Override(ctx context.Context, target client.Object, spec v1alpha1.ScheduleOverrideSpec) (override *v1alpha1.ScheduleOverride, err error) {
 	review := &authenticationv1.SelfSubjectReview{}
 	if err := r.management.Create(ctx, review); err != nil {
-		return nil, wrapReadError("who you are", err)
+		return nil, wrapReadError("your user name (SelfSubjectReview)", err)
 	}
 	spec.By = review.Status.UserInfo.Username
 	err = retry.OnError(retry.DefaultBackoff, status.IsStaleWrite, func() error {

@@ -68,7 +68,7 @@ func (r Reader) listPoolMachines(ctx context.Context, namespace string) ([]expla
 	for i := range machines.Items {
 		machine := &machines.Items[i]
 		cluster := byKey[clusterKey(machine)]
-		if cluster == nil { // The Cluster was created or deleted around the time of the two list requests.
+		if cluster == nil { // The two lists are not a consistent snapshot.
 			continue
 		}
 		if pool := explain.PoolOf(cluster, machine); pool != nil {

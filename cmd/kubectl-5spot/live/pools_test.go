@@ -31,7 +31,7 @@ import (
 )
 
 // A Machine that is found by its Node tells times by the clock of its schedule, as one found by its name.
-func TestNamedTellsTheClockOfASharedSchedule(t *testing.T) {
+func TestNamedReturnsSharedScheduleTimezone(t *testing.T) {
 	g, scheme := NewWithT(t), runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{corev1.AddToScheme, clusterv1.AddToScheme, v1alpha1.AddToScheme} {
 		g.Expect(add(scheme)).To(Succeed())

@@ -35,7 +35,7 @@ import (
 func (r Reader) Missing(ctx context.Context, sm *v1alpha1.ScheduledMachine) []string {
 	missing, err := r.missingPrerequisites(ctx, sm)
 	if err != nil {
-		missing = append(missing, fmt.Sprintf("Not all that its Machine needs could be looked at: %v.", wrapReadError("what its Machine needs", err)))
+		missing = append(missing, fmt.Sprintf("Some prerequisites of the Machine could not be checked: %v.", wrapReadError("the prerequisites of the Machine", err)))
 	}
 	return missing
 }
@@ -45,7 +45,7 @@ func (r Reader) Missing(ctx context.Context, sm *v1alpha1.ScheduledMachine) []st
 func (r Reader) missingPrerequisites(ctx context.Context, sm *v1alpha1.ScheduledMachine) ([]string, error) {
 	var missing []string
 	addMissing := func(format string, args ...any) {
-		missing = append(missing, fmt.Sprintf(format, args...)+": no Machine is created until there is.")
+		missing = append(missing, fmt.Sprintf(format, args...)+": no Machine is created until it exists.")
 	}
 	checkExists := func(o client.Object, kind, name string) error {
 		err := r.management.Get(ctx, client.ObjectKey{Namespace: sm.Namespace, Name: name}, o)
@@ -80,14 +80,14 @@ func (r Reader) missingPrerequisites(ctx context.Context, sm *v1alpha1.Scheduled
 		}
 		mapping, err := r.management.RESTMapper().RESTMapping(kind)
 		if meta.IsNoMatchError(err) {
-			addMissing("There is no provider installed that has the kind %s", kind)
+			addMissing("There is no provider CRD for kind %s", kind)
 		}
 		if isConnectionError(err) {
 			return missing, err
 		}
 		if err == nil && version != "" {
 			if _, err := r.management.RESTMapper().RESTMapping(kind, version); meta.IsNoMatchError(err) {
-				missing = append(missing, fmt.Sprintf("%s is not served as %s/%s: no Machine is created until you write %s, with the fields of that version.",
+				missing = append(missing, fmt.Sprintf("%s is not served as %s/%s: no Machine is created until you change apiVersion to %s and use the fields of that version.",
 					kind.Kind, kind.Group, version, mapping.GroupVersionKind.GroupVersion()))
 			}
 		}

@@ -69,7 +69,7 @@ func buildDays(plan *schedule.Plan, at time.Time, n int) []Day {
 		day.Hours = classifyHours(start, end, day.On)
 		if shift, ok := plan.NextShift(start.Add(-time.Second)); ok && shift.Before(end) {
 			at := shift.In(plan.Zone())
-			day.ClockChange = &ClockChange{At: at, Text: fmt.Sprintf("the clock changes: %s becomes %s", withPreviousOffset(at).Format("15:04 MST"), at.Format("15:04 MST"))}
+			day.ClockChange = &ClockChange{At: at, Text: fmt.Sprintf("clock change (DST): %s becomes %s", withPreviousOffset(at).Format("15:04 MST"), at.Format("15:04 MST"))}
 		}
 		result = append(result, day)
 		start = end

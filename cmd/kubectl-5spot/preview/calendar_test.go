@@ -84,13 +84,13 @@ func TestDays(t *testing.T) {
 			if row.clock == "" {
 				g.Expect(day.ClockChange).To(BeNil())
 			} else {
-				g.Expect(day.ClockChange.Text).To(Equal("the clock changes: " + row.clock))
+				g.Expect(day.ClockChange.Text).To(Equal("clock change (DST): " + row.clock))
 			}
 		})
 	}
 }
 
-func TestTimesThatAutumnRepeatsAreToldApart(t *testing.T) {
+func TestDayDisambiguatesRepeatedTimes(t *testing.T) {
 	g, sm := NewWithT(t), officeHours()
 	sm.Spec.StartEarly = "10m"
 	sm.Spec.Schedule = v1alpha1.Schedule{Timezone: "Europe/Berlin", Windows: []v1alpha1.Window{{Days: []string{"sun"}, Start: "01:45", End: "02:15"}}}
@@ -101,7 +101,7 @@ func TestTimesThatAutumnRepeatsAreToldApart(t *testing.T) {
 	g.Expect(json.Marshal(p)).To(ContainSubstring(`{"from":"2026-10-25T02:50:00+02:00","to":"2026-10-25T02:15:00+01:00"}`))
 }
 
-func TestAYearHasEveryDayOnce(t *testing.T) {
+func TestCalendarHasEveryDayOnce(t *testing.T) {
 	g := NewWithT(t)
 	s, errs := schedule.NewPlan(schedule.Inputs{Own: v1alpha1.Schedule{Timezone: "America/Sao_Paulo", DaysOfWeek: []string{"mon"}, HoursOfDay: []string{"0-23"}}}, nil)
 	g.Expect(errs).To(BeEmpty())

@@ -91,7 +91,7 @@ type Preview struct {
 
 // Deleted describes when the created objects are deleted, such as "5m after the window closes".
 func (p *Preview) Deleted() string {
-	text := p.Grace + " after it turned off"
+	text := p.Grace + " after the window closes"
 	if p.WhenIdle {
 		text = "once the Node is idle, at the latest " + text
 	}
@@ -146,7 +146,7 @@ func With(objects inputs.Objects, readErr error, now time.Time, at string, weeks
 // example because of the kill switch, the preview gets a note with the reason.
 func newCalendar(planInputs schedule.Inputs, actualPlan *schedule.Plan, readErr error, now time.Time, at string, weeks int) (*Preview, error) {
 	if weeks < 1 || weeks > MaxWeeks {
-		return nil, fmt.Errorf("a calendar has 1 to %d weeks, not %d", MaxWeeks, weeks)
+		return nil, fmt.Errorf("the calendar must have 1 to %d weeks, not %d", MaxWeeks, weeks)
 	}
 	planInputs.Since = now
 	planInputs, missing := previewableInputs(planInputs)
@@ -157,7 +157,7 @@ func newCalendar(planInputs schedule.Inputs, actualPlan *schedule.Plan, readErr 
 	switch state := plan.At(now); {
 	case state.Reason != v1alpha1.ScheduleNotFoundReason:
 	case readErr != nil:
-		return nil, fmt.Errorf("SharedSchedule %s says when it runs, and could not be looked at; a file may have both: %w",
+		return nil, fmt.Errorf("the referenced SharedSchedule %s could not be read; you can also pass it in a file with -f: %w",
 			schedule.Named(*planInputs.Own.Ref, planInputs.Namespace), readErr)
 	default:
 		return nil, errors.New(state.Message)
@@ -176,10 +176,10 @@ func newCalendar(planInputs schedule.Inputs, actualPlan *schedule.Plan, readErr 
 	}
 	switch state := actualPlan.At(now); {
 	case state.Reason == v1alpha1.ScheduleNotFoundReason && readErr != nil:
-		p.Notes = []string{fmt.Sprintf("Exceptions of what could not be looked at are missing here: SharedSchedule %s. A file may have them.",
+		p.Notes = []string{fmt.Sprintf("The calendar omits the exceptions of SharedSchedule %s, which could not be read. You can also pass it in a file with -f.",
 			strings.Join(missing, ", "))}
 	case !schedule.Decides(state.Reason):
-		p.Notes = []string{state.Message + ". This is what the schedule would do."}
+		p.Notes = []string{state.Message + ". The calendar shows what the schedule would do otherwise."}
 	}
 	p.Notes = append(p.Notes, plan.Oddities(now)...)
 	p.fillCalendar(plan, 7*weeks)
@@ -235,11 +235,11 @@ func (p *Preview) See(s explain.Situation, missing []string) {
 	plan, _ := schedule.NewPlan(p.planInputs, nil) // The schedule has already been validated.
 	p.fillCalendar(plan, len(p.Days))
 	if s.ScheduledMachine != nil && s.ScheduledMachine.Spec.ClusterName != p.Cluster {
-		p.Notes = append(p.Notes, fmt.Sprintf("It cannot be applied: spec.clusterName is %s and cannot be changed. Delete this ScheduledMachine and create another for the other Cluster.",
+		p.Notes = append(p.Notes, fmt.Sprintf("The manifest cannot be applied: spec.clusterName is %s and cannot be changed. Delete this ScheduledMachine and create another for the other Cluster.",
 			s.ScheduledMachine.Spec.ClusterName))
 	}
 	if s.Foreign() {
-		p.Notes = append(p.Notes, fmt.Sprintf("Machine %s exists already and belongs to somebody else: nothing is created until it is gone, or this has another name.", p.Name))
+		p.Notes = append(p.Notes, fmt.Sprintf("Machine %s already exists and is not owned by this ScheduledMachine. Nothing is created until that Machine is deleted or you choose another name.", p.Name))
 	}
 	switch {
 	case s.Node != nil:
@@ -267,5 +267,5 @@ func (p *Preview) TaintsTitle() string {
 	if p.Node == "" {
 		return "Taints of each new Node"
 	}
-	return fmt.Sprintf("Taints of Node %s, as it is now", p.Node)
+	return fmt.Sprintf("Taints of the existing Node %s", p.Node)
 }

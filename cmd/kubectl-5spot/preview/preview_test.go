@@ -66,7 +66,7 @@ func text(p *Preview, colour bool) string {
 	return out.String()
 }
 
-func TestWhatIsThereNow(t *testing.T) {
+func TestSeeAddsClusterState(t *testing.T) {
 	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "node-1"}, Spec: corev1.NodeSpec{
 		Taints: []corev1.Taint{{Key: "workload", Value: "web", Effect: corev1.TaintEffectNoSchedule}},
 	}}
@@ -77,11 +77,11 @@ func TestWhatIsThereNow(t *testing.T) {
 		says  []string
 		never string
 	}{
-		{"nothing", explain.Situation{}, []string{"Taints of each new Node\n  workload=batch:NoSchedule is added by 5-Spot once the Node is Ready."}, "Not looked at"},
+		{"nothing", explain.Situation{}, []string{"Taints of each new Node\n  workload=batch:NoSchedule will be added by 5-Spot once the Node is Ready."}, "Not checked"},
 		{"a Node where an admin holds the taint", explain.Situation{Node: node},
-			[]string{"Taints of Node node-1, as it is now\n  Conflict: workload:NoSchedule is declared as \"batch\" and was set to \"web\" by somebody else."}, "new Node"},
-		{"a Machine of somebody else", explain.Situation{Machine: foreign}, []string{"Machine batch exists already and belongs to somebody else"}, "Not looked at"},
-		{"a Node that cannot be read", explain.Situation{NodeProblem: errors.New("no answer")}, []string{"Not looked at\n  Node : no answer"}, "as it is now"},
+			[]string{"Taints of the existing Node node-1\n  Conflict: workload:NoSchedule is declared as \"batch\" and was set to \"web\" by another user or controller."}, "new Node"},
+		{"a Machine of somebody else", explain.Situation{Machine: foreign}, []string{"Machine batch already exists and is not owned by this ScheduledMachine"}, "Not checked"},
+		{"a Node that cannot be read", explain.Situation{NodeProblem: errors.New("no answer")}, []string{"Not checked\n  Node : no answer"}, "existing Node"},
 	} {
 		t.Run(row.what, func(t *testing.T) {
 			g := NewWithT(t)
@@ -95,7 +95,7 @@ func TestWhatIsThereNow(t *testing.T) {
 	}
 }
 
-func TestWhatKeepsAScheduleFromBeingFollowed(t *testing.T) {
+func TestNewNotesKillSwitchAndDisabledSchedule(t *testing.T) {
 	killed, disabled := officeHours(), officeHours()
 	killed.Spec.KillSwitch, disabled.Spec.Schedule.Enabled = true, new(false)
 	for field, sm := range map[string]*v1alpha1.ScheduledMachine{"spec.killSwitch is true": killed, "spec.schedule.enabled is false": disabled} {
@@ -106,7 +106,7 @@ func TestWhatKeepsAScheduleFromBeingFollowed(t *testing.T) {
 	}
 }
 
-func TestColoursAreAllThatColoursAdd(t *testing.T) {
+func TestTextWithColorOnlyAddsEscapeCodes(t *testing.T) {
 	g := NewWithT(t)
 	p := previewed(g, officeHours(), "", 2)
 	painted := text(p, true)
@@ -117,7 +117,7 @@ func TestColoursAreAllThatColoursAdd(t *testing.T) {
 	g.Expect(painted).To(Equal(text(p, false)))
 }
 
-func TestTimesOfAScheduleInUTCAreToldOnce(t *testing.T) {
+func TestPreviewOmitsUTCColumnForUTCSchedule(t *testing.T) {
 	for zone, times := range map[string]int{"UTC": 1, "Africa/Abidjan": 2} { // The same clock, which only one of the names says.
 		g, sm := NewWithT(t), officeHours()
 		sm.Spec.Schedule.Timezone = zone
@@ -128,7 +128,7 @@ func TestTimesOfAScheduleInUTCAreToldOnce(t *testing.T) {
 }
 
 // What was before somebody looked is not known: an override may have taken another's place.
-func TestAnOverrideIsShownFromNowOn(t *testing.T) {
+func TestPreviewShowsOverrideFromNowOn(t *testing.T) {
 	for _, row := range []struct {
 		state v1alpha1.OverrideState
 		at    string
@@ -153,7 +153,7 @@ func TestAnOverrideIsShownFromNowOn(t *testing.T) {
 	}
 }
 
-func TestAnEarlyStartIsShown(t *testing.T) {
+func TestPreviewShowsEarlyStart(t *testing.T) {
 	g, file := NewWithT(t), officeHours()
 	file.Spec.StartEarly = "auto"
 	p := previewed(g, file, "", 1)
@@ -168,15 +168,15 @@ func TestAnEarlyStartIsShown(t *testing.T) {
 func TestErrorsNameTheRemedy(t *testing.T) {
 	g, sm := NewWithT(t), officeHours()
 	_, err := New(sm, now, "tomorrow", 1)
-	g.Expect(err).To(MatchError(`"tomorrow" is no time: write it such as 22:00, 2026-12-24, 2026-12-24T18:00 or 2026-12-24T18:00:00+01:00`))
+	g.Expect(err).To(MatchError(`"tomorrow" is not a valid time: use a format such as 22:00, 2026-12-24, 2026-12-24T18:00 or 2026-12-24T18:00:00+01:00`))
 	_, err = New(sm, now, "", 54)
-	g.Expect(err).To(MatchError("a calendar has 1 to 53 weeks, not 54"))
+	g.Expect(err).To(MatchError("the calendar must have 1 to 53 weeks, not 54"))
 	sm.Spec.Schedule.Timezone = "Berlin"
 	_, err = New(sm, now, "", 1)
 	g.Expect(err).To(MatchError(And(HavePrefix("ScheduledMachine batch: spec.schedule.timezone: "), ContainSubstring("Europe/Berlin"))))
 }
 
-func TestOfASharedScheduleThereIsTheCalendarAlone(t *testing.T) {
+func TestSharedShowsOnlyCalendar(t *testing.T) {
 	g := NewWithT(t)
 	shared := &v1alpha1.SharedSchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "office"}, Spec: officeHours().Spec.Schedule}
 	stopped := &v1alpha1.ScheduleOverride{Spec: v1alpha1.ScheduleOverrideSpec{State: v1alpha1.OverrideStopped, Until: metav1.NewTime(now.Add(2 * time.Hour)), By: "anna"}}

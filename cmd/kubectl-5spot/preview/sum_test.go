@@ -25,7 +25,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-func TestTheSumIsToldLast(t *testing.T) {
+func TestTextEndsWithTotals(t *testing.T) {
 	allDay := v1alpha1.Schedule{Timezone: "Europe/Berlin", Windows: []v1alpha1.Window{{Days: []string{"mon-sun"}, Start: "00:00", End: "23:59"}}}
 	for _, row := range []struct {
 		schedule v1alpha1.Schedule
@@ -47,11 +47,11 @@ func TestTheSumIsToldLast(t *testing.T) {
 	}
 }
 
-func TestWhatIsOddIsNoted(t *testing.T) {
+func TestNewNotesScheduleWarnings(t *testing.T) {
 	g, sm := NewWithT(t), officeHours()
 	sm.Spec.Schedule = v1alpha1.Schedule{Timezone: "Europe/Berlin", Windows: []v1alpha1.Window{
 		{Days: []string{"mon-sun"}, Start: "02:00", End: "02:45"}, {Days: []string{"mon-sun"}, Start: "02:46", End: "04:00"},
 	}}
 	p := previewed(g, sm, now.Add(100*24*time.Hour).Format(time.RFC3339), 1)
-	g.Expect(p.Notes).To(ContainElements(HavePrefix("It is off for a single minute"), HavePrefix("On Sun 2027-03-28 the clock skips")))
+	g.Expect(p.Notes).To(ContainElements(HavePrefix("The schedule is inactive for a single minute"), HavePrefix("On Sun 2027-03-28, a clock change (DST) skips")))
 }

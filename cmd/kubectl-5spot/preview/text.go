@@ -82,7 +82,7 @@ func (p *Preview) Text(w io.Writer, color bool) {
 			}
 		}
 	}
-	fmt.Fprintf(w, "\n%s on  %s for a part of the hour  %s off",
+	fmt.Fprintf(w, "\n%s on  %s on for part of the hour  %s off",
 		colorize(glyphs[On], hourColors[On]), colorize(glyphs[Part], hourColors[Part]), colorize(glyphs[Off], hourColors[Off]))
 	if p.StartsEarly != "" {
 		fmt.Fprintf(w, "  %s started %s early", colorize(glyphs[Early], hourColors[Early]), p.StartsEarly)
@@ -93,11 +93,11 @@ func (p *Preview) Text(w io.Writer, color bool) {
 		fmt.Fprintf(w, "\nExceptions\n  %s\n", strings.Join(p.Exceptions, "\n  "))
 	}
 	if len(p.Creates) > 0 {
-		fmt.Fprintln(w, "\nCreated each time it turns on")
+		fmt.Fprintln(w, "\nObjects created for each window")
 		for _, o := range p.Creates {
 			fmt.Fprintf(w, "  %s\n", o)
 		}
-		fmt.Fprintf(w, "  and deleted %s\n", p.Deleted())
+		fmt.Fprintf(w, "  They are deleted %s.\n", p.Deleted())
 	}
 	if len(p.Taints) > 0 {
 		fmt.Fprintf(w, "\n%s\n", p.TaintsTitle())
@@ -110,7 +110,7 @@ func (p *Preview) Text(w io.Writer, color bool) {
 		fmt.Fprintf(w, "  %s\n", colorize(taint.Text, code))
 	}
 	if p.Unseen != "" {
-		fmt.Fprintf(w, "\nNot looked at\n  %s\n", p.Unseen)
+		fmt.Fprintf(w, "\nNot checked\n  %s\n", p.Unseen)
 	}
-	fmt.Fprintf(w, "\nTime zone rules: %s\n%s\n", p.Rules, p.Sum())
+	fmt.Fprintf(w, "\nTime zone database: %s\n%s\n", p.Rules, p.Sum())
 }

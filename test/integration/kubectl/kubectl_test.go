@@ -45,7 +45,7 @@ func machineOf(sm *v1alpha1.ScheduledMachine) *clusterv1.Machine {
 }
 
 var _ = Describe("kubectl 5spot nodes", expectations.Thorough, func() {
-	It("sorts a Node's taints by who set them", func() {
+	It("groups a Node's taints by owner", func() {
 		sm := create(cluster, "build-agent", v1alpha1.NodeTaintedCondition, "True/Applied", taints)
 		expectations.Edit(ctx, env.Client, machineOf(sm), func(m *clusterv1.Machine) {
 			m.Spec.Taints = []clusterv1.MachineTaint{{Key: "pool", Value: "a", Effect: corev1.TaintEffectNoSchedule, Propagation: clusterv1.MachineTaintPropagationAlways}}
@@ -61,13 +61,13 @@ var _ = Describe("kubectl 5spot nodes", expectations.Thorough, func() {
 			"pool=a:NoSchedule", "aether.io/agent-not-ready=true:NoSchedule", "node.kubernetes.io/unschedulable:NoSchedule"}))
 	})
 
-	It("is content with a Node that goes before its Machine", func() {
+	It("succeeds if a Node is deleted before its Machine", func() {
 		sm := create(cluster, "leaving", v1alpha1.NodeTaintedCondition, "True/Applied", taints)
 		machine := machineOf(sm)
 		expectations.Edit(ctx, env.Client, machine, func(m *clusterv1.Machine) { controllerutil.AddFinalizer(m, "test/stay") })
 		Expect(env.Client.Delete(ctx, sm)).To(Succeed())
 		Eventually(func() []string { return cells(says("5spot", "nodes"), sm.Name) }).Should(Equal([]string{"default", sm.Name, cluster, "-", sm.Name, "Gone"}))
-		Expect(says("5spot", "explain", sm.Name)).To(ContainSubstring("Node leaving does not exist any more.\n  Its Machine is on its way out.\n"))
+		Expect(says("5spot", "explain", sm.Name)).To(ContainSubstring("Node leaving no longer exists.\n  The Machine is shutting down.\n"))
 		expectations.Edit(ctx, env.Client, machine, func(m *clusterv1.Machine) { controllerutil.RemoveFinalizer(m, "test/stay") })
 	})
 })
@@ -104,26 +104,26 @@ var _ = Describe("A pool of a Cluster's topology", expectations.Thorough, func()
 			Equal(cells(documented(), name))))
 		Expect(cells(shown("5spot", "nodes", "-o", "wide"), name)).To(ContainElements("gpu=a100:NoSchedule", "workload=web:NoSchedule (conflict)"))
 		explained := shown("5spot", "explain", machine.Name)
-		Expect(explained).To(ContainSubstring("Scheduled replicas: 1. Active without end"))
+		Expect(explained).To(ContainSubstring("Scheduled replicas: 1. Active indefinitely"))
 		Expect(documented()).To(ContainSubstring("$ kubectl 5spot explain " + name + "\n" + explained))
 	})
 })
 
-var _ = Describe("An admin's taint that is in the way", func() {
-	It("is foretold, shown and explained, and what is advised ends it", func() {
+var _ = Describe("A conflicting taint set by an administrator", func() {
+	It("is reported by preview, nodes and explain, and the suggested command resolves it", func() {
 		sm := create(cluster, "batch-worker", v1alpha1.NodeTaintedCondition, "True/Applied", environment.Taints("dedicated=ml:NoExecute"))
 		taint(sm.Name, "workload=web:NoSchedule")
 
-		By("what would happen, if a manifest that declares it was applied")
+		By("previewing a manifest that declares the taint")
 		file := save(environment.ScheduledMachine(cluster, sm.Name, taints))
-		const conflict = `workload:NoSchedule is declared as "batch" and was set to "web" by somebody else`
+		const conflict = `workload:NoSchedule is declared as "batch" and was set to "web" by another user or controller`
 		Expect(says("5spot", "preview", "-f", file)).To(And(
-			ContainSubstring("Taints of Node batch-worker, as it is now\n  Conflict: "+conflict),
-			ContainSubstring("dedicated=ml:NoExecute is there, applied by 5-Spot."),
-			Not(ContainSubstring("Not looked at"))))
+			ContainSubstring("Taints of the existing Node batch-worker\n  Conflict: "+conflict),
+			ContainSubstring("dedicated=ml:NoExecute is present, applied by 5-Spot."),
+			Not(ContainSubstring("Not checked"))))
 		Expect(says("5spot", "preview", sm.Name)).NotTo(ContainSubstring("Conflict"), "as it is declared now")
 
-		By("it happens")
+		By("applying the manifest")
 		says("apply", "-f", file)
 		eventually(sm, v1alpha1.TaintOwnershipConflictCondition, "True/TaintOwnershipConflict")
 		Expect(cells(says("5spot", "nodes"), sm.Name)).To(And(ContainElement("workload (conflict)"), Equal(cells(documented(), sm.Name))))
@@ -131,10 +131,10 @@ var _ = Describe("An admin's taint that is in the way", func() {
 		explained := says("5spot", "explain", sm.Name)
 		Expect(documented()).To(ContainSubstring("$ kubectl 5spot explain batch-worker\n" + explained))
 		Expect(explained).To(And(
-			ContainSubstring("Machine batch-worker is there.\n  The schedule is active without end (UTC): in windows[0]"),
+			ContainSubstring("Machine batch-worker exists.\n  The schedule is active indefinitely (UTC): in windows[0]"),
 			ContainSubstring("Node batch-worker has 1 of 2 declared taints.\n  Conflict: "+conflict)))
 
-		By("doing as it says")
+		By("running the suggested command")
 		advice := regexp.MustCompile(`kubectl .*`).FindString(explained)
 		Expect(advice).To(HavePrefix("kubectl --kubeconfig $WORKLOAD taint node batch-worker "))
 		out, err := run(exec.CommandContext(ctx, "bash", "-c", advice), management)
@@ -144,34 +144,34 @@ var _ = Describe("An admin's taint that is in the way", func() {
 	})
 })
 
-var _ = It("kubectl 5spot preview says what a Machine would lack", expectations.Thorough, func() {
+var _ = It("kubectl 5spot preview reports missing prerequisites", expectations.Thorough, func() {
 	wanted := environment.ScheduledMachine("nowhere", "lacking", func(sm *v1alpha1.ScheduledMachine) {
 		sm.Spec.BootstrapSpec, sm.Spec.BootstrapRef = nil, &v1alpha1.TemplateReference{APIGroup: "bootstrap.cluster.x-k8s.io", Kind: "HostConfigTemplate", Name: "missing"}
 		sm.Spec.InfrastructureSpec = environment.Embedded("infrastructure.cluster.x-k8s.io/v1beta2", "UnknownMachine", `{}`)
 	})
 	Expect(says("5spot", "preview", "-f", save(wanted))).To(And(
-		ContainSubstring("There is no Cluster nowhere in namespace default: no Machine is created until there is."),
-		ContainSubstring("There is no provider installed that has the kind UnknownMachine.infrastructure.cluster.x-k8s.io"),
+		ContainSubstring("There is no Cluster nowhere in namespace default: no Machine is created until it exists."),
+		ContainSubstring("There is no provider CRD for kind UnknownMachine.infrastructure.cluster.x-k8s.io"),
 		ContainSubstring("There is no HostConfigTemplate missing in namespace default")))
 })
 
 var _ = Describe("kubectl 5spot explain", expectations.Thorough, func() {
 	It("says why there is no Machine", func() {
 		create(cluster, "closed", v1alpha1.ReadyCondition, "True/OutOfWindow", func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule = environment.NeverOpen() })
-		Expect(says("5spot", "explain", "closed")).To(Equal("Machine closed is not there.\n" +
-			"  The schedule is inactive without end (UTC): outside all exceptions, which alone turn this schedule on.\n\n" +
+		Expect(says("5spot", "explain", "closed")).To(Equal("Machine closed does not exist.\n" +
+			"  The schedule is inactive indefinitely (UTC): outside all exceptions, and the schedule has no weekly windows.\n\n" +
 			"There is no Node.\n  There is no Machine.\n"))
 	})
 })
 
-var _ = It("kubectl 5spot fails where there are no ScheduledMachines, and says where to look", func() {
+var _ = It("kubectl 5spot suggests --context if the cluster has no ScheduledMachine CRD", func() {
 	out, err := kubectl(there, "5spot", "explain", "nobody")
 	Expect(err).To(HaveOccurred())
-	Expect(out).To(HavePrefix("error: this cluster does not know ScheduledMachines: name the management cluster with --context or --kubeconfig"))
+	Expect(out).To(HavePrefix("error: this cluster has no ScheduledMachine CRD: select the management cluster with --context or --kubeconfig"))
 })
 
-var _ = Describe("A workload cluster that cannot be looked at", expectations.Thorough, func() {
-	It("is said to be, to a person who may not read its kubeconfig", func() {
+var _ = Describe("A workload cluster that cannot be read", expectations.Thorough, func() {
+	It("is reported to a user who may not read its kubeconfig", func() {
 		sm := create(cluster, "private", v1alpha1.NodeTaintedCondition, "True/Applied", taints)
 		role := expectations.Create(ctx, env.Client, &rbacv1.Role{ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: "viewer"}, Rules: []rbacv1.PolicyRule{
 			{APIGroups: []string{v1alpha1.GroupVersion.Group, clusterv1.GroupVersion.Group}, Resources: []string{"scheduledmachines", "machines", "clusters"}, Verbs: []string{"get", "list"}},
@@ -185,13 +185,13 @@ var _ = Describe("A workload cluster that cannot be looked at", expectations.Tho
 
 		const why = `secrets "my-cluster-kubeconfig" is forbidden: User "viewer" cannot get`
 		Eventually(func() (string, error) { return kubectl(viewer, "5spot", "explain", sm.Name) }).Should(And(
-			ContainSubstring("Machine private is there."), ContainSubstring("Node private could not be looked at."), ContainSubstring(why),
-			ContainSubstring("The controller says: NodeTainted is True, Applied.")))
+			ContainSubstring("Machine private exists."), ContainSubstring("Node private could not be read."), ContainSubstring(why),
+			ContainSubstring("The controller reports NodeTainted=True (Applied).")))
 		out, err := kubectl(viewer, "5spot", "nodes")
 		Expect(err).To(HaveOccurred())
 		Expect(cells(out, sm.Name)).To(Equal([]string{"default", sm.Name, cluster, "-", sm.Name, "Unknown"}))
 		Expect(strings.Count(out, why)).To(Equal(1))
-		Expect(kubectl(viewer, "5spot", "preview", sm.Name)).To(And(ContainSubstring("Not looked at\n  Node private: "), ContainSubstring(why)))
+		Expect(kubectl(viewer, "5spot", "preview", sm.Name)).To(And(ContainSubstring("Not checked\n  Node private: "), ContainSubstring(why)))
 	})
 
 	It("does not have its credentials shown", func() {
@@ -204,7 +204,7 @@ var _ = Describe("A workload cluster that cannot be looked at", expectations.Tho
 		})
 		for _, args := range [][]string{{"explain", sm.Name}, {"preview", sm.Name}, {"nodes"}} {
 			out, _ := kubectl(management, append([]string{"5spot"}, args...)...)
-			Expect(out).To(And(ContainSubstring("what Secret broken-kubeconfig holds is not a kubeconfig"), Not(ContainSubstring("hunter2"))))
+			Expect(out).To(And(ContainSubstring("the value in Secret broken-kubeconfig is not a kubeconfig"), Not(ContainSubstring("hunter2"))))
 		}
 	})
 })

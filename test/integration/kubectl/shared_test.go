@@ -26,7 +26,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 )
 
-var _ = It("All that refer to a SharedSchedule are stopped and resumed at once, and say so", func() {
+var _ = It("kubectl 5spot stop and resume of a SharedSchedule apply to the ScheduledMachines that reference it", func() {
 	shared := expectations.Create(ctx, env.Client, &v1alpha1.SharedSchedule{
 		ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "always"}, Spec: environment.AlwaysOpen(),
 	})
@@ -37,7 +37,7 @@ var _ = It("All that refer to a SharedSchedule are stopped and resumed at once, 
 	eventually(sm, v1alpha1.ScheduleActiveCondition, "False/OverriddenOff")
 	Expect(says("5spot", "explain", sm.Name)).To(ContainSubstring(`, "the air conditioning" (SharedSchedule always).`))
 	Expect(says("5spot", "preview", sm.Name)).To(ContainSubstring(`, "the air conditioning" (SharedSchedule always).`))
-	Expect(says("5spot", "resume", "sharedschedule/always")).To(Equal("always: the schedule decides. Active without end (UTC): in windows[0], mon-sun 00:00 to 00:00 of the next day.\n"))
+	Expect(says("5spot", "resume", "sharedschedule/always")).To(Equal("always: following the schedule. Active indefinitely (UTC): in windows[0], mon-sun 00:00 to 00:00 of the next day.\n"))
 	eventually(sm, v1alpha1.ScheduleActiveCondition, "True/InWindow")
 	_, err := kubectl(management, "5spot", "stop", "sharedschedule/nowhere")
 	Expect(err).To(HaveOccurred())

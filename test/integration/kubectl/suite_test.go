@@ -126,7 +126,7 @@ func says(args ...string) string {
 // documented is the page with real output, which this suite compares with the output.
 func documented() string {
 	GinkgoHelper()
-	page, err := os.ReadFile("../../../docs/kubectl.md")
+	page, err := os.ReadFile("../../../docs/reference/kubectl.md")
 	Expect(err).NotTo(HaveOccurred())
 	return string(page)
 }
