@@ -32,8 +32,24 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
-// Node explains why the Node of a ScheduledMachine or pool does or does not have its declared taints.
+// Node explains why the Node of a ScheduledMachine or pool does or does not have its declared taints. It also reports
+// whether the pending taint of holdUntilTainted still keeps Pods off the Node, and why.
 func Node(s Situation) Answer {
+	a := explainNodeTaints(s)
+	held := s.Node != nil && taints.IsHeld(s.Node)
+	if held && conditions.IsTrue(s.conditionSource(), v1alpha1.PausedCondition) {
+		a.addReason("The Node stays held while reconciliation is paused.")
+	}
+	// NodeHeld=True is stale if the Node no longer has the taint, for example after a user removed it during a pause.
+	released := s.Node != nil && !held
+	if c := conditions.Get(s.conditionSource(), v1alpha1.NodeHeldCondition); c != nil && (c.Status != metav1.ConditionTrue || !released) {
+		a.addReason(describeCondition(c))
+	}
+	return a
+}
+
+// explainNodeTaints describes each taint of the Node, or why the Node is not available.
+func explainNodeTaints(s Situation) Answer {
 	tainted := conditions.Get(s.conditionSource(), v1alpha1.NodeTaintedCondition)
 	switch {
 	case s.NodeName() == "":
@@ -62,7 +78,7 @@ func Node(s Situation) Answer {
 	if !util.IsNodeReady(s.Node) {
 		a.addReason("The Node is not Ready. Its taints are not changed until it becomes Ready.")
 	}
-	if s.isShuttingDown() {
+	if s.taintsAreFrozen() {
 		a.addReason("The Machine is shutting down, so the declared taints are no longer updated.")
 	}
 	switch {
@@ -80,6 +96,18 @@ func Node(s Situation) Answer {
 		a.addReason(fmt.Sprintf("%s is also present: %s.", taints.Format(taint.NodeTaint), ownerDescriptions[taint.Owner]))
 	}
 	return a
+}
+
+// taintsAreFrozen reports whether the controller has stopped updating the declared taints because the Machine is
+// shutting down. During the grace period, a Node that is held or was never tainted still gets its taints once.
+func (s Situation) taintsAreFrozen() bool {
+	if !s.isShuttingDown() {
+		return false
+	}
+	if s.Pool != nil || !s.Machine.DeletionTimestamp.IsZero() || !s.ScheduledMachine.DeletionTimestamp.IsZero() {
+		return true
+	}
+	return !taints.IsHeld(s.Node) && (taints.WasApplied(s.Node) || conditions.IsTrue(s.ScheduledMachine, v1alpha1.NodeTaintedCondition))
 }
 
 func describeCondition(c *metav1.Condition) string {

@@ -63,6 +63,9 @@ func Taints(node *corev1.Node, declared Declaration) []Taint {
 		{plan.Removed, removed, false},
 	} {
 		for _, taint := range group.list {
+			if taint.Key == v1alpha1.PendingTaint {
+				continue // Reported below, whether or not the plan removes it.
+			}
 			text := taints.Format(taint) + " " + group.description
 			if taint.Key == v1alpha1.ClosingTaint {
 				text = taints.Format(taint) + " keeps new Pods off the Node because the window has closed: 5-Spot removes it if the window opens again"
@@ -72,6 +75,10 @@ func Taints(node *corev1.Node, declared Declaration) []Taint {
 			}
 			result = append(result, Taint{Text: text + "."})
 		}
+	}
+	if taints.IsHeld(node) {
+		result = append(result, Taint{Text: fmt.Sprintf(
+			"The Node is held: %s keeps new Pods off it until it is Ready and has all declared taints.", v1alpha1.PendingTaint)})
 	}
 	return result
 }

@@ -1,0 +1,74 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package explain
+
+import (
+	"errors"
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	"github.com/onsi/gomega/types"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+var pendingTaint = corev1.Taint{Key: v1alpha1.PendingTaint, Effect: corev1.TaintEffectNoSchedule}
+
+func TestNodeReportsHold(t *testing.T) {
+	conflicting := corev1.Taint{Key: "workload", Value: "web", Effect: corev1.TaintEffectNoSchedule}
+	tooLong := condition(v1alpha1.NodeHeldCondition, metav1.ConditionTrue, v1alpha1.NodeHeldTooLongReason, "Check the CNI")
+	missing := condition(v1alpha1.NodeHeldCondition, metav1.ConditionFalse, v1alpha1.PendingTaintMissingReason, "Add the taint")
+	held := ContainSubstring("The Node is held: " + v1alpha1.PendingTaint + " keeps new Pods off it")
+	cause := ContainSubstring("The controller reports NodeHeld=True (NodeHeldTooLong). Check the CNI.")
+	for name, row := range map[string]struct {
+		situation Situation
+		want      types.GomegaMatcher
+	}{
+		"not Ready": {Situation{ScheduledMachine: scheduled(tooLong), Node: node("False", "", pendingTaint)},
+			And(held, cause, ContainSubstring("The Node is not Ready."), Not(ContainSubstring("is not in spec.nodeTaints")))},
+		"conflict": {Situation{ScheduledMachine: scheduled(), Node: node("True", "", pendingTaint, conflicting)},
+			And(held, HavePrefix("Conflict: workload:NoSchedule"))},
+		"paused": {Situation{ScheduledMachine: scheduled(isPaused), Node: node("True", "", pendingTaint)},
+			And(held, ContainSubstring("stays held while reconciliation is paused"))},
+		"in a pool":  {Situation{Pool: &Pool{}, Node: node("False", "", pendingTaint)}, held},
+		"unreadable": {Situation{ScheduledMachine: scheduled(tooLong), NodeProblem: errors.New("forbidden")}, cause},
+		"released while paused": {Situation{ScheduledMachine: scheduled(tooLong, isPaused), Node: node("True", "")},
+			Not(MatchRegexp("[Hh]eld"))},
+		"registered without the taint": {Situation{ScheduledMachine: scheduled(missing), Node: node("True", "")},
+			And(Not(held), ContainSubstring("NodeHeld=False (PendingTaintMissing). Add the taint."))},
+	} {
+		t.Run(name, func(t *testing.T) {
+			row.situation.Machine = machine(joined)
+			NewWithT(t).Expect(strings.Join(Node(row.situation).Because, "\n")).To(row.want)
+		})
+	}
+}
+
+func TestNodeInGracePeriodIsFrozenOnlyAfterItWasTainted(t *testing.T) {
+	g, sm := NewWithT(t), scheduled()
+	sm.Annotations = map[string]string{v1alpha1.ShutdownSinceAnnotation: "2026-10-22T16:00:00Z"}
+	reasons := func(n *corev1.Node) []string {
+		return Node(Situation{ScheduledMachine: sm, Machine: machine(joined), Node: n}).Because
+	}
+	frozen := ContainElement(ContainSubstring("no longer updated"))
+	g.Expect(reasons(node("True", "[]"))).To(frozen)
+	g.Expect(reasons(node("True", "[]", pendingTaint))).NotTo(frozen)
+	g.Expect(reasons(&corev1.Node{})).NotTo(frozen)
+}
