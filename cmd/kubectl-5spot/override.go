@@ -158,7 +158,12 @@ func (o *overrideOptions) apply(ctx context.Context, management live.Reader, tar
 	if err != nil {
 		return "", err
 	}
-	override, err := management.Override(ctx, target.Object, v1alpha1.ScheduleOverrideSpec{State: o.state, Until: metav1.NewTime(end), Reason: o.reason})
+	spec := v1alpha1.ScheduleOverrideSpec{State: o.state, Until: metav1.NewTime(end), Reason: o.reason}
+	// A ScheduledMachine with invalid Machine fields follows its schedule while it is off, but cannot be started.
+	if result := target.planWith(&v1alpha1.ScheduleOverride{Spec: spec}).At(now); !schedule.Decides(result.Reason) {
+		return "", fmt.Errorf("the override would have no effect: %s", result.Message)
+	}
+	override, err := management.Override(ctx, target.Object, spec)
 	if err != nil {
 		return "", err
 	}

@@ -25,6 +25,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -89,6 +90,17 @@ func TestStopCancelsStartOverride(t *testing.T) {
 			NewWithT(t).Expect(row.wish.cancelsStart(row.was, row.without)).To(Equal(row.undoes))
 		})
 	}
+}
+
+func TestStartRejectsInvalidSpecOutsideWindow(t *testing.T) {
+	never := v1alpha1.Schedule{Exceptions: []v1alpha1.Exception{{From: "2020-01-01", To: "2020-01-01", Active: new(false)}}}
+	target := overrideTarget{planWith: func(override *v1alpha1.ScheduleOverride) *schedule.Plan {
+		plan, _ := schedule.NewPlan(schedule.Inputs{Own: never, Override: override, InvalidMachine: true}, nil)
+		return plan
+	}}
+	options := overrideOptions{state: v1alpha1.OverrideStarted, duration: time.Hour}
+	_, err := options.apply(t.Context(), live.Reader{}, target)
+	NewWithT(t).Expect(err).To(MatchError(HavePrefix("the override would have no effect: The spec is invalid")))
 }
 
 // Resuming a ScheduledMachine does not remove the override of its SharedSchedule.
