@@ -175,9 +175,9 @@ func TestNode(t *testing.T) {
 				`Conflict: workload:NoSchedule is declared as "batch", was applied as "batch" and has been changed to "web" by another user or controller. ` +
 					"In spec.nodeTaints, declare the Node's value or delete the entry. Alternatively, remove the taint from the Node: kubectl --kubeconfig $WORKLOAD taint node n workload:NoSchedule-",
 				"dedicated=ml:NoExecute is present, applied by 5-Spot.",
-				"team:NoSchedule is there as well: another user or controller set it, and 5-Spot never changes it.",
+				"team:NoSchedule is also present: another user or controller set it, and 5-Spot never changes it.",
 				"machine:NoSchedule is also present: Cluster API manages it.",
-				"aether.io/agent-not-ready:NoSchedule is there as well: Aether keeps Pods away until its agent on the Node is Ready.",
+				"aether.io/agent-not-ready:NoSchedule is also present: Aether keeps Pods away until its agent on the Node is Ready.",
 				"node.kubernetes.io/unschedulable:NoSchedule is also present: Kubernetes sets and removes it."}}},
 		{"refuses a write", Situation{ScheduledMachine: tainted(metav1.ConditionFalse, v1alpha1.PatchFailedReason, "The workload cluster refused: ask first"), Machine: machine(joined), Node: node("True", both, workload("batch"))},
 			Answer{"Node n has 1 of 2 declared taints.", []string{"The workload cluster refused: ask first.",

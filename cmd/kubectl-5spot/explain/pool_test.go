@@ -101,7 +101,7 @@ func TestMachineOfAPool(t *testing.T) {
 			},
 			Answer{"Machine a exists.", []string{"The Machine belongs to MachineDeployment gpu of Cluster office.", "Scheduled replicas: 1. Active indefinitely (UTC): in windows[0].", "The Machine is Ready."}},
 			Answer{"Node n has 1 of 1 declared taints.", []string{
-				"workload=batch:NoSchedule is present, applied by 5-Spot.", "team:NoSchedule is there as well: another user or controller set it, and 5-Spot never changes it."}}},
+				"workload=batch:NoSchedule is present, applied by 5-Spot.", "team:NoSchedule is also present: another user or controller set it, and 5-Spot never changes it."}}},
 		{"of which nobody takes care",
 			Situation{
 				Pool:    gpu(func(p *Pool) { p.Scheduled = true }),

@@ -160,7 +160,7 @@ func TestReadReportsSkippedEvents(t *testing.T) {
 		date + "\nRRULE:FREQ=HOURLY":                                 "only daily, weekly, monthly and yearly recurrences are supported",
 		date + "\nRRULE:FREQ=YEARLY;BYMONTHDAY=32":                   "bymonthday must be between 1 and 31",
 		date + "\nRRULE:FREQ=MONTHLY;BYDAY=50MO":                     "the rule specifies days that do not exist",
-		date + "\nRDATE;VALUE=PERIOD:20270501T0000/P1D":              "its RDATE: ",
+		date + "\nRDATE;VALUE=PERIOD:20270501T0000/P1D":              "invalid RDATE: ",
 		"DTSTART;TZID=Ours:20270501T000000\nEXDATE:20270501T000000Z": "invalid EXDATE: unknown time zone Ours: set TZID to a time zone such as Europe/Berlin",
 	} {
 		t.Run(line, func(t *testing.T) {
