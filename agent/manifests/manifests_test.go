@@ -117,7 +117,7 @@ func TestNamesAreThoseThatThePartsUse(t *testing.T) {
 		conflist.Dir:        "/etc/cni/net.d",
 		"/host/opt/cni/bin": "/opt/cni/bin",
 		agent.RunDir:        agent.RunDir,
-		"/var/run/netns":    "/run/netns",
+		"/var/run/netns":    "/var/run/netns",
 		"/host/run":         "/run",
 	}))
 }

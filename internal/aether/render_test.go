@@ -101,7 +101,7 @@ func TestInstallAppliesEveryField(t *testing.T) {
 		folders[volume.Name] = volume.HostPath.Path
 	}
 	g.Expect(folders).To(Equal(map[string]string{
-		"cni-conf": "/var/snap/cni/net.d", "cni-bin": "/var/snap/cni/bin", "run": "/run/aether", "netns": "/run/netns", "runtimes": "/run",
+		"cni-conf": "/var/snap/cni/net.d", "cni-bin": "/var/snap/cni/bin", "run": "/run/aether", "netns": "/var/run/netns", "runtimes": "/run",
 	}))
 	g.Expect(pod.Containers[0].Env).To(ContainElements(
 		corev1.EnvVar{Name: "CNI_CONF_DIR", Value: "/var/snap/cni/net.d"}, corev1.EnvVar{Name: "CNI_BIN_DIR", Value: "/var/snap/cni/bin"},

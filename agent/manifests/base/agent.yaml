@@ -157,7 +157,7 @@ spec:
           type: DirectoryOrCreate
       - name: netns
         hostPath:
-          path: /run/netns
+          path: /var/run/netns
           type: DirectoryOrCreate
       - name: runtimes
         hostPath:
