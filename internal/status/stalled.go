@@ -55,6 +55,8 @@ var stallAfter = map[string]time.Duration{
 	v1alpha1.ApplyFailedReason:            transientErrorDelay,
 	v1alpha1.NodesWouldLoseAgentReason:    transientErrorDelay,
 	v1alpha1.ChangedByOthersReason:        transientErrorDelay,
+	v1alpha1.PodRejectedReason:            transientErrorDelay,
+	v1alpha1.NodesLostAgentReason:         transientErrorDelay,
 }
 
 // Stall sets the Stalled condition, which reports whether the reason of Ready needs user action. It
