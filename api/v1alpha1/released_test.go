@@ -29,31 +29,40 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// TestObjectsOfARelease: what it stored is read whole, and what we write of that changes nothing.
+// TestObjectsOfARelease checks that objects stored by each release are decoded and re-encoded without loss.
 func TestObjectsOfARelease(t *testing.T) {
 	for file, of := range map[string]struct {
-		o         client.Object
-		finalizer string
+		o          client.Object
+		finalizers []string
 	}{
-		"scheduledmachine":   {&v1alpha1.ScheduledMachine{}, v1alpha1.ScheduledMachineFinalizer},
-		"shutting-down":      {&v1alpha1.ScheduledMachine{}, v1alpha1.ScheduledMachineFinalizer},
-		"aetheraddon":        {&v1alpha1.AetherAddon{}, v1alpha1.AetherAddonFinalizer},
-		"aetherinstallation": {&v1alpha1.AetherInstallation{}, v1alpha1.AetherInstallationFinalizer},
+		"scheduledmachine":   {&v1alpha1.ScheduledMachine{}, []string{v1alpha1.ScheduledMachineFinalizer}},
+		"shutting-down":      {&v1alpha1.ScheduledMachine{}, []string{v1alpha1.ScheduledMachineFinalizer}},
+		"aetheraddon":        {&v1alpha1.AetherAddon{}, []string{v1alpha1.AetherAddonFinalizer}},
+		"aetherinstallation": {&v1alpha1.AetherInstallation{}, []string{v1alpha1.AetherInstallationFinalizer}},
+
+		"38af5ea/scheduledmachine":   {&v1alpha1.ScheduledMachine{}, []string{v1alpha1.ScheduledMachineFinalizer}},
+		"38af5ea/shutting-down":      {&v1alpha1.ScheduledMachine{}, []string{v1alpha1.ScheduledMachineFinalizer}},
+		"38af5ea/aetheraddon":        {&v1alpha1.AetherAddon{}, []string{v1alpha1.AetherAddonFinalizer}},
+		"38af5ea/aetherinstallation": {&v1alpha1.AetherInstallation{}, []string{v1alpha1.AetherInstallationFinalizer}},
+		"38af5ea/sharedschedule":     {&v1alpha1.SharedSchedule{}, nil},
+		"38af5ea/holidays":           {&v1alpha1.SharedSchedule{}, nil},
+		"38af5ea/override":           {&v1alpha1.ScheduleOverride{}, nil},
+		"38af5ea/shared-override":    {&v1alpha1.ScheduleOverride{}, nil},
 	} {
 		t.Run(file, func(t *testing.T) {
-			const hurts = "hurts those who have such an object: an upgrade, or a rollback, loses a part of it"
+			const impact = "an upgrade or rollback would lose part of this object"
 			g := NewWithT(t)
 			data, err := os.ReadFile("../../hack/compatibility/released/stored/" + file + ".yaml")
 			g.Expect(err).NotTo(HaveOccurred())
 			stored, err := yaml.YAMLToJSON(data)
 			g.Expect(err).NotTo(HaveOccurred())
-			g.Expect(yaml.UnmarshalStrict(stored, of.o)).To(Succeed(), hurts)
+			g.Expect(yaml.UnmarshalStrict(stored, of.o)).To(Succeed(), impact)
 			written, err := json.Marshal(of.o)
 			g.Expect(err).NotTo(HaveOccurred())
 			after, err := jsonpatch.MergePatch(stored, written)
 			g.Expect(err).NotTo(HaveOccurred())
-			g.Expect(jsonpatch.CreateMergePatch(stored, after)).To(MatchJSON(`{}`), hurts)
-			g.Expect(of.o.GetFinalizers()).To(ConsistOf(of.finalizer), "hurts those who delete such an object after an upgrade, or a rollback: it never goes")
+			g.Expect(jsonpatch.CreateMergePatch(stored, after)).To(MatchJSON(`{}`), impact)
+			g.Expect(of.o.GetFinalizers()).To(ConsistOf(of.finalizers), "deleting this object after an upgrade or rollback would never finish")
 		})
 	}
 }

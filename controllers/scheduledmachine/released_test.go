@@ -31,41 +31,46 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-// stored are the objects of a file that a release wrote.
+// stored returns the YAML documents of a file that a release wrote.
 func stored(g Gomega, file string) []string {
 	data, err := os.ReadFile("../../hack/compatibility/released/stored/" + file)
 	g.Expect(err).NotTo(HaveOccurred())
 	return strings.Split(string(data), "\n---\n")
 }
 
-// TestObjectsOfARelease: they are known to be a ScheduledMachine's own. With another hash those
-// that wait for their Machine would be made anew by an upgrade.
+// TestObjectsOfARelease checks that objects created by a release are still recognized. If the hash
+// changed, an upgrade would recreate objects whose Machine does not exist yet.
 func TestObjectsOfARelease(t *testing.T) {
-	const hurts = "hurts those who upgrade, or roll back: what a ScheduledMachine has is not known to be its own"
+	const impact = "after an upgrade or rollback, a ScheduledMachine would not recognize its own objects"
 	g, s := NewWithT(t), observed{sm: &v1alpha1.ScheduledMachine{}}
 	g.Expect(yaml.Unmarshal([]byte(stored(g, "scheduledmachine.yaml")[0]), s.sm)).To(Succeed())
-	g.Expect(controllerutil.ContainsFinalizer(s.sm, v1alpha1.ScheduledMachineFinalizer)).To(BeTrue(), hurts)
+	g.Expect(controllerutil.ContainsFinalizer(s.sm, v1alpha1.ScheduledMachineFinalizer)).To(BeTrue(), impact)
 	hashes := map[string]string{}
 	for _, text := range stored(g, "made.yaml") {
 		made := &unstructured.Unstructured{}
 		g.Expect(yaml.Unmarshal([]byte(text), &made.Object)).To(Succeed())
-		g.Expect(s.ownsChild(made)).To(BeTrue(), hurts)
-		g.Expect(made.GetLabels()).To(Equal(withManagedLabels(s.sm, made.GetLabels())), hurts)
+		g.Expect(s.ownsChild(made)).To(BeTrue(), impact)
+		g.Expect(made.GetLabels()).To(Equal(withManagedLabels(s.sm, made.GetLabels())), impact)
 		hashes[made.GetKind()] = made.GetAnnotations()[v1alpha1.SourceHashAnnotation]
 	}
 	children := childSources(s.sm.Spec)
-	g.Expect(hashes).To(Equal(map[string]string{"Machine": "", "HostMachine": children.infrastructure.hash, "HostConfig": children.bootstrap.hash}), hurts)
+	g.Expect(hashes).To(Equal(map[string]string{"Machine": "", "HostMachine": children.infrastructure.hash, "HostConfig": children.bootstrap.hash}), impact)
 }
 
-// TestAShutdownOfARelease goes on where it was.
+// TestAShutdownOfARelease checks that a grace period started by a release continues after an upgrade.
 func TestAShutdownOfARelease(t *testing.T) {
-	g, s := NewWithT(t), &statusBuilder{observed: observed{sm: &v1alpha1.ScheduledMachine{}, evaluation: evaluation{now: time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC)}, desiredState: desiredState{want: schedule.Off}}}
-	g.Expect(yaml.Unmarshal([]byte(stored(g, "shutting-down.yaml")[0]), s.sm)).To(Succeed())
-	before := s.sm.DeepCopy()
-	_, recorded := s.shutdownSince()
-	const hurts = "hurts those who upgrade, or roll back, while a window has closed: the grace begins anew"
-	g.Expect(recorded).To(BeTrue(), hurts)
-	s.next = waitFor(v1alpha1.WaitingForShutdownGraceReason, "it runs")
-	s.updateShutdownAnnotation()
-	g.Expect(s.sm).To(Equal(before), hurts)
+	for _, file := range []string{"shutting-down.yaml", "38af5ea/shutting-down.yaml"} {
+		t.Run(file, func(t *testing.T) {
+			g, s := NewWithT(t), &statusBuilder{observed: observed{sm: &v1alpha1.ScheduledMachine{}, desiredState: desiredState{want: schedule.Off}}}
+			g.Expect(yaml.Unmarshal([]byte(stored(g, file)[0]), s.sm)).To(Succeed())
+			s.now = s.sm.CreationTimestamp.Add(time.Hour)
+			before := s.sm.DeepCopy()
+			_, recorded := s.shutdownSince()
+			const impact = "an upgrade or rollback would restart the grace period"
+			g.Expect(recorded).To(BeTrue(), impact)
+			s.next = waitFor(v1alpha1.WaitingForShutdownGraceReason, "it runs")
+			s.updateShutdownAnnotation()
+			g.Expect(s.sm).To(Equal(before), impact)
+		})
+	}
 }
