@@ -18,6 +18,7 @@ package taints
 
 import (
 	"os"
+	"path/filepath"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -27,18 +28,32 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// TestTheNodeOfARelease: its taints are still ours, and its record is what we would write.
-func TestTheNodeOfARelease(t *testing.T) {
-	const hurts = "hurts those who upgrade, or roll back: taints that we applied are not known to be ours, and stay"
-	g := NewWithT(t)
-	node, sm := &corev1.Node{}, &v1alpha1.ScheduledMachine{}
-	for file, o := range map[string]any{"node": node, "scheduledmachine": sm} {
-		stored, err := os.ReadFile("../../hack/compatibility/released/stored/" + file + ".yaml")
-		g.Expect(err).NotTo(HaveOccurred())
-		g.Expect(yaml.Unmarshal(stored, o)).To(Succeed())
+// The provider must still own the taints that a release applied, and must write the same ownership annotation.
+func TestForReadsTheNodeOfEachRelease(t *testing.T) {
+	const impact = "after an upgrade or a rollback, applied taints would no longer be managed"
+	for release, stored := range map[string]struct {
+		dir     string
+		closing bool
+	}{
+		"20a59b7": {".", false},
+		"38af5ea": {"38af5ea", true},
+	} {
+		t.Run(release, func(t *testing.T) {
+			g := NewWithT(t)
+			node, sm := &corev1.Node{}, &v1alpha1.ScheduledMachine{}
+			for file, o := range map[string]any{"node.yaml": node, "scheduledmachine.yaml": sm} {
+				data, err := os.ReadFile(filepath.Join("../../hack/compatibility/released/stored", stored.dir, file))
+				g.Expect(err).NotTo(HaveOccurred())
+				g.Expect(yaml.Unmarshal(data, o)).To(Succeed())
+			}
+			p := For(node, sm.Spec.NodeTaints)
+			g.Expect(p.RecordError).NotTo(HaveOccurred(), impact)
+			g.Expect(p.Unchanged).To(ConsistOf(sm.Spec.NodeTaints), impact)
+			g.Expect(encodeRecord(p.Owned, p.valueless)).To(Equal(node.Annotations[v1alpha1.AppliedTaintsAnnotation]), impact)
+
+			since, closed := Closed(node)
+			g.Expect(closed && !since.IsZero()).To(Equal(stored.closing), "the closing taint and its time must be recognized")
+			g.Expect(p.Taints).NotTo(ContainElement(HaveField("Key", v1alpha1.ClosingTaint)), "cancelling the shutdown removes the closing taint")
+		})
 	}
-	p := For(node, sm.Spec.NodeTaints)
-	g.Expect(p.RecordError).NotTo(HaveOccurred(), hurts)
-	g.Expect(p.Unchanged).To(ConsistOf(sm.Spec.NodeTaints), hurts)
-	g.Expect(EncodeRecord(p.Owned)).To(Equal(node.Annotations[v1alpha1.AppliedTaintsAnnotation]), hurts)
 }
