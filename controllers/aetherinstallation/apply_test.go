@@ -95,12 +95,12 @@ func TestFormerFoldersAreCleanedOnceNoAgentUsesThem(t *testing.T) {
 			g := NewWithT(t)
 			list, err := json.Marshal(row.recorded)
 			g.Expect(err).NotTo(HaveOccurred())
-			seen := &sight{parent: &corev1.ConfigMap{Data: map[string]string{foldersKey: string(list)}}, members: row.present}
+			inv := &inventory{parent: &corev1.ConfigMap{Data: map[string]string{cniDirsKey: string(list)}}, members: row.present}
 			s := &scope{removing: row.removing}
 			want := wanting(g, row.want)
-			g.Expect(aether.Cleans(agentsIn(s.cleaning(seen, want)))).To(Equal(row.cleans))
-			g.Expect(seen.used(want)).To(ContainElement(row.want))
-			g.Expect(aether.Cleans(agentsIn(want))).To(BeEmpty(), "they are shared")
+			g.Expect(aether.Cleans(findAgents(s.cleaning(inv, want)))).To(Equal(row.cleans))
+			g.Expect(inv.used(want)).To(ContainElement(row.want))
+			g.Expect(aether.Cleans(findAgents(want))).To(BeEmpty(), "they are shared")
 		})
 	}
 }
@@ -140,9 +140,9 @@ func TestApplyGoesOnFromWhereItEnded(t *testing.T) {
 					writes = 0
 					ctx, cancel := context.WithTimeout(t.Context(), 45*time.Second)
 					defer cancel()
-					seen, err := lookAt(ctx, live, true)
+					inv, err := readInventory(ctx, live, true)
 					g.Expect(err).NotTo(HaveOccurred())
-					return (&Reconciler{}).apply(ctx, &scope{before: &v1alpha1.AetherInstallation{}, fights: &fights{}}, live, seen, want)
+					return (&Reconciler{}).apply(ctx, &scope{before: &v1alpha1.AetherInstallation{}, driftBackoff: &driftBackoff{}}, live, inv, want)
 				}
 				g.Expect(reconcile()).NotTo(Succeed())
 				again := reconcile()

@@ -49,36 +49,36 @@ func (r *Reconciler) bypassed(ctx context.Context, s *scope) string {
 		return ""
 	}
 	if left := last.at.Add(remover.Reminder).Sub(now); left > 0 {
-		s.lookAgain(left)
+		s.requeueAfter(left)
 		return last.answer
 	}
-	var told []corev1.Event
+	var events []corev1.Event
 	if err := r.Clusters.Do(ctx, s.key, func(live client.Client) error {
-		told = nil // It may be the second time, with new credentials.
-		for page, err := range pages[corev1.EventList](ctx, live, client.InNamespace(metav1.NamespaceDefault), client.MatchingFields{"reason": remover.PodsBypassedEvent}) {
+		events = nil // It may be the second time, with new credentials.
+		for page, err := range listPages[corev1.EventList](ctx, live, client.InNamespace(metav1.NamespaceDefault), client.MatchingFields{"reason": remover.PodsBypassedEvent}) {
 			if err != nil {
 				return fmt.Errorf("listing Events: %w", err)
 			}
-			told = append(told, page.Items...)
+			events = append(events, page.Items...)
 		}
 		return nil
 	}); err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "Cannot find out which Pods run without Aether")
 		return last.answer
 	}
-	what := countBypassed(told, now)
+	what := bypassedMessage(events, now)
 	r.inquiries.Store(about, &inquiry{answer: what, at: now})
 	if what != "" {
-		s.lookAgain(remover.Reminder)
+		s.requeueAfter(remover.Reminder)
 	}
 	return what
 }
 
 // countBypassed sums up what agents have told last. They tell it again for as long as it is so.
-func countBypassed(told []corev1.Event, now time.Time) string {
+func bypassedMessage(events []corev1.Event, now time.Time) string {
 	const late = time.Minute
 	latest := map[string]corev1.Event{}
-	for _, e := range told {
+	for _, e := range events {
 		if last, ok := latest[e.InvolvedObject.Name]; now.Sub(e.LastTimestamp.Time) < remover.Reminder+late && (!ok || last.LastTimestamp.Before(&e.LastTimestamp)) {
 			latest[e.InvolvedObject.Name] = e
 		}

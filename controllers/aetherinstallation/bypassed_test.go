@@ -29,15 +29,15 @@ import (
 
 func TestPodsWithoutAetherAreSummedUpByWhatTheirNodesToldLast(t *testing.T) {
 	now := time.Now()
-	told := func(node, pods string, ago time.Duration) corev1.Event {
+	events := func(node, pods string, ago time.Duration) corev1.Event {
 		return corev1.Event{
 			ObjectMeta:     metav1.ObjectMeta{Annotations: map[string]string{remover.PodsAnnotation: pods}},
 			InvolvedObject: corev1.ObjectReference{Kind: "Node", Name: node}, LastTimestamp: metav1.NewTime(now.Add(-ago)),
 		}
 	}
 	g := NewWithT(t)
-	g.Expect(countBypassed([]corev1.Event{
-		told("a", "7", 20*time.Minute), told("a", "5", time.Minute), told("b", "1", 30*time.Minute), told("c", "9", 50*time.Minute),
+	g.Expect(bypassedMessage([]corev1.Event{
+		events("a", "7", 20*time.Minute), events("a", "5", time.Minute), events("b", "1", 30*time.Minute), events("c", "9", 50*time.Minute),
 	}, now)).To(ContainSubstring(": 6, on nodes: 2."))
-	g.Expect(countBypassed([]corev1.Event{told("a", "many", 0)}, now)).To(BeEmpty())
+	g.Expect(bypassedMessage([]corev1.Event{events("a", "many", 0)}, now)).To(BeEmpty())
 }

@@ -82,7 +82,7 @@ type Reconciler struct {
 	// present is the release that this build of the provider brings.
 	present string
 	// inquiries are by their subjects, mirrors and fights by their clusters.
-	inquiries, mirrors, fights sync.Map
+	inquiries, mirrors, driftBackoff sync.Map
 }
 
 // SetupWithManager registers the controller with the manager.
@@ -109,7 +109,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	installation := &v1alpha1.AetherInstallation{}
 	if err := r.Client.Get(ctx, req.NamespacedName, installation); err != nil {
 		r.unwatch(req.NamespacedName)
-		r.fights.Delete(req.NamespacedName)
+		r.driftBackoff.Delete(req.NamespacedName)
 		for _, what := range []string{agent.Name, agent.GuardName, bypassedPods} {
 			r.inquiries.Delete(subject{req.NamespacedName, what})
 		}
@@ -122,10 +122,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if client.IgnoreNotFound(err) != nil {
 		return ctrl.Result{}, err
 	}
-	known, _ := r.fights.LoadOrStore(req.NamespacedName, &fights{all: map[string]*fight{}})
+	known, _ := r.driftBackoff.LoadOrStore(req.NamespacedName, &driftBackoff{all: map[string]*driftHistory{}})
 	s := &scope{
 		key: req.NamespacedName, installation: installation, removing: !installation.DeletionTimestamp.IsZero(), cluster: cluster,
-		before: installation.DeepCopy(), fights: known.(*fights), // One reconcile at a time is about a cluster.
+		before: installation.DeepCopy(), driftBackoff: known.(*driftBackoff),
 	}
 	if paused, err := status.Paused(ctx, r.Client, s.cluster, installation); err != nil || paused {
 		return ctrl.Result{}, err
@@ -147,14 +147,14 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 
 // telling is what is kept of a reconcile's time for what came of it. A workload cluster that answers
 // slowly may take the rest, and a rollout would wait for ever for one of which nothing is said.
-const telling = 15 * time.Second
+const statusWriteBudget = 15 * time.Second
 
 func inTime(ctx context.Context) (context.Context, context.CancelFunc) {
 	end, ok := ctx.Deadline()
 	if !ok {
 		return context.WithCancel(ctx)
 	}
-	return context.WithDeadline(ctx, end.Add(-telling))
+	return context.WithDeadline(ctx, end.Add(-statusWriteBudget))
 }
 
 // scope is everything that one reconcile reads and finds out.
@@ -168,8 +168,8 @@ type scope struct {
 	before  *v1alpha1.AetherInstallation
 	cluster *clusterv1.Cluster // nil: there is none
 	// mirror is of the workload cluster, once that is watched.
-	mirror *mirror
-	fights *fights
+	mirror       *mirror
+	driftBackoff *driftBackoff
 	// untold: status is left as it is.
 	untold bool
 	// settled: the rollout need not wait for this Cluster any more.
@@ -179,7 +179,7 @@ type scope struct {
 }
 
 // lookAgain has the next look no later than after some time; zero: that needs none.
-func (s *scope) lookAgain(after time.Duration) {
+func (s *scope) requeueAfter(after time.Duration) {
 	s.result = util.LowestNonZeroResult(s.result, ctrl.Result{RequeueAfter: after})
 }
 
@@ -227,15 +227,15 @@ func (r *Reconciler) install(ctx context.Context, s *scope) error {
 		})
 		return err
 	}
-	seen, err := r.ensure(ctx, s, want)
-	if err != nil || seen == nil {
+	inv, err := r.ensure(ctx, s, want)
+	if err != nil || inv == nil {
 		return err
 	}
 	s.set(v1alpha1.AppliedCondition, metav1.ConditionTrue, v1alpha1.AetherAppliedReason, "")
-	r.report(ctx, s, seen)
-	if others := s.fights.tell(s.lookAgain); others != "" {
+	r.report(ctx, s, inv)
+	if others := s.driftBackoff.tell(s.requeueAfter); others != "" {
 		s.set(v1alpha1.AppliedCondition, metav1.ConditionFalse, v1alpha1.ChangedByOthersReason, others)
-	} else if len(seen.left) > 0 {
+	} else if len(inv.left) > 0 {
 		s.untold = true // It is put back in a moment.
 	}
 	return nil
@@ -243,10 +243,10 @@ func (r *Reconciler) install(ctx context.Context, s *scope) error {
 
 // leave looks at what another release of this provider has applied, and changes nothing.
 func (r *Reconciler) leave(ctx context.Context, s *scope) error {
-	seen, err := r.look(ctx, s)
+	inv, err := r.look(ctx, s)
 	if apierrors.IsTimeout(err) { // The watches have not brought it yet.
 		err = r.Clusters.Do(ctx, s.key, func(live client.Client) (err error) {
-			seen, err = lookAt(ctx, live, false)
+			inv, err = readInventory(ctx, live, false)
 			return err
 		})
 	}
@@ -254,12 +254,12 @@ func (r *Reconciler) leave(ctx context.Context, s *scope) error {
 		return err
 	}
 	is, message := metav1.ConditionTrue, "What release %s applied is left as it is until AetherAddon %s rolls the present release, %s, out to this Cluster"
-	if seen.parent == nil {
+	if inv.parent == nil {
 		is, message = metav1.ConditionFalse, "Release %s cannot be applied any more: this waits until AetherAddon %s rolls the present release, %s, out to this Cluster"
 	}
 	spec := s.installation.Spec
 	s.set(v1alpha1.AppliedCondition, is, v1alpha1.WaitingForRolloutReason, fmt.Sprintf(message, spec.Release, spec.AddonName, r.present))
-	r.report(ctx, s, seen)
+	r.report(ctx, s, inv)
 	return nil
 }
 

@@ -39,11 +39,11 @@ func driftOf(there, corrected client.Object) drift {
 	if there == nil {
 		return drift{}
 	}
-	lost := fields.Of(entryOf(corrected).FieldsV1).Difference(fields.Of(entryOf(there).FieldsV1)).Leaves()
+	lost := fields.Of(appliedEntry(corrected).FieldsV1).Difference(fields.Of(appliedEntry(there).FieldsV1)).Leaves()
 	var what []string
 	who := sets.New[string]()
 	for _, entry := range there.GetManagedFields() {
-		if !isApplied(entry) && !fields.Of(entry.FieldsV1).Intersection(lost).Empty() {
+		if !isAppliedEntry(entry) && !fields.Of(entry.FieldsV1).Intersection(lost).Empty() {
 			who.Insert(entry.Manager)
 		}
 	}

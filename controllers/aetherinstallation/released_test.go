@@ -36,13 +36,13 @@ func TestTheApplySetOfARelease(t *testing.T) {
 	stored, err := os.ReadFile("../../hack/compatibility/released/stored/applyset.yaml")
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(yaml.UnmarshalStrict(stored, there)).To(Succeed())
-	p := readParent(there)
+	p := parseParent(there)
 	g.Expect(p.is(there)).To(BeTrue(), hurts)
-	g.Expect(p.records).To(HaveKey(idOf(daemonSets.GroupKind(), &metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.Name})), hurts)
+	g.Expect(p.records).To(HaveKey(objectID(daemonSetKind.GroupKind(), &metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.Name})), hurts)
 
 	// It knows nothing of folders, and takes what another field manager has there for somebody else's.
-	there.Data[foldersKey] = `[{"conf":"/etc/cni/net.d","bin":"/opt/cni/bin"}]`
+	there.Data[cniDirsKey] = `[{"conf":"/etc/cni/net.d","bin":"/opt/cni/bin"}]`
 	g.Expect(p.is(there)).To(BeTrue(), hurts)
-	g.Expect(readParent(there)).To(Equal(p))
-	g.Expect((&sight{parent: there}).recorded()).To(HaveLen(1))
+	g.Expect(parseParent(there)).To(Equal(p))
+	g.Expect((&inventory{parent: there}).recorded()).To(HaveLen(1))
 }

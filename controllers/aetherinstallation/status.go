@@ -38,7 +38,7 @@ import (
 var (
 	// errSilent: the workload cluster leaves health probes unanswered. No request is sent,
 	// since it would hold a worker until it times out.
-	errSilent = errors.New("the workload cluster does not answer")
+	errUnreachable = errors.New("the workload cluster does not answer")
 	// errManagement marks errors that are none of the workload cluster's.
 	errManagement = errors.New("management cluster")
 )
@@ -76,7 +76,7 @@ func (r *Reconciler) explain(ctx context.Context, s *scope, err error) (ctrl.Res
 	case meta.IsNoMatchError(err):
 		s.failed(fmt.Sprintf("%v: Aether needs Kubernetes 1.30 or later", err))
 		return ctrl.Result{}, err
-	case isRefusal(err):
+	case isRejection(err):
 		s.failed(fmt.Sprintf("The workload cluster refused: %v", err))
 		return ctrl.Result{}, err
 	}
@@ -92,7 +92,7 @@ func (r *Reconciler) explain(ctx context.Context, s *scope, err error) (ctrl.Res
 	switch {
 	case errors.Is(err, clustercache.ErrClusterNotConnected):
 		return ctrl.Result{}, nil // The connection is an event.
-	case errors.Is(err, errSilent), access.TimedOut(err):
+	case errors.Is(err, errUnreachable), access.TimedOut(err):
 		return ctrl.Result{RequeueAfter: access.Retry}, nil
 	}
 	return ctrl.Result{}, err
@@ -100,7 +100,7 @@ func (r *Reconciler) explain(ctx context.Context, s *scope, err error) (ctrl.Res
 
 // isRefusal tells whether an API server answered that it does not want to, rather than that
 // it cannot or not now.
-func isRefusal(err error) bool {
+func isRejection(err error) bool {
 	var answer apierrors.APIStatus
 	return errors.As(err, &answer) && !apierrors.IsUnauthorized(err) && !apierrors.IsTooManyRequests(err) &&
 		!apierrors.IsServiceUnavailable(err) && !apierrors.IsServerTimeout(err) && !apierrors.IsTimeout(err)

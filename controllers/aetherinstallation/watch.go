@@ -66,10 +66,10 @@ type mirror struct {
 	all map[schema.GroupVersionKind]map[types.UID]client.Object
 }
 
-var configMaps = corev1.SchemeGroupVersion.WithKind("ConfigMap")
+var configMapKind = corev1.SchemeGroupVersion.WithKind("ConfigMap")
 
 // mirrored are the parent's kind and those of the members.
-var mirrored = append([]schema.GroupVersionKind{configMaps}, kinds...)
+var mirrored = append([]schema.GroupVersionKind{configMapKind}, kinds...)
 
 // ask begins a request for what is ours of a kind. Of most that is metadata, in a form of that name.
 func (m *mirror) ask(kind schema.GroupVersionKind, metadata string) *rest.Request {
@@ -77,13 +77,13 @@ func (m *mirror) ask(kind schema.GroupVersionKind, metadata string) *rest.Reques
 	if kind.Group == "" {
 		root = "/api"
 	}
-	if kind == configMaps {
+	if kind == configMapKind {
 		label = parentLabel
-	} else if !isWorkload(kind) {
+	} else if !isWorkloadKind(kind) {
 		accept += ";as=" + metadata + ";g=meta.k8s.io;v=v1"
 	}
 	resource, _ := meta.UnsafeGuessKindToResource(kind) // It is right about ours.
-	return m.live.Get().AbsPath(root, kind.Group, kind.Version, resource.Resource).SetHeader("Accept", accept).Param("labelSelector", label+"="+applySet)
+	return m.live.Get().AbsPath(root, kind.Group, kind.Version, resource.Resource).SetHeader("Accept", accept).Param("labelSelector", label+"="+applySetID)
 }
 
 // list takes all that there is of a kind, and opens the watch that tells what becomes of it.
@@ -146,21 +146,21 @@ func keep(kind schema.GroupVersionKind, text []byte) (client.Object, error) {
 	}
 	var o client.Object = &metav1.PartialObjectMetadata{}
 	switch kind {
-	case configMaps:
+	case configMapKind:
 		o = &corev1.ConfigMap{}
-	case daemonSets:
+	case daemonSetKind:
 		o = &appsv1.DaemonSet{}
-	case deployments:
+	case deploymentKind:
 		o = &appsv1.Deployment{}
 	}
 	err := runtime.DefaultUnstructuredConverter.FromUnstructured(whole.Object, o)
-	if kind != configMaps {
+	if kind != configMapKind {
 		o.SetLabels(nil)
 	}
 	for i := range o.GetManagedFields() {
 		o.GetManagedFields()[i].FieldsV1 = nil
 	}
-	return kept{o, recordOf(whole)}, err
+	return cachedObject{o, appliedDigest(whole)}, err
 }
 
 // whole tells whether every kind has come.
@@ -171,20 +171,20 @@ func (m *mirror) whole() bool {
 }
 
 // look returns all that it has, which nobody may change.
-func (m *mirror) look() *sight {
+func (m *mirror) look() *inventory {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	seen := newSight()
+	inv := newInventory()
 	for kind, all := range m.all {
 		for _, o := range all {
-			if kind != configMaps {
-				seen.add(kind, o)
+			if kind != configMapKind {
+				inv.add(kind, o)
 			} else if client.ObjectKeyFromObject(o) == parentKey {
-				seen.parent = typed[corev1.ConfigMap](o)
+				inv.parent = asTyped[corev1.ConfigMap](o)
 			}
 		}
 	}
-	return seen
+	return inv
 }
 
 // watch has a mirror of the workload cluster, a new one for each connection to it.
@@ -262,9 +262,9 @@ func (r *Reconciler) unwatch(cluster client.ObjectKey) {
 const cacheTimeout = time.Second
 
 // look reads what the watches have brought, unless that may be long past.
-func (r *Reconciler) look(ctx context.Context, s *scope) (*sight, error) {
+func (r *Reconciler) look(ctx context.Context, s *scope) (*inventory, error) {
 	if r.Clusters.Silent(ctx, s.key, time.Now()) {
-		return nil, errSilent
+		return nil, errUnreachable
 	}
 	ctx, cancel := context.WithTimeout(ctx, cacheTimeout)
 	defer cancel()
@@ -289,7 +289,7 @@ func CacheOf() map[client.Object]ctrlcache.ByObject { return map[client.Object]c
 // Deprecated: Nothing of Aether is read from the caches of workload clusters any more.
 func KeepOurFields(in any) (any, error) {
 	if o, err := meta.Accessor(in); err == nil && o.GetManagedFields() != nil {
-		o.SetManagedFields(slices.DeleteFunc(slices.Clone(o.GetManagedFields()), func(entry metav1.ManagedFieldsEntry) bool { return !isApplied(entry) }))
+		o.SetManagedFields(slices.DeleteFunc(slices.Clone(o.GetManagedFields()), func(entry metav1.ManagedFieldsEntry) bool { return !isAppliedEntry(entry) }))
 	}
 	return in, nil
 }

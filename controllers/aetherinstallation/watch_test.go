@@ -126,16 +126,16 @@ func TestAMirrorShowsWhatTheAPIServerHas(t *testing.T) {
 	record := func(source string) string {
 		live := &unstructured.Unstructured{}
 		g.Expect(live.UnmarshalJSON([]byte(agents(source)))).To(Succeed())
-		return recordOf(live)
+		return appliedDigest(live)
 	}
 	there.agents.Store(agents("listed"))
 	m := connect()
 	shown := func() string {
-		seen := m.look()
-		if seen.agents() == nil {
+		inv := m.look()
+		if inv.agents() == nil {
 			return ""
 		}
-		return recordOf(seen.members[agentsID])
+		return appliedDigest(inv.members[agentsID])
 	}
 	g.Expect(shown()).To(Equal(record("listed")))
 	there.events <- fmt.Sprintf(`{"type": "MODIFIED", "object": %s}`, agents("changed"))

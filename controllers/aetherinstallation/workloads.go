@@ -57,8 +57,8 @@ func notRunning(d *appsv1.Deployment) string {
 }
 
 // report says how the agents and the guard do, and whether the rollout is done with them.
-func (r *Reconciler) report(ctx context.Context, s *scope, seen *sight) {
-	ds, agents := seen.agents(), "There is no DaemonSet "+agent.Name
+func (r *Reconciler) report(ctx context.Context, s *scope, inv *inventory) {
+	ds, agents := inv.agents(), "There is no DaemonSet "+agent.Name
 	s.installation.Status.Agents = v1alpha1.AgentCount{}
 	if ds != nil {
 		agents = notRolledOut(ds)
@@ -66,24 +66,24 @@ func (r *Reconciler) report(ctx context.Context, s *scope, seen *sight) {
 			s.installation.Status.Agents = v1alpha1.AgentCount{Desired: &ds.Status.DesiredNumberScheduled, Ready: &ds.Status.NumberReady}
 		}
 	}
-	r.tell(ctx, s, v1alpha1.AgentsReadyCondition, seen.members[agentsID], agents)
+	r.tell(ctx, s, v1alpha1.AgentsReadyCondition, inv.members[agentsID], agents)
 
-	deployment, guard := seen.guard(), "There is no Deployment "+agent.GuardName
+	deployment, guard := inv.guard(), "There is no Deployment "+agent.GuardName
 	if deployment != nil {
 		guard = notRunning(deployment)
 	}
-	r.tell(ctx, s, v1alpha1.GuardReadyCondition, seen.members[guardID], guard)
+	r.tell(ctx, s, v1alpha1.GuardReadyCondition, inv.members[guardID], guard)
 
 	if ds == nil {
 		return
 	}
-	enough, left := suffices(ds, seen.at)
-	s.lookAgain(left)
+	enough, left := suffices(ds, inv.at)
+	s.requeueAfter(left)
 	if s.removing { // That takes no guard. What is left to delete once all agents are replaced is gone in a moment.
 		s.settled = enough && agents != ""
 		return
 	}
-	s.settled = enough && guard == "" && provedBy(seen.members[guardID]) == sourceOf(ds)
+	s.settled = enough && guard == "" && provedBy(inv.members[guardID]) == sourceHash(ds)
 	if s.settled && agents == "" {
 		s.set(v1alpha1.AgentsReadyCondition, metav1.ConditionTrue, v1alpha1.RunningReason, r.bypassed(ctx, s))
 	}
@@ -99,7 +99,7 @@ func (r *Reconciler) tell(ctx context.Context, s *scope, condition string, workl
 		s.set(condition, metav1.ConditionTrue, v1alpha1.RunningReason, "")
 	default:
 		why, again := r.why(ctx, s.key, workload)
-		s.lookAgain(again)
+		s.requeueAfter(again)
 		if why == "" {
 			why = fmt.Sprintf("in workload cluster %s `kubectl -n %s get pods -o wide` shows which", s.installation.Spec.ClusterName, agent.Namespace)
 		}

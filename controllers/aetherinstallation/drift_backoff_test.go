@@ -27,6 +27,6 @@ func TestPauseAfter(t *testing.T) {
 	for rounds, pause := range map[int]time.Duration{
 		1: time.Second, 2: 2 * time.Second, 3: 4 * time.Second, 12: 2048 * time.Second, 13: time.Hour, 1000: time.Hour,
 	} {
-		NewWithT(t).Expect(pauseAfter(rounds)).To(Equal(pause), "after %d corrections", rounds)
+		NewWithT(t).Expect(driftDelay(rounds)).To(Equal(pause), "after %d corrections", rounds)
 	}
 }

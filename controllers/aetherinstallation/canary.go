@@ -35,13 +35,15 @@ const provedAnnotation = "5spot.finos.org/agents"
 // proving is what is wanted, with other Pods of the guard once the agents run as wanted. They have a
 // Pod network: where they start, Pods go through the chain. Until then the guard keeps the Pods that
 // it has, as far as its own settings let it.
-func (s *sight) proving(want []*unstructured.Unstructured) []*unstructured.Unstructured {
-	guard := slices.IndexFunc(want, func(o *unstructured.Unstructured) bool { return idOf(o.GroupVersionKind().GroupKind(), o) == guardID })
+func (s *inventory) proving(want []*unstructured.Unstructured) []*unstructured.Unstructured {
+	guard := slices.IndexFunc(want, func(o *unstructured.Unstructured) bool {
+		return objectID(o.GroupVersionKind().GroupKind(), o) == guardID
+	})
 	if guard < 0 {
 		return want // Aether is being removed, or a patch leaves the guard out.
 	}
-	agents, proved := sourceOf(want[slices.IndexFunc(want, isAgents)]), provedBy(s.members[guardID])
-	if ds := s.agents(); ds != nil && sourceOf(ds) == agents {
+	agents, proved := sourceHash(want[slices.IndexFunc(want, isAgents)]), provedBy(s.members[guardID])
+	if ds := s.agents(); ds != nil && sourceHash(ds) == agents {
 		if enough, _ := suffices(ds, s.at); enough {
 			proved = agents
 		}
@@ -53,7 +55,7 @@ func (s *sight) proving(want []*unstructured.Unstructured) []*unstructured.Unstr
 	if err := unstructured.SetNestedField(o.Object, proved, "spec", "template", "metadata", "annotations", provedAnnotation); err != nil {
 		return want // A patch made something else of it, which the API server refuses.
 	}
-	annotations.AddAnnotations(o, map[string]string{v1alpha1.SourceHashAnnotation: sourceOf(o) + "-" + proved})
+	annotations.AddAnnotations(o, map[string]string{v1alpha1.SourceHashAnnotation: sourceHash(o) + "-" + proved})
 	want = slices.Clone(want)
 	want[guard] = o
 	return want
@@ -61,7 +63,7 @@ func (s *sight) proving(want []*unstructured.Unstructured) []*unstructured.Unstr
 
 // provedBy reads which agents ran when the guard's Pods were started; empty: nobody knows.
 func provedBy(guard client.Object) string {
-	if d := typed[appsv1.Deployment](guard); d != nil {
+	if d := asTyped[appsv1.Deployment](guard); d != nil {
 		return d.Spec.Template.Annotations[provedAnnotation]
 	}
 	return ""
@@ -73,21 +75,21 @@ func suffices(ds *appsv1.DaemonSet, now time.Time) (enough bool, left time.Durat
 	switch {
 	case notRolledOut(ds) == "":
 		return true, 0
-	case !lackedBySingleNodes(ds):
+	case !fewNodesMissing(ds):
 		return false, 0
 	}
-	changed := cmp.Or(entryOf(ds).Time, &ds.CreationTimestamp) // By the API server's clock.
-	left = max(changed.Add(patience).Sub(now), 0)
+	changed := cmp.Or(appliedEntry(ds).Time, &ds.CreationTimestamp) // By the API server's clock.
+	left = max(changed.Add(nodeProgressDeadline).Sub(now), 0)
 	return left == 0, left
 }
 
 // patience is how long a rollout waits for single nodes: as long as Kubernetes gives a Deployment.
-const patience = 10 * time.Minute
+const nodeProgressDeadline = 10 * time.Minute
 
 // lackedBySingleNodes tells whether a DaemonSet's present Pods are Ready on all nodes but a tenth,
 // or but one, and on half of them at least. That is then a matter of these nodes: one that is
 // down, or has no room. Where a change breaks the agents, Kubernetes keeps the old ones on most.
-func lackedBySingleNodes(ds *appsv1.DaemonSet) bool {
+func fewNodesMissing(ds *appsv1.DaemonSet) bool {
 	st := ds.Status
 	lacking := st.DesiredNumberScheduled - min(st.UpdatedNumberScheduled, st.NumberAvailable)
 	return st.ObservedGeneration == ds.Generation && lacking <= max(st.DesiredNumberScheduled/10, 1) && 2*lacking <= st.DesiredNumberScheduled

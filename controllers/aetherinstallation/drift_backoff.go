@@ -37,23 +37,23 @@ const (
 	// makes the agents roll twice.
 	longestPause = time.Hour
 	// truce is how long an object has to stay ours for the next change to be the first one.
-	truce = 24 * time.Hour
+	backoffReset = 24 * time.Hour
 	// told is the correction from which on a person hears of a fight: sooner it may be one who tries
 	// something out.
-	told = 3
+	reportDriftAfter = 3
 )
 
 // fights remembers what is changed in a workload cluster again and again. A manager that starts anew
 // finds out once more.
-type fights struct {
+type driftBackoff struct {
 	// last is when something was corrected there.
 	last time.Time
 	// all are by the IDs of the objects.
-	all map[string]*fight
+	all map[string]*driftHistory
 }
 
 // fight is about one object, with one other writer.
-type fight struct {
+type driftHistory struct {
 	object string
 	drift  drift
 	// source is what we want, and theirs what the other writer makes of it.
@@ -64,57 +64,57 @@ type fight struct {
 }
 
 // note takes down a correction.
-func (f *fights) note(id string, there, corrected client.Object, d drift) {
+func (f *driftBackoff) note(id string, there, corrected client.Object, d drift) {
 	now := time.Now()
 	f.last = now
 	if d.fields == "" {
 		return // What is deleted comes back each time: without an agent no Pod starts.
 	}
-	next := fight{object: describe(corrected), drift: d, source: sourceOf(corrected), theirs: recordOf(there), rounds: 1}
-	if before := f.all[id]; before != nil && before.source == next.source && before.drift.by == d.by && now.Before(before.until.Add(truce)) {
+	next := driftHistory{object: displayName(corrected), drift: d, source: sourceHash(corrected), theirs: appliedDigest(there), rounds: 1}
+	if before := f.all[id]; before != nil && before.source == next.source && before.drift.by == d.by && now.Before(before.until.Add(backoffReset)) {
 		next.rounds += before.rounds
 	}
-	next.until = now.Add(pauseAfter(next.rounds))
+	next.until = now.Add(driftDelay(next.rounds))
 	f.all[id] = &next
 }
 
 // pauseAfter doubles with each correction.
-func pauseAfter(rounds int) time.Duration {
+func driftDelay(rounds int) time.Duration {
 	const enough = 16 // So many doublings are more than the longest pause, and do not overflow.
 	return min(fightPause<<min(rounds-1, enough), longestPause)
 }
 
 // leave has what is there pass for what is wanted, where another writer has changed it again and
 // its time to be corrected has not come.
-func (f *fights) leave(seen *sight, want []*unstructured.Unstructured) {
-	seen.left = sets.New[string]()
+func (f *driftBackoff) leave(inv *inventory, want []*unstructured.Unstructured) {
+	inv.left = sets.New[string]()
 	for _, o := range want {
-		id := idOf(o.GroupVersionKind().GroupKind(), o)
-		fight, there := f.all[id], seen.members[id]
+		id := objectID(o.GroupVersionKind().GroupKind(), o)
+		driftHistory, there := f.all[id], inv.members[id]
 		switch {
-		case fight == nil:
-		case fight.source != sourceOf(o): // It is about what we want no more.
+		case driftHistory == nil:
+		case driftHistory.source != sourceHash(o): // It is about what we want no more.
 			delete(f.all, id)
-		case there != nil && there.GetDeletionTimestamp().IsZero() && fight.theirs == recordOf(there) &&
-			seen.parent != nil && !seen.has(o) && time.Now().Before(fight.until):
-			seen.left.Insert(id)
+		case there != nil && there.GetDeletionTimestamp().IsZero() && driftHistory.theirs == appliedDigest(there) &&
+			inv.parent != nil && !inv.has(o) && time.Now().Before(driftHistory.until):
+			inv.left.Insert(id)
 		}
 	}
 }
 
 // tell says who changes what again and again, or nothing where nobody does, and has the cluster looked
 // at when the next correction may be made.
-func (f *fights) tell(lookAgain func(time.Duration)) string {
+func (f *driftBackoff) tell(requeueAfter func(time.Duration)) string {
 	var said []string
 	for _, id := range slices.Sorted(maps.Keys(f.all)) {
-		fight := f.all[id]
-		left := time.Until(fight.until)
+		driftHistory := f.all[id]
+		left := time.Until(driftHistory.until)
 		if left <= 0 {
 			continue
 		}
-		lookAgain(left)
-		if fight.rounds >= told {
-			said = append(said, fmt.Sprintf("%s changes %s of %s", cmp.Or(fight.drift.by, "somebody"), fight.drift.fields, fight.object))
+		requeueAfter(left)
+		if driftHistory.rounds >= reportDriftAfter {
+			said = append(said, fmt.Sprintf("%s changes %s of %s", cmp.Or(driftHistory.drift.by, "somebody"), driftHistory.drift.fields, driftHistory.object))
 		}
 	}
 	if len(said) == 0 {

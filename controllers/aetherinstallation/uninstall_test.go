@@ -65,7 +65,7 @@ func TestStartable(t *testing.T) {
 				}
 				live.WithObjects(pod)
 			}
-			present := agentsIn(uninstall)
+			present := findAgents(uninstall)
 			present.Spec.Template.Spec.Containers[0].Image = row.present
 			present.Status = appsv1.DaemonSetStatus{DesiredNumberScheduled: 40, UpdatedNumberScheduled: row.updated, NumberAvailable: 37}
 			if row.atOnce == "100%" {
@@ -73,10 +73,10 @@ func TestStartable(t *testing.T) {
 			}
 			objects, err := startable(t.Context(), live.Build(), uninstall, present, !row.untried)
 			g.Expect(err).NotTo(HaveOccurred())
-			ds := agentsIn(objects).Spec
+			ds := findAgents(objects).Spec
 			g.Expect([]string{ds.Template.Spec.InitContainers[0].Image, ds.Template.Spec.Containers[0].Image}).To(HaveEach(row.image))
 			g.Expect(ds.UpdateStrategy.RollingUpdate.MaxUnavailable.String()).To(Equal(row.atOnce), "three nodes are down")
-			g.Expect(agentsIn(uninstall).Spec.Template.Spec.Containers[0].Image).To(Equal(wanted), "they are shared")
+			g.Expect(findAgents(uninstall).Spec.Template.Spec.Containers[0].Image).To(Equal(wanted), "they are shared")
 		})
 	}
 }

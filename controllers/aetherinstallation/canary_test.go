@@ -41,10 +41,10 @@ func TestLackedBySingleNodes(t *testing.T) {
 			ds := &appsv1.DaemonSet{Status: appsv1.DaemonSetStatus{
 				DesiredNumberScheduled: row.desired, UpdatedNumberScheduled: row.updated, NumberAvailable: row.available,
 			}}
-			NewWithT(t).Expect(lackedBySingleNodes(ds)).To(Equal(row.single))
+			NewWithT(t).Expect(fewNodesMissing(ds)).To(Equal(row.single))
 		})
 	}
 	ds := &appsv1.DaemonSet{Status: appsv1.DaemonSetStatus{DesiredNumberScheduled: 2, UpdatedNumberScheduled: 1, NumberAvailable: 1}}
 	ds.Generation = 2
-	NewWithT(t).Expect(lackedBySingleNodes(ds)).To(BeFalse(), "Kubernetes has not acted upon it yet")
+	NewWithT(t).Expect(fewNodesMissing(ds)).To(BeFalse(), "Kubernetes has not acted upon it yet")
 }

@@ -74,7 +74,7 @@ func TestAbandoned(t *testing.T) {
 			if row.want {
 				want = []string{"node"}
 			}
-			NewWithT(t).Expect(abandoned(ds, []corev1.Node{row.node}, row.agents)).To(Equal(want))
+			NewWithT(t).Expect(nodesLosingAgent(ds, []corev1.Node{row.node}, row.agents)).To(Equal(want))
 		})
 	}
 }

@@ -62,11 +62,11 @@ func keepReach(ds, of *unstructured.Unstructured) (*unstructured.Unstructured, e
 // Else lost names the Nodes that would lose theirs, and nothing is to be applied.
 func reaching(ctx context.Context, live client.Reader, want []*unstructured.Unstructured, present *unstructured.Unstructured, removing bool) (_ []*unstructured.Unstructured, lost []string, err error) {
 	i := slices.IndexFunc(want, isAgents)
-	next := typed[appsv1.DaemonSet](want[i])
+	next := asTyped[appsv1.DaemonSet](want[i])
 	if next == nil || equality.Semantic.DeepEqual(reachOf(want[i]), reachOf(present)) {
 		return want, nil, nil // What is no DaemonSet at all is refused by the API server.
 	}
-	pods, err := readAgents(ctx, live)
+	pods, err := listAgentPods(ctx, live)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -74,7 +74,7 @@ func reaching(ctx context.Context, live client.Reader, want []*unstructured.Unst
 	if err := live.List(ctx, nodes); err != nil {
 		return nil, nil, fmt.Errorf("listing Nodes: %w", err)
 	}
-	if lost = abandoned(next, nodes.Items, pods); len(lost) == 0 || !removing {
+	if lost = nodesLosingAgent(next, nodes.Items, pods); len(lost) == 0 || !removing {
 		return want, lost, nil
 	}
 	want = slices.Clone(want)
@@ -83,10 +83,10 @@ func reaching(ctx context.Context, live client.Reader, want []*unstructured.Unst
 }
 
 // abandoned names the Nodes that have one of the agents, and that a DaemonSet is not meant for.
-func abandoned(by *appsv1.DaemonSet, nodes []corev1.Node, agents []corev1.Pod) []string {
+func nodesLosingAgent(by *appsv1.DaemonSet, nodes []corev1.Node, agents []corev1.Pod) []string {
 	served := sets.New[string]()
 	for i := range agents {
-		if hasRun(&agents[i]) {
+		if installerStarted(&agents[i]) {
 			served.Insert(agents[i].Spec.NodeName)
 		}
 	}
@@ -102,7 +102,7 @@ func abandoned(by *appsv1.DaemonSet, nodes []corev1.Node, agents []corev1.Pod) [
 
 // hasRun tells whether an agent may have put the plugin on its Node. One that never started has
 // not: some Nodes can run none, and to leave them out is what mends that.
-func hasRun(pod *corev1.Pod) bool {
+func installerStarted(pod *corev1.Pod) bool {
 	return pod.Status.Phase != corev1.PodPending || slices.ContainsFunc(pod.Status.InitContainerStatuses, func(c corev1.ContainerStatus) bool {
 		return c.State.Waiting == nil || c.RestartCount > 0
 	})

@@ -78,9 +78,9 @@ func TestWhyPodsDoNotRun(t *testing.T) {
 	unscheduled.Status.Conditions = append(unscheduled.Status.Conditions, corev1.PodCondition{Type: corev1.PodScheduled, Status: corev1.ConditionFalse, Message: "Too many pods"})
 
 	for name, row := range map[string]struct {
-		pods []corev1.Pod
-		told []corev1.Event
-		want string
+		pods   []corev1.Pod
+		events []corev1.Event
+		want   string
 	}{
 		"nothing yet":                       {pods: []corev1.Pod{agentOn("a", waits("ContainerCreating", "")), fine}},
 		"an image, while the kubelet tries": {pods: []corev1.Pod{agentOn("a", waits("ErrImagePull", "not found"))}, want: "a: image agent:v2 cannot be pulled: not found"},
@@ -95,40 +95,40 @@ func TestWhyPodsDoNotRun(t *testing.T) {
 		"a crash loop, while it waits": {pods: []corev1.Pod{agentOn("a", crashed(backOff, log))}, want: "a: " + crash},
 		"a crash loop, while it runs":  {pods: []corev1.Pod{agentOn("a", crashed(running, log))}, want: "a: " + crash},
 		"the most common reason, of whichever Pods": {
-			pods: []corev1.Pod{agentOn("d", waits("ErrImagePull", "not found")), agentOn("b"), agentOn("a"), fine},
-			told: []corev1.Event{warning("Node", "a", "AgentUnchained", single, 0), warning("Node", "b", "AgentUnchained", single, 0), warning("Node", "c", "AgentUnchained", "old", 0)},
-			want: "a and 1 more: " + single,
+			pods:   []corev1.Pod{agentOn("d", waits("ErrImagePull", "not found")), agentOn("b"), agentOn("a"), fine},
+			events: []corev1.Event{warning("Node", "a", "AgentUnchained", single, 0), warning("Node", "b", "AgentUnchained", single, 0), warning("Node", "c", "AgentUnchained", "old", 0)},
+			want:   "a and 1 more: " + single,
 		},
 		"a warning that is mended, of a Node that is down": {
-			pods: []corev1.Pod{agentOn("down")}, told: []corev1.Event{warning("Node", "down", "AgentUnchained", single, -2*time.Minute)},
+			pods: []corev1.Pod{agentOn("down")}, events: []corev1.Event{warning("Node", "down", "AgentUnchained", single, -2*time.Minute)},
 			want: "down: the Node is not Ready",
 		},
 		"a Pod without a network": {
-			pods: []corev1.Pod{agentOn("a")},
-			told: []corev1.Event{warning("Pod", "aether-agent-aaaaa", "FailedCreatePodSandBox", `no network for sandbox "`+strings.Repeat("0f", 32)+`": no aether-cni`, 0)},
-			want: "a: no network for sandbox: no aether-cni",
+			pods:   []corev1.Pod{agentOn("a")},
+			events: []corev1.Event{warning("Pod", "aether-agent-aaaaa", "FailedCreatePodSandBox", `no network for sandbox "`+strings.Repeat("0f", 32)+`": no aether-cni`, 0)},
+			want:   "a: no network for sandbox: no aether-cni",
 		},
 		"a folder that the node cannot have, until it can": {
 			pods: []corev1.Pod{agentOn("a", waits("ContainerCreating", "")), agentOn("b", corev1.ContainerStatus{State: running})},
-			told: []corev1.Event{
+			events: []corev1.Event{
 				warning("Pod", "aether-agent-aaaaa", "FailedMount", readOnly, 0), warning("Pod", "aether-agent-bbbbb", "FailedMount", readOnly, 0),
 			},
 			want: "a: " + readOnly,
 		},
 		"no room": {pods: []corev1.Pod{unscheduled}, want: "aether-agent-xxxxx: Too many pods"},
 		"Pods that are refused": {
-			pods: []corev1.Pod{agentOn("a")},
-			told: []corev1.Event{warning("DaemonSet", agent.Name, failedCreate, `(combined from similar events): Error creating: pods "aether-agent-x7k2p" is forbidden`, 0), warning("Job", "other", failedCreate, "no", 0)},
-			want: `DaemonSet aether-agent: Error creating: pods "aether-agent" is forbidden`,
+			pods:   []corev1.Pod{agentOn("a")},
+			events: []corev1.Event{warning("DaemonSet", agent.Name, failedCreate, `(combined from similar events): Error creating: pods "aether-agent-x7k2p" is forbidden`, 0), warning("Job", "other", failedCreate, "no", 0)},
+			want:   `DaemonSet aether-agent: Error creating: pods "aether-agent" is forbidden`,
 		},
-		"Pods that were refused before": {pods: []corev1.Pod{fine}, told: []corev1.Event{warning("DaemonSet", agent.Name, failedCreate, "no", -2*time.Hour)}},
+		"Pods that were refused before": {pods: []corev1.Pod{fine}, events: []corev1.Event{warning("DaemonSet", agent.Name, failedCreate, "no", -2*time.Hour)}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			told := map[string]corev1.Event{}
-			for _, e := range row.told {
-				told[e.InvolvedObject.Name] = e
+			events := map[string]corev1.Event{}
+			for _, e := range row.events {
+				events[e.InvolvedObject.Name] = e
 			}
-			NewWithT(t).Expect(explainPods(agent.Name, row.pods, told, sets.New("down"))).To(Equal(row.want))
+			NewWithT(t).Expect(explainPods(agent.Name, row.pods, events, sets.New("down"))).To(Equal(row.want))
 		})
 	}
 }
@@ -149,21 +149,21 @@ func TestReadWarnings(t *testing.T) {
 		e.Namespace, e.Name = agent.Namespace, about
 		events.WithObjects(&e)
 	}
-	told, err := readWarnings(t.Context(), events.Build())
+	warnings, err := listWarnings(t.Context(), events.Build())
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(slices.Sorted(maps.Keys(told))).To(Equal([]string{"agent", "agents", "guard"}))
+	g.Expect(slices.Sorted(maps.Keys(warnings))).To(Equal([]string{"agent", "agents", "guard"}))
 }
 
 // TestWhyStaysTheSame: each other message is a write, and the event that brings the next look.
 func TestWhyStaysTheSame(t *testing.T) {
 	g := NewWithT(t)
 	var pods []corev1.Pod
-	for n := range 2 * enoughPods {
+	for n := range 2 * maxDiagnosedPods {
 		pods = append(pods, agentOn(fmt.Sprintf("node-%03d", n), waits("ErrImagePull", "not found")))
 	}
 	first := explainPods(agent.Name, pods, nil, nil)
 	g.Expect(first).To(Equal("node-000 and many more: image agent:v2 cannot be pulled: not found"))
 	slices.Reverse(pods)
 	g.Expect(explainPods(agent.Name, pods[50:], nil, nil)).To(Equal(first))
-	g.Expect(lasting(`pods aether-guard-5d4f7b9c8d-x7k2p and aether-guard, volume "kube-api-access-x7k2p"`)).To(Equal(`pods aether-guard and aether-guard, volume "kube-api-access"`))
+	g.Expect(stableMessage(`pods aether-guard-5d4f7b9c8d-x7k2p and aether-guard, volume "kube-api-access-x7k2p"`)).To(Equal(`pods aether-guard and aether-guard, volume "kube-api-access"`))
 }

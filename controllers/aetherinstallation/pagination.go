@@ -28,7 +28,7 @@ const pageSize = 500
 
 // pages reads a list from a workload cluster page by page, for as long as somebody wants more: a large
 // cluster's is never in memory whole. It ends with the first error.
-func pages[T any, L interface {
+func listPages[T any, L interface {
 	*T
 	client.ObjectList
 }](ctx context.Context, live client.Reader, options ...client.ListOption) iter.Seq2[L, error] {

@@ -101,12 +101,12 @@ func (r *Reconciler) uninstall(ctx context.Context, s *scope) error {
 			fmt.Sprintf("%v. Aether cannot be taken off the nodes with it: correct it in this AetherInstallation, or set spec.deletionPolicy to Orphan", err))
 		return nil
 	}
-	seen, err := r.ensure(ctx, s, want)
-	if err != nil || seen == nil {
+	inv, err := r.ensure(ctx, s, want)
+	if err != nil || inv == nil {
 		return err
 	}
-	if ds := seen.agents(); ds != nil {
-		r.report(ctx, s, seen)
+	if ds := inv.agents(); ds != nil {
+		r.report(ctx, s, inv)
 		if agents := conditions.Get(s.installation, v1alpha1.AgentsReadyCondition); agents.Status != metav1.ConditionTrue {
 			s.set(v1alpha1.AppliedCondition, metav1.ConditionFalse, v1alpha1.RemovingReason, "Aether is being taken off the nodes: "+agents.Message+correction)
 			return nil // Its status is an event.
@@ -131,7 +131,7 @@ func (r *Reconciler) uninstall(ctx context.Context, s *scope) error {
 // starts. So they come to a tenth of the nodes at a time, unless those that are there have shown that they run.
 // Where the image that is wanted was tried and no agent runs it, as it cannot be had, they have one that is there.
 func startable(ctx context.Context, live client.Reader, want []*unstructured.Unstructured, present *appsv1.DaemonSet, tried bool) ([]*unstructured.Unstructured, error) {
-	next := agentsIn(want)
+	next := findAgents(want)
 	if next == nil {
 		return want, nil // The API server will say what is wrong with it.
 	}
@@ -139,7 +139,7 @@ func startable(ctx context.Context, live client.Reader, want []*unstructured.Uns
 	if wanted == imageOf(&present.Spec.Template.Spec) && notRolledOut(present) == "" {
 		return want, nil
 	}
-	pods, err := readAgents(ctx, live)
+	pods, err := listAgentPods(ctx, live)
 	if err != nil {
 		return nil, err
 	}
@@ -179,7 +179,7 @@ func imageOf(pod *corev1.PodSpec) string {
 	return ""
 }
 
-func readAgents(ctx context.Context, live client.Reader) ([]corev1.Pod, error) {
+func listAgentPods(ctx context.Context, live client.Reader) ([]corev1.Pod, error) {
 	pods := &corev1.PodList{}
 	if err := live.List(ctx, pods, client.InNamespace(agent.Namespace), client.MatchingLabels{agent.NameLabel: agent.Name}); err != nil {
 		return nil, fmt.Errorf("listing the agents: %w", err)
@@ -191,7 +191,7 @@ func readAgents(ctx context.Context, live client.Reader) ([]corev1.Pod, error) {
 // left word of them in its Pod's status.
 func (r *Reconciler) leftOnNodes(ctx context.Context, s *scope) (left []string, err error) {
 	err = r.Clusters.Do(ctx, s.key, func(live client.Client) error {
-		pods, err := readAgents(ctx, live)
+		pods, err := listAgentPods(ctx, live)
 		for _, pod := range pods {
 			for _, c := range pod.Status.InitContainerStatuses {
 				if end := c.State.Terminated; end != nil && end.ExitCode == 0 && end.Message != "" {
@@ -206,21 +206,21 @@ func (r *Reconciler) leftOnNodes(ctx context.Context, s *scope) (left []string, 
 
 // hadAgents tells whether an agent may ever have been on a node. Where none was, none has to
 // be able to run for Aether to be removed.
-func (s *scope) hadAgents(seen *sight) bool {
-	_, recorded := readParent(seen.parent).records[agentsID]
+func (s *scope) hadAgents(inv *inventory) bool {
+	_, recorded := parseParent(inv.parent).records[agentsID]
 	// The parent comes before all but its Namespace: without it somebody has deleted that.
-	robbed := seen.parent == nil && len(seen.members) > 1
-	return seen.members[agentsID] != nil || recorded || robbed || s.installation.Status.ReadyGeneration > 0
+	robbed := inv.parent == nil && len(inv.members) > 1
+	return inv.members[agentsID] != nil || recorded || robbed || s.installation.Status.ReadyGeneration > 0
 }
 
 // deleteWhatIsLeft deletes everything of ours, and names what goes last.
 func (r *Reconciler) deleteWhatIsLeft(ctx context.Context, s *scope) (left string, err error) {
 	err = r.Clusters.Do(ctx, s.key, func(live client.Client) error {
-		seen, err := lookAt(ctx, live, true)
+		inv, err := readInventory(ctx, live, true)
 		if err != nil {
 			return err
 		}
-		left, err = deleteAll(ctx, live, seen.members, "removed")
+		left, err = deleteAll(ctx, live, inv.members, "removed")
 		return err
 	})
 	return left, err
@@ -230,11 +230,11 @@ func (r *Reconciler) deleteWhatIsLeft(ctx context.Context, s *scope) (left strin
 // stage their IDs decide, so that rights go before the policies that restrict them. Those that are being
 // deleted are left to whoever does that.
 func deleteAll(ctx context.Context, live client.Client, objects map[string]client.Object, why string) (last string, err error) {
-	stage := func(id string) int { return stageOf(objects[id].GetObjectKind().GroupVersionKind()) }
+	stage := func(id string) int { return applyStage(objects[id].GetObjectKind().GroupVersionKind()) }
 	order := func(a, b string) int { return cmp.Or(stage(b)-stage(a), strings.Compare(a, b)) }
 	for _, id := range slices.SortedFunc(maps.Keys(objects), order) {
 		o := objects[id]
-		last = describe(o)
+		last = displayName(o)
 		if !o.GetDeletionTimestamp().IsZero() {
 			continue
 		}
@@ -252,7 +252,7 @@ func deleteAll(ctx context.Context, live client.Client, objects map[string]clien
 // joined since.
 func (r *Reconciler) openNodes(ctx context.Context, s *scope) error {
 	return r.Clusters.Do(ctx, s.key, func(live client.Client) error {
-		for page, err := range pages[corev1.NodeList](ctx, live) {
+		for page, err := range listPages[corev1.NodeList](ctx, live) {
 			if err != nil {
 				return fmt.Errorf("listing Nodes: %w", err)
 			}

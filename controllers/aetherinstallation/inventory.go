@@ -58,17 +58,17 @@ var kinds = []schema.GroupVersionKind{
 	{Group: "admissionregistration.k8s.io", Version: "v1", Kind: "ValidatingAdmissionPolicy"},
 	{Group: "admissionregistration.k8s.io", Version: "v1", Kind: "ValidatingAdmissionPolicyBinding"},
 	policyv1.SchemeGroupVersion.WithKind("PodDisruptionBudget"),
-	daemonSets,
-	deployments,
+	daemonSetKind,
+	deploymentKind,
 }
 
 var (
-	daemonSets  = appsv1.SchemeGroupVersion.WithKind("DaemonSet")
-	deployments = appsv1.SchemeGroupVersion.WithKind("Deployment")
+	daemonSetKind  = appsv1.SchemeGroupVersion.WithKind("DaemonSet")
+	deploymentKind = appsv1.SchemeGroupVersion.WithKind("Deployment")
 )
 
 // sight is what there is of Aether in a workload cluster.
-type sight struct {
+type inventory struct {
 	at     time.Time
 	parent *corev1.ConfigMap // nil: there is none
 	// members are by their IDs: of most only metadata, of DaemonSet and Deployment all.
@@ -78,36 +78,38 @@ type sight struct {
 }
 
 // kept is an object without the account of its fields, which is most of it, and the record of it as it was whole.
-type kept struct {
+type cachedObject struct {
 	client.Object
 	record string
 }
 
-func newSight() *sight { return &sight{at: time.Now(), members: map[string]client.Object{}} }
+func newInventory() *inventory {
+	return &inventory{at: time.Now(), members: map[string]client.Object{}}
+}
 
-func (s *sight) add(kind schema.GroupVersionKind, o client.Object) {
+func (s *inventory) add(kind schema.GroupVersionKind, o client.Object) {
 	o.GetObjectKind().SetGroupVersionKind(kind)
-	s.members[idOf(kind.GroupKind(), o)] = o
+	s.members[objectID(kind.GroupKind(), o)] = o
 }
 
 // lookAt reads all that is ours in a workload cluster. foreign says whether kinds that the
 // manifests do not have count too, of which an earlier release may have left something.
-func lookAt(ctx context.Context, from client.Client, foreign bool) (*sight, error) {
-	seen := newSight()
+func readInventory(ctx context.Context, from client.Client, foreign bool) (*inventory, error) {
+	inv := newInventory()
 	there := &corev1.ConfigMap{}
 	switch err := from.Get(ctx, parentKey, there); {
 	case err == nil:
-		seen.parent = there
+		inv.parent = there
 	case !apierrors.IsNotFound(err):
 		return nil, fmt.Errorf("reading ConfigMap %s: %w", parentKey, err)
 	}
 	all := kinds
 	if foreign {
-		all = append(seen.foreignKinds(from.RESTMapper()), kinds...)
+		all = append(inv.foreignKinds(from.RESTMapper()), kinds...)
 	}
 	for _, kind := range all {
-		list := listOf(kind)
-		err := from.List(ctx, list, client.MatchingLabels{memberLabel: applySet})
+		list := newList(kind)
+		err := from.List(ctx, list, client.MatchingLabels{memberLabel: applySetID})
 		if meta.IsNoMatchError(err) {
 			continue // It has none of a kind that it does not serve.
 		}
@@ -115,18 +117,18 @@ func lookAt(ctx context.Context, from client.Client, foreign bool) (*sight, erro
 			return nil, fmt.Errorf("listing each %s: %w", kind.Kind, err)
 		}
 		if err := meta.EachListItem(list, func(item runtime.Object) error {
-			seen.add(kind, item.(client.Object))
+			inv.add(kind, item.(client.Object))
 			return nil
 		}); err != nil {
 			return nil, err
 		}
 	}
-	return seen, nil
+	return inv, nil
 }
 
 // foreignKinds are those that the parent names and the manifests do not have.
-func (s *sight) foreignKinds(mapper meta.RESTMapper) []schema.GroupVersionKind {
-	names := readParent(s.parent).kinds
+func (s *inventory) foreignKinds(mapper meta.RESTMapper) []schema.GroupVersionKind {
+	names := parseParent(s.parent).kinds
 	for _, kind := range kinds {
 		names.Delete(kind.GroupKind().String())
 	}
@@ -141,11 +143,13 @@ func (s *sight) foreignKinds(mapper meta.RESTMapper) []schema.GroupVersionKind {
 }
 
 // isWorkload tells whether a kind has a status that is waited for.
-func isWorkload(kind schema.GroupVersionKind) bool { return kind == daemonSets || kind == deployments }
+func isWorkloadKind(kind schema.GroupVersionKind) bool {
+	return kind == daemonSetKind || kind == deploymentKind
+}
 
-func listOf(kind schema.GroupVersionKind) client.ObjectList {
+func newList(kind schema.GroupVersionKind) client.ObjectList {
 	var list client.ObjectList = &metav1.PartialObjectMetadataList{}
-	if isWorkload(kind) {
+	if isWorkloadKind(kind) {
 		list = &unstructured.UnstructuredList{}
 	}
 	list.GetObjectKind().SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
@@ -153,16 +157,16 @@ func listOf(kind schema.GroupVersionKind) client.ObjectList {
 }
 
 // has tells whether an object is there as it was applied, or is to be left alone.
-func (s *sight) has(want *unstructured.Unstructured) bool {
-	id := idOf(want.GroupVersionKind().GroupKind(), want)
+func (s *inventory) has(want *unstructured.Unstructured) bool {
+	id := objectID(want.GroupVersionKind().GroupKind(), want)
 	there := s.members[id]
 	return s.left.Has(id) || there != nil && there.GetDeletionTimestamp().IsZero() &&
-		sourceOf(there) == sourceOf(want) &&
-		s.parent != nil && s.parent.Data[id] == recordOf(there)
+		sourceHash(there) == sourceHash(want) &&
+		s.parent != nil && s.parent.Data[id] == appliedDigest(there)
 }
 
 // is tells whether exactly these objects are there, as they were applied.
-func (s *sight) is(want []*unstructured.Unstructured) bool {
+func (s *inventory) is(want []*unstructured.Unstructured) bool {
 	whole := newParent()
 	for _, o := range want {
 		if !s.has(o) {
@@ -174,9 +178,9 @@ func (s *sight) is(want []*unstructured.Unstructured) bool {
 }
 
 // leaving is an object that is wanted and being deleted by somebody.
-func (s *sight) leaving(want []*unstructured.Unstructured) client.Object {
+func (s *inventory) leaving(want []*unstructured.Unstructured) client.Object {
 	for _, o := range want {
-		if there := s.members[idOf(o.GroupVersionKind().GroupKind(), o)]; there != nil && !there.GetDeletionTimestamp().IsZero() {
+		if there := s.members[objectID(o.GroupVersionKind().GroupKind(), o)]; there != nil && !there.GetDeletionTimestamp().IsZero() {
 			return there
 		}
 	}
@@ -184,24 +188,24 @@ func (s *sight) leaving(want []*unstructured.Unstructured) client.Object {
 }
 
 // describe names an object for people.
-func describe(o client.Object) string {
+func displayName(o client.Object) string {
 	return o.GetObjectKind().GroupVersionKind().Kind + " " + strings.TrimPrefix(client.ObjectKeyFromObject(o).String(), "/")
 }
 
 var (
-	agentsID = idOf(daemonSets.GroupKind(), &metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.Name})
-	guardID  = idOf(deployments.GroupKind(), &metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.GuardName})
+	agentsID = objectID(daemonSetKind.GroupKind(), &metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.Name})
+	guardID  = objectID(deploymentKind.GroupKind(), &metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.GuardName})
 )
 
 // agents reads the DaemonSet; nil: there is none.
-func (s *sight) agents() *appsv1.DaemonSet { return typed[appsv1.DaemonSet](s.members[agentsID]) }
+func (s *inventory) agents() *appsv1.DaemonSet { return asTyped[appsv1.DaemonSet](s.members[agentsID]) }
 
 // guard reads the Deployment; nil: there is none.
-func (s *sight) guard() *appsv1.Deployment { return typed[appsv1.Deployment](s.members[guardID]) }
+func (s *inventory) guard() *appsv1.Deployment { return asTyped[appsv1.Deployment](s.members[guardID]) }
 
-func typed[T any](o any) *T {
+func asTyped[T any](o any) *T {
 	switch o := o.(type) {
-	case kept:
+	case cachedObject:
 		t, _ := o.Object.(any).(*T)
 		return t
 	case *unstructured.Unstructured:
@@ -214,12 +218,12 @@ func typed[T any](o any) *T {
 }
 
 func isAgents(o *unstructured.Unstructured) bool {
-	return idOf(o.GroupVersionKind().GroupKind(), o) == agentsID
+	return objectID(o.GroupVersionKind().GroupKind(), o) == agentsID
 }
 
 // agentsIn reads the DaemonSet among rendered objects, which always have it; nil: a patch made something else of it.
-func agentsIn(objects []*unstructured.Unstructured) *appsv1.DaemonSet {
-	return typed[appsv1.DaemonSet](objects[slices.IndexFunc(objects, isAgents)])
+func findAgents(objects []*unstructured.Unstructured) *appsv1.DaemonSet {
+	return asTyped[appsv1.DaemonSet](objects[slices.IndexFunc(objects, isAgents)])
 }
 
 // Aether is an ApplySet, which other tools understand as well: each object says in a label
@@ -240,42 +244,42 @@ const (
 var parentKey = client.ObjectKey{Namespace: agent.Namespace, Name: "aether"}
 
 // applySet is the ID that follows from the parent's name.
-var applySet = func() string {
+var applySetID = func() string {
 	hash := sha256.Sum256([]byte(strings.Join([]string{parentKey.Name, parentKey.Namespace, "ConfigMap", ""}, ".")))
 	return "applyset-" + base64.RawURLEncoding.EncodeToString(hash[:]) + "-v1"
 }()
 
 // idOf identifies an object in the parent's data.
-func idOf(kind schema.GroupKind, o metav1.Object) string {
+func objectID(kind schema.GroupKind, o metav1.Object) string {
 	return strings.Join([]string{kind.String(), o.GetNamespace(), o.GetName()}, "_")
 }
 
 // recordOf is a digest of what we applied and of which fields are ours by it. It stays the
 // same while others add fields of their own; it becomes another when they change or remove
 // one of ours.
-func recordOf(o client.Object) string {
-	if k, ok := o.(kept); ok {
+func appliedDigest(o client.Object) string {
+	if k, ok := o.(cachedObject); ok {
 		return k.record
 	}
 	hash := sha256.New()
-	hash.Write([]byte(sourceOf(o)))
-	hash.Write(entryOf(o).FieldsV1.GetRawBytes())
+	hash.Write([]byte(sourceHash(o)))
+	hash.Write(appliedEntry(o).FieldsV1.GetRawBytes())
 	return hex.EncodeToString(hash.Sum(nil)[:8])
 }
 
-func sourceOf(o client.Object) string { return o.GetAnnotations()[v1alpha1.SourceHashAnnotation] }
+func sourceHash(o client.Object) string { return o.GetAnnotations()[v1alpha1.SourceHashAnnotation] }
 
 // entryOf is the API server's account of what we applied to an object; empty: there is none.
-func entryOf(o client.Object) metav1.ManagedFieldsEntry {
+func appliedEntry(o client.Object) metav1.ManagedFieldsEntry {
 	for _, entry := range o.GetManagedFields() {
-		if isApplied(entry) {
+		if isAppliedEntry(entry) {
 			return entry
 		}
 	}
 	return metav1.ManagedFieldsEntry{}
 }
 
-func isApplied(entry metav1.ManagedFieldsEntry) bool {
+func isAppliedEntry(entry metav1.ManagedFieldsEntry) bool {
 	return entry.Manager == v1alpha1.AetherFieldManager && entry.Operation == metav1.ManagedFieldsOperationApply && entry.Subresource == ""
 }
 
@@ -291,13 +295,13 @@ func newParent() parent {
 }
 
 // readParent reads one that may be nil.
-func readParent(from *corev1.ConfigMap) parent {
+func parseParent(from *corev1.ConfigMap) parent {
 	p := newParent()
 	if from != nil {
 		p.kinds.Insert(split(from.Annotations[kindsAnnotation])...)
 		p.namespaces.Insert(split(from.Annotations[namespacesAnnotation])...)
 		maps.Copy(p.records, from.Data)
-		delete(p.records, foldersKey)
+		delete(p.records, cniDirsKey)
 	}
 	return p
 }
@@ -324,7 +328,7 @@ func contains(all, some map[string]string) bool { return maps.Equal(labels.Merge
 
 func (p parent) configuration() *corev1ac.ConfigMapApplyConfiguration {
 	return corev1ac.ConfigMap(parentKey.Name, parentKey.Namespace).
-		WithLabels(map[string]string{parentLabel: applySet}).
+		WithLabels(map[string]string{parentLabel: applySetID}).
 		WithAnnotations(map[string]string{
 			toolingAnnotation:    tooling,
 			kindsAnnotation:      strings.Join(sets.List(p.kinds), ","),

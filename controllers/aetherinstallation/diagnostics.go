@@ -48,7 +48,7 @@ const (
 	longestInquiryPause = 5 * time.Minute
 
 	// enoughPods is how many that do not run are looked at: in a large cluster they say the same.
-	enoughPods = 100
+	maxDiagnosedPods = 100
 )
 
 // inquiry is what a workload cluster said last of Pods that do not run. Neither these nor Events are
@@ -95,16 +95,16 @@ func (r *Reconciler) why(ctx context.Context, cluster client.ObjectKey, workload
 
 func (r *Reconciler) inquire(ctx context.Context, cluster client.ObjectKey, workload string) (answer string, err error) {
 	err = r.Clusters.Do(ctx, cluster, func(live client.Client) error {
-		told, err := readWarnings(ctx, live)
+		events, err := listWarnings(ctx, live)
 		if err != nil {
 			return err
 		}
-		pods, err := readPods(ctx, live, workload)
+		pods, err := listWorkloadPods(ctx, live, workload)
 		if err != nil {
 			return err
 		}
 		down, err := readDown(ctx, live, pods)
-		answer = explainPods(workload, pods, told, down)
+		answer = explainPods(workload, pods, events, down)
 		return err
 	})
 	return answer, err
@@ -119,7 +119,7 @@ func readDown(ctx context.Context, live client.Reader, pods []corev1.Pod) (sets.
 		if name == "" || gate.Serves(&pods[i]) {
 			continue
 		}
-		if asked++; asked > enoughPods {
+		if asked++; asked > maxDiagnosedPods {
 			break
 		}
 		node := &corev1.Node{}
@@ -136,8 +136,8 @@ func readDown(ctx context.Context, live client.Reader, pods []corev1.Pod) (sets.
 // readWarnings reads what is said of Pods that do not run: by agents of their Nodes, by whoever cannot
 // create a Pod, and by kubelets that cannot give it a network or a folder of the node, as where that is
 // read-only. It returns the latest about each object.
-func readWarnings(ctx context.Context, live client.Reader) (map[string]corev1.Event, error) {
-	told := map[string]corev1.Event{}
+func listWarnings(ctx context.Context, live client.Reader) (map[string]corev1.Event, error) {
+	events := map[string]corev1.Event{}
 	for _, which := range [][]client.ListOption{
 		{client.InNamespace(metav1.NamespaceDefault), client.MatchingFields{"source": agent.Name, "type": corev1.EventTypeWarning}},
 		{client.InNamespace(agent.Namespace), client.MatchingFields{"reason": failedCreate}},
@@ -149,21 +149,21 @@ func readWarnings(ctx context.Context, live client.Reader) (map[string]corev1.Ev
 			return nil, fmt.Errorf("listing Events: %w", err)
 		}
 		for _, e := range list.Items {
-			if last, ok := told[e.InvolvedObject.Name]; !ok || last.LastTimestamp.Before(&e.LastTimestamp) {
-				told[e.InvolvedObject.Name] = e
+			if last, ok := events[e.InvolvedObject.Name]; !ok || last.LastTimestamp.Before(&e.LastTimestamp) {
+				events[e.InvolvedObject.Name] = e
 			}
 		}
 	}
-	return told, nil
+	return events, nil
 }
 
 // failedCreate is the reason of Events on whatever cannot create a Pod.
 const failedCreate = "FailedCreate"
 
 // readPods reads a workload's Pods until enough are known that do not run.
-func readPods(ctx context.Context, live client.Reader, workload string) (pods []corev1.Pod, err error) {
+func listWorkloadPods(ctx context.Context, live client.Reader, workload string) (pods []corev1.Pod, err error) {
 	lacking := 0
-	for page, err := range pages[corev1.PodList](ctx, live, client.InNamespace(agent.Namespace), client.MatchingLabels{agent.NameLabel: workload}) {
+	for page, err := range listPages[corev1.PodList](ctx, live, client.InNamespace(agent.Namespace), client.MatchingLabels{agent.NameLabel: workload}) {
 		if err != nil {
 			return nil, fmt.Errorf("listing Pods: %w", err)
 		}
@@ -173,7 +173,7 @@ func readPods(ctx context.Context, live client.Reader, workload string) (pods []
 			}
 		}
 		pods = append(pods, page.Items...)
-		if lacking >= enoughPods {
+		if lacking >= maxDiagnosedPods {
 			break
 		}
 	}
@@ -181,7 +181,7 @@ func readPods(ctx context.Context, live client.Reader, workload string) (pods []
 }
 
 // explainPods says what keeps most of a workload's Pods from running that do not, and where.
-func explainPods(workload string, pods []corev1.Pod, told map[string]corev1.Event, down sets.Set[string]) string {
+func explainPods(workload string, pods []corev1.Pod, events map[string]corev1.Event, down sets.Set[string]) string {
 	var youngest metav1.Time
 	lacking, where := 0, map[string][]string{}
 	for i := range pods {
@@ -193,14 +193,14 @@ func explainPods(workload string, pods []corev1.Pod, told map[string]corev1.Even
 			continue
 		}
 		lacking++
-		if what := lasting(whyNot(pod, told, down)); what != "" {
+		if what := stableMessage(explainPod(pod, events, down)); what != "" {
 			where[what] = append(where[what], cmp.Or(pod.Spec.NodeName, pod.Name))
 		}
 	}
-	for _, name := range slices.Sorted(maps.Keys(told)) {
+	for _, name := range slices.Sorted(maps.Keys(events)) {
 		// One that was created since shows that it can be.
-		if e := told[name]; e.Reason == failedCreate && strings.HasPrefix(name, workload) && !e.LastTimestamp.Before(&youngest) {
-			return lasting(fmt.Sprintf("%s %s: %s", e.InvolvedObject.Kind, name, e.Message))
+		if e := events[name]; e.Reason == failedCreate && strings.HasPrefix(name, workload) && !e.LastTimestamp.Before(&youngest) {
+			return stableMessage(fmt.Sprintf("%s %s: %s", e.InvolvedObject.Kind, name, e.Message))
 		}
 	}
 	if len(where) == 0 {
@@ -209,7 +209,7 @@ func explainPods(workload string, pods []corev1.Pod, told map[string]corev1.Even
 	what := slices.MaxFunc(slices.Sorted(maps.Keys(where)), func(a, b string) int { return len(where[a]) - len(where[b]) })
 	first, others := slices.Min(where[what]), ""
 	switch more := len(where[what]) - 1; {
-	case lacking >= enoughPods:
+	case lacking >= maxDiagnosedPods:
 		others = " and many more"
 	case more > 0:
 		others = fmt.Sprintf(" and %d more", more)
@@ -218,10 +218,10 @@ func explainPods(workload string, pods []corev1.Pod, told map[string]corev1.Even
 }
 
 // whyNot says what keeps a Pod from being Ready; empty: nobody knows, or it takes its time.
-func whyNot(pod *corev1.Pod, told map[string]corev1.Event, down sets.Set[string]) string {
+func explainPod(pod *corev1.Pod, events map[string]corev1.Event, down sets.Set[string]) string {
 	containers := slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses)
 	for _, c := range containers {
-		if what := stuck(&c); what != "" {
+		if what := containerFailure(&c); what != "" {
 			return what
 		}
 	}
@@ -231,7 +231,7 @@ func whyNot(pod *corev1.Pod, told map[string]corev1.Event, down sets.Set[string]
 	}
 	for _, name := range about {
 		// An agent warns in the very seconds in which its Pod ceases to be Ready. What is older is mended.
-		if e, ok := told[name]; ok && e.LastTimestamp.Add(time.Minute).After(gate.Readiness(pod).LastTransitionTime.Time) {
+		if e, ok := events[name]; ok && e.LastTimestamp.Add(time.Minute).After(gate.Readiness(pod).LastTransitionTime.Time) {
 			return e.Message
 		}
 	}
@@ -240,7 +240,7 @@ func whyNot(pod *corev1.Pod, told map[string]corev1.Event, down sets.Set[string]
 	}
 	for _, c := range containers {
 		if ended := c.LastTerminationState.Terminated; !c.Ready && ended != nil {
-			return lastWords(c.Name, ended)
+			return terminationMessage(c.Name, ended)
 		}
 	}
 	for _, c := range pod.Status.Conditions {
@@ -252,7 +252,7 @@ func whyNot(pod *corev1.Pod, told map[string]corev1.Event, down sets.Set[string]
 }
 
 // stuck says what keeps a container from running at this moment.
-func stuck(c *corev1.ContainerStatus) string {
+func containerFailure(c *corev1.ContainerStatus) string {
 	waiting, ended := c.State.Waiting, cmp.Or(c.State.Terminated, c.LastTerminationState.Terminated)
 	switch {
 	case c.Ready || c.State.Running != nil:
@@ -266,13 +266,13 @@ func stuck(c *corev1.ContainerStatus) string {
 	case waiting != nil && waiting.Message != "" && waiting.Reason != "CrashLoopBackOff":
 		return fmt.Sprintf("container %s: %s: %s", c.Name, waiting.Reason, waiting.Message)
 	case ended != nil && ended.ExitCode != 0:
-		return lastWords(c.Name, ended)
+		return terminationMessage(c.Name, ended)
 	}
 	return ""
 }
 
 // lastWords quotes the last line that a container has written.
-func lastWords(container string, ended *corev1.ContainerStateTerminated) string {
+func terminationMessage(container string, ended *corev1.ContainerStateTerminated) string {
 	text := strings.TrimSpace(ended.Message)
 	text = text[strings.LastIndex(text, "\n")+1:]
 	var logged struct{ Msg, Err string }
@@ -285,9 +285,9 @@ func lastWords(container string, ended *corev1.ContainerStateTerminated) string 
 // ofOne is what tells of one Pod or one attempt alone: what follows a workload's name in that of a
 // Pod or ReplicaSet, or ends that of the volume with a Pod's token, a sandbox' ID, and what is put
 // before an Event that has come too often.
-var ofOne = regexp.MustCompile(`(\b(?:` + agent.Name + `|` + agent.GuardName + `|kube-api-access))(?:-[a-z0-9]{5,10})+\b| "[0-9a-f]{64}"|\(combined from similar events\): `)
+var volatileText = regexp.MustCompile(`(\b(?:` + agent.Name + `|` + agent.GuardName + `|kube-api-access))(?:-[a-z0-9]{5,10})+\b| "[0-9a-f]{64}"|\(combined from similar events\): `)
 
 // lasting is a text that stays the same as long as what it tells, and for all Pods that share it.
-func lasting(text string) string {
-	return status.Shorten(status.Message(ofOne.ReplaceAllString(text, "$1")), 500)
+func stableMessage(text string) string {
+	return status.Shorten(status.Message(volatileText.ReplaceAllString(text, "$1")), 500)
 }
