@@ -27,9 +27,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
 )
 
-// attachment is what a runtime tells in the environment and on standard input. CNI_ARGS
-// may hold anything besides what Kubernetes' runtimes put there.
-func attachment(args *skel.CmdArgs) (socket.Attachment, error) {
+// parseAttachment reads the attachment from the CNI environment variables and standard input. It
+// ignores all keys in CNI_ARGS except those that identify the Pod.
+func parseAttachment(args *skel.CmdArgs) (socket.Attachment, error) {
 	var conf struct {
 		Name string `json:"name"`
 	}
@@ -58,7 +58,7 @@ func attachment(args *skel.CmdArgs) (socket.Attachment, error) {
 
 func decode(config []byte, into any) error {
 	if err := json.Unmarshal(config, into); err != nil {
-		return types.NewError(types.ErrDecodingFailure, fmt.Sprintf("reading the network configuration: %v", err), "")
+		return types.NewError(types.ErrDecodingFailure, fmt.Sprintf("decoding the network configuration: %v", err), "")
 	}
 	return nil
 }

@@ -14,15 +14,18 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package plugin is what the chained CNI plugin aether-cni does: it asks the agent of its
-// node, and hands on what the plugins before it have made. A Pod gets no network without
-// the agent, and loses it without.
+// Package plugin implements the chained CNI plugin aether-cni. The plugin forwards each call to the
+// agent on its Node and passes the result of the previous plugins through unchanged. Pods cannot start
+// without the agent, but they can be deleted without it.
 package plugin
 
 import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
+	"os"
+	"strings"
 
 	"github.com/containernetworking/cni/pkg/skel"
 	"github.com/containernetworking/cni/pkg/types"
@@ -32,11 +35,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
 )
 
-// remedy goes with every error for want of an agent. It is read in a Pod's Events.
-const remedy = "This is tried again until the agent answers. See what keeps it: kubectl get pods -o wide" +
-	" -n " + agent.Namespace + " -l " + agent.NameLabel + "=" + agent.Name
-
-// Funcs are the plugin's commands, with the agent on the socket at path.
+// Funcs returns the plugin's CNI commands. They call the agent on the Unix socket at path.
 func Funcs(path string) skel.CNIFuncs {
 	p := plugin{path}
 	return skel.CNIFuncs{Add: p.add, Check: p.check, Del: p.del, GC: p.gc, Status: status}
@@ -44,21 +43,21 @@ func Funcs(path string) skel.CNIFuncs {
 
 type plugin struct{ socket string }
 
-// add fails where the agent does not answer or refuses. The Pods of Aether itself start in
-// any case: one of them may be what brings the agent back.
+// add implements CNI ADD. It fails if the agent is unreachable or rejects the Pod, unless the Pod is
+// exempt.
 func (p plugin) add(args *skel.CmdArgs) error {
-	conf, err := chained(args)
+	conf, err := parseChainedConfig(args)
 	if err != nil {
 		return err
 	}
-	if a, err := p.ask(socket.Add, args); err != nil && !ours(a) {
-		return unanswered(err)
+	if a, err := p.callAgent(socket.Add, args); err != nil && !isExempt(a) {
+		return retryIfNoAgent(err)
 	}
 	return types.PrintResult(conf.PrevResult, conf.CNIVersion)
 }
 
-// chained reads the configuration, with what the plugins before have made.
-func chained(args *skel.CmdArgs) (*types.PluginConf, error) {
+// parseChainedConfig parses the network configuration and the result of the previous plugins.
+func parseChainedConfig(args *skel.CmdArgs) (*types.PluginConf, error) {
 	conf := &types.PluginConf{}
 	if err := decode(args.StdinData, conf); err != nil {
 		return nil, err
@@ -67,34 +66,34 @@ func chained(args *skel.CmdArgs) (*types.PluginConf, error) {
 		return nil, types.NewError(types.ErrDecodingFailure, err.Error(), "")
 	}
 	if conf.PrevResult == nil {
-		return nil, types.NewError(types.ErrInvalidNetworkConfig, "there is no prevResult: "+agent.PluginType+" makes no network of its own",
-			"It must come after the plugin that does, in the plugins of a .conflist file.")
+		return nil, types.NewError(types.ErrInvalidNetworkConfig, "prevResult is missing: "+agent.PluginType+" is a chained plugin and does not create a network",
+			"List it after the main CNI plugin in the plugins of a .conflist file.")
 	}
 	return conf, nil
 }
 
-// check fails where no agent answers: the specification counts a daemon that a container's
-// network needs. Pods of Aether need none, and may have been let in without being recorded.
+// check implements CNI CHECK. It fails if the agent is unreachable, as the specification requires for
+// a daemon that the network depends on. Exempt Pods do not need the agent and may be unknown to it.
 func (p plugin) check(args *skel.CmdArgs) error {
-	a, err := p.ask(socket.Check, args)
-	if ours(a) && (errors.Is(err, socket.ErrNoAnswer) || unknown(err)) {
+	a, err := p.callAgent(socket.Check, args)
+	if isExempt(a) && (errors.Is(err, socket.ErrNoAnswer) || isUnknownContainer(err)) {
 		return nil
 	}
-	return unanswered(err)
+	return retryIfNoAgent(err)
 }
 
-// del succeeds where no agent answers: a Pod must be deletable, and the agent finds out by
-// itself that the sandbox is gone.
+// del implements CNI DEL. It succeeds if the agent is unreachable, so that Pods can always be deleted.
+// The agent later detects that the sandbox no longer exists.
 func (p plugin) del(args *skel.CmdArgs) error {
-	_, err := p.ask(socket.Del, args)
+	_, err := p.callAgent(socket.Del, args)
 	if errors.Is(err, socket.ErrNoAnswer) {
 		return nil
 	}
 	return err
 }
 
-// gc fails where no agent answers: the specification asks to report what could not be
-// removed, and a runtime goes on with the other plugins.
+// gc implements CNI GC. It fails if the agent is unreachable: the specification requires plugins to
+// report failed cleanups, and the runtime continues with the other plugins.
 func (p plugin) gc(args *skel.CmdArgs) error {
 	var conf struct {
 		Name  string          `json:"name"`
@@ -103,8 +102,8 @@ func (p plugin) gc(args *skel.CmdArgs) error {
 	if err := decode(args.StdinData, &conf); err != nil {
 		return err
 	}
-	// CRI-O writes null for a network without Pods. Only where there is no list at all is
-	// nothing known to be invalid.
+	// CRI-O sends null for a network without Pods, which means an empty list. Only a missing key means
+	// that the valid attachments are unknown.
 	if conf.Valid == nil {
 		return nil
 	}
@@ -112,49 +111,61 @@ func (p plugin) gc(args *skel.CmdArgs) error {
 	if err := decode(conf.Valid, &request.Valid); err != nil {
 		return err
 	}
-	return unanswered(socket.Call(context.Background(), p.socket, request))
+	return retryIfNoAgent(socket.Call(context.Background(), p.socket, request))
 }
 
-// status says that all is well, whether or not an agent answers. Where a plugin says no, as it can
-// since CNI 1.1, the whole Node turns NotReady: Kubernetes takes its Pods out of their Services, evicts
-// them though their networks work, and starts none of Aether's own there. New Pods are kept away by the
-// taint, and held up by add.
+// status implements CNI STATUS and always succeeds, even without an agent. A failure would make the
+// whole Node NotReady: Kubernetes would remove working Pods from their Services and evict them, and
+// Aether's own Pods could not start. The startup taint and ADD already hold back new Pods.
 func status(*skel.CmdArgs) error { return nil }
 
-// ask has the agent do something about an attachment.
-func (p plugin) ask(command string, args *skel.CmdArgs) (socket.Attachment, error) {
-	a, err := attachment(args)
+// callAgent sends a command for one attachment to the agent.
+func (p plugin) callAgent(command string, args *skel.CmdArgs) (socket.Attachment, error) {
+	a, err := parseAttachment(args)
 	if err != nil {
 		return a, err
 	}
 	return a, socket.Call(context.Background(), p.socket, socket.Request{Command: command, Attachment: a})
 }
 
-func ours(a socket.Attachment) bool { return a.Pod.Namespace == agent.Namespace }
+// isExempt reports whether a Pod may start without being attached. Aether's own Pods may, because one of
+// them may be needed to recover the agent. The canary may not, because its start must prove that the agent works.
+func isExempt(a socket.Attachment) bool {
+	return a.Pod.Namespace == agent.Namespace && !strings.HasPrefix(a.Pod.Name, agent.CanaryName+"-")
+}
 
-func unknown(err error) bool {
+func isUnknownContainer(err error) bool {
 	failure, ok := errors.AsType[*types.Error](err)
 	return ok && failure.Code == types.ErrUnknownContainer
 }
 
-// unanswered has a runtime try a call again later that no agent answered, and leaves other errors
-// as they are.
-func unanswered(err error) error {
+// retryIfNoAgent converts the error for an unreachable agent to the CNI error "try again later". It
+// returns other errors unchanged.
+func retryIfNoAgent(err error) error {
 	if errors.Is(err, socket.ErrNoAnswer) {
-		return types.NewError(types.ErrTryAgainLater, err.Error(), remedy)
+		return types.NewError(types.ErrTryAgainLater, err.Error(), noAgentHint())
 	}
 	return err
 }
 
-// StandIn are the commands of what takes the plugin's place where Aether is removed and a
-// configuration still names it. It asks no agent, and only hands on what the plugins before have made.
-func StandIn() skel.CNIFuncs {
-	nothing := func(*skel.CmdArgs) error { return nil }
-	return skel.CNIFuncs{Add: handOn, Check: nothing, Del: nothing, GC: nothing, Status: nothing}
+// noAgentHint returns the remedies for an unreachable agent, which users read in a Pod's Events.
+// The plugin cannot tell whether the agent is down or Aether was uninstalled while this host was offline.
+func noAgentHint() string {
+	return fmt.Sprintf("The kubelet retries until the agent responds. Check the agent with: kubectl get pods -o wide -n %[1]s -l %[2]s=%[3]s. "+
+		"If Aether was uninstalled while this host was offline, delete the plugin entry of type %[4]s (or the drop-in file zz-%[4]s.conf) "+
+		"from the host's CNI configuration, usually in /etc/cni/net.d, then delete the file %[5]s",
+		agent.Namespace, agent.NameLabel, agent.Name, agent.PluginType, os.Args[0])
 }
 
-func handOn(args *skel.CmdArgs) error {
-	conf, err := chained(args)
+// StandIn returns the CNI commands of a pass-through plugin that never calls the agent. An uninstall
+// puts it in place of the real plugin while a CNI configuration still references that.
+func StandIn() skel.CNIFuncs {
+	noop := func(*skel.CmdArgs) error { return nil }
+	return skel.CNIFuncs{Add: passThrough, Check: noop, Del: noop, GC: noop, Status: noop}
+}
+
+func passThrough(args *skel.CmdArgs) error {
+	conf, err := parseChainedConfig(args)
 	if err != nil {
 		return err
 	}

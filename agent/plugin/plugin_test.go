@@ -18,6 +18,7 @@ package plugin_test
 
 import (
 	"encoding/json"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -40,7 +41,9 @@ func TestWithoutAnAgent(t *testing.T) {
 		g.Expect(err).To(haveCode(types.ErrTryAgainLater))
 		g.Expect(err).To(MatchError(And(
 			ContainSubstring("the Aether agent on this node does not answer on "+socketPath()+": no agent has started since the node booted"),
-			ContainSubstring("kubectl get pods -o wide -n aether-system -l app.kubernetes.io/name=aether-agent"))))
+			ContainSubstring("kubectl get pods -o wide -n aether-system -l app.kubernetes.io/name=aether-agent"),
+			ContainSubstring("delete the plugin entry of type aether-cni"),
+			ContainSubstring("delete the file "+pluginPath()))))
 		g.Expect(r.DelNetworkList(t.Context(), r.list, pod)).To(Succeed())
 
 		_, stop := startAgent(t)
@@ -77,6 +80,22 @@ func TestWithoutAnAgent(t *testing.T) {
 		startAgent(t)
 		g.Eventually(func() ([]os.DirEntry, error) { return os.ReadDir(s.Dir) }, "5s").Should(BeEmpty())
 	})
+}
+
+func TestAddAdmitsCanaryOnlyIfAttached(t *testing.T) {
+	g, r := NewWithT(t), newRuntime(t, "1.1.0")
+	add := func(workload string) error {
+		_, err := r.AddNetworkList(t.Context(), r.list, r.pod(t, agent.Namespace, workload+"-5d4f7b9c8d-x7k2p"))
+		return err
+	}
+	g.Expect(add(agent.CanaryName)).To(haveCode(types.ErrTryAgainLater), "no agent is running")
+	startAgent(t)
+	g.Expect(add(agent.CanaryName)).To(Succeed())
+
+	// The agent rejects a result without an IP address.
+	g.Expect(os.WriteFile(filepath.Join(r.dir, "base"), fmt.Appendf(nil, base, `{"cniVersion":"1.1.0"}`), 0o700)).To(Succeed())
+	g.Expect(add(agent.CanaryName)).To(haveCode(types.ErrInvalidNetworkConfig))
+	g.Expect(add(agent.GuardName)).To(Succeed(), "the guard is exempt")
 }
 
 func valid(pods ...*libcni.RuntimeConf) *libcni.GCArgs {
@@ -137,13 +156,13 @@ func TestPrevResultIsHandedOnInEveryVersion(t *testing.T) {
 	}
 }
 
-func TestOursIsNoPluginByItself(t *testing.T) {
+func TestAddFailsWithoutPreviousPlugin(t *testing.T) {
 	g := NewWithT(t)
 	r := newRuntime(t, "1.0.0")
 	r.list.Plugins = r.list.Plugins[1:]
 	_, err := r.AddNetworkList(t.Context(), r.list, r.pod(t, "default", "web"))
 	g.Expect(err).To(haveCode(types.ErrInvalidNetworkConfig))
-	g.Expect(err).To(MatchError(ContainSubstring("must come after the plugin that does")))
+	g.Expect(err).To(MatchError(ContainSubstring("List it after the main CNI plugin")))
 }
 
 func TestVersion(t *testing.T) {

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// The chained CNI plugin of Aether. Container runtimes run it for each Pod; its name in a
-// network configuration is that of its file.
+// Command aether-cni is Aether's chained CNI plugin. The container runtime runs it for each Pod. Its
+// file name must match the plugin type in the network configuration.
 package main
 
 import (
@@ -27,9 +27,10 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/version"
 )
 
-// socket is a variable so that tests can link another path in.
+// socket is the path of the agent's socket. It is a variable so that tests can override it at link
+// time.
 var socket = agent.Socket
 
 func main() {
-	skel.PluginMainFuncs(plugin.Funcs(socket), cniversion.All, "CNI plugin "+agent.PluginType+" "+version.Get().Version+": comes after the plugin that makes a Pod's network")
+	skel.PluginMainFuncs(plugin.Funcs(socket), cniversion.All, "CNI plugin "+agent.PluginType+" "+version.Get().Version+": a chained plugin that must be listed after the main CNI plugin")
 }

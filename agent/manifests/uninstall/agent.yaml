@@ -5,7 +5,7 @@ metadata:
   namespace: aether-system
 spec:
   updateStrategy:
-    # An agent that still ran would put the plugin back.
+    # Stop the old agent first. Otherwise it would restore the plugin.
     rollingUpdate:
       maxSurge: 0
       maxUnavailable: 100%

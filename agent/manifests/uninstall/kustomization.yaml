@@ -1,13 +1,12 @@
-# Applied in the place of ../base before Aether is deleted. The agents are replaced, node by
-# node, by ones that take everything off the node that the installer and the agent put
-# there, and then stay: they let Pods come to Nodes that still have the startup taint.
-# Nobody puts it back, for there is no guard. Once the DaemonSet is rolled out all may be
-# deleted.
+# Apply this overlay instead of ../base before deleting Aether. It replaces each agent with a Pod
+# that removes the CNI plugin and its configuration from the Node. That Pod then keeps running to
+# remove the startup taint. The overlay omits the guard, so nothing adds the taint again.
+# Once the DaemonSet is rolled out, all of Aether's objects can be deleted.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
 - ../base
-# Each with a target, for whoever has patched one of these out of the base.
+# Each patch has a target, so that it does not fail if a user has removed its object from the base.
 patches:
 - path: agent.yaml
   target: {kind: DaemonSet, name: aether-agent}
