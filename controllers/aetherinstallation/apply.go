@@ -17,293 +17,155 @@ limitations under the License.
 package aetherinstallation
 
 import (
+	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"maps"
 	"slices"
-	"time"
+	"strings"
 
-	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
+// Objects are applied in these stages, and deleted in the reverse order.
 const (
-	// nodesRetry is when to look again at Nodes that stand in the way. They are not watched.
-	nodesRetry = 30 * time.Second
-
-	// foldersKey has in the parent's data, beside the records of objects, all folders of nodes that
-	// agents have ever used. What they left there has to go with Aether, whichever manager removes it.
-	cniDirsKey = "folders"
-	// foldersManager is the field manager of that alone: an earlier release, after a rollback, takes
-	// away what it does not know of ours.
-	cniDirsManager = v1alpha1.AetherFieldManager + "-folders"
+	stageNamespace = iota
+	// stagePrerequisites holds the RBAC objects, quota and admission policies that the Pods need.
+	stagePrerequisites
+	stageAgents
+	stageDeployments
+	stageCount
 )
 
-// ensure makes the workload cluster have exactly these objects, and returns what there is
-// then. It returns nothing where that takes longer.
-func (r *Reconciler) ensure(ctx context.Context, s *scope, want []*unstructured.Unstructured) (*inventory, error) {
-	inv, err := r.look(ctx, s)
-	if err == nil && s.has(inv, s.cleaning(inv, want)) {
-		return inv, nil
-	}
-	// Something is to be done, or seems to be: the watches may lag behind our own writes.
-	if r.Clusters.GetHealthCheckingState(ctx, s.key).ConsecutiveFailures > 0 {
-		return nil, errUnreachable
-	}
-	if pause := time.Until(s.driftBackoff.last.Add(fightPause)); pause > 0 {
-		s.untold = true
-		s.requeueAfter(pause)
-		return nil, nil
-	}
-	bare := err == nil && inv.parent == nil && len(inv.members) == 0
-	err = r.Clusters.Do(ctx, s.key, func(live client.Client) error {
-		if !bare || s.mirror.written { // Else the watches show that there is nothing.
-			if inv, err = readInventory(ctx, live, true); err != nil {
-				return err
-			}
-		}
-		want := s.cleaning(inv, want)
-		if s.has(inv, want) || s.removing && !s.hadAgents(inv) {
-			return nil
-		}
-		if leaving := inv.leaving(want); leaving != nil {
-			s.set(v1alpha1.AppliedCondition, metav1.ConditionFalse, v1alpha1.BeingDeletedReason,
-				fmt.Sprintf("%s is being deleted by somebody else; it is applied again once it is gone", displayName(leaving)))
-			inv = nil
-			return nil
-		}
-		var lost []string
-		if present, ok := inv.members[agentsID].(*unstructured.Unstructured); ok {
-			if want, lost, err = reaching(ctx, live, want, present, s.removing); err != nil {
-				return err
-			}
-		}
-		if len(lost) > 0 {
-			s.set(v1alpha1.AppliedCondition, metav1.ConditionFalse, v1alpha1.NodesWouldLoseAgentReason,
-				fmt.Sprintf("Nodes would lose their agent, and start no Pod without it. Widen spec.agent.tolerations, or the patch that leaves them out; "+
-					"or delete AetherInstallation %s, which takes Aether off the Cluster and brings it back. Nodes: %s", s.installation.Name, status.JoinTruncated(lost)))
-			s.requeueAfter(nodesRetry)
-			inv = nil
-			return nil
-		}
-		if present := inv.agents(); s.removing && present != nil {
-			if want, err = startable(ctx, live, want, present, s.installation.Spec.Release == r.present); err != nil {
-				return err
-			}
-		}
-		s.mirror.written = true
-		return r.apply(ctx, s, live, inv, want)
-	})
-	if err != nil {
-		return nil, err
-	}
-	return inv, nil
-}
-
-// has tells whether all is there as it should be, but for what is left to another writer for now.
-// Nothing is while Aether is being removed: that has to come to its end.
-func (s *scope) has(inv *inventory, want []*unstructured.Unstructured) bool {
-	want = inv.proving(want)
-	if len(s.driftBackoff.all) > 0 && !s.removing {
-		s.driftBackoff.leave(inv, want)
-	}
-	return inv.is(want) && len(inv.used(want)) == len(inv.recorded())
-}
-
-// stageOf is the stage in which objects of a kind are applied: the Namespace, what Pods
-// need to run and to do no harm, the agents, and the guard. They are deleted in the reverse order.
 func applyStage(kind schema.GroupVersionKind) int {
 	switch {
 	case kind.Kind == "Namespace" || kind.Kind == "CustomResourceDefinition":
-		return 0
+		return stageNamespace
 	case kind == daemonSetKind:
-		return 2
+		return stageAgents
 	case kind == deploymentKind:
-		return 3
+		return stageDeployments
 	default:
-		return 1
+		return stagePrerequisites
 	}
 }
 
-const stages = 4
-
-// apply applies what is not there as it should be, deletes what should not be there, and
-// brings seen up to date.
-func (r *Reconciler) apply(ctx context.Context, s *scope, live client.Client, inv *inventory, want []*unstructured.Unstructured) (err error) {
-	// Until all is done the parent counts what was there as well as what is to be there.
-	during, after := parseParent(inv.parent), newParent()
+// applyAndPrune applies the desired objects that are missing or differ, deletes the ApplySet members that
+// are no longer desired, and updates the inventory.
+func (r *Reconciler) applyAndPrune(ctx context.Context, s *scope, live client.Client, inv *inventory, desired []*unstructured.Unstructured) (err error) {
+	// Until pruning is done, the ApplySet parent must cover both the old and the new objects.
+	interim, final := parseParent(inv.parent), newParent()
+	interim.nodeRecordComplete = interim.nodeRecordComplete || !s.hadAgents(inv)
+	final.nodeRecordComplete = interim.nodeRecordComplete
 	defer func() {
-		// The next reconcile goes on from here. Where writes take seconds one is too short for all.
+		// Save the progress for the next reconcile. On a slow cluster, one reconcile cannot apply everything.
 		if err != nil && inv.parent != nil && !errors.Is(ctx.Err(), context.Canceled) {
-			maps.Copy(during.records, after.records)
-			err = errors.Join(err, applyParent(context.WithoutCancel(ctx), live, inv, during))
+			maps.Copy(interim.digests, final.digests)
+			err = errors.Join(err, inv.applyParent(context.WithoutCancel(ctx), live, interim))
 		}
 	}()
-	superfluous := maps.Clone(inv.members)
-	for _, o := range want {
-		kind := o.GroupVersionKind().GroupKind()
-		during.add(kind, o)
-		after.add(kind, o)
-		delete(superfluous, objectID(kind, o))
+	obsolete := maps.Clone(inv.members)
+	for _, o := range desired {
+		interim.addMember(o)
+		final.addMember(o)
+		delete(obsolete, memberID(o))
 	}
-	for stage := range stages {
-		if stage == stages-1 { // The guard's Pods may go by the agents as they are by now.
-			want = inv.proving(want)
-		}
-		for _, o := range want {
+	for stage := range stageCount {
+		for _, o := range desired {
 			if applyStage(o.GroupVersionKind()) != stage {
 				continue
 			}
-			id := objectID(o.GroupVersionKind().GroupKind(), o)
-			if !inv.has(o) {
-				if err := r.applyOne(ctx, s, live, inv, o, id); err != nil {
+			if !inv.matches(o) {
+				if err := r.applyObject(ctx, s, live, inv, o); err != nil {
 					return err
 				}
 			}
-			after.records[id] = appliedDigest(inv.members[id])
-			if inv.left.Has(id) {
-				after.records[id] = inv.parent.Data[id]
+			id := memberID(o)
+			final.digests[id] = appliedDigest(inv.members[id])
+			if inv.deferred.Has(id) {
+				final.digests[id] = inv.recordedDigest(id)
 			}
 		}
-		if stage == 0 { // The parent's Namespace is there now, and nothing else yet.
-			if err := applyParent(ctx, live, inv, during); err != nil {
+		if stage == stageNamespace { // Write the parent as soon as its Namespace exists, before any other member.
+			if err := inv.applyParent(ctx, live, interim); err != nil {
 				return err
 			}
-			if err := inv.remember(ctx, live, want); err != nil {
+			if err := inv.recordCNIDirs(ctx, live, desired); err != nil {
 				return err
 			}
 		}
 	}
-	if _, err := deleteAll(ctx, live, superfluous, "pruned"); err != nil {
+	if _, err := deleteObjects(ctx, live, obsolete, "pruned"); err != nil {
 		return err
 	}
-	for id := range superfluous {
+	for id := range obsolete {
 		delete(inv.members, id)
 	}
-	return applyParent(ctx, live, inv, after)
+	return inv.applyParent(ctx, live, final)
 }
 
-func (r *Reconciler) applyOne(ctx context.Context, s *scope, live client.Client, inv *inventory, want *unstructured.Unstructured, id string) error {
-	o := want.DeepCopy()
-	o.SetLabels(labels.Merge(o.GetLabels(), labels.Set{memberLabel: applySetID}))
-	if err := live.Apply(ctx, client.ApplyConfigurationFromUnstructured(o), client.FieldOwner(v1alpha1.AetherFieldManager), client.ForceOwnership); err != nil {
-		return fmt.Errorf("applying %s: %w", displayName(want), err)
+// applyObject applies one object, and reports the write either as a normal update or as a drift correction.
+func (r *Reconciler) applyObject(ctx context.Context, s *scope, live client.Client, inv *inventory, desired *unstructured.Unstructured) error {
+	applied, id := desired.DeepCopy(), memberID(desired)
+	applied.SetLabels(labels.Merge(applied.GetLabels(), labels.Set{memberLabel: applySetID}))
+	if err := live.Apply(ctx, client.ApplyConfigurationFromUnstructured(applied), client.FieldOwner(v1alpha1.AetherFieldManager), client.ForceOwnership); err != nil {
+		return fmt.Errorf("applying %s: %w", displayName(desired), err)
 	}
-	there := inv.members[id]
-	inv.members[id] = o
-	if there != nil && there.GetResourceVersion() == o.GetResourceVersion() {
-		return nil // A crash had kept it out of the records.
+	previous := inv.members[id]
+	inv.members[id] = applied
+	if previous != nil && previous.GetResourceVersion() == applied.GetResourceVersion() {
+		return nil // The object was already correct, but the manager crashed before recording its digest.
 	}
-	// Where nobody has changed it, it is what we want that has changed.
-	untouched := there != nil && inv.parent != nil && inv.parent.Data[id] == appliedDigest(there)
-	if untouched || !s.wasApplied() && (inv.parent == nil || inv.parent.Data[id] != appliedDigest(o)) {
-		ctrl.LoggerFrom(ctx).Info("Applied", "kind", o.GetKind(), "object", client.ObjectKeyFromObject(o))
-		writes.WithLabelValues("applied").Inc()
+	log := ctrl.LoggerFrom(ctx, "kind", applied.GetKind(), "object", client.ObjectKeyFromObject(applied))
+	untouched := previous != nil && inv.recordedDigest(id) == appliedDigest(previous)
+	// The canary is created after the spec has been applied, so its absence is not drift.
+	appliedBefore := s.specWasApplied() && id != canaryID || inv.recordedDigest(id) == appliedDigest(applied)
+	if untouched || !appliedBefore {
+		log.Info("Applied an object to the workload cluster")
+		writesTotal.WithLabelValues("applied").Inc()
 		return nil
 	}
-	// This very thing had been applied before.
-	what := driftOf(there, o)
-	s.driftBackoff.note(id, there, o, what)
-	writes.WithLabelValues("corrected").Inc()
-	ctrl.LoggerFrom(ctx).Info("Corrected what somebody had changed", "kind", o.GetKind(), "object", client.ObjectKeyFromObject(o), "change", what.String())
-	r.Recorder.Eventf(s.installation, corev1.EventTypeNormal, v1alpha1.DriftCorrectedEvent, "%s: %s", displayName(o), what)
+	change := detectDrift(previous, applied)
+	s.state.drift.recordCorrection(previous, applied, change)
+	writesTotal.WithLabelValues("corrected").Inc()
+	log.Info("Corrected drift in the workload cluster", "change", change.String())
+	r.Recorder.Eventf(s.installation, corev1.EventTypeNormal, v1alpha1.DriftCorrectedEvent, "%s: %s", displayName(applied), change)
 	return nil
 }
 
-// wasApplied tells whether status says that what spec says now had been applied.
-func (s *scope) wasApplied() bool {
-	applied := conditions.Get(s.before, v1alpha1.AppliedCondition)
-	return !s.removing && applied != nil && applied.ObservedGeneration == s.installation.Generation && applied.Reason == v1alpha1.AetherAppliedReason
+// specWasApplied reports whether the stored status shows the current generation as applied.
+func (s *scope) specWasApplied() bool {
+	applied := conditions.Get(s.original, v1alpha1.AppliedCondition)
+	return !s.deleting && applied != nil && applied.ObservedGeneration == s.installation.Generation && applied.Reason == v1alpha1.AetherAppliedReason
 }
 
-// applyParent writes the parent where it says something else.
-func applyParent(ctx context.Context, live client.Client, inv *inventory, p parent) error {
-	if p.is(inv.parent) {
-		return nil
-	}
-	return writeParent(ctx, live, inv, p.configuration(), v1alpha1.AetherFieldManager)
-}
-
-// writeParent applies a part of the parent. The API server answers with all of it.
-func writeParent(ctx context.Context, live client.Client, inv *inventory, configuration *corev1ac.ConfigMapApplyConfiguration, owner client.FieldOwner) error {
-	if err := live.Apply(ctx, configuration, owner, client.ForceOwnership); err != nil {
-		return fmt.Errorf("applying ConfigMap %s: %w", parentKey, err)
-	}
-	inv.parent = &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{Labels: configuration.Labels, Annotations: configuration.Annotations}, Data: configuration.Data,
-	}
-	return nil
-}
-
-// remember comes before agents use the folders.
-func (s *inventory) remember(ctx context.Context, live client.Client, want []*unstructured.Unstructured) error {
-	used := s.used(want)
-	if len(used) == len(s.recorded()) {
-		return nil
-	}
-	list, err := json.Marshal(used)
-	if err != nil {
-		return err
-	}
-	return writeParent(ctx, live, s, corev1ac.ConfigMap(parentKey.Name, parentKey.Namespace).WithData(map[string]string{cniDirsKey: string(list)}), cniDirsManager)
-}
-
-// used are the folders on record, those of the present agents, which an earlier release may have
-// installed, and those of the agents that are wanted.
-func (s *inventory) used(want []*unstructured.Unstructured) []agent.Folders {
-	all := s.recorded()
-	for _, ds := range []*appsv1.DaemonSet{s.agents(), findAgents(want)} {
-		if ds == nil {
+// deleteObjects deletes objects in reverse stage order, and returns the display name of the last one.
+// Within a stage, sorting by ID deletes RBAC permissions before the admission policies that restrict them.
+// Objects that are already terminating are skipped.
+func deleteObjects(ctx context.Context, live client.Client, objects map[string]client.Object, reason string) (last string, err error) {
+	stage := func(id string) int { return applyStage(objects[id].GetObjectKind().GroupVersionKind()) }
+	order := func(a, b string) int { return cmp.Or(stage(b)-stage(a), strings.Compare(a, b)) }
+	for _, id := range slices.SortedFunc(maps.Keys(objects), order) {
+		o := objects[id]
+		last = displayName(o)
+		if !o.GetDeletionTimestamp().IsZero() {
 			continue
 		}
-		if f := aether.FoldersOf(ds); f.Conf != "" && f.Bin != "" && !slices.Contains(all, f) {
-			all = append(all, f)
+		uid := o.GetUID()
+		if err := live.Delete(ctx, o, client.Preconditions{UID: &uid}); client.IgnoreNotFound(err) != nil {
+			return "", fmt.Errorf("deleting %s: %w", last, err)
 		}
+		ctrl.LoggerFrom(ctx).Info("Deleted an object from the workload cluster", "kind", o.GetObjectKind().GroupVersionKind().Kind, "object", client.ObjectKeyFromObject(o), "reason", reason)
+		writesTotal.WithLabelValues(reason).Inc()
 	}
-	return all
-}
-
-// recorded are the folders on record. What cannot be read is written anew.
-func (s *inventory) recorded() []agent.Folders {
-	var all []agent.Folders
-	if s.parent != nil {
-		_ = json.Unmarshal([]byte(s.parent.Data[cniDirsKey]), &all)
-	}
-	return all
-}
-
-// cleaning has the agents that are wanted clean the folders that others used before. An agent puts
-// back what is taken out of its folders, and ends only after the next one is Ready: so what it used
-// is cleaned by another update, once all agents use other folders. Those that take Aether off the
-// nodes clean everything.
-func (s *scope) cleaning(inv *inventory, want []*unstructured.Unstructured) []*unstructured.Unstructured {
-	next := findAgents(want)
-	if next == nil {
-		return want // The API server will say what is wrong with it.
-	}
-	folders := aether.FoldersOf(next)
-	former := slices.DeleteFunc(inv.used(want), func(f agent.Folders) bool { return f == folders })
-	if ds := inv.agents(); !s.removing && ds != nil && (aether.FoldersOf(ds) != folders || notRolledOut(ds) != "") {
-		cleans := aether.Cleans(ds)
-		former = slices.DeleteFunc(former, func(f agent.Folders) bool { return !slices.Contains(cleans, f) })
-	}
-	want = slices.Clone(want)
-	i := slices.IndexFunc(want, isAgents)
-	want[i] = aether.Clean(want[i], former)
-	return want
+	return last, nil
 }

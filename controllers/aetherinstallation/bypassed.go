@@ -28,69 +28,84 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/agent/remover"
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// bypassedPods is the subject of inquiries about Pods that run without Aether.
-const bypassedPods = "bypassed"
+// bypassedReportDelay is how long Ready agents may take to report all unattached Pods. An agent ignores
+// Pods younger than 30 seconds, because their network may still be being set up.
+const bypassedReportDelay = time.Minute
 
-// bypassed says how many Pods run without Aether, since they had started before it; empty: none does. It
-// asks once Aether is installed, and goes on to where there are some: a cluster where all is well is not asked.
-func (r *Reconciler) bypassed(ctx context.Context, s *scope) string {
-	about, now := subject{s.key, bypassedPods}, time.Now()
-	last := &inquiry{}
-	if known, ok := r.inquiries.Load(about); ok {
-		last = known.(*inquiry)
-	} else if was := conditions.Get(s.before, v1alpha1.AgentsReadyCondition); was != nil && was.Status == metav1.ConditionTrue {
-		last.answer = was.Message // Another manager's.
-	}
-	if last.answer == "" && (!last.at.IsZero() || s.before.Status.ReadyGeneration > 0) {
-		return ""
-	}
-	if left := last.at.Add(remover.Reminder).Sub(now); left > 0 {
-		s.requeueAfter(left)
-		return last.answer
-	}
-	var events []corev1.Event
-	if err := r.Clusters.Do(ctx, s.key, func(live client.Client) error {
-		events = nil // It may be the second time, with new credentials.
-		for page, err := range listPages[corev1.EventList](ctx, live, client.InNamespace(metav1.NamespaceDefault), client.MatchingFields{"reason": remover.PodsBypassedEvent}) {
-			if err != nil {
-				return fmt.Errorf("listing Events: %w", err)
-			}
-			events = append(events, page.Items...)
-		}
-		return nil
-	}); err != nil {
-		ctrl.LoggerFrom(ctx).Error(err, "Cannot find out which Pods run without Aether")
-		return last.answer
-	}
-	what := bypassedMessage(events, now)
-	r.inquiries.Store(about, &inquiry{answer: what, at: now})
-	if what != "" {
-		s.requeueAfter(remover.Reminder)
-	}
-	return what
+// bypassedReport is the result of the last check for Pods that run without Aether.
+type bypassedReport struct {
+	// message is empty if no such Pods were found.
+	message   string
+	checkedAt time.Time
 }
 
-// countBypassed sums up what agents have told last. They tell it again for as long as it is so.
+// nextCheck returns when to check again, given the time at which the agents became Ready. scheduled is
+// false once the agents have had time to report and found nothing, so a healthy cluster is not polled.
+func (b bypassedReport) nextCheck(readySince time.Time) (at time.Time, scheduled bool) {
+	if b.checkedAt.IsZero() {
+		return time.Time{}, true
+	}
+	if reportedBy := readySince.Add(bypassedReportDelay); b.checkedAt.Before(reportedBy) {
+		return reportedBy, true
+	}
+	return b.checkedAt.Add(agent.EventRepeatInterval), b.message != ""
+}
+
+// checkBypassedPods returns a message that counts the Pods running without Aether, or "" if there are none.
+func (r *Reconciler) checkBypassedPods(ctx context.Context, s *scope) string {
+	report, now := &s.state.bypassed, time.Now()
+	readySince := now
+	if ready := conditions.Get(s.original, v1alpha1.AgentsReadyCondition); ready != nil && ready.Status == metav1.ConditionTrue {
+		readySince = ready.LastTransitionTime.Time
+		if report.checkedAt.IsZero() {
+			report.message = ready.Message // Keep the previous manager's result until a check succeeds.
+		}
+	}
+	if at, scheduled := report.nextCheck(readySince); scheduled && !at.After(now) {
+		if err := r.Clusters.Do(ctx, s.key, func(live client.Client) error {
+			var events []corev1.Event
+			for page, err := range listPages[corev1.EventList](ctx, live, client.InNamespace(metav1.NamespaceDefault), client.MatchingFields{"reason": agent.PodsBypassedEvent}) {
+				if err != nil {
+					return fmt.Errorf("listing Events: %w", err)
+				}
+				events = append(events, page.Items...)
+			}
+			*report = bypassedReport{message: bypassedMessage(events, now), checkedAt: now}
+			return nil
+		}); err != nil {
+			ctrl.LoggerFrom(ctx).Error(err, "Failed to count the Pods that run without Aether")
+			s.requeueAfter(bypassedReportDelay)
+			return report.message
+		}
+	}
+	if at, scheduled := report.nextCheck(readySince); scheduled {
+		s.requeueAfter(at.Sub(now))
+	}
+	return report.message
+}
+
+// bypassedMessage sums the latest PodsBypassed Event of each Node. Agents repeat the Event while such
+// Pods exist, so an Event that was not repeated in time is ignored.
 func bypassedMessage(events []corev1.Event, now time.Time) string {
-	const late = time.Minute
+	const maxAge = agent.EventRepeatInterval + time.Minute
 	latest := map[string]corev1.Event{}
 	for _, e := range events {
-		if last, ok := latest[e.InvolvedObject.Name]; now.Sub(e.LastTimestamp.Time) < remover.Reminder+late && (!ok || last.LastTimestamp.Before(&e.LastTimestamp)) {
-			latest[e.InvolvedObject.Name] = e
+		if now.Sub(e.LastTimestamp.Time) < maxAge {
+			keepLatest(latest, e)
 		}
 	}
 	pods := 0
 	for _, e := range latest {
-		n, _ := strconv.Atoi(e.Annotations[remover.PodsAnnotation]) // Whatever else stands there says nothing.
+		n, _ := strconv.Atoi(e.Annotations[agent.PodsAnnotation]) // A malformed count is treated as zero.
 		pods += n
 	}
 	if pods == 0 {
 		return ""
 	}
-	return fmt.Sprintf("Pods that run without Aether, as they had started before it was there: %d, on nodes: %d. Restart them; Events %s of the Nodes say where",
-		pods, len(latest), remover.PodsBypassedEvent)
+	return fmt.Sprintf("%d Pod(s) on %d Node(s) are not attached to Aether, usually because they started before it. "+
+		"Restart them. The affected Nodes have a %s Event", pods, len(latest), agent.PodsBypassedEvent)
 }

@@ -17,80 +17,154 @@ limitations under the License.
 package aetherinstallation
 
 import (
-	"cmp"
+	"errors"
+	"fmt"
+	"regexp"
 	"slices"
-	"time"
+	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"sigs.k8s.io/cluster-api/util/annotations"
-	"sigs.k8s.io/controller-runtime/pkg/client"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/util/sets"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 )
 
-// provedAnnotation is on the guard's Pods: the hash of the agents that ran when they were started.
-const provedAnnotation = "5spot.finos.org/agents"
+// A Ready agent may still reject every Pod, so each agent version is tested with a canary Pod before the
+// rollout moves on. The guard's Pods cannot serve as this test: the CNI plugin lets them start without
+// the agent, and they may run on Nodes that have no agent.
 
-// proving is what is wanted, with other Pods of the guard once the agents run as wanted. They have a
-// Pod network: where they start, Pods go through the chain. Until then the guard keeps the Pods that
-// it has, as far as its own settings let it.
-func (s *inventory) proving(want []*unstructured.Unstructured) []*unstructured.Unstructured {
-	guard := slices.IndexFunc(want, func(o *unstructured.Unstructured) bool {
-		return objectID(o.GroupVersionKind().GroupKind(), o) == guardID
-	})
-	if guard < 0 {
-		return want // Aether is being removed, or a patch leaves the guard out.
+const (
+	// agentsAnnotation holds the source hash of an agent DaemonSet. On the canary's Pod template, it
+	// names the version under test. On the guard's, it records the last version that passed. Changing
+	// it restarts the guard, whose readiness then shows that new Pods have a working network.
+	agentsAnnotation = "5spot.finos.org/agents"
+
+	// maxCanaryNodes limits the number of Nodes in the canary's node affinity.
+	maxCanaryNodes = 20
+)
+
+// annotatedAgents returns the agentsAnnotation of a Deployment, or "" if the Deployment is nil.
+func annotatedAgents(d *appsv1.Deployment) string {
+	if d == nil {
+		return ""
 	}
-	agents, proved := sourceHash(want[slices.IndexFunc(want, isAgents)]), provedBy(s.members[guardID])
-	if ds := s.agents(); ds != nil && sourceHash(ds) == agents {
-		if enough, _ := suffices(ds, s.at); enough {
-			proved = agents
+	return d.Spec.Template.Annotations[agentsAnnotation]
+}
+
+// withAgentsAnnotation returns the Deployment with agentsAnnotation set, unless the hash is empty.
+func withAgentsAnnotation(deployment *unstructured.Unstructured, agentsHash string) (*unstructured.Unstructured, error) {
+	if agentsHash == "" {
+		return deployment, nil
+	}
+	deployment = deployment.DeepCopy()
+	extendSourceHash(deployment, agentsHash)
+	values := labels.Merge(asTyped[appsv1.Deployment](deployment).Spec.Template.Annotations, labels.Set{agentsAnnotation: agentsHash})
+	return deployment, unstructured.SetNestedStringMap(deployment.Object, values, "spec", "template", "metadata", "annotations")
+}
+
+// verifiedAgents returns agentsHash if the canary for that agent version is running. Otherwise it
+// returns the hash of the last version that passed the test, or "" if none has.
+func (inv *inventory) verifiedAgents(agentsHash string) string {
+	if canary := inv.canary(); canary != nil && annotatedAgents(canary) == agentsHash && deploymentProblem(canary) == "" {
+		return agentsHash
+	}
+	return annotatedAgents(inv.guard())
+}
+
+// canRunCanary reports whether the given agent version is rolled out far enough to be tested.
+// An existing canary stays if the agents become unready, because the canary may be what crashes them.
+func (inv *inventory) canRunCanary(agentsHash string) bool {
+	ds := inv.agents()
+	if ds == nil || sourceHash(ds) != agentsHash || ds.Status.DesiredNumberScheduled == 0 {
+		return false
+	}
+	enough, _ := enoughAgentsReady(ds, inv.observedAt)
+	return enough || annotatedAgents(inv.canary()) == agentsHash
+}
+
+// selectCanaryNodes returns Nodes on which all agent Pods are Ready and of the latest revision.
+func selectCanaryNodes(agents []corev1.Pod) []string {
+	var newest *corev1.Pod
+	for i := range agents {
+		if pod := &agents[i]; gate.Serves(pod) && (newest == nil || newest.CreationTimestamp.Before(&pod.CreationTimestamp)) {
+			newest = pod
 		}
 	}
-	if proved == "" {
-		return want
+	suitable, unsuitable := sets.New[string](), sets.New[string]()
+	for i := range agents {
+		const revision = appsv1.ControllerRevisionHashLabelKey
+		switch pod := &agents[i]; {
+		case gate.Serves(pod) && pod.Labels[revision] == newest.Labels[revision]:
+			suitable.Insert(pod.Spec.NodeName)
+		case !hasTerminated(pod):
+			unsuitable.Insert(pod.Spec.NodeName)
+		}
 	}
-	o := want[guard].DeepCopy()
-	if err := unstructured.SetNestedField(o.Object, proved, "spec", "template", "metadata", "annotations", provedAnnotation); err != nil {
-		return want // A patch made something else of it, which the API server refuses.
-	}
-	annotations.AddAnnotations(o, map[string]string{v1alpha1.SourceHashAnnotation: sourceHash(o) + "-" + proved})
-	want = slices.Clone(want)
-	want[guard] = o
-	return want
+	names := sets.List(suitable.Difference(unsuitable))
+	return slices.Clone(names[:min(len(names), maxCanaryNodes)])
 }
 
-// provedBy reads which agents ran when the guard's Pods were started; empty: nobody knows.
-func provedBy(guard client.Object) string {
-	if d := asTyped[appsv1.Deployment](guard); d != nil {
-		return d.Spec.Template.Annotations[provedAnnotation]
+// newCanary returns a Deployment that runs one Pod on one of the given Nodes, or next to any agent if
+// no Nodes are given. It copies the guard's Pod template, whose image, pull secrets and patches already
+// suit the cluster. For the few seconds that it runs, the Pod is one more guard replica.
+func newCanary(guard *unstructured.Unstructured, agentsHash string, nodes []string) (*unstructured.Unstructured, error) {
+	canary, err := withAgentsAnnotation(guard.DeepCopy(), agentsHash)
+	if err != nil {
+		return nil, err
 	}
-	return ""
+	selector := labels.Set{agent.NameLabel: agent.CanaryName}
+	canary.SetName(agent.CanaryName)
+	canary.SetLabels(labels.Merge(canary.GetLabels(), selector))
+	extendSourceHash(canary, hashNames(nodes))
+	for _, field := range []string{"selector", "strategy", "minReadySeconds"} {
+		unstructured.RemoveNestedField(canary.Object, "spec", field)
+	}
+	for _, field := range []string{"hostNetwork", "topologySpreadConstraints"} {
+		unstructured.RemoveNestedField(canary.Object, podSpecPath(field)...)
+	}
+	// The test has passed as soon as the containers start. Host ports would conflict with the guard's.
+	for _, container := range templateContainers(canary) {
+		for _, field := range []string{"startupProbe", "readinessProbe", "livenessProbe", "ports"} {
+			delete(container, field)
+		}
+	}
+	affinity := requireNodes(termsForNodeNames(nodes))
+	if len(nodes) == 0 {
+		affinity = &corev1.Affinity{PodAffinity: &corev1.PodAffinity{RequiredDuringSchedulingIgnoredDuringExecution: []corev1.PodAffinityTerm{{
+			LabelSelector: &metav1.LabelSelector{MatchLabels: labels.Set{agent.NameLabel: agent.Name}}, TopologyKey: corev1.LabelHostname,
+		}}}}
+	}
+	podLabels := labels.Merge(asTyped[appsv1.Deployment](guard).Spec.Template.Labels, selector)
+	return canary, errors.Join(
+		unstructured.SetNestedField(canary.Object, int64(1), "spec", "replicas"),
+		unstructured.SetNestedStringMap(canary.Object, selector, "spec", "selector", "matchLabels"),
+		unstructured.SetNestedStringMap(canary.Object, podLabels, "spec", "template", "metadata", "labels"),
+		replaceNodeSelection(canary, affinity),
+		tolerateAllTaints(canary),
+	)
 }
 
-// suffices tells whether a rollout need not wait for the agents any more: each is Ready, or single
-// nodes alone lack theirs and have had their time. If they still have some, left is how much.
-func suffices(ds *appsv1.DaemonSet, now time.Time) (enough bool, left time.Duration) {
-	switch {
-	case notRolledOut(ds) == "":
-		return true, 0
-	case !fewNodesMissing(ds):
-		return false, 0
+// pluginFailure matches a diagnosis that quotes an error of Aether's CNI plugin, as libcni words it.
+// The submatches are the Node and the plugin's error.
+var pluginFailure = regexp.MustCompile(`(?s)^([^\s:]+).*?plugin type="` + agent.PluginType + `".*? failed \(add\): (.*)`)
+
+// generatedID matches container IDs, network namespace IDs and temporary file suffixes in an agent's error.
+// They differ on every attempt, and each new message would cause a status write and an Event.
+var generatedID = regexp.MustCompile(`[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{12,}`)
+
+// canaryCondition returns the reason and message of AgentsReady while the canary Pod has not started.
+// cause is the diagnosis of that Pod.
+func canaryCondition(cause string) (reason, message string) {
+	if match := pluginFailure.FindStringSubmatch(cause); match != nil {
+		quoted := generatedID.ReplaceAllString(strings.TrimSuffix(match[2], "."), "<id>")
+		return v1alpha1.PodRejectedReason, fmt.Sprintf("Aether rejected the canary Pod on Node %s: %s. Other new Pods probably cannot start either. "+
+			"Fix the agent or the CNI configuration, or revert the last change to the AetherAddon", match[1], quoted)
 	}
-	changed := cmp.Or(appliedEntry(ds).Time, &ds.CreationTimestamp) // By the API server's clock.
-	left = max(changed.Add(nodeProgressDeadline).Sub(now), 0)
-	return left == 0, left
-}
-
-// patience is how long a rollout waits for single nodes: as long as Kubernetes gives a Deployment.
-const nodeProgressDeadline = 10 * time.Minute
-
-// lackedBySingleNodes tells whether a DaemonSet's present Pods are Ready on all nodes but a tenth,
-// or but one, and on half of them at least. That is then a matter of these nodes: one that is
-// down, or has no room. Where a change breaks the agents, Kubernetes keeps the old ones on most.
-func fewNodesMissing(ds *appsv1.DaemonSet) bool {
-	st := ds.Status
-	lacking := st.DesiredNumberScheduled - min(st.UpdatedNumberScheduled, st.NumberAvailable)
-	return st.ObservedGeneration == ds.Generation && lacking <= max(st.DesiredNumberScheduled/10, 1) && 2*lacking <= st.DesiredNumberScheduled
+	return v1alpha1.StartingReason, "Waiting for an agent to attach the canary Pod " + agent.CanaryName + "; " + cause
 }

@@ -17,34 +17,57 @@ limitations under the License.
 package aetherinstallation
 
 import (
+	"fmt"
+	"strconv"
 	"testing"
 
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 )
 
-func TestLackedBySingleNodes(t *testing.T) {
-	for _, row := range []struct {
-		name                        string
-		desired, updated, available int32
-		single                      bool
-	}{
-		{"one of two is down", 2, 1, 1, true},
-		{"the only one is", 1, 0, 0, false},
-		{"the agents start nowhere", 3, 3, 0, false},
-		{"Kubernetes keeps the old agents, as the first new ones fail", 8, 0, 8, false},
-		{"a tenth lacks it", 100, 90, 95, true},
-		{"more than a tenth does", 100, 89, 95, false},
-		{"two of nineteen are more than one", 19, 17, 17, false},
-	} {
-		t.Run(row.name, func(t *testing.T) {
-			ds := &appsv1.DaemonSet{Status: appsv1.DaemonSetStatus{
-				DesiredNumberScheduled: row.desired, UpdatedNumberScheduled: row.updated, NumberAvailable: row.available,
-			}}
-			NewWithT(t).Expect(fewNodesMissing(ds)).To(Equal(row.single))
-		})
+func TestSelectCanaryNodesRequiresReadyLatestAgent(t *testing.T) {
+	pod := func(node string, revision int, ready corev1.ConditionStatus) corev1.Pod {
+		p := agentOn(node)
+		p.Labels = map[string]string{appsv1.ControllerRevisionHashLabelKey: strconv.Itoa(revision)}
+		p.CreationTimestamp = metav1.NewTime(noon.AddDate(0, 0, revision))
+		p.Status.Conditions[0].Status = ready
+		return p
 	}
-	ds := &appsv1.DaemonSet{Status: appsv1.DaemonSetStatus{DesiredNumberScheduled: 2, UpdatedNumberScheduled: 1, NumberAvailable: 1}}
-	ds.Generation = 2
-	NewWithT(t).Expect(fewNodesMissing(ds)).To(BeFalse(), "Kubernetes has not acted upon it yet")
+	NewWithT(t).Expect(selectCanaryNodes([]corev1.Pod{
+		pod("outdated", 1, corev1.ConditionTrue), pod("unready", 2, corev1.ConditionFalse), pod("updated", 2, corev1.ConditionTrue),
+		pod("updating", 1, corev1.ConditionTrue), pod("updating", 2, corev1.ConditionTrue),
+	})).To(ConsistOf("updated"))
+}
+
+func TestNewCanaryIgnoresPlacementAndHostNetworkOfGuard(t *testing.T) {
+	g := NewWithT(t)
+	rendered, err := renderer.Install(v1alpha1.AetherSpec{Patches: []v1alpha1.Patch{{Patch: `{apiVersion: apps/v1, kind: Deployment,
+  metadata: {name: aether-guard, namespace: aether-system},
+  spec: {template: {spec: {hostNetwork: true, nodeSelector: {pool: system}, imagePullSecrets: [{name: registry}]}}}}`}}})
+	g.Expect(err).NotTo(HaveOccurred())
+	canary, err := newCanary(rendered[indexOf(rendered, guardID)], "hash", []string{"worker"})
+	g.Expect(err).NotTo(HaveOccurred())
+	template := asTyped[appsv1.Deployment](canary).Spec.Template
+	g.Expect(template.Spec.HostNetwork).To(BeFalse())
+	g.Expect(template.Spec.ImagePullSecrets).To(HaveLen(1))
+	placement := &appsv1.DaemonSet{Spec: appsv1.DaemonSetSpec{Template: template}}
+	g.Expect(gate.MeantFor(placement, testNode("worker", "batch"))).To(BeTrue())
+	g.Expect(gate.MeantFor(placement, testNode("other"))).To(BeFalse())
+}
+
+func TestCanaryConditionBlamesAetherOnlyForItsOwnErrors(t *testing.T) {
+	g := NewWithT(t)
+	const cause = `a: Failed to create pod sandbox: failed to setup network for sandbox: plugin type=%q failed (add): cni-0f0f0f0f-0f0f-0f0f-0f0f-0f0f0f0f0f0f: no capacity`
+	reason, message := canaryCondition(fmt.Sprintf(cause, agent.PluginType))
+	g.Expect(reason).To(Equal(v1alpha1.PodRejectedReason))
+	g.Expect(message).To(HavePrefix("Aether rejected the canary Pod on Node a: cni-<id>: no capacity. "))
+	reason, message = canaryCondition(fmt.Sprintf(cause, "bridge"))
+	g.Expect(reason).To(Equal(v1alpha1.StartingReason))
+	g.Expect(message).To(HaveSuffix("no capacity"))
 }

@@ -14,14 +14,14 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package aetherinstallation keeps Aether in one workload cluster as an AetherInstallation
-// says, and takes it off there when that is deleted.
+// Package aetherinstallation installs Aether in the workload cluster of an AetherInstallation, corrects
+// drift, and uninstalls Aether when the AetherInstallation is deleted.
 //
-// What is ours is recorded in the workload cluster itself, as an ApplySet, so that nothing
-// is lost with a manager or a status. Everything there is watched. A reconcile compares
-// what should be with what the watches have brought; only where that differs does it ask
-// the API server, and then writes what differs. So the steady state costs no request, and
-// a crash between any two writes leaves what the next reconcile goes on from.
+// The applied objects are tracked as an ApplySet in the workload cluster itself, so nothing is lost when
+// the manager restarts or `clusterctl move` drops the status. A reconcile compares the desired objects
+// with a watch cache. Only if they differ does it read them from the API server and write the difference.
+// The steady state therefore costs no requests, and the next reconcile can resume after a crash between
+// any two writes.
 package aetherinstallation
 
 import (
@@ -44,9 +44,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
-	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
@@ -56,62 +55,116 @@ import (
 
 const controllerName = "aetherinstallation"
 
-// The AetherInstallation itself: read, finalizer, annotation and owner reference, status.
+// Reconcile AetherInstallations, and update their finalizer, annotations, owner reference and status.
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=aetherinstallations,verbs=get;list;watch;patch
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=aetherinstallations/status,verbs=patch
-// The Cluster is read for existence, pause and deletion.
+// Check whether the Cluster of an AetherInstallation exists, is paused or is being deleted.
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=clusters,verbs=get;list;watch
-// Its kubeconfig Secret is what the workload cluster is reached with.
+// Read the kubeconfig Secret to connect to the workload cluster.
 // +kubebuilder:rbac:groups="",resources=secrets,verbs=get;list;watch
-// What happened is told by Events.
+// Emit Events on AetherInstallations.
 // +kubebuilder:rbac:groups="",resources=events,verbs=create;patch
 
-// Reconciler keeps Aether in workload clusters.
+// Reconciler installs, updates and uninstalls Aether in workload clusters.
 type Reconciler struct {
-	// Client reads through the manager's cache.
+	// Client accesses the management cluster. It reads from the manager's cache.
 	Client client.Client
 	// Clusters connects to workload clusters.
 	Clusters access.Clusters
-	// Recorder takes the Events.
+	// Recorder emits Events on AetherInstallations.
 	Recorder record.EventRecorder
-	// WatchFilterValue limits the controller to objects with that value of the
-	// label cluster.x-k8s.io/watch-filter; empty means all.
+	// Renderer renders Aether's manifests. It defaults to a renderer for this build's images.
+	Renderer *aether.Renderer
+	// WatchFilterValue restricts the controller to objects whose cluster.x-k8s.io/watch-filter label
+	// has this value. If it is empty, all objects are reconciled.
 	WatchFilterValue string
 
 	controller controller.Controller
-	// present is the release that this build of the provider brings.
-	present string
-	// inquiries are by their subjects, mirrors and fights by their clusters.
-	inquiries, mirrors, driftBackoff sync.Map
+	// states maps the key of each AetherInstallation to its *clusterState.
+	states sync.Map
 }
 
+// clusterState is the in-memory state for one workload cluster. All of it is rebuilt after a restart.
+// It needs no lock, because an AetherInstallation is never reconciled concurrently.
+type clusterState struct {
+	cache    *watchCache
+	drift    driftBackoff
+	nodes    nodeSummary
+	bypassed bypassedReport
+	// diagnoses holds the latest diagnosis of each unready workload, by workload name.
+	diagnoses map[string]diagnosis
+}
+
+func newClusterState() *clusterState {
+	return &clusterState{drift: driftBackoff{objects: map[string]*driftHistory{}}, diagnoses: map[string]diagnosis{}}
+}
+
+// scope holds the inputs and findings of one reconcile.
+type scope struct {
+	// key identifies both the AetherInstallation and its Cluster.
+	key          client.ObjectKey
+	installation *v1alpha1.AetherInstallation
+	// original is the AetherInstallation as stored in the API server, without pending status changes.
+	original *v1alpha1.AetherInstallation
+	// cluster is nil if the Cluster does not exist.
+	cluster *clusterv1.Cluster
+	state   *clusterState
+	// deleting is true if the AetherInstallation is being deleted.
+	deleting bool
+	// currentRelease is true if spec.release is the release of the running provider.
+	currentRelease bool
+
+	// snapshot is nil until this reconcile has listed the Nodes and agent Pods.
+	snapshot *nodeSnapshot
+	// rolloutDone is true if the AetherAddon's rollout no longer needs to wait for this Cluster.
+	rolloutDone bool
+	// result holds the earliest requeue that was requested.
+	result ctrl.Result
+}
+
+// requeueAfter requests another reconcile after at most the given delay. A zero delay is ignored.
+func (s *scope) requeueAfter(delay time.Duration) {
+	s.result = util.LowestNonZeroResult(s.result, ctrl.Result{RequeueAfter: delay})
+}
+
+// statusAction specifies whether a reconcile ends by writing the status.
+type statusAction int
+
+const (
+	updateStatus statusAction = iota
+	// skipStatusUpdate keeps the stored status, because the reconcile is retried shortly or the
+	// AetherInstallation is about to disappear.
+	skipStatusUpdate
+)
+
 // SetupWithManager registers the controller with the manager.
-func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) error {
+func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) (err error) {
+	if r.Renderer == nil {
+		r.Renderer = aether.NewDefaultRenderer()
+	}
 	filter := predicates.ResourceHasFilterLabel(mgr.GetScheme(), ctrl.LoggerFrom(ctx).WithValues("controller", controllerName), r.WatchFilterValue)
-	c, err := ctrl.NewControllerManagedBy(mgr).
+	r.controller, err = ctrl.NewControllerManagedBy(mgr).
 		Named(controllerName).
 		WithOptions(options).
 		For(&v1alpha1.AetherInstallation{}, builder.WithPredicates(filter)).
-		// An AetherInstallation bears its Cluster's name.
+		// An AetherInstallation has the same name as its Cluster.
 		Watches(&clusterv1.Cluster{}, &handler.EnqueueRequestForObject{}, builder.WithPredicates(filter, index.ClusterLifecycle())).
-		Watches(&corev1.Secret{}, handler.EnqueueRequestsFromMapFunc(access.OfKubeconfig(sameName)), builder.WithPredicates(access.KubeconfigChanged())).
-		WatchesRawSource(r.Clusters.Source(sameName)).
+		Watches(&corev1.Secret{}, handler.EnqueueRequestsFromMapFunc(access.OfKubeconfig(clusterToInstallation)), builder.WithPredicates(access.KubeconfigChanged())).
+		WatchesRawSource(r.Clusters.Source(clusterToInstallation)).
 		Build(r)
-	if err != nil {
-		return err
-	}
-	r.controller, r.present = c, manifests.Release()
-	return nil
+	return err
 }
 
-// Reconcile brings Aether in one workload cluster to what its AetherInstallation says.
+func clusterToInstallation(_ context.Context, cluster client.Object) []reconcile.Request {
+	return []reconcile.Request{{NamespacedName: client.ObjectKeyFromObject(cluster)}}
+}
+
+// Reconcile makes Aether in one workload cluster match its AetherInstallation.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	installation := &v1alpha1.AetherInstallation{}
 	if err := r.Client.Get(ctx, req.NamespacedName, installation); err != nil {
-		r.unwatch(req.NamespacedName)
-		r.driftBackoff.Delete(req.NamespacedName)
-		for _, what := range []string{agent.Name, agent.GuardName, bypassedPods} {
-			r.inquiries.Delete(subject{req.NamespacedName, what})
+		if state, ok := r.states.LoadAndDelete(req.NamespacedName); ok {
+			state.(*clusterState).stopWatches()
 		}
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
@@ -122,129 +175,110 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if client.IgnoreNotFound(err) != nil {
 		return ctrl.Result{}, err
 	}
-	known, _ := r.driftBackoff.LoadOrStore(req.NamespacedName, &driftBackoff{all: map[string]*driftHistory{}})
+	state, _ := r.states.LoadOrStore(req.NamespacedName, newClusterState())
 	s := &scope{
-		key: req.NamespacedName, installation: installation, removing: !installation.DeletionTimestamp.IsZero(), cluster: cluster,
-		before: installation.DeepCopy(), driftBackoff: known.(*driftBackoff),
+		key: req.NamespacedName, installation: installation, original: installation.DeepCopy(), cluster: cluster, state: state.(*clusterState),
+		deleting: !installation.DeletionTimestamp.IsZero(), currentRelease: installation.Spec.Release == r.Renderer.Release(),
 	}
 	if paused, err := status.Paused(ctx, r.Client, s.cluster, installation); err != nil || paused {
 		return ctrl.Result{}, err
 	}
-	working, done := inTime(ctx)
-	err = r.step(working, s)
-	done()
+	workCtx, cancel := reserveStatusWriteBudget(ctx)
+	action, err := r.reconcile(workCtx, s)
+	cancel()
 	result := s.result
 	if err != nil {
-		result, err = r.explain(ctx, s, err)
+		action, result, err = r.handleError(ctx, s, err)
 	}
-	if s.untold {
+	if action == skipStatusUpdate {
 		return result, err
 	}
-	s.sum()
+	s.summarizeStatus()
 	result = status.Stall(installation, result)
-	return result, errors.Join(err, status.Write(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, part, s.before, installation))
+	return result, errors.Join(err, status.Write(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, ownedStatus, s.original, installation))
 }
 
-// telling is what is kept of a reconcile's time for what came of it. A workload cluster that answers
-// slowly may take the rest, and a rollout would wait for ever for one of which nothing is said.
+// statusWriteBudget is the part of the reconcile timeout that is reserved for writing the status.
+// Without it, a slow workload cluster would never be reported as unreachable and would block the rollout.
 const statusWriteBudget = 15 * time.Second
 
-func inTime(ctx context.Context) (context.Context, context.CancelFunc) {
-	end, ok := ctx.Deadline()
+func reserveStatusWriteBudget(ctx context.Context) (context.Context, context.CancelFunc) {
+	deadline, ok := ctx.Deadline()
 	if !ok {
 		return context.WithCancel(ctx)
 	}
-	return context.WithDeadline(ctx, end.Add(-statusWriteBudget))
+	return context.WithDeadline(ctx, deadline.Add(-statusWriteBudget))
 }
 
-// scope is everything that one reconcile reads and finds out.
-type scope struct {
-	// key is that of the AetherInstallation, and of its Cluster.
-	key          client.ObjectKey
-	installation *v1alpha1.AetherInstallation
-	// removing: the AetherInstallation is being deleted.
-	removing bool
-	// before is the AetherInstallation as the API server has it.
-	before  *v1alpha1.AetherInstallation
-	cluster *clusterv1.Cluster // nil: there is none
-	// mirror is of the workload cluster, once that is watched.
-	mirror       *mirror
-	driftBackoff *driftBackoff
-	// untold: status is left as it is.
-	untold bool
-	// settled: the rollout need not wait for this Cluster any more.
-	settled bool
-	// result says when to look at what no event tells of; zero: there is nothing.
-	result ctrl.Result
-}
-
-// lookAgain has the next look no later than after some time; zero: that needs none.
-func (s *scope) requeueAfter(after time.Duration) {
-	s.result = util.LowestNonZeroResult(s.result, ctrl.Result{RequeueAfter: after})
-}
-
-func (r *Reconciler) step(ctx context.Context, s *scope) error {
+func (r *Reconciler) reconcile(ctx context.Context, s *scope) (statusAction, error) {
 	name := s.installation.Spec.ClusterName
 	switch {
-	case s.removing:
-		return r.remove(ctx, s)
+	case s.deleting:
+		return r.reconcileDelete(ctx, s)
 	case s.cluster == nil:
-		s.unknown(v1alpha1.ClusterNotFoundReason, fmt.Sprintf("There is no Cluster %s in namespace %s", name, s.installation.Namespace))
-		return nil
+		s.markAllUnknown(v1alpha1.ClusterNotFoundReason, fmt.Sprintf("Cluster %s does not exist in namespace %s", name, s.installation.Namespace))
+		return updateStatus, nil
 	case !s.cluster.DeletionTimestamp.IsZero():
-		s.unknown(v1alpha1.ClusterDeletingReason, fmt.Sprintf("Cluster %s is being deleted, and Aether with it", name))
-		return nil
+		s.markAllUnknown(v1alpha1.ClusterDeletingReason, fmt.Sprintf("Cluster %s is being deleted, and Aether will be deleted with it", name))
+		return updateStatus, nil
 	}
-	return r.install(ctx, s)
+	return r.reconcileNormal(ctx, s)
 }
 
-// install brings the workload cluster to what spec says, and tells how Aether does there.
-func (r *Reconciler) install(ctx context.Context, s *scope) error {
-	// Without the Cluster as an owner `clusterctl move` would leave the AetherInstallation behind.
+// reconcileNormal applies the spec to the workload cluster and sets the conditions.
+func (r *Reconciler) reconcileNormal(ctx context.Context, s *scope) (statusAction, error) {
+	// `clusterctl move` only moves the AetherInstallation if the Cluster owns it.
 	owner := metav1.OwnerReference{APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: s.cluster.Name, UID: s.cluster.UID}
 	if !util.HasExactOwnerRef(s.installation.OwnerReferences, owner) {
-		_, err := r.note(ctx, s, func(i *v1alpha1.AetherInstallation) {
+		_, err := r.patchMetadata(ctx, s, func(i *v1alpha1.AetherInstallation) {
 			i.OwnerReferences = util.EnsureOwnerRef(i.OwnerReferences, owner)
 		})
-		return err
+		return updateStatus, err
 	}
-	if err := r.watch(ctx, s); err != nil {
-		return err
+	if err := r.ensureWatches(ctx, s.key, s.state); err != nil {
+		return updateStatus, err
 	}
-	if s.installation.Spec.Release != r.present {
-		return r.leave(ctx, s)
+	if !s.currentRelease {
+		return updateStatus, r.observeOtherRelease(ctx, s)
 	}
-	want, err := aether.Install(s.installation.Spec.AetherSpec)
+	rendered, err := r.Renderer.Install(s.installation.Spec.AetherSpec)
 	if err != nil {
-		s.set(v1alpha1.AppliedCondition, metav1.ConditionFalse, v1alpha1.InvalidPatchesReason, err.Error())
-		return nil
+		s.markNotApplied(v1alpha1.InvalidPatchesReason, err.Error())
+		return updateStatus, nil
 	}
-	// It comes before the first write to the workload cluster, and only there: where that was never reached
-	// there is nothing to remove.
+	// Add the finalizer just before the first write to the workload cluster. A cluster that was never
+	// reachable needs no cleanup and must not block deletion.
 	if !controllerutil.ContainsFinalizer(s.installation, v1alpha1.AetherInstallationFinalizer) {
-		_, err := r.note(ctx, s, func(i *v1alpha1.AetherInstallation) {
+		_, err := r.patchMetadata(ctx, s, func(i *v1alpha1.AetherInstallation) {
 			controllerutil.AddFinalizer(i, v1alpha1.AetherInstallationFinalizer)
 		})
-		return err
+		return updateStatus, err
 	}
-	inv, err := r.ensure(ctx, s, want)
-	if err != nil || inv == nil {
-		return err
+	result, err := r.syncObjects(ctx, s, rendered)
+	if err != nil {
+		return updateStatus, err
 	}
-	s.set(v1alpha1.AppliedCondition, metav1.ConditionTrue, v1alpha1.AetherAppliedReason, "")
-	r.report(ctx, s, inv)
-	if others := s.driftBackoff.tell(s.requeueAfter); others != "" {
-		s.set(v1alpha1.AppliedCondition, metav1.ConditionFalse, v1alpha1.ChangedByOthersReason, others)
-	} else if len(inv.left) > 0 {
-		s.untold = true // It is put back in a moment.
+	if result.outcome != syncComplete {
+		return s.reportIncompleteSync(result), nil
 	}
-	return nil
+	r.reportWorkloads(ctx, s, result.inventory)
+	repeatedDrift, nextCorrection := s.state.drift.report()
+	s.requeueAfter(nextCorrection)
+	switch {
+	case repeatedDrift != "":
+		s.markNotApplied(v1alpha1.ChangedByOthersReason, repeatedDrift)
+	case len(result.inventory.deferred) > 0:
+		return skipStatusUpdate, nil // The drift will be corrected within seconds.
+	default:
+		s.setCondition(v1alpha1.AppliedCondition, metav1.ConditionTrue, v1alpha1.AetherAppliedReason, "")
+	}
+	return updateStatus, nil
 }
 
-// leave looks at what another release of this provider has applied, and changes nothing.
-func (r *Reconciler) leave(ctx context.Context, s *scope) error {
-	inv, err := r.look(ctx, s)
-	if apierrors.IsTimeout(err) { // The watches have not brought it yet.
+// observeOtherRelease reports on objects that another release of this provider applied, without changing them.
+func (r *Reconciler) observeOtherRelease(ctx context.Context, s *scope) error {
+	inv, err := r.cachedInventory(ctx, s)
+	if apierrors.IsTimeout(err) { // The watch cache has not synced yet.
 		err = r.Clusters.Do(ctx, s.key, func(live client.Client) (err error) {
 			inv, err = readInventory(ctx, live, false)
 			return err
@@ -253,20 +287,20 @@ func (r *Reconciler) leave(ctx context.Context, s *scope) error {
 	if err != nil {
 		return err
 	}
-	is, message := metav1.ConditionTrue, "What release %s applied is left as it is until AetherAddon %s rolls the present release, %s, out to this Cluster"
+	applied, format := metav1.ConditionTrue, "Release %s stays installed until AetherAddon %s rolls out the current release, %s, to this Cluster"
 	if inv.parent == nil {
-		is, message = metav1.ConditionFalse, "Release %s cannot be applied any more: this waits until AetherAddon %s rolls the present release, %s, out to this Cluster"
+		applied, format = metav1.ConditionFalse, "Release %s can no longer be installed; waiting for AetherAddon %s to roll out the current release, %s, to this Cluster"
 	}
 	spec := s.installation.Spec
-	s.set(v1alpha1.AppliedCondition, is, v1alpha1.WaitingForRolloutReason, fmt.Sprintf(message, spec.Release, spec.AddonName, r.present))
-	r.report(ctx, s, inv)
+	s.setCondition(v1alpha1.AppliedCondition, applied, v1alpha1.WaitingForRolloutReason, fmt.Sprintf(format, spec.Release, spec.AddonName, r.Renderer.Release()))
+	r.reportWorkloads(ctx, s, inv)
 	return nil
 }
 
-// note writes metadata. What it writes is an event that brings the next reconcile.
-func (r *Reconciler) note(ctx context.Context, s *scope, change func(*v1alpha1.AetherInstallation)) (written bool, err error) {
-	if written, err = status.Metadata(ctx, r.Client, s.before, change); err != nil {
-		err = fmt.Errorf("%w: writing the metadata of AetherInstallation %s: %w", errManagement, s.installation.Name, err)
+// patchMetadata patches the metadata of the AetherInstallation, which triggers another reconcile.
+func (r *Reconciler) patchMetadata(ctx context.Context, s *scope, mutate func(*v1alpha1.AetherInstallation)) (written bool, err error) {
+	if written, err = status.Metadata(ctx, r.Client, s.original, mutate); err != nil {
+		err = fmt.Errorf("%w: patching the metadata of AetherInstallation %s: %w", errManagement, s.installation.Name, err)
 	}
 	return written, err
 }

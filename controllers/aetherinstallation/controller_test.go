@@ -39,7 +39,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
 )
 
-// endless is a workload cluster that takes all the time it is given.
+// endless is a workload cluster that blocks until the context is done.
 type endless struct{ clustercache.ClusterCache }
 
 func (endless) GetRESTConfig(ctx context.Context, _ client.ObjectKey) (*rest.Config, error) {
@@ -47,7 +47,7 @@ func (endless) GetRESTConfig(ctx context.Context, _ client.ObjectKey) (*rest.Con
 	return nil, ctx.Err()
 }
 
-func TestAClusterThatTakesAllTheTimeIsToldOf(t *testing.T) {
+func TestReconcileReportsClusterThatExhaustsTimeout(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
 		scheme := runtime.NewScheme()
@@ -69,8 +69,8 @@ func TestAClusterThatTakesAllTheTimeIsToldOf(t *testing.T) {
 				return c.SubResource(name).Patch(ctx, o, patch, options...)
 			},
 		}).Build()
-		r := &Reconciler{Client: c, Clusters: access.Clusters{ClusterCache: endless{}, Secrets: c}}
-		for range 2 { // The first one says that nothing is paused.
+		r := &Reconciler{Client: c, Renderer: renderer, Clusters: access.Clusters{ClusterCache: endless{}, Secrets: c}}
+		for range 2 { // The first reconcile only sets the Paused condition.
 			ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 			_, err := r.Reconcile(ctx, ctrl.Request{NamespacedName: key})
 			cancel()

@@ -40,207 +40,223 @@ import (
 )
 
 const (
-	// firstInquiry is how long Pods have to start before anybody asks: most updates need no more.
-	firstInquiry = 5 * time.Second
-	// inquiryPause is the time between two inquiries. It doubles up to longestInquiryPause while the
-	// answer is the same, since a node may be down for weeks.
-	inquiryPause        = 10 * time.Second
-	longestInquiryPause = 5 * time.Minute
+	// firstDiagnosisDelay is how long Pods may be unready before they are diagnosed. Most updates finish sooner.
+	firstDiagnosisDelay = 5 * time.Second
+	// minDiagnosisInterval is the time between two diagnoses. It doubles up to maxDiagnosisInterval while
+	// the result stays the same, because a Node may be down for weeks.
+	minDiagnosisInterval = 10 * time.Second
+	maxDiagnosisInterval = 5 * time.Minute
 
-	// enoughPods is how many that do not run are looked at: in a large cluster they say the same.
+	// maxDiagnosedPods limits how many unready Pods are examined. In a large cluster, they share a cause.
 	maxDiagnosedPods = 100
+
+	// failedCreate is the reason of the Event that a workload controller emits if it cannot create a Pod.
+	failedCreate = "FailedCreate"
 )
 
-// inquiry is what a workload cluster said last of Pods that do not run. Neither these nor Events are
-// watched: that would cost all clusters more than a look costs the few where something is wrong.
-type inquiry struct {
-	answer string
-	// version is the workload's, whose status changes with its Pods.
-	version string
-	at      time.Time
-	pause   time.Duration
+// diagnosis is the last known reason why a workload's Pods are not Ready. Pods and Events are polled,
+// because watching them in every cluster would cost more than polling the few clusters with a problem.
+type diagnosis struct {
+	// cause is empty if the reason is unknown.
+	cause string
+	// resourceVersion is the workload's version, which changes when the state of its Pods does.
+	resourceVersion string
+	checkedAt       time.Time
+	interval        time.Duration
 }
 
-// subject is whose Pods an inquiry is about.
-type subject struct {
-	cluster  client.ObjectKey
-	workload string
+// diagnose returns why a workload's Pods are not Ready, or how to find out. It queries the workload
+// cluster with backoff, and requeues for the next query.
+func (r *Reconciler) diagnose(ctx context.Context, s *scope, workload client.Object) string {
+	now, name, version := time.Now(), workload.GetName(), workload.GetResourceVersion()
+	last, ok := s.state.diagnoses[name]
+	if !ok {
+		last = diagnosis{checkedAt: now, interval: firstDiagnosisDelay}
+	}
+	if last.resourceVersion != version {
+		last.interval = min(last.interval, minDiagnosisInterval)
+	}
+	if now.Sub(last.checkedAt) >= last.interval {
+		next := diagnosis{resourceVersion: version, checkedAt: now, interval: minDiagnosisInterval}
+		if err := r.Clusters.Do(ctx, s.key, func(live client.Client) (err error) {
+			next.cause, err = findCause(ctx, live, name)
+			return err
+		}); err != nil {
+			ctrl.LoggerFrom(ctx).Error(err, "Failed to find out why Aether's Pods are not Ready", "workload", name)
+			next.cause = last.cause
+		}
+		if next.cause != "" && next.cause == last.cause && version == last.resourceVersion {
+			next.interval = min(2*last.interval, maxDiagnosisInterval)
+		}
+		last = next
+	}
+	s.state.diagnoses[name] = last
+	s.requeueAfter(last.checkedAt.Add(last.interval).Sub(now))
+	return cmp.Or(last.cause, fmt.Sprintf("for details, run `kubectl -n %s get pods -o wide` in workload cluster %s", agent.Namespace, s.key.Name))
 }
 
-// why says what keeps the Pods of a workload from running, or nothing where nobody knows, and when to
-// ask again.
-func (r *Reconciler) why(ctx context.Context, cluster client.ObjectKey, workload client.Object) (answer string, again time.Duration) {
-	now, version := time.Now(), workload.GetResourceVersion()
-	known, _ := r.inquiries.LoadOrStore(subject{cluster, workload.GetName()}, &inquiry{at: now, pause: firstInquiry})
-	last := known.(*inquiry) // One reconcile at a time is about a cluster.
-	pause := last.pause
-	if last.version != version {
-		pause = min(pause, inquiryPause)
-	}
-	if left := last.at.Add(pause).Sub(now); left > 0 {
-		return last.answer, left
-	}
-	answer, err := r.inquire(ctx, cluster, workload.GetName())
+// findCause queries the workload cluster for the reason why a workload's Pods are not Ready.
+// It returns "" if it finds none.
+func findCause(ctx context.Context, live client.Reader, workload string) (string, error) {
+	events, err := listWarnings(ctx, live)
 	if err != nil {
-		ctrl.LoggerFrom(ctx).Error(err, "Cannot find out why Pods of Aether do not run", "workload", workload.GetName())
-		answer = last.answer
+		return "", err
 	}
-	again = inquiryPause
-	if answer != "" && answer == last.answer && version == last.version {
-		again = min(2*last.pause, longestInquiryPause)
+	pods, err := listWorkloadPods(ctx, live, workload)
+	if err != nil {
+		return "", err
 	}
-	*last = inquiry{answer, version, now, again}
-	return answer, again
+	nodes, err := getNodesOfUnreadyPods(ctx, live, pods)
+	if err != nil {
+		return "", err
+	}
+	unreadyNodes := sets.New[string]()
+	for _, node := range nodes {
+		if !util.IsNodeReady(node) {
+			unreadyNodes.Insert(node.Name)
+		}
+	}
+	cause, hint := explainPods(workload, pods, events, unreadyNodes), ""
+	switch workload {
+	case agent.Name:
+		hint, err = blockedPodsHint(ctx, live, nodes)
+	case agent.GuardName:
+		hint, err = guardTolerationsHint(ctx, live, pods)
+	}
+	if cause != "" && hint != "" {
+		cause = strings.TrimSuffix(cause, ".") + ". "
+	}
+	return cause + hint, err
 }
 
-func (r *Reconciler) inquire(ctx context.Context, cluster client.ObjectKey, workload string) (answer string, err error) {
-	err = r.Clusters.Do(ctx, cluster, func(live client.Client) error {
-		events, err := listWarnings(ctx, live)
-		if err != nil {
-			return err
-		}
-		pods, err := listWorkloadPods(ctx, live, workload)
-		if err != nil {
-			return err
-		}
-		down, err := readDown(ctx, live, pods)
-		answer = explainPods(workload, pods, events, down)
-		return err
-	})
-	return answer, err
-}
-
-// readDown names the Nodes that are not Ready, of those with Pods that do not run. A cache of all Nodes
-// would stay, in each cluster whose Pods ever took their time.
-func readDown(ctx context.Context, live client.Reader, pods []corev1.Pod) (sets.Set[string], error) {
-	asked, down := 0, sets.New[string]()
-	for i := range pods {
-		name := pods[i].Spec.NodeName
-		if name == "" || gate.Serves(&pods[i]) {
-			continue
-		}
-		if asked++; asked > maxDiagnosedPods {
-			break
-		}
+// getNodesOfUnreadyPods reads the Nodes of unready Pods one by one. A Node informer would stay in memory
+// for every cluster whose Pods were ever slow to start. A deleted Node is returned with only its name set.
+func getNodesOfUnreadyPods(ctx context.Context, live client.Reader, pods []corev1.Pod) ([]*corev1.Node, error) {
+	names := sets.List(nodesWithPod(pods, func(pod *corev1.Pod) bool { return pod.Spec.NodeName != "" && !gate.Serves(pod) }))
+	var nodes []*corev1.Node
+	for _, name := range names[:min(len(names), maxDiagnosedPods)] {
 		node := &corev1.Node{}
 		if err := live.Get(ctx, client.ObjectKey{Name: name}, node); client.IgnoreNotFound(err) != nil {
 			return nil, fmt.Errorf("reading Node %s: %w", name, err)
 		}
-		if !util.IsNodeReady(node) {
-			down.Insert(name)
-		}
+		node.Name = name
+		nodes = append(nodes, node)
 	}
-	return down, nil
+	return nodes, nil
 }
 
-// readWarnings reads what is said of Pods that do not run: by agents of their Nodes, by whoever cannot
-// create a Pod, and by kubelets that cannot give it a network or a folder of the node, as where that is
-// read-only. It returns the latest about each object.
+// listWarnings returns, by object name, the latest Event that may explain an unready Pod. These are the
+// agents' warnings on their Nodes, and failures to create a Pod, set up its network or mount its volumes.
 func listWarnings(ctx context.Context, live client.Reader) (map[string]corev1.Event, error) {
 	events := map[string]corev1.Event{}
-	for _, which := range [][]client.ListOption{
+	for _, options := range [][]client.ListOption{
 		{client.InNamespace(metav1.NamespaceDefault), client.MatchingFields{"source": agent.Name, "type": corev1.EventTypeWarning}},
 		{client.InNamespace(agent.Namespace), client.MatchingFields{"reason": failedCreate}},
 		{client.InNamespace(agent.Namespace), client.MatchingFields{"reason": "FailedCreatePodSandBox"}},
 		{client.InNamespace(agent.Namespace), client.MatchingFields{"reason": "FailedMount"}},
 	} {
 		list := &corev1.EventList{}
-		if err := live.List(ctx, list, append(which, client.Limit(pageSize))...); err != nil {
+		if err := live.List(ctx, list, append(options, client.Limit(pageSize))...); err != nil {
 			return nil, fmt.Errorf("listing Events: %w", err)
 		}
 		for _, e := range list.Items {
-			if last, ok := events[e.InvolvedObject.Name]; !ok || last.LastTimestamp.Before(&e.LastTimestamp) {
-				events[e.InvolvedObject.Name] = e
+			if e.Reason != agent.TaintConflictEvent { // A taint conflict does not affect the agent's readiness.
+				keepLatest(events, e)
 			}
 		}
 	}
 	return events, nil
 }
 
-// failedCreate is the reason of Events on whatever cannot create a Pod.
-const failedCreate = "FailedCreate"
+// keepLatest stores an Event under the name of its object, unless a newer Event is already stored.
+func keepLatest(events map[string]corev1.Event, e corev1.Event) {
+	if last, ok := events[e.InvolvedObject.Name]; !ok || last.LastTimestamp.Before(&e.LastTimestamp) {
+		events[e.InvolvedObject.Name] = e
+	}
+}
 
-// readPods reads a workload's Pods until enough are known that do not run.
+// listWorkloadPods lists a workload's Pods. It stops after the page that reaches maxDiagnosedPods
+// unready ones.
 func listWorkloadPods(ctx context.Context, live client.Reader, workload string) (pods []corev1.Pod, err error) {
-	lacking := 0
+	unready := 0
 	for page, err := range listPages[corev1.PodList](ctx, live, client.InNamespace(agent.Namespace), client.MatchingLabels{agent.NameLabel: workload}) {
 		if err != nil {
 			return nil, fmt.Errorf("listing Pods: %w", err)
 		}
 		for i := range page.Items {
 			if !gate.Serves(&page.Items[i]) {
-				lacking++
+				unready++
 			}
 		}
 		pods = append(pods, page.Items...)
-		if lacking >= maxDiagnosedPods {
+		if unready >= maxDiagnosedPods {
 			break
 		}
 	}
 	return pods, nil
 }
 
-// explainPods says what keeps most of a workload's Pods from running that do not, and where.
-func explainPods(workload string, pods []corev1.Pod, events map[string]corev1.Event, down sets.Set[string]) string {
-	var youngest metav1.Time
-	lacking, where := 0, map[string][]string{}
+// explainPods returns the most common reason why a workload's Pods are not Ready, prefixed with one of
+// the affected Nodes.
+func explainPods(workload string, pods []corev1.Pod, events map[string]corev1.Event, unreadyNodes sets.Set[string]) string {
+	var newest metav1.Time
+	unready, nodesByCause := 0, map[string][]string{}
 	for i := range pods {
 		pod := &pods[i]
-		if youngest.Before(&pod.CreationTimestamp) {
-			youngest = pod.CreationTimestamp
+		if newest.Before(&pod.CreationTimestamp) {
+			newest = pod.CreationTimestamp
 		}
 		if gate.Serves(pod) || !pod.DeletionTimestamp.IsZero() {
 			continue
 		}
-		lacking++
-		if what := stableMessage(explainPod(pod, events, down)); what != "" {
-			where[what] = append(where[what], cmp.Or(pod.Spec.NodeName, pod.Name))
+		unready++
+		if cause := stableMessage(explainPod(pod, events, unreadyNodes)); cause != "" {
+			nodesByCause[cause] = append(nodesByCause[cause], cmp.Or(pod.Spec.NodeName, pod.Name))
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(events)) {
-		// One that was created since shows that it can be.
-		if e := events[name]; e.Reason == failedCreate && strings.HasPrefix(name, workload) && !e.LastTimestamp.Before(&youngest) {
+		// Ignore a FailedCreate Event if a Pod has been created since.
+		if e := events[name]; e.Reason == failedCreate && strings.HasPrefix(name, workload) && !e.LastTimestamp.Before(&newest) {
 			return stableMessage(fmt.Sprintf("%s %s: %s", e.InvolvedObject.Kind, name, e.Message))
 		}
 	}
-	if len(where) == 0 {
+	if len(nodesByCause) == 0 {
 		return ""
 	}
-	what := slices.MaxFunc(slices.Sorted(maps.Keys(where)), func(a, b string) int { return len(where[a]) - len(where[b]) })
-	first, others := slices.Min(where[what]), ""
-	switch more := len(where[what]) - 1; {
-	case lacking >= maxDiagnosedPods:
+	cause := slices.MaxFunc(slices.Sorted(maps.Keys(nodesByCause)), func(a, b string) int { return len(nodesByCause[a]) - len(nodesByCause[b]) })
+	first, others := slices.Min(nodesByCause[cause]), ""
+	switch more := len(nodesByCause[cause]) - 1; {
+	case unready >= maxDiagnosedPods:
 		others = " and many more"
 	case more > 0:
 		others = fmt.Sprintf(" and %d more", more)
 	}
-	return first + others + ": " + what
+	return first + others + ": " + cause
 }
 
-// whyNot says what keeps a Pod from being Ready; empty: nobody knows, or it takes its time.
-func explainPod(pod *corev1.Pod, events map[string]corev1.Event, down sets.Set[string]) string {
+// explainPod returns why a Pod is not Ready, or "" if the reason is unknown or the Pod is still
+// starting.
+func explainPod(pod *corev1.Pod, events map[string]corev1.Event, unreadyNodes sets.Set[string]) string {
+	if failure := podFailure(pod); failure != "" {
+		return failure
+	}
 	containers := slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses)
-	for _, c := range containers {
-		if what := containerFailure(&c); what != "" {
-			return what
-		}
-	}
-	about := []string{pod.Name, pod.Spec.NodeName}
+	involvedObjects := []string{pod.Name, pod.Spec.NodeName}
 	if slices.ContainsFunc(containers, func(c corev1.ContainerStatus) bool { return c.State.Running != nil }) {
-		about = about[1:] // What kept the Pod from starting is past.
+		involvedObjects = involvedObjects[1:] // The Pod has started, so its sandbox and mount errors are resolved.
 	}
-	for _, name := range about {
-		// An agent warns in the very seconds in which its Pod ceases to be Ready. What is older is mended.
+	for _, name := range involvedObjects {
+		// An agent emits its warning within seconds of becoming unready. Older Events describe past problems.
 		if e, ok := events[name]; ok && e.LastTimestamp.Add(time.Minute).After(gate.Readiness(pod).LastTransitionTime.Time) {
 			return e.Message
 		}
 	}
-	if down.Has(pod.Spec.NodeName) {
+	if unreadyNodes.Has(pod.Spec.NodeName) {
 		return "the Node is not Ready"
 	}
 	for _, c := range containers {
-		if ended := c.LastTerminationState.Terminated; !c.Ready && ended != nil {
-			return terminationMessage(c.Name, ended)
+		if terminated := c.LastTerminationState.Terminated; !c.Ready && terminated != nil {
+			return terminationMessage(c.Name, terminated)
 		}
 	}
 	for _, c := range pod.Status.Conditions {
@@ -251,43 +267,54 @@ func explainPod(pod *corev1.Pod, events map[string]corev1.Event, down sets.Set[s
 	return ""
 }
 
-// stuck says what keeps a container from running at this moment.
+// podFailure returns the error of the first container of a Pod that cannot run, or "".
+func podFailure(pod *corev1.Pod) string {
+	for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
+		if failure := containerFailure(&c); failure != "" {
+			return failure
+		}
+	}
+	return ""
+}
+
+// containerFailure returns the error that currently keeps a container from running, or "".
 func containerFailure(c *corev1.ContainerStatus) string {
-	waiting, ended := c.State.Waiting, cmp.Or(c.State.Terminated, c.LastTerminationState.Terminated)
+	waiting, terminated := c.State.Waiting, cmp.Or(c.State.Terminated, c.LastTerminationState.Terminated)
 	switch {
 	case c.Ready || c.State.Running != nil:
 		return ""
 	case waiting != nil && waiting.Reason == "ErrImagePull":
 		return fmt.Sprintf("image %s cannot be pulled: %s", c.Image, waiting.Message)
 	case waiting != nil && waiting.Reason == "ImagePullBackOff":
-		// The kubelet tries, and then waits, in turn.
+		// The kubelet alternates between ErrImagePull and ImagePullBackOff. Report both with the same text.
 		_, cause, _ := strings.Cut(waiting.Message, "ErrImagePull: ")
 		return fmt.Sprintf("image %s cannot be pulled: %s", c.Image, cmp.Or(cause, waiting.Message))
 	case waiting != nil && waiting.Message != "" && waiting.Reason != "CrashLoopBackOff":
 		return fmt.Sprintf("container %s: %s: %s", c.Name, waiting.Reason, waiting.Message)
-	case ended != nil && ended.ExitCode != 0:
-		return terminationMessage(c.Name, ended)
+	case terminated != nil && terminated.ExitCode != 0:
+		return terminationMessage(c.Name, terminated)
 	}
 	return ""
 }
 
-// lastWords quotes the last line that a container has written.
-func terminationMessage(container string, ended *corev1.ContainerStateTerminated) string {
-	text := strings.TrimSpace(ended.Message)
+// terminationMessage describes a container's exit and quotes the last line of its output.
+func terminationMessage(container string, terminated *corev1.ContainerStateTerminated) string {
+	text := strings.TrimSpace(terminated.Message)
 	text = text[strings.LastIndex(text, "\n")+1:]
 	var logged struct{ Msg, Err string }
 	if json.Unmarshal([]byte(text), &logged) == nil {
 		text = logged.Msg + ": " + logged.Err
 	}
-	return fmt.Sprintf("container %s ended with exit code %d, %s: %s", container, ended.ExitCode, ended.Reason, text)
+	return fmt.Sprintf("container %s exited with code %d, %s: %s", container, terminated.ExitCode, terminated.Reason, text)
 }
 
-// ofOne is what tells of one Pod or one attempt alone: what follows a workload's name in that of a
-// Pod or ReplicaSet, or ends that of the volume with a Pod's token, a sandbox' ID, and what is put
-// before an Event that has come too often.
-var volatileText = regexp.MustCompile(`(\b(?:` + agent.Name + `|` + agent.GuardName + `|kube-api-access))(?:-[a-z0-9]{5,10})+\b| "[0-9a-f]{64}"|\(combined from similar events\): `)
+// volatileText matches the parts of a message that differ between Pods or attempts: generated name
+// suffixes, sandbox IDs and the prefix of aggregated Events.
+var volatileText = regexp.MustCompile(`(\b(?:` + agent.Name + `|` + agent.GuardName + `|` + agent.CanaryName + `|kube-api-access))(?:-[a-z0-9]{5,10})+\b` +
+	`| "[0-9a-f]{64}"|\(combined from similar events\): `)
 
-// lasting is a text that stays the same as long as what it tells, and for all Pods that share it.
+// stableMessage removes volatile text, so that the same problem always yields the same message and
+// causes no further status writes.
 func stableMessage(text string) string {
-	return status.Shorten(status.Message(volatileText.ReplaceAllString(text, "$1")), 500)
+	return status.Shorten(status.Message(volatileText.ReplaceAllString(text, "$1")), 1000)
 }

@@ -64,11 +64,11 @@ func warning(kind, about, reason, message string, at time.Duration) corev1.Event
 	}
 }
 
-func TestWhyPodsDoNotRun(t *testing.T) {
+func TestExplainPods(t *testing.T) {
 	running := corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}
 	backOff := corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "CrashLoopBackOff", Message: "back-off 10s restarting failed container"}}
 	const log = "{\"msg\":\"Starting\"}\n" + `{"time":"2026-03-01T12:00:01Z","level":"ERROR","msg":"The agent has ended","err":"address already in use"}` + "\n"
-	const crash = "container aether-agent ended with exit code 1, Error: The agent has ended: address already in use"
+	const crash = "container aether-agent exited with code 1, Error: The agent has ended: address already in use"
 	const single = "00-multus.conf is in the way"
 	const readOnly = `MountVolume.SetUp failed for volume "cni-bin" : mkdir /opt/cni: read-only file system`
 	fine := agentOn("c")
@@ -133,8 +133,8 @@ func TestWhyPodsDoNotRun(t *testing.T) {
 	}
 }
 
-// TestReadWarnings: a cluster has thousands of Events, so the API server selects.
-func TestReadWarnings(t *testing.T) {
+// TestListWarnings: a cluster has thousands of Events, so the API server selects.
+func TestListWarnings(t *testing.T) {
 	g := NewWithT(t)
 	events := fake.NewClientBuilder()
 	for field, of := range map[string]func(*corev1.Event) string{
@@ -154,8 +154,8 @@ func TestReadWarnings(t *testing.T) {
 	g.Expect(slices.Sorted(maps.Keys(warnings))).To(Equal([]string{"agent", "agents", "guard"}))
 }
 
-// TestWhyStaysTheSame: each other message is a write, and the event that brings the next look.
-func TestWhyStaysTheSame(t *testing.T) {
+// TestExplainPodsIsStable: every change of the message causes a status write and another reconcile.
+func TestExplainPodsIsStable(t *testing.T) {
 	g := NewWithT(t)
 	var pods []corev1.Pod
 	for n := range 2 * maxDiagnosedPods {

@@ -26,44 +26,44 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/fields"
 )
 
-// drift is what somebody had done to an object, as far as the API server's account of fields tells.
+// drift describes how another user or controller changed an object, according to its managedFields.
 type drift struct {
-	// fields are ours that had another value, or were gone. There are none of an object that is
-	// gone itself, or that does not say any more that it is ours.
+	// fields lists the owned fields that were changed or removed. It is empty if the object was deleted or
+	// lost its ApplySet label.
 	fields string
-	// by names the field managers that set them.
-	by string
+	// managers lists the field managers that changed the fields.
+	managers string
 }
 
-func driftOf(there, corrected client.Object) drift {
-	if there == nil {
+func detectDrift(drifted, corrected client.Object) drift {
+	if drifted == nil {
 		return drift{}
 	}
-	lost := fields.Of(appliedEntry(corrected).FieldsV1).Difference(fields.Of(appliedEntry(there).FieldsV1)).Leaves()
-	var what []string
-	who := sets.New[string]()
-	for _, entry := range there.GetManagedFields() {
+	lost := fields.Of(appliedEntry(corrected).FieldsV1).Difference(fields.Of(appliedEntry(drifted).FieldsV1)).Leaves()
+	var paths []string
+	managers := sets.New[string]()
+	for _, entry := range drifted.GetManagedFields() {
 		if !isAppliedEntry(entry) && !fields.Of(entry.FieldsV1).Intersection(lost).Empty() {
-			who.Insert(entry.Manager)
+			managers.Insert(entry.Manager)
 		}
 	}
 	for path := range lost.All() {
-		what = append(what, path.String())
+		paths = append(paths, path.String())
 	}
-	const most = 5
-	if more := len(what) - most; more > 0 {
-		what = append(what[:most], fmt.Sprintf("%d more", more))
+	const maxPaths = 5
+	if more := len(paths) - maxPaths; more > 0 {
+		paths = append(paths[:maxPaths], fmt.Sprintf("%d more", more))
 	}
-	return drift{strings.Join(what, ", "), strings.Join(sets.List(who), ", ")}
+	return drift{strings.Join(paths, ", "), strings.Join(sets.List(managers), ", ")}
 }
 
 func (d drift) String() string {
 	switch {
 	case d.fields == "":
-		return "it was deleted, or had lost its label " + memberLabel
-	case d.by == "":
-		return "put back " + d.fields
+		return "restored after it was deleted or lost its label " + memberLabel
+	case d.managers == "":
+		return "restored " + d.fields
 	default:
-		return "put back " + d.fields + ", changed by " + d.by
+		return "restored " + d.fields + ", changed by " + d.managers
 	}
 }

@@ -30,96 +30,100 @@ import (
 )
 
 const (
-	// fightPause is the least time between two corrections in a workload cluster, where
-	// something changes again what we put back.
-	fightPause = time.Second
-	// longestPause is how long one object is left as another writer has it. Each correction
-	// makes the agents roll twice.
-	longestPause = time.Hour
-	// truce is how long an object has to stay ours for the next change to be the first one.
+	// minDriftDelay is the minimum time between two drift corrections in a workload cluster.
+	minDriftDelay = time.Second
+	// maxDriftDelay caps the backoff for one object. It is long because every cycle of drift and
+	// correction restarts the agents twice.
+	maxDriftDelay = time.Hour
+	// backoffReset is how long an object must stay free of drift for its backoff to be reset.
 	backoffReset = 24 * time.Hour
-	// told is the correction from which on a person hears of a fight: sooner it may be one who tries
-	// something out.
+	// reportDriftAfter is the number of corrections after which the Applied condition reports the drift.
+	// Fewer changes may come from an administrator who is experimenting.
 	reportDriftAfter = 3
 )
 
-// fights remembers what is changed in a workload cluster again and again. A manager that starts anew
-// finds out once more.
+// driftBackoff slows down the correction of objects that another field manager keeps changing.
+// It is kept in memory, so the backoff starts over when the manager restarts.
 type driftBackoff struct {
-	// last is when something was corrected there.
-	last time.Time
-	// all are by the IDs of the objects.
-	all map[string]*driftHistory
+	// lastCorrection is when any object in the cluster was last corrected.
+	lastCorrection time.Time
+	// objects holds the history of each drifted object, by ID.
+	objects map[string]*driftHistory
 }
 
-// fight is about one object, with one other writer.
+// driftHistory tracks the repeated changes that one field manager makes to one object.
 type driftHistory struct {
-	object string
-	drift  drift
-	// source is what we want, and theirs what the other writer makes of it.
-	source, theirs string
-	// rounds are our corrections, the next of which is not made before a time.
-	rounds int
-	until  time.Time
+	displayName string
+	drift       drift
+	// desiredHash is the source hash of the desired object.
+	desiredHash string
+	// driftedDigest is the object's appliedDigest after the other field manager's change.
+	driftedDigest string
+	corrections   int
+	// notBefore is the earliest time for the next correction.
+	notBefore time.Time
 }
 
-// note takes down a correction.
-func (f *driftBackoff) note(id string, there, corrected client.Object, d drift) {
-	now := time.Now()
-	f.last = now
+// recordCorrection increases the backoff of an object that was just corrected.
+func (b *driftBackoff) recordCorrection(drifted, corrected client.Object, d drift) {
+	now, id := time.Now(), memberID(corrected)
+	b.lastCorrection = now
 	if d.fields == "" {
-		return // What is deleted comes back each time: without an agent no Pod starts.
+		return // Deleted objects are recreated without backoff, because Pods cannot start without an agent.
 	}
-	next := driftHistory{object: displayName(corrected), drift: d, source: sourceHash(corrected), theirs: appliedDigest(there), rounds: 1}
-	if before := f.all[id]; before != nil && before.source == next.source && before.drift.by == d.by && now.Before(before.until.Add(backoffReset)) {
-		next.rounds += before.rounds
+	next := driftHistory{displayName: displayName(corrected), drift: d, desiredHash: sourceHash(corrected), driftedDigest: appliedDigest(drifted), corrections: 1}
+	if last := b.objects[id]; last != nil && last.desiredHash == next.desiredHash && last.drift.managers == d.managers && now.Before(last.notBefore.Add(backoffReset)) {
+		next.corrections += last.corrections
 	}
-	next.until = now.Add(driftDelay(next.rounds))
-	f.all[id] = &next
+	next.notBefore = now.Add(driftDelay(next.corrections))
+	b.objects[id] = &next
 }
 
-// pauseAfter doubles with each correction.
-func driftDelay(rounds int) time.Duration {
-	const enough = 16 // So many doublings are more than the longest pause, and do not overflow.
-	return min(fightPause<<min(rounds-1, enough), longestPause)
+// driftDelay returns the backoff after the given number of corrections. It doubles with each one.
+func driftDelay(corrections int) time.Duration {
+	const maxDoublings = 16 // Enough to exceed maxDriftDelay without overflowing.
+	return min(minDriftDelay<<min(corrections-1, maxDoublings), maxDriftDelay)
 }
 
-// leave has what is there pass for what is wanted, where another writer has changed it again and
-// its time to be corrected has not come.
-func (f *driftBackoff) leave(inv *inventory, want []*unstructured.Unstructured) {
-	inv.left = sets.New[string]()
-	for _, o := range want {
-		id := objectID(o.GroupVersionKind().GroupKind(), o)
-		driftHistory, there := f.all[id], inv.members[id]
+// deferCorrections sets inv.deferred to the objects that have drifted in the same way again and whose
+// backoff has not expired.
+func (b *driftBackoff) deferCorrections(inv *inventory, desired []*unstructured.Unstructured) {
+	inv.deferred = sets.New[string]()
+	for _, o := range desired {
+		id := memberID(o)
+		history, current := b.objects[id], inv.members[id]
 		switch {
-		case driftHistory == nil:
-		case driftHistory.source != sourceHash(o): // It is about what we want no more.
-			delete(f.all, id)
-		case there != nil && there.GetDeletionTimestamp().IsZero() && driftHistory.theirs == appliedDigest(there) &&
-			inv.parent != nil && !inv.has(o) && time.Now().Before(driftHistory.until):
-			inv.left.Insert(id)
+		case history == nil:
+		case history.desiredHash != sourceHash(o): // A spec change resets the backoff.
+			delete(b.objects, id)
+		case current != nil && current.GetDeletionTimestamp().IsZero() && history.driftedDigest == appliedDigest(current) &&
+			inv.parent != nil && !inv.matches(o) && time.Now().Before(history.notBefore):
+			inv.deferred.Insert(id)
 		}
 	}
 }
 
-// tell says who changes what again and again, or nothing where nobody does, and has the cluster looked
-// at when the next correction may be made.
-func (f *driftBackoff) tell(requeueAfter func(time.Duration)) string {
-	var said []string
-	for _, id := range slices.Sorted(maps.Keys(f.all)) {
-		driftHistory := f.all[id]
-		left := time.Until(driftHistory.until)
-		if left <= 0 {
+// report returns a message that describes repeated drift, or "" if there is none. It also returns the
+// time until the next backoff expires, or zero.
+func (b *driftBackoff) report() (message string, nextCorrection time.Duration) {
+	var conflicts []string
+	for _, id := range slices.Sorted(maps.Keys(b.objects)) {
+		history := b.objects[id]
+		remaining := time.Until(history.notBefore)
+		if remaining <= 0 {
 			continue
 		}
-		requeueAfter(left)
-		if driftHistory.rounds >= reportDriftAfter {
-			said = append(said, fmt.Sprintf("%s changes %s of %s", cmp.Or(driftHistory.drift.by, "somebody"), driftHistory.drift.fields, driftHistory.object))
+		if nextCorrection == 0 || remaining < nextCorrection {
+			nextCorrection = remaining
+		}
+		if history.corrections >= reportDriftAfter {
+			conflicts = append(conflicts, fmt.Sprintf("%s keeps changing %s of %s",
+				cmp.Or(history.drift.managers, "Another user or controller"), history.drift.fields, history.displayName))
 		}
 	}
-	if len(said) == 0 {
-		return ""
+	if len(conflicts) == 0 {
+		return "", nextCorrection
 	}
-	return strings.Join(said, "; ") + " again and again, and is corrected ever more seldom, as agents are replaced each time. " +
-		"Have it leave out the objects of Aether, or say what it wants in spec.patches of the AetherAddon"
+	return strings.Join(conflicts, "; ") + ". Drift correction is backing off, because each correction can restart the agents. " +
+		"Exclude Aether's objects from that controller, or add its change to spec.patches of the AetherAddon", nextCorrection
 }

@@ -21,17 +21,17 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 )
 
-// writes counts the requests that changed something in workload clusters. In the steady
-// state it stands still.
-var writes = prometheus.NewCounterVec(prometheus.CounterOpts{
+// writesTotal counts the writes to Aether objects in workload clusters. It does not increase in the
+// steady state.
+var writesTotal = prometheus.NewCounterVec(prometheus.CounterOpts{
 	Namespace: "caap5spot",
 	Name:      "aether_writes_total",
-	Help:      "Objects of Aether written in workload clusters, by why: applied, corrected (somebody had changed them), pruned (left by another release), removed.",
+	Help:      "Number of writes to Aether objects in workload clusters, by reason: applied, corrected (drift), pruned (no longer needed) or removed (uninstall).",
 }, []string{"reason"})
 
 func init() {
-	metrics.Registry.MustRegister(writes)
+	metrics.Registry.MustRegister(writesTotal)
 	for _, reason := range []string{"applied", "corrected", "pruned", "removed"} {
-		writes.WithLabelValues(reason) // The first write is an increase, too.
+		writesTotal.WithLabelValues(reason) // Start at zero, so that rate() counts the first write.
 	}
 }

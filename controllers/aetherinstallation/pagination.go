@@ -23,18 +23,18 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// pageSize is how many objects one request brings.
+// pageSize is the maximum number of objects per list request.
 const pageSize = 500
 
-// pages reads a list from a workload cluster page by page, for as long as somebody wants more: a large
-// cluster's is never in memory whole. It ends with the first error.
+// listPages iterates over a list page by page, so that callers need not hold a large list in memory.
+// It stops after yielding the first error.
 func listPages[T any, L interface {
 	*T
 	client.ObjectList
 }](ctx context.Context, live client.Reader, options ...client.ListOption) iter.Seq2[L, error] {
 	return func(yield func(L, error) bool) {
 		for next, more := "", true; more; more = next != "" {
-			page := L(new(T)) // A new one: what is decoded into an old one mixes with what it held.
+			page := L(new(T)) // Decoding into a reused list would mix old and new items.
 			err := live.List(ctx, page, append(options, client.Limit(pageSize), client.Continue(next))...)
 			if !yield(page, err) || err != nil {
 				return

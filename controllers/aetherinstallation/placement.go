@@ -17,93 +17,114 @@ limitations under the License.
 package aetherinstallation
 
 import (
-	"context"
-	"fmt"
+	"maps"
 	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/util/sets"
-	"sigs.k8s.io/controller-runtime/pkg/client"
+	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 )
 
-// reach are the fields of a Pod that decide which Nodes its DaemonSet is meant for.
-var reach = []string{"nodeName", "nodeSelector", "affinity", "tolerations"}
-
-func podField(name string) []string { return []string{"spec", "template", "spec", name} }
-
-func reachOf(ds *unstructured.Unstructured) []any {
-	values := make([]any, len(reach))
-	for i, name := range reach {
-		values[i], _, _ = unstructured.NestedFieldNoCopy(ds.Object, podField(name)...)
+// placementChanged reports whether two DaemonSets differ in the fields that select Nodes.
+// It returns false if either is nil.
+func placementChanged(current, next *appsv1.DaemonSet) bool {
+	placement := func(ds *appsv1.DaemonSet) corev1.PodSpec {
+		pod := &ds.Spec.Template.Spec
+		return corev1.PodSpec{NodeName: pod.NodeName, NodeSelector: pod.NodeSelector, Affinity: pod.Affinity, Tolerations: pod.Tolerations}
 	}
-	return values
+	return current != nil && next != nil && !equality.Semantic.DeepEqual(placement(current), placement(next))
 }
 
-// keepReach is a DaemonSet that is meant for the Nodes that another is meant for.
-func keepReach(ds, of *unstructured.Unstructured) (*unstructured.Unstructured, error) {
-	ds = ds.DeepCopy()
-	for i, value := range reachOf(of) {
-		if value == nil {
-			unstructured.RemoveNestedField(ds.Object, podField(reach[i])...)
-		} else if err := unstructured.SetNestedField(ds.Object, value, podField(reach[i])...); err != nil {
-			return nil, err
-		}
-	}
-	return ds, nil
+// isExcluded reports whether the DaemonSet does not target a Node. Temporary taints and Nodes that are
+// being deleted are ignored.
+func isExcluded(ds *appsv1.DaemonSet, node *corev1.Node) bool {
+	return node.DeletionTimestamp.IsZero() && !gate.MeantFor(ds, gate.Lasting(node))
 }
 
-// reaching returns what to apply so that no Node loses the agent which its plugin asks. Where
-// Aether is being removed, the DaemonSet comes to all Nodes that the present one is meant for.
-// Else lost names the Nodes that would lose theirs, and nothing is to be applied.
-func reaching(ctx context.Context, live client.Reader, want []*unstructured.Unstructured, present *unstructured.Unstructured, removing bool) (_ []*unstructured.Unstructured, lost []string, err error) {
-	i := slices.IndexFunc(want, isAgents)
-	next := asTyped[appsv1.DaemonSet](want[i])
-	if next == nil || equality.Semantic.DeepEqual(reachOf(want[i]), reachOf(present)) {
-		return want, nil, nil // What is no DaemonSet at all is refused by the API server.
-	}
-	pods, err := listAgentPods(ctx, live)
-	if err != nil {
-		return nil, nil, err
-	}
-	nodes := &corev1.NodeList{}
-	if err := live.List(ctx, nodes); err != nil {
-		return nil, nil, fmt.Errorf("listing Nodes: %w", err)
-	}
-	if lost = nodesLosingAgent(next, nodes.Items, pods); len(lost) == 0 || !removing {
-		return want, lost, nil
-	}
-	want = slices.Clone(want)
-	want[i], err = keepReach(want[i], present)
-	return want, nil, err
-}
-
-// abandoned names the Nodes that have one of the agents, and that a DaemonSet is not meant for.
-func nodesLosingAgent(by *appsv1.DaemonSet, nodes []corev1.Node, agents []corev1.Pod) []string {
-	served := sets.New[string]()
-	for i := range agents {
-		if installerStarted(&agents[i]) {
-			served.Insert(agents[i].Spec.NodeName)
-		}
-	}
+// nodesLosingAgent returns the Nodes that have an agent now and that the next DaemonSet excludes.
+// Agents that never started do not count, so that users can exclude Nodes that cannot run one.
+func nodesLosingAgent(next *appsv1.DaemonSet, nodes []corev1.Node, agents []corev1.Pod) []string {
 	var names []string
+	started := nodesWithPod(agents, installerStarted)
 	for i := range nodes {
-		node := &nodes[i]
-		if served.Has(node.Name) && node.DeletionTimestamp.IsZero() && !gate.MeantFor(by, gate.Lasting(node)) {
+		if node := &nodes[i]; started.Has(node.Name) && isExcluded(next, node) {
 			names = append(names, node.Name)
 		}
 	}
 	return names
 }
 
-// hasRun tells whether an agent may have put the plugin on its Node. One that never started has
-// not: some Nodes can run none, and to leave them out is what mends that.
-func installerStarted(pod *corev1.Pod) bool {
-	return pod.Status.Phase != corev1.PodPending || slices.ContainsFunc(pod.Status.InitContainerStatuses, func(c corev1.ContainerStatus) bool {
-		return c.State.Waiting == nil || c.RestartCount > 0
-	})
+// withUninstallPlacement returns a copy of the uninstall DaemonSet that reaches every Node that may have
+// the CNI plugin. The copy tolerates all taints. It also targets, by name, the Nodes that are known to
+// have the plugin and that its selectors exclude.
+func withUninstallPlacement(ds *unstructured.Unstructured, snapshot *nodeSnapshot) (*unstructured.Unstructured, error) {
+	ds = ds.DeepCopy()
+	if err := tolerateAllTaints(ds); err != nil {
+		return nil, err
+	}
+	var excluded []string
+	typed := asTyped[appsv1.DaemonSet](ds)
+	for i := range snapshot.nodes {
+		if node := &snapshot.nodes[i]; snapshot.hasPlugin(node) && isExcluded(typed, node) {
+			excluded = append(excluded, node.Name)
+		}
+	}
+	extendSourceHash(ds, hashNames(excluded))
+	if len(excluded) == 0 {
+		return ds, nil
+	}
+	return ds, replaceNodeSelection(ds, requireNodes(append(selectionTerms(&typed.Spec.Template.Spec), termsForNodeNames(excluded)...)))
+}
+
+// selectionTerms converts a Pod's nodeName, nodeSelector and required node affinity to a single list of
+// node selector terms, to which alternatives can be appended.
+func selectionTerms(pod *corev1.PodSpec) []corev1.NodeSelectorTerm {
+	if pod.NodeName != "" {
+		return termsForNodeNames([]string{pod.NodeName})
+	}
+	terms := []corev1.NodeSelectorTerm{{}}
+	if a := pod.Affinity; a != nil && a.NodeAffinity != nil && a.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution != nil {
+		terms = a.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution.DeepCopy().NodeSelectorTerms
+	}
+	for i := range terms {
+		for _, key := range slices.Sorted(maps.Keys(pod.NodeSelector)) {
+			terms[i].MatchExpressions = append(terms[i].MatchExpressions,
+				corev1.NodeSelectorRequirement{Key: key, Operator: corev1.NodeSelectorOpIn, Values: []string{pod.NodeSelector[key]}})
+		}
+	}
+	return terms
+}
+
+// termsForNodeNames returns one node selector term per Node, because matchFields accepts only one value.
+func termsForNodeNames(names []string) []corev1.NodeSelectorTerm {
+	terms := make([]corev1.NodeSelectorTerm, len(names))
+	for i, name := range names {
+		terms[i].MatchFields = []corev1.NodeSelectorRequirement{{Key: metav1.ObjectNameField, Operator: corev1.NodeSelectorOpIn, Values: []string{name}}}
+	}
+	return terms
+}
+
+func requireNodes(terms []corev1.NodeSelectorTerm) *corev1.Affinity {
+	return &corev1.Affinity{NodeAffinity: &corev1.NodeAffinity{RequiredDuringSchedulingIgnoredDuringExecution: &corev1.NodeSelector{NodeSelectorTerms: terms}}}
+}
+
+// replaceNodeSelection sets the affinity of a workload's Pods and removes their nodeName and nodeSelector.
+func replaceNodeSelection(workload *unstructured.Unstructured, affinity *corev1.Affinity) error {
+	value, err := runtime.DefaultUnstructuredConverter.ToUnstructured(affinity)
+	if err != nil {
+		return err
+	}
+	unstructured.RemoveNestedField(workload.Object, podSpecPath("nodeName")...)
+	unstructured.RemoveNestedField(workload.Object, podSpecPath("nodeSelector")...)
+	return unstructured.SetNestedMap(workload.Object, value, podSpecPath("affinity")...)
+}
+
+func tolerateAllTaints(workload *unstructured.Unstructured) error {
+	all := []any{map[string]any{"operator": string(corev1.TolerationOpExists)}}
+	return unstructured.SetNestedSlice(workload.Object, all, podSpecPath("tolerations")...)
 }

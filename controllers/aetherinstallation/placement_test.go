@@ -24,11 +24,14 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 )
 
-func TestAbandoned(t *testing.T) {
+func TestNodesLosingAgent(t *testing.T) {
 	const gpu, plain = "gpu", "plain"
 	node := func(taints ...string) corev1.Node {
 		n := corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "node", Labels: map[string]string{"pool": gpu}}}
@@ -63,6 +66,9 @@ func TestAbandoned(t *testing.T) {
 		{"an agent that never started", gpu, node(gpu), pod(corev1.PodPending, corev1.ContainerStatus{State: waiting}), false},
 		{"an agent that starts again", gpu, node(gpu), pod(corev1.PodPending, corev1.ContainerStatus{State: waiting, RestartCount: 1}), true},
 		{"an agent whose installer is at work", gpu, node(gpu), pod(corev1.PodPending, corev1.ContainerStatus{}), true},
+		{"an agent that was deleted before it started", gpu, node(gpu), pod(corev1.PodFailed, corev1.ContainerStatus{
+			State: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{Reason: "ContainerStatusUnknown"}},
+		}), false},
 		{"a Node that is being deleted", gpu, leaving, running, false},
 		{"a Node that is down", gpu, node(corev1.TaintNodeUnreachable), running, false},
 	} {
@@ -76,5 +82,33 @@ func TestAbandoned(t *testing.T) {
 			}
 			NewWithT(t).Expect(nodesLosingAgent(ds, []corev1.Node{row.node}, row.agents)).To(Equal(want))
 		})
+	}
+}
+
+// testNode returns a Linux Node whose UID equals its name, with a NoSchedule taint for each key.
+func testNode(name string, taintKeys ...string) *corev1.Node {
+	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{
+		Name: name, UID: types.UID(name), Labels: map[string]string{corev1.LabelOSStable: "linux", corev1.LabelArchStable: "amd64"},
+	}}
+	for _, key := range taintKeys {
+		node.Spec.Taints = append(node.Spec.Taints, corev1.Taint{Key: key, Effect: corev1.TaintEffectNoSchedule})
+	}
+	return node
+}
+
+// narrowTolerations is a spec whose agents tolerate none of the taints used in tests.
+var narrowTolerations = v1alpha1.AetherSpec{Agent: v1alpha1.AetherAgent{Tolerations: []corev1.Toleration{{Key: "unused"}}}}
+
+func TestWithUninstallPlacementReachesEveryNodeThatMayHaveThePlugin(t *testing.T) {
+	g := NewWithT(t)
+	rendered, err := renderer.Uninstall(narrowTolerations)
+	g.Expect(err).NotTo(HaveOccurred())
+	tainted, relabeled, windows := testNode("tainted", "batch"), testNode("relabeled"), testNode("windows")
+	relabeled.Labels, windows.Labels[corev1.LabelOSStable] = nil, "windows"
+	widened, err := withUninstallPlacement(rendered[indexOf(rendered, agentsID)],
+		&nodeSnapshot{nodes: []corev1.Node{*tainted, *relabeled, *windows}, installed: sets.New("relabeled")})
+	g.Expect(err).NotTo(HaveOccurred())
+	for node, targeted := range map[*corev1.Node]bool{tainted: true, relabeled: true, windows: false} {
+		g.Expect(gate.MeantFor(asTyped[appsv1.DaemonSet](widened), node)).To(Equal(targeted), node.Name)
 	}
 }

@@ -28,21 +28,23 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 )
 
-// TestTheApplySetOfARelease: what it has in a workload cluster is found by it, and it is what we
-// would write.
-func TestTheApplySetOfARelease(t *testing.T) {
+// TestParseParentReadsReleasedApplySet checks that the stored format has not changed since the
+// release.
+func TestParseParentReadsReleasedApplySet(t *testing.T) {
 	const hurts = "hurts those who upgrade, or roll back: what is no longer part of Aether stays in their clusters"
 	g, there := NewWithT(t), &corev1.ConfigMap{}
 	stored, err := os.ReadFile("../../hack/compatibility/released/stored/applyset.yaml")
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(yaml.UnmarshalStrict(stored, there)).To(Succeed())
 	p := parseParent(there)
-	g.Expect(p.is(there)).To(BeTrue(), hurts)
-	g.Expect(p.records).To(HaveKey(objectID(daemonSetKind.GroupKind(), &metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.Name})), hurts)
+	g.Expect(p.nodeRecordComplete).To(BeFalse())
+	g.Expect(p.matches(there)).To(BeTrue(), hurts)
+	g.Expect(p.digests).To(HaveKey(objectID(daemonSetKind.GroupKind(), &metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.Name})), hurts)
 
-	// It knows nothing of folders, and takes what another field manager has there for somebody else's.
+	// Keys that separate field managers own are not part of the parsed content.
+	there.Data[installedNodesKey] = "uid-1,uid-2"
 	there.Data[cniDirsKey] = `[{"conf":"/etc/cni/net.d","bin":"/opt/cni/bin"}]`
-	g.Expect(p.is(there)).To(BeTrue(), hurts)
+	g.Expect(p.matches(there)).To(BeTrue(), hurts)
 	g.Expect(parseParent(there)).To(Equal(p))
-	g.Expect((&inventory{parent: there}).recorded()).To(HaveLen(1))
+	g.Expect((&inventory{parent: there}).recordedCNIDirs()).To(HaveLen(1))
 }

@@ -36,113 +36,123 @@ import (
 )
 
 var (
-	// errSilent: the workload cluster leaves health probes unanswered. No request is sent,
-	// since it would hold a worker until it times out.
-	errUnreachable = errors.New("the workload cluster does not answer")
-	// errManagement marks errors that are none of the workload cluster's.
+	// errUnreachable is returned instead of sending a request to a cluster that fails its health probes.
+	// The request would block a worker until it timed out.
+	errUnreachable = errors.New("the workload cluster is unreachable")
+	// errManagement wraps errors that come from the management cluster, not from the workload cluster.
 	errManagement = errors.New("management cluster")
 )
 
-// conflictRetry is the pause after somebody else was quicker in a workload cluster.
-const conflictRetry = 50 * time.Millisecond
+const (
+	// conflictRetryDelay is the delay before retrying after a write conflict in a workload cluster.
+	conflictRetryDelay = 50 * time.Millisecond
 
-func (s *scope) set(conditionType string, is metav1.ConditionStatus, reason, message string) {
-	status.Set(s.installation, metav1.Condition{Type: conditionType, Status: is, Reason: reason, Message: message})
+	// skipUninstallHint is the last resort that messages offer for an uninstall that cannot finish.
+	skipUninstallHint = "If the uninstall cannot finish, delete the Cluster or set spec.deletionPolicy to Orphan"
+	// fixSpecHint suggests fixing the spec first, because orphaning a broken installation leaves Nodes
+	// that cannot start Pods.
+	fixSpecHint = "If the spec is the cause, fix it in this AetherInstallation. " + skipUninstallHint
+)
+
+// summarizedConditions are the conditions that Ready summarizes, in order of precedence.
+var summarizedConditions = []string{v1alpha1.AppliedCondition, v1alpha1.AgentsReadyCondition, v1alpha1.GuardReadyCondition}
+
+func (s *scope) setCondition(conditionType string, value metav1.ConditionStatus, reason, message string) {
+	status.Set(s.installation, metav1.Condition{Type: conditionType, Status: value, Reason: reason, Message: message})
 }
 
-// unknown: nothing can be said of the workload cluster.
-func (s *scope) unknown(reason, message string) {
-	for _, t := range []string{v1alpha1.AppliedCondition, v1alpha1.AgentsReadyCondition, v1alpha1.GuardReadyCondition} {
-		s.set(t, metav1.ConditionUnknown, reason, message)
+func (s *scope) markNotApplied(reason, message string) {
+	s.setCondition(v1alpha1.AppliedCondition, metav1.ConditionFalse, reason, message)
+}
+
+func (s *scope) markApplyFailed(message string) {
+	if s.deleting {
+		message += ". " + fixSpecHint
+	}
+	s.markNotApplied(v1alpha1.ApplyFailedReason, message)
+}
+
+// markAllUnknown sets all conditions that describe the workload cluster to Unknown.
+func (s *scope) markAllUnknown(reason, message string) {
+	for _, conditionType := range summarizedConditions {
+		s.setCondition(conditionType, metav1.ConditionUnknown, reason, message)
 	}
 }
 
-// remedy is what helps where Aether cannot be removed.
-const remedy = "delete the Cluster, or set spec.deletionPolicy to Orphan, if this cannot be mended"
-
-// correction comes before that where spec may be the cause: with Orphan its nodes would start no Pods.
-const correction = "; if that is due to spec, correct it in this AetherInstallation; " + remedy
-
-// explain says in the conditions what an error means, and when to try again. Addresses and
-// times stay in the log, since a message that is another each time would be a write each
-// time.
-func (r *Reconciler) explain(ctx context.Context, s *scope, err error) (ctrl.Result, error) {
+// handleError reports a reconcile error in the conditions and decides when to retry. Connection errors
+// are only logged: their addresses and timestamps would cause a status write on every attempt.
+func (r *Reconciler) handleError(ctx context.Context, s *scope, err error) (statusAction, ctrl.Result, error) {
 	switch {
 	case errors.Is(err, errManagement):
-		return ctrl.Result{}, err
+		return updateStatus, ctrl.Result{}, err
 	case apierrors.IsConflict(err):
-		s.untold = true
-		return ctrl.Result{RequeueAfter: conflictRetry}, nil
+		return skipStatusUpdate, ctrl.Result{RequeueAfter: conflictRetryDelay}, nil
 	case meta.IsNoMatchError(err):
-		s.failed(fmt.Sprintf("%v: Aether needs Kubernetes 1.30 or later", err))
-		return ctrl.Result{}, err
+		s.markApplyFailed(fmt.Sprintf("%v: Aether needs Kubernetes 1.30 or later", err))
+		return updateStatus, ctrl.Result{}, err
 	case isRejection(err):
-		s.failed(fmt.Sprintf("The workload cluster refused: %v", err))
-		return ctrl.Result{}, err
+		s.markApplyFailed(fmt.Sprintf("The workload cluster rejected a request: %v", err))
+		return updateStatus, ctrl.Result{}, err
+	case r.Clusters.Untried(ctx, s.cluster):
+		// No connection has been attempted yet. Reporting the cluster as unreachable would let the rollout skip it.
+		return skipStatusUpdate, ctrl.Result{RequeueAfter: access.Retry}, nil
 	}
-	if r.Clusters.Untried(ctx, s.cluster) {
-		s.untold = true // A rollout would go on to the next cluster if this one were said not to answer.
-		return ctrl.Result{RequeueAfter: access.Retry}, nil
+	message := fmt.Sprintf("Workload cluster %s is unreachable: %s", s.installation.Spec.ClusterName, r.Clusters.WhyUnreachable(ctx, s.key))
+	if s.deleting {
+		message += ". Aether will be uninstalled when the cluster is reachable again. " + skipUninstallHint
 	}
-	message := fmt.Sprintf("Workload cluster %s cannot be reached: %s", s.installation.Spec.ClusterName, r.Clusters.WhyUnreachable(ctx, s.key))
-	if s.removing {
-		message += ". Aether is taken off it once it can be; " + remedy
-	}
-	s.unknown(v1alpha1.ClusterUnreachableReason, message)
+	s.markAllUnknown(v1alpha1.ClusterUnreachableReason, message)
 	switch {
 	case errors.Is(err, clustercache.ErrClusterNotConnected):
-		return ctrl.Result{}, nil // The connection is an event.
+		return updateStatus, ctrl.Result{}, nil // The ClusterCache triggers a reconcile when it connects.
 	case errors.Is(err, errUnreachable), access.TimedOut(err):
-		return ctrl.Result{RequeueAfter: access.Retry}, nil
+		return updateStatus, ctrl.Result{RequeueAfter: access.Retry}, nil
 	}
-	return ctrl.Result{}, err
+	return updateStatus, ctrl.Result{}, err
 }
 
-// isRefusal tells whether an API server answered that it does not want to, rather than that
-// it cannot or not now.
+// isRejection reports whether the API server rejected the request itself, as opposed to being
+// unavailable, overloaded or unable to authenticate the client.
 func isRejection(err error) bool {
-	var answer apierrors.APIStatus
-	return errors.As(err, &answer) && !apierrors.IsUnauthorized(err) && !apierrors.IsTooManyRequests(err) &&
+	var apiStatus apierrors.APIStatus
+	return errors.As(err, &apiStatus) && !apierrors.IsUnauthorized(err) && !apierrors.IsTooManyRequests(err) &&
 		!apierrors.IsServiceUnavailable(err) && !apierrors.IsServerTimeout(err) && !apierrors.IsTimeout(err)
 }
 
-func (s *scope) failed(message string) {
-	if s.removing {
-		message += correction
-	}
-	s.set(v1alpha1.AppliedCondition, metav1.ConditionFalse, v1alpha1.ApplyFailedReason, message)
-}
-
-// sum says in Ready what keeps Aether from running, or that it runs.
-func (s *scope) sum() {
+// summarizeStatus sets observedGeneration, readyGeneration and the Ready condition.
+func (s *scope) summarizeStatus() {
 	i := s.installation
 	i.Status.ObservedGeneration = i.Generation
-	if applied := conditions.GetReason(i, v1alpha1.AppliedCondition); s.settled && (applied == v1alpha1.AetherAppliedReason || applied == v1alpha1.RemovingReason) {
+	if applied := conditions.GetReason(i, v1alpha1.AppliedCondition); s.rolloutDone && (applied == v1alpha1.AetherAppliedReason || applied == v1alpha1.RemovingReason) {
 		i.Status.ReadyGeneration = i.Generation
 	}
-	for _, t := range []string{v1alpha1.AppliedCondition, v1alpha1.AgentsReadyCondition, v1alpha1.GuardReadyCondition} {
+	for _, t := range summarizedConditions {
 		c := conditions.Get(i, t)
 		switch {
 		case c == nil:
-			s.set(v1alpha1.ReadyCondition, metav1.ConditionUnknown, v1alpha1.StartingReason, "Waiting for "+t)
+			s.setCondition(v1alpha1.ReadyCondition, metav1.ConditionUnknown, v1alpha1.StartingReason, "Waiting for the "+t+" condition to be reported")
 			return
 		case c.Status != metav1.ConditionTrue:
-			s.set(v1alpha1.ReadyCondition, c.Status, c.Reason, c.Message)
+			s.setCondition(v1alpha1.ReadyCondition, c.Status, c.Reason, c.Message)
 			return
 		}
 	}
-	s.set(v1alpha1.ReadyCondition, metav1.ConditionTrue, v1alpha1.RunningReason, "")
+	s.setCondition(v1alpha1.ReadyCondition, metav1.ConditionTrue, v1alpha1.RunningReason, "")
 }
 
-// part is all of an AetherInstallation's status. News is that Aether runs, and what a person has to mend.
-var part = status.OwnedFields[*v1alpha1.AetherInstallation]{
+// ownedStatus declares that this controller owns the whole status. It emits an Event when a new spec
+// becomes Ready, and a Warning for each problem that needs user action.
+var ownedStatus = status.OwnedFields[*v1alpha1.AetherInstallation]{
 	Copy: func(from, to *v1alpha1.AetherInstallation) { to.Status = from.Status },
-	Events: func(before, now *v1alpha1.AetherInstallation, tell status.EmitFunc) {
-		if now.Status.ReadyGeneration != before.Status.ReadyGeneration && conditions.IsTrue(now, v1alpha1.ReadyCondition) && !conditions.IsTrue(before, v1alpha1.ReadyCondition) {
-			tell(corev1.EventTypeNormal, v1alpha1.InstalledEvent, fmt.Sprintf("Aether %s runs on Cluster %s", now.Spec.Release, now.Spec.ClusterName))
+	Events: func(before, after *v1alpha1.AetherInstallation, emit status.EmitFunc) {
+		becameReady := conditions.IsTrue(after, v1alpha1.ReadyCondition) && !conditions.IsTrue(before, v1alpha1.ReadyCondition)
+		if becameReady && after.Status.ReadyGeneration != before.Status.ReadyGeneration {
+			emit(corev1.EventTypeNormal, v1alpha1.InstalledEvent, fmt.Sprintf("Aether %s is running in Cluster %s", after.Spec.Release, after.Spec.ClusterName))
 		}
-		if conditions.IsFalse(now, v1alpha1.AppliedCondition) && status.NeedsUserAction(conditions.GetReason(now, v1alpha1.AppliedCondition)) {
-			tell(corev1.EventTypeWarning, v1alpha1.InstallationFailedEvent, conditions.GetMessage(now, v1alpha1.AppliedCondition))
+		for _, t := range summarizedConditions {
+			if conditions.IsFalse(after, t) && status.NeedsUserAction(conditions.GetReason(after, t)) {
+				emit(corev1.EventTypeWarning, v1alpha1.InstallationFailedEvent, conditions.GetMessage(after, t))
+			}
 		}
 	},
 }

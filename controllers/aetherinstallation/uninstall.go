@@ -17,160 +17,173 @@ limitations under the License.
 package aetherinstallation
 
 import (
-	"cmp"
 	"context"
 	"fmt"
-	"maps"
 	"slices"
-	"strings"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/cluster-api/util/conditions"
-	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
-// remove takes Aether off the workload cluster: off every node first, for a node whose
-// plugin asks an agent that is gone has no network for new Pods.
-func (r *Reconciler) remove(ctx context.Context, s *scope) error {
+// unrecordedNodeTimeout limits how long an uninstall waits for Nodes that are not known to have the CNI
+// plugin. They are cleaned as a precaution, because an agent may have run there unobserved.
+const unrecordedNodeTimeout = time.Minute
+
+// reconcileDelete uninstalls Aether. It removes the CNI plugin from all Nodes before it deletes any
+// objects, because a Node that has the plugin but no agent cannot start Pods.
+func (r *Reconciler) reconcileDelete(ctx context.Context, s *scope) (statusAction, error) {
 	i := s.installation
 	if !controllerutil.ContainsFinalizer(i, v1alpha1.AetherInstallationFinalizer) {
-		s.untold = true // Somebody else's finalizer may hold it; there is nothing to tell.
-		return nil
+		return skipStatusUpdate, nil // Only the finalizers of other controllers remain.
 	}
-	if s.clusterGone() || i.Spec.DeletionPolicy == v1alpha1.DeletionPolicyOrphan {
-		_, err := r.release(ctx, s)
-		return err
+	if s.clusterDeleted() || i.Spec.DeletionPolicy == v1alpha1.DeletionPolicyOrphan {
+		_, err := r.removeFinalizer(ctx, s)
+		return skipStatusUpdate, err
 	}
-	if err := r.watch(ctx, s); err != nil {
-		return err
+	if err := r.ensureWatches(ctx, s.key, s.state); err != nil {
+		return updateStatus, err
 	}
 	if _, done := i.Annotations[v1alpha1.AetherUninstalledAnnotation]; !done {
-		return r.uninstall(ctx, s)
+		return r.uninstallFromNodes(ctx, s)
 	}
-	left, err := r.deleteWhatIsLeft(ctx, s)
+	remaining, err := r.deleteRemainingObjects(ctx, s)
 	if err != nil {
-		return err
+		return updateStatus, err
 	}
-	if left != "" {
-		s.unknown(v1alpha1.RemovingReason, "Waiting for "+left+" to be gone; "+remedy)
-		return nil // That is an event.
+	if remaining != "" {
+		s.markAllUnknown(v1alpha1.RemovingReason, "Waiting for "+remaining+" to be deleted. "+skipUninstallHint)
+		return updateStatus, nil // The deletion triggers the next reconcile.
 	}
-	if err := r.openNodes(ctx, s); err != nil {
-		return err
+	if err := r.removeStartupTaints(ctx, s); err != nil {
+		return updateStatus, err
 	}
-	released, err := r.release(ctx, s)
-	if released {
-		r.Recorder.Eventf(i, corev1.EventTypeNormal, v1alpha1.RemovedEvent, "Aether is gone from Cluster %s", i.Spec.ClusterName)
+	removed, err := r.removeFinalizer(ctx, s)
+	if removed {
+		r.Recorder.Eventf(i, corev1.EventTypeNormal, v1alpha1.RemovedEvent, "Aether was uninstalled from Cluster %s", i.Spec.ClusterName)
 	}
-	return err
+	return skipStatusUpdate, err
 }
 
-// clusterGone tells whether the Cluster that Aether was installed for is gone, or about to be.
-// There may be a new one of its name.
-func (s *scope) clusterGone() bool {
+// clusterDeleted reports whether the Cluster in which Aether was installed is deleted or terminating.
+// It compares UIDs, because a new Cluster may have the same name.
+func (s *scope) clusterDeleted() bool {
 	return s.cluster == nil || !s.cluster.DeletionTimestamp.IsZero() ||
 		!slices.ContainsFunc(s.installation.OwnerReferences, func(owner metav1.OwnerReference) bool { return owner.UID == s.cluster.UID })
 }
 
-// release lets the AetherInstallation go.
-func (r *Reconciler) release(ctx context.Context, s *scope) (released bool, err error) {
-	s.untold = true // It is gone.
-	return r.note(ctx, s, func(i *v1alpha1.AetherInstallation) {
+func (r *Reconciler) removeFinalizer(ctx context.Context, s *scope) (removed bool, err error) {
+	return r.patchMetadata(ctx, s, func(i *v1alpha1.AetherInstallation) {
 		controllerutil.RemoveFinalizer(i, v1alpha1.AetherInstallationFinalizer)
 	})
 }
 
-// uninstall has every agent replaced by one that takes everything off its node, and notes
-// when that is done.
-func (r *Reconciler) uninstall(ctx context.Context, s *scope) error {
-	want, err := aether.Uninstall(s.installation.Spec.AetherSpec)
+// uninstallFromNodes replaces the agents with Pods that remove the CNI plugin from their Nodes.
+// When they are done, it sets AetherUninstalledAnnotation.
+func (r *Reconciler) uninstallFromNodes(ctx context.Context, s *scope) (statusAction, error) {
+	rendered, err := r.Renderer.Uninstall(s.installation.Spec.AetherSpec)
 	if err != nil {
-		s.set(v1alpha1.AppliedCondition, metav1.ConditionFalse, v1alpha1.InvalidPatchesReason,
-			fmt.Sprintf("%v. Aether cannot be taken off the nodes with it: correct it in this AetherInstallation, or set spec.deletionPolicy to Orphan", err))
-		return nil
+		s.markNotApplied(v1alpha1.InvalidPatchesReason,
+			fmt.Sprintf("%v. Aether cannot be uninstalled until you fix the patch in this AetherInstallation or set spec.deletionPolicy to Orphan", err))
+		return updateStatus, nil
 	}
-	inv, err := r.ensure(ctx, s, want)
-	if err != nil || inv == nil {
-		return err
+	result, err := r.syncObjects(ctx, s, rendered)
+	if err != nil {
+		return updateStatus, err
 	}
-	if ds := inv.agents(); ds != nil {
-		r.report(ctx, s, inv)
-		if agents := conditions.Get(s.installation, v1alpha1.AgentsReadyCondition); agents.Status != metav1.ConditionTrue {
-			s.set(v1alpha1.AppliedCondition, metav1.ConditionFalse, v1alpha1.RemovingReason, "Aether is being taken off the nodes: "+agents.Message+correction)
-			return nil // Its status is an event.
+	if result.outcome != syncComplete {
+		return s.reportIncompleteSync(result), nil
+	}
+	inv := result.inventory
+	if ds := inv.agents(); ds != nil && daemonSetProblem(ds) != "" {
+		if pending := nodesAwaitingUninstall(inv, findAgents(rendered), s.snapshot); len(pending) > 0 {
+			r.reportWorkloads(ctx, s, inv)
+			s.markNotApplied(v1alpha1.RemovingReason, fmt.Sprintf("Uninstalling Aether from Nodes %s: %s. %s",
+				status.JoinTruncated(pending), conditions.GetMessage(s.installation, v1alpha1.AgentsReadyCondition), fixSpecHint))
+			s.requeueAfter(max(lastApplied(ds).Add(unrecordedNodeTimeout).Sub(inv.observedAt), 0))
+			return updateStatus, nil
 		}
 	}
-	left, err := r.leftOnNodes(ctx, s)
-	if err != nil {
-		return err
-	}
-	done, err := r.note(ctx, s, func(i *v1alpha1.AetherInstallation) {
+	done, err := r.patchMetadata(ctx, s, func(i *v1alpha1.AetherInstallation) {
 		metav1.SetMetaDataAnnotation(&i.ObjectMeta, v1alpha1.AetherUninstalledAnnotation, "true")
 	})
-	if done && len(left) > 0 {
+	if files := leftoverFiles(s.snapshot.pods); done && len(files) > 0 {
 		r.Recorder.Event(s.installation, corev1.EventTypeWarning, v1alpha1.LeftOnNodesEvent, status.Message(
-			"Some files could not be mended. Pods start there all the same. Take "+agent.PluginType+" out of these files, and then its program out of the folder of CNI plugins. "+status.JoinTruncated(left)))
+			"Some CNI configuration files could not be edited and still reference "+agent.PluginType+". Pods start normally. "+
+				"Remove the entry from these files, then delete the binary from the CNI plugin directory. "+status.JoinTruncated(files)))
 	}
-	return err
+	return skipStatusUpdate, err
 }
 
-// startable sees to it that Pods go on starting where the agents that take Aether off the nodes do not: many
-// take it off since its last change failed. These agents replace all others at once, and without one no Pod
-// starts. So they come to a tenth of the nodes at a time, unless those that are there have shown that they run.
-// Where the image that is wanted was tried and no agent runs it, as it cannot be had, they have one that is there.
-func startable(ctx context.Context, live client.Reader, want []*unstructured.Unstructured, present *appsv1.DaemonSet, tried bool) ([]*unstructured.Unstructured, error) {
-	next := findAgents(want)
-	if next == nil {
-		return want, nil // The API server will say what is wrong with it.
-	}
-	wanted := imageOf(&next.Spec.Template.Spec)
-	if wanted == imageOf(&present.Spec.Template.Spec) && notRolledOut(present) == "" {
-		return want, nil
-	}
-	pods, err := listAgentPods(ctx, live)
-	if err != nil {
-		return nil, err
-	}
-	runs := ""
-	for i := range pods {
-		if gate.Serves(&pods[i]) && runs != wanted {
-			runs = imageOf(&pods[i].Spec)
+// nodesAwaitingUninstall returns the Nodes that the uninstall must still wait for.
+//
+// It waits without limit for Nodes that have the CNI plugin. If the record of those Nodes is incomplete,
+// every Node that the rendered DaemonSet targets is assumed to have it. For any other Node, it waits only
+// until the uninstall Pod fails to start or unrecordedNodeTimeout expires.
+func nodesAwaitingUninstall(inv *inventory, rendered *appsv1.DaemonSet, snapshot *nodeSnapshot) []string {
+	ds, recordComplete := inv.agents(), parseParent(inv.parent).nodeRecordComplete
+	timedOut := inv.observedAt.Sub(lastApplied(ds)) >= unrecordedNodeTimeout
+	cleaned := nodesWithPod(snapshot.pods, func(pod *corev1.Pod) bool { return isUninstaller(pod) && gate.Serves(pod) })
+	failed := nodesWithPod(snapshot.pods, func(pod *corev1.Pod) bool { return isUninstaller(pod) && podFailure(pod) != "" })
+	var pending []string
+	for i := range snapshot.nodes {
+		node := &snapshot.nodes[i]
+		required := snapshot.hasPlugin(node) || !recordComplete && (rendered == nil || !isExcluded(rendered, node))
+		if gate.MeantFor(ds, node) && !cleaned.Has(node.Name) && (required || !timedOut && !failed.Has(node.Name)) {
+			pending = append(pending, node.Name)
 		}
 	}
-	want = slices.Clone(want)
-	i := slices.IndexFunc(want, isAgents)
-	want[i] = want[i].DeepCopy()
-	if tried && runs != "" {
-		for _, list := range []string{"initContainers", "containers"} {
-			found, _, _ := unstructured.NestedFieldNoCopy(want[i].Object, podField(list)...)
-			containers, _ := found.([]any)
-			for _, c := range containers {
-				if container, ok := c.(map[string]any); ok && container["image"] == wanted {
-					container["image"] = runs
-				}
-			}
-		}
-	}
-	// Nodes that are down count as well, and must not hold up the others.
-	st := present.Status
-	most := st.DesiredNumberScheduled - st.NumberAvailable + max(st.DesiredNumberScheduled/10, 1)
-	return want, unstructured.SetNestedField(want[i].Object, int64(most), "spec", "updateStrategy", "rollingUpdate", "maxUnavailable")
+	return pending
 }
 
-// imageOf is that of an agent.
-func imageOf(pod *corev1.PodSpec) string {
+// withSafeUninstallRollout limits the damage if the uninstall Pods cannot start, which is likely when
+// users uninstall after a failed update. Uninstall Pods replace the agents without overlap, and a Node
+// that has neither cannot start Pods.
+//
+// Unless the image already runs on all Nodes, the returned DaemonSet updates 10% of the Nodes at a time.
+// If the image was tried and no Ready agent uses it, the image of a Ready agent is used instead.
+// Neither change affects the source hash, so the DaemonSet is not reapplied as the uninstall progresses.
+func withSafeUninstallRollout(ds *unstructured.Unstructured, current *appsv1.DaemonSet, snapshot *nodeSnapshot, imageTried bool) (*unstructured.Unstructured, error) {
+	next := asTyped[appsv1.DaemonSet](ds)
+	desiredImage := agentImage(&next.Spec.Template.Spec)
+	if current == nil || desiredImage == agentImage(&current.Spec.Template.Spec) && daemonSetProblem(current) == "" {
+		return ds, nil
+	}
+	workingImage := ""
+	for i := range snapshot.pods {
+		if pod := &snapshot.pods[i]; gate.Serves(pod) && workingImage != desiredImage {
+			workingImage = agentImage(&pod.Spec)
+		}
+	}
+	ds = ds.DeepCopy()
+	for _, container := range templateContainers(ds) {
+		if imageTried && workingImage != "" && container["image"] == desiredImage {
+			container["image"] = workingImage
+		}
+	}
+	// Nodes without a Ready agent count against maxUnavailable. Add them so that they do not block the others.
+	st := current.Status
+	maxUnavailable := st.DesiredNumberScheduled - st.NumberAvailable + max(st.DesiredNumberScheduled/10, 1)
+	for i := range snapshot.nodes {
+		if node := &snapshot.nodes[i]; gate.MeantFor(next, node) && !gate.MeantFor(current, node) {
+			maxUnavailable++
+		}
+	}
+	return ds, unstructured.SetNestedField(ds.Object, int64(maxUnavailable), "spec", "updateStrategy", "rollingUpdate", "maxUnavailable")
+}
+
+func agentImage(pod *corev1.PodSpec) string {
 	for _, c := range pod.Containers {
 		if c.Name == agent.Name {
 			return c.Image
@@ -179,78 +192,52 @@ func imageOf(pod *corev1.PodSpec) string {
 	return ""
 }
 
-func listAgentPods(ctx context.Context, live client.Reader) ([]corev1.Pod, error) {
-	pods := &corev1.PodList{}
-	if err := live.List(ctx, pods, client.InNamespace(agent.Namespace), client.MatchingLabels{agent.NameLabel: agent.Name}); err != nil {
-		return nil, fmt.Errorf("listing the agents: %w", err)
-	}
-	return pods.Items, nil
-}
-
-// leftOnNodes names the nodes where files go on naming our plugin, and these files: the installer has
-// left word of them in its Pod's status.
-func (r *Reconciler) leftOnNodes(ctx context.Context, s *scope) (left []string, err error) {
-	err = r.Clusters.Do(ctx, s.key, func(live client.Client) error {
-		pods, err := listAgentPods(ctx, live)
-		for _, pod := range pods {
-			for _, c := range pod.Status.InitContainerStatuses {
-				if end := c.State.Terminated; end != nil && end.ExitCode == 0 && end.Message != "" {
-					left = append(left, "Node "+pod.Spec.NodeName+": "+end.Message)
-				}
+// leftoverFiles lists, per Node, the files that still reference the CNI plugin after the uninstall.
+// The uninstaller reports them in its termination message.
+func leftoverFiles(pods []corev1.Pod) []string {
+	var files []string
+	for _, pod := range pods {
+		for _, c := range pod.Status.InitContainerStatuses {
+			if exit := c.State.Terminated; exit != nil && exit.ExitCode == 0 && exit.Message != "" {
+				files = append(files, "Node "+pod.Spec.NodeName+": "+exit.Message)
 			}
 		}
-		return err
-	})
-	return left, err
+	}
+	return files
 }
 
-// hadAgents tells whether an agent may ever have been on a node. Where none was, none has to
-// be able to run for Aether to be removed.
+// hadAgents reports whether the agent DaemonSet may ever have existed. If it has not, the Nodes need no cleanup.
 func (s *scope) hadAgents(inv *inventory) bool {
-	_, recorded := parseParent(inv.parent).records[agentsID]
-	// The parent comes before all but its Namespace: without it somebody has deleted that.
-	robbed := inv.parent == nil && len(inv.members) > 1
-	return inv.members[agentsID] != nil || recorded || robbed || s.installation.Status.ReadyGeneration > 0
+	// Only the Namespace is created before the parent, so more members without a parent mean that it was deleted.
+	parentDeleted := inv.parent == nil && len(inv.members) > 1
+	return inv.members[agentsID] != nil || inv.recordedDigest(agentsID) != "" || parentDeleted || s.installation.Status.ReadyGeneration > 0
 }
 
-// deleteWhatIsLeft deletes everything of ours, and names what goes last.
-func (r *Reconciler) deleteWhatIsLeft(ctx context.Context, s *scope) (left string, err error) {
+// deleteRemainingObjects deletes all of Aether's objects. It returns the display name of an object to
+// wait for, or "" if none is left.
+func (r *Reconciler) deleteRemainingObjects(ctx context.Context, s *scope) (remaining string, err error) {
 	err = r.Clusters.Do(ctx, s.key, func(live client.Client) error {
 		inv, err := readInventory(ctx, live, true)
 		if err != nil {
 			return err
 		}
-		left, err = deleteAll(ctx, live, inv.members, "removed")
-		return err
+		if remaining, err = deleteObjects(ctx, live, inv.members, "removed"); err != nil || remaining == "" {
+			return err
+		}
+		// The uninstall may have skipped Nodes that are down. No kubelet would confirm the deletion of
+		// their Pods, which would block the deletion of the Namespace.
+		if err := live.DeleteAllOf(ctx, &corev1.Pod{}, client.InNamespace(agent.Namespace), client.GracePeriodSeconds(0),
+			client.MatchingLabels{agent.NameLabel: agent.Name}, client.MatchingFields{"status.phase": string(corev1.PodPending)}); err != nil {
+			return fmt.Errorf("deleting Pending agent Pods: %w", err)
+		}
+		return nil
 	})
-	return left, err
+	return remaining, err
 }
 
-// deleteAll deletes objects, and names the one that goes last. The last stage comes first, and within a
-// stage their IDs decide, so that rights go before the policies that restrict them. Those that are being
-// deleted are left to whoever does that.
-func deleteAll(ctx context.Context, live client.Client, objects map[string]client.Object, why string) (last string, err error) {
-	stage := func(id string) int { return applyStage(objects[id].GetObjectKind().GroupVersionKind()) }
-	order := func(a, b string) int { return cmp.Or(stage(b)-stage(a), strings.Compare(a, b)) }
-	for _, id := range slices.SortedFunc(maps.Keys(objects), order) {
-		o := objects[id]
-		last = displayName(o)
-		if !o.GetDeletionTimestamp().IsZero() {
-			continue
-		}
-		uid := o.GetUID()
-		if err := live.Delete(ctx, o, client.Preconditions{UID: &uid}); client.IgnoreNotFound(err) != nil {
-			return "", fmt.Errorf("deleting %s: %w", last, err)
-		}
-		ctrl.LoggerFrom(ctx).Info("Deleted", "kind", o.GetObjectKind().GroupVersionKind().Kind, "object", client.ObjectKeyFromObject(o), "why", why)
-		writes.WithLabelValues(why).Inc()
-	}
-	return last, nil
-}
-
-// openNodes takes the startup taint off all Nodes: those that had no agent to do it, or
-// joined since.
-func (r *Reconciler) openNodes(ctx context.Context, s *scope) error {
+// removeStartupTaints removes the startup taint from all Nodes. Some Nodes had no agent to remove it,
+// and others joined during the uninstall.
+func (r *Reconciler) removeStartupTaints(ctx context.Context, s *scope) error {
 	return r.Clusters.Do(ctx, s.key, func(live client.Client) error {
 		for page, err := range listPages[corev1.NodeList](ctx, live) {
 			if err != nil {

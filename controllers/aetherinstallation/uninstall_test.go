@@ -17,23 +17,25 @@ limitations under the License.
 package aetherinstallation
 
 import (
+	"slices"
+	"strconv"
 	"testing"
 
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
 )
 
-// TestStartable: who takes Aether off since its last change failed keeps the agents that run until others do.
-func TestStartable(t *testing.T) {
+// TestWithSafeUninstallRollout: an uninstall after a failed update must not stop all working agents at once.
+func TestWithSafeUninstallRollout(t *testing.T) {
 	const wanted, other = "agent:v2", "agent:v1"
-	uninstall, err := aether.Uninstall(v1alpha1.AetherSpec{Images: v1alpha1.AetherImages{Agent: wanted}})
+	uninstall, err := renderer.Uninstall(v1alpha1.AetherSpec{Images: v1alpha1.AetherImages{Agent: wanted}})
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	for name, row := range map[string]struct {
 		// present is the image that was applied last, and updated on how many of 40 nodes it is.
@@ -54,7 +56,7 @@ func TestStartable(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			live := fake.NewClientBuilder()
+			snapshot := &nodeSnapshot{}
 			for image, ready := range row.ready {
 				pod := &corev1.Pod{
 					ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: image, Labels: map[string]string{agent.NameLabel: agent.Name}},
@@ -63,7 +65,7 @@ func TestStartable(t *testing.T) {
 				if ready {
 					pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}}
 				}
-				live.WithObjects(pod)
+				snapshot.pods = append(snapshot.pods, *pod)
 			}
 			present := findAgents(uninstall)
 			present.Spec.Template.Spec.Containers[0].Image = row.present
@@ -71,12 +73,56 @@ func TestStartable(t *testing.T) {
 			if row.atOnce == "100%" {
 				present.Status.NumberAvailable = 40
 			}
-			objects, err := startable(t.Context(), live.Build(), uninstall, present, !row.untried)
+			adjusted, err := withSafeUninstallRollout(uninstall[indexOf(uninstall, agentsID)], present, snapshot, !row.untried)
 			g.Expect(err).NotTo(HaveOccurred())
-			ds := findAgents(objects).Spec
+			ds := asTyped[appsv1.DaemonSet](adjusted).Spec
 			g.Expect([]string{ds.Template.Spec.InitContainers[0].Image, ds.Template.Spec.Containers[0].Image}).To(HaveEach(row.image))
 			g.Expect(ds.UpdateStrategy.RollingUpdate.MaxUnavailable.String()).To(Equal(row.atOnce), "three nodes are down")
 			g.Expect(findAgents(uninstall).Spec.Template.Spec.Containers[0].Image).To(Equal(wanted), "they are shared")
+		})
+	}
+}
+
+func TestNodesAwaitingUninstall(t *testing.T) {
+	rendered, err := renderer.Uninstall(narrowTolerations)
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	for name, row := range map[string]struct {
+		recorded, incompleteRecord, tainted, pullFails, timedOut, cleaned bool
+		wait                                                              bool
+	}{
+		"a recorded Node is awaited even if its Pod fails":      {recorded: true, tainted: true, pullFails: true, timedOut: true, wait: true},
+		"a cleaned Node is done":                                {recorded: true, cleaned: true},
+		"an unrecorded Node gets time to start its Pod":         {wait: true},
+		"an unrecorded Node is skipped if its Pod fails":        {pullFails: true},
+		"an unrecorded Node is skipped after the timeout":       {timedOut: true},
+		"with an incomplete record, a selected Node is awaited": {incompleteRecord: true, pullFails: true, timedOut: true, wait: true},
+		"with an incomplete record, an excluded Node times out": {incompleteRecord: true, tainted: true, timedOut: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g, node, pod := NewWithT(t), testNode("a"), agentOn("a")
+			pod.Spec.InitContainers = findAgents(rendered).Spec.Template.Spec.InitContainers
+			if row.tainted {
+				node = testNode("a", "batch")
+			}
+			if row.pullFails {
+				pod.Status.InitContainerStatuses = []corev1.ContainerStatus{waits("ErrImagePull", "not found")}
+			}
+			if row.cleaned {
+				pod.Status.Conditions[0].Status = corev1.ConditionTrue
+			}
+			snapshot := &nodeSnapshot{nodes: []corev1.Node{*node}, pods: []corev1.Pod{pod}}
+			if row.recorded {
+				snapshot.installed = sets.New("a")
+			}
+			ds, err := withUninstallPlacement(rendered[indexOf(rendered, agentsID)], snapshot)
+			g.Expect(err).NotTo(HaveOccurred())
+			ds.SetCreationTimestamp(metav1.NewTime(noon))
+			inv := &inventory{observedAt: noon, parent: &corev1.ConfigMap{}, members: map[string]client.Object{agentsID: ds}}
+			inv.parent.Annotations = map[string]string{nodeRecordAnnotation: strconv.FormatBool(!row.incompleteRecord)}
+			if row.timedOut {
+				inv.observedAt = noon.Add(unrecordedNodeTimeout)
+			}
+			g.Expect(slices.Contains(nodesAwaitingUninstall(inv, findAgents(rendered), snapshot), "a")).To(Equal(row.wait))
 		})
 	}
 }

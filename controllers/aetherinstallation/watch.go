@@ -17,13 +17,9 @@ limitations under the License.
 package aetherinstallation
 
 import (
-	"bufio"
 	"context"
-	"errors"
 	"fmt"
-	"io"
 	"slices"
-	"sync"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -34,114 +30,89 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/json"
-	"k8s.io/apimachinery/pkg/util/wait"
-	"k8s.io/apimachinery/pkg/watch"
-	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
+	utiljson "k8s.io/apimachinery/pkg/util/json"
 	"k8s.io/client-go/rest"
-	"k8s.io/client-go/tools/cache"
+	toolscache "k8s.io/client-go/tools/cache"
 	"k8s.io/client-go/util/workqueue"
 	ctrl "sigs.k8s.io/controller-runtime"
 	ctrlcache "sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/watchcache"
 )
 
-// mirror is what there is of Aether in a workload cluster, as the watches of one connection tell.
-// Hundreds of clusters have thousands of these watches, most of which say nothing for weeks. So each is
-// one goroutine that keeps no buffers: informers, and client-go's reflectors too, would take most of the
-// manager's memory.
-type mirror struct {
-	connection *rest.Config
-	live       *rest.RESTClient
-	// changed has the cluster looked at.
-	changed func()
-	stop    context.CancelFunc
-	// written: we have written something since it began, which it may not show yet.
+// cacheSyncTimeout limits how long a reconcile waits for the watch cache to sync.
+const cacheSyncTimeout = time.Second
+
+// watchCache caches Aether's objects in one workload cluster, for the lifetime of one ClusterCache connection.
+type watchCache struct {
+	*watchcache.Cache
+	// config identifies the connection: the ClusterCache creates a new config when it reconnects.
+	config *rest.Config
+	// written is true once the controller has written to the cluster. From then on, the cache may lag
+	// behind those writes.
 	written bool
-
-	mu  sync.Mutex
-	all map[schema.GroupVersionKind]map[types.UID]client.Object
 }
 
-var configMapKind = corev1.SchemeGroupVersion.WithKind("ConfigMap")
-
-// mirrored are the parent's kind and those of the members.
-var mirrored = append([]schema.GroupVersionKind{configMapKind}, kinds...)
-
-// ask begins a request for what is ours of a kind. Of most that is metadata, in a form of that name.
-func (m *mirror) ask(kind schema.GroupVersionKind, metadata string) *rest.Request {
-	root, label, accept := "/apis", memberLabel, "application/json"
-	if kind.Group == "" {
-		root = "/api"
+// watchedResources selects the ApplySet parent and all its members.
+var watchedResources = func() []watchcache.Resource {
+	resources := []watchcache.Resource{{Kind: configMapKind, LabelSelector: parentLabel + "=" + applySetID}}
+	for _, kind := range memberKinds {
+		resources = append(resources, watchcache.Resource{Kind: kind, LabelSelector: memberLabel + "=" + applySetID, MetadataOnly: !isWorkloadKind(kind)})
 	}
-	if kind == configMapKind {
-		label = parentLabel
-	} else if !isWorkloadKind(kind) {
-		accept += ";as=" + metadata + ";g=meta.k8s.io;v=v1"
-	}
-	resource, _ := meta.UnsafeGuessKindToResource(kind) // It is right about ours.
-	return m.live.Get().AbsPath(root, kind.Group, kind.Version, resource.Resource).SetHeader("Accept", accept).Param("labelSelector", label+"="+applySetID)
-}
+	return resources
+}()
 
-// list takes all that there is of a kind, and opens the watch that tells what becomes of it.
-func (m *mirror) list(ctx context.Context, kind schema.GroupVersionKind) (events io.ReadCloser, err error) {
-	text, err := m.ask(kind, "PartialObjectMetadataList").Timeout(m.connection.Timeout).DoRaw(ctx)
+// ensureWatches starts the watch cache of a workload cluster, or restarts it if the connection has changed.
+func (r *Reconciler) ensureWatches(ctx context.Context, cluster client.ObjectKey, state *clusterState) error {
+	config, err := r.Clusters.GetRESTConfig(ctx, cluster)
 	if err != nil {
-		return nil, err
+		return fmt.Errorf("watching Cluster %s: %w", cluster.Name, err)
 	}
-	list, all := &metav1.List{}, map[types.UID]client.Object{}
-	if err := json.Unmarshal(text, list); err != nil {
-		return nil, err
+	if state.cache != nil && state.cache.config == config {
+		return nil
 	}
-	for _, item := range list.Items {
-		o, err := keep(kind, item.Raw)
+	state.stopWatches()
+	// A source gets the controller's context, so the watches outlive this reconcile and stop with the controller.
+	return r.controller.Watch(source.Func(func(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
+		started, err := watchcache.Start(ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx, "Cluster", cluster)), config, watchcache.Options{
+			Resources: watchedResources,
+			Decode:    decodeForCache,
+			OnChange:  func() { queue.Add(reconcile.Request{NamespacedName: cluster}) },
+			// A paused Cluster is not reconciled, so the cache itself must notice a closed connection.
+			ConfigValid: func(ctx context.Context) bool {
+				current, err := r.Clusters.GetRESTConfig(ctx, cluster)
+				return err == nil && current == config
+			},
+		})
 		if err != nil {
-			return nil, err
+			return fmt.Errorf("watching Cluster %s: %w", cluster.Name, err)
 		}
-		all[o.GetUID()] = o
-	}
-	m.mu.Lock()
-	m.all[kind] = all
-	m.mu.Unlock()
-	m.changed()
-	return m.ask(kind, "PartialObjectMetadata").Param("watch", "true").Param("resourceVersion", list.ResourceVersion).Stream(ctx)
+		state.cache = &watchCache{Cache: started, config: config}
+		return nil
+	}))
 }
 
-// next takes an event.
-func (m *mirror) next(kind schema.GroupVersionKind, events *bufio.Reader) error {
-	line, err := events.ReadBytes('\n')
-	if err != nil {
-		return err
+func (c *clusterState) stopWatches() {
+	if c.cache != nil {
+		c.cache.Stop()
+		c.cache = nil
 	}
-	event := &metav1.WatchEvent{}
-	if err := json.Unmarshal(line, event); err != nil {
-		return err
-	}
-	if event.Type == string(watch.Error) {
-		return fmt.Errorf("the API server ended the watch: %s", event.Object.Raw)
-	}
-	o, err := keep(kind, event.Object.Raw)
-	if err != nil {
-		return err
-	}
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	if event.Type == string(watch.Deleted) {
-		delete(m.all[kind], o.GetUID())
-	} else {
-		m.all[kind][o.GetUID()] = o
-	}
-	m.changed()
-	return nil
 }
 
-// keep reads an object, and leaves out most of what nobody asks for.
-func keep(kind schema.GroupVersionKind, text []byte) (client.Object, error) {
-	whole := &unstructured.Unstructured{}
-	if err := json.Unmarshal(text, &whole.Object); err != nil {
+// cachedObject is an object whose managedFields were emptied to save memory.
+type cachedObject struct {
+	client.Object
+	// digest is the appliedDigest of the complete object.
+	digest string
+}
+
+// decodeForCache decodes an object and drops the data that the controller never reads from the cache.
+func decodeForCache(kind schema.GroupVersionKind, data []byte) (client.Object, error) {
+	complete := &unstructured.Unstructured{}
+	if err := utiljson.Unmarshal(data, &complete.Object); err != nil {
 		return nil, err
 	}
 	var o client.Object = &metav1.PartialObjectMetadata{}
@@ -153,140 +124,55 @@ func keep(kind schema.GroupVersionKind, text []byte) (client.Object, error) {
 	case deploymentKind:
 		o = &appsv1.Deployment{}
 	}
-	err := runtime.DefaultUnstructuredConverter.FromUnstructured(whole.Object, o)
+	err := runtime.DefaultUnstructuredConverter.FromUnstructured(complete.Object, o)
+	o.GetObjectKind().SetGroupVersionKind(kind)
 	if kind != configMapKind {
 		o.SetLabels(nil)
 	}
 	for i := range o.GetManagedFields() {
 		o.GetManagedFields()[i].FieldsV1 = nil
 	}
-	return cachedObject{o, appliedDigest(whole)}, err
+	return cachedObject{o, appliedDigest(complete)}, err
 }
 
-// whole tells whether every kind has come.
-func (m *mirror) whole() bool {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	return len(m.all) == len(mirrored)
-}
-
-// look returns all that it has, which nobody may change.
-func (m *mirror) look() *inventory {
-	m.mu.Lock()
-	defer m.mu.Unlock()
+// inventory returns the cached objects. They are shared and must not be modified.
+func (c *watchCache) inventory() *inventory {
 	inv := newInventory()
-	for kind, all := range m.all {
-		for _, o := range all {
-			if kind != configMapKind {
-				inv.add(kind, o)
-			} else if client.ObjectKeyFromObject(o) == parentKey {
-				inv.parent = asTyped[corev1.ConfigMap](o)
-			}
+	for _, o := range c.List(configMapKind) {
+		if client.ObjectKeyFromObject(o) == parentKey {
+			inv.parent = asTyped[corev1.ConfigMap](o)
+		}
+	}
+	for _, kind := range memberKinds {
+		for _, o := range c.List(kind) {
+			inv.members[memberID(o)] = o
 		}
 	}
 	return inv
 }
 
-// watch has a mirror of the workload cluster, a new one for each connection to it.
-func (r *Reconciler) watch(ctx context.Context, s *scope) (err error) {
-	if s.mirror, err = r.mirror(ctx, s.key); err != nil {
-		return fmt.Errorf("watching Cluster %s: %w", s.key.Name, err)
-	}
-	return nil
-}
-
-func (r *Reconciler) mirror(ctx context.Context, cluster client.ObjectKey) (*mirror, error) {
-	connection, err := r.Clusters.GetRESTConfig(ctx, cluster)
-	if err != nil {
-		return nil, err
-	}
-	if last, ok := r.mirrors.Load(cluster); ok && last.(*mirror).connection == connection {
-		return last.(*mirror), nil
-	}
-	r.unwatch(cluster)
-	config := rest.CopyConfig(connection)
-	config.Timeout = 0 // It would end watches as well, which the API server does within the hour.
-	config.NegotiatedSerializer = clientgoscheme.Codecs
-	live, err := rest.UnversionedRESTClientFor(config)
-	if err != nil {
-		return nil, err
-	}
-	m := &mirror{connection: connection, live: live, all: map[schema.GroupVersionKind]map[types.UID]client.Object{}}
-	// As a source it outlives this reconcile, and ends with the controller.
-	return m, r.controller.Watch(source.Func(func(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
-		ctx, m.stop = context.WithCancel(ctx)
-		m.changed = func() { queue.Add(reconcile.Request{NamespacedName: cluster}) }
-		for _, kind := range mirrored {
-			go r.follow(ctx, m, cluster, kind)
-		}
-		r.mirrors.Store(cluster, m)
-		return nil
-	}))
-}
-
-// follow keeps a kind in a mirror as long as the connection lasts.
-func (r *Reconciler) follow(ctx context.Context, m *mirror, cluster client.ObjectKey, kind schema.GroupVersionKind) {
-	pauses := wait.Backoff{Duration: time.Second, Factor: 2, Jitter: 1, Steps: 5, Cap: 30 * time.Second}
-	for pause := pauses; ; {
-		if now, err := r.Clusters.GetRESTConfig(ctx, cluster); err != nil || now != m.connection {
-			m.stop() // While it is paused no reconcile does.
-			return
-		}
-		events, err := m.list(ctx, kind)
-		if err == nil {
-			pause = pauses
-			for lines := bufio.NewReaderSize(events, 512); err == nil; err = m.next(kind, lines) {
-				_, _ = lines.Peek(1) // Thousands wait here, and not in next: that would take stacks twice as large.
-			}
-			_ = events.Close()
-		}
-		if ctx.Err() == nil && !errors.Is(err, io.EOF) {
-			ctrl.LoggerFrom(ctx).Error(err, "Cannot watch what there is of Aether", "Cluster", cluster, "kind", kind.Kind)
-		}
-		select {
-		case <-ctx.Done():
-			return
-		case <-time.After(pause.Step()):
-		}
-	}
-}
-
-// unwatch ends the watches in a workload cluster.
-func (r *Reconciler) unwatch(cluster client.ObjectKey) {
-	if last, ok := r.mirrors.LoadAndDelete(cluster); ok {
-		last.(*mirror).stop()
-	}
-}
-
-// cacheTimeout bounds the wait for the watches to bring what they are for.
-const cacheTimeout = time.Second
-
-// look reads what the watches have brought, unless that may be long past.
-func (r *Reconciler) look(ctx context.Context, s *scope) (*inventory, error) {
+// cachedInventory returns the inventory from the watch cache. It fails if the cache has not synced, or
+// if the cluster has been unreachable for so long that the cache may be stale.
+func (r *Reconciler) cachedInventory(ctx context.Context, s *scope) (*inventory, error) {
 	if r.Clusters.Silent(ctx, s.key, time.Now()) {
 		return nil, errUnreachable
 	}
-	ctx, cancel := context.WithTimeout(ctx, cacheTimeout)
+	ctx, cancel := context.WithTimeout(ctx, cacheSyncTimeout)
 	defer cancel()
-	if !cache.WaitForCacheSync(ctx.Done(), s.mirror.whole) {
-		return nil, apierrors.NewTimeoutError("the watches have not brought everything yet", 0)
+	if !toolscache.WaitForCacheSync(ctx.Done(), s.state.cache.HasSynced) {
+		return nil, apierrors.NewTimeoutError("the workload cluster's watch cache has not synced yet", 0)
 	}
-	return s.mirror.look(), nil
+	return s.state.cache.inventory(), nil
 }
 
-// sameName maps a Cluster to its AetherInstallation.
-func sameName(_ context.Context, o client.Object) []reconcile.Request {
-	return []reconcile.Request{{NamespacedName: client.ObjectKeyFromObject(o)}}
-}
-
-// CacheOf restricts what the caches of workload clusters hold to what is ours.
+// CacheOf returns an empty map. It used to restrict the ClusterCache to Aether's objects.
 //
-// Deprecated: Nothing of Aether is read from these caches any more.
+// Deprecated: Aether's objects are no longer read from the ClusterCache.
 func CacheOf() map[client.Object]ctrlcache.ByObject { return map[client.Object]ctrlcache.ByObject{} }
 
-// KeepOurFields leaves of the API server's account of fields what is ours.
+// KeepOurFields is a cache transform that drops all managedFields entries except this controller's.
 //
-// Deprecated: Nothing of Aether is read from the caches of workload clusters any more.
+// Deprecated: Aether's objects are no longer read from the ClusterCache.
 func KeepOurFields(in any) (any, error) {
 	if o, err := meta.Accessor(in); err == nil && o.GetManagedFields() != nil {
 		o.SetManagedFields(slices.DeleteFunc(slices.Clone(o.GetManagedFields()), func(entry metav1.ManagedFieldsEntry) bool { return !isAppliedEntry(entry) }))

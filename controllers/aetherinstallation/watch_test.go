@@ -92,7 +92,7 @@ func (c started) Watch(s source.Source) error { return s.Start(c.ctx, c.queue) }
 var key = client.ObjectKey{Namespace: "default", Name: "prod"}
 
 // start starts a workload cluster. What it returns connects to it anew.
-func start(t *testing.T) (g *WithT, r *Reconciler, there *cluster, connect func() *mirror) {
+func start(t *testing.T) (g *WithT, r *Reconciler, there *cluster, state *clusterState, connect func() *watchCache) {
 	g, there = NewWithT(t), &cluster{events: make(chan string)}
 	g.SetDefaultEventuallyTimeout(10 * time.Second)
 	there.agents.Store("")
@@ -101,13 +101,14 @@ func start(t *testing.T) (g *WithT, r *Reconciler, there *cluster, connect func(
 	queue := workqueue.NewTypedRateLimitingQueue(workqueue.DefaultTypedControllerRateLimiter[reconcile.Request]())
 	t.Cleanup(queue.ShutDown)
 	r = &Reconciler{Clusters: access.Clusters{ClusterCache: there}, controller: started{ctx: t.Context(), queue: queue}}
-	return g, r, there, func() *mirror {
+	state = newClusterState()
+	return g, r, there, state, func() *watchCache {
 		there.connection.Store(&rest.Config{Host: server.URL, QPS: -1})
-		m, err := r.mirror(t.Context(), key)
-		g.Expect(err).NotTo(HaveOccurred())
-		g.Eventually(m.whole).Should(BeTrue())
-		g.Eventually(there.watches.Load).Should(BeEquivalentTo(len(mirrored)))
-		g.Expect(queue.Len()).To(Equal(1), "what comes is looked at")
+		g.Expect(r.ensureWatches(t.Context(), key, state)).To(Succeed())
+		m := state.cache
+		g.Eventually(m.HasSynced).Should(BeTrue())
+		g.Eventually(there.watches.Load).Should(BeEquivalentTo(len(watchedResources)))
+		g.Expect(queue.Len()).To(Equal(1), "a change queues a reconcile")
 		return m
 	}
 }
@@ -115,8 +116,8 @@ func start(t *testing.T) (g *WithT, r *Reconciler, there *cluster, connect func(
 // broken is how the API server ends a watch that is to begin anew.
 const broken = `{"type": "ERROR", "object": {"kind": "Status", "code": 410}}`
 
-func TestAMirrorShowsWhatTheAPIServerHas(t *testing.T) {
-	g, _, there, connect := start(t)
+func TestWatchCacheFollowsAPIServer(t *testing.T) {
+	g, _, there, _, connect := start(t)
 	agents := func(source string) string {
 		// The API server sorts ports as numbers. What went through a map is sorted as text.
 		return fmt.Sprintf(`{"apiVersion": "apps/v1", "kind": "DaemonSet", "metadata": {"namespace": %q, "name": %q, "uid": "1", "annotations": {%q: %q}, `+
@@ -131,7 +132,7 @@ func TestAMirrorShowsWhatTheAPIServerHas(t *testing.T) {
 	there.agents.Store(agents("listed"))
 	m := connect()
 	shown := func() string {
-		inv := m.look()
+		inv := m.inventory()
 		if inv.agents() == nil {
 			return ""
 		}
@@ -147,13 +148,14 @@ func TestAMirrorShowsWhatTheAPIServerHas(t *testing.T) {
 	g.Eventually(shown).Should(Equal(record("missed")))
 }
 
-func TestAMirrorLastsAsLongAsTheConnection(t *testing.T) {
-	g, r, there, connect := start(t)
+func TestWatchCacheStopsWithConnection(t *testing.T) {
+	g, r, there, state, connect := start(t)
 	first := connect()
-	g.Expect(r.mirror(t.Context(), key)).To(BeIdenticalTo(first))
+	g.Expect(r.ensureWatches(t.Context(), key, state)).To(Succeed())
+	g.Expect(state.cache).To(BeIdenticalTo(first))
 	g.Expect(connect()).NotTo(BeIdenticalTo(first))
 
-	// No reconcile comes to one that is paused. A watch finds out when it is to begin anew.
+	// A paused Cluster is not reconciled. The cache notices the new connection when a watch restarts.
 	there.connection.Store(&rest.Config{})
 	there.events <- broken
 	g.Eventually(there.watches.Load).Should(BeZero())

@@ -17,92 +17,150 @@ limitations under the License.
 package aetherinstallation
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// notRolledOut says what a DaemonSet's Pods wait for; empty: each is Ready, and of the
-// present template.
-func notRolledOut(ds *appsv1.DaemonSet) string {
+// nodeProgressDeadline is how long a rollout waits for the last few Nodes. It equals the default progress
+// deadline of a Deployment.
+const nodeProgressDeadline = 10 * time.Minute
+
+// daemonSetProblem describes why the agent DaemonSet is not rolled out. It returns "" if all Pods are
+// up to date and available.
+func daemonSetProblem(ds *appsv1.DaemonSet) string {
 	st := ds.Status
 	switch {
 	case st.ObservedGeneration < ds.Generation:
-		return "Kubernetes has not acted upon DaemonSet " + ds.Name + " yet"
+		return "Waiting for Kubernetes to observe the update of DaemonSet " + ds.Name
 	case st.UpdatedNumberScheduled < st.DesiredNumberScheduled:
-		return fmt.Sprintf("%d of %d nodes have the new agent", st.UpdatedNumberScheduled, st.DesiredNumberScheduled)
+		return fmt.Sprintf("%d of %d Nodes have an up-to-date agent", st.UpdatedNumberScheduled, st.DesiredNumberScheduled)
 	case st.NumberAvailable < st.DesiredNumberScheduled:
-		return fmt.Sprintf("%d of %d nodes have no agent that is Ready", st.DesiredNumberScheduled-st.NumberAvailable, st.DesiredNumberScheduled)
+		return fmt.Sprintf("%d of %d Nodes have no Ready agent", st.DesiredNumberScheduled-st.NumberAvailable, st.DesiredNumberScheduled)
 	}
 	return ""
 }
 
-// notRunning says what a Deployment's Pods wait for.
-func notRunning(d *appsv1.Deployment) string {
+// deploymentProblem describes why a Deployment is not rolled out. It returns "" if all Pods are up to
+// date and available.
+func deploymentProblem(d *appsv1.Deployment) string {
 	st, replicas := d.Status, ptr.Deref(d.Spec.Replicas, 1)
 	switch {
 	case st.ObservedGeneration < d.Generation:
-		return "Kubernetes has not acted upon Deployment " + d.Name + " yet"
+		return "Waiting for Kubernetes to observe the update of Deployment " + d.Name
 	case st.UpdatedReplicas < replicas || st.AvailableReplicas < replicas:
-		return fmt.Sprintf("%d of %d guards are new, %d are Ready", st.UpdatedReplicas, replicas, st.AvailableReplicas)
+		return fmt.Sprintf("%d of %d %s Pods are up to date, and %d are Ready", st.UpdatedReplicas, replicas, d.Name, st.AvailableReplicas)
+	case st.Replicas > st.UpdatedReplicas: // The available Pods may all be old ones.
+		return "Waiting for the new " + d.Name + " Pods to replace the old ones"
 	}
 	return ""
 }
 
-// report says how the agents and the guard do, and whether the rollout is done with them.
-func (r *Reconciler) report(ctx context.Context, s *scope, inv *inventory) {
-	ds, agents := inv.agents(), "There is no DaemonSet "+agent.Name
-	s.installation.Status.Agents = v1alpha1.AgentCount{}
-	if ds != nil {
-		agents = notRolledOut(ds)
-		if ds.Status.ObservedGeneration > 0 { // Before that Kubernetes has not counted the nodes.
-			s.installation.Status.Agents = v1alpha1.AgentCount{Desired: &ds.Status.DesiredNumberScheduled, Ready: &ds.Status.NumberReady}
-		}
-	}
-	r.tell(ctx, s, v1alpha1.AgentsReadyCondition, inv.members[agentsID], agents)
-
-	deployment, guard := inv.guard(), "There is no Deployment "+agent.GuardName
-	if deployment != nil {
-		guard = notRunning(deployment)
-	}
-	r.tell(ctx, s, v1alpha1.GuardReadyCondition, inv.members[guardID], guard)
-
-	if ds == nil {
-		return
-	}
-	enough, left := suffices(ds, inv.at)
-	s.requeueAfter(left)
-	if s.removing { // That takes no guard. What is left to delete once all agents are replaced is gone in a moment.
-		s.settled = enough && agents != ""
-		return
-	}
-	s.settled = enough && guard == "" && provedBy(inv.members[guardID]) == sourceHash(ds)
-	if s.settled && agents == "" {
-		s.set(v1alpha1.AgentsReadyCondition, metav1.ConditionTrue, v1alpha1.RunningReason, r.bypassed(ctx, s))
-	}
+// lastApplied returns when this controller last changed the DaemonSet, by the API server's clock.
+func lastApplied(ds *appsv1.DaemonSet) time.Time {
+	return cmp.Or(appliedEntry(ds).Time, &ds.CreationTimestamp).Time
 }
 
-// tell sets the condition of a workload, with the reason of what its Pods wait for.
-func (r *Reconciler) tell(ctx context.Context, s *scope, condition string, workload client.Object, problem string) {
+// enoughAgentsReady reports whether the rollout can stop waiting for the agents: all are Ready, or only
+// a few are missing and nodeProgressDeadline has passed. remaining is the time until that deadline.
+func enoughAgentsReady(ds *appsv1.DaemonSet, now time.Time) (enough bool, remaining time.Duration) {
 	switch {
-	case workload == nil:
-		s.set(condition, metav1.ConditionFalse, v1alpha1.NotInstalledReason, problem)
-	case problem == "":
-		r.inquiries.Delete(subject{s.key, workload.GetName()}) // The next one is the first again.
-		s.set(condition, metav1.ConditionTrue, v1alpha1.RunningReason, "")
-	default:
-		why, again := r.why(ctx, s.key, workload)
-		s.requeueAfter(again)
-		if why == "" {
-			why = fmt.Sprintf("in workload cluster %s `kubectl -n %s get pods -o wide` shows which", s.installation.Spec.ClusterName, agent.Namespace)
-		}
-		s.set(condition, metav1.ConditionFalse, v1alpha1.StartingReason, problem+"; "+why)
+	case daemonSetProblem(ds) == "":
+		return true, 0
+	case !fewNodesMissing(ds):
+		return false, 0
 	}
+	remaining = max(lastApplied(ds).Add(nodeProgressDeadline).Sub(now), 0)
+	return remaining == 0, remaining
+}
+
+// fewNodesMissing reports whether at most one Node or 10% of the Nodes, and no more than half, lack a
+// Ready, up-to-date agent. Such Nodes are probably down or full. A broken update affects more, because
+// Kubernetes then keeps the old agent on most Nodes.
+func fewNodesMissing(ds *appsv1.DaemonSet) bool {
+	st := ds.Status
+	missing := st.DesiredNumberScheduled - min(st.UpdatedNumberScheduled, st.NumberAvailable)
+	return st.ObservedGeneration == ds.Generation && missing <= max(st.DesiredNumberScheduled/10, 1) && 2*missing <= st.DesiredNumberScheduled
+}
+
+// reportWorkloads sets status.agents, AgentsReady and GuardReady, and decides whether the rollout is
+// done with this Cluster.
+func (r *Reconciler) reportWorkloads(ctx context.Context, s *scope, inv *inventory) {
+	guardReady := r.reportGuard(ctx, s, inv.guard())
+	ds := inv.agents()
+	s.installation.Status.Agents = v1alpha1.AgentCount{}
+	if ds == nil {
+		s.setCondition(v1alpha1.AgentsReadyCondition, metav1.ConditionFalse, v1alpha1.NotInstalledReason, "DaemonSet "+agent.Name+" does not exist")
+		return
+	}
+	if ds.Status.ObservedGeneration > 0 { // Until then, the DaemonSet controller has not counted the Nodes.
+		s.installation.Status.Agents = v1alpha1.AgentCount{Desired: &ds.Status.DesiredNumberScheduled, Ready: &ds.Status.NumberReady}
+	}
+	enough, remaining := enoughAgentsReady(ds, inv.observedAt)
+	s.requeueAfter(remaining)
+	// Without Nodes there is no agent to test. The canary runs when the first Node joins.
+	verified := annotatedAgents(inv.guard()) == sourceHash(ds) || ds.Status.DesiredNumberScheduled == 0
+	// An uninstall needs neither the guard nor the canary.
+	s.rolloutDone = enough && (s.deleting || guardReady && verified)
+
+	awaitingCanary := !verified && s.currentRelease && !s.deleting && inv.guard() != nil
+	if reason, message := r.agentsProblem(ctx, s, inv, awaitingCanary); reason != "" {
+		s.setCondition(v1alpha1.AgentsReadyCondition, metav1.ConditionFalse, reason, message)
+		return
+	}
+	message := ""
+	if s.rolloutDone {
+		message = r.checkBypassedPods(ctx, s)
+	}
+	s.setCondition(v1alpha1.AgentsReadyCondition, metav1.ConditionTrue, v1alpha1.RunningReason, message)
+}
+
+// agentsProblem returns the reason and message for the agents' most serious problem, or empty strings
+// if they have none.
+func (r *Reconciler) agentsProblem(ctx context.Context, s *scope, inv *inventory, awaitingCanary bool) (reason, message string) {
+	ds, canary, lost := inv.agents(), inv.canary(), s.state.nodes.lostAgent
+	problem := daemonSetProblem(ds)
+	if problem == "" {
+		delete(s.state.diagnoses, agent.Name)
+	}
+	if canary == nil {
+		delete(s.state.diagnoses, agent.CanaryName)
+	}
+	switch {
+	case awaitingCanary && canary != nil:
+		return canaryCondition(r.diagnose(ctx, s, canary))
+	case len(lost) > 0 && !s.deleting:
+		s.requeueAfter(nodeRecheckInterval)
+		return v1alpha1.NodesLostAgentReason, "Some Nodes cannot start Pods, because they have Aether's CNI plugin but their taints or labels now exclude the agent. " +
+			"Add their taints to spec.agent.tolerations of the AetherAddon, or revert the change to the Nodes. Nodes: " + status.JoinTruncated(lost)
+	case problem != "":
+		return v1alpha1.StartingReason, problem + "; " + r.diagnose(ctx, s, ds)
+	case awaitingCanary:
+		return canaryCondition("it has not been created yet")
+	}
+	return "", ""
+}
+
+// reportGuard sets GuardReady and reports whether it is True.
+func (r *Reconciler) reportGuard(ctx context.Context, s *scope, guard *appsv1.Deployment) bool {
+	if guard == nil {
+		s.setCondition(v1alpha1.GuardReadyCondition, metav1.ConditionFalse, v1alpha1.NotInstalledReason, "Deployment "+agent.GuardName+" does not exist")
+		return false
+	}
+	if problem := deploymentProblem(guard); problem != "" {
+		s.setCondition(v1alpha1.GuardReadyCondition, metav1.ConditionFalse, v1alpha1.StartingReason, problem+"; "+r.diagnose(ctx, s, guard))
+		return false
+	}
+	delete(s.state.diagnoses, agent.GuardName)
+	s.setCondition(v1alpha1.GuardReadyCondition, metav1.ConditionTrue, v1alpha1.RunningReason, "")
+	return true
 }

@@ -39,6 +39,17 @@ const multus = "/etc/cni/net.d/00-multus.conf"
 // elsewhere is another folder than the runtime's.
 const elsewhere = "/etc/cni/elsewhere"
 
+// readOnlyRecords breaks the agent: it becomes Ready, but rejects every Pod because it cannot record it.
+const readOnlyRecords = `
+- {op: add, path: /spec/template/spec/volumes/-, value: {name: records, emptyDir: {}}}
+- {op: add, path: /spec/template/spec/containers/0/volumeMounts/-, value: {name: records, mountPath: /run/aether/attachments, readOnly: true}}
+`
+
+// installation returns the key of the site's AetherInstallation as an object.
+func (s *site) installation() *v1alpha1.AetherInstallation {
+	return &v1alpha1.AetherInstallation{ObjectMeta: metav1.ObjectMeta{Namespace: s.Cluster.Namespace, Name: s.Cluster.Name}}
+}
+
 var _ = Describe("An AetherAddon", Ordered, func() {
 	It("goes to no other cluster while Pods do not go through the chain in the first, and then to all", func() {
 		pods := map[*site]*corev1.Pod{}
@@ -51,9 +62,9 @@ var _ = Describe("An AetherAddon", Ordered, func() {
 		a := addon()
 		a.Spec.ClusterSelector = metav1.LabelSelector{MatchLabels: map[string]string{"aether": "on"}}
 		Expect(env.Client.Create(ctx, a)).To(Succeed())
-		first := &v1alpha1.AetherInstallation{ObjectMeta: metav1.ObjectMeta{Namespace: a.Namespace, Name: north.Cluster.Name}}
+		first := north.installation()
 		Eventually(expectations.Message(ctx, env.Client, first, v1alpha1.ReadyCondition)).
-			WithTimeout(time.Minute).Should(MatchRegexp("^1 of 1 nodes have no agent that is Ready; north: .*" + multus))
+			WithTimeout(time.Minute).Should(MatchRegexp("^1 of 1 Nodes have no Ready agent; north: .*" + multus))
 		AddReportEntry("from the AetherAddon to the cause in the condition", time.Since(began))
 
 		By("ten minutes later, as far as anybody can tell")
@@ -84,9 +95,35 @@ var _ = Describe("An AetherAddon", Ordered, func() {
 		AddReportEntry("from then on to running pods in all clusters", time.Since(began))
 	})
 
+	It("stops a rollout at the first Cluster if the agent rejects every Pod, and quotes the error", func() {
+		expectations.Edit(ctx, env.Client, addon(), func(a *v1alpha1.AetherAddon) {
+			a.Spec.Rollout.MaxClusters = 1
+			a.Spec.Patches = []v1alpha1.Patch{{Target: &v1alpha1.PatchTarget{Kind: "DaemonSet"}, Patch: readOnlyRecords}}
+		})
+		message := expectations.Message(ctx, env.Client, addon(), v1alpha1.ReadyCondition)
+		Eventually(message).Should(MatchRegexp("Aether rejected the canary Pod on Node north: .*read-only file system"))
+		AddReportEntry("the AetherAddon's Ready message", message(Default))
+		Expect(north.state()).To(Equal("False/" + v1alpha1.PodRejectedReason))
+		Expect(expectations.Get(ctx, env.Client, north.installation())(Default).Status.Agents.Ready).To(HaveValue(BeEquivalentTo(1)))
+		Eventually(expectations.Events(ctx, env.Client, north.installation(), v1alpha1.InstallationFailedEvent)).Should(
+			ContainElement(ContainSubstring("read-only file system")))
+
+		rejected := north.createPod()
+		Eventually(south.phase(south.createPod())).Should(Equal(corev1.PodRunning))
+		Expect(north.phase(rejected)()).To(Equal(corev1.PodPending))
+
+		By("reverting the change")
+		expectations.Edit(ctx, env.Client, addon(), func(a *v1alpha1.AetherAddon) { a.Spec.Patches = nil })
+		Eventually(north.phase(rejected)).Should(Equal(corev1.PodRunning))
+		Eventually(rolledOut).Should(Equal("True/" + v1alpha1.RolledOutReason))
+		for _, s := range []*site{south, west} {
+			Expect(expectations.Get(ctx, env.Client, s.installation())(Default).Generation).To(BeEquivalentTo(1), "%s was never changed", s.Cluster.Name)
+		}
+	})
+
 	It("keeps an agent unready if the container runtime reports another CNI configuration directory", func() {
 		pause(true)
-		installation := &v1alpha1.AetherInstallation{ObjectMeta: metav1.ObjectMeta{Namespace: south.Cluster.Namespace, Name: south.Cluster.Name}}
+		installation := south.installation()
 		expectations.Edit(ctx, env.Client, installation, func(i *v1alpha1.AetherInstallation) { i.Spec.Agent.CNIConfDir = elsewhere })
 		Eventually(expectations.Events(ctx, south.Client, south.getNode(), remover.AgentUnchainedEvent)).Should(
 			ContainElement(ContainSubstring("the container runtime reads its CNI configuration from /etc/cni/net.d; set cniConfDir to that directory")))
@@ -116,5 +153,35 @@ var _ = Describe("An AetherAddon", Ordered, func() {
 		}
 		Expect(south.closed()).To(BeFalse())
 		Eventually(south.phase(south.createPod())).Should(Equal(corev1.PodRunning))
+	})
+
+	It("reports a Node whose agent was evicted by a taint, and cleans it during an uninstall", func() {
+		pause(true)
+		expectations.Edit(ctx, env.Client, west.installation(), func(i *v1alpha1.AetherInstallation) {
+			i.Spec.Agent.Tolerations = []corev1.Toleration{{Key: "node-role.kubernetes.io/control-plane", Operator: corev1.TolerationOpExists}}
+		})
+		Eventually(west.state).Should(Equal("True/" + v1alpha1.RunningReason))
+		expectations.Edit(ctx, west.Client, west.getNode(), func(n *corev1.Node) {
+			n.Spec.Taints = []corev1.Taint{{Key: "workload", Value: "batch", Effect: corev1.TaintEffectNoExecute}}
+		})
+		Eventually(west.state).Should(Equal("False/" + v1alpha1.NodesLostAgentReason))
+
+		expectations.Delete(ctx, env.Client, west.installation())
+		Expect(west.node.Path("/opt/cni/bin/" + agent.PluginType)).NotTo(BeAnExistingFile())
+		pod := west.createPod()
+		expectations.Edit(ctx, west.Client, pod, func(p *corev1.Pod) {
+			p.Spec.Tolerations = append(p.Spec.Tolerations, corev1.Toleration{Key: "workload", Operator: corev1.TolerationOpExists})
+		})
+		Eventually(west.phase(pod)).Should(Equal(corev1.PodRunning))
+	})
+
+	It("uninstalls a first installation whose agent image is mistyped", func() {
+		i := south.installation()
+		i.Spec = expectations.Get(ctx, env.Client, north.installation())(Default).Spec
+		i.Spec.ClusterName, i.Spec.Images.Agent = i.Name, "Mistyped" // An invalid name, so no registry is contacted.
+		Expect(env.Client.Create(ctx, i)).To(Succeed())
+		Eventually(expectations.Message(ctx, env.Client, i, v1alpha1.ReadyCondition)).Should(ContainSubstring("InvalidImageName"))
+		expectations.Delete(ctx, env.Client, i)
+		Expect(south.namespace()).To(BeFalse())
 	})
 })

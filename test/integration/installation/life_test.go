@@ -42,7 +42,6 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
-	"github.com/5spot/cluster-api-addon-provider-5spot/agent/remover"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
@@ -76,16 +75,16 @@ func content(o client.Object) func(Gomega) []any {
 
 var _ = It("Aether that comes to a workload cluster says how many Pods run there without it", func() {
 	expectations.Create(ctx, c.Client, &corev1.Event{
-		ObjectMeta:     metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "a.bypassed", Annotations: map[string]string{remover.PodsAnnotation: "3"}},
-		InvolvedObject: corev1.ObjectReference{APIVersion: "v1", Kind: "Node", Name: "a"}, Reason: remover.PodsBypassedEvent, LastTimestamp: metav1.Now(),
+		ObjectMeta:     metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "a.bypassed", Annotations: map[string]string{agent.PodsAnnotation: "3"}},
+		InvolvedObject: corev1.ObjectReference{APIVersion: "v1", Kind: "Node", Name: "a"}, Reason: agent.PodsBypassedEvent, LastTimestamp: metav1.Now(),
 	})
 	i := install(c.object, quick)
 	becomes(i, running)
 	told := expectations.Message(ctx, env.Client, i, v1alpha1.AgentsReadyCondition)
-	Eventually(told).Should(ContainSubstring(": 3, on nodes: 1."))
+	Eventually(told).Should(ContainSubstring("3 Pod(s) on 1 Node(s)"))
 	restart()
 	c.look(i)
-	Expect(told(Default)).To(ContainSubstring(": 3, on nodes: 1."))
+	Expect(told(Default)).To(ContainSubstring("3 Pod(s) on 1 Node(s)"))
 })
 
 var _ = Describe("Aether in a workload cluster", func() {
@@ -99,7 +98,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 		Expect(i.Status.Agents).To(Equal(v1alpha1.AgentCount{Desired: ptr.To[int32](1), Ready: ptr.To[int32](1)}))
 		Expect(i.Status.ReadyGeneration).To(Equal(i.Generation))
 		Expect(i.OwnerReferences).To(ConsistOf(HaveField("UID", c.object.UID)))
-		Eventually(expectations.Events(ctx, env.Client, i, v1alpha1.InstalledEvent)).Should(ConsistOf("Aether " + manifests.Release() + " runs on Cluster life"))
+		Eventually(expectations.Events(ctx, env.Client, i, v1alpha1.InstalledEvent)).Should(ConsistOf("Aether " + manifests.Release() + " is running in Cluster life"))
 		c.look(i)
 		Expect(c.look(i)).To(BeEmpty())
 		restart()
@@ -126,17 +125,17 @@ var _ = Describe("Aether in a workload cluster", func() {
 		Expect(c.written()).To(Equal([]string{written}))
 	},
 		Entry("changes a field", agents(), changeImage,
-			"patch daemonsets/aether-agent", `DaemonSet aether-system/aether-agent: put back .*\.image, changed by kubectl-edit$`),
+			"patch daemonsets/aether-agent", `DaemonSet aether-system/aether-agent: restored .*\.image, changed by kubectl-edit$`),
 		Entry("removes a field", expectations.Thorough, guard(), func() { edit(guard(), func(d *appsv1.Deployment) { d.Spec.Template.Spec.Tolerations = nil }) },
-			"patch deployments/aether-guard", `Deployment aether-system/aether-guard: put back .*\.tolerations$`),
+			"patch deployments/aether-guard", `Deployment aether-system/aether-guard: restored .*\.tolerations$`),
 		Entry("scales the guard", expectations.Thorough, guard(), func() {
 			one := &autoscalingv1.Scale{Spec: autoscalingv1.ScaleSpec{Replicas: 1}}
 			Expect(c.Client.SubResource("scale").Update(ctx, guard(), client.WithSubResourceBody(one), client.FieldOwner("kubectl"))).To(Succeed())
-		}, "patch deployments/aether-guard", `Deployment aether-system/aether-guard: put back \.spec\.replicas, changed by kubectl$`),
+		}, "patch deployments/aether-guard", `Deployment aether-system/aether-guard: restored \.spec\.replicas, changed by kubectl$`),
 		Entry("deletes an object", binding(), func() { Expect(c.Client.Delete(ctx, binding())).To(Succeed()) },
-			"patch clusterrolebindings/aether-guard", "ClusterRoleBinding aether-guard: it was deleted"),
+			"patch clusterrolebindings/aether-guard", "ClusterRoleBinding aether-guard: restored after it was deleted"),
 		Entry("takes our label off an object", expectations.Thorough, binding(), func() { edit(binding(), func(b *rbacv1.ClusterRoleBinding) { b.Labels = nil }) },
-			"patch clusterrolebindings/aether-guard", "ClusterRoleBinding aether-guard: .*had lost its label"),
+			"patch clusterrolebindings/aether-guard", "ClusterRoleBinding aether-guard: .*lost its label"),
 	)
 
 	It("is put back ever more seldom where something changes it again and again, which is named", expectations.Thorough, func() {
@@ -150,7 +149,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 		Expect(c.written()).To(HaveLen(4))
 		becomes(i, "False/ChangedByOthers", v1alpha1.AppliedCondition)
 		message := conditions.GetMessage(i, v1alpha1.AppliedCondition)
-		Expect(message).To(MatchRegexp(`^kubectl-edit changes \S+\.image of DaemonSet aether-system/aether-agent again and again, .* spec\.patches of the AetherAddon$`))
+		Expect(message).To(MatchRegexp(`^kubectl-edit keeps changing \S+\.image of DaemonSet aether-system/aether-agent\. Drift correction is backing off, .* spec\.patches of the AetherAddon$`))
 		Eventually(expectations.Events(ctx, env.Client, i, v1alpha1.InstallationFailedEvent)).Should(ConsistOf(message))
 		By("another spec, which does not wait")
 		changeImage()
@@ -276,7 +275,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 		patch(`[{"op": "replace", "path": "/spec/replicas", "value": -1}]`)
 		becomes(i, "False/ApplyFailed")
 		Expect(conditions.GetMessage(i, v1alpha1.ReadyCondition)).To(And(ContainSubstring("Deployment aether-system/aether-guard"), ContainSubstring("spec.replicas")))
-		Eventually(expectations.Events(ctx, env.Client, i, v1alpha1.InstallationFailedEvent)).Should(ConsistOf(HavePrefix("spec.patches[2]"), HavePrefix("The workload cluster refused")))
+		Eventually(expectations.Events(ctx, env.Client, i, v1alpha1.InstallationFailedEvent)).Should(ConsistOf(HavePrefix("spec.patches[2]"), HavePrefix("The workload cluster rejected")))
 	})
 
 	It("says what keeps its Pods from running", expectations.Thorough, func() {
@@ -284,8 +283,8 @@ var _ = Describe("Aether in a workload cluster", func() {
 		By("a namespace that takes no more of them")
 		quota := expectations.Quota(ctx, c.Client, agent.Namespace, "none", corev1.ResourceList{corev1.ResourcePods: resource.MustParse("0")})
 		change(i, func(i *v1alpha1.AetherInstallation) { i.Spec.Images.Agent = broken })
-		Eventually(why).Should(HaveSuffix("; in workload cluster life `kubectl -n aether-system get pods -o wide` shows which"))
-		Eventually(why).Should(HavePrefix(`0 of 1 nodes have the new agent; DaemonSet aether-agent: Error creating: pods "aether-agent" is forbidden: exceeded quota: none`))
+		Eventually(why).Should(HaveSuffix("; for details, run `kubectl -n aether-system get pods -o wide` in workload cluster life"))
+		Eventually(why).Should(HavePrefix(`0 of 1 Nodes have an up-to-date agent; DaemonSet aether-agent: Error creating: pods "aether-agent" is forbidden: exceeded quota: none`))
 		By("an image that nobody has")
 		expectations.Delete(ctx, c.Client, quota)
 		waiting := &corev1.PodList{}
@@ -302,14 +301,22 @@ var _ = Describe("Aether in a workload cluster", func() {
 		Eventually(why).Should(HaveSuffix("; a: image broken cannot be pulled: not found"))
 	})
 
-	It("is done with the rollout once the guard came through the chain of the agents as they are now", func() {
-		DeferCleanup(unchained.Store, false)
-		unchained.Store(true)
+	It("completes a rollout only after the canary and then new guard Pods have started", func() {
+		DeferCleanup(func() { withoutNetwork.Store("") })
+		withoutNetwork.Store(agent.CanaryName)
 		change(i, func(i *v1alpha1.AetherInstallation) { i.Spec.Images.Agent = "next" })
+		canary := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.CanaryName}}
+		Eventually(expectations.Get(ctx, c.Client, canary)).Should(HaveField("Status.Replicas", BeEquivalentTo(1)))
+		Eventually(expectations.Message(ctx, env.Client, i, v1alpha1.ReadyCondition)).Should(HavePrefix("Waiting for an agent to attach the canary Pod"))
+		Expect(i.Status.ReadyGeneration).To(BeNumerically("<", i.Generation))
+
+		withoutNetwork.Store(agent.GuardName)
+		Expect(c.Client.DeleteAllOf(ctx, &corev1.Pod{}, client.InNamespace(agent.Namespace), client.MatchingLabels{agent.NameLabel: agent.CanaryName})).To(Succeed())
 		becomes(i, running, v1alpha1.AgentsReadyCondition)
 		becomes(i, "False/Starting", v1alpha1.GuardReadyCondition)
 		Expect(i.Status.ReadyGeneration).To(BeNumerically("<", i.Generation))
-		unchained.Store(false)
+		Expect(expectations.Gone(ctx, c.Client, canary)(Default)).To(BeTrue())
+		withoutNetwork.Store("")
 		Expect(c.Client.DeleteAllOf(ctx, &corev1.Pod{}, client.InNamespace(agent.Namespace), client.MatchingLabels{agent.NameLabel: agent.GuardName})).To(Succeed())
 		becomes(i, running)
 		Expect(i.Status.ReadyGeneration).To(Equal(i.Generation))
@@ -319,14 +326,9 @@ var _ = Describe("Aether in a workload cluster", func() {
 	It("keeps a change from no other Cluster for a single node that is down, once ten minutes have passed", expectations.Thorough, func() {
 		addNode(one, down, "linux")
 		change(i, func(i *v1alpha1.AetherInstallation) { i.Spec.Images.Agent = "another" })
-		Eventually(expectations.Message(ctx, env.Client, i, v1alpha1.ReadyCondition)).Should(Equal("1 of 2 nodes have no agent that is Ready; down: the Node is not Ready"))
+		Eventually(expectations.Message(ctx, env.Client, i, v1alpha1.ReadyCondition)).Should(Equal("1 of 2 Nodes have no Ready agent; down: the Node is not Ready"))
 		Expect(i.Status.ReadyGeneration).To(BeNumerically("<", i.Generation))
-		edit(agents(), func(ds *appsv1.DaemonSet) {
-			metav1.SetMetaDataAnnotation(&ds.ObjectMeta, "aged", "") // The API server takes times with another change alone.
-			for n := range ds.ManagedFields {
-				ds.ManagedFields[n].Time = &metav1.Time{Time: time.Now().Add(-10 * time.Minute)}
-			}
-		})
+		backdateAgents(10 * time.Minute)
 		Eventually(expectations.Get(ctx, env.Client, i)).Should(HaveField("Status.ReadyGeneration", i.Generation))
 		Expect(conditions.IsTrue(i, v1alpha1.ReadyCondition)).To(BeFalse())
 	})
@@ -397,7 +399,9 @@ var _ = Describe("Aether in a workload cluster", func() {
 	It("has folders cleaned that agents used before, and goes without a trace, at once where no agent ever ran", func() {
 		former := []agent.Folders{{Conf: "/etc/cni/net.d", Bin: "/opt/cni/bin"}}
 		change(i, func(i *v1alpha1.AetherInstallation) { i.Spec.Agent.CNIConfDir = "/etc/cni/other" })
-		Eventually(func(g Gomega) []agent.Folders { return aether.Cleans(expectations.Get(ctx, c.Client, agents())(g)) }).Should(Equal(former), explain(i))
+		Eventually(func(g Gomega) []agent.Folders {
+			return aether.CleanupDirs(expectations.Get(ctx, c.Client, agents())(g))
+		}).Should(Equal(former), explain(i))
 		becomes(i, running)
 		Expect(expectations.Events(ctx, env.Client, i, v1alpha1.DriftCorrectedEvent)(Default)).To(BeEmpty())
 		c.look(i)
@@ -431,7 +435,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 		for n := range nodes.Items {
 			Expect(gate.Tainted(&nodes.Items[n])).To(BeFalse(), nodes.Items[n].Name)
 		}
-		Eventually(expectations.Events(ctx, env.Client, i, v1alpha1.RemovedEvent)).Should(ConsistOf("Aether is gone from Cluster life"))
+		Eventually(expectations.Events(ctx, env.Client, i, v1alpha1.RemovedEvent)).Should(ConsistOf("Aether was uninstalled from Cluster life"))
 
 		By("off the nodes first, then the Pods, then what they needed")
 		place := func(request string) int { return slices.Index(written, request) }

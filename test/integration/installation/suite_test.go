@@ -76,7 +76,7 @@ func startServer(name string) *environment.Workload {
 	Expect(err).NotTo(HaveOccurred())
 	addNode(w, "a", "linux")
 	expectations.RunPods(ctx, w.Client, "a", func(pod *corev1.Pod) bool {
-		return pod.Spec.Containers[0].Image != broken && pod.Spec.NodeName != down && (pod.Spec.HostNetwork || !unchained.Load())
+		return pod.Spec.Containers[0].Image != broken && pod.Spec.NodeName != down && (pod.Spec.HostNetwork || withoutNetwork.Load() != pod.Labels[agent.NameLabel])
 	})
 	return w
 }
@@ -101,8 +101,8 @@ const (
 	down = "down"
 )
 
-// unchained: no Pod starts that needs a network.
-var unchained atomic.Bool
+// withoutNetwork holds the name of a workload whose Pods get no network, and so do not start.
+var withoutNetwork atomic.Value
 
 // cluster is a Cluster that stands for a workload cluster, which is reached through a proxy.
 type cluster struct {

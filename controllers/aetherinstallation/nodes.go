@@ -1,0 +1,197 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package aetherinstallation
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
+)
+
+const (
+	// installedNodesKey is the key in the ApplySet parent that lists the UIDs of the Nodes on which the
+	// installer has started. The list outlives the agent Pods, which a taint can evict.
+	installedNodesKey = "nodes"
+	// installedNodesManager owns installedNodesKey. A separate field manager keeps an earlier release
+	// from removing the key after a rollback.
+	installedNodesManager = v1alpha1.AetherFieldManager + "-nodes"
+
+	// nodeRecheckInterval is the polling interval while a problem depends on Nodes, which are not watched.
+	nodeRecheckInterval = 30 * time.Second
+	// snapshotNodesPerSecond limits the rate of snapshots by cluster size. For example, a cluster of
+	// 1000 Nodes is listed at most every 20 seconds, unless the controller is about to write to it.
+	snapshotNodesPerSecond = 50
+)
+
+// nodeSnapshot holds the Nodes and agent Pods of a workload cluster for the duration of one reconcile.
+type nodeSnapshot struct {
+	nodes []corev1.Node
+	pods  []corev1.Pod
+	// installed holds the UIDs of the Nodes that are known to have the CNI plugin.
+	installed sets.Set[string]
+}
+
+// nodeSummary is the small part of a nodeSnapshot that is kept between reconciles.
+type nodeSummary struct {
+	// resourceVersion is the version of the agent DaemonSet at the time of the snapshot.
+	resourceVersion string
+	// takenAt is the time of the snapshot, and notBefore is the earliest time for the next one.
+	takenAt, notBefore time.Time
+	// lostAgent names the Nodes that have the CNI plugin but can no longer run an agent.
+	lostAgent []string
+	// canaryNodes can run the canary for the agent DaemonSet whose source hash is canaryHash.
+	canaryNodes []string
+	canaryHash  string
+}
+
+// refreshNodesIfDue takes a snapshot if the DaemonSet has changed since the last one. The DaemonSet's
+// status changes whenever a Node gains or loses an agent, so Nodes and Pods need no watches of their own.
+func (r *Reconciler) refreshNodesIfDue(ctx context.Context, s *scope, inv *inventory, healthy bool) error {
+	if !s.deleting {
+		last, ds := s.state.nodes, inv.members[agentsID]
+		recheck := len(last.lostAgent) > 0 && time.Since(last.takenAt) >= nodeRecheckInterval
+		if ds == nil || ds.GetResourceVersion() == last.resourceVersion && !recheck {
+			return nil
+		}
+		delay := time.Until(last.notBefore)
+		if !healthy {
+			delay = max(delay, access.Retry)
+		}
+		if delay > 0 {
+			s.requeueAfter(delay)
+			return nil
+		}
+	}
+	return r.Clusters.Do(ctx, s.key, func(live client.Client) error { return s.refreshNodes(ctx, live, inv) })
+}
+
+// refreshNodes takes a snapshot and updates the summary. It does nothing if this reconcile already has
+// a snapshot for the same version of the DaemonSet.
+func (s *scope) refreshNodes(ctx context.Context, live client.Client, inv *inventory) (err error) {
+	ds, summary := inv.agents(), &s.state.nodes
+	if ds == nil && !s.deleting || ds != nil && s.snapshot != nil && ds.ResourceVersion == summary.resourceVersion {
+		return nil
+	}
+	if s.snapshot, err = takeSnapshot(ctx, live); err != nil || ds == nil {
+		return err
+	}
+	summary.resourceVersion, summary.takenAt = ds.ResourceVersion, time.Now()
+	summary.notBefore = summary.takenAt.Add(time.Duration(len(s.snapshot.nodes)/snapshotNodesPerSecond) * time.Second)
+	summary.lostAgent = s.snapshot.nodesThatLostAgent(ds)
+	if daemonSetProblem(ds) == "" || fewNodesMissing(ds) {
+		summary.canaryNodes, summary.canaryHash = selectCanaryNodes(s.snapshot.pods), sourceHash(ds)
+	}
+	return nil
+}
+
+// takeSnapshot lists the Nodes and agent Pods, and updates the record of Nodes that have the CNI plugin.
+func takeSnapshot(ctx context.Context, live client.Client) (*nodeSnapshot, error) {
+	snapshot := &nodeSnapshot{installed: sets.New[string]()}
+	for page, err := range listPages[corev1.PodList](ctx, live, client.InNamespace(agent.Namespace), client.MatchingLabels{agent.NameLabel: agent.Name}) {
+		if err != nil {
+			return nil, fmt.Errorf("listing agent Pods: %w", err)
+		}
+		for _, pod := range page.Items {
+			pod.ManagedFields = nil
+			snapshot.pods = append(snapshot.pods, pod)
+		}
+	}
+	for page, err := range listPages[corev1.NodeList](ctx, live) {
+		if err != nil {
+			return nil, fmt.Errorf("listing Nodes: %w", err)
+		}
+		for _, node := range page.Items {
+			node.ManagedFields, node.Status = nil, corev1.NodeStatus{}
+			snapshot.nodes = append(snapshot.nodes, node)
+		}
+	}
+	// Read the record from the API server: updating a stale cached copy could drop Nodes from it.
+	stored, err := getParent(ctx, live)
+	if err != nil {
+		return nil, err
+	}
+	recorded := sets.New[string]()
+	if stored != nil {
+		recorded.Insert(splitList(stored.Data[installedNodesKey])...)
+	}
+	started := nodesWithPod(snapshot.pods, func(pod *corev1.Pod) bool { return installerStarted(pod) && !isUninstaller(pod) })
+	for i := range snapshot.nodes {
+		if node := &snapshot.nodes[i]; started.Has(node.Name) || recorded.Has(string(node.UID)) {
+			snapshot.installed.Insert(string(node.UID))
+		}
+	}
+	if stored != nil && !snapshot.installed.Equal(recorded) {
+		_, err = writeParent(ctx, live, parentData(installedNodesKey, strings.Join(sets.List(snapshot.installed), ",")), installedNodesManager)
+	}
+	return snapshot, err
+}
+
+func (n *nodeSnapshot) hasPlugin(node *corev1.Node) bool { return n.installed.Has(string(node.UID)) }
+
+// nodesThatLostAgent returns the Nodes that have the CNI plugin but no agent, and that the DaemonSet
+// no longer targets. The plugin blocks all new Pods on these Nodes.
+func (n *nodeSnapshot) nodesThatLostAgent(ds *appsv1.DaemonSet) []string {
+	var names []string
+	hasAgent := nodesWithPod(n.pods, func(pod *corev1.Pod) bool { return pod.DeletionTimestamp.IsZero() })
+	for i := range n.nodes {
+		if node := &n.nodes[i]; n.hasPlugin(node) && !hasAgent.Has(node.Name) && isExcluded(ds, node) {
+			names = append(names, node.Name)
+		}
+	}
+	return names
+}
+
+// nodesWithPod returns the names of the Nodes that have at least one matching Pod.
+func nodesWithPod(pods []corev1.Pod, matches func(*corev1.Pod) bool) sets.Set[string] {
+	names := sets.New[string]()
+	for i := range pods {
+		if matches(&pods[i]) {
+			names.Insert(pods[i].Spec.NodeName)
+		}
+	}
+	return names
+}
+
+// installerStarted reports whether an agent Pod's init container has started, and so may have written
+// the CNI plugin to the Node.
+func installerStarted(pod *corev1.Pod) bool {
+	return pod.Status.Phase == corev1.PodRunning || slices.ContainsFunc(pod.Status.InitContainerStatuses, func(c corev1.ContainerStatus) bool {
+		// When a Pod is deleted, the kubelet reports containers that never started as terminated, without an ID.
+		neverStarted := c.State.Waiting != nil || c.State.Terminated != nil && c.State.Terminated.Reason == "ContainerStatusUnknown"
+		return !neverStarted || c.RestartCount > 0 || c.ContainerID != ""
+	})
+}
+
+// isUninstaller reports whether an agent Pod removes the CNI plugin instead of installing it.
+func isUninstaller(pod *corev1.Pod) bool {
+	return slices.ContainsFunc(pod.Spec.InitContainers, func(c corev1.Container) bool { return slices.Equal(c.Args, []string{"uninstall"}) })
+}
+
+func hasTerminated(pod *corev1.Pod) bool {
+	return pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed
+}

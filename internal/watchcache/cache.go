@@ -1,0 +1,211 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package watchcache is a low-memory alternative to informers for watching a few objects in many clusters.
+//
+// Hundreds of workload clusters need thousands of watches, most of which are idle for weeks. Informers,
+// or even bare client-go reflectors, would use most of the manager's memory. Here each watch costs one
+// goroutine and a 512-byte buffer.
+//
+// The cache does not paginate, use bookmarks or resume watches: it lists again whenever a watch ends.
+// It keeps serving old data while the API server is unreachable, so callers must check connectivity.
+package watchcache
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
+	utiljson "k8s.io/apimachinery/pkg/util/json"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/apimachinery/pkg/watch"
+	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
+	"k8s.io/client-go/rest"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+// Resource selects the objects of one kind, in all namespaces.
+type Resource struct {
+	// Kind must have a regular plural, because the resource name is derived from it without discovery.
+	Kind schema.GroupVersionKind
+	// LabelSelector restricts the objects that are listed and watched.
+	LabelSelector string
+	// MetadataOnly requests PartialObjectMetadata instead of whole objects.
+	MetadataOnly bool
+}
+
+// Options configure a Cache. All fields are required.
+type Options struct {
+	// Resources lists the kinds to watch. Each kind may appear once.
+	Resources []Resource
+	// Decode converts an object's JSON to the form in which it is cached.
+	Decode func(kind schema.GroupVersionKind, data []byte) (client.Object, error)
+	// OnChange is called after the cache has changed. It must not block.
+	OnChange func()
+	// ConfigValid is called before each list request. The whole cache stops if it returns false.
+	ConfigValid func(context.Context) bool
+}
+
+// Cache holds the watched objects of one API server. It is safe for concurrent use.
+type Cache struct {
+	options     Options
+	restClient  *rest.RESTClient
+	listTimeout time.Duration
+	cancel      context.CancelFunc
+
+	mu      sync.Mutex
+	objects map[schema.GroupVersionKind]map[types.UID]client.Object
+}
+
+// Start returns a Cache that fills in the background. It runs until ctx is done or Stop is called.
+func Start(ctx context.Context, config *rest.Config, options Options) (*Cache, error) {
+	watchConfig := rest.CopyConfig(config)
+	watchConfig.Timeout = 0 // A client timeout would cut watches short. The API server closes them within an hour.
+	watchConfig.NegotiatedSerializer = clientgoscheme.Codecs
+	restClient, err := rest.UnversionedRESTClientFor(watchConfig)
+	if err != nil {
+		return nil, fmt.Errorf("creating the watch client: %w", err)
+	}
+	c := &Cache{
+		options: options, restClient: restClient, listTimeout: config.Timeout,
+		objects: map[schema.GroupVersionKind]map[types.UID]client.Object{},
+	}
+	ctx, c.cancel = context.WithCancel(ctx)
+	for i := range options.Resources {
+		go c.run(ctx, &options.Resources[i])
+	}
+	return c, nil
+}
+
+// Stop closes all watches.
+func (c *Cache) Stop() { c.cancel() }
+
+// HasSynced reports whether every resource has been listed at least once.
+func (c *Cache) HasSynced() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return len(c.objects) == len(c.options.Resources)
+}
+
+// List returns the cached objects of a kind. They are shared and must not be modified.
+func (c *Cache) List(kind schema.GroupVersionKind) []client.Object {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return slices.Collect(maps.Values(c.objects[kind]))
+}
+
+// run lists and watches one resource, and starts over with backoff whenever the watch ends.
+func (c *Cache) run(ctx context.Context, resource *Resource) {
+	defer c.Stop()
+	initialBackoff := wait.Backoff{Duration: time.Second, Factor: 2, Jitter: 1, Steps: 5, Cap: 30 * time.Second}
+	for backoff := initialBackoff; c.options.ConfigValid(ctx); {
+		stream, err := c.listAndWatch(ctx, resource)
+		if err == nil {
+			backoff = initialBackoff
+			for lines := bufio.NewReaderSize(stream, 512); err == nil; err = c.handleNextEvent(resource, lines) {
+				// Block here, not in handleNextEvent, which would double the stack of every idle goroutine.
+				_, _ = lines.Peek(1)
+			}
+			_ = stream.Close()
+		}
+		if ctx.Err() == nil && !errors.Is(err, io.EOF) {
+			ctrl.LoggerFrom(ctx).Error(err, "Failed to watch objects, retrying", "kind", resource.Kind.Kind)
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(backoff.Step()):
+		}
+	}
+}
+
+// newRequest builds a GET request for a resource. If only metadata is needed, it asks for a response
+// of kind metadataKind.
+func (c *Cache) newRequest(resource *Resource, metadataKind string) *rest.Request {
+	root, accept := "/apis", "application/json"
+	if resource.Kind.Group == "" {
+		root = "/api"
+	}
+	if resource.MetadataOnly {
+		accept += ";as=" + metadataKind + ";g=meta.k8s.io;v=v1"
+	}
+	gvr, _ := meta.UnsafeGuessKindToResource(resource.Kind)
+	return c.restClient.Get().AbsPath(root, gvr.Group, gvr.Version, gvr.Resource).
+		SetHeader("Accept", accept).Param("labelSelector", resource.LabelSelector)
+}
+
+// listAndWatch replaces the cached objects of a resource, and returns a stream of later watch events.
+func (c *Cache) listAndWatch(ctx context.Context, resource *Resource) (io.ReadCloser, error) {
+	data, err := c.newRequest(resource, "PartialObjectMetadataList").Timeout(c.listTimeout).DoRaw(ctx)
+	if err != nil {
+		return nil, err
+	}
+	list, objects := &metav1.List{}, map[types.UID]client.Object{}
+	if err := utiljson.Unmarshal(data, list); err != nil {
+		return nil, err
+	}
+	for _, item := range list.Items {
+		o, err := c.options.Decode(resource.Kind, item.Raw)
+		if err != nil {
+			return nil, err
+		}
+		objects[o.GetUID()] = o
+	}
+	c.mu.Lock()
+	c.objects[resource.Kind] = objects
+	c.mu.Unlock()
+	c.options.OnChange()
+	return c.newRequest(resource, "PartialObjectMetadata").Param("watch", "true").Param("resourceVersion", list.ResourceVersion).Stream(ctx)
+}
+
+// handleNextEvent reads one watch event and applies it to the cache.
+func (c *Cache) handleNextEvent(resource *Resource, lines *bufio.Reader) error {
+	line, err := lines.ReadBytes('\n')
+	if err != nil {
+		return err
+	}
+	event := &metav1.WatchEvent{}
+	if err := utiljson.Unmarshal(line, event); err != nil {
+		return err
+	}
+	if event.Type == string(watch.Error) {
+		return fmt.Errorf("the API server closed the watch with an error: %s", event.Object.Raw)
+	}
+	o, err := c.options.Decode(resource.Kind, event.Object.Raw)
+	if err != nil {
+		return err
+	}
+	c.mu.Lock()
+	if event.Type == string(watch.Deleted) {
+		delete(c.objects[resource.Kind], o.GetUID())
+	} else {
+		c.objects[resource.Kind][o.GetUID()] = o
+	}
+	c.mu.Unlock()
+	c.options.OnChange()
+	return nil
+}
