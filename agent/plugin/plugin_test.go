@@ -77,6 +77,8 @@ func TestWithoutAnAgent(t *testing.T) {
 		g.Expect(r.DelNetworkList(t.Context(), r.list, pod)).To(Succeed())
 		g.Expect(os.ReadDir(s.Dir)).To(HaveLen(1))
 		g.Expect(os.Remove(pod.NetNS)).To(Succeed())
+		// The agent trusts a missing network namespace only if it can see that of another Pod.
+		r.pod(t, "default", "cni-0f0f0f0f-0f0f-0f0f-0f0f-0f0f0f0f0f0f")
 		startAgent(t)
 		g.Eventually(func() ([]os.DirEntry, error) { return os.ReadDir(s.Dir) }, "5s").Should(BeEmpty())
 	})

@@ -31,20 +31,26 @@ import (
 // TestParseParentReadsReleasedApplySet checks that the stored format has not changed since the
 // release.
 func TestParseParentReadsReleasedApplySet(t *testing.T) {
-	const hurts = "hurts those who upgrade, or roll back: what is no longer part of Aether stays in their clusters"
+	t.Run("20a59b7", func(t *testing.T) { checkStoredApplySet(t, "applyset.yaml", nil) })
+	t.Run("38af5ea", func(t *testing.T) { checkStoredApplySet(t, "38af5ea/applyset.yaml", []agent.Folders{usual}) })
+}
+
+func checkStoredApplySet(t *testing.T, file string, cniDirs []agent.Folders) {
+	const consequence = "obsolete objects would not be pruned after an upgrade or rollback"
 	g, there := NewWithT(t), &corev1.ConfigMap{}
-	stored, err := os.ReadFile("../../hack/compatibility/released/stored/applyset.yaml")
+	stored, err := os.ReadFile("../../hack/compatibility/released/stored/" + file)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(yaml.UnmarshalStrict(stored, there)).To(Succeed())
+	g.Expect((&inventory{parent: there}).recordedCNIDirs()).To(Equal(cniDirs))
 	p := parseParent(there)
 	g.Expect(p.nodeRecordComplete).To(BeFalse())
-	g.Expect(p.matches(there)).To(BeTrue(), hurts)
-	g.Expect(p.digests).To(HaveKey(objectID(daemonSetKind.GroupKind(), &metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.Name})), hurts)
+	g.Expect(p.matches(there)).To(BeTrue(), consequence)
+	g.Expect(p.digests).To(HaveKey(objectID(daemonSetKind.GroupKind(), &metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.Name})), consequence)
 
 	// Keys that separate field managers own are not part of the parsed content.
 	there.Data[installedNodesKey] = "uid-1,uid-2"
 	there.Data[cniDirsKey] = `[{"conf":"/etc/cni/net.d","bin":"/opt/cni/bin"}]`
-	g.Expect(p.matches(there)).To(BeTrue(), hurts)
+	g.Expect(p.matches(there)).To(BeTrue(), consequence)
 	g.Expect(parseParent(there)).To(Equal(p))
 	g.Expect((&inventory{parent: there}).recordedCNIDirs()).To(HaveLen(1))
 }
