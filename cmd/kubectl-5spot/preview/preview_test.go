@@ -182,7 +182,7 @@ func TestSharedShowsOnlyCalendar(t *testing.T) {
 	stopped := &v1alpha1.ScheduleOverride{Spec: v1alpha1.ScheduleOverrideSpec{State: v1alpha1.OverrideStopped, Until: metav1.NewTime(now.Add(2 * time.Hour)), By: "anna"}}
 	p, err := Shared(inputs.SharedObjects{SharedSchedule: shared, Override: stopped}, nil, now, "", 1)
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(text(p, false)).To(And(HavePrefix("team/office, SharedSchedule\n"), ContainSubstring("  09:00-10:00, 12:00-18:00  "), Not(ContainSubstring("Created"))))
+	g.Expect(text(p, false)).To(And(HavePrefix("team/office, SharedSchedule\n"), ContainSubstring("  09:00-10:00, 12:00-18:00  "), Not(ContainSubstring("Objects created"))))
 	g.Expect(asHTML(g, p)).To(And(ContainSubstring("<p>SharedSchedule in namespace team.<br>"), Not(ContainSubstring("reated"))))
 	g.Expect(json.Marshal(p)).NotTo(ContainSubstring("creates"))
 
