@@ -18,6 +18,7 @@ limitations under the License.
 package controllers
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -52,6 +53,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/exp/pools"
 	"github.com/5spot/cluster-api-addon-provider-5spot/exp/topology"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/feature"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/queue"
@@ -71,6 +73,9 @@ type Options struct {
 	// ClusterCacheClientQPS and ClusterCacheClientBurst limit the rate of requests to each workload cluster.
 	ClusterCacheClientQPS   float32
 	ClusterCacheClientBurst int
+	// AetherImageRegistry is the registry of the Aether images that an AetherAddon does not override. It defaults
+	// to manifests.Source.
+	AetherImageRegistry string
 	// Extension configures the server of the runtime extension.
 	Extension extension.Options
 	// Clock provides the time at which schedules are evaluated. It defaults to the real clock. If it also
@@ -130,6 +135,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 			Clusters:    clusters(controller),
 		}
 	}
+	renderer := aether.NewRenderer(cmp.Or(o.AetherImageRegistry, manifests.Source), manifests.Version)
 	taints := &nodetaints.Reconciler{Client: mgr.GetClient(), Nodes: newKeeper("nodetaints"), Clock: o.Clock, WatchFilterValue: o.WatchFilterValue}
 	all := []namedController{
 		{"scheduledmachine", o.ScheduledMachineConcurrency, &scheduledmachine.Reconciler{
@@ -141,13 +147,14 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		}},
 		{"nodetaints", o.NodeTaintsConcurrency, taints},
 		{"aetheraddon", o.AetherAddonConcurrency, &aetheraddon.Reconciler{
-			Client: mgr.GetClient(), APIReader: mgr.GetAPIReader(), Recorder: recorder, Release: manifests.Release(), WatchFilterValue: o.WatchFilterValue,
+			Client: mgr.GetClient(), APIReader: mgr.GetAPIReader(), Recorder: recorder, WatchFilterValue: o.WatchFilterValue,
+			Renderer: renderer, Release: renderer.Release(),
 			// Long enough for kubectl or a GitOps tool to apply a whole directory of manifests, which may replace one
 			// AetherAddon with another.
 			HandoverTime: 10 * time.Second,
 		}},
 		{"aetherinstallation", o.AetherInstallationConcurrency, &aetherinstallation.Reconciler{
-			Client: mgr.GetClient(), Recorder: recorder, Clusters: clusters("aetherinstallation"), WatchFilterValue: o.WatchFilterValue,
+			Client: mgr.GetClient(), Recorder: recorder, Clusters: clusters("aetherinstallation"), Renderer: renderer, WatchFilterValue: o.WatchFilterValue,
 		}},
 	}
 	if feature.Gates.Enabled(feature.TopologyTaints) {

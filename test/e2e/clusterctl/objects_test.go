@@ -174,7 +174,7 @@ func agentImage() (string, error) {
 // have less of it.
 func installed() map[string]types.UID {
 	GinkgoHelper()
-	all, err := aether.Install(v1alpha1.AetherSpec{})
+	all, err := aether.NewDefaultRenderer().Install(v1alpha1.AetherSpec{})
 	Expect(err).NotTo(HaveOccurred())
 	uids := map[string]types.UID{}
 	for _, o := range all {
