@@ -33,10 +33,7 @@ const versionVariable = "github.com/5spot/cluster-api-addon-provider-5spot/inter
 // compile builds a static, reproducible binary. The binary contains no local paths and no VCS
 // information, and has a build ID only on macOS.
 func compile(ctx context.Context, binary Binary, out string, source Source, platform v1.Platform) error {
-	ldflags := "-s -w"
-	for _, variable := range append([]string{versionVariable}, source.Variables...) {
-		ldflags += fmt.Sprintf(" -X %s=%s", variable, source.Version)
-	}
+	ldflags := fmt.Sprintf("-s -w -X %s=%s", versionVariable, source.Version)
 	// macOS denies local network access to a binary without a UUID, and the linker derives the UUID
 	// from the build ID.
 	if platform.OS != "darwin" {

@@ -69,8 +69,6 @@ type Source struct {
 	// Version is the image version, such as v0.1.0. The manager reports it as its own version and uses
 	// it as the tag of Aether's images. Revision is the Git commit.
 	Version, Revision string
-	// Variables lists additional Go variables to set to Version, for building older releases.
-	Variables []string
 }
 
 // NonRoot is the user for images that do not need root. Distroless images use the same IDs.
