@@ -104,8 +104,9 @@ var _ = Describe("An AetherAddon", Ordered, func() {
 		Eventually(message).Should(MatchRegexp("Aether rejected the canary Pod on Node north: .*read-only file system"))
 		AddReportEntry("the AetherAddon's Ready message", message(Default))
 		Expect(north.state()).To(Equal("False/" + v1alpha1.PodRejectedReason))
-		Expect(expectations.Get(ctx, env.Client, north.installation())(Default).Status.Agents.Ready).To(HaveValue(BeEquivalentTo(1)))
-		Eventually(expectations.Events(ctx, env.Client, north.installation(), v1alpha1.InstallationFailedEvent)).Should(
+		first := expectations.Get(ctx, env.Client, north.installation())(Default)
+		Expect(first.Status.Agents.Ready).To(HaveValue(BeEquivalentTo(1)))
+		Eventually(expectations.Events(ctx, env.Client, first, v1alpha1.InstallationFailedEvent)).Should(
 			ContainElement(ContainSubstring("read-only file system")))
 
 		rejected := north.createPod()
