@@ -1,9 +1,8 @@
-# Small and enforced: what the standard set finds, and what has bitten projects
-# like this one (errors compared or wrapped wrongly, contexts dropped, bodies left
-# open, exported names without a comment).
+# The standard linters, plus checks for common mistakes such as wrongly compared or wrapped errors, unclosed
+# response bodies and undocumented exported names.
 version: "2"
 run:
-  # It compiles everything, with what the suites beside it leave of the machine.
+  # The linter compiles all packages, and may share the CPU with running test suites.
   timeout: 60m
 linters:
   default: standard
@@ -23,12 +22,12 @@ linters:
     dupl:
       threshold: 100
     errcheck:
-      exclude-functions: # What is printed for people may be lost.
+      exclude-functions: # Errors from printing messages can be ignored.
         - fmt.Fprint
         - fmt.Fprintf
         - fmt.Fprintln
     gocritic:
-      disabled-checks: [mapKey] # Tables of bad input have keys with blanks.
+      disabled-checks: [mapKey] # Test tables of invalid input have keys that contain spaces.
     nolintlint:
       require-explanation: true
       require-specific: true
@@ -43,27 +42,27 @@ linters:
   exclusions:
     generated: lax
     rules:
-      # The ginkgo and gomega vocabularies read best unqualified.
+      # Dot imports are conventional for Ginkgo and Gomega.
       - path: _test\.go|test/expectations/
         linters: [revive, staticcheck]
         text: dot.imports
-      # Tables of cases are alike, and are to be read one by one.
+      # Test tables look alike, but each should be readable on its own.
       - path: _test\.go
         linters: [dupl]
-      # A helper of specs takes what the next spec may vary.
+      # Test helpers may have parameters that all current callers set to the same value.
       - path: _test\.go
         linters: [unparam]
-      # Deprecated, and used all the same. Rules, not directives: with some caches the linter
-      # does not find these, and would call a directive unused.
+      # These deprecated APIs are used on purpose. nolint directives would not work: depending on its cache, the
+      # linter misses the deprecation and reports the directive as unused.
       - linters: [staticcheck]
-        text: "SA1019: .*GetEventRecorderFor" # The newer API makes a series of an object's Events and loses all notes but the first.
+        text: "SA1019: .*GetEventRecorderFor" # The newer API merges an object's Events into a series and keeps only the first message.
       - linters: [staticcheck]
-        text: "SA1019: scheme.Builder" # What kubebuilder projects register with.
+        text: "SA1019: scheme.Builder" # Kubebuilder projects register their types with it.
       - path: test/integration/templates/
         linters: [staticcheck]
-        text: "SA1019: .*v1beta1" # That the old version still works is what is tested.
+        text: "SA1019: .*v1beta1" # These tests check that v1beta1 still works.
       - path: hack/dashboards/
         linters: [staticcheck]
-        text: "SA1019: dashboard\\." # Its successor is for Grafana 12 and later.
+        text: "SA1019: dashboard\\." # The replacement requires Grafana 12 or later.
 formatters:
   enable: [gofmt]

@@ -1,6 +1,6 @@
-// Pins what the test harness and the demo build from source: a Kubernetes
-// control plane, etcd, kubeadm, and Cluster API's managers and clusterctl. A
-// module of its own, because k8s.io/kubernetes must never enter the project's graph.
+// This module pins the binaries that the test harness and the demo build from source: the Kubernetes control
+// plane, etcd, kubeadm, Cluster API's managers and clusterctl. It is separate to keep k8s.io/kubernetes out of the
+// main module's dependencies.
 module github.com/5spot/cluster-api-addon-provider-5spot/hack/binaries
 
 go 1.26.0

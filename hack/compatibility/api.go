@@ -29,14 +29,14 @@ import (
 	"golang.org/x/tools/txtar"
 )
 
-// api compares what programs of users' import.
+// api compares the exported Go API of two versions.
 type api struct {
-	// others imports what the declarations mention and do not declare.
+	// others imports the packages that the declarations depend on.
 	others types.Importer
 }
 
-// declarations are those of the packages that users may import, without bodies and without
-// what is not exported: an archive with a file for each package.
+// declarations returns the exported declarations of the public packages, without function bodies, as a txtar
+// archive with one file per package.
 func (a *api) declarations() (string, error) {
 	libraries, _, err := public()
 	if err != nil {
@@ -69,12 +69,13 @@ func declareAll(all []*types.Package) (string, error) {
 	return string(txtar.Format(archive)), nil
 }
 
-// breaks compares two such archives. What the first mentions and is no more is a break, too.
+// breaks returns the incompatible changes between two archives of declarations. These include references from the
+// old API to types that no longer exist.
 func (a *api) breaks(was, is string) ([]string, error) {
 	before, now := newSource(was, a.others), newSource(is, a.others)
 	for _, file := range txtar.Parse([]byte(was)).Files {
 		if now.texts[file.Name] == nil {
-			before.wrong = append(before.wrong, short(file.Name)+": the package is gone")
+			before.wrong = append(before.wrong, short(file.Name)+": the package was removed")
 			continue
 		}
 		old, err := before.Import(file.Name)
@@ -92,15 +93,15 @@ func (a *api) breaks(was, is string) ([]string, error) {
 		}
 	}
 	if len(now.wrong) > 0 {
-		return nil, fmt.Errorf("the declarations of this tree do not compile: %s", strings.Join(now.wrong, "; "))
+		return nil, fmt.Errorf("the declarations of the working tree do not compile: %s", strings.Join(now.wrong, "; "))
 	}
 	return before.wrong, nil
 }
 
-// short is what a package of ours is called in messages.
+// short returns a package path relative to this module, for messages.
 func short(path string) string { return strings.TrimPrefix(path, module+"/") }
 
-// source is a module's API as declarations. What others declare comes from their packages.
+// source imports packages from an archive of declarations, and uses another importer for their dependencies.
 type source struct {
 	texts  map[string][]byte
 	others types.Importer
@@ -132,7 +133,7 @@ func (s *source) Import(path string) (*types.Package, error) {
 	}
 	config := types.Config{Importer: s, Error: func(err error) {
 		var wrong types.Error
-		errors.As(err, &wrong) // It is one, and has a place as well, which says nothing here.
+		errors.As(err, &wrong) // Always succeeds. Only use the message, because the position refers to generated text.
 		s.wrong = append(s.wrong, short(path)+": "+wrong.Msg)
 	}}
 	s.read[path], _ = config.Check(path, files, []*ast.File{file}, nil)

@@ -95,28 +95,28 @@ func TestBreaks(t *testing.T) {
 			{"On(hours", "Off(hours", "lamp: (*Lamp).On: removed"},
 			{"Watts int", "Watts string", "lamp: Lamp.Watts: changed from int to string"},
 			{`= "bright"`, `= "light"`, `lamp: Bright: value changed from "bright" to "light"`},
-			{module + "/lamp", module + "/light", "lamp: the package is gone"},
+			{module + "/lamp", module + "/light", "lamp: the package was removed"},
 			{"Watts int", "Watts, Volts int", ""},
 			{"func New(", "func Old()\n\nfunc New(", ""},
 		}},
 		{"CRDs", definition, definitionBreaks, []change{
-			{"              rooms:", "              doors:", "Lamp v1.spec.rooms is gone"},
-			{"[white, red]", "[white]", "Lamp v1.spec.colour no longer takes red"},
+			{"              rooms:", "              doors:", "Lamp v1.spec.rooms was removed"},
+			{"[white, red]", "[white]", "Lamp v1.spec.colour no longer accepts red"},
 			{"default: white, ", "", "Lamp v1.spec.colour no longer has the default white"},
-			{"- name: v1", "- name: v2", "Lamp v1 is gone\nLamp v1 column Colour is gone"},
-			{"name: Colour", "name: Color", "Lamp v1 column Colour is gone"},
-			{"[lm]", "[]", "Lamp with the short name lm is gone"},
-			{"[all]", "[]", "Lamp in category all is gone"},
-			{"scope: Namespaced", "scope: Cluster", `Lamp as lamps.example.com in scope was "Namespaced" and is "Cluster"`},
-			{"[watts]", "[watts, note]", "Lamp v1.spec.note is required"},
-			{"maximum: 100", "maximum: 60", "Lamp v1.spec.watts has maximum 60"},
-			{"type: integer, ", "type: integer, minimum: 1, ", "Lamp v1.spec.watts has minimum 1"},
-			{"type: integer, ", "type: integer, default: 5, ", "Lamp v1.spec.watts has a default: 5"},
+			{"- name: v1", "- name: v2", "Lamp v1 was removed\nLamp v1 column Colour was removed"},
+			{"name: Colour", "name: Color", "Lamp v1 column Colour was removed"},
+			{"[lm]", "[]", "Lamp short name lm was removed"},
+			{"[all]", "[]", "Lamp category all was removed"},
+			{"scope: Namespaced", "scope: Cluster", `Lamp (lamps.example.com) scope changed from "Namespaced" to "Cluster"`},
+			{"[watts]", "[watts, note]", "Lamp v1.spec.note is now required"},
+			{"maximum: 100", "maximum: 60", "Lamp v1.spec.watts now has maximum 60"},
+			{"type: integer, ", "type: integer, minimum: 1, ", "Lamp v1.spec.watts now has minimum 1"},
+			{"type: integer, ", "type: integer, default: 5, ", "Lamp v1.spec.watts now has a default: 5"},
 			{"nullable: true, ", "", "Lamp v1.spec.note is no longer nullable"},
-			{"items: {type: string}", "items: {type: string, pattern: ^a}", "Lamp v1.spec.rooms[] has another pattern: ^a"},
-			{"maxLength: 9", "enum: [a]", "Lamp v1.spec.note takes nothing any more but [a]"},
+			{"items: {type: string}", "items: {type: string, pattern: ^a}", "Lamp v1.spec.rooms[] has a new pattern: ^a"},
+			{"maxLength: 9", "enum: [a]", "Lamp v1.spec.note now only accepts [a]"},
 			{"{rule: self.watts > 0", "{rule: self.watts > 5", "Lamp v1.spec has a new rule: self.watts > 5"},
-			{"type: integer, ", "type: string, ", "Lamp v1.spec.watts: type was integer and is string"},
+			{"type: integer, ", "type: string, ", "Lamp v1.spec.watts: type changed from integer to string"},
 
 			{"              rooms:", "              size: {type: string, default: big, enum: [big], maxLength: 5}\n              rooms:", ""},
 			{"[white, red]", "[white, red, blue]", ""},
@@ -128,14 +128,14 @@ func TestBreaks(t *testing.T) {
 			{"[lm]", "[lm, la]", ""},
 		}},
 		{"lists", "manager: --a = 1\nmanager: --b\n", gone, []change{
-			{"manager: --b\n", "", "manager: --b is gone"},
-			{"= 1", "= 2", `manager: --a was "1" and is "2"`},
-			{"--b", "--b = 3", `manager: --b was "" and is "3"`},
+			{"manager: --b\n", "", "manager: --b was removed"},
+			{"= 1", "= 2", `manager: --a changed from "1" to "2"`},
+			{"--b", "--b = 3", `manager: --b changed from "" to "3"`},
 			{"manager: --b", "manager: --b\nmanager: --c = 4", ""},
 		}},
 		{"clusterctl variables", "a.yaml NAME\na.yaml SIZE = \"1\"\n", variableBreaks, []change{
-			{"a.yaml NAME\n", "", "a.yaml NAME is gone"},
-			{` = "1"`, "", `a.yaml SIZE was "\"1\"" and is ""`},
+			{"a.yaml NAME\n", "", "a.yaml NAME was removed"},
+			{` = "1"`, "", `a.yaml SIZE changed from "\"1\"" to ""`},
 			{"a.yaml NAME\n", "a.yaml NAME\na.yaml ZONE\n", "a.yaml ZONE is new and has no default"},
 			{"a.yaml NAME\n", "a.yaml NAME\na.yaml ZONE = \"\"\nb.yaml ZONE\n", ""},
 		}},
@@ -173,15 +173,15 @@ func TestMetricsAreReadWhereTheyAreMade(t *testing.T) {
 		"Lamps: lamp_state = gauge is, name, type\nLamps: lamp_watts = gauge colour, room\n"
 	for _, change := range []struct{ from, to, want string }{
 		{"", "", ""},
-		{`"burnt_total"`, `"broken_total"`, "Lamps: lamp_burnt_total is gone"},
-		{`= "lamp"`, `= "light"`, "Lamps: lamp_burnt_total is gone"},
-		{`"why"`, `"cause"`, `Lamps: lamp_burnt_total was "counter why" and is "counter cause"`},
-		{"NewCounterVec", "NewGaugeVec", `Lamps: lamp_burnt_total was "counter why" and is "gauge why"`},
-		{`"version"`, `"release"`, `Lamps: lamp_info was "gauge version" and is "gauge release"`},
-		{`"lamp_watts"`, `"lamp_power"`, "Lamps: lamp_watts is gone"},
-		{`"room", `, "", `Lamps: lamp_watts was "gauge colour, room" and is "gauge colour"`},
-		{"{name: state", "{name: status", "Lamps: lamp_state is gone"},
-		{"labelName: is", "labelName: at", `Lamps: lamp_state was "gauge is, name, type" and is "gauge at, name, type"`},
+		{`"burnt_total"`, `"broken_total"`, "Lamps: lamp_burnt_total was removed"},
+		{`= "lamp"`, `= "light"`, "Lamps: lamp_burnt_total was removed"},
+		{`"why"`, `"cause"`, `Lamps: lamp_burnt_total changed from "counter why" to "counter cause"`},
+		{"NewCounterVec", "NewGaugeVec", `Lamps: lamp_burnt_total changed from "counter why" to "gauge why"`},
+		{`"version"`, `"release"`, `Lamps: lamp_info changed from "gauge version" to "gauge release"`},
+		{`"lamp_watts"`, `"lamp_power"`, "Lamps: lamp_watts was removed"},
+		{`"room", `, "", `Lamps: lamp_watts changed from "gauge colour, room" to "gauge colour"`},
+		{"{name: state", "{name: status", "Lamps: lamp_state was removed"},
+		{"labelName: is", "labelName: at", `Lamps: lamp_state changed from "gauge is, name, type" to "gauge at, name, type"`},
 	} {
 		t.Run(change.from+" becomes "+change.to, func(t *testing.T) {
 			g, file := NewWithT(t), filepath.Join(t.TempDir(), "lamp.go")
@@ -210,14 +210,14 @@ func TestWhatTheAPIMentionsIsGone(t *testing.T) {
 
 func TestBreaksThatAreMeantHaveAReason(t *testing.T) {
 	for _, row := range []struct{ name, list, left, err string }{
-		{"none is meant", "", "a is gone, b is gone", ""},
-		{"one is", "a is gone # nobody had it\n", "b is gone", ""},
-		{"all are", "b is gone # it never worked\na is gone # nobody had it\n", "", ""},
-		{"no reason", "a is gone # \n", "", `"a is gone #" has no reason: write it after a #`},
-		{"no break", "c is gone # nobody had it\n", "", `"c is gone" is no break, or no more: remove the line`},
+		{"none is meant", "", "a was removed, b was removed", ""},
+		{"one is", "a was removed # nobody had it\n", "b was removed", ""},
+		{"all are", "b was removed # it never worked\na was removed # nobody had it\n", "", ""},
+		{"no reason", "a was removed # \n", "", `"a was removed #" has no reason: write it after a #`},
+		{"no break", "c was removed # nobody had it\n", "", `"c was removed" does not match a breaking change: remove the line`},
 	} {
 		t.Run(row.name, func(t *testing.T) {
-			g, breaks := NewWithT(t), map[string]string{"a is gone": "", "b is gone": ""}
+			g, breaks := NewWithT(t), map[string]string{"a was removed": "", "b was removed": ""}
 			if err := excuse(breaks, row.list); row.err != "" {
 				g.Expect(err).To(MatchError(row.err))
 				return

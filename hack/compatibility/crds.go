@@ -30,7 +30,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// definitions are the CRDs.
+// definitions returns all CRDs as one YAML stream.
 func definitions() (string, error) {
 	files, err := filepath.Glob("config/crd/bases/*.yaml")
 	if err != nil {
@@ -42,14 +42,14 @@ func definitions() (string, error) {
 		if err != nil {
 			return "", err
 		}
-		text.Write(data) // Each begins with the line that separates them.
+		text.Write(data) // Each file starts with a document separator.
 	}
 	return text.String(), nil
 }
 
-// definitionBreaks compares CRDs. What is stricter is a break also where Kubernetes lets
-// stored values be that are not changed: rules above them are asked all the same, and who
-// applies the object elsewhere creates it.
+// definitionBreaks returns the incompatible changes between two sets of CRDs. Stricter validation is incompatible
+// despite validation ratcheting, because rules on parent fields still run and users create the same objects in
+// other clusters.
 func definitionBreaks(was, is string) ([]string, error) {
 	before, old, err := describe(was)
 	if err != nil {
@@ -68,7 +68,8 @@ func definitionBreaks(was, is string) ([]string, error) {
 	return breaks, err
 }
 
-// describe has a line for all that CRDs say beside schemas, and those, by kind and version.
+// describe parses CRDs. It returns one line for each property outside the schemas, and the schemas by kind and
+// version.
 func describe(text string) (string, map[string]map[string]any, error) {
 	var lines strings.Builder
 	schemas := map[string]map[string]any{}
@@ -79,15 +80,15 @@ func describe(text string) (string, map[string]map[string]any, error) {
 		}
 		names := crd.Spec.Names
 		tell := func(format string, a ...any) { fmt.Fprintf(&lines, names.Kind+" "+format+"\n", a...) }
-		tell("as %s in scope = %s", crd.Name, crd.Spec.Scope)
+		tell("(%s) scope = %s", crd.Name, crd.Spec.Scope)
 		for _, short := range names.ShortNames {
-			tell("with the short name %s", short)
+			tell("short name %s", short)
 		}
 		for _, category := range names.Categories {
-			tell("in category %s", category)
+			tell("category %s", category)
 		}
 		for label, value := range crd.Labels {
-			tell("with label %s = %s", label, value)
+			tell("label %s = %s", label, value)
 		}
 		for _, version := range crd.Spec.Versions {
 			if !version.Served {
@@ -98,7 +99,7 @@ func describe(text string) (string, map[string]map[string]any, error) {
 				tell("%s column %s = %s", version.Name, column.Name, column.JSONPath)
 			}
 			for _, field := range version.SelectableFields {
-				tell("%s selected by %s", version.Name, field.JSONPath)
+				tell("%s selectable field %s", version.Name, field.JSONPath)
 			}
 			data, err := json.Marshal(version.Schema.OpenAPIV3Schema)
 			if err != nil {
@@ -114,7 +115,7 @@ func describe(text string) (string, map[string]map[string]any, error) {
 	return lines.String(), schemas, nil
 }
 
-// schemaBreaks compares what may stand at a path, and what it means there.
+// schemaBreaks recursively compares two versions of the schema at path and returns the incompatible changes.
 func schemaBreaks(path string, was, is map[string]any) []string {
 	var breaks []string
 	broken := func(format string, a ...any) { breaks = append(breaks, path+fmt.Sprintf(format, a...)) }
@@ -134,7 +135,7 @@ func schemaBreaks(path string, was, is map[string]any) []string {
 				if field, there := fields[name].(map[string]any); there {
 					breaks = append(breaks, schemaBreaks(path+"."+name, properties[name].(map[string]any), field)...)
 				} else {
-					broken(".%s is gone", name)
+					broken(".%s was removed", name)
 				}
 			}
 		case "items", "additionalProperties":
@@ -143,11 +144,11 @@ func schemaBreaks(path string, was, is map[string]any) []string {
 			if is && still {
 				breaks = append(breaks, schemaBreaks(path+"[]", element, other)...)
 			} else {
-				broken(": %s was %v and is %v", keyword, old, current)
+				broken(": %s changed from %v to %v", keyword, old, current)
 			}
 		case "required":
 			for _, name := range added(old, current) {
-				broken(".%v is required", name)
+				broken(".%v is now required", name)
 			}
 		case "x-kubernetes-validations":
 			for _, rule := range added(rules(old), rules(current)) {
@@ -155,19 +156,19 @@ func schemaBreaks(path string, was, is map[string]any) []string {
 			}
 		case "enum":
 			if old == nil {
-				broken(" takes nothing any more but %v", current)
+				broken(" now only accepts %v", current)
 			} else if current != nil {
 				for _, value := range added(current, old) {
-					broken(" no longer takes %v", value)
+					broken(" no longer accepts %v", value)
 				}
 			}
 		case "maximum", "maxLength", "maxItems", "maxProperties":
 			if current != nil && (old == nil || current.(float64) < old.(float64)) {
-				broken(" has %s %v", keyword, current)
+				broken(" now has %s %v", keyword, current)
 			}
 		case "minimum", "minLength", "minItems", "minProperties":
 			if current != nil && (old == nil || current.(float64) > old.(float64)) {
-				broken(" has %s %v", keyword, current)
+				broken(" now has %s %v", keyword, current)
 			}
 		case "nullable", "x-kubernetes-preserve-unknown-fields":
 			if old != nil {
@@ -175,23 +176,23 @@ func schemaBreaks(path string, was, is map[string]any) []string {
 			}
 		case "pattern", "format", "multipleOf", "uniqueItems", "exclusiveMaximum", "exclusiveMinimum", "not", "allOf", "anyOf", "oneOf":
 			if current != nil {
-				broken(" has another %s: %v", keyword, current)
+				broken(" has a new %s: %v", keyword, current)
 			}
-		default: // default, type, and how lists and maps merge.
+		default: // Covers default, type, and the merge strategies of lists and maps.
 			switch {
 			case old == nil:
-				broken(" has a %s: %v", keyword, current)
+				broken(" now has a %s: %v", keyword, current)
 			case current == nil:
 				broken(" no longer has the %s %v", keyword, old)
 			default:
-				broken(": %s was %v and is %v", keyword, old, current)
+				broken(": %s changed from %v to %v", keyword, old, current)
 			}
 		}
 	}
 	return breaks
 }
 
-// added are the elements that the second list has and the first has not.
+// added returns the elements of current that are not in old.
 func added(old, current any) []any {
 	before, _ := old.([]any)
 	now, _ := current.([]any)
@@ -200,7 +201,7 @@ func added(old, current any) []any {
 	})
 }
 
-// rules are what validations ask, without what they say.
+// rules returns the CEL expressions of validations, without their messages.
 func rules(validations any) any {
 	list, _ := validations.([]any)
 	asked := make([]any, len(list))

@@ -108,7 +108,7 @@ func group(keyword, lines string) string {
 	return "\n" + keyword + " (\n" + lines + ")\n"
 }
 
-// exported leaves out what a struct does not export, and its tags, which the CRDs tell.
+// exported removes the unexported fields and the tags from a struct type. The CRD comparison covers the tags.
 func exported(t types.Type) types.Type {
 	s, is := t.(*types.Struct)
 	if !is {
@@ -122,19 +122,20 @@ func exported(t types.Type) types.Type {
 	}
 	shown := types.NewStruct(fields, nil)
 	if types.Comparable(shown) && !types.Comparable(s) {
-		// As it is with what is left out.
+		// An unexported field made the struct incomparable. Add a blank field that has the same effect.
 		never := types.NewArray(types.NewSignatureType(nil, nil, nil, nil, nil, false), 0)
 		shown = types.NewStruct(append(fields, types.NewField(token.NoPos, nil, "_", never, false)), nil)
 	}
 	return shown
 }
 
-// imports are a file's, by the names that they have there.
+// imports maps a file's import names to package paths.
 type imports map[string]string
 
 var version = regexp.MustCompile(`^v\d`)
 
-// name is the package's; another one's of that name, or a version, has its folder before it.
+// name returns a unique import name for p. It prepends parent directory names if the package name is taken or is a
+// version such as v1.
 func (i imports) name(p *types.Package) string {
 	name, folder := p.Name(), path.Dir(p.Path())
 	for version.MatchString(name) || i[name] != "" && i[name] != p.Path() {

@@ -33,10 +33,10 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 )
 
-// is separates a name from what it stands for, in a line of those kinds that are lists.
+// is separates the name from the value in a line of a list.
 const is = " = "
 
-// gone compares two lists. What is new is no break.
+// gone returns the entries of a list that were removed or changed. New entries are compatible.
 func gone(before, now string) ([]string, error) {
 	there := map[string]string{}
 	for line := range strings.Lines(now) {
@@ -47,15 +47,15 @@ func gone(before, now string) ([]string, error) {
 	for line := range strings.Lines(before) {
 		name, value, _ := strings.Cut(strings.TrimSpace(line), is)
 		if current, found := there[name]; !found {
-			breaks = append(breaks, name+" is gone")
+			breaks = append(breaks, name+" was removed")
 		} else if current != value {
-			breaks = append(breaks, fmt.Sprintf("%s was %q and is %q", name, value, current))
+			breaks = append(breaks, fmt.Sprintf("%s changed from %q to %q", name, value, current))
 		}
 	}
 	return breaks, nil
 }
 
-// lines makes a list of what is there.
+// lines formats a map as sorted "name = value" lines.
 func lines(all map[string]string) string {
 	var text strings.Builder
 	for _, name := range slices.Sorted(maps.Keys(all)) {
@@ -64,7 +64,7 @@ func lines(all map[string]string) string {
 	return text.String()
 }
 
-// table lists the first columns of the tables of a page in docs/reference.
+// table returns a function that lists the first columns of the tables on a page in docs/reference.
 func table(page string, columns int) func() (string, error) {
 	return func() (string, error) {
 		rows, err := doctest.Rows(page, columns)
@@ -72,7 +72,7 @@ func table(page string, columns int) func() (string, error) {
 	}
 }
 
-// gates are the manager's feature gates, and whether they are on.
+// gates lists the manager's feature gates and their defaults.
 func gates() (string, error) {
 	all := map[string]string{}
 	for name, gate := range feature.MutableGates.GetAll() {
@@ -81,8 +81,8 @@ func gates() (string, error) {
 	return lines(all), nil
 }
 
-// variables are those that clusterctl puts into the files of a release; one without a default
-// has to be set.
+// variables lists the clusterctl variables in the release files and their defaults. A variable without a default
+// is required.
 func variables() (string, error) {
 	files, err := released()
 	if err != nil {
@@ -104,7 +104,7 @@ func variables() (string, error) {
 	return lines(all), nil
 }
 
-// variableBreaks are also those that have to be set, and were not there.
+// variableBreaks returns the variables that were removed or changed, and new required variables in existing files.
 func variableBreaks(before, now string) ([]string, error) {
 	breaks, err := gone(before, now)
 	for line := range strings.Lines(now) {
@@ -116,15 +116,15 @@ func variableBreaks(before, now string) ([]string, error) {
 	return breaks, err
 }
 
-// released are the files of a release that clusterctl reads.
+// released returns the release files that clusterctl reads, built from the working tree.
 func released() (map[string][]byte, error) {
 	return release.Files(release.Options{Root: ".", Version: release.NextVersion, Registry: manifests.Registry, Tag: release.DevelopmentTag})
 }
 
-// variable is how the name of an environment variable looks in the code.
+// variable matches string literals that look like environment variable names.
 var variable = regexp.MustCompile(`"([A-Z][A-Z0-9]*_[A-Z0-9_]+)"`)
 
-// environment are the variables that our programs read.
+// environment lists the environment variables that the released binaries read.
 func environment() (string, error) {
 	files, err := sources()
 	if err != nil {
@@ -143,7 +143,7 @@ func environment() (string, error) {
 	return lines(all), nil
 }
 
-// names are those of images with their programs, of programs, and of a release's files.
+// names lists the images with their binaries, the installable commands, and the release files.
 func names() (string, error) {
 	all := map[string]string{"release file " + release.PluginFile: ""}
 	for _, image := range image.Release() {
@@ -165,10 +165,10 @@ func names() (string, error) {
 	return lines(all), err
 }
 
-// phony is a line of the Makefile that names targets.
+// phony matches a .PHONY line of the Makefile.
 var phony = regexp.MustCompile(`(?m)^\.PHONY: (.*)$`)
 
-// targets are those of make, whether make help tells of them or no more.
+// targets lists the make targets, including those that make help does not show.
 func targets() (string, error) {
 	data, err := os.ReadFile("Makefile")
 	if err != nil {

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Command compatibility fails where this tree breaks what users of the last release have.
-// That is kept in released/, as text that a review can read.
+// Command compatibility fails if the working tree has a breaking change compared with the last release. The
+// released interfaces are stored as reviewable text in released/.
 package main
 
 import (
@@ -30,42 +30,43 @@ import (
 
 const (
 	folder = "hack/compatibility"
-	// intended has a line for each break that is meant: the break, as it is printed, and why.
+	// intended is the file of accepted breaking changes. Each line has a change, as this command prints it, and a
+	// reason.
 	intended = folder + "/intended.txt"
-	// because separates the two.
+	// because separates a breaking change from its reason.
 	because = " # "
 )
 
-// kind is something that users rely on.
+// kind is a category of public interface, such as flags or metrics.
 type kind struct {
-	// file has its text as it was released.
+	// file is the name of the snapshot in released/.
 	file string
-	// hurts says whom a break hurts, and how.
+	// hurts describes how a breaking change affects users.
 	hurts string
-	// now writes the text of this tree.
+	// now returns a snapshot of the working tree.
 	now func() (string, error)
-	// breaks compares the two texts.
+	// breaks returns the breaking changes between two snapshots.
 	breaks func(was, is string) ([]string, error)
 }
 
 func kinds() []kind {
 	a := &api{}
 	return []kind{
-		{"api.txtar", "whose programs import it: they no longer compile, or do something else", a.declarations, a.breaks},
-		{"crds.yaml", "who have such objects, or apply them: they are refused, or mean something else", definitions, definitionBreaks},
-		{"flags.txt", "who start the program so: it ends with an error, or does something else", table("flags.md", 2), gone},
-		{"gates.txt", "who name it in --feature-gates, or rely on what it does by default", gates, gone},
-		{"variables.txt", "who set it for clusterctl, or leave it out: it is ignored, or asked for", variables, variableBreaks},
-		{"environment.txt", "who set it for a program: it is ignored", environment, gone},
-		{"metrics.txt", "whose dashboards and alerts ask for it: they fall silent", metrics, gone},
-		{"conditions.txt", "whose scripts and alerts wait for it: they wait in vain", table("conditions.md", 1), gone},
-		{"names.txt", "who pull, start or download it by this name", names, gone},
-		{"targets.txt", "whose scripts call it: they fail", targets, gone},
+		{"api.txtar", "Go code that imports the package fails to compile or behaves differently", a.declarations, a.breaks},
+		{"crds.yaml", "existing objects and manifests are rejected or change their meaning", definitions, definitionBreaks},
+		{"flags.txt", "existing command lines fail or behave differently", table("flags.md", 2), gone},
+		{"gates.txt", "installations that set the feature gate or rely on its default break", gates, gone},
+		{"variables.txt", "clusterctl ignores the variable, requires it or uses another default", variables, variableBreaks},
+		{"environment.txt", "the environment variable is ignored", environment, gone},
+		{"metrics.txt", "dashboards and alerts that query the metric get no data", metrics, gone},
+		{"conditions.txt", "scripts and alerts that wait for the condition or reason never see it", table("conditions.md", 1), gone},
+		{"names.txt", "pulling, running or downloading by this name fails", names, gone},
+		{"targets.txt", "scripts that call the make target fail", targets, gone},
 	}
 }
 
 func main() {
-	release := flag.Bool("release", false, "write what this tree has into "+folder+"/released, once it is released")
+	release := flag.Bool("release", false, "save the interfaces of the working tree in "+folder+"/released; use this after a release")
 	flag.Parse()
 	if err := run(*release); err != nil {
 		fmt.Fprintln(os.Stderr, "compatibility:", err)
@@ -100,11 +101,11 @@ func run(release bool) error {
 		return fmt.Errorf("%s: %w", intended, err)
 	}
 	for _, what := range slices.Sorted(maps.Keys(breaks)) {
-		fmt.Fprintf(os.Stderr, "%s%shurts those %s\n", what, because, breaks[what])
+		fmt.Fprintf(os.Stderr, "%s%simpact: %s\n", what, because, breaks[what])
 	}
 	if len(breaks) > 0 {
-		return fmt.Errorf("this tree breaks what was released: let that go on working, with a warning that names its successor; "+
-			"where a break is meant, add its line to %s, with the reason in place of what follows the #", intended)
+		return fmt.Errorf("found breaking changes since the last release; keep the old behavior with a deprecation warning that names the replacement; "+
+			"if a change is intended, add its line to %s and replace the text after the # with the reason", intended)
 	}
 	if !release {
 		return nil
@@ -117,7 +118,8 @@ func run(release bool) error {
 	return os.WriteFile(intended, nil, 0o644)
 }
 
-// excuse takes out of the breaks those that a list gives a reason for.
+// excuse deletes the entries of list from breaks. It returns an error if an entry has no reason or matches no
+// breaking change.
 func excuse(breaks map[string]string, list string) error {
 	for line := range strings.Lines(list) {
 		what, reason, _ := strings.Cut(strings.TrimSpace(line), because)
@@ -125,7 +127,7 @@ func excuse(breaks map[string]string, list string) error {
 			return fmt.Errorf("%q has no reason: write it after a #", what)
 		}
 		if _, found := breaks[what]; !found {
-			return fmt.Errorf("%q is no break, or no more: remove the line", what)
+			return fmt.Errorf("%q does not match a breaking change: remove the line", what)
 		}
 		delete(breaks, what)
 	}

@@ -31,15 +31,15 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// metric is what a program says of one that it makes.
+// metric is the type and the label names of a metric.
 type metric struct {
-	// kind is empty where it is said elsewhere.
+	// kind is the metric type. It is empty if the definition does not specify one.
 	kind   string
 	labels []string
 }
 
-// metrics are those of the reference, as they are made. It is written by hand, so one that is
-// renamed may still stand there.
+// metrics lists the documented metrics that the code defines. The reference page alone is not enough, because it
+// is not generated and may still list a renamed metric.
 func metrics() (string, error) {
 	told, err := table("metrics.md", 2)()
 	if err != nil {
@@ -62,7 +62,7 @@ func metrics() (string, error) {
 	return asMade(told, made), err
 }
 
-// asMade leaves out of a list those that nobody makes, and adds the labels of the others.
+// asMade returns the documented metrics that have a definition, with their types and labels.
 func asMade(told string, made map[string]metric) string {
 	all := map[string]string{}
 	for line := range strings.Lines(told) {
@@ -75,7 +75,7 @@ func asMade(told string, made map[string]metric) string {
 	return lines(all)
 }
 
-// madeBy are the metrics that Go files make with Prometheus' library, by their names.
+// madeBy returns the metrics that Go files define with the Prometheus client library, by name.
 func madeBy(files []string) (map[string]metric, error) {
 	made, parsed, constants := map[string]metric{}, map[string]*ast.File{}, map[string]string{}
 	for _, name := range files {
@@ -110,7 +110,7 @@ func madeBy(files []string) (map[string]metric, error) {
 	return made, nil
 }
 
-// read understands a call of Prometheus' library that makes a metric; any other has no name.
+// read parses a call to a Prometheus metric constructor. It returns an empty name for any other call.
 func read(call *ast.CallExpr, text func(ast.Expr) string) (name string, m metric) {
 	function, is := call.Fun.(*ast.SelectorExpr)
 	if !is || len(call.Args) == 0 {
@@ -121,7 +121,7 @@ func read(call *ast.CallExpr, text func(ast.Expr) string) (name string, m metric
 	if library == nil || library.Name != "prometheus" || !makes {
 		return "", m
 	}
-	if kind == "Desc" { // Its name, what it means, and its labels.
+	if kind == "Desc" { // The arguments are the name, the help text and the labels.
 		return text(call.Args[0]), metric{labels: texts(call.Args[2], text)}
 	}
 	options, is := call.Args[0].(*ast.CompositeLit)
@@ -146,7 +146,7 @@ func read(call *ast.CallExpr, text func(ast.Expr) string) (name string, m metric
 	return strings.Join(slices.DeleteFunc(all, func(part string) bool { return part == "" }), "_"), m
 }
 
-// texts are the elements of a list, or the keys of a map.
+// texts returns the elements of a slice literal or the keys of a map literal.
 func texts(e ast.Expr, text func(ast.Expr) string) []string {
 	list, is := e.(*ast.CompositeLit)
 	if !is {
@@ -162,16 +162,16 @@ func texts(e ast.Expr, text func(ast.Expr) string) []string {
 	return all
 }
 
-// literal is what stands between quotes.
+// literal returns the value of a string literal, or "" for any other expression.
 func literal(e ast.Expr) string {
 	if l, is := e.(*ast.BasicLit); is && l.Kind == token.STRING {
-		text, _ := strconv.Unquote(l.Value) // The parser has read it.
+		text, _ := strconv.Unquote(l.Value) // The parser has validated the literal.
 		return text
 	}
 	return ""
 }
 
-// madeOfObjects are the metrics that kube-state-metrics makes with a configuration.
+// madeOfObjects returns the metrics that a kube-state-metrics configuration defines, by name.
 func madeOfObjects(configuration []byte) (map[string]metric, error) {
 	type labels struct {
 		LabelName      string

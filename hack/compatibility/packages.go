@@ -30,14 +30,14 @@ import (
 	"golang.org/x/tools/go/packages"
 )
 
-// module is ours.
+// module is this repository's module path.
 const module = "github.com/5spot/cluster-api-addon-provider-5spot"
 
-// load has the go command list packages.
+// load loads the packages that match the patterns, and fails if any has errors.
 func load(mode packages.LoadMode, patterns ...string) ([]*packages.Package, error) {
 	all, err := packages.Load(&packages.Config{Mode: packages.NeedName | mode}, patterns...)
 	if err == nil && packages.PrintErrors(all) > 0 {
-		err = errors.New("they have errors")
+		err = errors.New("some packages have errors")
 	}
 	if err != nil {
 		return nil, fmt.Errorf("listing packages: %w", err)
@@ -47,7 +47,7 @@ func load(mode packages.LoadMode, patterns ...string) ([]*packages.Package, erro
 
 var private = regexp.MustCompile(`^` + module + `/(test|hack)/|/internal(/|$)`)
 
-// public are the packages that users import, and the programs that they run.
+// public returns the import paths of the libraries and commands outside test/, hack/ and internal/.
 func public() (libraries, programs []string, err error) {
 	all, err := load(0, "./...")
 	for _, p := range all {
@@ -62,7 +62,7 @@ func public() (libraries, programs []string, err error) {
 	return libraries, programs, err
 }
 
-// sources are the files of this module that our programs are made of.
+// sources returns this module's Go files that are compiled into the public commands.
 func sources() ([]string, error) {
 	_, programs, err := public()
 	if err != nil {
@@ -78,8 +78,8 @@ func sources() ([]string, error) {
 	return files, err
 }
 
-// compiled imports packages from what the compiler wrote of them: those given, and all that
-// they are made of.
+// compiled returns an importer that reads the compiler's export data for the given packages and their
+// dependencies.
 func compiled(paths []string) (types.Importer, error) {
 	all, err := load(packages.NeedExportFile|packages.NeedImports|packages.NeedDeps, paths...)
 	if err != nil {

@@ -1,5 +1,5 @@
-// flannel, for tests in which it networks the Pods of real nodes. A module of its own: its CNI plugin is that
-// of the last release of github.com/containernetworking/plugins that had one, and flannel asks for a later one.
+// This module builds flannel for tests on real nodes. It is separate because it pins the last release of
+// github.com/containernetworking/plugins that included the flannel plugin, while flannel requires a later release.
 module github.com/5spot/cluster-api-addon-provider-5spot/hack/flannel
 
 go 1.26.0
@@ -10,7 +10,7 @@ tool github.com/containernetworking/plugins/plugins/meta/flannel
 
 require github.com/flannel-io/flannel v0.28.4
 
-// With these versions, what was compiled of Kubernetes for hack/binaries serves here as well.
+// These versions match hack/binaries, so that both modules share the build cache for Kubernetes packages.
 require (
 	github.com/Microsoft/go-winio v0.6.2 // indirect
 	github.com/Microsoft/hcsshim v0.14.1 // indirect

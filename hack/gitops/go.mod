@@ -1,5 +1,5 @@
-// What does with objects in Git what Flux and Argo CD do, by their own libraries, for tests. A module of
-// its own: nothing else needs what those require.
+// This module simulates Flux and Argo CD in tests, using their own libraries. It is separate to keep those
+// libraries out of the main module's dependencies.
 module github.com/5spot/cluster-api-addon-provider-5spot/hack/gitops
 
 go 1.26.1
@@ -106,7 +106,7 @@ require (
 	sigs.k8s.io/structured-merge-diff/v6 v6.4.2 // indirect
 )
 
-// Newer than in hack/binaries: without them nearly all of this is compiled before.
+// Exclude versions that are newer than in hack/binaries, so that both modules share most of the build cache.
 exclude (
 	github.com/chai2010/gettext-go v1.0.3
 	github.com/go-errors/errors v1.5.1
@@ -119,5 +119,5 @@ exclude (
 	golang.org/x/time v0.15.0
 )
 
-// k8s.io/kubernetes asks for v0.0.0, which nobody has.
+// k8s.io/kubernetes requires v0.0.0, which does not exist.
 replace k8s.io/kubelet => k8s.io/kubelet v0.36.3

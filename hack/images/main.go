@@ -14,9 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Command images builds the project's container images without a container engine, as
-// `make images`: an OCI image layout and a tar for each platform, and pushes them where
-// a registry is named.
+// Command images builds the project's container images without a container engine. It writes an OCI layout per
+// image and a tar archive per platform, and pushes the images if --push is set. `make images` runs it.
 package main
 
 import (
@@ -46,12 +45,12 @@ type options struct {
 
 func main() {
 	var o options
-	flag.StringVar(&o.out, "out", "bin/images", "folder for the images: NAME/ is an OCI layout, NAME-ARCH.tar is for docker load and ctr images import")
-	flag.StringVar(&o.registry, "registry", manifests.Registry, "registry and path that images are named by")
-	flag.StringVar(&o.tag, "tag", version.Unreleased, "tag, and version in the labels where it is one")
-	flag.StringVar(&o.platforms, "platforms", "linux/amd64,linux/arm64", "platforms, separated by commas")
-	flag.BoolVar(&o.test, "test", false, "build the images that tests use as well")
-	push := flag.Bool("push", false, "push to the registry, with docker's credentials")
+	flag.StringVar(&o.out, "out", "bin/images", "output directory; NAME/ is an OCI layout, and NAME-ARCH.tar is an archive for docker load or ctr images import")
+	flag.StringVar(&o.registry, "registry", manifests.Registry, "registry and path prefix of the image names")
+	flag.StringVar(&o.tag, "tag", version.Unreleased, "image tag; if it is a version, it is also recorded in the image labels")
+	flag.StringVar(&o.platforms, "platforms", "linux/amd64,linux/arm64", "comma-separated list of platforms to build for")
+	flag.BoolVar(&o.test, "test", false, "also build the test images")
+	push := flag.Bool("push", false, "push the images to the registry, using Docker's credentials")
 	flag.Parse()
 
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGINT, syscall.SIGTERM)
@@ -76,7 +75,7 @@ func run(ctx context.Context, o options, push bool) error {
 	for _, spec := range specs {
 		tag, err := name.NewTag(o.registry+"/"+spec.Name+":"+o.tag, name.StrictValidation)
 		if err != nil {
-			return fmt.Errorf("--registry and --tag: %w", err)
+			return fmt.Errorf("invalid --registry or --tag: %w", err)
 		}
 		if err := makeImage(ctx, o.out, spec, source, tag, platforms, push); err != nil {
 			return err
@@ -135,14 +134,14 @@ func parse(list string) ([]v1.Platform, error) {
 			return nil, fmt.Errorf("--platforms: %w", err)
 		}
 		if p.OS != "linux" || p.Architecture == "" {
-			return nil, fmt.Errorf("--platforms: %q is not linux/ARCHITECTURE", text)
+			return nil, fmt.Errorf("--platforms: %q must have the form linux/ARCHITECTURE", text)
 		}
 		platforms = append(platforms, *p)
 	}
 	return platforms, nil
 }
 
-// revision is the commit that is checked out, empty outside a git checkout.
+// revision returns the current commit, or "" outside a Git checkout.
 func revision(ctx context.Context) string {
 	out, _ := exec.CommandContext(ctx, "git", "rev-parse", "--verify", "HEAD").Output()
 	return strings.TrimSpace(string(out))

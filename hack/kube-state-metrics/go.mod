@@ -1,11 +1,11 @@
-// Pins the kube-state-metrics that our configuration for it is tested with. A module of its
-// own: it asks for other versions of what hack/binaries builds.
+// This module pins the kube-state-metrics version that the configuration in templates/metrics is tested with. It
+// is separate because its dependency versions conflict with hack/binaries.
 module github.com/5spot/cluster-api-addon-provider-5spot/hack/kube-state-metrics
 
 go 1.26.0
 
-// With these, and the versions below, what was compiled of Kubernetes for hack/binaries
-// serves here as well.
+// These replacements and the versions below match hack/binaries, so that both modules share the build cache for
+// Kubernetes packages.
 replace (
 	go.yaml.in/yaml/v2 => go.yaml.in/yaml/v2 v2.4.3
 	golang.org/x/time => golang.org/x/time v0.14.0

@@ -1,5 +1,5 @@
-// Pins the providers of others, and Prometheus Operator, whose CRDs the tests of our templates
-// install. Nothing of them is imported, so `go mod tidy` would empty this.
+// This module pins the third-party providers and Prometheus Operator, whose CRDs the template tests install. Do
+// not run `go mod tidy` here: nothing imports these modules, so it would remove them.
 module github.com/5spot/cluster-api-addon-provider-5spot/hack/providers
 
 go 1.26.0

@@ -1,5 +1,5 @@
-// Container runtimes that Debian does not have, for tests on real nodes: containerd 2, with CNI plugins that know CNI 1.1
-// as it does, and the library that chooses the networks of Pods in CRI-O.
+// This module builds container runtimes that Debian does not package, for tests on real nodes: containerd 2,
+// plugins that support CNI 1.1, and CRI-O's network selection library.
 module github.com/5spot/cluster-api-addon-provider-5spot/hack/runtimes
 
 go 1.26.8
@@ -14,7 +14,7 @@ tool (
 
 require github.com/cri-o/ocicni v0.5.1
 
-// With these versions, what was compiled of Kubernetes for hack/binaries serves here as well.
+// These versions match hack/binaries, so that both modules share the build cache for Kubernetes packages.
 require (
 	cyphar.com/go-pathrs v0.2.2 // indirect
 	dario.cat/mergo v1.0.2 // indirect

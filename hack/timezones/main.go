@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Command timezones writes internal/timezone/zoneinfo.zip from Debian's package tzdata, which
-// follows the IANA time zone database within days.
+// Command timezones generates internal/timezone/zoneinfo.zip from Debian's tzdata package, which is updated within
+// days of each IANA release.
 package main
 
 import (
@@ -51,7 +51,7 @@ func run(ctx context.Context) error {
 	}
 	defer func() { _ = os.RemoveAll(temp) }()
 	unpacked := filepath.Join(temp, "tzdata")
-	// Old lists would bring old rules.
+	// Update the package lists to get the latest tzdata.
 	if err := apt.Get(ctx, temp, "update"); err != nil {
 		return err
 	}
@@ -65,11 +65,11 @@ func run(ctx context.Context) error {
 	if err := os.WriteFile(target, data, 0o644); err != nil {
 		return err
 	}
-	fmt.Println(target, "has the rules of", version)
+	fmt.Println(target, "now contains tzdata version", version)
 	return nil
 }
 
-// pack makes an archive of the files of zones, the same one each time.
+// pack returns the tzdata version and a reproducible zip archive of the zone files.
 func pack(folder fs.FS) (version string, data []byte, err error) {
 	source, err := fs.ReadFile(folder, "tzdata.zi")
 	if err != nil {
@@ -78,7 +78,7 @@ func pack(folder fs.FS) (version string, data []byte, err error) {
 	line, _, _ := strings.Cut(string(source), "\n")
 	version, found := strings.CutPrefix(line, "# version ")
 	if !found {
-		return "", nil, fmt.Errorf("tzdata.zi begins with %q: its version was expected", line)
+		return "", nil, fmt.Errorf("expected a version in the first line of tzdata.zi, found %q", line)
 	}
 	var buffer bytes.Buffer
 	archive := zip.NewWriter(&buffer)
@@ -86,7 +86,7 @@ func pack(folder fs.FS) (version string, data []byte, err error) {
 		if err != nil {
 			return err
 		}
-		// Other trees of the same zones.
+		// These directories contain variants of the same zones.
 		if name == "posix" || name == "right" {
 			return filepath.SkipDir
 		}

@@ -1,4 +1,5 @@
-// Pins the generators and the linter, apart from the project's own graph.
+// This module pins the development tools, such as generators and linters, separately from the main module's
+// dependencies.
 module github.com/5spot/cluster-api-addon-provider-5spot/hack/tools
 
 go 1.26.0

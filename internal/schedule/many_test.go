@@ -35,7 +35,7 @@ func TestManySchedules(t *testing.T) {
 	t.Logf("the seed is %s", seed)
 	defer func() {
 		if t.Failed() {
-			t.Log("Alone: go test ./internal/schedule -run '^TestManySchedules$' # begins with the schedule that failed")
+			t.Log("Rerun: go test ./internal/schedule -run '^TestManySchedules$' # begins with the schedule that failed")
 		}
 	}()
 	n, began, told := 0, time.Now(), time.Now()

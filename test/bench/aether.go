@@ -32,13 +32,13 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/nodes"
 )
 
-// soon is how often is asked for what is measured in hundredths of a second.
+// soon is the polling interval for measurements that need a resolution of 10 ms.
 const soon = 5 * time.Millisecond
 
 // starter is a function that starts a cluster without nodes.
 type starter func(context.Context, controlplane.Options) (*cluster.Cluster, error)
 
-// startAether starts a cluster of real nodes, and Aether there. managerArgs are those of
+// startAether starts a cluster with real nodes and installs Aether. managerArgs are passed to
 // kube-controller-manager.
 func startAether(ctx context.Context, start starter, managerArgs []string, names ...string) (_ *cluster.Cluster, _ []*nodes.Node, err error) {
 	setActivity("starting a cluster")
@@ -60,7 +60,7 @@ func startAether(ctx context.Context, start starter, managerArgs []string, names
 		}
 		all = append(all, node)
 	}
-	// The guards are to have a node each.
+	// Wait for all Nodes first, so that the guard replicas are scheduled on different Nodes.
 	for _, name := range names {
 		setActivity("waiting for node %s", name)
 		if err := untilNode(ctx, c.Client, name, "is Ready", util.IsNodeReady); err != nil {
@@ -72,14 +72,14 @@ func startAether(ctx context.Context, start starter, managerArgs []string, names
 	}
 	for _, name := range names {
 		setActivity("waiting for Aether on node %s", name)
-		if err := untilNode(ctx, c.Client, name, "takes pods", isOpen); err != nil {
+		if err := untilNode(ctx, c.Client, name, "has no taints", isOpen); err != nil {
 			return nil, nil, err
 		}
 	}
 	return c, all, nil
 }
 
-// untilNode waits until a Node is there and something is so.
+// untilNode waits until a Node exists and meets the condition.
 func untilNode(ctx context.Context, c client.Client, name, what string, condition func(*corev1.Node) bool) error {
 	return until(ctx, soon, "Node "+name+" "+what, func(ctx context.Context) (bool, error) {
 		node := &corev1.Node{}
@@ -90,5 +90,5 @@ func untilNode(ctx context.Context, c client.Client, name, what string, conditio
 	})
 }
 
-// isOpen says whether a Node takes pods.
+// isOpen reports whether a Node has no taints.
 func isOpen(node *corev1.Node) bool { return len(node.Spec.Taints) == 0 }

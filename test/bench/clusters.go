@@ -55,15 +55,15 @@ func installInClusters(ctx context.Context, n int) (_ []row, err error) {
 	}); err != nil {
 		return nil, err
 	}
-	if err := until(ctx, 100*time.Millisecond, "the manager is connected to all", func(context.Context) (bool, error) {
+	if err := until(ctx, 100*time.Millisecond, "the manager is connected to all Clusters", func(context.Context) (bool, error) {
 		connected := 0
 		for _, s := range shares {
-			// The first tries the kubeconfig, the second the connection.
+			// The first probe validates the kubeconfig, and the second checks the established connection.
 			if s.probes.Load() >= 2 {
 				connected++
 			}
 		}
-		setActivity("the manager is connected to %d of %d", connected, n)
+		setActivity("the manager is connected to %d of %d Clusters", connected, n)
 		return connected == n, nil
 	}); err != nil {
 		return nil, err
@@ -97,7 +97,7 @@ func installInClusters(ctx context.Context, n int) (_ []row, err error) {
 	}, before, after), nil
 }
 
-// startClusters starts one API server and opens its shares.
+// startClusters starts one API server and the given number of virtual clusters on it.
 func startClusters(ctx context.Context, env *environment.Environment, size int) (_ []*share, stop func() error, err error) {
 	server, err := controlplane.Start(ctx, controlplane.Options{Name: "clusters", SharedEtcd: env.Management, Out: os.Stderr})
 	if err != nil {
@@ -147,7 +147,7 @@ func install(ctx context.Context, env *environment.Environment, clusters []*clus
 		return 0, err
 	}
 	began := time.Now()
-	if err := each(len(clusters), "labelling Clusters", func(i int) error {
+	if err := each(len(clusters), "labeling Clusters", func(i int) error {
 		return environment.Edit(ctx, env.Client, clusters[i], func(c *clusterv1.Cluster) { c.Labels = selected })
 	}); err != nil {
 		return 0, err
@@ -159,7 +159,7 @@ func install(ctx context.Context, env *environment.Environment, clusters []*clus
 		return ready == len(clusters) && conditions.IsTrue(addon, v1alpha1.ReadyCondition), err
 	})
 	if err != nil {
-		err = fmt.Errorf("%w; the AetherAddon says: %s", err, conditions.GetMessage(addon, v1alpha1.ReadyCondition))
+		err = fmt.Errorf("%w; the AetherAddon reports: %s", err, conditions.GetMessage(addon, v1alpha1.ReadyCondition))
 	}
 	return time.Since(began), err
 }

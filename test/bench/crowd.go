@@ -49,7 +49,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/versions"
 )
 
-// heartless lets kube-controller-manager do without the heartbeats of Nodes that are objects.
+// heartless stops kube-controller-manager from marking simulated Nodes, which send no heartbeats, as unreachable.
 var heartless = []string{"--node-monitor-grace-period=24h", "--node-startup-grace-period=24h"}
 
 // guardDecisions measures one reconcile of the guard, in a small and in a large cluster.
@@ -94,7 +94,7 @@ func guardDecisions(ctx context.Context, size int) (_ []row, err error) {
 		}
 		known, took = n, nil
 		setActivity("reconciling with %d Nodes", n)
-		if err := until(ctx, 100*time.Millisecond, "the guard knows all agents", func(ctx context.Context) (bool, error) {
+		if err := until(ctx, 100*time.Millisecond, "the guard's cache has all agent Pods", func(ctx context.Context) (bool, error) {
 			pods := &corev1.PodList{}
 			err := manager.GetCache().List(ctx, pods)
 			return len(slices.DeleteFunc(pods.Items, func(pod corev1.Pod) bool { return !isReady(&pod) })) == n, err
@@ -127,7 +127,7 @@ func aetherMemory(ctx context.Context, size int) (_ []row, err error) {
 	if err := startAnew(ctx, c.Client, "real"); err != nil {
 		return nil, err
 	}
-	// Its garbage is part of what the programs need.
+	// Send a heartbeat for each Node, so that the measurement includes the garbage from processing them.
 	if err := each(size-1, "heartbeats", func(i int) error {
 		node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: nodeName(i)}}
 		before := client.MergeFrom(node.DeepCopy())
@@ -144,7 +144,7 @@ func aetherMemory(ctx context.Context, size int) (_ []row, err error) {
 	for _, file := range statuses {
 		fields, err := process.ReadStatus(file)
 		if err != nil {
-			continue // It has ended.
+			continue // The process has exited.
 		}
 		kilobytes, _ := strconv.Atoi(strings.TrimSuffix(fields["VmRSS"], " kB"))
 		resident[fields["Name"]] = max(resident[fields["Name"]], kilobytes)
@@ -157,8 +157,8 @@ func aetherMemory(ctx context.Context, size int) (_ []row, err error) {
 
 func nodeName(i int) string { return fmt.Sprintf("node-%d", i) }
 
-// populate adds Nodes that are objects, and plays their kubelets until each has a Ready agent:
-// the DaemonSet's controller makes the Pods, and the scheduler binds them.
+// populate creates simulated Nodes and waits until each has a Ready agent Pod. The real controllers create and
+// bind the Pods, and this function marks them Ready.
 func populate(ctx context.Context, c client.WithWatch, from, to int) (err error) {
 	kubelets, ctx := errgroup.WithContext(ctx)
 	kubelets.SetLimit(20)
@@ -192,12 +192,12 @@ func populate(ctx context.Context, c client.WithWatch, from, to int) (err error)
 	})
 }
 
-// register is a Node as a kubelet registers it, with as many images as that reports at
-// most, of ordinary length: they are most of a Node.
+// register returns a Node of realistic size. It lists 50 images, the kubelet's default maximum, because images
+// make up most of a Node object.
 func register(name string) *corev1.Node {
 	node := &corev1.Node{
 		ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{corev1.LabelHostname: name, corev1.LabelOSStable: "linux", corev1.LabelArchStable: "amd64"}},
-		// Only the DaemonSet's Pods are to come: none would run.
+		// Keep all Pods except the DaemonSet's away, because the Node cannot run them.
 		Spec: corev1.NodeSpec{Taints: []corev1.Taint{{Key: "example.com/no-kubelet", Effect: corev1.TaintEffectNoSchedule}}},
 		Status: corev1.NodeStatus{
 			Allocatable: corev1.ResourceList{
@@ -216,8 +216,8 @@ func register(name string) *corev1.Node {
 	return node
 }
 
-// startAnew replaces the guards and the agent of a node, so that they start among all
-// others, and waits until their successors are Ready.
+// startAnew deletes the guard and agent Pods on a node and waits until their replacements are Ready. The
+// measurement then includes their startup in a large cluster.
 func startAnew(ctx context.Context, c client.Client, node string) error {
 	setActivity("restarting the guards and the agent")
 	here := client.MatchingFields{"spec.nodeName": node}
@@ -228,7 +228,7 @@ func startAnew(ctx context.Context, c client.Client, node string) error {
 	if err := c.DeleteAllOf(ctx, &corev1.Pod{}, client.InNamespace(agent.Namespace), here); err != nil {
 		return err
 	}
-	return until(ctx, 100*time.Millisecond, "guard and agent are back", func(ctx context.Context) (bool, error) {
+	return until(ctx, 100*time.Millisecond, "the new guard and agent Pods are Ready", func(ctx context.Context) (bool, error) {
 		err := c.List(ctx, pods, client.InNamespace(agent.Namespace), here)
 		return len(pods.Items) == len(old.Items) && !slices.ContainsFunc(pods.Items, func(pod corev1.Pod) bool {
 			return !isReady(&pod) || slices.ContainsFunc(old.Items, func(o corev1.Pod) bool { return o.UID == pod.UID })

@@ -30,8 +30,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/process"
 )
 
-// startFleet starts a management cluster and the manager as users run it: a process of its
-// own with default flags, and the rights that it is installed with.
+// startFleet starts a management cluster, and the manager as a separate process with its default flags and RBAC
+// permissions.
 func startFleet(ctx context.Context, options environment.Options) (_ *environment.Environment, manager *process.Process, err error) {
 	options.ControllerManager, options.Out = true, os.Stderr
 	options.Step = func(what string) { setActivity("starting %s", what) }
@@ -66,9 +66,9 @@ func machinesOf(ctx context.Context, env *environment.Environment, cluster strin
 	return list.Items, err
 }
 
-// untilRunning waits for as many Machines of a Cluster to run.
+// untilRunning waits until n Machines of a Cluster are in the Running phase.
 func untilRunning(ctx context.Context, env *environment.Environment, cluster string, n int, every time.Duration) error {
-	return until(ctx, every, "all Machines run", func(ctx context.Context) (bool, error) {
+	return until(ctx, every, "all Machines are running", func(ctx context.Context) (bool, error) {
 		all, err := machinesOf(ctx, env, cluster)
 		run := 0
 		for i := range all {
@@ -76,7 +76,7 @@ func untilRunning(ctx context.Context, env *environment.Environment, cluster str
 				run++
 			}
 		}
-		setActivity("%d of %d Machines run", run, n)
+		setActivity("%d of %d Machines are running", run, n)
 		return run == n, err
 	})
 }

@@ -38,7 +38,7 @@ func managerMemory(ctx context.Context, n int) (_ []row, err error) {
 		return nil, err
 	}
 	began := time.Now()
-	const atOnce = 250 // With more this machine is so busy that requests time out, and are sent again.
+	const atOnce = 250 // Larger batches overload a small host, so that requests time out and are retried.
 	for made := 0; made < n; made = min(made+atOnce, n) {
 		if err := each(min(atOnce, n-made), "creating ScheduledMachines", func(i int) error {
 			sm := environment.ScheduledMachine("bench", fmt.Sprintf("open-%d", made+i), environment.Taints("bench=yes:NoSchedule"))
@@ -47,7 +47,7 @@ func managerMemory(ctx context.Context, n int) (_ []row, err error) {
 		}); err != nil {
 			return nil, err
 		}
-		// To list thousands of Machines is work for the API server as well.
+		// Poll slowly, because listing thousands of Machines loads the API server.
 		if err := untilRunning(ctx, env, "bench", min(made+atOnce, n), 3*time.Second); err != nil {
 			return nil, err
 		}

@@ -39,7 +39,8 @@ func rebootNodes(ctx context.Context, n int) (_ []row, err error) {
 	}
 	defer func() { err = errors.Join(err, c.Stop()) }()
 	var told durations
-	// later is for how long Pods were bound once the reboot was known, at most.
+	// later is the longest time for which Pods were still bound after a reboot was reported. The key is true for
+	// the leader's node.
 	later := map[bool]time.Duration{}
 	for i := range 2 * n {
 		setActivity("reboot %d of %d", i+1, 2*n)
@@ -66,9 +67,9 @@ func rebootNodes(ctx context.Context, n int) (_ []row, err error) {
 	}, nil
 }
 
-// guardWithStandby waits until there are both guards, and returns the Pod of the one that leads.
+// guardWithStandby waits until both guard replicas are Ready and returns the leader's Pod.
 func guardWithStandby(ctx context.Context, c client.Client) (leader *corev1.Pod, err error) {
-	err = until(ctx, soon, "there are both guards", func(ctx context.Context) (bool, error) {
+	err = until(ctx, soon, "both guard replicas are Ready", func(ctx context.Context) (bool, error) {
 		guards := &appsv1.Deployment{}
 		if err := c.Get(ctx, client.ObjectKey{Namespace: agent.Namespace, Name: agent.GuardName}, guards); err != nil {
 			return false, err

@@ -41,30 +41,28 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/pki"
 )
 
-// share is a part of one API server that looks like an API server of its own, for there is
-// no room for hundreds of them. It has its own address, authority and connections; what a
-// client names has a suffix in the API server, of which the client never learns. Whatever is
-// listed or watched is selected by a label that everything bears which was written here.
+// share is a proxy that presents part of one API server as a separate cluster, because a host cannot run hundreds
+// of API servers. It has its own address, CA and connections. It adds a suffix to names and hides it from clients.
+// It labels the objects that clients write, and filters lists and watches by that label.
 type share struct {
 	name, suffix string
 	config       *rest.Config
 	server       *http.Server
-	// probes and requests are what came from this provider's manager: Cluster API's own is a
-	// client as well.
+	// probes and requests count only the traffic of this provider's manager, not Cluster API's.
 	probes, requests atomic.Int64
 }
 
-// shareLabel says which share an object is in.
+// shareLabel identifies the virtual cluster that an object belongs to.
 const shareLabel = "share"
 
-// serve opens a share of an API server.
+// serve starts a virtual cluster on an API server.
 func serve(of *rest.Config, name string) (*share, error) {
 	upstream, err := url.Parse(of.Host)
 	if err != nil {
 		return nil, err
 	}
-	// With a dialer it has connections of its own. All watches of all shares are more than the
-	// few that clients of one configuration have in common can take.
+	// A custom dialer stops client-go from sharing the transport, whose few connections cannot carry the watches
+	// of all virtual clusters.
 	of = rest.CopyConfig(of)
 	of.Dial = (&net.Dialer{}).DialContext
 	transport, err := rest.TransportFor(of)
@@ -106,7 +104,7 @@ func serve(of *rest.Config, name string) (*share, error) {
 			},
 			Transport:      transport,
 			ModifyResponse: s.answer,
-			FlushInterval:  -1, // Watches are answers without an end.
+			FlushInterval:  -1, // Flush immediately, because watch responses are streams.
 			ErrorLog:       quiet,
 		}),
 		TLSConfig: &tls.Config{
@@ -137,7 +135,7 @@ func (s *share) counted(next http.Handler) http.Handler {
 	})
 }
 
-// own returns the body of a request, with an object in it put into this share.
+// own returns the request body. For a write, it adds the virtual cluster's suffix and label to the object.
 func (s *share) own(r *http.Request) ([]byte, error) {
 	body, err := io.ReadAll(r.Body)
 	if err != nil || !slices.Contains([]string{"create", "update", "patch"}, fault.Describe(r).Verb) {
@@ -145,7 +143,7 @@ func (s *share) own(r *http.Request) ([]byte, error) {
 	}
 	o := &unstructured.Unstructured{}
 	if err := o.UnmarshalJSON(body); err != nil {
-		return nil, fmt.Errorf("only whole objects in JSON can be written here: %w", err)
+		return nil, fmt.Errorf("a virtual cluster only accepts writes of complete JSON objects: %w", err)
 	}
 	if namespace := o.GetNamespace(); namespace != "" {
 		o.SetNamespace(namespace + s.suffix)
@@ -161,10 +159,10 @@ func (s *share) own(r *http.Request) ([]byte, error) {
 	return o.MarshalJSON()
 }
 
-// scoped is a path with a Namespace, or with the name of an object that is in none.
+// scoped matches an API path up to the namespace, or up to the name of a cluster-scoped object.
 var scoped = regexp.MustCompile(`^(/api|/apis/[^/]+)/[^/]+/[^/]+/[^/]+`)
 
-// ask has a request concern this share.
+// ask restricts a request's path and label selector to this virtual cluster.
 func (s *share) ask(r *http.Request) {
 	if verb := fault.Describe(r).Verb; verb == "list" || verb == "watch" {
 		query := r.URL.Query()
@@ -176,7 +174,7 @@ func (s *share) ask(r *http.Request) {
 		r.URL.RawQuery = query.Encode()
 	}
 	r.URL.Path = scoped.ReplaceAllString(r.URL.Path, "${0}"+s.suffix)
-	// Names can be taken out of text alone.
+	// Request uncompressed JSON, because the suffix can only be removed from text.
 	accepted := slices.DeleteFunc(strings.Split(r.Header.Get("Accept"), ","), func(kind string) bool { return !strings.Contains(kind, "json") })
 	if len(accepted) == 0 {
 		accepted = []string{"application/json"}
@@ -185,7 +183,7 @@ func (s *share) ask(r *http.Request) {
 	r.Header.Del("Accept-Encoding")
 }
 
-// answer takes the suffix out of what the API server says.
+// answer removes the name suffix from the response body.
 func (s *share) answer(r *http.Response) error {
 	r.Header.Del("Content-Length")
 	r.ContentLength = -1
@@ -193,7 +191,7 @@ func (s *share) answer(r *http.Response) error {
 	return nil
 }
 
-// lines reads a text line by line, as each event of a watch is one, without some word.
+// lines removes a string from a stream. It reads line by line, because each watch event is one line.
 type lines struct {
 	io.Closer
 	from          *bufio.Reader

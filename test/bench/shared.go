@@ -54,7 +54,7 @@ func editSharedSchedule(ctx context.Context, n int) (_ []row, err error) {
 	}); err != nil {
 		return nil, err
 	}
-	if err := untilAll(ctx, env, "are at rest", atRest); err != nil {
+	if err := untilAll(ctx, env, "ScheduledMachines have a complete status", atRest); err != nil {
 		return nil, err
 	}
 
@@ -63,7 +63,7 @@ func editSharedSchedule(ctx context.Context, n int) (_ []row, err error) {
 	if err := environment.Edit(ctx, env.Client, hours, func(s *v1alpha1.SharedSchedule) { s.Spec = environment.Window(opens, opens.Add(time.Hour)) }); err != nil {
 		return nil, err
 	}
-	if err := untilAll(ctx, env, "have the new times", func(sm *v1alpha1.ScheduledMachine) bool {
+	if err := untilAll(ctx, env, "ScheduledMachines report the new schedule", func(sm *v1alpha1.ScheduledMachine) bool {
 		return knowsEdge(sm) && sm.Status.NextActivation.Time.Equal(opens)
 	}); err != nil {
 		return nil, err

@@ -34,7 +34,7 @@ import (
 // unreachableCluster closes many windows of a cluster that has just become unreachable. It measures how
 // long new Machines of another cluster wait for Cluster API during that time.
 func unreachableCluster(ctx context.Context, n int) (_ []row, err error) {
-	// As many as it is shipped with; tests have fewer.
+	// Restore Cluster API's default concurrency, which the harness lowers.
 	env, _, err := startFleet(ctx, environment.Options{CoreArgs: []string{"--machine-concurrency=100"}})
 	if err != nil {
 		return nil, err
@@ -65,7 +65,7 @@ func unreachableCluster(ctx context.Context, n int) (_ []row, err error) {
 		return env.Client.Create(ctx, environment.ScheduledMachine("well", fmt.Sprintf("well-%d", others)))
 	}
 	const calm = 10
-	if err := until(ctx, time.Second, "Machines are made", func(ctx context.Context) (bool, error) {
+	if err := until(ctx, time.Second, "the baseline ScheduledMachines are created", func(ctx context.Context) (bool, error) {
 		return others == calm, other(ctx)
 	}); err != nil {
 		return nil, err
@@ -80,7 +80,7 @@ func unreachableCluster(ctx context.Context, n int) (_ []row, err error) {
 	}); err != nil {
 		return nil, err
 	}
-	if err := until(ctx, 2*time.Second, "all Machines are gone", func(ctx context.Context) (bool, error) {
+	if err := until(ctx, 2*time.Second, "all Machines are deleted", func(ctx context.Context) (bool, error) {
 		left, err := machinesOf(ctx, env, "down")
 		setActivity("%d of %d Machines are left", len(left), n)
 		return len(left) == 0, errors.Join(err, other(ctx))
@@ -101,8 +101,8 @@ func unreachableCluster(ctx context.Context, n int) (_ []row, err error) {
 	}, nil
 }
 
-// waits are the times from a Machine's creation in the cluster that is well until Cluster API has
-// looked at it, in the order in which it did.
+// waits returns, for each Machine of the healthy cluster, the time from its creation to Cluster API's first status
+// write, in the order of those writes.
 func waits(management *controlplane.ControlPlane) (durations, error) {
 	events, err := management.Audit(func(e controlplane.AuditEvent) bool {
 		return e.Resource == "machines" && e.Write() && e.Code < 300 && strings.HasPrefix(e.Name, "well-")

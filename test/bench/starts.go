@@ -39,10 +39,10 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/nodes"
 )
 
-// without is a RuntimeClass whose pods are networked by a configuration of their own.
+// without is the name of a RuntimeClass whose CNI configuration does not include Aether's plugin.
 const without = "without"
 
-// runtimes are those of containerd, which are the same but for that.
+// runtimes configures two containerd runtimes that differ only in their CNI configuration directory.
 const runtimes = `
 [plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc]
 runtime_type = "io.containerd.runc.v2"
@@ -61,8 +61,8 @@ func startPods(ctx context.Context, n int) (_ []row, err error) {
 	if err := configureWithout(ctx, c.Client, all[0]); err != nil {
 		return nil, err
 	}
-	// Of each class, the time in which containerd made the sandbox, network included, and that
-	// from the pod's creation until the API server knew it to be Ready.
+	// For each RuntimeClass, record how long containerd takes to create the sandbox and its network, and the time
+	// from Pod creation to Ready.
 	sandboxes, readies := map[string]durations{}, map[string]durations{}
 	classes := []string{"", without}
 	for i := range n + 1 {
@@ -72,7 +72,7 @@ func startPods(ctx context.Context, n int) (_ []row, err error) {
 			if err != nil {
 				return nil, err
 			}
-			if i > 0 { // Nothing was in any cache for the first.
+			if i > 0 { // Discard the first round, which runs with cold caches.
 				sandboxes[class], readies[class] = append(sandboxes[class], sandbox), append(readies[class], ready)
 			}
 		}
@@ -86,7 +86,7 @@ func startPods(ctx context.Context, n int) (_ []row, err error) {
 	}, nil
 }
 
-// configureWithout gives the RuntimeClass the node's CNI configuration, less our plugin.
+// configureWithout creates a RuntimeClass that uses the node's CNI configuration without Aether's plugin.
 func configureWithout(ctx context.Context, c client.Client, node *nodes.Node) error {
 	chained, err := os.ReadFile(node.Path("/etc/cni/net.d/10-bridge.conflist"))
 	if err != nil {
@@ -106,7 +106,7 @@ func configureWithout(ctx context.Context, c client.Client, node *nodes.Node) er
 	return c.Create(ctx, &nodev1.RuntimeClass{ObjectMeta: metav1.ObjectMeta{Name: without}, Handler: without})
 }
 
-// start starts a pod and removes it.
+// start creates a Pod, measures its startup and deletes it.
 func start(ctx context.Context, c client.Client, node *nodes.Node, class string) (sandbox, ready time.Duration, err error) {
 	pod := cluster.PodFor(node.Name())
 	if class != "" {
@@ -116,7 +116,7 @@ func start(ctx context.Context, c client.Client, node *nodes.Node, class string)
 	if err := c.Create(ctx, pod); err != nil {
 		return 0, 0, err
 	}
-	if err := until(ctx, soon, "a pod is Ready", func(ctx context.Context) (bool, error) {
+	if err := until(ctx, soon, "the Pod is Ready", func(ctx context.Context) (bool, error) {
 		err := c.Get(ctx, client.ObjectKeyFromObject(pod), pod)
 		return isReady(pod), err
 	}); err != nil {
@@ -126,7 +126,7 @@ func start(ctx context.Context, c client.Client, node *nodes.Node, class string)
 	if err := c.Delete(ctx, pod); err != nil {
 		return 0, 0, err
 	}
-	if err := until(ctx, soon, "a pod is gone", func(ctx context.Context) (bool, error) {
+	if err := until(ctx, soon, "the Pod is deleted", func(ctx context.Context) (bool, error) {
 		err := c.Get(ctx, client.ObjectKeyFromObject(pod), pod)
 		return apierrors.IsNotFound(err), client.IgnoreNotFound(err)
 	}); err != nil {
@@ -136,7 +136,7 @@ func start(ctx context.Context, c client.Client, node *nodes.Node, class string)
 	return sandbox, ready, err
 }
 
-// sandboxTook reads from containerd's log how long it made a pod's sandbox.
+// sandboxTook reads from containerd's log how long it took to create a Pod's sandbox.
 func sandboxTook(node *nodes.Node, pod string) (time.Duration, error) {
 	log, err := os.ReadFile(node.Path("/run/log/" + node.Name() + "-containerd.log"))
 	if err != nil {
@@ -144,7 +144,7 @@ func sandboxTook(node *nodes.Node, pod string) (time.Duration, error) {
 	}
 	lines := regexp.MustCompile(`(?m)^time="([^"]+)" level=info msg="RunPodSandbox for &PodSandboxMetadata\{Name:`+pod+`,.*$`).FindAllSubmatch(log, -1)
 	if len(lines) != 2 {
-		return 0, fmt.Errorf("containerd tried %d times to make the sandbox of pod %s", len(lines)/2, pod)
+		return 0, fmt.Errorf("containerd tried %d times to create the sandbox of Pod %s, expected once", len(lines)/2, pod)
 	}
 	var at [2]time.Time
 	for i, line := range lines {

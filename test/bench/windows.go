@@ -33,7 +33,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
 )
 
-// urgent begins the names of those with the highest priority.
+// urgent is the name prefix of the ScheduledMachines with the highest priority.
 const urgent = "urgent"
 
 // openWindows measures how long it takes to create the Machines of many windows that open at the same
@@ -47,7 +47,7 @@ func openWindows(ctx context.Context, n int) (_ []row, err error) {
 	if _, err := env.AddWorkload(ctx, "bench", controlplane.Options{}); err != nil {
 		return nil, err
 	}
-	// Until then the manager has looked at all, on a slow machine as well.
+	// Leave the manager time to reconcile all ScheduledMachines before the windows open, even on a slow host.
 	edge := time.Now().Add(30*time.Second + time.Duration(n)*100*time.Millisecond).Truncate(time.Minute).Add(time.Minute)
 	if err := each(n, "creating ScheduledMachines", func(i int) error {
 		sm := environment.ScheduledMachine("bench", fmt.Sprintf("other-%d", i))
@@ -59,11 +59,11 @@ func openWindows(ctx context.Context, n int) (_ []row, err error) {
 	}); err != nil {
 		return nil, err
 	}
-	if err := untilAll(ctx, env, "are at rest", atRest); err != nil {
+	if err := untilAll(ctx, env, "ScheduledMachines have a complete status", atRest); err != nil {
 		return nil, err
 	}
 	if !time.Now().Before(edge) {
-		return nil, errors.New("the windows opened before the manager knew of them all: this machine is too busy, try again later")
+		return nil, errors.New("the windows opened before the manager had reconciled all ScheduledMachines; retry when this host is less busy")
 	}
 	if err := until(ctx, time.Second, "all Machines exist", func(ctx context.Context) (bool, error) {
 		if wait := time.Until(edge); wait > 0 {
@@ -99,12 +99,12 @@ func openWindows(ctx context.Context, n int) (_ []row, err error) {
 
 func knowsEdge(sm *v1alpha1.ScheduledMachine) bool { return sm.Status.NextActivation != nil }
 
-// atRest tells whether nothing is left to be said of a new ScheduledMachine.
+// atRest reports whether the controllers have written the complete status of a new ScheduledMachine.
 func atRest(sm *v1alpha1.ScheduledMachine) bool {
 	return knowsEdge(sm) && conditions.IsTrue(sm, v1alpha1.ObjectsValidCondition) && conditions.Has(sm, v1alpha1.NodeTaintedCondition)
 }
 
-// untilAll waits until something is so of all ScheduledMachines.
+// untilAll waits until all ScheduledMachines meet the condition.
 func untilAll(ctx context.Context, env *environment.Environment, what string, condition func(*v1alpha1.ScheduledMachine) bool) error {
 	return until(ctx, 2*time.Second, "all "+what, func(ctx context.Context) (bool, error) {
 		all := &v1alpha1.ScheduledMachineList{}

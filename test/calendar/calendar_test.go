@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package calendar_test looks at the page of `kubectl 5spot preview -o html` in a browser:
-// what is drawn, what a screen reader is told, and where the keyboard gets.
+// Package calendar_test opens the output of `kubectl 5spot preview -o html` in a browser and tests its rendering,
+// screen reader support and keyboard navigation.
 package calendar_test
 
 import (

@@ -175,9 +175,9 @@ var _ = Describe("A window that closes", func() {
 		defer seen.mu.Unlock()
 		Expect(seen.least).To(Equal(1), "one disruption at a time, and one there was")
 		Expect(seen.gone["slow"].Sub(seen.asked["slow"])).To(BeNumerically(">=", full-time.Second), "its whole grace period")
-		Expect(logs["unhurried"].between("asked to end", "ending")).To(BeNumerically(">=", 3*time.Second))
+		Expect(logs["unhurried"].between("received SIGTERM", "exiting")).To(BeNumerically(">=", 3*time.Second))
 		for _, name := range moved {
-			Expect(logs[name].text()).To(ContainSubstring("asked to end"), name)
+			Expect(logs[name].text()).To(ContainSubstring("received SIGTERM"), name)
 		}
 		evicted, err := workload.Audit(func(e controlplane.AuditEvent) bool {
 			return e.Resource == "pods" && e.Subresource == "eviction" && e.Code < 300

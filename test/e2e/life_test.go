@@ -63,7 +63,7 @@ var _ = Describe("A Node in its window", Ordered, func() {
 		// The API server tells times to the second.
 		Expect(time.Since(edited)).To(BeNumerically(">=", patience-time.Second))
 		Eventually(state(intolerant)).Should(Equal("gone"))
-		Expect(log.text()).To(ContainSubstring("asked to end"))
+		Expect(log.text()).To(ContainSubstring("received SIGTERM"))
 		Consistently(state(tolerant)).Should(Equal("ready on lives"))
 	})
 

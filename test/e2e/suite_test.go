@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package e2e_test shows the whole life of a Machine on real nodes: a kubelet and a
-// containerd for each, real pods, Cluster API's own drain.
+// Package e2e_test tests the lifecycle of a ScheduledMachine with real kubelets, containerd and Pods, including
+// Cluster API's drain.
 package e2e_test
 
 import (
@@ -41,7 +41,7 @@ var (
 	ctx      context.Context
 )
 
-func TestE2E(t *testing.T) { expectations.Run(t, "Real nodes") }
+func TestE2E(t *testing.T) { expectations.Run(t, "ScheduledMachine on real nodes") }
 
 var _ = BeforeSuite(func(setup SpecContext) {
 	var begun func() bool

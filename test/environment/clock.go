@@ -24,16 +24,15 @@ import (
 	"k8s.io/utils/clock"
 )
 
-// Clock is the real clock, until it is put forward: time passes on it as it does, and what is
-// due by an instant that it jumped over is done at once, so that nobody waits for an edge. Its
-// zero value is ready for use.
+// Clock runs in real time but can jump forward, so that tests need not wait for a schedule transition. Timers that
+// expire during a jump fire immediately. The zero value is ready to use.
 type Clock struct {
 	mu     sync.Mutex
 	jumps  []jump
 	timers map[*timer]struct{}
 }
 
-// jump says how far ahead a clock is from a real instant on.
+// jump records the clock's offset from real time, and the real time at which the offset took effect.
 type jump struct {
 	at     time.Time
 	offset time.Duration
@@ -41,7 +40,7 @@ type jump struct {
 
 var _ clock.PassiveClock = &Clock{}
 
-// Jump puts the clock forward to an instant, unless that has passed.
+// Jump advances the clock to the given time. It does nothing if that time has passed.
 func (c *Clock) Jump(to time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -50,7 +49,7 @@ func (c *Clock) Jump(to time.Time) {
 	}
 }
 
-// Return puts the clock back to the real time: what is not due yet comes as much later.
+// Return sets the clock back to real time. Pending timers keep their deadlines, so they fire later.
 func (c *Clock) Return() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -67,17 +66,17 @@ func (c *Clock) set(at, to time.Time) {
 	}
 }
 
-// Edge is a full minute some minutes ahead, for a schedule to turn at: time enough to see what
-// is before, and then to Jump.
+// Edge returns a whole minute about 20 minutes ahead, for use as a schedule transition. A test has time to check
+// the state before the transition, and can then call Jump.
 func (c *Clock) Edge() time.Time { return c.Now().Truncate(time.Minute).Add(20 * time.Minute) }
 
-// Now is the time on this clock.
+// Now returns the current time on this clock.
 func (c *Clock) Now() time.Time { return c.Of(time.Now()) }
 
-// Since is the time that passed on this clock.
+// Since returns the time elapsed on this clock since t.
 func (c *Clock) Since(t time.Time) time.Duration { return c.Now().Sub(t) }
 
-// Of is what this clock showed at a real instant, such as that of a request.
+// Of converts a real time, such as the timestamp of a request, to the time that this clock showed then.
 func (c *Clock) Of(real time.Time) time.Time {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -93,14 +92,14 @@ func (c *Clock) of(real time.Time) time.Time {
 	return real
 }
 
-// NewTimer makes a timer that rings when that time has passed on this clock.
+// NewTimer returns a timer that fires after d has elapsed on this clock.
 func (c *Clock) NewTimer(d time.Duration) clock.Timer {
 	t := &timer{Timer: clock.RealClock{}.NewTimer(d), clock: c}
 	t.Reset(d)
 	return t
 }
 
-// timer is a real one, which its clock sets anew when it jumps.
+// timer is a real timer that its Clock resets after each jump.
 type timer struct {
 	clock.Timer
 	clock *Clock

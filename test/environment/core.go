@@ -22,16 +22,16 @@ import (
 	"strings"
 )
 
-// coreLog is the log of Cluster API's core manager of the fleet that was started last.
+// coreLog is the path of the log of Cluster API's core manager in the most recently started environment.
 var coreLog string
 
-// coreTail is how many lines of it are told.
+// coreTail is the maximum number of log lines that HearCore returns.
 const coreTail = 200
 
-// HearCore listens to Cluster API's core manager from now on. What it returns tells the last lines
-// about this fleet: who waits for a Machine mostly waits for that manager, whose log ends with it.
+// HearCore returns a function that reads the last lines that Cluster API's core manager has logged about the test
+// namespace since this call. They often explain a timeout, and the log is deleted when the manager stops.
 func HearCore() (said func() string) {
-	var begun int64 // Where no core manager runs yet.
+	var begun int64 // Stays 0 if the core manager has not started yet.
 	if log, err := os.Stat(coreLog); err == nil {
 		begun = log.Size()
 	}
@@ -42,7 +42,7 @@ func HearCore() (said func() string) {
 		}
 		defer func() { _ = log.Close() }()
 		_, _ = log.Seek(begun, io.SeekStart)
-		said, _ := io.ReadAll(log) // What cannot be read tells nothing.
+		said, _ := io.ReadAll(log) // The log is only a diagnostic aid, so ignore read errors.
 		var ours []string
 		for line := range strings.Lines(string(said)) {
 			if strings.Contains(line, Namespace) {

@@ -14,10 +14,10 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package environment puts a whole fleet together for suites and the demo: a
-// management cluster with Cluster API's core manager, this provider's API and
-// policy and the host provider, any number of workload clusters that are real API
-// servers, and this provider's manager, in the process or as one of its own.
+// Package environment starts the clusters for test suites and the demo. The management cluster has Cluster API's
+// core manager, this provider's CRDs and admission policy, and the host provider from test/infrastructure.
+// Workload clusters are real API servers. This provider's manager runs in the calling process or as a separate
+// process.
 package environment
 
 import (
@@ -47,68 +47,66 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/backend/simulated"
 )
 
-// Namespace is where suites and the demo put their objects. A fleet that shares its management
-// cluster has one of its own there, from Start on.
+// Namespace holds the objects of suites and the demo. If the management cluster is shared, Start sets it to a
+// unique name.
 var Namespace = "default"
 
-// Options says what a management cluster consists of.
+// Options configures the management cluster.
 type Options struct {
-	// Shared says that others may use the management cluster at the same time, where a runner of
-	// tests offers one (see Host). It has all that these options can ask for, so the others are
-	// for when there is none.
+	// Shared uses the test runner's shared management cluster if there is one (see Host). That cluster has
+	// kube-controller-manager and all the feature gates that tests need, so those options only apply if there is
+	// none.
 	Shared bool
 	// ControllerManager runs kube-controller-manager in the management cluster, for
 	// garbage collection by owner references.
 	ControllerManager bool
-	// WithoutRules installs the API without validation rules and without the
-	// admission policy, as an old or a careless installation would have it.
+	// WithoutRules installs the CRDs without validation rules and omits the admission policy, to simulate an
+	// outdated or incomplete installation.
 	WithoutRules bool
-	// CoreFeatureGates are set on or off in Cluster API's core manager.
+	// CoreFeatureGates enables or disables feature gates of Cluster API's core manager.
 	CoreFeatureGates map[string]bool
-	// CoreUnlimited is capi.Options.Unlimited: not for a fleet with a topology.
+	// CoreUnlimited sets capi.Options.Unlimited. Do not use it with Clusters that have a managed topology.
 	CoreUnlimited bool
-	// CoreLean is capi.Options.Lean. What people look at, and what is measured, has Cluster API as shipped.
+	// CoreLean sets capi.Options.Lean. The demo and benchmarks leave it false to run Cluster API unmodified.
 	CoreLean bool
 	// CoreArgs is capi.Options.ExtraArgs.
 	CoreArgs []string
 	// CoreProxy is capi.Options.Proxy.
 	CoreProxy string
-	// Kubeadm runs Cluster API's kubeadm bootstrap provider, for Machines with a KubeadmConfig. It
-	// takes some seconds, so a management cluster that is shared does not have it.
+	// Kubeadm runs Cluster API's kubeadm bootstrap provider, for Machines with a KubeadmConfig. The shared
+	// management cluster does not run it, because it takes several seconds to start.
 	Kubeadm bool
-	// Nodes lets HostMachines be real nodes of this machine, of workload clusters that
-	// AddNodeWorkload made.
+	// Nodes lets HostMachines run as real nodes on this host, in workload clusters created with AddNodeWorkload.
 	Nodes bool
-	// Images are the names of this provider's images that real nodes have, under the tags
-	// of our manifests.
+	// Images names the images of this provider to preload on real nodes, with the tags that the manifests use.
 	Images []string
-	// Out receives the progress of building binaries; os.Stderr where nil.
+	// Out receives build progress. It defaults to os.Stderr.
 	Out io.Writer
-	// Step, where set, is told what begins.
+	// Step, if set, is called with the name of each component before it starts.
 	Step func(what string)
 }
 
-// Environment is a running fleet.
+// Environment is a running management cluster with its workload clusters.
 type Environment struct {
 	// Management is the management cluster.
 	Management *controlplane.ControlPlane
-	// Core is Cluster API's core manager, where the management cluster is not shared.
+	// Core is Cluster API's core manager. It is nil if the management cluster is shared.
 	Core *capi.Manager
-	// Client is an administrator's, uncached.
+	// Client is an uncached admin client.
 	Client client.WithWatch
 	// Backend drives the simulated machines.
 	Backend *simulated.Backend
-	// Kubelets drives the real nodes, where Options asks for them.
+	// Kubelets controls the real nodes. It is nil unless Options.Nodes is true.
 	Kubelets *kubelet.Backend
 
 	ctx     context.Context
 	options Options
-	// only is the one namespace that the controllers of this fleet look at; empty means all.
+	// only restricts this environment's controllers to one namespace. If it is empty, they watch all namespaces.
 	only  string
 	stops stops.Stack
 }
 
-// Start brings up a management cluster. It ends with Stop, or when ctx is done.
+// Start starts a management cluster, which runs until Stop is called or ctx is done.
 func Start(ctx context.Context, options Options) (_ *Environment, err error) {
 	if options.Out == nil {
 		options.Out = os.Stderr
@@ -140,7 +138,8 @@ func Start(ctx context.Context, options Options) (_ *Environment, err error) {
 	return e, e.startHostProvider("")
 }
 
-// startManagement starts a management cluster, all but its providers' controllers.
+// startManagement starts the control plane and Cluster API's managers, and installs the CRDs. It does not start
+// the controllers of this provider or the host provider.
 func (e *Environment) startManagement(ctx context.Context, options Options) (err error) {
 	options.Step("management cluster: etcd and kube-apiserver")
 	e.Management, err = controlplane.Start(ctx, controlplane.Options{
@@ -173,34 +172,34 @@ func (e *Environment) startManagement(ctx context.Context, options Options) (err
 	return e.installAPI(ctx)
 }
 
-// NewScheme holds the types of this provider, of the host provider and of kubeadm's.
+// NewScheme returns a scheme with the types of this provider, the host provider and the kubeadm bootstrap
+// provider.
 func NewScheme() *runtime.Scheme {
 	scheme := controllers.NewScheme()
 	if err := errors.Join(infrastructure.AddToScheme(scheme), bootstrapv1.AddToScheme(scheme)); err != nil {
-		panic(err) // A type that cannot be registered is a mistake in the program.
+		panic(err) // Registration only fails because of a programming error.
 	}
 	return scheme
 }
 
 func (e *Environment) onStop(stop func() error) { e.stops.Push(stop) }
 
-// Stop ends everything, the last started first.
+// Stop stops all components in the reverse order of their start.
 func (e *Environment) Stop() error {
 	return e.stops.Stop()
 }
 
-// Workload is a workload cluster: a control plane and the Cluster that stands for it.
+// Workload is a workload cluster's control plane and its Cluster object.
 type Workload struct {
 	*controlplane.ControlPlane
-	// Client is an administrator's, uncached.
+	// Client is an uncached admin client.
 	Client client.WithWatch
 	// Cluster is the object in the management cluster.
 	Cluster *clusterv1.Cluster
 }
 
-// AddWorkload starts a workload cluster and registers it as a Cluster whose
-// machines come from the host provider. All share one etcd process with the
-// management cluster unless they need outages of their own.
+// AddWorkload starts a workload cluster and creates a Cluster for it that uses the host provider. The cluster
+// shares the management cluster's etcd.
 func (e *Environment) AddWorkload(ctx context.Context, name string, options controlplane.Options) (*Workload, error) {
 	w, err := e.startWorkload(ctx, name, options)
 	if err != nil {
@@ -215,7 +214,7 @@ func (e *Environment) AddWorkload(ctx context.Context, name string, options cont
 	return w, err
 }
 
-// startWorkload starts the API server alone.
+// startWorkload starts a workload cluster's control plane without creating a Cluster object.
 func (e *Environment) startWorkload(ctx context.Context, name string, options controlplane.Options) (*Workload, error) {
 	options.Name, options.Out = name, e.options.Out
 	options.SharedEtcd = e.Management
@@ -231,7 +230,7 @@ func (e *Environment) startWorkload(ctx context.Context, name string, options co
 	return w, nil
 }
 
-// Register makes a Cluster for an API server that is reached with cfg.
+// Register creates a Cluster for the API server that cfg points to.
 func (e *Environment) Register(ctx context.Context, name string, cfg *rest.Config) (*clusterv1.Cluster, error) {
 	kubeconfig, err := e.Management.Kubeconfig(cfg)
 	if err != nil {

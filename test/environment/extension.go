@@ -30,12 +30,11 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/workdir"
 )
 
-// ExtensionHost is by what name Cluster API calls the extension of a manager that is installed.
+// ExtensionHost is the DNS name at which Cluster API calls the runtime extension of an installed manager.
 const ExtensionHost = config.NamePrefix + "webhook-service." + config.Namespace + ".svc"
 
-// Extended makes a ClusterClass take in this provider's runtime extension, for AddClass. A
-// manager has to run that was started while the gate RuntimeExtension was on, and Cluster
-// API's core needs the gate RuntimeSDK.
+// Extended is an option for AddClass that adds this provider's runtime extension to a ClusterClass. It needs a
+// running manager with the RuntimeExtension feature gate, and Cluster API's RuntimeSDK feature gate.
 func Extended(class *clusterv1.ClusterClass) {
 	class.Spec.Patches = append(class.Spec.Patches, clusterv1.ClusterClassPatch{
 		Name: extension.Name,
@@ -47,8 +46,8 @@ func Extended(class *clusterv1.ClusterClass) {
 	})
 }
 
-// ExtensionOptions are for a manager in this process: its runtime extension is on a port of its
-// own, and not behind a Service. The function releases what they claim.
+// ExtensionOptions returns options that serve an in-process manager's runtime extension on a local port instead of
+// behind a Service. release frees the port and deletes the certificates.
 func ExtensionOptions() (o extension.Options, release func() error, err error) {
 	var claimed stops.Stack
 	defer func() {

@@ -37,22 +37,22 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure"
 )
 
-// ManagerOptions says how this provider's manager runs within the process.
+// ManagerOptions configures the in-process manager.
 type ManagerOptions struct {
-	// Clock is what schedules are read by, and delays, where it makes timers, as Clock does;
-	// nil means the real clock.
+	// Clock is used to evaluate schedules and, if it can create timers, for requeue delays. It defaults to the
+	// real clock.
 	Clock clock.PassiveClock
-	// Ended is told why, where the manager ends without being stopped.
+	// Ended, if set, is called with the error when the manager exits unexpectedly.
 	Ended func(error)
 }
 
-// ManagerAgent begins the user agent of each manager that StartManager runs.
+// ManagerAgent is the user agent prefix of each manager that StartManager runs.
 const ManagerAgent = "5spot-in-process"
 
 var managers atomic.Int64
 
-// StartManager runs this provider's manager in this process, with the rights that it is
-// installed with. The function it returns stops it and waits until it has; it may be called twice.
+// StartManager runs this provider's manager in this process, with the RBAC permissions of a real installation.
+// stop waits for the manager to exit and is idempotent.
 func (e *Environment) StartManager(options ManagerOptions) (stop func() error, err error) {
 	cfg, err := e.ManagerConfig()
 	if err != nil {
@@ -120,14 +120,14 @@ func (e *Environment) startHostProvider(namespace string) error {
 	return nil
 }
 
-// managerBinary is the manager as its sources are, looked at once for each process that asks.
+// managerBinary builds the manager from the current sources, once per process, and returns its path.
 var managerBinary = sync.OnceValues(func() (string, error) {
 	dir, err := binaries.Ensure(context.Background(), os.Stderr, binaries.Manager)
 	return dir.Path(binaries.Manager), err
 })
 
-// StartManagerProcess runs this provider's manager as users run it, in a process of its own. It
-// reaches the management cluster with cfg, as through a proxy; nil is the way that StartManager has.
+// StartManagerProcess runs this provider's manager as a separate process. cfg configures its access to the
+// management cluster, for example through a proxy, and defaults to ManagerConfig.
 func (e *Environment) StartManagerProcess(ctx context.Context, cfg *rest.Config, args ...string) (*process.Process, error) {
 	path, err := managerBinary()
 	if err != nil {
@@ -136,7 +136,7 @@ func (e *Environment) StartManagerProcess(ctx context.Context, cfg *rest.Config,
 	return e.StartProgram(ctx, path, cfg, args...)
 }
 
-// StartProgram is StartManagerProcess with a manager that was built in another way.
+// StartProgram is like StartManagerProcess, but runs the manager binary at path.
 func (e *Environment) StartProgram(ctx context.Context, path string, cfg *rest.Config, args ...string) (*process.Process, error) {
 	if cfg == nil {
 		var err error

@@ -30,7 +30,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/backend/kubelet"
 )
 
-// startNetwork makes the network that real nodes are on, and the images that they run.
+// startNetwork creates the network for real nodes and builds their images.
 func (e *Environment) startNetwork(ctx context.Context) error {
 	network, err := nodes.NewNetwork(ctx, e.options.Out)
 	if err != nil {
@@ -54,7 +54,7 @@ func (e *Environment) startNetwork(ctx context.Context) error {
 	return nil
 }
 
-// backends are what makes HostMachines.
+// backends returns the backends that provision HostMachines.
 func (e *Environment) backends() backend.Backend {
 	all := backend.ByType{infrav1.SimulatedBackend: e.Backend}
 	if e.Kubelets != nil {
@@ -63,8 +63,8 @@ func (e *Environment) backends() backend.Backend {
 	return all
 }
 
-// AddNodeWorkload starts a workload cluster that real nodes can join, with a controller
-// manager and a scheduler, as AddWorkload does.
+// AddNodeWorkload is like AddWorkload, but real nodes can join the cluster, and it runs kube-controller-manager
+// and kube-scheduler.
 func (e *Environment) AddNodeWorkload(ctx context.Context, name string, options controlplane.Options) (*Workload, error) {
 	options.Address = e.Kubelets.Network.Address()
 	options.ControllerManager, options.Scheduler, options.Kubeadm = true, true, e.options.Kubeadm

@@ -34,9 +34,8 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// ScheduledMachine returns one for a cluster, with a host machine that is Ready as
-// soon as it joins and a window that is always open; each change makes it what the
-// caller needs.
+// ScheduledMachine returns a ScheduledMachine for a Cluster, with the changes applied. By default, its schedule is
+// always active and its Node is Ready as soon as it joins.
 func ScheduledMachine(cluster, name string, changes ...func(*v1alpha1.ScheduledMachine)) *v1alpha1.ScheduledMachine {
 	sm := &v1alpha1.ScheduledMachine{
 		ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: name},
@@ -56,35 +55,35 @@ func ScheduledMachine(cluster, name string, changes ...func(*v1alpha1.ScheduledM
 	return sm
 }
 
-// Embedded is an embedded object.
+// Embedded returns an EmbeddedObject with the given JSON spec.
 func Embedded(apiVersion, kind, spec string) *v1alpha1.EmbeddedObject {
 	return &v1alpha1.EmbeddedObject{APIVersion: apiVersion, Kind: kind, Spec: runtime.RawExtension{Raw: []byte(spec)}}
 }
 
-// Taints declares nodeTaints, each written as kubectl does: key=value:Effect.
+// Taints returns a change that sets spec.nodeTaints from kubectl's key=value:Effect syntax.
 func Taints(texts ...string) func(*v1alpha1.ScheduledMachine) {
 	return func(sm *v1alpha1.ScheduledMachine) { sm.Spec.NodeTaints = ParseTaints(texts...) }
 }
 
-// AlwaysOpen is a schedule whose window never closes.
+// AlwaysOpen returns a schedule that is always active.
 func AlwaysOpen() v1alpha1.Schedule {
 	return v1alpha1.Schedule{Windows: []v1alpha1.Window{{Days: []string{"mon-sun"}, Start: "00:00", End: "00:00"}}}
 }
 
-// NeverOpen is a schedule whose window is closed for as long as a test may run.
+// NeverOpen returns a schedule that was only active in the past.
 func NeverOpen() v1alpha1.Schedule {
 	return v1alpha1.Schedule{Exceptions: []v1alpha1.Exception{{From: "2000-01-01", To: "2000-01-01", Active: ptr.To(true)}}}
 }
 
-// Window is a schedule that is open daily from one instant to another, both on a
-// full minute, in UTC.
+// Window returns a schedule that is active daily between two times of day, in UTC and truncated to minutes.
 func Window(from, to time.Time) v1alpha1.Schedule {
 	return v1alpha1.Schedule{Windows: []v1alpha1.Window{{
 		Days: []string{"mon-sun"}, Start: from.UTC().Format("15:04"), End: to.UTC().Format("15:04"),
 	}}}
 }
 
-// Override has a ScheduledMachine run, or not, until an instant, as somebody wrote it by hand.
+// Override returns a ScheduleOverride that starts or stops a ScheduledMachine until the given time, as a user
+// would write it without the plugin.
 func Override(sm *v1alpha1.ScheduledMachine, state v1alpha1.OverrideState, until time.Time) *v1alpha1.ScheduleOverride {
 	return &v1alpha1.ScheduleOverride{
 		ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: sm.Name + v1alpha1.ScheduledMachineOverrideSuffix},
@@ -92,7 +91,7 @@ func Override(sm *v1alpha1.ScheduledMachine, state v1alpha1.OverrideState, until
 	}
 }
 
-// ParseTaints reads key=value:Effect and key:Effect.
+// ParseTaints parses taints in the form key=value:Effect or key:Effect.
 func ParseTaints(texts ...string) []v1alpha1.NodeTaint {
 	taints := make([]v1alpha1.NodeTaint, 0, len(texts))
 	for _, text := range texts {
@@ -102,17 +101,17 @@ func ParseTaints(texts ...string) []v1alpha1.NodeTaint {
 	return taints
 }
 
-// ParseTaint reads key=value:Effect and key:Effect.
+// ParseTaint parses a taint in the form key=value:Effect or key:Effect.
 func ParseTaint(text string) corev1.Taint {
 	pair, effect, _ := strings.Cut(text, ":")
 	key, value, _ := strings.Cut(pair, "=")
 	return corev1.Taint{Key: key, Value: value, Effect: corev1.TaintEffect(effect)}
 }
 
-// patience is for how long a person tries again who edits what programs write to.
+// patience allows enough retries to update an object that controllers write frequently.
 var patience = wait.Backoff{Duration: 20 * time.Millisecond, Jitter: 1, Factor: 1, Steps: 250}
 
-// Edit changes an object as a person would, again where it changed meanwhile.
+// Edit reads an object, applies the change and updates it, retrying on conflicts.
 func Edit[T client.Object](ctx context.Context, c client.Client, o T, change func(T)) error {
 	return retry.RetryOnConflict(patience, func() error {
 		if err := c.Get(ctx, client.ObjectKeyFromObject(o), o); err != nil {
@@ -123,8 +122,8 @@ func Edit[T client.Object](ctx context.Context, c client.Client, o T, change fun
 	})
 }
 
-// Condition says a condition of an object as Status/Reason, or nothing where it does not
-// speak of the present generation.
+// Condition formats an object's condition as "Status/Reason". It returns "" if the condition is missing or has not
+// observed the current generation.
 func Condition(o interface {
 	client.Object
 	conditions.Getter
@@ -136,7 +135,7 @@ func Condition(o interface {
 	return fmt.Sprintf("%s/%s", c.Status, c.Reason)
 }
 
-// TaintTexts are a Node's taints as kubectl writes them, in their order.
+// TaintTexts returns a Node's taints in kubectl's syntax, in their original order.
 func TaintTexts(node *corev1.Node) []string {
 	texts := make([]string, 0, len(node.Spec.Taints))
 	for i := range node.Spec.Taints {

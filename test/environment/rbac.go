@@ -39,14 +39,14 @@ import (
 // managerUser is the manager's ServiceAccount.
 const managerUser = "system:serviceaccount:" + config.Namespace + ":" + config.NamePrefix + "manager"
 
-// ManagerConfig reaches the management cluster with the rights that the manager is installed with,
-// and no other.
+// ManagerConfig returns a client configuration for the management cluster with exactly the RBAC permissions of an
+// installed manager.
 func (e *Environment) ManagerConfig() (*rest.Config, error) {
 	return e.Management.ConfigFor(managerUser, "system:serviceaccounts", "system:serviceaccounts:"+config.Namespace, "system:authenticated")
 }
 
-// installRights installs the manager's ServiceAccount and its rights as users do, with those that
-// the host provider's kinds need.
+// installRights creates the ServiceAccount and RBAC objects of config/default, and a role for the host provider's
+// kinds.
 func (e *Environment) installRights(ctx context.Context) error {
 	objects, err := Rendered("config/default")
 	if err != nil {
@@ -60,9 +60,9 @@ func (e *Environment) installRights(ctx context.Context) error {
 	}
 	for _, object := range installed {
 		if err := e.Client.Create(ctx, object); err != nil {
-			return fmt.Errorf("installing the manager's rights: %w", err)
+			return fmt.Errorf("installing the manager's RBAC objects: %w", err)
 		}
-		// Without a controller manager nobody fills the role that is to have the rules of these.
+		// ClusterRoles are not aggregated without kube-controller-manager, so bind the role directly.
 		if object.GetLabels()[aggregatedLabel] != "" && !e.options.ControllerManager {
 			if err := bind(ctx, e.Client, object.GetName(), managerUser); err != nil {
 				return err
@@ -72,10 +72,10 @@ func (e *Environment) installRights(ctx context.Context) error {
 	return nil
 }
 
-// aggregatedLabel is on the roles whose rules the manager has as well.
+// aggregatedLabel marks the ClusterRoles that are aggregated into the manager's role.
 const aggregatedLabel = "5spot.finos.org/aggregate-to-manager"
 
-// bind gives a user the rights of a ClusterRole.
+// bind binds a ClusterRole to a user.
 func bind(ctx context.Context, c client.Client, role, user string) error {
 	if err := c.Create(ctx, &rbacv1.ClusterRoleBinding{
 		ObjectMeta: metav1.ObjectMeta{Name: role + "-of-test"},
@@ -87,7 +87,7 @@ func bind(ctx context.Context, c client.Client, role, user string) error {
 	return nil
 }
 
-// Rendered is what `kustomize build` makes of a folder, of this repository where it is not absolute.
+// Rendered returns the output of `kustomize build` for a directory. A relative path starts at the repository root.
 func Rendered(folder string) ([]*unstructured.Unstructured, error) {
 	if !filepath.IsAbs(folder) {
 		root, err := binaries.Repository()
@@ -112,8 +112,8 @@ func Rendered(folder string) ([]*unstructured.Unstructured, error) {
 	return objects, nil
 }
 
-// GrantManagerRole gives a user the rights of config/rbac/role.yaml, for suites on a control
-// plane alone, where nobody aggregates roles.
+// GrantManagerRole binds config/rbac/role.yaml to a user. It is for suites without kube-controller-manager, in
+// which ClusterRoles are not aggregated.
 func GrantManagerRole(ctx context.Context, c client.Client, user string) error {
 	root, err := binaries.Repository()
 	if err != nil {
@@ -133,8 +133,8 @@ func GrantManagerRole(ctx context.Context, c client.Client, user string) error {
 	return bind(ctx, c, role.Name, user)
 }
 
-// HostRole grants the host provider's kinds as the documentation tells the users of
-// a provider that this one does not know to do.
+// HostRole returns a ClusterRole that gives the manager access to the host provider's kinds. It follows the
+// documented procedure for adding a provider.
 func HostRole() *rbacv1.ClusterRole {
 	made := []string{"get", "list", "watch", "create", "delete"}
 	cloned := []string{"get", "patch", "delete"}

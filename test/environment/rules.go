@@ -21,10 +21,9 @@ import (
 	"k8s.io/utils/ptr"
 )
 
-// WithoutRules returns a copy of the CRD that validates nothing but types: no CEL, no
-// enum, pattern, length, range or required field, no unique list. Defaults stay. With it
-// an API server is what the controllers meet where somebody installed an old CRD, and
-// specs that no rule has seen reach them.
+// WithoutRules returns a copy of the CRD that keeps only types and defaults. It drops CEL rules, enums, patterns,
+// limits, required fields and list uniqueness. Tests use it to send invalid specs to the controllers, as an
+// outdated CRD would allow.
 func WithoutRules(crd *apiextensionsv1.CustomResourceDefinition) *apiextensionsv1.CustomResourceDefinition {
 	crd = crd.DeepCopy()
 	for i := range crd.Spec.Versions {

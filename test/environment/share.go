@@ -35,25 +35,27 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/workdir"
 )
 
-// HostVariable is the environment variable that names the socket of a Host to Start.
+// HostVariable is the environment variable from which Start reads the socket path of the shared cluster server
+// (see Host).
 const HostVariable = "FLEET"
 
-// invited asks the Host, where there is one and its management cluster will do.
+// invited requests a shared management cluster. It returns nil if none is offered or the options require a
+// dedicated cluster.
 func invited(options Options) (*answer, error) {
-	// Not os.Getenv, which go test takes for an input of the test: on whose servers a suite runs
-	// makes no difference to its result.
+	// Avoid os.Getenv, which would add the socket path to go test's cache key. The path does not affect the
+	// result.
 	socket, found := syscall.Getenv(HostVariable)
 	if !found || !options.Shared || options.Kubeadm {
 		return nil, nil
 	}
 	connection, err := net.Dial("unix", socket)
 	if err != nil {
-		return nil, fmt.Errorf("asking for the management cluster that %s names: %w; unset it to have one started", HostVariable, err)
+		return nil, fmt.Errorf("connecting to the shared management cluster in $%s: %w; unset the variable to start a dedicated cluster", HostVariable, err)
 	}
 	defer func() { _ = connection.Close() }()
 	var a answer
 	if err := errors.Join(json.NewEncoder(connection).Encode(wish{CoreUnlimited: options.CoreUnlimited}), json.NewDecoder(connection).Decode(&a)); err != nil {
-		return nil, fmt.Errorf("asking for the management cluster that %s names: %w", HostVariable, err)
+		return nil, fmt.Errorf("requesting the shared management cluster in $%s: %w", HostVariable, err)
 	}
 	if a.Trouble != "" {
 		return nil, errors.New(a.Trouble)
@@ -61,22 +63,22 @@ func invited(options Options) (*answer, error) {
 	return &a, nil
 }
 
-// wish is what a fleet asks a Host for: what it cannot do without, or cannot do with.
+// wish holds the settings that a shared management cluster must have.
 type wish struct {
 	CoreUnlimited bool
 }
 
-// answer is what a Host sends back.
+// answer describes how to access a shared management cluster.
 type answer struct {
 	Invitation controlplane.Invitation
 	// CoreLog is the log of Cluster API's core manager.
 	CoreLog string
-	// Trouble says why there is none.
+	// Trouble is set if the cluster failed to start.
 	Trouble string
 }
 
-// join makes this fleet one of several in a management cluster: in a namespace of its own, with
-// controllers that look at nothing else.
+// join connects to a shared management cluster. It creates a unique namespace and restricts this environment's
+// controllers to it.
 func (e *Environment) join(ctx context.Context, invitation answer) error {
 	coreLog = invitation.CoreLog
 	bin, err := binaries.Ensure(ctx, e.options.Out)
@@ -99,8 +101,8 @@ func (e *Environment) join(ctx context.Context, invitation answer) error {
 	return e.startHostProvider(e.only)
 }
 
-// Host has management clusters for the fleets of other processes that share them, and starts each
-// when the first one asks for it. It returns the value of HostVariable that leads them to it.
+// Host serves shared management clusters to other test processes, and starts each cluster on its first request.
+// Pass the returned socket path to those processes in HostVariable.
 func Host(ctx context.Context, out io.Writer) (socket string, stop func() error, err error) {
 	work, err := workdir.New("host")
 	if err != nil {
@@ -124,13 +126,13 @@ func Host(ctx context.Context, out io.Writer) (socket string, stop func() error,
 		for {
 			connection, err := listener.Accept()
 			if err != nil {
-				return // It was closed.
+				return // The listener was closed.
 			}
 			go func() {
 				defer func() { _ = connection.Close() }()
 				var w wish
 				if json.NewDecoder(connection).Decode(&w) == nil {
-					// Who has gone meanwhile needs no answer.
+					// An error means that the client has disconnected.
 					_ = json.NewEncoder(connection).Encode(clusters[w]())
 				}
 			}()
@@ -139,7 +141,8 @@ func Host(ctx context.Context, out io.Writer) (socket string, stop func() error,
 	return socket, closers.Stop, nil
 }
 
-// host starts a management cluster once somebody asks for it, with all that Options can ask for.
+// host returns a function that starts a shared management cluster on its first call, with all the feature gates
+// that tests need.
 func (e *Environment) host(out io.Writer, w wish) func() answer {
 	return sync.OnceValue(func() answer {
 		e.options = Options{Out: out, ControllerManager: true, CoreLean: true, CoreUnlimited: w.CoreUnlimited, CoreFeatureGates: map[string]bool{

@@ -34,11 +34,11 @@ import (
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
 )
 
-// WorkerClass is the class of machines in every ClusterClass that AddClass makes.
+// WorkerClass is the name of the MachineDeployment class in each ClusterClass that AddClass creates.
 const WorkerClass = "worker"
 
-// AddClass makes a ClusterClass of the host provider with its templates; each change makes
-// it what the caller needs. Cluster API's core needs the gate ClusterTopology for it.
+// AddClass creates a ClusterClass for the host provider, with the changes applied, and its templates. It needs
+// Cluster API's ClusterTopology feature gate.
 func (e *Environment) AddClass(ctx context.Context, name string, changes ...func(*clusterv1.ClusterClass)) (*clusterv1.ClusterClass, error) {
 	meta := metav1.ObjectMeta{Namespace: Namespace, Name: name}
 	infrastructureTemplate := func(kind string) clusterv1.ClusterClassTemplateReference {
@@ -74,8 +74,8 @@ func (e *Environment) AddClass(ctx context.Context, name string, changes ...func
 	return class, nil
 }
 
-// Declaring makes a ClusterClass declare the variables nodeTaints and schedule itself, as one can
-// without Cluster API's gate RuntimeSDK, for AddClass. It lets nearly every value pass.
+// Declaring is an option for AddClass that declares the nodeTaints and schedule variables in the ClusterClass,
+// which works without the RuntimeSDK feature gate. The schemas accept almost any value.
 func Declaring(class *clusterv1.ClusterClass) {
 	anything := clusterv1.JSONSchemaProps{Type: "object", XPreserveUnknownFields: ptr.To(true)}
 	for name, schema := range map[string]clusterv1.JSONSchemaProps{
@@ -87,8 +87,8 @@ func Declaring(class *clusterv1.ClusterClass) {
 	}
 }
 
-// AddTopologyWorkload starts a workload cluster, as AddWorkload does, whose Cluster is made
-// from a ClusterClass. It has no machines unless changes add some.
+// AddTopologyWorkload is like AddWorkload, but creates the Cluster from a ClusterClass. The Cluster has no
+// Machines unless the changes add workers.
 func (e *Environment) AddTopologyWorkload(ctx context.Context, name, class string, options controlplane.Options, changes ...func(*clusterv1.Topology)) (*Workload, error) {
 	w, err := e.startWorkload(ctx, name, options)
 	if err != nil {
@@ -98,10 +98,10 @@ func (e *Environment) AddTopologyWorkload(ctx context.Context, name, class strin
 	return w, err
 }
 
-// RegisterTopology makes such a Cluster for an API server that is reached with cfg.
+// RegisterTopology creates a Cluster from a ClusterClass, for the API server that cfg points to.
 func (e *Environment) RegisterTopology(ctx context.Context, name, class string, cfg *rest.Config, changes ...func(*clusterv1.Topology)) (*clusterv1.Cluster, error) {
 	if e.options.CoreUnlimited {
-		return nil, fmt.Errorf("registering Cluster %s: a topology has MachineSets, which are not for a fleet with CoreUnlimited", name)
+		return nil, fmt.Errorf("registering Cluster %s: a topology uses MachineSets, which do not work with Options.CoreUnlimited", name)
 	}
 	kubeconfig, err := e.Management.Kubeconfig(cfg)
 	if err != nil {
@@ -120,7 +120,7 @@ func (e *Environment) RegisterTopology(ctx context.Context, name, class string, 
 	return cluster, nil
 }
 
-// Workers adds a MachineDeployment to a topology; each change makes it what the caller needs.
+// Workers returns a change that adds a MachineDeployment to a topology, with the given changes applied to it.
 func Workers(name string, replicas int32, changes ...func(*clusterv1.MachineDeploymentTopology)) func(*clusterv1.Topology) {
 	return func(t *clusterv1.Topology) {
 		workers := clusterv1.MachineDeploymentTopology{Class: WorkerClass, Name: name, Replicas: ptr.To(replicas)}

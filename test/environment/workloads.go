@@ -30,9 +30,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/versions"
 )
 
-// PlayWorkloads says of each DaemonSet and each Deployment of an API server that has neither
-// controllers nor nodes that it is rolled out, as soon as it is written; of a DaemonSet, on
-// so many nodes. It goes on until ctx is done, or until it is stopped.
+// PlayWorkloads marks every DaemonSet and Deployment as rolled out as soon as it is written, for an API server
+// without controllers or nodes. DaemonSets report the given number of nodes. It runs until stop is called or ctx
+// is done.
 func PlayWorkloads(ctx context.Context, c client.WithWatch, nodes int32) (stop func(), err error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer func() {
@@ -40,7 +40,7 @@ func PlayWorkloads(ctx context.Context, c client.WithWatch, nodes int32) (stop f
 			cancel()
 		}
 	}()
-	// An API server that has much to do refuses at times, and nothing would bring the object again.
+	// Retry, because a busy API server can reject the patch and the watch would not deliver the object again.
 	write := func(o client.Object, before client.Patch) {
 		_ = wait.PollUntilContextCancel(ctx, 100*time.Millisecond, true, func(ctx context.Context) (bool, error) {
 			err := c.Status().Patch(ctx, o, before)

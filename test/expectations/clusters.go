@@ -30,8 +30,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 )
 
-// StartManagers runs this provider's manager, as StartManager does, until the fleet ends. What
-// it returns ends that one, lets things happen while there is none, and starts another.
+// StartManagers runs this provider's manager until the environment stops. The returned function stops the manager,
+// calls its arguments, and starts a new manager.
 func StartManagers(env *environment.Environment, options environment.ManagerOptions) (restart func(meanwhile ...func())) {
 	GinkgoHelper()
 	var stop func() error
@@ -45,14 +45,14 @@ func StartManagers(env *environment.Environment, options environment.ManagerOpti
 	return func(meanwhile ...func()) {
 		GinkgoHelper()
 		Expect(stop()).To(Succeed())
-		defer start() // Other specs need one, whatever comes of this.
+		defer start() // Later specs need a manager even if this one fails.
 		for _, do := range meanwhile {
 			do()
 		}
 	}
 }
 
-// EditTopology changes a Cluster's topology as a person would.
+// EditTopology applies changes to a Cluster's topology, retrying on conflicts.
 func EditTopology(ctx context.Context, c client.Client, cluster *clusterv1.Cluster, changes ...func(*clusterv1.Topology)) {
 	GinkgoHelper()
 	Edit(ctx, c, cluster, func(cluster *clusterv1.Cluster) {
@@ -62,7 +62,7 @@ func EditTopology(ctx context.Context, c client.Client, cluster *clusterv1.Clust
 	})
 }
 
-// Pool changes a pool that a topology has.
+// Pool returns a change that edits the named MachineDeployment of a topology.
 func Pool(name string, changes ...func(*clusterv1.MachineDeploymentTopology)) func(*clusterv1.Topology) {
 	return func(t *clusterv1.Topology) {
 		pools := t.Workers.MachineDeployments
@@ -73,19 +73,21 @@ func Pool(name string, changes ...func(*clusterv1.MachineDeploymentTopology)) fu
 	}
 }
 
-// Variable sets a variable of a topology, with a value in YAML; without one the variable goes.
+// Variable returns a change that sets a topology variable to a YAML value. An empty value removes the variable.
 func Variable(name, value string) func(*clusterv1.Topology) {
 	return func(t *clusterv1.Topology) { t.Variables = setVariable(t.Variables, name, value) }
 }
 
-// Override does for one pool what Variable does for all.
+// Override returns a change that overrides a variable for one MachineDeployment. An empty value removes the
+// override.
 func Override(name, value string) func(*clusterv1.MachineDeploymentTopology) {
 	return func(pool *clusterv1.MachineDeploymentTopology) {
 		pool.Variables.Overrides = setVariable(pool.Variables.Overrides, name, value)
 	}
 }
 
-// OverrideControlPlane does for the control plane what Variable does for all.
+// OverrideControlPlane returns a change that overrides a variable for the control plane. An empty value removes
+// the override.
 func OverrideControlPlane(name, value string) func(*clusterv1.Topology) {
 	return func(t *clusterv1.Topology) {
 		t.ControlPlane.Variables.Overrides = setVariable(t.ControlPlane.Variables.Overrides, name, value)
@@ -101,15 +103,15 @@ func setVariable(all []clusterv1.ClusterVariable, name, value string) []clusterv
 		return append(all, clusterv1.ClusterVariable{Name: name, Value: apiextensionsv1.JSON{Raw: raw}})
 	}
 	if len(all) == 0 {
-		return nil // An empty list is refused.
+		return nil // The API server rejects an empty list.
 	}
 	return all
 }
 
-// Unpinned leaves the number of a pool's Machines to others than the topology.
+// Unpinned clears a pool's replicas, so that the topology controller no longer manages its size.
 func Unpinned(pool *clusterv1.MachineDeploymentTopology) { pool.Replicas = nil }
 
-// Scaled reads the MachineDeployment that a pool of a topology is.
+// Scaled returns a function that reads the MachineDeployment of a topology's pool.
 func Scaled(ctx context.Context, c client.Client, cluster *clusterv1.Cluster, pool string) func(Gomega) *clusterv1.MachineDeployment {
 	return func(g Gomega) *clusterv1.MachineDeployment {
 		list := &clusterv1.MachineDeploymentList{}
@@ -119,7 +121,7 @@ func Scaled(ctx context.Context, c client.Client, cluster *clusterv1.Cluster, po
 	}
 }
 
-// Machines reads those of a pool of a topology.
+// Machines returns a function that lists the Machines of a topology's pool.
 func Machines(ctx context.Context, c client.Client, cluster *clusterv1.Cluster, pool string) func(Gomega) []clusterv1.Machine {
 	return func(g Gomega) []clusterv1.Machine {
 		list := &clusterv1.MachineList{}

@@ -40,21 +40,21 @@ import (
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
 )
 
-// Reach waits until status tells of a phase, and of the present spec.
+// Reach waits until a ScheduledMachine reports the phase for its current generation.
 func Reach(ctx context.Context, c client.Client, sm *v1alpha1.ScheduledMachine, phase v1alpha1.Phase) {
 	GinkgoHelper()
 	Eventually(Get(ctx, c, sm)).Should(BeIn(phase))
 }
 
-// BeIn holds for a ScheduledMachine whose status tells of a phase, and of the present spec.
+// BeIn matches a ScheduledMachine that reports the phase for its current generation.
 func BeIn(phase v1alpha1.Phase) types.GomegaMatcher {
-	// What fails is told of as well, and observes no generation.
+	// Check a condition's generation, because a failed reconcile does not update status.observedGeneration.
 	return And(HaveField("Status.Phase", phase), WithTransform(func(sm *v1alpha1.ScheduledMachine) string {
 		return environment.Condition(sm, v1alpha1.ScheduleActiveCondition)
 	}, Not(BeEmpty())))
 }
 
-// Made lists by kind what exists of all that is made for a ScheduledMachine, which bears its name.
+// Made returns a function that lists the kinds of a ScheduledMachine's existing child objects, sorted.
 func Made(ctx context.Context, c client.Client, sm client.Object) func(Gomega) []string {
 	return func(g Gomega) []string {
 		made := []string{}
@@ -73,8 +73,8 @@ func Made(ctx context.Context, c client.Client, sm client.Object) func(Gomega) [
 	}
 }
 
-// Look has the controllers of this process look at a ScheduledMachine again, and returns when they
-// have: what they have not done by then they leave alone, and nobody need wait to see it.
+// Look triggers a reconcile of a ScheduledMachine and waits until the in-process controllers are idle. A test can
+// then assert that something did not happen, without sleeping.
 func Look(ctx context.Context, c client.Client, sm *v1alpha1.ScheduledMachine) {
 	GinkgoHelper()
 	looks := map[string]float64{"scheduledmachine": 0, "nodetaints": 0}
@@ -90,7 +90,7 @@ func Look(ctx context.Context, c client.Client, sm *v1alpha1.ScheduledMachine) {
 	Eventually(Metric("controller_runtime_active_workers")).Should(BeZero())
 }
 
-// Rests tells whether the controllers write nothing to a ScheduledMachine when they Look at it.
+// Rests returns a function that triggers a reconcile and reports whether the ScheduledMachine stayed unchanged.
 func Rests(ctx context.Context, c client.Client, sm *v1alpha1.ScheduledMachine) func(Gomega) bool {
 	return func(g Gomega) bool {
 		Look(ctx, c, sm)
@@ -99,8 +99,8 @@ func Rests(ctx context.Context, c client.Client, sm *v1alpha1.ScheduledMachine) 
 	}
 }
 
-// Metric adds up what a metric of this process says, of those of its series that have certain
-// values of labels.
+// Metric returns a function that sums the series of an in-process counter or gauge that have all the given label
+// values.
 func Metric(name string, labels ...string) func(Gomega) float64 {
 	return func(g Gomega) (sum float64) {
 		families, err := metrics.Registry.Gather()
@@ -119,7 +119,7 @@ func Metric(name string, labels ...string) func(Gomega) float64 {
 	}
 }
 
-// Proxy starts a proxy in front of an API server, in which requests can be lost.
+// Proxy starts a fault-injection proxy in front of an API server.
 func Proxy(target *rest.Config) *fault.Proxy {
 	GinkgoHelper()
 	proxy, err := fault.New(target)
@@ -128,8 +128,8 @@ func Proxy(target *rest.Config) *fault.Proxy {
 	return proxy
 }
 
-// ManagerProxy is a Proxy between this provider's manager, with the rights that it is installed with,
-// and the management cluster.
+// ManagerProxy starts a fault-injection proxy that accesses the management cluster with the manager's RBAC
+// permissions.
 func ManagerProxy(env *environment.Environment) *fault.Proxy {
 	GinkgoHelper()
 	rights, err := env.ManagerConfig()
@@ -137,8 +137,8 @@ func ManagerProxy(env *environment.Environment) *fault.Proxy {
 	return Proxy(rights)
 }
 
-// AddProxiedWorkload starts a workload cluster whose kubeconfig Secret leads through a proxy: all
-// but its client and its own controllers go through that.
+// AddProxiedWorkload starts a workload cluster whose kubeconfig Secret points to a fault-injection proxy. Only the
+// returned client and the cluster's own controllers bypass the proxy.
 func AddProxiedWorkload(ctx context.Context, env *environment.Environment, name string, options controlplane.Options) (*environment.Workload, *fault.Proxy) {
 	GinkgoHelper()
 	options.Name, options.SharedEtcd, options.Out = name, env.Management, GinkgoWriter

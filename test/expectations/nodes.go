@@ -37,19 +37,19 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
 )
 
-// The users that Aether's Pods are.
+// User names of the ServiceAccounts of Aether's Pods.
 const (
 	AgentUser = "system:serviceaccount:" + agent.Namespace + ":" + agent.Name
 	GuardUser = "system:serviceaccount:" + agent.Namespace + ":" + agent.GuardName
 )
 
-// User is whoever has that name.
+// User returns a filter that selects the requests of the named user.
 func User(name string) Who { return func(e controlplane.AuditEvent) bool { return e.User == name } }
 
-// serial is in the names that are made here, so that no two specs share one.
+// serial makes generated object names unique across specs.
 var serial atomic.Int64
 
-// Registered is a Node as its kubelet makes it.
+// Registered returns a Node object as a kubelet would register it.
 func Registered(name string) *corev1.Node {
 	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{
 		corev1.LabelHostname: name, corev1.LabelOSStable: "linux", corev1.LabelArchStable: "amd64",
@@ -58,11 +58,11 @@ func Registered(name string) *corev1.Node {
 	return node
 }
 
-// Node makes a Node with exactly these taints, each written as kubectl does.
+// Node creates a Node with exactly the given taints, in kubectl's key=value:Effect syntax.
 func Node(ctx context.Context, c client.Client, taints ...string) *corev1.Node {
 	GinkgoHelper()
 	node := Create(ctx, c, Registered(fmt.Sprintf("node-%d", serial.Add(1))))
-	SetTaints(ctx, c, node, taints...) // Admission puts one on every new Node.
+	SetTaints(ctx, c, node, taints...) // Admission adds the not-ready taint to every new Node.
 	return node
 }
 
@@ -77,15 +77,14 @@ func SetTaints(ctx context.Context, c client.Client, node *corev1.Node, taints .
 	})
 }
 
-// AgentPod makes the Pod that Aether's DaemonSet would have on a Node, and no kubelet says
-// anything of it yet.
+// AgentPod creates the Pod that Aether's DaemonSet would run on a Node. The Pod has no conditions yet.
 func AgentPod(ctx context.Context, c client.Client, node string) *corev1.Pod {
 	GinkgoHelper()
 	ds := Get(ctx, c, &appsv1.DaemonSet{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.Name}})(Default)
 	return pod(ctx, c, ds, "DaemonSet", ds.Spec.Template, node)
 }
 
-// GuardPod makes a Pod of Aether's guard on a Node.
+// GuardPod creates a Pod of Aether's guard on a Node.
 func GuardPod(ctx context.Context, c client.Client, node string) *corev1.Pod {
 	GinkgoHelper()
 	guard := Get(ctx, c, &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.GuardName}})(Default)
@@ -103,11 +102,11 @@ func pod(ctx context.Context, c client.Client, owner client.Object, kind string,
 	}
 	pod.Spec.NodeName = node
 	Expect(c.Create(ctx, pod)).To(Succeed())
-	DeferCleanup(func(ctx context.Context) { Delete(ctx, c, pod, client.GracePeriodSeconds(0)) }) // No kubelet lets go of it.
+	DeferCleanup(func(ctx context.Context) { Delete(ctx, c, pod, client.GracePeriodSeconds(0)) }) // There is no kubelet to finish a graceful deletion.
 	return pod
 }
 
-// ReportReady says whether a Pod is Ready, and since when, as its kubelet does.
+// ReportReady sets a Pod's Ready condition and its transition time, as a kubelet does.
 func ReportReady(ctx context.Context, c client.Client, pod *corev1.Pod, ready corev1.ConditionStatus, since time.Time) {
 	GinkgoHelper()
 	before := client.MergeFrom(pod.DeepCopy())
@@ -115,8 +114,8 @@ func ReportReady(ctx context.Context, c client.Client, pod *corev1.Pod, ready co
 	Expect(c.Status().Patch(ctx, pod, before)).To(Succeed())
 }
 
-// Credentials are those of a Pod: the token that its kubelet would ask for. That of a Pod which
-// was never made does not say where it is used.
+// Credentials returns a client configuration with a ServiceAccount token that is bound to the Pod. If the Pod was
+// never created, the token is not bound to any Pod or Node.
 func Credentials(ctx context.Context, cp *controlplane.ControlPlane, pod *corev1.Pod) *rest.Config {
 	GinkgoHelper()
 	request := &authenticationv1.TokenRequest{}
@@ -130,7 +129,7 @@ func Credentials(ctx context.Context, cp *controlplane.ControlPlane, pod *corev1
 	return config
 }
 
-// InstallAether creates what agent/manifests has for every workload cluster.
+// InstallAether creates the objects of the base kustomization in agent/manifests.
 func InstallAether(ctx context.Context, c client.Client) {
 	GinkgoHelper()
 	for _, object := range Rendered("agent/manifests/" + manifests.Base) {

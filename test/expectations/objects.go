@@ -34,14 +34,15 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 )
 
-// BeGone succeeds for the error of reading what is not there.
+// BeGone matches a NotFound error.
 var BeGone = Satisfy(apierrors.IsNotFound)
 
-// scheduled has for each ScheduledMachine that Create made the spec that did.
+// scheduled maps the key of each ScheduledMachine passed to Create to the spec that created it.
 var scheduled sync.Map
 
-// Create makes an object and deletes it after the spec, without waiting until it is gone. So no two
-// specs may use the name of a ScheduledMachine, which goes after its Machine: they run in any order.
+// Create creates an object and deletes it after the spec, without waiting for the deletion to finish. It fails if
+// two specs use the same ScheduledMachine name, because the first object may still be terminating when the second
+// spec runs.
 func Create[T client.Object](ctx context.Context, c client.Client, o T, changes ...func(T)) T {
 	GinkgoHelper()
 	for _, change := range changes {
@@ -50,16 +51,16 @@ func Create[T client.Object](ctx context.Context, c client.Client, o T, changes 
 	if _, is := any(o).(*v1alpha1.ScheduledMachine); is {
 		spec := CurrentSpecReport().FullText()
 		by, _ := scheduled.LoadOrStore(client.ObjectKeyFromObject(o), spec)
-		Expect(by).To(Equal(spec), "two specs make a ScheduledMachine %s; give it another name in one of them", o.GetName())
+		Expect(by).To(Equal(spec), "two specs create ScheduledMachine %s; rename it in one of them", o.GetName())
 	}
 	Expect(c.Create(ctx, o)).To(Succeed())
-	DeferCleanup(func(ctx context.Context) { // The spec's own has ended by then.
+	DeferCleanup(func(ctx context.Context) { // The spec's context is canceled before cleanup runs.
 		Expect(client.IgnoreNotFound(c.Delete(ctx, o))).To(Succeed())
 	})
 	return o
 }
 
-// Edit changes an object as a person would, again where it changed meanwhile.
+// Edit reads an object, applies the changes and updates it, retrying on conflicts.
 func Edit[T client.Object](ctx context.Context, c client.Client, o T, changes ...func(T)) {
 	GinkgoHelper()
 	Expect(environment.Edit(ctx, c, o, func(o T) {
@@ -69,17 +70,17 @@ func Edit[T client.Object](ctx context.Context, c client.Client, o T, changes ..
 	})).To(Succeed())
 }
 
-// Delete deletes an object and returns once it is gone.
+// Delete deletes an object and waits until it no longer exists.
 func Delete(ctx context.Context, c client.Client, o client.Object, options ...client.DeleteOption) {
 	GinkgoHelper()
-	if o.GetUID() == "" { // Who follows it under its name, maybe at once, is another one.
+	if o.GetUID() == "" { // Read the UID, because the object may be recreated immediately under the same name.
 		Expect(client.IgnoreNotFound(c.Get(ctx, client.ObjectKeyFromObject(o), o))).To(Succeed())
 	}
 	Expect(client.IgnoreNotFound(c.Delete(ctx, o, options...))).To(Succeed())
 	Eventually(Gone(ctx, c, o)).Should(BeTrue())
 }
 
-// Gone tells whether an object is there no more; another one of its name is not it.
+// Gone returns a function that reports whether an object has been deleted or replaced by one with another UID.
 func Gone(ctx context.Context, c client.Client, o client.Object) func(Gomega) bool {
 	uid := o.GetUID()
 	return func(g Gomega) bool {
@@ -90,10 +91,10 @@ func Gone(ctx context.Context, c client.Client, o client.Object) func(Gomega) bo
 	}
 }
 
-// Get reads an object anew, into o as well.
+// Get returns a function that reads the latest version of an object into o and returns o.
 func Get[T client.Object](ctx context.Context, c client.Client, o T) func(Gomega) T {
 	return func(g Gomega) T {
-		// Not into o at once: what the answer lacks would stay there.
+		// Decode into a new object. Decoding into o would keep the fields that the response omits.
 		fresh := reflect.New(reflect.TypeOf(o).Elem())
 		g.Expect(c.Get(ctx, client.ObjectKeyFromObject(o), fresh.Interface().(T))).To(Succeed())
 		reflect.ValueOf(o).Elem().Set(fresh.Elem())
@@ -107,13 +108,15 @@ type Conditioned interface {
 	conditions.Getter
 }
 
-// Condition reads a condition as Status/Reason, empty until it speaks of the present generation.
+// Condition returns a function that reads a condition as "Status/Reason". The result is empty until the condition
+// has observed the current generation.
 func Condition[T Conditioned](ctx context.Context, c client.Client, o T, conditionType string) func(Gomega) string {
 	get := Get(ctx, c, o)
 	return func(g Gomega) string { return environment.Condition(get(g), conditionType) }
 }
 
-// Message reads what a condition says, empty until it speaks of the present generation.
+// Message returns a function that reads a condition's message. The result is empty until the condition has
+// observed the current generation.
 func Message[T Conditioned](ctx context.Context, c client.Client, o T, conditionType string) func(Gomega) string {
 	get := Get(ctx, c, o)
 	return func(g Gomega) string {
@@ -124,8 +127,8 @@ func Message[T Conditioned](ctx context.Context, c client.Client, o T, condition
 	}
 }
 
-// Events reads the messages of an object's Events of some reasons, oldest first, each as often
-// as it was counted.
+// Events returns a function that lists the messages of an object's Events with the given reasons, oldest first.
+// Each message is repeated according to the Event's count.
 func Events(ctx context.Context, c client.Client, o client.Object, reasons ...string) func(Gomega) []string {
 	return func(g Gomega) []string {
 		list := &corev1.EventList{}
@@ -142,8 +145,7 @@ func Events(ctx context.Context, c client.Client, o client.Object, reasons ...st
 	}
 }
 
-// NodeTaints reads a Node's taints as kubectl writes them, without those of Kubernetes and of
-// Cluster API.
+// NodeTaints returns a function that reads a Node and formats its taints with TaintsOf.
 func NodeTaints(ctx context.Context, c client.Client, node string) func(Gomega) []string {
 	return func(g Gomega) []string {
 		n := &corev1.Node{}
@@ -152,7 +154,7 @@ func NodeTaints(ctx context.Context, c client.Client, node string) func(Gomega) 
 	}
 }
 
-// TaintsOf are those that NodeTaints reads.
+// TaintsOf returns a Node's taints in kubectl's syntax, except the taints of Kubernetes and Cluster API.
 func TaintsOf(node *corev1.Node) []string {
 	return slices.DeleteFunc(environment.TaintTexts(node), func(taint string) bool {
 		return strings.Contains(taint, "kubernetes.io/") || strings.Contains(taint, "cluster.x-k8s.io/")

@@ -25,8 +25,8 @@ import (
 
 var onlyLooks = regexp.MustCompile(`^kubectl (--kubeconfig \S+ )?(get|describe|5spot explain|5spot nodes)\b`)
 
-// Shows runs a command of a page, which is to print what matches the pattern. One that only looks
-// is run until it does: a spec types faster than a reader, and may come before what it looks for.
+// Shows runs a command from the documentation and expects its output to match the pattern. It retries read-only
+// commands, because a test can get ahead of the controllers.
 func Shows(command, pattern string, run func() (string, error)) {
 	GinkgoHelper()
 	shows := func(g Gomega) {

@@ -29,11 +29,11 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 )
 
-// RunPods does for the Pods of Aether what a scheduler and kubelets would, until the context ends:
-// each comes to its node, is Ready soon if it starts, and gone soon after it was told to go. A
-// DaemonSet has made its Pods for a node each, all others come to home.
+// RunPods simulates the scheduler and kubelets for Aether's Pods until ctx is done. It binds DaemonSet Pods to
+// their target Node and other Pods to defaultNode, marks a Pod Ready if starts returns true, and removes
+// terminating Pods.
 func RunPods(ctx context.Context, c client.WithWatch, home string, starts func(*corev1.Pod) bool) {
-	// Again where it ended, since the API server was down.
+	// Restart the watch when it ends, for example after an API server outage.
 	go wait.UntilWithContext(ctx, func(ctx context.Context) {
 		pods, err := c.Watch(ctx, &corev1.PodList{}, client.InNamespace(agent.Namespace))
 		if err != nil {

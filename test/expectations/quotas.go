@@ -27,14 +27,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Quota bounds what there may be in a namespace, as where teams share a cluster. Kubernetes counts it
-// at each request.
+// Quota creates a ResourceQuota that the API server enforces immediately.
 func Quota(ctx context.Context, c client.Client, namespace, name string, hard corev1.ResourceList) *corev1.ResourceQuota {
 	GinkgoHelper()
 	quota := Create(ctx, c, &corev1.ResourceQuota{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Spec: corev1.ResourceQuotaSpec{Hard: hard},
 	})
-	// Nothing may be made until it has been counted once, which for new kinds takes half a minute.
+	// Admission rejects new objects until the quota has a status, and the quota controller takes 30 seconds to
+	// discover new kinds. Write the initial status here.
 	before := client.MergeFrom(quota.DeepCopy())
 	quota.Status = corev1.ResourceQuotaStatus{Hard: hard, Used: corev1.ResourceList{}}
 	for name := range hard {
@@ -44,8 +44,8 @@ func Quota(ctx context.Context, c client.Client, namespace, name string, hard co
 	return quota
 }
 
-// Ample is a quota that nothing uses up: for what Pods have to ask for then, and for the number of what
-// the manager makes.
+// Ample returns quota limits that no test reaches. They require Pods to declare resources, and make the API server
+// count the objects that the manager creates.
 func Ample() corev1.ResourceList {
 	hard := corev1.ResourceList{}
 	for _, name := range []corev1.ResourceName{

@@ -14,10 +14,10 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package expectations is the vocabulary of the suites on real API servers: how one begins,
-// makes, edits and deletes objects, and asks what has become of them.
+// Package expectations provides Ginkgo and Gomega helpers for the suites that use real API servers. They start a
+// suite, and create, edit, delete and read objects.
 //
-// What may take a moment comes as a function for Eventually, which asks again until it holds:
+// Helpers that read state return a function for Eventually to poll:
 //
 //	sm := expectations.Create(ctx, env.Client, environment.ScheduledMachine("one", "a"))
 //	Eventually(expectations.Condition(ctx, env.Client, sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
@@ -40,22 +40,20 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 )
 
-// Thorough marks what `make test` leaves to `make test-all`: it takes long, and something
-// quicker shows nearly the same.
+// Thorough labels slow specs that faster tests mostly cover. `make test` skips them and `make test-all` runs them.
 var Thorough = Label("thorough")
 
-// specs is the variable with which make chooses specs by their labels, as -ginkgo.label-filter
-// does, which tests without ginkgo refuse. Without it all run.
+// specs is the environment variable in which make passes a label filter. It replaces -ginkgo.label-filter, which
+// test binaries without Ginkgo reject. If it is unset, all specs run.
 const specs = "SPECS"
 
-// Run runs the specs of a package. What failed is told once more at the end, with the command
-// that runs it alone.
+// Run runs the specs of a package. At the end, it prints each failure with a command that reruns the spec.
 func Run(t *testing.T, name string) {
 	RegisterFailHandler(Fail)
-	// Without this an Eventually that has a context waits for ever.
+	// Without this, an Eventually with a context never times out.
 	EnforceDefaultTimeoutsWhenUsingContexts()
 	SetDefaultEventuallyTimeout(time.Minute)
-	// To ask five times as often makes no wait much shorter, and a suite up to a tenth dearer in processor time.
+	// Polling five times as often barely shortens the waits, and costs up to 10% more CPU time.
 	SetDefaultEventuallyPollingInterval(100 * time.Millisecond)
 	SetDefaultConsistentlyDuration(time.Second)
 	SetDefaultConsistentlyPollingInterval(20 * time.Millisecond)
@@ -63,7 +61,7 @@ func Run(t *testing.T, name string) {
 	klog.SetLogger(GinkgoLogr)
 
 	suite, reporter := GinkgoConfiguration()
-	reporter.NoColor = true // go test keeps what is printed, and nobody reads it in a terminal alone.
+	reporter.NoColor = true // go test captures the output, which is often read outside a terminal.
 	if suite.LabelFilter == "" && len(suite.FocusStrings) == 0 {
 		suite.LabelFilter = os.Getenv(specs)
 	}
@@ -74,11 +72,11 @@ func Run(t *testing.T, name string) {
 			return
 		}
 		if said := coreSaid(); said != "" {
-			GinkgoWriter.Printf("Cluster API said meanwhile:\n%s", said)
+			GinkgoWriter.Printf("Cluster API's log during this spec:\n%s", said)
 		}
 	})
 	var failed []string
-	ReportAfterSuite("tells what failed", func(report Report) {
+	ReportAfterSuite("summarizes failures", func(report Report) {
 		for _, spec := range report.SpecReports {
 			if spec.Failed() {
 				failed = append(failed, retell(report.SuitePath, spec))
@@ -91,30 +89,29 @@ func Run(t *testing.T, name string) {
 	}
 }
 
-// retell says what was expected and what was there, and how to see it again.
+// retell returns a spec's failure message and location, and a command that reruns the spec.
 func retell(folder string, spec SpecReport) string {
 	text := fmt.Sprintf("%s\n%s\n%s\n", spec.FullText(), spec.FailureMessage(), spec.FailureLocation())
 	command := "go test ./" + folder[strings.LastIndex(folder, "/test/")+1:]
 	if spec.LeafNodeText != "" {
 		command += fmt.Sprintf(" -ginkgo.focus='%s'", strings.ReplaceAll(regexp.QuoteMeta(spec.LeafNodeText), "'", "."))
 	}
-	return text + "Alone: " + command
+	return text + "Rerun: " + command
 }
 
-// Lasting returns a context for what outlives the node that starts it, such as BeforeSuite. Until
-// begun is called it ends with a Ctrl-C: ginkgo waits then for a function that takes a context, and
-// that one tidies up.
+// Lasting returns a context for servers that outlive the Ginkgo node that starts them, such as BeforeSuite. Until
+// detach is called, interrupting the node cancels the context, so that startup can clean up after Ctrl-C.
 func Lasting(node SpecContext) (ctx context.Context, begun func() bool) {
 	ctx, cancel := context.WithCancel(context.Background())
 	DeferCleanup(cancel)
 	return ctx, context.AfterFunc(node, cancel)
 }
 
-// Start brings up a fleet that lives as long as the suite, or the spec, that it is started in,
-// and a context that does.
+// Start starts a test environment. The environment and the returned context last until the calling suite or spec
+// ends.
 func Start(options environment.Options) (context.Context, *environment.Environment) {
 	GinkgoHelper()
-	// Not the context of the node, which ends with it.
+	// Do not use the Ginkgo node's context, which is canceled when the node returns.
 	ctx, cancel := context.WithCancel(context.Background())
 	DeferCleanup(cancel)
 	options.Out, options.CoreLean = GinkgoWriter, true
@@ -124,8 +121,7 @@ func Start(options environment.Options) (context.Context, *environment.Environme
 	return ctx, env
 }
 
-// StartManager runs this provider's manager until the suite, or the spec, that it is started in
-// has ended, or until it is stopped.
+// StartManager runs this provider's manager until stop is called or the calling suite or spec ends.
 func StartManager(env *environment.Environment, options environment.ManagerOptions) (stop func() error) {
 	GinkgoHelper()
 	stop, err := env.StartManager(options)

@@ -29,20 +29,19 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
 )
 
-// StartServer starts an API server that lives as long as the suite, or the spec, that it is
-// started in, and returns an administrator's client of it. It has no nodes, and no controllers
-// but those asked for: nobody writes there but the specs, and what they start.
+// StartServer runs an API server until the calling suite or spec ends, and returns it with an admin client. The
+// cluster has no nodes and only the controllers that options enable, so the specs control all writes.
 func StartServer(options controlplane.Options) (*controlplane.ControlPlane, client.WithWatch) {
 	GinkgoHelper()
 	options.Out = GinkgoWriter
-	// Not the context of the node, which ends with it.
+	// Do not use the Ginkgo node's context, which is canceled when the node returns.
 	cp, err := controlplane.Start(context.Background(), options)
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(cp.Stop)
 	return cp, Client(cp.Config())
 }
 
-// Client is one that knows all types here and reads uncached.
+// Client returns an uncached client whose scheme has all the types that the tests use.
 func Client(config *rest.Config) client.WithWatch {
 	GinkgoHelper()
 	c, err := client.NewWithWatch(config, client.Options{Scheme: environment.NewScheme()})
@@ -50,13 +49,13 @@ func Client(config *rest.Config) client.WithWatch {
 	return c
 }
 
-// Warnings are what an API server says of that which it accepts.
+// Warnings collects the warning headers that an API server returns.
 type Warnings []string
 
 // HandleWarningHeader implements rest.WarningHandler.
 func (w *Warnings) HandleWarningHeader(_ int, _, text string) { *w = append(*w, text) }
 
-// WarnedClient is a Client whose warnings are kept, for one who asks at a time.
+// WarnedClient returns a client that records API server warnings. It is not safe for concurrent use.
 func WarnedClient(config *rest.Config) (client.WithWatch, *Warnings) {
 	GinkgoHelper()
 	warned := &Warnings{}
@@ -64,7 +63,7 @@ func WarnedClient(config *rest.Config) (client.WithWatch, *Warnings) {
 	return Client(config), warned
 }
 
-// Rendered is what `kustomize build` makes of a folder, of this repository where it is not absolute.
+// Rendered returns the output of `kustomize build` for a directory. A relative path starts at the repository root.
 func Rendered(folder string) []*unstructured.Unstructured {
 	GinkgoHelper()
 	objects, err := environment.Rendered(folder)

@@ -30,18 +30,17 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
 )
 
-// Who tells whether a request is somebody's.
+// Who selects audit events by the client that sent the request.
 type Who func(controlplane.AuditEvent) bool
 
-// Us is this provider's manager, in this process or as one of its own.
+// Us reports whether this provider's manager sent a request, either from this process or from its own.
 func Us(e controlplane.AuditEvent) bool {
 	return e.FieldManager == v1alpha1.FieldManager || e.FieldManager == v1alpha1.NodeFieldManager ||
 		strings.Contains(e.UserAgent, environment.ManagerAgent) || strings.Contains(e.UserAgent, "cluster-api-addon-provider-5spot")
 }
 
-// Writes are the requests of somebody that changed objects of a resource, such as nodes, by the
-// audit log of their API server, oldest first. What was refused is none. Without a name they are
-// of all in the namespace of o.
+// Writes returns a client's successful writes to an object from the audit log, oldest first. resource is a plural
+// such as "nodes". If o has no name, it selects all objects in its namespace.
 func Writes(cp *controlplane.ControlPlane, who Who, resource string, o client.ObjectKey) []controlplane.AuditEvent {
 	GinkgoHelper()
 	events, err := cp.Audit(func(e controlplane.AuditEvent) bool {
@@ -51,8 +50,8 @@ func Writes(cp *controlplane.ControlPlane, who Who, resource string, o client.Ob
 	return events
 }
 
-// ExpectQuiet expects that nothing is written for a while. What was being written when it began
-// may still come.
+// ExpectQuiet waits for a period without writes, and fails if there is none. It tolerates writes that were already
+// in progress.
 func ExpectQuiet(while time.Duration, writes func() []controlplane.AuditEvent) {
 	GinkgoHelper()
 	before, since := writes(), time.Now()
@@ -63,6 +62,6 @@ func ExpectQuiet(while time.Duration, writes func() []controlplane.AuditEvent) {
 		return time.Since(since)
 	}).WithTimeout(6*while).Should(BeNumerically(">=", while), func() string {
 		last := before[len(before)-1]
-		return fmt.Sprintf("it writes again and again, last %s of %s %s", last.Verb, last.Resource, last.Name)
+		return fmt.Sprintf("writes did not stop; the last one was %s of %s %s", last.Verb, last.Resource, last.Name)
 	})
 }

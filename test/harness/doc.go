@@ -14,32 +14,25 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package harness holds no code; its packages run real clusters for tests and for
-// the demo, without a container engine, a registry or downloads of binaries.
+// Package harness is the parent of the packages that run real clusters for tests and the demo. They need no
+// container engine, external registry or prebuilt binaries.
 //
-// The idea: what a controller does can be trusted only as far as the API server it
-// was tested against is the real one. Fakes have no admission, no field ownership,
-// no watch that breaks and no second writer. So everything here is the real program,
-// built from the Go modules that hack/binaries pins and run as a plain process on
-// loopback ports. What a test needs beyond that is to make things go wrong at a
-// moment of its choosing, and to see afterwards who wrote what.
+// Fake clients have no admission, field ownership, broken watches or concurrent writers. The harness therefore
+// builds the real components from the modules that hack/binaries pins, and runs them as local processes. Tests can
+// inject faults at exact points and audit who wrote what.
 //
-// From the bottom up:
+// The main packages are:
 //
-//   - binaries builds etcd, Kubernetes and Cluster API, once a version.
-//   - process starts them so that none outlives the test; workdir and ports lend them
-//     folders and ports in the same manner.
-//   - controlplane makes a cluster's control plane out of them, ready in seconds.
-//     Several share a machine, or an etcd. Its API server can be stopped and started
-//     (an outage) and its audit log read (who wrote what).
-//   - nodes makes Nodes that are real: containerd, kubelet and kube-proxy in namespaces
-//     of their own, to be rebooted, crashed and cut off.
-//   - versions watches objects and misses no version of any.
-//   - crds installs CRDs; capi runs Cluster API's core manager with its webhooks.
-//   - prometheus has a Prometheus, Debian's for once.
-//   - stops ends what was started, the last first.
-//   - fault stands between one client and an API server and loses, delays or refuses
-//     what it is told to: the gap between two writes becomes a place to stand in.
+//   - binaries builds and caches etcd, Kubernetes and Cluster API.
+//   - process, workdir and ports provide processes, directories and ports that do not outlive the test.
+//   - controlplane starts control planes, simulates API server outages and reads audit logs.
+//   - nodes runs containerd, kubelet and kube-proxy in Linux namespaces. Nodes can reboot, crash or disconnect.
+//   - versions watches objects without missing a version.
+//   - crds installs CRDs.
+//   - capi runs Cluster API's core manager with its webhooks.
+//   - prometheus runs Prometheus from the Debian package.
+//   - stops runs cleanup functions in reverse order.
+//   - fault is a proxy that drops, delays or rejects selected API requests.
 //
 // A suite starts like this:
 //
@@ -52,9 +45,9 @@ limitations under the License.
 //	workload, err := controlplane.Start(ctx, controlplane.Options{Name: "workload", SharedEtcd: management})
 //	defer workload.Stop()
 //
-// The context bounds the life of all of it, so it is that of the whole suite.
+// Canceling the context stops all components, so it must last for the whole suite.
 //
-// The first start on a machine builds for minutes and says so; set KUBEBUILDER_ASSETS
-// to use an etcd, kube-apiserver and kubectl that are there already. Set ARTIFACTS to
-// a folder to find the logs of all processes there afterwards.
+// The first start builds binaries for several minutes and prints its progress. Set KUBEBUILDER_ASSETS to use
+// existing etcd, kube-apiserver and kubectl binaries. Set ARTIFACTS to a directory to keep the logs of all
+// processes.
 package harness

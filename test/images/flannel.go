@@ -25,8 +25,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
 )
 
-// BuildFlannel builds the image that hack/flannel/kustomization.yaml names. It is both of those that
-// flannel's manifest has: the daemon's, and that of the CNI plugin.
+// BuildFlannel builds the image that hack/flannel/kustomization.yaml refers to. It replaces both images of
+// flannel's manifest: the daemon and the CNI plugin.
 func BuildFlannel(ctx context.Context, out io.Writer) (Built, error) {
 	programs, err := binaries.EnsureFlannel(ctx, out)
 	if err != nil {

@@ -14,8 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package images builds the images that Pods of tests run, for the nodes of this
-// machine, and serves them from a registry where a node should pull.
+// Package images builds container images for tests on real nodes, and can serve them from a local registry.
 package images
 
 import (
@@ -36,26 +35,26 @@ import (
 )
 
 const (
-	// Host is where the images are said to come from. No name server knows it: a node
-	// has them already, or is told of a Registry in its place.
+	// Host is the registry host in the names of test images. It does not resolve in DNS, so nodes must preload the
+	// images or use a Registry as a mirror.
 	Host = "5spot.test"
-	// Pause is the sandbox of each Pod.
+	// Pause is the Pod sandbox image.
 	Pause = Host + "/pause:test"
-	// Workload is a program that does as it is told.
+	// Workload is the image of the HTTP server that test Pods run.
 	Workload = Host + "/workload:test"
 )
 
-// Hosts are where all images come from that tests use.
+// Hosts lists the registry hosts of all images that tests use.
 var Hosts = []string{Host, "ghcr.io", "registry.k8s.io"}
 
-// Built is an image under its name.
+// Built is an image and its tag.
 type Built struct {
 	Tag   name.Tag
 	Image v1.Image
 }
 
-// Build builds Pause and Workload for this machine, and those of the images for users
-// that are named, under the tags that our manifests have.
+// Build builds Pause, Workload and the named release images for this host's architecture. Release images get the
+// tags that the manifests use.
 func Build(ctx context.Context, released ...string) ([]Built, error) {
 	var all []Built
 	for _, spec := range image.Test() {
@@ -79,13 +78,13 @@ func buildRelease(ctx context.Context, wanted string) (Built, error) {
 	specs := image.Release()
 	i := slices.IndexFunc(specs, func(s image.Spec) bool { return s.Name == wanted })
 	if i < 0 {
-		return Built{}, fmt.Errorf("there is no image %s", wanted)
+		return Built{}, fmt.Errorf("unknown image %s", wanted)
 	}
 	return build(ctx, specs[i], manifests.Registry+"/"+wanted+":"+release.DevelopmentTag)
 }
 
-// BuildClusterAPI builds the images of Cluster API's core manager and of its kubeadm bootstrap
-// provider, under the names that a release of them has, from the programs that the harness runs.
+// BuildClusterAPI packages the harness's binaries of Cluster API's core manager and kubeadm bootstrap provider as
+// images with their upstream names.
 func BuildClusterAPI(ctx context.Context, out io.Writer) ([]Built, error) {
 	bin, err := binaries.Ensure(ctx, out, binaries.CAPICore, binaries.CAPIKubeadm)
 	if err != nil {
@@ -129,7 +128,7 @@ func build(ctx context.Context, spec image.Spec, tag string) (Built, error) {
 	return built, err
 }
 
-// Write writes images into a folder, as files that `ctr images import` reads.
+// Write saves images to dir as archives for `ctr images import`, and returns their paths.
 func Write(dir string, built []Built) ([]string, error) {
 	var files []string
 	for _, b := range built {

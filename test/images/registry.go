@@ -30,14 +30,14 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/remote"
 )
 
-// Registry is a registry in this process's memory.
+// Registry is an in-memory container registry.
 type Registry struct {
 	address string
 	server  *http.Server
 }
 
-// Serve starts a registry on an address of this machine, without TLS, that holds
-// images under the names that they have, less the host.
+// Serve starts a registry without TLS on a local address, and pushes each image to it under its repository and
+// tag.
 func Serve(ctx context.Context, address string, built []Built) (*Registry, error) {
 	var listen net.ListenConfig
 	listener, err := listen.Listen(ctx, "tcp", net.JoinHostPort(address, "0"))
@@ -62,8 +62,8 @@ func Serve(ctx context.Context, address string, built []Built) (*Registry, error
 	return r, nil
 }
 
-// URL is where nodes reach the registry.
+// URL returns the URL at which nodes reach the registry.
 func (r *Registry) URL() string { return "http://" + r.address }
 
-// Close ends the registry.
+// Close stops the registry.
 func (r *Registry) Close() error { return r.server.Close() }

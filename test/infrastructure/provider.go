@@ -14,10 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package infrastructure is the host provider: infrastructure, bootstrap and control
-// plane provider of Cluster API in one, for tests and the demo. Its clusters are API
-// servers that somebody else runs, its machines are made by a backend. It obeys the
-// v1beta2 contract and runs inside the process that needs it, several times if need be.
+// Package infrastructure is the host provider: a Cluster API infrastructure, bootstrap and control plane provider
+// for tests and the demo. The caller runs the clusters' API servers, and a backend provisions the machines. It
+// implements the v1beta2 contract and runs in the caller's process, which may start several instances.
 package infrastructure
 
 import (

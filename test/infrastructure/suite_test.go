@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// The host provider on real API servers, beside the real core manager of Cluster API. What all suites
-// would notice that have their Machines of it, such as its pace, is not repeated here.
+// This suite tests the host provider with real API servers and Cluster API's core manager. It does not repeat what
+// the other suites already cover by using the provider, such as its speed.
 package infrastructure_test
 
 import (

@@ -25,9 +25,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/images"
 )
 
-// ServeImages builds what a management cluster pulls, the managers of Cluster API and of
-// this provider, and serves it on an address of this machine, beside earlier images. This
-// provider's has the tag of images that were not released, and next where that is given.
+// ServeImages builds the manager images of Cluster API and this provider, and serves them together with the
+// earlier images from a local registry. This provider's image has the development tag, and also the tag next if
+// that is not empty.
 func ServeImages(ctx context.Context, address string, out io.Writer, next string, earlier ...images.Built) (*images.Registry, error) {
 	built, err := images.Build(ctx, release.ImageName)
 	if err != nil {

@@ -41,12 +41,11 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/backend/kubelet"
 )
 
-// Workload is the Cluster that README.md's first ScheduledMachine names.
+// Workload is the name of the Cluster that the first ScheduledMachine in README.md refers to.
 const Workload = "my-cluster"
 
-// ServeMachines waits until somebody has installed Cluster API. Then there is the Cluster Workload,
-// whose machines are nodes of this machine that kubeadm joins, until ctx is done. ready is called
-// once it is registered.
+// ServeMachines waits until Cluster API is installed, creates the Cluster named by Workload, and calls ready.
+// Until ctx is done, it then provisions the Cluster's Machines as real nodes that join with kubeadm.
 func (c *Cluster) ServeMachines(ctx context.Context, ready func()) (err error) {
 	if err := c.untilInstalled(ctx); err != nil {
 		return err
@@ -67,7 +66,7 @@ func (c *Cluster) ServeMachines(ctx context.Context, ready func()) (err error) {
 	}
 	for _, o := range append(bootstrapRights(), environment.HostRole()) {
 		if err := c.Client.Create(ctx, o); err != nil && !apierrors.IsAlreadyExists(err) {
-			return fmt.Errorf("granting the host provider's kinds: %w", err)
+			return fmt.Errorf("granting access to the host provider's kinds: %w", err)
 		}
 	}
 	machines := &kubelet.Backend{Network: c.options.Network, SandboxImage: images.Pause, Registries: registries(c.options.Registry)}
@@ -83,8 +82,8 @@ func (c *Cluster) ServeMachines(ctx context.Context, ready func()) (err error) {
 	return mgr.Start(ctx)
 }
 
-// bootstrapRights let kubeadm's bootstrap provider read a Cluster's control plane, of which it asks
-// the version. As installed it may read those of kubeadm alone.
+// bootstrapRights returns RBAC objects that let the kubeadm bootstrap provider read the version of a
+// HostControlPlane. By default, it can only read KubeadmControlPlanes.
 func bootstrapRights() []client.Object {
 	meta := metav1.ObjectMeta{Name: "host-control-planes"}
 	return []client.Object{
@@ -99,8 +98,8 @@ func bootstrapRights() []client.Object {
 	}
 }
 
-// untilInstalled waits until Cluster API refuses a Cluster that it alone knows to be wrong. Between
-// its kinds and its webhooks, any is taken.
+// untilInstalled waits until Cluster API's webhook rejects an invalid Cluster. Waiting for the CRDs is not enough,
+// because the webhooks are installed later.
 func (c *Cluster) untilInstalled(ctx context.Context) error {
 	return wait.PollUntilContextCancel(ctx, time.Second, true, func(ctx context.Context) (bool, error) {
 		probe := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "probe"}}
@@ -111,7 +110,7 @@ func (c *Cluster) untilInstalled(ctx context.Context) error {
 	})
 }
 
-// register makes a Cluster of a workload cluster.
+// register creates the Cluster and its CA Secret for a workload cluster.
 func (c *Cluster) register(ctx context.Context, workload *controlplane.ControlPlane) error {
 	kubeconfig, err := workload.Kubeconfig(workload.Config())
 	if err != nil {

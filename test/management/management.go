@@ -14,9 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package management makes management clusters as people have them: a real node that pulls
-// images, webhooks that are served by Pods, and certificates that are issued. clusterctl
-// installs providers into them. What it cannot get here is served on this machine.
+// Package management starts management clusters into which clusterctl can install providers. Each has a real node
+// that pulls images from a local registry and runs the webhook Pods, and a certificate issuer.
 package management
 
 import (
@@ -39,33 +38,31 @@ import (
 
 // Options describes a management cluster.
 type Options struct {
-	// Name is the cluster's, and its Node's.
+	// Name is the name of the cluster and its Node.
 	Name string
-	// Network is where the node is.
+	// Network is the network that the node is attached to.
 	Network *nodes.Network
-	// Registry has the images.
+	// Registry serves the images that the node pulls.
 	Registry *images.Registry
 	// Out receives the progress of building binaries.
 	Out io.Writer
-	// Broken is told when the node breaks down.
+	// Broken, if set, is called when the node exits unexpectedly.
 	Broken func(error)
 }
 
 // Cluster is a running management cluster.
 type Cluster struct {
 	*controlplane.ControlPlane
-	// Client is an administrator's, uncached.
+	// Client is an uncached admin client.
 	Client client.WithWatch
-	// Node is the one of this cluster. It registers and turns Ready some ten seconds after
-	// the start.
+	// Node is the cluster's only node. It registers and becomes Ready about 10 seconds after Start.
 	Node *nodes.Node
 
 	options Options
 	stops   stops.Stack
 }
 
-// Start starts a management cluster without any provider. It ends with Stop, or when ctx is
-// done.
+// Start starts a management cluster without providers, which runs until Stop is called or ctx is done.
 func Start(ctx context.Context, o Options) (_ *Cluster, err error) {
 	c := &Cluster{options: o}
 	defer func() {
@@ -107,7 +104,7 @@ func Start(ctx context.Context, o Options) (_ *Cluster, err error) {
 	return c, nil
 }
 
-// registries has a node pull all images from one registry.
+// registries maps every image host that tests use to the given registry.
 func registries(from *images.Registry) map[string]string {
 	all := map[string]string{}
 	for _, host := range images.Hosts {
@@ -116,7 +113,7 @@ func registries(from *images.Registry) map[string]string {
 	return all
 }
 
-// Stop ends everything, the last started first.
+// Stop stops all components in the reverse order of their start.
 func (c *Cluster) Stop() error {
 	return c.stops.Stop()
 }

@@ -14,10 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package rival is the other writer of a Node's taints: it changes its own all the
-// time, with optimistic locking, while what is under test changes others. From the
-// versions that the Node had it then tells whether either lost or brought back a
-// taint of the other's.
+// Package rival simulates a concurrent writer of a Node's taints. It keeps changing its own taints with optimistic
+// locking while the code under test changes others. Comparing successive versions of the Node shows whether either
+// writer dropped or restored a taint of the other.
 package rival
 
 import (
@@ -42,20 +41,19 @@ import (
 
 const (
 	prefix = "theirs-"
-	// counter is an annotation that every write of the rival changes, and no other.
+	// counter is an annotation that identifies the rival's writes: it changes with each of them and with no other
+	// write.
 	counter = "test.example.com/writes"
-	// taints is how many taints the rival puts on and takes off.
+	// taints is the number of different taints that the rival adds and removes.
 	taints = 6
 )
 
-// Rounds is how many changes of ours a rival is there for. A write that does not lock is found in
-// the first of them; `go test ./test/integration/nodetaints -rounds=1000` looks for something rarer.
-var Rounds = flag.Int("rounds", 50, "changes made beside a second writer")
+// Rounds is the number of taint changes that a test makes while the rival runs. A write without optimistic locking
+// is detected in the first rounds. To find rarer races, run `go test ./test/integration/nodetaints -rounds=1000`.
+var Rounds = flag.Int("rounds", 50, "number of taint changes to make while a concurrent writer runs")
 
-// Write changes taints of its own on a Node until stop is closed, and returns what it
-// has left there, value by key. A write that is refused because the Node has changed
-// is made again from the Node as it is. After each write it pauses: one that never does has
-// the API server for itself.
+// Write changes the rival's taints on a Node until stop is closed, and returns the remaining ones as a map from
+// key to value. It retries on conflicts, and pauses after each write so that it does not starve other writers.
 func Write(ctx context.Context, c client.Client, node string, pause time.Duration, stop <-chan struct{}) (left map[string]string, err error) {
 	left = map[string]string{}
 	var wait time.Duration
@@ -91,7 +89,7 @@ func Write(ctx context.Context, c client.Client, node string, pause time.Duratio
 	}
 }
 
-// Left is what a Node has of the rival's taints, value by key.
+// Left returns the rival's taints on a Node as a map from key to value.
 func Left(node *corev1.Node) map[string]string {
 	left := map[string]string{}
 	for _, t := range theirs(node) {
@@ -100,22 +98,22 @@ func Left(node *corev1.Node) map[string]string {
 	return left
 }
 
-// Compare tells whether the rival wrote the later one of two successive versions of a
-// Node. It is an error if that write changed the other side's taints.
+// Compare reports whether the rival wrote the second of two successive versions of a Node. It returns an error if
+// that write changed the other writer's taints.
 func Compare(before, after *corev1.Node) (rival bool, err error) {
 	rival = before.Annotations[counter] != after.Annotations[counter]
 	switch {
 	case rival && !equality.Semantic.DeepEqual(Others(before), Others(after)):
-		return rival, fmt.Errorf("the rival's write of version %s changed what is not its own: %v, then %v",
+		return rival, fmt.Errorf("the rival changed another writer's taints in resourceVersion %s: from %v to %v",
 			after.ResourceVersion, before.Spec.Taints, after.Spec.Taints)
 	case !rival && !equality.Semantic.DeepEqual(theirs(before), theirs(after)):
-		return rival, fmt.Errorf("the write of version %s changed what is the rival's: %v, then %v",
+		return rival, fmt.Errorf("another writer changed the rival's taints in resourceVersion %s: from %v to %v",
 			after.ResourceVersion, before.Spec.Taints, after.Spec.Taints)
 	}
 	return rival, nil
 }
 
-// Others are the taints of a Node that are not the rival's, in their order.
+// Others returns the taints of a Node that do not belong to the rival, in their original order.
 func Others(node *corev1.Node) []corev1.Taint {
 	return slices.DeleteFunc(slices.Clone(node.Spec.Taints), func(t corev1.Taint) bool { return strings.HasPrefix(t.Key, prefix) })
 }
@@ -124,9 +122,9 @@ func theirs(node *corev1.Node) []corev1.Taint {
 	return slices.DeleteFunc(slices.Clone(node.Spec.Taints), func(t corev1.Taint) bool { return !strings.HasPrefix(t.Key, prefix) })
 }
 
-// Watch hands over every version of a Node after the one given, or from its creation
-// where that has no resourceVersion, until ctx is done or stop is called, which fails
-// where a version may have been missed. It waits for see to return.
+// Watch calls handle synchronously for every version of a Node after node's resourceVersion, or from its creation
+// if that is empty. It runs until stop is called or ctx is done. stop returns an error if a version may have been
+// missed.
 func Watch(ctx context.Context, c client.WithWatch, node *corev1.Node, see func(*corev1.Node)) (stop func() error, err error) {
 	return versions.Watch(ctx, c, &corev1.NodeList{}, node.ResourceVersion, func(event watch.Event) {
 		if n, ok := event.Object.(*corev1.Node); ok && event.Type != watch.Deleted {

@@ -14,10 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Command run is go test for this repository: it gives the suites that can share one a management
-// cluster, tells how far it is, and ends with what failed and how to run that alone. Its arguments
-// are go test's. With the argument "host" it keeps such a cluster until Ctrl-C, for those who run
-// a suite again and again.
+// Command run wraps go test and takes the same arguments. It provides a shared management cluster, prints
+// progress, and lists the failures at the end with commands to rerun them. With the single argument "host", it
+// only serves the shared cluster until Ctrl-C, which speeds up repeated runs of a suite.
 package main
 
 import (
@@ -61,11 +60,11 @@ func run(ctx context.Context, args []string) (err error) {
 		}
 		defer func() {
 			err = errors.Join(err, stop())
-			workdir.Sweep() // What was killed cannot tidy up.
+			workdir.Sweep() // Remove the directories that killed tests left behind.
 		}()
 		environ = append(environ, environment.HostVariable+"="+socket)
 		if slices.Equal(args, []string{"host"}) {
-			fmt.Printf("A management cluster for suites until Ctrl-C. In another terminal:\n\n  export %s=%s\n", environment.HostVariable, socket)
+			fmt.Printf("Serving a shared management cluster for test suites until Ctrl-C. To use it, run in another terminal:\n\n  export %s=%s\n", environment.HostVariable, socket)
 			<-ctx.Done()
 			return nil
 		}
@@ -73,12 +72,12 @@ func run(ctx context.Context, args []string) (err error) {
 	return test(ctx, environ, args)
 }
 
-// test runs go test and tells what comes of it.
+// test runs go test and prints its progress and results.
 func test(ctx context.Context, environ, args []string) error {
 	events, output := io.Pipe()
 	command := exec.CommandContext(ctx, "go", append([]string{"test", "-json"}, args...)...)
 	command.Env, command.Stdout, command.Stderr = environ, output, os.Stderr
-	// In a group of its own, so that a Ctrl-C reaches go test once, and the tests through it.
+	// Use a separate process group, so that go test and the tests receive Ctrl-C only once.
 	command.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	command.Cancel = func() error { return syscall.Kill(-command.Process.Pid, syscall.SIGINT) }
 	command.WaitDelay = 20 * time.Second
@@ -90,6 +89,6 @@ func test(ctx context.Context, environ, args []string) error {
 		err := command.Wait()
 		ended <- errors.Join(err, output.Close())
 	}()
-	told := tell(events, os.Stdout, time.Tick(5*time.Second)) // A silence lasts for two ticks at most.
+	told := tell(events, os.Stdout, time.Tick(5*time.Second)) // Output pauses for at most two ticks.
 	return errors.Join(told, <-ended)
 }

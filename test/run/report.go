@@ -29,25 +29,25 @@ import (
 	"time"
 )
 
-// event is what go test -json prints; see `go doc test2json`.
+// event is a line of go test -json output. See `go doc test2json`.
 type event struct {
 	Action, Package, Test, ImportPath, Output string
 	Elapsed                                   float64
 }
 
-// progress is what is known of the packages.
+// progress tracks the packages of a test run.
 type progress struct {
 	out     io.Writer
 	started time.Time
-	// running are the packages whose tests run, with what each test of theirs has printed.
+	// running holds the output of the running packages, by package and test.
 	running map[string]map[string][]string
 	done    int
 	failed  []string
 	quiet   bool
 }
 
-// tell prints a line for each package, and at each tick without one how things stand. It ends
-// with what failed, and returns an error where anything did.
+// tell prints a line for each finished package, and a status line if nothing was printed since the last tick. If
+// tests failed, it returns an error that summarizes them.
 func tell(events io.Reader, out io.Writer, tick <-chan time.Time) error {
 	p := &progress{out: out, started: time.Now(), running: map[string]map[string][]string{}}
 	lines := make(chan []byte)
@@ -76,7 +76,7 @@ func tell(events io.Reader, out io.Writer, tick <-chan time.Time) error {
 			}
 			var e event
 			if json.Unmarshal(line, &e) != nil {
-				p.say("%s", strings.TrimSpace(string(line))) // What go itself has to say.
+				p.say("%s", strings.TrimSpace(string(line))) // The go command's own messages are not JSON.
 				continue
 			}
 			p.take(e)
@@ -85,11 +85,11 @@ func tell(events io.Reader, out io.Writer, tick <-chan time.Time) error {
 }
 
 func (p *progress) say(format string, args ...any) {
-	_, _ = fmt.Fprintf(p.out, format+"\n", args...) // Who does not listen is told nothing.
+	_, _ = fmt.Fprintf(p.out, format+"\n", args...) // Failing to print progress must not fail the run.
 	p.quiet = false
 }
 
-// names are the last elements of the paths of what runs.
+// names returns the base names of the running packages.
 func (p *progress) names() string {
 	var names []string
 	for _, running := range slices.Sorted(maps.Keys(p.running)) {
@@ -121,7 +121,7 @@ func (p *progress) take(e event) {
 	}
 }
 
-// finish tells what has become of a package.
+// finish prints the result of a package and records its failures.
 func (p *progress) finish(e event) {
 	outputs := p.running[e.Package]
 	delete(p.running, e.Package)
@@ -134,15 +134,15 @@ func (p *progress) finish(e event) {
 	}
 	p.say("FAIL\t%s\t%.3fs", e.Package, e.Elapsed)
 	for _, test := range slices.Sorted(maps.Keys(outputs)) {
-		// A test that has others in it is told by these.
+		// Skip a parent test, because its subtests report the failure.
 		if slices.ContainsFunc(slices.Collect(maps.Keys(outputs)), func(other string) bool { return strings.HasPrefix(other, test+"/") }) ||
 			test == "" && len(outputs) > 1 {
 			continue
 		}
 		p.say("%s", strings.Join(outputs[test], ""))
 		told := excerpt(strings.Join(outputs[test], ""))
-		if !strings.Contains(told, "Alone: ") { // Suites say it of each spec.
-			told += "\nAlone: go test " + e.Package
+		if !strings.Contains(told, "Rerun: ") { // Ginkgo suites print their own command for each spec.
+			told += "\nRerun: go test " + e.Package
 			if test != "" {
 				told += " -run '^" + strings.ReplaceAll(test, "/", "$/^") + "$'"
 			}
@@ -151,11 +151,11 @@ func (p *progress) finish(e event) {
 	}
 }
 
-// opening is the first line of what a test logs, or of a panic.
+// opening matches the first line of a test log message or a panic.
 var opening = regexp.MustCompile(`^\s*\w+\.go:\d+: |^panic: `)
 
-// excerpt is what is told again of all that a test printed: its end. The last message, however
-// long, keeps its beginning, which says where it failed and what was there.
+// excerpt returns the end of a test's output for the failure summary. It always keeps the start of the last
+// message, which has the location and the actual value.
 func excerpt(output string) string {
 	const first, last = 8, 30
 	lines := strings.Split(strings.TrimSpace(output), "\n")

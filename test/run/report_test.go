@@ -38,7 +38,7 @@ func TestTellsWhatFailedAndHowToRunItAlone(t *testing.T) {
 {"Action":"fail","Package":"m/bad","Elapsed":1}
 `), &out, nil)
 	g.Expect(out.String()).To(HavePrefix("ok  \tm/good\t0.1s\nFAIL\tm/bad\t1.000s\n"))
-	g.Expect(err).To(MatchError(HaveSuffix("a_test.go:7: expected 1, was 2\nAlone: go test m/bad -run '^TestA$/^one_of_two$'")))
+	g.Expect(err).To(MatchError(HaveSuffix("a_test.go:7: expected 1, was 2\nRerun: go test m/bad -run '^TestA$/^one_of_two$'")))
 }
 
 func TestALongFailureKeepsItsBeginningAndItsEnd(t *testing.T) {

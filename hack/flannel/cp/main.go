@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Command cp is for flannel's manifest, which installs files on the node by `cp -f FROM TO`, and for an
-// image without a system. It writes into a file that is there, as that does.
+// Command cp implements `cp -f FROM TO`, which flannel's manifest runs to install files, for an image without a
+// base system. Like the real cp, it overwrites an existing file in place.
 package main
 
 import (

@@ -14,9 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Command flanneld networks a node as flannel does, by its packages and as its manifest asks. Its own
-// command has more backends, of which one needs a C compiler, and rules of its own for iptables, which
-// would have to be in the image: here the CNI plugin masquerades, as it does wherever flannel does not.
+// Command flanneld is a minimal flannel daemon, built from flannel's packages, that works with the upstream
+// manifest. It omits the other backends, one of which needs a C compiler. It also leaves masquerading to the CNI
+// plugin, so that the image needs no iptables.
 package main
 
 import (

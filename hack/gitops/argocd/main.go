@@ -14,11 +14,10 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// argocd brings the objects of a Git repository to a cluster as Argo CD's application controller does,
-// by its own engine, for an Application that prunes and sets no other option
-// (https://github.com/argoproj/argo-cd/blob/c9c369efcc5b/controller/sync.go): it compares and does the
-// next step until none is left. Then it waits until all is healthy, as `argocd app wait` does.
-// KUBECONFIG leads to the cluster.
+// Command argocd syncs the objects of a Git repository to the cluster in KUBECONFIG, using Argo CD's sync engine.
+// It behaves like the application controller for an Application that only enables pruning
+// (https://github.com/argoproj/argo-cd/blob/c9c369efcc5b/controller/sync.go). It then waits until all objects are
+// healthy, like `argocd app wait`.
 package main
 
 import (

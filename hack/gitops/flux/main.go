@@ -14,11 +14,10 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// flux brings the objects of a Git repository from one commit to the next as Flux's
-// kustomize-controller does, in the same order and with the same options
-// (https://github.com/fluxcd/kustomize-controller/blob/main/internal/controller/kustomization_controller.go):
-// it applies what is there, prunes what is there no more, and waits until all is ready. KUBECONFIG
-// leads to the cluster.
+// Command flux updates the cluster in KUBECONFIG from one Git commit to the next. It applies the current objects,
+// prunes the removed ones and waits for readiness, in the same order and with the same options as Flux's
+// kustomize-controller
+// (https://github.com/fluxcd/kustomize-controller/blob/main/internal/controller/kustomization_controller.go).
 package main
 
 import (

@@ -14,9 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Command crio gives Pods their network as CRI-O does, by the library that CRI-O has for that. Each line that it
-// reads is the name of a Pod, whose network namespace is that of this process. It answers with the name of the
-// network, or an empty line where there is none to use.
+// Command crio sets up Pod networks with CRI-O's CNI library, in this process's network namespace. It reads one
+// Pod name per line, and prints the name of the selected network or an empty line if none is usable.
 package main
 
 import (

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package addon_test shows an AetherAddon on workload clusters of real nodes, which the
-// provider reaches through their kubeconfig Secrets alone.
+// Package addon_test tests AetherAddon on workload clusters with real nodes. The provider accesses them only
+// through their kubeconfig Secrets.
 package addon_test
 
 import (
@@ -48,7 +48,7 @@ var (
 	north, south, west *site
 )
 
-func TestAddon(t *testing.T) { expectations.Run(t, "An AetherAddon on real nodes") }
+func TestAddon(t *testing.T) { expectations.Run(t, "AetherAddon on real nodes") }
 
 var _ = BeforeSuite(func(setup SpecContext) {
 	var begun func() bool

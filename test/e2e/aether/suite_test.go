@@ -14,9 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package aether_test shows Aether on real nodes, installed by its manifests as they are:
-// kubelet, containerd and flannel, which networks the Pods, know nothing of it. One node has
-// Debian's containerd, the other containerd 2.
+// Package aether_test tests Aether's unmodified manifests on real nodes. The kubelet, containerd and flannel have
+// no Aether-specific configuration. One node runs Debian's containerd and the other runs containerd 2.
 package aether_test
 
 import (

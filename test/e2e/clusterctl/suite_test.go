@@ -14,9 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package clusterctl_test shows what clusterctl does with this provider: it installs the
-// package with the real images into management clusters of real nodes, upgrades it, moves
-// its objects and deletes it.
+// Package clusterctl_test uses clusterctl to install, upgrade, move and delete this provider, with its real
+// images, in management clusters with real nodes.
 package clusterctl_test
 
 import (

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package crio_test shows that the agent knows which configuration CRI-O uses, by CRI-O's own library: that chooses the
-// network of Pods out of folders that the installer and the agent write to.
+// Package crio_test checks that the agent and CRI-O select the same CNI configuration. It runs CRI-O's CNI library
+// on the directories that the installer and the agent write to.
 package crio_test
 
 import (

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package kubeadm_test shows Machines as most people have them: Cluster API's kubeadm bootstrap
-// provider writes what they start with, and `kubeadm join` makes a Node of each.
+// Package kubeadm_test tests ScheduledMachines that use Cluster API's kubeadm bootstrap provider and join as real
+// nodes with `kubeadm join`.
 package kubeadm_test
 
 import (
@@ -42,7 +42,7 @@ var (
 	restartManager func(whileStopped ...func())
 )
 
-func TestKubeadm(t *testing.T) { expectations.Run(t, "Real nodes that kubeadm joins") }
+func TestKubeadm(t *testing.T) { expectations.Run(t, "kubeadm join on real nodes") }
 
 var _ = BeforeSuite(func(SpecContext) { // After a Ctrl-C ginkgo waits for what takes a context.
 	SetDefaultEventuallyTimeout(2 * time.Minute)

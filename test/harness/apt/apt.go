@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package apt gets Debian's packages.
+// Package apt downloads, installs and unpacks Debian packages.
 package apt
 
 import (
@@ -26,8 +26,8 @@ import (
 	"strings"
 )
 
-// Get runs apt-get in a folder. Where that fails it is tried again with fresh package
-// lists: most likely they are of yesterday, or none were ever fetched.
+// Get runs apt-get in dir. After a failure it updates the package lists, which are probably stale or missing, and
+// retries once.
 func Get(ctx context.Context, dir string, args ...string) error {
 	err := get(ctx, dir, args...)
 	if err == nil {
@@ -40,7 +40,8 @@ func Get(ctx context.Context, dir string, args ...string) error {
 }
 
 func get(ctx context.Context, dir string, args ...string) error {
-	// Another suite may be at it, which apt-get waits for only where packages are installed.
+	// Serialize with other suites through flock, because apt-get only waits for its own lock when it installs
+	// packages.
 	cmd := exec.CommandContext(ctx, "flock", append([]string{"--no-fork", "/var/lib/apt", "apt-get", "-o", "DPkg::Lock::Timeout=300"}, args...)...)
 	cmd.Dir = dir
 	cmd.Env = append(os.Environ(), "DEBIAN_FRONTEND=noninteractive")

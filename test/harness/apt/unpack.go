@@ -26,19 +26,19 @@ import (
 	"path/filepath"
 )
 
-// Unpack has packages in a folder, installing nothing. get are the arguments with which
-// apt-get downloads them. The folder is complete when it is there.
+// Unpack extracts packages into target without installing them. get holds the apt-get arguments that download
+// them. The directory is created atomically.
 func Unpack(ctx context.Context, target string, get ...string) error {
 	if err := os.MkdirAll(filepath.Dir(target), 0o755); err != nil {
 		return err
 	}
-	// Beside its final place, since a rename cannot cross file systems.
+	// Work next to target, because a rename cannot cross file systems.
 	temp, err := os.MkdirTemp(filepath.Dir(target), "."+filepath.Base(target)+"-")
 	if err != nil {
 		return err
 	}
 	defer func() { _ = os.RemoveAll(temp) }()
-	// `apt-get download` puts packages where it runs, `apt-get install --download-only` here.
+	// `apt-get install --download-only` needs this subdirectory. `apt-get download` uses the working directory.
 	if err := os.Mkdir(filepath.Join(temp, "partial"), 0o755); err != nil {
 		return err
 	}
@@ -47,7 +47,7 @@ func Unpack(ctx context.Context, target string, get ...string) error {
 	}
 	packages, err := filepath.Glob(filepath.Join(temp, "*.deb"))
 	if err != nil || len(packages) == 0 {
-		return fmt.Errorf("apt-get has downloaded no package: %w", err)
+		return fmt.Errorf("apt-get did not download any package: %w", err)
 	}
 	unpacked := filepath.Join(temp, "unpacked")
 	for _, file := range packages {
@@ -55,7 +55,7 @@ func Unpack(ctx context.Context, target string, get ...string) error {
 			return fmt.Errorf("dpkg-deb: %w\n%s", err, said)
 		}
 	}
-	// Another suite may have been quicker.
+	// Another suite may have created target in the meantime.
 	if err := os.Rename(unpacked, target); err != nil && !errors.Is(err, fs.ErrExist) {
 		return err
 	}

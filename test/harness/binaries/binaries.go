@@ -14,17 +14,15 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package binaries has the programs ready that tests and people run: those of a Kubernetes
-// control plane and of Cluster API, and this repository's own.
+// Package binaries builds the binaries of Kubernetes, etcd, Cluster API and this repository for tests and the
+// demo.
 //
-// The module hack/binaries pins versions, and the Go toolchain does the rest: there is no
-// container image. What was built is kept in bin/<versions>/ of this repository, so it is
-// built once a version; a program that stands there is complete, because it was renamed into
-// place. Several processes may ask at once: one builds, the others wait for it. People who
-// wait for a first build get released programs where these can be had; see Prepare.
+// The hack/binaries module pins the versions, and only the Go toolchain is needed. Each version is built once and
+// cached in bin/<versions>/. Binaries are renamed into place, so they are never incomplete. If several processes
+// need a build, one runs it and the others wait. Prepare can download released binaries to shorten the first
+// build.
 //
-// KUBEBUILDER_ASSETS, where a person sets it, comes first for the programs that its
-// folder holds.
+// Binaries in the KUBEBUILDER_ASSETS directory take precedence.
 package binaries
 
 import (
@@ -41,10 +39,10 @@ import (
 	"golang.org/x/sync/errgroup"
 )
 
-// Name is a program's file name.
+// Name is the file name of a binary.
 type Name string
 
-// The programs of a control plane, its nodes and Cluster API.
+// Binaries of the control plane, the nodes and Cluster API.
 const (
 	Etcd                  Name = "etcd"
 	KubeAPIServer         Name = "kube-apiserver"
@@ -59,14 +57,14 @@ const (
 	Clusterctl            Name = "clusterctl"
 )
 
-// All returns the names of all programs that hack/binaries pins.
+// All returns the names of all binaries that hack/binaries pins.
 func All() []Name {
 	return []Name{
 		Etcd, KubeAPIServer, KubeControllerManager, KubeScheduler, Kubectl, Kubelet, KubeProxy, Kubeadm, CAPICore, CAPIKubeadm, Clusterctl,
 	}
 }
 
-// The programs of this repository. They are as its sources are now, whenever asked for.
+// Binaries of this repository. Ensure rebuilds them if their sources have changed.
 const (
 	Manager  Name = "manager"
 	Plugin   Name = "kubectl-5spot"
@@ -76,24 +74,24 @@ const (
 	LinkOnce Name = "linkonce"
 )
 
-// Prepared is an environment variable for tests: this repository's programs were built a moment
-// ago, and are taken as they are.
+// Prepared is an environment variable. If it is set, Ensure assumes that this repository's existing binaries are
+// up to date.
 const Prepared = "PROGRAMS_PREPARED"
 
-// linkOnceVariable has Go's flag for LinkOnce, where bin/ is new each time and Go's cache is not, as in CI.
+// linkOnceVariable is the environment variable with the go flag that enables linkonce. It helps in CI, which keeps
+// Go's build cache but not bin/.
 const linkOnceVariable = "LINK_ONCE"
 
-// assetsVariable names the folder of ready binaries that envtest uses as well.
+// assetsVariable is the environment variable for a directory of prebuilt binaries, as in envtest.
 const assetsVariable = "KUBEBUILDER_ASSETS"
 
-// Dir tells where the programs are.
+// Dir locates the binaries.
 type Dir struct {
 	own    source
 	pinned source
 }
 
-// Path is the file of a program. Whether it exists was settled by Ensure for the
-// names it was given.
+// Path returns the path of a binary. The file is only guaranteed to exist if its name was passed to Ensure.
 func (d Dir) Path(name Name) string {
 	if _, own := d.own.programs[name]; own {
 		return d.own.path(name)
@@ -101,17 +99,15 @@ func (d Dir) Path(name Name) string {
 	return d.pinned.path(name)
 }
 
-// Ensure builds what is missing of the named programs and returns where they are.
-// Progress goes to out, a line at a time; where nothing has to be built it prints
-// nothing. When ctx is done, the build is killed with all its processes.
+// Ensure builds the named binaries if necessary and returns their location. It prints progress to out only if it
+// builds something. Canceling ctx kills all processes of the build.
 func Ensure(ctx context.Context, out io.Writer, names ...Name) (Dir, error) {
 	return prepare(ctx, out, Build, func(int, int) string { return "" }, names)
 }
 
-// Prepare is Ensure for a person who waits. Released programs come from where servers says,
-// while Go compiles this repository's own; the others are built after that, since the
-// processor is what a build waits for. Each line says which step it is of: make has taken the
-// first, which is to compile what calls this.
+// Prepare is like Ensure, but for interactive use. While it compiles this repository's binaries, it downloads
+// released binaries from the location in servers. It builds the remaining binaries afterwards, because builds are
+// CPU-bound. Progress starts at step 2, because make compiles the caller in step 1.
 func Prepare(ctx context.Context, out io.Writer, servers string, names ...Name) (Dir, error) {
 	return prepare(ctx, out, servers, func(step, of int) string { return fmt.Sprintf("step %d of %d: ", step+1, of+1) }, names)
 }
@@ -122,7 +118,7 @@ func prepare(ctx context.Context, out io.Writer, servers string, step func(step,
 		return Dir{}, err
 	}
 	dir := Dir{own: own(root)}
-	// Not os.Getenv, which go test takes for an input of the test.
+	// Avoid os.Getenv, which would add the variable to go test's cache key.
 	if _, prepared := syscall.Getenv(Prepared); prepared {
 		dir.own.changes = false
 	}
@@ -167,33 +163,34 @@ func (s source) path(name Name) string {
 	return filepath.Join(s.target, string(name))
 }
 
-// staging is the folder that a build has for itself.
+// staging returns the temporary directory of a build.
 func (s source) staging() string { return filepath.Join(s.target, ".build") }
 
 func (s source) ensure(ctx context.Context, out io.Writer, names []Name) error {
 	for _, name := range names {
 		if _, known := s.programs[name]; !known {
-			return fmt.Errorf("no program is called %q; known are %v", name, All())
+			return fmt.Errorf("unknown binary %q; choose from %v", name, All())
 		}
 	}
 	if len(s.missing(names)) == 0 {
 		return nil
 	}
 	if err := os.MkdirAll(s.target, 0o755); err != nil {
-		return fmt.Errorf("making the folder for binaries: %w", err)
+		return fmt.Errorf("creating the directory for binaries: %w", err)
 	}
 	unlock, err := s.lock(ctx, out)
 	if err != nil {
 		return err
 	}
 	defer unlock()
-	// Whoever held the lock before may have built them, or was killed and left this folder.
+	// The previous lock holder may have built the binaries, or may have been killed and left its staging
+	// directory.
 	staging := s.staging()
 	if err := os.RemoveAll(staging); err != nil {
-		return fmt.Errorf("removing what an earlier build left: %w", err)
+		return fmt.Errorf("removing the previous build directory: %w", err)
 	}
 	if err := os.Mkdir(staging, 0o755); err != nil {
-		return fmt.Errorf("making a folder to build in: %w", err)
+		return fmt.Errorf("creating the build directory: %w", err)
 	}
 	defer func() { _ = os.RemoveAll(staging) }()
 	missing := s.missing(names)
@@ -206,7 +203,7 @@ func (s source) ensure(ctx context.Context, out io.Writer, names []Name) error {
 	for i, names := range s.commands(missing) {
 		folder := filepath.Join(staging, strconv.Itoa(i))
 		if err := os.Mkdir(folder, 0o755); err != nil {
-			return fmt.Errorf("making a folder to build in: %w", err)
+			return fmt.Errorf("creating the build directory: %w", err)
 		}
 		if err := s.build(ctx, out, folder, names); err != nil {
 			return err
@@ -215,8 +212,8 @@ func (s source) ensure(ctx context.Context, out io.Writer, names []Name) error {
 	return nil
 }
 
-// commands shares programs out among go commands, one where it can be. Go names programs after
-// the folders of their packages, and refuses to build two of one name at once.
+// commands groups binaries into as few go build commands as possible. Go names a binary after its package
+// directory, and one command cannot build two binaries with the same name.
 func (s source) commands(names []Name) [][]Name {
 	var commands [][]Name
 	seen := map[string]int{}
@@ -231,8 +228,8 @@ func (s source) commands(names []Name) [][]Name {
 	return commands
 }
 
-// missing are the programs to build, each once. Only Go knows whether one is up to date
-// whose sources change.
+// missing returns the binaries to build, without duplicates. If the sources can change, it returns all of them and
+// lets go build decide which are stale.
 func (s source) missing(names []Name) []Name {
 	var missing []Name
 	for _, name := range names {
@@ -244,7 +241,7 @@ func (s source) missing(names []Name) []Name {
 }
 
 func say(out io.Writer, format string, args ...any) {
-	// A progress line that cannot be written is no reason not to build.
+	// Failing to print progress must not fail the build.
 	_, _ = fmt.Fprintf(out, format+"\n", args...)
 }
 

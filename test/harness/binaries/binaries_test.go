@@ -105,7 +105,7 @@ func TestBuildsOnceHoweverManyAsk(t *testing.T) {
 		all += outputs[i].String()
 	}
 	g.Expect(strings.Count(all, "\n")).To(Equal(2), all)
-	g.Expect(all).To(MatchRegexp(`^building etcd, kube-apiserver \(once, kept in .*\)\nbuilt etcd, kube-apiserver in \d+ s\n$`))
+	g.Expect(all).To(MatchRegexp(`^building etcd, kube-apiserver \(first run only; cached in .*\)\nbuilt etcd, kube-apiserver in \d+ s\n$`))
 
 	var quiet lines
 	g.Expect(from.ensure(t.Context(), &quiet, []Name{Etcd})).To(Succeed())
@@ -177,7 +177,7 @@ func TestABuildThatFailsSaysWhy(t *testing.T) {
 	err := from.ensure(t.Context(), io.Discard, []Name{Kubectl})
 	g.Expect(err).To(MatchError(MatchRegexp(`^building kubectl: *\n# example.org/tiny/broken\n.*undefined: undefinedName$`)))
 	g.Expect(filepath.Join(from.target, "kubectl")).NotTo(BeAnExistingFile())
-	g.Expect(from.ensure(t.Context(), io.Discard, []Name{"kubelet"})).To(MatchError(ContainSubstring(`no program is called "kubelet"`)))
+	g.Expect(from.ensure(t.Context(), io.Discard, []Name{"kubelet"})).To(MatchError(ContainSubstring(`unknown binary "kubelet"`)))
 }
 
 func TestAssetsComeFirstForWhatTheyHold(t *testing.T) {
@@ -236,7 +236,7 @@ func TestCancellingKillsTheWholeBuild(t *testing.T) {
 	go func() {
 		done <- from.ensure(ctx, &waiting, []Name{Etcd})
 	}()
-	g.Eventually(waiting.String, "10s").Should(ContainSubstring("waiting for another process that builds"))
+	g.Eventually(waiting.String, "10s").Should(ContainSubstring("waiting for another process's build"))
 
 	cancel()
 	for range 2 {

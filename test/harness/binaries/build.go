@@ -35,24 +35,23 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/process"
 )
 
-// build compiles programs and renames them into place. One go command for all of them
-// compiles what they share once, and links one program while it compiles another. The lock
-// is held.
+// build compiles binaries and renames them into place. A single go command compiles shared packages once and
+// overlaps linking with compiling. The caller must hold the lock.
 func (s source) build(ctx context.Context, out io.Writer, staging string, names []Name) error {
 	built := filepath.Join(staging, "programs")
 	if err := os.Mkdir(built, 0o755); err != nil {
-		return fmt.Errorf("making a folder to build in: %w", err)
+		return fmt.Errorf("creating the build directory: %w", err)
 	}
 	list := join(names)
 	if !s.changes {
-		say(out, "%sbuilding %s (once, kept in %s)", s.step, list, s.target)
+		say(out, "%sbuilding %s (first run only; cached in %s)", s.step, list, s.target)
 	}
 	var packages []string
 	older := map[Name]os.FileInfo{}
 	for _, name := range names {
 		packages = append(packages, s.programs[name])
 		older[name], _ = os.Stat(s.path(name))
-		// Go leaves a program alone that is up to date. It finds it here.
+		// Link the existing binary into the output directory, so that go build skips it if it is up to date.
 		_ = os.Link(s.path(name), filepath.Join(built, fileOf(s.programs[name])))
 	}
 	started := time.Now()
@@ -62,10 +61,10 @@ func (s source) build(ctx context.Context, out io.Writer, staging string, names 
 	if err != nil {
 		return err
 	}
-	// The first word comes soon: whoever asks may have waited already.
+	// Print the first progress line early, because the user may already have waited for an earlier step.
 	ticker := time.NewTicker(s.progressEvery / 3)
 	defer ticker.Stop()
-	var all *process.Process // It lists what is not compiled yet.
+	var all *process.Process // Lists the packages that still need compiling.
 	for {
 		select {
 		case <-compiler.Done():
@@ -77,7 +76,7 @@ func (s source) build(ctx context.Context, out io.Writer, staging string, names 
 			}
 			for _, name := range names {
 				if err := replace(filepath.Join(built, fileOf(s.programs[name])), filepath.Join(s.target, string(name)), older[name]); err != nil {
-					return fmt.Errorf("putting %s into place: %w", name, err)
+					return fmt.Errorf("moving %s into place: %w", name, err)
 				}
 			}
 			if !s.changes || all != nil {
@@ -86,7 +85,7 @@ func (s source) build(ctx context.Context, out io.Writer, staging string, names 
 			return nil
 		case <-ticker.C:
 			ticker.Reset(s.progressEvery)
-			// Counting takes a second or more, which a short build is not to wait for.
+			// Counting the packages takes at least a second, so only do it for long builds.
 			if all == nil {
 				if all, err = s.goCommand(ctx, staging, "list", append([]string{"-deps", "-f", "{{if .Stale}}{{.ImportPath}}{{end}}"}, packages...)...); err != nil {
 					return errors.Join(err, compiler.Kill())
@@ -98,8 +97,8 @@ func (s source) build(ctx context.Context, out io.Writer, staging string, names 
 	}
 }
 
-// replace renames a program into place. Go gives a new time to one that it left alone; that is
-// taken back, or go test would run all anew that looked at the program before.
+// replace renames a binary into place. go build updates the modification time even of an unchanged binary.
+// Restoring that time keeps go test's cached results valid.
 func replace(built, place string, older os.FileInfo) error {
 	if newer, err := os.Stat(built); err == nil && older != nil && os.SameFile(newer, older) {
 		if err := os.Chtimes(built, older.ModTime(), older.ModTime()); err != nil {
@@ -109,30 +108,30 @@ func replace(built, place string, older os.FileInfo) error {
 	return os.Rename(built, place)
 }
 
-// goCommand starts Go in the module. What it prints, and leaves when it is killed, goes with
-// the folder staging.
+// goCommand starts a go command in the module. Its log and temporary files are in staging, so they are removed
+// even if it is killed.
 func (s source) goCommand(ctx context.Context, staging, command string, args ...string) (*process.Process, error) {
-	flags, _ := syscall.Getenv(linkOnceVariable) // Not os.Getenv, which go test takes for an input of the test.
+	flags, _ := syscall.Getenv(linkOnceVariable) // Avoid os.Getenv, which would add the variable to go test's cache key.
 	return process.Start(ctx, process.Spec{
 		Name: "go-" + command,
 		Path: "go",
 		Args: append([]string{command, "-trimpath", "-buildvcs=false"}, args...),
 		Env: []string{
-			// Go compiles anew what was compiled with other settings.
+			// Use fixed settings, because different ones would miss the build cache.
 			"CGO_ENABLED=0", "GOWORK=off", "GOFLAGS=" + flags,
-			// The compiler spends a fifth less time where it collects its garbage less often.
+			// Less frequent garbage collection makes the compiler 20% faster.
 			"GOGC=400",
 			"GOTMPDIR=" + staging,
 		},
 		Dir:    s.module,
 		LogDir: staging,
-		// A compiler has nothing to finish.
+		// The compiler needs no graceful shutdown.
 		StopTimeout: time.Second,
 	})
 }
 
-// report is what a go command has printed: the names of packages, each when its turn came, and
-// all else, which is about modules that it downloads, or errors.
+// report is the parsed output of a go command: the package names in order, the number of downloaded modules, and
+// error messages.
 type report struct {
 	packages []string
 	modules  int
@@ -159,8 +158,8 @@ func read(command *process.Process) (r report) {
 	return r
 }
 
-// progress says how far a build is. It names the packages that it compiles. Another command lists
-// those that were not compiled when it looked: that was later, so what was named before counts, too.
+// progress describes how far a build has advanced. The total is the union of the packages that go build has
+// printed and the stale packages from go list, because go list started later.
 func (r report) progress(all *process.Process, programs []string) string {
 	listed := false
 	select {
@@ -187,7 +186,7 @@ func (r report) progress(all *process.Process, programs []string) string {
 	return text
 }
 
-// fileOf is the name that Go gives to the program of a package.
+// fileOf returns the file name that go build gives to a package's binary.
 func fileOf(pkg string) string {
 	unversioned, _, _ := module.SplitPathVersion(pkg)
 	return path.Base(unversioned)

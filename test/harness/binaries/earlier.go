@@ -22,9 +22,8 @@ import (
 	"path/filepath"
 )
 
-// EnsureEarlier builds this repository's manager from the sources of an earlier commit, which are
-// unpacked into the folder that it is given, and returns its path. It never changes, so it is built
-// where target lacks it.
+// EnsureEarlier builds the manager of an earlier commit, unless target already has it, and returns its path.
+// unpack must extract the commit's sources into dir.
 func EnsureEarlier(ctx context.Context, out io.Writer, target string, unpack func(ctx context.Context, dir string) error) (path string, err error) {
 	from := own("")
 	from.target, from.changes = target, false

@@ -27,9 +27,8 @@ import (
 	"time"
 )
 
-// lock takes the lock on the target folder, which the kernel gives back when this process ends.
-// It looks again every now and then instead of blocking, because a blocked flock
-// cannot be told that ctx is done.
+// lock locks the target directory until unlock is called or the process exits. It polls, because a blocking flock
+// cannot be canceled through ctx.
 func (s source) lock(ctx context.Context, out io.Writer) (unlock func(), err error) {
 	path := filepath.Join(s.target, ".lock")
 	file, err := os.OpenFile(path, os.O_CREATE|os.O_RDWR, 0o644)
@@ -55,7 +54,7 @@ func (s source) lock(ctx context.Context, out io.Writer) (unlock func(), err err
 			_ = file.Close()
 			return nil, fmt.Errorf("waiting for another process's build: %w", ctx.Err())
 		case <-progress.C:
-			say(out, "waiting for another process that builds: %s so far", seconds(started))
+			say(out, "waiting for another process's build: %s so far", seconds(started))
 		case <-again.C:
 		}
 	}

@@ -24,20 +24,20 @@ import (
 	"slices"
 )
 
-// The programs that stand for those of GitOps in tests.
+// Binaries that simulate GitOps controllers in tests.
 const (
 	ArgoCD Name = "argocd"
 	Flux   Name = "flux"
 )
 
-// EnsureGitOps builds one of them, where it is not up to date, and returns its path.
+// EnsureGitOps builds ArgoCD or Flux if necessary and returns its path.
 func EnsureGitOps(ctx context.Context, out io.Writer, name Name) (path string, err error) {
 	dir, err := ensureModule(ctx, out, "gitops", map[Name]string{name: ownModule + "/hack/gitops/" + string(name)})
 	return filepath.Join(dir, string(name)), err
 }
 
-// EnsureFlannel builds what flannel's manifest runs, where it is not up to date, and returns the folder
-// with flanneld, the CNI plugin flannel, and cp.
+// EnsureFlannel builds flanneld, the flannel CNI plugin and cp if necessary, and returns their directory.
+// flannel's manifest runs all three.
 func EnsureFlannel(ctx context.Context, out io.Writer) (dir string, err error) {
 	return ensureModule(ctx, out, "flannel", map[Name]string{
 		"flanneld": ownModule + "/hack/flannel/flanneld", "cp": ownModule + "/hack/flannel/cp",
@@ -45,9 +45,9 @@ func EnsureFlannel(ctx context.Context, out io.Writer) (dir string, err error) {
 	})
 }
 
-// EnsureRuntimes builds what Debian lacks of container runtimes, where it is not up to date, and returns the
-// folder with containerd 2 and its shim, CNI plugins that know CNI 1.1 as it does, and crio, which has the
-// networks of Pods chosen as CRI-O has it.
+// EnsureRuntimes builds the container runtime binaries that Debian lacks, if necessary, and returns their
+// directory. They are containerd 2 and its shim, plugins that support CNI 1.1, and crio, which simulates CRI-O's
+// network selection.
 func EnsureRuntimes(ctx context.Context, out io.Writer) (dir string, err error) {
 	const containerd, plugins = "github.com/containerd/containerd/v2/cmd/", "github.com/containernetworking/plugins/plugins/"
 	return ensureModule(ctx, out, "runtimes", map[Name]string{
@@ -57,15 +57,15 @@ func EnsureRuntimes(ctx context.Context, out io.Writer) (dir string, err error) 
 	})
 }
 
-// EnsureKubeStateMetrics builds kube-state-metrics, where it is not up to date, and returns its path.
+// EnsureKubeStateMetrics builds kube-state-metrics if necessary and returns its path.
 func EnsureKubeStateMetrics(ctx context.Context, out io.Writer) (path string, err error) {
 	const name = "kube-state-metrics"
 	dir, err := ensureModule(ctx, out, name, map[Name]string{name: "k8s.io/kube-state-metrics/v2"})
 	return filepath.Join(dir, name), err
 }
 
-// ensureModule builds programs of a module that a folder of hack/ has for itself, since nothing else needs
-// what it requires. They are in the folder of that name in bin/.
+// ensureModule builds the binaries of a module in hack/ into the directory of the same name in bin/. These modules
+// are separate to keep their dependencies out of the main module.
 func ensureModule(ctx context.Context, out io.Writer, folder string, programs map[Name]string) (dir string, err error) {
 	root, err := Repository()
 	if err != nil {

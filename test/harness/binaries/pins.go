@@ -30,7 +30,7 @@ import (
 	"golang.org/x/mod/semver"
 )
 
-// ownModule is this repository's.
+// ownModule is this repository's module path.
 const ownModule = "github.com/5spot/cluster-api-addon-provider-5spot"
 
 // The modules whose versions decide what is built.
@@ -40,28 +40,27 @@ const (
 	moduleCAPI       = "sigs.k8s.io/cluster-api"
 )
 
-// source is what to build, how, and where to.
+// source describes how to build the binaries of one Go module.
 type source struct {
-	module   string          // the folder of the module to build in
-	target   string          // the folder to build into
-	assets   string          // a folder that comes first for the programs that it holds
-	programs map[Name]string // their packages
+	module   string          // module directory
+	target   string          // output directory
+	assets   string          // directory of prebuilt binaries, which take precedence
+	programs map[Name]string // main package of each binary
 	ldflags  string
-	// changes is for sources that people work on: Go is asked each time what to build anew.
+	// changes is true if the sources can change, so that go build must run every time.
 	changes bool
-	// first has its turn, where set, before programs are built that are missing. What it
-	// puts into place is not built.
+	// first, if set, runs before the missing binaries are built. Binaries that it installs are not built.
 	first func(ctx context.Context, staging string, missing []Name) error
-	// step begins each line for a person who waits for more than this.
+	// step is the prefix of each progress line, such as "step 2 of 3: ".
 	step string
-	// progressEvery is the time between two lines that say that a build goes on.
+	// progressEvery is the interval between progress lines.
 	progressEvery time.Duration
 }
 
-// progressEvery leaves nobody without a word for ten seconds.
+// progressEvery keeps pauses in the output below 10 seconds.
 const progressEvery = 8 * time.Second
 
-// own are the programs of this repository.
+// own returns the source of this repository's binaries.
 func own(root string) source {
 	return source{
 		module: root,
@@ -76,8 +75,7 @@ func own(root string) source {
 	}
 }
 
-// ModuleDir returns the folder of the module that pins the versions, for those who
-// look for files of the pinned modules.
+// ModuleDir returns the path of hack/binaries, from which callers can locate the files of the pinned modules.
 func ModuleDir() (string, error) {
 	root, err := Repository()
 	if err != nil {
@@ -86,7 +84,7 @@ func ModuleDir() (string, error) {
 	return filepath.Join(root, "hack", "binaries"), nil
 }
 
-// pinned are the programs of hack/binaries/go.mod.
+// pinned returns the source of the binaries that hack/binaries/go.mod pins.
 func pinned(root string) (source, error) {
 	module := filepath.Join(root, "hack", "binaries")
 	versions, err := requirements(module)
@@ -109,13 +107,13 @@ func pinned(root string) (source, error) {
 		target:   filepath.Join(root, "bin", key),
 		assets:   os.Getenv(assetsVariable),
 		programs: programs,
-		// Each program takes of these what it has.
+		// The linker ignores -X flags for variables that a binary does not have.
 		ldflags:       "-s -w" + stamp("k8s.io/component-base/version", kubernetes) + stamp("sigs.k8s.io/cluster-api/version", capi),
 		progressEvery: progressEvery,
 	}, nil
 }
 
-// requirements are the versions that a module pins, by the path of what it requires.
+// requirements returns the versions that a module requires, by module path.
 func requirements(module string) (map[string]string, error) {
 	path := filepath.Join(module, "go.mod")
 	data, err := os.ReadFile(path)
@@ -133,17 +131,16 @@ func requirements(module string) (map[string]string, error) {
 	return versions, nil
 }
 
-// stamp sets the version variables that Kubernetes' and Cluster API's own builds
-// set. Without them an API server reports v0.0.0-master+$Format, which clients that
-// compare versions refuse.
+// stamp returns linker flags that set the version variables, as upstream builds do. Without them, the API server
+// reports v0.0.0-master+$Format, which clients that compare versions reject.
 func stamp(pkg, version string) string {
 	minor := strings.TrimPrefix(semver.MajorMinor(version), semver.Major(version)+".")
 	return fmt.Sprintf(" -X %[1]s.gitVersion=%[2]s -X %[1]s.gitMajor=%[3]s -X %[1]s.gitMinor=%[4]s",
 		pkg, version, strings.TrimPrefix(semver.Major(version), "v"), minor)
 }
 
-// Repository finds the folder of this repository from this file's place at compile time, and
-// from the working directory where paths were trimmed or the repository has moved.
+// Repository returns the repository root. It searches upward from this file's compile-time path, and then from the
+// working directory in case paths were trimmed or the repository has moved.
 func Repository() (string, error) {
 	var starts []string
 	if _, file, _, ok := runtime.Caller(0); ok && filepath.IsAbs(file) {

@@ -37,29 +37,30 @@ import (
 	"time"
 )
 
-// Build in place of where released servers are means nowhere, to Prepare: all are built.
+// Build is the value of Prepare's servers argument that disables downloads, so that all binaries are built from
+// source.
 const Build = "build"
 
-// releases has released programs. The zero value has none.
+// releases downloads released binaries. The zero value downloads nothing.
 type releases struct {
 	files map[Name]file
-	// connect is how long a connection may take, stall how long one may bring nothing, and
-	// all how long the whole may take: what comes later would be built sooner.
+	// These timeouts limit connecting, waiting for data, and all downloads together. Beyond them, building from
+	// source is faster.
 	connect, stall, all time.Duration
 	progressEvery       time.Duration
 }
 
-// file is a program in a release, or an archive with it.
+// file is the URL and checksum of a released binary, or of an archive that contains it.
 type file struct {
 	address string
 	sum     string
 }
 
-// sumsFile is where the checksums of released programs stand, below the repository's folder.
+// sumsFile lists the checksums of released binaries. The path is relative to the repository root.
 const sumsFile = "hack/binaries/SHA256SUMS"
 
-// releasesOf tells where released programs are: with their makers, with a mirror that servers
-// names, or nowhere.
+// releasesOf returns the downloads for a value of servers: the upstream sites if it is empty, a mirror if it is a
+// URL, and none if it is Build.
 func releasesOf(root, servers string) (releases, error) {
 	if servers == Build {
 		return releases{}, nil
@@ -68,7 +69,7 @@ func releasesOf(root, servers string) (releases, error) {
 	if servers != "" {
 		mirror, err := url.Parse(servers)
 		if err != nil || mirror.Host == "" || (mirror.Scheme != "http" && mirror.Scheme != "https") {
-			return releases{}, fmt.Errorf("SERVERS is %q: it has to be %s, or the address of a mirror such as https://mirror.example.com/servers", servers, Build)
+			return releases{}, fmt.Errorf("invalid SERVERS value %q: use %s, or the URL of a mirror such as https://mirror.example.com/servers", servers, Build)
 		}
 		kubernetes = strings.TrimSuffix(servers, "/") + "/"
 		etcd = kubernetes
@@ -94,7 +95,7 @@ func releasesOf(root, servers string) (releases, error) {
 	return releases{files: files, connect: 3 * time.Second, stall: 10 * time.Second, all: 5 * time.Minute, progressEvery: progressEvery}, nil
 }
 
-// releasedPaths are the files in which the pinned versions are released for a platform.
+// releasedPaths returns the download paths of the pinned versions for a platform.
 func releasedPaths(root, system, architecture string) (map[Name]string, error) {
 	versions, err := requirements(filepath.Join(root, "hack", "binaries"))
 	if err != nil {
@@ -108,11 +109,11 @@ func releasedPaths(root, system, architecture string) (map[Name]string, error) {
 	return paths, nil
 }
 
-// checksums reads what sha256sum writes, with comments.
+// checksums parses a file in sha256sum format, ignoring comments.
 func checksums(file string) (map[string]string, error) {
 	data, err := os.ReadFile(file)
 	if err != nil {
-		return nil, fmt.Errorf("reading the checksums of released programs: %w", err)
+		return nil, fmt.Errorf("reading the checksums of released binaries: %w", err)
 	}
 	sums := map[string]string{}
 	for line := range strings.Lines(string(data)) {
@@ -121,17 +122,16 @@ func checksums(file string) (map[string]string, error) {
 		}
 		sum, name, ok := strings.Cut(strings.TrimSpace(line), "  ")
 		if decoded, err := hex.DecodeString(sum); !ok || err != nil || len(decoded) != sha256.Size {
-			return nil, fmt.Errorf("%s: %q is not a line that sha256sum writes", file, strings.TrimSpace(line))
+			return nil, fmt.Errorf("%s: line %q is not in sha256sum format", file, strings.TrimSpace(line))
 		}
 		sums[name] = sum
 	}
 	return sums, nil
 }
 
-// fetch puts what it can have of the missing programs into the folder target, and says why
-// it could not have others.
+// fetch downloads the missing binaries into target, and prints the reason for each download that fails.
 func (r releases) fetch(ctx context.Context, out io.Writer, staging, target string, missing []Name) {
-	ctx, cancel := context.WithTimeoutCause(ctx, r.all, errors.New("the releases took too long"))
+	ctx, cancel := context.WithTimeoutCause(ctx, r.all, errors.New("the downloads timed out"))
 	defer cancel()
 	unreachable := map[string]bool{}
 	var left []Name
@@ -157,11 +157,11 @@ func (r releases) fetch(ctx context.Context, out io.Writer, staging, target stri
 			left = append(left, name)
 			reason = errors.Join(reason, err)
 		default:
-			say(out, "%s is built from its Go module: %v", name, err)
+			say(out, "building %s from source because its download failed: %v", name, err)
 		}
 	}
 	if len(left) > 0 {
-		say(out, "released servers cannot be reached (%s): building %s from Go modules, up to 8 minutes",
+		say(out, "cannot download released binaries (%s): building %s from source, which takes up to 8 minutes",
 			strings.ReplaceAll(reason.Error(), "\n", "; "), join(left))
 	}
 }
@@ -174,7 +174,7 @@ func (f file) host() string {
 	return address.Host
 }
 
-// unreachableError is for a host that does not answer, so that nobody asks it again.
+// unreachableError reports that a host is unreachable, so that further downloads from it are skipped.
 type unreachableError struct {
 	host string
 	err  error
@@ -183,7 +183,7 @@ type unreachableError struct {
 func (e *unreachableError) Error() string { return fmt.Sprintf("%s: %v", e.host, e.err) }
 func (e *unreachableError) Unwrap() error { return e.err }
 
-// get downloads one program, holds it against its checksum and renames it into place.
+// get downloads one binary, verifies its checksum and renames it into place.
 func (r releases) get(ctx context.Context, out io.Writer, name Name, from file, staging, target string) error {
 	started := time.Now()
 	fetched := filepath.Join(staging, "fetched")
@@ -192,7 +192,7 @@ func (r releases) get(ctx context.Context, out io.Writer, name Name, from file, 
 		return err
 	}
 	if sum != from.sum {
-		return fmt.Errorf("refused %s, whose SHA-256 is %s and not %s as in %s", from.address, sum, from.sum, sumsFile)
+		return fmt.Errorf("checksum mismatch for %s: SHA-256 is %s, expected %s from %s", from.address, sum, from.sum, sumsFile)
 	}
 	if strings.HasSuffix(from.address, ".tar.gz") {
 		archive := fetched
@@ -205,17 +205,17 @@ func (r releases) get(ctx context.Context, out io.Writer, name Name, from file, 
 		return err
 	}
 	if err := os.Rename(fetched, filepath.Join(target, string(name))); err != nil {
-		return fmt.Errorf("putting it into place: %w", err)
+		return fmt.Errorf("moving the binary into place: %w", err)
 	}
 	say(out, "fetched %s in %s", name, seconds(started))
 	return nil
 }
 
-// download writes what is at an address to a file, and returns its SHA-256.
+// download saves a released file to disk and returns its SHA-256 checksum.
 func (r releases) download(ctx context.Context, out io.Writer, name Name, from file, to string) (sum string, err error) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	stalled := time.AfterFunc(r.stall, func() { cancel(fmt.Errorf("nothing came for %s", r.stall)) })
+	stalled := time.AfterFunc(r.stall, func() { cancel(fmt.Errorf("no data received for %s", r.stall)) })
 	defer stalled.Stop()
 
 	transport := http.DefaultTransport.(*http.Transport).Clone()
@@ -239,7 +239,7 @@ func (r releases) download(ctx context.Context, out io.Writer, name Name, from f
 	}
 	defer func() { _ = response.Body.Close() }()
 	if response.StatusCode != http.StatusOK {
-		return "", fmt.Errorf("%s answers %s", from.address, response.Status)
+		return "", fmt.Errorf("%s returned %s", from.address, response.Status)
 	}
 
 	file, err := os.Create(to)
@@ -270,7 +270,7 @@ func (r releases) download(ctx context.Context, out io.Writer, name Name, from f
 	}
 }
 
-// unpack writes the file of that name in a .tar.gz, whatever folder it is in.
+// unpack extracts the file with the given base name from a .tar.gz archive.
 func unpack(archive, name, to string) error {
 	packed, err := os.Open(archive)
 	if err != nil {
@@ -284,7 +284,7 @@ func unpack(archive, name, to string) error {
 	for files := tar.NewReader(unzipped); ; {
 		header, err := files.Next()
 		if errors.Is(err, io.EOF) {
-			return fmt.Errorf("no %s is in it: %w", name, fs.ErrNotExist)
+			return fmt.Errorf("the archive does not contain %s: %w", name, fs.ErrNotExist)
 		}
 		if err != nil {
 			return err

@@ -99,8 +99,8 @@ func TestFetchesReleasedPrograms(t *testing.T) {
 	g.Expect(got).To(Equal(map[Name]string{Etcd: "an etcd", Kubectl: "a kubectl"}))
 	g.Expect(said).To(MatchRegexp(`^fetched etcd in \d+ s
 fetched kubectl in \d+ s
-kubelet is built from its Go module: refused http://\S+/kubelet, whose SHA-256 is [0-9a-f]{64} and not [0-9a-f]{64} as in hack/binaries/SHA256SUMS
-kube-proxy is built from its Go module: http://\S+/kube-proxy answers 404 Not Found
+building kubelet from source because its download failed: checksum mismatch for http://\S+/kubelet: SHA-256 is [0-9a-f]{64}, expected [0-9a-f]{64} from hack/binaries/SHA256SUMS
+building kube-proxy from source because its download failed: http://\S+/kube-proxy returned 404 Not Found
 $`))
 }
 
@@ -112,7 +112,7 @@ func TestOneLineWhereNoReleaseCanBeReached(t *testing.T) {
 		Etcd: {address: closed.URL + "/etcd"}, Kubectl: {address: closed.URL + "/kubectl"},
 	}}, Etcd, Kubectl)
 	g.Expect(got).To(BeEmpty())
-	g.Expect(said).To(MatchRegexp(`^released servers cannot be reached \(127\.0\.0\.1:\d+: .*connection refused\): building etcd, kubectl from Go modules, up to 8 minutes\n$`))
+	g.Expect(said).To(MatchRegexp(`^cannot download released binaries \(127\.0\.0\.1:\d+: .*connection refused\): building etcd, kubectl from source, which takes up to 8 minutes\n$`))
 }
 
 func TestADownloadThatStallsIsGivenUp(t *testing.T) {
@@ -125,7 +125,7 @@ func TestADownloadThatStallsIsGivenUp(t *testing.T) {
 	t.Cleanup(server.Close)
 	got, said := fetched(t, releases{stall: 200 * time.Millisecond, files: map[Name]file{Kubectl: {address: server.URL + "/kubectl"}}}, Kubectl)
 	g.Expect(got).To(BeEmpty())
-	g.Expect(said).To(MatchRegexp(`^kubectl is built from its Go module: fetching http://\S+/kubectl: nothing came for 200ms\n$`))
+	g.Expect(said).To(MatchRegexp(`^building kubectl from source because its download failed: fetching http://\S+/kubectl: no data received for 200ms\n$`))
 }
 
 func TestChecksumsAreThoseOfThePinnedVersions(t *testing.T) {
@@ -165,6 +165,6 @@ func TestWhereReleasesAre(t *testing.T) {
 	}
 	for _, wrong := range []string{"released", "ftp://mirror", "http://"} {
 		_, err = releasesOf(root, wrong)
-		g.Expect(err).To(MatchError(ContainSubstring("it has to be build, or the address of a mirror")), wrong)
+		g.Expect(err).To(MatchError(ContainSubstring("use build, or the URL of a mirror")), wrong)
 	}
 }

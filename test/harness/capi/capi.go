@@ -14,14 +14,12 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package capi runs Cluster API's core manager, the real one, beside a control plane
-// of the harness, and its kubeadm bootstrap provider for those who ask for it.
+// Package capi runs Cluster API's real core manager and, optionally, its kubeadm bootstrap provider against a test
+// control plane.
 //
-// In a cluster a manager is a Deployment, cert-manager issues its webhook
-// certificate, and the API server reaches it through a Service. Here it is a process
-// with a certificate of the harness, and the webhook configurations and conversion
-// webhooks of Cluster API's own kustomization are pointed at its loopback port. All
-// else is as shipped: CRDs, labels, webhooks, controllers, defaults.
+// Each manager runs as a local process instead of a Deployment. The harness issues its webhook certificate, and
+// points the admission and conversion webhooks of the upstream kustomization to its loopback port. CRDs, labels,
+// webhooks, controllers and defaults are otherwise unchanged.
 package capi
 
 import (
@@ -51,24 +49,23 @@ import (
 // User is the name under which the core manager appears in the audit log.
 const User = string(binaries.CAPICore)
 
-// Options says how a manager runs. The zero value is as shipped.
+// Options configures a manager. The zero value uses Cluster API's defaults.
 type Options struct {
-	// FeatureGates are set on or off; the others keep Cluster API's defaults.
+	// FeatureGates enables or disables feature gates. Other gates keep their defaults.
 	FeatureGates map[string]bool
-	// Unlimited lets the manager reconcile an object as often as it changes, not once a
-	// second, for suites to which that pace is only waiting. Not for those with MachineSets: it no
-	// longer waits either until its caches have what it wrote, and deletes as orphans the objects
-	// of a Machine that it has just made.
+	// Unlimited removes the limit of one reconcile per object per second, which speeds up suites. Do not use it
+	// with MachineSets: the manager also stops waiting for its cache after writes, and deletes the objects of new
+	// Machines as orphans.
 	Unlimited bool
-	// Lean installs v1beta2 alone, without descriptions, for suites that ask for nothing else: an API server
-	// converts each write for every other version too.
+	// Lean installs only v1beta2 of each CRD, without descriptions. This saves converting every write to the other
+	// versions.
 	Lean bool
-	// Proxy is the URL of one that reaches the Services of the cluster, on whose network the manager is
-	// not; nobody calls any where it is empty.
+	// Proxy is the URL of an HTTP proxy through which the manager reaches the cluster's Services. Without it,
+	// Services are unreachable.
 	Proxy string
 	// ExtraArgs are appended to the manager's command line.
 	ExtraArgs []string
-	// Out receives the progress of building the binary; os.Stderr where nil.
+	// Out receives build progress. It defaults to os.Stderr.
 	Out io.Writer
 }
 
@@ -85,26 +82,26 @@ type Manager struct {
 	stopErr  error
 }
 
-// program is a manager of Cluster API's own.
+// program describes how to run one of Cluster API's managers.
 type program struct {
-	// binary is what the audit log calls it as well.
+	// binary is the executable, and also the manager's user name in the audit log.
 	binary binaries.Name
-	// components finds what is installed of its kustomization, once.
+	// components returns the manager's CRDs and webhook configurations. The result is cached.
 	components func() (*components, error)
 	args       []string
-	// admitted succeeds once its webhooks let an object pass.
+	// admitted returns nil once the manager's webhooks admit an object.
 	admitted func(context.Context, client.Client) error
 }
 
 var core = program{
 	binary: binaries.CAPICore, components: renderCore, admitted: admitCluster,
-	// A hundred Machines reconciled at once, the default, keep an API server on few
-	// cores so busy that Cluster API's caches lag behind and most of its patches conflict.
+	// The default of 100 overloads an API server with few cores. Cluster API's caches then lag and most of its
+	// patches conflict.
 	args: []string{"--machine-concurrency=10"},
 }
 
-// Install installs Cluster API's CRDs alone, for suites that need its kinds but none
-// of its behaviour. Without the manager nobody converts, so they are as Options.Lean has them.
+// Install installs only Cluster API's CRDs, for suites that need no controllers. They have a single version, as
+// with Options.Lean, because no conversion webhook runs.
 func Install(ctx context.Context, cfg *rest.Config) error {
 	components, err := core.load()
 	if err != nil {
@@ -114,10 +111,9 @@ func Install(ctx context.Context, cfg *rest.Config) error {
 	return crds.Install(ctx, cfg, components.crds...)
 }
 
-// Start installs Cluster API's CRDs and webhooks into cp, runs the core manager and
-// returns when a Cluster passes its webhooks. The manager ends at Stop, when ctx is
-// done and when this process ends. After Stop the webhooks are still configured, as
-// they are in a cluster whose manager is down.
+// Start installs Cluster API's CRDs and webhooks, starts the core manager, and waits until the webhooks admit a
+// Cluster. The manager runs until Stop is called, ctx is done or this process exits. The webhook configurations
+// remain after Stop, as they do in an outage.
 func Start(ctx context.Context, cp *controlplane.ControlPlane, options Options) (*Manager, error) {
 	return core.start(ctx, cp, options)
 }
@@ -165,8 +161,8 @@ func (p program) start(ctx context.Context, cp *controlplane.ControlPlane, optio
 		components.lean()
 	}
 	components.pointTo("https://"+webhook.Address(), ca.Cert)
-	// The manager watches its kinds from the start, so they come first; its webhooks
-	// come last, since they refuse everything until it answers.
+	// Install the CRDs first, because the manager watches them at startup. Install the webhooks last, because they
+	// reject all requests until the manager is ready.
 	if err := crds.Install(ctx, cp.Config(), components.crds...); err != nil {
 		return nil, err
 	}
@@ -200,7 +196,7 @@ func (p program) start(ctx context.Context, cp *controlplane.ControlPlane, optio
 	return m, nil
 }
 
-// Stop ends the manager. Calling it again returns what it returned first.
+// Stop stops the manager. Later calls return the result of the first call.
 func (m *Manager) Stop() error {
 	m.stopOnce.Do(func() {
 		close(m.stopped)
@@ -222,21 +218,20 @@ func (m *Manager) Stop() error {
 // Process is the manager's process, for tests that kill or freeze it.
 func (m *Manager) Process() *process.Process { return m.process }
 
-// Restart runs the manager again once its process was killed, and does not wait until it answers.
+// Restart starts the manager again after its process was killed. It does not wait for readiness.
 func (m *Manager) Restart(ctx context.Context) (err error) {
 	m.process, err = process.Start(context.WithoutCancel(ctx), m.spec)
 	return err
 }
 
-// Files in the manager's temporary folder. The certificate's names are the
-// manager's defaults.
+// Files in the manager's temporary directory. The certificate files use the manager's default names.
 const (
 	webhookCertFile = "tls.crt"
 	webhookKeyFile  = "tls.key"
 	kubeconfigFile  = "kubeconfig"
 )
 
-// writeCertificate makes the webhook server's certificate and returns its authority.
+// writeCertificate writes the webhook serving certificate and returns its CA.
 func (m *Manager) writeCertificate() (*pki.CA, error) {
 	ca, err := pki.NewCA("capi-webhook-ca")
 	if err != nil {
@@ -275,7 +270,7 @@ func (m *Manager) run(ctx context.Context, bin binaries.Dir, kubeconfig string, 
 		"--webhook-cert-dir=" + m.work.Path(),
 		"--health-addr=" + health.Address(),
 		"--diagnostics-address=0",
-		// Tests make hundreds of Machines at once and wait for each.
+		// Raise the rate limits, because tests create hundreds of Machines at once.
 		"--kube-api-qps=1000",
 		"--kube-api-burst=2000",
 		"--clustercache-client-qps=1000",
@@ -291,7 +286,7 @@ func (m *Manager) run(ctx context.Context, bin binaries.Dir, kubeconfig string, 
 		LogDir:      m.work.Path(),
 		StopTimeout: 5 * time.Second,
 	}
-	if options.Proxy != "" { // Go asks none for loopback addresses.
+	if options.Proxy != "" { // Go bypasses the proxy for loopback addresses.
 		m.spec.Env = []string{"HTTPS_PROXY=" + options.Proxy, "NO_PROXY=", "no_proxy="}
 	}
 	return m.Restart(ctx)
@@ -314,10 +309,9 @@ const (
 	readyTimeout = 90 * time.Second
 )
 
-// until asks check again and again until it returns nil, the manager ends, ctx is
-// done or readyTimeout is over.
+// until polls check until it returns nil. It fails if the manager exits, ctx is done or readyTimeout expires.
 func (m *Manager) until(ctx context.Context, what string, check func(context.Context) error) error {
-	ctx, cancel := context.WithTimeoutCause(ctx, readyTimeout, fmt.Errorf("not within %s", readyTimeout))
+	ctx, cancel := context.WithTimeoutCause(ctx, readyTimeout, fmt.Errorf("timed out after %s", readyTimeout))
 	defer cancel()
 	again := time.NewTicker(pollInterval)
 	defer again.Stop()
@@ -328,9 +322,9 @@ func (m *Manager) until(ctx context.Context, what string, check func(context.Con
 		}
 		select {
 		case <-m.process.Done():
-			return fmt.Errorf("waiting for %s: the manager has ended: %w", what, errors.Join(m.process.Err(), err))
+			return fmt.Errorf("waiting for %s: the manager exited: %w", what, errors.Join(m.process.Err(), err))
 		case <-ctx.Done():
-			return fmt.Errorf("waiting for %s: %w; last answer: %w; the end of the manager's log:\n%s",
+			return fmt.Errorf("waiting for %s: %w; last error: %w; end of the manager's log:\n%s",
 				what, context.Cause(ctx), err, m.process.LogTail())
 		case <-again.C:
 		}

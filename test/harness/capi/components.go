@@ -37,15 +37,15 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
 )
 
-// components are the parts of a provider's kustomization that are installed here:
-// not the Deployment and what only it needs.
+// components holds the CRDs and webhook configurations of a provider's kustomization. The harness does not install
+// the other objects.
 type components struct {
 	crds       []*apiextensionsv1.CustomResourceDefinition
 	mutating   []*admissionregistrationv1.MutatingWebhookConfiguration
 	validating []*admissionregistrationv1.ValidatingWebhookConfiguration
 }
 
-// load returns a copy of the components, to be changed at will.
+// load returns a deep copy of the components, which the caller may modify.
 func (p program) load() (*components, error) {
 	rendered, err := p.components()
 	if err != nil {
@@ -115,7 +115,7 @@ func appendObject[T any](objects []*T, source *resource.Resource) ([]*T, error) 
 	return append(objects, object), nil
 }
 
-// pointTo replaces the Service that webhooks are reached through by a URL.
+// pointTo makes all webhooks use a URL instead of a Service.
 func (c *components) pointTo(base string, caBundle []byte) {
 	for _, crd := range c.crds {
 		if conversion := crd.Spec.Conversion; conversion != nil && conversion.Webhook != nil {
@@ -139,8 +139,8 @@ func (c *components) pointTo(base string, caBundle []byte) {
 	}
 }
 
-// lean leaves each CRD its stored version alone, without descriptions. An API server keeps a cache of every
-// version, asked for or not, and has each write converted for it by the manager.
+// lean removes descriptions and all versions except the storage version from each CRD. The API server caches every
+// version, even unused ones, and calls the conversion webhook for each write.
 func (c *components) lean() {
 	for _, crd := range c.crds {
 		crd.Spec.Conversion = nil
@@ -168,7 +168,7 @@ func newClient(cfg *rest.Config) (client.Client, error) {
 		}
 	}
 	cfg = rest.CopyConfig(cfg)
-	// That v1beta1 is deprecated is known to those who test with it.
+	// Suppress deprecation warnings, because this client uses v1beta1 on purpose.
 	cfg.WarningHandler = rest.NoWarnings{}
 	return client.New(cfg, client.Options{Scheme: scheme})
 }
@@ -187,7 +187,7 @@ func (c *components) applyWebhooks(ctx context.Context, api client.Client) error
 	return nil
 }
 
-// admitCluster has a Cluster admitted, which its webhooks see.
+// admitCluster creates a Cluster in dry-run mode to check that the webhooks respond.
 func admitCluster(ctx context.Context, api client.Client) error {
 	cluster := &clusterv1.Cluster{
 		ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: probe},
@@ -201,5 +201,5 @@ func admitCluster(ctx context.Context, api client.Client) error {
 	return nil
 }
 
-// probe names what is never stored.
+// probe is the name of the objects in dry-run requests.
 const probe = "harness-probe"

@@ -33,15 +33,14 @@ var kubeadm = program{
 	components: sync.OnceValues(func() (*components, error) { return render(release.KubeadmBootstrap) }),
 }
 
-// StartKubeadm does for Cluster API's kubeadm bootstrap provider what Start does for the core
-// manager, which has to run already. A Cluster whose Machines it is to serve needs the Secret
-// CLUSTER-ca.
+// StartKubeadm is like Start, but runs the kubeadm bootstrap provider. The core manager must already be running,
+// and each Cluster needs a <cluster>-ca Secret.
 func StartKubeadm(ctx context.Context, cp *controlplane.ControlPlane, options Options) (*Manager, error) {
 	return kubeadm.start(ctx, cp, options)
 }
 
-// admitKubeadmConfig has a KubeadmConfig admitted in the old version, which the conversion
-// webhook sees as well.
+// admitKubeadmConfig creates a v1beta1 KubeadmConfig in dry-run mode to check the admission and conversion
+// webhooks.
 func admitKubeadmConfig(ctx context.Context, api client.Client) error {
 	return api.Create(ctx, &unstructured.Unstructured{Object: map[string]any{
 		"apiVersion": "bootstrap.cluster.x-k8s.io/v1beta1", "kind": "KubeadmConfig",

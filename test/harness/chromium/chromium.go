@@ -14,9 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package chromium has a browser without a window, to look at pages. It is Debian's,
-// unpacked into bin/chromium/ of this repository with the libraries that are missing here;
-// nothing is installed.
+// Package chromium runs a headless browser for tests. If none is installed, it unpacks Debian's package and any
+// missing libraries into bin/chromium/, without installing them.
 package chromium
 
 import (
@@ -39,19 +38,19 @@ import (
 // headless is the smallest of Debian's packages with a browser.
 const headless = "chromium-headless-shell"
 
-// attempts is how often a browser is started that ends before it answers. On a busy machine Chromium
-// did so once in hundreds of starts, and did not say why.
+// attempts is the maximum number of tries to start the browser. On a busy host, Chromium exits without a message
+// about once in several hundred starts.
 const attempts = 3
 
-// Start runs a browser until it is stopped. chromedp's actions run in it with the context
-// that Start returns. It says so to out where it has to fetch the browser.
+// Start runs a browser until stop is called, and returns the context for chromedp actions. It prints a message to
+// out if it has to download the browser.
 func Start(ctx context.Context, out io.Writer) (tab context.Context, stop func(), err error) {
 	options, err := ensure(ctx, out)
 	if err != nil {
 		return nil, nil, err
 	}
 	options = append(chromedp.DefaultExecAllocatorOptions[:], options...)
-	// Tests run as root, for which the sandbox does not. They open pages of their own.
+	// Chromium's sandbox does not work as root. The tests only open pages that they generated.
 	options = append(options, chromedp.NoSandbox, chromedp.DisableGPU)
 	for attempt := 1; ; attempt++ {
 		browser, stopBrowser := chromedp.NewExecAllocator(ctx, options...)
@@ -68,7 +67,7 @@ func Start(ctx context.Context, out io.Writer) (tab context.Context, stop func()
 	}
 }
 
-// ensure says how to run the browser that is installed, or that of Debian's package.
+// ensure returns the options to run an installed browser. If there is none, it unpacks Debian's package.
 func ensure(ctx context.Context, out io.Writer) ([]chromedp.ExecAllocatorOption, error) {
 	for _, name := range []string{headless, "chromium", "google-chrome"} {
 		if path, err := exec.LookPath(name); err == nil {
@@ -81,10 +80,10 @@ func ensure(ctx context.Context, out io.Writer) ([]chromedp.ExecAllocatorOption,
 	}
 	target := filepath.Join(root, "bin", "chromium")
 	if _, err := os.Stat(target); errors.Is(err, fs.ErrNotExist) {
-		fmt.Fprintf(out, "chromium is missing: unpacking Debian's package into %s, once; nothing is installed\n", target)
-		// It needs no lock, since it changes nothing outside that folder.
+		fmt.Fprintf(out, "chromium was not found: unpacking the Debian package into %s without installing it\n", target)
+		// apt-get needs no lock, because it only writes to the download directory.
 		if err := apt.Unpack(ctx, target, "install", "--download-only", "--no-install-recommends", "--yes", "-o", "Debug::NoLocking=1", headless); err != nil {
-			return nil, fmt.Errorf("getting Debian's package %s (where there is none, put chromium into the PATH): %w", headless, err)
+			return nil, fmt.Errorf("downloading Debian package %s (on other systems, add chromium to PATH): %w", headless, err)
 		}
 	}
 	var libraries []string

@@ -45,7 +45,7 @@ func (s *apiServer) running() *process.Process {
 	return s.process
 }
 
-// kill ends the process where there is one.
+// kill kills the process if it is running.
 func (s *apiServer) kill() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -57,7 +57,7 @@ func (s *apiServer) kill() error {
 	return err
 }
 
-// close ends the process for good.
+// close kills the process and prevents restarts.
 func (s *apiServer) close() error {
 	s.mu.Lock()
 	s.closed = true
@@ -65,8 +65,9 @@ func (s *apiServer) close() error {
 	return s.kill()
 }
 
-// strictAdmission restricts Pods wherever their namespace does not say otherwise, as OpenShift does, and
-// lets those of system priority in by a quota alone, as GKE does. On nodes tests run Pods that ask for more.
+// strictAdmission enforces the restricted Pod Security level by default, like OpenShift, and requires a quota for
+// Pods with system priority, like GKE. Clusters with real nodes do not use it, because their test Pods need more
+// privileges.
 const strictAdmission = `apiVersion: apiserver.config.k8s.io/v1
 kind: AdmissionConfiguration
 plugins:
@@ -85,7 +86,7 @@ plugins:
       - {scopeName: PriorityClass, operator: In, values: [system-node-critical, system-cluster-critical]}
 `
 
-// prepareAPIServer settles the command line, which stays the same over restarts.
+// prepareAPIServer computes the command line, which is reused for restarts.
 func (cp *ControlPlane) prepareAPIServer() error {
 	args := []string{
 		"--etcd-servers=" + cp.etcd.url,
@@ -103,7 +104,7 @@ func (cp *ControlPlane) prepareAPIServer() error {
 		"--service-cluster-ip-range=" + serviceRange,
 		"--authorization-mode=Node,RBAC",
 		"--allow-privileged=true",
-		// As in OpenShift: who changes owner references has to be allowed to delete the object.
+		// As in OpenShift, changing an object's owner references requires permission to delete it.
 		"--enable-admission-plugins=OwnerReferencesPermissionEnforcement",
 	}
 	if cp.options.Address == loopback {
@@ -151,9 +152,8 @@ func (cp *ControlPlane) prepareAPIServer() error {
 	return nil
 }
 
-// StartAPIServer starts the API server after StopAPIServer, on the same port, with
-// the same certificates and data, and returns when it is ready. Where it runs
-// already this does nothing. The API server's life does not depend on ctx.
+// StartAPIServer starts the API server with the same port, certificates and data as before StopAPIServer, and
+// waits until it is ready. It does nothing if the server is running. Canceling ctx later does not stop the server.
 func (cp *ControlPlane) StartAPIServer(ctx context.Context) error {
 	server, err := cp.launchAPIServer()
 	if err != nil {
@@ -172,8 +172,8 @@ func (cp *ControlPlane) StartAPIServer(ctx context.Context) error {
 	return nil
 }
 
-// keepAPIServer starts it again where it ends by itself, as a kubelet does, and tells what it said last:
-// who talks to it says no more than that it is gone.
+// keepAPIServer restarts the API server if it exits unexpectedly, as a kubelet would. It prints the end of the
+// log, because clients only report a connection error.
 func (cp *ControlPlane) keepAPIServer(server *process.Process) {
 	<-server.Done()
 	s := &cp.apiServer
@@ -182,7 +182,7 @@ func (cp *ControlPlane) keepAPIServer(server *process.Process) {
 	if s.process != server || s.closed {
 		return
 	}
-	_, _ = fmt.Fprintf(cp.options.Out, "The API server of %s is started again: %v\n", cp.Name(), server.Err())
+	_, _ = fmt.Fprintf(cp.options.Out, "Restarting the API server of %s: %v\n", cp.Name(), server.Err())
 	next, err := cp.runAPIServer()
 	if err != nil {
 		_, _ = fmt.Fprintln(cp.options.Out, err)
@@ -219,15 +219,14 @@ func (cp *ControlPlane) runAPIServer() (*process.Process, error) {
 		Name: "kube-apiserver",
 		Path: cp.bin.Path(binaries.KubeAPIServer),
 		Args: cp.apiServer.args,
-		// Its start is mostly garbage made at once; collecting it less often saves a
-		// tenth of the time and costs 100 MiB.
+		// Less frequent garbage collection makes startup 10% faster, at a cost of 100 MiB.
 		Env:    []string{"GOGC=300"},
 		LogDir: cp.work.Path(),
 	})
 }
 
-// StopAPIServer kills the API server and leaves everything else running: an outage.
-// Clients see their connections cut and new ones refused.
+// StopAPIServer simulates an outage by killing only the API server. Existing connections break and new ones are
+// refused.
 func (cp *ControlPlane) StopAPIServer() error {
 	if err := cp.apiServer.kill(); err != nil {
 		return err

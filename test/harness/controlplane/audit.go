@@ -33,9 +33,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// auditPolicy logs who did what to Nodes, Events and all objects of Cluster API and
-// of this project, and which pods were evicted: what is to change them when it comes and when it is
-// answered, all else once. barrierPath is logged to know how far the log has come.
+// auditPolicy logs Pod evictions and requests for Nodes, Events and the objects of Cluster API and this provider.
+// Writes are logged on arrival and on completion, and other requests only on completion. Requests to barrierPath
+// show how far the log has been written.
 const auditPolicy = `apiVersion: audit.k8s.io/v1
 kind: Policy
 rules:
@@ -65,18 +65,18 @@ const (
 	barrierPath = "/harness-audit-barrier"
 	auditFile   = "audit.json"
 
-	// answerWithin is how long the answer to a write is awaited. One that has had its effect is
-	// answered at once; another may wait for a webhook, or its API server was killed.
+	// answerWithin limits the wait for a pending write to appear as completed. A write that has taken effect
+	// completes immediately. Others may be blocked by a webhook or lost with a killed API server.
 	answerWithin = time.Second
 )
 
-// AuditEvent is one request that the API server has answered.
+// AuditEvent is a request that the API server has completed.
 type AuditEvent struct {
 	// Verb is the Kubernetes verb: get, list, watch, create, update, patch, delete,
 	// deletecollection.
 	Verb string
-	// Group, Resource, Subresource, Namespace and Name say of what; empty where the
-	// request names none. A create has a Name only once the object has one.
+	// Group, Resource, Subresource, Namespace and Name identify the target, and are empty if they do not apply. A
+	// create request only has a Name if the object has one.
 	Group       string
 	Resource    string
 	Subresource string
@@ -88,19 +88,19 @@ type AuditEvent struct {
 	FieldManager string
 	DryRun       bool
 	RequestURI   string
-	// Code is the HTTP status of the answer.
+	// Code is the HTTP status code of the response.
 	Code int
-	// Received and Answered are the API server's clock, in microseconds.
+	// Received and Answered are the API server's timestamps, with microsecond precision.
 	Received time.Time
 	Answered time.Time
 }
 
-// Write tells whether the request was to change something.
+// Write reports whether the request is a write that is not a dry run.
 func (e AuditEvent) Write() bool {
 	return !e.DryRun && slices.Contains([]string{"create", "update", "patch", "delete", "deletecollection"}, e.Verb)
 }
 
-// auditLog reads what the API server has appended to its log, once.
+// auditLog reads the API server's audit log incrementally.
 type auditLog struct {
 	path string
 
@@ -109,14 +109,13 @@ type auditLog struct {
 	events   []AuditEvent
 	barriers map[string]bool
 	barrier  int
-	// open are the writes without an answer: when each of them came, by its auditID.
+	// open maps the audit ID of each pending write to its arrival time.
 	open map[string]time.Time
 }
 
-// Audit returns the answered requests for which filter says true, oldest answer
-// first; a nil filter takes all. Every request answered before Audit was called, and every write
-// whose effect was seen by then, is in the log by the time it returns, except while the API server
-// is stopped. Watches appear when they end. The control plane must have been started with Options.Audit.
+// Audit returns the completed requests that match filter, in order of completion. A nil filter matches all. Unless
+// the API server is stopped, the result includes every request that completed, and every write that became
+// visible, before the call. Watches appear when they end. It requires Options.Audit.
 func (cp *ControlPlane) Audit(filter func(AuditEvent) bool) ([]AuditEvent, error) {
 	if cp.audit == nil {
 		return nil, errors.New("reading the audit log: the control plane was started without Options.Audit")
@@ -127,10 +126,9 @@ func (cp *ControlPlane) Audit(filter func(AuditEvent) bool) ([]AuditEvent, error
 	return cp.audit.filtered(filter), nil
 }
 
-// auditBarrier makes a request of its own and waits for it to appear in the log. The
-// API server logs a request right after the last byte of its answer, so those that
-// were answered before are in the log before this one. Others see the effect of a write before
-// that: it waits for the answers of all that came before, too.
+// auditBarrier sends a marker request and waits until it appears in the log. The API server logs each request
+// right after its response, so earlier requests precede the marker. It also waits for pending writes, because
+// their effect can be visible before they are logged.
 func (cp *ControlPlane) auditBarrier() error {
 	if !cp.joined && cp.apiServer.running() == nil {
 		return cp.audit.read()
@@ -144,7 +142,7 @@ func (cp *ControlPlane) auditBarrier() error {
 	}
 	response, err := cp.probe.Do(request)
 	if err != nil {
-		return fmt.Errorf("asking the API server how far it is: %w", err)
+		return fmt.Errorf("sending the marker request: %w", err)
 	}
 	if err := response.Body.Close(); err != nil {
 		return err
@@ -183,7 +181,7 @@ func (l *auditLog) passed(marker string) bool {
 	return l.barriers[marker]
 }
 
-// awaits tells whether a write that came before a time is still to be answered.
+// awaits reports whether a write that arrived before the given time is still pending.
 func (l *auditLog) awaits(before time.Time) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -207,7 +205,7 @@ func (l *auditLog) filtered(filter func(AuditEvent) bool) []AuditEvent {
 	return found
 }
 
-// read takes in the whole lines that were added since the last time.
+// read parses the complete lines that were appended since the last call.
 func (l *auditLog) read() error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -256,7 +254,8 @@ type wireEvent struct {
 	StageTimestamp           metav1.MicroTime
 }
 
-// take keeps a request once, at its end: watches are logged at their start as well.
+// take parses a log line. It records a request only on completion, because writes and watches are also logged when
+// they start.
 func (l *auditLog) take(line []byte) error {
 	var wire wireEvent
 	if err := json.Unmarshal(line, &wire); err != nil {

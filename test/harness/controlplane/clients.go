@@ -25,8 +25,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/process"
 )
 
-// startClients starts the components that talk to the API server. Both survive its
-// outages, since neither has a lease to lose.
+// startClients starts kube-scheduler and kube-controller-manager, if enabled. They run without leader election, so
+// they survive API server outages.
 func (cp *ControlPlane) startClients(ctx context.Context) error {
 	if cp.options.Scheduler {
 		if _, err := cp.startClient(ctx, binaries.KubeScheduler, "system:kube-scheduler"); err != nil {
@@ -39,20 +39,20 @@ func (cp *ControlPlane) startClients(ctx context.Context) error {
 	args := []string{
 		"--root-ca-file=" + cp.work.Path(caCertFile),
 		"--service-account-private-key-file=" + cp.work.Path(serviceAccountKeyFile),
-		// Its 20 requests a second would be what tests wait for.
+		// The default of 20 requests per second would slow down the tests.
 		"--kube-api-qps=1000",
 		"--kube-api-burst=2000",
 	}
 	if cp.options.Kubeadm {
 		args = append(args, cp.kubeadmControllers()...)
 	}
-	// It works as an administrator: the role that is its own suffices only where each
-	// of its controllers has a ServiceAccount, and making those takes time.
+	// kube-controller-manager runs as an administrator. Its default role needs a ServiceAccount per controller,
+	// and creating those slows down startup.
 	manager, err := cp.startClient(ctx, binaries.KubeControllerManager, "system:kube-controller-manager", slices.Concat(args, cp.options.ControllerManagerArgs)...)
 	if err != nil {
 		return err
 	}
-	return until(ctx, manager, "the controller manager to make the default ServiceAccount", func(ctx context.Context) error {
+	return until(ctx, manager, "kube-controller-manager to create the default ServiceAccount", func(ctx context.Context) error {
 		return get(ctx, cp.probe, cp.admin.Host+"/api/v1/namespaces/default/serviceaccounts/default")
 	})
 }
@@ -72,7 +72,7 @@ func (cp *ControlPlane) startClient(ctx context.Context, name binaries.Name, use
 		Args: append([]string{
 			"--kubeconfig=" + path,
 			"--leader-elect=false",
-			// No health endpoint: what it does shows that it runs.
+			// Disable the health endpoint, which the harness does not use.
 			"--secure-port=0",
 		}, args...),
 		LogDir: cp.work.Path(),

@@ -14,20 +14,16 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package controlplane starts real Kubernetes control planes as processes: etcd,
-// kube-apiserver and, when asked, kube-controller-manager and kube-scheduler, on
-// free loopback ports, with TLS and client certificates of an authority of their
-// own.
+// Package controlplane runs real Kubernetes control planes as local processes: etcd, kube-apiserver and,
+// optionally, kube-controller-manager and kube-scheduler. Each control plane uses free loopback ports and its own
+// CA.
 //
-// It is a test double for nothing: what it starts is what clusters run, less the
-// nodes. A control plane is ready within seconds, any number of them run side by
-// side, and each keeps its data in a temporary folder that goes with it. Data is
-// thrown away, so etcd does not wait for disks, and stopping means SIGKILL.
+// A control plane is ready within seconds, and many can run at once. Its data is temporary, so etcd skips fsync
+// and processes are stopped with SIGKILL.
 //
-// A control plane ends at Stop, when the context given to Start is done, and when
-// this process ends, in whatever way (see package process). So that context must
-// last as long as the control plane: the one that ginkgo gives to a BeforeSuite does
-// not.
+// A control plane runs until Stop is called, the context passed to Start is done, or this process exits for any
+// reason (see package process). Do not pass the context of a Ginkgo BeforeSuite node, which is canceled when the
+// node returns.
 package controlplane
 
 import (
@@ -51,56 +47,51 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/workdir"
 )
 
-// Options says what a control plane consists of. The zero value is an etcd and an
-// API server.
+// Options configures a control plane. The zero value runs only etcd and kube-apiserver.
 type Options struct {
-	// Name is used in kubeconfigs, folder names and errors; "cluster" where empty.
+	// Name appears in kubeconfigs, directory names and errors. It defaults to "cluster".
 	Name string
 	// ControllerManager runs kube-controller-manager: garbage collection, namespace
 	// deletion, default ServiceAccounts, node lifecycle taints.
 	ControllerManager bool
 	// Scheduler runs kube-scheduler.
 	Scheduler bool
-	// Address is this machine's at which the API server is reached, 127.0.0.1 where
-	// empty. Nodes with a network of their own need another one, and the API server then
-	// reaches their kubelets with credentials of its own.
+	// Address is the local IP address of the API server. It defaults to 127.0.0.1. Real nodes need another
+	// address, and the API server then also gets credentials for their kubelets.
 	Address string
-	// Dial, where set, is how the API server reaches nodes, pods and Services, for webhooks
-	// that run in the cluster. Without it nodes alone are reached.
+	// Dial, if set, connects the API server to nodes, Pods and Services, for in-cluster webhooks. Without it, only
+	// nodes are reachable.
 	Dial func(ctx context.Context, network, address string) (net.Conn, error)
-	// Kubeadm lets nodes join with kubeadm, as where `kubeadm init` made the cluster. It needs
-	// ControllerManager, which signs their certificates.
+	// Kubeadm prepares the cluster for `kubeadm join`. It requires ControllerManager, which signs the node
+	// certificates.
 	Kubeadm bool
 	// Audit makes the API server log requests, for ControlPlane.Audit.
 	Audit bool
-	// SharedEtcd, where set, is the control plane whose etcd is used, under a prefix
-	// of its own, instead of another etcd. That etcd runs until the last control
-	// plane that uses it has stopped.
+	// SharedEtcd, if set, is another control plane whose etcd is reused with a separate key prefix. That etcd runs
+	// until its last user has stopped.
 	SharedEtcd *ControlPlane
 	// ExtraArgs are appended to kube-apiserver's command line.
 	ExtraArgs []string
 	// ControllerManagerArgs are appended to kube-controller-manager's command line.
 	ControllerManagerArgs []string
-	// Out receives the progress of building binaries; os.Stderr where nil. Nothing is
-	// printed where all are built already.
+	// Out receives build progress if binaries are missing. It defaults to os.Stderr.
 	Out io.Writer
 }
 
 // ControlPlane is a running control plane.
 type ControlPlane struct {
 	options Options
-	// joined: another process runs it.
+	// joined is true if another process runs the control plane.
 	joined bool
 	bin    binaries.Dir
 	work   *workdir.Dir
 	ca     *pki.CA
 	port   *ports.Port
-	// url is the API server's.
+	// url is the URL of the API server.
 	url   string
 	etcd  *etcd
 	admin *rest.Config
-	// probe is the transport of readiness checks and audit barriers: its own, so that
-	// they share no connection with a client under test.
+	// probe sends readiness checks and audit markers. It shares no connection with the clients under test.
 	probe     *http.Client
 	audit     *auditLog
 	egress    *http.Server
@@ -115,19 +106,17 @@ type ControlPlane struct {
 
 const (
 	loopback = "127.0.0.1"
-	// serviceRange holds the addresses of Services, serviceAddress that of the Service
-	// kubernetes, always the first.
+	// serviceRange is the Service CIDR. serviceAddress is its first address, which belongs to the kubernetes
+	// Service.
 	serviceRange   = "10.96.0.0/16"
 	serviceAddress = "10.96.0.1"
 )
 
-// attempts is how often Start tries with other ports where one was taken between
-// its reservation and its use.
+// attempts is the maximum number of starts. Start retries if another process took a reserved port.
 const attempts = 3
 
-// Start builds what is missing of the binaries, starts a control plane and returns
-// when it is ready: /readyz answers, the default namespace is there and, with a
-// controller manager, that namespace's ServiceAccount.
+// Start builds missing binaries, starts a control plane, and waits until /readyz succeeds and the default
+// namespace exists. With ControllerManager, it also waits for the default ServiceAccount.
 func Start(ctx context.Context, options Options) (*ControlPlane, error) {
 	if options.Name == "" {
 		options.Name = "cluster"
@@ -213,8 +202,7 @@ func start(ctx context.Context, options Options, bin binaries.Dir) (_ *ControlPl
 	return cp, nil
 }
 
-// Stop ends all processes of the control plane and removes its data. Calling it
-// again returns what it returned first.
+// Stop kills the control plane's processes and deletes its data. Later calls return the result of the first call.
 func (cp *ControlPlane) Stop() error {
 	cp.stopOnce.Do(func() {
 		close(cp.stopped)
@@ -269,8 +257,8 @@ func (cp *ControlPlane) Kubeconfig(cfg *rest.Config) ([]byte, error) {
 	return kubeconfig.FromConfig(cp.options.Name, cfg)
 }
 
-// WriteKubeconfig writes cfg as a kubeconfig file into the control plane's temporary
-// folder and returns the file's path. The file is gone after Stop.
+// WriteKubeconfig writes cfg as a kubeconfig to the control plane's temporary directory and returns its path. Stop
+// deletes the file.
 func (cp *ControlPlane) WriteKubeconfig(fileName string, cfg *rest.Config) (string, error) {
 	data, err := cp.Kubeconfig(cfg)
 	if err != nil {

@@ -103,7 +103,7 @@ func testItComesBack(t *testing.T, cp *controlplane.ControlPlane, out *gbytes.Bu
 	g := NewWithT(t)
 	before := cp.Pids()
 	g.Expect(syscall.Kill(before[len(before)-2], syscall.SIGKILL)).To(Succeed()) // Etcd is the last.
-	g.Eventually(out, "10s").Should(gbytes.Say("The API server of one is started again: kube-apiserver .* ended: signal: killed"))
+	g.Eventually(out, "10s").Should(gbytes.Say("Restarting the API server of one: kube-apiserver .* exited: signal: killed"))
 	g.Expect(crds.InstallFiles(t.Context(), cp.Config(), "../../../config/crd/bases")).To(Succeed(), "it waits until somebody answers")
 	g.Expect(cp.Pids()).To(HaveLen(len(before)))
 }

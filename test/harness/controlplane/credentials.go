@@ -34,7 +34,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/pki"
 )
 
-// Files in the control plane's temporary folder.
+// Files in the control plane's temporary directory.
 const (
 	caCertFile               = "ca.crt"
 	caKeyFile                = "ca.key"
@@ -46,14 +46,13 @@ const (
 	kubeletClientKeyFile     = "kubelet-client.key"
 )
 
-// groupMasters is the group that the API server lets do everything.
+// groupMasters is the group that bypasses authorization.
 const groupMasters = "system:masters"
 
-// serviceAccountNamespace holds the accounts that ServiceAccountKubeconfig makes.
+// serviceAccountNamespace holds the ServiceAccounts that ServiceAccountKubeconfig creates.
 const serviceAccountNamespace = metav1.NamespaceSystem
 
-// writeCredentials makes the authority, what the API server serves and signs with,
-// and the administrator's client.
+// writeCredentials creates the CA, the API server's certificates and token signing key, and the admin client.
 func (cp *ControlPlane) writeCredentials() error {
 	ca, err := pki.NewCA(cp.options.Name + "-ca")
 	if err != nil {
@@ -89,7 +88,7 @@ func (cp *ControlPlane) writeCredentials() error {
 	return cp.makeClients()
 }
 
-// makeClients makes the administrator's client and that of the harness itself.
+// makeClients creates the admin client configuration and the probe client.
 func (cp *ControlPlane) makeClients() (err error) {
 	if cp.admin, err = cp.ConfigFor("harness-admin", groupMasters); err != nil {
 		return err
@@ -100,7 +99,7 @@ func (cp *ControlPlane) makeClients() (err error) {
 	}
 	tlsConfig, err := rest.TLSConfigFor(prober)
 	if err != nil {
-		return fmt.Errorf("making the readiness probe's client: %w", err)
+		return fmt.Errorf("creating the readiness probe's client: %w", err)
 	}
 	cp.probe = &http.Client{
 		Transport: &http.Transport{TLSClientConfig: tlsConfig},
@@ -113,9 +112,8 @@ func (cp *ControlPlane) makeClients() (err error) {
 // client-side rate limit. Each call returns a copy.
 func (cp *ControlPlane) Config() *rest.Config { return rest.CopyConfig(cp.admin) }
 
-// ConfigFor makes a client certificate for user and groups and returns a client
-// configuration that uses it, without a client-side rate limit. What the user may do
-// is a matter of RBAC; a certificate cannot be revoked.
+// ConfigFor returns a client configuration with a new certificate for the user and groups, and no client-side rate
+// limit. RBAC determines the user's permissions. The certificate cannot be revoked.
 func (cp *ControlPlane) ConfigFor(user string, groups ...string) (*rest.Config, error) {
 	pair, err := cp.ca.Client(user, groups...)
 	if err != nil {
@@ -132,16 +130,15 @@ func (cp *ControlPlane) ConfigFor(user string, groups ...string) (*rest.Config, 
 	}, nil
 }
 
-// Authority is what all certificates of the control plane are signed with.
+// Authority returns the certificate and key of the control plane's CA.
 func (cp *ControlPlane) Authority() pki.Pair { return cp.ca.Pair }
 
-// ServiceAccountKubeconfig returns a kubeconfig with the token of a ServiceAccount in
-// kube-system, made here if need be, that is bound to cluster-admin. Unlike a client
-// certificate such a credential can be taken back: see DeleteServiceAccount.
+// ServiceAccountKubeconfig returns a kubeconfig with the token of a cluster-admin ServiceAccount in kube-system,
+// which it creates if necessary. Unlike a client certificate, the token can be revoked, with DeleteServiceAccount.
 func (cp *ControlPlane) ServiceAccountKubeconfig(ctx context.Context, name string) ([]byte, error) {
 	cfg, err := cp.serviceAccountConfig(ctx, name)
 	if err != nil {
-		return nil, fmt.Errorf("making a kubeconfig for ServiceAccount %s: %w", name, err)
+		return nil, fmt.Errorf("creating a kubeconfig for ServiceAccount %s: %w", name, err)
 	}
 	return cp.Kubeconfig(cfg)
 }
@@ -178,10 +175,8 @@ func (cp *ControlPlane) serviceAccountConfig(ctx context.Context, name string) (
 	}, nil
 }
 
-// DeleteServiceAccount deletes an account made by ServiceAccountKubeconfig. The API
-// server answers its tokens with 401 from then on, but for those that it has seen
-// within the last 10 s (its cache of tokens that were found good), and it does not
-// end watches that run.
+// DeleteServiceAccount deletes a ServiceAccount that ServiceAccountKubeconfig created. The API server rejects its
+// tokens with 401 once its 10-second token cache expires. Open watches continue.
 func (cp *ControlPlane) DeleteServiceAccount(ctx context.Context, name string) error {
 	client, err := kubernetes.NewForConfig(cp.admin)
 	if err != nil {

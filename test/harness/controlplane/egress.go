@@ -26,9 +26,9 @@ import (
 	"time"
 )
 
-// startEgress starts a proxy through which the API server reaches nodes, pods and Services, and returns its
-// configuration for that. In a real cluster it is on their network; here it is on this machine's, which
-// nodes of other clusters are on as well, with the same addresses for their pods.
+// startEgress starts a proxy through which the API server reaches nodes, Pods and Services, and returns the path
+// of the egress selector configuration. Direct routing would not work, because all clusters on this host use the
+// same Pod addresses.
 func (cp *ControlPlane) startEgress() (configFile string, err error) {
 	socket := cp.work.Path("egress.sock")
 	listener, err := net.Listen("unix", socket)
@@ -54,7 +54,7 @@ func (cp *ControlPlane) startEgress() (configFile string, err error) {
 	return cp.work.WriteFile("egress.yaml", config)
 }
 
-// Tunnel is a proxy that answers CONNECT HOST:PORT with a connection that it makes.
+// Tunnel is an HTTP CONNECT proxy that opens connections with the given dial function.
 type Tunnel func(ctx context.Context, network, address string) (net.Conn, error)
 
 // ServeHTTP implements http.Handler.

@@ -32,7 +32,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/workdir"
 )
 
-// etcd is one etcd process and the count of those who use it.
+// etcd is a reference-counted etcd process.
 type etcd struct {
 	process  *process.Process
 	work     *workdir.Dir
@@ -59,7 +59,7 @@ func startEtcd(ctx context.Context, bin binaries.Dir, name string) (_ *etcd, err
 	}
 	e.url = "http://" + e.reserved[0].Address()
 	peer := "http://" + e.reserved[1].Address()
-	// Its users end it, the last of them, so it does not depend on one's context.
+	// etcd runs until its last user releases it, so it must outlive the first user's context.
 	e.process, err = process.Start(context.WithoutCancel(ctx), process.Spec{
 		Name: "etcd",
 		Path: bin.Path(binaries.Etcd),
@@ -109,7 +109,7 @@ func (e *etcd) nextPrefix() string {
 	return fmt.Sprintf("/registry-%d-%d", os.Getpid(), e.prefixes)
 }
 
-// release gives up one use; the last one ends the process.
+// release drops one reference, and stops etcd if it was the last one.
 func (e *etcd) release() error {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -135,7 +135,7 @@ func (e *etcd) close() error {
 	return errors.Join(errs...)
 }
 
-// portTaken tells whether a server died because somebody took its port.
+// portTaken reports whether a server failed because its port was in use.
 func portTaken(err error) bool {
 	return strings.Contains(err.Error(), "address already in use")
 }

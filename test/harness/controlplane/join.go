@@ -27,21 +27,20 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/workdir"
 )
 
-// Invitation is what another process of this machine needs to use a control plane as if it
-// had started it.
+// Invitation holds the information that another local process needs to use a control plane.
 type Invitation struct {
 	Name, URL, Etcd string
-	// Dir has the authority and the audit log.
+	// Dir contains the CA and the audit log.
 	Dir string
 }
 
-// Invite lets other processes join this control plane, for as long as it runs.
+// Invite returns the information that other processes pass to Join. It is valid while the control plane runs.
 func (cp *ControlPlane) Invite() Invitation {
 	return Invitation{Name: cp.options.Name, URL: cp.url, Etcd: cp.etcd.url, Dir: cp.work.Path()}
 }
 
-// Join returns a control plane that another process runs, with its audit log and its etcd for
-// others to share. Stop lets go of it: it runs on.
+// Join connects to a control plane that another process runs, including its audit log and etcd. Calling Stop on
+// the result leaves that control plane running.
 func Join(i Invitation, bin binaries.Dir) (_ *ControlPlane, err error) {
 	defer func() {
 		if err != nil {

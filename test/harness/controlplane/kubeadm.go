@@ -27,8 +27,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
 )
 
-// kubeadmControllers are the arguments with which kubeadm has the controller manager sign the
-// certificates of nodes, and the address that they find the cluster by.
+// kubeadmControllers returns the kube-controller-manager flags that kubeadm needs to get node certificates and the
+// cluster-info ConfigMap signed.
 func (cp *ControlPlane) kubeadmControllers() []string {
 	return []string{
 		"--cluster-signing-cert-file=" + cp.work.Path(caCertFile),
@@ -37,8 +37,8 @@ func (cp *ControlPlane) kubeadmControllers() []string {
 	}
 }
 
-// initConfiguration names the version, or kubeadm would ask the internet for one, and an address
-// that is none of loopback, which kubeadm insists on and tells nobody.
+// initConfiguration is the configuration for `kubeadm init`. It sets the version, which kubeadm would otherwise
+// look up online. advertiseAddress is unused, but kubeadm requires a non-loopback address.
 const initConfiguration = `apiVersion: kubeadm.k8s.io/v1beta4
 kind: InitConfiguration
 localAPIEndpoint: {advertiseAddress: ` + serviceAddress + `}
@@ -52,7 +52,7 @@ controlPlaneEndpoint: %[3]q
 networking: {serviceSubnet: ` + serviceRange + `}
 `
 
-// initKubeadm runs those phases of `kubeadm init` that tell nodes how to join, and let them.
+// initKubeadm runs the `kubeadm init` phases that upload the cluster configuration and allow nodes to join.
 func (cp *ControlPlane) initKubeadm(ctx context.Context) error {
 	client, err := kubernetes.NewForConfig(cp.admin)
 	if err != nil {
@@ -60,7 +60,7 @@ func (cp *ControlPlane) initKubeadm(ctx context.Context) error {
 	}
 	version, err := client.Discovery().ServerVersion()
 	if err != nil {
-		return fmt.Errorf("asking the API server for its version: %w", err)
+		return fmt.Errorf("getting the API server version: %w", err)
 	}
 	config, err := cp.work.WriteFile("kubeadm.yaml", fmt.Appendf(nil, initConfiguration,
 		cp.options.Name, version.GitVersion, strings.TrimPrefix(cp.url, "https://")))

@@ -20,7 +20,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/nodes"
 )
 
-// NodeCredentials makes what the programs of a Node identify themselves with.
+// NodeCredentials issues the credentials of a node's kubelet and kube-proxy.
 func (cp *ControlPlane) NodeCredentials(name, address string) (nodes.Credentials, error) {
 	kubeconfigFor := func(user string, groups ...string) ([]byte, error) {
 		cfg, err := cp.ConfigFor(user, groups...)

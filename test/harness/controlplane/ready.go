@@ -32,10 +32,9 @@ const (
 	readyTimeout = 90 * time.Second
 )
 
-// until asks check again and again until it returns nil. It gives up when server
-// ends, when ctx is done and after readyTimeout, and says what was waited for.
+// until polls check until it returns nil. It fails if the server exits, ctx is done or readyTimeout expires.
 func until(ctx context.Context, server *process.Process, what string, check func(context.Context) error) error {
-	ctx, cancel := context.WithTimeoutCause(ctx, readyTimeout, fmt.Errorf("not within %s", readyTimeout))
+	ctx, cancel := context.WithTimeoutCause(ctx, readyTimeout, fmt.Errorf("timed out after %s", readyTimeout))
 	defer cancel()
 	again := time.NewTicker(pollInterval)
 	defer again.Stop()
@@ -49,16 +48,16 @@ func until(ctx context.Context, server *process.Process, what string, check func
 			if err := server.Err(); err != nil {
 				return fmt.Errorf("waiting for %s: %w", what, err)
 			}
-			return fmt.Errorf("waiting for %s: %s has ended", what, server.Name())
+			return fmt.Errorf("waiting for %s: %s exited", what, server.Name())
 		case <-ctx.Done():
-			return fmt.Errorf("waiting for %s: %w; last answer: %w; the end of %s's log:\n%s",
+			return fmt.Errorf("waiting for %s: %w; last error: %w; end of the %s log:\n%s",
 				what, context.Cause(ctx), err, server.Name(), server.LogTail())
 		case <-again.C:
 		}
 	}
 }
 
-// get returns an error unless url answers 200.
+// get returns an error unless a GET request to url returns status 200.
 func get(ctx context.Context, client *http.Client, url string) error {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
 	if err != nil {

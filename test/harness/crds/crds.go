@@ -14,9 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package crds installs CustomResourceDefinitions and waits until they can be used:
-// their names accepted, every served version listed by discovery, which is what
-// clients map kinds to resources with.
+// Package crds installs CustomResourceDefinitions and waits until clients can use them: they are established, and
+// discovery lists every served version.
 package crds
 
 import (
@@ -49,7 +48,7 @@ const (
 	timeout      = time.Minute
 )
 
-// Install creates or updates crds, all at once, and returns when each can be used.
+// Install creates or updates the CRDs concurrently and waits until all are usable.
 func Install(ctx context.Context, cfg *rest.Config, crds ...*apiextensionsv1.CustomResourceDefinition) error {
 	client, err := clientset.NewForConfig(cfg)
 	if err != nil {
@@ -70,7 +69,7 @@ func Install(ctx context.Context, cfg *rest.Config, crds ...*apiextensionsv1.Cus
 	return group.Wait()
 }
 
-// InstallFiles does the same for the CRDs that ReadFiles finds in paths.
+// InstallFiles installs the CRDs that ReadFiles finds in paths.
 func InstallFiles(ctx context.Context, cfg *rest.Config, paths ...string) error {
 	crds, err := ReadFiles(paths...)
 	if err != nil {
@@ -79,8 +78,8 @@ func InstallFiles(ctx context.Context, cfg *rest.Config, paths ...string) error 
 	return Install(ctx, cfg, crds...)
 }
 
-// ReadFiles reads the CRDs in paths, YAML files or folders of them. Other kinds of
-// object are passed over; to find no CRD at all is an error.
+// ReadFiles reads CRDs from YAML files or directories and skips other kinds. It returns an error if it finds no
+// CRD.
 func ReadFiles(paths ...string) ([]*apiextensionsv1.CustomResourceDefinition, error) {
 	var crds []*apiextensionsv1.CustomResourceDefinition
 	for _, path := range paths {
@@ -103,7 +102,7 @@ func ReadFiles(paths ...string) ([]*apiextensionsv1.CustomResourceDefinition, er
 		}
 	}
 	if len(crds) == 0 {
-		return nil, fmt.Errorf("reading CRDs: there is none in %v", paths)
+		return nil, fmt.Errorf("no CRDs found in %v", paths)
 	}
 	return crds, nil
 }
@@ -138,8 +137,8 @@ func readFile(path string) ([]*apiextensionsv1.CustomResourceDefinition, error) 
 	}
 }
 
-// answered calls again while nobody answers: API servers have ended while they took in many CRDs, and
-// come back.
+// answered retries call after connection errors. An API server can crash and restart while many CRDs are being
+// installed.
 func answered(ctx context.Context, call func() error) error {
 	var last error
 	err := wait.PollUntilContextTimeout(ctx, pollInterval, timeout, true, func(context.Context) (bool, error) {
@@ -176,7 +175,8 @@ func usable(ctx context.Context, client clientset.Interface, crd *apiextensionsv
 	var last error
 	read := time.Now()
 	err := wait.PollUntilContextTimeout(ctx, pollInterval, timeout, true, func(ctx context.Context) (bool, error) {
-		// Discovery is cheap to ask, a CRD dear to read: that is for the end, and once a second for why there is none.
+		// Discovery is cheaper than reading a CRD. Read the CRD only when discovery succeeds, and once per second
+		// to detect errors.
 		err := served(client, crd)
 		if err == nil || time.Since(read) > time.Second {
 			err, read = errors.Join(established(ctx, client, crd.Name), err), time.Now()
@@ -207,8 +207,8 @@ func served(client clientset.Interface, crd *apiextensionsv1.CustomResourceDefin
 	return nil
 }
 
-// errNames does not go away by waiting.
-var errNames = errors.New("its names are not accepted")
+// errNames is a permanent error, so polling stops when it occurs.
+var errNames = errors.New("the CRD's names were not accepted")
 
 func established(ctx context.Context, client clientset.Interface, name string) error {
 	crd, err := client.ApiextensionsV1().CustomResourceDefinitions().Get(ctx, name, metav1.GetOptions{})
@@ -223,7 +223,7 @@ func established(ctx context.Context, client clientset.Interface, name string) e
 			return nil
 		}
 	}
-	return errors.New("it is not established")
+	return errors.New("the CRD is not established")
 }
 
 func listed(client clientset.Interface, groupVersion, plural string) error {

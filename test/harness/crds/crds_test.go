@@ -74,7 +74,7 @@ func TestReadFiles(t *testing.T) {
 	_, err = crds.ReadFiles(filepath.Join(dir, "missing"))
 	g.Expect(err).To(MatchError(os.ErrNotExist))
 	_, err = crds.ReadFiles(t.TempDir())
-	g.Expect(err).To(MatchError(ContainSubstring("there is none in")))
+	g.Expect(err).To(MatchError(ContainSubstring("no CRDs found in")))
 	misspelt := write(t, filepath.Join(t.TempDir(), "misspelt.yaml"), manifest("Four", "fours")+"  scoop: Cluster\n")
 	_, err = crds.ReadFiles(misspelt)
 	g.Expect(err).To(MatchError(And(ContainSubstring("misspelt.yaml"), ContainSubstring("scoop"))))

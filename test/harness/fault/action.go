@@ -27,7 +27,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
-// Action is what becomes of a request or an answer.
+// Action specifies how the proxy handles a request or response.
 type Action struct {
 	kind  kind
 	code  int
@@ -44,29 +44,29 @@ const (
 )
 
 var (
-	// Pass lets it through.
+	// Pass forwards the request or response.
 	Pass = Action{kind: pass}
-	// Drop cuts the client's connection. Dropped as a request it never goes upstream;
-	// as an answer, what it asked for is done and the client does not know.
+	// Drop closes the client's connection. A dropped request never reaches the API server. With a dropped
+	// response, the request takes effect without the client knowing.
 	Drop = Action{kind: drop}
 )
 
-// Fail answers with an HTTP status code of 400 or more and a metav1.Status instead.
+// Fail responds with a metav1.Status and the given HTTP status code, which must be at least 400.
 func Fail(code int) Action { return Action{kind: fail, code: code} }
 
-// Hold lets it through once until is closed.
+// Hold delays the request or response until the channel is closed.
 func Hold(until <-chan struct{}) Action { return Action{kind: hold, until: until} }
 
 func (a Action) passes() bool { return a.kind == pass }
 
 var errDropped = errors.New("dropped")
 
-// refusal is the status code that is answered instead.
+// refusal is an error that holds the HTTP status code of a Fail action.
 type refusal int
 
 func (r refusal) Error() string { return http.StatusText(int(r)) }
 
-// carryOut waits as the action says, and returns nil where it passes.
+// carryOut performs the action. It returns nil if the request or response should be forwarded.
 func (a Action) carryOut(ctx context.Context) error {
 	switch a.kind {
 	case drop:
@@ -76,15 +76,15 @@ func (a Action) carryOut(ctx context.Context) error {
 	case hold:
 		select {
 		case <-a.until:
-		case <-ctx.Done(): // As it is when the proxy is closed.
+		case <-ctx.Done(): // Closing the proxy also cancels ctx.
 			return ctx.Err()
 		}
 	}
 	return nil
 }
 
-// failed answers a refusal as an API server does. Otherwise something was dropped, or the upstream cannot be
-// reached: a client without the proxy would see its connection fail, so it sees the same here.
+// failed writes an API server error response for a Fail action. For a Drop action or an unreachable upstream, it
+// aborts the connection, as the client would see it without a proxy.
 func failed(w http.ResponseWriter, _ *http.Request, err error) {
 	var code refusal
 	if !errors.As(err, &code) {

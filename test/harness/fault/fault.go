@@ -14,26 +14,18 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package fault is a proxy between a client and an API server that loses, holds and
-// refuses requests where a test wants it.
+// Package fault provides a proxy that drops, delays or rejects selected requests between a client and an API
+// server.
 //
-// What a controller does when it dies between two of its writes, or when a write
-// succeeds and its answer is lost, cannot be timed from outside: the gap is a
-// millisecond. Seen from the wire there is no timing: the proxy holds the answer to
-// the first write in its hand, the test kills the controller, and only then does the
-// proxy let go.
+// It makes timing-dependent failures deterministic. For example, to crash a controller between two writes, a test
+// holds the response to the first write and kills the controller.
 //
-// A hook sees each request before it goes upstream (OnRequest) or each answer
-// before the client gets it (OnResponse) and says what becomes of it: Pass, Drop,
-// Fail or Hold. Hooks run in the goroutine of the request, so what they do,
-// such as killing a process, is done before anything else happens to that request.
-// They may be called at the same time for different requests. A hook of OnRequest
-// that kills the client returns Drop as well, or the request still goes upstream.
+// OnRequest and OnResponse register hooks that return Pass, Drop, Fail or Hold. A hook runs in the request's
+// goroutine and finishes before the request proceeds. Hooks run concurrently for different requests. An OnRequest
+// hook that kills the client must also return Drop, or the request is still forwarded.
 //
-// The proxy is a TLS server with an authority and a bearer token of its own. It
-// authenticates upstream with the credentials of its target, so one proxy stands for
-// one identity; give each client under test a proxy of its own. It speaks HTTP/1.1,
-// where a request has a connection for itself that can be cut without harm to others.
+// The proxy has its own CA and bearer token, and uses the target's credentials upstream. Give each client under
+// test its own proxy. The proxy uses HTTP/1.1, so closing one request's connection does not affect other requests.
 package fault
 
 import (
@@ -67,7 +59,7 @@ type Proxy struct {
 	token  string
 	server *http.Server
 	served chan struct{}
-	// cancel ends the contexts of all requests, and so what waits for a Hold.
+	// cancel cancels the contexts of all requests, including held ones.
 	cancel func()
 
 	mu        sync.Mutex
@@ -130,12 +122,11 @@ func New(target *rest.Config) (*Proxy, error) {
 	forward := &httputil.ReverseProxy{
 		Rewrite: func(r *httputil.ProxyRequest) {
 			r.SetURL(upstream)
-			// The client proved itself to the proxy; upstream the target's
-			// credentials are used, which an Authorization header would override.
+			// Remove the proxy's token, which would override the target's credentials.
 			r.Out.Header.Del("Authorization")
 		},
 		Transport: transport,
-		// Watches are answers without an end.
+		// Flush immediately, because watch responses are streams.
 		FlushInterval:  -1,
 		ModifyResponse: p.answered,
 		ErrorHandler:   failed,
@@ -145,7 +136,7 @@ func New(target *rest.Config) (*Proxy, error) {
 		Handler:     p.authenticated(p.asked(forward)),
 		BaseContext: func(net.Listener) context.Context { return ctx },
 		TLSConfig:   &tls.Config{Certificates: []tls.Certificate{certificate}, MinVersion: tls.VersionTLS12},
-		// Not nil, which would switch HTTP/2 on.
+		// An empty, non-nil map disables HTTP/2.
 		TLSNextProto: map[string]func(*http.Server, *tls.Conn, http.Handler){},
 		ErrorLog:     log.New(io.Discard, "", 0),
 	}
@@ -163,9 +154,8 @@ func (p *Proxy) Config() *rest.Config { return rest.CopyConfig(p.config) }
 // Kubeconfig renders Config as a kubeconfig.
 func (p *Proxy) Kubeconfig() ([]byte, error) { return kubeconfig.FromConfig("fault-proxy", p.config) }
 
-// OnRequest adds a hook that sees each request before it goes upstream, until it is
-// removed. Where several hooks do not say Pass, the one added first counts. A hook
-// may read the request's body.
+// OnRequest adds a hook that runs before each request is forwarded, until remove is called. The first hook that
+// returns an action other than Pass wins. Hooks may read the request body.
 func (p *Proxy) OnRequest(f func(*http.Request) Action) (remove func()) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -179,9 +169,8 @@ func (p *Proxy) OnRequest(f func(*http.Request) Action) (remove func()) {
 	}
 }
 
-// OnResponse adds a hook that sees each answer's request, as OnRequest did, and
-// status code, after the upstream has answered and before the client knows. What a
-// write did is done by then. For a watch it is called once, at its start.
+// OnResponse adds a hook that receives the request and status code before the client gets the response. A write
+// has already taken effect at that point. For a watch, the hook runs once, at the start.
 func (p *Proxy) OnResponse(f func(request *http.Request, code int) Action) (remove func()) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -195,8 +184,8 @@ func (p *Proxy) OnResponse(f func(request *http.Request, code int) Action) (remo
 	}
 }
 
-// Close cuts all connections and ends the proxy. Held requests are
-// dropped. Calling it again returns what it returned first.
+// Close stops the proxy, closes all connections and drops held requests. Later calls return the result of the
+// first call.
 func (p *Proxy) Close() error {
 	p.closeOnce.Do(func() {
 		p.cancel()
@@ -211,7 +200,7 @@ func (p *Proxy) authenticated(next http.Handler) http.Handler {
 	want := []byte("Bearer " + p.token)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if subtle.ConstantTimeCompare([]byte(r.Header.Get("Authorization")), want) != 1 {
-			http.Error(w, "the proxy's own token is missing", http.StatusUnauthorized)
+			http.Error(w, "the proxy's bearer token is missing or wrong", http.StatusUnauthorized)
 			return
 		}
 		next.ServeHTTP(w, r)
@@ -220,7 +209,7 @@ func (p *Proxy) authenticated(next http.Handler) http.Handler {
 
 type contextKey struct{}
 
-// inbound is a request as its hooks see it.
+// inbound is a request with its buffered body.
 type inbound struct {
 	request *http.Request
 	body    []byte
@@ -233,11 +222,10 @@ func (in *inbound) show() *http.Request {
 	return shown
 }
 
-// asked runs the hooks for requests and hands on those that pass.
+// asked returns a handler that runs the request hooks and forwards the requests that pass.
 func (p *Proxy) asked(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		// Requests to an API server are documents, not streams: they are read whole,
-		// so that hooks can look at them.
+		// Buffer the body so that hooks can read it. API request bodies are not streams.
 		body, err := io.ReadAll(r.Body)
 		if err != nil {
 			panic(http.ErrAbortHandler)
@@ -263,11 +251,11 @@ func (p *Proxy) asked(next http.Handler) http.Handler {
 	})
 }
 
-// answered runs the hooks for answers.
+// answered runs the response hooks and performs their action.
 func (p *Proxy) answered(response *http.Response) error {
 	in, ok := response.Request.Context().Value(contextKey{}).(*inbound)
 	if !ok {
-		return errors.New("an answer to no request")
+		return errors.New("the response has no matching request")
 	}
 	p.mu.Lock()
 	hooks := slices.Clone(p.responses)

@@ -24,7 +24,7 @@ import (
 	"k8s.io/apiserver/pkg/endpoints/request"
 )
 
-// Request is what a request asks of an API server, in the API server's own terms.
+// Request holds the Kubernetes attributes of an HTTP request.
 type Request struct {
 	// Verb is get, list, watch, create, update, patch, delete or deletecollection.
 	Verb        string
@@ -32,13 +32,13 @@ type Request struct {
 	Resource    string
 	Subresource string
 	Namespace   string
-	// Name is empty where the object's name stands in the body, as for a create.
+	// Name is empty if the object's name is only in the body, as in a create request.
 	Name string
-	// DryRun: nothing is changed.
+	// DryRun is true if the request has the dryRun parameter.
 	DryRun bool
 }
 
-// Write tells whether the request changes something.
+// Write reports whether the request is a write that is not a dry run.
 func (r Request) Write() bool {
 	return !r.DryRun && slices.Contains([]string{"create", "update", "patch", "delete", "deletecollection"}, r.Verb)
 }

@@ -14,10 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package issuer plays cert-manager's part in management clusters of the harness. The
-// programs of the real one cannot be had as Go modules; what Cluster API's providers ask of
-// it is little: a Secret for each Certificate, and the authority in the objects that name a
-// Certificate in the annotation cert-manager.io/inject-ca-from.
+// Package issuer replaces cert-manager, whose binaries are not available as Go modules, in test management
+// clusters. It implements only what Cluster API providers need: it creates a Secret for each Certificate, and
+// injects the CA into objects with the cert-manager.io/inject-ca-from annotation.
 package issuer
 
 import (
@@ -48,17 +47,16 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/pki"
 )
 
-// injectFrom is the annotation that asks for the authority of a Certificate.
+// injectFrom is the annotation that requests injection of a Certificate's CA.
 const injectFrom = "cert-manager.io/inject-ca-from"
 
 var group = schema.GroupVersion{Group: "cert-manager.io", Version: "v1"}
 
-// Start installs the kinds Issuer and Certificate and serves them until the function that
-// it returns is called, or ctx is done.
+// Start installs the Issuer and Certificate CRDs, and runs the controllers until stop is called or ctx is done.
 func Start(ctx context.Context, cfg *rest.Config) (stop func() error, err error) {
 	defer func() {
 		if err != nil {
-			err = fmt.Errorf("starting the issuer of certificates: %w", err)
+			err = fmt.Errorf("starting the certificate issuer: %w", err)
 		}
 	}()
 	if err := crds.Install(ctx, cfg, kind("Issuer"), kind("Certificate")); err != nil {
@@ -74,7 +72,7 @@ func Start(ctx context.Context, cfg *rest.Config) (stop func() error, err error)
 	}
 	mgr, err := manager.New(cfg, manager.Options{
 		Scheme: scheme, Metrics: metricsserver.Options{BindAddress: "0"},
-		// Several clusters in one process have one each.
+		// Controller names repeat if one process runs several clusters.
 		Controller: config.Controller{SkipNameValidation: ptr.To(true)},
 	})
 	if err != nil {
@@ -105,7 +103,7 @@ func Start(ctx context.Context, cfg *rest.Config) (stop func() error, err error)
 	}, nil
 }
 
-// kind defines one of cert-manager's kinds, with nothing said of what is in it.
+// kind returns a CRD for a cert-manager kind that accepts any fields.
 func kind(name string) *apiextensionsv1.CustomResourceDefinition {
 	singular := strings.ToLower(name)
 	return &apiextensionsv1.CustomResourceDefinition{
@@ -124,7 +122,7 @@ func kind(name string) *apiextensionsv1.CustomResourceDefinition {
 	}
 }
 
-// issue makes the Secret of a Certificate.
+// issue returns a reconciler that creates the Secret of a Certificate.
 func issue(c client.Client, ca *pki.CA) reconcile.Func {
 	return func(ctx context.Context, request reconcile.Request) (reconcile.Result, error) {
 		certificate := &unstructured.Unstructured{}
@@ -156,7 +154,7 @@ func issue(c client.Client, ca *pki.CA) reconcile.Func {
 	}
 }
 
-// inject writes the authority into objects of a kind that ask for it.
+// inject returns a reconciler that sets the CA bundle in annotated objects of one kind.
 func inject(c client.Client, kind client.Object, authority []byte) reconcile.Func {
 	return func(ctx context.Context, request reconcile.Request) (reconcile.Result, error) {
 		object := kind.DeepCopyObject().(client.Object)
@@ -178,14 +176,14 @@ func inject(c client.Client, kind client.Object, authority []byte) reconcile.Fun
 		}
 		err := c.Patch(ctx, object, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
 		if apierrors.IsConflict(err) {
-			// Our cache lags behind: what it misses will bring this object here again.
+			// The cache is stale. Its next update triggers another reconcile.
 			return reconcile.Result{}, nil
 		}
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
 }
 
-// bundles are the places for an authority in an object.
+// bundles returns pointers to an object's caBundle fields.
 func bundles(object client.Object) []*[]byte {
 	var all []*[]byte
 	switch o := object.(type) {

@@ -14,9 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package kubeconfig writes down client configurations as kubeconfig files, for
-// programs that are started as processes of their own and for the
-// <cluster>-kubeconfig Secrets of Cluster API.
+// Package kubeconfig converts client configurations to kubeconfig files, for child processes and for Cluster API's
+// <cluster>-kubeconfig Secrets.
 package kubeconfig
 
 import (
@@ -27,8 +26,8 @@ import (
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 )
 
-// FromConfig renders cfg as a kubeconfig that needs no other file, with one cluster,
-// one user and one context of the given name. Files that cfg names are read in.
+// FromConfig renders cfg as a self-contained kubeconfig whose cluster, user and context have the given name. It
+// embeds the certificate files that cfg refers to.
 func FromConfig(name string, cfg *rest.Config) ([]byte, error) {
 	cfg = rest.CopyConfig(cfg)
 	if err := rest.LoadTLSFiles(cfg); err != nil {

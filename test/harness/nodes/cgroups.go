@@ -30,14 +30,13 @@ import (
 
 const cgroupRoot = "/sys/fs/cgroup"
 
-// cgroups is a network's cgroup, in each of version 1's hierarchies or in the one of
-// version 2; nodes have theirs in it.
+// cgroups is the parent cgroup of a network's nodes, in every cgroup v1 hierarchy or in the unified v2 hierarchy.
 type cgroups struct {
 	name        string
 	hierarchies []string
 }
 
-// cgroupsOf returns the cgroup of the network with that number, made or not.
+// cgroupsOf returns the cgroup of the network with the given number. It does not create the cgroup.
 func cgroupsOf(number int) (cgroups, error) {
 	c := cgroups{name: fmt.Sprintf("5spot-harness-%d", number)}
 	if c.unified() {
@@ -48,7 +47,7 @@ func cgroupsOf(number int) (cgroups, error) {
 			return c, fmt.Errorf("listing the cgroup hierarchies: %w", err)
 		}
 		for _, entry := range entries {
-			// Some are links to others.
+			// Skip symbolic links to other hierarchies.
 			if entry.IsDir() && exists(filepath.Join(cgroupRoot, entry.Name(), "cgroup.procs")) {
 				c.hierarchies = append(c.hierarchies, filepath.Join(cgroupRoot, entry.Name()))
 			}
@@ -60,18 +59,19 @@ func cgroupsOf(number int) (cgroups, error) {
 	return c, nil
 }
 
-// unified tells whether this machine has version 2.
+// unified reports whether the host uses cgroup v2.
 func (c cgroups) unified() bool { return exists(filepath.Join(cgroupRoot, "cgroup.controllers")) }
 
-// path is what a kubelet calls a node's cgroup.
+// path returns a node's cgroup path for the kubelet's cgroupRoot setting.
 func (c cgroups) path(node string) string { return "/" + filepath.Join(c.name, node) }
 
-// make makes a node's cgroup, or the network's, and lets version 2 delegate.
+// make creates a node's cgroup, or the network's cgroup if node is empty. With cgroup v2, it also delegates the
+// controllers.
 func (c cgroups) make(node string) error {
 	for _, h := range c.hierarchies {
 		dir := filepath.Join(h, c.name, node)
 		if err := os.MkdirAll(dir, 0o755); err != nil {
-			return fmt.Errorf("making a cgroup: %w", err)
+			return fmt.Errorf("creating a cgroup: %w", err)
 		}
 		for _, parent := range []string{h, filepath.Dir(dir), dir} {
 			if err := delegate(parent); err != nil {
@@ -85,7 +85,7 @@ func (c cgroups) make(node string) error {
 	return nil
 }
 
-// delegate passes all controllers of version 2 on to what is within a cgroup.
+// delegate enables all cgroup v2 controllers for the children of a cgroup.
 func delegate(dir string) error {
 	controllers, err := os.ReadFile(filepath.Join(dir, "cgroup.controllers"))
 	if errors.Is(err, os.ErrNotExist) {
@@ -102,7 +102,8 @@ func delegate(dir string) error {
 	return nil
 }
 
-// copySetting fills what version 1 leaves empty in a new cgroup, and must not be.
+// copySetting copies required settings from the parent cgroup, because cgroup v1 leaves them empty in a new
+// cgroup.
 func copySetting(parent, child string, names ...string) error {
 	for _, dir := range []string{parent, child} {
 		for _, name := range names {
@@ -122,10 +123,10 @@ func copySetting(parent, child string, names ...string) error {
 	return nil
 }
 
-// remove removes the network's cgroup with all within, whose processes have ended.
+// remove deletes the network's cgroup recursively. All its processes must have exited.
 func (c cgroups) remove() error { return c.removeNode("") }
 
-// removeNode removes a node's cgroup with all within.
+// removeNode deletes a node's cgroup recursively.
 func (c cgroups) removeNode(node string) error {
 	var errs []error
 	for _, h := range c.hierarchies {
@@ -149,7 +150,7 @@ func removeTree(root string) error {
 		return fmt.Errorf("looking for cgroups: %w", err)
 	}
 	for _, dir := range slices.Backward(dirs) {
-		// The kernel may be a moment behind the end of the processes.
+		// A cgroup can stay busy for a moment after its processes have exited.
 		for deadline := time.Now().Add(5 * time.Second); ; time.Sleep(20 * time.Millisecond) {
 			err := os.Remove(dir)
 			if err == nil || errors.Is(err, os.ErrNotExist) {

@@ -27,14 +27,14 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Dial connects as a program on the node does: to pods and Services as well. The address
-// is HOST:PORT, the host an IP address.
+// Dial connects from the node's network namespace, so it can reach Pods and Services. address must have the form
+// IP:PORT.
 func (n *Node) Dial(ctx context.Context, network, address string) (net.Conn, error) {
 	n.mu.Lock()
 	first := n.init
 	n.mu.Unlock()
 	if first == 0 {
-		return nil, fmt.Errorf("connecting to %s: node %s does not run", address, n.options.Name)
+		return nil, fmt.Errorf("connecting to %s: node %s is not running", address, n.options.Name)
 	}
 	there, err := os.Open(fmt.Sprintf("/proc/%d/ns/net", first))
 	if err != nil {
@@ -47,7 +47,7 @@ func (n *Node) Dial(ctx context.Context, network, address string) (net.Conn, err
 	}
 	defer func() { _ = here.Close() }()
 
-	// A socket belongs to the network that its thread is in when it is made, for good.
+	// A socket stays in the network namespace that its thread was in when the socket was created.
 	runtime.LockOSThread()
 	if err := unix.Setns(int(there.Fd()), unix.CLONE_NEWNET); err != nil {
 		runtime.UnlockOSThread()
@@ -55,7 +55,7 @@ func (n *Node) Dial(ctx context.Context, network, address string) (net.Conn, err
 	}
 	conn, err := (&net.Dialer{}).DialContext(ctx, network, address)
 	if back := unix.Setns(int(here.Fd()), unix.CLONE_NEWNET); back != nil {
-		// The thread stays locked, and so ends with its goroutine: nobody else gets it.
+		// Keep the thread locked, so that Go discards it instead of reusing it in the wrong namespace.
 		if conn != nil {
 			back = errors.Join(back, conn.Close())
 		}

@@ -24,7 +24,7 @@ import (
 	"net"
 )
 
-// Dial needs Linux, as nodes do.
+// Dial always fails, because real nodes require Linux.
 func (n *Node) Dial(context.Context, string, string) (net.Conn, error) {
 	return nil, errors.New("nodes need Linux")
 }

@@ -30,30 +30,30 @@ import (
 	"k8s.io/apimachinery/pkg/util/uuid"
 )
 
-// podRange holds the addresses of all pods, a part of 256 for each node. Networks do
-// not see each other's pods, since nodes masquerade.
+// podRange is the Pod CIDR, of which each node gets a /24. All networks can use the same range, because nodes
+// masquerade Pod traffic.
 const podRange = "10.244.0.0/16"
 
-// object is a YAML document in the making; JSON is YAML.
+// object is a configuration document. It is encoded as JSON, which is also valid YAML.
 type object = map[string]any
 
-// install writes what is on the node's disk before it starts.
+// install writes the node's files before its first boot.
 func (n *Node) install() error {
 	for _, dir := range []string{
 		"opt/cni/bin", "var/lib/kubelet", "var/log", "etc/cni/net.d", "etc/containerd/certs.d", "etc/kubernetes", "etc/kubelet.d", "opt/bin", ".etc",
 		"images", "sys/kernel/random", "sys/vm",
 	} {
 		if err := os.MkdirAll(filepath.Join(n.root, dir), 0o755); err != nil {
-			return fmt.Errorf("making a folder of the node: %w", err)
+			return fmt.Errorf("creating a node directory: %w", err)
 		}
 	}
 	credentials, err := n.options.Credentials(n.options.Name, n.Address())
 	if err != nil {
-		return fmt.Errorf("making its credentials: %w", err)
+		return fmt.Errorf("creating node credentials: %w", err)
 	}
 	files := map[string][]byte{
 		"etc/hostname": []byte(n.options.Name + "\n"),
-		// There is nobody to ask for names: that is known at once this way.
+		// There is no DNS server. A loopback address makes lookups fail immediately.
 		"etc/resolv.conf":                  []byte("nameserver 127.0.0.1\n"),
 		"etc/kubernetes/kube-proxy.conf":   credentials.Proxy,
 		"etc/kubernetes/kubelet.crt":       credentials.Serving.Cert,
@@ -61,7 +61,7 @@ func (n *Node) install() error {
 		"etc/containerd/config.toml":       []byte(fmt.Sprintf(containerdConfig, n.options.SandboxImage) + n.options.Containerd),
 		"etc/cni/net.d/10-bridge.conflist": encode(n.cni()),
 		"etc/kubernetes/kube-proxy.yaml":   encode(kubeProxyConfig),
-		// What a kubelet wants to find, and would set for the whole machine.
+		// The kubelet expects these sysctl values, and would otherwise set them for the whole host.
 		"sys/vm/overcommit_memory": []byte("1\n"),
 		"sys/kernel/panic":         []byte("10\n"),
 		"sys/kernel/panic_on_oops": []byte("1\n"),
@@ -81,16 +81,16 @@ func (n *Node) install() error {
 	}
 	for name, data := range files {
 		if err := os.WriteFile(filepath.Join(n.root, name), data, 0o600); err != nil {
-			return fmt.Errorf("writing a file of the node: %w", err)
+			return fmt.Errorf("writing a node file: %w", err)
 		}
 	}
 	for host, url := range n.options.Registries {
 		dir := filepath.Join(n.root, "etc/containerd/certs.d", host)
 		if err := os.MkdirAll(dir, 0o755); err != nil {
-			return fmt.Errorf("making a folder of the node: %w", err)
+			return fmt.Errorf("creating a node directory: %w", err)
 		}
 		if err := os.WriteFile(filepath.Join(dir, "hosts.toml"), []byte(fmt.Sprintf("[host.%q]\ncapabilities = [\"pull\", \"resolve\"]\n", url)), 0o600); err != nil {
-			return fmt.Errorf("writing a file of the node: %w", err)
+			return fmt.Errorf("writing a node file: %w", err)
 		}
 	}
 	plugins, err := os.ReadDir(cniPlugins)
@@ -104,14 +104,14 @@ func (n *Node) install() error {
 	}
 	for _, image := range n.options.Images {
 		if err := link(image, filepath.Join(n.root, "images", filepath.Base(image))); err != nil {
-			return fmt.Errorf("giving the node an image: %w", err)
+			return fmt.Errorf("copying an image to the node: %w", err)
 		}
 	}
 	return nil
 }
 
-// kubeadmV1 is kubeadm where the machine has version 1 of cgroups: it refuses to join such a node
-// unless it is told not to verify the system.
+// kubeadmV1 wraps kubeadm on hosts with cgroup v1, where `kubeadm join` fails unless the SystemVerification check
+// is ignored.
 const kubeadmV1 = `#!/bin/sh
 [ "$1" != join ] || set -- "$@" --ignore-preflight-errors=SystemVerification
 exec /run/bin/kubeadm "$@"
@@ -120,16 +120,16 @@ exec /run/bin/kubeadm "$@"
 //go:embed systemctl.sh
 var systemctl string
 
-// installKubeadm writes the programs that kubeadm needs beside those of the machine. What else
-// bootstrap data may write to is made the node's own, or it would stay on this machine.
+// installKubeadm writes the scripts that kubeadm needs. It also creates private directories for the paths that
+// bootstrap data may write to, so that those writes do not reach the host.
 func (n *Node) installKubeadm() error {
 	for _, dir := range []string{"usr", ".usr", "root", ".root", "home", ".home", "tmp"} {
 		if err := os.Mkdir(filepath.Join(n.root, dir), 0o755); err != nil {
-			return fmt.Errorf("making a folder of the node: %w", err)
+			return fmt.Errorf("creating a node directory: %w", err)
 		}
 	}
 	if err := os.Chmod(filepath.Join(n.root, "tmp"), 0o777|os.ModeSticky); err != nil {
-		return fmt.Errorf("making a folder of the node: %w", err)
+		return fmt.Errorf("creating a node directory: %w", err)
 	}
 	programs := map[string]string{"systemctl": systemctl}
 	if !n.network.cgroups.unified() {
@@ -143,7 +143,7 @@ func (n *Node) installKubeadm() error {
 	return nil
 }
 
-// link links a file, or copies it where it is on another disk.
+// link hard-links a file, or copies it if it is on another file system.
 func link(from, to string) error {
 	if err := os.Link(from, to); err == nil || errors.Is(err, os.ErrNotExist) {
 		return err
@@ -164,7 +164,7 @@ func (n *Node) newBootID() error {
 
 const containerdConfig = `version = 2
 [plugins."io.containerd.grpc.v1.cri"]
-# Root of a container or of a sandboxed machine may not lower the score.
+# In a container or sandbox, even root cannot lower the OOM score.
 restrict_oom_score_adj = true
 sandbox_image = %q
 [plugins."io.containerd.grpc.v1.cri".registry]
@@ -183,7 +183,7 @@ func (n *Node) cni() object {
 					"type":   "host-local",
 					"ranges": [][]object{{{"subnet": fmt.Sprintf("10.244.%d.0/24", n.host)}}},
 					"routes": []object{{"dst": "0.0.0.0/0"}},
-					// Addresses go with what had them.
+					// Keep IP allocations in /run, so that a reboot releases them.
 					"dataDir": "/run/cni/networks",
 				},
 			},
@@ -208,7 +208,7 @@ func (n *Node) kubeletConfig() object {
 	return config
 }
 
-// machineConfig is what a kubelet has to know of the machine, whatever cluster it joins.
+// machineConfig returns the kubelet settings that depend on the host and not on the cluster.
 func (n *Node) machineConfig() object {
 	return object{
 		"apiVersion":                  "kubelet.config.k8s.io/v1beta1",
@@ -223,9 +223,9 @@ func (n *Node) machineConfig() object {
 		"evictionHard":                object{"imagefs.available": "0%", "memory.available": "0%", "nodefs.available": "0%", "nodefs.inodesFree": "0%"},
 		"imageGCHighThresholdPercent": 100,
 		"containerRuntimeEndpoint":    "unix:///run/containerd/containerd.sock",
-		// The usual place is not the node's own.
+		// The default directory is shared with the host.
 		"volumePluginDir": "/var/lib/kubelet/volume-plugins",
-		// What a test has killed is to be back soon, also the fifth time.
+		// Restart containers quickly, even if a test kills them repeatedly.
 		"crashLoopBackOff": object{"maxContainerRestartPeriod": "1s"},
 		"providerID":       n.options.ProviderID,
 	}
@@ -236,14 +236,14 @@ var kubeProxyConfig = object{
 	"kind":             "KubeProxyConfiguration",
 	"clientConnection": object{"kubeconfig": "/etc/kubernetes/kube-proxy.conf"},
 	"mode":             "nftables",
-	// The machine's limits of connections are not the node's to set.
+	// A node must not change the host's conntrack settings.
 	"conntrack": object{"maxPerCore": 0, "min": 0, "tcpEstablishedTimeout": "0s", "tcpCloseWaitTimeout": "0s"},
 }
 
 func encode(o object) []byte {
 	data, err := json.Marshal(o)
 	if err != nil {
-		panic(err) // What is written above can be.
+		panic(err) // The objects in this file can always be encoded.
 	}
 	return data
 }

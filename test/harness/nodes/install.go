@@ -30,36 +30,36 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/apt"
 )
 
-// requirement is a file that nodes need, the Debian package that has it, and what for.
+// requirement is a file that nodes need, with its Debian package and its purpose.
 type requirement struct{ file, pkg, purpose string }
 
 var requirements = []requirement{
 	{"containerd", "containerd", "runs the containers of a Node"},
-	{"runc", "runc", "makes a container"},
-	{"ip", "iproute2", "makes bridges and interfaces"},
-	{"iptables", "iptables", "lets the CNI plugin bridge masquerade"},
+	{"runc", "runc", "creates containers"},
+	{"ip", "iproute2", "creates bridges and network interfaces"},
+	{"iptables", "iptables", "lets the bridge CNI plugin masquerade traffic"},
 	{"nft", "nftables", "lets kube-proxy route Services"},
-	{cniPlugins + "/bridge", "containernetworking-plugins", "connects pods"},
-	{"unshare", "util-linux", "makes namespaces"},
+	{cniPlugins + "/bridge", "containernetworking-plugins", "connects Pods to the network"},
+	{"unshare", "util-linux", "creates Linux namespaces"},
 }
 
-// cniPlugins is where Debian puts them.
+// cniPlugins is the directory in which Debian installs CNI plugins.
 const cniPlugins = "/usr/lib/cni"
 
-// install installs what is missing, saying so.
+// install installs the missing Debian packages and lists them on out.
 func install(ctx context.Context, out io.Writer) error {
 	if runtime.GOOS != "linux" {
-		return fmt.Errorf("real nodes need Linux, this is %s; make demo and make test do without them", runtime.GOOS)
+		return fmt.Errorf("real nodes require Linux, not %s; make demo and make test work without real nodes", runtime.GOOS)
 	}
 	if os.Geteuid() != 0 {
-		return errors.New("real nodes need root, for namespaces and cgroups: run this as root; make demo and make test do without them")
+		return errors.New("real nodes require root to create namespaces and cgroups; run this as root, or use make demo or make test, which work without real nodes")
 	}
 	var packages []string
 	for _, r := range requirements {
 		if r.present() {
 			continue
 		}
-		if _, err := fmt.Fprintf(out, "%s is missing, from the package %s: it %s\n", r.file, r.pkg, r.purpose); err != nil {
+		if _, err := fmt.Fprintf(out, "%s (package %s) is missing; it %s\n", r.file, r.pkg, r.purpose); err != nil {
 			return err
 		}
 		if !slices.Contains(packages, r.pkg) {
@@ -70,7 +70,7 @@ func install(ctx context.Context, out io.Writer) error {
 		return nil
 	}
 	if _, err := exec.LookPath("apt-get"); err != nil {
-		return fmt.Errorf("install %s: there is no apt-get here to do it", strings.Join(packages, ", "))
+		return fmt.Errorf("apt-get is not available; install these packages manually: %s", strings.Join(packages, ", "))
 	}
 	if _, err := fmt.Fprintf(out, "installing %s with apt-get\n", strings.Join(packages, " ")); err != nil {
 		return err

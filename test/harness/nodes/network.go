@@ -14,20 +14,16 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package nodes makes Nodes that are real on one machine: each is a containerd, a
-// kubelet and a kube-proxy in namespaces of their own, on a bridge that they share.
+// Package nodes runs real Kubernetes nodes on one host. Each node runs containerd, kubelet and kube-proxy in its
+// own PID, network, mount, UTS and IPC namespaces, and is attached to a shared bridge.
 //
-// A node is a PID namespace with the network, mount, UTS and IPC namespaces that belong
-// to it. Its first process mounts what a machine has of its own (/run, /etc, /opt,
-// /var/lib, /var/log), so programs and pods find everything at its usual place, and
-// starts the rest. The kernel ends all of it, mounts and interfaces included, with that
-// first process, and that one with the process that started it, in whatever way either
-// ends. What the kernel does not clean up, the bridge and the cgroups, bears a number
-// that is claimed by a socket: whoever makes a network clears away what dead owners left.
+// A node's init process mounts private /run, /etc, /opt, /var/lib and /var/log directories and starts the daemons.
+// When the test process exits for any reason, the kernel kills the init process and removes the node's processes,
+// mounts and interfaces. Only the bridge and the cgroups remain. Their names contain a number that the owner
+// claims with a socket, and NewNetwork removes those that are no longer claimed.
 //
-// A reboot is the end of the first process and a start of another one on the same
-// folders: /run is lost, the rest stays, and the kubelet reads another boot ID, because
-// a file that the node mounts over /proc/sys/kernel/random/boot_id holds another one.
+// A reboot restarts the init process on the same directories, except /run. The kubelet sees a new boot ID, because
+// the node mounts a file over /proc/sys/kernel/random/boot_id.
 package nodes
 
 import (
@@ -46,11 +42,10 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/workdir"
 )
 
-// networks is how many networks a machine can have at a time; it is the size of the
-// number's place in an address.
+// networks is the maximum number of networks on a host. A network's number is the third octet of its addresses.
 const networks = 100
 
-// Network is a bridge of this machine with the nodes on it.
+// Network is a Linux bridge and the nodes that are attached to it.
 type Network struct {
 	number  int
 	claim   net.Listener
@@ -59,14 +54,14 @@ type Network struct {
 	cgroups cgroups
 
 	mu    sync.Mutex
-	nodes map[int]*Node // by the last number of their addresses
+	nodes map[int]*Node // by the last octet of the node's address
 
 	closeOnce sync.Once
 	closeErr  error
 }
 
-// NewNetwork installs what nodes need and the machine lacks, and makes a bridge. It
-// ends with Close, or with ctx.
+// NewNetwork installs missing prerequisites and creates a bridge. The network exists until Close is called or ctx
+// is done.
 func NewNetwork(ctx context.Context, out io.Writer) (_ *Network, err error) {
 	if err := install(ctx, out); err != nil {
 		return nil, err
@@ -93,29 +88,28 @@ func NewNetwork(ctx context.Context, out io.Writer) (_ *Network, err error) {
 		return nil, err
 	}
 	for _, args := range []string{
-		// Without an address of its own a bridge has that of one of its cables, and another
-		// one when that is gone: the other nodes would not reach this machine for a while.
+		// Set a fixed MAC address. Otherwise the bridge uses the address of a port, and removing that node would
+		// briefly disconnect the others from the host.
 		fmt.Sprintf("link add %s address 02:35:50:00:%02x:01 type bridge", n.bridge(), n.number),
 		"address add " + n.Address() + "/24 dev " + n.bridge(),
 		"link set " + n.bridge() + " up",
 	} {
 		if err := ip(ctx, args); err != nil {
-			return nil, fmt.Errorf("making a bridge: %w", err)
+			return nil, fmt.Errorf("creating a bridge: %w", err)
 		}
 	}
 	context.AfterFunc(ctx, func() { _ = n.Close() })
 	return n, nil
 }
 
-// claimNumber finds a number that no living process has, and clears away what was left
-// under all such numbers. An abstract socket is a claim that ends with its owner, and
-// belongs to a network namespace, as bridges do.
+// claimNumber claims a free network number and removes the leftovers of all unclaimed numbers. The claim is an
+// abstract socket, which disappears with its process and, like a bridge, is scoped to a network namespace.
 func (n *Network) claimNumber() error {
 	var errs []error
 	for number := range networks {
 		claim, err := net.Listen("unix", fmt.Sprintf("@5spot-harness-network-%d", number))
 		if err != nil {
-			continue // Its owner lives.
+			continue // A running process owns this number.
 		}
 		err = clearAway(number)
 		if err == nil && n.claim == nil {
@@ -125,13 +119,13 @@ func (n *Network) claimNumber() error {
 		errs = append(errs, err, claim.Close())
 	}
 	if n.claim == nil {
-		return errors.Join(append(errs, fmt.Errorf("none of the %d networks for nodes is free: end what has them", networks))...)
+		return errors.Join(append(errs, fmt.Errorf("all %d node networks are in use; stop the processes that use them", networks))...)
 	}
 	return nil
 }
 
-// clearAway removes what the dead owner of a number left. The kernel may not have come to
-// the ends of its nodes' cables yet.
+// clearAway removes the bridge and cgroups of an unclaimed network, and any veth interfaces that the kernel has
+// not removed yet.
 func clearAway(number int) error {
 	links, err := net.Interfaces()
 	if err != nil {
@@ -148,8 +142,7 @@ func clearAway(number int) error {
 	return errors.Join(append(errs, err, cgroups.remove())...)
 }
 
-// Close ends all nodes and removes everything. Calling it again returns what it returned
-// first.
+// Close deletes all nodes and the network. Later calls return the result of the first call.
 func (n *Network) Close() error {
 	n.closeOnce.Do(func() { n.closeErr = n.close() })
 	return n.closeErr
@@ -174,14 +167,14 @@ func (n *Network) close() error {
 	return errors.Join(append(errs, n.claim.Close())...)
 }
 
-// Address is where nodes reach this machine, in a network of 256 addresses.
+// Address returns the host's IP address in the nodes' /24 network.
 func (n *Network) Address() string { return n.address(1) }
 
 func (n *Network) address(host int) string { return fmt.Sprintf("10.250.%d.%d", n.number, host) }
 
 func (n *Network) bridge() string { return fmt.Sprintf("5spot%d", n.number) }
 
-// link is this machine's end of a node's cable.
+// link returns the name of the host side of a node's veth pair.
 func (n *Network) link(host int) string { return fmt.Sprintf("5spot%d-%d", n.number, host) }
 
 // take reserves an address for a node.
@@ -208,10 +201,10 @@ func (n *Network) release(node *Node) {
 	}
 }
 
-// ip runs the command of that name.
+// ip runs the ip command with space-separated arguments.
 func ip(ctx context.Context, args string) error {
 	cmd := exec.CommandContext(ctx, "ip", strings.Fields(args)...)
-	// A Ctrl-C in a terminal is not for it: it may be tidying up.
+	// Use a separate process group, so that Ctrl-C does not interrupt cleanup.
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	out, err := cmd.CombinedOutput()
 	if err != nil {
@@ -220,7 +213,7 @@ func ip(ctx context.Context, args string) error {
 	return nil
 }
 
-// removeLink removes an interface of this machine, if it is there.
+// removeLink deletes a host network interface if it exists.
 func removeLink(link string) error {
 	if !present(link) {
 		return nil
@@ -231,7 +224,7 @@ func removeLink(link string) error {
 	return nil
 }
 
-// present tells whether this machine has an interface.
+// present reports whether a host network interface exists.
 func present(link string) bool {
 	_, err := net.InterfaceByName(link)
 	return err == nil

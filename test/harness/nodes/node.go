@@ -40,48 +40,46 @@ import (
 
 // Options describes a node.
 type Options struct {
-	// Name is the Node's, and the host's.
+	// Name is the Node's name and hostname.
 	Name string
-	// ProviderID is what the Node registers with.
+	// ProviderID is the Node's spec.providerID.
 	ProviderID string
-	// Taints and Labels are what it registers with.
+	// Taints and Labels are set on the Node when it registers.
 	Taints []corev1.Taint
 	Labels map[string]string
-	// Credentials makes what the node's programs identify themselves with.
+	// Credentials issues the credentials of the kubelet and kube-proxy.
 	Credentials func(name, address string) (Credentials, error)
-	// Kubeadm leaves the kubelet to kubeadm: nothing says how it joins, and it runs once
-	// `kubeadm join` has had systemctl start it, as on a machine of whose disk that is the first
-	// start. Taints and Labels are kubeadm's then as well.
+	// Kubeadm leaves the kubelet unconfigured and stopped until `kubeadm join` starts it, as on a new machine.
+	// Taints and Labels are then ignored.
 	Kubeadm bool
-	// WithoutCNI leaves /etc/cni/net.d empty: the Node does not turn Ready before
-	// something puts a configuration there.
+	// WithoutCNI leaves /etc/cni/net.d empty, so the Node stays NotReady until a CNI is installed.
 	WithoutCNI bool
-	// Images are files that `ctr images import` reads. One of them holds SandboxImage.
+	// Images lists the image archives to preload with `ctr images import`. One of them contains SandboxImage.
 	Images []string
-	// SandboxImage is what each pod's sandbox runs.
+	// SandboxImage is the image of the Pod sandboxes.
 	SandboxImage string
-	// Runtime is a folder with a containerd to run in place of Debian's, such as binaries.EnsureRuntimes
-	// returns. The node has it at /run/runtime.
+	// Runtime is a directory with a containerd that replaces Debian's, such as the result of
+	// binaries.EnsureRuntimes. It is mounted at /run/runtime.
 	Runtime string
 	// Containerd is appended to containerd's configuration, which is TOML.
 	Containerd string
-	// Registries are the URLs that the node pulls from instead of hosts.
+	// Registries maps registry hosts to the mirror URLs that the node pulls from.
 	Registries map[string]string
-	// Broken, where set, is told when the node ends and was not asked to.
+	// Broken, if set, is called when the node exits unexpectedly.
 	Broken func(error)
 }
 
-// Credentials are what a node's programs identify themselves with.
+// Credentials holds the certificates and kubeconfigs of a node.
 type Credentials struct {
-	// CA is the authority of clients of the kubelet, PEM encoded.
+	// CA is the PEM-encoded CA certificate with which the kubelet verifies its clients.
 	CA []byte
 	// Kubelet and Proxy are kubeconfigs.
 	Kubelet, Proxy []byte
-	// Serving is the kubelet's own server's.
+	// Serving is the kubelet's serving certificate and key.
 	Serving pki.Pair
 }
 
-// Node is a node of this machine. Its methods are safe for concurrent use.
+// Node is a real node on this host. Its methods are safe for concurrent use.
 type Node struct {
 	network *Network
 	options Options
@@ -90,30 +88,30 @@ type Node struct {
 
 	mu      sync.Mutex
 	process *process.Process
-	init    int // the host's id of the node's first process
+	init    int // host PID of the node's init process
 	deleted bool
-	// asked is set when the end of process is wanted.
+	// asked is set before the process is killed on purpose.
 	asked *atomic.Bool
 }
 
 //go:embed init.sh
 var initScript string
 
-// Start makes a node and returns once its first process runs. The Node registers and
-// turns Ready some ten seconds later.
+// Start creates a node and returns once its init process runs. The Node registers and becomes Ready about 10
+// seconds later.
 func (n *Network) Start(ctx context.Context, options Options) (_ *Node, err error) {
 	node := &Node{network: n, options: options}
-	// The network closes after what is in the making.
+	// Hold the lock, so that Network.Close waits until the node has been created.
 	node.mu.Lock()
 	defer node.mu.Unlock()
 	if err := n.take(node); err != nil {
-		return nil, fmt.Errorf("making node %s: %w", options.Name, err)
+		return nil, fmt.Errorf("creating node %s: %w", options.Name, err)
 	}
-	// Two clusters may have Nodes of one name.
+	// Include the address, because Nodes of different clusters can have the same name.
 	node.root = n.work.Path(fmt.Sprintf("%d-%s", node.host, options.Name))
 	defer func() {
 		if err != nil {
-			err = errors.Join(fmt.Errorf("making node %s: %w", options.Name, err), node.remove())
+			err = errors.Join(fmt.Errorf("creating node %s: %w", options.Name, err), node.remove())
 		}
 	}()
 	if err := node.install(); err != nil {
@@ -122,29 +120,29 @@ func (n *Network) Start(ctx context.Context, options Options) (_ *Node, err erro
 	return node, node.boot(ctx)
 }
 
-// id is the node's name among all of the network.
+// id returns a name for the node that is unique in its network.
 func (n *Node) id() string { return filepath.Base(n.root) }
 
 // Name is the Node's name.
 func (n *Node) Name() string { return n.options.Name }
 
-// Address is the node's own.
+// Address returns the node's IP address.
 func (n *Node) Address() string { return n.network.address(n.host) }
 
-// boot starts the first process, n.mu being held.
+// boot starts the init process. The caller must hold n.mu.
 func (n *Node) boot(ctx context.Context) error {
 	if n.deleted {
 		return fmt.Errorf("node %s was deleted", n.options.Name)
 	}
-	// A kubelet that finds the cgroups of the boot before looks for their containers, for
-	// three seconds each, before it says a word.
+	// Recreate the cgroups. Otherwise the kubelet spends 3 seconds on each container of the previous boot before
+	// it reports its status.
 	if err := errors.Join(n.network.cgroups.removeNode(n.id()), n.network.cgroups.make(n.id())); err != nil {
 		return err
 	}
 	if err := n.newBootID(); err != nil {
 		return err
 	}
-	// It ends in kill, which is waited for, whatever ctx does.
+	// Do not use ctx. Only kill stops the process, and waits for it to exit.
 	p, err := process.Start(context.Background(), process.Spec{
 		Name: n.id(),
 		Path: "unshare",
@@ -182,12 +180,12 @@ func (n *Node) boot(ctx context.Context) error {
 	}
 	link := n.network.link(n.host)
 	for _, args := range []string{
-		// The address of the interface stays over a reboot, as that of a card does.
+		// Use a fixed MAC address, so that it survives a reboot.
 		fmt.Sprintf("link add %s type veth peer name eth0 address 02:35:50:00:%02x:%02x netns %d", link, n.network.number, n.host, n.init),
 		fmt.Sprintf("link set %s master %s up", link, n.network.bridge()),
 	} {
 		if err := ip(ctx, args); err != nil {
-			// Where the node ended, that is why.
+			// Include p.Err, which is the cause if the node has exited.
 			return errors.Join(fmt.Errorf("connecting node %s: %w", n.options.Name, err), p.Err(), n.kill())
 		}
 	}
@@ -206,16 +204,16 @@ func firstChild(ctx context.Context, p *process.Process) (int, error) {
 		}
 		select {
 		case <-p.Done():
-			return 0, errors.Join(errors.New("the node ended at once"), p.Err())
+			return 0, errors.Join(errors.New("the node exited immediately"), p.Err())
 		case <-ctx.Done():
-			return 0, fmt.Errorf("waiting for the node's first process: %w", errors.Join(ctx.Err(), err))
+			return 0, fmt.Errorf("waiting for the node's init process: %w", errors.Join(ctx.Err(), err))
 		case <-time.After(time.Millisecond):
 		}
 	}
 }
 
-// kill ends everything that runs on the node, n.mu being held. The kernel ends all
-// processes of a PID namespace before the end of its first one is told.
+// kill kills all processes of the node. The kernel reports the exit of the init process only after the rest of its
+// PID namespace has exited. The caller must hold n.mu.
 func (n *Node) kill() error {
 	if n.process == nil {
 		return nil
@@ -239,19 +237,19 @@ func (n *Node) kill() error {
 	return errors.Join(err, n.unplug())
 }
 
-// unplug removes the cable at once: the kernel does so some time after the end of the
-// network namespace at its other end.
+// unplug deletes the node's veth pair immediately. The kernel would only delete it some time after the network
+// namespace.
 func (n *Node) unplug() error {
 	return removeLink(n.network.link(n.host))
 }
 
-// Log returns the end of what each of the node's programs printed.
+// Log returns the last log lines of the node's init process and daemons.
 func (n *Node) Log() string {
 	var log strings.Builder
 	for _, file := range []string{n.id(), n.options.Name + "-containerd", n.options.Name + "-kubelet", n.options.Name + "-kube-proxy"} {
 		out, err := exec.Command("tail", "-n", "15", n.network.work.Path(file+".log")).CombinedOutput()
 		if err != nil {
-			continue // It did not come so far.
+			continue // The daemon has not started, so it has no log.
 		}
 		fmt.Fprintf(&log, "%s:\n%s\n", file, out)
 	}

@@ -83,10 +83,10 @@ func TestLife(t *testing.T) {
 
 	g.Expect(broken).NotTo(Receive(), "a reboot is no fault")
 	_, _ = n.Run(t.Context(), "bash", "-c", "kill -9 $(pidof kubelet)") // It may end with the node.
-	g.Eventually(broken).Should(Receive(MatchError(ContainSubstring("a program of the node ended"))))
+	g.Eventually(broken).Should(Receive(MatchError(ContainSubstring("a node daemon exited"))))
 	g.Expect(n.Crash()).To(Succeed())
 	_, err = n.Run(t.Context(), "true")
-	g.Expect(err).To(MatchError(ContainSubstring("does not run")))
+	g.Expect(err).To(MatchError(ContainSubstring("is not running")))
 	g.Expect(n.Cut(t.Context())).NotTo(Succeed())
 }
 
@@ -181,6 +181,6 @@ func TestClosesAfterWhatIsInTheMaking(t *testing.T) {
 		g.Consistently(closed, "300ms").ShouldNot(Receive())
 		return nodes.Credentials{}, errors.New("none")
 	}})
-	g.Expect(err).To(MatchError(ContainSubstring("making its credentials: none")))
+	g.Expect(err).To(MatchError(ContainSubstring("creating node credentials: none")))
 	g.Eventually(closed).Should(Receive(BeNil()))
 }

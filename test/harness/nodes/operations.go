@@ -29,45 +29,43 @@ import (
 	"syscall"
 )
 
-// Reboot ends everything on the node and starts it again with another boot ID, without
-// what was in /run. It returns once the first process runs again.
+// Reboot kills the node and starts it with a new boot ID and an empty /run. It returns once the init process runs.
 func (n *Node) Reboot(ctx context.Context) error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return errors.Join(n.kill(), n.boot(ctx))
 }
 
-// Crash ends everything on the node. Its Node and its disk stay; Reboot is the cure.
+// Crash kills all processes of the node, but keeps its files and its Node object. Reboot starts it again.
 func (n *Node) Crash() error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return n.kill()
 }
 
-// Cut takes the node off the network, with all that runs on it going on.
+// Cut takes the node off the network. Its processes keep running.
 func (n *Node) Cut(ctx context.Context) error { return n.connect(ctx, "down") }
 
-// Mend is the cure of Cut.
+// Mend restores the node's network connection.
 func (n *Node) Mend(ctx context.Context) error { return n.connect(ctx, "up") }
 
 func (n *Node) connect(ctx context.Context, state string) error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if n.process == nil {
-		return fmt.Errorf("node %s does not run", n.options.Name)
+		return fmt.Errorf("node %s is not running", n.options.Name)
 	}
 	return ip(ctx, fmt.Sprintf("link set %s %s", n.network.link(n.host), state))
 }
 
-// Delete ends everything on the node and removes it. Its Node object stays. Deleting it
-// again does nothing.
+// Delete kills the node and deletes its files, but not its Node object. It is idempotent.
 func (n *Node) Delete() error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return n.remove()
 }
 
-// remove is Delete, n.mu being held.
+// remove implements Delete. The caller must hold n.mu.
 func (n *Node) remove() error {
 	if n.deleted {
 		return nil
@@ -81,23 +79,23 @@ func (n *Node) remove() error {
 	return err
 }
 
-// Run runs a program on the node and returns what it printed.
+// Run runs a command on the node and returns its combined output.
 func (n *Node) Run(ctx context.Context, program string, args ...string) (string, error) {
 	return n.Feed(ctx, nil, program, args...)
 }
 
-// Feed is Run for a program that reads an input.
+// Feed is like Run, but passes input to the command's standard input.
 func (n *Node) Feed(ctx context.Context, input io.Reader, program string, args ...string) (string, error) {
 	n.mu.Lock()
 	first := n.init
 	n.mu.Unlock()
 	if first == 0 {
-		return "", fmt.Errorf("node %s does not run", n.options.Name)
+		return "", fmt.Errorf("node %s is not running", n.options.Name)
 	}
 	enter := []string{"--target", strconv.Itoa(first), "--net", "--mount", "--pid", "--uts", "--ipc", "--", program}
 	cmd := exec.CommandContext(ctx, "nsenter", append(enter, args...)...)
 	cmd.Stdin = input
-	// The program is a child of nsenter, and is to end with ctx as well.
+	// Kill the whole process group on cancellation, because the command is a child of nsenter.
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
 	out, err := cmd.CombinedOutput()
@@ -107,14 +105,14 @@ func (n *Node) Feed(ctx context.Context, input io.Reader, program string, args .
 	return string(out), nil
 }
 
-// Booted returns once all that the node starts by itself has been started.
+// Booted waits until the init process has finished booting the node.
 func (n *Node) Booted(ctx context.Context) error {
 	_, err := n.Run(ctx, "bash", "-c", "until [ -e /run/booted ]; do sleep 0.05; done")
 	return err
 }
 
-// Path is where this machine finds a file of the node, of which name is the path there,
-// until the node ends. A symbolic link in it that is absolute leads to this machine's.
+// Path converts a path on the node to a host path, which is valid while the node runs. Absolute symbolic links
+// resolve against the host's root.
 func (n *Node) Path(name string) string {
 	n.mu.Lock()
 	defer n.mu.Unlock()

@@ -1,6 +1,6 @@
 #!/bin/bash
-# The service manager of a node, as far as kubeadm asks for one: it has a single service, the
-# kubelet, with the arguments that the unit of kubeadm's own packages gives it.
+# A minimal systemctl for kubeadm. It only manages the kubelet, with the same arguments as the systemd unit in
+# kubeadm's packages.
 set -euo pipefail
 service=${2:-}
 service=${service%.service}

@@ -14,9 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package pki makes the certificates of the harness: one authority a control plane,
-// webhook server or proxy, and what it signs. Keys are ECDSA P-256, which takes
-// microseconds to make, and nothing is valid for longer than a test could run.
+// Package pki creates short-lived CAs and certificates for test control planes, webhook servers and proxies. It
+// uses ECDSA P-256 keys, which take microseconds to generate.
 package pki
 
 import (
@@ -53,7 +52,7 @@ type CA struct {
 	key  *ecdsa.PrivateKey
 }
 
-// NewCA makes a self-signed authority.
+// NewCA creates a self-signed CA.
 func NewCA(commonName string) (*CA, error) {
 	pair, err := sign(&x509.Certificate{
 		Subject: pkix.Name{CommonName: commonName}, IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageCertSign,
@@ -64,7 +63,7 @@ func NewCA(commonName string) (*CA, error) {
 	return LoadCA(pair)
 }
 
-// LoadCA takes up an authority whose certificate and key NewCA made.
+// LoadCA loads a CA from a certificate and key that NewCA created.
 func LoadCA(pair Pair) (*CA, error) {
 	loaded, err := tls.X509KeyPair(pair.Cert, pair.Key)
 	if err != nil {
@@ -100,7 +99,8 @@ func (ca *CA) Client(user string, groups ...string) (Pair, error) {
 	}, ca)
 }
 
-// sign makes a key and its certificate, which signs itself where by is nil. Package x509 chooses the serial number.
+// sign generates a key and a certificate, which is self-signed if the CA is nil. Package x509 chooses the serial
+// number.
 func sign(template *x509.Certificate, by *CA) (Pair, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
@@ -119,8 +119,7 @@ func sign(template *x509.Certificate, by *CA) (Pair, error) {
 	return Pair{Cert: pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der}), Key: keyPEM}, err
 }
 
-// NewKey makes an ECDSA key, as the API server signs service account tokens with.
-// It returns the private and the public half, PEM encoded.
+// NewKey generates a PEM-encoded ECDSA key pair for signing ServiceAccount tokens.
 func NewKey() (private, public []byte, err error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {

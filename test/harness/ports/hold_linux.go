@@ -23,8 +23,8 @@ import (
 	"syscall"
 )
 
-// hold binds number without SO_REUSEADDR, which fails if anybody has it bound, and
-// then allows reuse, which lets the server in.
+// hold binds the port without SO_REUSEADDR, which fails if the port is in use. It then sets SO_REUSEADDR, so that
+// the server can bind the port too.
 func hold(number int) (release func() error, err error) {
 	fd, err := syscall.Socket(syscall.AF_INET, syscall.SOCK_STREAM|syscall.SOCK_CLOEXEC, 0)
 	if err != nil {

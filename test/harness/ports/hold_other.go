@@ -23,8 +23,8 @@ import (
 	"net"
 )
 
-// hold only looks whether number is free: elsewhere than on Linux a second socket
-// may not bind beside one that is bound.
+// hold only checks that the port is free. Outside Linux, a server could not bind a port that a reservation keeps
+// bound.
 func hold(number int) (release func() error, err error) {
 	listener, err := net.Listen("tcp4", fmt.Sprintf("127.0.0.1:%d", number))
 	if err != nil {

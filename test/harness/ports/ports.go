@@ -14,19 +14,15 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package ports reserves loopback TCP ports for servers that are started as
-// processes of their own and want their port on the command line.
+// Package ports reserves loopback TCP ports for child processes that take their port as an argument.
 //
-// Asking the kernel for a free port, closing it and hoping is a race, and it loses
-// most often during an outage, when a stopped server's port must stay its own until
-// it is started again. So a reservation is a socket that stays bound but never
-// listens: with SO_REUSEADDR on both sides Linux lets a server bind and listen
-// beside it, while another reservation of the same port, which asks without
-// SO_REUSEADDR, is refused. It vanishes with the process that holds it.
+// A port that is merely checked and closed can be taken by another process, especially while a server is stopped
+// for a simulated outage. A reservation is therefore a socket that stays bound but never listens. Linux lets a
+// server with SO_REUSEADDR bind the same port, but rejects a second reservation. The reservation ends when its
+// process exits.
 //
-// Ports come from below the kernel's ephemeral range: a client that keeps dialing a
-// stopped server's port out of that range may by chance be given the very same port
-// as its source, and is then connected to itself.
+// Ports are chosen below the ephemeral range. Otherwise a client that keeps dialing a stopped server could get the
+// same port as its source port and connect to itself.
 package ports
 
 import (
@@ -37,7 +33,7 @@ import (
 	"strings"
 )
 
-// lowest is the first port handed out; below it live well-known services.
+// lowest is the lowest port to reserve. Well-known services use lower ports.
 const lowest = 15000
 
 // Port is a reserved port of 127.0.0.1.
@@ -73,7 +69,7 @@ func ReserveN(n int) ([]*Port, error) {
 	return reserved, nil
 }
 
-// Release gives ports back; nil ones are passed over.
+// Release frees the reserved ports and ignores nil entries.
 func Release(reserved ...*Port) error {
 	var errs []error
 	for _, port := range reserved {

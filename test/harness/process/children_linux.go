@@ -24,6 +24,6 @@ func attributes() *syscall.SysProcAttr {
 
 func signalChild(pid int, signal syscall.Signal) error { return syscall.Kill(-pid, signal) }
 
-// sweepGroup kills what a child that has ended left in its process group: only the
-// child itself asked for a signal on its parent's death.
+// sweepGroup kills the remaining processes in the group of a child that has exited. They do not inherit its
+// parent-death signal.
 func sweepGroup(pid int) { _ = syscall.Kill(-pid, syscall.SIGKILL) }

@@ -20,8 +20,8 @@ package process
 
 import "syscall"
 
-// attributes leaves children in the parent's process group: without a signal on the
-// parent's death, a terminal's Ctrl-C should reach them by itself.
+// attributes keeps children in the parent's process group, so that Ctrl-C reaches them. This platform has no
+// parent-death signal.
 func attributes() *syscall.SysProcAttr { return &syscall.SysProcAttr{} }
 
 func signalChild(pid int, signal syscall.Signal) error { return syscall.Kill(pid, signal) }

@@ -14,18 +14,15 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package process starts programs that never outlive the one that started them.
+// Package process starts child processes that never outlive their parent.
 //
-// A test that leaves an etcd or an API server behind spoils the next one, and every
-// clean-up that must be run can be skipped: by a panic, by a timeout of go test, by
-// SIGKILL. So the kernel does it. On Linux each child asks for SIGKILL on the death
-// of its parent (prctl PR_SET_PDEATHSIG). The kernel takes "parent" to mean the
-// thread that forked, and Go ends threads as it likes; hence all children are
-// forked from one goroutine that is locked to its thread and never returns.
+// A leaked etcd or API server disturbs later tests, and a panic, a test timeout or SIGKILL can skip any cleanup
+// code. On Linux, each child therefore gets SIGKILL when its parent dies (PR_SET_PDEATHSIG). The kernel treats the
+// forking thread as the parent, and Go can terminate threads, so all children are forked from one goroutine that
+// stays locked to its thread.
 //
-// Children get a process group of their own on Linux, so that a Ctrl-C in a
-// terminal reaches the parent alone, which then stops them in order. Signals go to
-// the whole group.
+// On Linux, each child also has its own process group. Ctrl-C then reaches only the parent, which stops the
+// children in order. Signals are sent to the whole group.
 package process
 
 import (
@@ -45,33 +42,31 @@ import (
 	"time"
 )
 
-// DefaultStopTimeout is how long Stop waits after SIGTERM before it sends SIGKILL,
-// where a Spec says nothing else.
+// DefaultStopTimeout is the default for Spec.StopTimeout.
 const DefaultStopTimeout = 10 * time.Second
 
 // tailSize is how many bytes of a log are shown in errors.
 const tailSize = 4 << 10
 
-// Spec says what to run.
+// Spec describes a process to start.
 type Spec struct {
-	// Name is what errors and the log file call it.
+	// Name identifies the process in errors and names its log file.
 	Name string
-	// Path is the program.
+	// Path is the executable.
 	Path string
-	// Args follow the program's name.
+	// Args holds the arguments, without the executable's name.
 	Args []string
 	// Env holds KEY=VALUE entries added to this process's environment.
 	Env []string
-	// Dir is the working directory; empty means this process's.
+	// Dir is the working directory. It defaults to the current directory.
 	Dir string
-	// LogDir is the existing folder for Name.log, which receives standard output and
-	// standard error. An existing log is continued.
+	// LogDir is an existing directory. Standard output and standard error are appended to <Name>.log in it.
 	LogDir string
-	// StopTimeout is the time between SIGTERM and SIGKILL; DefaultStopTimeout where zero.
+	// StopTimeout is the time between SIGTERM and SIGKILL. It defaults to DefaultStopTimeout.
 	StopTimeout time.Duration
 }
 
-// Process is a running child, or one that has ended.
+// Process is a running or exited child process.
 type Process struct {
 	spec     Spec
 	cmd      *exec.Cmd
@@ -80,7 +75,7 @@ type Process struct {
 	err      error // set before done is closed
 }
 
-// Start runs the program. It is stopped when ctx is done, as by Stop.
+// Start starts a process, and calls Stop when ctx is done.
 func Start(ctx context.Context, spec Spec) (*Process, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, fmt.Errorf("starting %s: %w", spec.Name, err)
@@ -123,8 +118,8 @@ func (p *Process) Name() string { return p.spec.Name }
 // Done is closed once the process has ended and was reaped.
 func (p *Process) Done() <-chan struct{} { return p.done }
 
-// Err tells, once Done is closed, why the process ended: nil after exit code 0 or
-// after Stop or Kill, else an error with the end of its log. Before, it is nil.
+// Err returns an error with the end of the log if the process has failed. It returns nil while the process runs,
+// after exit code 0, and after Stop or Kill.
 func (p *Process) Err() error {
 	select {
 	case <-p.done:
@@ -134,8 +129,8 @@ func (p *Process) Err() error {
 	}
 }
 
-// Stop sends SIGTERM, after the Spec's StopTimeout SIGKILL, and returns when the
-// process is gone. Stopping one that has ended does nothing.
+// Stop sends SIGTERM, then SIGKILL after StopTimeout, and waits for the process to exit. It does nothing if the
+// process has already exited.
 func (p *Process) Stop() error {
 	p.stopping.Store(true)
 	if err := p.send(syscall.SIGTERM); err != nil {
@@ -151,8 +146,7 @@ func (p *Process) Stop() error {
 	}
 }
 
-// Kill sends SIGKILL and returns when the process is gone. Killing one that has
-// ended does nothing.
+// Kill sends SIGKILL and waits for the process to exit. It does nothing if the process has already exited.
 func (p *Process) Kill() error {
 	p.stopping.Store(true)
 	if err := p.send(syscall.SIGKILL); err != nil {
@@ -162,8 +156,7 @@ func (p *Process) Kill() error {
 	return nil
 }
 
-// Signal sends any other signal, such as SIGSTOP, which freezes the process, and
-// SIGCONT, which lets it go on.
+// Signal sends a signal, such as SIGSTOP to freeze the process or SIGCONT to resume it.
 func (p *Process) Signal(signal syscall.Signal) error { return p.send(signal) }
 
 func (p *Process) send(signal syscall.Signal) error {
@@ -178,7 +171,7 @@ func (p *Process) send(signal syscall.Signal) error {
 	return nil
 }
 
-// LogPath is the file that holds what the process printed.
+// LogPath returns the path of the process's log file.
 func (p *Process) LogPath() string { return logPath(p.spec) }
 
 // LogTail returns the last whole lines of the log, 4 KiB at most.
@@ -210,15 +203,16 @@ func (p *Process) reap() {
 	err := p.cmd.Wait()
 	sweepGroup(p.Pid())
 	if err != nil && !p.stopping.Load() {
-		p.err = fmt.Errorf("%s (pid %d) ended: %w; %sthe end of its log:\n%s", p.spec.Name, p.Pid(), err, p.lastWords(), p.LogTail())
+		p.err = fmt.Errorf("%s (pid %d) exited: %w; %send of its log:\n%s", p.spec.Name, p.Pid(), err, p.lastWords(), p.LogTail())
 	}
 	close(p.done)
 }
 
-// fatal is how a Go program begins to say what it dies of.
+// fatal matches the start of a Go panic, a runtime error or a fatal klog message.
 var fatal = regexp.MustCompile(`(?m)^(panic: |fatal error: |F\d{4} )`)
 
-// lastWords are those of a Go program, which the stacks of all its goroutines follow; empty for another.
+// lastWords returns the last panic or fatal error in the log, or "" if there is none. LogTail would only show the
+// goroutine stacks that follow it.
 func (p *Process) lastWords() string {
 	log, err := os.ReadFile(p.LogPath())
 	found := fatal.FindAllIndex(log, -1)
@@ -226,13 +220,13 @@ func (p *Process) lastWords() string {
 		return ""
 	}
 	words := log[found[len(found)-1][0]:]
-	return fmt.Sprintf("it said:\n%s\n", strings.ToValidUTF8(string(words[:min(len(words), tailSize)]), ""))
+	return fmt.Sprintf("crash message:\n%s\n", strings.ToValidUTF8(string(words[:min(len(words), tailSize)]), ""))
 }
 
 func logPath(spec Spec) string { return filepath.Join(spec.LogDir, spec.Name+".log") }
 
-// forks hands functions to the goroutine from which all children are forked. It
-// never returns and never unlocks: the end of its thread would kill them all.
+// forks returns the work queue of the goroutine that forks all children. The goroutine stays locked to its thread
+// forever, because the thread's exit would kill the children.
 var forks = sync.OnceValue(func() chan<- func() {
 	work := make(chan func())
 	go func() {

@@ -121,7 +121,7 @@ func TestAnEarlyDeathIsExplained(t *testing.T) {
 
 	dead := start(t, t.Context(), `echo well; echo "fatal error: concurrent map writes"; i=0; while [ $i -lt 2000 ]; do echo "goroutine $i"; i=$((i+1)); done; exit 2`)
 	g.Eventually(dead.Done(), "20s").Should(BeClosed())
-	g.Expect(dead.Err()).To(MatchError(And(ContainSubstring("exit status 2; it said:\nfatal error: concurrent map writes\ngoroutine 0\n"), HaveSuffix("goroutine 1999"))))
+	g.Expect(dead.Err()).To(MatchError(And(ContainSubstring("exit status 2; crash message:\nfatal error: concurrent map writes\ngoroutine 0\n"), HaveSuffix("goroutine 1999"))))
 
 	clean := start(t, t.Context(), `exit 0`)
 	g.Eventually(clean.Done(), "10s").Should(BeClosed())

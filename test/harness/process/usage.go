@@ -24,10 +24,10 @@ import (
 	"time"
 )
 
-// Usage is what a process has used, as Linux tells it in /proc.
+// Usage is the CPU and memory usage of a process, as reported in /proc.
 type Usage struct {
 	CPU time.Duration
-	// Resident is its memory, and Peak the most that it ever was, in bytes.
+	// Resident and Peak are the current and maximum resident memory, in bytes.
 	Resident, Peak int64
 }
 
@@ -55,7 +55,7 @@ func UsageOf(pid int) (Usage, error) {
 		return Usage{}, err
 	}
 	for name, bytes := range map[string]*int64{"VmRSS": &u.Resident, "VmHWM": &u.Peak} {
-		// One that has ended, and that nobody has waited for yet, has none.
+		// A zombie process has no memory fields.
 		if n, _ := fmt.Sscanf(status[name], "%d kB", bytes); n == 1 {
 			*bytes <<= 10
 		}
@@ -63,8 +63,7 @@ func UsageOf(pid int) (Usage, error) {
 	return u, nil
 }
 
-// ReadStatus reads what Linux tells of a process in a file such as /proc/1/status, by the
-// names of the fields.
+// ReadStatus parses a file such as /proc/1/status into a map from field name to value.
 func ReadStatus(file string) (map[string]string, error) {
 	data, err := os.ReadFile(file)
 	if err != nil {

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package prometheus has Debian's Prometheus, without installing it: the package would
-// start a service. It is unpacked into bin/prometheus/ of this repository, once.
+// Package prometheus runs Prometheus for tests. It unpacks the Debian package into bin/prometheus/, because
+// installing the package would start a service.
 package prometheus
 
 import (
@@ -32,11 +32,11 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
 )
 
-// Programs are the paths of the programs.
+// Programs holds the paths of the prometheus and promtool binaries.
 type Programs struct{ Prometheus, Promtool string }
 
-// Ensure returns the programs that are installed, and those of Debian's package where none
-// are. It says so to out where it has to fetch that.
+// Ensure returns the installed binaries. If they are missing, it unpacks the Debian package and prints a message
+// to out.
 func Ensure(ctx context.Context, out io.Writer) (Programs, error) {
 	server, missing := exec.LookPath("prometheus")
 	tool, err := exec.LookPath("promtool")
@@ -49,9 +49,9 @@ func Ensure(ctx context.Context, out io.Writer) (Programs, error) {
 	}
 	target := filepath.Join(root, "bin", "prometheus")
 	if _, err := os.Stat(target); errors.Is(err, fs.ErrNotExist) {
-		fmt.Fprintf(out, "prometheus is missing: unpacking Debian's package into %s, once; nothing is installed\n", target)
+		fmt.Fprintf(out, "prometheus was not found: unpacking the Debian package into %s without installing it\n", target)
 		if err := apt.Unpack(ctx, target, "download", "prometheus"); err != nil {
-			return Programs{}, fmt.Errorf("getting Debian's package prometheus (where there is none, put prometheus and promtool into the PATH): %w", err)
+			return Programs{}, fmt.Errorf("downloading Debian package prometheus (on other systems, add prometheus and promtool to PATH): %w", err)
 		}
 	}
 	return Programs{

@@ -33,16 +33,16 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/workdir"
 )
 
-// Server is a Prometheus that runs.
+// Server is a running Prometheus server.
 type Server struct {
 	promv1.API
-	// URL is where it answers.
+	// URL is the server's base URL.
 	URL   string
 	stops stops.Stack
 }
 
-// Start runs a Prometheus with a configuration and returns when it answers queries. It ends
-// with Stop, and when ctx is done.
+// Start starts Prometheus with the configuration and waits until it serves queries. It runs until Stop is called
+// or ctx is done.
 func Start(ctx context.Context, out io.Writer, configuration []byte) (_ *Server, err error) {
 	s := &Server{}
 	defer func() {
@@ -88,10 +88,10 @@ func Start(ctx context.Context, out io.Writer, configuration []byte) (_ *Server,
 		return err == nil, server.Err()
 	})
 	if err != nil {
-		return nil, fmt.Errorf("it does not answer: %w; the end of its log:\n%s", err, server.LogTail())
+		return nil, fmt.Errorf("the server did not become ready: %w; end of its log:\n%s", err, server.LogTail())
 	}
 	return s, nil
 }
 
-// Stop ends it.
+// Stop stops the server and deletes its data.
 func (s *Server) Stop() error { return s.stops.Stop() }

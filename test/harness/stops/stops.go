@@ -14,18 +14,18 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package stops ends what was started, the last started first.
+// Package stops runs cleanup functions in the reverse order of their registration.
 package stops
 
 import "errors"
 
-// Stack holds what is to be called at the end; the zero value holds nothing.
+// Stack holds cleanup functions. The zero value is ready to use.
 type Stack struct{ stops []func() error }
 
-// Push adds what stops something that was started just now.
+// Push registers a cleanup function.
 func (s *Stack) Push(stop func() error) { s.stops = append(s.stops, stop) }
 
-// Stop calls all of it, whatever fails. Called again it does nothing.
+// Stop calls all cleanup functions in reverse order, even if some fail, and empties the stack.
 func (s *Stack) Stop() error {
 	var errs []error
 	for i := len(s.stops) - 1; i >= 0; i-- {

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package versions watches objects for tests that must not miss a version of any.
+// Package versions watches objects for tests that must observe every resourceVersion.
 package versions
 
 import (
@@ -32,17 +32,16 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Watch hands over every version of the objects that list and options select, those
-// there are as Added first, or, where after is set, only those later than that
-// resourceVersion. The API server ends a watch that does not keep up; this one goes on
-// where it was. It waits for see to return, and ends when ctx is done or stop is
-// called; stop fails where the watch ended before, for what came then nobody saw.
+// Watch calls handle synchronously for every version of the selected objects. It starts after the resourceVersion
+// in after or, if that is empty, with an Added event for each existing object. It resumes if the API server closes
+// the watch, and runs until stop is called or ctx is done. stop returns an error if the watch failed and may have
+// missed versions.
 func Watch(ctx context.Context, c client.WithWatch, list client.ObjectList, after string,
 	see func(watch.Event), options ...client.ListOption,
 ) (stop func() error, err error) {
 	if after == "" {
 		if err := c.List(ctx, list, options...); err != nil {
-			return nil, fmt.Errorf("listing what is watched: %w", err)
+			return nil, fmt.Errorf("listing the objects to watch: %w", err)
 		}
 		after = list.GetResourceVersion()
 		_ = meta.EachListItem(list, func(o runtime.Object) error {
@@ -66,8 +65,8 @@ func Watch(ctx context.Context, c client.WithWatch, list client.ObjectList, afte
 			see(event)
 		}
 		if last.Type == watch.Error {
-			// What can be tried again, the watcher tries again.
-			done <- fmt.Errorf("the watch ended: %w", apierrors.FromObject(last.Object))
+			// The error is permanent, because the watcher retries transient errors itself.
+			done <- fmt.Errorf("the watch failed: %w", apierrors.FromObject(last.Object))
 		}
 		close(done)
 	}()

@@ -14,13 +14,10 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package workdir makes the temporary folders in which the harness keeps
-// certificates, data and logs of what it starts.
+// Package workdir creates temporary directories for the certificates, data and logs of test processes.
 //
-// A folder belongs to the operating-system process that made it, and the proof is a
-// lock that the kernel drops when that process ends, however it ends. So nothing
-// has to be remembered elsewhere: whoever makes the next folder removes those whose
-// owner is gone.
+// The process that creates a directory holds a lock on it, which the kernel releases when the process exits for
+// any reason. New removes all unlocked directories, so killed tests need no other cleanup.
 package workdir
 
 import (
@@ -32,10 +29,10 @@ import (
 	"syscall"
 )
 
-// prefix marks the folders of the harness within os.TempDir().
+// prefix identifies the harness's directories in os.TempDir().
 const prefix = "5spot-harness-"
 
-// Dir is a temporary folder, locked for as long as its owner lives.
+// Dir is a temporary directory that is locked by the process that created it.
 type Dir struct {
 	path string
 	lock *os.File
@@ -44,35 +41,33 @@ type Dir struct {
 	closeErr  error
 }
 
-// New makes a folder whose name contains name, and removes the folders that dead
-// processes left behind.
+// New creates a directory whose name contains name, and removes the directories of processes that have exited.
 func New(name string) (*Dir, error) {
 	Sweep()
 	for range 10 {
 		path, err := os.MkdirTemp("", prefix+name+"-")
 		if err != nil {
-			return nil, fmt.Errorf("making a working folder for %s: %w", name, err)
+			return nil, fmt.Errorf("creating a working directory for %s: %w", name, err)
 		}
 		lock, err := open(path)
 		if errors.Is(err, ErrTaken) {
-			// Another process's sweep looked between our mkdir and our lock.
+			// Sweep in another process claimed the directory before this process could lock it.
 			continue
 		}
 		if err != nil {
-			return nil, fmt.Errorf("locking the working folder %s: %w", path, err)
+			return nil, fmt.Errorf("locking working directory %s: %w", path, err)
 		}
 		return &Dir{path: path, lock: lock}, nil
 	}
-	return nil, fmt.Errorf("making a working folder for %s: swept away ten times in a row", name)
+	return nil, fmt.Errorf("creating a working directory for %s: another process removed it 10 times in a row", name)
 }
 
-// Path is the folder's absolute path joined with elements.
+// Path joins the directory's absolute path with elements.
 func (d *Dir) Path(elements ...string) string {
 	return filepath.Join(append([]string{d.path}, elements...)...)
 }
 
-// WriteFile writes data to a file of that name in the folder, readable by its owner
-// alone, and returns the file's path.
+// WriteFile writes a file with mode 0600 to the directory and returns its path.
 func (d *Dir) WriteFile(name string, data []byte) (string, error) {
 	path := d.Path(name)
 	if err := os.WriteFile(path, data, 0o600); err != nil {
@@ -81,8 +76,7 @@ func (d *Dir) WriteFile(name string, data []byte) (string, error) {
 	return path, nil
 }
 
-// Close removes the folder. Where the environment names a folder in ARTIFACTS, as
-// CI systems do, the logs are moved there first. Calling it again does nothing.
+// Close removes the directory. If ARTIFACTS is set, as in CI, it first copies the logs there. It is idempotent.
 func (d *Dir) Close() error {
 	d.closeOnce.Do(func() {
 		d.closeErr = errors.Join(d.keepLogs(os.Getenv("ARTIFACTS")), os.RemoveAll(d.path), d.lock.Close())
@@ -114,10 +108,10 @@ func (d *Dir) keepLogs(artifacts string) error {
 	return nil
 }
 
-// ErrTaken says that another process owns a file or folder, or has removed it.
+// ErrTaken means that another process has locked or removed a file or directory.
 var ErrTaken = errors.New("taken by another process")
 
-// open opens a folder that becomes this process's own.
+// open opens and locks a directory.
 func open(path string) (*os.File, error) {
 	dir, err := os.Open(path)
 	if errors.Is(err, os.ErrNotExist) {
@@ -133,8 +127,8 @@ func open(path string) (*os.File, error) {
 	return dir, nil
 }
 
-// Own locks an opened file or folder until it is closed, also by the end of this process, and makes
-// sure that what was locked still stands at its path.
+// Own locks an open file or directory until it is closed or this process exits. It returns ErrTaken if the file is
+// already locked, or was removed or replaced.
 func Own(opened *os.File) error {
 	if err := syscall.Flock(int(opened.Fd()), syscall.LOCK_EX|syscall.LOCK_NB); err != nil {
 		if errors.Is(err, syscall.EWOULDBLOCK) {
@@ -152,8 +146,8 @@ func Own(opened *os.File) error {
 	return nil
 }
 
-// Sweep removes the folders whose owner is gone. What cannot be removed is left for
-// another time: it is somebody else's, or still in use.
+// Sweep removes the directories of processes that have exited. It skips directories that are in use or belong to
+// another user.
 func Sweep() {
 	paths, err := filepath.Glob(filepath.Join(os.TempDir(), prefix+"*"))
 	if err != nil {

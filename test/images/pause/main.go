@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Command pause holds the namespaces of a Pod and reaps what its containers leave
-// behind, until it is told to end. It is the sandbox image of real nodes in tests.
+// Command pause is the Pod sandbox process on real nodes in tests. It holds the Pod's namespaces and reaps
+// orphaned processes until it is terminated.
 package main
 
 import (

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Command workload is what Pods of tests run: it serves HTTP, says when it is asked to
-// end and takes the time it was told to take for that, and dies on demand.
+// Command workload is the HTTP server that test Pods run. It logs SIGTERM, can delay its shutdown, and exits on
+// request.
 package main
 
 import (
@@ -34,8 +34,8 @@ import (
 
 func main() {
 	listen := flag.String("listen", ":8080", "address to serve HTTP on")
-	lasts := flag.Duration("for", 0, "time after which it ends with success; 0 means never")
-	lingers := flag.Duration("linger", 0, "time it takes to end after SIGTERM")
+	lasts := flag.Duration("for", 0, "exit successfully after this duration; 0 means never")
+	lingers := flag.Duration("linger", 0, "delay between SIGTERM and exit")
 	flag.Parse()
 	if err := run(*listen, *lasts, *lingers); err != nil {
 		fmt.Fprintln(os.Stderr, "workload:", err)
@@ -59,11 +59,11 @@ func run(listen string, lasts, lingers time.Duration) error {
 	case err := <-failed:
 		return err
 	case <-ended:
-		say("its time is over")
+		say("run time elapsed")
 	case <-ctx.Done():
-		say("asked to end", "linger", lingers.String())
+		say("received SIGTERM", "linger", lingers.String())
 		time.Sleep(lingers)
-		say("ending")
+		say("exiting")
 	}
 	if err := server.Close(); err != nil && !errors.Is(err, http.ErrServerClosed) {
 		return err
@@ -71,8 +71,8 @@ func run(listen string, lasts, lingers time.Duration) error {
 	return nil
 }
 
-// handler answers / with the Pod's name, /connect?to=HOST:PORT by connecting to there
-// and /exit?code=N by ending at once.
+// handler serves three paths: / returns the Pod's name, /connect?to=HOST:PORT tests a TCP connection, and
+// /exit?code=N exits immediately.
 func handler(exit func(int)) http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /{$}", func(w http.ResponseWriter, _ *http.Request) {
@@ -95,7 +95,7 @@ func handler(exit func(int)) http.Handler {
 			http.Error(w, "code must be from 0 to 255", http.StatusBadRequest)
 			return
 		}
-		say("ending on demand", "code", strconv.FormatUint(code, 10))
+		say("exiting on request", "code", strconv.FormatUint(code, 10))
 		exit(int(code))
 	})
 	return mux

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package backend says what stands behind HostMachines: the interface between the
-// HostMachine controller and whatever makes a Node of the workload cluster live.
+// Package backend defines the interface between the HostMachine controller and the implementations that run real
+// or simulated nodes.
 package backend
 
 import (

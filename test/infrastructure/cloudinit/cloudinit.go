@@ -14,9 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package cloudinit reads bootstrap data of the format cloud-config: the files and commands that
-// Cluster API's kubeadm bootstrap provider writes. What else a cloud-config can ask for is refused,
-// because a machine that left it out in silence would mislead whoever tests with it.
+// Package cloudinit parses the files and commands in the cloud-config data of Cluster API's kubeadm bootstrap
+// provider. It rejects other cloud-config features, because ignoring them would make tests misleading.
 package cloudinit
 
 import (

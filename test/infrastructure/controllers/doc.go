@@ -14,7 +14,6 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package controllers reconciles the kinds of the host provider, one file each. They
-// are made for suites with hundreds of machines: nothing polls, an object that did not
-// change is not written, and nothing limits how often an object is reconciled.
+// Package controllers has the host provider's controllers, one per file. To support suites with hundreds of
+// Machines, they do not poll, write unchanged objects or rate-limit reconciles.
 package controllers

@@ -70,7 +70,7 @@ func (r *HostCluster) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Res
 	case paused(cluster, hostCluster):
 	case !hostCluster.Spec.ControlPlaneEndpoint.IsValid() && !cluster.Spec.ControlPlaneEndpoint.IsValid():
 		setCondition(hostCluster, clusterv1.ReadyCondition, false, infrav1.WaitingForControlPlaneEndpointReason,
-			"spec.controlPlaneEndpoint is empty, here and in the Cluster: set the host and port of the API server")
+			"spec.controlPlaneEndpoint is empty in both the HostCluster and the Cluster: set the host and port of the API server")
 	default:
 		hostCluster.Status.Initialization.Provisioned = ptr.To(true)
 		setCondition(hostCluster, clusterv1.ReadyCondition, true, clusterv1.ReadyReason, "")

@@ -248,7 +248,7 @@ func (r *HostMachine) bootstrapData(ctx context.Context, machine *clusterv1.Mach
 	}
 	if format := string(secret.Data[formatKey]); format != "" && format != string(bootstrapv1.CloudConfig) {
 		return nil, reconcile.TerminalError(fmt.Errorf(
-			"the bootstrap data in Secret %s has the format %s, which host machines do not read: use %s", key.Name, format, bootstrapv1.CloudConfig))
+			"the bootstrap data in Secret %s has the format %s, which HostMachines do not support: use %s", key.Name, format, bootstrapv1.CloudConfig))
 	}
 	return secret.Data[hostbootstrapv1.DataSecretKey], nil
 }

@@ -78,7 +78,7 @@ func TestBootstrapData(t *testing.T) {
 	}
 	g.Expect(read("cloud-config")).To(Equal([]byte("data")))
 	_, err := read("ignition")
-	g.Expect(err).To(MatchError(ContainSubstring("Secret a has the format ignition, which host machines do not read: use cloud-config")))
+	g.Expect(err).To(MatchError(ContainSubstring("Secret a has the format ignition, which HostMachines do not support: use cloud-config")))
 	g.Expect(errors.Is(err, reconcile.TerminalError(nil))).To(BeTrue(), "trying again is of no use")
 }
 

@@ -14,8 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package admission shows on a real API server which ScheduledMachines it accepts and
-// which it refuses, rule by rule, and with what message.
+// Package admission tests each validation rule and its error message on a real API server.
 package admission
 
 import (

@@ -14,10 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package aetheraddon_test shows on a real API server how an AetherAddon comes to all the
-// Clusters that it selects, and where it stops. Clusters are objects with nothing behind them;
-// the specs answer for what would install Aether there. Each spec has a namespace and a manager
-// of its own, with the rights that users install.
+// Package aetheraddon_test tests on a real API server how an AetherAddon rolls out to the selected Clusters, and
+// when a rollout stops. There are no workload clusters, and the specs simulate the AetherInstallation controller.
+// Each spec has its own namespace and a manager with the shipped RBAC permissions.
 package aetheraddon_test
 
 import (

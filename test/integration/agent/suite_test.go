@@ -14,10 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package agent_test shows on a real API server that the agent lets Pods come to its Node
-// when it should, never sooner, and that its credentials are good for nothing else. The
-// agent runs in this process as on a node, on folders of its own, and with the token that
-// its Pod would have.
+// Package agent_test checks on a real API server that the agent removes the startup taint at the right time, and
+// that its credentials allow no other changes. The agent runs in the test process, with temporary directories and
+// a Pod-bound token.
 package agent_test
 
 import (
@@ -35,7 +34,7 @@ var (
 	admin   client.WithWatch
 )
 
-func TestAgent(t *testing.T) { expectations.Run(t, "The agent of Aether") }
+func TestAgent(t *testing.T) { expectations.Run(t, "Aether agent") }
 
 var _ = BeforeSuite(func(ctx SpecContext) {
 	cluster, admin = expectations.StartServer(controlplane.Options{Name: "agent", Audit: true})

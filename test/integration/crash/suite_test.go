@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package crash_test kills the real manager between any two of its writes, and lets two of them
-// compete, on real API servers: what the next one finds is always enough to go on with.
+// Package crash_test kills the manager between any two of its writes, and runs competing managers, on real API
+// servers. The next manager must always recover from the stored state.
 package crash_test
 
 import (
@@ -53,7 +53,7 @@ var (
 	ctx                      context.Context
 )
 
-func TestCrash(t *testing.T) { expectations.Run(t, "Crashes and hand-overs") }
+func TestCrash(t *testing.T) { expectations.Run(t, "Crash recovery and leader failover") }
 
 var _ = BeforeSuite(func() {
 	SetDefaultEventuallyPollingInterval(250 * time.Millisecond) // Dozens are looked at for minutes.

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package extension_test shows on real API servers what Cluster API makes of this provider's
-// runtime extension: ClusterClasses have its variables, and wrong values are refused.
+// Package extension_test tests the runtime extension with Cluster API on real API servers. It checks that
+// ClusterClasses discover the variables and that invalid values are rejected.
 package extension_test
 
 import (

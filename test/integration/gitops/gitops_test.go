@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package gitops_test has ScheduledMachines and AetherAddons in Git, with the libraries of Flux and
-// Argo CD between that and a real management cluster.
+// Package gitops_test syncs ScheduledMachines and AetherAddons to a real management cluster with the libraries of
+// Flux and Argo CD.
 package gitops_test
 
 import (

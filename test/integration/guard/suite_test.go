@@ -14,10 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package guard_test shows on a real API server when the guard of Aether closes a Node to
-// Pods, and when it writes nothing. The guard runs in this process with the rights that
-// the manifests give it, on a clock that stands still until a spec moves it: a grace costs
-// no time, and ends to the nanosecond.
+// Package guard_test tests on a real API server when Aether's guard adds the startup taint and when it leaves a
+// Node unchanged. The guard runs in the test process with its shipped RBAC permissions. A fake clock lets specs
+// test grace periods exactly and without waiting.
 package guard_test
 
 import (
@@ -51,7 +50,7 @@ var (
 	admin   client.Client
 )
 
-func TestGuard(t *testing.T) { expectations.Run(t, "The guard of Aether") }
+func TestGuard(t *testing.T) { expectations.Run(t, "Aether guard") }
 
 var _ = BeforeSuite(func(ctx SpecContext) {
 	cluster, admin = expectations.StartServer(controlplane.Options{Name: "guard", Audit: true})

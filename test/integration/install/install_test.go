@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package install_test installs programs as `go install` does for a user, out of a release that is
-// a tag in a repository on this machine. No other host is asked.
+// Package install_test checks that `go install` works for a tagged release. It uses a local Git repository and no
+// network access.
 package install_test
 
 import (

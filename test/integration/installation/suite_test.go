@@ -14,9 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package installation_test shows on real API servers what becomes of Aether in a workload
-// cluster: that it is there as its AetherInstallation says, stays so, and goes without a
-// trace, whatever breaks in between.
+// Package installation_test tests on real API servers that an AetherInstallation installs Aether, corrects drift
+// and uninstalls it completely, even after failures.
 package installation_test
 
 import (

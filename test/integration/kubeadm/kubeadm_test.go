@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package kubeadm_test shows ScheduledMachines with Cluster API's own kubeadm bootstrap provider,
-// on simulated nodes. test/e2e/kubeadm has kubeadm join real ones.
+// Package kubeadm_test tests ScheduledMachines with Cluster API's kubeadm bootstrap provider and simulated nodes.
+// test/e2e/kubeadm covers real nodes.
 package kubeadm_test
 
 import (
@@ -47,7 +47,7 @@ var (
 	ctx      context.Context
 )
 
-func TestKubeadm(t *testing.T) { expectations.Run(t, "The kubeadm bootstrap provider") }
+func TestKubeadm(t *testing.T) { expectations.Run(t, "kubeadm bootstrap provider") }
 
 var _ = BeforeSuite(func() {
 	// What the provider makes goes by garbage collection.

@@ -14,8 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package kubectl_test runs `kubectl 5spot` as people do, against real management and
-// workload clusters.
+// Package kubectl_test runs the `kubectl 5spot` plugin against real management and workload clusters.
 package kubectl_test
 
 import (

@@ -14,9 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package lifecycle_test shows the life of a ScheduledMachine on real API servers: what
-// its window, its switches, its Cluster and other people's objects make of it. What is to be at
-// any time is decided in TestDecide and its neighbours.
+// Package lifecycle_test tests on real API servers how a ScheduledMachine reacts to its schedule, spec changes,
+// its Cluster and conflicting objects. Unit tests in controllers/scheduledmachine cover the decision logic.
 package lifecycle_test
 
 import (
@@ -50,7 +49,7 @@ var (
 	restart func(meanwhile ...func())
 )
 
-func TestLife(t *testing.T) { expectations.Run(t, "The life of a ScheduledMachine") }
+func TestLifecycle(t *testing.T) { expectations.Run(t, "ScheduledMachine lifecycle") }
 
 var _ = BeforeSuite(func() {
 	// Garbage collection by owner references is part of a Cluster's deletion.

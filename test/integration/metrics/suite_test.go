@@ -14,12 +14,10 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package metrics_test shows that what is said of metrics is so: a real Prometheus scrapes
-// the real manager as templates/metrics says, the catalogue has what is exported, each query
-// of the dashboards has an answer, and alerts fire and resolve.
+// Package metrics_test scrapes the manager with a real Prometheus, configured from templates/metrics. It checks
+// that the metrics reference is complete, every dashboard query returns data, and alerts fire and resolve.
 //
-// Of Aether a guard and an agent run in this process: they need no real node to tell how
-// they do.
+// Aether's guard and agent run in the test process, because they need no real node to export metrics.
 package metrics_test
 
 import (

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package move_test has `clusterctl move` bring a fleet into another management cluster. On real
-// nodes, and from the last release, test/e2e/clusterctl does.
+// Package move_test tests `clusterctl move` between two management clusters. test/e2e/clusterctl covers moves with
+// real nodes and from the last release.
 package move_test
 
 import (

@@ -14,9 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package noadmission_test shows that the controller refuses by itself what admission
-// would refuse: the API is installed without rules and without the policy, and the
-// manager has the rights that users give it.
+// Package noadmission_test checks that the controller rejects invalid specs itself if the CRD validation rules and
+// the admission policy are missing. The manager runs with its shipped RBAC permissions.
 package noadmission_test
 
 import (
@@ -38,7 +37,7 @@ var (
 	ctx context.Context
 )
 
-func TestWithoutRules(t *testing.T) { expectations.Run(t, "Without rules of admission") }
+func TestNoAdmission(t *testing.T) { expectations.Run(t, "Controller validation without admission") }
 
 var _ = BeforeSuite(func() {
 	ctx, env = expectations.Start(environment.Options{WithoutRules: true, CoreUnlimited: true})

@@ -14,10 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package outage_test shows what becomes of taints while workload clusters are
-// down, hang, refuse our credentials or grant too little: the ScheduledMachines of
-// such a cluster say so, those of others notice nothing, and all is well again once
-// the cluster is, without a restart.
+// Package outage_test tests taint management while a workload cluster is down, hangs, rejects the credentials or
+// denies permissions. Its ScheduledMachines must report the problem and recover without a manager restart. Other
+// clusters must be unaffected.
 package outage_test
 
 import (
@@ -58,7 +57,7 @@ var (
 	ctx              context.Context
 )
 
-func TestOutage(t *testing.T) { expectations.Run(t, "Outage") }
+func TestOutage(t *testing.T) { expectations.Run(t, "Workload cluster outages") }
 
 var _ = BeforeSuite(func() {
 	// Dozens of objects are read for each look, for minutes.

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package release_test asks clusterctl what it makes of the package before it installs it.
+// Package release_test checks how clusterctl processes the release files, without installing them.
 package release_test
 
 import (

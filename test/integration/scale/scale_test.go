@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package scale_test counts what many ScheduledMachines do at once. How long they take is
-// for `make bench` to tell.
+// Package scale_test counts the operations of many concurrent ScheduledMachines. It does not measure time; use
+// `make bench` for that.
 package scale_test
 
 import (

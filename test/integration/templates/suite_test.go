@@ -14,10 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package templates_test takes the templates of this repository the way that users do: the
-// real clusterctl makes Clusters of them. A real API server, with the CRDs and webhooks of the
-// providers that they are for, has to accept each; that of the host provider is run by Cluster
-// API's own end-to-end framework.
+// Package templates_test generates Clusters from this repository's templates with clusterctl. A real API server
+// with each provider's CRDs and webhooks must accept them. Cluster API's end-to-end framework also runs the host
+// provider's template.
 package templates_test
 
 import (

@@ -14,9 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package topology_test runs Clusters made from a ClusterClass against real API servers and
-// Cluster API's own topology controller: the taints of the variable nodeTaints are on the Nodes of
-// the right pools, and pools follow their schedule, whoever else scales them.
+// Package topology_test tests ClusterClass-based Clusters with real API servers and Cluster API's topology
+// controller. It checks that the nodeTaints variable taints the Nodes of the right pools, and that pools follow
+// their schedule even if another controller scales them.
 package topology_test
 
 import (
@@ -49,7 +49,7 @@ var (
 	class   *clusterv1.ClusterClass
 )
 
-func TestTopology(t *testing.T) { expectations.Run(t, "Taints and schedules of a topology") }
+func TestTopology(t *testing.T) { expectations.Run(t, "ClusterClass taints and schedules") }
 
 var _ = BeforeSuite(func() {
 	Expect(feature.MutableGates.Set(string(feature.ScheduledPools) + "=true")).To(Succeed())

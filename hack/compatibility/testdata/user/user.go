@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package user is a program of a user's, written for the API as it was released first. It is
-// compiled as a module of its own. Nothing but a break that is meant changes it.
+// Package user is sample client code for the API of the first release. A test compiles it as a separate module.
+// Only change it for an intended breaking change.
 package user
 
 import (

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package cluster makes workload clusters for Aether: a control plane, and real nodes that
-// register with the startup taint and have the images that the manifests name.
+// Package cluster starts workload clusters for Aether's tests. Their real nodes register with the startup taint
+// and have Aether's images preloaded.
 package cluster
 
 import (
@@ -40,21 +40,21 @@ import (
 // Cluster is a running cluster.
 type Cluster struct {
 	*controlplane.ControlPlane
-	// Client is an administrator's, uncached.
+	// Client is an uncached admin client.
 	Client client.WithWatch
 
 	network *nodes.Network
 	options controlplane.Options
-	// work holds the images, and manifests that are in no folder of ours.
+	// work holds the image archives and third-party manifests.
 	work   *workdir.Dir
 	images []string
-	// flannel networks the Pods, and not what nodes have by themselves.
+	// flannel is true if flannel replaces the nodes' default CNI configuration.
 	flannel bool
 	stops   stops.Stack
 }
 
-// Start starts a cluster without nodes, with a controller manager and a scheduler. It ends
-// with Stop, or when ctx is done.
+// Start starts a cluster with kube-controller-manager and kube-scheduler, but no nodes. It runs until Stop is
+// called or ctx is done.
 func Start(ctx context.Context, options controlplane.Options) (_ *Cluster, err error) {
 	c := &Cluster{options: options}
 	defer func() {
@@ -88,19 +88,19 @@ func Start(ctx context.Context, options controlplane.Options) (_ *Cluster, err e
 	return c, nil
 }
 
-// Stop ends everything, the last started first.
+// Stop stops all components in the reverse order of their start.
 func (c *Cluster) Stop() error {
 	return c.stops.Stop()
 }
 
-// AddNode starts a node. It registers and turns Ready some ten seconds later. If it breaks
-// down, the cluster's Options.Out is told.
+// AddNode starts a node, which registers and becomes Ready about 10 seconds later. An unexpected exit is reported
+// to Options.Out.
 func (c *Cluster) AddNode(ctx context.Context, name string, changes ...func(*nodes.Options)) (*nodes.Node, error) {
 	options := nodes.Options{
 		Name: name, ProviderID: "host://default/" + name,
 		Taints:      []corev1.Taint{{Key: gate.TaintKey, Effect: gate.TaintEffect}},
 		Credentials: c.NodeCredentials, Images: c.images, SandboxImage: images.Pause, WithoutCNI: c.flannel,
-		Broken: func(err error) { fmt.Fprintf(c.options.Out, "node %s broke down: %v\n", name, err) },
+		Broken: func(err error) { fmt.Fprintf(c.options.Out, "node %s exited unexpectedly: %v\n", name, err) },
 	}
 	for _, change := range changes {
 		change(&options)
@@ -108,7 +108,7 @@ func (c *Cluster) AddNode(ctx context.Context, name string, changes ...func(*nod
 	return c.network.Start(ctx, options)
 }
 
-// Apply applies a folder of agent/manifests as it is.
+// Apply applies a kustomization from agent/manifests without changes.
 func (c *Cluster) Apply(ctx context.Context, folder string) error {
 	return c.apply(ctx, filepath.Join("agent/manifests", folder))
 }

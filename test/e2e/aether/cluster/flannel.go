@@ -29,10 +29,10 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/images"
 )
 
-// StartWithFlannel is Start for a cluster in which flannel networks the Pods, installed by its own
-// manifest. Its nodes begin without a CNI configuration.
+// StartWithFlannel is like Start, but also installs flannel from its upstream manifest. Nodes start without a CNI
+// configuration.
 func StartWithFlannel(ctx context.Context, options controlplane.Options) (*Cluster, error) {
-	// The network is that of the manifest, and each node has the part of it that its Node names.
+	// The CIDR must match flannel's manifest. flannel reads each node's subnet from spec.podCIDR.
 	options.ControllerManagerArgs = append([]string{"--allocate-node-cidrs", "--cluster-cidr=10.244.0.0/16"}, options.ControllerManagerArgs...)
 	c, err := Start(ctx, options)
 	if err != nil {

@@ -28,11 +28,11 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 )
 
-// renewed is how long ago the guard that leads has said so at most, on a busy machine. One that was
-// killed has its lease for longer.
+// renewed is the longest time between Lease renewals of a running leader on a busy host. It is shorter than the
+// Lease duration, so that a killed leader is not mistaken for a running one.
 const renewed = 5 * time.Second
 
-// LeadingGuard is the Pod of the guard that leads; nil: none does.
+// LeadingGuard returns the guard Pod that holds the leader election Lease, or nil if there is no leader.
 func LeadingGuard(ctx context.Context, c client.Client) (*corev1.Pod, error) {
 	lease := &coordinationv1.Lease{}
 	if err := c.Get(ctx, client.ObjectKey{Namespace: agent.Namespace, Name: agent.GuardName}, lease); err != nil {

@@ -23,7 +23,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/images"
 )
 
-// PodFor is a Pod that can run on that Node alone, and tolerates nothing.
+// PodFor returns a Pod without tolerations that can only run on the given Node.
 func PodFor(node string) *corev1.Pod {
 	return &corev1.Pod{
 		ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, GenerateName: "workload-"},

@@ -37,23 +37,23 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/versions"
 )
 
-// rebootTimeout is how long a Node may take to be closed to Pods, and open again.
+// rebootTimeout limits how long a rebooted Node may take to get the startup taint and lose it again.
 const rebootTimeout = 2 * time.Minute
 
-// Boot says what happened when, after the end of all programs of a node.
+// Boot holds the timings of a reboot, measured from when the node's processes were killed.
 type Boot struct {
-	// Told is when the API server knew of the new boot: before that nobody can.
+	// Told is when the API server had the new boot ID. No controller can react earlier.
 	Told time.Duration
-	// Closed is when the Node had the startup taint.
+	// Closed is when the startup taint was added.
 	Closed time.Duration
-	// Bound is when the last Pod was bound to the Node before the agent answered the CNI plugin.
+	// Bound is when the last Pod was bound to the Node before the agent started serving the CNI plugin.
 	Bound time.Duration
 }
 
-// Reboot reboots a node while every 100 ms a Pod is created that can run nowhere else, and tolerates
-// nothing. It returns once the Node was closed to Pods, and is open again.
+// Reboot reboots a node while creating a Pod for it every 100 ms. The Pods have no tolerations and cannot run
+// elsewhere. It returns after the startup taint has been added and removed again.
 func Reboot(ctx context.Context, c client.WithWatch, node *nodes.Node) (_ Boot, err error) {
-	ctx, cancel := context.WithTimeoutCause(ctx, rebootTimeout, fmt.Errorf("node %s was not closed to Pods and opened again within %s of its reboot", node.Name(), rebootTimeout))
+	ctx, cancel := context.WithTimeoutCause(ctx, rebootTimeout, fmt.Errorf("the startup taint of Node %s was not added and removed within %s of its reboot", node.Name(), rebootTimeout))
 	defer cancel()
 	var started stops.Stack
 	defer func() { err = errors.Join(err, started.Stop(), context.Cause(ctx)) }()
@@ -118,7 +118,7 @@ func Reboot(ctx context.Context, c client.WithWatch, node *nodes.Node) (_ Boot, 
 	if err := passes(ctx, back); err != nil {
 		return Boot{}, err
 	}
-	// Nobody writes to any of it any more.
+	// Stop the watches before reading the variables that they write.
 	if err := started.Stop(); err != nil {
 		return Boot{}, err
 	}
@@ -131,7 +131,7 @@ func Reboot(ctx context.Context, c client.WithWatch, node *nodes.Node) (_ Boot, 
 	return boot, nil
 }
 
-// passes waits until something has happened.
+// passes waits until the channel is closed or ctx is done.
 func passes(ctx context.Context, it <-chan struct{}) error {
 	select {
 	case <-it:
@@ -141,11 +141,11 @@ func passes(ctx context.Context, it <-chan struct{}) error {
 	}
 }
 
-// probes labels the Pods that look whether they are bound.
+// probes identifies the Pods that test whether the Node is schedulable.
 var probes = map[string]string{"app": "probe"}
 
-// probe creates a Pod for a Node every 100 ms, until stop is called. Each has a second to
-// be bound, so that there are never many, and then goes.
+// probe creates a Pod for a Node every 100 ms until stop is called. It deletes each Pod after one second to limit
+// their number.
 func probe(ctx context.Context, c client.Client, node string) (stop func() error) {
 	ctx, cancel := context.WithCancel(ctx)
 	ended := make(chan error, 1)
@@ -162,7 +162,7 @@ func probe(ctx context.Context, c client.Client, node string) (stop func() error
 			}
 			pod := PodFor(node)
 			pod.Labels = probes
-			// There is no such thing, so the kubelet waits, and has no work with the Pod.
+			// The ConfigMap does not exist, so the kubelet spends no time starting the Pod.
 			pod.Spec.Volumes = []corev1.Volume{{Name: "never", VolumeSource: corev1.VolumeSource{
 				ConfigMap: &corev1.ConfigMapVolumeSource{LocalObjectReference: corev1.LocalObjectReference{Name: "never"}},
 			}}}

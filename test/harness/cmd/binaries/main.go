@@ -14,9 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Command binaries has the programs ready that the test harness and the demo run, all that
-// hack/binaries pins or those named, and prints where each of them is. SERVERS says where
-// released programs come from: their makers where it is empty, a mirror, or nowhere (build).
+// Command binaries builds or downloads the named binaries and prints their paths. Without arguments, it prepares
+// all binaries that hack/binaries pins. It downloads from the upstream sites unless SERVERS is the URL of a
+// mirror, or "build" to build everything from source.
 package main
 
 import (

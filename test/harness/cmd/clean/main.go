@@ -14,9 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Command clean runs a command and fails where something of the harness is left behind
-// by it: processes, interfaces, named namespaces, mounts, cgroups, nftables rules,
-// folders. What was there before does not count, nor what another run has in use.
+// Command clean runs a command and fails if it leaks processes, network interfaces, named namespaces, mounts,
+// cgroups, nftables rules or harness directories. It ignores resources that existed before or that another run is
+// using.
 //
 //	go run ./test/harness/cmd/clean go test ./test/e2e
 package main
@@ -43,8 +43,8 @@ func main() {
 		fmt.Fprintln(os.Stderr, "usage: clean COMMAND [ARGUMENT...]")
 		os.Exit(2)
 	}
-	// A Ctrl-C is for the command, which tidies up; what it leaves is looked for then.
-	// To ignore them would have the command ignore them, too.
+	// Survive Ctrl-C to check for leaks after the command has cleaned up. Do not use signal.Ignore, which the
+	// command would inherit.
 	signal.Notify(make(chan os.Signal, 1), os.Interrupt, syscall.SIGTERM)
 	mark := fmt.Sprintf("CLEAN_RUN=%d", os.Getpid())
 	before := find(mark)
@@ -54,7 +54,7 @@ func main() {
 	err := cmd.Run()
 	left := leftovers(before, mark)
 	for _, what := range left {
-		fmt.Fprintln(os.Stderr, "left behind:", what)
+		fmt.Fprintln(os.Stderr, "leaked resource:", what)
 	}
 	var exited *exec.ExitError
 	switch {
@@ -66,11 +66,11 @@ func main() {
 	case len(left) > 0:
 		os.Exit(1)
 	}
-	fmt.Println("nothing is left behind")
+	fmt.Println("no leaked resources found")
 }
 
-// patience is how long what ends may take to be gone for everybody: the kernel removes
-// a namespace's devices after its last process.
+// patience is how long to wait for resources to disappear. The kernel removes a namespace's devices some time
+// after its last process exits.
 const patience = 10 * time.Second
 
 func leftovers(before map[string]bool, mark string) []string {
@@ -83,20 +83,19 @@ func leftovers(before map[string]bool, mark string) []string {
 	}
 }
 
-// folders is what the names of the harness's temporary folders begin with.
+// folders is the name prefix of the harness's temporary directories.
 const folders = "5spot-harness-"
 
-// find lists what the harness makes and what of it is there, each thing as one line.
-// Processes are those with mark in their environment: all but containers, which do not
-// outlive their node.
+// find returns a description of each existing resource that the harness might have created. It identifies
+// processes by mark in their environment. Containers lack the mark, but cannot outlive their node.
 func find(mark string) map[string]bool {
 	found := map[string]bool{}
 	processes, err := filepath.Glob("/proc/[0-9]*")
 	if err != nil {
-		panic(err) // The pattern is right.
+		panic(err) // Glob only fails for a malformed pattern.
 	}
 	for _, dir := range processes {
-		// A namespace that no process is in any more is a mount, or gone.
+		// Namespaces need no separate check, because only a process or a mount keeps one alive.
 		environ, err := os.ReadFile(dir + "/environ")
 		if err == nil && bytes.Contains(environ, []byte(mark+"\x00")) {
 			comm, _ := os.ReadFile(dir + "/comm")
@@ -110,7 +109,7 @@ func find(mark string) map[string]bool {
 	} {
 		paths, err := filepath.Glob(pattern)
 		if err != nil {
-			panic(err) // The pattern is right.
+			panic(err) // Glob only fails for a malformed pattern.
 		}
 		for _, path := range paths {
 			if !inUse(path) {
@@ -131,11 +130,11 @@ func find(mark string) map[string]bool {
 	return found
 }
 
-// numbered is how what bears a network's number is called.
+// numbered matches the names of bridges, interfaces and cgroups, and captures their network number.
 var numbered = regexp.MustCompile(`^5spot(?:-harness-)?(\d+)(?:-\d+)?$`)
 
-// inUse tells whether the owner of something lives: it listens on the socket that claims
-// a network's number, or has the folder locked. If it was to end, it is found as a process.
+// inUse reports whether a running process owns a resource, by holding the network's socket or the directory's
+// lock. If the owner itself has leaked, find reports it as a process.
 func inUse(path string) bool {
 	if match := numbered.FindStringSubmatch(filepath.Base(path)); match != nil {
 		return slices.ContainsFunc(lines("/proc/net/unix"), func(socket string) bool {

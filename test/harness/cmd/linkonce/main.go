@@ -14,14 +14,14 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Command linkonce keeps the programs that Go links, and hands one over again where nothing in it
-// has changed. go test throws its programs away, and to link them is a quarter of a run. It serves
-// go build as well, where that writes to a folder that is new each time.
+// Command linkonce caches linked Go binaries and reuses them if their inputs are unchanged. go test discards its
+// binaries, and relinking them takes 25% of a test run. The cache also helps go build if the output directory is
+// new each time.
 //
-//	go test -toolexec 'linkonce FOLDER' ./...
+//	go test -toolexec 'linkonce DIR' ./...
 //
-// go test -o keeps them as well, but refuses packages whose paths end alike, as those of a suite and
-// of what it tests do.
+// go test -o also keeps binaries, but rejects packages with the same base name, such as a suite and the package
+// that it tests.
 package main
 
 import (
@@ -39,14 +39,14 @@ import (
 
 func main() {
 	if len(os.Args) < 3 {
-		fmt.Fprintln(os.Stderr, "usage: go test -toolexec 'linkonce FOLDER'")
+		fmt.Fprintln(os.Stderr, "usage: go test -toolexec 'linkonce DIR'")
 		os.Exit(2)
 	}
 	tool := exec.Command(os.Args[2], os.Args[3:]...)
 	tool.Stdin, tool.Stdout, tool.Stderr = os.Stdin, os.Stdout, os.Stderr
 	err := run(os.Args[1], tool)
 	if exited, ok := errors.AsType[*exec.ExitError](err); ok {
-		os.Exit(max(exited.ExitCode(), 1)) // It has said why.
+		os.Exit(max(exited.ExitCode(), 1)) // The tool has already printed the error.
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "linkonce:", err)
@@ -54,10 +54,10 @@ func main() {
 	}
 }
 
-// run runs a tool, unless it is to link what the folder has.
+// run runs a Go tool. For the linker, it copies the cached binary instead if there is one.
 func run(folder string, tool *exec.Cmd) error {
 	pkg, out := os.Getenv("TOOLEXEC_IMPORTPATH"), slices.Index(tool.Args, "-o")
-	// Go makes it of all that goes into a program, and knows by it that one is up to date.
+	// The build ID is a hash of all inputs of the binary, so it serves as the cache key.
 	id := slices.IndexFunc(tool.Args, func(arg string) bool { return strings.HasPrefix(arg, "-buildid=") })
 	if filepath.Base(tool.Path) != "link" || pkg == "" || out < 0 || id < 0 {
 		return tool.Run()
@@ -70,13 +70,14 @@ func run(folder string, tool *exec.Cmd) error {
 	if err := tool.Run(); err != nil {
 		return err
 	}
-	// One for each package and manner. What cannot be kept, as on a full disk, is linked again the next time.
+	// Keep one binary per package and variant. If caching fails, for example on a full disk, the next run links
+	// again.
 	_, _, _ = os.RemoveAll(folder), os.MkdirAll(folder, 0o755), duplicate(program, kept)
 	return nil
 }
 
-// manner is what tells programs of one package apart that are wanted side by side: one with the race
-// detector, one of each version. Those are the linker's flags, without the ID and without files.
+// manner returns the linker flags without the build ID and file names. They distinguish the builds of a package
+// that are cached side by side, such as race builds or different versions.
 func manner(args []string) (flags []string) {
 	for i := 0; i < len(args)-1; i++ {
 		if args[i] == "-o" || args[i] == "-importcfg" {
@@ -92,8 +93,8 @@ func digest(words ...string) string {
 	return fmt.Sprintf("%x", sha256.Sum256([]byte(strings.Join(words, "\x00"))))
 }
 
-// duplicate makes a whole copy or none. A second name would not do: Go writes into what was linked.
-// Unlike renameio it does not wait for the disk, which would be gigabytes a run: after a power cut, delete the folder.
+// duplicate copies a file atomically. A hard link would not work, because Go modifies the binary after linking. It
+// skips fsync, which would flush gigabytes per run, so delete the cache after a power failure.
 func duplicate(from, to string) error {
 	source, err := os.Open(from)
 	if err != nil {

@@ -14,8 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package kubelet makes HostMachines that are real nodes of this machine: see package
-// nodes of the harness.
+// Package kubelet is the backend that runs HostMachines as real nodes on this host, using test/harness/nodes.
 package kubelet
 
 import (

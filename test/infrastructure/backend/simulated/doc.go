@@ -14,12 +14,11 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package simulated is the backend whose machines are Node objects alone. To the
-// workload cluster's API server each looks like a kubelet: it registers its Node with
-// taints and labels, not Ready at first, turns it Ready, sends heartbeats (the Node's
-// status and a Lease) and lets pods that were told to go be gone. No pod ever runs.
+// Package simulated is the backend that simulates a kubelet for each HostMachine. It registers a NotReady Node
+// with taints and labels, marks it Ready, sends status and Lease heartbeats, and removes terminating Pods. It runs
+// no containers.
 //
-// Like a kubelet it registers once: a Node that somebody deletes stays deleted until
-// RecreateNode or a restart of the provider. It never applies a Node and names the UID
-// in every write, so it neither makes a Node by accident nor touches another's.
+// Like a kubelet, it registers only once: a deleted Node stays deleted until RecreateNode is called or the
+// provider restarts. It never uses server-side apply and includes the UID in every write, so it cannot create a
+// Node by accident or modify a replacement.
 package simulated

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package v1beta2 holds the bootstrap part of the host provider: HostConfig and its template. They
-// obey the v1beta2 contract of Cluster API for BootstrapConfig
+// Package v1beta2 contains the bootstrap API of the host provider: HostConfig and its template. They
+// implement the Cluster API v1beta2 contract for BootstrapConfig
 // (docs/book/src/developer/providers/contracts/bootstrap-config.md in its repository).
 //
 // +kubebuilder:object:generate=true

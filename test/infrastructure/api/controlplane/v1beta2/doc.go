@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package v1beta2 holds the control plane part of the host provider: HostControlPlane and its
-// template. They obey the v1beta2 contract of Cluster API for ControlPlane, that of a
+// Package v1beta2 contains the control plane API of the host provider: HostControlPlane and its
+// template. They implement the Cluster API v1beta2 contract for ControlPlane, as a
 // control plane without machines of its own
 // (docs/book/src/developer/providers/contracts/control-plane.md in its repository).
 //

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package v1beta2 holds the infrastructure part of the host provider: HostCluster, HostMachine and
-// their templates. They obey the v1beta2 contract of Cluster API for InfraCluster and
+// Package v1beta2 contains the infrastructure API of the host provider: HostCluster, HostMachine and
+// their templates. They implement the Cluster API v1beta2 contract for InfraCluster and
 // InfraMachine (docs/book/src/developer/providers/contracts in its repository).
 //
 // +kubebuilder:object:generate=true
