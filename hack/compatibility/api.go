@@ -75,7 +75,7 @@ func (a *api) breaks(was, is string) ([]string, error) {
 	before, now := newSource(was, a.others), newSource(is, a.others)
 	for _, file := range txtar.Parse([]byte(was)).Files {
 		if now.texts[file.Name] == nil {
-			before.wrong = append(before.wrong, short(file.Name)+": the package was removed")
+			before.problems = append(before.problems, short(file.Name)+": the package was removed")
 			continue
 		}
 		old, err := before.Import(file.Name)
@@ -88,14 +88,14 @@ func (a *api) breaks(was, is string) ([]string, error) {
 		}
 		for _, change := range apidiff.Changes(old, current).Changes {
 			if !change.Compatible {
-				before.wrong = append(before.wrong, short(file.Name)+": "+change.Message)
+				before.problems = append(before.problems, short(file.Name)+": "+change.Message)
 			}
 		}
 	}
-	if len(now.wrong) > 0 {
-		return nil, fmt.Errorf("the declarations of the working tree do not compile: %s", strings.Join(now.wrong, "; "))
+	if len(now.problems) > 0 {
+		return nil, fmt.Errorf("the declarations of the working tree do not compile: %s", strings.Join(now.problems, "; "))
 	}
-	return before.wrong, nil
+	return before.problems, nil
 }
 
 // short returns a package path relative to this module, for messages.
@@ -103,10 +103,10 @@ func short(path string) string { return strings.TrimPrefix(path, module+"/") }
 
 // source imports packages from an archive of declarations, and uses another importer for their dependencies.
 type source struct {
-	texts  map[string][]byte
-	others types.Importer
-	read   map[string]*types.Package
-	wrong  []string
+	texts    map[string][]byte
+	others   types.Importer
+	read     map[string]*types.Package
+	problems []string
 }
 
 func newSource(text string, others types.Importer) *source {
@@ -132,9 +132,9 @@ func (s *source) Import(path string) (*types.Package, error) {
 		return nil, err
 	}
 	config := types.Config{Importer: s, Error: func(err error) {
-		var wrong types.Error
-		errors.As(err, &wrong) // Always succeeds. Only use the message, because the position refers to generated text.
-		s.wrong = append(s.wrong, short(path)+": "+wrong.Msg)
+		var typeErr types.Error
+		errors.As(err, &typeErr) // Always succeeds. Only use the message, because the position refers to generated text.
+		s.problems = append(s.problems, short(path)+": "+typeErr.Msg)
 	}}
 	s.read[path], _ = config.Check(path, files, []*ast.File{file}, nil)
 	return s.read[path], nil

@@ -99,7 +99,7 @@ func TestBreaks(t *testing.T) {
 			{"Watts int", "Watts, Volts int", ""},
 			{"func New(", "func Old()\n\nfunc New(", ""},
 		}},
-		{"CRDs", definition, definitionBreaks, []change{
+		{"CRDs", definition, crdBreaks, []change{
 			{"              rooms:", "              doors:", "Lamp v1.spec.rooms was removed"},
 			{"[white, red]", "[white]", "Lamp v1.spec.colour no longer accepts red"},
 			{"default: white, ", "", "Lamp v1.spec.colour no longer has the default white"},
@@ -127,7 +127,7 @@ func TestBreaks(t *testing.T) {
 			{"it needs some", "write a number above 0", ""},
 			{"[lm]", "[lm, la]", ""},
 		}},
-		{"lists", "manager: --a = 1\nmanager: --b\n", gone, []change{
+		{"lists", "manager: --a = 1\nmanager: --b\n", listBreaks, []change{
 			{"manager: --b\n", "", "manager: --b was removed"},
 			{"= 1", "= 2", `manager: --a changed from "1" to "2"`},
 			{"--b", "--b = 3", `manager: --b changed from "" to "3"`},
@@ -166,9 +166,9 @@ var (
 const objects = `spec: {resources: [{metricNamePrefix: lamp, labelsFromPath: {name: []}, metrics: [
   {name: state, each: {stateSet: {labelName: is, labelsFromPath: {type: []}}}}]}]}`
 
-// TestMetricsAreReadWhereTheyAreMade: the reference, which is written by hand, may be behind.
-func TestMetricsAreReadWhereTheyAreMade(t *testing.T) {
-	const told = "Lamps: lamp_burnt_total = counter\nLamps: lamp_info = gauge\nLamps: lamp_state = gauge\nLamps: lamp_watts = gauge\n"
+// TestMetricsAreReadFromTheirDefinitions: the reference, which is written by hand, may be behind.
+func TestMetricsAreReadFromTheirDefinitions(t *testing.T) {
+	const documented = "Lamps: lamp_burnt_total = counter\nLamps: lamp_info = gauge\nLamps: lamp_state = gauge\nLamps: lamp_watts = gauge\n"
 	const released = "Lamps: lamp_burnt_total = counter why\nLamps: lamp_info = gauge version\n" +
 		"Lamps: lamp_state = gauge is, name, type\nLamps: lamp_watts = gauge colour, room\n"
 	for _, change := range []struct{ from, to, want string }{
@@ -186,20 +186,20 @@ func TestMetricsAreReadWhereTheyAreMade(t *testing.T) {
 		t.Run(change.from+" becomes "+change.to, func(t *testing.T) {
 			g, file := NewWithT(t), filepath.Join(t.TempDir(), "lamp.go")
 			g.Expect(os.WriteFile(file, []byte(strings.Replace(measuring, change.from, change.to, 1)), 0o600)).To(Succeed())
-			made, err := madeBy([]string{file})
+			made, err := metricsInCode([]string{file})
 			g.Expect(err).NotTo(HaveOccurred())
-			ofObjects, err := madeOfObjects([]byte(strings.Replace(objects, change.from, change.to, 1)))
+			ofObjects, err := kubeStateMetrics([]byte(strings.Replace(objects, change.from, change.to, 1)))
 			g.Expect(err).NotTo(HaveOccurred())
 			maps.Copy(made, ofObjects)
-			breaks, err := gone(released, asMade(told, made))
+			breaks, err := listBreaks(released, filterDefined(documented, made))
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(strings.Join(breaks, "\n")).To(Equal(change.want))
 		})
 	}
 }
 
-// TestWhatTheAPIMentionsIsGone: a type of another package, or one that is internal.
-func TestWhatTheAPIMentionsIsGone(t *testing.T) {
+// TestAPIBreaksIncludeRemovedDependencies: a type of another package, or one that is internal.
+func TestAPIBreaksIncludeRemovedDependencies(t *testing.T) {
 	g := NewWithT(t)
 	others, err := compiled([]string{"time"})
 	g.Expect(err).NotTo(HaveOccurred())
@@ -208,7 +208,7 @@ func TestWhatTheAPIMentionsIsGone(t *testing.T) {
 	g.Expect(breaks).To(ContainElement("lamp: undefined: time.Instant"))
 }
 
-func TestBreaksThatAreMeantHaveAReason(t *testing.T) {
+func TestRemoveIntendedRequiresAReason(t *testing.T) {
 	for _, row := range []struct{ name, list, left, err string }{
 		{"none is meant", "", "a was removed, b was removed", ""},
 		{"one is", "a was removed # nobody had it\n", "b was removed", ""},
@@ -218,7 +218,7 @@ func TestBreaksThatAreMeantHaveAReason(t *testing.T) {
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g, breaks := NewWithT(t), map[string]string{"a was removed": "", "b was removed": ""}
-			if err := excuse(breaks, row.list); row.err != "" {
+			if err := removeIntended(breaks, row.list); row.err != "" {
 				g.Expect(err).To(MatchError(row.err))
 				return
 			}

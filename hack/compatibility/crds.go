@@ -30,8 +30,8 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// definitions returns all CRDs as one YAML stream.
-func definitions() (string, error) {
+// readCRDs returns all CRDs as one YAML stream.
+func readCRDs() (string, error) {
 	files, err := filepath.Glob("config/crd/bases/*.yaml")
 	if err != nil {
 		return "", err
@@ -47,10 +47,10 @@ func definitions() (string, error) {
 	return text.String(), nil
 }
 
-// definitionBreaks returns the incompatible changes between two sets of CRDs. Stricter validation is incompatible
+// crdBreaks returns the incompatible changes between two sets of CRDs. Stricter validation is incompatible
 // despite validation ratcheting, because rules on parent fields still run and users create the same objects in
 // other clusters.
-func definitionBreaks(was, is string) ([]string, error) {
+func crdBreaks(was, is string) ([]string, error) {
 	before, old, err := describe(was)
 	if err != nil {
 		return nil, err
@@ -59,7 +59,7 @@ func definitionBreaks(was, is string) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	breaks, err := gone(before, now)
+	breaks, err := listBreaks(before, now)
 	for _, version := range slices.Sorted(maps.Keys(old)) {
 		if schema := current[version]; schema != nil {
 			breaks = append(breaks, schemaBreaks(version, old[version], schema)...)
@@ -79,27 +79,27 @@ func describe(text string) (string, map[string]map[string]any, error) {
 			return "", nil, err
 		}
 		names := crd.Spec.Names
-		tell := func(format string, a ...any) { fmt.Fprintf(&lines, names.Kind+" "+format+"\n", a...) }
-		tell("(%s) scope = %s", crd.Name, crd.Spec.Scope)
+		addLine := func(format string, a ...any) { fmt.Fprintf(&lines, names.Kind+" "+format+"\n", a...) }
+		addLine("(%s) scope = %s", crd.Name, crd.Spec.Scope)
 		for _, short := range names.ShortNames {
-			tell("short name %s", short)
+			addLine("short name %s", short)
 		}
 		for _, category := range names.Categories {
-			tell("category %s", category)
+			addLine("category %s", category)
 		}
 		for label, value := range crd.Labels {
-			tell("label %s = %s", label, value)
+			addLine("label %s = %s", label, value)
 		}
 		for _, version := range crd.Spec.Versions {
 			if !version.Served {
 				continue
 			}
-			tell("%s", version.Name)
+			addLine("%s", version.Name)
 			for _, column := range version.AdditionalPrinterColumns {
-				tell("%s column %s = %s", version.Name, column.Name, column.JSONPath)
+				addLine("%s column %s = %s", version.Name, column.Name, column.JSONPath)
 			}
 			for _, field := range version.SelectableFields {
-				tell("%s selectable field %s", version.Name, field.JSONPath)
+				addLine("%s selectable field %s", version.Name, field.JSONPath)
 			}
 			data, err := json.Marshal(version.Schema.OpenAPIV3Schema)
 			if err != nil {
@@ -132,7 +132,7 @@ func schemaBreaks(path string, was, is map[string]any) []string {
 			fields, _ := current.(map[string]any)
 			properties, _ := old.(map[string]any)
 			for _, name := range slices.Sorted(maps.Keys(properties)) {
-				if field, there := fields[name].(map[string]any); there {
+				if field, found := fields[name].(map[string]any); found {
 					breaks = append(breaks, schemaBreaks(path+"."+name, properties[name].(map[string]any), field)...)
 				} else {
 					broken(".%s was removed", name)
@@ -204,9 +204,9 @@ func added(old, current any) []any {
 // rules returns the CEL expressions of validations, without their messages.
 func rules(validations any) any {
 	list, _ := validations.([]any)
-	asked := make([]any, len(list))
+	expressions := make([]any, len(list))
 	for i, validation := range list {
-		asked[i] = validation.(map[string]any)["rule"]
+		expressions[i] = validation.(map[string]any)["rule"]
 	}
-	return asked
+	return expressions
 }

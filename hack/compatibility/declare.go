@@ -137,9 +137,9 @@ var version = regexp.MustCompile(`^v\d`)
 // name returns a unique import name for p. It prepends parent directory names if the package name is taken or is a
 // version such as v1.
 func (i imports) name(p *types.Package) string {
-	name, folder := p.Name(), path.Dir(p.Path())
+	name, dir := p.Name(), path.Dir(p.Path())
 	for version.MatchString(name) || i[name] != "" && i[name] != p.Path() {
-		name, folder = strings.ReplaceAll(path.Base(folder), "-", "")+name, path.Dir(folder)
+		name, dir = strings.ReplaceAll(path.Base(dir), "-", "")+name, path.Dir(dir)
 	}
 	i[name] = p.Path()
 	return name

@@ -33,20 +33,20 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 )
 
-// is separates the name from the value in a line of a list.
-const is = " = "
+// valueSeparator separates the name from the value in a line of a list.
+const valueSeparator = " = "
 
-// gone returns the entries of a list that were removed or changed. New entries are compatible.
-func gone(before, now string) ([]string, error) {
-	there := map[string]string{}
+// listBreaks returns the entries of a list that were removed or changed. New entries are compatible.
+func listBreaks(before, now string) ([]string, error) {
+	values := map[string]string{}
 	for line := range strings.Lines(now) {
-		name, value, _ := strings.Cut(strings.TrimSpace(line), is)
-		there[name] = value
+		name, value, _ := strings.Cut(strings.TrimSpace(line), valueSeparator)
+		values[name] = value
 	}
 	var breaks []string
 	for line := range strings.Lines(before) {
-		name, value, _ := strings.Cut(strings.TrimSpace(line), is)
-		if current, found := there[name]; !found {
+		name, value, _ := strings.Cut(strings.TrimSpace(line), valueSeparator)
+		if current, found := values[name]; !found {
 			breaks = append(breaks, name+" was removed")
 		} else if current != value {
 			breaks = append(breaks, fmt.Sprintf("%s changed from %q to %q", name, value, current))
@@ -59,7 +59,7 @@ func gone(before, now string) ([]string, error) {
 func lines(all map[string]string) string {
 	var text strings.Builder
 	for _, name := range slices.Sorted(maps.Keys(all)) {
-		text.WriteString(strings.TrimSuffix(name+is+all[name], is) + "\n")
+		text.WriteString(strings.TrimSuffix(name+valueSeparator+all[name], valueSeparator) + "\n")
 	}
 	return text.String()
 }
@@ -106,10 +106,10 @@ func variables() (string, error) {
 
 // variableBreaks returns the variables that were removed or changed, and new required variables in existing files.
 func variableBreaks(before, now string) ([]string, error) {
-	breaks, err := gone(before, now)
+	breaks, err := listBreaks(before, now)
 	for line := range strings.Lines(now) {
 		file, _, _ := strings.Cut(line, " ")
-		if !strings.Contains(line, is) && strings.Contains("\n"+before, "\n"+file+" ") && !strings.Contains("\n"+before, "\n"+strings.TrimSpace(line)) {
+		if !strings.Contains(line, valueSeparator) && strings.Contains("\n"+before, "\n"+file+" ") && !strings.Contains("\n"+before, "\n"+strings.TrimSpace(line)) {
 			breaks = append(breaks, strings.TrimSpace(line)+" is new and has no default")
 		}
 	}

@@ -29,20 +29,20 @@ import (
 )
 
 const (
-	folder = "hack/compatibility"
+	dir = "hack/compatibility"
 	// intended is the file of accepted breaking changes. Each line has a change, as this command prints it, and a
 	// reason.
-	intended = folder + "/intended.txt"
-	// because separates a breaking change from its reason.
-	because = " # "
+	intended = dir + "/intended.txt"
+	// reasonSeparator separates a breaking change from its reason.
+	reasonSeparator = " # "
 )
 
 // kind is a category of public interface, such as flags or metrics.
 type kind struct {
 	// file is the name of the snapshot in released/.
 	file string
-	// hurts describes how a breaking change affects users.
-	hurts string
+	// impact describes how a breaking change affects users.
+	impact string
 	// now returns a snapshot of the working tree.
 	now func() (string, error)
 	// breaks returns the breaking changes between two snapshots.
@@ -53,20 +53,20 @@ func kinds() []kind {
 	a := &api{}
 	return []kind{
 		{"api.txtar", "Go code that imports the package fails to compile or behaves differently", a.declarations, a.breaks},
-		{"crds.yaml", "existing objects and manifests are rejected or change their meaning", definitions, definitionBreaks},
-		{"flags.txt", "existing command lines fail or behave differently", table("flags.md", 2), gone},
-		{"gates.txt", "installations that set the feature gate or rely on its default break", gates, gone},
+		{"crds.yaml", "existing objects and manifests are rejected or change their meaning", readCRDs, crdBreaks},
+		{"flags.txt", "existing command lines fail or behave differently", table("flags.md", 2), listBreaks},
+		{"gates.txt", "installations that set the feature gate or rely on its default break", gates, listBreaks},
 		{"variables.txt", "clusterctl ignores the variable, requires it or uses another default", variables, variableBreaks},
-		{"environment.txt", "the environment variable is ignored", environment, gone},
-		{"metrics.txt", "dashboards and alerts that query the metric get no data", metrics, gone},
-		{"conditions.txt", "scripts and alerts that wait for the condition or reason never see it", table("conditions.md", 1), gone},
-		{"names.txt", "pulling, running or downloading by this name fails", names, gone},
-		{"targets.txt", "scripts that call the make target fail", targets, gone},
+		{"environment.txt", "the environment variable is ignored", environment, listBreaks},
+		{"metrics.txt", "dashboards and alerts that query the metric get no data", metrics, listBreaks},
+		{"conditions.txt", "scripts and alerts that wait for the condition or reason never see it", table("conditions.md", 1), listBreaks},
+		{"names.txt", "pulling, running or downloading by this name fails", names, listBreaks},
+		{"targets.txt", "scripts that call the make target fail", targets, listBreaks},
 	}
 }
 
 func main() {
-	release := flag.Bool("release", false, "save the interfaces of the working tree in "+folder+"/released; use this after a release")
+	release := flag.Bool("release", false, "save the interfaces of the working tree in "+dir+"/released; use this after a release")
 	flag.Parse()
 	if err := run(*release); err != nil {
 		fmt.Fprintln(os.Stderr, "compatibility:", err)
@@ -77,7 +77,7 @@ func main() {
 func run(release bool) error {
 	texts, breaks := map[string]string{}, map[string]string{}
 	for _, k := range kinds() {
-		file := filepath.Join(folder, "released", k.file)
+		file := filepath.Join(dir, "released", k.file)
 		was, err := os.ReadFile(file)
 		if err != nil && !release {
 			return err
@@ -90,18 +90,18 @@ func run(release bool) error {
 			return fmt.Errorf("%s: %w", k.file, err)
 		}
 		for _, what := range found {
-			breaks[strings.Join(strings.Fields(what), " ")] = k.hurts
+			breaks[strings.Join(strings.Fields(what), " ")] = k.impact
 		}
 	}
 	list, err := os.ReadFile(intended)
 	if err != nil {
 		return err
 	}
-	if err := excuse(breaks, string(list)); err != nil {
+	if err := removeIntended(breaks, string(list)); err != nil {
 		return fmt.Errorf("%s: %w", intended, err)
 	}
 	for _, what := range slices.Sorted(maps.Keys(breaks)) {
-		fmt.Fprintf(os.Stderr, "%s%simpact: %s\n", what, because, breaks[what])
+		fmt.Fprintf(os.Stderr, "%s%simpact: %s\n", what, reasonSeparator, breaks[what])
 	}
 	if len(breaks) > 0 {
 		return fmt.Errorf("found breaking changes since the last release; keep the old behavior with a deprecation warning that names the replacement; "+
@@ -118,11 +118,11 @@ func run(release bool) error {
 	return os.WriteFile(intended, nil, 0o644)
 }
 
-// excuse deletes the entries of list from breaks. It returns an error if an entry has no reason or matches no
+// removeIntended deletes the entries of list from breaks. It returns an error if an entry has no reason or matches no
 // breaking change.
-func excuse(breaks map[string]string, list string) error {
+func removeIntended(breaks map[string]string, list string) error {
 	for line := range strings.Lines(list) {
-		what, reason, _ := strings.Cut(strings.TrimSpace(line), because)
+		what, reason, _ := strings.Cut(strings.TrimSpace(line), reasonSeparator)
 		if reason == "" {
 			return fmt.Errorf("%q has no reason: write it after a #", what)
 		}

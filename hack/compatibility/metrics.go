@@ -41,7 +41,7 @@ type metric struct {
 // metrics lists the documented metrics that the code defines. The reference page alone is not enough, because it
 // is not generated and may still list a renamed metric.
 func metrics() (string, error) {
-	told, err := table("metrics.md", 2)()
+	documented, err := table("metrics.md", 2)()
 	if err != nil {
 		return "", err
 	}
@@ -49,7 +49,7 @@ func metrics() (string, error) {
 	if err != nil {
 		return "", err
 	}
-	made, err := madeBy(files)
+	defined, err := metricsInCode(files)
 	if err != nil {
 		return "", err
 	}
@@ -57,17 +57,17 @@ func metrics() (string, error) {
 	if err != nil {
 		return "", err
 	}
-	ofObjects, err := madeOfObjects(configuration)
-	maps.Copy(made, ofObjects)
-	return asMade(told, made), err
+	ofObjects, err := kubeStateMetrics(configuration)
+	maps.Copy(defined, ofObjects)
+	return filterDefined(documented, defined), err
 }
 
-// asMade returns the documented metrics that have a definition, with their types and labels.
-func asMade(told string, made map[string]metric) string {
+// filterDefined returns the documented metrics that have a definition, with their types and labels.
+func filterDefined(documented string, defined map[string]metric) string {
 	all := map[string]string{}
-	for line := range strings.Lines(told) {
-		name, kind, _ := strings.Cut(strings.TrimSpace(line), is)
-		if m, found := made[name[strings.LastIndex(name, " ")+1:]]; found {
+	for line := range strings.Lines(documented) {
+		name, kind, _ := strings.Cut(strings.TrimSpace(line), valueSeparator)
+		if m, found := defined[name[strings.LastIndex(name, " ")+1:]]; found {
 			slices.Sort(m.labels)
 			all[name] = strings.TrimSpace(cmp.Or(m.kind, kind) + " " + strings.Join(m.labels, ", "))
 		}
@@ -75,9 +75,9 @@ func asMade(told string, made map[string]metric) string {
 	return lines(all)
 }
 
-// madeBy returns the metrics that Go files define with the Prometheus client library, by name.
-func madeBy(files []string) (map[string]metric, error) {
-	made, parsed, constants := map[string]metric{}, map[string]*ast.File{}, map[string]string{}
+// metricsInCode returns the metrics that Go files define with the Prometheus client library, by name.
+func metricsInCode(files []string) (map[string]metric, error) {
+	defined, parsed, constants := map[string]metric{}, map[string]*ast.File{}, map[string]string{}
 	for _, name := range files {
 		file, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.SkipObjectResolution)
 		if err != nil {
@@ -101,17 +101,17 @@ func madeBy(files []string) (map[string]metric, error) {
 		}
 		for n := range ast.Preorder(file) {
 			if call, is := n.(*ast.CallExpr); is {
-				if full, m := read(call, text); full != "" {
-					made[full] = m
+				if full, m := parseConstructor(call, text); full != "" {
+					defined[full] = m
 				}
 			}
 		}
 	}
-	return made, nil
+	return defined, nil
 }
 
-// read parses a call to a Prometheus metric constructor. It returns an empty name for any other call.
-func read(call *ast.CallExpr, text func(ast.Expr) string) (name string, m metric) {
+// parseConstructor parses a call to a Prometheus metric constructor. It returns an empty name for any other call.
+func parseConstructor(call *ast.CallExpr, text func(ast.Expr) string) (name string, m metric) {
 	function, is := call.Fun.(*ast.SelectorExpr)
 	if !is || len(call.Args) == 0 {
 		return "", m
@@ -171,8 +171,8 @@ func literal(e ast.Expr) string {
 	return ""
 }
 
-// madeOfObjects returns the metrics that a kube-state-metrics configuration defines, by name.
-func madeOfObjects(configuration []byte) (map[string]metric, error) {
+// kubeStateMetrics returns the metrics that a kube-state-metrics configuration defines, by name.
+func kubeStateMetrics(configuration []byte) (map[string]metric, error) {
 	type labels struct {
 		LabelName      string
 		LabelsFromPath map[string]any
@@ -192,7 +192,7 @@ func madeOfObjects(configuration []byte) (map[string]metric, error) {
 	if err := yaml.Unmarshal(configuration, &c); err != nil {
 		return nil, err
 	}
-	made := map[string]metric{}
+	defined := map[string]metric{}
 	for _, resource := range c.Spec.Resources {
 		for _, one := range resource.Metrics {
 			var m metric
@@ -202,8 +202,8 @@ func madeOfObjects(configuration []byte) (map[string]metric, error) {
 					m.labels = append(m.labels, of.LabelName)
 				}
 			}
-			made[resource.MetricNamePrefix+"_"+one.Name] = m
+			defined[resource.MetricNamePrefix+"_"+one.Name] = m
 		}
 	}
-	return made, nil
+	return defined, nil
 }

@@ -25,9 +25,9 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// TestAProgramOfAUsersCompiles against the module as others see it: without what is internal,
+// TestClientCodeStillCompiles against the module as others see it: without what is internal,
 // and with the versions of all else that it asks for.
-func TestAProgramOfAUsersCompiles(t *testing.T) {
+func TestClientCodeStillCompiles(t *testing.T) {
 	g, dir := NewWithT(t), t.TempDir()
 	root, err := filepath.Abs("../..")
 	g.Expect(err).NotTo(HaveOccurred())

@@ -70,8 +70,8 @@ func run(ctx context.Context) error {
 }
 
 // pack returns the tzdata version and a reproducible zip archive of the zone files.
-func pack(folder fs.FS) (version string, data []byte, err error) {
-	source, err := fs.ReadFile(folder, "tzdata.zi")
+func pack(dir fs.FS) (version string, data []byte, err error) {
+	source, err := fs.ReadFile(dir, "tzdata.zi")
 	if err != nil {
 		return "", nil, err
 	}
@@ -82,7 +82,7 @@ func pack(folder fs.FS) (version string, data []byte, err error) {
 	}
 	var buffer bytes.Buffer
 	archive := zip.NewWriter(&buffer)
-	err = fs.WalkDir(folder, ".", func(name string, entry fs.DirEntry, err error) error {
+	err = fs.WalkDir(dir, ".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil {
 			return err
 		}
@@ -93,7 +93,7 @@ func pack(folder fs.FS) (version string, data []byte, err error) {
 		if entry.IsDir() || name == "localtime" || name == "posixrules" {
 			return nil
 		}
-		zone, err := fs.ReadFile(folder, name)
+		zone, err := fs.ReadFile(dir, name)
 		if err != nil || !bytes.HasPrefix(zone, []byte("TZif")) {
 			return err
 		}

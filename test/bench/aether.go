@@ -32,8 +32,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/nodes"
 )
 
-// soon is the polling interval for measurements that need a resolution of 10 ms.
-const soon = 5 * time.Millisecond
+// finePollInterval is the polling interval for measurements that need a resolution of 10 ms.
+const finePollInterval = 5 * time.Millisecond
 
 // starter is a function that starts a cluster without nodes.
 type starter func(context.Context, controlplane.Options) (*cluster.Cluster, error)
@@ -72,7 +72,7 @@ func startAether(ctx context.Context, start starter, managerArgs []string, names
 	}
 	for _, name := range names {
 		setActivity("waiting for Aether on node %s", name)
-		if err := untilNode(ctx, c.Client, name, "has no taints", isOpen); err != nil {
+		if err := untilNode(ctx, c.Client, name, "has no taints", isUntainted); err != nil {
 			return nil, nil, err
 		}
 	}
@@ -81,7 +81,7 @@ func startAether(ctx context.Context, start starter, managerArgs []string, names
 
 // untilNode waits until a Node exists and meets the condition.
 func untilNode(ctx context.Context, c client.Client, name, what string, condition func(*corev1.Node) bool) error {
-	return until(ctx, soon, "Node "+name+" "+what, func(ctx context.Context) (bool, error) {
+	return until(ctx, finePollInterval, "Node "+name+" "+what, func(ctx context.Context) (bool, error) {
 		node := &corev1.Node{}
 		if err := c.Get(ctx, client.ObjectKey{Name: name}, node); err != nil {
 			return false, client.IgnoreNotFound(err)
@@ -90,5 +90,5 @@ func untilNode(ctx context.Context, c client.Client, name, what string, conditio
 	})
 }
 
-// isOpen reports whether a Node has no taints.
-func isOpen(node *corev1.Node) bool { return len(node.Spec.Taints) == 0 }
+// isUntainted reports whether a Node has no taints.
+func isUntainted(node *corev1.Node) bool { return len(node.Spec.Taints) == 0 }

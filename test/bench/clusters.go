@@ -43,21 +43,21 @@ func installInClusters(ctx context.Context, n int) (_ []row, err error) {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, env.Stop()) }()
-	shares, stop, err := startClusters(ctx, env, n)
+	virtualClusters, stop, err := startClusters(ctx, env, n)
 	if err != nil {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, stop()) }()
 	registered, began := make([]*clusterv1.Cluster, n), time.Now()
 	if err := each(n, "registering Clusters", func(i int) (err error) {
-		registered[i], err = env.Register(ctx, shares[i].name, shares[i].config)
+		registered[i], err = env.Register(ctx, virtualClusters[i].name, virtualClusters[i].config)
 		return err
 	}); err != nil {
 		return nil, err
 	}
 	if err := until(ctx, 100*time.Millisecond, "the manager is connected to all Clusters", func(context.Context) (bool, error) {
 		connected := 0
-		for _, s := range shares {
+		for _, s := range virtualClusters {
 			// The first probe validates the kubeconfig, and the second checks the established connection.
 			if s.probes.Load() >= 2 {
 				connected++
@@ -74,7 +74,7 @@ func installInClusters(ctx context.Context, n int) (_ []row, err error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, s := range shares {
+	for _, s := range virtualClusters {
 		s.requests.Store(0)
 	}
 	installed, err := install(ctx, env, registered)
@@ -86,7 +86,7 @@ func installInClusters(ctx context.Context, n int) (_ []row, err error) {
 		return nil, err
 	}
 	var requests []int64
-	for _, s := range shares {
+	for _, s := range virtualClusters {
 		requests = append(requests, s.requests.Load())
 	}
 	slices.Sort(requests)
@@ -98,16 +98,16 @@ func installInClusters(ctx context.Context, n int) (_ []row, err error) {
 }
 
 // startClusters starts one API server and the given number of virtual clusters on it.
-func startClusters(ctx context.Context, env *environment.Environment, size int) (_ []*share, stop func() error, err error) {
+func startClusters(ctx context.Context, env *environment.Environment, size int) (_ []*virtualCluster, stop func() error, err error) {
 	server, err := controlplane.Start(ctx, controlplane.Options{Name: "clusters", SharedEtcd: env.Management, Out: os.Stderr})
 	if err != nil {
 		return nil, nil, err
 	}
-	var shares []*share
+	var virtualClusters []*virtualCluster
 	play := func() {}
 	stop = func() error {
 		play()
-		return errors.Join(closeAll(shares), server.Stop())
+		return errors.Join(closeAll(virtualClusters), server.Stop())
 	}
 	defer func() {
 		if err != nil {
@@ -122,14 +122,14 @@ func startClusters(ctx context.Context, env *environment.Environment, size int) 
 		return nil, nil, err
 	}
 	for i := range size {
-		s, err := serve(server.Config(), fmt.Sprintf("c%03d", i))
+		s, err := startVirtualCluster(server.Config(), fmt.Sprintf("c%03d", i))
 		if err != nil {
 			return nil, nil, err
 		}
-		shares = append(shares, s)
+		virtualClusters = append(virtualClusters, s)
 	}
-	return shares, stop, each(size, "creating Namespaces", func(i int) error {
-		return c.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: metav1.NamespaceDefault + shares[i].suffix}})
+	return virtualClusters, stop, each(size, "creating Namespaces", func(i int) error {
+		return c.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: metav1.NamespaceDefault + virtualClusters[i].suffix}})
 	})
 }
 

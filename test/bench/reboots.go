@@ -38,10 +38,10 @@ func rebootNodes(ctx context.Context, n int) (_ []row, err error) {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, c.Stop()) }()
-	var told durations
-	// later is the longest time for which Pods were still bound after a reboot was reported. The key is true for
+	var reported durations
+	// boundAfterReport is the longest time for which Pods were still bound after a reboot was reported. The key is true for
 	// the leader's node.
-	later := map[bool]time.Duration{}
+	boundAfterReport := map[bool]time.Duration{}
 	for i := range 2 * n {
 		setActivity("reboot %d of %d", i+1, 2*n)
 		leads := i%2 == 1
@@ -57,19 +57,19 @@ func rebootNodes(ctx context.Context, n int) (_ []row, err error) {
 		if err != nil {
 			return nil, err
 		}
-		told = append(told, boot.Told)
-		later[leads] = max(later[leads], boot.Bound-boot.Told)
+		reported = append(reported, boot.Told)
+		boundAfterReport[leads] = max(boundAfterReport[leads], boot.Bound-boot.Told)
 	}
 	return []row{
-		told.medianRow("Time until the kubelet reports a reboot"),
-		{"Last Pod bound after that report, on the standby guard's Node", formatDuration(later[false]), fmt.Sprintf("Maximum of %d", n)},
-		{"Last Pod bound after that report, on the leading guard's Node", formatDuration(later[true]), fmt.Sprintf("Maximum of %d", n)},
+		reported.medianRow("Time until the kubelet reports a reboot"),
+		{"Last Pod bound after that report, on the standby guard's Node", formatDuration(boundAfterReport[false]), fmt.Sprintf("Maximum of %d", n)},
+		{"Last Pod bound after that report, on the leading guard's Node", formatDuration(boundAfterReport[true]), fmt.Sprintf("Maximum of %d", n)},
 	}, nil
 }
 
 // guardWithStandby waits until both guard replicas are Ready and returns the leader's Pod.
 func guardWithStandby(ctx context.Context, c client.Client) (leader *corev1.Pod, err error) {
-	err = until(ctx, soon, "both guard replicas are Ready", func(ctx context.Context) (bool, error) {
+	err = until(ctx, finePollInterval, "both guard replicas are Ready", func(ctx context.Context) (bool, error) {
 		guards := &appsv1.Deployment{}
 		if err := c.Get(ctx, client.ObjectKey{Namespace: agent.Namespace, Name: agent.GuardName}, guards); err != nil {
 			return false, err

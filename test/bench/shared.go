@@ -54,7 +54,7 @@ func editSharedSchedule(ctx context.Context, n int) (_ []row, err error) {
 	}); err != nil {
 		return nil, err
 	}
-	if err := untilAll(ctx, env, "ScheduledMachines have a complete status", atRest); err != nil {
+	if err := untilAll(ctx, env, "ScheduledMachines have a complete status", hasCompleteStatus); err != nil {
 		return nil, err
 	}
 
@@ -64,7 +64,7 @@ func editSharedSchedule(ctx context.Context, n int) (_ []row, err error) {
 		return nil, err
 	}
 	if err := untilAll(ctx, env, "ScheduledMachines report the new schedule", func(sm *v1alpha1.ScheduledMachine) bool {
-		return knowsEdge(sm) && sm.Status.NextActivation.Time.Equal(opens)
+		return hasNextActivation(sm) && sm.Status.NextActivation.Time.Equal(opens)
 	}); err != nil {
 		return nil, err
 	}

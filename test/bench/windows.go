@@ -48,25 +48,25 @@ func openWindows(ctx context.Context, n int) (_ []row, err error) {
 		return nil, err
 	}
 	// Leave the manager time to reconcile all ScheduledMachines before the windows open, even on a slow host.
-	edge := time.Now().Add(30*time.Second + time.Duration(n)*100*time.Millisecond).Truncate(time.Minute).Add(time.Minute)
+	opensAt := time.Now().Add(30*time.Second + time.Duration(n)*100*time.Millisecond).Truncate(time.Minute).Add(time.Minute)
 	if err := each(n, "creating ScheduledMachines", func(i int) error {
 		sm := environment.ScheduledMachine("bench", fmt.Sprintf("other-%d", i))
 		if i%5 == 0 {
 			sm.Name, sm.Spec.Priority = fmt.Sprintf("%s-%d", urgent, i), ptr.To[int32](255)
 		}
-		sm.Spec.Schedule = environment.Window(edge, edge.Add(time.Hour))
+		sm.Spec.Schedule = environment.Window(opensAt, opensAt.Add(time.Hour))
 		return env.Client.Create(ctx, sm)
 	}); err != nil {
 		return nil, err
 	}
-	if err := untilAll(ctx, env, "ScheduledMachines have a complete status", atRest); err != nil {
+	if err := untilAll(ctx, env, "ScheduledMachines have a complete status", hasCompleteStatus); err != nil {
 		return nil, err
 	}
-	if !time.Now().Before(edge) {
+	if !time.Now().Before(opensAt) {
 		return nil, errors.New("the windows opened before the manager had reconciled all ScheduledMachines; retry when this host is less busy")
 	}
 	if err := until(ctx, time.Second, "all Machines exist", func(ctx context.Context) (bool, error) {
-		if wait := time.Until(edge); wait > 0 {
+		if wait := time.Until(opensAt); wait > 0 {
 			setActivity("the windows open in %.0f s", wait.Seconds())
 			return false, nil
 		}
@@ -85,7 +85,7 @@ func openWindows(ctx context.Context, n int) (_ []row, err error) {
 	}
 	var first, last time.Duration
 	for _, e := range created {
-		took := e.Answered.Sub(edge)
+		took := e.Answered.Sub(opensAt)
 		last = max(last, took)
 		if strings.HasPrefix(e.Name, urgent) {
 			first = max(first, took)
@@ -97,11 +97,11 @@ func openWindows(ctx context.Context, n int) (_ []row, err error) {
 	}, nil
 }
 
-func knowsEdge(sm *v1alpha1.ScheduledMachine) bool { return sm.Status.NextActivation != nil }
+func hasNextActivation(sm *v1alpha1.ScheduledMachine) bool { return sm.Status.NextActivation != nil }
 
-// atRest reports whether the controllers have written the complete status of a new ScheduledMachine.
-func atRest(sm *v1alpha1.ScheduledMachine) bool {
-	return knowsEdge(sm) && conditions.IsTrue(sm, v1alpha1.ObjectsValidCondition) && conditions.Has(sm, v1alpha1.NodeTaintedCondition)
+// hasCompleteStatus reports whether the controllers have written the complete status of a new ScheduledMachine.
+func hasCompleteStatus(sm *v1alpha1.ScheduledMachine) bool {
+	return hasNextActivation(sm) && conditions.IsTrue(sm, v1alpha1.ObjectsValidCondition) && conditions.Has(sm, v1alpha1.NodeTaintedCondition)
 }
 
 // untilAll waits until all ScheduledMachines meet the condition.

@@ -44,7 +44,7 @@ var _ clock.PassiveClock = &Clock{}
 func (c *Clock) Jump(to time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if at := time.Now(); c.of(at).Before(to) {
+	if at := time.Now(); c.atRealTime(at).Before(to) {
 		c.set(at, to)
 	}
 }
@@ -80,10 +80,10 @@ func (c *Clock) Since(t time.Time) time.Duration { return c.Now().Sub(t) }
 func (c *Clock) Of(real time.Time) time.Time {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.of(real)
+	return c.atRealTime(real)
 }
 
-func (c *Clock) of(real time.Time) time.Time {
+func (c *Clock) atRealTime(real time.Time) time.Time {
 	for _, j := range slices.Backward(c.jumps) {
 		if !real.Before(j.at) {
 			return real.Add(j.offset)
@@ -113,7 +113,7 @@ func (t *timer) Reset(d time.Duration) bool {
 		t.clock.timers = map[*timer]struct{}{}
 	}
 	t.clock.timers[t] = struct{}{}
-	t.due = t.clock.of(time.Now()).Add(d)
+	t.due = t.clock.atRealTime(time.Now()).Add(d)
 	return t.Timer.Reset(d)
 }
 

@@ -25,15 +25,15 @@ import (
 // coreLog is the path of the log of Cluster API's core manager in the most recently started environment.
 var coreLog string
 
-// coreTail is the maximum number of log lines that HearCore returns.
-const coreTail = 200
+// maxCoreLogLines is the maximum number of log lines that HearCore returns.
+const maxCoreLogLines = 200
 
 // HearCore returns a function that reads the last lines that Cluster API's core manager has logged about the test
 // namespace since this call. They often explain a timeout, and the log is deleted when the manager stops.
-func HearCore() (said func() string) {
-	var begun int64 // Stays 0 if the core manager has not started yet.
+func HearCore() (tail func() string) {
+	var offset int64 // Stays 0 if the core manager has not started yet.
 	if log, err := os.Stat(coreLog); err == nil {
-		begun = log.Size()
+		offset = log.Size()
 	}
 	return func() string {
 		log, err := os.Open(coreLog)
@@ -41,14 +41,14 @@ func HearCore() (said func() string) {
 			return ""
 		}
 		defer func() { _ = log.Close() }()
-		_, _ = log.Seek(begun, io.SeekStart)
-		said, _ := io.ReadAll(log) // The log is only a diagnostic aid, so ignore read errors.
-		var ours []string
-		for line := range strings.Lines(string(said)) {
+		_, _ = log.Seek(offset, io.SeekStart)
+		tail, _ := io.ReadAll(log) // The log is only a diagnostic aid, so ignore read errors.
+		var lines []string
+		for line := range strings.Lines(string(tail)) {
 			if strings.Contains(line, Namespace) {
-				ours = append(ours, line)
+				lines = append(lines, line)
 			}
 		}
-		return strings.Join(ours[max(len(ours)-coreTail, 0):], "")
+		return strings.Join(lines[max(len(lines)-maxCoreLogLines, 0):], "")
 	}
 }

@@ -101,9 +101,9 @@ type Environment struct {
 
 	ctx     context.Context
 	options Options
-	// only restricts this environment's controllers to one namespace. If it is empty, they watch all namespaces.
-	only  string
-	stops stops.Stack
+	// watchNamespace restricts this environment's controllers to one namespace. If it is empty, they watch all namespaces.
+	watchNamespace string
+	stops          stops.Stack
 }
 
 // Start starts a management cluster, which runs until Stop is called or ctx is done.
@@ -126,7 +126,7 @@ func Start(ctx context.Context, options Options) (_ *Environment, err error) {
 			return nil, err
 		}
 	}
-	if invitation, err := invited(options); err != nil {
+	if invitation, err := requestSharedCluster(options); err != nil {
 		return nil, err
 	} else if invitation != nil {
 		return e, e.join(ctx, *invitation)
@@ -262,7 +262,7 @@ func (e *Environment) installAPI(ctx context.Context) error {
 	if err := e.ensureNamespace(ctx, config.Namespace); err != nil {
 		return err
 	}
-	if err := e.installRights(ctx); err != nil {
+	if err := e.installRBAC(ctx); err != nil {
 		return err
 	}
 	if e.options.WithoutRules {

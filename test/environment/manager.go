@@ -60,7 +60,7 @@ func (e *Environment) StartManager(options ManagerOptions) (stop func() error, e
 	}
 	name := fmt.Sprintf("%s-%d", ManagerAgent, managers.Add(1))
 	cfg.UserAgent = name
-	managerOptions := controllers.ManagerOptions(name, e.only, 10*time.Minute)
+	managerOptions := controllers.ManagerOptions(name, e.watchNamespace, 10*time.Minute)
 	managerOptions.Metrics = metricsserver.Options{BindAddress: "0"}
 	mgr, err := ctrl.NewManager(cfg, managerOptions)
 	if err != nil {
@@ -158,7 +158,7 @@ func (e *Environment) StartProgram(ctx context.Context, path string, cfg *rest.C
 	}
 	p, err := process.Start(ctx, process.Spec{
 		Name: "manager", Path: path, LogDir: dir.Path(),
-		Args: append([]string{"--kubeconfig", file, "--health-addr=127.0.0.1:0", "--diagnostics-address=0", "--namespace=" + e.only}, args...),
+		Args: append([]string{"--kubeconfig", file, "--health-addr=127.0.0.1:0", "--diagnostics-address=0", "--namespace=" + e.watchNamespace}, args...),
 	})
 	if err != nil {
 		return nil, errors.Join(err, dir.Close())

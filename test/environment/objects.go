@@ -108,12 +108,12 @@ func ParseTaint(text string) corev1.Taint {
 	return corev1.Taint{Key: key, Value: value, Effect: corev1.TaintEffect(effect)}
 }
 
-// patience allows enough retries to update an object that controllers write frequently.
-var patience = wait.Backoff{Duration: 20 * time.Millisecond, Jitter: 1, Factor: 1, Steps: 250}
+// conflictBackoff allows enough retries to update an object that controllers write frequently.
+var conflictBackoff = wait.Backoff{Duration: 20 * time.Millisecond, Jitter: 1, Factor: 1, Steps: 250}
 
 // Edit reads an object, applies the change and updates it, retrying on conflicts.
 func Edit[T client.Object](ctx context.Context, c client.Client, o T, change func(T)) error {
-	return retry.RetryOnConflict(patience, func() error {
+	return retry.RetryOnConflict(conflictBackoff, func() error {
 		if err := c.Get(ctx, client.ObjectKeyFromObject(o), o); err != nil {
 			return err
 		}

@@ -45,9 +45,9 @@ func (e *Environment) ManagerConfig() (*rest.Config, error) {
 	return e.Management.ConfigFor(managerUser, "system:serviceaccounts", "system:serviceaccounts:"+config.Namespace, "system:authenticated")
 }
 
-// installRights creates the ServiceAccount and RBAC objects of config/default, and a role for the host provider's
+// installRBAC creates the ServiceAccount and RBAC objects of config/default, and a role for the host provider's
 // kinds.
-func (e *Environment) installRights(ctx context.Context) error {
+func (e *Environment) installRBAC(ctx context.Context) error {
 	objects, err := Rendered("config/default")
 	if err != nil {
 		return err
@@ -88,17 +88,17 @@ func bind(ctx context.Context, c client.Client, role, user string) error {
 }
 
 // Rendered returns the output of `kustomize build` for a directory. A relative path starts at the repository root.
-func Rendered(folder string) ([]*unstructured.Unstructured, error) {
-	if !filepath.IsAbs(folder) {
+func Rendered(dir string) ([]*unstructured.Unstructured, error) {
+	if !filepath.IsAbs(dir) {
 		root, err := binaries.Repository()
 		if err != nil {
 			return nil, err
 		}
-		folder = filepath.Join(root, folder)
+		dir = filepath.Join(root, dir)
 	}
-	rendered, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(filesys.MakeFsOnDisk(), folder)
+	rendered, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(filesys.MakeFsOnDisk(), dir)
 	if err != nil {
-		return nil, fmt.Errorf("rendering %s: %w", folder, err)
+		return nil, fmt.Errorf("rendering %s: %w", dir, err)
 	}
 	var objects []*unstructured.Unstructured
 	for _, r := range rendered.Resources() {
@@ -136,18 +136,18 @@ func GrantManagerRole(ctx context.Context, c client.Client, user string) error {
 // HostRole returns a ClusterRole that gives the manager access to the host provider's kinds. It follows the
 // documented procedure for adding a provider.
 func HostRole() *rbacv1.ClusterRole {
-	made := []string{"get", "list", "watch", "create", "delete"}
-	cloned := []string{"get", "patch", "delete"}
+	childVerbs := []string{"get", "list", "watch", "create", "delete"}
+	templateVerbs := []string{"get", "patch", "delete"}
 	rule := func(group string, verbs []string, resources ...string) rbacv1.PolicyRule {
 		return rbacv1.PolicyRule{APIGroups: []string{group + ".cluster.x-k8s.io"}, Resources: resources, Verbs: verbs}
 	}
 	return &rbacv1.ClusterRole{
 		ObjectMeta: metav1.ObjectMeta{Name: "host-provider", Labels: map[string]string{aggregatedLabel: "true"}},
 		Rules: []rbacv1.PolicyRule{
-			rule("infrastructure", made, "hostmachines"),
-			rule("bootstrap", made, "hostconfigs"),
-			rule("infrastructure", cloned, "hostmachinetemplates"),
-			rule("bootstrap", cloned, "hostconfigtemplates"),
+			rule("infrastructure", childVerbs, "hostmachines"),
+			rule("bootstrap", childVerbs, "hostconfigs"),
+			rule("infrastructure", templateVerbs, "hostmachinetemplates"),
+			rule("bootstrap", templateVerbs, "hostconfigtemplates"),
 		},
 	}
 }

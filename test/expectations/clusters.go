@@ -32,7 +32,7 @@ import (
 
 // StartManagers runs this provider's manager until the environment stops. The returned function stops the manager,
 // calls its arguments, and starts a new manager.
-func StartManagers(env *environment.Environment, options environment.ManagerOptions) (restart func(meanwhile ...func())) {
+func StartManagers(env *environment.Environment, options environment.ManagerOptions) (restart func(whileStopped ...func())) {
 	GinkgoHelper()
 	var stop func() error
 	start := func() {
@@ -42,11 +42,11 @@ func StartManagers(env *environment.Environment, options environment.ManagerOpti
 		Expect(err).NotTo(HaveOccurred())
 	}
 	start()
-	return func(meanwhile ...func()) {
+	return func(whileStopped ...func()) {
 		GinkgoHelper()
 		Expect(stop()).To(Succeed())
 		defer start() // Later specs need a manager even if this one fails.
-		for _, do := range meanwhile {
+		for _, do := range whileStopped {
 			do()
 		}
 	}

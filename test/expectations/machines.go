@@ -57,19 +57,19 @@ func BeIn(phase v1alpha1.Phase) types.GomegaMatcher {
 // Made returns a function that lists the kinds of a ScheduledMachine's existing child objects, sorted.
 func Made(ctx context.Context, c client.Client, sm client.Object) func(Gomega) []string {
 	return func(g Gomega) []string {
-		made := []string{}
+		kinds := []string{}
 		for kind, o := range map[string]client.Object{
 			"Machine": &clusterv1.Machine{}, "HostMachine": &infrav1.HostMachine{}, "HostConfig": &hostbootstrapv1.HostConfig{},
 		} {
 			switch err := c.Get(ctx, client.ObjectKeyFromObject(sm), o); {
 			case err == nil:
-				made = append(made, kind)
+				kinds = append(kinds, kind)
 			case !apierrors.IsNotFound(err):
 				g.Expect(err).NotTo(HaveOccurred())
 			}
 		}
-		slices.Sort(made)
-		return made
+		slices.Sort(kinds)
+		return kinds
 	}
 }
 
@@ -77,14 +77,14 @@ func Made(ctx context.Context, c client.Client, sm client.Object) func(Gomega) [
 // then assert that something did not happen, without sleeping.
 func Look(ctx context.Context, c client.Client, sm *v1alpha1.ScheduledMachine) {
 	GinkgoHelper()
-	looks := map[string]float64{"scheduledmachine": 0, "nodetaints": 0}
-	for controller := range looks {
-		looks[controller] = Metric("controller_runtime_reconcile_total", controller)(Default)
+	reconciles := map[string]float64{"scheduledmachine": 0, "nodetaints": 0}
+	for controller := range reconciles {
+		reconciles[controller] = Metric("controller_runtime_reconcile_total", controller)(Default)
 	}
 	Edit(ctx, c, sm, func(sm *v1alpha1.ScheduledMachine) {
 		metav1.SetMetaDataAnnotation(&sm.ObjectMeta, "test/look", time.Now().String())
 	})
-	for controller, before := range looks {
+	for controller, before := range reconciles {
 		Eventually(Metric("controller_runtime_reconcile_total", controller)).Should(BeNumerically(">", before))
 	}
 	Eventually(Metric("controller_runtime_active_workers")).Should(BeZero())
@@ -132,9 +132,9 @@ func Proxy(target *rest.Config) *fault.Proxy {
 // permissions.
 func ManagerProxy(env *environment.Environment) *fault.Proxy {
 	GinkgoHelper()
-	rights, err := env.ManagerConfig()
+	config, err := env.ManagerConfig()
 	Expect(err).NotTo(HaveOccurred())
-	return Proxy(rights)
+	return Proxy(config)
 }
 
 // AddProxiedWorkload starts a workload cluster whose kubeconfig Secret points to a fault-injection proxy. Only the

@@ -37,8 +37,8 @@ import (
 // BeGone matches a NotFound error.
 var BeGone = Satisfy(apierrors.IsNotFound)
 
-// scheduled maps the key of each ScheduledMachine passed to Create to the spec that created it.
-var scheduled sync.Map
+// creatorSpecs maps the key of each ScheduledMachine passed to Create to the spec that created it.
+var creatorSpecs sync.Map
 
 // Create creates an object and deletes it after the spec, without waiting for the deletion to finish. It fails if
 // two specs use the same ScheduledMachine name, because the first object may still be terminating when the second
@@ -50,7 +50,7 @@ func Create[T client.Object](ctx context.Context, c client.Client, o T, changes 
 	}
 	if _, is := any(o).(*v1alpha1.ScheduledMachine); is {
 		spec := CurrentSpecReport().FullText()
-		by, _ := scheduled.LoadOrStore(client.ObjectKeyFromObject(o), spec)
+		by, _ := creatorSpecs.LoadOrStore(client.ObjectKeyFromObject(o), spec)
 		Expect(by).To(Equal(spec), "two specs create ScheduledMachine %s; rename it in one of them", o.GetName())
 	}
 	Expect(c.Create(ctx, o)).To(Succeed())
@@ -84,10 +84,10 @@ func Delete(ctx context.Context, c client.Client, o client.Object, options ...cl
 func Gone(ctx context.Context, c client.Client, o client.Object) func(Gomega) bool {
 	uid := o.GetUID()
 	return func(g Gomega) bool {
-		there := o.DeepCopyObject().(client.Object)
-		err := c.Get(ctx, client.ObjectKeyFromObject(o), there)
+		current := o.DeepCopyObject().(client.Object)
+		err := c.Get(ctx, client.ObjectKeyFromObject(o), current)
 		g.Expect(client.IgnoreNotFound(err)).To(Succeed())
-		return err != nil || uid != "" && there.GetUID() != uid
+		return err != nil || uid != "" && current.GetUID() != uid
 	}
 }
 

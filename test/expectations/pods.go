@@ -32,7 +32,7 @@ import (
 // RunPods simulates the scheduler and kubelets for Aether's Pods until ctx is done. It binds DaemonSet Pods to
 // their target Node and other Pods to defaultNode, marks a Pod Ready if starts returns true, and removes
 // terminating Pods.
-func RunPods(ctx context.Context, c client.WithWatch, home string, starts func(*corev1.Pod) bool) {
+func RunPods(ctx context.Context, c client.WithWatch, defaultNode string, starts func(*corev1.Pod) bool) {
 	// Restart the watch when it ends, for example after an API server outage.
 	go wait.UntilWithContext(ctx, func(ctx context.Context) {
 		pods, err := c.Watch(ctx, &corev1.PodList{}, client.InNamespace(agent.Namespace))
@@ -41,21 +41,21 @@ func RunPods(ctx context.Context, c client.WithWatch, home string, starts func(*
 		}
 		for event := range pods.ResultChan() {
 			if pod, ok := event.Object.(*corev1.Pod); ok && event.Type != watch.Deleted {
-				runPod(ctx, c, pod, home, starts)
+				runPod(ctx, c, pod, defaultNode, starts)
 			}
 		}
 	}, 100*time.Millisecond)
 }
 
-func runPod(ctx context.Context, c client.Client, pod *corev1.Pod, home string, starts func(*corev1.Pod) bool) {
+func runPod(ctx context.Context, c client.Client, pod *corev1.Pod, defaultNode string, starts func(*corev1.Pod) bool) {
 	switch {
 	case pod.DeletionTimestamp != nil:
 		_ = c.Delete(ctx, pod, client.GracePeriodSeconds(0))
 	case pod.Spec.NodeName == "":
 		if owner := metav1.GetControllerOf(pod); owner != nil && owner.Kind == "DaemonSet" {
-			home = pod.Spec.Affinity.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution.NodeSelectorTerms[0].MatchFields[0].Values[0]
+			defaultNode = pod.Spec.Affinity.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution.NodeSelectorTerms[0].MatchFields[0].Values[0]
 		}
-		_ = c.SubResource("binding").Create(ctx, pod, &corev1.Binding{Target: corev1.ObjectReference{Kind: "Node", Name: home}})
+		_ = c.SubResource("binding").Create(ctx, pod, &corev1.Binding{Target: corev1.ObjectReference{Kind: "Node", Name: defaultNode}})
 	case pod.Status.Phase != corev1.PodRunning && starts(pod):
 		before := client.MergeFrom(pod.DeepCopy())
 		pod.Status.Phase = corev1.PodRunning

@@ -43,9 +43,9 @@ import (
 // Thorough labels slow specs that faster tests mostly cover. `make test` skips them and `make test-all` runs them.
 var Thorough = Label("thorough")
 
-// specs is the environment variable in which make passes a label filter. It replaces -ginkgo.label-filter, which
+// labelFilterVariable is the environment variable in which make passes a label filter. It replaces -ginkgo.label-filter, which
 // test binaries without Ginkgo reject. If it is unset, all specs run.
-const specs = "SPECS"
+const labelFilterVariable = "SPECS"
 
 // Run runs the specs of a package. At the end, it prints each failure with a command that reruns the spec.
 func Run(t *testing.T, name string) {
@@ -63,23 +63,23 @@ func Run(t *testing.T, name string) {
 	suite, reporter := GinkgoConfiguration()
 	reporter.NoColor = true // go test captures the output, which is often read outside a terminal.
 	if suite.LabelFilter == "" && len(suite.FocusStrings) == 0 {
-		suite.LabelFilter = os.Getenv(specs)
+		suite.LabelFilter = os.Getenv(labelFilterVariable)
 	}
-	var coreSaid func() string
-	BeforeEach(func() { coreSaid = environment.HearCore() })
+	var readCoreLog func() string
+	BeforeEach(func() { readCoreLog = environment.HearCore() })
 	AfterEach(func() {
 		if !CurrentSpecReport().Failed() {
 			return
 		}
-		if said := coreSaid(); said != "" {
-			GinkgoWriter.Printf("Cluster API's log during this spec:\n%s", said)
+		if log := readCoreLog(); log != "" {
+			GinkgoWriter.Printf("Cluster API's log during this spec:\n%s", log)
 		}
 	})
 	var failed []string
 	ReportAfterSuite("summarizes failures", func(report Report) {
 		for _, spec := range report.SpecReports {
 			if spec.Failed() {
-				failed = append(failed, retell(report.SuitePath, spec))
+				failed = append(failed, failureSummary(report.SuitePath, spec))
 			}
 		}
 	})
@@ -89,10 +89,10 @@ func Run(t *testing.T, name string) {
 	}
 }
 
-// retell returns a spec's failure message and location, and a command that reruns the spec.
-func retell(folder string, spec SpecReport) string {
+// failureSummary returns a spec's failure message and location, and a command that reruns the spec.
+func failureSummary(dir string, spec SpecReport) string {
 	text := fmt.Sprintf("%s\n%s\n%s\n", spec.FullText(), spec.FailureMessage(), spec.FailureLocation())
-	command := "go test ./" + folder[strings.LastIndex(folder, "/test/")+1:]
+	command := "go test ./" + dir[strings.LastIndex(dir, "/test/")+1:]
 	if spec.LeafNodeText != "" {
 		command += fmt.Sprintf(" -ginkgo.focus='%s'", strings.ReplaceAll(regexp.QuoteMeta(spec.LeafNodeText), "'", "."))
 	}
@@ -101,7 +101,7 @@ func retell(folder string, spec SpecReport) string {
 
 // Lasting returns a context for servers that outlive the Ginkgo node that starts them, such as BeforeSuite. Until
 // detach is called, interrupting the node cancels the context, so that startup can clean up after Ctrl-C.
-func Lasting(node SpecContext) (ctx context.Context, begun func() bool) {
+func Lasting(node SpecContext) (ctx context.Context, detach func() bool) {
 	ctx, cancel := context.WithCancel(context.Background())
 	DeferCleanup(cancel)
 	return ctx, context.AfterFunc(node, cancel)

@@ -64,9 +64,9 @@ func WarnedClient(config *rest.Config) (client.WithWatch, *Warnings) {
 }
 
 // Rendered returns the output of `kustomize build` for a directory. A relative path starts at the repository root.
-func Rendered(folder string) []*unstructured.Unstructured {
+func Rendered(dir string) []*unstructured.Unstructured {
 	GinkgoHelper()
-	objects, err := environment.Rendered(folder)
+	objects, err := environment.Rendered(dir)
 	Expect(err).NotTo(HaveOccurred())
 	return objects
 }

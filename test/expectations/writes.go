@@ -41,10 +41,10 @@ func Us(e controlplane.AuditEvent) bool {
 
 // Writes returns a client's successful writes to an object from the audit log, oldest first. resource is a plural
 // such as "nodes". If o has no name, it selects all objects in its namespace.
-func Writes(cp *controlplane.ControlPlane, who Who, resource string, o client.ObjectKey) []controlplane.AuditEvent {
+func Writes(cp *controlplane.ControlPlane, filter Who, resource string, o client.ObjectKey) []controlplane.AuditEvent {
 	GinkgoHelper()
 	events, err := cp.Audit(func(e controlplane.AuditEvent) bool {
-		return e.Write() && e.Code < 300 && e.Resource == resource && e.Namespace == o.Namespace && (o.Name == "" || e.Name == o.Name) && who(e)
+		return e.Write() && e.Code < 300 && e.Resource == resource && e.Namespace == o.Namespace && (o.Name == "" || e.Name == o.Name) && filter(e)
 	})
 	Expect(err).NotTo(HaveOccurred())
 	return events
@@ -52,7 +52,7 @@ func Writes(cp *controlplane.ControlPlane, who Who, resource string, o client.Ob
 
 // ExpectQuiet waits for a period without writes, and fails if there is none. It tolerates writes that were already
 // in progress.
-func ExpectQuiet(while time.Duration, writes func() []controlplane.AuditEvent) {
+func ExpectQuiet(period time.Duration, writes func() []controlplane.AuditEvent) {
 	GinkgoHelper()
 	before, since := writes(), time.Now()
 	Eventually(func() time.Duration {
@@ -60,7 +60,7 @@ func ExpectQuiet(while time.Duration, writes func() []controlplane.AuditEvent) {
 			before, since = now, time.Now()
 		}
 		return time.Since(since)
-	}).WithTimeout(6*while).Should(BeNumerically(">=", while), func() string {
+	}).WithTimeout(6*period).Should(BeNumerically(">=", period), func() string {
 		last := before[len(before)-1]
 		return fmt.Sprintf("writes did not stop; the last one was %s of %s %s", last.Verb, last.Resource, last.Name)
 	})

@@ -47,7 +47,7 @@ const Workload = "my-cluster"
 // ServeMachines waits until Cluster API is installed, creates the Cluster named by Workload, and calls ready.
 // Until ctx is done, it then provisions the Cluster's Machines as real nodes that join with kubeadm.
 func (c *Cluster) ServeMachines(ctx context.Context, ready func()) (err error) {
-	if err := c.untilInstalled(ctx); err != nil {
+	if err := c.waitForClusterAPI(ctx); err != nil {
 		return err
 	}
 	workload, err := controlplane.Start(ctx, controlplane.Options{
@@ -64,7 +64,7 @@ func (c *Cluster) ServeMachines(ctx context.Context, ready func()) (err error) {
 	if err := crds.Install(ctx, c.Config(), kinds...); err != nil {
 		return err
 	}
-	for _, o := range append(bootstrapRights(), environment.HostRole()) {
+	for _, o := range append(bootstrapRBAC(), environment.HostRole()) {
 		if err := c.Client.Create(ctx, o); err != nil && !apierrors.IsAlreadyExists(err) {
 			return fmt.Errorf("granting access to the host provider's kinds: %w", err)
 		}
@@ -82,9 +82,9 @@ func (c *Cluster) ServeMachines(ctx context.Context, ready func()) (err error) {
 	return mgr.Start(ctx)
 }
 
-// bootstrapRights returns RBAC objects that let the kubeadm bootstrap provider read the version of a
+// bootstrapRBAC returns RBAC objects that let the kubeadm bootstrap provider read the version of a
 // HostControlPlane. By default, it can only read KubeadmControlPlanes.
-func bootstrapRights() []client.Object {
+func bootstrapRBAC() []client.Object {
 	meta := metav1.ObjectMeta{Name: "host-control-planes"}
 	return []client.Object{
 		&rbacv1.ClusterRole{ObjectMeta: meta, Rules: []rbacv1.PolicyRule{{
@@ -98,9 +98,9 @@ func bootstrapRights() []client.Object {
 	}
 }
 
-// untilInstalled waits until Cluster API's webhook rejects an invalid Cluster. Waiting for the CRDs is not enough,
+// waitForClusterAPI waits until Cluster API's webhook rejects an invalid Cluster. Waiting for the CRDs is not enough,
 // because the webhooks are installed later.
-func (c *Cluster) untilInstalled(ctx context.Context) error {
+func (c *Cluster) waitForClusterAPI(ctx context.Context) error {
 	return wait.PollUntilContextCancel(ctx, time.Second, true, func(ctx context.Context) (bool, error) {
 		probe := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "probe"}}
 		probe.Spec.InfrastructureRef = clusterv1.ContractVersionedObjectReference{APIGroup: infrav1.GroupVersion.Group, Kind: "HostCluster", Name: probe.Name}

@@ -92,7 +92,7 @@ func Write(ctx context.Context, c client.Client, node string, pause time.Duratio
 // Left returns the rival's taints on a Node as a map from key to value.
 func Left(node *corev1.Node) map[string]string {
 	left := map[string]string{}
-	for _, t := range theirs(node) {
+	for _, t := range rivalTaints(node) {
 		left[t.Key] = t.Value
 	}
 	return left
@@ -106,7 +106,7 @@ func Compare(before, after *corev1.Node) (rival bool, err error) {
 	case rival && !equality.Semantic.DeepEqual(Others(before), Others(after)):
 		return rival, fmt.Errorf("the rival changed another writer's taints in resourceVersion %s: from %v to %v",
 			after.ResourceVersion, before.Spec.Taints, after.Spec.Taints)
-	case !rival && !equality.Semantic.DeepEqual(theirs(before), theirs(after)):
+	case !rival && !equality.Semantic.DeepEqual(rivalTaints(before), rivalTaints(after)):
 		return rival, fmt.Errorf("another writer changed the rival's taints in resourceVersion %s: from %v to %v",
 			after.ResourceVersion, before.Spec.Taints, after.Spec.Taints)
 	}
@@ -118,17 +118,17 @@ func Others(node *corev1.Node) []corev1.Taint {
 	return slices.DeleteFunc(slices.Clone(node.Spec.Taints), func(t corev1.Taint) bool { return strings.HasPrefix(t.Key, prefix) })
 }
 
-func theirs(node *corev1.Node) []corev1.Taint {
+func rivalTaints(node *corev1.Node) []corev1.Taint {
 	return slices.DeleteFunc(slices.Clone(node.Spec.Taints), func(t corev1.Taint) bool { return !strings.HasPrefix(t.Key, prefix) })
 }
 
 // Watch calls handle synchronously for every version of a Node after node's resourceVersion, or from its creation
 // if that is empty. It runs until stop is called or ctx is done. stop returns an error if a version may have been
 // missed.
-func Watch(ctx context.Context, c client.WithWatch, node *corev1.Node, see func(*corev1.Node)) (stop func() error, err error) {
+func Watch(ctx context.Context, c client.WithWatch, node *corev1.Node, handle func(*corev1.Node)) (stop func() error, err error) {
 	return versions.Watch(ctx, c, &corev1.NodeList{}, node.ResourceVersion, func(event watch.Event) {
 		if n, ok := event.Object.(*corev1.Node); ok && event.Type != watch.Deleted {
-			see(n)
+			handle(n)
 		}
 	}, client.MatchingFields{"metadata.name": node.Name})
 }

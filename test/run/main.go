@@ -53,10 +53,10 @@ func main() {
 
 func run(ctx context.Context, args []string) (err error) {
 	environ := append(os.Environ(), binaries.Prepared+"=")
-	if _, theirs := os.LookupEnv(environment.HostVariable); !theirs {
-		socket, stop, started := environment.Host(context.WithoutCancel(ctx), os.Stderr)
-		if started != nil {
-			return started
+	if _, alreadyShared := os.LookupEnv(environment.HostVariable); !alreadyShared {
+		socket, stop, hostErr := environment.Host(context.WithoutCancel(ctx), os.Stderr)
+		if hostErr != nil {
+			return hostErr
 		}
 		defer func() {
 			err = errors.Join(err, stop())
@@ -89,6 +89,6 @@ func test(ctx context.Context, environ, args []string) error {
 		err := command.Wait()
 		ended <- errors.Join(err, output.Close())
 	}()
-	told := tell(events, os.Stdout, time.Tick(5*time.Second)) // Output pauses for at most two ticks.
-	return errors.Join(told, <-ended)
+	reportErr := report(events, os.Stdout, time.Tick(5*time.Second)) // Output pauses for at most two ticks.
+	return errors.Join(reportErr, <-ended)
 }

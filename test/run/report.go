@@ -46,9 +46,9 @@ type progress struct {
 	quiet   bool
 }
 
-// tell prints a line for each finished package, and a status line if nothing was printed since the last tick. If
+// report prints a line for each finished package, and a status line if nothing was printed since the last tick. If
 // tests failed, it returns an error that summarizes them.
-func tell(events io.Reader, out io.Writer, tick <-chan time.Time) error {
+func report(events io.Reader, out io.Writer, tick <-chan time.Time) error {
 	p := &progress{out: out, started: time.Now(), running: map[string]map[string][]string{}}
 	lines := make(chan []byte)
 	go func() {
@@ -67,7 +67,7 @@ func tell(events io.Reader, out io.Writer, tick <-chan time.Time) error {
 		select {
 		case <-tick:
 			if p.quiet {
-				p.say("%s: %d packages done, running %s", time.Since(p.started).Round(time.Second), p.done, p.names())
+				p.printf("%s: %d packages done, running %s", time.Since(p.started).Round(time.Second), p.done, p.names())
 			}
 			p.quiet = true
 		case line, more := <-lines:
@@ -76,15 +76,15 @@ func tell(events io.Reader, out io.Writer, tick <-chan time.Time) error {
 			}
 			var e event
 			if json.Unmarshal(line, &e) != nil {
-				p.say("%s", strings.TrimSpace(string(line))) // The go command's own messages are not JSON.
+				p.printf("%s", strings.TrimSpace(string(line))) // The go command's own messages are not JSON.
 				continue
 			}
-			p.take(e)
+			p.handleEvent(e)
 		}
 	}
 }
 
-func (p *progress) say(format string, args ...any) {
+func (p *progress) printf(format string, args ...any) {
 	_, _ = fmt.Fprintf(p.out, format+"\n", args...) // Failing to print progress must not fail the run.
 	p.quiet = false
 }
@@ -98,12 +98,12 @@ func (p *progress) names() string {
 	return strings.Join(names, ", ")
 }
 
-func (p *progress) take(e event) {
+func (p *progress) handleEvent(e event) {
 	switch e.Action {
 	case "start":
 		p.running[e.Package] = map[string][]string{}
 	case "build-output":
-		p.say("%s", strings.TrimRight(e.Output, "\n"))
+		p.printf("%s", strings.TrimRight(e.Output, "\n"))
 	case "output":
 		if outputs := p.running[e.Package]; outputs != nil {
 			outputs[e.Test] = append(outputs[e.Test], e.Output)
@@ -128,31 +128,31 @@ func (p *progress) finish(e event) {
 	p.done++
 	if e.Action != "fail" {
 		if own := outputs[""]; len(own) > 0 && !strings.Contains(own[len(own)-1], "no test files") {
-			p.say("%s", strings.TrimSpace(own[len(own)-1]))
+			p.printf("%s", strings.TrimSpace(own[len(own)-1]))
 		}
 		return
 	}
-	p.say("FAIL\t%s\t%.3fs", e.Package, e.Elapsed)
+	p.printf("FAIL\t%s\t%.3fs", e.Package, e.Elapsed)
 	for _, test := range slices.Sorted(maps.Keys(outputs)) {
 		// Skip a parent test, because its subtests report the failure.
 		if slices.ContainsFunc(slices.Collect(maps.Keys(outputs)), func(other string) bool { return strings.HasPrefix(other, test+"/") }) ||
 			test == "" && len(outputs) > 1 {
 			continue
 		}
-		p.say("%s", strings.Join(outputs[test], ""))
-		told := excerpt(strings.Join(outputs[test], ""))
-		if !strings.Contains(told, "Rerun: ") { // Ginkgo suites print their own command for each spec.
-			told += "\nRerun: go test " + e.Package
+		p.printf("%s", strings.Join(outputs[test], ""))
+		summary := excerpt(strings.Join(outputs[test], ""))
+		if !strings.Contains(summary, "Rerun: ") { // Ginkgo suites print their own command for each spec.
+			summary += "\nRerun: go test " + e.Package
 			if test != "" {
-				told += " -run '^" + strings.ReplaceAll(test, "/", "$/^") + "$'"
+				summary += " -run '^" + strings.ReplaceAll(test, "/", "$/^") + "$'"
 			}
 		}
-		p.failed = append(p.failed, told)
+		p.failed = append(p.failed, summary)
 	}
 }
 
-// opening matches the first line of a test log message or a panic.
-var opening = regexp.MustCompile(`^\s*\w+\.go:\d+: |^panic: `)
+// messageStart matches the first line of a test log message or a panic.
+var messageStart = regexp.MustCompile(`^\s*\w+\.go:\d+: |^panic: `)
 
 // excerpt returns the end of a test's output for the failure summary. It always keeps the start of the last
 // message, which has the location and the actual value.
@@ -161,7 +161,7 @@ func excerpt(output string) string {
 	lines := strings.Split(strings.TrimSpace(output), "\n")
 	from, to := 0, max(len(lines)-last, 0)
 	for i, line := range lines {
-		if opening.MatchString(line) {
+		if messageStart.MatchString(line) {
 			from = i
 		}
 	}

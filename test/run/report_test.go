@@ -23,10 +23,10 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-func TestTellsWhatFailedAndHowToRunItAlone(t *testing.T) {
+func TestReportListsFailuresWithRerunCommands(t *testing.T) {
 	g := NewWithT(t)
 	var out strings.Builder
-	err := tell(strings.NewReader(`{"Action":"start","Package":"m/good"}
+	err := report(strings.NewReader(`{"Action":"start","Package":"m/good"}
 {"Action":"output","Package":"m/good","Output":"ok  \tm/good\t0.1s\n"}
 {"Action":"pass","Package":"m/good"}
 {"Action":"start","Package":"m/bad"}
@@ -41,13 +41,13 @@ func TestTellsWhatFailedAndHowToRunItAlone(t *testing.T) {
 	g.Expect(err).To(MatchError(HaveSuffix("a_test.go:7: expected 1, was 2\nRerun: go test m/bad -run '^TestA$/^one_of_two$'")))
 }
 
-func TestALongFailureKeepsItsBeginningAndItsEnd(t *testing.T) {
+func TestExcerptKeepsTheStartAndEndOfALongFailure(t *testing.T) {
 	g := NewWithT(t)
 	for _, beginning := range []string{"    a_test.go:7: \nExpected <len:40>\n", "panic: nil map\n"} {
 		for fields := range 100 {
-			told := excerpt(strings.Repeat("    a_test.go:5: fine\n", 50) + beginning + strings.Repeat("field\n", fields) + "to have length 36\n")
-			g.Expect(told).To(And(ContainSubstring(beginning), HaveSuffix("to have length 36")))
-			g.Expect(strings.Count(told, "\n")).To(BeNumerically("<", 40))
+			summary := excerpt(strings.Repeat("    a_test.go:5: fine\n", 50) + beginning + strings.Repeat("field\n", fields) + "to have length 36\n")
+			g.Expect(summary).To(And(ContainSubstring(beginning), HaveSuffix("to have length 36")))
+			g.Expect(strings.Count(summary, "\n")).To(BeNumerically("<", 40))
 		}
 	}
 }

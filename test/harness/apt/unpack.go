@@ -51,8 +51,8 @@ func Unpack(ctx context.Context, target string, get ...string) error {
 	}
 	unpacked := filepath.Join(temp, "unpacked")
 	for _, file := range packages {
-		if said, err := exec.CommandContext(ctx, "dpkg-deb", "-x", file, unpacked).CombinedOutput(); err != nil {
-			return fmt.Errorf("dpkg-deb: %w\n%s", err, said)
+		if output, err := exec.CommandContext(ctx, "dpkg-deb", "-x", file, unpacked).CombinedOutput(); err != nil {
+			return fmt.Errorf("dpkg-deb: %w\n%s", err, output)
 		}
 	}
 	// Another suite may have created target in the meantime.

@@ -120,7 +120,7 @@ func prepare(ctx context.Context, out io.Writer, servers string, step func(step,
 	dir := Dir{own: own(root)}
 	// Avoid os.Getenv, which would add the variable to go test's cache key.
 	if _, prepared := syscall.Getenv(Prepared); prepared {
-		dir.own.changes = false
+		dir.own.mutable = false
 	}
 	if dir.pinned, err = pinned(root); err != nil {
 		return Dir{}, err
@@ -145,7 +145,7 @@ func prepare(ctx context.Context, out io.Writer, servers string, step func(step,
 		defer close(compiled)
 		return dir.own.ensure(ctx, out, ours)
 	})
-	dir.pinned.first = func(ctx context.Context, staging string, missing []Name) error {
+	dir.pinned.beforeBuild = func(ctx context.Context, staging string, missing []Name) error {
 		released.fetch(ctx, out, staging, dir.pinned.target, missing)
 		<-compiled
 		return ctx.Err()
@@ -194,8 +194,8 @@ func (s source) ensure(ctx context.Context, out io.Writer, names []Name) error {
 	}
 	defer func() { _ = os.RemoveAll(staging) }()
 	missing := s.missing(names)
-	if s.first != nil && len(missing) > 0 {
-		if err := s.first(ctx, staging, missing); err != nil {
+	if s.beforeBuild != nil && len(missing) > 0 {
+		if err := s.beforeBuild(ctx, staging, missing); err != nil {
 			return err
 		}
 		missing = s.missing(names)
@@ -233,14 +233,14 @@ func (s source) commands(names []Name) [][]Name {
 func (s source) missing(names []Name) []Name {
 	var missing []Name
 	for _, name := range names {
-		if !slices.Contains(missing, name) && (s.changes || !executable(s.path(name))) {
+		if !slices.Contains(missing, name) && (s.mutable || !executable(s.path(name))) {
 			missing = append(missing, name)
 		}
 	}
 	return missing
 }
 
-func say(out io.Writer, format string, args ...any) {
+func printLine(out io.Writer, format string, args ...any) {
 	// Failing to print progress must not fail the build.
 	_, _ = fmt.Fprintf(out, format+"\n", args...)
 }

@@ -83,12 +83,12 @@ func tiny(t *testing.T) source {
 			Kubeadm:       "example.org/tiny/also/good",
 			Kubectl:       "example.org/tiny/broken",
 		},
-		ldflags:       "-X main.version=v1.2.3",
-		progressEvery: time.Hour,
+		ldflags:          "-X main.version=v1.2.3",
+		progressInterval: time.Hour,
 	}
 }
 
-func TestBuildsOnceHoweverManyAsk(t *testing.T) {
+func TestEnsureBuildsOnceForConcurrentCallers(t *testing.T) {
 	g := NewWithT(t)
 	t.Setenv(assetsVariable, "")
 	from := tiny(t)
@@ -118,10 +118,10 @@ func TestBuildsOnceHoweverManyAsk(t *testing.T) {
 	g.Expect(left).To(HaveLen(3), "the programs and the lock")
 }
 
-func TestWhatChangesIsBuiltAgain(t *testing.T) {
+func TestEnsureRebuildsChangedSources(t *testing.T) {
 	g := NewWithT(t)
 	from := tiny(t)
-	from.changes = true
+	from.mutable = true
 	build := func() os.FileInfo {
 		var out lines
 		g.Expect(from.ensure(t.Context(), &out, []Name{Etcd})).To(Succeed())
@@ -136,7 +136,7 @@ func TestWhatChangesIsBuiltAgain(t *testing.T) {
 	g.Expect(os.SameFile(first, build())).To(BeFalse())
 }
 
-func TestAnEarlierManagerIsBuiltOnce(t *testing.T) {
+func TestEnsureEarlierBuildsOnce(t *testing.T) {
 	g := NewWithT(t)
 	target := filepath.Join(t.TempDir(), "released")
 	none := errors.New("there is no history")
@@ -158,7 +158,7 @@ func TestAnEarlierManagerIsBuiltOnce(t *testing.T) {
 	g.Expect(unpacked).To(Equal(1))
 }
 
-func TestPackagesOfOneNameAreTwoPrograms(t *testing.T) {
+func TestEnsureBuildsPackagesWithTheSameName(t *testing.T) {
 	g := NewWithT(t)
 	t.Setenv(assetsVariable, "")
 	from := tiny(t)
@@ -170,7 +170,7 @@ func TestPackagesOfOneNameAreTwoPrograms(t *testing.T) {
 	}
 }
 
-func TestABuildThatFailsSaysWhy(t *testing.T) {
+func TestEnsureReportsBuildErrors(t *testing.T) {
 	g := NewWithT(t)
 	t.Setenv(assetsVariable, "")
 	from := tiny(t)
@@ -180,7 +180,7 @@ func TestABuildThatFailsSaysWhy(t *testing.T) {
 	g.Expect(from.ensure(t.Context(), io.Discard, []Name{"kubelet"})).To(MatchError(ContainSubstring(`unknown binary "kubelet"`)))
 }
 
-func TestAssetsComeFirstForWhatTheyHold(t *testing.T) {
+func TestEnsurePrefersPrebuiltAssets(t *testing.T) {
 	g := NewWithT(t)
 	assets := t.TempDir()
 	t.Setenv(assetsVariable, assets)
@@ -219,12 +219,12 @@ func slowGo(t *testing.T) (childPid func() int) {
 	}
 }
 
-func TestCancellingKillsTheWholeBuild(t *testing.T) {
+func TestEnsureKillsTheBuildOnCancel(t *testing.T) {
 	g := NewWithT(t)
 	t.Setenv(assetsVariable, "")
 	child := slowGo(t)
 	from := tiny(t)
-	from.progressEvery = 20 * time.Millisecond
+	from.progressInterval = 20 * time.Millisecond
 	ctx, cancel := context.WithCancel(t.Context())
 	var out, waiting lines
 	done := make(chan error, 2)
@@ -245,7 +245,7 @@ func TestCancellingKillsTheWholeBuild(t *testing.T) {
 	g.Eventually(func() error { return syscall.Kill(child(), 0) }, "10s").Should(MatchError(syscall.ESRCH))
 }
 
-func TestThePinsOfThisRepository(t *testing.T) {
+func TestPinnedVersions(t *testing.T) {
 	g := NewWithT(t)
 	root, err := Repository()
 	g.Expect(err).NotTo(HaveOccurred())
@@ -262,7 +262,7 @@ func TestThePinsOfThisRepository(t *testing.T) {
 	g.Expect(from.target).To(HavePrefix(filepath.Dir(filepath.Dir(module)) + "/bin/"))
 }
 
-func TestStamp(t *testing.T) {
-	NewWithT(t).Expect(stamp("a/version", "v1.36.3")).To(Equal(
+func TestVersionFlags(t *testing.T) {
+	NewWithT(t).Expect(versionFlags("a/version", "v1.36.3")).To(Equal(
 		" -X a/version.gitVersion=v1.36.3 -X a/version.gitMajor=1 -X a/version.gitMinor=36"))
 }

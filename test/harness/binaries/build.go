@@ -43,8 +43,8 @@ func (s source) build(ctx context.Context, out io.Writer, staging string, names 
 		return fmt.Errorf("creating the build directory: %w", err)
 	}
 	list := join(names)
-	if !s.changes {
-		say(out, "%sbuilding %s (first run only; cached in %s)", s.step, list, s.target)
+	if !s.mutable {
+		printLine(out, "%sbuilding %s (first run only; cached in %s)", s.step, list, s.target)
 	}
 	var packages []string
 	older := map[Name]os.FileInfo{}
@@ -62,9 +62,9 @@ func (s source) build(ctx context.Context, out io.Writer, staging string, names 
 		return err
 	}
 	// Print the first progress line early, because the user may already have waited for an earlier step.
-	ticker := time.NewTicker(s.progressEvery / 3)
+	ticker := time.NewTicker(s.progressInterval / 3)
 	defer ticker.Stop()
-	var all *process.Process // Lists the packages that still need compiling.
+	var lister *process.Process // Lists the packages that still need compiling.
 	for {
 		select {
 		case <-compiler.Done():
@@ -79,20 +79,20 @@ func (s source) build(ctx context.Context, out io.Writer, staging string, names 
 					return fmt.Errorf("moving %s into place: %w", name, err)
 				}
 			}
-			if !s.changes || all != nil {
-				say(out, "%sbuilt %s in %s", s.step, list, seconds(started))
+			if !s.mutable || lister != nil {
+				printLine(out, "%sbuilt %s in %s", s.step, list, seconds(started))
 			}
 			return nil
 		case <-ticker.C:
-			ticker.Reset(s.progressEvery)
+			ticker.Reset(s.progressInterval)
 			// Counting the packages takes at least a second, so only do it for long builds.
-			if all == nil {
-				if all, err = s.goCommand(ctx, staging, "list", append([]string{"-deps", "-f", "{{if .Stale}}{{.ImportPath}}{{end}}"}, packages...)...); err != nil {
+			if lister == nil {
+				if lister, err = s.goCommand(ctx, staging, "list", append([]string{"-deps", "-f", "{{if .Stale}}{{.ImportPath}}{{end}}"}, packages...)...); err != nil {
 					return errors.Join(err, compiler.Kill())
 				}
-				defer func() { _ = all.Kill() }()
+				defer func() { _ = lister.Kill() }()
 			}
-			say(out, "%sbuilding %s: %s, %s so far", s.step, list, read(compiler).progress(all, packages), seconds(started))
+			printLine(out, "%sbuilding %s: %s, %s so far", s.step, list, read(compiler).progress(lister, packages), seconds(started))
 		}
 	}
 }
@@ -130,18 +130,18 @@ func (s source) goCommand(ctx context.Context, staging, command string, args ...
 	})
 }
 
-// report is the parsed output of a go command: the package names in order, the number of downloaded modules, and
+// goOutput is the parsed output of a go command: the package names in order, the number of downloaded modules, and
 // error messages.
-type report struct {
+type goOutput struct {
 	packages []string
 	modules  int
 	messages string
 }
 
-func read(command *process.Process) (r report) {
+func read(command *process.Process) (r goOutput) {
 	data, err := os.ReadFile(command.LogPath())
 	if err != nil {
-		return report{messages: err.Error()}
+		return goOutput{messages: err.Error()}
 	}
 	for line := range strings.Lines(string(data)) {
 		text := strings.TrimSpace(line)
@@ -160,11 +160,11 @@ func read(command *process.Process) (r report) {
 
 // progress describes how far a build has advanced. The total is the union of the packages that go build has
 // printed and the stale packages from go list, because go list started later.
-func (r report) progress(all *process.Process, programs []string) string {
+func (r goOutput) progress(lister *process.Process, programs []string) string {
 	listed := false
 	select {
-	case <-all.Done():
-		listed = all.Err() == nil
+	case <-lister.Done():
+		listed = lister.Err() == nil
 	default:
 	}
 	done := len(r.packages)
@@ -178,7 +178,7 @@ func (r report) progress(all *process.Process, programs []string) string {
 	}
 	text := fmt.Sprintf("%d packages", done)
 	if listed {
-		text = fmt.Sprintf("%d of %d packages", done, sets.New(r.packages...).Insert(read(all).packages...).Len())
+		text = fmt.Sprintf("%d of %d packages", done, sets.New(r.packages...).Insert(read(lister).packages...).Len())
 	}
 	if slices.Contains(programs, r.packages[done-1]) {
 		text += ", linking"

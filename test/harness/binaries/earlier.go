@@ -26,8 +26,8 @@ import (
 // unpack must extract the commit's sources into dir.
 func EnsureEarlier(ctx context.Context, out io.Writer, target string, unpack func(ctx context.Context, dir string) error) (path string, err error) {
 	from := own("")
-	from.target, from.changes = target, false
+	from.target, from.mutable = target, false
 	from.module = filepath.Join(from.staging(), "sources")
-	from.first = func(ctx context.Context, _ string, _ []Name) error { return unpack(ctx, from.module) }
+	from.beforeBuild = func(ctx context.Context, _ string, _ []Name) error { return unpack(ctx, from.module) }
 	return from.path(Manager), from.ensure(ctx, out, []Name{Manager})
 }

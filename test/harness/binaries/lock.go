@@ -38,7 +38,7 @@ func (s source) lock(ctx context.Context, out io.Writer) (unlock func(), err err
 	started := time.Now()
 	again := time.NewTicker(100 * time.Millisecond)
 	defer again.Stop()
-	progress := time.NewTicker(s.progressEvery)
+	progress := time.NewTicker(s.progressInterval)
 	defer progress.Stop()
 	for {
 		err := syscall.Flock(int(file.Fd()), syscall.LOCK_EX|syscall.LOCK_NB)
@@ -54,7 +54,7 @@ func (s source) lock(ctx context.Context, out io.Writer) (unlock func(), err err
 			_ = file.Close()
 			return nil, fmt.Errorf("waiting for another process's build: %w", ctx.Err())
 		case <-progress.C:
-			say(out, "waiting for another process's build: %s so far", seconds(started))
+			printLine(out, "waiting for another process's build: %s so far", seconds(started))
 		case <-again.C:
 		}
 	}

@@ -72,12 +72,12 @@ func ensureModule(ctx context.Context, out io.Writer, folder string, programs ma
 		return "", err
 	}
 	from := source{
-		module:        filepath.Join(root, "hack", folder),
-		target:        filepath.Join(root, "bin", folder),
-		programs:      programs,
-		ldflags:       "-s -w",
-		changes:       true,
-		progressEvery: progressEvery,
+		module:           filepath.Join(root, "hack", folder),
+		target:           filepath.Join(root, "bin", folder),
+		programs:         programs,
+		ldflags:          "-s -w",
+		mutable:          true,
+		progressInterval: progressInterval,
 	}
 	return from.target, from.ensure(ctx, out, slices.Sorted(maps.Keys(programs)))
 }

@@ -47,18 +47,18 @@ type source struct {
 	assets   string          // directory of prebuilt binaries, which take precedence
 	programs map[Name]string // main package of each binary
 	ldflags  string
-	// changes is true if the sources can change, so that go build must run every time.
-	changes bool
-	// first, if set, runs before the missing binaries are built. Binaries that it installs are not built.
-	first func(ctx context.Context, staging string, missing []Name) error
+	// mutable is true if the sources can change, so that go build must run every time.
+	mutable bool
+	// beforeBuild, if set, runs before the missing binaries are built. Binaries that it installs are not built.
+	beforeBuild func(ctx context.Context, staging string, missing []Name) error
 	// step is the prefix of each progress line, such as "step 2 of 3: ".
 	step string
-	// progressEvery is the interval between progress lines.
-	progressEvery time.Duration
+	// progressInterval is the interval between progress lines.
+	progressInterval time.Duration
 }
 
-// progressEvery keeps pauses in the output below 10 seconds.
-const progressEvery = 8 * time.Second
+// progressInterval keeps pauses in the output below 10 seconds.
+const progressInterval = 8 * time.Second
 
 // own returns the source of this repository's binaries.
 func own(root string) source {
@@ -69,9 +69,9 @@ func own(root string) source {
 			Manager: ownModule, Plugin: ownModule + "/cmd/kubectl-5spot", Cluster: ownModule + "/test/cluster", Demo: ownModule + "/test/demo", Run: ownModule + "/test/run",
 			LinkOnce: ownModule + "/test/harness/cmd/linkonce",
 		},
-		ldflags:       "-s -w",
-		changes:       true,
-		progressEvery: progressEvery,
+		ldflags:          "-s -w",
+		mutable:          true,
+		progressInterval: progressInterval,
 	}
 }
 
@@ -108,8 +108,8 @@ func pinned(root string) (source, error) {
 		assets:   os.Getenv(assetsVariable),
 		programs: programs,
 		// The linker ignores -X flags for variables that a binary does not have.
-		ldflags:       "-s -w" + stamp("k8s.io/component-base/version", kubernetes) + stamp("sigs.k8s.io/cluster-api/version", capi),
-		progressEvery: progressEvery,
+		ldflags:          "-s -w" + versionFlags("k8s.io/component-base/version", kubernetes) + versionFlags("sigs.k8s.io/cluster-api/version", capi),
+		progressInterval: progressInterval,
 	}, nil
 }
 
@@ -131,9 +131,9 @@ func requirements(module string) (map[string]string, error) {
 	return versions, nil
 }
 
-// stamp returns linker flags that set the version variables, as upstream builds do. Without them, the API server
+// versionFlags returns linker flags that set the version variables, as upstream builds do. Without them, the API server
 // reports v0.0.0-master+$Format, which clients that compare versions reject.
-func stamp(pkg, version string) string {
+func versionFlags(pkg, version string) string {
 	minor := strings.TrimPrefix(semver.MajorMinor(version), semver.Major(version)+".")
 	return fmt.Sprintf(" -X %[1]s.gitVersion=%[2]s -X %[1]s.gitMajor=%[3]s -X %[1]s.gitMinor=%[4]s",
 		pkg, version, strings.TrimPrefix(semver.Major(version), "v"), minor)

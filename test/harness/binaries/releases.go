@@ -47,7 +47,7 @@ type releases struct {
 	// These timeouts limit connecting, waiting for data, and all downloads together. Beyond them, building from
 	// source is faster.
 	connect, stall, all time.Duration
-	progressEvery       time.Duration
+	progressInterval    time.Duration
 }
 
 // file is the URL and checksum of a released binary, or of an archive that contains it.
@@ -92,7 +92,7 @@ func releasesOf(root, servers string) (releases, error) {
 			files[name] = file{address: address, sum: sum}
 		}
 	}
-	return releases{files: files, connect: 3 * time.Second, stall: 10 * time.Second, all: 5 * time.Minute, progressEvery: progressEvery}, nil
+	return releases{files: files, connect: 3 * time.Second, stall: 10 * time.Second, all: 5 * time.Minute, progressInterval: progressInterval}, nil
 }
 
 // releasedPaths returns the download paths of the pinned versions for a platform.
@@ -157,11 +157,11 @@ func (r releases) fetch(ctx context.Context, out io.Writer, staging, target stri
 			left = append(left, name)
 			reason = errors.Join(reason, err)
 		default:
-			say(out, "building %s from source because its download failed: %v", name, err)
+			printLine(out, "building %s from source because its download failed: %v", name, err)
 		}
 	}
 	if len(left) > 0 {
-		say(out, "cannot download released binaries (%s): building %s from source, which takes up to 8 minutes",
+		printLine(out, "cannot download released binaries (%s): building %s from source, which takes up to 8 minutes",
 			strings.ReplaceAll(reason.Error(), "\n", "; "), join(left))
 	}
 }
@@ -207,7 +207,7 @@ func (r releases) get(ctx context.Context, out io.Writer, name Name, from file, 
 	if err := os.Rename(fetched, filepath.Join(target, string(name))); err != nil {
 		return fmt.Errorf("moving the binary into place: %w", err)
 	}
-	say(out, "fetched %s in %s", name, seconds(started))
+	printLine(out, "fetched %s in %s", name, seconds(started))
 	return nil
 }
 
@@ -249,7 +249,7 @@ func (r releases) download(ctx context.Context, out io.Writer, name Name, from f
 	defer func() { err = errors.Join(err, file.Close()) }()
 	hash := sha256.New()
 	var size int64
-	said := time.Now()
+	lastProgress := time.Now()
 	for {
 		n, err := io.CopyN(io.MultiWriter(file, hash), response.Body, 1<<20)
 		size += n
@@ -263,9 +263,9 @@ func (r releases) download(ctx context.Context, out io.Writer, name Name, from f
 			return "", fmt.Errorf("fetching %s: %w", from.address, err)
 		}
 		stalled.Reset(r.stall)
-		if time.Since(said) >= r.progressEvery {
-			said = time.Now()
-			say(out, "fetching %s: %d of %d MB", name, size>>20, response.ContentLength>>20)
+		if time.Since(lastProgress) >= r.progressInterval {
+			lastProgress = time.Now()
+			printLine(out, "fetching %s: %d of %d MB", name, size>>20, response.ContentLength>>20)
 		}
 	}
 }

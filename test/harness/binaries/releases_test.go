@@ -56,7 +56,7 @@ func sumOf(data []byte) string {
 // fetched is what came of the missing programs, and what was said.
 func fetched(t *testing.T, from releases, missing ...Name) (map[Name]string, string) {
 	t.Helper()
-	from.connect, from.all, from.progressEvery = 10*time.Second, time.Minute, time.Hour
+	from.connect, from.all, from.progressInterval = 10*time.Second, time.Minute, time.Hour
 	if from.stall == 0 {
 		from.stall = 10 * time.Second
 	}
@@ -76,7 +76,7 @@ func fetched(t *testing.T, from releases, missing ...Name) (map[Name]string, str
 	return got, out.String()
 }
 
-func TestFetchesReleasedPrograms(t *testing.T) {
+func TestFetchDownloadsReleasedBinaries(t *testing.T) {
 	g := NewWithT(t)
 	var archive bytes.Buffer
 	zipped := gzip.NewWriter(&archive)
@@ -90,32 +90,32 @@ func TestFetchesReleasedPrograms(t *testing.T) {
 	g.Expect(zipped.Close()).To(Succeed())
 
 	address := mirror(t, map[string][]byte{"/etcd.tar.gz": archive.Bytes(), "/kubectl": []byte("a kubectl"), "/kubelet": []byte("another")})
-	got, said := fetched(t, releases{files: map[Name]file{
+	got, output := fetched(t, releases{files: map[Name]file{
 		Etcd:      {address: address + "/etcd.tar.gz", sum: sumOf(archive.Bytes())},
 		Kubectl:   {address: address + "/kubectl", sum: sumOf([]byte("a kubectl"))},
 		Kubelet:   {address: address + "/kubelet", sum: sumOf([]byte("a kubelet"))},
 		KubeProxy: {address: address + "/kube-proxy", sum: sumOf([]byte("a proxy"))},
 	}}, Etcd, Kubectl, Kubelet, KubeProxy, CAPICore)
 	g.Expect(got).To(Equal(map[Name]string{Etcd: "an etcd", Kubectl: "a kubectl"}))
-	g.Expect(said).To(MatchRegexp(`^fetched etcd in \d+ s
+	g.Expect(output).To(MatchRegexp(`^fetched etcd in \d+ s
 fetched kubectl in \d+ s
 building kubelet from source because its download failed: checksum mismatch for http://\S+/kubelet: SHA-256 is [0-9a-f]{64}, expected [0-9a-f]{64} from hack/binaries/SHA256SUMS
 building kube-proxy from source because its download failed: http://\S+/kube-proxy returned 404 Not Found
 $`))
 }
 
-func TestOneLineWhereNoReleaseCanBeReached(t *testing.T) {
+func TestFetchReportsAnUnreachableHostOnce(t *testing.T) {
 	g := NewWithT(t)
 	closed := httptest.NewServer(nil)
 	closed.Close()
-	got, said := fetched(t, releases{files: map[Name]file{
+	got, output := fetched(t, releases{files: map[Name]file{
 		Etcd: {address: closed.URL + "/etcd"}, Kubectl: {address: closed.URL + "/kubectl"},
 	}}, Etcd, Kubectl)
 	g.Expect(got).To(BeEmpty())
-	g.Expect(said).To(MatchRegexp(`^cannot download released binaries \(127\.0\.0\.1:\d+: .*connection refused\): building etcd, kubectl from source, which takes up to 8 minutes\n$`))
+	g.Expect(output).To(MatchRegexp(`^cannot download released binaries \(127\.0\.0\.1:\d+: .*connection refused\): building etcd, kubectl from source, which takes up to 8 minutes\n$`))
 }
 
-func TestADownloadThatStallsIsGivenUp(t *testing.T) {
+func TestFetchAbortsAStalledDownload(t *testing.T) {
 	g := NewWithT(t)
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		_, _ = w.Write([]byte("a part"))
@@ -123,12 +123,12 @@ func TestADownloadThatStallsIsGivenUp(t *testing.T) {
 		<-r.Context().Done()
 	}))
 	t.Cleanup(server.Close)
-	got, said := fetched(t, releases{stall: 200 * time.Millisecond, files: map[Name]file{Kubectl: {address: server.URL + "/kubectl"}}}, Kubectl)
+	got, output := fetched(t, releases{stall: 200 * time.Millisecond, files: map[Name]file{Kubectl: {address: server.URL + "/kubectl"}}}, Kubectl)
 	g.Expect(got).To(BeEmpty())
-	g.Expect(said).To(MatchRegexp(`^building kubectl from source because its download failed: fetching http://\S+/kubectl: no data received for 200ms\n$`))
+	g.Expect(output).To(MatchRegexp(`^building kubectl from source because its download failed: fetching http://\S+/kubectl: no data received for 200ms\n$`))
 }
 
-func TestChecksumsAreThoseOfThePinnedVersions(t *testing.T) {
+func TestChecksumsMatchThePinnedVersions(t *testing.T) {
 	g := NewWithT(t)
 	root, err := Repository()
 	g.Expect(err).NotTo(HaveOccurred())
@@ -149,7 +149,7 @@ func TestChecksumsAreThoseOfThePinnedVersions(t *testing.T) {
 	g.Expect(listed).To(ConsistOf(released), "put the checksums of the versions in hack/binaries/go.mod into "+sumsFile)
 }
 
-func TestWhereReleasesAre(t *testing.T) {
+func TestReleasesOfSelectsDownloadURLs(t *testing.T) {
 	g := NewWithT(t)
 	root, err := Repository()
 	g.Expect(err).NotTo(HaveOccurred())

@@ -89,12 +89,12 @@ type program struct {
 	// components returns the manager's CRDs and webhook configurations. The result is cached.
 	components func() (*components, error)
 	args       []string
-	// admitted returns nil once the manager's webhooks admit an object.
-	admitted func(context.Context, client.Client) error
+	// checkWebhooks returns nil once the manager's webhooks admit an object.
+	checkWebhooks func(context.Context, client.Client) error
 }
 
 var core = program{
-	binary: binaries.CAPICore, components: renderCore, admitted: admitCluster,
+	binary: binaries.CAPICore, components: renderCore, checkWebhooks: admitCluster,
 	// The default of 100 overloads an API server with few cores. Cluster API's caches then lag and most of its
 	// patches conflict.
 	args: []string{"--machine-concurrency=10"},
@@ -169,7 +169,7 @@ func (p program) start(ctx context.Context, cp *controlplane.ControlPlane, optio
 	if err := m.run(ctx, bin, kubeconfig, options); err != nil {
 		return nil, err
 	}
-	if err := m.until(ctx, "its health endpoint", func(ctx context.Context) error {
+	if err := m.waitFor(ctx, "its health endpoint", func(ctx context.Context) error {
 		return healthy(ctx, "http://"+health.Address()+"/readyz")
 	}); err != nil {
 		return nil, err
@@ -181,8 +181,8 @@ func (p program) start(ctx context.Context, cp *controlplane.ControlPlane, optio
 	if err := components.applyWebhooks(ctx, client); err != nil {
 		return nil, err
 	}
-	if err := m.until(ctx, "an object to pass the webhooks", func(ctx context.Context) error {
-		return p.admitted(ctx, client)
+	if err := m.waitFor(ctx, "an object to pass the webhooks", func(ctx context.Context) error {
+		return p.checkWebhooks(ctx, client)
 	}); err != nil {
 		return nil, err
 	}
@@ -309,12 +309,12 @@ const (
 	readyTimeout = 90 * time.Second
 )
 
-// until polls check until it returns nil. It fails if the manager exits, ctx is done or readyTimeout expires.
-func (m *Manager) until(ctx context.Context, what string, check func(context.Context) error) error {
+// waitFor polls check until it returns nil. It fails if the manager exits, ctx is done or readyTimeout expires.
+func (m *Manager) waitFor(ctx context.Context, what string, check func(context.Context) error) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, readyTimeout, fmt.Errorf("timed out after %s", readyTimeout))
 	defer cancel()
-	again := time.NewTicker(pollInterval)
-	defer again.Stop()
+	ticker := time.NewTicker(pollInterval)
+	defer ticker.Stop()
 	for {
 		err := check(ctx)
 		if err == nil {
@@ -326,7 +326,7 @@ func (m *Manager) until(ctx context.Context, what string, check func(context.Con
 		case <-ctx.Done():
 			return fmt.Errorf("waiting for %s: %w; last error: %w; end of the manager's log:\n%s",
 				what, context.Cause(ctx), err, m.process.LogTail())
-		case <-again.C:
+		case <-ticker.C:
 		}
 	}
 }

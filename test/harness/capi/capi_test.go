@@ -31,7 +31,7 @@ import (
 )
 
 // That the manager reconciles, and with the gates that it is given, every suite with Machines shows.
-func TestAManagerAdmitsEndsAndSaysWhyItCannotStart(t *testing.T) {
+func TestManagerLifecycleAndStartErrors(t *testing.T) {
 	g := NewWithT(t)
 	cp, err := controlplane.Start(t.Context(), controlplane.Options{Name: "capi"})
 	g.Expect(err).NotTo(HaveOccurred())

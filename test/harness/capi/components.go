@@ -145,18 +145,18 @@ func (c *components) lean() {
 	for _, crd := range c.crds {
 		crd.Spec.Conversion = nil
 		crd.Spec.Versions = slices.DeleteFunc(crd.Spec.Versions, func(v apiextensionsv1.CustomResourceDefinitionVersion) bool { return !v.Storage })
-		undescribe(crd.Spec.Versions[0].Schema.OpenAPIV3Schema)
+		removeDescriptions(crd.Spec.Versions[0].Schema.OpenAPIV3Schema)
 	}
 }
 
-func undescribe(schema *apiextensionsv1.JSONSchemaProps) {
+func removeDescriptions(schema *apiextensionsv1.JSONSchemaProps) {
 	schema.Description = ""
 	for name, property := range schema.Properties {
-		undescribe(&property)
+		removeDescriptions(&property)
 		schema.Properties[name] = property
 	}
 	if schema.Items != nil {
-		undescribe(schema.Items.Schema)
+		removeDescriptions(schema.Items.Schema)
 	}
 }
 

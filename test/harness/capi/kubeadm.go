@@ -29,7 +29,7 @@ import (
 )
 
 var kubeadm = program{
-	binary: binaries.CAPIKubeadm, admitted: admitKubeadmConfig,
+	binary: binaries.CAPIKubeadm, checkWebhooks: admitKubeadmConfig,
 	components: sync.OnceValues(func() (*components, error) { return render(release.KubeadmBootstrap) }),
 }
 

@@ -159,7 +159,7 @@ func (cp *ControlPlane) StartAPIServer(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	err = until(ctx, server, "the API server to be ready", func(ctx context.Context) error {
+	err = waitFor(ctx, server, "the API server to be ready", func(ctx context.Context) error {
 		if err := get(ctx, cp.probe, cp.admin.Host+"/readyz"); err != nil {
 			return err
 		}
@@ -168,13 +168,13 @@ func (cp *ControlPlane) StartAPIServer(ctx context.Context) error {
 	if err != nil {
 		return errors.Join(err, cp.apiServer.kill())
 	}
-	go cp.keepAPIServer(server)
+	go cp.superviseAPIServer(server)
 	return nil
 }
 
-// keepAPIServer restarts the API server if it exits unexpectedly, as a kubelet would. It prints the end of the
+// superviseAPIServer restarts the API server if it exits unexpectedly, as a kubelet would. It prints the end of the
 // log, because clients only report a connection error.
-func (cp *ControlPlane) keepAPIServer(server *process.Process) {
+func (cp *ControlPlane) superviseAPIServer(server *process.Process) {
 	<-server.Done()
 	s := &cp.apiServer
 	s.mu.Lock()
@@ -189,7 +189,7 @@ func (cp *ControlPlane) keepAPIServer(server *process.Process) {
 		return
 	}
 	s.process = next
-	go cp.keepAPIServer(next)
+	go cp.superviseAPIServer(next)
 }
 
 func (cp *ControlPlane) launchAPIServer() (*process.Process, error) {

@@ -65,9 +65,9 @@ const (
 	barrierPath = "/harness-audit-barrier"
 	auditFile   = "audit.json"
 
-	// answerWithin limits the wait for a pending write to appear as completed. A write that has taken effect
+	// pendingWriteTimeout limits the wait for a pending write to appear as completed. A write that has taken effect
 	// completes immediately. Others may be blocked by a webhook or lost with a killed API server.
-	answerWithin = time.Second
+	pendingWriteTimeout = time.Second
 )
 
 // AuditEvent is a request that the API server has completed.
@@ -109,8 +109,8 @@ type auditLog struct {
 	events   []AuditEvent
 	barriers map[string]bool
 	barrier  int
-	// open maps the audit ID of each pending write to its arrival time.
-	open map[string]time.Time
+	// pending maps the audit ID of each pending write to its arrival time.
+	pending map[string]time.Time
 }
 
 // Audit returns the completed requests that match filter, in order of completion. A nil filter matches all. Unless
@@ -153,7 +153,7 @@ func (cp *ControlPlane) auditBarrier() error {
 		if err := cp.audit.read(); err != nil {
 			return err
 		}
-		if cp.audit.passed(marker) && !cp.audit.awaits(began) {
+		if cp.audit.passed(marker) && !cp.audit.hasPendingWrite(began) {
 			return nil
 		}
 		select {
@@ -165,7 +165,7 @@ func (cp *ControlPlane) auditBarrier() error {
 }
 
 func newAuditLog(path string) *auditLog {
-	return &auditLog{path: path, barriers: map[string]bool{}, open: map[string]time.Time{}}
+	return &auditLog{path: path, barriers: map[string]bool{}, pending: map[string]time.Time{}}
 }
 
 func (l *auditLog) nextBarrier() string {
@@ -181,12 +181,12 @@ func (l *auditLog) passed(marker string) bool {
 	return l.barriers[marker]
 }
 
-// awaits reports whether a write that arrived before the given time is still pending.
-func (l *auditLog) awaits(before time.Time) bool {
+// hasPendingWrite reports whether a write that arrived before the given time is still pending.
+func (l *auditLog) hasPendingWrite(before time.Time) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	for _, came := range l.open {
-		if came.Before(before) && time.Since(came) < answerWithin {
+	for _, received := range l.pending {
+		if received.Before(before) && time.Since(received) < pendingWriteTimeout {
 			return true
 		}
 	}
@@ -226,7 +226,7 @@ func (l *auditLog) read() error {
 	}
 	whole := bytes.LastIndexByte(added, '\n') + 1
 	for line := range bytes.Lines(added[:whole]) {
-		if err := l.take(line); err != nil {
+		if err := l.parseLine(line); err != nil {
 			return err
 		}
 	}
@@ -254,19 +254,19 @@ type wireEvent struct {
 	StageTimestamp           metav1.MicroTime
 }
 
-// take parses a log line. It records a request only on completion, because writes and watches are also logged when
+// parseLine parses a log line. It records a request only on completion, because writes and watches are also logged when
 // they start.
-func (l *auditLog) take(line []byte) error {
+func (l *auditLog) parseLine(line []byte) error {
 	var wire wireEvent
 	if err := json.Unmarshal(line, &wire); err != nil {
 		return fmt.Errorf("line at byte %d: %w", l.offset, err)
 	}
 	switch wire.Stage {
 	case "RequestReceived":
-		l.open[wire.AuditID] = wire.RequestReceivedTimestamp.Time
+		l.pending[wire.AuditID] = wire.RequestReceivedTimestamp.Time
 		return nil
 	case "ResponseComplete", "Panic":
-		delete(l.open, wire.AuditID)
+		delete(l.pending, wire.AuditID)
 	default:
 		return nil
 	}

@@ -25,21 +25,21 @@ import (
 )
 
 // Who watches sees a write before the one who made it has its answer.
-func TestALogAwaitsTheAnswersToWrites(t *testing.T) {
+func TestAuditLogTracksPendingWrites(t *testing.T) {
 	g := NewWithT(t)
 	log := newAuditLog("")
-	came := time.Now()
-	stage := func(id, stage string, came time.Time) {
-		g.Expect(log.take(fmt.Appendf(nil, `{"auditID":%q,"stage":%q,"verb":"patch","requestReceivedTimestamp":%q}`, id, stage, came.UTC().Format("2006-01-02T15:04:05.000000Z")))).To(Succeed())
+	received := time.Now()
+	stage := func(id, stage string, received time.Time) {
+		g.Expect(log.parseLine(fmt.Appendf(nil, `{"auditID":%q,"stage":%q,"verb":"patch","requestReceivedTimestamp":%q}`, id, stage, received.UTC().Format("2006-01-02T15:04:05.000000Z")))).To(Succeed())
 	}
-	g.Expect(log.awaits(time.Now())).To(BeFalse())
-	stage("webhook", "RequestReceived", came.Add(-answerWithin))
-	g.Expect(log.awaits(time.Now())).To(BeFalse(), "a write that has had no effect for so long is not waited for")
-	stage("ours", "RequestReceived", came)
-	g.Expect(log.awaits(time.Now())).To(BeTrue())
-	g.Expect(log.awaits(came.Add(-time.Millisecond))).To(BeFalse(), "what came later is of no interest")
+	g.Expect(log.hasPendingWrite(time.Now())).To(BeFalse())
+	stage("webhook", "RequestReceived", received.Add(-pendingWriteTimeout))
+	g.Expect(log.hasPendingWrite(time.Now())).To(BeFalse(), "a write that has had no effect for so long is not waited for")
+	stage("ours", "RequestReceived", received)
+	g.Expect(log.hasPendingWrite(time.Now())).To(BeTrue())
+	g.Expect(log.hasPendingWrite(received.Add(-time.Millisecond))).To(BeFalse(), "what came later is of no interest")
 	g.Expect(log.filtered(nil)).To(BeEmpty())
-	stage("ours", "ResponseComplete", came)
-	g.Expect(log.awaits(time.Now())).To(BeFalse())
+	stage("ours", "ResponseComplete", received)
+	g.Expect(log.hasPendingWrite(time.Now())).To(BeFalse())
 	g.Expect(log.filtered(nil)).To(HaveLen(1))
 }

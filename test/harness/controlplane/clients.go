@@ -52,7 +52,7 @@ func (cp *ControlPlane) startClients(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return until(ctx, manager, "kube-controller-manager to create the default ServiceAccount", func(ctx context.Context) error {
+	return waitFor(ctx, manager, "kube-controller-manager to create the default ServiceAccount", func(ctx context.Context) error {
 		return get(ctx, cp.probe, cp.admin.Host+"/api/v1/namespaces/default/serviceaccounts/default")
 	})
 }

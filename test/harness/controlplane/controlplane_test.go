@@ -87,7 +87,7 @@ func folders(t *testing.T, name string) []string {
 }
 
 // What takes a server as it is has one for all: to start one takes seconds.
-func TestOneServer(t *testing.T) {
+func TestControlPlane(t *testing.T) {
 	out := gbytes.NewBuffer()
 	cp := start(t, controlplane.Options{Name: "one", ControllerManager: true, Scheduler: true, Audit: true, Out: out})
 	testAuditShowsAPatchAndItsUserAgent(t, cp)
@@ -248,7 +248,7 @@ func testPodsAreRestricted(t *testing.T, cp *controlplane.ControlPlane) {
 	g.Expect(err).To(MatchError(ContainSubstring(`violates PodSecurity "restricted`)))
 }
 
-func TestAServerThatCannotStartSaysWhy(t *testing.T) {
+func TestStartReportsServerErrors(t *testing.T) {
 	g := NewWithT(t)
 	_, err := controlplane.Start(t.Context(), controlplane.Options{Name: "broken", ExtraArgs: []string{"--no-such-flag"}})
 	g.Expect(err).To(MatchError(And(ContainSubstring("control plane broken"), ContainSubstring("unknown flag: --no-such-flag"))))

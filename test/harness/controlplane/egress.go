@@ -59,23 +59,23 @@ type Tunnel func(ctx context.Context, network, address string) (net.Conn, error)
 
 // ServeHTTP implements http.Handler.
 func (dial Tunnel) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	there, err := dial(r.Context(), "tcp", r.Host)
+	upstream, err := dial(r.Context(), "tcp", r.Host)
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusBadGateway)
 		return
 	}
-	defer func() { _ = there.Close() }()
-	here, _, err := http.NewResponseController(w).Hijack()
+	defer func() { _ = upstream.Close() }()
+	downstream, _, err := http.NewResponseController(w).Hijack()
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusInternalServerError)
 		return
 	}
-	defer func() { _ = here.Close() }()
-	if _, err := io.WriteString(here, "HTTP/1.1 200 Connected\r\n\r\n"); err != nil {
+	defer func() { _ = downstream.Close() }()
+	if _, err := io.WriteString(downstream, "HTTP/1.1 200 Connected\r\n\r\n"); err != nil {
 		return
 	}
 	ended := make(chan struct{}, 2)
-	for _, way := range [][2]net.Conn{{here, there}, {there, here}} {
+	for _, way := range [][2]net.Conn{{downstream, upstream}, {upstream, downstream}} {
 		go func() {
 			_, _ = io.Copy(way[0], way[1])
 			ended <- struct{}{}

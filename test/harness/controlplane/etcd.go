@@ -82,7 +82,7 @@ func startEtcd(ctx context.Context, bin binaries.Dir, name string) (_ *etcd, err
 	}
 	client := &http.Client{Timeout: time.Second}
 	defer client.CloseIdleConnections()
-	err = until(ctx, e.process, "etcd to be healthy", func(ctx context.Context) error {
+	err = waitFor(ctx, e.process, "etcd to be healthy", func(ctx context.Context) error {
 		return get(ctx, client, e.url+"/health")
 	})
 	if err != nil {

@@ -29,14 +29,14 @@ func (cp *ControlPlane) NodeCredentials(name, address string) (nodes.Credentials
 		}
 		return cp.Kubeconfig(cfg)
 	}
-	made := nodes.Credentials{CA: cp.ca.Cert}
+	credentials := nodes.Credentials{CA: cp.ca.Cert}
 	var err error
-	if made.Kubelet, err = kubeconfigFor("system:node:"+name, "system:nodes"); err != nil {
-		return made, err
+	if credentials.Kubelet, err = kubeconfigFor("system:node:"+name, "system:nodes"); err != nil {
+		return credentials, err
 	}
-	if made.Proxy, err = kubeconfigFor("system:kube-proxy"); err != nil {
-		return made, err
+	if credentials.Proxy, err = kubeconfigFor("system:kube-proxy"); err != nil {
+		return credentials, err
 	}
-	made.Serving, err = cp.ca.Serving(name, address)
-	return made, err
+	credentials.Serving, err = cp.ca.Serving(name, address)
+	return credentials, err
 }

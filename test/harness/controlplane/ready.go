@@ -32,8 +32,8 @@ const (
 	readyTimeout = 90 * time.Second
 )
 
-// until polls check until it returns nil. It fails if the server exits, ctx is done or readyTimeout expires.
-func until(ctx context.Context, server *process.Process, what string, check func(context.Context) error) error {
+// waitFor polls check until it returns nil. It fails if the server exits, ctx is done or readyTimeout expires.
+func waitFor(ctx context.Context, server *process.Process, what string, check func(context.Context) error) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, readyTimeout, fmt.Errorf("timed out after %s", readyTimeout))
 	defer cancel()
 	again := time.NewTicker(pollInterval)

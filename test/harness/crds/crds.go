@@ -57,10 +57,10 @@ func Install(ctx context.Context, cfg *rest.Config, crds ...*apiextensionsv1.Cus
 	group, ctx := errgroup.WithContext(ctx)
 	for _, crd := range crds {
 		group.Go(func() error {
-			if err := answered(ctx, func() error { return apply(ctx, client, crd) }); err != nil {
+			if err := retryConnectionErrors(ctx, func() error { return apply(ctx, client, crd) }); err != nil {
 				return fmt.Errorf("installing CRD %s: %w", crd.Name, err)
 			}
-			if err := usable(ctx, client, crd); err != nil {
+			if err := waitUntilUsable(ctx, client, crd); err != nil {
 				return fmt.Errorf("waiting for CRD %s: %w", crd.Name, err)
 			}
 			return nil
@@ -137,9 +137,9 @@ func readFile(path string) ([]*apiextensionsv1.CustomResourceDefinition, error) 
 	}
 }
 
-// answered retries call after connection errors. An API server can crash and restart while many CRDs are being
+// retryConnectionErrors retries call after connection errors. An API server can crash and restart while many CRDs are being
 // installed.
-func answered(ctx context.Context, call func() error) error {
+func retryConnectionErrors(ctx context.Context, call func() error) error {
 	var last error
 	err := wait.PollUntilContextTimeout(ctx, pollInterval, timeout, true, func(context.Context) (bool, error) {
 		last = call()
@@ -170,8 +170,8 @@ func apply(ctx context.Context, client clientset.Interface, crd *apiextensionsv1
 	})
 }
 
-// usable waits until crd is established and discovery lists what it serves.
-func usable(ctx context.Context, client clientset.Interface, crd *apiextensionsv1.CustomResourceDefinition) error {
+// waitUntilUsable waits until crd is established and discovery lists what it serves.
+func waitUntilUsable(ctx context.Context, client clientset.Interface, crd *apiextensionsv1.CustomResourceDefinition) error {
 	var last error
 	read := time.Now()
 	err := wait.PollUntilContextTimeout(ctx, pollInterval, timeout, true, func(ctx context.Context) (bool, error) {
@@ -184,12 +184,12 @@ func usable(ctx context.Context, client clientset.Interface, crd *apiextensionsv
 		if ctx.Err() == nil {
 			last = err
 		}
-		if errors.Is(err, errNames) {
+		if errors.Is(err, errNamesNotAccepted) {
 			return false, err
 		}
 		return err == nil, nil
 	})
-	if err != nil && !errors.Is(err, errNames) {
+	if err != nil && !errors.Is(err, errNamesNotAccepted) {
 		return errors.Join(err, last)
 	}
 	return err
@@ -207,8 +207,8 @@ func served(client clientset.Interface, crd *apiextensionsv1.CustomResourceDefin
 	return nil
 }
 
-// errNames is a permanent error, so polling stops when it occurs.
-var errNames = errors.New("the CRD's names were not accepted")
+// errNamesNotAccepted is a permanent error, so polling stops when it occurs.
+var errNamesNotAccepted = errors.New("the CRD's names were not accepted")
 
 func established(ctx context.Context, client clientset.Interface, name string) error {
 	crd, err := client.ApiextensionsV1().CustomResourceDefinitions().Get(ctx, name, metav1.GetOptions{})
@@ -217,7 +217,7 @@ func established(ctx context.Context, client clientset.Interface, name string) e
 	}
 	for _, condition := range crd.Status.Conditions {
 		if condition.Type == apiextensionsv1.NamesAccepted && condition.Status == apiextensionsv1.ConditionFalse {
-			return fmt.Errorf("%w: %s", errNames, condition.Message)
+			return fmt.Errorf("%w: %s", errNamesNotAccepted, condition.Message)
 		}
 		if condition.Type == apiextensionsv1.Established && condition.Status == apiextensionsv1.ConditionTrue {
 			return nil

@@ -27,10 +27,10 @@ import (
 )
 
 // That what is installed can be used at once, and updated, all suites on API servers show.
-func TestNamesThatAreTakenAreToldAtOnce(t *testing.T) {
+func TestInstallFailsFastOnCRDNameConflict(t *testing.T) {
 	there := &apiextensionsv1.CustomResourceDefinition{}
 	there.Status.Conditions = []apiextensionsv1.CustomResourceDefinitionCondition{{Type: apiextensionsv1.NamesAccepted, Status: apiextensionsv1.ConditionFalse}}
 	client := &fake.Clientset{}
 	client.AddReactor("get", "*", func(clienttesting.Action) (bool, runtime.Object, error) { return true, there, nil })
-	NewWithT(t).Expect(usable(t.Context(), client, there)).To(MatchError(errNames))
+	NewWithT(t).Expect(waitUntilUsable(t.Context(), client, there)).To(MatchError(errNamesNotAccepted))
 }

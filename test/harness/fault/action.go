@@ -61,18 +61,18 @@ func (a Action) passes() bool { return a.kind == pass }
 
 var errDropped = errors.New("dropped")
 
-// refusal is an error that holds the HTTP status code of a Fail action.
-type refusal int
+// statusError is an error that holds the HTTP status code of a Fail action.
+type statusError int
 
-func (r refusal) Error() string { return http.StatusText(int(r)) }
+func (r statusError) Error() string { return http.StatusText(int(r)) }
 
-// carryOut performs the action. It returns nil if the request or response should be forwarded.
-func (a Action) carryOut(ctx context.Context) error {
+// perform performs the action. It returns nil if the request or response should be forwarded.
+func (a Action) perform(ctx context.Context) error {
 	switch a.kind {
 	case drop:
 		return errDropped
 	case fail:
-		return refusal(a.code)
+		return statusError(a.code)
 	case hold:
 		select {
 		case <-a.until:
@@ -83,10 +83,10 @@ func (a Action) carryOut(ctx context.Context) error {
 	return nil
 }
 
-// failed writes an API server error response for a Fail action. For a Drop action or an unreachable upstream, it
+// handleError writes an API server error response for a Fail action. For a Drop action or an unreachable upstream, it
 // aborts the connection, as the client would see it without a proxy.
-func failed(w http.ResponseWriter, _ *http.Request, err error) {
-	var code refusal
+func handleError(w http.ResponseWriter, _ *http.Request, err error) {
+	var code statusError
 	if !errors.As(err, &code) {
 		panic(http.ErrAbortHandler)
 	}

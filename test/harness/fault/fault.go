@@ -128,12 +128,12 @@ func New(target *rest.Config) (*Proxy, error) {
 		Transport: transport,
 		// Flush immediately, because watch responses are streams.
 		FlushInterval:  -1,
-		ModifyResponse: p.answered,
-		ErrorHandler:   failed,
+		ModifyResponse: p.runResponseHooks,
+		ErrorHandler:   handleError,
 		ErrorLog:       log.New(io.Discard, "", 0),
 	}
 	p.server = &http.Server{
-		Handler:     p.authenticated(p.asked(forward)),
+		Handler:     p.authenticated(p.withRequestHooks(forward)),
 		BaseContext: func(net.Listener) context.Context { return ctx },
 		TLSConfig:   &tls.Config{Certificates: []tls.Certificate{certificate}, MinVersion: tls.VersionTLS12},
 		// An empty, non-nil map disables HTTP/2.
@@ -215,15 +215,15 @@ type inbound struct {
 	body    []byte
 }
 
-// show returns the request with a body that can be read from its start.
-func (in *inbound) show() *http.Request {
-	shown := in.request.Clone(in.request.Context())
-	shown.Body = io.NopCloser(bytes.NewReader(in.body))
-	return shown
+// clone returns the request with a body that can be read from its start.
+func (in *inbound) clone() *http.Request {
+	cloned := in.request.Clone(in.request.Context())
+	cloned.Body = io.NopCloser(bytes.NewReader(in.body))
+	return cloned
 }
 
-// asked returns a handler that runs the request hooks and forwards the requests that pass.
-func (p *Proxy) asked(next http.Handler) http.Handler {
+// withRequestHooks returns a handler that runs the request hooks and forwards the requests that pass.
+func (p *Proxy) withRequestHooks(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		// Buffer the body so that hooks can read it. API request bodies are not streams.
 		body, err := io.ReadAll(r.Body)
@@ -236,12 +236,12 @@ func (p *Proxy) asked(next http.Handler) http.Handler {
 		p.mu.Unlock()
 		action := Pass
 		for _, h := range hooks {
-			if chosen := h.f(in.show()); action.passes() {
+			if chosen := h.f(in.clone()); action.passes() {
 				action = chosen
 			}
 		}
-		if err := action.carryOut(r.Context()); err != nil {
-			failed(w, r, err)
+		if err := action.perform(r.Context()); err != nil {
+			handleError(w, r, err)
 			return
 		}
 		out := r.WithContext(context.WithValue(r.Context(), contextKey{}, in))
@@ -251,8 +251,8 @@ func (p *Proxy) asked(next http.Handler) http.Handler {
 	})
 }
 
-// answered runs the response hooks and performs their action.
-func (p *Proxy) answered(response *http.Response) error {
+// runResponseHooks runs the response hooks and performs their action.
+func (p *Proxy) runResponseHooks(response *http.Response) error {
 	in, ok := response.Request.Context().Value(contextKey{}).(*inbound)
 	if !ok {
 		return errors.New("the response has no matching request")
@@ -262,9 +262,9 @@ func (p *Proxy) answered(response *http.Response) error {
 	p.mu.Unlock()
 	action := Pass
 	for _, h := range hooks {
-		if chosen := h.f(in.show(), response.StatusCode); action.passes() {
+		if chosen := h.f(in.clone(), response.StatusCode); action.passes() {
 			action = chosen
 		}
 	}
-	return action.carryOut(response.Request.Context())
+	return action.perform(response.Request.Context())
 }

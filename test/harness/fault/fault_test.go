@@ -63,7 +63,7 @@ func patch(ctx context.Context, cfg *rest.Config, node string) error {
 	return err
 }
 
-func TestWhatBecomesOfAPatch(t *testing.T) {
+func TestProxyActions(t *testing.T) {
 	cut, conflict := MatchError(ContainSubstring("EOF")), MatchError(apierrors.IsConflict, "a conflict")
 	for name, row := range map[string]struct {
 		request, answer fault.Action
@@ -106,14 +106,14 @@ func TestWhatBecomesOfAPatch(t *testing.T) {
 	}
 }
 
-func TestWantsItsOwnToken(t *testing.T) {
+func TestProxyRequiresItsToken(t *testing.T) {
 	proxy, _, _ := start(t)
 	cfg := proxy.Config()
 	cfg.BearerToken = "another"
 	NewWithT(t).Expect(patch(t.Context(), cfg, "a")).To(MatchError(apierrors.IsUnauthorized, "unauthorized"))
 }
 
-func TestHoldsUntilReleasedOrClosed(t *testing.T) {
+func TestProxyHoldsUntilReleasedOrClosed(t *testing.T) {
 	g := NewWithT(t)
 	proxy, _, arrived := start(t)
 	release, asked, done := make(chan struct{}), make(chan struct{}, 3), make(chan error, 2)
@@ -135,7 +135,7 @@ func TestHoldsUntilReleasedOrClosed(t *testing.T) {
 	g.Expect(arrived).To(HaveLen(2))
 }
 
-func TestAnUpstreamThatIsDownLooksLikeOne(t *testing.T) {
+func TestProxyDropsConnectionsIfUpstreamIsDown(t *testing.T) {
 	proxy, upstream, _ := start(t)
 	upstream.Close()
 	NewWithT(t).Expect(patch(t.Context(), proxy.Config(), "a")).To(MatchError(ContainSubstring("EOF")))

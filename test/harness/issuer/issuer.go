@@ -155,7 +155,7 @@ func issue(c client.Client, ca *pki.CA) reconcile.Func {
 }
 
 // inject returns a reconciler that sets the CA bundle in annotated objects of one kind.
-func inject(c client.Client, kind client.Object, authority []byte) reconcile.Func {
+func inject(c client.Client, kind client.Object, caCert []byte) reconcile.Func {
 	return func(ctx context.Context, request reconcile.Request) (reconcile.Result, error) {
 		object := kind.DeepCopyObject().(client.Object)
 		if err := c.Get(ctx, request.NamespacedName, object); err != nil {
@@ -166,9 +166,9 @@ func inject(c client.Client, kind client.Object, authority []byte) reconcile.Fun
 		}
 		before := object.DeepCopyObject().(client.Object)
 		var changed bool
-		for _, bundle := range bundles(object) {
-			if !bytes.Equal(*bundle, authority) {
-				*bundle, changed = authority, true
+		for _, bundle := range caBundles(object) {
+			if !bytes.Equal(*bundle, caCert) {
+				*bundle, changed = caCert, true
 			}
 		}
 		if !changed {
@@ -183,8 +183,8 @@ func inject(c client.Client, kind client.Object, authority []byte) reconcile.Fun
 	}
 }
 
-// bundles returns pointers to an object's caBundle fields.
-func bundles(object client.Object) []*[]byte {
+// caBundles returns pointers to an object's caBundle fields.
+func caBundles(object client.Object) []*[]byte {
 	var all []*[]byte
 	switch o := object.(type) {
 	case *admissionregistrationv1.MutatingWebhookConfiguration:

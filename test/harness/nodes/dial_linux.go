@@ -31,35 +31,35 @@ import (
 // IP:PORT.
 func (n *Node) Dial(ctx context.Context, network, address string) (net.Conn, error) {
 	n.mu.Lock()
-	first := n.init
+	initPID := n.init
 	n.mu.Unlock()
-	if first == 0 {
+	if initPID == 0 {
 		return nil, fmt.Errorf("connecting to %s: node %s is not running", address, n.options.Name)
 	}
-	there, err := os.Open(fmt.Sprintf("/proc/%d/ns/net", first))
+	nodeNS, err := os.Open(fmt.Sprintf("/proc/%d/ns/net", initPID))
 	if err != nil {
 		return nil, fmt.Errorf("connecting to %s from node %s: %w", address, n.options.Name, err)
 	}
-	defer func() { _ = there.Close() }()
-	here, err := os.Open("/proc/thread-self/ns/net")
+	defer func() { _ = nodeNS.Close() }()
+	hostNS, err := os.Open("/proc/thread-self/ns/net")
 	if err != nil {
 		return nil, err
 	}
-	defer func() { _ = here.Close() }()
+	defer func() { _ = hostNS.Close() }()
 
 	// A socket stays in the network namespace that its thread was in when the socket was created.
 	runtime.LockOSThread()
-	if err := unix.Setns(int(there.Fd()), unix.CLONE_NEWNET); err != nil {
+	if err := unix.Setns(int(nodeNS.Fd()), unix.CLONE_NEWNET); err != nil {
 		runtime.UnlockOSThread()
 		return nil, fmt.Errorf("entering the network of node %s: %w", n.options.Name, err)
 	}
 	conn, err := (&net.Dialer{}).DialContext(ctx, network, address)
-	if back := unix.Setns(int(here.Fd()), unix.CLONE_NEWNET); back != nil {
+	if restoreErr := unix.Setns(int(hostNS.Fd()), unix.CLONE_NEWNET); restoreErr != nil {
 		// Keep the thread locked, so that Go discards it instead of reusing it in the wrong namespace.
 		if conn != nil {
-			back = errors.Join(back, conn.Close())
+			restoreErr = errors.Join(restoreErr, conn.Close())
 		}
-		return nil, errors.Join(err, fmt.Errorf("leaving the network of node %s: %w", n.options.Name, back))
+		return nil, errors.Join(err, fmt.Errorf("leaving the network of node %s: %w", n.options.Name, restoreErr))
 	}
 	runtime.UnlockOSThread()
 	return conn, err

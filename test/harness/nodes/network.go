@@ -42,8 +42,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/workdir"
 )
 
-// networks is the maximum number of networks on a host. A network's number is the third octet of its addresses.
-const networks = 100
+// maxNetworks is the maximum number of networks on a host. A network's number is the third octet of its addresses.
+const maxNetworks = 100
 
 // Network is a Linux bridge and the nodes that are attached to it.
 type Network struct {
@@ -106,12 +106,12 @@ func NewNetwork(ctx context.Context, out io.Writer) (_ *Network, err error) {
 // abstract socket, which disappears with its process and, like a bridge, is scoped to a network namespace.
 func (n *Network) claimNumber() error {
 	var errs []error
-	for number := range networks {
+	for number := range maxNetworks {
 		claim, err := net.Listen("unix", fmt.Sprintf("@5spot-harness-network-%d", number))
 		if err != nil {
 			continue // A running process owns this number.
 		}
-		err = clearAway(number)
+		err = removeLeftovers(number)
 		if err == nil && n.claim == nil {
 			n.number, n.claim = number, claim
 			continue
@@ -119,14 +119,14 @@ func (n *Network) claimNumber() error {
 		errs = append(errs, err, claim.Close())
 	}
 	if n.claim == nil {
-		return errors.Join(append(errs, fmt.Errorf("all %d node networks are in use; stop the processes that use them", networks))...)
+		return errors.Join(append(errs, fmt.Errorf("all %d node networks are in use; stop the processes that use them", maxNetworks))...)
 	}
 	return nil
 }
 
-// clearAway removes the bridge and cgroups of an unclaimed network, and any veth interfaces that the kernel has
+// removeLeftovers removes the bridge and cgroups of an unclaimed network, and any veth interfaces that the kernel has
 // not removed yet.
-func clearAway(number int) error {
+func removeLeftovers(number int) error {
 	links, err := net.Interfaces()
 	if err != nil {
 		return fmt.Errorf("listing interfaces: %w", err)
@@ -177,8 +177,8 @@ func (n *Network) bridge() string { return fmt.Sprintf("5spot%d", n.number) }
 // link returns the name of the host side of a node's veth pair.
 func (n *Network) link(host int) string { return fmt.Sprintf("5spot%d-%d", n.number, host) }
 
-// take reserves an address for a node.
-func (n *Network) take(node *Node) error {
+// reserveAddress reserves an address for a node.
+func (n *Network) reserveAddress(node *Node) error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if n.nodes == nil {

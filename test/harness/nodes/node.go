@@ -90,8 +90,8 @@ type Node struct {
 	process *process.Process
 	init    int // host PID of the node's init process
 	deleted bool
-	// asked is set before the process is killed on purpose.
-	asked *atomic.Bool
+	// stopping is set before the process is killed on purpose.
+	stopping *atomic.Bool
 }
 
 //go:embed init.sh
@@ -104,7 +104,7 @@ func (n *Network) Start(ctx context.Context, options Options) (_ *Node, err erro
 	// Hold the lock, so that Network.Close waits until the node has been created.
 	node.mu.Lock()
 	defer node.mu.Unlock()
-	if err := n.take(node); err != nil {
+	if err := n.reserveAddress(node); err != nil {
 		return nil, fmt.Errorf("creating node %s: %w", options.Name, err)
 	}
 	// Include the address, because Nodes of different clusters can have the same name.
@@ -167,11 +167,11 @@ func (n *Node) boot(ctx context.Context) error {
 		return err
 	}
 	n.process = p
-	asked := &atomic.Bool{}
-	n.asked = asked
+	stopping := &atomic.Bool{}
+	n.stopping = stopping
 	go func() {
 		<-p.Done()
-		if err := p.Err(); err != nil && n.options.Broken != nil && !asked.Load() {
+		if err := p.Err(); err != nil && n.options.Broken != nil && !stopping.Load() {
 			n.options.Broken(err)
 		}
 	}()
@@ -218,7 +218,7 @@ func (n *Node) kill() error {
 	if n.process == nil {
 		return nil
 	}
-	n.asked.Store(true)
+	n.stopping.Store(true)
 	if n.init != 0 {
 		select {
 		case <-n.process.Done():
@@ -234,12 +234,12 @@ func (n *Node) kill() error {
 	}
 	err := n.process.Kill()
 	n.process, n.init = nil, 0
-	return errors.Join(err, n.unplug())
+	return errors.Join(err, n.removeVeth())
 }
 
-// unplug deletes the node's veth pair immediately. The kernel would only delete it some time after the network
+// removeVeth deletes the node's veth pair immediately. The kernel would only delete it some time after the network
 // namespace.
-func (n *Node) unplug() error {
+func (n *Node) removeVeth() error {
 	return removeLink(n.network.link(n.host))
 }
 

@@ -36,7 +36,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/images"
 )
 
-func TestLife(t *testing.T) {
+func TestNodeLifecycle(t *testing.T) {
 	g := newGomega(t)
 	began := time.Now()
 	broken := make(chan error, 1)
@@ -124,7 +124,7 @@ func testPodsReach(t *testing.T, one *nodes.Node) {
 	}
 }
 
-func TestRefusesWhatCannotBe(t *testing.T) {
+func TestStartRejectsInvalidOptions(t *testing.T) {
 	g := newGomega(t)
 	_, err := network.Start(t.Context(), nodes.Options{
 		Name: "no-image", Credentials: plane.NodeCredentials, Images: []string{"/no/such/file.tar"}, SandboxImage: images.Pause,
@@ -136,7 +136,7 @@ func TestRefusesWhatCannotBe(t *testing.T) {
 	g.Expect(err).To(HaveOccurred())
 }
 
-func TestClearsAwayWhatDeadOwnersLeft(t *testing.T) {
+func TestNewNetworkRemovesLeftovers(t *testing.T) {
 	g := newGomega(t)
 	hierarchy := "/sys/fs/cgroup"
 	if _, err := os.Stat(hierarchy + "/cgroup.procs"); err != nil {
@@ -171,7 +171,7 @@ func addLink(t *testing.T, args ...string) {
 	}
 }
 
-func TestClosesAfterWhatIsInTheMaking(t *testing.T) {
+func TestCloseWaitsForStartingNodes(t *testing.T) {
 	g := newGomega(t)
 	other, err := nodes.NewNetwork(t.Context(), io.Discard)
 	g.Expect(err).NotTo(HaveOccurred())

@@ -87,12 +87,12 @@ func (n *Node) Run(ctx context.Context, program string, args ...string) (string,
 // Feed is like Run, but passes input to the command's standard input.
 func (n *Node) Feed(ctx context.Context, input io.Reader, program string, args ...string) (string, error) {
 	n.mu.Lock()
-	first := n.init
+	initPID := n.init
 	n.mu.Unlock()
-	if first == 0 {
+	if initPID == 0 {
 		return "", fmt.Errorf("node %s is not running", n.options.Name)
 	}
-	enter := []string{"--target", strconv.Itoa(first), "--net", "--mount", "--pid", "--uts", "--ipc", "--", program}
+	enter := []string{"--target", strconv.Itoa(initPID), "--net", "--mount", "--pid", "--uts", "--ipc", "--", program}
 	cmd := exec.CommandContext(ctx, "nsenter", append(enter, args...)...)
 	cmd.Stdin = input
 	// Kill the whole process group on cancellation, because the command is a child of nsenter.

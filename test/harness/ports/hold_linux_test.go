@@ -24,7 +24,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-func TestAReservedPortIsRefusedToOthers(t *testing.T) {
+func TestReserveIsExclusive(t *testing.T) {
 	g := NewWithT(t)
 	port, err := Reserve()
 	g.Expect(err).NotTo(HaveOccurred())

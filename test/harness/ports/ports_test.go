@@ -25,7 +25,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/ports"
 )
 
-func TestAServerListensOnAReservedPort(t *testing.T) {
+func TestReserveLetsAServerListen(t *testing.T) {
 	g := NewWithT(t)
 	reserved, err := ports.ReserveN(20)
 	g.Expect(err).NotTo(HaveOccurred())

@@ -27,7 +27,7 @@ import (
 )
 
 // How it ends makes no difference to the kernel, which ends its children.
-func TestNothingOutlivesItsParent(t *testing.T) {
+func TestProcessDiesWithItsParent(t *testing.T) {
 	const parent = "HARNESS_TEST_PARENT"
 	if os.Getenv(parent) != "" {
 		child := start(t, t.Context(), "sleep 1000")
@@ -36,7 +36,7 @@ func TestNothingOutlivesItsParent(t *testing.T) {
 		return
 	}
 	g := NewWithT(t)
-	command := exec.Command(os.Args[0], "-test.run=^TestNothingOutlivesItsParent$")
+	command := exec.Command(os.Args[0], "-test.run=^TestProcessDiesWithItsParent$")
 	command.Env = append(os.Environ(), parent+"=1", "TMPDIR="+t.TempDir())
 	output, err := command.StdoutPipe()
 	g.Expect(err).NotTo(HaveOccurred())

@@ -203,7 +203,7 @@ func (p *Process) reap() {
 	err := p.cmd.Wait()
 	sweepGroup(p.Pid())
 	if err != nil && !p.stopping.Load() {
-		p.err = fmt.Errorf("%s (pid %d) exited: %w; %send of its log:\n%s", p.spec.Name, p.Pid(), err, p.lastWords(), p.LogTail())
+		p.err = fmt.Errorf("%s (pid %d) exited: %w; %send of its log:\n%s", p.spec.Name, p.Pid(), err, p.crashMessage(), p.LogTail())
 	}
 	close(p.done)
 }
@@ -211,16 +211,16 @@ func (p *Process) reap() {
 // fatal matches the start of a Go panic, a runtime error or a fatal klog message.
 var fatal = regexp.MustCompile(`(?m)^(panic: |fatal error: |F\d{4} )`)
 
-// lastWords returns the last panic or fatal error in the log, or "" if there is none. LogTail would only show the
+// crashMessage returns the last panic or fatal error in the log, or "" if there is none. LogTail would only show the
 // goroutine stacks that follow it.
-func (p *Process) lastWords() string {
+func (p *Process) crashMessage() string {
 	log, err := os.ReadFile(p.LogPath())
 	found := fatal.FindAllIndex(log, -1)
 	if err != nil || len(found) == 0 {
 		return ""
 	}
-	words := log[found[len(found)-1][0]:]
-	return fmt.Sprintf("crash message:\n%s\n", strings.ToValidUTF8(string(words[:min(len(words), tailSize)]), ""))
+	message := log[found[len(found)-1][0]:]
+	return fmt.Sprintf("crash message:\n%s\n", strings.ToValidUTF8(string(message[:min(len(message), tailSize)]), ""))
 }
 
 func logPath(spec Spec) string { return filepath.Join(spec.LogDir, spec.Name+".log") }

@@ -62,7 +62,7 @@ func printed(t *testing.T, p *process.Process, text string) string {
 	return p.LogTail()
 }
 
-func TestStopAsksFirst(t *testing.T) {
+func TestStopSendsSIGTERMFirst(t *testing.T) {
 	g := NewWithT(t)
 	p := start(t, t.Context(), `trap 'echo asked; exit 3' TERM; echo up; while :; do sleep 0.05; done`)
 	printed(t, p, "up")
@@ -76,7 +76,7 @@ func TestStopAsksFirst(t *testing.T) {
 	g.Expect(p.Kill()).To(Succeed(), "killing what is gone")
 }
 
-func TestStopDoesNotAskForEver(t *testing.T) {
+func TestStopKillsAfterTheTimeout(t *testing.T) {
 	g := NewWithT(t)
 	p := start(t, t.Context(), `trap '' TERM; echo up; while :; do sleep 0.05; done`,
 		func(s *process.Spec) { s.StopTimeout = 300 * time.Millisecond })
@@ -87,7 +87,7 @@ func TestStopDoesNotAskForEver(t *testing.T) {
 	g.Expect(alive(p.Pid())).To(BeFalse())
 }
 
-func TestKillDoesNotAsk(t *testing.T) {
+func TestKillSkipsSIGTERM(t *testing.T) {
 	g := NewWithT(t)
 	p := start(t, t.Context(), `trap 'echo asked; exit' TERM; echo up; while :; do sleep 0.05; done`)
 	printed(t, p, "up")
@@ -97,7 +97,7 @@ func TestKillDoesNotAsk(t *testing.T) {
 	g.Expect(p.LogTail()).NotTo(ContainSubstring("asked"))
 }
 
-func TestEndsWithItsContext(t *testing.T) {
+func TestProcessStopsOnCancel(t *testing.T) {
 	g := NewWithT(t)
 	ctx, cancel := context.WithCancel(t.Context())
 	p := start(t, ctx, `echo up; sleep 1000`)
@@ -110,7 +110,7 @@ func TestEndsWithItsContext(t *testing.T) {
 	g.Expect(err).To(MatchError(context.Canceled))
 }
 
-func TestAnEarlyDeathIsExplained(t *testing.T) {
+func TestErrExplainsAnUnexpectedExit(t *testing.T) {
 	g := NewWithT(t)
 	p := start(t, t.Context(), `i=0; while [ $i -lt 2000 ]; do echo "line $i of many"; i=$((i+1)); done; echo last words >&2; exit 7`)
 	g.Eventually(p.Done(), "20s").Should(BeClosed())
@@ -136,7 +136,7 @@ func TestStartErrors(t *testing.T) {
 	g.Expect(err).To(MatchError(ContainSubstring("starting nowhere: opening its log")))
 }
 
-func TestEnvironmentFolderAndLog(t *testing.T) {
+func TestStartSetsEnvironmentDirectoryAndLog(t *testing.T) {
 	g := NewWithT(t)
 	dir := t.TempDir()
 	log := t.TempDir()
@@ -188,8 +188,8 @@ func TestChildrenOutliveThreads(t *testing.T) {
 	}, "500ms", "50ms").Should(Equal(len(children)))
 }
 
-// TestGrandchildrenGoToo: only the child asks for a signal, its own children did not.
-func TestGrandchildrenGoToo(t *testing.T) {
+// TestProcessGroupIsKilled: only the child asks for a signal, its own children did not.
+func TestProcessGroupIsKilled(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Log("children have no process group of their own on", runtime.GOOS)
 		return

@@ -24,7 +24,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-func TestUsesWhatIsInstalled(t *testing.T) {
+func TestEnsurePrefersInstalledBinaries(t *testing.T) {
 	g := NewWithT(t)
 	dir := t.TempDir()
 	t.Setenv("PATH", dir)

@@ -82,8 +82,8 @@ func Start(ctx context.Context, out io.Writer, configuration []byte) (_ *Server,
 		return nil, err
 	}
 	s.API = promv1.NewAPI(client)
-	const every, patience = 50 * time.Millisecond, 2 * time.Minute
-	err = wait.PollUntilContextTimeout(ctx, every, patience, true, func(ctx context.Context) (bool, error) {
+	const interval, timeout = 50 * time.Millisecond, 2 * time.Minute
+	err = wait.PollUntilContextTimeout(ctx, interval, timeout, true, func(ctx context.Context) (bool, error) {
 		_, _, err := s.Query(ctx, "1", time.Now())
 		return err == nil, server.Err()
 	})

@@ -37,7 +37,7 @@ import (
 // the watch, and runs until stop is called or ctx is done. stop returns an error if the watch failed and may have
 // missed versions.
 func Watch(ctx context.Context, c client.WithWatch, list client.ObjectList, after string,
-	see func(watch.Event), options ...client.ListOption,
+	handle func(watch.Event), options ...client.ListOption,
 ) (stop func() error, err error) {
 	if after == "" {
 		if err := c.List(ctx, list, options...); err != nil {
@@ -45,7 +45,7 @@ func Watch(ctx context.Context, c client.WithWatch, list client.ObjectList, afte
 		}
 		after = list.GetResourceVersion()
 		_ = meta.EachListItem(list, func(o runtime.Object) error {
-			see(watch.Event{Type: watch.Added, Object: o})
+			handle(watch.Event{Type: watch.Added, Object: o})
 			return nil
 		})
 	}
@@ -62,7 +62,7 @@ func Watch(ctx context.Context, c client.WithWatch, list client.ObjectList, afte
 		var last watch.Event
 		for event := range watcher.ResultChan() {
 			last = event
-			see(event)
+			handle(event)
 		}
 		if last.Type == watch.Error {
 			// The error is permanent, because the watcher retries transient errors itself.

@@ -33,7 +33,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/versions"
 )
 
-func TestWatchMissesNothingWhereWatchesEndOrSaysSo(t *testing.T) {
+func TestWatchResumesOrReportsAnError(t *testing.T) {
 	node := func(version string) *corev1.Node {
 		return &corev1.Node{ObjectMeta: metav1.ObjectMeta{ResourceVersion: version}}
 	}

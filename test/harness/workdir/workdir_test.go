@@ -26,7 +26,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/workdir"
 )
 
-func TestAFolderAndItsEnd(t *testing.T) {
+func TestDirLifecycle(t *testing.T) {
 	g := NewWithT(t)
 	t.Setenv("TMPDIR", t.TempDir())
 	dir, err := workdir.New("some")
@@ -42,7 +42,7 @@ func TestAFolderAndItsEnd(t *testing.T) {
 	g.Expect(dir.Close()).To(Succeed(), "closing again")
 }
 
-func TestTheNextOneSweepsWhatTheDeadLeft(t *testing.T) {
+func TestNewRemovesAbandonedDirectories(t *testing.T) {
 	g := NewWithT(t)
 	temp := t.TempDir()
 	t.Setenv("TMPDIR", temp)
@@ -62,7 +62,7 @@ func TestTheNextOneSweepsWhatTheDeadLeft(t *testing.T) {
 	g.Expect(next.Close()).To(Succeed())
 }
 
-func TestManyAtOnceDoNotSweepEachOther(t *testing.T) {
+func TestNewIsSafeForConcurrentUse(t *testing.T) {
 	g := NewWithT(t)
 	t.Setenv("TMPDIR", t.TempDir())
 	made := make(chan *workdir.Dir)
@@ -86,7 +86,7 @@ func TestManyAtOnceDoNotSweepEachOther(t *testing.T) {
 	}
 }
 
-func TestLogsAreKept(t *testing.T) {
+func TestCloseKeepsLogs(t *testing.T) {
 	g := NewWithT(t)
 	t.Setenv("TMPDIR", t.TempDir())
 	artifacts := filepath.Join(t.TempDir(), "artifacts")

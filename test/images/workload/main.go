@@ -34,36 +34,36 @@ import (
 
 func main() {
 	listen := flag.String("listen", ":8080", "address to serve HTTP on")
-	lasts := flag.Duration("for", 0, "exit successfully after this duration; 0 means never")
-	lingers := flag.Duration("linger", 0, "delay between SIGTERM and exit")
+	runTime := flag.Duration("for", 0, "exit successfully after this duration; 0 means never")
+	shutdownDelay := flag.Duration("linger", 0, "delay between SIGTERM and exit")
 	flag.Parse()
-	if err := run(*listen, *lasts, *lingers); err != nil {
+	if err := run(*listen, *runTime, *shutdownDelay); err != nil {
 		fmt.Fprintln(os.Stderr, "workload:", err)
 		os.Exit(1)
 	}
 }
 
-func run(listen string, lasts, lingers time.Duration) error {
+func run(listen string, runTime, shutdownDelay time.Duration) error {
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM, syscall.SIGINT)
 	defer stop()
 	server := &http.Server{Addr: listen, Handler: handler(os.Exit), ReadHeaderTimeout: 5 * time.Second}
 	failed := make(chan error, 1)
 	go func() { failed <- server.ListenAndServe() }()
-	say("serving", "address", listen)
+	logLine("serving", "address", listen)
 
 	var ended <-chan time.Time
-	if lasts > 0 {
-		ended = time.After(lasts)
+	if runTime > 0 {
+		ended = time.After(runTime)
 	}
 	select {
 	case err := <-failed:
 		return err
 	case <-ended:
-		say("run time elapsed")
+		logLine("run time elapsed")
 	case <-ctx.Done():
-		say("received SIGTERM", "linger", lingers.String())
-		time.Sleep(lingers)
-		say("exiting")
+		logLine("received SIGTERM", "linger", shutdownDelay.String())
+		time.Sleep(shutdownDelay)
+		logLine("exiting")
 	}
 	if err := server.Close(); err != nil && !errors.Is(err, http.ErrServerClosed) {
 		return err
@@ -95,14 +95,14 @@ func handler(exit func(int)) http.Handler {
 			http.Error(w, "code must be from 0 to 255", http.StatusBadRequest)
 			return
 		}
-		say("exiting on request", "code", strconv.FormatUint(code, 10))
+		logLine("exiting on request", "code", strconv.FormatUint(code, 10))
 		exit(int(code))
 	})
 	return mux
 }
 
-// say writes a line that a test can look for in the container's log.
-func say(what string, keysAndValues ...string) {
+// logLine writes a line that a test can look for in the container's log.
+func logLine(what string, keysAndValues ...string) {
 	line := time.Now().UTC().Format(time.RFC3339Nano) + " " + what
 	for i := 0; i+1 < len(keysAndValues); i += 2 {
 		line += " " + keysAndValues[i] + "=" + keysAndValues[i+1]

@@ -25,7 +25,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-func TestConnectsAndDiesOnDemandAndOnlyWithACode(t *testing.T) {
+func TestHandlerConnectsAndExits(t *testing.T) {
 	g := NewWithT(t)
 	var codes []int
 	h := handler(func(code int) { codes = append(codes, code) })
@@ -48,7 +48,7 @@ func TestConnectsAndDiesOnDemandAndOnlyWithACode(t *testing.T) {
 	g.Expect(codes).To(Equal([]int{3}))
 }
 
-func TestEndsWhenItsTimeIsOver(t *testing.T) {
+func TestRunExitsAfterItsRunTime(t *testing.T) {
 	g := NewWithT(t)
 	began := time.Now()
 	g.Expect(run("127.0.0.1:0", 50*time.Millisecond, 0)).To(Succeed())

@@ -109,12 +109,12 @@ func (c *Cluster) AddNode(ctx context.Context, name string, changes ...func(*nod
 }
 
 // Apply applies a kustomization from agent/manifests without changes.
-func (c *Cluster) Apply(ctx context.Context, folder string) error {
-	return c.apply(ctx, filepath.Join("agent/manifests", folder))
+func (c *Cluster) Apply(ctx context.Context, dir string) error {
+	return c.apply(ctx, filepath.Join("agent/manifests", dir))
 }
 
-func (c *Cluster) apply(ctx context.Context, folder string) error {
-	objects, err := environment.Rendered(folder)
+func (c *Cluster) apply(ctx context.Context, dir string) error {
+	objects, err := environment.Rendered(dir)
 	if err != nil {
 		return err
 	}

@@ -28,9 +28,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 )
 
-// renewed is the longest time between Lease renewals of a running leader on a busy host. It is shorter than the
+// maxLeaseAge is the longest time between Lease renewals of a running leader on a busy host. It is shorter than the
 // Lease duration, so that a killed leader is not mistaken for a running one.
-const renewed = 5 * time.Second
+const maxLeaseAge = 5 * time.Second
 
 // LeadingGuard returns the guard Pod that holds the leader election Lease, or nil if there is no leader.
 func LeadingGuard(ctx context.Context, c client.Client) (*corev1.Pod, error) {
@@ -38,7 +38,7 @@ func LeadingGuard(ctx context.Context, c client.Client) (*corev1.Pod, error) {
 	if err := c.Get(ctx, client.ObjectKey{Namespace: agent.Namespace, Name: agent.GuardName}, lease); err != nil {
 		return nil, client.IgnoreNotFound(err)
 	}
-	if lease.Spec.HolderIdentity == nil || lease.Spec.RenewTime == nil || time.Since(lease.Spec.RenewTime.Time) > renewed {
+	if lease.Spec.HolderIdentity == nil || lease.Spec.RenewTime == nil || time.Since(lease.Spec.RenewTime.Time) > maxLeaseAge {
 		return nil, nil
 	}
 	name, _, _ := strings.Cut(*lease.Spec.HolderIdentity, "_")

@@ -62,22 +62,22 @@ func Reboot(ctx context.Context, c client.WithWatch, node *nodes.Node) (_ Boot, 
 	if err := c.Get(ctx, client.ObjectKey{Name: node.Name()}, old); err != nil {
 		return Boot{}, err
 	}
-	var told, closed time.Time
-	back := make(chan struct{})
-	opened := sync.OnceFunc(func() { close(back) })
+	var reported, tainted time.Time
+	untainted := make(chan struct{})
+	markUntainted := sync.OnceFunc(func() { close(untainted) })
 	stopNodes, err := versions.Watch(ctx, c, &corev1.NodeList{}, "", func(event watch.Event) {
 		n, ok := event.Object.(*corev1.Node)
 		if !ok || n.Status.NodeInfo.BootID == old.Status.NodeInfo.BootID {
 			return
 		}
-		if told.IsZero() {
-			told = time.Now()
+		if reported.IsZero() {
+			reported = time.Now()
 		}
 		switch {
-		case closed.IsZero() && gate.Tainted(n):
-			closed = time.Now()
-		case !closed.IsZero() && len(n.Spec.Taints) == 0:
-			opened()
+		case tainted.IsZero() && gate.Tainted(n):
+			tainted = time.Now()
+		case !tainted.IsZero() && len(n.Spec.Taints) == 0:
+			markUntainted()
 		}
 	}, client.MatchingFields{metav1.ObjectNameField: node.Name()})
 	if err != nil {
@@ -86,22 +86,22 @@ func Reboot(ctx context.Context, c client.WithWatch, node *nodes.Node) (_ Boot, 
 	started.Push(stopNodes)
 
 	bound := map[string]time.Time{}
-	one := make(chan struct{})
+	firstBound := make(chan struct{})
 	stopPods, err := versions.Watch(ctx, c, &corev1.PodList{}, "", func(event watch.Event) {
 		pod, ok := event.Object.(*corev1.Pod)
 		if !ok || pod.Spec.NodeName == "" || !bound[pod.Name].IsZero() {
 			return
 		}
 		if bound[pod.Name] = time.Now(); len(bound) == 1 {
-			close(one)
+			close(firstBound)
 		}
-	}, client.InNamespace(metav1.NamespaceDefault), client.MatchingLabels(probes))
+	}, client.InNamespace(metav1.NamespaceDefault), client.MatchingLabels(probeLabels))
 	if err != nil {
 		return Boot{}, err
 	}
 	started.Push(stopPods)
-	started.Push(probe(ctx, c, node.Name()))
-	if err := passes(ctx, one); err != nil {
+	started.Push(startProbePods(ctx, c, node.Name()))
+	if err := waitFor(ctx, firstBound); err != nil {
 		return Boot{}, err
 	}
 
@@ -115,14 +115,14 @@ func Reboot(ctx context.Context, c client.WithWatch, node *nodes.Node) (_ Boot, 
 		return Boot{}, err
 	}
 	served := time.Now()
-	if err := passes(ctx, back); err != nil {
+	if err := waitFor(ctx, untainted); err != nil {
 		return Boot{}, err
 	}
 	// Stop the watches before reading the variables that they write.
 	if err := started.Stop(); err != nil {
 		return Boot{}, err
 	}
-	boot := Boot{Told: told.Sub(ended), Closed: closed.Sub(ended)}
+	boot := Boot{Told: reported.Sub(ended), Closed: tainted.Sub(ended)}
 	for _, at := range bound {
 		if at.Before(served) {
 			boot.Bound = max(boot.Bound, at.Sub(ended))
@@ -131,47 +131,47 @@ func Reboot(ctx context.Context, c client.WithWatch, node *nodes.Node) (_ Boot, 
 	return boot, nil
 }
 
-// passes waits until the channel is closed or ctx is done.
-func passes(ctx context.Context, it <-chan struct{}) error {
+// waitFor waits until the channel is closed or ctx is done.
+func waitFor(ctx context.Context, done <-chan struct{}) error {
 	select {
-	case <-it:
+	case <-done:
 		return nil
 	case <-ctx.Done():
 		return ctx.Err()
 	}
 }
 
-// probes identifies the Pods that test whether the Node is schedulable.
-var probes = map[string]string{"app": "probe"}
+// probeLabels identifies the Pods that test whether the Node is schedulable.
+var probeLabels = map[string]string{"app": "probe"}
 
-// probe creates a Pod for a Node every 100 ms until stop is called. It deletes each Pod after one second to limit
+// startProbePods creates a Pod for a Node every 100 ms until stop is called. It deletes each Pod after one second to limit
 // their number.
-func probe(ctx context.Context, c client.Client, node string) (stop func() error) {
+func startProbePods(ctx context.Context, c client.Client, node string) (stop func() error) {
 	ctx, cancel := context.WithCancel(ctx)
 	ended := make(chan error, 1)
 	go func() {
 		ticker := time.NewTicker(100 * time.Millisecond)
 		defer ticker.Stop()
-		var young []*corev1.Pod
+		var recent []*corev1.Pod
 		for {
 			select {
 			case <-ctx.Done():
-				ended <- c.DeleteAllOf(context.WithoutCancel(ctx), &corev1.Pod{}, client.InNamespace(metav1.NamespaceDefault), client.MatchingLabels(probes), client.GracePeriodSeconds(0))
+				ended <- c.DeleteAllOf(context.WithoutCancel(ctx), &corev1.Pod{}, client.InNamespace(metav1.NamespaceDefault), client.MatchingLabels(probeLabels), client.GracePeriodSeconds(0))
 				return
 			case <-ticker.C:
 			}
 			pod := PodFor(node)
-			pod.Labels = probes
+			pod.Labels = probeLabels
 			// The ConfigMap does not exist, so the kubelet spends no time starting the Pod.
 			pod.Spec.Volumes = []corev1.Volume{{Name: "never", VolumeSource: corev1.VolumeSource{
 				ConfigMap: &corev1.ConfigMapVolumeSource{LocalObjectReference: corev1.LocalObjectReference{Name: "never"}},
 			}}}
 			if c.Create(ctx, pod) == nil {
-				young = append(young, pod)
+				recent = append(recent, pod)
 			}
-			if len(young) > 10 {
-				_ = c.Delete(ctx, young[0], client.GracePeriodSeconds(0))
-				young = young[1:]
+			if len(recent) > 10 {
+				_ = c.Delete(ctx, recent[0], client.GracePeriodSeconds(0))
+				recent = recent[1:]
 			}
 		}
 	}()

@@ -69,12 +69,12 @@ func main() {
 	fmt.Println("no leaked resources found")
 }
 
-// patience is how long to wait for resources to disappear. The kernel removes a namespace's devices some time
+// cleanupTimeout is how long to wait for resources to disappear. The kernel removes a namespace's devices some time
 // after its last process exits.
-const patience = 10 * time.Second
+const cleanupTimeout = 10 * time.Second
 
 func leftovers(before map[string]bool, mark string) []string {
-	for deadline := time.Now().Add(patience); ; time.Sleep(200 * time.Millisecond) {
+	for deadline := time.Now().Add(cleanupTimeout); ; time.Sleep(200 * time.Millisecond) {
 		after := find(mark)
 		maps.DeleteFunc(after, func(what string, _ bool) bool { return before[what] })
 		if len(after) == 0 || time.Now().After(deadline) {
@@ -83,8 +83,8 @@ func leftovers(before map[string]bool, mark string) []string {
 	}
 }
 
-// folders is the name prefix of the harness's temporary directories.
-const folders = "5spot-harness-"
+// tempDirPrefix is the name prefix of the harness's temporary directories.
+const tempDirPrefix = "5spot-harness-"
 
 // find returns a description of each existing resource that the harness might have created. It identifies
 // processes by mark in their environment. Containers lack the mark, but cannot outlive their node.
@@ -104,7 +104,7 @@ func find(mark string) map[string]bool {
 	}
 	for _, pattern := range []string{
 		"/sys/class/net/5spot*", "/sys/fs/cgroup/5spot-harness-*", "/sys/fs/cgroup/*/5spot-harness-*",
-		filepath.Join(os.TempDir(), folders+"*"), "/run/netns/*",
+		filepath.Join(os.TempDir(), tempDirPrefix+"*"), "/run/netns/*",
 		filepath.Join(os.TempDir(), "kubelet-*"), "/usr/libexec/kubernetes",
 	} {
 		paths, err := filepath.Glob(pattern)
@@ -130,13 +130,13 @@ func find(mark string) map[string]bool {
 	return found
 }
 
-// numbered matches the names of bridges, interfaces and cgroups, and captures their network number.
-var numbered = regexp.MustCompile(`^5spot(?:-harness-)?(\d+)(?:-\d+)?$`)
+// networkResourceName matches the names of bridges, interfaces and cgroups, and captures their network number.
+var networkResourceName = regexp.MustCompile(`^5spot(?:-harness-)?(\d+)(?:-\d+)?$`)
 
 // inUse reports whether a running process owns a resource, by holding the network's socket or the directory's
 // lock. If the owner itself has leaked, find reports it as a process.
 func inUse(path string) bool {
-	if match := numbered.FindStringSubmatch(filepath.Base(path)); match != nil {
+	if match := networkResourceName.FindStringSubmatch(filepath.Base(path)); match != nil {
 		return slices.ContainsFunc(lines("/proc/net/unix"), func(socket string) bool {
 			return strings.HasSuffix(socket, " @5spot-harness-network-"+match[1])
 		})

@@ -29,7 +29,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/workdir"
 )
 
-func TestTellsWhatIsLeftFromWhatOthersUse(t *testing.T) {
+func TestFindIgnoresResourcesOfOtherRuns(t *testing.T) {
 	g := NewWithT(t)
 	t.Setenv("TMPDIR", t.TempDir())
 	const mark = "CLEAN_RUN=test"
@@ -47,7 +47,7 @@ func TestTellsWhatIsLeftFromWhatOthersUse(t *testing.T) {
 	used, err := workdir.New("used")
 	g.Expect(err).NotTo(HaveOccurred())
 	t.Cleanup(func() { g.Expect(used.Close()).To(Succeed()) })
-	left := filepath.Join(os.TempDir(), folders+"left")
+	left := filepath.Join(os.TempDir(), tempDirPrefix+"left")
 	g.Expect(os.Mkdir(left, 0o700)).To(Succeed())
 
 	found := find(mark)
@@ -55,7 +55,7 @@ func TestTellsWhatIsLeftFromWhatOthersUse(t *testing.T) {
 	g.Expect(found).NotTo(Or(HaveKey(others), HaveKey(used.Path())))
 }
 
-func TestANumberInUse(t *testing.T) {
+func TestInUseDetectsAClaimedNetwork(t *testing.T) {
 	g := NewWithT(t)
 	named := []string{"/sys/class/net/5spot98", "/sys/class/net/5spot98-10", "/sys/fs/cgroup/memory/5spot-harness-98"}
 	for _, path := range named {

@@ -55,16 +55,16 @@ func main() {
 }
 
 // run runs a Go tool. For the linker, it copies the cached binary instead if there is one.
-func run(folder string, tool *exec.Cmd) error {
+func run(cacheDir string, tool *exec.Cmd) error {
 	pkg, out := os.Getenv("TOOLEXEC_IMPORTPATH"), slices.Index(tool.Args, "-o")
 	// The build ID is a hash of all inputs of the binary, so it serves as the cache key.
 	id := slices.IndexFunc(tool.Args, func(arg string) bool { return strings.HasPrefix(arg, "-buildid=") })
 	if filepath.Base(tool.Path) != "link" || pkg == "" || out < 0 || id < 0 {
 		return tool.Run()
 	}
-	folder = filepath.Join(folder, url.PathEscape(pkg), digest(manner(tool.Args[1:])...))
-	program, kept := tool.Args[out+1], filepath.Join(folder, digest(tool.Args[id]))
-	if duplicate(kept, program) == nil {
+	cacheDir = filepath.Join(cacheDir, url.PathEscape(pkg), digest(variantFlags(tool.Args[1:])...))
+	program, cached := tool.Args[out+1], filepath.Join(cacheDir, digest(tool.Args[id]))
+	if copyAtomically(cached, program) == nil {
 		return nil
 	}
 	if err := tool.Run(); err != nil {
@@ -72,13 +72,13 @@ func run(folder string, tool *exec.Cmd) error {
 	}
 	// Keep one binary per package and variant. If caching fails, for example on a full disk, the next run links
 	// again.
-	_, _, _ = os.RemoveAll(folder), os.MkdirAll(folder, 0o755), duplicate(program, kept)
+	_, _, _ = os.RemoveAll(cacheDir), os.MkdirAll(cacheDir, 0o755), copyAtomically(program, cached)
 	return nil
 }
 
-// manner returns the linker flags without the build ID and file names. They distinguish the builds of a package
+// variantFlags returns the linker flags without the build ID and file names. They distinguish the builds of a package
 // that are cached side by side, such as race builds or different versions.
-func manner(args []string) (flags []string) {
+func variantFlags(args []string) (flags []string) {
 	for i := 0; i < len(args)-1; i++ {
 		if args[i] == "-o" || args[i] == "-importcfg" {
 			i++
@@ -93,9 +93,9 @@ func digest(words ...string) string {
 	return fmt.Sprintf("%x", sha256.Sum256([]byte(strings.Join(words, "\x00"))))
 }
 
-// duplicate copies a file atomically. A hard link would not work, because Go modifies the binary after linking. It
+// copyAtomically copies a file atomically. A hard link would not work, because Go modifies the binary after linking. It
 // skips fsync, which would flush gigabytes per run, so delete the cache after a power failure.
-func duplicate(from, to string) error {
+func copyAtomically(from, to string) error {
 	source, err := os.Open(from)
 	if err != nil {
 		return err

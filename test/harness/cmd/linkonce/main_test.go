@@ -26,7 +26,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-func TestLinksWhatHasChangedAndNothingElse(t *testing.T) {
+func TestLinkOnceRelinksOnlyChangedBinaries(t *testing.T) {
 	g, dir := NewWithT(t), t.TempDir()
 	tool, kept := filepath.Join(dir, "linkonce"), filepath.Join(dir, "kept")
 	g.Expect(exec.Command("go", "build", "-o", tool).Run()).To(Succeed())

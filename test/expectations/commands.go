@@ -23,20 +23,20 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-var onlyLooks = regexp.MustCompile(`^kubectl (--kubeconfig \S+ )?(get|describe|5spot explain|5spot nodes)\b`)
+var readOnlyCommand = regexp.MustCompile(`^kubectl (--kubeconfig \S+ )?(get|describe|5spot explain|5spot nodes)\b`)
 
 // Shows runs a command from the documentation and expects its output to match the pattern. It retries read-only
 // commands, because a test can get ahead of the controllers.
 func Shows(command, pattern string, run func() (string, error)) {
 	GinkgoHelper()
-	shows := func(g Gomega) {
+	check := func(g Gomega) {
 		out, err := run()
 		g.Expect(err).NotTo(HaveOccurred(), "$ %s\n%s", command, out)
 		g.Expect(out).To(MatchRegexp(pattern), "$ %s", command)
 	}
-	if onlyLooks.MatchString(command) {
-		Eventually(shows).Should(Succeed())
+	if readOnlyCommand.MatchString(command) {
+		Eventually(check).Should(Succeed())
 	} else {
-		shows(Default)
+		check(Default)
 	}
 }

@@ -64,9 +64,9 @@ func unreachableCluster(ctx context.Context, n int) (_ []row, err error) {
 		others++
 		return env.Client.Create(ctx, environment.ScheduledMachine("well", fmt.Sprintf("well-%d", others)))
 	}
-	const calm = 10
+	const baseline = 10
 	if err := until(ctx, time.Second, "the baseline ScheduledMachines are created", func(ctx context.Context) (bool, error) {
-		return others == calm, other(ctx)
+		return others == baseline, other(ctx)
 	}); err != nil {
 		return nil, err
 	}
@@ -93,7 +93,7 @@ func unreachableCluster(ctx context.Context, n int) (_ []row, err error) {
 	if err != nil {
 		return nil, err
 	}
-	before, meanwhile := waits[:calm], waits[calm:]
+	before, meanwhile := waits[:baseline], waits[baseline:]
 	return []row{
 		before.medianRow("Wait of a new Machine for Cluster API, before the outage"),
 		meanwhile.medianRow("Wait of a new Machine for Cluster API, during another cluster's outage"),

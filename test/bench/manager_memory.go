@@ -38,9 +38,9 @@ func managerMemory(ctx context.Context, n int) (_ []row, err error) {
 		return nil, err
 	}
 	began := time.Now()
-	const atOnce = 250 // Larger batches overload a small host, so that requests time out and are retried.
-	for made := 0; made < n; made = min(made+atOnce, n) {
-		if err := each(min(atOnce, n-made), "creating ScheduledMachines", func(i int) error {
+	const batchSize = 250 // Larger batches overload a small host, so that requests time out and are retried.
+	for made := 0; made < n; made = min(made+batchSize, n) {
+		if err := each(min(batchSize, n-made), "creating ScheduledMachines", func(i int) error {
 			sm := environment.ScheduledMachine("bench", fmt.Sprintf("open-%d", made+i), environment.Taints("bench=yes:NoSchedule"))
 			sm.Spec.InfrastructureSpec.Spec.Raw = []byte(`{"simulated":{"heartbeatInterval":"24h"}}`)
 			return env.Client.Create(ctx, sm)
@@ -48,7 +48,7 @@ func managerMemory(ctx context.Context, n int) (_ []row, err error) {
 			return nil, err
 		}
 		// Poll slowly, because listing thousands of Machines loads the API server.
-		if err := untilRunning(ctx, env, "bench", min(made+atOnce, n), 3*time.Second); err != nil {
+		if err := untilRunning(ctx, env, "bench", min(made+batchSize, n), 3*time.Second); err != nil {
 			return nil, err
 		}
 	}

@@ -39,9 +39,9 @@ import (
 // (see Host).
 const HostVariable = "FLEET"
 
-// invited requests a shared management cluster. It returns nil if none is offered or the options require a
+// requestSharedCluster requests a shared management cluster. It returns nil if none is offered or the options require a
 // dedicated cluster.
-func invited(options Options) (*answer, error) {
+func requestSharedCluster(options Options) (*clusterResponse, error) {
 	// Avoid os.Getenv, which would add the socket path to go test's cache key. The path does not affect the
 	// result.
 	socket, found := syscall.Getenv(HostVariable)
@@ -53,33 +53,33 @@ func invited(options Options) (*answer, error) {
 		return nil, fmt.Errorf("connecting to the shared management cluster in $%s: %w; unset the variable to start a dedicated cluster", HostVariable, err)
 	}
 	defer func() { _ = connection.Close() }()
-	var a answer
-	if err := errors.Join(json.NewEncoder(connection).Encode(wish{CoreUnlimited: options.CoreUnlimited}), json.NewDecoder(connection).Decode(&a)); err != nil {
+	var a clusterResponse
+	if err := errors.Join(json.NewEncoder(connection).Encode(clusterRequest{CoreUnlimited: options.CoreUnlimited}), json.NewDecoder(connection).Decode(&a)); err != nil {
 		return nil, fmt.Errorf("requesting the shared management cluster in $%s: %w", HostVariable, err)
 	}
-	if a.Trouble != "" {
-		return nil, errors.New(a.Trouble)
+	if a.Error != "" {
+		return nil, errors.New(a.Error)
 	}
 	return &a, nil
 }
 
-// wish holds the settings that a shared management cluster must have.
-type wish struct {
+// clusterRequest holds the settings that a shared management cluster must have.
+type clusterRequest struct {
 	CoreUnlimited bool
 }
 
-// answer describes how to access a shared management cluster.
-type answer struct {
+// clusterResponse describes how to access a shared management cluster.
+type clusterResponse struct {
 	Invitation controlplane.Invitation
 	// CoreLog is the log of Cluster API's core manager.
 	CoreLog string
-	// Trouble is set if the cluster failed to start.
-	Trouble string
+	// Error is set if the cluster failed to start.
+	Error string
 }
 
 // join connects to a shared management cluster. It creates a unique namespace and restricts this environment's
 // controllers to it.
-func (e *Environment) join(ctx context.Context, invitation answer) error {
+func (e *Environment) join(ctx context.Context, invitation clusterResponse) error {
 	coreLog = invitation.CoreLog
 	bin, err := binaries.Ensure(ctx, e.options.Out)
 	if err != nil {
@@ -93,12 +93,12 @@ func (e *Environment) join(ctx context.Context, invitation answer) error {
 		return fmt.Errorf("creating the client of the management cluster: %w", err)
 	}
 	e.options.ControllerManager = true
-	e.only = fmt.Sprintf("fleet-%d", os.Getpid())
-	Namespace = e.only
-	if err := e.ensureNamespace(ctx, e.only); err != nil {
+	e.watchNamespace = fmt.Sprintf("fleet-%d", os.Getpid())
+	Namespace = e.watchNamespace
+	if err := e.ensureNamespace(ctx, e.watchNamespace); err != nil {
 		return err
 	}
-	return e.startHostProvider(e.only)
+	return e.startHostProvider(e.watchNamespace)
 }
 
 // Host serves shared management clusters to other test processes, and starts each cluster on its first request.
@@ -113,12 +113,12 @@ func Host(ctx context.Context, out io.Writer) (socket string, stop func() error,
 	if err != nil {
 		return "", nil, errors.Join(err, work.Close())
 	}
-	clusters := map[wish]func() answer{}
+	clusters := map[clusterRequest]func() clusterResponse{}
 	var closers stops.Stack
 	closers.Push(work.Close)
-	for _, w := range []wish{{CoreUnlimited: true}, {}} {
+	for _, w := range []clusterRequest{{CoreUnlimited: true}, {}} {
 		e := &Environment{ctx: ctx}
-		clusters[w] = e.host(out, w)
+		clusters[w] = e.sharedClusterStarter(out, w)
 		closers.Push(e.Stop)
 	}
 	closers.Push(listener.Close)
@@ -130,7 +130,7 @@ func Host(ctx context.Context, out io.Writer) (socket string, stop func() error,
 			}
 			go func() {
 				defer func() { _ = connection.Close() }()
-				var w wish
+				var w clusterRequest
 				if json.NewDecoder(connection).Decode(&w) == nil {
 					// An error means that the client has disconnected.
 					_ = json.NewEncoder(connection).Encode(clusters[w]())
@@ -141,16 +141,16 @@ func Host(ctx context.Context, out io.Writer) (socket string, stop func() error,
 	return socket, closers.Stop, nil
 }
 
-// host returns a function that starts a shared management cluster on its first call, with all the feature gates
+// sharedClusterStarter returns a function that starts a shared management cluster on its first call, with all the feature gates
 // that tests need.
-func (e *Environment) host(out io.Writer, w wish) func() answer {
-	return sync.OnceValue(func() answer {
+func (e *Environment) sharedClusterStarter(out io.Writer, w clusterRequest) func() clusterResponse {
+	return sync.OnceValue(func() clusterResponse {
 		e.options = Options{Out: out, ControllerManager: true, CoreLean: true, CoreUnlimited: w.CoreUnlimited, CoreFeatureGates: map[string]bool{
 			"ClusterTopology": true, "RuntimeSDK": true, "MachineTaintPropagation": true,
 		}, Step: func(string) {}}
 		if err := e.startManagement(e.ctx, e.options); err != nil {
-			return answer{Trouble: err.Error()}
+			return clusterResponse{Error: err.Error()}
 		}
-		return answer{Invitation: e.Management.Invite(), CoreLog: e.Core.Process().LogPath()}
+		return clusterResponse{Invitation: e.Management.Invite(), CoreLog: e.Core.Process().LogPath()}
 	})
 }

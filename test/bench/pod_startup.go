@@ -39,16 +39,16 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/nodes"
 )
 
-// without is the name of a RuntimeClass whose CNI configuration does not include Aether's plugin.
-const without = "without"
+// baselineClass is the name of a RuntimeClass whose CNI configuration does not include Aether's plugin.
+const baselineClass = "without"
 
 // runtimes configures two containerd runtimes that differ only in their CNI configuration directory.
 const runtimes = `
 [plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc]
 runtime_type = "io.containerd.runc.v2"
-[plugins."io.containerd.grpc.v1.cri".containerd.runtimes.` + without + `]
+[plugins."io.containerd.grpc.v1.cri".containerd.runtimes.` + baselineClass + `]
 runtime_type = "io.containerd.runc.v2"
-cni_conf_dir = "/etc/cni/` + without + `"
+cni_conf_dir = "/etc/cni/` + baselineClass + `"
 `
 
 // startPods starts Pods on one node, alternately with and without Aether's CNI plugin.
@@ -58,17 +58,17 @@ func startPods(ctx context.Context, n int) (_ []row, err error) {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, c.Stop()) }()
-	if err := configureWithout(ctx, c.Client, all[0]); err != nil {
+	if err := createBaselineClass(ctx, c.Client, all[0]); err != nil {
 		return nil, err
 	}
 	// For each RuntimeClass, record how long containerd takes to create the sandbox and its network, and the time
 	// from Pod creation to Ready.
 	sandboxes, readies := map[string]durations{}, map[string]durations{}
-	classes := []string{"", without}
+	classes := []string{"", baselineClass}
 	for i := range n + 1 {
 		setActivity("Pod %d of %d, with the plugin and without", i, n)
 		for _, class := range classes {
-			sandbox, ready, err := start(ctx, c.Client, all[0], class)
+			sandbox, ready, err := measurePodStart(ctx, c.Client, all[0], class)
 			if err != nil {
 				return nil, err
 			}
@@ -80,14 +80,14 @@ func startPods(ctx context.Context, n int) (_ []row, err error) {
 	}
 	return []row{
 		sandboxes[""].medianRow("Sandbox creation with Aether's plugin"),
-		sandboxes[without].medianRow("Sandbox creation without the plugin"),
+		sandboxes[baselineClass].medianRow("Sandbox creation without the plugin"),
 		readies[""].medianRow("Time until a Pod is Ready with Aether's plugin"),
-		readies[without].medianRow("Time until a Pod is Ready without the plugin"),
+		readies[baselineClass].medianRow("Time until a Pod is Ready without the plugin"),
 	}, nil
 }
 
-// configureWithout creates a RuntimeClass that uses the node's CNI configuration without Aether's plugin.
-func configureWithout(ctx context.Context, c client.Client, node *nodes.Node) error {
+// createBaselineClass creates a RuntimeClass that uses the node's CNI configuration without Aether's plugin.
+func createBaselineClass(ctx context.Context, c client.Client, node *nodes.Node) error {
 	chained, err := os.ReadFile(node.Path("/etc/cni/net.d/10-bridge.conflist"))
 	if err != nil {
 		return err
@@ -96,18 +96,18 @@ func configureWithout(ctx context.Context, c client.Client, node *nodes.Node) er
 	if err != nil {
 		return err
 	}
-	file := node.Path("/etc/cni/" + without + "/10-bridge.conflist")
+	file := node.Path("/etc/cni/" + baselineClass + "/10-bridge.conflist")
 	if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
 		return err
 	}
 	if err := os.WriteFile(file, unchained, 0o600); err != nil {
 		return err
 	}
-	return c.Create(ctx, &nodev1.RuntimeClass{ObjectMeta: metav1.ObjectMeta{Name: without}, Handler: without})
+	return c.Create(ctx, &nodev1.RuntimeClass{ObjectMeta: metav1.ObjectMeta{Name: baselineClass}, Handler: baselineClass})
 }
 
-// start creates a Pod, measures its startup and deletes it.
-func start(ctx context.Context, c client.Client, node *nodes.Node, class string) (sandbox, ready time.Duration, err error) {
+// measurePodStart creates a Pod, measures its startup and deletes it.
+func measurePodStart(ctx context.Context, c client.Client, node *nodes.Node, class string) (sandbox, ready time.Duration, err error) {
 	pod := cluster.PodFor(node.Name())
 	if class != "" {
 		pod.Spec.RuntimeClassName = ptr.To(class)
@@ -116,7 +116,7 @@ func start(ctx context.Context, c client.Client, node *nodes.Node, class string)
 	if err := c.Create(ctx, pod); err != nil {
 		return 0, 0, err
 	}
-	if err := until(ctx, soon, "the Pod is Ready", func(ctx context.Context) (bool, error) {
+	if err := until(ctx, finePollInterval, "the Pod is Ready", func(ctx context.Context) (bool, error) {
 		err := c.Get(ctx, client.ObjectKeyFromObject(pod), pod)
 		return isReady(pod), err
 	}); err != nil {
@@ -126,18 +126,18 @@ func start(ctx context.Context, c client.Client, node *nodes.Node, class string)
 	if err := c.Delete(ctx, pod); err != nil {
 		return 0, 0, err
 	}
-	if err := until(ctx, soon, "the Pod is deleted", func(ctx context.Context) (bool, error) {
+	if err := until(ctx, finePollInterval, "the Pod is deleted", func(ctx context.Context) (bool, error) {
 		err := c.Get(ctx, client.ObjectKeyFromObject(pod), pod)
 		return apierrors.IsNotFound(err), client.IgnoreNotFound(err)
 	}); err != nil {
 		return 0, 0, err
 	}
-	sandbox, err = sandboxTook(node, pod.Name)
+	sandbox, err = sandboxDuration(node, pod.Name)
 	return sandbox, ready, err
 }
 
-// sandboxTook reads from containerd's log how long it took to create a Pod's sandbox.
-func sandboxTook(node *nodes.Node, pod string) (time.Duration, error) {
+// sandboxDuration reads from containerd's log how long it took to create a Pod's sandbox.
+func sandboxDuration(node *nodes.Node, pod string) (time.Duration, error) {
 	log, err := os.ReadFile(node.Path("/run/log/" + node.Name() + "-containerd.log"))
 	if err != nil {
 		return 0, err

@@ -41,10 +41,10 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/pki"
 )
 
-// share is a proxy that presents part of one API server as a separate cluster, because a host cannot run hundreds
+// virtualCluster is a proxy that presents part of one API server as a separate cluster, because a host cannot run hundreds
 // of API servers. It has its own address, CA and connections. It adds a suffix to names and hides it from clients.
 // It labels the objects that clients write, and filters lists and watches by that label.
-type share struct {
+type virtualCluster struct {
 	name, suffix string
 	config       *rest.Config
 	server       *http.Server
@@ -52,20 +52,20 @@ type share struct {
 	probes, requests atomic.Int64
 }
 
-// shareLabel identifies the virtual cluster that an object belongs to.
-const shareLabel = "share"
+// virtualClusterLabel identifies the virtual cluster that an object belongs to.
+const virtualClusterLabel = "share"
 
-// serve starts a virtual cluster on an API server.
-func serve(of *rest.Config, name string) (*share, error) {
-	upstream, err := url.Parse(of.Host)
+// startVirtualCluster starts a virtual cluster on an API server.
+func startVirtualCluster(config *rest.Config, name string) (*virtualCluster, error) {
+	upstream, err := url.Parse(config.Host)
 	if err != nil {
 		return nil, err
 	}
 	// A custom dialer stops client-go from sharing the transport, whose few connections cannot carry the watches
 	// of all virtual clusters.
-	of = rest.CopyConfig(of)
-	of.Dial = (&net.Dialer{}).DialContext
-	transport, err := rest.TransportFor(of)
+	config = rest.CopyConfig(config)
+	config.Dial = (&net.Dialer{}).DialContext
+	transport, err := rest.TransportFor(config)
 	if err != nil {
 		return nil, err
 	}
@@ -91,7 +91,7 @@ func serve(of *rest.Config, name string) (*share, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &share{name: name, suffix: "--" + name, config: &rest.Config{
+	s := &virtualCluster{name: name, suffix: "--" + name, config: &rest.Config{
 		Host:            "https://" + listener.Addr().String(),
 		TLSClientConfig: rest.TLSClientConfig{CAData: ca.Cert, CertData: admin.Cert, KeyData: admin.Key},
 	}}
@@ -100,10 +100,10 @@ func serve(of *rest.Config, name string) (*share, error) {
 		Handler: s.counted(&httputil.ReverseProxy{
 			Rewrite: func(r *httputil.ProxyRequest) {
 				r.SetURL(upstream)
-				s.ask(r.Out)
+				s.rewriteRequest(r.Out)
 			},
 			Transport:      transport,
-			ModifyResponse: s.answer,
+			ModifyResponse: s.rewriteResponse,
 			FlushInterval:  -1, // Flush immediately, because watch responses are streams.
 			ErrorLog:       quiet,
 		}),
@@ -116,7 +116,7 @@ func serve(of *rest.Config, name string) (*share, error) {
 	return s, nil
 }
 
-func (s *share) counted(next http.Handler) http.Handler {
+func (s *virtualCluster) counted(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if strings.Contains(r.UserAgent(), "5spot") {
 			if r.URL.Path == "/" {
@@ -125,7 +125,7 @@ func (s *share) counted(next http.Handler) http.Handler {
 				s.requests.Add(1)
 			}
 		}
-		body, err := s.own(r)
+		body, err := s.rewriteBody(r)
 		if err != nil {
 			http.Error(w, err.Error(), http.StatusBadRequest)
 			return
@@ -135,8 +135,8 @@ func (s *share) counted(next http.Handler) http.Handler {
 	})
 }
 
-// own returns the request body. For a write, it adds the virtual cluster's suffix and label to the object.
-func (s *share) own(r *http.Request) ([]byte, error) {
+// rewriteBody returns the request body. For a write, it adds the virtual cluster's suffix and label to the object.
+func (s *virtualCluster) rewriteBody(r *http.Request) ([]byte, error) {
 	body, err := io.ReadAll(r.Body)
 	if err != nil || !slices.Contains([]string{"create", "update", "patch"}, fault.Describe(r).Verb) {
 		return body, err
@@ -154,7 +154,7 @@ func (s *share) own(r *http.Request) ([]byte, error) {
 	if labels == nil {
 		labels = map[string]string{}
 	}
-	labels[shareLabel] = s.name
+	labels[virtualClusterLabel] = s.name
 	o.SetLabels(labels)
 	return o.MarshalJSON()
 }
@@ -162,11 +162,11 @@ func (s *share) own(r *http.Request) ([]byte, error) {
 // scoped matches an API path up to the namespace, or up to the name of a cluster-scoped object.
 var scoped = regexp.MustCompile(`^(/api|/apis/[^/]+)/[^/]+/[^/]+/[^/]+`)
 
-// ask restricts a request's path and label selector to this virtual cluster.
-func (s *share) ask(r *http.Request) {
+// rewriteRequest restricts a request's path and label selector to this virtual cluster.
+func (s *virtualCluster) rewriteRequest(r *http.Request) {
 	if verb := fault.Describe(r).Verb; verb == "list" || verb == "watch" {
 		query := r.URL.Query()
-		selector := shareLabel + "=" + s.name
+		selector := virtualClusterLabel + "=" + s.name
 		if before := query.Get("labelSelector"); before != "" {
 			selector = before + "," + selector
 		}
@@ -183,22 +183,22 @@ func (s *share) ask(r *http.Request) {
 	r.Header.Del("Accept-Encoding")
 }
 
-// answer removes the name suffix from the response body.
-func (s *share) answer(r *http.Response) error {
+// rewriteResponse removes the name suffix from the response body.
+func (s *virtualCluster) rewriteResponse(r *http.Response) error {
 	r.Header.Del("Content-Length")
 	r.ContentLength = -1
-	r.Body = &lines{Closer: r.Body, from: bufio.NewReader(r.Body), without: []byte(s.suffix)}
+	r.Body = &strippingReader{Closer: r.Body, from: bufio.NewReader(r.Body), without: []byte(s.suffix)}
 	return nil
 }
 
-// lines removes a string from a stream. It reads line by line, because each watch event is one line.
-type lines struct {
+// strippingReader removes a string from a stream. It reads line by line, because each watch event is one line.
+type strippingReader struct {
 	io.Closer
 	from          *bufio.Reader
 	without, rest []byte
 }
 
-func (l *lines) Read(p []byte) (int, error) {
+func (l *strippingReader) Read(p []byte) (int, error) {
 	if len(l.rest) == 0 {
 		line, err := l.from.ReadBytes('\n')
 		if len(line) == 0 {
@@ -211,9 +211,9 @@ func (l *lines) Read(p []byte) (int, error) {
 	return n, nil
 }
 
-func closeAll(shares []*share) error {
+func closeAll(virtualClusters []*virtualCluster) error {
 	var errs []error
-	for _, s := range shares {
+	for _, s := range virtualClusters {
 		errs = append(errs, s.server.Close())
 	}
 	return errors.Join(errs...)

@@ -49,14 +49,14 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/versions"
 )
 
-// heartless stops kube-controller-manager from marking simulated Nodes, which send no heartbeats, as unreachable.
-var heartless = []string{"--node-monitor-grace-period=24h", "--node-startup-grace-period=24h"}
+// noHeartbeatArgs stops kube-controller-manager from marking simulated Nodes, which send no heartbeats, as unreachable.
+var noHeartbeatArgs = []string{"--node-monitor-grace-period=24h", "--node-startup-grace-period=24h"}
 
 // guardDecisions measures one reconcile of the guard, in a small and in a large cluster.
 func guardDecisions(ctx context.Context, size int) (_ []row, err error) {
 	setActivity("starting a control plane")
 	server, err := controlplane.Start(ctx, controlplane.Options{
-		Name: "bench", ControllerManager: true, Scheduler: true, ControllerManagerArgs: heartless, Out: os.Stderr,
+		Name: "bench", ControllerManager: true, Scheduler: true, ControllerManagerArgs: noHeartbeatArgs, Out: os.Stderr,
 	})
 	if err != nil {
 		return nil, err
@@ -89,7 +89,7 @@ func guardDecisions(ctx context.Context, size int) (_ []row, err error) {
 	var rows []row
 	var took durations
 	for _, n := range []int{few, size} {
-		if err := populate(ctx, c, known, n); err != nil {
+		if err := addSimulatedNodes(ctx, c, known, n); err != nil {
 			return nil, err
 		}
 		known, took = n, nil
@@ -116,15 +116,15 @@ func guardDecisions(ctx context.Context, size int) (_ []row, err error) {
 // aetherMemory measures the memory of the guard and the agent on a real node, in a cluster whose other
 // Nodes are simulated.
 func aetherMemory(ctx context.Context, size int) (_ []row, err error) {
-	c, all, err := startAether(ctx, cluster.Start, heartless, "real")
+	c, all, err := startAether(ctx, cluster.Start, noHeartbeatArgs, "real")
 	if err != nil {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, c.Stop()) }()
-	if err := populate(ctx, c.Client, 0, size-1); err != nil {
+	if err := addSimulatedNodes(ctx, c.Client, 0, size-1); err != nil {
 		return nil, err
 	}
-	if err := startAnew(ctx, c.Client, "real"); err != nil {
+	if err := restartAether(ctx, c.Client, "real"); err != nil {
 		return nil, err
 	}
 	// Send a heartbeat for each Node, so that the measurement includes the garbage from processing them.
@@ -157,9 +157,9 @@ func aetherMemory(ctx context.Context, size int) (_ []row, err error) {
 
 func nodeName(i int) string { return fmt.Sprintf("node-%d", i) }
 
-// populate creates simulated Nodes and waits until each has a Ready agent Pod. The real controllers create and
+// addSimulatedNodes creates simulated Nodes and waits until each has a Ready agent Pod. The real controllers create and
 // bind the Pods, and this function marks them Ready.
-func populate(ctx context.Context, c client.WithWatch, from, to int) (err error) {
+func addSimulatedNodes(ctx context.Context, c client.WithWatch, from, to int) (err error) {
 	kubelets, ctx := errgroup.WithContext(ctx)
 	kubelets.SetLimit(20)
 	defer func() { err = errors.Join(err, kubelets.Wait()) }()
@@ -183,7 +183,7 @@ func populate(ctx context.Context, c client.WithWatch, from, to int) (err error)
 		return err
 	}
 	defer func() { err = errors.Join(err, stop()) }()
-	if err := each(to-from, "registering Nodes", func(i int) error { return c.Create(ctx, register(nodeName(from+i))) }); err != nil {
+	if err := each(to-from, "registering Nodes", func(i int) error { return c.Create(ctx, newSimulatedNode(nodeName(from+i))) }); err != nil {
 		return err
 	}
 	return until(ctx, 100*time.Millisecond, "each Node has an agent", func(context.Context) (bool, error) {
@@ -192,9 +192,9 @@ func populate(ctx context.Context, c client.WithWatch, from, to int) (err error)
 	})
 }
 
-// register returns a Node of realistic size. It lists 50 images, the kubelet's default maximum, because images
+// newSimulatedNode returns a Node of realistic size. It lists 50 images, the kubelet's default maximum, because images
 // make up most of a Node object.
-func register(name string) *corev1.Node {
+func newSimulatedNode(name string) *corev1.Node {
 	node := &corev1.Node{
 		ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{corev1.LabelHostname: name, corev1.LabelOSStable: "linux", corev1.LabelArchStable: "amd64"}},
 		// Keep all Pods except the DaemonSet's away, because the Node cannot run them.
@@ -216,9 +216,9 @@ func register(name string) *corev1.Node {
 	return node
 }
 
-// startAnew deletes the guard and agent Pods on a node and waits until their replacements are Ready. The
+// restartAether deletes the guard and agent Pods on a node and waits until their replacements are Ready. The
 // measurement then includes their startup in a large cluster.
-func startAnew(ctx context.Context, c client.Client, node string) error {
+func restartAether(ctx context.Context, c client.Client, node string) error {
 	setActivity("restarting the guards and the agent")
 	here := client.MatchingFields{"spec.nodeName": node}
 	old, pods := &corev1.PodList{}, &corev1.PodList{}
