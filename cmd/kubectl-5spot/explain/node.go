@@ -89,7 +89,8 @@ func explainNodeTaints(s Situation) Answer {
 	case tainted != nil && (tainted.Reason == v1alpha1.PatchFailedReason || tainted.Reason == v1alpha1.InvalidTaintsReason):
 		a.addReason(withPeriod(tainted.Message))
 	}
-	for _, taint := range Taints(s.Node, declared) {
+	paused := conditions.IsTrue(s.conditionSource(), v1alpha1.PausedCondition)
+	for _, taint := range describeTaints(s.Node, declared, paused || s.taintsAreFrozen()) {
 		a.addReason(taint.Text)
 	}
 	for _, taint := range unrelatedTaints(s.Node, declared.Taints) {

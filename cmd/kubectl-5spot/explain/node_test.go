@@ -72,3 +72,10 @@ func TestNodeInGracePeriodIsFrozenOnlyAfterItWasTainted(t *testing.T) {
 	g.Expect(reasons(node("True", "[]", pendingTaint))).NotTo(frozen)
 	g.Expect(reasons(&corev1.Node{})).NotTo(frozen)
 }
+
+func TestNodeAnnouncesNoChangeWhileTaintsAreNotUpdated(t *testing.T) {
+	for name, sm := range map[string]*v1alpha1.ScheduledMachine{"paused": scheduled(isPaused), "shutting down": going(scheduled())} {
+		reasons := Node(Situation{ScheduledMachine: sm, Machine: machine(joined), Node: node("True", "[]")}).Because
+		NewWithT(t).Expect(reasons).To(ContainElements("workload=batch:NoSchedule is missing.", "dedicated=ml:NoExecute is missing."), name)
+	}
+}

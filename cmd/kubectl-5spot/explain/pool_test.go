@@ -118,7 +118,7 @@ func TestMachineOfAPool(t *testing.T) {
 			Answer{"Machine a is being deleted (since 2026-10-22T16:05:00Z).", []string{"The Machine belongs to the ControlPlane of Cluster office."}},
 			Answer{"Node n has no taints declared in variable nodeTaints of the ControlPlane.", []string{
 				"The Machine is shutting down, so the declared taints are no longer updated.",
-				"workload=batch:NoSchedule is not in variable nodeTaints of the ControlPlane: 5-Spot removes it once the Node is Ready."}}},
+				"workload=batch:NoSchedule is present, but is not in variable nodeTaints of the ControlPlane."}}},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)

@@ -35,6 +35,12 @@ type Taint struct {
 // Taints describes what the controller will do with each declared or previously applied taint, given the current
 // state of the Node. Conflicts are listed first.
 func Taints(node *corev1.Node, declared Declaration) []Taint {
+	return describeTaints(node, declared, false)
+}
+
+// describeTaints implements [Taints]. If frozen is true, the controller is not updating the Node, so differences
+// are described without announcing a change.
+func describeTaints(node *corev1.Node, declared Declaration, frozen bool) []Taint {
 	plan := taints.For(node, declared.Taints)
 	var result []Taint
 	if plan.RecordError != nil {
@@ -51,6 +57,10 @@ func Taints(node *corev1.Node, declared Declaration) []Taint {
 	if declared.In == specNodeTaintsPath {
 		removed += ", unless its Cluster declares it"
 	}
+	added, updated := "will be added by 5-Spot once the Node is Ready", "will replace the value that 5-Spot applied earlier, once the Node is Ready"
+	if frozen {
+		added, updated, removed = "is missing", "differs from the value that 5-Spot applied earlier", "is present, but is not in "+declared.In
+	}
 	for _, group := range []struct {
 		list        []v1alpha1.NodeTaint
 		description string
@@ -58,8 +68,8 @@ func Taints(node *corev1.Node, declared Declaration) []Taint {
 	}{
 		{plan.Unchanged, "is present, applied by 5-Spot", false},
 		{plan.Satisfied, "is present, set by another user or controller: 5-Spot never removes it", false},
-		{plan.Added, "will be added by 5-Spot once the Node is Ready", true},
-		{plan.Updated, "will replace the value that 5-Spot applied earlier, once the Node is Ready", true},
+		{plan.Added, added, !frozen},
+		{plan.Updated, updated, !frozen},
 		{plan.Removed, removed, false},
 	} {
 		for _, taint := range group.list {
