@@ -67,8 +67,9 @@ type Reconciler struct {
 	recorder record.EventRecorder
 	// elected is closed when this replica becomes the leader. The process exits if it loses leadership.
 	elected <-chan struct{}
-	// initMu is held during the first evaluation of all Nodes. Workers start only after the event
-	// handlers have added all existing Nodes to the store.
+	// initMu makes the other workers wait while one worker runs the initial evaluation of all Nodes. That
+	// evaluation misses no Node, because workers start only after the event handlers have seen every existing
+	// Node.
 	initMu  sync.Mutex
 	store   stateStore
 	history readyHistory
@@ -110,7 +111,8 @@ func (r *Reconciler) initialize(ctx context.Context) error {
 		return nil
 	}
 	if _, err := r.loadHistory(ctx); err != nil {
-		// Continue, because the history matters only for Nodes that are older than the DaemonSet.
+		// Continue without the stored list of Nodes that have had a Ready agent. The list only affects Nodes that
+		// are older than the agent DaemonSet.
 		ctrl.LoggerFrom(ctx).Error(err, "Failed to load which Nodes have had a Ready agent; will retry")
 	}
 	for _, request := range r.allNodeRequests(ctx) {
@@ -156,8 +158,9 @@ func (r *Reconciler) loadCounts(in *decisionInput) {
 	in.maxClosed = *cmp.Or(r.MaxClosed, &DefaultMaxClosed)
 }
 
-// readNodeAndPods reads a Node and then its Pods. The order matters: an agent removes the startup taint
-// only after its Pod is Ready, so Pods read after the untainted Node include that Ready Pod.
+// readNodeAndPods reads a Node and then its Pods. An agent becomes Ready first and then removes the
+// startup taint. Reading in the opposite order could therefore show an unready agent on an untainted Node,
+// and the guard would wrongly taint the Node again.
 func (r *Reconciler) readNodeAndPods(ctx context.Context, reader client.Reader, name string, in *decisionInput) error {
 	node := &corev1.Node{}
 	if err := reader.Get(ctx, client.ObjectKey{Name: name}, node); err != nil {
@@ -182,9 +185,9 @@ func (r *Reconciler) readDaemonSet(ctx context.Context, in *decisionInput) error
 	return nil
 }
 
-// updateTaint repeats the decision with objects read from the API server, and adds or removes the
-// taint if that is still needed. The Node and Pod caches lag independently, so a Node whose agent has
-// just recovered could appear in them with neither the taint nor a Ready agent.
+// updateTaint re-evaluates a Node with objects read from the API server, and adds or removes the startup
+// taint if that is still needed. Cached objects are not enough: if the Pod cache lags behind the Node
+// cache, a Node whose agent has just recovered would be tainted again.
 func (r *Reconciler) updateTaint(ctx context.Context, in decisionInput, cause reason) (decision, error) {
 	if cause == reasonAgentMissing {
 		r.limitMu.Lock()

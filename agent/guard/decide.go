@@ -29,16 +29,16 @@ import (
 )
 
 const (
-	// gracePeriod is how long a Node may have no Ready agent before it is tainted. It is long enough
-	// for a rolling update to pull an image and replace the agent. It is no longer, because Pods that
-	// are scheduled to the Node in the meantime cannot start.
+	// gracePeriod is how long a Node may have no Ready agent before it is tainted. It gives a rolling update
+	// time to pull an image and replace the agent. It is kept short, because Pods that are scheduled to a Node
+	// without an agent cannot start.
 	gracePeriod = 30 * time.Second
 	// recheckInterval is the requeue delay for a Node whose taint depends on the state of other Nodes.
 	recheckInterval = 10 * time.Second
-	// standbyDelay is how long the standby waits for the leader to taint a new or rebooted Node before
-	// adding the taint itself. A healthy leader needs milliseconds, but the leader may have been running
-	// on the rebooted Node, and its lease takes much longer to expire.
-	standbyDelay = 900 * time.Millisecond // Leaves time to write the taint within one second.
+	// standbyDelay is how long a non-leader replica waits for the leader to taint a new or rebooted Node
+	// before adding the taint itself. The leader may have gone down with the rebooted Node, and waiting for
+	// its lease to expire would take too long.
+	standbyDelay = 900 * time.Millisecond // The goal is to taint within 1s; this leaves 100ms for the API call.
 )
 
 // reason is the cause for tainting a Node. It is a label of aether_guard_taints_added_total.
@@ -50,8 +50,8 @@ const (
 	reasonAgentMissing reason = "AgentMissing"
 )
 
-// phase identifies the rule in decide that matched a Node. The phases that leave a Node untainted
-// although its agent is missing are labels of aether_guard_held_open_nodes.
+// phase classifies a Node by the state of its agent, as computed by decide. If a Node stays untainted
+// although its agent is missing, its phase is the reason label of the metric aether_guard_held_open_nodes.
 type phase string
 
 const (
@@ -94,11 +94,12 @@ func decide(in decisionInput) decision {
 	case in.clusterOutage:
 		d.phase, d.requeueAfter = phaseNothingServes, recheckInterval
 	case !d.state.everReady && in.predatesDaemonSet():
-		// The Node was in use before Aether was installed, so wait for its first Ready agent.
+		// The Node was in use before Aether was installed. Do not taint it until it has had a Ready agent, so that
+		// installing Aether cannot take a working Node out of service.
 		d.phase, d.requeueAfter = phaseNeverServed, max(remaining, 0)
 	case d.state.startup.needsTaint(in.now):
 		d.phase, d.addReason = phaseStarting, d.state.startup.reason
-	case slices.ContainsFunc(agents, gate.Serves): // The Ready status is left over from before the boot.
+	case slices.ContainsFunc(agents, gate.Serves): // The agent Pod's Ready status predates the Node's last boot.
 		d.phase, d.requeueAfter = phaseStarting, d.state.startup.at.Add(gracePeriod).Sub(in.now)
 	case hasNotReadyTaint(in.node):
 		d.phase = phaseNodeNotReady
@@ -111,7 +112,8 @@ func decide(in decisionInput) decision {
 	}
 	if gate.Tainted(in.node) {
 		d.addReason, d.requeueAfter = "", 0
-		// Remove only the guard's own taint. Another writer would probably add its taint again.
+		// Remove the startup taint only if the guard added it. If another controller added the taint, that
+		// controller would probably add it back.
 		if d.phase == phaseNotEligible && gate.Added(in.node) {
 			d.requeueAfter = max(d.state.ineligibleSince.Add(gracePeriod).Sub(in.now), 0)
 			d.remove = d.requeueAfter == 0
@@ -134,8 +136,8 @@ func decide(in decisionInput) decision {
 	return d
 }
 
-// heldOpenCause explains why a Node in the given phase stays untainted although its agent is missing.
-// It returns "" for all other phases.
+// heldOpenCause explains why the guard leaves a Node untainted although its agent is missing. It returns
+// "" if phase p is not one of these exemptions.
 func (in decisionInput) heldOpenCause(p phase) string {
 	switch p {
 	case phaseNothingServes:
@@ -149,9 +151,9 @@ func (in decisionInput) heldOpenCause(p phase) string {
 	}
 }
 
-// standbyWait returns how long the standby should wait for the leader to carry out the decision. The
-// standby never removes a taint. It also never taints a Node for a missing agent, because two replicas
-// that count independently could exceed the maxClosed limit.
+// standbyWait returns how long a non-leader replica should wait for the leader to change the Node's taint.
+// The wait ends only for new and rebooted Nodes. Removing a taint is left to the leader. So is tainting a
+// Node for a missing agent, because replicas that count tainted Nodes separately could exceed maxClosed.
 func (d decision) standbyWait(now time.Time) time.Duration {
 	if d.addReason == reasonAgentMissing || d.remove {
 		return recheckInterval
@@ -159,7 +161,8 @@ func (d decision) standbyWait(now time.Time) time.Duration {
 	return d.state.startup.at.Add(standbyDelay).Sub(now)
 }
 
-// heldOpenRemedy is the troubleshooting advice at the end of a HeldOpen Event.
+// heldOpenRemedy is the troubleshooting advice in the Event for a Node that has no Ready agent but was not
+// tainted.
 const heldOpenRemedy = "To find the cause, run `kubectl -n " + agent.Namespace + " describe pods` and check the agent logs. " +
 	"If many agents are failing, check their image, their settings and the CNI configuration"
 

@@ -69,10 +69,11 @@ limitations under the License.
 //   - It observes the taint on the Node, regardless of who added it. Every change to the taints is
 //     processed, so the standby notices the leader's taint even if the agent removes it quickly.
 //   - Its own write succeeds.
-//   - The grace period ends, after which the rule for missing agents applies. This covers writes that
+//   - The grace period ends, after which only a missing agent leads to the taint. This covers writes that
 //     keep failing, and a watch that was interrupted while the taint was present.
 //
 // A replica cannot tell when the first boot ID that it sees for a Node took effect, so it treats that boot
 // as handled. A reboot is therefore missed if no replica runs both before and after it. A new Node is
-// treated like a rebooted one, and the readiness of an agent Pod that is older than the Node is stale.
+// treated like a rebooted one, because an agent Pod that is older than the Node may also have
+// an outdated Ready status.
 package guard

@@ -42,8 +42,9 @@ const (
 	historySyncInterval = 5 * time.Second
 )
 
-// historyConfigMap names the ConfigMap that stores the readyHistory. Unlike a Node annotation, it needs
-// no further write access to Nodes, and it is deleted with the namespace when Aether is uninstalled.
+// historyConfigMap names the ConfigMap that lists which Nodes have had a Ready agent. Node annotations are
+// not used for this, because they would need more write access to Nodes and would remain after an
+// uninstall.
 var historyConfigMap = client.ObjectKey{Namespace: agent.Namespace, Name: agent.GuardName}
 
 // readyHistory is the set of Nodes that are older than the agent DaemonSet and have had a Ready agent.
@@ -69,8 +70,8 @@ func (h *readyHistory) add(uids ...string) {
 	h.uids.Insert(uids...)
 }
 
-// size returns the number of Nodes in the history. Nodes are only ever added in memory, so a change
-// in size means that there are new entries.
+// size returns the number of Nodes that are known to have had a Ready agent. The in-memory set never
+// shrinks, so a different size means that Nodes were added.
 func (h *readyHistory) size() int {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -88,8 +89,9 @@ func (r *Reconciler) loadHistory(ctx context.Context) (*corev1.ConfigMap, error)
 	return stored, nil
 }
 
-// syncHistory merges the stored and the in-memory history, and stores the result without the Nodes that
-// were deleted. Because it merges, any replica may call it.
+// syncHistory saves the list of Nodes that have had a Ready agent to the ConfigMap, omitting deleted
+// Nodes. It merges in the stored list first, so that guard replicas do not overwrite each other's
+// additions.
 func (r *Reconciler) syncHistory(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, reconcileTimeout)
 	defer cancel()
@@ -112,7 +114,8 @@ func (r *Reconciler) syncHistory(ctx context.Context) error {
 		if data == stored.Data[historyDataKey] {
 			return nil
 		}
-		// Use server-side apply, because RBAC can restrict it to one name even when it creates the object.
+		// Use server-side apply, so that RBAC can limit the guard to this one ConfigMap. resourceNames cannot
+		// restrict a plain create request.
 		desired := corev1ac.ConfigMap(historyConfigMap.Name, historyConfigMap.Namespace).
 			WithResourceVersion(stored.ResourceVersion).
 			WithData(map[string]string{historyDataKey: data})
@@ -123,8 +126,9 @@ func (r *Reconciler) syncHistory(ctx context.Context) error {
 	})
 }
 
-// runHistorySync syncs the history whenever it has grown, until ctx is canceled. It runs outside the
-// workers, so that a failing ConfigMap write never delays a taint.
+// runHistorySync saves the list of Nodes that have had a Ready agent whenever the list has grown, until
+// ctx is canceled. It runs in its own goroutine, so that a failing ConfigMap write never delays tainting a
+// Node.
 func (r *Reconciler) runHistorySync(ctx context.Context, q queue) {
 	const notSynced = -1
 	syncedSize, elected := notSynced, r.elected
@@ -149,7 +153,8 @@ func (r *Reconciler) runHistorySync(ctx context.Context, q queue) {
 			syncedSize = size
 		}
 		if r.history.size() > size {
-			// A Node that was just loaded from the ConfigMap may be overdue for the startup taint.
+			// The ConfigMap listed more Nodes that once had a Ready agent. Re-evaluate, because those Nodes must be
+			// tainted if their agent is now missing.
 			r.enqueueAllNodes(ctx, q)
 		}
 	}

@@ -37,7 +37,7 @@ type decisionInput struct {
 	state nodeState
 	// inReadyHistory is true if any guard replica has recorded that the Node once had a Ready agent.
 	inReadyHistory bool
-	// clusterOutage is true if no Node has had a Ready agent for at least outageDelay.
+	// clusterOutage is true if the whole cluster has been without a Ready agent for outageDelay or longer.
 	clusterOutage bool
 	// counts holds the cluster-wide Node counts that the maxClosed limit is checked against.
 	counts    nodeCounts
@@ -93,21 +93,23 @@ type startup struct {
 	reason reason
 	// tainted is true if the Node has had the startup taint since it joined or rebooted.
 	tainted bool
-	// evaluated is true once staleReadyAt has been computed. An agent Pod that became Ready at or
-	// before staleReadyAt still shows its status from before the Node started.
+	// staleReadyAt is the cutoff for outdated Pod status: a Ready condition set at or before this time is left
+	// over from before the Node joined or rebooted. evaluated is true once staleReadyAt is computed.
 	evaluated    bool
 	staleReadyAt time.Time
 }
 
-// needsTaint reports whether the Node still has to be tainted for having joined or rebooted. After
-// the grace period it returns false, because the rule for missing agents takes over.
+// needsTaint reports whether a new or rebooted Node still has to get the startup taint. It returns false
+// once the grace period has passed. From then on, the Node is tainted only if it has no Ready agent.
 func (s startup) needsTaint(now time.Time) bool {
 	return !s.tainted && now.Before(s.at.Add(gracePeriod))
 }
 
-// isReadySince reports whether the agent Pod is Ready and became Ready after the Node started. Clock
-// skew does not matter, because both timestamps come from the kubelet, which marks a Pod unready before
-// restarting its containers. After the grace period, any Ready Pod counts.
+// isReadySince reports whether the agent Pod is Ready and became Ready after the Node joined or rebooted.
+// After the grace period, any Ready Pod counts.
+//
+// The kubelet marks a Pod unready before restarting its containers, so a restarted agent gets a newer
+// Ready timestamp. Both compared timestamps come from the kubelet, so clock skew does not matter.
 func (s startup) isReadySince(pod *corev1.Pod, now time.Time) bool {
 	return gate.Serves(pod) &&
 		(gate.Readiness(pod).LastTransitionTime.After(s.staleReadyAt) || !now.Before(s.at.Add(gracePeriod)))

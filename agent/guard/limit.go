@@ -26,7 +26,8 @@ import (
 // 3 Nodes is 1.
 type Share struct{ intstr.IntOrString }
 
-// DefaultMaxClosed is the default limit on the Nodes that are tainted when agents fail.
+// DefaultMaxClosed is the default for the maximum number of Nodes that the guard taints when their agents
+// fail.
 var DefaultMaxClosed = Share{intstr.FromString("20%")}
 
 // MarshalText implements encoding.TextMarshaler, so that a Share can be used as a flag value.
@@ -48,8 +49,8 @@ func (s Share) scaledTo(nodes int) int {
 	return n
 }
 
-// limitMessage returns an explanation if the maxClosed limit is reached, or "" if another Node may
-// be tainted.
+// limitMessage returns an explanation if the number of tainted Nodes has reached the maxClosed limit. It
+// returns "" if another Node may be tainted.
 func (in decisionInput) limitMessage() string {
 	if in.counts.gatedNodes < in.maxClosed.scaledTo(in.counts.nodes) {
 		return ""

@@ -50,10 +50,11 @@ func (r *Reconciler) Describe(descs chan<- *prometheus.Desc) {
 	descs <- heldOpenNodes
 }
 
-// Collect implements prometheus.Collector. Both the leader and the standby report the gauges, once
-// they have evaluated all Nodes. The age of a taint that predates this replica is measured from its
-// timeAdded, or from the Node's creation if the kubelet registered with it. If neither applies, it is
-// measured from when this replica first saw the taint.
+// Collect implements prometheus.Collector. Every guard replica, leader or not, reports the gauges once it
+// has evaluated all Nodes.
+//
+// A startup taint's age is measured from its timeAdded field, or from the Node's creation if the kubelet
+// registered the Node with the taint. Otherwise it is measured from when this replica first saw the taint.
 func (r *Reconciler) Collect(metrics chan<- prometheus.Metric) {
 	if !r.store.initialized.Load() {
 		return

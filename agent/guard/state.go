@@ -52,19 +52,19 @@ type nodeState struct {
 	eligible, agentReady, everReady bool
 	// ineligibleSince is when the agent DaemonSet stopped targeting the Node. It is zero while the Node is eligible.
 	ineligibleSince time.Time
-	// missingSince is when the Node lost its last Ready agent. It is zero if an agent is Ready, the Node
-	// is not eligible, or the Node itself is not Ready.
+	// missingSince is when the Node lost its last Ready agent. It is zero if an agent is Ready, the agent
+	// DaemonSet does not target the Node, or the Node itself is not Ready.
 	missingSince time.Time
-	// heldOpenBy is the phase that keeps the Node untainted although its grace period has ended, or
-	// empty. eventEmitted is true once this replica has emitted the HeldOpen Event for it.
+	// heldOpenBy is the reason why the Node stays untainted although its agent has been missing for the whole
+	// grace period, or empty. eventEmitted is true once this replica has reported that in an Event.
 	heldOpenBy   phase
 	eventEmitted bool
 }
 
 const (
-	// If a cluster with at least outageMinNodes eligible Nodes has no Ready agent for outageDelay, the
-	// guard assumes a cluster-wide fault and stops tainting. The delay allows for a cluster that scales
-	// up from zero, where several Nodes join before the first agent is Ready.
+	// The guard assumes a cluster-wide fault and stops tainting if at least outageMinNodes Nodes should run an
+	// agent, but no agent has been Ready for outageDelay. The delay allows for a cluster that scales up from
+	// zero, where several Nodes join before the first agent is Ready.
 	outageDelay    = 10 * time.Minute
 	outageMinNodes = 3
 )
@@ -106,8 +106,8 @@ type stateStore struct {
 
 	mu    sync.Mutex
 	nodes map[string]nodeState
-	// counts is kept in sync with nodes. noAgentSince is the time since which no Node has had a Ready
-	// agent. It is zero in clusters with fewer than outageMinNodes eligible Nodes.
+	// counts holds the totals for the nodes map. noAgentSince is the time since which no Node has had a Ready
+	// agent. It is zero if fewer than outageMinNodes Nodes should run an agent.
 	counts       nodeCounts
 	noAgentSince time.Time
 }
@@ -167,7 +167,7 @@ func (store *stateStore) recordTaint(node *corev1.Node, now time.Time) {
 	}
 	s.startup.tainted, s.writtenVersion = true, node.ResourceVersion
 	if s.gatedSince.IsZero() {
-		s.gatedSince = cmp.Or(gate.Since(node, true, now), now) // observe computes the same time if it runs first.
+		s.gatedSince = cmp.Or(gate.Since(node, true, now), now) // Use the same timestamp as the watch handler, which may run first.
 	}
 	store.set(node.Name, s)
 }
@@ -192,7 +192,8 @@ func (store *stateStore) forget(node *corev1.Node) {
 	}
 }
 
-// summarize returns the Node counts, and whether no Node has had a Ready agent for at least outageDelay.
+// summarize returns the Node counts, and whether the whole cluster has been without a Ready agent for
+// outageDelay or longer.
 func (store *stateStore) summarize(now time.Time) (_ nodeCounts, clusterOutage bool) {
 	store.mu.Lock()
 	defer store.mu.Unlock()
@@ -212,8 +213,8 @@ func (store *stateStore) get(node *corev1.Node) (nodeState, bool) {
 	return s, found && s.uid == node.UID
 }
 
-// gatedStats returns the number of Nodes with the startup taint, the time of the oldest such taint,
-// and, by phase, the number of Nodes that stay untainted although their agent is missing.
+// gatedStats returns the number of Nodes with the startup taint and the time of the oldest such taint. The
+// map counts, by reason, the Nodes that stay untainted although their agent is missing.
 func (store *stateStore) gatedStats() (nodes int, first time.Time, held map[phase]int) {
 	store.mu.Lock()
 	defer store.mu.Unlock()

@@ -69,7 +69,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 			SkipNameValidation:      new(true),
 			MaxConcurrentReconciles: concurrency,
 			ReconciliationTimeout:   reconcileTimeout,
-			// The standby also evaluates Nodes, so that it has the same state as the leader when it takes over.
+			// Run on non-leader replicas too, so that a new leader already knows how long each agent has been missing.
 			NeedLeaderElection: new(false),
 			RateLimiter:        workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](minRetryDelay, maxRetryDelay),
 			NewQueue:           r.newQueue,
@@ -110,14 +110,16 @@ func (r *Reconciler) nodeSource(c cache.Cache) source.Source {
 		UpdateFunc: func(_ context.Context, e event.TypedUpdateEvent[*corev1.Node], q queue) { observe(e.ObjectNew, q) },
 		DeleteFunc: func(_ context.Context, e event.TypedDeleteEvent[*corev1.Node], _ queue) { r.store.forget(e.Object) },
 	}, predicate.TypedFuncs[*corev1.Node]{UpdateFunc: func(e event.TypedUpdateEvent[*corev1.Node]) bool {
-		// If the watch is interrupted right after the guard adds the taint, the tainted version may never
-		// be delivered. Process every update until the store has caught up with that write.
+		// After the guard taints a Node, accept every update until the watch has caught up with that write. An
+		// interrupted watch can miss both the addition and the removal of the taint, and the guard would otherwise
+		// keep counting the Node as tainted.
 		known, _ := r.store.get(e.ObjectNew)
 		return nodeChanged(e) || known.writtenVersion != ""
 	}})
 }
 
-// nodeChanged reports whether a Node update can affect the decision. It filters out kubelet heartbeats.
+// nodeChanged reports whether an update can affect the decision to taint the Node. It filters out kubelet
+// heartbeats.
 func nodeChanged(e event.TypedUpdateEvent[*corev1.Node]) bool {
 	before, after := e.ObjectOld, e.ObjectNew
 	return before.UID != after.UID ||

@@ -132,7 +132,8 @@ func (r *Reconciler) buildFleet(ctx context.Context, reader client.Reader, addon
 	return f, nil
 }
 
-// releaseAllClusters marks every Cluster of a deleted AetherAddon for removal or handover.
+// releaseAllClusters decides for each Cluster of a deleted AetherAddon whether Aether is removed or
+// another AetherAddon takes the Cluster over.
 func (r *Reconciler) releaseAllClusters(f *fleet, claims claims, installations []v1alpha1.AetherInstallation, clusters map[string]*clusterv1.Cluster) {
 	for i := range installations {
 		installation := &installations[i]
@@ -194,8 +195,8 @@ func (c claim) selects(cluster *clusterv1.Cluster) bool {
 	return !c.otherManager && c.addon.DeletionTimestamp.IsZero() && c.selector != nil && c.selector.Matches(labels.Set(cluster.Labels))
 }
 
-// keeps reports whether the AetherAddon retains a Cluster that it already manages. An AetherAddon that
-// is not being reconciled retains all its Clusters.
+// keeps reports whether the AetherAddon continues to manage one of its current Clusters. It does if it
+// still selects the Cluster, or if it cannot be reconciled now, for example because it is paused.
 func (c claim) keeps(cluster *clusterv1.Cluster) bool { return c.isFrozen() || c.selects(cluster) }
 
 // isFrozen reports whether the AetherAddon's Clusters must be left unchanged, because it is paused, is
@@ -205,7 +206,7 @@ func (c claim) isFrozen() bool {
 	return c.otherManager || moved || annotations.HasPaused(c.addon) || c.selector == nil && c.addon.DeletionTimestamp.IsZero()
 }
 
-// claims holds the claims of all AetherAddons in a namespace, oldest first.
+// claims lists all AetherAddons in a namespace with their parsed selectors, oldest first.
 type claims []claim
 
 func (r *Reconciler) buildClaims(addons []v1alpha1.AetherAddon) claims {

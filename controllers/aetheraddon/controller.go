@@ -193,9 +193,10 @@ func (r *Reconciler) patchSpec(ctx context.Context, m *member, spec v1alpha1.Aet
 	return nil
 }
 
-// takeOver assigns an AetherInstallation that another AetherAddon has released to this AetherAddon. Other
-// differences in the spec are left to the normal rollout. If the AetherInstallation is being deleted,
-// takeOver sets its deletionPolicy to Orphan, so that its replacement adopts the remaining objects.
+// takeOver adopts the AetherInstallation of a Cluster that another AetherAddon no longer selects. It sets
+// spec.addonName and leaves other spec changes to the normal rollout. If the AetherInstallation is being
+// deleted, takeOver also sets deletionPolicy Orphan. That stops the uninstall, and the next
+// AetherInstallation adopts the objects that remain in the workload cluster.
 func (r *Reconciler) takeOver(ctx context.Context, m *member) error {
 	spec := m.installation.Spec
 	spec.AddonName = m.desired.AddonName

@@ -50,15 +50,15 @@ const (
 	stateAwaitingRemoval
 	// stateUnavailable means that the Cluster cannot be changed now, for example because it is unreachable.
 	stateUnavailable
-	// stateAwaitingTakeover means that another AetherAddon has released the Cluster. Taking it over does
-	// not change the workload cluster.
+	// stateAwaitingTakeover means that another AetherAddon no longer selects the Cluster, and this AetherAddon
+	// is about to adopt its AetherInstallation. Adopting it does not change the workload cluster.
 	stateAwaitingTakeover
 )
 
 // selectBatch returns the Clusters to change now, so that at most maxClusters are in progress. Clusters
 // with an unfinished earlier change come first, because the new change may fix them. Removals come last,
 // which gives the user time to correct a mistyped selector. Otherwise, the input order is kept.
-// Takeovers do not count toward the limit.
+// Adopting a Cluster from another AetherAddon does not count toward the limit.
 func selectBatch(all []*member, maxClusters int) (picked []*member) {
 	free := maxClusters
 	for _, m := range all {
@@ -88,8 +88,9 @@ func (f *fleet) canFinalize() bool {
 	return !f.addon.DeletionTimestamp.IsZero() && len(f.leaving) == 0 && len(f.handovers) == 0
 }
 
-// allMembers returns every Cluster that this AetherAddon manages. Deselected Clusters come first,
-// because orphaning one frees its rollout slot immediately.
+// allMembers returns every Cluster that this AetherAddon manages. Clusters that are no longer selected
+// come first, because with deletionPolicy Orphan they finish immediately and make room in the rollout for
+// others.
 func (f *fleet) allMembers() []*member { return slices.Concat(f.leaving, f.members) }
 
 // nextBatch returns the Clusters to change in this reconcile.
@@ -144,13 +145,13 @@ func newMember(cluster *clusterv1.Cluster, installation *v1alpha1.AetherInstalla
 func newLeavingMember(cluster *clusterv1.Cluster, installation *v1alpha1.AetherInstallation, addon *v1alpha1.AetherAddon) *member {
 	const orphan = v1alpha1.DeletionPolicyOrphan
 	m := &member{cluster: cluster, installation: installation, leaving: true}
-	// The workload cluster need not be reachable if Aether is orphaned, was never installed, or is being
-	// deleted along with the Cluster.
+	// No connection to the workload cluster is needed if deletionPolicy is Orphan, Aether was never installed,
+	// or the Cluster itself is being deleted.
 	m.unavailableCause = m.findUnavailableCause(addon.Spec.DeletionPolicy != orphan && cluster.DeletionTimestamp.IsZero() &&
 		controllerutil.ContainsFinalizer(installation, v1alpha1.AetherInstallationFinalizer))
-	// Copy deletionPolicy Orphan even to an AetherInstallation that is already being deleted, so that users
-	// can abandon unreachable Clusters. Never copy Delete to it: a user may have set Orphan directly on that
-	// AetherInstallation to abandon a single Cluster.
+	// If the AetherAddon's deletionPolicy is Orphan, copy it even to a terminating AetherInstallation, so that
+	// users can give up on uninstalling from unreachable Clusters. The Delete policy is not copied, because it
+	// would overwrite an Orphan policy that a user set on that one AetherInstallation.
 	needsOrphanPolicy := addon.Spec.DeletionPolicy == orphan && installation.Spec.DeletionPolicy != orphan
 	switch {
 	case m.unavailableCause != "":
@@ -193,8 +194,9 @@ func (m *member) becameReady() bool {
 	return i.Status.ReadyGeneration == i.Generation || i.Annotations[v1alpha1.AetherReadyGenerationAnnotation] == strconv.FormatInt(i.Generation, 10)
 }
 
-// withSpec returns a copy of the AetherInstallation with the given spec. If only addonName or
-// deletionPolicy changes, an annotation carries the result of becameReady over to the new generation.
+// withSpec returns a copy of the AetherInstallation with the given spec. Changing only addonName or
+// deletionPolicy does not affect the workload cluster. In that case, if the old generation became Ready,
+// an annotation marks the new generation as Ready too, so that the rollout does not wait for it.
 func (m *member) withSpec(spec v1alpha1.AetherInstallationSpec) *v1alpha1.AetherInstallation {
 	installation, before := m.installation.DeepCopy(), m.installation.Spec
 	installation.Spec = spec
@@ -229,7 +231,8 @@ func (m *member) findUnavailableCause(needsConnection bool) string {
 	case m.isRemoving() && m.becameReady(): // The uninstall is stuck on a few nodes and must not block other Clusters.
 		return "Aether is uninstalled from all but a few nodes"
 	case !m.leaving && i != nil && !m.isReady() && ptr.Deref(i.Status.Agents.Desired, 1) == 0:
-		// This happens when all Machines are outside their schedule. A change cannot be verified without nodes.
+		// A Cluster may have no Nodes because all its Machines are outside their schedule. Skip the Cluster,
+		// because the rollout cannot verify a change without a running agent.
 		return "the Cluster has no Node that can run an agent"
 	}
 	return ""

@@ -185,9 +185,12 @@ func clustersReadyCondition(f *fleet) metav1.Condition {
 }
 
 // readyCondition computes Ready, which GitOps tools wait for. It is True when the spec is rolled out to
-// every selected Cluster that can be changed. Other problems, or an empty selection, appear only in the
-// message. A conflict with an identically configured AetherAddon does not make it False, because during a
-// rename a tool may wait for the new AetherAddon to be Ready before it deletes the old one.
+// every selected Cluster that is available. Other problems, or an empty selection, appear only in the
+// message.
+//
+// Ready stays True if an identically configured AetherAddon manages a selected Cluster. Otherwise,
+// renaming an AetherAddon could deadlock: a tool may wait for the new object to be Ready before it deletes
+// the old one.
 func readyCondition(f *fleet) metav1.Condition {
 	const conditionType = v1alpha1.ReadyCondition
 	for _, source := range []string{v1alpha1.ClustersSelectedCondition, v1alpha1.RolledOutCondition} {
@@ -255,9 +258,11 @@ func (f *fleet) pendingRemovalNote() string {
 }
 
 const (
-	// quoteBudget is how many bytes of AetherInstallation messages one condition quotes in full.
+	// quoteBudget is how many bytes of AetherInstallation messages an AetherAddon condition includes before it
+	// starts to truncate them.
 	quoteBudget = 2048
-	// excerptLength is how many bytes of each further message the condition quotes.
+	// excerptLength is the length in bytes to which AetherInstallation messages are cut once quoteBudget is
+	// used up.
 	excerptLength = 300
 )
 

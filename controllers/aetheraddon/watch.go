@@ -58,7 +58,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 			},
 			UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q queue) {
 				enqueueDebounced(q, owningAddon(ctx, e.ObjectNew))
-				enqueueDebounced(q, owningAddon(ctx, e.ObjectOld)) // After a handover, the previous AetherAddon must be reconciled too.
+				enqueueDebounced(q, owningAddon(ctx, e.ObjectOld)) // If spec.addonName changed, reconcile the previous AetherAddon too.
 			},
 			// Another AetherAddon may be waiting to install Aether in this Cluster.
 			DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q queue) {

@@ -87,15 +87,15 @@ func (r *Renderer) agentSpecPatch(spec v1alpha1.AetherSpec) jsonObject {
 	} {
 		if v.dir != "" {
 			volumes = append(volumes, jsonObject{"name": v.name, "hostPath": jsonObject{"path": v.dir}})
-			env = append(env, jsonObject{"name": v.variable, "value": v.dir}) // Lets the containers report the host path.
+			env = append(env, jsonObject{"name": v.variable, "value": v.dir}) // Lets the agent show the host's path, not the mount path, in messages.
 		}
 	}
 	if volumes != nil {
 		pod["volumes"], installer["env"] = volumes, env
 	}
 	if port := spec.Agent.HealthPort; port != 0 {
-		// Pass the port as an environment variable, because the uninstall overlay replaces the container's
-		// arguments but keeps its probes.
+		// Pass the health port as an environment variable. The uninstall overlay replaces the container's
+		// arguments, so a flag would be lost and the probes would check the wrong port.
 		env = append(env, jsonObject{"name": "HEALTH_PORT", "value": strconv.Itoa(int(port))})
 		probe := jsonObject{"httpGet": jsonObject{"port": port}}
 		container["readinessProbe"], container["livenessProbe"] = probe, probe

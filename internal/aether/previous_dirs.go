@@ -70,7 +70,7 @@ func CleanupDirs(ds *appsv1.DaemonSet) []agent.Folders {
 	for _, c := range ds.Spec.Template.Spec.InitContainers {
 		for _, variable := range c.Env {
 			if variable.Name == agent.FormerFolders {
-				_ = json.Unmarshal([]byte(variable.Value), &previous) // Drift correction overwrites an invalid value.
+				_ = json.Unmarshal([]byte(variable.Value), &previous) // Ignore invalid JSON: reapplying the DaemonSet replaces it.
 			}
 		}
 	}

@@ -94,8 +94,8 @@ func (r *Renderer) Install(spec v1alpha1.AetherSpec) ([]*unstructured.Unstructur
 	return r.renderCached(manifests.Base, spec)
 }
 
-// Uninstall returns the objects that remove Aether's files from the nodes. They are applied in
-// place of the result of Install before Aether's objects are deleted. Callers must not modify them.
+// Uninstall returns a variant of Aether's objects whose DaemonSet removes Aether's files from the nodes.
+// An uninstall applies these objects first and deletes them afterwards. Callers must not modify them.
 func (r *Renderer) Uninstall(spec v1alpha1.AetherSpec) ([]*unstructured.Unstructured, error) {
 	return r.renderCached(manifests.Uninstall, spec)
 }

@@ -41,16 +41,17 @@ func MeantFor(ds *appsv1.DaemonSet, node *corev1.Node) bool {
 	if fits, _ := nodeaffinity.GetRequiredNodeAffinity(pod).Match(node); !fits {
 		return false
 	}
-	// Always evaluate the Gt and Lt toleration operators. An API server accepts them only if it supports them.
+	// Always evaluate the Gt and Lt toleration operators. No feature gate check is needed, because an API
+	// server that does not support them would have rejected the DaemonSet.
 	const comparisonOperators = true
 	_, untolerated := scheduling.FindMatchingUntoleratedTaint(logr.Discard(),
 		append(slices.Clone(node.Spec.Taints), corev1.Taint{Key: TaintKey, Value: TaintValue, Effect: TaintEffect}), daemonPodTolerations(&pod.Spec), blocksScheduling, comparisonOperators)
 	return !untolerated
 }
 
-// Lasting returns the Node without its temporary taints, such as the node condition taints and those that
-// are removed once the Node is initialized. They only delay the agent, so they must not decide whether
-// the Node should run one. The argument is not modified.
+// Lasting returns the Node without its temporary taints, such as not-ready and uninitialized. Such taints
+// only delay the agent Pod, so they are ignored when deciding whether the Node should run an agent. The
+// argument is not modified.
 func Lasting(node *corev1.Node) *corev1.Node {
 	if !slices.ContainsFunc(node.Spec.Taints, isTemporary) {
 		return node
