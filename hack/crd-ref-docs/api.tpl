@@ -1,5 +1,7 @@
 {{- define "gvList" -}}
 # API
+
+This page lists the fields of each kind. The commands that it mentions need the [kubectl plugin](kubectl.md).
 {{ range . }}
 {{ .Doc }}
 
