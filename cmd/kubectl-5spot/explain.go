@@ -73,7 +73,7 @@ func (p plugin) explainCommand() *cobra.Command {
 				found = append(found, situations...)
 			}
 			for i, s := range found {
-				if i > 0 { // Even a single name can have several results: Nodes in different Clusters.
+				if i > 0 { // One name can match several Nodes, each in a different Cluster.
 					fmt.Fprintln(cmd.OutOrStdout())
 				}
 				printAnswer(cmd.OutOrStdout(), s, explain.Machine(s))

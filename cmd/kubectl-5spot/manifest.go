@@ -35,9 +35,9 @@ import (
 // parses as a number or boolean.
 var unquotedMetadataError = regexp.MustCompile(`cannot unmarshal (number|bool) into Go struct field ObjectMeta\.\S+ of type string$`)
 
-// readManifests returns the ScheduledMachine that matches ref and all SharedSchedules in the files. It ignores
-// other kinds. If no ScheduledMachine matches but exactly one SharedSchedule does, it returns that SharedSchedule
-// as standalone.
+// readManifests reads manifest files and returns all their SharedSchedules, and the ScheduledMachine that
+// matches ref. It ignores other kinds. If ref matches no ScheduledMachine but exactly one SharedSchedule,
+// the standalone result is that SharedSchedule, which the caller previews instead.
 func readManifests(files []string, ref objectRef, namespace string) (objects inputs.Objects, standalone *v1alpha1.SharedSchedule, err error) {
 	file := strings.Join(files, " with ")
 	infos, err := resource.NewLocalBuilder().Unstructured().

@@ -174,14 +174,15 @@ func (o *overrideOptions) apply(ctx context.Context, management live.Reader, tar
 	return message, nil
 }
 
-// cancelsStart reports whether this is a stop command without an end time for a Machine that runs only because of
-// a start override. That override is then removed, because a stop override would also skip the whole next window.
+// cancelsStart reports whether `kubectl 5spot stop` should only undo an earlier `kubectl 5spot start`. It
+// should if the user gave no end time and the Machine runs only because of the start override. Creating a
+// stop override in that case would also keep the Machine off for its whole next scheduled window.
 func (o *overrideOptions) cancelsStart(current, withoutOverride schedule.State) bool {
 	return o.state == v1alpha1.OverrideStopped && o.until == "" && o.duration == 0 && current.Wants == schedule.On && withoutOverride.Wants != schedule.On
 }
 
-// endTime returns the time at which the new override expires. plan must not include the override that is being
-// replaced.
+// endTime returns the time at which the new ScheduleOverride expires. Build plan without the override that
+// is being replaced, so that the default end time does not depend on that override.
 func (o *overrideOptions) endTime(plan *schedule.Plan, now time.Time) (time.Time, error) {
 	end, err := now.Add(o.duration), error(nil)
 	switch {
@@ -202,7 +203,8 @@ func (o *overrideOptions) endTime(plan *schedule.Plan, now time.Time) (time.Time
 	return end, err
 }
 
-// describeState returns a message that states whether the plan is on or off now, and until when.
+// describeState returns a message that states whether the schedule, including overrides, is on or off now,
+// and until when.
 func describeState(plan *schedule.Plan, now time.Time) string {
 	state, label := plan.At(now), "off"
 	if state.Wants == schedule.On {
@@ -219,7 +221,7 @@ type overrideTarget struct {
 	client.Object
 	override *v1alpha1.ScheduleOverride
 	paused   bool
-	// planWith returns the plan that the target would have with the given override, which may be nil.
+	// planWith compiles the object's schedule as if it had the given ScheduleOverride, which may be nil.
 	planWith func(*v1alpha1.ScheduleOverride) *schedule.Plan
 }
 

@@ -186,8 +186,8 @@ func (p plugin) previewFiles(ctx context.Context, files []string, ref objectRef,
 	return result, err
 }
 
-// previewShared previews a SharedSchedule. It prefers the object in known, which comes from a file, to the one in
-// the cluster.
+// previewShared previews a SharedSchedule. The "known" map holds the SharedSchedules from manifest files,
+// which take precedence over those in the cluster.
 func previewShared(ctx context.Context, management live.Reader, readErr error, key client.ObjectKey, known schedule.Shared, at string, weeks int) (*preview.Preview, error) {
 	objects := inputs.SharedObjects{SharedSchedule: known[key], Others: known}
 	if readErr == nil {

@@ -44,7 +44,7 @@ import (
 func decodeScheduledMachine(object *unstructured.Unstructured) (*v1alpha1.ScheduledMachine, error) {
 	sm := &v1alpha1.ScheduledMachine{}
 	return sm, decodeAndValidate(object, sm, func() (errs field.ErrorList) {
-		if len(sm.Name) > 63 && len(sm.Finalizers) == 0 { // Same rule as in the admission policy.
+		if len(sm.Name) > 63 && len(sm.Finalizers) == 0 { // The admission policy enforces the same limit on the name's length.
 			errs = append(errs, field.TooLong(field.NewPath("metadata", "name"), sm.Name, 63))
 		}
 		return append(errs, inputs.Validate(sm)...)
@@ -92,7 +92,7 @@ func validateAgainstCRD(object *unstructured.Unstructured) (typeErrs, schemaErrs
 	}
 	for _, err := range validate.NewSchemaValidator(schema, nil, "", strfmt.Default).Validate(object.Object).Errors {
 		var violation *openapierrors.Validation
-		if !errors.As(err, &violation) { // This kind of error has the field name only in its text.
+		if !errors.As(err, &violation) { // Errors of other types have no field path, so report them under spec.
 			schemaErrs = append(schemaErrs, field.Invalid(field.NewPath("spec"), field.OmitValueType{}, err.Error()))
 			continue
 		}
@@ -179,7 +179,7 @@ func typeErrorHint(path string, value any, message string) string {
 		return fmt.Sprintf(`must be a list: ["%v"]`, value)
 	case expects("string") && isInteger:
 		return fmt.Sprintf(`must be a string; put it in quotes: "%v"`, value)
-	case expects("string"): // The parsed value may differ from the input, such as true for yes or 1.3 for 1.30.
+	case expects("string"): // YAML parsing may have changed what the user typed: "yes" becomes true, and "1.30" becomes 1.3.
 		return fmt.Sprintf(`must be a string; put the value in quotes, such as "%v"`, value)
 	case unquoted != nil && !isString:
 		return fmt.Sprintf("must not be a string; remove the quotes: %v", value)

@@ -128,8 +128,8 @@ func compileExceptions(errs *field.ErrorList, path *field.Path, specs []v1alpha1
 	return exceptions
 }
 
-// compileTimes returns the start and end time of an exception, in seconds since midnight of its first and last
-// day. They default to the start and the end of the day.
+// compileTimes returns the time at which a schedule exception starts on its first day, and the time at
+// which it ends on its last day. Both are in seconds since midnight, and default to 00:00 and 24:00.
 func compileTimes(errs *field.ErrorList, fieldPath *field.Path, spec v1alpha1.Exception) (start, end int64) {
 	end = secondsInDay
 	if spec.Start != "" {

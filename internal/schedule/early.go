@@ -25,23 +25,27 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
 )
 
-// This file implements spec.startEarly. The plan becomes active that long before each window opens, so it also
-// stays active through any gap between windows that is no longer than startEarly.
+// This file implements spec.startEarly, a duration by which the schedule becomes active before each of its
+// time windows. As a result, the schedule stays active between two windows that are at most startEarly
+// apart.
 
-// gapSearchLimit bounds the search for a gap between windows that is longer than startEarly. If there is none in
-// 400 days, which include a full year of DST changes and holidays, the plan is treated as always active.
+// gapSearchLimit limits how far to search for a time at which a schedule with spec.startEarly is inactive.
+// If startEarly bridges every gap between windows, there is no such time. After searching 400 days, which
+// include a full year of DST changes and holidays, the schedule is treated as always active.
 const gapSearchLimit = 400 * secondsInDay
 
-// activeOnTimeline reports whether the schedule is active at unix, ignoring startEarly and overrides.
+// activeOnTimeline reports whether the schedule is active at the given Unix time, ignoring startEarly and
+// overrides.
 func (p *Plan) activeOnTimeline(unix int64) bool { return p.timeline.active(p.wallSeconds(unix)) }
 
-// activeWithEarlyStart reports whether the schedule is active at unix or becomes active within startEarly.
+// activeWithEarlyStart reports whether the schedule is active at the given Unix time or becomes active within
+// startEarly.
 func (p *Plan) activeWithEarlyStart(unix int64) bool {
 	return p.activeOnTimeline(unix) || p.early > 0 && p.nextTimelineTransition(unix)-unix <= p.early
 }
 
-// nextTransitionWithEarlyStart returns the first second after unix at which the result of activeWithEarlyStart
-// changes. If it never changes, the returned time is after the year 9999.
+// nextTransitionWithEarlyStart returns the first second after the given Unix time at which the result of
+// activeWithEarlyStart changes. If it never changes, the returned time is after the year 9999.
 func (p *Plan) nextTransitionWithEarlyStart(unix int64) int64 {
 	closes := p.nextTimelineTransition(unix)
 	if p.early == 0 {
@@ -64,8 +68,8 @@ func (p *Plan) nextTransitionWithEarlyStart(unix int64) int64 {
 	return forever
 }
 
-// previousTransitionWithEarlyStart returns the last second at or before unix at which the result of
-// activeWithEarlyStart changed.
+// previousTransitionWithEarlyStart returns the last second at or before the given Unix time at which the
+// result of activeWithEarlyStart changed.
 func (p *Plan) previousTransitionWithEarlyStart(unix int64) int64 {
 	opened := p.previousTimelineTransition(unix)
 	if p.early == 0 {
@@ -88,15 +92,16 @@ func (p *Plan) previousTransitionWithEarlyStart(unix int64) int64 {
 	return -forever
 }
 
-// describeEarlyStart returns the part of a message that states how early the plan became active, and for which
-// window. After an override or a short gap between windows, the duration can be less than startEarly.
+// describeEarlyStart returns message text such as "started 10m early for the window that opens <time>".
+// The duration can be less than spec.startEarly if an override or the previous window ended shortly before
+// that time.
 func (p *Plan) describeEarlyStart(unix int64, state State) string {
 	since, opens := max(state.Since.Unix(), p.previousTimelineTransition(unix)), p.nextTimelineTransition(unix)
 	return fmt.Sprintf("started %s early for the window that opens %s", formatSeconds(opens-since), timezone.Format(time.Unix(opens, 0).In(p.zone)))
 }
 
-// describeUpcomingEarlyStart returns a message suffix for an inactive state that startEarly will end before the
-// next window opens. It returns "" for any other state.
+// describeUpcomingEarlyStart returns a message suffix such as ", 10m before the window opens" if the
+// schedule is inactive and will next become active because of spec.startEarly. Otherwise it returns "".
 func (p *Plan) describeUpcomingEarlyStart(state State) string {
 	until := state.Until.Unix()
 	if state.Wants == On || state.Until.IsZero() || p.overrideAt(until) != nil || p.activeOnTimeline(until) {

@@ -18,8 +18,8 @@ package schedule
 
 import "fmt"
 
-// exceptionSpan is the range [from, to) of wall-clock seconds in which an exception forces the schedule to be
-// active or inactive.
+// exceptionSpan is the period [from, to) in which a schedule exception, such as a holiday, forces the
+// schedule to be active or inactive. The bounds are in seconds since 1970-01-01 00:00 local time.
 type exceptionSpan struct {
 	from, to int64
 	active   bool

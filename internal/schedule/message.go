@@ -24,8 +24,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
 )
 
-// reasonAndMessage returns the condition reason and message for the state at unix. They identify the override,
-// early start, exception or window that causes the state.
+// reasonAndMessage returns the condition reason and message for the state at the given Unix time. They
+// identify the override, early start, exception or window that causes the state.
 func (p *Plan) reasonAndMessage(unix int64, state State) (reason, message string) {
 	var rule string
 	wall := p.wallSeconds(unix)
@@ -69,7 +69,8 @@ func describeException(span exceptionSpan, exceptions []exceptionSpan) (reason, 
 	if span.active {
 		reason, label = v1alpha1.ForcedOnReason, "on"
 	}
-	// A later exception may have trimmed span, so report the dates as the spec declares them.
+	// span may have been shortened where another exception overlaps it. Report the original dates, so that the
+	// message matches the spec.
 	declared := exceptions[span.index]
 	return reason, fmt.Sprintf("exceptions[%d] forces %s %s", declared.specIndex, declared, label) + sharedScheduleSuffix(declared.sharedName)
 }
@@ -88,8 +89,8 @@ func (p *Plan) Exceptions(from, to time.Time) []string {
 	return descriptions
 }
 
-// sharedScheduleSuffix returns a message suffix that names the SharedSchedule from which a rule comes. It returns
-// "" for an inline rule.
+// sharedScheduleSuffix returns " (SharedSchedule NAME)", which messages append to settings that are
+// inherited from a SharedSchedule. It returns "" if the name is empty.
 func sharedScheduleSuffix(shared string) string {
 	if shared == "" {
 		return ""
@@ -97,7 +98,8 @@ func sharedScheduleSuffix(shared string) string {
 	return " (SharedSchedule " + shared + ")"
 }
 
-// describeActive describes the window, or the daysOfWeek and hoursOfDay, that makes the schedule active at wall.
+// describeActive returns message text that names the fields that make the schedule active at the given
+// local time: either an item of windows, or daysOfWeek and hoursOfDay.
 func (r *rules) describeActive(wall int64) string {
 	minute := int(secondOfWeek(wall) / secondsInMinute)
 	for i, w := range r.windows {
@@ -108,7 +110,8 @@ func (r *rules) describeActive(wall int64) string {
 	return "in " + r.daysAndHours()
 }
 
-// describeInactive describes the weekly rules in the message for a time that none of them covers.
+// describeInactive returns message text that explains why the schedule is inactive, such as "outside all 3
+// windows".
 func (r *rules) describeInactive() string {
 	switch {
 	case len(r.windows) == 1:

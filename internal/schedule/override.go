@@ -50,7 +50,7 @@ func newOverrides(in Inputs, shared string) (overrides []override) {
 	return overrides
 }
 
-// overrideAt returns the override that is in effect at unix, or nil if there is none.
+// overrideAt returns the override that is in effect at the given Unix time, or nil if there is none.
 func (p *Plan) overrideAt(unix int64) *override {
 	for i := range p.overrides {
 		if o := &p.overrides[i]; o.from <= unix && unix < o.to {
@@ -60,8 +60,9 @@ func (p *Plan) overrideAt(unix int64) *override {
 	return nil
 }
 
-// rule returns the condition reason and a description of the override, including who requested it and why. The
-// description includes the expiry time only if it differs from the next transition.
+// rule returns the condition reason and a description of the override, including who requested it and why.
+// It omits the override's expiry time if that equals state.Until, which the condition message already
+// contains.
 func (o *override) rule(state State, zone *time.Location) (reason, rule string) {
 	reason, rule = v1alpha1.OverriddenOffReason, "stopped"
 	if state.Wants == On {
@@ -79,8 +80,8 @@ func (o *override) rule(state State, zone *time.Location) (reason, rule string) 
 	return reason, rule + sharedScheduleSuffix(o.sharedName)
 }
 
-// active reports whether the plan is active at unix. An override takes precedence over the schedule and
-// startEarly.
+// active reports whether the schedule is active at the given Unix time. An override takes precedence over the
+// schedule and startEarly.
 func (p *Plan) active(unix int64) bool {
 	if o := p.overrideAt(unix); o != nil {
 		return o.State == v1alpha1.OverrideStarted
@@ -88,8 +89,9 @@ func (p *Plan) active(unix int64) bool {
 	return p.activeWithEarlyStart(unix)
 }
 
-// nextTransition returns the first second after unix at which the plan becomes active or inactive, or the constant
-// forever if there is none. The start or end of an override is a transition only if it changes the state.
+// nextTransition returns the first second after the given Unix time at which the schedule becomes active or
+// inactive, or the constant forever if there is none. The start or end of an override is a transition only if
+// it changes the state.
 func (p *Plan) nextTransition(unix int64) int64 {
 	for active := p.active(unix); unix <= lastUnix; {
 		next := forever
@@ -110,8 +112,8 @@ func (p *Plan) nextTransition(unix int64) int64 {
 	return forever
 }
 
-// previousTransition returns the last second at or before unix at which the plan became active or inactive, or
-// -forever if there is none.
+// previousTransition returns the last second at or before the given Unix time at which the schedule became
+// active or inactive, or -forever if there is none.
 func (p *Plan) previousTransition(unix int64) int64 {
 	for active := p.active(unix); unix >= firstUnix; unix-- {
 		since := -forever

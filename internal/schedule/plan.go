@@ -37,33 +37,36 @@ type Inputs struct {
 	// Since is the time from which the overrides apply. Set it if the plan is also evaluated for the past. If it
 	// is zero, the overrides apply to all times before they expire.
 	Since time.Time
-	// Halt, if not nil, is a state that replaces the schedule at all times, such as the kill switch. A Halt that
-	// deletes the Machine always takes precedence. Any other Halt is ignored if the schedule is disabled or
-	// invalid, so that the plan reports that reason instead.
+	// Halt, if not nil, is a fixed desired state that replaces the schedule, for example because
+	// spec.killSwitch is set. A state that deletes the Machine always applies. Any other state is ignored if
+	// the schedule is disabled or invalid, so that the user sees that problem first.
 	Halt *State
-	// InvalidMachine is true if the fields that describe a new Machine are invalid. The plan then reports
-	// InvalidSpec instead of On, so no Machine is created, but it still turns Off on schedule.
+	// InvalidMachine is true if spec fields that describe a new Machine are invalid. No Machine is then
+	// created while the schedule is active, and the reported reason is InvalidSpec. An existing Machine is
+	// still deleted on schedule.
 	InvalidMachine bool
-	// Shared holds the SharedSchedules that Own references. References without a namespace default to Namespace.
+	// Shared holds the SharedSchedules that the schedule references. A reference without a namespace uses the
+	// Namespace field.
 	Shared    Shared
 	Namespace string
-	// Early is how long before each window the plan becomes active.
+	// Early is how long before each window the schedule becomes active.
 	Early time.Duration
 }
 
-// Plan computes the desired state, and the reason for it, at any time. It is immutable and safe for concurrent
-// use.
+// Plan is a compiled schedule. For any time, it computes whether the Machine should exist and why. It is
+// immutable and safe for concurrent use.
 type Plan struct {
-	// halt, if not nil, is the state that At returns for all times instead of evaluating the schedule.
+	// halt, if not nil, suspends the schedule: [Plan.At] returns this state for every time.
 	halt *State
-	// invalidMachine prevents the state On. See Inputs.InvalidMachine.
+	// invalidMachine is true if no Machine may be created, because the spec fields that describe it are
+	// invalid.
 	invalidMachine bool
 	// overrides are sorted by precedence, highest first.
 	overrides []override
 	zone      *time.Location
 	timeline  timeline
 	rules     rules
-	// early is how many seconds before each window the plan becomes active.
+	// early is how many seconds before each window the schedule becomes active.
 	early int64
 }
 
@@ -95,7 +98,7 @@ func NewPlan(in Inputs, path *field.Path) (*Plan, field.ErrorList) {
 	return &Plan{halt: halt, zone: time.UTC}, resolved.errs
 }
 
-// Wants is the desired state of the Machine that a plan controls.
+// Wants is the desired state of a scheduled Machine.
 type Wants int
 
 const (
@@ -122,10 +125,10 @@ type State struct {
 	// Message explains how long the state lasts, in local time, and which part of the schedule causes it. It omits
 	// the evaluation time, so that a condition with this message does not change on every reconcile.
 	Message string
-	// Since and Until are the previous and the next transition, in UTC. Each is zero if there is no such
-	// transition.
+	// Since and Until are the previous and the next time at which the schedule switches between active and
+	// inactive, in UTC. Each is zero if there is no such time.
 	Since, Until time.Time
-	// Opens is the start of the upcoming window, in UTC, if the plan is active only because of startEarly.
+	// Opens is the start of the upcoming window, in UTC, if the schedule is active only because of startEarly.
 	// Otherwise it is zero.
 	Opens time.Time
 }
@@ -135,8 +138,9 @@ func Invalid() *State {
 	return &State{Reason: v1alpha1.InvalidSpecReason, Message: "The spec is invalid: existing Machines keep running and no new ones are created"}
 }
 
-// Decides reports whether a ScheduleActive reason comes from the schedule or an override. Only then does the
-// controller act at the next transition.
+// Decides reports whether a reason of the ScheduleActive condition means that the controller is following
+// the schedule or an override. For other reasons, such as KillSwitch, the schedule does not create
+// Machines.
 func Decides(reason string) bool {
 	switch reason {
 	case v1alpha1.InWindowReason, v1alpha1.OutOfWindowReason, v1alpha1.ForcedOnReason, v1alpha1.ForcedOffReason, v1alpha1.StartingEarlyReason:
@@ -173,12 +177,13 @@ func (p *Plan) At(t time.Time) State {
 	return state
 }
 
-// Active reports whether the plan is active at t. It considers overrides and startEarly, but ignores Inputs.Halt.
-// The result changes only at whole seconds, because windows use whole minutes and UTC offsets use whole seconds.
+// Active reports whether the schedule is active at t, including overrides and spec.startEarly. It ignores
+// [Inputs.Halt], which suspends the schedule, for example for spec.killSwitch. Fractions of a second are
+// dropped, because a schedule changes state only at whole seconds.
 func (p *Plan) Active(t time.Time) bool { return p.active(t.Unix()) }
 
-// Edges returns the next time after t at which the plan becomes active and the next time at which it becomes
-// inactive, in UTC. Each is zero if there is no such transition.
+// Edges returns the next time after t at which the schedule becomes active and the next time at which it
+// becomes inactive, in UTC. Each is zero if there is no such transition.
 func (p *Plan) Edges(t time.Time) (activation, cleanup time.Time) {
 	first, ok := p.Next(t)
 	if !ok {
@@ -191,11 +196,11 @@ func (p *Plan) Edges(t time.Time) (activation, cleanup time.Time) {
 	return second, first
 }
 
-// Span is a period during which a plan is active.
+// Span is a period during which a schedule is active.
 type Span struct{ From, To time.Time }
 
-// Spans returns the periods during which the plan is active, clipped to the range between from and to. Transition
-// times are in the time zone of the schedule.
+// Spans returns the periods during which the schedule is active, clipped to the range between from and to.
+// Transition times are in the time zone of the schedule.
 func (p *Plan) Spans(from, to time.Time) []Span {
 	var spans []Span
 	for on := p.Active(from); from.Before(to); on = !on {

@@ -16,8 +16,8 @@ limitations under the License.
 
 package schedule
 
-// rules holds the parsed fields of a schedule. They are used to build the timeline, and to name the matching field
-// in messages.
+// rules holds the parsed fields of a schedule. They are used to compute when the schedule is active, and
+// to name the responsible field in condition messages.
 type rules struct {
 	days  daySet
 	hours hourSet
@@ -30,8 +30,8 @@ type rules struct {
 	exceptions []exceptionSpan
 }
 
-// window is active from start to end, in minutes since midnight, on each of its days. If end is not later than
-// start, the window ends on the next day.
+// window is a time range that repeats on the given weekdays. start and end are in minutes since midnight.
+// If end is not later than start, the window ends on the next day.
 type window struct {
 	days       daySet
 	start, end int

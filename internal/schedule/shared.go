@@ -58,8 +58,8 @@ type resolver struct {
 	zone  *time.Location
 	rules rules
 	errs  field.ErrorList
-	// disabled is set if a schedule has enabled set to false. missing is set if a referenced SharedSchedule does
-	// not exist.
+	// These fields hold the state to report if the schedule cannot be followed: "disabled" if it has enabled:
+	// false, and "missing" if it references a SharedSchedule that does not exist.
 	disabled, missing *State
 }
 

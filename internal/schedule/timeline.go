@@ -26,15 +26,16 @@ type timeline struct {
 	exceptions []exceptionSpan
 }
 
-// exceptionAt returns the index of the first exception that ends after wall, and whether that exception covers
-// wall.
+// exceptionAt returns the index of the first schedule exception that ends after the given local time, and
+// whether that exception is already in effect at that time.
 func (l *timeline) exceptionAt(wall int64) (i int, covers bool) {
 	i = sort.Search(len(l.exceptions), func(i int) bool { return l.exceptions[i].to > wall })
 	return i, i < len(l.exceptions) && l.exceptions[i].from <= wall
 }
 
-// ruleIntervalAt returns the span of the exception that covers wall. If there is none, it returns the interval of
-// the weekly pattern that contains wall, trimmed so that it overlaps no exception.
+// ruleIntervalAt returns the period of the schedule exception that is in effect at the given local time.
+// If there is none, it returns the active or inactive period of the weekly pattern at that time, shortened
+// so that it overlaps no exception.
 func (l *timeline) ruleIntervalAt(wall int64) interval {
 	i, covers := l.exceptionAt(wall)
 	if covers {
@@ -52,8 +53,8 @@ func (l *timeline) ruleIntervalAt(wall int64) interval {
 
 func (l *timeline) active(wall int64) bool { return l.ruleIntervalAt(wall).active }
 
-// intervalAt returns the longest interval that contains wall and in which the schedule stays active or stays
-// inactive. It merges adjacent exceptions and weekly intervals that have the same state.
+// intervalAt returns the longest period around the given local time in which the schedule stays active or
+// stays inactive. The period can span several exceptions and weekly windows.
 func (l *timeline) intervalAt(wall int64) interval {
 	current := l.ruleIntervalAt(wall)
 	for current.start > -forever {

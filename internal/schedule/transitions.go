@@ -25,14 +25,14 @@ const (
 	lastUnix  int64 = 253402300799 // 9999-12-31T23:59:59Z
 )
 
-// Next returns the first time after t at which the plan becomes active or inactive, in UTC and to the second. It
-// returns false if there is no such transition in the years 0 to 9999.
+// Next returns the first time after t at which the schedule becomes active or inactive, in UTC and to the
+// second. It returns false if there is no such transition in the years 0 to 9999.
 func (p *Plan) Next(t time.Time) (time.Time, bool) {
 	return timeInRange(p.nextTransition(max(t.Unix(), firstUnix-1)))
 }
 
-// Previous returns the last time at or before t at which the plan became active or inactive, in UTC and to the
-// second. It returns false if there is no such transition in the years 0 to 9999.
+// Previous returns the last time at or before t at which the schedule became active or inactive, in UTC and to
+// the second. It returns false if there is no such transition in the years 0 to 9999.
 func (p *Plan) Previous(t time.Time) (time.Time, bool) {
 	return timeInRange(p.previousTransition(min(t.Unix(), lastUnix)))
 }
@@ -49,25 +49,27 @@ func (p *Plan) wallSeconds(unix int64) int64 {
 	return unix + int64(offset)
 }
 
-// nextTimelineTransition returns the first second after unix at which the schedule becomes active or inactive,
-// ignoring startEarly and overrides. It returns the constant forever if there is none.
+// nextTimelineTransition returns the first second after the given Unix time at which the schedule becomes
+// active or inactive, ignoring startEarly and overrides. It returns the constant forever if there is none.
 func (p *Plan) nextTimelineTransition(unix int64) int64 {
 	seg := zoneBounds(p.zone, unix)
 	current := p.timeline.intervalAt(unix + seg.offset)
 	for unix <= lastUnix {
-		// The UTC offset is constant within a segment. If the interval ends in this segment, subtracting the
-		// offset gives the Unix time of the transition.
+		// The time zone keeps the same UTC offset until seg.end. If the schedule changes state before seg.end,
+		// subtracting that offset converts the local time of the change to Unix time.
 		if end := current.end - seg.offset; end < seg.end {
 			return end
 		}
 		if seg.end == forever {
 			break
 		}
-		// The UTC offset can change at the end of the segment. The wall clock may then jump into another interval,
-		// skip an interval, or move back to the start of the current one.
+		// At seg.end, the time zone's UTC offset may change, for example for daylight saving time. Local time then
+		// jumps forward or back, which can itself make the schedule active or inactive, so evaluate the schedule
+		// again there.
 		unix = seg.end
-		// Skip to near the end of a long interval. An offset change that is more than maxOffset away from both
-		// ends of the interval cannot move the wall clock out of it.
+		// If the schedule stays active or inactive for a long period, skip to near the end of that period instead
+		// of visiting every DST change. No UTC offset exceeds maxOffset, so a DST change that is further than that
+		// from both ends cannot move local time out of the period.
 		if current.start+maxOffset <= unix {
 			if current.end == forever {
 				break
@@ -84,8 +86,9 @@ func (p *Plan) nextTimelineTransition(unix int64) int64 {
 	return forever
 }
 
-// previousTimelineTransition returns the last second at or before unix at which the schedule became active or
-// inactive, or -forever if there is none. It runs the search of nextTimelineTransition backwards.
+// previousTimelineTransition returns the last second at or before the given Unix time at which the schedule
+// became active or inactive, or -forever if there is none. It runs the search of nextTimelineTransition
+// backwards.
 func (p *Plan) previousTimelineTransition(unix int64) int64 {
 	seg := segmentAt(p.zone, unix)
 	current := p.timeline.intervalAt(unix + seg.offset)

@@ -54,14 +54,15 @@ func (p *Plan) Oddities(t time.Time) []string {
 	return warnings
 }
 
-// spansAffectedByShift returns the active spans within the local times that a UTC offset change skips or repeats,
-// and whether they are skipped. It omits a window that covers all of those times and extends beyond them, because
-// such a window is only shorter or longer on that day.
+// spansAffectedByShift returns the active periods of the schedule that a UTC offset change (usually DST)
+// skips or repeats, and whether they are skipped. It omits a longer window that contains the whole skipped
+// or repeated time, because that window still runs once and only its length changes.
 func (p *Plan) spansAffectedByShift(shift time.Time) (skipped bool, on []Span) {
 	_, before := shift.Add(-time.Second).In(p.zone).Zone()
 	_, after := shift.In(p.zone).Zone()
-	// Evaluate the schedule in a fixed time zone with the lower of the two offsets. In that zone, the skipped or
-	// repeated local times occur exactly once, starting at shift.
+	// A DST change skips or repeats some local times. To find out whether the schedule covers them, evaluate
+	// it with a fixed UTC offset: the lower of the offsets before and after the change. Those local times then
+	// occur exactly once, starting at the moment of the change.
 	fixedOffset := *p
 	fixedOffset.zone = time.FixedZone("", min(before, after))
 	shift = shift.In(fixedOffset.zone)

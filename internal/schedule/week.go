@@ -38,8 +38,8 @@ type week struct {
 	// transitions holds the sorted times at which the schedule becomes active or inactive, in seconds since Monday
 	// 00:00. Its length is even. If it is empty, the state is the same all week.
 	transitions []int64
-	// activeAtEnd is the state in the last minute of the week, which is also the state before the first
-	// transition.
+	// activeAtEnd is true if the schedule is active on Sunday at 23:59. Because the week repeats, the same
+	// state applies from Monday 00:00 until the week's first transition.
 	activeAtEnd bool
 }
 
@@ -68,7 +68,8 @@ type interval struct {
 	start, end int64
 }
 
-// intervalAt returns the interval between two weekly transitions that contains wall.
+// intervalAt returns the period around the given local time in which the weekly pattern stays active or
+// stays inactive.
 func (w *week) intervalAt(wall int64) interval {
 	n := len(w.transitions)
 	if n == 0 {
@@ -77,8 +78,8 @@ func (w *week) intervalAt(wall int64) interval {
 	second := secondOfWeek(wall)
 	monday := wall - second
 	passed := sort.Search(n, func(i int) bool { return w.transitions[i] > second })
-	// Default to the last transition of the previous week and the first transition of the next week. Closer
-	// transitions in the current week replace them below.
+	// Find the nearest times before and after the given time at which the schedule changes state. Start with
+	// those in the previous and the next week, then use closer ones from the current week if there are any.
 	start, end := monday-secondsInWeek+w.transitions[n-1], monday+secondsInWeek+w.transitions[0]
 	if passed > 0 {
 		start = monday + w.transitions[passed-1]

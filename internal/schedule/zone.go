@@ -70,12 +70,10 @@ type segment struct {
 	offset     int64
 }
 
-// segmentAt returns the segment of the time zone that contains unix.
+// segmentAt returns a period around the given Unix time in which the time zone's UTC offset is constant.
 //
-// After the last offset change that the database lists explicitly, time.Time.ZoneBounds splits segments at the end
-// of each year. That is harmless, but it has two bugs that segmentAt and zoneBounds work around. On the last day
-// of a leap year, it returns an end in the past, because it assumes 365 days. In the year of the last listed
-// change, it may return a start that is before that change.
+// It works around a bug in Go's time.Time.ZoneBounds. In the year of the last offset change that the time
+// zone database lists explicitly, ZoneBounds may return a start time from before that change.
 func segmentAt(zone *time.Location, unix int64) segment {
 	s := zoneBounds(zone, unix)
 	for s.start > -forever {
@@ -88,8 +86,13 @@ func segmentAt(zone *time.Location, unix int64) segment {
 	return s
 }
 
-// zoneBounds returns the segment that contains unix. Its start may be too early; use segmentAt if the start
-// matters.
+// zoneBounds returns the time zone's UTC offset at the given Unix time, and a period in which that offset
+// applies. The start of the period may be too early; use segmentAt if the start matters.
+//
+// For years after the last offset change that the time zone database lists explicitly, Go's
+// time.Time.ZoneBounds also ends a period at the end of each year, and assumes that a year has 365 days.
+// On the last day of a leap year, it therefore returns an end in the past. zoneBounds replaces that end
+// with the next midnight in UTC.
 func zoneBounds(zone *time.Location, unix int64) segment {
 	t := time.Unix(unix, 0).In(zone)
 	_, offset := t.Zone()

@@ -31,7 +31,8 @@ import (
 const notReconciledMessage = "The ScheduledMachine has not been reconciled yet. Check that the manager is running (kubectl -n caap5spot-system get pods,leases) " +
 	"and that its --namespace and --watch-filter flags include this object."
 
-// Machine explains why the Machine of a ScheduledMachine or pool does or does not exist.
+// Machine explains why a Machine does or does not exist. The Machine belongs either to a ScheduledMachine
+// or to a Cluster's topology.
 func Machine(s Situation) Answer {
 	sm := s.ScheduledMachine
 	a := Answer{Says: machineSummary(s)}

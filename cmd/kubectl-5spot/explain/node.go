@@ -32,15 +32,17 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
-// Node explains why the Node of a ScheduledMachine or pool does or does not have its declared taints. It also reports
-// whether the pending taint of holdUntilTainted still keeps Pods off the Node, and why.
+// Node explains why a Machine's Node does or does not have its declared taints. It also reports whether
+// the Node still has the holdUntilTainted taint, which keeps Pods off a new Node until the declared taints
+// are applied.
 func Node(s Situation) Answer {
 	a := explainNodeTaints(s)
 	held := s.Node != nil && taints.IsHeld(s.Node)
 	if held && conditions.IsTrue(s.conditionSource(), v1alpha1.PausedCondition) {
-		a.addReason("The Node stays held while reconciliation is paused.")
+		a.addReason("The Node keeps the holdUntilTainted taint, which blocks new Pods, while reconciliation is paused.")
 	}
-	// NodeHeld=True is stale if the Node no longer has the taint, for example after a user removed it during a pause.
+	// The condition NodeHeld=True is stale if the Node no longer has the holdUntilTainted taint. That happens,
+	// for example, if a user removes the taint while reconciliation is paused.
 	released := s.Node != nil && !held
 	if c := conditions.Get(s.conditionSource(), v1alpha1.NodeHeldCondition); c != nil && (c.Status != metav1.ConditionTrue || !released) {
 		a.addReason(describeCondition(c))
@@ -84,7 +86,7 @@ func explainNodeTaints(s Situation) Answer {
 	switch {
 	case tainted == nil && s.Pool != nil && len(declared.Taints) > 0:
 		a.addReason(featureGateHint(variables.NodeTaints, feature.TopologyTaints))
-	case tainted != nil && tainted.Status == metav1.ConditionUnknown: // The user can read the Node, but the controller may not.
+	case tainted != nil && tainted.Status == metav1.ConditionUnknown: // The plugin could read the Node, but the controller may be unable to.
 		a.addReason(describeCondition(tainted))
 	case tainted != nil && (tainted.Reason == v1alpha1.PatchFailedReason || tainted.Reason == v1alpha1.InvalidTaintsReason):
 		a.addReason(withPeriod(tainted.Message))
@@ -99,8 +101,9 @@ func explainNodeTaints(s Situation) Answer {
 	return a
 }
 
-// taintsAreFrozen reports whether the controller has stopped updating the declared taints because the Machine is
-// shutting down. During the grace period, a Node that is held or was never tainted still gets its taints once.
+// taintsAreFrozen reports whether the controller has stopped updating the declared taints because the
+// Machine is shutting down. During the grace period, the controller still applies them once if it has
+// never done so, or if the Node still has the holdUntilTainted taint.
 func (s Situation) taintsAreFrozen() bool {
 	if !s.isShuttingDown() {
 		return false

@@ -32,19 +32,20 @@ import (
 // Pool is a group of Machines in a Cluster's topology for which the nodeTaints or schedule variable is set.
 type Pool struct {
 	variables.Pool
-	// Taints is the value of the nodeTaints variable.
+	// Taints is the value of the ClusterClass variable nodeTaints.
 	Taints []v1alpha1.NodeTaint
-	// Scheduled is true if the schedule variable controls the number of replicas.
+	// Scheduled is true if the ClusterClass variable named schedule controls the number of replicas.
 	Scheduled bool
-	// Timezone is the time zone in the schedule variable, or empty if it sets none.
+	// Timezone is the time zone in the ClusterClass variable named schedule. It is empty if none is set.
 	Timezone string
 	// Replicas is the ReplicasScheduled condition of the MachineDeployment. It is nil if the condition is absent
 	// or was not read.
 	Replicas *metav1.Condition
 }
 
-// PoolOf returns the pool of a Machine, or nil if neither the nodeTaints nor the schedule variable applies to it.
-// It returns no error for an invalid variable, because the controllers report that in conditions.
+// PoolOf returns the part of the Cluster's topology, such as a MachineDeployment, that a Machine belongs
+// to. It returns nil if neither of the ClusterClass variables nodeTaints and schedule applies to the
+// Machine. An invalid variable is not an error here, because the controllers report it in conditions.
 func PoolOf(cluster *clusterv1.Cluster, machine *clusterv1.Machine) *Pool {
 	topologyPool, found := variables.PoolOf(machine)
 	if !found {
@@ -63,7 +64,8 @@ func PoolOf(cluster *clusterv1.Cluster, machine *clusterv1.Machine) *Pool {
 	return pool
 }
 
-// explainPoolMachine adds the Machine's pool, the pool's schedule and the Machine's readiness to the answer.
+// explainPoolMachine completes the explain output for a Machine of a Cluster's topology. It adds the
+// Machine's pool (such as a MachineDeployment), the pool's schedule, and whether the Machine is Ready.
 func explainPoolMachine(s Situation, a Answer) Answer {
 	a.addReason(fmt.Sprintf("The Machine belongs to %s of Cluster %s.", s.Pool, s.Machine.Spec.ClusterName))
 	switch {

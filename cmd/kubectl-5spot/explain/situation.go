@@ -35,20 +35,21 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
 )
 
-// Situation is a snapshot of the objects that belong to one ScheduledMachine, or to one Machine of a pool.
+// Situation is a snapshot of the objects related to one ScheduledMachine, or to one Machine of a Cluster's
+// topology.
 type Situation struct {
-	// ScheduledMachine is nil if it does not exist, or if the Machine belongs to a pool.
+	// ScheduledMachine is nil if it does not exist, or if the Machine belongs to a Cluster's topology instead.
 	ScheduledMachine *v1alpha1.ScheduledMachine
 	// Override is the ScheduleOverride of the ScheduledMachine, and SharedOverride is the ScheduleOverride of the
 	// SharedSchedule that it references. Each is nil if it does not exist or was not read.
 	Override, SharedOverride *v1alpha1.ScheduleOverride
-	// Machine is the Machine with the same name as the ScheduledMachine, or the pool's Machine. It is nil if there
-	// is none.
+	// Machine is the Machine being explained, or nil if it does not exist. The Machine of a ScheduledMachine
+	// has the same name as the ScheduledMachine.
 	Machine *clusterv1.Machine
 	// Pool is set instead of ScheduledMachine if the Machine belongs to a pool in a Cluster's topology.
 	Pool *Pool
-	// Node is the Node of the Machine. It is nil if the Node does not exist or could not be read, or if the
-	// Machine has another owner.
+	// Node is the Node of the Machine. It is nil if the Node does not exist or could not be read. It is also
+	// nil if the Machine has the ScheduledMachine's name but is not owned by it.
 	Node *corev1.Node
 	// NodeProblem is the error from reading the Node in the Machine's status.nodeRef, if any.
 	NodeProblem error
@@ -57,14 +58,14 @@ type Situation struct {
 	Timezone string
 }
 
-// Foreign reports whether a Machine exists that the ScheduledMachine does not own. The controller never changes
-// such a Machine.
+// Foreign reports whether a Machine has the ScheduledMachine's name but is not owned by it. The controller
+// never changes such a Machine.
 func (s Situation) Foreign() bool {
 	return s.Machine != nil && s.Pool == nil && (s.ScheduledMachine == nil || !metav1.IsControlledBy(s.Machine, s.ScheduledMachine))
 }
 
-// NodeName returns the name in the Machine's status.nodeRef. It returns "" if there is no Machine or the Machine
-// has another owner.
+// NodeName returns the name in the Machine's status.nodeRef. It returns "" if there is no Machine, or if
+// the Machine has the ScheduledMachine's name but is not owned by it.
 func (s Situation) NodeName() string {
 	if s.Machine == nil || s.Foreign() {
 		return ""
@@ -72,7 +73,8 @@ func (s Situation) NodeName() string {
 	return s.Machine.Status.NodeRef.Name
 }
 
-// Declaration holds the desired taints of a Node. In names the field or variable that declares them.
+// Declaration holds the desired taints of a Node. Its In field specifies where they are declared, such as
+// "spec.nodeTaints".
 type Declaration struct {
 	Taints []v1alpha1.NodeTaint
 	In     string
@@ -89,8 +91,8 @@ func (s Situation) Declared() Declaration {
 	return Declaration{Taints: s.ScheduledMachine.Spec.NodeTaints, In: specNodeTaintsPath}
 }
 
-// conditionSource returns the object on which this provider reports conditions: the Machine for a pool, otherwise
-// the ScheduledMachine.
+// conditionSource returns the object on which this provider reports conditions. That is the
+// ScheduledMachine, or the Machine itself if it belongs to a Cluster's topology.
 func (s Situation) conditionSource() conditions.Getter {
 	if s.Pool != nil {
 		return s.Machine
@@ -104,8 +106,8 @@ func (s Situation) Unseen() bool {
 		!conditions.IsTrue(s.ScheduledMachine, v1alpha1.PausedCondition)
 }
 
-// isShuttingDown reports whether the Machine is in its grace period, or it or its ScheduledMachine is being
-// deleted.
+// isShuttingDown reports whether the Machine is in its shutdown grace period, is being deleted, or belongs
+// to a ScheduledMachine that is being deleted.
 func (s Situation) isShuttingDown() bool {
 	if s.Pool != nil {
 		return !s.Machine.DeletionTimestamp.IsZero()

@@ -38,8 +38,8 @@ func Taints(node *corev1.Node, declared Declaration) []Taint {
 	return describeTaints(node, declared, false)
 }
 
-// describeTaints implements [Taints]. If frozen is true, the controller is not updating the Node, so differences
-// are described without announcing a change.
+// describeTaints implements [Taints]. If frozen is true, the controller is not updating the Node, so an
+// absent taint, for example, is described as "is missing" instead of "will be added".
 func describeTaints(node *corev1.Node, declared Declaration, frozen bool) []Taint {
 	plan := taints.For(node, declared.Taints)
 	var result []Taint
@@ -74,7 +74,7 @@ func describeTaints(node *corev1.Node, declared Declaration, frozen bool) []Tain
 	} {
 		for _, taint := range group.list {
 			if taint.Key == v1alpha1.PendingTaint {
-				continue // Reported below, whether or not the plan removes it.
+				continue // The holdUntilTainted taint gets its own message after this loop.
 			}
 			text := taints.Format(taint) + " " + group.description
 			if taint.Key == v1alpha1.ClosingTaint {

@@ -112,8 +112,9 @@ func (e *event) parseTime(value string) (time.Time, error) {
 
 const secondsPerDay = 24 * 60 * 60
 
-// spans returns the occurrences of the event between today and horizon, as ranges of whole days. It omits the
-// occurrences in replaced, which other events override with RECURRENCE-ID.
+// spans returns the occurrences of the calendar event from today until the date horizon, as ranges of
+// whole days. It omits the start times listed in replaced, because other events redefine those occurrences
+// with the iCalendar property RECURRENCE-ID.
 func (e *event) spans(today, horizon time.Time, replaced []time.Time) ([]span, error) {
 	var err error
 	times := map[string][]time.Time{}
@@ -215,7 +216,7 @@ func (e *event) recurrences(property string, first, horizon time.Time) (days []t
 		// The rrule library panics with an index out of range for impossible dates, such as the 50th Monday of a
 		// month.
 		if recovered := recover(); recovered != nil {
-			err = errors.New("the rule specifies days that do not exist")
+			err = errors.New("the calendar event repeats on a day that does not exist, such as the 50th Monday of a month: correct its recurrence rule")
 		}
 		if err != nil {
 			err = fmt.Errorf("invalid %s %s: %w", property, text, err)
@@ -229,8 +230,8 @@ func (e *event) recurrences(property string, first, horizon time.Time) (days []t
 		return nil, errors.New("only daily, weekly, monthly and yearly recurrences are supported")
 	}
 	option.Dtstart, option.Byhour, option.Byminute, option.Bysecond = first, nil, nil, nil
-	option.Interval = min(option.Interval, math.MaxInt32) // A larger interval would overflow in the library.
-	option.Until = horizon                                // The library's default is 292 years after the start.
+	option.Interval = min(option.Interval, math.MaxInt32) // A larger INTERVAL would overflow in the rrule library.
+	option.Until = horizon                                // By default, rrule stops 292 years after the first occurrence.
 	if match := untilPattern.FindStringSubmatch(text); match != nil {
 		t, err := e.parseTime(match[1])
 		if err != nil {

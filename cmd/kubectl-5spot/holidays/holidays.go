@@ -45,8 +45,8 @@ type span struct {
 	names     []string
 }
 
-// Read parses an iCalendar file and returns the holidays in the rest of the current year and the given number of
-// following years. It skips events whose name contains one of the strings in without.
+// Read parses an iCalendar file and returns the holidays in the rest of the current year and the given
+// number of following years. It skips events whose name contains any string in the "without" list.
 func Read(data []byte, now time.Time, years int, without []string) (*Holidays, error) {
 	events, notes, err := parseEvents(data)
 	if err != nil {
@@ -57,8 +57,8 @@ func Read(data []byte, now time.Time, years int, without []string) (*Holidays, e
 		days, _ := e.parseTimes("RECURRENCE-ID") // Parse errors are reported by e.spans below.
 		replaced[e.values["UID"]] = append(replaced[e.values["UID"]], days...)
 	}
-	// The time zones of the schedules that will use the result are unknown. Drop a day only after it has ended in
-	// the last time zone, UTC-12.
+	// A schedule in any time zone may use these holidays. Therefore treat a day as past only after it has
+	// ended everywhere, which is at midnight in UTC-12.
 	today := now.UTC().Add(-12 * time.Hour).Truncate(24 * time.Hour)
 	horizon := time.Date(today.Year()+years+1, time.January, 1, 0, 0, 0, 0, time.UTC)
 	excludedNames := map[string][]string{}

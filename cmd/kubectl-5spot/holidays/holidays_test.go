@@ -159,7 +159,7 @@ func TestReadReportsSkippedEvents(t *testing.T) {
 		date + "\nRRULE:FREQ=YEARLY;RSCALE=CHINESE":                  "invalid RRULE FREQ=YEARLY;RSCALE=CHINESE: unknown RRULE property: RSCALE",
 		date + "\nRRULE:FREQ=HOURLY":                                 "only daily, weekly, monthly and yearly recurrences are supported",
 		date + "\nRRULE:FREQ=YEARLY;BYMONTHDAY=32":                   "bymonthday must be between 1 and 31",
-		date + "\nRRULE:FREQ=MONTHLY;BYDAY=50MO":                     "the rule specifies days that do not exist",
+		date + "\nRRULE:FREQ=MONTHLY;BYDAY=50MO":                     "the calendar event repeats on a day that does not exist, such as the 50th Monday of a month: correct its recurrence rule",
 		date + "\nRDATE;VALUE=PERIOD:20270501T0000/P1D":              "invalid RDATE: ",
 		"DTSTART;TZID=Ours:20270501T000000\nEXDATE:20270501T000000Z": "invalid EXDATE: unknown time zone Ours: set TZID to a time zone such as Europe/Berlin",
 	} {

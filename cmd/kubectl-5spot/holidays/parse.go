@@ -103,7 +103,7 @@ func parseEvents(data []byte) (events []event, notes []string, err error) {
 			openComponents = openComponents[:last]
 		case last >= 0 && openComponents[last] == "VEVENT":
 			events[len(events)-1].addProperty(name, value, property.ICalParameters)
-		case calendarZone == nil && (name == "X-WR-TIMEZONE" || name == "TZID"): // TZID belongs to a VTIMEZONE.
+		case calendarZone == nil && (name == "X-WR-TIMEZONE" || name == "TZID"): // A TZID property names a time zone that the calendar defines.
 			calendarZone, _ = loadTimezone(value) // If the zone is unknown, UTC times are not converted.
 		}
 	}

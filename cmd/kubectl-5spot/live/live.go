@@ -53,7 +53,8 @@ func NewReader(management *rest.Config) (Reader, error) {
 	return Reader{management: c}, err
 }
 
-// Shared reads the SharedSchedules that a ScheduledMachine references and adds them to known.
+// Shared reads the SharedSchedules that a ScheduledMachine references and adds them to the map named
+// known.
 func (r Reader) Shared(ctx context.Context, sm *v1alpha1.ScheduledMachine, known schedule.Shared) error {
 	return inputs.ReadShared(ctx, r.management, sm.Spec.Schedule, sm.Namespace, known)
 }

@@ -33,13 +33,15 @@ import (
 // maxConcurrentClusters limits how many workload clusters are queried in parallel.
 const maxConcurrentClusters = 10
 
-// Nodes returns the Machines that have a Node, together with that Node. It covers ScheduledMachines, and pools
-// that set the nodeTaints or schedule variable. An empty namespace means all namespaces.
+// Nodes returns the Machines that have a Node, together with that Node. It includes the Machines of
+// ScheduledMachines, and Machines to which the ClusterClass variable nodeTaints or schedule applies. An
+// empty namespace means all namespaces.
 func (r Reader) Nodes(ctx context.Context, namespace string) ([]explain.Situation, error) {
 	return r.listMachines(ctx, namespace, func(s explain.Situation) bool { return s.NodeName() != "" })
 }
 
-// listMachines returns the Machines that match include, with their Nodes, sorted by namespace and name.
+// listMachines returns the Machines for which the include function returns true, with their Nodes. The
+// result is sorted by namespace and name.
 func (r Reader) listMachines(ctx context.Context, namespace string, include func(explain.Situation) bool) ([]explain.Situation, error) {
 	scheduled, err := r.listScheduledMachines(ctx, namespace)
 	if err != nil {
@@ -79,8 +81,8 @@ func (r Reader) listScheduledMachines(ctx context.Context, namespace string) ([]
 	return situations, nil
 }
 
-// readNodes sets Node or NodeProblem in each Situation whose Machine has a Node. It sends one list request per
-// workload cluster.
+// readNodes reads the Node of each Machine in situations. It stores the Node in the Node field, or the
+// read error in NodeProblem. It sends one list request per workload cluster.
 func (r Reader) readNodes(ctx context.Context, situations []explain.Situation) {
 	clusters := map[client.ObjectKey][]*explain.Situation{}
 	for i := range situations {

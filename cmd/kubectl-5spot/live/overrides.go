@@ -63,7 +63,8 @@ func wrapInputsError(subject string, err error) error {
 }
 
 // SharedInputs reads a SharedSchedule, the SharedSchedules that it references, and its ScheduleOverride.
-// SharedSchedules that are already in known, for example from a file, are not read again.
+// It does not read SharedSchedules that the caller already passes in the "known" map, for example from a
+// file.
 func (r Reader) SharedInputs(ctx context.Context, key client.ObjectKey, known schedule.Shared) (inputs.SharedObjects, error) {
 	err := inputs.ReadShared(ctx, r.management, v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: key.Name}}, key.Namespace, known)
 	objects := inputs.SharedObjects{SharedSchedule: known[key], Others: known}

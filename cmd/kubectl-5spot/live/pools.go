@@ -27,8 +27,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/exp/pools"
 )
 
-// Named returns the Machines of ScheduledMachines and pools whose name, or whose Node's name, is key.Name. For a
-// scheduled pool, it also reads the ReplicasScheduled condition of the MachineDeployment.
+// Named finds the Machines that `kubectl 5spot explain` can describe by matching key.Name against Machine
+// names and Node names. If a Machine's MachineDeployment is scaled on a schedule, Named also reads the
+// ReplicasScheduled condition of that MachineDeployment.
 func (r Reader) Named(ctx context.Context, key client.ObjectKey) ([]explain.Situation, error) {
 	found, err := r.listMachines(ctx, key.Namespace, func(s explain.Situation) bool {
 		return s.Machine.Name == key.Name || s.NodeName() == key.Name
@@ -51,7 +52,7 @@ func (r Reader) Named(ctx context.Context, key client.ObjectKey) ([]explain.Situ
 	return found, err
 }
 
-// listPoolMachines returns the Machines of topology pools that set the nodeTaints or schedule variable.
+// listPoolMachines returns the Machines to which the ClusterClass variable nodeTaints or schedule applies.
 func (r Reader) listPoolMachines(ctx context.Context, namespace string) ([]explain.Situation, error) {
 	clusters, machines := &clusterv1.ClusterList{}, &clusterv1.MachineList{}
 	if err := r.management.List(ctx, clusters, client.InNamespace(namespace)); err != nil {
@@ -68,7 +69,7 @@ func (r Reader) listPoolMachines(ctx context.Context, namespace string) ([]expla
 	for i := range machines.Items {
 		machine := &machines.Items[i]
 		cluster := byKey[clusterKey(machine)]
-		if cluster == nil { // The two lists are not a consistent snapshot.
+		if cluster == nil { // Clusters and Machines are listed at different times, so a Machine's Cluster may be absent.
 			continue
 		}
 		if pool := explain.PoolOf(cluster, machine); pool != nil {

@@ -64,7 +64,7 @@ func buildDays(plan *schedule.Plan, at time.Time, n int) []Day {
 	result := make([]Day, 0, n)
 	start := startOfDay(at.In(plan.Zone()))
 	for range n {
-		end := startOfDay(start.Add(36 * time.Hour)) // Aim for noon of the next day, because DST changes the length of a day.
+		end := startOfDay(start.Add(36 * time.Hour)) // Aim for noon of the next day: with DST, adding 24 hours might not reach that day.
 		day := Day{Start: start, End: end, On: activeSpans(plan, start, end)}
 		day.Hours = classifyHours(start, end, day.On)
 		if shift, ok := plan.NextShift(start.Add(-time.Second)); ok && shift.Before(end) {
@@ -87,7 +87,7 @@ func startOfDay(t time.Time) time.Time {
 	return t
 }
 
-// activeSpans returns the periods between from and to during which the plan is active.
+// activeSpans returns the periods in the range [from, to) during which the schedule is active.
 func activeSpans(plan *schedule.Plan, from, to time.Time) []Span {
 	result := []Span{}
 	for _, span := range plan.Spans(from, to) {
@@ -173,8 +173,8 @@ func (d Day) isRepeatedTime(t time.Time) bool {
 	return !t.Before(at.Add(-setBack)) && t.Before(at.Add(setBack))
 }
 
-// markEarlyHours marks the hours in which the plan is active only because of startEarly. It finds them by
-// comparing with a plan that has no early start.
+// markEarlyHours marks the calendar hours in which the Machine runs only because of spec.startEarly. It
+// finds them by evaluating the same schedule without startEarly.
 func (p *Preview) markEarlyHours() {
 	withoutEarlyStart := p.planInputs
 	withoutEarlyStart.Early = 0

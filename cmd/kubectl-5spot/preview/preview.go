@@ -62,7 +62,8 @@ type Preview struct {
 	// On lists the active periods, clipped to the range between From and To.
 	On           []Span        `json:"on"`
 	ClockChanges []ClockChange `json:"clockChanges,omitempty"`
-	// Exceptions describes the exceptions in effect between From and To, and where each is declared.
+	// Exceptions describes the schedule exceptions, such as holidays, in the previewed period, and where each
+	// is declared.
 	Exceptions []string `json:"exceptions,omitempty"`
 	Days       []Day    `json:"-"`
 
@@ -73,7 +74,8 @@ type Preview struct {
 	// period.
 	WhenIdle bool `json:"whenIdle,omitempty"`
 
-	// Node names the existing Node that Taints describes. If it is empty, Taints describes a newly created Node.
+	// Node is the name of the Machine's current Node. If it is empty, the Taints field describes the taints
+	// that a new Node would get.
 	Node   string          `json:"node,omitempty"`
 	Taints []explain.Taint `json:"taints,omitempty"`
 	// Unseen names the objects that could not be read from the cluster, and gives the error.
@@ -98,7 +100,7 @@ func (p *Preview) Deleted() string {
 	return text
 }
 
-// Object is a Kubernetes object that the controller creates for each window.
+// Object is a Kubernetes object that the controller creates each time the schedule becomes active.
 type Object struct {
 	Kind string `json:"kind"`
 	Name string `json:"name"`
@@ -114,8 +116,8 @@ func (o Object) String() string {
 	return o.Kind + " " + o.Name + ", " + o.Detail
 }
 
-// New returns a preview of a ScheduledMachine for the given number of weeks. The preview starts at the time in at,
-// which is parsed in the time zone of the schedule, or at now if at is empty.
+// New returns a preview of a ScheduledMachine for the given number of weeks. The "at" argument is the
+// start time, which is parsed in the time zone of the schedule. If it is empty, the preview starts now.
 func New(sm *v1alpha1.ScheduledMachine, now time.Time, at string, weeks int) (*Preview, error) {
 	return With(inputs.Objects{ScheduledMachine: sm}, nil, now, at, weeks)
 }
@@ -142,8 +144,9 @@ func With(objects inputs.Objects, readErr error, now time.Time, at string, weeks
 	return p, nil
 }
 
-// newCalendar returns a preview with the calendar for planInputs. If actualPlan does not follow the schedule, for
-// example because of the kill switch, the preview gets a note with the reason.
+// newCalendar returns a preview with the calendar of the schedule in planInputs. actualPlan describes what
+// the controller will really do. If the controller will ignore the schedule, for example because
+// spec.killSwitch is set, the preview gets a note with the reason.
 func newCalendar(planInputs schedule.Inputs, actualPlan *schedule.Plan, readErr error, now time.Time, at string, weeks int) (*Preview, error) {
 	if weeks < 1 || weeks > MaxWeeks {
 		return nil, fmt.Errorf("the calendar must have 1 to %d weeks, not %d", MaxWeeks, weeks)
@@ -224,11 +227,12 @@ func createdObjects(sm *v1alpha1.ScheduledMachine) []Object {
 	}
 }
 
-// See updates the preview with the current cluster state in s, whose ScheduledMachine may differ from the
-// previewed manifest. It adds the messages about missing prerequisites to Notes.
+// See updates the preview with the live objects in s, which may differ from the previewed manifest. It
+// also appends the given messages about missing prerequisites, such as the Cluster, to the preview's
+// warnings.
 func (p *Preview) See(s explain.Situation, missing []string) {
 	p.Notes = append(p.Notes, missing...)
-	if s.ScheduledMachine != nil { // Only the object in the cluster has a history of startup times.
+	if s.ScheduledMachine != nil { // Past startup times are in the status of the live object, not in the manifest.
 		p.planInputs.Early = inputs.Early(p.startEarly, s.ScheduledMachine.Status.LastStarts)
 	}
 	p.planInputs.Override, p.planInputs.SharedOverride = s.Override, s.SharedOverride

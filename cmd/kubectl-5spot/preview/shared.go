@@ -41,9 +41,9 @@ func Shared(objects inputs.SharedObjects, readErr error, now time.Time, at strin
 	return p, err
 }
 
-// previewableInputs adjusts the inputs so that a calendar can be shown even if the controller would not follow the
-// schedule. It enables a disabled schedule, and replaces unavailable exceptionsFrom SharedSchedules with empty
-// ones, whose names it returns in missing.
+// previewableInputs adjusts the inputs so that a calendar can be shown even if the controller would not
+// follow the schedule. It enables a disabled schedule. If exceptionsFrom lists SharedSchedules that are
+// unavailable, it treats them as empty and returns their names.
 func previewableInputs(in schedule.Inputs) (adjusted schedule.Inputs, missing []string) {
 	known := schedule.Shared{}
 	maps.Copy(known, in.Shared)
@@ -52,7 +52,7 @@ func previewableInputs(in schedule.Inputs) (adjusted schedule.Inputs, missing []
 	if in.Own.Ref != nil {
 		key := schedule.Named(*in.Own.Ref, in.Namespace)
 		if known[key] == nil {
-			return in, nil // No calendar can be computed without the SharedSchedule in ref.
+			return in, nil // The referenced SharedSchedule defines the days and hours, so an empty one cannot replace it.
 		}
 		known[key] = known[key].DeepCopy()
 		known[key].Spec.Enabled = nil

@@ -25,8 +25,8 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// With startEarly set to auto, a Machine is created defaultAutoEarlyStart before its window until a startup time
-// has been measured, and never more than maxAutoEarlyStart before it.
+// If spec.startEarly is auto, measured startup times determine how early a Machine is created.
+// defaultAutoEarlyStart applies until the first measurement, and maxAutoEarlyStart is the upper limit.
 const defaultAutoEarlyStart, maxAutoEarlyStart = 10 * time.Minute, time.Hour
 
 // Early returns how long before each window the Machine should be created. If startEarly is auto, it uses the

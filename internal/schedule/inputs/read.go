@@ -116,11 +116,14 @@ func ReadOverride(ctx context.Context, c client.Reader, target client.Object) (*
 	return override, nil
 }
 
-// Plan returns the plan for the Machine and all validation errors in the ScheduledMachine's spec.
+// Plan compiles the objects into a [schedule.Plan], which computes when the Machine should exist. It also
+// returns all validation errors in the ScheduledMachine's spec.
 func (o Objects) Plan() (*schedule.Plan, field.ErrorList) {
 	lifecycleErrs, machineErrs := o.validateLifecycleFields(), o.validateMachineFields()
-	// An error in the description of the next Machine must not keep the current one running past its window.
-	// Without a Cluster the plan is halted anyway, and InvalidSpec takes precedence over ClusterNotFound.
+	// Invalid fields that only describe a new Machine, such as spec.version, do not suspend the schedule.
+	// Otherwise the running Machine would not be deleted on time. If the Cluster is missing, the schedule is
+	// suspended anyway, so these errors count too, and the reported reason is InvalidSpec instead of
+	// ClusterNotFound.
 	invalid := len(lifecycleErrs) > 0 || len(machineErrs) > 0 && o.Cluster == nil
 	plan, errs := schedule.NewPlan(schedule.Inputs{
 		Own: o.ScheduledMachine.Spec.Schedule, Override: o.Override, Halt: o.haltState(invalid), InvalidMachine: len(machineErrs) > 0,
@@ -130,8 +133,8 @@ func (o Objects) Plan() (*schedule.Plan, field.ErrorList) {
 	return plan, slices.Concat(errs, lifecycleErrs, machineErrs)
 }
 
-// haltState returns the state that applies regardless of the schedule, or nil if the schedule applies. The cases
-// are in order of precedence.
+// haltState returns the desired state of the Machine if something suspends the schedule, such as
+// spec.killSwitch or a missing Cluster. Otherwise it returns nil. The cases are in order of precedence.
 func (o Objects) haltState(invalid bool) *schedule.State {
 	spec := o.ScheduledMachine.Spec
 	switch {

@@ -48,16 +48,18 @@ func ReadSharedSchedule(ctx context.Context, c client.Reader, s *v1alpha1.Shared
 	return o, err
 }
 
-// Plan returns the plan of the SharedSchedule and all validation errors in its spec. The plan applies to every
-// object that references the SharedSchedule and adds no exceptions or override of its own.
+// Plan returns the compiled SharedSchedule and all validation errors in its spec. An object that
+// references the SharedSchedule follows this compiled schedule, unless it adds its own exceptions or
+// ScheduleOverride.
 func (o SharedObjects) Plan() (*schedule.Plan, field.ErrorList) {
 	return schedule.NewPlan(schedule.Inputs{
 		Own: o.SharedSchedule.Spec, Namespace: o.SharedSchedule.Namespace, Shared: o.Others, Override: o.Override,
 	}, field.NewPath("spec"))
 }
 
-// ReadShared fetches the SharedSchedules that spec references, directly or through its ref, and adds them to
-// known. It skips those that are already in known or do not exist. References default to the given namespace.
+// ReadShared fetches the SharedSchedules that spec references, directly or indirectly, and adds them to
+// the "known" map. It skips those that are already in the map or do not exist. A reference without a
+// namespace uses the given namespace.
 func ReadShared(ctx context.Context, c client.Reader, spec v1alpha1.Schedule, namespace string, known schedule.Shared) error {
 	for _, key := range schedule.References(spec, namespace) {
 		if known[key] != nil {

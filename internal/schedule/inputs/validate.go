@@ -166,9 +166,10 @@ func validateGroup(path *field.Path, group, otherRole string) field.ErrorList {
 	return nil
 }
 
-// GroupAdvice returns an error message if group cannot be the API group of a bootstrap or infrastructure object,
-// and "" otherwise. It rejects the groups of Kubernetes, core Cluster API and this provider, and the groups of
-// otherRole, such as an infrastructure group for a bootstrap object.
+// GroupAdvice returns an error message if group cannot be the API group of a bootstrap or infrastructure
+// object, and "" otherwise. It rejects the groups of Kubernetes, core Cluster API and this provider. To
+// detect swapped fields, it also rejects groups that begin with otherRole, which is "infrastructure" for a
+// bootstrap object and vice versa.
 func GroupAdvice(group, otherRole string) string {
 	switch {
 	case !strings.Contains(group, "."), group == "k8s.io", strings.HasSuffix(group, ".k8s.io"):
