@@ -14,28 +14,29 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package agent defines the names shared by Aether's components in a workload cluster: the guard, the
-// agent, the chained CNI plugin, its installer, and their manifests. It imports only the standard
-// library, because the plugin is executed for every Pod and must start quickly.
+// Package agent defines the names shared by Aether's components in a workload cluster: the guard
+// (which taints Nodes that have no Ready agent), the node agent, the chained CNI plugin, its
+// installer, and their manifests. It imports only the standard library, because the plugin is executed
+// for every Pod and must start quickly.
 package agent
 
 const (
-	// Namespace is the namespace in which Aether runs. The CNI plugin lets Pods in this namespace
-	// start without the agent, because they may be needed to restore it. Canary Pods are the
-	// exception.
+	// Namespace is the namespace in which Aether runs. The CNI plugin lets Pods in this namespace start
+	// without the agent, because they may be needed to restore it. Only the Pods that test a new agent
+	// version (see CanaryName) still need the agent.
 	Namespace = "aether-system"
 
 	// Name is the name of the agent's DaemonSet and ServiceAccount. It is also the agent's field
 	// manager on Nodes and the value of NameLabel on its Pods.
 	Name = "aether-agent"
-	// GuardName is the name of the guard's Deployment and ServiceAccount, and the guard's field
-	// manager on Nodes.
+	// GuardName is the Deployment, ServiceAccount and field manager name of the guard, the controller that
+	// adds the startup taint to Nodes without a Ready agent.
 	GuardName = "aether-guard"
-	// NameLabel is the label key that identifies agent Pods and guard Pods.
+	// NameLabel is the label key that identifies the Pods of aether-agent and aether-guard.
 	NameLabel = "app.kubernetes.io/name"
 
-	// PluginType is the type of the chained plugin in a CNI configuration, and the name of its binary
-	// in the CNI binary directory.
+	// PluginType is the type of Aether's plugin in a CNI configuration, and the name of its binary in the
+	// CNI binary directory.
 	PluginType = "aether-cni"
 	// EntryFile is the file in the CNI configuration directory that stores a copy of the plugin's
 	// configuration entry. Container runtimes ignore it because it has no known file extension.
@@ -56,7 +57,8 @@ const (
 	// exist on a node would create it or fail.
 	NodeRoot = "/host/root"
 
-	// RunDir holds the state that must not survive a reboot: the socket and the attachment records.
+	// RunDir holds the state that must not survive a reboot: the agent's socket and the files that record
+	// which Pods the agent has set up.
 	RunDir = "/run/aether"
 	// Socket is the Unix socket on which the agent serves requests from the CNI plugin.
 	Socket = RunDir + "/cni.sock"

@@ -17,5 +17,6 @@ limitations under the License.
 package agent
 
 // CanaryName is the name of the temporary Deployment that tests a new agent version, and the prefix of
-// its Pod names. Unlike other Pods in [Namespace], a canary Pod starts only if the agent attaches it.
+// its Pod names. Unlike other Pods in [Namespace], a canary Pod starts only if the agent accepts its
+// CNI ADD request, so a running canary Pod proves that the agent works.
 const CanaryName = "aether-canary"

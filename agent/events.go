@@ -25,8 +25,8 @@ const (
 	// AgentUnchainedEvent means that new Pods on the Node do not go through the Aether CNI plugin. The
 	// message gives the cause. The agent is not Ready until the cause is fixed.
 	AgentUnchainedEvent = "AgentUnchained"
-	// PodsBypassedEvent means that some Pods on the Node are not attached to Aether, usually because
-	// they started before it was available.
+	// PodsBypassedEvent means that some Pods on the Node were not set up by the Aether CNI plugin, usually
+	// because they started before it was available.
 	PodsBypassedEvent = "PodsBypassed"
 	// TaintConflictEvent means that another controller keeps adding the startup taint after the agent
 	// removes it. The agent backs off, so the Node stays tainted most of the time.
@@ -34,7 +34,8 @@ const (
 )
 
 const (
-	// PodsAnnotation is the annotation on a PodsBypassed Event that holds the number of Pods.
+	// PodsAnnotation is the annotation on a PodsBypassed Event that holds the number of Pods that started
+	// without the Aether CNI plugin.
 	PodsAnnotation = "aether.io/pods"
 	// EventRepeatInterval is how often an agent repeats an Event while the problem persists.
 	// Kubernetes deletes Events after one hour by default.

@@ -48,10 +48,11 @@ func Entry(data []byte) (entry []byte, last bool, err error) {
 	return list.entries[i], i == len(list.entries)-1, nil
 }
 
-// Chain appends entry to the plugins of a configuration list, and removes a duplicate that Multus
-// copied into its default network. An existing aether-cni entry is not moved, even if other plugins
-// follow it: another installer that also wants to be last would keep undoing the move. Chain can
-// return ErrEntry, ErrMalformed, ErrNewer or ErrNoPlugins.
+// Chain appends the given aether-cni entry to the plugins of a CNI configuration list. If the list
+// embeds a Multus default network that also has aether-cni, Chain removes that duplicate. An existing
+// aether-cni entry is not moved, even if other plugins follow it: another installer that also wants to
+// be last would keep undoing the move. Chain can return ErrEntry, ErrMalformed, ErrNewer or
+// ErrNoPlugins.
 func Chain(data, entry []byte) ([]byte, error) {
 	if err := validateEntry(entry); err != nil {
 		return nil, err
@@ -63,7 +64,7 @@ func Chain(data, entry []byte) ([]byte, error) {
 	if slices.Contains(list.types, agent.PluginType) {
 		return unchainMultusDelegate(data, list), nil
 	}
-	// Indent the new entry like the previous one.
+	// Indent the aether-cni entry like the plugin before it.
 	last := list.entries[len(list.entries)-1]
 	before := data[:list.end-len(last)]
 	indent := before[len(bytes.TrimRight(before, jsonWhitespace)):]
@@ -74,8 +75,9 @@ func Chain(data, entry []byte) ([]byte, error) {
 // jsonWhitespace contains the whitespace characters that JSON allows between values.
 const jsonWhitespace = " \t\r\n"
 
-// validateEntry rejects an entry that would break the configuration list. The entry must not set
-// cniVersion, because the value would become outdated when the primary CNI upgrades the list.
+// validateEntry rejects an aether-cni plugin entry that would break the CNI configuration list. The
+// entry must not set cniVersion, because the value would become outdated when the primary CNI raises
+// the list's cniVersion.
 func validateEntry(entry []byte) error {
 	conf, err := libcni.NetworkPluginConfFromBytes(entry)
 	switch {

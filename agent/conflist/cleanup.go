@@ -33,8 +33,9 @@ import (
 // It checks every file, because other tools copy configurations: Cilium keeps backups under other
 // extensions, and Multus and Istio generate their own files from the original.
 //
-// The result is in reverse name order, so that originals are cleaned before the generated files, which
-// sort first. Otherwise a cleaned file could be regenerated from an uncleaned original.
+// Generated files have names that sort before their originals. The result is in reverse name order, so
+// that the caller cleans the originals first. Otherwise a tool could copy aether-cni from an original
+// back into a file that was just cleaned.
 func Naming(dir string) ([]string, error) {
 	entries, err := os.ReadDir(dir)
 	if errors.Is(err, fs.ErrNotExist) {

@@ -29,14 +29,14 @@ import (
 
 // ErrUnseen means that the agent cannot determine whether CRI-O uses a configuration, because that
 // depends on a binary directory that is not mounted in the agent's container.
-var ErrUnseen = errors.New("cannot determine whether CRI-O uses this file, because the plugin binary may be in another directory; set cniBinDir to the directory that contains the binary, or remove the file")
+var ErrUnseen = errors.New("cannot determine whether CRI-O uses this file as its CNI configuration: CRI-O skips a file whose plugin is not installed, and the agent can search only one of CRI-O's plugin directories; if the plugin is installed, set cniBinDir to its directory, otherwise delete the unused configuration file")
 
 // binaryLookup describes the CNI plugin binaries in the directory that the agent has mounted.
 type binaryLookup struct {
 	// missing reports whether a binary is absent from the directory. predatesCNI1 reports whether the
 	// binary is too old to support CNI 1.0.
 	missing, predatesCNI1 func(binary string) bool
-	// onlyDir is true if CRI-O has no other binary directory.
+	// onlyDir is true if the directory that the agent has mounted is CRI-O's only CNI binary directory.
 	onlyDir bool
 }
 
@@ -45,8 +45,9 @@ type binaryLookup struct {
 //
 // CRI-O uses the first valid file (see loadNetworks in ocicni). It skips a file that is malformed,
 // refers to a missing binary, or has a cniVersion that one of its plugins does not support. CRI-O
-// checks versions by running the plugins. The agent never runs third-party binaries, so CRI-O may
-// still skip the first candidate. If network is set, CRI-O accepts only the network with that name.
+// checks versions by running the plugins. The agent never runs third-party binaries and cannot repeat
+// that check, so it may return a file that CRI-O skips. If network is set, CRI-O accepts only the
+// network with that name.
 //
 // unverifiedBinary is the first plugin of the first candidate, if that plugin's binary may be in a
 // directory that the agent cannot read.

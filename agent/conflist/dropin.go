@@ -31,12 +31,14 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/criconfig"
 )
 
-// dropInFile is the name of the aether-cni entry in a drop-in directory. Container runtimes load
-// drop-ins in name order, so the prefix makes aether-cni the last plugin.
+// dropInFile is the name of aether-cni's file in a drop-in directory, which holds one file per plugin
+// of a CNI network. Container runtimes load drop-ins in name order, so the prefix makes aether-cni the
+// last plugin.
 const dropInFile = "zz-" + agent.PluginType + ".conf"
 
-// pluginTypes returns the types of a configuration list's inline plugins in order, or those of its
-// drop-ins if it has no inline plugins. It can return ErrMalformed, ErrNewer or ErrNoPlugins.
+// pluginTypes returns the plugin types in a .conflist file, in order. If the file lists no plugins, it
+// returns the types from the network's drop-in directory, which holds one file per plugin. It can
+// return ErrMalformed, ErrNewer or ErrNoPlugins.
 func pluginTypes(path string, data []byte) ([]string, error) {
 	list, err := parsePlugins(data)
 	if errors.Is(err, ErrNoPlugins) {
@@ -76,9 +78,10 @@ func HasDropIn(path string, data []byte) bool {
 
 // needsDropIn reports whether aether-cni must be in the drop-in directory to be the last plugin.
 //
-// Drop-ins run after inline plugins, but older container runtimes ignore them. If a list has both, the
-// entry therefore becomes a drop-in only if the runtime reports that it loaded the other drop-ins.
-// While the runtime is unreachable, the entry stays where it is.
+// Plugins in drop-in files run after those in the .conflist file, but older container runtimes ignore
+// drop-in files. If a network has both kinds, aether-cni therefore moves to a drop-in file only if the
+// runtime reports that it loaded the other drop-in files. While the runtime is unreachable, aether-cni
+// is not moved.
 func needsDropIn(path string, data []byte, runtime *criconfig.Config) bool {
 	list, err := parsePlugins(data)
 	if err != nil {
@@ -99,9 +102,9 @@ func withoutAether(types []string) []string {
 	return slices.DeleteFunc(slices.Clone(types), func(t string) bool { return t == agent.PluginType })
 }
 
-// ChainBeside adds entry as a file in the drop-in directory of the configuration list at path, unless
-// aether-cni is already there. It reports whether it added the file. It can return ErrEntry,
-// ErrMalformed, ErrNewer or ErrNoPlugins.
+// ChainBeside writes the given aether-cni configuration as a file in the drop-in directory of the
+// configuration list at path, unless aether-cni is already there. It reports whether it added the
+// file. It can return ErrEntry, ErrMalformed, ErrNewer or ErrNoPlugins.
 func ChainBeside(path string, entry []byte) (bool, error) {
 	if err := validateEntry(entry); err != nil {
 		return false, err
@@ -109,8 +112,9 @@ func ChainBeside(path string, entry []byte) (bool, error) {
 	return addDropIn(path, func([]byte) ([]byte, error) { return entry, nil })
 }
 
-// addDropIn implements ChainBeside. It calls getEntry, with the contents of the configuration list,
-// only if the entry is missing.
+// addDropIn writes aether-cni's file to the drop-in directory of the .conflist file at path, unless
+// aether-cni is already there. To get the data to write, it calls getEntry with the contents of the
+// .conflist file.
 func addDropIn(path string, getEntry func([]byte) ([]byte, error)) (bool, error) {
 	data, err := readList(path)
 	if err != nil {

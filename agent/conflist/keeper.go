@@ -34,11 +34,12 @@ const (
 	Recheck = time.Minute
 	// debounceDelay gives another process time to finish writing before the configuration is read.
 	debounceDelay = 100 * time.Millisecond
-	// minRepairInterval is the minimum time between two repairs of the configuration. A removed entry
-	// is still restored within 2.5 seconds, even on a slow disk.
+	// minRepairInterval is the minimum time between two repairs of the configuration. It is short enough
+	// that aether-cni is added back within 2.5 seconds, even on a slow disk.
 	minRepairInterval = time.Second
-	// repairLogLimit is the number of repairs within Recheck at which the Keeper logs a conflict with
-	// another process and stops logging each repair. A CNI upgrade causes fewer repairs.
+	// repairLogLimit limits log output. If aether-cni is added back to the CNI configuration this many
+	// times in one minute, the Keeper logs a conflict with another process and logs no more repairs in
+	// that minute. A normal CNI upgrade stays below the limit.
 	repairLogLimit = 4
 )
 
@@ -53,7 +54,7 @@ type Keeper struct {
 	Bin string
 	// Pods, if set, reports whether any Pod on the node has a network namespace.
 	Pods func() bool
-	// Attached, if set, reports whether any Pod on the node was attached through aether-cni.
+	// Attached, if set, reports whether any Pod on the node was set up through aether-cni.
 	Attached func() bool
 	// Ask, if set, queries the container runtime for its CNI settings. If the query fails, the Keeper
 	// relies only on the files on disk.
@@ -64,15 +65,15 @@ type Keeper struct {
 	Log              logr.Logger
 	// Clock defaults to the real clock.
 	Clock clock.WithTicker
-	// Reasserted, if set, is called each time the entry is restored.
+	// Reasserted, if set, is called each time aether-cni is restored in the CNI configuration.
 	Reasserted func()
 
-	// entry is the aether-cni entry that was last observed, or nil. Only Run accesses this field and
-	// the next three, so they need no lock.
+	// entry is the JSON object for aether-cni that was last seen in the CNI configuration, or nil. Only
+	// Run accesses this field and the next three, so they need no lock.
 	entry []byte
 	// loggedCandidates are the files that were last logged as possibly used by CRI-O.
 	loggedCandidates []string
-	// repairs is the number of repairs since repairWindowStart.
+	// repairs is the number of times that the CNI configuration was repaired since repairWindowStart.
 	repairs           int
 	repairWindowStart time.Time
 
@@ -104,12 +105,12 @@ func (k *Keeper) Run(ctx context.Context) error {
 		debounce := debounceDelay
 		if repaired != "" {
 			k.reportRepair(repaired)
-			timeout, debounce = minRepairInterval, minRepairInterval // Check soon whether the entry was removed again.
+			timeout, debounce = minRepairInterval, minRepairInterval // Check soon whether aether-cni was removed from the CNI configuration again.
 		} else {
 			timeout = k.queryRuntime(ctx)
 		}
-		// Poll if the problem can be resolved without a watch event. For example, drop-in directories
-		// are not watched.
+		// Poll if the problem can be resolved without a watch event. For example, a missing plugin may be
+		// added in a subdirectory, which is not watched.
 		if polling || errors.Is(err, ErrChanged) || errors.Is(err, ErrNoPlugins) {
 			timeout = minRepairInterval
 		}
@@ -125,8 +126,9 @@ func (k *Keeper) clock() clock.WithTicker {
 	return k.Clock
 }
 
-// reportRepair logs a repair and calls Reasserted. It logs at most repairLogLimit lines per minute, in
-// case another process keeps removing the entry.
+// reportRepair logs that aether-cni was added to a CNI configuration file, and calls the Reasserted
+// callback. It logs at most repairLogLimit lines per minute, in case another process keeps removing
+// aether-cni.
 func (k *Keeper) reportRepair(file string) {
 	if now := k.clock().Now(); now.Sub(k.repairWindowStart) >= Recheck {
 		k.repairWindowStart, k.repairs = now, 0

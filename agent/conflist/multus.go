@@ -23,14 +23,16 @@ import (
 
 // unchainMultusDelegate removes aether-cni from the default network that a Multus plugin embeds as its
 // first delegate. Multus copies that network from the primary CNI's file, which may already include
-// aether-cni. With an entry in both places, every Pod would be attached twice.
+// aether-cni. If aether-cni were in both the embedded network and the outer plugin list, it would run
+// twice for every Pod.
 func unchainMultusDelegate(data []byte, list plugins) []byte {
 	for i, entry := range list.entries {
 		var multus struct{ Delegates []json.RawMessage }
 		if list.types[i] != "multus" || json.Unmarshal(entry, &multus) != nil || len(multus.Delegates) == 0 {
 			continue
 		}
-		// A delegate that has no other plugin is left unchanged, because an empty one is invalid.
+		// If aether-cni is the only plugin of the embedded network, keep it, because an empty plugin list is
+		// invalid.
 		if unchained, err := Unchain(multus.Delegates[0]); err == nil {
 			data = bytes.Replace(data, multus.Delegates[0], unchained, 1)
 		}

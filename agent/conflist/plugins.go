@@ -39,7 +39,7 @@ var (
 	ErrNewer = errors.New("the CNI configuration has a newer cniVersion than " + agent.PluginType + " supports; upgrade Aether, or configure the primary CNI to use an earlier cniVersion")
 )
 
-// plugins holds the inline plugins of a configuration list, in order.
+// plugins holds the elements of the "plugins" array of a .conflist file, in order.
 type plugins struct {
 	// types are the plugin types, which are also the names of the plugin binaries.
 	types   []string
@@ -48,8 +48,8 @@ type plugins struct {
 	end int
 }
 
-// parsePlugins returns the inline plugins of a configuration list, or an error if there are none. It
-// rejects any list that libcni rejects, because the container runtime would not load it.
+// parsePlugins returns the elements of the "plugins" array of a .conflist file, or an error if there
+// are none. It rejects any list that libcni rejects, because the container runtime would not load it.
 func parsePlugins(data []byte) (plugins, error) {
 	found, err := scanPlugins(data)
 	if err != nil {

@@ -29,24 +29,25 @@ import (
 const (
 	// firstConfigTimeout is how long a new node may have no CNI configuration before Ready fails.
 	firstConfigTimeout = 3 * Recheck
-	// maxConsecutiveRepairs is the number of consecutive repairs that indicates a conflict with
-	// another process, rather than a primary CNI that rewrote its file once.
+	// maxConsecutiveRepairs is how many times in a row aether-cni must be restored in the CNI
+	// configuration before the agent reports a conflict with another process. A single repair is normal
+	// when the primary CNI rewrites its file.
 	maxConsecutiveRepairs = 3
 )
 
 var (
-	errRepeatedlyRemoved = errors.New("another process keeps removing the entry; configure that process not to rewrite the file (for Cilium, set cni.exclusive=false)")
-	errRecentlyRestored  = errors.New("the entry was just restored; waiting to confirm that it is not removed again")
-	errNoBinary          = errors.New("the agent restores the binary within seconds; if the directory itself was deleted, delete the agent's Pod")
+	errRepeatedlyRemoved = errors.New("another process keeps removing the aether-cni entry from the CNI configuration; configure that process not to rewrite the file (for Cilium, set cni.exclusive=false)")
+	errRecentlyRestored  = errors.New("the aether-cni entry was just restored in the CNI configuration; waiting to confirm that it is not removed again")
+	errNoBinary          = errors.New("the agent restores the aether-cni binary within seconds; if the whole CNI binary directory was deleted, delete the agent's Pod so that the directory is mounted again")
 )
 
-// chainProblem records why and since when the aether-cni entry is missing. It is zero if the last
-// check found the entry in place.
+// chainProblem records why and since when aether-cni is missing from the CNI configuration. It is zero
+// if the last check found aether-cni there.
 type chainProblem struct {
 	err   error
 	since time.Time
-	// repairs counts how often the entry was restored since the problem began. The problem is cleared
-	// only when a later check finds the entry still in place.
+	// repairs counts how often aether-cni was restored in the CNI configuration since the problem began.
+	// It is reset only when a later check finds aether-cni still there.
 	repairs int
 	// logged is the error that was logged last.
 	logged string
@@ -60,7 +61,7 @@ func (k *Keeper) Chained() bool {
 }
 
 // inspect returns the path of the active configuration and whether it includes aether-cni. An error
-// means that Pods cannot go through the plugin, even if the entry is present.
+// means that Pods cannot go through the plugin, even if the configuration lists it.
 func (k *Keeper) inspect() (path string, chained bool, err error) {
 	found, err := k.activeCandidates()
 	if err != nil {
@@ -83,7 +84,8 @@ func (k *Keeper) inspect() (path string, chained bool, err error) {
 	return path, chained, nil
 }
 
-// Ready is like Steady, but tolerates a missing configuration on a new node that has no Pods and is
+// Ready is the readiness check for the CNI configuration. Like Steady, it fails if new Pods do not go
+// through aether-cni, but it tolerates a missing configuration on a new node that has no Pods and is
 // waiting for its primary CNI. Problems that the agent repairs within seconds need no such tolerance,
 // because the readiness probe must fail three times in a row.
 func (k *Keeper) Ready() error {
@@ -94,13 +96,14 @@ func (k *Keeper) Ready() error {
 	return err
 }
 
-// Stays reports whether Steady returns nil.
+// Stays reports whether new Pods reliably go through aether-cni. Use Steady to get the reason if they
+// do not.
 func (k *Keeper) Stays() bool { return k.Steady() == nil }
 
 // Steady returns nil if new Pods go through aether-cni, according to both the container runtime and
-// the files on disk. Otherwise the error names the file or directory and the remedy. A restored entry
-// counts only after a later check finds it still in place, because another process may remove it again
-// immediately.
+// the files on disk. Otherwise the error names the file or directory and the remedy. After aether-cni
+// is restored in the CNI configuration, Steady keeps failing until a later check finds it still there,
+// because another process may remove it again immediately.
 func (k *Keeper) Steady() error {
 	path, chained, err := k.inspect()
 	runtime := k.lastRuntimeConfig()
@@ -137,7 +140,8 @@ func (k *Keeper) checkBinaries(path string, data []byte, chained bool) error {
 		if err := checkBinDir(*reported, k.NodeBin); err != nil {
 			return err
 		}
-		// An attached Pod proves that the directory is correct, so the next check is then skipped.
+		// If the runtime reported no settings, check the binaries on disk instead. Skip that check if
+		// aether-cni has already set up a Pod, which proves that the runtime finds the binary.
 	} else if !chained || k.Attached == nil || !k.Attached() {
 		if err := CheckPrograms(path, data, k.Bin); err != nil {
 			return err
@@ -161,7 +165,8 @@ func (k *Keeper) currentProblem() chainProblem {
 	return k.chainProblem
 }
 
-// recordResult stores the result of a repair attempt for Ready, and logs it if it has changed.
+// recordResult stores the result of an attempt to repair the CNI configuration, for use by the
+// readiness check, and logs it if it has changed.
 func (k *Keeper) recordResult(repaired string, err error) {
 	k.mu.Lock()
 	defer k.mu.Unlock()

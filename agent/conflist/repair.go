@@ -59,8 +59,9 @@ func (k *Keeper) repair() (repaired string, err error) {
 	return path, err
 }
 
-// ensureInline adds the entry to the configuration list and then removes a duplicate from the drop-in
-// directory. In that order, no Pod can start without the plugin. It reports whether it changed a file.
+// ensureInline adds aether-cni to the .conflist file and then deletes aether-cni's separate drop-in
+// file, if any. In the opposite order, a Pod could start without aether-cni between the two steps. It
+// reports whether it changed a file.
 func (k *Keeper) ensureInline(path string) (bool, error) {
 	added, err := Edit(path, func(data []byte) ([]byte, error) {
 		list, err := parsePlugins(data)
@@ -70,7 +71,7 @@ func (k *Keeper) ensureInline(path string) (bool, error) {
 		if slices.Contains(list.types, agent.PluginType) {
 			return unchainMultusDelegate(data, list), nil
 		}
-		// An entry whose binary the runtime cannot find would prevent all Pods from starting.
+		// Do not add aether-cni if the container runtime cannot find its binary, because no Pod could start.
 		if err := k.checkBinaries(path, data, false); err != nil {
 			return nil, err
 		}
@@ -87,8 +88,8 @@ func (k *Keeper) ensureInline(path string) (bool, error) {
 	return added || removed, err
 }
 
-// ensureDropIn adds the entry to the drop-in directory and then removes a duplicate from the
-// configuration list. It reports whether it changed a file.
+// ensureDropIn adds aether-cni as a separate file in the network's drop-in directory, and then removes
+// it from the .conflist file so that it does not run twice. It reports whether it changed a file.
 func (k *Keeper) ensureDropIn(path string) (bool, error) {
 	added, err := addDropIn(path, func(data []byte) ([]byte, error) {
 		if err := k.checkBinaries(path, data, false); err != nil {
@@ -103,9 +104,10 @@ func (k *Keeper) ensureDropIn(path string) (bool, error) {
 	return added || removed, err
 }
 
-// unchainIfWrongBinDir removes the entry and returns an error if the container runtime loads plugins
-// from another directory, because no Pod could start without the aether-cni binary. The entry is kept
-// if a Pod has been attached: the runtime may know the directory by another path.
+// unchainIfWrongBinDir removes aether-cni from the CNI configuration and returns an error if the
+// binary is not installed in one of the container runtime's plugin directories. Otherwise no Pod could
+// start. It does nothing if aether-cni has already set up a Pod, because the runtime may know the same
+// directory by another path.
 func (k *Keeper) unchainIfWrongBinDir(path string) error {
 	reported := k.lastRuntimeConfig().reported
 	if reported == nil || k.Attached != nil && k.Attached() {
@@ -120,7 +122,8 @@ func (k *Keeper) unchainIfWrongBinDir(path string) error {
 	return errors.Join(mismatch, inlineErr, dropInErr)
 }
 
-// entryToRestore returns the entry that was last observed, or else the one that cni-install saved.
+// entryToRestore returns the JSON object for aether-cni that was last seen in the CNI configuration,
+// or else the copy that cni-install saved.
 func (k *Keeper) entryToRestore() ([]byte, error) {
 	if k.entry != nil {
 		return k.entry, nil
@@ -128,7 +131,7 @@ func (k *Keeper) entryToRestore() ([]byte, error) {
 	file := filepath.Join(k.Dir, agent.EntryFile)
 	entry, err := os.ReadFile(file)
 	if err != nil {
-		return nil, fmt.Errorf("reading the entry that cni-install wrote: %w", err)
+		return nil, fmt.Errorf("reading the aether-cni plugin configuration that cni-install saved: %w", err)
 	}
 	if err := validateEntry(entry); err != nil {
 		return nil, fmt.Errorf("%s: %w", file, err)

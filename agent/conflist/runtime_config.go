@@ -30,7 +30,8 @@ import (
 )
 
 const (
-	// queryTimeout limits a query to the container runtime. It is short because repairs wait for it.
+	// queryTimeout limits a query to the container runtime. It is short because the agent cannot repair
+	// the CNI configuration while it waits for the response.
 	queryTimeout = 500 * time.Millisecond
 	// minQueryInterval is the minimum time between two queries to the container runtime.
 	minQueryInterval = 3 * time.Second
@@ -66,14 +67,14 @@ func (f Folder) matches(path string) bool {
 }
 
 // checkDirs returns an error if the container runtime uses another configuration directory than the
-// agent, or has not loaded the aether-cni entry. chained states whether the entry is on disk. If the
-// binary directory is also wrong, the error reports both directories.
+// agent, or has not loaded the aether-cni entry. chained states whether the configuration file on disk
+// lists aether-cni. If the binary directory is also wrong, the error reports both directories.
 func (r runtimeConfig) checkDirs(dir, bin Folder, chained bool) error {
 	if r.reported == nil {
 		return nil
 	}
 	switch {
-	case chained && slices.Contains(r.reported.Loaded, agent.PluginType): // The plugin is loaded, so the paths need not match.
+	case chained && slices.Contains(r.reported.Loaded, agent.PluginType): // The runtime has loaded aether-cni, so there is no need to compare directories.
 		return nil
 	case !dir.matches(r.reported.ConfDir):
 		err := fmt.Errorf("the container runtime reads its CNI configuration from %s; set cniConfDir to that directory", r.reported.ConfDir)
@@ -105,16 +106,16 @@ func (k *Keeper) activeCandidates() ([]string, error) {
 		return []string{path}, err
 	}
 	found, unverifiedBinary, err := crioCandidates(k.Dir, reported.Network, binaryLookup{
-		missing: func(binary string) bool { // The agent restores the aether-cni binary itself.
+		missing: func(binary string) bool { // aether-cni never counts as missing, because the agent restores that binary.
 			return binary != agent.PluginType && checkBinDir(*reported, k.NodeBin) == nil && Missing(filepath.Join(k.Bin, binary))
 		},
-		predatesCNI1: func(binary string) bool { // CRI-O prefers the binary in its first directory.
+		predatesCNI1: func(binary string) bool { // Check only CRI-O's first plugin directory; a binary in a later one may be shadowed.
 			return len(reported.PluginDirs) > 0 && k.NodeBin.matches(reported.PluginDirs[0]) && predatesCNI1(filepath.Join(k.Bin, binary))
 		},
 		onlyDir: len(reported.PluginDirs) == 1,
 	})
-	// Trust a file that already has the entry, because it worked before. Otherwise a working Node
-	// would stay tainted after a reboot.
+	// Fail if it is unclear which file CRI-O uses, unless the first file already lists aether-cni. Such a
+	// file was accepted before, and rejecting it now would leave a working Node tainted after a reboot.
 	if unverifiedBinary != "" && len(found) > 1 && !mentionsPlugin(found[0]) {
 		return nil, fmt.Errorf("%s uses plugin %s, which is not in %s: %w", found[0], unverifiedBinary, k.Bin, ErrUnseen)
 	}

@@ -103,7 +103,7 @@ func (c *entryFinder) readArray() {
 		value := c.readValue()
 		end := int(c.dec.InputOffset())
 		if value == pluginType(agent.PluginType) {
-			c.cuts = c.cuts[:outerCuts] // Nested entries are removed along with this one.
+			c.cuts = c.cuts[:outerCuts] // The whole element is removed, so discard the byte ranges found inside it.
 			if seenOther {
 				c.cuts = append(c.cuts, span{previousEnd, end})
 			} else if leadingStart < 0 {

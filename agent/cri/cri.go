@@ -59,8 +59,8 @@ var sockets = []string{
 var errNoCNISettings = errors.New("the container runtime does not report its CNI settings")
 
 // Ask returns the CNI settings of the container runtime that runs the named Pod. It looks for runtime
-// sockets under runDir, the mount point of the host's /run. The Pod identifies the kubelet's runtime,
-// because a node can have others, such as Docker's containerd.
+// sockets under runDir, the mount point of the host's /run. A node can have several runtimes, such as
+// Docker's containerd, and only the one that the kubelet uses runs the Pod.
 func Ask(ctx context.Context, runDir, pod string) (Config, error) {
 	errs := []error{errors.New("cannot query the container runtime that runs the agent's Pod")}
 	for _, socket := range sockets {

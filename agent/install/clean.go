@@ -30,8 +30,9 @@ import (
 )
 
 const (
-	// settleDelay is how long the configuration files must stay clean before the plugin binary is
-	// removed. A tool that copies configurations may have read one just before it was cleaned.
+	// settleDelay is how long the configuration files must stay free of aether-cni before the plugin
+	// binary is removed. A tool that copies configurations may have read one just before it was cleaned,
+	// and may still write a copy that needs the binary.
 	settleDelay = 500 * time.Millisecond
 	// maxCleanPasses limits how often clean rescans the configuration directories.
 	maxCleanPasses = 10

@@ -71,11 +71,11 @@ type Options struct {
 }
 
 // Install installs the plugin and adds it to the active CNI configuration. It is idempotent. A
-// configuration that is missing or cannot be chained is not an error, because the agent adds the entry
-// as soon as it can.
+// configuration that is missing or does not accept another plugin is not an error, because the agent
+// adds aether-cni later, as soon as it can.
 //
-// Install also cleans the directories in o.Former. No running agent may still use them, because it
-// would restore the removed files.
+// Install also removes Aether's files from the previously configured CNI directories in o.Former. Stop
+// any agent that uses those directories first, because it would restore the removed files.
 func Install(o Options) error {
 	previous, err := o.previousDirs()
 	if err != nil {

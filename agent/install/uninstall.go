@@ -32,9 +32,9 @@ import (
 // plugin binary in place, because Pods could not start without one, and removed everything else.
 var ErrNamed = errors.New("some CNI configuration files still refer to " + agent.PluginType)
 
-// Uninstall removes the plugin binary, the saved entry, and the aether-cni entries in all
-// configuration files, including copies made by other tools. It covers the current and the previous
-// CNI directories. The agent must be stopped first, or it will restore the entry.
+// Uninstall removes the plugin binary, the saved copy of its configuration, and the aether-cni entries
+// in all configuration files, including copies made by other tools. It covers the current and the
+// previous CNI directories. The agent must be stopped first, or it will add aether-cni back.
 //
 // Uninstall continues after errors, returns all of them, and can be run again. The error wraps
 // ErrNamed if the only problem is that some configuration files could not be cleaned.
@@ -45,8 +45,8 @@ func Uninstall(o Options) error {
 	}
 	dirs := slices.Concat([]agent.Folders{{Conf: o.ConfDir, Bin: o.BinDir}}, previous)
 	withBinary := slices.DeleteFunc(slices.Clone(dirs), func(f agent.Folders) bool { return conflist.Missing(binaryPath(f)) })
-	// The agent has stopped, so install the pass-through binary first to let Pods start during
-	// cleanup.
+	// The real plugin rejects new Pods now that the agent has stopped. Replace it with a no-op plugin
+	// first, so that Pods can start during the cleanup.
 	if err := o.installStandIn(withBinary); err != nil {
 		o.Log.Error(err, "Failed to install the pass-through plugin; Pods cannot start until "+agent.PluginType+" is removed from the CNI configuration")
 	}
@@ -56,7 +56,8 @@ func Uninstall(o Options) error {
 		errs = append(errs, removeFile(o, entryFile(f)))
 	}
 	if len(cleanErrs) > 0 {
-		// The container runtime may use any of the binary directories, so install the binary in all of
+		// Some CNI configuration files may still list aether-cni, so Pods need a binary with that name.
+		// Install the no-op plugin in every binary directory, because the container runtime may use any of
 		// them.
 		errs = append(errs, o.installStandIn(dirs))
 	} else {

@@ -56,7 +56,8 @@ func init() {
 	}
 }
 
-// Release returns the release identifier for the current values of Source and Version.
+// Release returns an identifier for the embedded manifests combined with the default image registry
+// (Source) and tag (Version).
 var Release = func() string { return ReleaseFor(Source, Version) }
 
 // ReleaseFor returns an identifier for the embedded manifests combined with an image registry and

@@ -26,9 +26,9 @@ import (
 )
 
 // Handler serves /readyz and /healthz, and reports the cause of a failure in the response body.
-// /readyz requires both the CNI server check and the plugin chain check to pass. /healthz checks only
-// the CNI server: restarting the agent cannot fix a CNI configuration, and no Pod can start during the
-// restart.
+// /readyz requires that the agent serves CNI requests (server) and that aether-cni is in the CNI
+// configuration (chain). /healthz checks only the CNI server: restarting the agent cannot fix a CNI
+// configuration, and no Pod can start during the restart.
 func Handler(server func(context.Context) error, chain func() error) http.Handler {
 	mux := http.NewServeMux()
 	checkServer := func(r *http.Request) error { return server(r.Context()) }

@@ -37,8 +37,9 @@ const (
 	conflictThreshold = 5
 	conflictWindow    = 30 * time.Second
 
-	// During a conflict, the delay between removals doubles from minConflictDelay to maxConflictDelay.
-	// The maximum is also how long the Node can stay tainted after the conflict is resolved.
+	// While another controller keeps adding the startup taint, the delay between removals doubles from
+	// minConflictDelay to maxConflictDelay. The maximum is also how long the Node can stay tainted after
+	// the conflict is resolved.
 	minConflictDelay = 5 * time.Second
 	maxConflictDelay = time.Minute
 )
@@ -46,23 +47,27 @@ const (
 // conflictBackoff slows down the removal of a startup taint that another controller keeps adding.
 // Cluster API does that for a Machine taint whose propagation is Always.
 type conflictBackoff struct {
-	// removals counts the removals since the Node last stayed untainted for conflictWindow.
+	// removals counts how often the agent removed the startup taint since the Node last stayed untainted
+	// for conflictWindow.
 	removals    int
 	lastRemoval time.Time
-	// delay is the time between lastRemoval and the next removal. It is zero if there is no conflict.
+	// delay is the time between lastRemoval and the next removal of the startup taint. It is zero unless
+	// another controller keeps adding the taint.
 	delay       time.Duration
 	lastWarning time.Time
 }
 
-// observeTaint is called when the startup taint appears on the Node. It resets the backoff if the
-// previous removal lasted, or if the guard added the taint because the agent was not Ready.
+// observeTaint is called when the startup taint appears on the Node. It resets the backoff if the Node
+// stayed untainted for longer than conflictWindow, or if aether-guard added the taint because the
+// agent was not Ready.
 func (b *conflictBackoff) observeTaint(node *corev1.Node, now time.Time) {
 	if now.Sub(b.lastRemoval) > conflictWindow || gate.Added(node) {
 		*b = conflictBackoff{}
 	}
 }
 
-// observeRemoval records a removal and sets the delay that applies if the taint returns.
+// observeRemoval records that the agent removed the startup taint, and sets the delay that applies if
+// the taint returns.
 func (b *conflictBackoff) observeRemoval(now time.Time) {
 	b.removals++
 	b.lastRemoval = now
@@ -73,7 +78,7 @@ func (b *conflictBackoff) observeRemoval(now time.Time) {
 
 func (b *conflictBackoff) active() bool { return b.delay > 0 }
 
-// remaining returns how long the next removal must wait.
+// remaining returns how long the agent must wait before it removes the startup taint again.
 func (b *conflictBackoff) remaining(now time.Time) time.Duration {
 	return max(0, b.lastRemoval.Add(b.delay).Sub(now))
 }

@@ -33,7 +33,8 @@ const (
 	// minProblemDuration is how long a problem must persist before an Event is emitted. It matches the
 	// time the kubelet takes to mark the agent as not Ready.
 	minProblemDuration = 3 * time.Second
-	// Reminder is an alias of [agent.EventRepeatInterval].
+	// Reminder is how often an Event is repeated while its problem persists. It is an alias of
+	// [agent.EventRepeatInterval].
 	Reminder = agent.EventRepeatInterval
 )
 
@@ -47,15 +48,16 @@ type Teller struct {
 	// the interval Every, which defaults to one second.
 	Look  func() string
 	Every time.Duration
-	// Tell emits an Event for the result of Look. See Unchained and Bypassed.
+	// Tell emits an Event for the problem that the Look function returned. The functions Unchained and
+	// Bypassed are implementations.
 	Tell func(record.EventRecorder, *corev1.Node, string)
 	// Recorder emits Events on the Node.
 	Recorder record.EventRecorder
 	// Clock provides the polling ticker.
 	Clock clock.WithTicker
 
-	// lastResult is the latest result of Look. It was first seen at since, and was last reported in an
-	// Event at emittedAt.
+	// lastResult is the problem found by the latest poll. since is when that problem first appeared, and
+	// emittedAt is when it was last reported in an Event.
 	lastResult       string
 	since, emittedAt time.Time
 }
@@ -96,7 +98,7 @@ func Unchained(recorder record.EventRecorder, node *corev1.Node, cause string) {
 	recorder.Event(node, corev1.EventTypeWarning, AgentUnchainedEvent, "Pods on this Node do not go through Aether: "+cause)
 }
 
-// Bypassed emits an Event with the number of running Pods that the agent has not attached.
+// Bypassed emits an Event with the number of running Pods that did not go through aether-cni.
 func Bypassed(recorder record.EventRecorder, node *corev1.Node, count string) {
 	recorder.AnnotatedEventf(node, map[string]string{PodsAnnotation: count}, corev1.EventTypeNormal, PodsBypassedEvent,
 		"Number of Pods on this Node that are not attached to Aether, usually because they started before it was available: %s. Recreate these Pods to attach them", count)

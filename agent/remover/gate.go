@@ -40,7 +40,7 @@ type Condition struct {
 	Met func(context.Context) error
 }
 
-// conditionTimeout is the time allowed for checking all conditions.
+// conditionTimeout is the time allowed for checking all conditions for removing the startup taint.
 const conditionTimeout = time.Second
 
 // conditionsMet reports whether every condition for removing the startup taint is met. It logs the
@@ -63,7 +63,7 @@ func (r *Reconciler) conditionsMet(ctx context.Context) bool {
 	return true
 }
 
-// podReady checks that the API server reports the agent's Pod as Ready. The guard uses the same
+// podReady checks that the API server reports the agent's Pod as Ready. aether-guard uses the same
 // condition to decide whether to add the taint.
 func (r *Reconciler) podReady(ctx context.Context) error {
 	pod := &corev1.Pod{}
@@ -76,8 +76,9 @@ func (r *Reconciler) podReady(ctx context.Context) error {
 	return nil
 }
 
-// isReadyAgent reports whether the Pod is Ready and belongs to the agent DaemonSet. The guard applies
-// the same rule.
+// isReadyAgent reports whether the Pod is Ready and belongs to the agent DaemonSet. aether-guard makes
+// the same check before it adds the startup taint, so the two components do not undo each other's
+// changes.
 func isReadyAgent(pod *corev1.Pod) bool {
 	owner := metav1.GetControllerOf(pod)
 	return owner != nil && owner.Kind == "DaemonSet" && owner.Name == agent.Name && gate.Serves(pod)

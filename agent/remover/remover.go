@@ -14,11 +14,11 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package remover removes the startup taint from the agent's Node once the agent can attach Pods, and
-// emits Events on the Node about problems. It writes nothing else.
+// Package remover removes the startup taint from the agent's Node once the agent can handle CNI
+// requests for new Pods, and emits Events on the Node about problems. It writes nothing else.
 //
-// On Nodes that should run an agent, the guard only adds the taint and the agent only removes it. Both
-// decide by the Ready condition of the agent's Pod, so they do not undo each other's changes.
+// On Nodes that should run an agent, aether-guard only adds the taint and the agent only removes it.
+// Both decide by the Ready condition of the agent's Pod, so they do not undo each other's changes.
 package remover
 
 import (
@@ -48,13 +48,13 @@ import (
 const (
 	controllerName = "remover"
 
-	// recheckInterval is how often the conditions are checked while the Node has the startup taint. It
-	// is short because Pods are waiting, and the checks are local to the node.
+	// recheckInterval is how often the agent checks whether it can remove the startup taint. It is short
+	// because Pods are waiting, and the checks are local to the node.
 	recheckInterval = 500 * time.Millisecond
 	// requestTimeout limits one attempt to remove the taint, so that a hung request is retried.
 	requestTimeout = 5 * time.Second
-	// Failed removals are retried with exponential backoff from minRetryDelay to maxRetryDelay,
-	// because every agent in the cluster may be retrying at the same time.
+	// Failed attempts to remove the taint are retried with exponential backoff from minRetryDelay to
+	// maxRetryDelay, because every agent in the cluster may be retrying at the same time.
 	minRetryDelay = 100 * time.Millisecond
 	maxRetryDelay = 10 * time.Second
 )
@@ -72,7 +72,7 @@ const (
 type Reconciler struct {
 	// Client reads through the manager's cache; see ManagerOptions.
 	Client client.Client
-	// APIReader reads the Node from the API server after a conflict.
+	// APIReader reads the Node from the API server after a patch fails with a resourceVersion conflict.
 	APIReader client.Reader
 	// Node and Pod are the names of the agent's Node and of the agent's own Pod.
 	Node, Pod string
@@ -186,7 +186,8 @@ func (r *Reconciler) reportRemoval(ctx context.Context, node *corev1.Node) {
 	}
 	log.Info("Removed the startup taint")
 	taintsRemoved.Inc()
-	// During a conflict the taint is about to return, so an AgentReady Event would be misleading.
+	// If another controller keeps adding the taint, the Node will soon be tainted again, so an AgentReady
+	// Event would be misleading.
 	if !r.backoff.active() {
 		r.Recorder.Event(node, corev1.EventTypeNormal, AgentReadyEvent, message)
 	}

@@ -37,8 +37,8 @@ import (
 )
 
 // ManagerOptions returns options for a manager that caches only one Node and one Pod, because an agent
-// runs on every node. The REST mapper is static, so that the manager can be created while the API
-// server is unreachable.
+// runs on every node and cluster-wide watches would overload the API server. The REST mapper is
+// static, so that the manager can be created while the API server is unreachable.
 func ManagerOptions(node, pod string) ctrl.Options {
 	scheme := runtime.NewScheme()
 	utilruntime.Must(corev1.AddToScheme(scheme))
@@ -66,7 +66,7 @@ func nameSelector(name string) fields.Selector {
 
 // startupTaintPredicate drops Node updates in which neither version has the startup taint. It passes
 // updates in which both have it, because an interrupted watch may have missed a removal in between.
-// Create events always pass, so that an untainted Node is observed once.
+// Create events always pass, so that the agent also learns that a Node started out untainted.
 func startupTaintPredicate() predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		return gate.Tainted(e.ObjectOld.(*corev1.Node)) || gate.Tainted(e.ObjectNew.(*corev1.Node))

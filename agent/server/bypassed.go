@@ -31,8 +31,8 @@ var podNetnsName = regexp.MustCompile(`^(cni-)?[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9
 // call to aether-cni. Younger namespaces are not counted as bypassing Aether.
 const sandboxSetupTimeout = 30 * time.Second
 
-// Bypassed counts the Pod network namespaces in the directory netns that have no recorded attachment.
-// These usually belong to Pods that started before aether-cni was installed.
+// Bypassed counts the Pod network namespaces in the directory netns for which the agent has recorded
+// no CNI ADD request. These usually belong to Pods that started before aether-cni was installed.
 func (s *Server) Bypassed(netns string) int {
 	namespaces, err := os.ReadDir(netns)
 	if err != nil {

@@ -42,8 +42,9 @@ func (s *Server) dispatch(ctx context.Context, request socket.Request) error {
 	return types.NewError(types.ErrInvalidEnvironmentVariables, fmt.Sprintf("the Aether agent does not support the command %q", request.Command), "")
 }
 
-// add attaches a Pod and records the attachment only on success. A failed ADD needs no record: the
-// container runtime follows it with a DEL, and del calls Detach with or without a record.
+// add handles CNI ADD: it sets up the Pod's networking and, on success, saves the attachment to disk.
+// Nothing needs to be saved after a failure, because the container runtime then sends a DEL, which
+// also cleans up unknown attachments.
 func (s *Server) add(ctx context.Context, a socket.Attachment) error {
 	defer s.store.lock(a)()
 	if err := s.Network.Attach(ctx, a); err != nil {
@@ -71,8 +72,8 @@ func (s *Server) check(ctx context.Context, a socket.Attachment) error {
 	return s.Network.Check(ctx, a)
 }
 
-// del detaches a Pod and deletes its record. It also succeeds for an unknown attachment, as the CNI
-// specification requires.
+// del handles CNI DEL: it tears down the Pod's networking and deletes the attachment saved on disk. It
+// also succeeds for an unknown attachment, as the CNI specification requires.
 func (s *Server) del(ctx context.Context, a socket.Attachment, reason string) error {
 	defer s.store.lock(a)()
 	recorded, ok := s.store.get(a)
@@ -92,8 +93,8 @@ func (s *Server) del(ctx context.Context, a socket.Attachment, reason string) er
 	return nil
 }
 
-// gc detaches every attachment of the given network that is not listed in valid. Other networks are
-// unaffected, because container runtimes send a separate GC for each network.
+// gc handles CNI GC: it detaches every attachment of the given network that is not listed in valid.
+// Other networks are unaffected, because container runtimes send a separate GC for each network.
 func (s *Server) gc(ctx context.Context, network string, valid []types.GCAttachment) error {
 	keep := make(map[types.GCAttachment]bool, len(valid))
 	for _, v := range valid {

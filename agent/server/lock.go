@@ -31,8 +31,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 )
 
-// lockRetryInterval is how often a waiting agent tries to take the socket lock. It is shorter than the
-// plugin's retry period, so no request fails during a handover.
+// lockRetryInterval is how often a waiting agent tries to take the socket lock. The CNI plugin retries
+// a request for longer than this, so no request fails while a new agent takes over the socket.
 const lockRetryInterval = 50 * time.Millisecond
 
 // lockSocketDir waits for an exclusive lock on the socket's directory, so that only one agent serves

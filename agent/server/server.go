@@ -15,7 +15,8 @@ limitations under the License.
 */
 
 // Package server handles requests from the chained CNI plugin on the agent's Unix socket. It records
-// attachments on disk, so that CHECK and GC remain correct after the agent restarts.
+// each attachment (a Pod interface that it has set up) on disk, so that CNI CHECK and GC remain
+// correct after the agent restarts.
 package server
 
 import (
@@ -40,8 +41,9 @@ const maxConcurrentCalls = 64
 type Server struct {
 	// Socket is the path of the Unix socket. Its directory is created if it is missing.
 	Socket string
-	// Dir is the directory for attachment records, and is created if it is missing. In production it
-	// is /run/aether/attachments, so that a reboot clears the records along with the sandboxes.
+	// Dir is the directory in which the server records each Pod interface that it has set up. It is
+	// created if it is missing. In production it is /run/aether/attachments, so that a reboot clears the
+	// records along with the sandboxes.
 	Dir string
 	// Network configures each Pod's networking. It defaults to Verify.
 	Network Network
@@ -112,7 +114,8 @@ func (s *Server) accept(ctx context.Context, listener *net.UnixListener) error {
 	}
 }
 
-// Attached reports whether any attachment is recorded, including by a previous agent.
+// Attached reports whether any Pod is recorded on disk as set up through aether-cni, by this agent or
+// a previous one.
 func (s *Server) Attached() bool { return len((&store{dir: s.Dir}).files("*.json")) > 0 }
 
 // Ready sends a STATUS request through the socket. A response from any agent on the node counts, so

@@ -32,7 +32,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
 )
 
-// store persists attachments, one file each. It has no in-memory cache that could become stale.
+// store persists CNI attachments (the Pod interfaces that the agent has set up), one file each. It has
+// no in-memory cache that could become stale.
 type store struct {
 	dir   string
 	log   logr.Logger

@@ -32,8 +32,8 @@ import (
 // can be long, because missed DEL requests are rare and each leaves only one small file behind.
 const sweepInterval = 5 * time.Minute
 
-// sweep detaches deleted sandboxes at startup and then periodically. It is needed because a DEL is
-// lost if no agent is running, and few container runtimes send GC requests.
+// sweep cleans up the CNI attachments of deleted Pod sandboxes, at startup and then periodically. It
+// is needed because a DEL is lost if no agent is running, and few container runtimes send GC requests.
 func (s *Server) sweep(ctx context.Context) {
 	ticker := s.clock.NewTicker(sweepInterval)
 	defer ticker.Stop()
@@ -70,7 +70,8 @@ func (s *Server) detachDeletedSandboxes(ctx context.Context) {
 }
 
 // showsSandboxes reports whether dir contains the network namespace of at least one Pod. If it does
-// not, the agent may have the wrong host directory mounted, so a missing namespace proves nothing.
+// not, the agent may have the wrong host directory mounted, so a missing namespace does not prove that
+// its Pod was deleted.
 func showsSandboxes(dir string, attachments []socket.Attachment) bool {
 	entries, err := os.ReadDir(dir)
 	return err == nil && slices.ContainsFunc(entries, func(entry fs.DirEntry) bool {

@@ -77,7 +77,8 @@ func main() {
 func run(ctx context.Context, o options, log logr.Logger) error {
 	node := install.OnNode()
 	a := app.Agent{
-		// Attachments are recorded under /run, so that a reboot clears them along with the sandboxes.
+		// The agent records the Pods that it has set up under /run, so that a reboot clears the records along
+		// with the Pod sandboxes.
 		Socket: agent.Socket, Record: agent.RunDir + "/attachments", Reassert: o.reassert,
 		Conflists: conflist.Dir, NodeConflists: node.Conf,
 		Plugins: install.Dir, NodePlugins: node.Bin, Program: install.Program,

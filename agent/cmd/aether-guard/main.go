@@ -84,7 +84,7 @@ func run(ctx context.Context, o options) error {
 		LeaderElection:          true,
 		LeaderElectionID:        agent.GuardName,
 		LeaderElectionNamespace: agent.Namespace,
-		// Release the lease on a graceful shutdown, so that the standby takes over immediately.
+		// Release the lease on a graceful shutdown, so that the standby replica takes over immediately.
 		LeaderElectionReleaseOnCancel: true,
 		// The guard does not use the host network, so a fixed port cannot conflict with other processes.
 		HealthProbeBindAddress: ":8081",

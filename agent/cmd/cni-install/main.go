@@ -16,7 +16,8 @@ limitations under the License.
 
 // Command cni-install installs Aether's CNI plugin on a node, as the agent's init container, and
 // uninstalls it when the add-on is removed. If a CNI configuration still refers to the plugin after
-// that, this binary replaces the plugin and passes results through unchanged.
+// the uninstall, cni-install copies itself over the plugin binary and acts as a no-op CNI plugin, so
+// that Pods can still start.
 package main
 
 import (

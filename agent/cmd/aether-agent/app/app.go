@@ -49,8 +49,8 @@ type Agent struct {
 	Config *rest.Config
 	// Node and Pod are the names of the Node and of the agent's own Pod on it.
 	Node, Pod string
-	// Socket is the path of the socket for the CNI plugin. Record is the directory for attachment
-	// records. Conflists is the node's CNI configuration directory.
+	// Socket is the path of the socket for the CNI plugin. Record is the directory in which the agent
+	// records the Pods that it has set up. Conflists is the node's CNI configuration directory.
 	Socket, Record, Conflists string
 	// Plugins is the node's CNI binary directory. Netns is the directory that holds the Pods' network
 	// namespaces. If either is empty, the checks that need it are skipped.
@@ -58,16 +58,16 @@ type Agent struct {
 	// Runtimes is the mount point of the host's /run, which holds the container runtime's socket. If
 	// it is empty, the runtime is not queried.
 	Runtimes string
-	// Program is the path of the aether-cni binary to copy to Plugins if the installed copy is
-	// deleted.
+	// Program is the path of the aether-cni binary in the agent image. The agent copies it to the node's
+	// CNI binary directory if the installed binary is deleted.
 	Program string
-	// NodeConflists and NodePlugins are the host paths of Conflists and Plugins. They are shown in
-	// messages and compared with the container runtime's settings.
+	// NodeConflists and NodePlugins are the host paths of the CNI configuration directory and the CNI
+	// binary directory. They are shown in messages and compared with the container runtime's settings.
 	NodeConflists, NodePlugins string
 	// Network configures each Pod's networking. It defaults to server.Verify.
 	Network server.Network
-	// Reassert enables restoring aether-cni in the CNI configuration. If it is false, a missing entry
-	// affects neither readiness nor the startup taint.
+	// Reassert enables restoring aether-cni in the CNI configuration. If it is false, a configuration
+	// without aether-cni affects neither readiness nor the startup taint.
 	Reassert bool
 	// HealthAddress is the listen address for /healthz and /readyz. MetricsAddress is the listen
 	// address for /metrics, or "0" to disable metrics.
