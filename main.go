@@ -148,8 +148,8 @@ func main() {
 
 // tuneGCPercent periodically adjusts the garbage collection target, so that the heap grows by about 32 MiB
 // between collections. The live heap consists mostly of caches, which grow with the number of clusters; the
-// headroom does not need to grow with them. The target is at most 50%. It is at least 20%, because
-// collections take longer on a large heap.
+// headroom does not need to grow with them. The target stays between 20% and 50%. The lower bound limits CPU
+// use, because collections take longer on a large heap.
 func tuneGCPercent() {
 	liveHeap := []runtimemetrics.Sample{{Name: "/gc/heap/live:bytes"}}
 	for {

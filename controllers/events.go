@@ -28,10 +28,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 )
 
-// Per-object limits for Events. By default, client-go aggregates Events after ten with the same reason, which
-// loses their messages, and allows a burst of 25 Events and then one every five minutes. These limits are
-// higher, so that every change to a Node's taints is reported and a conflict is not dropped after many
-// changes.
+// Per-object limits for Events. By default, client-go aggregates Events after ten with the same reason,
+// which loses their messages, and allows a burst of 25 Events and then one every five minutes. These limits
+// are higher, so that every change to a Node's taints is reported and a Warning about a taint conflict is
+// not dropped after many other Events.
 const (
 	eventsBeforeAggregation = 10000
 	eventBurst              = 200

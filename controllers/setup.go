@@ -149,8 +149,9 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		{"aetheraddon", o.AetherAddonConcurrency, &aetheraddon.Reconciler{
 			Client: mgr.GetClient(), APIReader: mgr.GetAPIReader(), Recorder: recorder, WatchFilterValue: o.WatchFilterValue,
 			Renderer: renderer, Release: renderer.Release(),
-			// Long enough for kubectl or a GitOps tool to apply a whole directory of manifests, which may replace one
-			// AetherAddon with another.
+			// The delay before Aether is uninstalled from a Cluster that is no longer selected. It lets kubectl or a
+			// GitOps tool finish applying a whole directory of manifests, which may replace one AetherAddon with
+			// another.
 			HandoverTime: 10 * time.Second,
 		}},
 		{"aetherinstallation", o.AetherInstallationConcurrency, &aetherinstallation.Reconciler{

@@ -31,7 +31,8 @@ import (
 var longestHold = prometheus.NewDesc("caap5spot_longest_node_hold_seconds",
 	"Longest time that any Node has been waiting for the pending taint of holdUntilTainted to be removed, or 0 if no Node has it.", nil, nil)
 
-// holdMetrics reports the longest current hold among the Nodes of ScheduledMachines and of pools.
+// holdMetrics reports the longest time that any Node has been waiting for its holdUntilTainted startup taint
+// to be removed.
 func holdMetrics(scheduled []v1alpha1.ScheduledMachine, machines []clusterv1.Machine, now time.Time) []prometheus.Metric {
 	var longest time.Duration
 	for i := range scheduled {
@@ -43,8 +44,8 @@ func holdMetrics(scheduled []v1alpha1.ScheduledMachine, machines []clusterv1.Mac
 	return []prometheus.Metric{gauge(longestHold, longest.Seconds())}
 }
 
-// holdDuration returns how long the object's Node has had the pending taint. It returns 0 for an object that is
-// being deleted, because its Node is no longer expected to run Pods.
+// holdDuration returns how long the object's Node has had the holdUntilTainted startup taint. It returns 0
+// for an object that is being deleted, because its Node is no longer expected to run Pods.
 func holdDuration(o status.Object, now time.Time) time.Duration {
 	held := conditions.Get(o, v1alpha1.NodeHeldCondition)
 	if held == nil || held.Status != metav1.ConditionTrue || !o.GetDeletionTimestamp().IsZero() {

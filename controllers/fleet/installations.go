@@ -35,8 +35,8 @@ var (
 )
 
 var (
-	// waitingStates are the Ready reasons whose cause lies outside the AetherInstallation. They do not count as
-	// unready time.
+	// waitingStates are the Ready reasons whose cause lies outside the AetherInstallation, such as an
+	// unreachable Cluster. The metric for the longest unready time ignores installations with these reasons.
 	waitingStates = []string{
 		v1alpha1.WaitingForRolloutReason, v1alpha1.ClusterUnreachableReason, v1alpha1.ClusterNotFoundReason, v1alpha1.ClusterDeletingReason,
 	}

@@ -65,7 +65,7 @@ func scheduledMachineMetrics(all []v1alpha1.ScheduledMachine, now time.Time) []p
 			longest = max(longest, now.Sub(c.LastTransitionTime.Time))
 		}
 		if !schedule.Decides(conditions.GetReason(sm, v1alpha1.ScheduleActiveCondition)) || conditions.IsTrue(sm, v1alpha1.PausedCondition) {
-			continue // The controller is not following this schedule, so its transitions have no effect.
+			continue // A schedule that is not in effect, for example while paused, starts and stops no Machine.
 		}
 		if at := sm.Status.NextActivation; at != nil {
 			activations = append(activations, at.Time)

@@ -36,14 +36,15 @@ var machineSeconds = prometheus.NewCounterVec(prometheus.CounterOpts{
 	Help:      "Total time that ScheduledMachines have spent with a Machine (on) and without a Machine (off).",
 }, []string{"state"})
 
-// sampleInterval is how often Machine uptime is sampled. Sampling only at scrape time would attribute a whole
-// Prometheus outage to the state at its end.
+// sampleInterval is how often Machine uptime is sampled. If it were sampled only at scrape time, a Machine
+// that started at the end of a Prometheus outage would count as running for the whole outage.
 const sampleInterval = 5 * time.Second
 
 // Start accumulates Machine uptime while the manager is the leader. It samples the current state instead of
-// tracking transitions, because one missed transition would skew the count until the next.
+// tracking transitions, because one missed transition would make a stopped Machine count as running, or the
+// reverse.
 func (c *Collector) Start(ctx context.Context) error {
-	addUptime(nil, 0) // Export both series at zero, so that Prometheus sees the first increase.
+	addUptime(nil, 0) // Export the "on" and "off" series at zero, so that Prometheus sees the first increase.
 	last := time.Now()
 	wait.NonSlidingUntilWithContext(ctx, func(ctx context.Context) {
 		list := &v1alpha1.ScheduledMachineList{}

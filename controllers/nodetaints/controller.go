@@ -199,9 +199,10 @@ func isPausedOrDeleting(objects inputs.Objects) bool {
 	return !sm.DeletionTimestamp.IsZero() || annotations.HasPaused(sm) || objects.Cluster != nil && annotations.IsPaused(objects.Cluster, sm)
 }
 
-// isCacheOutdated reads the ScheduledMachine and its Machine from the API server, and reports whether they have
-// changed in a way that affects the Node write. For example, an administrator may set killSwitch and then edit the
-// Node, and the Node event may arrive first.
+// isCacheOutdated reads the ScheduledMachine and its Machine from the API server, and reports whether they
+// differ from the cached versions in a way that affects the Node's taints. For example, an administrator may
+// set killSwitch and then remove a taint. If the Node event arrives first, the controller would wrongly
+// restore that taint.
 func (r *Reconciler) isCacheOutdated(ctx context.Context, objects inputs.Objects, stage machineStage) (bool, error) {
 	live := objects
 	live.ScheduledMachine, live.Machine = &v1alpha1.ScheduledMachine{}, &clusterv1.Machine{}

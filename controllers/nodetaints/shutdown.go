@@ -31,16 +31,18 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
-// machineStage is how far the shutdown of a Machine has progressed. It determines which Node writes are allowed.
+// machineStage is how far the shutdown of a Machine has progressed. It determines whether the taints of the
+// Machine's Node may still be changed.
 type machineStage int
 
 const (
-	// running means that no Machine is shutting down. The Node's taints follow the spec.
+	// running means that the Machine, if there is one, is not shutting down. The Node's taints follow the spec.
 	running machineStage = iota
 	// inGracePeriod means that the Machine will be deleted after its grace period. Its Node gets the declared
 	// taints only if it was never tainted.
 	inGracePeriod
-	// terminating means that the Machine is being deleted, or will be without a grace period. Its Node is not written.
+	// terminating means that the Machine is being deleted, or is about to be deleted without a grace period. The
+	// taints of its Node are no longer changed.
 	terminating
 )
 
@@ -56,8 +58,9 @@ func (r *Reconciler) stageOf(objects inputs.Objects) machineStage {
 	}
 }
 
-// isShuttingDown reports whether the Machine is being deleted or is due to be. It evaluates the schedule itself,
-// because one edit can both close the window and change the taints before any object records the shutdown.
+// isShuttingDown reports whether the Machine is being deleted or is due to be. It evaluates the schedule
+// instead of reading the status, which may lag. Otherwise, an edit that both ends the schedule window and
+// changes the taints would still change the Node.
 func (r *Reconciler) isShuttingDown(objects inputs.Objects) bool {
 	if r.Leaving != nil {
 		return objects.Going() || r.Leaving(objects.ScheduledMachine, objects.Cluster, objects.Machine)
@@ -80,7 +83,7 @@ func idleShutdownSince(objects inputs.Objects, now time.Time) time.Time {
 func (r *Reconciler) reconcileShutdown(ctx context.Context, req ctrl.Request, objects inputs.Objects, stage machineStage) (ctrl.Result, error) {
 	sm, original := objects.ScheduledMachine, objects.ScheduledMachine.DeepCopy()
 	if stage == terminating {
-		conditions.Delete(sm, v1alpha1.NodeHeldCondition) // The Node is about to be deleted, so a hold needs no attention.
+		conditions.Delete(sm, v1alpha1.NodeHeldCondition) // Do not warn about a startup taint on a Node that will be deleted.
 		return ctrl.Result{}, r.writeStatus(ctx, original, sm)
 	}
 	taintResult, taintErr := r.applyInitialTaints(ctx, req, objects)
@@ -103,8 +106,8 @@ func (r *Reconciler) applyInitialTaints(ctx context.Context, req ctrl.Request, o
 	return result, err
 }
 
-// reconcileIdleShutdown implements shutdownWhenIdle. It adds the closing taint to the Node and reports the Pods that
-// delay the shutdown in status.nodeWork. It changes no other status field.
+// reconcileIdleShutdown implements shutdownWhenIdle. It taints the Node to keep new Pods off it, and reports
+// the Pods that delay the shutdown in status.nodeWork. It changes no other status field.
 func (r *Reconciler) reconcileIdleShutdown(ctx context.Context, req ctrl.Request, objects inputs.Objects) (ctrl.Result, error) {
 	sm, now := objects.ScheduledMachine, r.Clock.Now()
 	since := idleShutdownSince(objects, now)

@@ -43,7 +43,7 @@ const (
 	bootstrapRole      childRole = "bootstrap"
 )
 
-// other returns the role of the other child.
+// other returns the bootstrap role for the infrastructure role, and vice versa.
 func (r childRole) other() childRole {
 	if r == infrastructureRole {
 		return bootstrapRole
@@ -83,17 +83,21 @@ type childSource struct {
 	template *v1alpha1.TemplateReference
 	// kind is the kind of the object to create, not the kind of its template.
 	kind schema.GroupKind
-	// hash is the value of the object's source hash annotation, which is used to detect spec changes.
+	// hash is a hash of the embedded spec or template reference. It is stored in an annotation on the created
+	// object, to detect later spec changes.
 	hash string
-	// pendingTaint is true if the controller adds the pending taint to the object.
+	// pendingTaint is true if the bootstrap configuration should make the Node register with the
+	// holdUntilTainted startup taint.
 	pendingTaint bool
 }
 
-// pendingTaintSuffix is appended to the source hash of an object that was given the pending taint. Using
-// a suffix keeps the hashes of all other objects compatible with earlier releases.
+// pendingTaintSuffix is appended to the spec hash of a bootstrap object that was created with
+// holdUntilTainted. Hashing that field instead would change every hash, so objects created by earlier
+// releases would look outdated.
 const pendingTaintSuffix = "-hold"
 
-// childSources returns the sources of the infrastructure and bootstrap objects that a spec defines.
+// childSources returns the embedded specs or template references from which the infrastructure and bootstrap
+// objects are created.
 func childSources(spec v1alpha1.ScheduledMachineSpec) childPair[childSource] {
 	sources := childPair[childSource]{
 		infrastructure: newChildSource(infrastructureRole, spec.InfrastructureSpec, spec.InfrastructureRef),
@@ -162,8 +166,9 @@ func (o observed) childKinds() []schema.GroupKind {
 	return slices.SortedFunc(maps.Keys(kinds), func(a, b schema.GroupKind) int { return strings.Compare(a.String(), b.String()) })
 }
 
-// machineUses reports whether the Machine refers to an object of the source's kind. It returns true if
-// there is no Machine, because the next Machine will use the kinds in the spec.
+// machineUses reports whether the Machine's bootstrap or infrastructure reference has the kind that the
+// ScheduledMachine's spec currently specifies. It returns true if there is no Machine, because the next
+// Machine will be created from that spec.
 func (o observed) machineUses(c childSource) bool {
 	return o.machine == nil || machineChildKinds(o.machine).get(c.role) == c.kind
 }
@@ -207,7 +212,8 @@ func (o observed) obsoleteChildren() []*unstructured.Unstructured {
 }
 
 // withChild returns a copy of the observed state that includes obj, an object with the ScheduledMachine's
-// name. Depending on its owner and kind, obj is recorded as a child or as a name conflict.
+// name. If the ScheduledMachine owns obj, it is stored as a bootstrap or infrastructure object. Otherwise it
+// is stored as a name conflict, provided that the spec uses its kind.
 func (o observed) withChild(gk schema.GroupKind, obj *unstructured.Unstructured) observed {
 	owned := o.ownsChild(obj)
 	for _, c := range o.sources.all() {

@@ -191,7 +191,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (_ ctrl.Re
 	if err = errors.Join(err, r.writeStatus(ctx, s, o.sm), r.reconcileOverride(ctx, s)); err != nil {
 		return ctrl.Result{Priority: requeuePriority(sm)}, err
 	}
-	// The requeue time is computed last, because computing the status can schedule a refresh.
+	// The requeue time is computed last, because computeStatus can request an earlier reconcile.
 	return ctrl.Result{Priority: requeuePriority(sm), RequeueAfter: s.requeueAfter(r.Clock.Now())}, nil
 }
 
@@ -201,8 +201,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (_ ctrl.Re
 //
 // The Cluster must not own the ScheduledMachine, because Argo CD does not prune objects that have an owner
 // (see GetManagedLiveObjs in
-// https://github.com/argoproj/gitops-engine/blob/b89b0871b414/pkg/cache/cluster.go). Instead, this
-// function deletes the ScheduledMachine after its Cluster, and the move-hierarchy label on the CRD makes
+// https://github.com/argoproj/gitops-engine/blob/b89b0871b414/pkg/cache/cluster.go). Instead, this function
+// deletes the ScheduledMachine once its Cluster has been deleted. The move-hierarchy label on the CRD makes
 // `clusterctl move` include the ScheduledMachine and the objects it owns.
 func (r *Reconciler) ensureMetadata(ctx context.Context, o observed) (written bool, err error) {
 	if isDeleting(o.sm) {
@@ -211,7 +211,7 @@ func (r *Reconciler) ensureMetadata(ctx context.Context, o observed) (written bo
 	if o.cluster == nil {
 		return r.deleteIfClusterGone(ctx, o.sm)
 	}
-	clusterRecorded := hadCluster(o.sm) // Keep the old owner reference until status.clusterRef has replaced it.
+	clusterRecorded := hadCluster(o.sm) // Keep the Cluster as an owner until status.clusterRef records the Cluster.
 	isLegacyOwner := func(owner metav1.OwnerReference) bool { return clusterRecorded && owner.UID == o.cluster.UID }
 	if controllerutil.ContainsFinalizer(o.sm, v1alpha1.ScheduledMachineFinalizer) && !slices.ContainsFunc(o.sm.OwnerReferences, isLegacyOwner) {
 		return false, nil
@@ -226,8 +226,8 @@ func (r *Reconciler) ensureMetadata(ctx context.Context, o observed) (written bo
 }
 
 // hadCluster reports whether status records that the Cluster existed during the lifetime of this
-// ScheduledMachine. The UID is compared because a moved or restored ScheduledMachine can be created before
-// its Cluster, possibly with its old status.
+// ScheduledMachine. A status that was copied by a move or restore has a different UID and does not count.
+// Otherwise, a ScheduledMachine that is restored before its Cluster would be deleted.
 func hadCluster(sm *v1alpha1.ScheduledMachine) bool {
 	return ptr.Equal(sm.Status.ClusterRef, clusterReference(sm))
 }

@@ -74,7 +74,8 @@ func (r *Reconciler) createChild(ctx context.Context, o observed, c childSource)
 		ctrl.LoggerFrom(ctx).Info("Created bootstrap or infrastructure object", "kind", obj.GetKind(), "name", obj.GetName())
 	case apierrors.IsAlreadyExists(err): // The cache is stale. Read the existing object to find out who owns it.
 		obj, err = r.getChild(ctx, c.kind, o.sm, true)
-		// The object was deleted in the meantime, or its API version is not served yet. Retry as for a conflict.
+		// The object was deleted in the meantime, or its API version is not served yet. Return a Conflict error, so
+		// that the reconcile is retried without reporting a failure.
 		if err == nil && obj == nil {
 			err = apierrors.NewConflict(schema.GroupResource{Group: c.kind.Group, Resource: c.kind.Kind}, o.sm.Name, errors.New("the API server reported that the object already exists, but reading it returned NotFound"))
 		}

@@ -66,7 +66,7 @@ func (o observed) needsLiveRead(a action) bool {
 	return a == actionDeleteChildren || a == actionRemoveFinalizer || a == actionDeleteMachine && o.want == schedule.On
 }
 
-// step is the result of decide: the next write to perform or the reason for waiting.
+// step describes what a reconcile does next: either the write to perform, or the reason for waiting.
 type step struct {
 	action action
 	// waiting is true if the controller is waiting for a grace period or a deletion to finish.
@@ -77,7 +77,8 @@ type step struct {
 	requeueAt time.Time
 	// deletionCause explains in the Event and the log why the Machine is being deleted.
 	deletionCause string
-	// problem needs user action and is reported in status. An error in err is also retried with backoff.
+	// problem is a failure that the user must fix, and err is a failure that is retried with backoff. Both are
+	// reported in status.
 	problem *problem
 	err     error
 }
@@ -135,7 +136,7 @@ func decideAbsent(o observed) step {
 		return next
 	case o.want == schedule.On && o.leftover != "":
 		next := waitFor(v1alpha1.WaitingForPreviousReason, "Waiting for %s of the previous Machine to be deleted", o.leftover)
-		next.requeueAt = o.now.Add(time.Second) // Poll, because leftover objects are not watched.
+		next.requeueAt = o.now.Add(time.Second) // Poll, because the previous Machine's leftover objects are not watched.
 		return next
 	case o.want == schedule.On:
 		return step{action: actionCreate}

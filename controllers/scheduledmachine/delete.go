@@ -124,15 +124,16 @@ type deletionStage struct {
 	description string
 	// started and timesOut are the start time and the deadline of the stage. They are zero if unknown.
 	started, timesOut time.Time
-	// wakeAt is the time at which to annotate the Machine, so that Cluster API notices the timeout. While a
-	// workload cluster is unreachable, Cluster API backs off for up to 17 minutes unless the Machine changes.
+	// wakeAt is the time at which to annotate the Machine, so that Cluster API reconciles it and notices that
+	// the drain or volume detach timeout has expired. While a workload cluster is unreachable, Cluster API backs
+	// off for up to 17 minutes unless the Machine changes.
 	wakeAt time.Time
 }
 
-// After a deletion stage times out, the controller waits for clockSkewMargin plus up to wakeJitter before
-// it prompts Cluster API to reconcile the Machine. The jitter is needed because each Machine of an
-// unreachable cluster blocks a Cluster API worker for ten seconds, which delays the Machines of other
-// clusters.
+// After a Machine's drain or volume detach timeout expires, the controller waits for clockSkewMargin plus up
+// to wakeJitter before it prompts Cluster API to reconcile the Machine. The jitter is needed because each
+// Machine of an unreachable cluster blocks a Cluster API worker for ten seconds, which delays the Machines
+// of other clusters.
 const clockSkewMargin, wakeJitter = 5 * time.Second, 30 * time.Second
 
 // deletionStageOf derives the current deletion stage from a Machine's status. The times in the result are

@@ -33,8 +33,9 @@ import (
 // provider's logs.
 const bootstrapHintDelay = 2 * time.Minute
 
-// withDiagnostics appends failure details and troubleshooting hints to the message of a Machine that is
-// not Ready, in Cluster API's bullet format. It schedules a status refresh for hints that are not due yet.
+// withDiagnostics appends failure details and troubleshooting hints to the message of a Machine that is not
+// Ready, in Cluster API's bullet format. Some hints appear only after a delay, so it also requests a
+// reconcile for that time.
 func (s *statusBuilder) withDiagnostics(message string) string {
 	lines := []string{message}
 	if failure := terminalFailure(s.machine); failure != "" {

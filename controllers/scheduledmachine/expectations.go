@@ -54,9 +54,10 @@ func (e expectations) isPending(uid types.UID) bool {
 	return exists
 }
 
-// clearOnMachineEvents returns a predicate that accepts every Machine event and clears the expectations
-// that the event fulfills. A deletion is only cleared by the delete event, because a running reconcile may
-// have read the Machine before its deletion timestamp was set.
+// clearOnMachineEvents returns a predicate that accepts every Machine event and clears the expectations that
+// the event fulfills. An expected deletion is cleared only when the Machine is gone, not when it gets a
+// deletion timestamp. Otherwise, a reconcile that had already read the Machine could delete it a second
+// time.
 func (e expectations) clearOnMachineEvents() predicate.Funcs {
 	clearCreation := func(machine client.Object) bool {
 		if owner := metav1.GetControllerOfNoCopy(machine); owner != nil {

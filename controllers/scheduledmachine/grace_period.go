@@ -41,10 +41,10 @@ func (o observed) gracePeriodEnd() time.Time {
 // shutdown-since annotation. Without a usable annotation, the grace period starts at status.nextCleanup.
 //
 // The result is never in the future, so that setting the clock back cannot extend the grace period
-// indefinitely. Times from an earlier shutdown, for example from a restored backup, are ignored because
-// they would skip the grace period. A time belongs to an earlier shutdown if it precedes the last schedule
-// transition or a past status.nextActivation. The latter reveals a window that opened while the manager
-// was down, even if a spec edit or an override now hides that window.
+// indefinitely. Times from an earlier shutdown, for example from a restored backup, are ignored because they
+// would skip the grace period. A time counts as such if the schedule has turned on or off since then, or if
+// status.nextActivation has passed since then. The second check detects a window that opened while the
+// manager was down, even if the schedule has been edited or overridden since.
 func (o observed) shutdownSince() (since time.Time, recorded bool) {
 	notBefore := o.lastTransition
 	if opened := o.sm.Status.NextActivation; opened != nil && opened.After(notBefore) && !opened.After(o.now) {
@@ -60,10 +60,12 @@ func (o observed) shutdownSince() (since time.Time, recorded bool) {
 	}
 	switch announced := o.sm.Status.NextCleanup; {
 	case announced != nil && !announced.After(o.now) && (notBefore.Equal(o.lastTransition) || announced.After(notBefore)):
-		// More windows may have closed while the manager was down, so use the later time.
+		// status.nextCleanup is outdated if another schedule window ended while the manager was down. Start the
+		// grace period at the end of the most recent window.
 		return slices.MaxFunc([]time.Time{announced.Time, o.lastTransition}, time.Time.Compare), false
 	case !o.lastTransition.IsZero() && o.sm.Generation == 1 && !conditions.Has(o.sm, v1alpha1.ScheduleActiveCondition):
-		// Generation 1 without status indicates `clusterctl move`, so the window closed on schedule.
+		// An unedited ScheduledMachine that has a Machine but no status was just moved by clusterctl. No edit can
+		// have caused the shutdown, so the grace period started when the schedule window ended.
 		return o.lastTransition, false
 	default:
 		// A spec edit or an override closed the window, so the grace period starts now. The last schedule
@@ -85,8 +87,8 @@ func (s *statusBuilder) updateShutdownAnnotation() {
 	}
 }
 
-// isScheduledToRun reports whether an existing Machine should be running because its window is open. That
-// includes an invalid spec, which prevents the creation of a Machine but not the cancellation of a shutdown.
+// isScheduledToRun reports whether an existing Machine should be running because its window is open. It can
+// be true even if the spec is invalid, so that a reopened window still cancels a shutdown.
 func (o observed) isScheduledToRun() bool {
 	return o.want == schedule.On || o.active && o.reason == v1alpha1.InvalidSpecReason
 }

@@ -44,8 +44,7 @@ type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
 // enqueueByPriority enqueues a ScheduledMachine with its spec.priority. This also applies at startup, so
 // that schedule transitions missed during downtime are handled in priority order. Status-only updates get
-// the lowest priority. They are still enqueued because the reconcile that wrote the status may have read a
-// stale cache.
+// the lowest priority. They are still enqueued, to correct a status that was computed from a stale cache.
 var enqueueByPriority = handler.Funcs{
 	CreateFunc: func(_ context.Context, e event.CreateEvent, q queue) {
 		enqueueWithPriority(q, client.ObjectKeyFromObject(e.Object), priorityOf(e.Object))
@@ -67,8 +66,8 @@ func priorityOf(sm client.Object) int {
 }
 
 func onlyStatusChanged(before, after client.Object) bool {
-	// A change of the Paused condition does not count as status-only. The reconcile that writes that condition
-	// does nothing else, so the following reconcile must keep its priority.
+	// Treat a change of the Paused condition like a spec change. A reconcile returns early after writing that
+	// condition, so the next reconcile does the actual work and must not get a low priority.
 	paused := func(o client.Object) string {
 		return conditions.GetReason(o.(conditions.Getter), clusterv1.PausedCondition)
 	}
@@ -124,7 +123,7 @@ func enqueueOwner() handler.EventHandler {
 }
 
 // enqueueScheduleUsers enqueues the ScheduledMachines affected by a change to a SharedSchedule or its
-// override. Each is enqueued with its spec.priority, because a single edit can open many windows.
+// override. Each is enqueued with its spec.priority, because a single edit can start many Machines at once.
 func enqueueScheduleUsers(c client.Reader) handler.EventHandler {
 	enqueue := func(ctx context.Context, o client.Object, q queue) {
 		key := client.ObjectKeyFromObject(o)

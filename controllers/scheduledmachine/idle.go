@@ -30,8 +30,8 @@ import (
 // run on its Node. The nodetaints controller counts the Pods and writes status.nodeWork, because it
 // already accesses workload clusters without letting an unreachable cluster block the others.
 
-// currentNodeWork returns status.nodeWork if it was recorded during the current shutdown, and nil
-// otherwise.
+// currentNodeWork returns status.nodeWork, the count of Pods that keep the Node from being idle, if it was
+// recorded during the current shutdown, and nil otherwise.
 func (o observed) currentNodeWork() *v1alpha1.NodeWork {
 	since, recorded := o.shutdownSince()
 	shutdownStart, work := metav1.NewTime(since).Rfc3339Copy(), o.sm.Status.NodeWork

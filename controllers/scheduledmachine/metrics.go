@@ -46,7 +46,8 @@ var timeZoneRules = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 func init() {
 	metrics.Registry.MustRegister(edgeLateness, timeZoneRules)
 	timeZoneRules.WithLabelValues(timezone.Version()).Set(1)
-	// Initialize both series to zero, so that Prometheus sees the first observation as an increase.
+	// Initialize the activation and cleanup series to zero, so that Prometheus sees the first observation as an
+	// increase.
 	for _, edge := range []string{"activation", "cleanup"} {
 		edgeLateness.WithLabelValues(edge)
 	}

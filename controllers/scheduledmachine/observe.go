@@ -35,14 +35,15 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// observed is a snapshot of all state that decide needs. It is treated as immutable: each step returns an
-// updated copy that includes the API server's response.
+// observed is a snapshot of a ScheduledMachine and its related objects, from which a reconcile chooses its
+// next step. It is treated as immutable: each step returns an updated copy that includes the API server's
+// response.
 type observed struct {
 	sm      *v1alpha1.ScheduledMachine
 	cluster *clusterv1.Cluster // cluster is nil if the Cluster does not exist.
 	evaluation
 	desiredState
-	// sources describe the infrastructure and bootstrap objects that the spec defines.
+	// sources holds the embedded specs or template references for the infrastructure and bootstrap objects.
 	sources childPair[childSource]
 
 	machine *clusterv1.Machine // machine is nil if the ScheduledMachine owns no Machine.
@@ -91,9 +92,9 @@ type evaluation struct {
 	windowOpens time.Time
 }
 
-// observe reads the state that decide needs. It also updates the Paused condition, and returns before
-// reading the Machine if reconciliation is paused. On error it returns the partial state, so that
-// Reconcile can still requeue at the next schedule transition.
+// observe evaluates the schedule of a ScheduledMachine and reads its related objects. It also updates the
+// Paused condition, and returns before reading the Machine if reconciliation is paused. On error it returns
+// the partial state, so that Reconcile can still requeue at the next schedule transition.
 func (r *Reconciler) observe(ctx context.Context, sm *v1alpha1.ScheduledMachine) (observed, error) {
 	in, err := inputs.Read(ctx, r.Client, sm)
 	if err != nil {
@@ -140,7 +141,8 @@ func (r *Reconciler) readObjects(ctx context.Context, o observed, live bool) (ob
 		machine.DeletionTimestamp = ptr.To(metav1.Now())
 	}
 	o = observed{sm: o.sm, cluster: o.cluster, evaluation: o.evaluation, desiredState: o.desiredState, sources: o.sources, machine: machine}
-	// spec.clusterName was changed although it is immutable. Validate again with the Machine to report that.
+	// spec.clusterName can change if its immutability is not enforced at admission. In that case, validate the
+	// spec against the existing Machine, so that the status reports the mismatch.
 	if machine != nil && machine.Spec.ClusterName != o.sm.Spec.ClusterName {
 		o.inputs.Machine = machine
 		o = evaluateSchedule(o.inputs, o.now)

@@ -28,7 +28,7 @@ import (
 // grace period. A manually created override gets the ScheduledMachine as its owner.
 //
 // The sharedschedule controller manages the override of a SharedSchedule. For that override, this function
-// only schedules a status refresh at its expiry.
+// only requests a reconcile when it expires.
 func (r *Reconciler) reconcileOverride(ctx context.Context, s *statusBuilder) error {
 	if s.inputs.SharedOverride != nil {
 		s.scheduleRefresh(s.inputs.SharedOverride.Spec.Until.Time)

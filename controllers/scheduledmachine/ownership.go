@@ -51,9 +51,9 @@ func (o observed) ownsChild(obj metav1.Object) bool {
 }
 
 // isAdoptable reports whether an object has this ScheduledMachine's labels, is not owned by any
-// ScheduledMachine, and has no controller other than the given Machine. Objects lose their owner
-// references in a restore from backup or an orphaning deletion. Anyone can set labels, so callers must
-// check further evidence.
+// ScheduledMachine, and has no controller other than the given Machine. Objects lose their owner references
+// in a restore from backup or an orphaning deletion. Anyone can set labels, so callers must also check the
+// object's references or annotations before they adopt it.
 func isAdoptable(sm *v1alpha1.ScheduledMachine, obj metav1.Object, machine *clusterv1.Machine) bool {
 	labels := obj.GetLabels()
 	for _, key := range []string{clusterv1.ClusterNameLabel, v1alpha1.ScheduledMachineLabel} {

@@ -42,8 +42,8 @@ import (
 
 const (
 	// dryRunTimeout limits each dry-run request, so that an unresponsive webhook cannot keep a worker from
-	// handling schedule transitions. The limit is per request because a whole check can take longer on a busy
-	// API server.
+	// handling schedule transitions. The limit is per request because the dry runs of all objects together can
+	// take longer on a busy API server.
 	dryRunTimeout = 2 * time.Second
 	// timedOutKindBackoff is how long dry runs of a kind are skipped after one of them has timed out.
 	timedOutKindBackoff = time.Minute
@@ -65,9 +65,10 @@ func (r *Reconciler) runPreflight(ctx context.Context, s *statusBuilder) {
 		s.setCondition(last.condition)
 	}
 	if s.problem != nil || s.cluster == nil || isDeleting(s.cluster) || isDeleting(s.sm) || len(s.specErrors) > 0 {
-		return // Skip the check if another problem must be fixed first, or if there will be no next Machine.
+		return // Skip the dry run if another problem must be fixed first, or if there will be no next Machine.
 	}
-	// Do not retry a check that has only just failed, because writing its result triggers another reconcile.
+	// Do not repeat a dry run that has only just failed. Writing its result to the status triggers another
+	// reconcile, which would otherwise repeat it immediately.
 	if c := s.currentObjectsValid(); c == nil || c.Status != metav1.ConditionTrue && (last == nil || time.Since(last.checkedAt) > expectationTTL) {
 		r.preflight.runIfBelowLimit(func() {
 			s.setCondition(objectsValidCondition(r.dryRunAll(ctx, s)))
@@ -75,10 +76,11 @@ func (r *Reconciler) runPreflight(ctx context.Context, s *statusBuilder) {
 		})
 	}
 	switch c := s.currentObjectsValid(); {
-	case c == nil: // The check was skipped because of the concurrency limit.
+	case c == nil: // The dry run was skipped because too many others are in progress.
 		s.preflightRetryAt = s.now.Add(minPreflightRetry)
 	case c.Reason == v1alpha1.ObjectsAcceptedReason:
-		// Refresh the warnings on every reconcile, because a provider upgrade changes them without a spec change.
+		// Check for outdated API versions on every reconcile, because a provider upgrade can make a version outdated
+		// without a spec change.
 		c.Message = r.outdatedVersionWarnings(ctx, s)
 		s.setCondition(*c)
 	case c.Status != metav1.ConditionTrue:
@@ -128,7 +130,8 @@ func (s *statusBuilder) currentObjectsValid() *metav1.Condition {
 func (r *Reconciler) dryRunAll(ctx context.Context, s *statusBuilder) []error {
 	var errs []error
 	if s.machine == nil {
-		// dryRunChild detects name conflicts of the bootstrap and infrastructure objects.
+		// Check only the names of the Machine and the bootstrap Secret here. dryRunChild checks the names of the
+		// bootstrap and infrastructure objects.
 		if _, ok := s.nameConflict.(*clusterv1.Machine); ok {
 			errs = append(errs, nameTaken(s.nameConflict))
 		}

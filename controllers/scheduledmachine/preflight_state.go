@@ -66,7 +66,8 @@ func (p *preflight) lastResult(sm *v1alpha1.ScheduledMachine) *preflightResult {
 	case last.condition.ObservedGeneration == sm.Generation:
 		return last
 	case last.condition.Reason == v1alpha1.ObjectsAcceptedReason && last.specHash == hashWithoutTaints(sm.Spec):
-		// Taints do not affect the checked objects, and repeating the dry runs would slow down the Node update.
+		// Only spec.nodeTaints changed, which cannot affect the dry runs. Reuse their result, because repeating them
+		// would delay applying the new taints.
 		return last
 	default:
 		return nil

@@ -30,8 +30,8 @@ import (
 
 // This file contains all behavior that is specific to a bootstrap or infrastructure provider.
 
-// claimKind returns the kind of the claim that an infrastructure provider creates under the name of its
-// machine object, if any. Metal3 would reuse a leftover Metal3DataClaim for the next Machine.
+// claimKind returns Metal3DataClaim for a Metal3Machine, and false for other infrastructure kinds. The claim
+// has the same name as the Metal3Machine, so the next Machine would reuse it if it were not deleted first.
 func claimKind(infrastructure schema.GroupKind) (schema.GroupKind, bool) {
 	if infrastructure.Kind != "Metal3Machine" {
 		return schema.GroupKind{}, false
@@ -90,8 +90,8 @@ func supportsPendingTaint(bootstrap schema.GroupKind) bool { return bootstrap ==
 // registerWithTaintsArg is the kubelet argument that lists the taints with which a Node registers.
 const registerWithTaintsArg = "register-with-taints"
 
-// addPendingTaint changes a KubeadmConfig so that its Node registers with the pending taint in addition
-// to the user's taints. The taint is never added twice, because the kubelet rejects duplicates.
+// addPendingTaint changes a KubeadmConfig so that its Node registers with the holdUntilTainted startup taint
+// in addition to the user's taints. The taint is never added twice, because the kubelet rejects duplicates.
 //
 // kubeadm passes nodeRegistration.taints to the kubelet as --register-with-taints, unless kubeletExtraArgs
 // contains that argument. In that case kubeadm ignores the list, so the taint is added to the argument.
@@ -139,8 +139,8 @@ func addPendingTaint(config *unstructured.Unstructured) error {
 	return nil
 }
 
-// appendPendingTaint adds the pending taint to a comma-separated list of key[=value]:Effect entries,
-// unless the list already contains it.
+// appendPendingTaint adds the holdUntilTainted startup taint to a comma-separated list of key[=value]:Effect
+// entries, unless the list already contains it.
 func appendPendingTaint(list string) string {
 	const pending = v1alpha1.PendingTaint + ":" + string(corev1.TaintEffectNoSchedule)
 	if list == "" {

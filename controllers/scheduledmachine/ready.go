@@ -36,14 +36,15 @@ const progressDeadline = 20 * time.Minute
 // readyCondition computes Ready, which reports whether the actual state matches the schedule. Inside the
 // window, that means a Ready Machine whose Node has its taints. Outside the window, it means no Machine.
 // Ready also stays True during a normal startup or shutdown, so that GitOps tools do not block at every
-// schedule transition. It is never True while the Node is reported as held for too long.
+// schedule transition. It is never True if the holdUntilTainted startup taint has kept Pods off the Node for
+// too long.
 func (s *statusBuilder) readyCondition() metav1.Condition {
 	ready, held := s.summarizeConditions(), conditions.Get(s.sm, v1alpha1.NodeHeldCondition)
 	switch {
 	case s.machine == nil, held == nil, held.Reason != v1alpha1.NodeHeldTooLongReason:
 		return ready
 	case status.NeedsUserAction(ready.Reason), ready.Reason == v1alpha1.MachineDeletingReason:
-		return ready // Ready is already False, with a reason that is more useful than the held Node.
+		return ready // Ready is already False, with a more specific reason than NodeHeldTooLong.
 	default:
 		return newCondition(ready.Type, metav1.ConditionFalse, held.Reason, held.Type+": "+held.Message)
 	}
@@ -106,6 +107,7 @@ func (s *statusBuilder) transitionInProgress() (inProgress bool, deadline time.T
 	case isDeleting(s.machine):
 		return false, time.Time{} // The Machine is being deleted although the schedule does not call for it.
 	}
-	// The Machine's timestamps are in real time, so the remaining time is converted to the schedule clock.
+	// Tests can inject a clock that differs from the real time in the Machine's timestamps. Therefore, compute
+	// the remaining time with the real clock and add it to s.now.
 	return true, s.now.Add(limit - time.Since(started))
 }

@@ -32,8 +32,8 @@ import (
 
 // requeueAfterError schedules a reconcile for the next schedule transition or deadline after a failed
 // reconcile. This is needed because controller-runtime ignores RequeueAfter on error, and its exponential
-// backoff could miss the transition. The queue keeps the earlier of this time and the retry. A deadline
-// that has already passed is left to the retry.
+// backoff could miss the transition. The queue keeps the earlier of this time and the retry. Nothing is
+// queued for a time that has already passed, because the retry with backoff covers it.
 func (r *Reconciler) requeueAfterError(req reconcile.Request, s *statusBuilder) {
 	if s.nextRequeueTime().After(s.now) {
 		r.queue.(priorityqueue.PriorityQueue[reconcile.Request]).AddWithOpts(priorityqueue.AddOpts{After: s.requeueAfter(r.Clock.Now()), Priority: requeuePriority(s.sm)}, req)

@@ -30,9 +30,10 @@ import (
 // maxStartHistory is the maximum number of entries in status.lastStarts.
 const maxStartHistory = 5
 
-// recordStart adds the Machine's startup time to status.lastStarts once the Machine is Ready and its Node
-// is tainted. It waits until the window is open, because a fast startup could shorten the lead time of
-// startEarly and shut down the Machine that has just started.
+// recordStart adds the Machine's startup time to status.lastStarts once the Machine is Ready and its Node is
+// tainted. startEarly: auto uses these times to decide how early to create a Machine. Nothing is recorded
+// until the schedule window opens. Otherwise, a fast startup could move the computed start time into the
+// future, which would shut the new Machine down.
 func (s *statusBuilder) recordStart() {
 	if s.sm.Spec.StartEarly != v1alpha1.StartEarlyAuto || s.want != schedule.On || s.reason == v1alpha1.StartingEarlyReason ||
 		conditions.GetReason(s.sm, v1alpha1.ReadyCondition) != v1alpha1.MachineReadyReason {
@@ -42,8 +43,9 @@ func (s *statusBuilder) recordStart() {
 	recorded := slices.ContainsFunc(st.LastStarts, func(start v1alpha1.MachineStart) bool {
 		return start.Created.Equal(&s.machine.CreationTimestamp)
 	})
-	// Skip a Machine that is Ready at generation 1, because it was moved by clusterctl rather than started. On
-	// a new Machine, setting spec.providerID increments the generation.
+	// Do not record a startup time for a Machine that clusterctl moved here while it was already running. Such a
+	// Machine is Ready at generation 1. A Machine that booted here has a higher generation, because
+	// spec.providerID is set after creation.
 	if recorded || s.machine.Generation == 1 {
 		return
 	}

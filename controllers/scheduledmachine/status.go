@@ -193,8 +193,8 @@ func timeOrNil(t time.Time) *metav1.Time {
 	return ptr.To(metav1.NewTime(t.UTC()))
 }
 
-// setReferences sets the status references to the Machine and its bootstrap and infrastructure objects, as
-// far as they exist.
+// setReferences sets the status references to the Machine and its bootstrap and infrastructure objects, if
+// they exist.
 func (s *statusBuilder) setReferences(servedVersion func(schema.GroupKind) (schema.GroupVersionKind, error)) {
 	st := &s.sm.Status
 	var children childPair[*v1alpha1.ObjectReference]

@@ -41,8 +41,8 @@ const (
 	deletionInterval = 500 * time.Millisecond
 	// probeTTL is how long the result of a reachability probe is reused for all Machines of a cluster.
 	probeTTL = 5 * time.Second
-	// throttleIdleTTL is how long the throttle keeps the state of a cluster after its last use. A waiting
-	// Machine is requeued every probeTTL, which keeps the state of its cluster in use.
+	// throttleIdleTTL is how long the throttle keeps the state of a cluster after its last use. The state cannot
+	// expire while a Machine waits to be deleted, because that Machine is requeued every probeTTL.
 	throttleIdleTTL = 10 * time.Minute
 )
 
@@ -75,8 +75,8 @@ type deletionThrottle struct {
 	clusters map[client.ObjectKey]*clusterSlots
 }
 
-// forCluster returns the deletion slots of a workload cluster. It also drops idle entries, so that entries
-// for deleted Clusters do not accumulate.
+// forCluster returns the deletion times assigned to the Machines of a workload cluster. It also forgets
+// clusters that have not been looked up recently, so that deleted Clusters do not leak memory.
 func (t *deletionThrottle) forCluster(cluster client.ObjectKey) *clusterSlots {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -107,8 +107,9 @@ type clusterSlots struct {
 	nextSlot time.Time
 }
 
-// reserve returns the time at which a Machine may be deleted. A Machine keeps its slot across calls. The
-// probe function reports whether the cluster is reachable now and when it was last reached.
+// reserve returns the time at which a Machine may be deleted. While the cluster is unreachable, repeated
+// calls return the same time for the same Machine. The probe function reports whether the cluster is
+// reachable now and when it was last reached.
 func (c *clusterSlots) reserve(machine types.UID, probe func() (reachable bool, lastReached time.Time)) time.Time {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -117,7 +118,8 @@ func (c *clusterSlots) reserve(machine types.UID, probe func() (reachable bool, 
 		var lastReached time.Time
 		c.reachable, lastReached = probe()
 		c.probedAt = now
-		// The slots are also reset if the cluster recovered and became unreachable again between two probes.
+		// Discard the assigned deletion times once the outage has ended, even if a new outage has begun since the
+		// last probe.
 		if c.reachable || lastReached.After(c.nextSlot) {
 			clear(c.slots)
 		}

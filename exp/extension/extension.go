@@ -79,9 +79,9 @@ func Setup(mgr ctrl.Manager, recorder record.EventRecorder, o Options) error {
 	if err := mgr.AddReadyzCheck("runtime-extension", r.serverStarted); err != nil {
 		return err
 	}
-	// Add the server directly, so that controller-runtime treats it as a webhook server and starts it before the
-	// caches sync. Syncing may need Cluster API's conversion webhook, and Cluster API's manager exits if a
-	// registered extension is unreachable.
+	// Do not wrap the server in another Runnable: controller-runtime must recognize it as a webhook server to
+	// start it before the caches sync. Starting it later could deadlock. The caches may need Cluster API's
+	// conversion webhook, but Cluster API cannot start until this extension is reachable.
 	if err := mgr.Add(s); err != nil {
 		return err
 	}
@@ -101,9 +101,9 @@ func newServer(o Options) (*server.Server, error) {
 		return nil, err
 	}
 	variables := variableDefinitions()
-	// Failures of the two no-op hooks are ignored, so that they do not block Clusters while the manager is down.
-	// Variable discovery must not be ignored: without the definitions, Cluster API would reject every Cluster
-	// that sets the variables.
+	// GeneratePatches and ValidateTopology do nothing, so Cluster API may ignore their failures and keep
+	// reconciling Clusters while this manager is down. A failure of DiscoverVariables must not be ignored:
+	// without the definitions, Cluster API would reject every Cluster that sets the variables.
 	ignoreFailures, timeoutSeconds := ptr.To(runtimehooksv1.FailurePolicyIgnore), ptr.To[int32](3)
 	for _, handler := range []server.ExtensionHandler{
 		{Name: "discover-variables", Hook: runtimehooksv1.DiscoverVariables, HandlerFunc: func(_ context.Context, _ *runtimehooksv1.DiscoverVariablesRequest, response *runtimehooksv1.DiscoverVariablesResponse) {

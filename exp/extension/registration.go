@@ -90,7 +90,7 @@ func (r *registration) register(ctx context.Context) error {
 	// Wait for the server first. Cluster API's manager cannot start while a registered extension is unreachable.
 	_ = wait.PollUntilContextCancel(ctx, time.Second, true, func(context.Context) (bool, error) {
 		return r.serverStarted(nil) == nil, nil
-	}) // Polling fails only when the manager shuts down.
+	}) // The error is ignored, because it only means that the manager is shutting down.
 	var lastOutcome string
 	for ctx.Err() == nil {
 		outcome, delay, caBundle := "registered", resyncInterval, r.caBundle()
@@ -104,14 +104,14 @@ func (r *registration) register(ctx context.Context) error {
 		lastOutcome = outcome
 		_ = wait.PollUntilContextTimeout(ctx, time.Second, delay, false, func(context.Context) (bool, error) {
 			return !bytes.Equal(r.caBundle(), caBundle), nil
-		}) // Polling fails only when the delay has passed or the manager shuts down.
+		}) // The error is ignored, because it only means that the delay has passed or the manager is shutting down.
 	}
 	return nil
 }
 
 // caBundle returns the CA certificate with which Cluster API should verify the extension. It reads the
-// mounted file, not cert-manager's Secret, because the Secret can be a minute ahead of the certificate that
-// is being served.
+// mounted file, not cert-manager's Secret, because after a renewal the server keeps using the old
+// certificate until the kubelet updates the mount, which can take a minute.
 func (r *registration) caBundle() []byte {
 	if len(r.ClientConfig.CABundle) > 0 {
 		return r.ClientConfig.CABundle
@@ -199,6 +199,6 @@ func (r *registration) unregister(ctx context.Context) error {
 		}
 		log.Info("Unregistered the runtime extension because the RuntimeExtension feature gate is disabled")
 		return true, nil
-	}) // Polling fails only when the manager shuts down.
+	}) // The error is ignored, because it only means that the manager is shutting down.
 	return nil
 }

@@ -36,9 +36,9 @@ import (
 // decision is the desired state of a MachineDeployment, computed from its schedule variable, the Cluster's
 // topology and the current time.
 type decision struct {
-	// record is the desired value of RecordAnnotation. If the MachineDeployment has a different value, the
-	// controller writes both replicas and the annotation. If record is empty, the controller removes the
-	// annotation and gives up ownership of replicas.
+	// record is the desired value of the annotation that stores the last scaling decision. If the
+	// MachineDeployment has a different value, the controller writes both replicas and the annotation. If record
+	// is empty, the controller removes the annotation and gives up ownership of replicas.
 	record   string
 	replicas int32
 	// reapply forces a write even though the annotation is up to date, because the replica count or this
@@ -69,7 +69,7 @@ func decide(cluster *clusterv1.Cluster, pool *clusterv1.MachineDeploymentTopolog
 	state := plan.At(now)
 	switch {
 	case state.Reason == v1alpha1.DisabledReason:
-		// Clear the annotation, so that the pool is scaled as soon as the schedule is enabled again.
+		// Forget the last scaling decision, so that the pool is scaled as soon as the schedule is enabled again.
 		return notScaling("", state.Reason, "Not scaling on schedule: enabled is false in the %s variable", variables.Schedule)
 	case len(errs) > 0:
 		return notScaling(lastRecord, InvalidScheduleReason, "Not scaling on schedule: %v", errs.ToAggregate())
@@ -77,7 +77,8 @@ func decide(cluster *clusterv1.Cluster, pool *clusterv1.MachineDeploymentTopolog
 	owners := fields.Managers(md, "spec", "replicas")
 	// After replicas is removed from the topology, Cluster API may apply the old value once more, which would
 	// overwrite the scheduled value. So wait until it has observed the change. Also wait until this controller
-	// co-owns the field, so that the value survives when Cluster API releases it.
+	// is a field manager of spec.replicas. Otherwise, server-side apply would delete the field when Cluster API
+	// stops setting it.
 	if pool.Replicas != nil || owners.Has(topologyManager) && (!topologyObserved(cluster) || !owners.Has(FieldManager)) {
 		return leaveToTopology(cluster, pool, md, owners)
 	}
@@ -115,7 +116,7 @@ func leaveToTopology(cluster *clusterv1.Cluster, pool *clusterv1.MachineDeployme
 	if pool.Replicas == nil || ptr.Equal(pool.Replicas, md.Spec.Replicas) {
 		d.replicas = *md.Spec.Replicas
 		d.record = fmt.Sprintf("%d pinned", d.replicas)
-		d.reapply = !owners.Has(FieldManager) // Co-ownership is lost if a user scales the pool and Cluster API reverts it.
+		d.reapply = !owners.Has(FieldManager) // Manual scaling removes this controller as a field manager of replicas.
 	}
 	return d
 }

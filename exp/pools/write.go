@@ -36,9 +36,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// applyDecision updates the replicas and annotation if they are out of date, and otherwise the condition. A
-// successful update triggers another reconcile, which sets the condition. A conflict is ignored, because the
-// competing write also triggers a reconcile.
+// applyDecision writes a new scaling decision to the MachineDeployment. That write triggers another
+// reconcile, which finds the decision already applied and sets the ReplicasScheduled condition. A conflict
+// is ignored, because the competing write also triggers a reconcile.
 func (r *Reconciler) applyDecision(ctx context.Context, md *clusterv1.MachineDeployment, d decision) error {
 	if d.record == md.Annotations[RecordAnnotation] && !d.reapply {
 		return r.writeCondition(ctx, md, d.condition)

@@ -105,8 +105,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, errors.Join(r.mirrorConditions(ctx, machine, declared), r.writeStatus(ctx, before, machine))
 	}
 	if !hasCondition {
-		// Write the condition before the first taint. A Machine without the condition is then known to have no taints to
-		// clean up, even after a crash.
+		// Set NodeTainted on the Machine before applying any taint to its Node. A Machine without the condition is
+		// then known to have no taints to clean up, even after a crash.
 		conditions.Set(machine, metav1.Condition{
 			Type: v1alpha1.NodeTaintedCondition, Status: metav1.ConditionUnknown, Reason: v1alpha1.NoNodeYetReason, Message: "The Node has not been checked yet",
 		})
@@ -147,9 +147,9 @@ func isPausedOrDeleting(cluster *clusterv1.Cluster, machine *clusterv1.Machine) 
 	return !machine.DeletionTimestamp.IsZero() || !cluster.DeletionTimestamp.IsZero() || annotations.IsPaused(cluster, machine)
 }
 
-// isCleanedUp reports whether the controller can stop managing the Machine's Node: the Node has neither applied
-// taints nor the pending taint, or it was deleted. A Node that has not joined yet may still register with the
-// pending taint.
+// isCleanedUp reports whether the controller can stop managing the Machine's Node: the Node has neither
+// applied taints nor the holdUntilTainted startup taint, or it was deleted. A Node that has not joined yet
+// may still register with that startup taint.
 func isCleanedUp(d *nodes.Declaration) bool {
 	tainted := conditions.Get(d.Object, v1alpha1.NodeTaintedCondition)
 	nodeDeleted := tainted.Reason == v1alpha1.NoNodeYetReason && d.Machine.Status.NodeRef.IsDefined()

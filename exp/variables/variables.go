@@ -93,15 +93,15 @@ func (r Replicas) Validate(path *field.Path) field.ErrorList {
 // NodeTaintsOf returns the taints declared for a pool. declared is true if the variable is set, even to an
 // empty list. It returns an error if the value is not a list of taints.
 //
-// A pool that sets only holdUntilTainted declares an empty list, so that the manager still removes the pending
-// taint from its Nodes.
+// A pool that sets only holdUntilTainted is treated as declaring an empty list, so that the manager still
+// removes the holdUntilTainted startup taint from its Nodes.
 func NodeTaintsOf(cluster *clusterv1.Cluster, pool Pool) (list []v1alpha1.NodeTaint, declared bool, err error) {
 	declared, err = decodeVariable(cluster, pool, NodeTaints, &list)
 	return list, declared || holdsUntilTainted(cluster, pool), err
 }
 
-// holdsUntilTainted reports whether the pool's holdUntilTainted variable is true. A value of another type
-// belongs to an unrelated variable with the same name.
+// holdsUntilTainted reports whether the pool's holdUntilTainted variable is true. A non-boolean value counts
+// as false, because the ClusterClass may define an unrelated variable with the same name.
 func holdsUntilTainted(cluster *clusterv1.Cluster, pool Pool) bool {
 	var hold bool
 	_, err := decodeVariable(cluster, pool, HoldUntilTainted, &hold)

@@ -175,7 +175,7 @@ func (c Clusters) Untried(ctx context.Context, cluster *clusterv1.Cluster) bool 
 		return state.LastProbeTime.IsZero()
 	}
 	_, err := c.GetReader(ctx, key)
-	return err != nil // Only rejected credentials cause a disconnect after one failure. A failed reconnect counts as the second.
+	return err != nil // A disconnect after just one failed probe means that the credentials were rejected and no reconnect was tried yet.
 }
 
 // Answers sends a request to a workload cluster and reports whether the API server responds, even with an error.

@@ -61,9 +61,9 @@ func (d *Declaration) markNoNode(message string) {
 
 const noNodeMessage = "Cluster API has not found a Node for the Machine yet"
 
-// markUnreachable reports that the workload cluster is unreachable. The last observed Node and taints stay in the
-// status, but the Pod count is cleared. A Machine without a Node keeps the reason NoNodeYet, because Cluster API
-// cannot find a Node in an unreachable cluster.
+// markUnreachable reports that the workload cluster is unreachable. The last observed Node and taints stay
+// in the status, but the number of Pods on the Node is cleared. A Machine without a Node keeps the reason
+// NoNodeYet, because Cluster API cannot find a Node in an unreachable cluster.
 func (d *Declaration) markUnreachable(message string) {
 	message = fmt.Sprintf("Workload cluster %s is unreachable: %s", d.Cluster.Name, message)
 	if d.Machine != nil && !d.Machine.Status.NodeRef.IsDefined() {
@@ -79,8 +79,8 @@ func (d *Declaration) markInvalid() {
 	d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.InvalidTaintsReason, d.Invalid.ToAggregate().Error())
 }
 
-// observeNode records the Node's reference, applied taints and ownership conflicts for the status. It does not set
-// NodeTainted, so it can be used whether or not the plan was applied.
+// observeNode records the Node's reference, applied taints and ownership conflicts for the status. It does
+// not set NodeTainted, so it can be used whether or not the planned taint changes were applied.
 func (d *Declaration) observeNode(node *corev1.Node, plan taints.Plan) {
 	d.NodeRef = nodeReference(node.Name, string(node.UID))
 	d.Applied, d.Seen, d.held = recordedTaints(node), true, taints.IsHeld(node)
@@ -96,8 +96,9 @@ func (d *Declaration) conflicts(plan taints.Plan) []taints.Conflict {
 	return slices.Concat(plan.Conflicts, d.Clashes)
 }
 
-// recordedTaints returns the valid entries of the Node's ownership annotation. Any user who can annotate the Node
-// can add invalid entries, and the API server would reject a status that contains them.
+// recordedTaints returns the taints that the Node's applied-taints annotation lists, without invalid
+// entries. Any user who can annotate the Node can add invalid entries, and the API server would reject a
+// status that contains them.
 func recordedTaints(node *corev1.Node) []v1alpha1.NodeTaint {
 	record, _ := taints.DecodeRecord(node.Annotations[v1alpha1.AppliedTaintsAnnotation])
 	valid := slices.DeleteFunc(record, func(taint v1alpha1.NodeTaint) bool {
@@ -106,7 +107,8 @@ func recordedTaints(node *corev1.Node) []v1alpha1.NodeTaint {
 	return valid[:min(len(valid), taints.MaxTaints)]
 }
 
-// reportNode updates the status, including NodeTainted, after the plan was applied or no write was due.
+// reportNode updates the status, including NodeTainted, after the Node's taints were updated or the update
+// was skipped.
 func (d *Declaration) reportNode(node *corev1.Node, plan taints.Plan) {
 	if !node.DeletionTimestamp.IsZero() {
 		d.NoNode(fmt.Sprintf("Node %s is being deleted", node.Name))
@@ -131,8 +133,8 @@ func (d *Declaration) reportNode(node *corev1.Node, plan taints.Plan) {
 	}
 }
 
-// annotationProblem returns a message for users if the Node's ownership annotation cannot be parsed, and ""
-// otherwise.
+// annotationProblem returns a message for users if the Node's applied-taints annotation cannot be parsed,
+// and "" otherwise.
 func annotationProblem(node *corev1.Node) string {
 	_, err := taints.DecodeRecord(node.Annotations[v1alpha1.AppliedTaintsAnnotation])
 	if err == nil {
@@ -196,8 +198,9 @@ func (k *Keeper) handleRequestError(ctx context.Context, d *Declaration, err err
 	return ctrl.Result{}, err
 }
 
-// EmitWarnings emits Warning Events for ownership conflicts, for a Node that has been held too long, and for a
-// Node that registered without the pending taint. emit drops an Event if the condition's message has not changed.
+// EmitWarnings emits a Warning Event if a taint is in conflict, if the holdUntilTainted startup taint has
+// been on the Node for too long, or if the Node registered without that taint. emit drops an Event if the
+// condition's message has not changed.
 func EmitWarnings[T status.Object](_, object T, emit status.EmitFunc) {
 	if conditions.IsTrue(object, v1alpha1.TaintOwnershipConflictCondition) {
 		emit(corev1.EventTypeWarning, v1alpha1.TaintConflictEvent, conditions.GetMessage(object, v1alpha1.TaintOwnershipConflictCondition))

@@ -24,8 +24,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
-// ReportsTainted reports whether the conditions of an object show that its Node was already tainted, apart from
-// ownership conflicts, and is not held by the pending taint.
+// ReportsTainted reports whether an object's conditions show that its Node has received the declared taints,
+// except for conflicting ones, and does not have the holdUntilTainted startup taint.
 func ReportsTainted(object conditions.Getter) bool {
 	reason := conditions.GetReason(object, v1alpha1.NodeTaintedCondition)
 	return (reason == v1alpha1.TaintsAppliedReason || reason == v1alpha1.TaintOwnershipConflictReason) &&
@@ -42,13 +42,13 @@ func (d *Declaration) isReportedTainted(node *corev1.Node) bool {
 	return d.isReportedNode(node) && ReportsTainted(d.Object)
 }
 
-// reportUnwritten sets the status for a Node that this reconcile does not write.
+// reportUnwritten sets the status for a Node whose taints this reconcile leaves unchanged.
 func (d *Declaration) reportUnwritten(node *corev1.Node, plan taints.Plan) {
 	switch frozen := d.isFrozen(node); {
 	case frozen && d.isReportedTainted(node):
 		// Taints are not reconciled during the grace period, so the last reported status stays.
 	case frozen && !plan.Empty():
-		d.observeNode(node, plan) // The plan is not applied, so NodeTainted must not become True.
+		d.observeNode(node, plan) // The needed taint changes are skipped, so NodeTainted must not become True.
 	default:
 		d.reportNode(node, plan)
 	}

@@ -28,8 +28,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
-// holdWarningAfter is how long a Node may have the pending taint before that is reported as a problem. A new Node
-// needs some time to pull the images of its CNI and become Ready.
+// holdWarningAfter is how long a Node may have the holdUntilTainted startup taint before that is reported as
+// a problem. A new Node needs some time to pull the images of its CNI and become Ready.
 const holdWarningAfter = 5 * time.Minute
 
 // isReportedNode reports whether the status already refers to this Node, as opposed to an earlier Node of the same name.
@@ -37,8 +37,9 @@ func (d *Declaration) isReportedNode(node *corev1.Node) bool {
 	return d.NodeRef != nil && d.NodeRef.UID == string(node.UID)
 }
 
-// checkRegistration sets NodeHeld to False if a new Node should have registered with the pending taint but did not.
-// It must run before the Node is written, because afterwards no Node has that taint.
+// checkRegistration sets NodeHeld to False if a new Node should have registered with the holdUntilTainted
+// startup taint but did not. It must run before the declared taints are applied, because that write removes
+// the startup taint.
 func (d *Declaration) checkRegistration(node *corev1.Node) {
 	if !d.HoldUntilTainted || d.isReportedNode(node) || taints.IsHeld(node) || taints.WasApplied(node) {
 		return
@@ -50,9 +51,10 @@ func (d *Declaration) checkRegistration(node *corev1.Node) {
 		node.Name, v1alpha1.PendingTaint))
 }
 
-// reportHold updates the NodeHeld condition after NodeTainted has been set. It returns the time until the hold
-// counts as too long, or zero if no requeue is needed. The start of the hold is the condition's lastTransitionTime,
-// so a manager restart does not reset it.
+// reportHold updates the NodeHeld condition, which reports that the holdUntilTainted startup taint is
+// keeping Pods off the Node. Call it after setting NodeTainted. It returns the time until a warning is due,
+// or zero if no requeue is needed. The time is counted from the condition's lastTransitionTime, so a manager
+// restart does not reset it.
 func (d *Declaration) reportHold(now time.Time) time.Duration {
 	wasHeld := conditions.IsTrue(d.Object, v1alpha1.NodeHeldCondition)
 	held := d.held || wasHeld && !d.Seen // A Node that could not be read is assumed to be unchanged.
@@ -78,7 +80,7 @@ func (d *Declaration) reportHold(now time.Time) time.Duration {
 	return 0
 }
 
-// holdCause explains why the pending taint has not been removed.
+// holdCause explains why the holdUntilTainted startup taint has not been removed.
 func (d *Declaration) holdCause() string {
 	message := conditions.GetMessage(d.Object, v1alpha1.NodeTaintedCondition)
 	switch conditions.GetReason(d.Object, v1alpha1.NodeTaintedCondition) {

@@ -37,13 +37,14 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
-// idlePollInterval is the interval between checks of whether a Node is idle. The first check also waits this long
-// after the closing taint is added, because the scheduler may have just selected the Node for a Pod.
+// idlePollInterval is the interval between checks of whether a Node is idle. The first check also waits this
+// long after the Node is tainted against new Pods, because the scheduler may have just selected the Node for
+// a Pod.
 const idlePollInterval = 10 * time.Second
 
-// Close implements shutdownWhenIdle. It adds the closing taint to keep new Pods off the Machine's Node, and sets
-// d.Work to the Pods that still run there. since is the start of the shutdown. Both since and now come from the
-// clock that evaluates schedules.
+// Close implements shutdownWhenIdle. It adds a NoSchedule taint to keep new Pods off the Machine's Node, and
+// sets d.Work to the Pods that still run there. since is the start of the shutdown. Both since and now come
+// from the clock that evaluates schedules.
 func (k *Keeper) Close(ctx context.Context, req reconcile.Request, d *Declaration, since, now time.Time) (ctrl.Result, error) {
 	if d.nodeKey().Name == "" {
 		return ctrl.Result{}, nil // If Cluster API finds a Node later, the Machine update triggers a reconcile.

@@ -66,8 +66,8 @@ func (l *clusterLimiter) source() source.Source {
 	})
 }
 
-// tryAcquire takes one of the cluster's slots and reports whether it succeeded. On success, the caller must call
-// release. On failure, req is requeued when a slot becomes free.
+// tryAcquire takes one of a workload cluster's concurrency slots and reports whether it succeeded. On
+// success, the caller must call release. On failure, req is requeued when a slot becomes free.
 func (l *clusterLimiter) tryAcquire(cluster client.ObjectKey, req reconcile.Request) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -83,7 +83,7 @@ func (l *clusterLimiter) tryAcquire(cluster client.ObjectKey, req reconcile.Requ
 	return true
 }
 
-// release frees one of the cluster's slots and requeues one waiting request.
+// release frees one of a workload cluster's concurrency slots and requeues one waiting request.
 func (l *clusterLimiter) release(cluster client.ObjectKey) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

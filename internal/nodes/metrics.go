@@ -50,8 +50,8 @@ func init() {
 }
 
 // observeDelay records the time from the Node becoming Ready until now. previousReason is the reason of
-// NodeTainted before the write. Only writes that waited for the Node are recorded, not spec changes or drift
-// corrections.
+// NodeTainted before the write. The delay is recorded only if the taints were waiting for the Node to join
+// or become Ready, not after a spec change or drift.
 func observeDelay(previousReason string, node *corev1.Node, now time.Time) {
 	if previousReason != v1alpha1.NoNodeYetReason && previousReason != v1alpha1.NodeNotReadyReason {
 		return
@@ -63,8 +63,8 @@ func observeDelay(previousReason string, node *corev1.Node, now time.Time) {
 	}
 }
 
-// writeReason returns the reason label of the Node write metric: the kind of taint change, "several" for more than
-// one kind, or "record" if only the ownership annotation changed.
+// writeReason returns the reason label of the Node write metric: the kind of taint change, "several" for
+// more than one kind, or "record" if only the applied-taints annotation changed.
 func writeReason(plan taints.Plan) string {
 	reason := "record"
 	for change, list := range map[string][]v1alpha1.NodeTaint{"added": plan.Added, "updated": plan.Updated, "removed": plan.Removed} {

@@ -17,10 +17,10 @@ limitations under the License.
 // Package nodes reconciles declared taints on the Nodes of workload clusters. The nodetaints and topologytaints
 // controllers share it.
 //
-// Nodes are watched through Cluster API's ClusterCache; only the wait for an idle Node polls. Changes are planned
-// from the cached Node and sent in a single request. If the API server reports a conflict, the Node is read again
-// without the cache. The ownership annotation is part of the same request, so a crash cannot lose track of a
-// taint.
+// Nodes are watched through Cluster API's ClusterCache; only the wait for an idle Node polls. Changes are
+// planned from the cached Node and sent in a single request. If the API server reports a conflict, the Node
+// is read again without the cache. The applied-taints annotation is part of the same request, so a crash
+// cannot lose track of a taint.
 package nodes
 
 import (
@@ -51,8 +51,9 @@ import (
 )
 
 const (
-	// limiterRetry is the fallback requeue delay for a reconcile that waits for the per-cluster limiter. It is needed
-	// if the waiter that was woken instead no longer uses its slot, and therefore wakes no other waiter.
+	// limiterRetry is the requeue delay for a reconcile that hit the per-cluster concurrency limit. Normally,
+	// each reconcile that finishes requeues one waiting reconcile. This delay is a fallback in case that chain
+	// breaks, for example because the requeued object was deleted.
 	limiterRetry = 5 * time.Second
 	// requestTimeout limits the total time of one operation on a workload cluster. cacheSyncTimeout limits the wait
 	// for the cluster's Node cache to sync.
@@ -114,22 +115,23 @@ type Declaration struct {
 	Invalid field.ErrorList
 	// Clashes lists the taints that the ScheduledMachine and its Cluster declare with different values.
 	Clashes []taints.Conflict
-	// Outdated reports whether the management cluster has a change that the cache does not show yet and that affects
-	// the Node write. The write is then skipped, and the watch event for that change triggers another reconcile.
+	// Outdated reports whether the cached objects that declare the taints are stale. If so, the Node is not
+	// changed, and the cache update triggers another reconcile.
 	Outdated func(context.Context) (bool, error)
-	// New is true if a spec change triggered this reconcile. The cached spec is then fresh, so Outdated is called only
-	// after a write conflict. Otherwise it is called before the first write, because a Node event can arrive before
-	// the event for an earlier change in the management cluster.
+	// New is true if a spec change triggered this reconcile. The cached spec is then known to be fresh, so the
+	// first attempt to write the Node skips the check for a stale cache (see Outdated).
 	New bool
-	// HoldUntilTainted is true if the Node is expected to register with the pending taint.
+	// HoldUntilTainted is true if the Node is expected to register with the holdUntilTainted startup taint.
 	HoldUntilTainted bool
-	// InGracePeriod is true while the Machine waits to be deleted. Only a Node that was never tainted is written then.
+	// InGracePeriod is true while the Machine waits to be deleted. During that time, the declared taints are
+	// applied only to a Node that has never received them.
 	InGracePeriod bool
-	// Closing is true if the Node must accept no new Pods during the grace period. The pending taint then stays
-	// until [Keeper.Close] has added the closing taint.
+	// Closing is true if the Node must accept no new Pods during the grace period. To avoid a gap in which Pods
+	// could be scheduled, the holdUntilTainted startup taint then stays until [Keeper.Close] has added its own
+	// NoSchedule taint.
 	Closing bool
 
-	// NodeRef is the last observed Node, and Applied lists the taints in its ownership annotation.
+	// NodeRef is the last observed Node, and Applied lists the taints in its applied-taints annotation.
 	NodeRef *v1alpha1.NodeReference
 	Applied []v1alpha1.NodeTaint
 	// Work is set by Close to the Pods that keep the Node from being idle. It is nil if they are unknown.
@@ -138,7 +140,7 @@ type Declaration struct {
 	// false, the status may describe an earlier state.
 	Seen bool
 
-	// held is true if this reconcile saw the pending taint on the Node and did not remove it.
+	// held is true if this reconcile saw the holdUntilTainted startup taint on the Node and did not remove it.
 	held bool
 }
 
@@ -250,7 +252,8 @@ func (k *Keeper) reconcileNode(ctx context.Context, d *Declaration) (ctrl.Result
 }
 
 // plan computes the changes to the Node's taints. While the declared taints are invalid, the plan keeps the
-// previously applied taints and the pending taint, but still removes a closing taint that is no longer needed.
+// previously applied taints and the holdUntilTainted startup taint, but still removes the shutdownWhenIdle
+// taint after a cancelled shutdown.
 func (d *Declaration) plan(node *corev1.Node) taints.Plan {
 	desired, invalid := d.Taints, len(d.Invalid) > 0
 	if invalid {
@@ -269,7 +272,8 @@ func (d *Declaration) shouldSkipWrite(node *corev1.Node, plan taints.Plan) bool 
 // applyWithRetry applies a plan to the Node. After a conflict, it reads the Node from the API server and plans
 // again, because the cache may not even show the controller's own last write.
 func (k *Keeper) applyWithRetry(ctx context.Context, d *Declaration, live client.Client, node *corev1.Node, plan taints.Plan) error {
-	// Check the management cluster only once. Each check delays the Node write and makes another conflict more likely.
+	// Check for a stale cached spec only once, not on every attempt. The check queries the management cluster,
+	// which delays the Node write and makes another conflict more likely.
 	checkAtAttempt := 1
 	if d.New {
 		checkAtAttempt = 2

@@ -173,7 +173,8 @@ func MachineChanged() predicate.Predicate {
 		before, after := e.ObjectOld.(*clusterv1.Machine), e.ObjectNew.(*clusterv1.Machine)
 		return before.UID != after.UID ||
 			nodeIdentifier(before) != nodeIdentifier(after) ||
-			// A reconcile with a stale Machine cannot clear NodeHeld, so reconcile again when the condition appears.
+			// Reconcile when the NodeHeld condition reaches the cache. An earlier reconcile could not see the condition,
+			// so it may have failed to remove it.
 			conditions.Has(before, v1alpha1.NodeHeldCondition) != conditions.Has(after, v1alpha1.NodeHeldCondition) ||
 			annotations.HasPaused(before) != annotations.HasPaused(after) ||
 			before.DeletionTimestamp.IsZero() != after.DeletionTimestamp.IsZero()

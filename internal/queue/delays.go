@@ -29,13 +29,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
 )
 
-// jumpThreshold is the smallest change of the clock offset that counts as a jump of the injected clock.
-// Smaller changes happen on a busy machine, because the two clocks are not read at the same instant.
+// jumpThreshold is how far the injected clock must advance relative to the real clock to count as having
+// been set forward. Smaller differences occur on a busy machine, because the two clocks are not read at the
+// same instant.
 const jumpThreshold = 100 * time.Millisecond
 
-// never is the delay that a delayed request has in the wrapped queue. The request is stored there too, so
-// that the wrapped queue alone decides the priority and position of a request that is added twice, and a
-// delay never holds back a request that is ready.
+// never is an effectively infinite delay. A delayed request is parked in the wrapped queue with this delay
+// until the injected clock reaches its due time. Parking it there lets the wrapped queue merge duplicate
+// requests and their priorities as usual.
 const never = math.MaxInt64
 
 // timerClock is a clock that can create timers.
@@ -121,7 +122,8 @@ type delayingQueue struct {
 	// mu keeps the delays consistent with the contents of the wrapped queue.
 	mu     sync.Mutex
 	delays delays
-	// offsetAtStart holds, for each request in progress, the clock offset when a worker took the request.
+	// offsetAtStart holds, for each request in progress, how far the injected clock was ahead of the real clock
+	// when a worker took the request.
 	offsetAtStart map[request]time.Duration
 }
 
@@ -142,7 +144,7 @@ func (q *delayingQueue) GetWithPriority() (r request, priority int, shutdown boo
 	r, priority, shutdown = q.PriorityQueue.GetWithPriority()
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	q.delays.remove(r) // A delay may have been added while the request was already ready.
+	q.delays.remove(r) // The request is being processed now, so cancel any delayed requeue of it.
 	q.offsetAtStart[r] = q.delays.clockOffset()
 	return r, priority, shutdown
 }
@@ -184,8 +186,9 @@ func (q *delayingQueue) releaseDue(now time.Time) (next time.Duration) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	due, next := q.delays.popDue(now)
-	// A minimal delay puts these requests behind ready requests of the same priority. The lowest priority
-	// leaves their existing priority unchanged. As a side effect, workqueue_retries_total counts them twice.
+	// Add the due requests with a 1ns delay, so that they queue behind requests of the same priority that are
+	// already ready. The queue keeps the higher priority of a duplicate, so passing the lowest one preserves
+	// each request's priority. As a side effect, workqueue_retries_total counts these requests twice.
 	q.PriorityQueue.AddWithOpts(priorityqueue.AddOpts{After: time.Nanosecond, Priority: ptr.To(math.MinInt)}, due...)
 	return next
 }

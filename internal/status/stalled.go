@@ -68,7 +68,7 @@ var stallAfter = map[string]time.Duration{
 func Stall(o Object, result ctrl.Result) ctrl.Result {
 	ready, before := conditions.Get(o, v1alpha1.ReadyCondition), conditions.Get(o, v1alpha1.StalledCondition)
 	if before != nil && before.ObservedGeneration != o.GetGeneration() {
-		before = nil // A spec change restarts the delay.
+		before = nil // A spec change restarts the delay before Stalled becomes True.
 		conditions.Delete(o, v1alpha1.StalledCondition)
 	}
 	if ready == nil || ready.Status != metav1.ConditionFalse || !NeedsUserAction(ready.Reason) {

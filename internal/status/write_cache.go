@@ -27,7 +27,8 @@ const (
 	// writeCacheTTL is how long the informer cache may lag behind a successful write. On a busy
 	// machine the lag is several seconds.
 	writeCacheTTL = 10 * time.Second
-	// writeCacheSize is about the number of objects that the manager writes in a few seconds.
+	// writeCacheSize is the capacity of a WriteCache. It is roughly the number of objects that the manager
+	// writes in a few seconds.
 	writeCacheSize = 300
 )
 

@@ -26,11 +26,12 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// closingTaint keeps new Pods off a Node while its Machine waits for the Node to become idle (shutdownWhenIdle).
-// [For] removes it if the shutdown is cancelled.
+// closingTaint keeps new Pods off a Node while its Machine waits for the Node to become idle
+// (shutdownWhenIdle). It is removed if the shutdown is cancelled.
 var closingTaint = corev1.Taint{Key: v1alpha1.ClosingTaint, Effect: corev1.TaintEffectNoSchedule}
 
-// Close returns a function for [Write] that adds the closing taint to a Node, with now as its timeAdded.
+// Close returns a function for [Write] that taints a Node to keep new Pods off it during shutdown. The
+// taint's timeAdded is set to now.
 func Close(now time.Time) func(*corev1.Node) {
 	return func(node *corev1.Node) {
 		taint := closingTaint
@@ -39,8 +40,8 @@ func Close(now time.Time) func(*corev1.Node) {
 	}
 }
 
-// Closed reports whether a Node has the closing taint, and when the taint was added. The time is zero if the taint
-// has no timeAdded.
+// Closed reports whether a Node has the taint that keeps new Pods off it during shutdown, and when the taint
+// was added. The time is zero if the taint has no timeAdded.
 func Closed(node *corev1.Node) (since time.Time, closed bool) {
 	i := slices.IndexFunc(node.Spec.Taints, func(t corev1.Taint) bool { return t.MatchTaint(&closingTaint) })
 	if i < 0 || node.Spec.Taints[i].TimeAdded == nil {

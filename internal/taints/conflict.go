@@ -30,11 +30,13 @@ type ConflictReason string
 const (
 	ClaimedByMachine ConflictReason = "ClaimedByMachine"
 	HeldByMachine    ConflictReason = "HeldByMachine"
-	// ChangedByOther keeps the applied value in the ownership annotation, so that the provider manages the taint again
-	// when the other user's change is undone.
+	// ChangedByOther means that another user or controller changed the value of a taint that the provider
+	// applied. The provider remembers its own value, and manages the taint again if the change is undone.
 	ChangedByOther ConflictReason = "ChangedByOther"
 	HeldByOther    ConflictReason = "HeldByOther"
-	// ChangedUndeclared is reported only once, by the plan that removes the taint from the ownership annotation.
+	// ChangedUndeclared means that a taint is no longer declared, but stays on the Node because another user or
+	// controller changed its value. It is reported only once, because the provider then stops tracking the
+	// taint.
 	ChangedUndeclared ConflictReason = "ChangedUndeclared"
 	// DeclaredTwice means that a ScheduledMachine and its Cluster declare different values for the same taint. The
 	// ScheduledMachine's value takes precedence.
@@ -48,15 +50,16 @@ type Conflict struct {
 	Effect v1alpha1.TaintEffect
 	// Declared is the desired value of the taint. It is unused if the taint is no longer declared.
 	Declared string
-	// Present is the taint's value on the Node. It is unused for ClaimedByMachine. For DeclaredTwice, it is the
-	// ScheduledMachine's value.
+	// Present is the taint's value on the Node. It is unused if Reason is ClaimedByMachine. If Reason is
+	// DeclaredTwice, it is the ScheduledMachine's value.
 	Present string
-	// Applied is the value that the provider last applied. It is used for ChangedByOther and ChangedUndeclared.
+	// Applied is the value that the provider last applied. It is used if Reason is ChangedByOther or
+	// ChangedUndeclared.
 	Applied string
 	// Reason is the kind of conflict.
 	Reason ConflictReason
 
-	// appliedUnknown is true if the ownership annotation lists the taint without a value.
+	// appliedUnknown is true if the applied-taints annotation lists the taint without a value.
 	appliedUnknown bool
 }
 

@@ -24,13 +24,15 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// IsHeld reports whether the Node has a taint with the key [v1alpha1.PendingTaint].
+// IsHeld reports whether the Node still has [v1alpha1.PendingTaint], the startup taint that keeps Pods off
+// it until its declared taints are applied.
 func IsHeld(node *corev1.Node) bool {
 	return slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool { return t.Key == v1alpha1.PendingTaint })
 }
 
-// WasApplied reports whether [Apply] has ever written the Node. Every apply sets the ownership annotation,
-// even one that only removes the pending taint, so the result survives a manager restart.
+// WasApplied reports whether [Apply] has ever written the Node. Every apply sets the applied-taints
+// annotation, even one that only removes the holdUntilTainted startup taint, so the result survives a
+// manager restart.
 func WasApplied(node *corev1.Node) bool {
 	_, found := node.Annotations[v1alpha1.AppliedTaintsAnnotation]
 	return found

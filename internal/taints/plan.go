@@ -30,13 +30,14 @@ import (
 type Plan struct {
 	// Added, Updated and Removed are the changes to the Node's spec.taints. Updated has the new values.
 	Added, Updated, Removed []v1alpha1.NodeTaint
-	// Forgotten taints are dropped from the ownership annotation because they are neither declared nor on the Node.
+	// Forgotten taints are dropped from the applied-taints annotation because they are neither declared nor on
+	// the Node.
 	Forgotten []v1alpha1.NodeTaint
-	// GivenUp taints are dropped from the ownership annotation because another user changed them or Cluster API now
-	// manages them. They stay on the Node.
+	// GivenUp taints are dropped from the applied-taints annotation because another user changed them or Cluster
+	// API now manages them. They stay on the Node.
 	GivenUp []v1alpha1.NodeTaint
-	// Adopted lists the taints whose entry in the ownership annotation had no value and now gets the declared value.
-	// They are also listed in Unchanged.
+	// Adopted lists the taints that an older controller wrote to the applied-taints annotation without a value.
+	// The plan adds the declared value to the annotation. These taints are also listed in Unchanged.
 	Adopted []v1alpha1.NodeTaint
 
 	// Unchanged and Satisfied list the declared taints that the Node already has. The provider owns the Unchanged
@@ -56,24 +57,27 @@ type Plan struct {
 	// tolerationSeconds from when it first sees the taint (k8s.io/kubernetes v1.36, pkg/controller/tainteviction,
 	// handleNodeUpdate).
 	Taints []corev1.Taint
-	// Owned is the complete new content of the ownership annotation, sorted by key and effect.
+	// Owned is the complete new content of the applied-taints annotation, sorted by key and effect.
 	Owned []v1alpha1.NodeTaint
 
-	// RecordError is set if the ownership annotation cannot be parsed. The provider then treats the existing taints as
-	// owned by others. The error alone causes no write, so that an administrator can inspect and fix the annotation.
-	// The next write for any other reason replaces it.
+	// RecordError is set if the applied-taints annotation cannot be parsed. The provider then treats the
+	// existing taints as owned by others. The error alone causes no write, so that an administrator can inspect
+	// and fix the annotation. The next write for any other reason replaces it.
 	RecordError error
 
-	// valueless lists the entries of Owned that were read without a value. They are written back without one, so
-	// that a later plan can still adopt them.
+	// valueless lists the taints that an older controller wrote to the applied-taints annotation without a
+	// value. They are written back without one, so that an unknown value is not mistaken for an empty value
+	// later.
 	valueless []identity
 }
 
 // Options prevent a plan from removing the provider's own temporary taints.
 type Options struct {
-	// KeepPending keeps the pending taint even if the Node gets all desired taints.
+	// KeepPending prevents the removal of the holdUntilTainted startup taint, which is normally removed once the
+	// Node has all desired taints.
 	KeepPending bool
-	// KeepClosing keeps the closing taint.
+	// KeepClosing prevents the removal of the taint that keeps new Pods off the Node while its Machine is
+	// shutting down.
 	KeepClosing bool
 }
 
@@ -83,12 +87,14 @@ func For(node *corev1.Node, desired []v1alpha1.NodeTaint) Plan {
 	return ForWithOptions(node, desired, Options{})
 }
 
-// ForWithOptions is like [For], but can keep the pending and closing taints on the Node.
+// ForWithOptions computes the changes that give a Node the desired taints, like [For]. The options can
+// preserve the temporary taints that keep Pods off the Node during startup and shutdown.
 func ForWithOptions(node *corev1.Node, desired []v1alpha1.NodeTaint, options Options) Plan {
 	index, record, err := collectFacts(node)
 	p := Plan{RecordError: err}
 	declared := p.addDeclared(index, desired)
-	// While a declared taint is missing or has the wrong value, only the pending taint keeps unwanted Pods off the Node.
+	// Keep the holdUntilTainted startup taint if any declared taint cannot be applied. Otherwise, Pods that do
+	// not tolerate the declared taint could be scheduled on the Node.
 	keepPending := options.KeepPending || len(p.Refused) > 0 ||
 		slices.ContainsFunc(declared, func(t v1alpha1.NodeTaint) bool { return index.lookup(t).matchRule().Conflict != "" })
 	for _, f := range index {
@@ -116,8 +122,9 @@ func (p *Plan) addDeclared(index factIndex, desired []v1alpha1.NodeTaint) (decla
 	return declared
 }
 
-// planRecorded decides which entries of the ownership annotation to keep, adopt or drop. Entries that change
-// together with their taint are handled by planPresent and planMissing.
+// planRecorded decides which entries of the applied-taints annotation to keep, complete with a value, or
+// drop. planPresent and planMissing handle the entries of taints that are being added, updated or removed on
+// the Node.
 func (p *Plan) planRecorded(index factIndex, record []v1alpha1.NodeTaint) {
 	for _, taint := range record {
 		f := index.lookup(taint)
@@ -189,7 +196,7 @@ func (p *Plan) addConflict(taint v1alpha1.NodeTaint, f *Facts, reason ConflictRe
 	}
 }
 
-// Empty reports whether the plan changes neither the Node's taints nor its ownership annotation.
+// Empty reports whether the plan changes neither the Node's taints nor its applied-taints annotation.
 func (p Plan) Empty() bool {
 	return len(p.Added) == 0 && len(p.Updated) == 0 && len(p.Removed) == 0 && len(p.Forgotten) == 0 && len(p.GivenUp) == 0 && len(p.Adopted) == 0
 }

@@ -27,8 +27,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// recordEntry is one entry of the ownership annotation. Unlike v1alpha1.NodeTaint, it distinguishes an empty value
-// from a value that was not recorded.
+// recordEntry is one entry of the applied-taints annotation. Unlike v1alpha1.NodeTaint, it distinguishes an
+// empty value from a value that was not recorded.
 type recordEntry struct {
 	Key    string               `json:"key"`
 	Value  *string              `json:"value,omitempty"`
@@ -39,11 +39,11 @@ type recordEntry struct {
 // that no taints are owned. Unknown fields are ignored. It returns an error if the text is not a JSON array, if an
 // entry lacks a key or a valid effect, or if one taint is listed with two different values.
 //
-// An entry without a value is returned with the empty value. Older controllers wrote such entries, either because
-// they omitted empty values or because they recorded no values at all. Treating the entry as matching any value
-// could overwrite or remove a value that a user has set since. With the empty value, the worst case is that a
-// taint is kept and reported although it could have been removed. [For] adopts such an entry if the Node has the
-// declared value.
+// An entry without a value is returned with the empty value. Older controllers wrote such entries, either
+// because they omitted empty values or because they recorded no values at all. Treating the entry as
+// matching any value could overwrite or remove a value that a user has set since. With the empty value, the
+// worst case is that a taint is kept and reported although it could have been removed. [For] fills in the
+// missing value if the Node has the declared value.
 func DecodeRecord(annotation string) ([]v1alpha1.NodeTaint, error) {
 	record, _, err := decodeRecord(annotation)
 	return record, err
@@ -83,8 +83,8 @@ func decodeRecord(annotation string) (record []v1alpha1.NodeTaint, valueless set
 	return record, valueless, nil
 }
 
-// EncodeRecord returns the ownership annotation for a list of taints. Entries are sorted by key and effect, so the
-// same taints always give the same text. An empty list is encoded as "[]".
+// EncodeRecord returns the applied-taints annotation for a list of taints. Entries are sorted by key and
+// effect, so the same taints always give the same text. An empty list is encoded as "[]".
 func EncodeRecord(list []v1alpha1.NodeTaint) string {
 	return encodeRecord(list, nil)
 }

@@ -18,9 +18,10 @@ package taints
 
 import "strings"
 
-// ReservedKey reports whether a taint key is reserved for Kubernetes, Cluster API, Aether or this provider. Users
-// cannot declare such taints, and a [Plan] never changes them, except to remove the closing and pending taints.
-// Only the prefix before the slash is checked, so a key without a prefix is never reserved.
+// ReservedKey reports whether a taint key is reserved for Kubernetes, Cluster API, Aether or this provider.
+// Users cannot declare such taints, and a [Plan] never changes them, except to remove this provider's own
+// startup and shutdown taints. Only the prefix before the slash is checked, so a key without a prefix is
+// never reserved.
 func ReservedKey(key string) bool { return reservedOwner(key) != "" }
 
 // reservedOwner returns the component for which a taint key is reserved, or "" if users may declare the key.

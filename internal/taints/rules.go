@@ -31,24 +31,28 @@ import (
 type Facts struct {
 	// Declared is the desired value. It is nil if the taint is not declared or its key is reserved.
 	Declared *string
-	// Present is the taint's value on the Node, and Applied is its value in the ownership annotation. Each is nil if
-	// the taint is not listed there.
+	// Present is the taint's value on the Node, and Applied is its value in the applied-taints annotation. Each
+	// is nil if the taint is not listed there.
 	Present, Applied *string
 	// Claimed is true if Cluster API manages the taint, according to [MachineTaintsAnnotation].
 	Claimed bool
 	// Reserved is the component for which the key is reserved. It is empty if users may declare the key.
 	Reserved Owner
-	// Closing is true for the closing taint, which keeps new Pods off the Node of a Machine that is shutting down.
+	// Closing is true for the taint that keeps new Pods off the Node of a Machine that is shutting down.
 	Closing bool
-	// Pending is true for the pending taint, which keeps Pods off a new Node until its declared taints are applied.
+	// Pending is true for the startup taint that keeps Pods off a new Node until its declared taints are
+	// applied.
 	Pending bool
-	// StillNeeded is true for a closing or pending taint that must stay on the Node for now.
+	// StillNeeded is true if this is the provider's temporary startup or shutdown taint, and Pods must still be
+	// kept off the Node.
 	StillNeeded bool
-	// AppliedUnknown is true if the ownership annotation lists the taint without a value. Applied is "" in that case.
+	// AppliedUnknown is true if the applied-taints annotation lists the taint without a value. Applied is "" in
+	// that case.
 	AppliedUnknown bool
 }
 
-// Change is the action that a rule takes on a Node's taint, or on the taint's entry in the ownership annotation.
+// Change is the action that a rule takes on a Node's taint, or on the taint's entry in the applied-taints
+// annotation.
 type Change string
 
 // Actions of a [Rule]. The values appear in the generated table in docs/api/node-taints.md.
@@ -56,8 +60,8 @@ const (
 	Keep   Change = "unchanged"
 	Set    Change = "set as declared"
 	Remove Change = "removed"
-	// GiveUp drops the annotation entry, if there is one, of a taint that the provider must not manage as a declared
-	// taint.
+	// GiveUp removes a taint from the Node's applied-taints annotation, if it is listed there. It is used for
+	// taints that have a reserved key or are managed by Cluster API.
 	GiveUp Change = "removed if listed"
 )
 
@@ -73,7 +77,7 @@ const (
 	Admin Owner = "admin"
 	// ClusterAPI owns the taints with its reserved prefix and the taints that it propagates from Machine.spec.taints.
 	ClusterAPI Owner = "Cluster API"
-	// Aether owns its startup taint.
+	// Aether is the Aether add-on. It owns the taints with the aether.io prefix.
 	Aether Owner = "Aether"
 	// System is Kubernetes itself, including its cloud providers.
 	System Owner = "system"
@@ -81,9 +85,10 @@ const (
 
 // Rule defines the owner of the taints that match it, and the action to take on them.
 type Rule struct {
-	// Name and When appear in the generated table in docs/api/node-taints.md. When describes the Fits predicate.
+	// Name identifies the rule, and When describes in words which taints it matches. Both appear in the
+	// generated table in docs/api/node-taints.md.
 	Name, When string
-	// List is the action on the Node's spec.taints, and Record is the action on the ownership annotation.
+	// List is the action on the Node's spec.taints, and Record is the action on the applied-taints annotation.
 	List, Record Change
 	// Conflict is the conflict to report for a matching taint. It is empty if there is no conflict.
 	Conflict ConflictReason
@@ -107,8 +112,9 @@ var Rules = []Rule{
 		func(f Facts) bool { return f.Pending }},
 	{"Reopened", "The taint is `5spot.finos.org/closing`, and the Machine is not shutting down.", Remove, GiveUp, "", Ours,
 		func(f Facts) bool { return f.Closing }},
-	// The NodeRestriction admission plugin lets a kubelet edit its Node's annotations but not its taints. A forged
-	// ownership annotation must not make the provider remove a reserved taint on the kubelet's behalf.
+	// The NodeRestriction admission plugin lets a kubelet edit its Node's annotations but not its taints. A
+	// forged applied-taints annotation must not make the provider remove a reserved taint on the kubelet's
+	// behalf.
 	{"ReservedKey", "The taint has a reserved key.", Keep, GiveUp, "", "",
 		func(f Facts) bool { return f.Reserved != "" }},
 	{"Missing", "The taint is declared but is not on the Node.", Set, Set, "", Ours,
@@ -117,8 +123,8 @@ var Rules = []Rule{
 		func(f Facts) bool {
 			return f.AppliedUnknown && ptr.Deref(f.Declared, "") != "" && ptr.Equal(f.Declared, f.Present)
 		}},
-	// This rule ignores the recorded value. If the spec was changed to match a value that another user set, the
-	// annotation keeps the old value, so that the provider does not remove that user's taint later.
+	// Do not update the value in the applied-taints annotation here. If the spec was changed to match a value
+	// that another user set, recording that value would let the provider remove that user's taint later.
 	{"InPlace", "The Node has the taint with the declared value, and the ownership annotation lists it.", Keep, Keep, "", Ours,
 		func(f Facts) bool { return f.Declared != nil && ptr.Equal(f.Declared, f.Present) && f.Applied != nil }},
 	{"Satisfied", "The Node has the taint with the declared value, but the ownership annotation does not list it.", Keep, Keep, "", Admin,
@@ -154,8 +160,9 @@ func (index factIndex) lookup(t v1alpha1.NodeTaint) *Facts {
 	return index[id]
 }
 
-// collectFacts indexes the taints in a Node's spec and annotations, and returns the parsed ownership annotation.
-// If the annotation cannot be parsed, it returns the error together with an index in which no taint is recorded.
+// collectFacts indexes the taints in a Node's spec and annotations, and returns the parsed applied-taints
+// annotation. If the annotation cannot be parsed, it returns the error together with an index in which no
+// taint is recorded.
 func collectFacts(node *corev1.Node) (index factIndex, record []v1alpha1.NodeTaint, err error) {
 	record, valueless, err := decodeRecord(node.Annotations[v1alpha1.AppliedTaintsAnnotation])
 	index = factIndex{}

@@ -35,8 +35,9 @@ import (
 )
 
 var (
-	// ErrStale means that the Node has changed since it was read. The caller should read it again and compute a new
-	// plan. The Node may also have been recreated, because the API server compares the resourceVersion before the UID.
+	// ErrStale means that the Node has changed since it was read. The caller should read it again and compute a
+	// new plan. A recreated Node usually causes this error too, because the API server compares the
+	// resourceVersion before the UID.
 	ErrStale = errors.New("the Node has changed since it was read")
 	// ErrNodeGone means that the Node was deleted after it was read. A new Node with the same name may exist, but the
 	// provider owns none of its taints.
@@ -83,8 +84,9 @@ func Apply(ctx context.Context, c client.Client, node *corev1.Node, p Plan) (*co
 // applyConfiguration builds the server-side apply request for a plan. It is unstructured because the typed
 // configuration omits an empty taint list, and an omitted field is removed only if no other field manager owns it.
 //
-// For the same reason, the request always includes the ownership annotation, as "[]" if no taints are owned. If a
-// user had edited the annotation, omitting it would leave the old value in place and cause endless retries.
+// For the same reason, the request always includes the applied-taints annotation, as "[]" if no taints are
+// owned. If a user had edited the annotation, omitting it would leave the old value in place and cause
+// endless retries.
 func applyConfiguration(node *corev1.Node, p Plan) (*unstructured.Unstructured, error) {
 	spec, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&struct {
 		Taints []corev1.Taint `json:"taints"`
@@ -107,12 +109,12 @@ func applyConfiguration(node *corev1.Node, p Plan) (*unstructured.Unstructured, 
 	}}, nil
 }
 
-// Write calls change on a copy of the Node, patches the difference, and returns the updated Node. It sends no
-// request if nothing changed. node may come from a cache. Write is used for the closing taint and Aether's startup
-// taint, which are not tracked in the ownership annotation.
+// Write calls change on a copy of the Node, patches the difference, and returns the updated Node. It sends
+// no request if nothing changed. node may come from a cache. Write is used for the shutdownWhenIdle taint
+// and Aether's startup taint, which are not tracked in the applied-taints annotation.
 //
-// It has the same preconditions and errors as [Apply], but sends a merge patch. The admission policies allow
-// Aether's guard and agents to change only the taints, and not to make the managedFields changes of an apply.
+// It has the same preconditions and errors as [Apply], but sends a merge patch. Server-side apply would also
+// change managedFields in a way that the admission policies for Aether's components reject.
 func Write(ctx context.Context, c client.Client, node *corev1.Node, owner string, change func(*corev1.Node)) (*corev1.Node, error) {
 	base, changed := *node, node.DeepCopy()
 	if change(changed); equality.Semantic.DeepEqual(node, changed) {

@@ -78,7 +78,8 @@ type Reconciler struct {
 // SetupWithManager registers the controller with the manager.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) error {
 	log := ctrl.LoggerFrom(ctx).WithValues("controller", ControllerName)
-	// Status updates of pools are not filtered out: after a conflict, they trigger the retry.
+	// Do not filter out status updates of MachineDeployments and MachinePools. If such an update makes this
+	// controller's patch fail with a conflict, its watch event must trigger the retry.
 	topologyOwned := builder.WithPredicates(predicates.ResourceIsTopologyOwned(mgr.GetScheme(), log))
 	return ctrl.NewControllerManagedBy(mgr).
 		Named(ControllerName).
@@ -134,7 +135,8 @@ func (r *Reconciler) annotatePool(ctx context.Context, cluster *clusterv1.Cluste
 	}
 	declared, _, err := variables.NodeTaintsOf(cluster, ref)
 	if err != nil || len(taints.Validate(declared, nil)) > 0 {
-		// Keep the last valid taints, as the Nodes do. The NodeTainted condition of the Machines reports the error.
+		// The declared taints are invalid, so the Nodes keep their previous taints. Leave the annotation unchanged
+		// to match. The NodeTainted condition of the Machines reports the error.
 		return nil
 	}
 	desired := desiredAnnotations(pool.GetAnnotations(), declared)
@@ -143,7 +145,7 @@ func (r *Reconciler) annotatePool(ctx context.Context, cluster *clusterv1.Cluste
 	}
 	updated := pool.DeepCopyObject().(client.Object)
 	updated.SetAnnotations(desired)
-	// The optimistic lock protects a value that the user set after the pool was cached.
+	// Use an optimistic lock, so that the patch cannot overwrite an annotation that a user has just set.
 	patch := client.MergeFromWithOptions(pool, client.MergeFromWithOptimisticLock{})
 	switch err := r.Client.Patch(ctx, updated, patch, client.FieldOwner(v1alpha1.FieldManager)); {
 	case status.IsStaleWrite(err):
