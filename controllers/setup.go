@@ -149,9 +149,8 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		{"aetheraddon", o.AetherAddonConcurrency, &aetheraddon.Reconciler{
 			Client: mgr.GetClient(), APIReader: mgr.GetAPIReader(), Recorder: recorder, WatchFilterValue: o.WatchFilterValue,
 			Renderer: renderer, Release: renderer.Release(),
-			// The delay before Aether is uninstalled from a Cluster that is no longer selected. It lets kubectl or a
-			// GitOps tool finish applying a whole directory of manifests, which may replace one AetherAddon with
-			// another.
+			// Delay the uninstall after an AetherAddon is deleted. This gives kubectl or a GitOps tool time to apply
+			// the remaining manifests, which may include a replacement AetherAddon.
 			HandoverTime: 10 * time.Second,
 		}},
 		{"aetherinstallation", o.AetherInstallationConcurrency, &aetherinstallation.Reconciler{

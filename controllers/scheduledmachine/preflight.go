@@ -199,7 +199,7 @@ func (r *Reconciler) checkOwner(ctx context.Context, s *statusBuilder, c childSo
 func (r *Reconciler) dryRun(ctx context.Context, o client.Object, validation string) error {
 	kind := o.GetObjectKind().GroupVersionKind().GroupKind()
 	if r.preflight.isBackingOff(kind) {
-		return fmt.Errorf("skipping the dry run because a recent dry run of this kind timed out: %w", context.DeadlineExceeded)
+		return fmt.Errorf("postponing validation because a recent dry-run request to create the same resource type timed out: %w", context.DeadlineExceeded)
 	}
 	ctx, cancel := context.WithTimeout(ctx, dryRunTimeout)
 	defer cancel()

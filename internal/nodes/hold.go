@@ -85,12 +85,12 @@ func (d *Declaration) holdCause() string {
 	message := conditions.GetMessage(d.Object, v1alpha1.NodeTaintedCondition)
 	switch conditions.GetReason(d.Object, v1alpha1.NodeTaintedCondition) {
 	case v1alpha1.NodeNotReadyReason:
-		return message + ". Check that the Pods it needs to become Ready, such as those of the CNI, tolerate the pending taint"
+		return message + ". Check that the Pods that the Node needs to become Ready, such as those of the CNI, tolerate the startup taint"
 	case v1alpha1.TaintsAppliedReason:
 		if d.Closing {
 			return "The Machine is shutting down, and its Node accepts no new Pods"
 		}
-		return "Check that the Machine's spec.taints does not list the pending taint with propagation Always"
+		return "Check that the Machine's spec.taints does not list the startup taint with propagation Always, which prevents its removal"
 	default:
 		return message
 	}

@@ -94,7 +94,7 @@ func (k *Keeper) addClosingTaint(ctx context.Context, d *Declaration, node *core
 	case err != nil:
 		return k.handleRequestError(ctx, d, err)
 	}
-	ctrl.LoggerFrom(ctx).Info("Added the closing taint to keep new Pods off the Node; the Machine will be deleted when the Node is idle", "Node", node.Name)
+	ctrl.LoggerFrom(ctx).Info("Tainted the Node to keep new Pods off it; the Machine will be deleted when the Node is idle", "Node", node.Name)
 	nodeWrites.WithLabelValues("added").Inc()
 	k.Recorder.Eventf(d.Object, corev1.EventTypeNormal, v1alpha1.NodeTaintsAppliedEvent, "Node %s: added %s:%s",
 		node.Name, v1alpha1.ClosingTaint, corev1.TaintEffectNoSchedule)

@@ -75,26 +75,26 @@ func (c Conflict) String() string {
 	switch c.Reason {
 	case ChangedByOther:
 		if c.appliedUnknown {
-			return fmt.Sprintf("%s is declared as %q but is %q on the Node, and the previous controller did not record the value that it applied", name, c.Declared, c.Present)
+			return fmt.Sprintf("Taint %s should have the value %q, but has %q on the Node. It is left unchanged because the previous controller did not record the value that it applied", name, c.Declared, c.Present)
 		}
-		return fmt.Sprintf("%s is declared as %q, was applied as %q and has been changed to %q by another user or controller",
+		return fmt.Sprintf("Taint %s should have the value %q, but another user or controller changed it from %q to %q",
 			name, c.Declared, c.Applied, c.Present)
 	case ChangedUndeclared:
 		if c.appliedUnknown {
-			return fmt.Sprintf("%s is no longer declared but stays on the Node as %q, because the previous controller did not record the value that it applied", name, c.Present)
+			return fmt.Sprintf("Taint %s is no longer declared but stays on the Node with the value %q, because the previous controller did not record the value that it applied", name, c.Present)
 		}
-		return fmt.Sprintf("%s is no longer declared, was applied as %q and has been changed to %q by another user or controller, so it stays on the Node",
+		return fmt.Sprintf("Taint %s is no longer declared, but stays on the Node because another user or controller changed its value from %q to %q",
 			name, c.Applied, c.Present)
 	case HeldByMachine:
-		return fmt.Sprintf("%s is declared as %q and is kept at %q by the Machine's own spec.taints",
+		return fmt.Sprintf("Taint %s should have the value %q, but the Machine's own spec.taints sets it to %q",
 			name, c.Declared, c.Present)
 	case ClaimedByMachine:
-		return fmt.Sprintf("%s is declared as %q, is not on the Node, and belongs to the Machine's own spec.taints (Node annotation %s)",
+		return fmt.Sprintf("Taint %s with the value %q cannot be added, because Cluster API manages it through the Machine's own spec.taints (Node annotation %s)",
 			name, c.Declared, MachineTaintsAnnotation)
 	case DeclaredTwice:
-		return fmt.Sprintf("%s is declared as %q by the ScheduledMachine, which takes precedence, and as %q by its Cluster's variable nodeTaints",
+		return fmt.Sprintf("Taint %s has the value %q in the ScheduledMachine but %q in the Cluster's nodeTaints variable, so the ScheduledMachine's value is used",
 			name, c.Present, c.Declared)
 	default:
-		return fmt.Sprintf("%s is declared as %q and was set to %q by another user or controller", name, c.Declared, c.Present)
+		return fmt.Sprintf("Taint %s should have the value %q, but another user or controller set it to %q", name, c.Declared, c.Present)
 	}
 }

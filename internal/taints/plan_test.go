@@ -328,11 +328,11 @@ func TestRefused(t *testing.T) {
 func TestConflictString(t *testing.T) {
 	g := NewWithT(t)
 	for reason, want := range map[ConflictReason]string{
-		HeldByOther:       `w:NoSchedule is declared as "d" and was set to "p" by another user or controller`,
-		ChangedByOther:    `w:NoSchedule is declared as "d", was applied as "a" and has been changed to "p" by another user or controller`,
-		ChangedUndeclared: `w:NoSchedule is no longer declared, was applied as "a" and has been changed to "p" by another user or controller, so it stays on the Node`,
-		HeldByMachine:     `w:NoSchedule is declared as "d" and is kept at "p" by the Machine's own spec.taints`,
-		ClaimedByMachine:  `w:NoSchedule is declared as "d", is not on the Node, and belongs to the Machine's own spec.taints (Node annotation cluster.x-k8s.io/taints-from-machine)`,
+		HeldByOther:       `Taint w:NoSchedule should have the value "d", but another user or controller set it to "p"`,
+		ChangedByOther:    `Taint w:NoSchedule should have the value "d", but another user or controller changed it from "a" to "p"`,
+		ChangedUndeclared: `Taint w:NoSchedule is no longer declared, but stays on the Node because another user or controller changed its value from "a" to "p"`,
+		HeldByMachine:     `Taint w:NoSchedule should have the value "d", but the Machine's own spec.taints sets it to "p"`,
+		ClaimedByMachine:  `Taint w:NoSchedule with the value "d" cannot be added, because Cluster API manages it through the Machine's own spec.taints (Node annotation cluster.x-k8s.io/taints-from-machine)`,
 	} {
 		c := Conflict{Key: "w", Effect: noSchedule, Declared: "d", Present: "p", Applied: "a", Reason: reason}
 		g.Expect(c.String()).To(Equal(want))

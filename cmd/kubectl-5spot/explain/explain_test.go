@@ -172,7 +172,7 @@ func TestNode(t *testing.T) {
 		{"has an admin's taint in the way, and those of others", Situation{ScheduledMachine: scheduled(), Machine: machine(joined),
 			Node: node("True", both, workload("web"), dedicated, other("team"), other("machine"), other("aether.io/agent-not-ready"), other("node.kubernetes.io/unschedulable"))},
 			Answer{"Node n has 1 of 2 declared taints.", []string{
-				`Conflict: workload:NoSchedule is declared as "batch", was applied as "batch" and has been changed to "web" by another user or controller. ` +
+				`Conflict: Taint workload:NoSchedule should have the value "batch", but another user or controller changed it from "batch" to "web". ` +
 					"In spec.nodeTaints, declare the Node's value or delete the entry. Alternatively, remove the taint from the Node: kubectl --kubeconfig $WORKLOAD taint node n workload:NoSchedule-",
 				"dedicated=ml:NoExecute is present, applied by 5-Spot.",
 				"team:NoSchedule is also present: another user or controller set it, and 5-Spot never changes it.",
@@ -208,8 +208,8 @@ func TestTaintsThatChange(t *testing.T) {
 		corev1.Taint{Key: "machine", Value: "x", Effect: "NoSchedule"})
 	declared := Declaration{In: "spec.nodeTaints", Taints: []v1alpha1.NodeTaint{{Key: "workload", Value: "new", Effect: "NoSchedule"}, {Key: "machine", Value: "y", Effect: "NoSchedule"}}}
 	g.Expect(Taints(n, declared)).To(Equal([]Taint{
-		{Text: `kept:NoSchedule is no longer declared, was applied as "1" and has been changed to "2" by another user or controller, so it stays on the Node.`},
-		{Text: `Conflict: machine:NoSchedule is declared as "y" and is kept at "x" by the Machine's own spec.taints. Remove the taint from spec.nodeTaints or from the Machine's spec.taints.`, Conflict: true},
+		{Text: `Taint kept:NoSchedule is no longer declared, but stays on the Node because another user or controller changed its value from "1" to "2".`},
+		{Text: `Conflict: Taint machine:NoSchedule should have the value "y", but the Machine's own spec.taints sets it to "x". Remove the taint from spec.nodeTaints or from the Machine's spec.taints.`, Conflict: true},
 		{Text: "workload=new:NoSchedule will replace the value that 5-Spot applied earlier, once the Node is Ready."},
 		{Text: "gone:NoSchedule is not in spec.nodeTaints: 5-Spot removes it once the Node is Ready, unless its Cluster declares it."},
 	}))

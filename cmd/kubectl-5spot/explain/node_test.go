@@ -44,7 +44,7 @@ func TestNodeReportsHold(t *testing.T) {
 		"not Ready": {Situation{ScheduledMachine: scheduled(tooLong), Node: node("False", "", pendingTaint)},
 			And(held, cause, ContainSubstring("The Node is not Ready."), Not(ContainSubstring("is not in spec.nodeTaints")))},
 		"conflict": {Situation{ScheduledMachine: scheduled(), Node: node("True", "", pendingTaint, conflicting)},
-			And(held, HavePrefix("Conflict: workload:NoSchedule"))},
+			And(held, HavePrefix("Conflict: Taint workload:NoSchedule"))},
 		"paused": {Situation{ScheduledMachine: scheduled(isPaused), Node: node("True", "", pendingTaint)},
 			And(held, ContainSubstring("keeps the holdUntilTainted taint, which blocks new Pods, while reconciliation is paused"))},
 		"in a pool":  {Situation{Pool: &Pool{}, Node: node("False", "", pendingTaint)}, held},

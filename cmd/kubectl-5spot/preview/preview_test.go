@@ -79,7 +79,7 @@ func TestSeeAddsClusterState(t *testing.T) {
 	}{
 		{"nothing", explain.Situation{}, []string{"Taints of each new Node\n  workload=batch:NoSchedule will be added by 5-Spot once the Node is Ready."}, "Not checked"},
 		{"a Node where an admin holds the taint", explain.Situation{Node: node},
-			[]string{"Taints of the existing Node node-1\n  Conflict: workload:NoSchedule is declared as \"batch\" and was set to \"web\" by another user or controller."}, "new Node"},
+			[]string{"Taints of the existing Node node-1\n  Conflict: Taint workload:NoSchedule should have the value \"batch\", but another user or controller set it to \"web\"."}, "new Node"},
 		{"a Machine of somebody else", explain.Situation{Machine: foreign}, []string{"Machine batch already exists and is not owned by this ScheduledMachine"}, "Not checked"},
 		{"a Node that cannot be read", explain.Situation{NodeProblem: errors.New("no answer")}, []string{"Not checked\n  Node : no answer"}, "existing Node"},
 	} {

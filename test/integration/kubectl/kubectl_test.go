@@ -116,7 +116,7 @@ var _ = Describe("A conflicting taint set by an administrator", func() {
 
 		By("previewing a manifest that declares the taint")
 		file := save(environment.ScheduledMachine(cluster, sm.Name, taints))
-		const conflict = `workload:NoSchedule is declared as "batch" and was set to "web" by another user or controller`
+		const conflict = `Taint workload:NoSchedule should have the value "batch", but another user or controller set it to "web"`
 		Expect(says("5spot", "preview", "-f", file)).To(And(
 			ContainSubstring("Taints of the existing Node batch-worker\n  Conflict: "+conflict),
 			ContainSubstring("dedicated=ml:NoExecute is present, applied by 5-Spot."),

@@ -142,10 +142,10 @@ var _ = Describe("A taint that another user changed", func() {
 		sm := createTainted([]string{"w=batch:NoSchedule"})
 		editTaints(sm, setTaint("w=admin:NoSchedule"))
 		Eventually(condition(sm, v1alpha1.NodeTaintedCondition)).Should(Equal("False/TaintOwnershipConflict"))
-		const changed = `w:NoSchedule is declared as "batch", was applied as "batch" and has been changed to "admin"`
+		const changed = `Taint w:NoSchedule should have the value "batch", but another user or controller changed it from "batch" to "admin"`
 		Expect(message(sm, v1alpha1.TaintOwnershipConflictCondition)(Default)).To(ContainSubstring(changed))
 		Eventually(events(sm, v1alpha1.TaintConflictEvent)).Should(HaveExactElements(ContainSubstring(changed)))
-		Expect(log).To(gbytes.Say("Warning: w:NoSchedule is declared as"))
+		Expect(log).To(gbytes.Say("Warning: Taint w:NoSchedule should have the value"))
 		expectations.Look(ctx, env.Client, sm)
 		Expect(writes(sm)).To(HaveLen(1))
 
@@ -158,7 +158,7 @@ var _ = Describe("A taint that another user changed", func() {
 		edit(sm, environment.Taints())
 		Eventually(ownedTaints(sm)).Should(BeEmpty())
 		Eventually(events(sm, v1alpha1.TaintConflictEvent)).Should(HaveExactElements(
-			ContainSubstring(changed), ContainSubstring(changed), ContainSubstring("so it stays on the Node")))
+			ContainSubstring(changed), ContainSubstring(changed), ContainSubstring("no longer declared, but stays on the Node")))
 		Expect(nodeTaints(sm)(Default)).To(Equal([]string{"w=admin:NoSchedule"}))
 	})
 
@@ -169,7 +169,7 @@ var _ = Describe("A taint that another user changed", func() {
 		}
 		declare(clusterv1.MachineTaint{Key: "w", Value: "machine", Effect: corev1.TaintEffectNoSchedule, Propagation: clusterv1.MachineTaintPropagationAlways})
 		Eventually(message(sm, v1alpha1.TaintOwnershipConflictCondition)).Should(ContainSubstring(
-			`w:NoSchedule is declared as "batch" and is kept at "machine" by the Machine's own spec.taints`))
+			`Taint w:NoSchedule should have the value "batch", but the Machine's own spec.taints sets it to "machine"`))
 		Eventually(ownedTaints(sm)).Should(Equal([]string{"d=1:NoSchedule"}))
 		written := len(writes(sm))
 		expectations.Look(ctx, env.Client, sm)
