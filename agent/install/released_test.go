@@ -28,11 +28,11 @@ import (
 // TestTheEntryOfARelease: our agent chains what its installer left on the node, and we leave
 // what its agent chains.
 func TestTheEntryOfARelease(t *testing.T) {
-	const hurts = "hurts those who upgrade, or roll back: the agent cannot put the plugin back into the CNI configuration"
+	const impact = "after an upgrade or a rollback, the agent could not restore the plugin in the CNI configuration"
 	n := newNode(t)
 	stored, err := os.ReadFile("../../hack/compatibility/released/stored/aether-cni-entry")
 	n.Expect(err).NotTo(HaveOccurred())
-	n.Expect(conflist.Chain([]byte(plain), stored)).To(BeEquivalentTo(chained), hurts)
+	n.Expect(conflist.Chain([]byte(plain), stored)).To(BeEquivalentTo(chained), impact)
 	n.Expect(Install(n.Options)).To(Succeed())
-	n.Expect(n.files()).To(HaveKeyWithValue(".aether-cni-entry", string(stored)), hurts)
+	n.Expect(n.files()).To(HaveKeyWithValue(".aether-cni-entry", string(stored)), impact)
 }

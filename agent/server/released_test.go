@@ -27,7 +27,7 @@ import (
 // TestTheRecordOfARelease: its agent's attachments are taken over, and written as it reads them.
 func TestTheRecordOfARelease(t *testing.T) {
 	const stored = "../../hack/compatibility/released/stored/attachments"
-	const hurts = "hurts those whose Pods run through an upgrade, or a rollback: their networks are not known"
+	const impact = "after an upgrade or a rollback, the agent would forget the attachments of running Pods"
 	g := NewWithT(t)
 	open := func(dir string) *store {
 		r, err := openStore(dir, logr.Discard())
@@ -48,8 +48,8 @@ func TestTheRecordOfARelease(t *testing.T) {
 	before, after := t.TempDir(), t.TempDir() // What is broken is removed.
 	g.Expect(os.CopyFS(before, os.DirFS(stored))).To(Succeed())
 	attachments := open(before).all()
-	g.Expect(attachments).To(HaveLen(1), hurts)
-	g.Expect(attachments[0].Pod.Name).To(Equal("web-0"), hurts)
+	g.Expect(attachments).To(HaveLen(1), impact)
+	g.Expect(attachments[0].Pod.Name).To(Equal("web-0"), impact)
 	g.Expect(open(after).put(attachments[0])).To(Succeed())
-	g.Expect(files(after)).To(Equal(files(stored)), hurts)
+	g.Expect(files(after)).To(Equal(files(stored)), impact)
 }

@@ -30,7 +30,7 @@ import (
 // TestSchedulesOfARelease: they turn on and off when they did, through a year.
 func TestSchedulesOfARelease(t *testing.T) {
 	const stored = "../../hack/compatibility/released/stored/"
-	const hurts = "hurts those who upgrade, or roll back: their Machines come and go at other times"
+	const impact = "after an upgrade or a rollback, Machines would start and stop at different times"
 	g := NewWithT(t)
 	read := func(file string, into any) {
 		data, err := os.ReadFile(stored + file)
@@ -51,8 +51,8 @@ func TestSchedulesOfARelease(t *testing.T) {
 			one.Schedule = sm.Spec.Schedule
 		}
 		plan, errs := NewPlan(Inputs{Own: one.Schedule}, root)
-		g.Expect(errs).To(BeEmpty(), hurts)
-		g.Expect(weeks(plan)).To(Equal(one.Weeks), hurts)
+		g.Expect(errs).To(BeEmpty(), impact)
+		g.Expect(weeks(plan)).To(Equal(one.Weeks), impact)
 	}
 }
 

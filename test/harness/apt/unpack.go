@@ -46,8 +46,11 @@ func Unpack(ctx context.Context, target string, get ...string) error {
 		return err
 	}
 	packages, err := filepath.Glob(filepath.Join(temp, "*.deb"))
-	if err != nil || len(packages) == 0 {
-		return fmt.Errorf("apt-get did not download any package: %w", err)
+	if err != nil {
+		return err
+	}
+	if len(packages) == 0 {
+		return fmt.Errorf("apt-get did not download any package into %s", temp)
 	}
 	unpacked := filepath.Join(temp, "unpacked")
 	for _, file := range packages {

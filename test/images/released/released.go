@@ -105,7 +105,7 @@ func Images(ctx context.Context, out io.Writer, sources string) (map[string]Imag
 		}
 		one.Image, err = tarball.ImageFromPath(one.File, &one.Tag)
 		if errors.Is(err, os.ErrNotExist) {
-			_, _ = fmt.Fprintf(out, "building %s (once, kept in %s)\n", one.Tag, kept)
+			_, _ = fmt.Fprintf(out, "building %s (first run only; cached in %s)\n", one.Tag, kept)
 			one.Image, err = build(ctx, spec, sources, one)
 		}
 		if err != nil {
