@@ -62,7 +62,8 @@ func applyStage(kind schema.GroupVersionKind) int {
 // applyAndPrune applies the desired objects that are missing or differ, deletes the ApplySet members that
 // are no longer desired, and updates the inventory.
 func (r *Reconciler) applyAndPrune(ctx context.Context, s *scope, live client.Client, inv *inventory, desired []*unstructured.Unstructured) (err error) {
-	// Until pruning is done, the ApplySet parent must cover both the old and the new objects.
+	// The ApplySet parent ConfigMap must list both the old and the new objects until pruning is done.
+	// Otherwise, a crash in between could leave old objects that are never pruned.
 	interim, final := parseParent(inv.parent), newParent()
 	interim.nodeRecordComplete = interim.nodeRecordComplete || !s.hadAgents(inv)
 	final.nodeRecordComplete = interim.nodeRecordComplete
@@ -95,7 +96,7 @@ func (r *Reconciler) applyAndPrune(ctx context.Context, s *scope, live client.Cl
 				final.digests[id] = inv.recordedDigest(id)
 			}
 		}
-		if stage == stageNamespace { // Write the parent as soon as its Namespace exists, before any other member.
+		if stage == stageNamespace { // Write the ApplySet parent ConfigMap as soon as its Namespace exists.
 			if err := inv.applyParent(ctx, live, interim); err != nil {
 				return err
 			}
@@ -127,7 +128,8 @@ func (r *Reconciler) applyObject(ctx context.Context, s *scope, live client.Clie
 	}
 	log := ctrl.LoggerFrom(ctx, "kind", applied.GetKind(), "object", client.ObjectKeyFromObject(applied))
 	untouched := previous != nil && inv.recordedDigest(id) == appliedDigest(previous)
-	// The canary is created after the spec has been applied, so its absence is not drift.
+	// The canary Deployment, which tests new agents, is created only after the agents are rolled out. Creating
+	// it must not be reported as restoring a deleted object.
 	appliedBefore := s.specWasApplied() && id != canaryID || inv.recordedDigest(id) == appliedDigest(applied)
 	if untouched || !appliedBefore {
 		log.Info("Applied an object to the workload cluster")

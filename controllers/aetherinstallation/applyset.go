@@ -52,9 +52,11 @@ const (
 	tooling = "5spot/v1"
 )
 
-// nodeRecordAnnotation marks an ApplySet parent whose list of Nodes with the CNI plugin has been
-// maintained since before the first agent ran. The main field manager owns it on purpose: a release
-// that does not maintain the list removes the annotation when it applies the parent.
+// nodeRecordAnnotation on the ApplySet parent ConfigMap means that its list of Nodes with the CNI plugin
+// is complete, because the list was started before the first agent ran.
+//
+// Older provider releases do not update that list. They use the same field manager that owns this
+// annotation, so after a rollback their server-side apply removes the annotation, as intended.
 const nodeRecordAnnotation = "5spot.finos.org/node-record-complete"
 
 // parentKey identifies the ApplySet parent. The data of this ConfigMap holds the digest of each member
@@ -77,8 +79,9 @@ func memberID(o client.Object) string {
 	return objectID(o.GetObjectKind().GroupVersionKind().GroupKind(), o)
 }
 
-// appliedDigest hashes an object's source hash and the set of fields that this controller owns.
-// The digest changes if another field manager changes or removes an owned field, but not if it adds fields.
+// appliedDigest returns a digest for detecting drift. It covers the hash of the object's manifest and the
+// set of fields that this controller owns. It changes if another field manager changes or removes one of
+// those fields, but not if it adds fields.
 func appliedDigest(o client.Object) string {
 	if cached, ok := o.(cachedObject); ok {
 		return cached.digest
@@ -105,13 +108,14 @@ func isAppliedEntry(entry metav1.ManagedFieldsEntry) bool {
 	return entry.Manager == v1alpha1.AetherFieldManager && entry.Operation == metav1.ManagedFieldsOperationApply && entry.Subresource == ""
 }
 
-// parentContent is the part of the ApplySet parent that the main field manager owns.
+// parentContent holds the fields of the ApplySet parent ConfigMap that are applied as AetherFieldManager.
+// The lists of CNI directories and of Nodes are applied separately.
 type parentContent struct {
 	kinds      sets.Set[string]
 	namespaces sets.Set[string]
-	// digests holds the appliedDigest of each member, by ID.
+	// digests maps each applied object's ID to the digest that is used to detect drift.
 	digests map[string]string
-	// nodeRecordComplete is true if the parent has nodeRecordAnnotation.
+	// nodeRecordComplete is true if the ConfigMap's list of Nodes with the CNI plugin is known to be complete.
 	nodeRecordComplete bool
 }
 
@@ -137,7 +141,7 @@ func splitList(list string) []string {
 	return slices.DeleteFunc(strings.Split(list, ","), func(s string) bool { return s == "" })
 }
 
-// addMember adds an object's kind and namespace to the parent.
+// addMember adds an object's kind and namespace to those that the ApplySet parent lists.
 func (p parentContent) addMember(o *unstructured.Unstructured) {
 	p.kinds.Insert(o.GroupVersionKind().GroupKind().String())
 	if namespace := o.GetNamespace(); namespace != "" && namespace != parentKey.Namespace {

@@ -32,8 +32,8 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// bypassedReportDelay is how long Ready agents may take to report all unattached Pods. An agent ignores
-// Pods younger than 30 seconds, because their network may still be being set up.
+// bypassedReportDelay is how long after becoming Ready the agents may take to report all Pods that run
+// without Aether. Agents ignore Pods younger than 30 seconds, whose network setup may not have finished.
 const bypassedReportDelay = time.Minute
 
 // bypassedReport is the result of the last check for Pods that run without Aether.
@@ -43,8 +43,9 @@ type bypassedReport struct {
 	checkedAt time.Time
 }
 
-// nextCheck returns when to check again, given the time at which the agents became Ready. scheduled is
-// false once the agents have had time to report and found nothing, so a healthy cluster is not polled.
+// nextCheck returns when to check again for Pods that run without Aether. readySince is when the agents
+// became Ready. scheduled is false once the agents have had time to report such Pods and have found none,
+// so that a healthy cluster is not polled.
 func (b bypassedReport) nextCheck(readySince time.Time) (at time.Time, scheduled bool) {
 	if b.checkedAt.IsZero() {
 		return time.Time{}, true
@@ -62,7 +63,7 @@ func (r *Reconciler) checkBypassedPods(ctx context.Context, s *scope) string {
 	if ready := conditions.Get(s.original, v1alpha1.AgentsReadyCondition); ready != nil && ready.Status == metav1.ConditionTrue {
 		readySince = ready.LastTransitionTime.Time
 		if report.checkedAt.IsZero() {
-			report.message = ready.Message // Keep the previous manager's result until a check succeeds.
+			report.message = ready.Message // After a restart, keep the stored message until a check succeeds.
 		}
 	}
 	if at, scheduled := report.nextCheck(readySince); scheduled && !at.After(now) {
@@ -88,8 +89,9 @@ func (r *Reconciler) checkBypassedPods(ctx context.Context, s *scope) string {
 	return report.message
 }
 
-// bypassedMessage sums the latest PodsBypassed Event of each Node. Agents repeat the Event while such
-// Pods exist, so an Event that was not repeated in time is ignored.
+// bypassedMessage returns a message that counts the Pods running without Aether, based on each Node's
+// latest PodsBypassed Event. Old Events are ignored, because an agent repeats the Event while such Pods
+// exist.
 func bypassedMessage(events []corev1.Event, now time.Time) string {
 	const maxAge = agent.EventRepeatInterval + time.Minute
 	latest := map[string]corev1.Event{}

@@ -35,17 +35,19 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 )
 
-// A Ready agent may still reject every Pod, so each agent version is tested with a canary Pod before the
-// rollout moves on. The guard's Pods cannot serve as this test: the CNI plugin lets them start without
-// the agent, and they may run on Nodes that have no agent.
+// An agent can be Ready and still fail the network setup of every Pod. Each agent version is therefore
+// tested by starting one Pod, the canary, before the rollout moves to the next Cluster. The guard's Pods
+// cannot serve as this test: the CNI plugin lets them start without the agent, and they may run on Nodes
+// that have no agent.
 
 const (
-	// agentsAnnotation holds the source hash of an agent DaemonSet. On the canary's Pod template, it
-	// names the version under test. On the guard's, it records the last version that passed. Changing
-	// it restarts the guard, whose readiness then shows that new Pods have a working network.
+	// agentsAnnotation identifies an agent version by the hash of its DaemonSet manifest. On the Pod template
+	// of the canary (a test Pod), it is the version being tested. On the guard's Pod template, it is the last
+	// version that passed the test. Updating it restarts the guard's Pods, whose readiness then shows that new
+	// Pods have a working network.
 	agentsAnnotation = "5spot.finos.org/agents"
 
-	// maxCanaryNodes limits the number of Nodes in the canary's node affinity.
+	// maxCanaryNodes limits how many Nodes are listed in the node affinity of the Pod that tests new agents.
 	maxCanaryNodes = 20
 )
 
@@ -68,8 +70,8 @@ func withAgentsAnnotation(deployment *unstructured.Unstructured, agentsHash stri
 	return deployment, unstructured.SetNestedStringMap(deployment.Object, values, "spec", "template", "metadata", "annotations")
 }
 
-// verifiedAgents returns agentsHash if the canary for that agent version is running. Otherwise it
-// returns the hash of the last version that passed the test, or "" if none has.
+// verifiedAgents returns the hash of the latest agent version that is known to let Pods start, or "" if
+// there is none. The version agentsHash qualifies as soon as its canary (test) Pod is running.
 func (inv *inventory) verifiedAgents(agentsHash string) string {
 	if canary := inv.canary(); canary != nil && annotatedAgents(canary) == agentsHash && deploymentProblem(canary) == "" {
 		return agentsHash
@@ -77,8 +79,9 @@ func (inv *inventory) verifiedAgents(agentsHash string) string {
 	return annotatedAgents(inv.guard())
 }
 
-// canRunCanary reports whether the given agent version is rolled out far enough to be tested.
-// An existing canary stays if the agents become unready, because the canary may be what crashes them.
+// canRunCanary reports whether the given agent version is rolled out far enough to test it by starting a
+// canary Pod. It stays true if the agents become unready during the test, because setting up the canary's
+// network may be what crashes them, and deleting the canary would hide that failure.
 func (inv *inventory) canRunCanary(agentsHash string) bool {
 	ds := inv.agents()
 	if ds == nil || sourceHash(ds) != agentsHash || ds.Status.DesiredNumberScheduled == 0 {
@@ -110,9 +113,10 @@ func selectCanaryNodes(agents []corev1.Pod) []string {
 	return slices.Clone(names[:min(len(names), maxCanaryNodes)])
 }
 
-// newCanary returns a Deployment that runs one Pod on one of the given Nodes, or next to any agent if
-// no Nodes are given. It copies the guard's Pod template, whose image, pull secrets and patches already
-// suit the cluster. For the few seconds that it runs, the Pod is one more guard replica.
+// newCanary returns a single-Pod Deployment that tests whether the agents let new Pods start. The Pod runs
+// on one of the given Nodes, or on any Node with an agent if none are given. It uses the guard's Pod
+// template, whose image, pull secrets and patches already suit the cluster, so it briefly acts as an extra
+// guard replica.
 func newCanary(guard *unstructured.Unstructured, agentsHash string, nodes []string) (*unstructured.Unstructured, error) {
 	canary, err := withAgentsAnnotation(guard.DeepCopy(), agentsHash)
 	if err != nil {
@@ -128,7 +132,8 @@ func newCanary(guard *unstructured.Unstructured, agentsHash string, nodes []stri
 	for _, field := range []string{"hostNetwork", "topologySpreadConstraints"} {
 		unstructured.RemoveNestedField(canary.Object, podSpecPath(field)...)
 	}
-	// The test has passed as soon as the containers start. Host ports would conflict with the guard's.
+	// Remove the probes, because a started container already proves that the Pod's network was set up. Remove
+	// the ports, because host ports would conflict with those of the guard's Pods.
 	for _, container := range templateContainers(canary) {
 		for _, field := range []string{"startupProbe", "readinessProbe", "livenessProbe", "ports"} {
 			delete(container, field)
@@ -150,16 +155,16 @@ func newCanary(guard *unstructured.Unstructured, agentsHash string, nodes []stri
 	)
 }
 
-// pluginFailure matches a diagnosis that quotes an error of Aether's CNI plugin, as libcni words it.
-// The submatches are the Node and the plugin's error.
+// pluginFailure matches a Pod failure message that contains an error from Aether's CNI plugin, in libcni's
+// format. The submatches are the Node name and the plugin's error.
 var pluginFailure = regexp.MustCompile(`(?s)^([^\s:]+).*?plugin type="` + agent.PluginType + `".*? failed \(add\): (.*)`)
 
 // generatedID matches container IDs, network namespace IDs and temporary file suffixes in an agent's error.
 // They differ on every attempt, and each new message would cause a status write and an Event.
 var generatedID = regexp.MustCompile(`[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{12,}`)
 
-// canaryCondition returns the reason and message of AgentsReady while the canary Pod has not started.
-// cause is the diagnosis of that Pod.
+// canaryCondition returns the reason and message of the AgentsReady condition while the Pod that tests new
+// agents has not started. cause explains why that Pod has not started.
 func canaryCondition(cause string) (reason, message string) {
 	if match := pluginFailure.FindStringSubmatch(cause); match != nil {
 		quoted := generatedID.ReplaceAllString(strings.TrimSuffix(match[2], "."), "<id>")

@@ -34,8 +34,9 @@ const (
 	// cniDirsKey is the key in the ApplySet parent that lists all CNI directories that agents have ever
 	// used. Any manager that later uninstalls Aether must clean all of them.
 	cniDirsKey = "folders"
-	// cniDirsManager owns cniDirsKey. A separate field manager keeps an earlier release from removing
-	// the key after a rollback.
+	// cniDirsManager is the field manager for the list of CNI directories. With the usual field manager, an
+	// older provider release that does not know the list would delete it by server-side apply after a
+	// rollback.
 	cniDirsManager = v1alpha1.AetherFieldManager + "-folders"
 )
 
@@ -78,11 +79,12 @@ func (inv *inventory) recordedCNIDirs() []agent.Folders {
 	return recorded
 }
 
-// cniDirsToClean returns the previously used CNI directories that the next agents should clean.
+// cniDirsToClean returns the previously used CNI directories from which the next agents should remove
+// Aether's files.
 //
-// An old agent restores the files in its directories, and it runs until its replacement is Ready.
-// Its directories are therefore cleaned by a second update, once all agents use the new ones.
-// An uninstall cleans all directories at once.
+// During a rolling update, the old agent is still running and would restore the removed files. The old
+// directories are therefore cleaned by a second update, once all agents use the new directories. An
+// uninstall cleans all directories at once.
 func (inv *inventory) cniDirsToClean(rendered []*unstructured.Unstructured, uninstalling bool) []agent.Folders {
 	next := aether.CNIDirs(findAgents(rendered))
 	previous := slices.DeleteFunc(inv.usedCNIDirs(rendered), func(dirs agent.Folders) bool { return dirs == next })

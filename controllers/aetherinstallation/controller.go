@@ -91,7 +91,7 @@ type clusterState struct {
 	drift    driftBackoff
 	nodes    nodeSummary
 	bypassed bypassedReport
-	// diagnoses holds the latest diagnosis of each unready workload, by workload name.
+	// diagnoses holds the last known reason why each DaemonSet or Deployment is not Ready, by name.
 	diagnoses map[string]diagnosis
 }
 

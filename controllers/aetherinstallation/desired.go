@@ -50,7 +50,7 @@ func (s *scope) desiredObjects(inv *inventory, rendered []*unstructured.Unstruct
 	}
 
 	if guard < 0 || asTyped[appsv1.Deployment](desired[guard]) == nil {
-		return desired, nil // A patch removed or broke the guard, which the conditions will report.
+		return desired, nil // A user's patch removed or broke the guard Deployment. The status will report it.
 	}
 	agentsHash := sourceHash(desired[agents])
 	verifiedHash := inv.verifiedAgents(agentsHash)
@@ -76,8 +76,8 @@ func findAgents(objects []*unstructured.Unstructured) *appsv1.DaemonSet {
 	return asTyped[appsv1.DaemonSet](objects[indexOf(objects, agentsID)])
 }
 
-// extendSourceHash appends a suffix to an object's source hash, so that the object is applied again
-// whenever the suffix changes.
+// extendSourceHash appends a suffix to the annotation that holds the hash of an object's manifest, so that
+// the object is applied again whenever the suffix changes.
 func extendSourceHash(o *unstructured.Unstructured, suffix string) {
 	annotations.AddAnnotations(o, map[string]string{v1alpha1.SourceHashAnnotation: sourceHash(o) + "-" + suffix})
 }

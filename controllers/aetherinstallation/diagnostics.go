@@ -47,7 +47,8 @@ const (
 	minDiagnosisInterval = 10 * time.Second
 	maxDiagnosisInterval = 5 * time.Minute
 
-	// maxDiagnosedPods limits how many unready Pods are examined. In a large cluster, they share a cause.
+	// maxDiagnosedPods limits how many unready Pods are examined. If more are unready, they probably share a
+	// cause.
 	maxDiagnosedPods = 100
 
 	// failedCreate is the reason of the Event that a workload controller emits if it cannot create a Pod.
@@ -65,8 +66,9 @@ type diagnosis struct {
 	interval        time.Duration
 }
 
-// diagnose returns why a workload's Pods are not Ready, or how to find out. It queries the workload
-// cluster with backoff, and requeues for the next query.
+// diagnose returns why a workload's Pods are not Ready. If the cause is unknown, it returns a kubectl
+// command for investigating. It queries the workload cluster with backoff, and requeues for the next
+// query.
 func (r *Reconciler) diagnose(ctx context.Context, s *scope, workload client.Object) string {
 	now, name, version := time.Now(), workload.GetName(), workload.GetResourceVersion()
 	last, ok := s.state.diagnoses[name]

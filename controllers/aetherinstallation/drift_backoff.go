@@ -32,8 +32,8 @@ import (
 const (
 	// minDriftDelay is the minimum time between two drift corrections in a workload cluster.
 	minDriftDelay = time.Second
-	// maxDriftDelay caps the backoff for one object. It is long because every cycle of drift and
-	// correction restarts the agents twice.
+	// maxDriftDelay caps the backoff between drift corrections of one object. It is long because each change
+	// to the DaemonSet restarts the agents, and so does each correction.
 	maxDriftDelay = time.Hour
 	// backoffReset is how long an object must stay free of drift for its backoff to be reset.
 	backoffReset = 24 * time.Hour
@@ -55,7 +55,7 @@ type driftBackoff struct {
 type driftHistory struct {
 	displayName string
 	drift       drift
-	// desiredHash is the source hash of the desired object.
+	// desiredHash is the hash of the object's desired manifest.
 	desiredHash string
 	// driftedDigest is the object's appliedDigest after the other field manager's change.
 	driftedDigest string

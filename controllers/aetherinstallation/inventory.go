@@ -68,9 +68,10 @@ type inventory struct {
 	observedAt time.Time
 	// parent is the ApplySet parent, or nil if it does not exist.
 	parent *corev1.ConfigMap
-	// members holds the ApplySet members by ID. Only DaemonSets and Deployments have more than metadata.
+	// members holds the applied objects by ID. For kinds other than DaemonSet and Deployment, only metadata is
+	// read.
 	members map[string]client.Object
-	// deferred holds the IDs of drifted members whose correction is backing off.
+	// deferred holds the IDs of objects that have drifted but are not corrected until their backoff expires.
 	deferred sets.Set[string]
 }
 
@@ -189,7 +190,7 @@ func (inv *inventory) guard() *appsv1.Deployment {
 	return asTyped[appsv1.Deployment](inv.members[guardID])
 }
 
-// canary returns the canary Deployment, or nil if it does not exist.
+// canary returns the temporary Deployment that tests new agents, or nil if it does not exist.
 func (inv *inventory) canary() *appsv1.Deployment {
 	return asTyped[appsv1.Deployment](inv.members[canaryID])
 }

@@ -34,17 +34,19 @@ import (
 )
 
 const (
-	// installedNodesKey is the key in the ApplySet parent that lists the UIDs of the Nodes on which the
-	// installer has started. The list outlives the agent Pods, which a taint can evict.
+	// installedNodesKey is the key in the ApplySet parent ConfigMap that lists the UIDs of the Nodes on which
+	// the CNI plugin's installer has started. The list is stored because the plugin stays on a Node even after
+	// the agent Pod has been evicted.
 	installedNodesKey = "nodes"
-	// installedNodesManager owns installedNodesKey. A separate field manager keeps an earlier release
-	// from removing the key after a rollback.
+	// installedNodesManager is the field manager for the list of Nodes with the CNI plugin. With the usual
+	// field manager, an older provider release would delete the list by server-side apply after a rollback.
 	installedNodesManager = v1alpha1.AetherFieldManager + "-nodes"
 
-	// nodeRecheckInterval is the polling interval while a problem depends on Nodes, which are not watched.
+	// nodeRecheckInterval is how often Nodes are listed while some have lost, or would lose, their agent.
+	// Polling is needed because this controller does not watch Nodes.
 	nodeRecheckInterval = 30 * time.Second
-	// snapshotNodesPerSecond limits the rate of snapshots by cluster size. For example, a cluster of
-	// 1000 Nodes is listed at most every 20 seconds, unless the controller is about to write to it.
+	// snapshotNodesPerSecond limits how often a cluster's Nodes and agent Pods are listed. For example, a
+	// cluster of 1000 Nodes is listed at most every 20 seconds, unless the controller is about to write to it.
 	snapshotNodesPerSecond = 50
 )
 
@@ -64,13 +66,15 @@ type nodeSummary struct {
 	takenAt, notBefore time.Time
 	// lostAgent names the Nodes that have the CNI plugin but can no longer run an agent.
 	lostAgent []string
-	// canaryNodes can run the canary for the agent DaemonSet whose source hash is canaryHash.
+	// canaryNodes are the Nodes on which a test Pod can verify the agents. canaryHash identifies the version
+	// of the agent DaemonSet for which they were selected.
 	canaryNodes []string
 	canaryHash  string
 }
 
-// refreshNodesIfDue takes a snapshot if the DaemonSet has changed since the last one. The DaemonSet's
-// status changes whenever a Node gains or loses an agent, so Nodes and Pods need no watches of their own.
+// refreshNodesIfDue lists the Nodes and agent Pods again if the agent DaemonSet has changed. The
+// DaemonSet's status changes whenever a Node gains or loses an agent, so Nodes and Pods need no watches of
+// their own.
 func (r *Reconciler) refreshNodesIfDue(ctx context.Context, s *scope, inv *inventory, healthy bool) error {
 	if !s.deleting {
 		last, ds := s.state.nodes, inv.members[agentsID]
@@ -90,8 +94,8 @@ func (r *Reconciler) refreshNodesIfDue(ctx context.Context, s *scope, inv *inven
 	return r.Clusters.Do(ctx, s.key, func(live client.Client) error { return s.refreshNodes(ctx, live, inv) })
 }
 
-// refreshNodes takes a snapshot and updates the summary. It does nothing if this reconcile already has
-// a snapshot for the same version of the DaemonSet.
+// refreshNodes lists the Nodes and agent Pods, and updates the cluster's nodeSummary. It does nothing if
+// this reconcile has already listed them for the same version of the agent DaemonSet.
 func (s *scope) refreshNodes(ctx context.Context, live client.Client, inv *inventory) (err error) {
 	ds, summary := inv.agents(), &s.state.nodes
 	if ds == nil && !s.deleting || ds != nil && s.snapshot != nil && ds.ResourceVersion == summary.resourceVersion {
@@ -130,7 +134,8 @@ func takeSnapshot(ctx context.Context, live client.Client) (*nodeSnapshot, error
 			snapshot.nodes = append(snapshot.nodes, node)
 		}
 	}
-	// Read the record from the API server: updating a stale cached copy could drop Nodes from it.
+	// Read the list of Nodes with the CNI plugin from the API server. Updating a stale cached copy could drop
+	// Nodes from the list.
 	stored, err := getParent(ctx, live)
 	if err != nil {
 		return nil, err

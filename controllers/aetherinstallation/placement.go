@@ -59,9 +59,9 @@ func nodesLosingAgent(next *appsv1.DaemonSet, nodes []corev1.Node, agents []core
 	return names
 }
 
-// withUninstallPlacement returns a copy of the uninstall DaemonSet that reaches every Node that may have
-// the CNI plugin. The copy tolerates all taints. It also targets, by name, the Nodes that are known to
-// have the plugin and that its selectors exclude.
+// withUninstallPlacement returns a copy of the uninstall DaemonSet that tolerates all taints, so that no
+// taint prevents the removal of the CNI plugin. If a Node is known to have the plugin but no longer
+// matches the DaemonSet's selectors, it is added to the node affinity by name.
 func withUninstallPlacement(ds *unstructured.Unstructured, snapshot *nodeSnapshot) (*unstructured.Unstructured, error) {
 	ds = ds.DeepCopy()
 	if err := tolerateAllTaints(ds); err != nil {

@@ -47,10 +47,10 @@ const (
 	// conflictRetryDelay is the delay before retrying after a write conflict in a workload cluster.
 	conflictRetryDelay = 50 * time.Millisecond
 
-	// skipUninstallHint is the last resort that messages offer for an uninstall that cannot finish.
+	// skipUninstallHint tells users how to give up on an uninstall that cannot finish.
 	skipUninstallHint = "If the uninstall cannot finish, delete the Cluster or set spec.deletionPolicy to Orphan"
-	// fixSpecHint suggests fixing the spec first, because orphaning a broken installation leaves Nodes
-	// that cannot start Pods.
+	// fixSpecHint is the advice for a failing uninstall. It suggests fixing the spec before resorting to
+	// deletionPolicy Orphan, which can leave Nodes with a broken agent and unable to start Pods.
 	fixSpecHint = "If the spec is the cause, fix it in this AetherInstallation. " + skipUninstallHint
 )
 

@@ -65,7 +65,7 @@ func (s *scope) reportIncompleteSync(result syncResult) statusAction {
 // It checks the watch cache first, and reads the objects from the API server only if they seem to differ.
 func (r *Reconciler) syncObjects(ctx context.Context, s *scope, rendered []*unstructured.Unstructured) (result syncResult, err error) {
 	healthy := r.Clusters.GetHealthCheckingState(ctx, s.key).ConsecutiveFailures == 0
-	if s.deleting { // Every uninstall reconcile needs a fresh Node snapshot.
+	if s.deleting { // An uninstall lists the Nodes on every reconcile, so cached data is not enough.
 		if !healthy {
 			return syncResult{}, errUnreachable
 		}
@@ -104,7 +104,8 @@ func (r *Reconciler) syncObjects(ctx context.Context, s *scope, rendered []*unst
 
 // syncLive applies the desired objects unless that would be unsafe. The inventory must be up to date.
 func (r *Reconciler) syncLive(ctx context.Context, s *scope, live client.Client, inv *inventory, rendered []*unstructured.Unstructured) (syncResult, error) {
-	// Record where the installer has run before an update replaces the Pods that show it.
+	// Save which Nodes have the CNI plugin now. That is derived from the status of the agent Pods, which the
+	// update below may replace.
 	if err := s.refreshNodes(ctx, live, inv); err != nil {
 		return syncResult{}, err
 	}

@@ -128,9 +128,9 @@ func (r *Reconciler) uninstallFromNodes(ctx context.Context, s *scope) (statusAc
 
 // nodesAwaitingUninstall returns the Nodes that the uninstall must still wait for.
 //
-// It waits without limit for Nodes that have the CNI plugin. If the record of those Nodes is incomplete,
-// every Node that the rendered DaemonSet targets is assumed to have it. For any other Node, it waits only
-// until the uninstall Pod fails to start or unrecordedNodeTimeout expires.
+// The uninstall waits indefinitely for Nodes that have the CNI plugin. If the stored list of those Nodes
+// is incomplete, every Node that the rendered DaemonSet targets is assumed to have the plugin. For any
+// other Node, the wait ends when its uninstall Pod fails to start or unrecordedNodeTimeout expires.
 func nodesAwaitingUninstall(inv *inventory, rendered *appsv1.DaemonSet, snapshot *nodeSnapshot) []string {
 	ds, recordComplete := inv.agents(), parseParent(inv.parent).nodeRecordComplete
 	timedOut := inv.observedAt.Sub(lastApplied(ds)) >= unrecordedNodeTimeout
@@ -147,13 +147,14 @@ func nodesAwaitingUninstall(inv *inventory, rendered *appsv1.DaemonSet, snapshot
 	return pending
 }
 
-// withSafeUninstallRollout limits the damage if the uninstall Pods cannot start, which is likely when
-// users uninstall after a failed update. Uninstall Pods replace the agents without overlap, and a Node
-// that has neither cannot start Pods.
+// withSafeUninstallRollout limits the damage if the uninstall Pods cannot start, which is likely after a
+// failed update. Each agent is stopped before its uninstall Pod starts, so a failing uninstall Pod leaves
+// its Node unable to start Pods.
 //
-// Unless the image already runs on all Nodes, the returned DaemonSet updates 10% of the Nodes at a time.
-// If the image was tried and no Ready agent uses it, the image of a Ready agent is used instead.
-// Neither change affects the source hash, so the DaemonSet is not reapplied as the uninstall progresses.
+// Unless the desired image already runs on all Nodes, the returned DaemonSet updates 10% of the Nodes at a
+// time. If that image was deployed before (imageTried) but no Ready agent runs it, the image of a Ready
+// agent is used instead. Neither change affects the manifest hash, so the DaemonSet is not reapplied as
+// the uninstall progresses.
 func withSafeUninstallRollout(ds *unstructured.Unstructured, current *appsv1.DaemonSet, snapshot *nodeSnapshot, imageTried bool) (*unstructured.Unstructured, error) {
 	next := asTyped[appsv1.DaemonSet](ds)
 	desiredImage := agentImage(&next.Spec.Template.Spec)
@@ -172,7 +173,8 @@ func withSafeUninstallRollout(ds *unstructured.Unstructured, current *appsv1.Dae
 			container["image"] = workingImage
 		}
 	}
-	// Nodes without a Ready agent count against maxUnavailable. Add them so that they do not block the others.
+	// Nodes without a Ready agent count against maxUnavailable. Raise it by their number, so that they do not
+	// block the uninstall on healthy Nodes.
 	st := current.Status
 	maxUnavailable := st.DesiredNumberScheduled - st.NumberAvailable + max(st.DesiredNumberScheduled/10, 1)
 	for i := range snapshot.nodes {
@@ -208,7 +210,8 @@ func leftoverFiles(pods []corev1.Pod) []string {
 
 // hadAgents reports whether the agent DaemonSet may ever have existed. If it has not, the Nodes need no cleanup.
 func (s *scope) hadAgents(inv *inventory) bool {
-	// Only the Namespace is created before the parent, so more members without a parent mean that it was deleted.
+	// Only the Namespace is created before the ApplySet parent ConfigMap. If other objects exist without that
+	// ConfigMap, the ConfigMap must have been deleted.
 	parentDeleted := inv.parent == nil && len(inv.members) > 1
 	return inv.members[agentsID] != nil || inv.recordedDigest(agentsID) != "" || parentDeleted || s.installation.Status.ReadyGeneration > 0
 }

@@ -75,7 +75,8 @@ func (r *Reconciler) ensureWatches(ctx context.Context, cluster client.ObjectKey
 		return nil
 	}
 	state.stopWatches()
-	// A source gets the controller's context, so the watches outlive this reconcile and stop with the controller.
+	// Start the watches inside a source.Func to get the controller's context. They then outlive this reconcile
+	// and stop with the controller.
 	return r.controller.Watch(source.Func(func(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
 		started, err := watchcache.Start(ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx, "Cluster", cluster)), config, watchcache.Options{
 			Resources: watchedResources,
@@ -105,7 +106,7 @@ func (c *clusterState) stopWatches() {
 // cachedObject is an object whose managedFields were emptied to save memory.
 type cachedObject struct {
 	client.Object
-	// digest is the appliedDigest of the complete object.
+	// digest is used to detect drift. It was computed before the managedFields were emptied.
 	digest string
 }
 

@@ -83,9 +83,10 @@ func enoughAgentsReady(ds *appsv1.DaemonSet, now time.Time) (enough bool, remain
 	return remaining == 0, remaining
 }
 
-// fewNodesMissing reports whether at most one Node or 10% of the Nodes, and no more than half, lack a
-// Ready, up-to-date agent. Such Nodes are probably down or full. A broken update affects more, because
-// Kubernetes then keeps the old agent on most Nodes.
+// fewNodesMissing reports whether only a few Nodes lack a Ready, up-to-date agent. The limit is one Node
+// or 10% of the Nodes, whichever is larger, but never more than half. Such Nodes are probably down or
+// full. A broken agent version exceeds the limit, because its rolling update stalls and leaves most Nodes
+// outdated.
 func fewNodesMissing(ds *appsv1.DaemonSet) bool {
 	st := ds.Status
 	missing := st.DesiredNumberScheduled - min(st.UpdatedNumberScheduled, st.NumberAvailable)
@@ -102,14 +103,16 @@ func (r *Reconciler) reportWorkloads(ctx context.Context, s *scope, inv *invento
 		s.setCondition(v1alpha1.AgentsReadyCondition, metav1.ConditionFalse, v1alpha1.NotInstalledReason, "DaemonSet "+agent.Name+" does not exist")
 		return
 	}
-	if ds.Status.ObservedGeneration > 0 { // Until then, the DaemonSet controller has not counted the Nodes.
+	if ds.Status.ObservedGeneration > 0 { // The counts are valid only once the DaemonSet controller has set the status.
 		s.installation.Status.Agents = v1alpha1.AgentCount{Desired: &ds.Status.DesiredNumberScheduled, Ready: &ds.Status.NumberReady}
 	}
 	enough, remaining := enoughAgentsReady(ds, inv.observedAt)
 	s.requeueAfter(remaining)
-	// Without Nodes there is no agent to test. The canary runs when the first Node joins.
+	// The agents count as verified once a test Pod has started with this agent version. In a cluster without
+	// Nodes, that test is postponed until the first Node joins.
 	verified := annotatedAgents(inv.guard()) == sourceHash(ds) || ds.Status.DesiredNumberScheduled == 0
-	// An uninstall needs neither the guard nor the canary.
+	// During an uninstall, wait only for the DaemonSet, because the guard is deleted and the agents are not
+	// tested.
 	s.rolloutDone = enough && (s.deleting || guardReady && verified)
 
 	awaitingCanary := !verified && s.currentRelease && !s.deleting && inv.guard() != nil

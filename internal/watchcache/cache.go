@@ -127,7 +127,8 @@ func (c *Cache) run(ctx context.Context, resource *Resource) {
 		if err == nil {
 			backoff = initialBackoff
 			for lines := bufio.NewReaderSize(stream, 512); err == nil; err = c.handleNextEvent(resource, lines) {
-				// Block here, not in handleNextEvent, which would double the stack of every idle goroutine.
+				// Wait for data here to save memory. Waiting inside handleNextEvent would double the stack size of every
+				// idle watch goroutine.
 				_, _ = lines.Peek(1)
 			}
 			_ = stream.Close()
