@@ -27,8 +27,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
 )
 
-// parseAttachment reads the attachment from the CNI environment variables and standard input. It
-// ignores all keys in CNI_ARGS except those that identify the Pod.
+// parseAttachment reads the Pod, interface and network of a CNI call from its environment variables and
+// standard input. It ignores all keys in CNI_ARGS except those that identify the Pod.
 func parseAttachment(args *skel.CmdArgs) (socket.Attachment, error) {
 	var conf struct {
 		Name string `json:"name"`

@@ -43,8 +43,8 @@ func Funcs(path string) skel.CNIFuncs {
 
 type plugin struct{ socket string }
 
-// add implements CNI ADD. It fails if the agent is unreachable or rejects the Pod, unless the Pod is
-// exempt.
+// add implements CNI ADD. It fails if the agent is unreachable or rejects the Pod. Aether's own Pods may
+// start despite such a failure; see isExempt.
 func (p plugin) add(args *skel.CmdArgs) error {
 	conf, err := parseChainedConfig(args)
 	if err != nil {
@@ -72,8 +72,9 @@ func parseChainedConfig(args *skel.CmdArgs) (*types.PluginConf, error) {
 	return conf, nil
 }
 
-// check implements CNI CHECK. It fails if the agent is unreachable, as the specification requires for
-// a daemon that the network depends on. Exempt Pods do not need the agent and may be unknown to it.
+// check implements CNI CHECK. It fails if the agent is unreachable, as the CNI specification requires.
+// Aether's own Pods may have started without the agent, so they pass even if the agent is unreachable or
+// does not know them.
 func (p plugin) check(args *skel.CmdArgs) error {
 	a, err := p.callAgent(socket.Check, args)
 	if isExempt(a) && (errors.Is(err, socket.ErrNoAnswer) || isUnknownContainer(err)) {
@@ -119,7 +120,7 @@ func (p plugin) gc(args *skel.CmdArgs) error {
 // Aether's own Pods could not start. The startup taint and ADD already hold back new Pods.
 func status(*skel.CmdArgs) error { return nil }
 
-// callAgent sends a command for one attachment to the agent.
+// callAgent forwards a CNI command for one Pod network interface to the agent.
 func (p plugin) callAgent(command string, args *skel.CmdArgs) (socket.Attachment, error) {
 	a, err := parseAttachment(args)
 	if err != nil {
@@ -128,8 +129,9 @@ func (p plugin) callAgent(command string, args *skel.CmdArgs) (socket.Attachment
 	return a, socket.Call(context.Background(), p.socket, socket.Request{Command: command, Attachment: a})
 }
 
-// isExempt reports whether a Pod may start without being attached. Aether's own Pods may, because one of
-// them may be needed to recover the agent. The canary may not, because its start must prove that the agent works.
+// isExempt reports whether a Pod may start even if the agent is unreachable or rejects it. This applies to
+// the Pods in Aether's namespace, which may be needed to recover the agent. The exception is the
+// aether-canary Pod, which a rollout starts to test that the agent works.
 func isExempt(a socket.Attachment) bool {
 	return a.Pod.Namespace == agent.Namespace && !strings.HasPrefix(a.Pod.Name, agent.CanaryName+"-")
 }
@@ -158,7 +160,8 @@ func noAgentHint() string {
 }
 
 // StandIn returns the CNI commands of a pass-through plugin that never calls the agent. An uninstall
-// puts it in place of the real plugin while a CNI configuration still references that.
+// replaces aether-cni with this plugin while a CNI configuration still lists aether-cni, because Pods
+// could not start if the binary were missing.
 func StandIn() skel.CNIFuncs {
 	noop := func(*skel.CmdArgs) error { return nil }
 	return skel.CNIFuncs{Add: passThrough, Check: noop, Del: noop, GC: noop, Status: noop}
