@@ -118,7 +118,7 @@ func startClusters(ctx context.Context, env *environment.Environment, size int) 
 	if err != nil {
 		return nil, nil, err
 	}
-	if play, err = environment.PlayWorkloads(ctx, c, 3); err != nil {
+	if play, err = environment.SimulateRollouts(ctx, c, 3); err != nil {
 		return nil, nil, err
 	}
 	for i := range size {

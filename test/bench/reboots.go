@@ -57,8 +57,8 @@ func rebootNodes(ctx context.Context, n int) (_ []row, err error) {
 		if err != nil {
 			return nil, err
 		}
-		reported = append(reported, boot.Told)
-		boundAfterReport[leads] = max(boundAfterReport[leads], boot.Bound-boot.Told)
+		reported = append(reported, boot.Reported)
+		boundAfterReport[leads] = max(boundAfterReport[leads], boot.Bound-boot.Reported)
 	}
 	return []row{
 		reported.medianRow("Time until the kubelet reports a reboot"),

@@ -168,7 +168,7 @@ func startPlain(ctx context.Context, network *nodes.Network, n int, failed func(
 		fmt.Println("starting", name)
 		if _, err := network.Start(ctx, nodes.Options{
 			Name: name, ProviderID: "host://default/" + name, Credentials: plane.NodeCredentials,
-			Images: files, SandboxImage: images.Pause, Broken: failed,
+			Images: files, SandboxImage: images.Pause, OnUnexpectedExit: failed,
 		}); err != nil {
 			return nil, err
 		}

@@ -41,7 +41,7 @@ func startManagement(ctx context.Context, network *nodes.Network, failed func(er
 		return nil, err
 	}
 	fmt.Println("starting the cluster")
-	c, err := management.Start(ctx, management.Options{Name: "management", Network: network, Registry: registry, Out: os.Stdout, Broken: failed})
+	c, err := management.Start(ctx, management.Options{Name: "management", Network: network, Registry: registry, Out: os.Stdout, OnUnexpectedExit: failed})
 	if err != nil {
 		return nil, errors.Join(err, registry.Close())
 	}

@@ -140,7 +140,7 @@ func run(ctx context.Context, t *timeline, backend infrav1.BackendType, exit boo
 	t.printf("starting the provider's manager with the RBAC permissions of its ServiceAccount")
 	managerExited := make(chan error, 1)
 	clock := &environment.Clock{}
-	if _, err := e.StartManager(environment.ManagerOptions{Clock: clock, Ended: func(err error) { managerExited <- err }}); err != nil {
+	if _, err := e.StartManager(environment.ManagerOptions{Clock: clock, OnUnexpectedExit: func(err error) { managerExited <- err }}); err != nil {
 		return err
 	}
 	kubectl := bin.Path(binaries.Kubectl)

@@ -174,7 +174,7 @@ func (s *scenario) removeTaints(ctx context.Context) error {
 }
 
 func (s *scenario) startOverride(ctx context.Context) error {
-	windowEnd := s.clock.Edge().UTC()
+	windowEnd := s.clock.TransitionTime().UTC()
 	s.overrideEnd = windowEnd.Add(30 * time.Minute)
 	if err := s.edit(ctx, func(sm *v1alpha1.ScheduledMachine) {
 		sm.Spec.Schedule = environment.Window(windowEnd.Add(-12*time.Hour), windowEnd)
@@ -251,7 +251,7 @@ func (s *scenario) resetClock(ctx context.Context) error {
 		return err
 	}
 	ahead := time.Until(s.clock.Now()).Minutes()
-	s.clock.Return()
+	s.clock.Reset()
 	s.printf("reset the manager's clock to real time and moved the end of the window to %s UTC; times in earlier Events are %.0f minutes ahead", end.Format("15:04:05"), ahead)
 	return nil
 }

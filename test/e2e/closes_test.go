@@ -116,7 +116,7 @@ func watchPods(guarded string) *watched {
 
 var _ = Describe("A window that closes", func() {
 	It("has the Node drained by Cluster API's rules, every container with its SIGTERM and its time", func() {
-		end := now.Edge()
+		end := now.TransitionTime()
 		sm := createTainted("closes", environment.Taints(batch), schedule(environment.Window(end.Add(-time.Hour), end)),
 			func(sm *v1alpha1.ScheduledMachine) { sm.Spec.NodeDrainTimeout = "3m" })
 		guarded := deployment("guarded")
@@ -166,8 +166,8 @@ var _ = Describe("A window that closes", func() {
 		Eventually(func() int { seen.mu.Lock(); defer seen.mu.Unlock(); return len(seen.ready) }).Should(Equal(2))
 
 		now.Jump(end)
-		expectations.Reach(ctx, env.Client, sm, v1alpha1.PhaseShuttingDown)
-		Eventually(expectations.Get(ctx, env.Client, sm)).WithTimeout(3 * time.Minute).Should(expectations.BeIn(v1alpha1.PhaseInactive))
+		expectations.WaitForPhase(ctx, env.Client, sm, v1alpha1.PhaseShuttingDown)
+		Eventually(expectations.Get(ctx, env.Client, sm)).WithTimeout(3 * time.Minute).Should(expectations.HavePhase(v1alpha1.PhaseInactive))
 		expectNothingOf(sm)
 		Eventually(readyOn("guarded", "spare")).Should(Equal(2))
 

@@ -85,9 +85,9 @@ var _ = Describe("A Node in its window", Ordered, func() {
 
 	It("is told of where it was cut off the network, and is well again with it", func() {
 		before, machine, writes := nodeOf(sm), machineUID("lives")(), len(ourWrites("lives"))
-		Expect(host(sm).Cut(ctx)).To(Succeed())
+		Expect(host(sm).Disconnect(ctx)).To(Succeed())
 		Eventually(condition(sm, v1alpha1.MachineReadyCondition)).ShouldNot(HavePrefix("True"))
-		Expect(host(sm).Mend(ctx)).To(Succeed())
+		Expect(host(sm).Reconnect(ctx)).To(Succeed())
 		Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 		after := nodeOf(sm)
 		Expect(after.UID).To(Equal(before.UID))
@@ -134,10 +134,10 @@ var _ = Describe("A Node in its window", Ordered, func() {
 	It("goes without its grace when killSwitch is set", func() {
 		expectations.Edit(ctx, env.Client, sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.KillSwitch = true })
 		began := time.Now()
-		expectations.Reach(ctx, env.Client, sm, v1alpha1.PhaseTerminated)
+		expectations.WaitForPhase(ctx, env.Client, sm, v1alpha1.PhaseTerminated)
 		Eventually(machineUID("lives")).Should(BeEmpty())
 		AddReportEntry("from killSwitch to the Machine's end", time.Since(began))
-		Eventually(expectations.Made(ctx, env.Client, sm)).Should(BeEmpty())
+		Eventually(expectations.ChildKinds(ctx, env.Client, sm)).Should(BeEmpty())
 		expectNothingOf(sm)
 	})
 })

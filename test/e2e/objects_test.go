@@ -68,10 +68,10 @@ func createTainted(name string, changes ...change) *v1alpha1.ScheduledMachine {
 // expectNothingOf holds where nothing that a ScheduledMachine had made is there.
 func expectNothingOf(sm *v1alpha1.ScheduledMachine) {
 	GinkgoHelper()
-	Expect(expectations.Made(ctx, env.Client, sm)(Default)).To(BeEmpty())
+	Expect(expectations.ChildKinds(ctx, env.Client, sm)(Default)).To(BeEmpty())
 	_, err := env.Kubelets.Node(client.ObjectKeyFromObject(sm))
 	Expect(err).To(HaveOccurred(), "the node should have gone")
-	Expect(workload.Client.Get(ctx, client.ObjectKey{Name: sm.Name}, &corev1.Node{})).To(expectations.BeGone)
+	Expect(workload.Client.Get(ctx, client.ObjectKey{Name: sm.Name}, &corev1.Node{})).To(expectations.BeNotFound)
 }
 
 func condition(sm *v1alpha1.ScheduledMachine, conditionType string) func(Gomega) string {
@@ -107,5 +107,5 @@ func host(sm *v1alpha1.ScheduledMachine) *nodes.Node {
 // ourWrites are those of this provider's manager to a Node.
 func ourWrites(node string) []controlplane.AuditEvent {
 	GinkgoHelper()
-	return expectations.Writes(workload.ControlPlane, expectations.Us, "nodes", client.ObjectKey{Name: node})
+	return expectations.Writes(workload.ControlPlane, expectations.ByManager, "nodes", client.ObjectKey{Name: node})
 }

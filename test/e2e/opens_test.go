@@ -38,7 +38,7 @@ const batch = "workload=batch:NoSchedule"
 
 var _ = Describe("A window that opens", func() {
 	It("brings a Node that takes pods with tolerations and no others, none in between where it is born with its taints", func() {
-		edge := now.Edge()
+		edge := now.TransitionTime()
 		sm := create("opens", schedule(environment.Window(edge, edge.Add(10*time.Minute))), environment.Taints(batch), func(sm *v1alpha1.ScheduledMachine) {
 			sm.Spec.BootstrapSpec.Spec.Raw = []byte(`{"nodeTaints":[{"key":"workload","value":"batch","effect":"NoSchedule"}]}`)
 		})
@@ -48,9 +48,9 @@ var _ = Describe("A window that opens", func() {
 			others = append(others, createPod(fmt.Sprintf("other-%d", i), onNode("opens")))
 		}
 		readyUntainted := watchUntainted("opens")
-		expectations.Reach(ctx, env.Client, sm, v1alpha1.PhaseInactive)
+		expectations.WaitForPhase(ctx, env.Client, sm, v1alpha1.PhaseInactive)
 		now.Jump(edge)
-		expectations.Reach(ctx, env.Client, sm, v1alpha1.PhaseActive)
+		expectations.WaitForPhase(ctx, env.Client, sm, v1alpha1.PhaseActive)
 
 		Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 		Expect(expectations.TaintsOf(nodeOf(sm))).To(Equal([]string{batch}))

@@ -45,7 +45,7 @@ func TestE2E(t *testing.T) { expectations.Run(t, "ScheduledMachine on real nodes
 
 var _ = BeforeSuite(func(setup SpecContext) {
 	var begun func() bool
-	ctx, begun = expectations.Lasting(setup)
+	ctx, begun = expectations.SuiteContext(setup)
 	defer begun()
 	SetDefaultEventuallyTimeout(90 * time.Second)
 	SetDefaultConsistentlyDuration(3 * time.Second)

@@ -31,10 +31,10 @@ func minutes(t time.Time, n int) time.Time { return t.Add(time.Duration(n) * tim
 
 var _ = Describe("ScheduledMachines of one Cluster", func() {
 	It("come and go by their own windows where these overlap, and take edits in flight", func() {
-		start := now.Edge()
+		start := now.TransitionTime()
 		early := create("early", environment.Taints(batch), schedule(environment.Window(start, minutes(start, 10))))
 		late := create("late-node", environment.Taints(batch), schedule(environment.Window(minutes(start, 5), minutes(start, 15))))
-		expectations.Reach(ctx, env.Client, early, v1alpha1.PhaseInactive)
+		expectations.WaitForPhase(ctx, env.Client, early, v1alpha1.PhaseInactive)
 
 		By("the first window opens; the list changes three times before the Node is there")
 		now.Jump(start)
@@ -55,16 +55,16 @@ var _ = Describe("ScheduledMachines of one Cluster", func() {
 
 		By("the first closes; an edit comes while it goes")
 		now.Jump(minutes(start, 10))
-		expectations.Reach(ctx, env.Client, early, v1alpha1.PhaseShuttingDown)
+		expectations.WaitForPhase(ctx, env.Client, early, v1alpha1.PhaseShuttingDown)
 		expectations.Edit(ctx, env.Client, early, environment.Taints("four=4:NoSchedule"))
-		expectations.Reach(ctx, env.Client, early, v1alpha1.PhaseInactive)
+		expectations.WaitForPhase(ctx, env.Client, early, v1alpha1.PhaseInactive)
 		expectNothingOf(early)
 		Expect(machineUID("late-node")()).To(Equal(second))
 		Expect(expectations.TaintsOf(nodeOf(late))).To(Equal([]string{batch}))
 
 		By("the second closes")
 		now.Jump(minutes(start, 15))
-		expectations.Reach(ctx, env.Client, late, v1alpha1.PhaseInactive)
+		expectations.WaitForPhase(ctx, env.Client, late, v1alpha1.PhaseInactive)
 		expectNothingOf(late)
 	})
 })

@@ -49,8 +49,8 @@ func (c *Clock) Jump(to time.Time) {
 	}
 }
 
-// Return sets the clock back to real time. Pending timers keep their deadlines, so they fire later.
-func (c *Clock) Return() {
+// Reset sets the clock back to real time. Pending timers keep their deadlines, so they fire later.
+func (c *Clock) Reset() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	now := time.Now()
@@ -66,18 +66,20 @@ func (c *Clock) set(at, to time.Time) {
 	}
 }
 
-// Edge returns a whole minute about 20 minutes ahead, for use as a schedule transition. A test has time to check
-// the state before the transition, and can then call Jump.
-func (c *Clock) Edge() time.Time { return c.Now().Truncate(time.Minute).Add(20 * time.Minute) }
+// TransitionTime returns a whole minute about 20 minutes ahead, for use as a schedule transition. A test has time
+// to check the state before the transition, and can then call Jump.
+func (c *Clock) TransitionTime() time.Time {
+	return c.Now().Truncate(time.Minute).Add(20 * time.Minute)
+}
 
 // Now returns the current time on this clock.
-func (c *Clock) Now() time.Time { return c.Of(time.Now()) }
+func (c *Clock) Now() time.Time { return c.At(time.Now()) }
 
 // Since returns the time elapsed on this clock since t.
 func (c *Clock) Since(t time.Time) time.Duration { return c.Now().Sub(t) }
 
-// Of converts a real time, such as the timestamp of a request, to the time that this clock showed then.
-func (c *Clock) Of(real time.Time) time.Time {
+// At converts a real time, such as the timestamp of a request, to the time that this clock showed then.
+func (c *Clock) At(real time.Time) time.Time {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.atRealTime(real)

@@ -54,10 +54,10 @@ func TestClock(t *testing.T) {
 		g.Expect(rung()).To(BeTrue(), "what was jumped over")
 		c.Jump(c.Now().Add(time.Hour))
 		g.Expect(rung()).To(BeFalse(), "but once")
-		g.Expect(c.Of(began.Add(time.Second))).To(Equal(began.Add(time.Second)), "as it was before it jumped")
+		g.Expect(c.At(began.Add(time.Second))).To(Equal(began.Add(time.Second)), "as it was before it jumped")
 
 		timer.Reset(time.Hour)
-		c.Return()
+		c.Reset()
 		g.Expect(c.Now()).To(Equal(time.Now()))
 		time.Sleep(time.Hour)
 		g.Expect(rung()).To(BeFalse(), "due by the time that the clock showed")

@@ -25,12 +25,12 @@ import (
 // coreLog is the path of the log of Cluster API's core manager in the most recently started environment.
 var coreLog string
 
-// maxCoreLogLines is the maximum number of log lines that HearCore returns.
+// maxCoreLogLines is the maximum number of log lines that TailCoreLog returns.
 const maxCoreLogLines = 200
 
-// HearCore returns a function that reads the last lines that Cluster API's core manager has logged about the test
+// TailCoreLog returns a function that reads the last lines that Cluster API's core manager has logged about the test
 // namespace since this call. They often explain a timeout, and the log is deleted when the manager stops.
-func HearCore() (tail func() string) {
+func TailCoreLog() (tail func() string) {
 	var offset int64 // Stays 0 if the core manager has not started yet.
 	if log, err := os.Stat(coreLog); err == nil {
 		offset = log.Size()

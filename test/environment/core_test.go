@@ -24,9 +24,9 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-func TestHearCore(t *testing.T) {
+func TestTailCoreLog(t *testing.T) {
 	g := NewWithT(t)
-	said := HearCore()
+	said := TailCoreLog()
 	g.Expect(said()).To(BeEmpty(), "where there is no core manager")
 
 	coreLog = filepath.Join(t.TempDir(), "log")
@@ -41,7 +41,7 @@ func TestHearCore(t *testing.T) {
 	write("Waiting Machine=default/a\n")
 	g.Expect(said()).To(Equal("Waiting Machine=default/a\n"), "it was started since")
 
-	said = HearCore()
+	said = TailCoreLog()
 	write("Waiting Machine=default/b\n" + "Waiting Machine=fleet-1/c\n")
 	g.Expect(said()).To(Equal("Waiting Machine=default/b\n"), "what was said since, of this fleet")
 }

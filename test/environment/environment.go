@@ -126,10 +126,10 @@ func Start(ctx context.Context, options Options) (_ *Environment, err error) {
 			return nil, err
 		}
 	}
-	if invitation, err := requestSharedCluster(options); err != nil {
+	if shared, err := requestSharedCluster(options); err != nil {
 		return nil, err
-	} else if invitation != nil {
-		return e, e.join(ctx, *invitation)
+	} else if shared != nil {
+		return e, e.join(ctx, *shared)
 	}
 	if err := e.startManagement(ctx, options); err != nil {
 		return nil, err

@@ -33,9 +33,9 @@ import (
 // ExtensionHost is the DNS name at which Cluster API calls the runtime extension of an installed manager.
 const ExtensionHost = config.NamePrefix + "webhook-service." + config.Namespace + ".svc"
 
-// Extended is an option for AddClass that adds this provider's runtime extension to a ClusterClass. It needs a
-// running manager with the RuntimeExtension feature gate, and Cluster API's RuntimeSDK feature gate.
-func Extended(class *clusterv1.ClusterClass) {
+// WithRuntimeExtension is an option for AddClass that adds this provider's runtime extension to a ClusterClass. It
+// needs a running manager with the RuntimeExtension feature gate, and Cluster API's RuntimeSDK feature gate.
+func WithRuntimeExtension(class *clusterv1.ClusterClass) {
 	class.Spec.Patches = append(class.Spec.Patches, clusterv1.ClusterClassPatch{
 		Name: extension.Name,
 		External: &clusterv1.ExternalPatchDefinition{

@@ -42,8 +42,8 @@ type ManagerOptions struct {
 	// Clock is used to evaluate schedules and, if it can create timers, for requeue delays. It defaults to the
 	// real clock.
 	Clock clock.PassiveClock
-	// Ended, if set, is called with the error when the manager exits unexpectedly.
-	Ended func(error)
+	// OnUnexpectedExit, if set, is called with the error when the manager exits unexpectedly.
+	OnUnexpectedExit func(error)
 }
 
 // ManagerAgent is the user agent prefix of each manager that StartManager runs.
@@ -91,8 +91,8 @@ func (e *Environment) StartManager(options ManagerOptions) (stop func() error, e
 	ended := make(chan error, 1)
 	go func() {
 		err := mgr.Start(ctx)
-		if ctx.Err() == nil && options.Ended != nil {
-			options.Ended(err)
+		if ctx.Err() == nil && options.OnUnexpectedExit != nil {
+			options.OnUnexpectedExit(err)
 		}
 		ended <- err
 	}()
@@ -133,11 +133,11 @@ func (e *Environment) StartManagerProcess(ctx context.Context, cfg *rest.Config,
 	if err != nil {
 		return nil, err
 	}
-	return e.StartProgram(ctx, path, cfg, args...)
+	return e.StartManagerBinary(ctx, path, cfg, args...)
 }
 
-// StartProgram is like StartManagerProcess, but runs the manager binary at path.
-func (e *Environment) StartProgram(ctx context.Context, path string, cfg *rest.Config, args ...string) (*process.Process, error) {
+// StartManagerBinary is like StartManagerProcess, but runs the manager binary at path.
+func (e *Environment) StartManagerBinary(ctx context.Context, path string, cfg *rest.Config, args ...string) (*process.Process, error) {
 	if cfg == nil {
 		var err error
 		if cfg, err = e.ManagerConfig(); err != nil {

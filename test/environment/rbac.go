@@ -48,7 +48,7 @@ func (e *Environment) ManagerConfig() (*rest.Config, error) {
 // installRBAC creates the ServiceAccount and RBAC objects of config/default, and a role for the host provider's
 // kinds.
 func (e *Environment) installRBAC(ctx context.Context) error {
-	objects, err := Rendered("config/default")
+	objects, err := Kustomize("config/default")
 	if err != nil {
 		return err
 	}
@@ -87,8 +87,8 @@ func bind(ctx context.Context, c client.Client, role, user string) error {
 	return nil
 }
 
-// Rendered returns the output of `kustomize build` for a directory. A relative path starts at the repository root.
-func Rendered(dir string) ([]*unstructured.Unstructured, error) {
+// Kustomize returns the output of `kustomize build` for a directory. A relative path starts at the repository root.
+func Kustomize(dir string) ([]*unstructured.Unstructured, error) {
 	if !filepath.IsAbs(dir) {
 		root, err := binaries.Repository()
 		if err != nil {

@@ -70,7 +70,7 @@ type clusterRequest struct {
 
 // clusterResponse describes how to access a shared management cluster.
 type clusterResponse struct {
-	Invitation controlplane.Invitation
+	JoinInfo controlplane.JoinInfo
 	// CoreLog is the log of Cluster API's core manager.
 	CoreLog string
 	// Error is set if the cluster failed to start.
@@ -79,13 +79,13 @@ type clusterResponse struct {
 
 // join connects to a shared management cluster. It creates a unique namespace and restricts this environment's
 // controllers to it.
-func (e *Environment) join(ctx context.Context, invitation clusterResponse) error {
-	coreLog = invitation.CoreLog
+func (e *Environment) join(ctx context.Context, shared clusterResponse) error {
+	coreLog = shared.CoreLog
 	bin, err := binaries.Ensure(ctx, e.options.Out)
 	if err != nil {
 		return err
 	}
-	if e.Management, err = controlplane.Join(invitation.Invitation, bin); err != nil {
+	if e.Management, err = controlplane.Join(shared.JoinInfo, bin); err != nil {
 		return err
 	}
 	e.onStop(e.Management.Stop)
@@ -151,6 +151,6 @@ func (e *Environment) sharedClusterStarter(out io.Writer, w clusterRequest) func
 		if err := e.startManagement(e.ctx, e.options); err != nil {
 			return clusterResponse{Error: err.Error()}
 		}
-		return clusterResponse{Invitation: e.Management.Invite(), CoreLog: e.Core.Process().LogPath()}
+		return clusterResponse{JoinInfo: e.Management.JoinInfo(), CoreLog: e.Core.Process().LogPath()}
 	})
 }

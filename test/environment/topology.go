@@ -74,9 +74,9 @@ func (e *Environment) AddClass(ctx context.Context, name string, changes ...func
 	return class, nil
 }
 
-// Declaring is an option for AddClass that declares the nodeTaints and schedule variables in the ClusterClass,
-// which works without the RuntimeSDK feature gate. The schemas accept almost any value.
-func Declaring(class *clusterv1.ClusterClass) {
+// WithInlineVariables is an option for AddClass that declares the nodeTaints and schedule variables in the
+// ClusterClass, which works without the RuntimeSDK feature gate. The schemas accept almost any value.
+func WithInlineVariables(class *clusterv1.ClusterClass) {
 	anything := clusterv1.JSONSchemaProps{Type: "object", XPreserveUnknownFields: ptr.To(true)}
 	for name, schema := range map[string]clusterv1.JSONSchemaProps{
 		variables.NodeTaints: {Type: "array", Items: &anything}, variables.Schedule: anything,

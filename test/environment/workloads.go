@@ -30,10 +30,10 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/versions"
 )
 
-// PlayWorkloads marks every DaemonSet and Deployment as rolled out as soon as it is written, for an API server
+// SimulateRollouts marks every DaemonSet and Deployment as rolled out as soon as it is written, for an API server
 // without controllers or nodes. DaemonSets report the given number of nodes. It runs until stop is called or ctx
 // is done.
-func PlayWorkloads(ctx context.Context, c client.WithWatch, nodes int32) (stop func(), err error) {
+func SimulateRollouts(ctx context.Context, c client.WithWatch, nodes int32) (stop func(), err error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer func() {
 		if err != nil {

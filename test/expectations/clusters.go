@@ -30,9 +30,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 )
 
-// StartManagers runs this provider's manager until the environment stops. The returned function stops the manager,
-// calls its arguments, and starts a new manager.
-func StartManagers(env *environment.Environment, options environment.ManagerOptions) (restart func(whileStopped ...func())) {
+// StartRestartableManager runs this provider's manager until the environment stops. The returned function stops
+// the manager, calls its arguments, and starts a new manager.
+func StartRestartableManager(env *environment.Environment, options environment.ManagerOptions) (restart func(whileStopped ...func())) {
 	GinkgoHelper()
 	var stop func() error
 	start := func() {
@@ -108,11 +108,11 @@ func setVariable(all []clusterv1.ClusterVariable, name, value string) []clusterv
 	return all
 }
 
-// Unpinned clears a pool's replicas, so that the topology controller no longer manages its size.
-func Unpinned(pool *clusterv1.MachineDeploymentTopology) { pool.Replicas = nil }
+// WithoutReplicas clears a pool's replicas, so that the topology controller no longer manages its size.
+func WithoutReplicas(pool *clusterv1.MachineDeploymentTopology) { pool.Replicas = nil }
 
-// Scaled returns a function that reads the MachineDeployment of a topology's pool.
-func Scaled(ctx context.Context, c client.Client, cluster *clusterv1.Cluster, pool string) func(Gomega) *clusterv1.MachineDeployment {
+// MachineDeployment returns a function that reads the MachineDeployment of a topology's pool.
+func MachineDeployment(ctx context.Context, c client.Client, cluster *clusterv1.Cluster, pool string) func(Gomega) *clusterv1.MachineDeployment {
 	return func(g Gomega) *clusterv1.MachineDeployment {
 		list := &clusterv1.MachineDeploymentList{}
 		g.Expect(c.List(ctx, list, inPool(cluster, pool)...)).To(Succeed())

@@ -25,9 +25,9 @@ import (
 
 var readOnlyCommand = regexp.MustCompile(`^kubectl (--kubeconfig \S+ )?(get|describe|5spot explain|5spot nodes)\b`)
 
-// Shows runs a command from the documentation and expects its output to match the pattern. It retries read-only
-// commands, because a test can get ahead of the controllers.
-func Shows(command, pattern string, run func() (string, error)) {
+// ExpectCommandOutput runs a command from the documentation and expects its output to match the pattern. It
+// retries read-only commands, because a test can get ahead of the controllers.
+func ExpectCommandOutput(command, pattern string, run func() (string, error)) {
 	GinkgoHelper()
 	check := func(g Gomega) {
 		out, err := run()

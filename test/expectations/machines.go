@@ -40,22 +40,22 @@ import (
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
 )
 
-// Reach waits until a ScheduledMachine reports the phase for its current generation.
-func Reach(ctx context.Context, c client.Client, sm *v1alpha1.ScheduledMachine, phase v1alpha1.Phase) {
+// WaitForPhase waits until a ScheduledMachine reports the phase for its current generation.
+func WaitForPhase(ctx context.Context, c client.Client, sm *v1alpha1.ScheduledMachine, phase v1alpha1.Phase) {
 	GinkgoHelper()
-	Eventually(Get(ctx, c, sm)).Should(BeIn(phase))
+	Eventually(Get(ctx, c, sm)).Should(HavePhase(phase))
 }
 
-// BeIn matches a ScheduledMachine that reports the phase for its current generation.
-func BeIn(phase v1alpha1.Phase) types.GomegaMatcher {
+// HavePhase matches a ScheduledMachine that reports the phase for its current generation.
+func HavePhase(phase v1alpha1.Phase) types.GomegaMatcher {
 	// Check a condition's generation, because a failed reconcile does not update status.observedGeneration.
 	return And(HaveField("Status.Phase", phase), WithTransform(func(sm *v1alpha1.ScheduledMachine) string {
 		return environment.Condition(sm, v1alpha1.ScheduleActiveCondition)
 	}, Not(BeEmpty())))
 }
 
-// Made returns a function that lists the kinds of a ScheduledMachine's existing child objects, sorted.
-func Made(ctx context.Context, c client.Client, sm client.Object) func(Gomega) []string {
+// ChildKinds returns a function that lists the kinds of a ScheduledMachine's existing child objects, sorted.
+func ChildKinds(ctx context.Context, c client.Client, sm client.Object) func(Gomega) []string {
 	return func(g Gomega) []string {
 		kinds := []string{}
 		for kind, o := range map[string]client.Object{
@@ -73,9 +73,9 @@ func Made(ctx context.Context, c client.Client, sm client.Object) func(Gomega) [
 	}
 }
 
-// Look triggers a reconcile of a ScheduledMachine and waits until the in-process controllers are idle. A test can
+// Reconcile triggers a reconcile of a ScheduledMachine and waits until the in-process controllers are idle. A test can
 // then assert that something did not happen, without sleeping.
-func Look(ctx context.Context, c client.Client, sm *v1alpha1.ScheduledMachine) {
+func Reconcile(ctx context.Context, c client.Client, sm *v1alpha1.ScheduledMachine) {
 	GinkgoHelper()
 	reconciles := map[string]float64{"scheduledmachine": 0, "nodetaints": 0}
 	for controller := range reconciles {
@@ -90,10 +90,11 @@ func Look(ctx context.Context, c client.Client, sm *v1alpha1.ScheduledMachine) {
 	Eventually(Metric("controller_runtime_active_workers")).Should(BeZero())
 }
 
-// Rests returns a function that triggers a reconcile and reports whether the ScheduledMachine stayed unchanged.
-func Rests(ctx context.Context, c client.Client, sm *v1alpha1.ScheduledMachine) func(Gomega) bool {
+// UnchangedByReconcile returns a function that triggers a reconcile and reports whether the ScheduledMachine
+// stayed unchanged.
+func UnchangedByReconcile(ctx context.Context, c client.Client, sm *v1alpha1.ScheduledMachine) func(Gomega) bool {
 	return func(g Gomega) bool {
-		Look(ctx, c, sm)
+		Reconcile(ctx, c, sm)
 		before := sm.ResourceVersion
 		return Get(ctx, c, sm)(g).ResourceVersion == before
 	}

@@ -44,13 +44,15 @@ const (
 )
 
 // User returns a filter that selects the requests of the named user.
-func User(name string) Who { return func(e controlplane.AuditEvent) bool { return e.User == name } }
+func User(name string) RequestFilter {
+	return func(e controlplane.AuditEvent) bool { return e.User == name }
+}
 
 // serial makes generated object names unique across specs.
 var serial atomic.Int64
 
-// Registered returns a Node object as a kubelet would register it.
-func Registered(name string) *corev1.Node {
+// NewNode returns a Node object as a kubelet would register it.
+func NewNode(name string) *corev1.Node {
 	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{
 		corev1.LabelHostname: name, corev1.LabelOSStable: "linux", corev1.LabelArchStable: "amd64",
 	}}}
@@ -61,7 +63,7 @@ func Registered(name string) *corev1.Node {
 // Node creates a Node with exactly the given taints, in kubectl's key=value:Effect syntax.
 func Node(ctx context.Context, c client.Client, taints ...string) *corev1.Node {
 	GinkgoHelper()
-	node := Create(ctx, c, Registered(fmt.Sprintf("node-%d", serial.Add(1))))
+	node := Create(ctx, c, NewNode(fmt.Sprintf("node-%d", serial.Add(1))))
 	SetTaints(ctx, c, node, taints...) // Admission adds the not-ready taint to every new Node.
 	return node
 }
@@ -132,7 +134,7 @@ func Credentials(ctx context.Context, cp *controlplane.ControlPlane, pod *corev1
 // InstallAether creates the objects of the base kustomization in agent/manifests.
 func InstallAether(ctx context.Context, c client.Client) {
 	GinkgoHelper()
-	for _, object := range Rendered("agent/manifests/" + manifests.Base) {
+	for _, object := range Kustomize("agent/manifests/" + manifests.Base) {
 		Expect(c.Create(ctx, object)).To(Succeed(), object.GetName())
 	}
 }

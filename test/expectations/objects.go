@@ -34,8 +34,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 )
 
-// BeGone matches a NotFound error.
-var BeGone = Satisfy(apierrors.IsNotFound)
+// BeNotFound matches a NotFound error.
+var BeNotFound = Satisfy(apierrors.IsNotFound)
 
 // creatorSpecs maps the key of each ScheduledMachine passed to Create to the spec that created it.
 var creatorSpecs sync.Map

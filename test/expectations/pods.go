@@ -29,10 +29,10 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 )
 
-// RunPods simulates the scheduler and kubelets for Aether's Pods until ctx is done. It binds DaemonSet Pods to
+// SimulatePods simulates the scheduler and kubelets for Aether's Pods until ctx is done. It binds DaemonSet Pods to
 // their target Node and other Pods to defaultNode, marks a Pod Ready if starts returns true, and removes
 // terminating Pods.
-func RunPods(ctx context.Context, c client.WithWatch, defaultNode string, starts func(*corev1.Pod) bool) {
+func SimulatePods(ctx context.Context, c client.WithWatch, defaultNode string, starts func(*corev1.Pod) bool) {
 	// Restart the watch when it ends, for example after an API server outage.
 	go wait.UntilWithContext(ctx, func(ctx context.Context) {
 		pods, err := c.Watch(ctx, &corev1.PodList{}, client.InNamespace(agent.Namespace))

@@ -44,9 +44,9 @@ func Quota(ctx context.Context, c client.Client, namespace, name string, hard co
 	return quota
 }
 
-// Ample returns quota limits that no test reaches. They require Pods to declare resources, and make the API server
-// count the objects that the manager creates.
-func Ample() corev1.ResourceList {
+// LargeQuotaLimits returns quota limits that no test reaches. They require Pods to declare resources, and make the
+// API server count the objects that the manager creates.
+func LargeQuotaLimits() corev1.ResourceList {
 	hard := corev1.ResourceList{}
 	for _, name := range []corev1.ResourceName{
 		corev1.ResourcePods, corev1.ResourceRequestsCPU, corev1.ResourceRequestsMemory, corev1.ResourceLimitsMemory,

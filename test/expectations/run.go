@@ -66,7 +66,7 @@ func Run(t *testing.T, name string) {
 		suite.LabelFilter = os.Getenv(labelFilterVariable)
 	}
 	var readCoreLog func() string
-	BeforeEach(func() { readCoreLog = environment.HearCore() })
+	BeforeEach(func() { readCoreLog = environment.TailCoreLog() })
 	AfterEach(func() {
 		if !CurrentSpecReport().Failed() {
 			return
@@ -99,9 +99,9 @@ func failureSummary(dir string, spec SpecReport) string {
 	return text + "Rerun: " + command
 }
 
-// Lasting returns a context for servers that outlive the Ginkgo node that starts them, such as BeforeSuite. Until
+// SuiteContext returns a context for servers that outlive the Ginkgo node that starts them, such as BeforeSuite. Until
 // detach is called, interrupting the node cancels the context, so that startup can clean up after Ctrl-C.
-func Lasting(node SpecContext) (ctx context.Context, detach func() bool) {
+func SuiteContext(node SpecContext) (ctx context.Context, detach func() bool) {
 	ctx, cancel := context.WithCancel(context.Background())
 	DeferCleanup(cancel)
 	return ctx, context.AfterFunc(node, cancel)

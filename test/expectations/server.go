@@ -55,18 +55,18 @@ type Warnings []string
 // HandleWarningHeader implements rest.WarningHandler.
 func (w *Warnings) HandleWarningHeader(_ int, _, text string) { *w = append(*w, text) }
 
-// WarnedClient returns a client that records API server warnings. It is not safe for concurrent use.
-func WarnedClient(config *rest.Config) (client.WithWatch, *Warnings) {
+// ClientWithWarnings returns a client that records API server warnings. It is not safe for concurrent use.
+func ClientWithWarnings(config *rest.Config) (client.WithWatch, *Warnings) {
 	GinkgoHelper()
 	warned := &Warnings{}
 	config.WarningHandler = warned
 	return Client(config), warned
 }
 
-// Rendered returns the output of `kustomize build` for a directory. A relative path starts at the repository root.
-func Rendered(dir string) []*unstructured.Unstructured {
+// Kustomize returns the output of `kustomize build` for a directory. A relative path starts at the repository root.
+func Kustomize(dir string) []*unstructured.Unstructured {
 	GinkgoHelper()
-	objects, err := environment.Rendered(dir)
+	objects, err := environment.Kustomize(dir)
 	Expect(err).NotTo(HaveOccurred())
 	return objects
 }

@@ -30,18 +30,18 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
 )
 
-// Who selects audit events by the client that sent the request.
-type Who func(controlplane.AuditEvent) bool
+// RequestFilter selects audit events by the client that sent the request.
+type RequestFilter func(controlplane.AuditEvent) bool
 
-// Us reports whether this provider's manager sent a request, either from this process or from its own.
-func Us(e controlplane.AuditEvent) bool {
+// ByManager reports whether this provider's manager sent a request, either from this process or from its own.
+func ByManager(e controlplane.AuditEvent) bool {
 	return e.FieldManager == v1alpha1.FieldManager || e.FieldManager == v1alpha1.NodeFieldManager ||
 		strings.Contains(e.UserAgent, environment.ManagerAgent) || strings.Contains(e.UserAgent, "cluster-api-addon-provider-5spot")
 }
 
 // Writes returns a client's successful writes to an object from the audit log, oldest first. resource is a plural
 // such as "nodes". If o has no name, it selects all objects in its namespace.
-func Writes(cp *controlplane.ControlPlane, filter Who, resource string, o client.ObjectKey) []controlplane.AuditEvent {
+func Writes(cp *controlplane.ControlPlane, filter RequestFilter, resource string, o client.ObjectKey) []controlplane.AuditEvent {
 	GinkgoHelper()
 	events, err := cp.Audit(func(e controlplane.AuditEvent) bool {
 		return e.Write() && e.Code < 300 && e.Resource == resource && e.Namespace == o.Namespace && (o.Name == "" || e.Name == o.Name) && filter(e)
@@ -50,9 +50,9 @@ func Writes(cp *controlplane.ControlPlane, filter Who, resource string, o client
 	return events
 }
 
-// ExpectQuiet waits for a period without writes, and fails if there is none. It tolerates writes that were already
+// ExpectNoWrites waits for a period without writes, and fails if there is none. It tolerates writes that were already
 // in progress.
-func ExpectQuiet(period time.Duration, writes func() []controlplane.AuditEvent) {
+func ExpectNoWrites(period time.Duration, writes func() []controlplane.AuditEvent) {
 	GinkgoHelper()
 	before, since := writes(), time.Now()
 	Eventually(func() time.Duration {

@@ -46,8 +46,8 @@ type Options struct {
 	Registry *images.Registry
 	// Out receives the progress of building binaries.
 	Out io.Writer
-	// Broken, if set, is called when the node exits unexpectedly.
-	Broken func(error)
+	// OnUnexpectedExit, if set, is called when the node exits unexpectedly.
+	OnUnexpectedExit func(error)
 }
 
 // Cluster is a running management cluster.
@@ -89,7 +89,7 @@ func Start(ctx context.Context, o Options) (_ *Cluster, err error) {
 	}
 	c.Node, err = o.Network.Start(ctx, nodes.Options{
 		Name: o.Name, ProviderID: "host://management/" + o.Name, Credentials: c.NodeCredentials,
-		SandboxImage: images.Pause, Registries: registries(o.Registry), Broken: o.Broken,
+		SandboxImage: images.Pause, Registries: registries(o.Registry), OnUnexpectedExit: o.OnUnexpectedExit,
 	})
 	if err != nil {
 		return nil, err

@@ -89,8 +89,8 @@ func Write(ctx context.Context, c client.Client, node string, pause time.Duratio
 	}
 }
 
-// Left returns the rival's taints on a Node as a map from key to value.
-func Left(node *corev1.Node) map[string]string {
+// Taints returns the rival's taints on a Node as a map from key to value.
+func Taints(node *corev1.Node) map[string]string {
 	left := map[string]string{}
 	for _, t := range rivalTaints(node) {
 		left[t.Key] = t.Value
@@ -103,7 +103,7 @@ func Left(node *corev1.Node) map[string]string {
 func Compare(before, after *corev1.Node) (rival bool, err error) {
 	rival = before.Annotations[counter] != after.Annotations[counter]
 	switch {
-	case rival && !equality.Semantic.DeepEqual(Others(before), Others(after)):
+	case rival && !equality.Semantic.DeepEqual(OtherTaints(before), OtherTaints(after)):
 		return rival, fmt.Errorf("the rival changed another writer's taints in resourceVersion %s: from %v to %v",
 			after.ResourceVersion, before.Spec.Taints, after.Spec.Taints)
 	case !rival && !equality.Semantic.DeepEqual(rivalTaints(before), rivalTaints(after)):
@@ -113,8 +113,8 @@ func Compare(before, after *corev1.Node) (rival bool, err error) {
 	return rival, nil
 }
 
-// Others returns the taints of a Node that do not belong to the rival, in their original order.
-func Others(node *corev1.Node) []corev1.Taint {
+// OtherTaints returns the taints of a Node that do not belong to the rival, in their original order.
+func OtherTaints(node *corev1.Node) []corev1.Taint {
 	return slices.DeleteFunc(slices.Clone(node.Spec.Taints), func(t corev1.Taint) bool { return strings.HasPrefix(t.Key, prefix) })
 }
 

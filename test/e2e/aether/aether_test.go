@@ -187,10 +187,10 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		letGuardLeadFrom(two)
 		boot, err := cluster.Reboot(ctx, aether.Client, one)
 		Expect(err).NotTo(HaveOccurred())
-		AddReportEntry("from the first word of the kubelet to the taint", boot.Closed-boot.Told)
-		AddReportEntry("from there to the last pod that was bound before the agent served", boot.Bound-boot.Told)
+		AddReportEntry("from the first word of the kubelet to the taint", boot.Tainted-boot.Reported)
+		AddReportEntry("from there to the last pod that was bound before the agent served", boot.Bound-boot.Reported)
 		// It takes milliseconds, but not on a machine that has much else to do.
-		Expect(boot.Bound).To(BeNumerically("<", boot.Told+grace/10))
+		Expect(boot.Bound).To(BeNumerically("<", boot.Reported+grace/10))
 		pod := createPod(metav1.NamespaceDefault, one)
 		Eventually(state(pod)).Should(Equal(running))
 		Expect(attached(pod, one)).To(BeTrue())

@@ -44,7 +44,7 @@ func TestAether(t *testing.T) { expectations.Run(t, "Aether on real nodes") }
 
 var _ = BeforeSuite(func(setup SpecContext) {
 	var begun func() bool
-	ctx, begun = expectations.Lasting(setup)
+	ctx, begun = expectations.SuiteContext(setup)
 	defer begun()
 	SetDefaultEventuallyTimeout(90 * time.Second)
 	SetDefaultConsistentlyDuration(2 * time.Second)

@@ -80,7 +80,7 @@ func addCluster() {
 	GinkgoHelper()
 	run(source, "bash", "-c", "sed 's/backend: simulated/backend: kubelet/' ../../infrastructure/templates/clusterclass-nodetaints.yaml | kubectl apply -f -")
 	topology := clusterv1.Topology{ClassRef: clusterv1.ClusterClassRef{Name: "nodetaints"}, Version: "v1.36.3"}
-	environment.Workers(pool, 0, expectations.Unpinned,
+	environment.Workers(pool, 0, expectations.WithoutReplicas,
 		expectations.Override(variables.NodeTaints, "[{key: tier, value: spot, effect: PreferNoSchedule}]"),
 		expectations.Override(variables.Schedule, `{windows: [{days: [mon-sun], start: "00:00", end: "00:00"}], replicas: {inside: 1, outside: 0}}`))(&topology)
 	kubeconfig, err := workload.Kubeconfig(workload.Config())

@@ -76,6 +76,6 @@ func followReadme(on *management.Cluster) {
 	Expect(commands).To(ContainElement(HaveField("Line", HavePrefix("clusterctl init --addon 5spot"))))
 	for _, command := range commands {
 		script := fmt.Sprintf("cd %q\n%s%s", copied, skippedCommands, command.Line)
-		expectations.Shows(command.Line, command.Pattern(), func() (string, error) { return try(on, "bash", "-c", script) })
+		expectations.ExpectCommandOutput(command.Line, command.Pattern(), func() (string, error) { return try(on, "bash", "-c", script) })
 	}
 }

@@ -83,7 +83,7 @@ func TestClusterctl(t *testing.T) { expectations.Run(t, "clusterctl with real no
 
 var _ = BeforeSuite(func(setup SpecContext) {
 	var begun func() bool
-	ctx, begun = expectations.Lasting(setup)
+	ctx, begun = expectations.SuiteContext(setup)
 	defer begun()
 	SetDefaultEventuallyTimeout(90 * time.Second)
 	SetDefaultConsistentlyDuration(2 * time.Second)
@@ -110,7 +110,7 @@ var _ = BeforeSuite(func(setup SpecContext) {
 		starting.Go(func() (err error) {
 			*cluster, err = management.Start(ctx, management.Options{
 				Name: name, Network: network, Registry: registry, Out: GinkgoWriter,
-				Broken: func(err error) { GinkgoWriter.Printf("node %s broke down: %v\n", name, err) },
+				OnUnexpectedExit: func(err error) { GinkgoWriter.Printf("node %s broke down: %v\n", name, err) },
 			})
 			return err
 		})

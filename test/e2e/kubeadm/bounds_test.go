@@ -98,7 +98,7 @@ var _ = Describe("A Machine that is held back", func() {
 		Eventually(expectations.Gone(ctx, env.Client, host)).WithTimeout(2 * time.Minute).Should(BeTrue())
 		Expect(time.Since(closed)).To(BeNumerically(">=", 6*time.Second), "the grace, and the drain's time")
 		AddReportEntry("host gone after", time.Since(closed).String())
-		Eventually(expectations.Made(ctx, env.Client, sm)).Should(BeEmpty())
+		Eventually(expectations.ChildKinds(ctx, env.Client, sm)).Should(BeEmpty())
 
 		if silent {
 			Expect(workload.StartAPIServer(ctx)).To(Succeed())

@@ -95,10 +95,10 @@ func createPod(name, node string, changes ...func(*corev1.Pod)) *corev1.Pod {
 var _ = Describe("A ScheduledMachine with a KubeadmConfig", func() {
 	It("has a Node each day that kubeadm joined, and that takes Pods, also after a reboot and from a template", func() {
 		const name = "daily"
-		opens := now.Edge()
+		opens := now.TransitionTime()
 		closes := opens.Add(time.Hour)
 		sm := create(name, embedded(registration), func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule = environment.Window(opens, closes) })
-		expectations.Reach(ctx, env.Client, sm, v1alpha1.PhaseInactive)
+		expectations.WaitForPhase(ctx, env.Client, sm, v1alpha1.PhaseInactive)
 
 		node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}}
 		config := &bootstrapv1.KubeadmConfig{ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: name}}
@@ -124,12 +124,12 @@ var _ = Describe("A ScheduledMachine with a KubeadmConfig", func() {
 
 			now.Jump(closes.AddDate(0, 0, day))
 			Eventually(expectations.Gone(ctx, workload.Client, p)).Should(BeTrue(), "the Node is drained")
-			expectations.Reach(ctx, env.Client, sm, v1alpha1.PhaseInactive)
-			Expect(expectations.Made(ctx, env.Client, sm)(Default)).To(BeEmpty())
+			expectations.WaitForPhase(ctx, env.Client, sm, v1alpha1.PhaseInactive)
+			Expect(expectations.ChildKinds(ctx, env.Client, sm)(Default)).To(BeEmpty())
 			for _, o := range []client.Object{config, data} {
-				Eventually(func() error { return env.Client.Get(ctx, client.ObjectKeyFromObject(o), o) }).Should(expectations.BeGone)
+				Eventually(func() error { return env.Client.Get(ctx, client.ObjectKeyFromObject(o), o) }).Should(expectations.BeNotFound)
 			}
-			Expect(workload.Client.Get(ctx, client.ObjectKeyFromObject(node), node)).To(expectations.BeGone)
+			Expect(workload.Client.Get(ctx, client.ObjectKeyFromObject(node), node)).To(expectations.BeNotFound)
 		}
 	})
 

@@ -51,5 +51,5 @@ var _ = BeforeSuite(func(SpecContext) { // After a Ctrl-C ginkgo waits for what 
 	var err error
 	workload, err = env.AddNodeWorkload(ctx, cluster, controlplane.Options{Audit: true})
 	Expect(err).NotTo(HaveOccurred())
-	restartManager = expectations.StartManagers(env, environment.ManagerOptions{Clock: now})
+	restartManager = expectations.StartRestartableManager(env, environment.ManagerOptions{Clock: now})
 })

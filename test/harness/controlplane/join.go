@@ -27,21 +27,21 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/workdir"
 )
 
-// Invitation holds the information that another local process needs to use a control plane.
-type Invitation struct {
+// JoinInfo holds the information that another local process needs to use a control plane.
+type JoinInfo struct {
 	Name, URL, Etcd string
 	// Dir contains the CA and the audit log.
 	Dir string
 }
 
-// Invite returns the information that other processes pass to Join. It is valid while the control plane runs.
-func (cp *ControlPlane) Invite() Invitation {
-	return Invitation{Name: cp.options.Name, URL: cp.url, Etcd: cp.etcd.url, Dir: cp.work.Path()}
+// JoinInfo returns the information that other processes pass to Join. It is valid while the control plane runs.
+func (cp *ControlPlane) JoinInfo() JoinInfo {
+	return JoinInfo{Name: cp.options.Name, URL: cp.url, Etcd: cp.etcd.url, Dir: cp.work.Path()}
 }
 
 // Join connects to a control plane that another process runs, including its audit log and etcd. Calling Stop on
 // the result leaves that control plane running.
-func Join(i Invitation, bin binaries.Dir) (_ *ControlPlane, err error) {
+func Join(i JoinInfo, bin binaries.Dir) (_ *ControlPlane, err error) {
 	defer func() {
 		if err != nil {
 			err = fmt.Errorf("joining control plane %s: %w", i.Name, err)

@@ -65,8 +65,8 @@ type Options struct {
 	Containerd string
 	// Registries maps registry hosts to the mirror URLs that the node pulls from.
 	Registries map[string]string
-	// Broken, if set, is called when the node exits unexpectedly.
-	Broken func(error)
+	// OnUnexpectedExit, if set, is called when the node exits unexpectedly.
+	OnUnexpectedExit func(error)
 }
 
 // Credentials holds the certificates and kubeconfigs of a node.
@@ -171,8 +171,8 @@ func (n *Node) boot(ctx context.Context) error {
 	n.stopping = stopping
 	go func() {
 		<-p.Done()
-		if err := p.Err(); err != nil && n.options.Broken != nil && !stopping.Load() {
-			n.options.Broken(err)
+		if err := p.Err(); err != nil && n.options.OnUnexpectedExit != nil && !stopping.Load() {
+			n.options.OnUnexpectedExit(err)
 		}
 	}()
 	if n.init, err = firstChild(ctx, p); err != nil {

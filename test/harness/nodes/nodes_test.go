@@ -40,7 +40,7 @@ func TestNodeLifecycle(t *testing.T) {
 	g := newGomega(t)
 	began := time.Now()
 	broken := make(chan error, 1)
-	n := start(t, "life", func(o *nodes.Options) { o.Broken = func(err error) { broken <- err } })
+	n := start(t, "life", func(o *nodes.Options) { o.OnUnexpectedExit = func(err error) { broken <- err } })
 	g.Eventually(readiness(t, "life")).Should(Equal("True"))
 	t.Logf("Node Ready %s after its start", time.Since(began).Round(100*time.Millisecond))
 	before := node(t, "life")
@@ -87,7 +87,7 @@ func TestNodeLifecycle(t *testing.T) {
 	g.Expect(n.Crash()).To(Succeed())
 	_, err = n.Run(t.Context(), "true")
 	g.Expect(err).To(MatchError(ContainSubstring("is not running")))
-	g.Expect(n.Cut(t.Context())).NotTo(Succeed())
+	g.Expect(n.Disconnect(t.Context())).NotTo(Succeed())
 }
 
 // testPodsReach puts a second node beside one whose pod runs.

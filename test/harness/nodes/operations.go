@@ -43,11 +43,11 @@ func (n *Node) Crash() error {
 	return n.kill()
 }
 
-// Cut takes the node off the network. Its processes keep running.
-func (n *Node) Cut(ctx context.Context) error { return n.connect(ctx, "down") }
+// Disconnect takes the node off the network. Its processes keep running.
+func (n *Node) Disconnect(ctx context.Context) error { return n.connect(ctx, "down") }
 
-// Mend restores the node's network connection.
-func (n *Node) Mend(ctx context.Context) error { return n.connect(ctx, "up") }
+// Reconnect restores the node's network connection.
+func (n *Node) Reconnect(ctx context.Context) error { return n.connect(ctx, "up") }
 
 func (n *Node) connect(ctx context.Context, state string) error {
 	n.mu.Lock()
@@ -81,11 +81,11 @@ func (n *Node) remove() error {
 
 // Run runs a command on the node and returns its combined output.
 func (n *Node) Run(ctx context.Context, program string, args ...string) (string, error) {
-	return n.Feed(ctx, nil, program, args...)
+	return n.RunWithInput(ctx, nil, program, args...)
 }
 
-// Feed is like Run, but passes input to the command's standard input.
-func (n *Node) Feed(ctx context.Context, input io.Reader, program string, args ...string) (string, error) {
+// RunWithInput is like Run, but passes input to the command's standard input.
+func (n *Node) RunWithInput(ctx context.Context, input io.Reader, program string, args ...string) (string, error) {
 	n.mu.Lock()
 	initPID := n.init
 	n.mu.Unlock()
@@ -105,8 +105,8 @@ func (n *Node) Feed(ctx context.Context, input io.Reader, program string, args .
 	return string(out), nil
 }
 
-// Booted waits until the init process has finished booting the node.
-func (n *Node) Booted(ctx context.Context) error {
+// WaitForBoot waits until the init process has finished booting the node.
+func (n *Node) WaitForBoot(ctx context.Context) error {
 	_, err := n.Run(ctx, "bash", "-c", "until [ -e /run/booted ]; do sleep 0.05; done")
 	return err
 }

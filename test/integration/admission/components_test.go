@@ -66,7 +66,7 @@ var _ = Describe("The components", func() {
 	})
 
 	It("have a Pod where Pods are restricted, and a quota counts what they ask for", func(ctx context.Context) {
-		expectations.Quota(ctx, admin, config.Namespace, "ample", expectations.Ample())
+		expectations.Quota(ctx, admin, config.Namespace, "ample", expectations.LargeQuotaLimits())
 		here := client.InNamespace(config.Namespace)
 		Expect(admin.DeleteAllOf(ctx, &corev1.Pod{}, here, client.GracePeriodSeconds(0))).To(Succeed())
 		Eventually(func(g Gomega) []corev1.Pod {

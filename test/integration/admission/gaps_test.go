@@ -33,7 +33,7 @@ import (
 
 var _ = Describe("Windows that leave a single minute out", func() {
 	It("are accepted with a warning, where the preview has one too", func(ctx context.Context) {
-		c, warned := expectations.WarnedClient(cluster.Config())
+		c, warned := expectations.ClientWithWarnings(cluster.Config())
 		for _, row := range []struct {
 			windows string
 			gap     bool

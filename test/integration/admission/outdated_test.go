@@ -28,7 +28,7 @@ import (
 
 var _ = Describe("A ScheduledMachine of kinds that Cluster API is about to drop", func() {
 	It("is accepted with a warning that tells what to write; of others there is none", func(ctx context.Context) {
-		c, warned := expectations.WarnedClient(cluster.Config())
+		c, warned := expectations.ClientWithWarnings(cluster.Config())
 		said := func(spec string) func(Gomega) []string {
 			return func(g Gomega) []string {
 				*warned = nil

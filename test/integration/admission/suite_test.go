@@ -55,7 +55,7 @@ var _ = BeforeSuite(func(ctx context.Context) {
 	stop, err := issuer.Start(context.Background(), cluster.Config())
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(stop)
-	components = expectations.Rendered("config/default")
+	components = expectations.Kustomize("config/default")
 	for _, object := range components {
 		apply(ctx, object)
 	}

@@ -49,7 +49,7 @@ func waitForPolicy(ctx context.Context) {
 	node := expectations.Node(ctx, admin)
 	c := asAgent(ctx, node)
 	Eventually(try).WithContext(ctx).WithArguments(c, node, func(n *corev1.Node) { n.Labels["a"] = "b" }).Should(refusal(agentMay))
-	Eventually(tell).WithContext(ctx).WithArguments(c, expectations.Registered("another")).Should(refusal("aether-agent may only write Events about its own Node"))
+	Eventually(tell).WithContext(ctx).WithArguments(c, expectations.NewNode("another")).Should(refusal("aether-agent may only write Events about its own Node"))
 }
 
 // asAgent and asGuard are clients with the tokens of such Pods on a Node.

@@ -46,7 +46,7 @@ func releasedManager(commit string) program {
 		GinkgoHelper()
 		path, err := released.Manager(ctx, GinkgoWriter, commit)
 		Expect(err).NotTo(HaveOccurred())
-		return lasting(env.StartProgram(ctx, path, toManagement.Config(), manyAtOnce()...))
+		return lasting(env.StartManagerBinary(ctx, path, toManagement.Config(), manyAtOnce()...))
 	}
 }
 
@@ -209,9 +209,9 @@ func machineOf(sm *v1alpha1.ScheduledMachine) *clusterv1.Machine {
 // vain, as it may among dozens, is logged as a timeout whether it was carried out or not.
 func taintedOnce(sm *v1alpha1.ScheduledMachine, times int) {
 	GinkgoHelper()
-	answered := expectations.Writes(workload.ControlPlane, expectations.Us, "nodes", client.ObjectKey{Name: sm.Name})
+	answered := expectations.Writes(workload.ControlPlane, expectations.ByManager, "nodes", client.ObjectKey{Name: sm.Name})
 	late, err := workload.Audit(func(e controlplane.AuditEvent) bool {
-		return e.Write() && e.Code == http.StatusGatewayTimeout && e.Resource == "nodes" && e.Name == sm.Name && expectations.Us(e)
+		return e.Write() && e.Code == http.StatusGatewayTimeout && e.Resource == "nodes" && e.Name == sm.Name && expectations.ByManager(e)
 	})
 	Expect(err).NotTo(HaveOccurred())
 	Expect(times).To(And(BeNumerically(">=", len(answered)), BeNumerically("<=", len(answered)+len(late))),
@@ -237,7 +237,7 @@ func expectRenewed(machine *clusterv1.Machine) {
 // expectUntouched checks that nobody has written to a Machine since it was made.
 func expectUntouched(machine *clusterv1.Machine) {
 	GinkgoHelper()
-	for _, write := range expectations.Writes(env.Management, expectations.Us, "machines", client.ObjectKeyFromObject(machine)) {
+	for _, write := range expectations.Writes(env.Management, expectations.ByManager, "machines", client.ObjectKeyFromObject(machine)) {
 		Expect(write.Verb).To(BeElementOf("create", "delete"), "Machine %s", machine.Name)
 	}
 }

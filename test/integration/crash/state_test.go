@@ -56,7 +56,7 @@ func children() map[string]client.Object {
 // cluster and the Node in the workload cluster.
 func leftOf(sm *v1alpha1.ScheduledMachine) []string {
 	GinkgoHelper()
-	left := expectations.Made(ctx, env.Client, sm)(Default)
+	left := expectations.ChildKinds(ctx, env.Client, sm)(Default)
 	if !expectations.Gone(ctx, workload.Client, nodeOf(sm))(Default) {
 		left = append(left, "Node")
 	}

@@ -132,7 +132,7 @@ var _ = Describe("A Cluster that is applied", func() {
 		tried, err := try(
 			expectations.Variable("nodeTaints", `[{key: workload, value: batch, effect: NoSchedule}, {key: example.com/a, effect: NoExecute}]`),
 			expectations.Variable("schedule", `{daysOfWeek: [mon-fri], hoursOfDay: ["9-17"], `+replicas+`}`),
-			environment.Workers("gpu", 1, expectations.Unpinned, expectations.Override("nodeTaints", "[]"), expectations.Override("schedule", `{exceptions: [{from: "2026-12-24", to: "2026-12-24", active: true}], timezone: Europe/Berlin, `+replicas+`}`)),
+			environment.Workers("gpu", 1, expectations.WithoutReplicas, expectations.Override("nodeTaints", "[]"), expectations.Override("schedule", `{exceptions: [{from: "2026-12-24", to: "2026-12-24", active: true}], timezone: Europe/Berlin, `+replicas+`}`)),
 			expectations.OverrideControlPlane("nodeTaints", `[{key: a, effect: NoSchedule}]`),
 		)
 		Expect(err).NotTo(HaveOccurred())
@@ -146,7 +146,7 @@ var _ = Describe("A Cluster that is applied", func() {
 		Expect(err).To(MatchError(ContainSubstring(message)))
 	},
 		Entry("an unknown time zone", "variable schedule: must be an IANA time zone that the API server knows",
-			environment.Workers("cpu", 1), environment.Workers("gpu", 1, expectations.Unpinned, expectations.Override("schedule", atlantis))),
+			environment.Workers("cpu", 1), environment.Workers("gpu", 1, expectations.WithoutReplicas, expectations.Override("schedule", atlantis))),
 		Entry("a taint twice", "variable nodeTaints: a Node has at most one taint for each key and effect",
 			expectations.OverrideControlPlane("nodeTaints", `[{key: a, value: x, effect: NoSchedule}, {key: a, value: z, effect: NoSchedule}]`)),
 		Entry("a schedule for a control plane", "a schedule scales MachineDeployments only", expectations.OverrideControlPlane("schedule", weekdays)),

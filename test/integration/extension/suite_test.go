@@ -55,9 +55,9 @@ var _ = BeforeSuite(func() {
 		ControllerManager: true, // It collects garbage.
 		CoreFeatureGates:  map[string]bool{"ClusterTopology": true, "RuntimeSDK": true}, CoreProxy: network(),
 	})
-	restart = expectations.StartManagers(env, environment.ManagerOptions{})
+	restart = expectations.StartRestartableManager(env, environment.ManagerOptions{})
 	discovered(0)
-	class = addClass("extended", environment.Extended)
+	class = addClass("extended", environment.WithRuntimeExtension)
 })
 
 // turn turns the gate for managers that are started from now on.

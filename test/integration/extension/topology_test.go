@@ -70,17 +70,17 @@ var _ = Describe("A Cluster's topology", func() {
 	It("is made where the variables are right", func() {
 		c := add("right",
 			expectations.Variable("nodeTaints", `[{key: workload, value: batch, effect: NoSchedule}]`), expectations.Variable("schedule", weekdays),
-			environment.Workers("night", 0, expectations.Unpinned), environment.Workers("day", 1, expectations.Override("schedule", `{enabled: false, `+replicas+`}`)),
-			environment.Workers("season", 0, expectations.Unpinned, expectations.Override("schedule", `{daysOfWeek: [mon-fri], hoursOfDay: ["9-17"], replicas: {inside: 0, outside: 0}}`)))
+			environment.Workers("night", 0, expectations.WithoutReplicas), environment.Workers("day", 1, expectations.Override("schedule", `{enabled: false, `+replicas+`}`)),
+			environment.Workers("season", 0, expectations.WithoutReplicas, expectations.Override("schedule", `{daysOfWeek: [mon-fri], hoursOfDay: ["9-17"], replicas: {inside: 0, outside: 0}}`)))
 		// Cluster API makes no pool of a topology that is refused. It says that it is content later.
-		Eventually(func(g Gomega) { expectations.Scaled(ctx, env.Client, c, "season")(g) }).Should(Succeed())
+		Eventually(func(g Gomega) { expectations.MachineDeployment(ctx, env.Client, c, "season")(g) }).Should(Succeed())
 	})
 
 	// office says how many Machines the pool office of a Cluster is to have, and who decides; the
 	// last is what Cluster API says of the topology.
 	office := func(c *clusterv1.Cluster) func(Gomega) string {
 		return func(g Gomega) string {
-			pool := expectations.Scaled(ctx, env.Client, c, "office")(g)
+			pool := expectations.MachineDeployment(ctx, env.Client, c, "office")(g)
 			return fmt.Sprint(*pool.Spec.Replicas, " ", environment.Condition(pool, "ReplicasScheduled"), " ", reconciled(c)(g))
 		}
 	}
@@ -91,13 +91,13 @@ var _ = Describe("A Cluster's topology", func() {
 		var c *clusterv1.Cluster
 		restart(func() {
 			c = add("alone", declared("workload=batch:NoSchedule"), environment.Workers("office", 1),
-				environment.Workers("night", 0, expectations.Unpinned, expectations.Override("schedule", always)))
+				environment.Workers("night", 0, expectations.WithoutReplicas, expectations.Override("schedule", always)))
 			Eventually(office(c)).Should(Equal("1  " + well))
 			expectations.EditTopology(ctx, env.Client, c, expectations.Pool("office", func(pool *clusterv1.MachineDeploymentTopology) { pool.Replicas = ptr.To[int32](2) }))
 			Eventually(office(c)).Should(Equal("2  " + well))
 			expectations.EditTopology(ctx, env.Client, c, func(t *clusterv1.Topology) { t.Version = "v1.37.0" })
 			Eventually(expectations.Machines(ctx, env.Client, c, "office")).Should(And(HaveLen(2), HaveEach(HaveField("Spec.Version", "v1.37.0"))))
-			Expect(expectations.Scaled(ctx, env.Client, c, "night")(Default).Spec.Replicas).To(HaveValue(BeEquivalentTo(1)), "nobody reads the schedule")
+			Expect(expectations.MachineDeployment(ctx, env.Client, c, "night")(Default).Spec.Replicas).To(HaveValue(BeEquivalentTo(1)), "nobody reads the schedule")
 		})
 		discovered(before)
 		Eventually(tainted(c, "office", 2, "workload=batch:NoSchedule")).Should(Succeed())
@@ -113,7 +113,7 @@ var _ = Describe("A Cluster's topology", func() {
 		}
 		edit(expectations.Override("schedule", always))
 		Eventually(office(c)).Should(Equal("2 False/ReplicasPinned " + well))
-		edit(expectations.Unpinned)
+		edit(expectations.WithoutReplicas)
 		Eventually(office(c)).Should(Equal("3 True/InWindow " + well))
 	})
 })

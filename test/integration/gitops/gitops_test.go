@@ -60,7 +60,7 @@ var _ = BeforeSuite(func() {
 	ctx, env = expectations.Start(environment.Options{Shared: true, ControllerManager: true, CoreUnlimited: true})
 	workload, err := env.AddWorkload(ctx, cluster, controlplane.Options{})
 	Expect(err).NotTo(HaveOccurred())
-	stop, err := environment.PlayWorkloads(ctx, workload.Client, 1)
+	stop, err := environment.SimulateRollouts(ctx, workload.Client, 1)
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(stop)
 	expectations.StartManager(env, environment.ManagerOptions{})
@@ -146,7 +146,7 @@ var _ = Describe("A ScheduledMachine in Git", func() {
 		Expect(sync(first, second)).Error().NotTo(HaveOccurred())
 		for _, sm := range []*v1alpha1.ScheduledMachine{renamed, removed} {
 			Eventually(expectations.Gone(ctx, env.Client, sm)).Should(BeTrue(), sm.Name)
-			Expect(expectations.Made(ctx, env.Client, sm)(Default)).To(BeEmpty(), sm.Name)
+			Expect(expectations.ChildKinds(ctx, env.Client, sm)(Default)).To(BeEmpty(), sm.Name)
 			Expect(expectations.Writes(env.Management, collector, "hostmachines", client.ObjectKeyFromObject(sm))).NotTo(
 				ContainElement(HaveField("Verb", "delete")), "before the Node was drained")
 		}

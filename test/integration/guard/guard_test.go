@@ -99,8 +99,8 @@ var _ = Describe("A Node whose agent is missing", func() {
 		expectations.Edit(ctx, admin, agents, func(ds *appsv1.DaemonSet) { ds.Spec.Template.Spec.Affinity = nil })
 		r := lead(ctx)
 		s390x := func(n *corev1.Node) { n.Labels[corev1.LabelArchStable] = "s390x" }
-		node := expectations.Create(ctx, admin, expectations.Registered("closed-by-us"), s390x)
-		theirs := expectations.Create(ctx, admin, expectations.Registered("closed-by-others"), s390x, func(n *corev1.Node) {
+		node := expectations.Create(ctx, admin, expectations.NewNode("closed-by-us"), s390x)
+		theirs := expectations.Create(ctx, admin, expectations.NewNode("closed-by-others"), s390x, func(n *corev1.Node) {
 			n.Spec.Taints = []corev1.Taint{environment.ParseTaint(k)}
 		})
 		Eventually(taints(ctx, node)).Should(Equal([]string{k}), "one that joins without the taint is closed at once")

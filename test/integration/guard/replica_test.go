@@ -155,7 +155,7 @@ func newNodeFor(ctx context.Context, guards []*replica, taints ...string) (*core
 			Eventually(scrape).WithArguments(r).Should(HaveKeyWithValue(gated, want[r]))
 		}
 	}
-	node := expectations.Registered(fmt.Sprintf("served-%d", serial.Add(1)))
+	node := expectations.NewNode(fmt.Sprintf("served-%d", serial.Add(1)))
 	node.Spec.Taints = []corev1.Taint{environment.ParseTaint("aether.io/agent-not-ready:NoSchedule")}
 	shown(1, func() { expectations.Create(ctx, admin, node) })
 	pod := expectations.AgentPod(ctx, admin, node.Name)

@@ -53,7 +53,7 @@ var _ = Describe("Of ten Nodes with the last release", Ordered, expectations.Tho
 	// applied again does not change.
 	install := func(ctx context.Context, folder string) {
 		GinkgoHelper()
-		for _, o := range expectations.Rendered(folder) {
+		for _, o := range expectations.Kustomize(folder) {
 			unstructured.RemoveNestedField(o.Object, "spec", "minReadySeconds")
 			var generations []int64
 			for range 2 {
@@ -99,7 +99,7 @@ var _ = Describe("Of ten Nodes with the last release", Ordered, expectations.Tho
 		cluster, admin = there, c
 		lasting, cancel := context.WithCancel(context.Background())
 		DeferCleanup(cancel)
-		expectations.RunPods(lasting, c, home, func(pod *corev1.Pod) bool { return pod.Spec.Containers[0].Image != broken && !full.Load() })
+		expectations.SimulatePods(lasting, c, home, func(pod *corev1.Pod) bool { return pod.Spec.Containers[0].Image != broken && !full.Load() })
 		expectations.Create(ctx, admin, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: home}})
 		for range 10 {
 			nodes = append(nodes, expectations.Node(ctx, admin))

@@ -60,7 +60,7 @@ var _ = Describe("go install", func() {
 		ctx, env := expectations.Start(environment.Options{CoreUnlimited: true})
 		workload, err := env.AddWorkload(ctx, "one", controlplane.Options{})
 		Expect(err).NotTo(HaveOccurred())
-		_, err = env.StartProgram(ctx, manager, nil)
+		_, err = env.StartManagerBinary(ctx, manager, nil)
 		Expect(err).NotTo(HaveOccurred())
 		expectations.Create(ctx, env.Client, &v1alpha1.AetherAddon{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "aether"}})
 		agents, guard := &appsv1.DaemonSet{}, &appsv1.Deployment{}

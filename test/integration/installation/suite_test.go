@@ -62,7 +62,7 @@ var _ = BeforeSuite(func() {
 	ctx, env = expectations.Start(environment.Options{Shared: true, ControllerManager: true, CoreUnlimited: true})
 	one = startServer("one")
 	c = register(one, "life")
-	restart = expectations.StartManagers(env, environment.ManagerOptions{})
+	restart = expectations.StartRestartableManager(env, environment.ManagerOptions{})
 })
 
 // startServer starts a workload cluster with its controllers, and a Node.
@@ -74,7 +74,7 @@ func startServer(name string) *environment.Workload {
 	})
 	Expect(err).NotTo(HaveOccurred())
 	addNode(w, "a", "linux")
-	expectations.RunPods(ctx, w.Client, "a", func(pod *corev1.Pod) bool {
+	expectations.SimulatePods(ctx, w.Client, "a", func(pod *corev1.Pod) bool {
 		return pod.Spec.Containers[0].Image != broken && pod.Spec.NodeName != down && (pod.Spec.HostNetwork || withoutNetwork.Load() != pod.Labels[agent.NameLabel])
 	})
 	return w

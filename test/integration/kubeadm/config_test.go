@@ -53,7 +53,7 @@ var _ = Describe("A KubeadmConfig", func() {
 		sm := expectations.Create(ctx, env.Client, environment.ScheduledMachine(bare.Name, "versionless-bare", versionless, embedded(registration)))
 		Eventually(expectations.Condition(ctx, env.Client, sm, v1alpha1.ReadyCondition)).Should(Equal("False/VersionMissing"))
 		Expect(expectations.Message(ctx, env.Client, sm, v1alpha1.MachineReadyCondition)(Default)).To(And(HavePrefix("spec.version: "), ContainSubstring("Cluster bare")))
-		Expect(expectations.Made(ctx, env.Client, sm)(Default)).To(BeEmpty())
+		Expect(expectations.ChildKinds(ctx, env.Client, sm)(Default)).To(BeEmpty())
 		expectations.Edit(ctx, env.Client, sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Version = "v1.36.3" })
 		Eventually(machine(sm)).Should(HaveField("Spec.Version", "v1.36.3"))
 	})

@@ -73,7 +73,7 @@ func embedded(spec string) func(*v1alpha1.ScheduledMachine) {
 
 var _ = Describe("A ScheduledMachine whose Node kubeadm bootstraps", func() {
 	DescribeTable("has a Node each day, with bootstrap data of that day", func(name string, bootstrap func(*v1alpha1.ScheduledMachine)) {
-		edge := now.Edge()
+		edge := now.TransitionTime()
 		sm := expectations.Create(ctx, env.Client, environment.ScheduledMachine(cluster, name, bootstrap,
 			environment.Taints("workload=batch:NoSchedule"),
 			func(sm *v1alpha1.ScheduledMachine) {
@@ -99,12 +99,12 @@ var _ = Describe("A ScheduledMachine whose Node kubeadm bootstraps", func() {
 			tokens = append(tokens, token.Token)
 
 			now.Jump(edge.AddDate(0, 0, day))
-			expectations.Reach(ctx, env.Client, sm, v1alpha1.PhaseInactive)
-			Eventually(expectations.Made(ctx, env.Client, sm)).Should(BeEmpty())
+			expectations.WaitForPhase(ctx, env.Client, sm, v1alpha1.PhaseInactive)
+			Eventually(expectations.ChildKinds(ctx, env.Client, sm)).Should(BeEmpty())
 			for _, o := range []client.Object{config, data} {
-				Eventually(func() error { return env.Client.Get(ctx, client.ObjectKeyFromObject(o), o) }).Should(expectations.BeGone)
+				Eventually(func() error { return env.Client.Get(ctx, client.ObjectKeyFromObject(o), o) }).Should(expectations.BeNotFound)
 			}
-			Expect(workload.Client.Get(ctx, client.ObjectKey{Name: name}, node)).To(expectations.BeGone)
+			Expect(workload.Client.Get(ctx, client.ObjectKey{Name: name}, node)).To(expectations.BeNotFound)
 		}
 	},
 		Entry("from an embedded KubeadmConfig", "embedded", embedded(registration)),

@@ -35,7 +35,7 @@ import (
 var _ = Describe("Somebody else's Secret of the name that bootstrap data is to have", func() {
 	It("stays as it is through a day of windows, and is named before anything is made", func() {
 		const open, pause = time.Hour, 7 * time.Hour
-		edge := now.Edge()
+		edge := now.TransitionTime()
 		var day v1alpha1.Schedule
 		for at := range 3 {
 			from := edge.Add(time.Duration(at) * (open + pause))
@@ -61,8 +61,8 @@ var _ = Describe("Somebody else's Secret of the name that bootstrap data is to h
 			for sm := range secrets {
 				Eventually(expectations.Condition(ctx, env.Client, sm, conditionType)).Should(Equal("False/NameTaken"))
 				Expect(expectations.Message(ctx, env.Client, sm, conditionType)(Default)).To(HavePrefix("Secret " + sm.Name + " exists and does not belong to this ScheduledMachine"))
-				Expect(expectations.Made(ctx, env.Client, sm)(Default)).To(BeEmpty())
-				Expect(env.Client.Get(ctx, client.ObjectKeyFromObject(sm), &bootstrapv1.KubeadmConfig{})).To(expectations.BeGone)
+				Expect(expectations.ChildKinds(ctx, env.Client, sm)(Default)).To(BeEmpty())
+				Expect(env.Client.Get(ctx, client.ObjectKeyFromObject(sm), &bootstrapv1.KubeadmConfig{})).To(expectations.BeNotFound)
 			}
 		}
 
@@ -72,7 +72,7 @@ var _ = Describe("Somebody else's Secret of the name that bootstrap data is to h
 			expectTold(v1alpha1.MachineReadyCondition)
 			now.Jump(edge.Add(open))
 			for sm := range secrets {
-				expectations.Reach(ctx, env.Client, sm, v1alpha1.PhaseInactive)
+				expectations.WaitForPhase(ctx, env.Client, sm, v1alpha1.PhaseInactive)
 			}
 			expectTold(v1alpha1.ObjectsValidCondition)
 			edge = edge.Add(open + pause)

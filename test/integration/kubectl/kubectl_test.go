@@ -74,7 +74,7 @@ var _ = Describe("kubectl 5spot nodes", expectations.Thorough, func() {
 
 var _ = Describe("A pool of a Cluster's topology", expectations.Thorough, func() {
 	It("has its Nodes listed, and its Machines explained", func() {
-		expectations.EditTopology(ctx, env.Client, workload.Cluster, environment.Workers("gpu", 1, expectations.Unpinned,
+		expectations.EditTopology(ctx, env.Client, workload.Cluster, environment.Workers("gpu", 1, expectations.WithoutReplicas,
 			expectations.Override(variables.NodeTaints, `[{key: gpu, value: a100, effect: NoSchedule}, {key: workload, value: batch, effect: NoSchedule}]`),
 			expectations.Override(variables.Schedule, `{windows: [{days: [mon-sun], start: "00:00", end: "00:00"}], replicas: {inside: 1, outside: 0}}`)))
 		DeferCleanup(func() {

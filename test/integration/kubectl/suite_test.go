@@ -68,7 +68,7 @@ var _ = BeforeSuite(func() {
 		Expect(os.Symlink(bin.Path(program), filepath.Join(programs, string(program)))).To(Succeed())
 	}
 
-	class, err := env.AddClass(ctx, "class", environment.Declaring)
+	class, err := env.AddClass(ctx, "class", environment.WithInlineVariables)
 	Expect(err).NotTo(HaveOccurred())
 	workload, err = env.AddTopologyWorkload(ctx, cluster, class.Name, controlplane.Options{
 		// Nobody would take that plugin's taint off Nodes that are Ready.
@@ -107,7 +107,7 @@ func run(cmd *exec.Cmd, kubeconfig string) (string, error) {
 // enter has a shell in a folder run a command of a page, which shows what the pattern matches.
 func enter(command, folder, kubeconfig, pattern string) {
 	GinkgoHelper()
-	expectations.Shows(command, pattern, func() (string, error) {
+	expectations.ExpectCommandOutput(command, pattern, func() (string, error) {
 		shell := exec.CommandContext(ctx, "bash", "-c", command)
 		shell.Dir = folder
 		return run(shell, kubeconfig)

@@ -238,7 +238,7 @@ var _ = Describe("kubectl", func() {
 			Expect(err).NotTo(HaveOccurred(), "%s", out)
 			return string(out)
 		}
-		end := now.Edge()
+		end := now.TransitionTime()
 		createReady("glance-on", windows(minutes(end, -60), end))
 		off := create("glance-off", windows(end, minutes(end, 60)))
 		Eventually(condition(off, v1alpha1.ReadyCondition)).Should(Equal("True/OutOfWindow"))

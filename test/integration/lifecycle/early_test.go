@@ -26,7 +26,7 @@ import (
 
 var _ = Describe("A Machine that starts early", func() {
 	It("is Ready when its window opens, and the next one is due as early as this one took", func() {
-		opens := now.Edge()
+		opens := now.TransitionTime()
 		closes, again := minutes(opens, 10), minutes(opens, 40)
 		early := minutes(opens, -10)
 		sm := create("early", windows(opens, closes, again, minutes(again, 10)), func(sm *v1alpha1.ScheduledMachine) { sm.Spec.StartEarly = "auto" })

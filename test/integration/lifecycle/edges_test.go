@@ -55,7 +55,7 @@ func expectOnce(sm *v1alpha1.ScheduledMachine, verb, resource string, due time.T
 	GinkgoHelper()
 	var at []time.Time
 	for _, e := range writes(sm, resource, verb) {
-		if received := now.Of(e.Received); !received.Before(due) {
+		if received := now.At(e.Received); !received.Before(due) {
 			at = append(at, received)
 		}
 	}
@@ -96,7 +96,7 @@ func phases(sm *v1alpha1.ScheduledMachine) func() []v1alpha1.Phase {
 
 var _ = Describe("The edges of a schedule", func() {
 	It("are acted upon when they come: Inactive, Active, ShuttingDown, Inactive, Active", func() {
-		first := now.Edge()
+		first := now.TransitionTime()
 		end, second := minutes(first, 1), minutes(first, 2)
 		last := minutes(second, 30)
 		sm := create("edges", windows(first, end, second, last), grace("3s"))
@@ -143,7 +143,7 @@ var _ = Describe("The edges of a schedule", func() {
 	})
 
 	It("leave the Machine as it is where the window opens again within the grace", func() {
-		end := now.Edge()
+		end := now.TransitionTime()
 		again := minutes(end, 2)
 		sm := create("reopened", windows(minutes(end, -30), end, again, minutes(again, 30)), grace("10m"))
 		reach(sm, v1alpha1.PhaseActive)
@@ -165,7 +165,7 @@ var _ = Describe("The edges of a schedule", func() {
 
 	It("are met where what was to be done before fails for long", func() {
 		failures := expectations.Metric("controller_runtime_reconcile_errors_total", "scheduledmachine")
-		end := now.Edge()
+		end := now.TransitionTime()
 		before := failures(Default)
 		sm := create("failing", windows(minutes(end, -30), end), fromTemplates("none"))
 		reach(sm, v1alpha1.PhaseError)
@@ -180,6 +180,6 @@ var _ = Describe("The edges of a schedule", func() {
 		now.Jump(end.Add(-3 * time.Second))
 		Eventually(failures).Should(BeNumerically(">=", before+10), "the next is due after the edge")
 		now.Jump(end)
-		Eventually(expectations.Get(ctx, env.Client, sm)).WithTimeout(20 * time.Second).Should(expectations.BeIn(v1alpha1.PhaseInactive))
+		Eventually(expectations.Get(ctx, env.Client, sm)).WithTimeout(20 * time.Second).Should(expectations.HavePhase(v1alpha1.PhaseInactive))
 	})
 })

@@ -66,7 +66,7 @@ var _ = Describe("A Machine that goes once its Node is idle", func() {
 	}
 
 	It("waits for each Pod that works there, also for one that just came, and no longer", func() {
-		end := now.Edge()
+		end := now.TransitionTime()
 		sm := createReady("idle", windows(minutes(end, -30), end), whenIdle)
 		batch, late := works("batch", sm.Name), works("late", "")
 		now.Jump(end)
@@ -93,7 +93,7 @@ var _ = Describe("A Machine that goes once its Node is idle", func() {
 	})
 
 	It("goes after its grace where a Pod never ends; its Node takes Pods again as long as somebody works late", func() {
-		end := now.Edge()
+		end := now.TransitionTime()
 		until := minutes(end, 60)
 		sm := createReady("busy", windows(minutes(end, -30), end), whenIdle)
 		works("server", sm.Name)
@@ -102,7 +102,7 @@ var _ = Describe("A Machine that goes once its Node is idle", func() {
 
 		override := expectations.Create(ctx, env.Client, environment.Override(sm, v1alpha1.OverrideStarted, until))
 		Eventually(nodeTaints(sm)).Should(BeEmpty())
-		Eventually(expectations.Get(ctx, env.Client, sm)).Should(And(expectations.BeIn(v1alpha1.PhaseActive), HaveField("Status.NodeWork", BeNil())))
+		Eventually(expectations.Get(ctx, env.Client, sm)).Should(And(expectations.HavePhase(v1alpha1.PhaseActive), HaveField("Status.NodeWork", BeNil())))
 
 		now.Jump(until)
 		Eventually(nodeTaints(sm)).Should(Equal([]string{closing}))

@@ -76,12 +76,12 @@ var _ = Describe("What the next Machine is made of", func() {
 
 		asked := func() int {
 			events, err := env.Management.Audit(func(e controlplane.AuditEvent) bool {
-				return e.DryRun && e.Namespace == sm.Namespace && e.Name == sm.Name && expectations.Us(e)
+				return e.DryRun && e.Namespace == sm.Namespace && e.Name == sm.Name && expectations.ByManager(e)
 			})
 			Expect(err).NotTo(HaveOccurred())
 			return len(events)
 		}
-		edge := now.Edge()
+		edge := now.TransitionTime()
 		edit(sm, schedule(environment.Window(edge, minutes(edge, 60))))
 		Eventually(condition(sm, v1alpha1.ObjectsValidCondition)).Should(Equal("True/Accepted"))
 		expectRest(sm)

@@ -29,7 +29,7 @@ import (
 
 var _ = Describe("An override", func() {
 	It("keeps the Machine over an edge, also where the manifest is applied anew, and ends by itself", func() {
-		opened := now.Edge()
+		opened := now.TransitionTime()
 		closes, until := minutes(opened, 10), minutes(opened, 15)
 		declared := environment.ScheduledMachine(cluster, "overridden", windows(opened, closes), grace("1m"))
 		now.Jump(opened)
@@ -65,7 +65,7 @@ var _ = Describe("An override", func() {
 		sm := create("resumed", grace("1h"))
 		reach(sm, v1alpha1.PhaseActive)
 		uid := machine(sm)(Default).UID
-		override := expectations.Create(ctx, env.Client, environment.Override(sm, v1alpha1.OverrideStopped, minutes(now.Edge(), 30)))
+		override := expectations.Create(ctx, env.Client, environment.Override(sm, v1alpha1.OverrideStopped, minutes(now.TransitionTime(), 30)))
 		reach(sm, v1alpha1.PhaseShuttingDown)
 		Expect(condition(sm, v1alpha1.ScheduleActiveCondition)(Default)).To(Equal("False/OverriddenOff"))
 		expectations.Delete(ctx, env.Client, override)

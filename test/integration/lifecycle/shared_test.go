@@ -55,7 +55,7 @@ func refersTo(shared *v1alpha1.SharedSchedule) change {
 
 var _ = Describe("A SharedSchedule", func() {
 	It("decides about all that refer to it, and an edit has each tell of it once", func() {
-		opens, later := now.Edge(), minutes(now.Edge(), 60)
+		opens, later := now.TransitionTime(), minutes(now.TransitionTime(), 60)
 		holidays := expectations.Create(ctx, env.Client, sharedSchedule("holidays", environment.NeverOpen()))
 		hours := environment.Window(opens, minutes(opens, 10))
 		hours.ExceptionsFrom = []v1alpha1.ScheduleReference{{Name: holidays.Name, Namespace: holidays.Namespace}}
@@ -102,12 +102,12 @@ var _ = Describe("A SharedSchedule", func() {
 			Expect(slices.DeleteFunc(writes(sm, "scheduledmachines"), func(e controlplane.AuditEvent) bool { return e.Received.Before(edited) })).To(HaveLen(2), sm.Name)
 		}
 		Eventually(func() []controlplane.AuditEvent {
-			return expectations.Writes(env.Management, expectations.Us, "sharedschedules", client.ObjectKeyFromObject(office))
+			return expectations.Writes(env.Management, expectations.ByManager, "sharedschedules", client.ObjectKeyFromObject(office))
 		}).Should(HaveLen(3), "at first, and for each edit")
 	})
 
 	It("that closes a window by an edit leaves the grace from then; that is gone leaves what runs", func() {
-		opened := now.Edge()
+		opened := now.TransitionTime()
 		declared := sharedSchedule("edited", environment.Window(opened, minutes(opened, 600)))
 		office := expectations.Create(ctx, env.Client, declared.DeepCopy())
 		sm := create("edited", refersTo(office), grace("1h"))
@@ -148,7 +148,7 @@ var _ = Describe("A SharedSchedule", func() {
 	})
 
 	It("is overridden for all but those that have an override of their own, until that ends", func() {
-		opened := now.Edge()
+		opened := now.TransitionTime()
 		until := minutes(opened, 30)
 		office := expectations.Create(ctx, env.Client, sharedSchedule("stopped", environment.Window(opened, minutes(opened, 600))))
 		follows, started := create("follows", refersTo(office), grace("1h")), create("started", refersTo(office), grace("1h"))

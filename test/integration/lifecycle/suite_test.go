@@ -57,8 +57,8 @@ var _ = BeforeSuite(func() {
 	var err error
 	workload, err = env.AddWorkload(ctx, cluster, controlplane.Options{})
 	Expect(err).NotTo(HaveOccurred())
-	expectations.Quota(ctx, env.Client, environment.Namespace, "ample", expectations.Ample())
-	restart = expectations.StartManagers(env, environment.ManagerOptions{Clock: now})
+	expectations.Quota(ctx, env.Client, environment.Namespace, "ample", expectations.LargeQuotaLimits())
+	restart = expectations.StartRestartableManager(env, environment.ManagerOptions{Clock: now})
 })
 
 type change = func(*v1alpha1.ScheduledMachine)
@@ -129,7 +129,7 @@ func edit(sm *v1alpha1.ScheduledMachine, changes ...change) {
 
 func reach(sm *v1alpha1.ScheduledMachine, phase v1alpha1.Phase) {
 	GinkgoHelper()
-	expectations.Reach(ctx, env.Client, sm, phase)
+	expectations.WaitForPhase(ctx, env.Client, sm, phase)
 }
 
 func condition(sm *v1alpha1.ScheduledMachine, conditionType string) func(Gomega) string {
@@ -145,13 +145,13 @@ func events(sm *v1alpha1.ScheduledMachine, reason string) func(Gomega) []string 
 }
 
 func made(sm *v1alpha1.ScheduledMachine) func(Gomega) []string {
-	return expectations.Made(ctx, env.Client, sm)
+	return expectations.ChildKinds(ctx, env.Client, sm)
 }
 
 // expectRest waits until nothing is written any more to a ScheduledMachine.
 func expectRest(sm *v1alpha1.ScheduledMachine) {
 	GinkgoHelper()
-	Eventually(expectations.Rests(ctx, env.Client, sm)).Should(BeTrue())
+	Eventually(expectations.UnchangedByReconcile(ctx, env.Client, sm)).Should(BeTrue())
 }
 
 // object is a pointer to a T, as the API's types are.
@@ -197,6 +197,6 @@ func owners(o client.Object) []string {
 func writes(sm *v1alpha1.ScheduledMachine, resource string, verbs ...string) []controlplane.AuditEvent {
 	GinkgoHelper()
 	return expectations.Writes(env.Management, func(e controlplane.AuditEvent) bool {
-		return expectations.Us(e) && (len(verbs) == 0 || verbs[0] == e.Verb)
+		return expectations.ByManager(e) && (len(verbs) == 0 || verbs[0] == e.Verb)
 	}, resource, client.ObjectKeyFromObject(sm))
 }

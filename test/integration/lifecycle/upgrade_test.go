@@ -122,7 +122,7 @@ var _ = It("A provider's upgrade that ends a version reaches a manager that runs
 	for _, sm := range []*v1alpha1.ScheduledMachine{before, sm} {
 		Eventually(expectations.Get(ctx, env.Client, sm)).Should(HaveField("Status.InfrastructureRef.APIVersion", group+"/v1beta1"))
 		edit(sm, killed(true))
-		expectations.Reach(ctx, env.Client, sm, v1alpha1.PhaseTerminated)
+		expectations.WaitForPhase(ctx, env.Client, sm, v1alpha1.PhaseTerminated)
 		// Cluster API watches each kind in the version that it saw first, and hears nothing of this one any more.
 		Eventually(func(g Gomega) []string {
 			err := environment.Edit(ctx, env.Client, &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: sm.Name}},

@@ -89,7 +89,7 @@ func startKubeStateMetrics() {
 // installAether has the manager install it, and waits until its Pods could start.
 func installAether() {
 	GinkgoHelper()
-	stop, err := environment.PlayWorkloads(ctx, workload.Client, 1)
+	stop, err := environment.SimulateRollouts(ctx, workload.Client, 1)
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(stop)
 	Expect(env.Client.Create(ctx, &v1alpha1.AetherAddon{
@@ -153,7 +153,7 @@ func startAgent() {
 // addNode makes a Node with a taint, as a kubelet does.
 func addNode(name string, taint corev1.Taint) {
 	GinkgoHelper()
-	node := expectations.Registered(name)
+	node := expectations.NewNode(name)
 	node.Spec.Taints = []corev1.Taint{taint}
 	Expect(workload.Client.Create(ctx, node)).To(Succeed())
 }

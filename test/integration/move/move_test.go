@@ -67,7 +67,7 @@ var _ = It("takes ScheduledMachines along, which have no owner, what they refer 
 	clusterctl(ctx, "move", "--kubeconfig", kubeconfig(source), "--to-kubeconfig", kubeconfig(target), "--namespace", environment.Namespace)
 	for _, sm := range []*v1alpha1.ScheduledMachine{running, closed} {
 		Expect(expectations.Gone(ctx, source.Client, sm)(Default)).To(BeTrue(), sm.Name)
-		Expect(expectations.Made(ctx, source.Client, sm)(Default)).To(BeEmpty(), sm.Name)
+		Expect(expectations.ChildKinds(ctx, source.Client, sm)(Default)).To(BeEmpty(), sm.Name)
 	}
 	Eventually(ready(ctx, target, running)).Should(Equal("True/Ready"))
 	Expect(running.Status.LastStarts).To(BeEmpty(), "it did not start there")
@@ -76,7 +76,7 @@ var _ = It("takes ScheduledMachines along, which have no owner, what they refer 
 	Expect(workload.Client.Get(ctx, client.ObjectKeyFromObject(node), node)).To(Succeed())
 	Expect(node.UID).To(Equal(uid))
 	for _, e := range []*environment.Environment{source, target} {
-		Expect(expectations.Writes(e.Management, expectations.Us, "machines", client.ObjectKeyFromObject(running))).NotTo(
+		Expect(expectations.Writes(e.Management, expectations.ByManager, "machines", client.ObjectKeyFromObject(running))).NotTo(
 			ContainElement(HaveField("Verb", "delete")))
 	}
 

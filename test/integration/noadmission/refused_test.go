@@ -45,7 +45,7 @@ func condition(sm *v1alpha1.ScheduledMachine, conditionType string) func(Gomega)
 
 func reach(sm *v1alpha1.ScheduledMachine, phase v1alpha1.Phase) {
 	GinkgoHelper()
-	expectations.Reach(ctx, env.Client, sm, phase)
+	expectations.WaitForPhase(ctx, env.Client, sm, phase)
 }
 
 // machine reads the Machine of a ScheduledMachine.
@@ -77,7 +77,7 @@ var _ = Describe("A spec that breaks a rule", func() {
 	It("starts nothing, and its ScheduledMachine can be deleted", func() {
 		sm := create("bad", secret)
 		expectRefused(sm, "spec.bootstrapSpec.apiVersion", "built-in Kubernetes kinds are not allowed")
-		Expect(expectations.Made(ctx, env.Client, sm)(Default)).To(BeEmpty())
+		Expect(expectations.ChildKinds(ctx, env.Client, sm)(Default)).To(BeEmpty())
 		expectations.Delete(ctx, env.Client, sm)
 	})
 
@@ -88,7 +88,7 @@ var _ = Describe("A spec that breaks a rule", func() {
 
 		edit(sm, secret)
 		expectRefused(sm, "spec.bootstrapSpec.apiVersion", "built-in Kubernetes kinds are not allowed")
-		expectations.Look(ctx, env.Client, sm)
+		expectations.Reconcile(ctx, env.Client, sm)
 		Expect(machine(sm)(Default)).To(And(HaveField("UID", before.UID), HaveField("DeletionTimestamp", BeNil())))
 
 		edit(sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec = *good })
@@ -101,7 +101,7 @@ var _ = Describe("A spec that breaks a rule", func() {
 		sm := create("killed")
 		reach(sm, v1alpha1.PhaseActive)
 		edit(sm, nowhere, secret, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.KillSwitch = true })
-		Eventually(expectations.Made(ctx, env.Client, sm)).Should(BeEmpty())
+		Eventually(expectations.ChildKinds(ctx, env.Client, sm)).Should(BeEmpty())
 		reach(sm, v1alpha1.PhaseTerminated)
 		Expect(condition(sm, v1alpha1.ScheduleActiveCondition)(Default)).To(Equal("False/KillSwitch"))
 		Expect(condition(sm, v1alpha1.ScheduleValidCondition)(Default)).To(Equal("False/InvalidSpec"))
@@ -115,14 +115,14 @@ var _ = Describe("A spec that breaks a rule", func() {
 		Expect(machine(sm)(Default).DeletionTimestamp).To(BeNil())
 
 		edit(sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule = environment.NeverOpen() })
-		Eventually(expectations.Made(ctx, env.Client, sm)).Should(BeEmpty())
+		Eventually(expectations.ChildKinds(ctx, env.Client, sm)).Should(BeEmpty())
 		Eventually(condition(sm, v1alpha1.MachineReadyCondition)).Should(Equal("False/NoMachine"))
 		Expect(condition(sm, v1alpha1.ReadyCondition)(Default)).To(Equal("False/InvalidSpec"))
 
 		By("creating no Machine in the next window")
 		edit(sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule = environment.AlwaysOpen() })
 		Eventually(condition(sm, v1alpha1.ScheduleActiveCondition)).Should(Equal("Unknown/InvalidSpec"))
-		Expect(expectations.Made(ctx, env.Client, sm)(Default)).To(BeEmpty())
+		Expect(expectations.ChildKinds(ctx, env.Client, sm)(Default)).To(BeEmpty())
 	})
 
 	It("leaves the taints on the Node as they are", func() {
@@ -147,7 +147,7 @@ var _ = Describe("A spec that breaks a rule", func() {
 
 		edit(sm, environment.Taints(), func(sm *v1alpha1.ScheduledMachine) { sm.Spec.ClusterName = "other" })
 		expectRefused(sm, "spec.clusterName", "delete this ScheduledMachine and create another for the other Cluster")
-		expectations.Look(ctx, env.Client, sm)
+		expectations.Reconcile(ctx, env.Client, sm)
 		Expect(machine(sm)(Default)).To(And(HaveField("UID", before.UID), HaveField("Labels", before.Labels)))
 		Expect(expectations.NodeTaints(ctx, env.Client, sm.Name)(Default)).To(Equal([]string{"workload=batch:NoSchedule"}))
 	})

@@ -49,7 +49,7 @@ var _ = Describe("A ScheduledMachine with killSwitch set", func() {
 		edit(sm, environment.Taints("a=2:NoSchedule", "c=1:NoExecute"), func(sm *v1alpha1.ScheduledMachine) { sm.Spec.KillSwitch = true })
 		By("removing, changing and adding taints as an administrator")
 		editTaints(sm, removeTaint("a=1:NoSchedule"), setTaint("b=admin:NoSchedule"), setTaint("c=admin:NoSchedule"))
-		expectations.Look(ctx, env.Client, sm)
+		expectations.Reconcile(ctx, env.Client, sm)
 		Expect(nodeTaints(sm)(Default)).To(Equal([]string{"b=admin:NoSchedule", "c=admin:NoSchedule"}))
 		Expect(requests(sm)).To(HaveLen(before))
 		Expect(events(sm, v1alpha1.NodeTaintsAppliedEvent)(Default)).To(HaveLen(1))
@@ -71,7 +71,7 @@ var _ = Describe("A Node that first becomes Ready during the grace period", func
 
 		By("ignoring later edits, which could evict Pods during the grace period")
 		edit(sm, environment.Taints("w=1:NoExecute"))
-		expectations.Look(ctx, env.Client, sm)
+		expectations.Reconcile(ctx, env.Client, sm)
 		Expect(nodeTaints(sm)(Default)).To(Equal([]string{"w=1:NoSchedule"}))
 		Expect(writes(sm)).To(HaveLen(1))
 	})

@@ -75,11 +75,11 @@ var _ = It("A second writer, while declared taints change, loses nothing and get
 	Expect(events(sm, v1alpha1.TaintConflictEvent)(Default)).To(BeEmpty())
 	final := node(sm)(Default)
 	var declared []v1alpha1.NodeTaint
-	for _, t := range rival.Others(final) {
+	for _, t := range rival.OtherTaints(final) {
 		declared = append(declared, v1alpha1.NodeTaint{Key: t.Key, Value: t.Value, Effect: v1alpha1.TaintEffect(t.Effect)})
 	}
 	Expect(declared).To(ConsistOf(declaredIn(rounds - 1)))
-	Expect(rival.Left(final)).To(Equal(left), "what the other writer has left there is not what it wrote last")
+	Expect(rival.Taints(final)).To(Equal(left), "what the other writer has left there is not what it wrote last")
 
 	By("looking at every version that the Node has had")
 	previous, ourVersions, theirVersions := start, 0, 0

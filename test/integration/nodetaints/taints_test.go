@@ -54,7 +54,7 @@ var _ = Describe("Declared taints", func() {
 		Expect(err).NotTo(HaveOccurred())
 		DeferCleanup(stop)
 		written := func() int {
-			return len(expectations.Writes(env.Management, expectations.Us, "scheduledmachines", client.ObjectKeyFromObject(sm)))
+			return len(expectations.Writes(env.Management, expectations.ByManager, "scheduledmachines", client.ObjectKeyFromObject(sm)))
 		}
 		Eventually(func() int {
 			before, until := written(), beats.Load()+6
@@ -115,7 +115,7 @@ var _ = Describe("Declared taints", func() {
 	It("stand beside those of kube-controller-manager, which owns the list alone; without any, its Node is left alone", func() {
 		sm := createTainted(nil)
 		editTaints(sm, setTaint("admin=1:NoSchedule"))
-		expectations.Look(ctx, env.Client, sm)
+		expectations.Reconcile(ctx, env.Client, sm)
 		Expect(requests(sm)).To(BeEmpty())
 
 		edit(sm, environment.Taints("workload=batch:NoSchedule"))
@@ -146,7 +146,7 @@ var _ = Describe("A taint that another user changed", func() {
 		Expect(message(sm, v1alpha1.TaintOwnershipConflictCondition)(Default)).To(ContainSubstring(changed))
 		Eventually(events(sm, v1alpha1.TaintConflictEvent)).Should(HaveExactElements(ContainSubstring(changed)))
 		Expect(log).To(gbytes.Say("Warning: Taint w:NoSchedule should have the value"))
-		expectations.Look(ctx, env.Client, sm)
+		expectations.Reconcile(ctx, env.Client, sm)
 		Expect(writes(sm)).To(HaveLen(1))
 
 		editTaints(sm, removeTaint("w=admin:NoSchedule"))
@@ -172,7 +172,7 @@ var _ = Describe("A taint that another user changed", func() {
 			`Taint w:NoSchedule should have the value "batch", but the Machine's own spec.taints sets it to "machine"`))
 		Eventually(ownedTaints(sm)).Should(Equal([]string{"d=1:NoSchedule"}))
 		written := len(writes(sm))
-		expectations.Look(ctx, env.Client, sm)
+		expectations.Reconcile(ctx, env.Client, sm)
 		Expect(nodeTaints(sm)(Default)).To(Equal([]string{"w=machine:NoSchedule", "d=1:NoSchedule"}))
 		Expect(writes(sm)).To(HaveLen(written))
 

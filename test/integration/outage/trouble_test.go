@@ -159,8 +159,8 @@ var _ = Describe("Workload clusters in trouble", Ordered, ContinueOnFailure, fun
 					Should(HavePrefix("True/"), "%s", sm.Name)
 			}
 		}
-		expectations.ExpectQuiet(10*time.Second, func() []controlplane.AuditEvent {
-			return expectations.Writes(env.Management, expectations.Us, "scheduledmachines", client.ObjectKey{Namespace: environment.Namespace})
+		expectations.ExpectNoWrites(10*time.Second, func() []controlplane.AuditEvent {
+			return expectations.Writes(env.Management, expectations.ByManager, "scheduledmachines", client.ObjectKey{Namespace: environment.Namespace})
 		})
 	})
 

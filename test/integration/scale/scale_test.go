@@ -45,7 +45,7 @@ var _ = Describe("Windows that open in the same instant", func() {
 		_, err := env.Register(ctx, "scale", env.Management.Config())
 		Expect(err).NotTo(HaveOccurred())
 		now := &environment.Clock{}
-		edge := now.Edge()
+		edge := now.TransitionTime()
 		for _, priority := range []int32{0, 255} {
 			for i := range half {
 				sm := environment.ScheduledMachine("scale", fmt.Sprintf("%d-%d", priority, i))
@@ -62,7 +62,7 @@ var _ = Describe("Windows that open in the same instant", func() {
 		now.Jump(edge)
 
 		created := func(resource string) (names []string) {
-			for _, write := range expectations.Writes(env.Management, expectations.Us, resource, client.ObjectKey{Namespace: environment.Namespace}) {
+			for _, write := range expectations.Writes(env.Management, expectations.ByManager, resource, client.ObjectKey{Namespace: environment.Namespace}) {
 				if write.Verb == "create" {
 					names = append(names, write.Name)
 				}

@@ -96,7 +96,7 @@ var _ = Describe("Apply", func() {
 		// not the one read.
 		Entry("leaves a new one of its name alone", func(ctx context.Context, read *corev1.Node) {
 			expectations.Delete(ctx, admin, read.DeepCopy())
-			expectations.SetTaints(ctx, admin, expectations.Create(ctx, admin, expectations.Registered(read.Name)), "fresh:NoSchedule")
+			expectations.SetTaints(ctx, admin, expectations.Create(ctx, admin, expectations.NewNode(read.Name)), "fresh:NoSchedule")
 		}, taints.ErrStale, "fresh:NoSchedule"),
 	)
 
@@ -122,7 +122,7 @@ var _ = It("Validate refuses what the API server refuses on a Node", func(ctx Sp
 		},
 	} {
 		for _, list := range lists {
-			node := expectations.Registered("dry-run")
+			node := expectations.NewNode("dry-run")
 			for _, taint := range list {
 				node.Spec.Taints = append(node.Spec.Taints, environment.ParseTaint(taint))
 			}

@@ -67,7 +67,7 @@ var _ = Describe("A template is accepted by the API server", func() {
 			ensureClasses(template, all)
 
 			for _, objects := range [][]unstructured.Unstructured{generate(template, namespace, required), all} {
-				api, warned := expectations.WarnedClient(env.Management.Config())
+				api, warned := expectations.ClientWithWarnings(env.Management.Config())
 				for i := range objects {
 					object := &objects[i]
 					Expect(api.Create(ctx, object, client.DryRunAll, client.FieldValidation(metav1.FieldValidationStrict))).

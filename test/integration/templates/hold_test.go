@@ -43,7 +43,7 @@ var _ = DescribeTable("The holdUntilTainted patch changes only the pools that op
 	Expect(runtime.DefaultUnstructuredConverter.FromUnstructured(objects[0].Object, cluster)).To(Succeed())
 	// md-0 has taints but does not opt in, like a pool that is older than the patch.
 	expectations.Variable(variables.NodeTaints, "[{key: team, effect: NoSchedule}]")(&cluster.Spec.Topology)
-	plain, held := expectations.Scaled(ctx, env.Client, cluster, "md-0"), expectations.Scaled(ctx, env.Client, cluster, "scheduled")
+	plain, held := expectations.MachineDeployment(ctx, env.Client, cluster, "md-0"), expectations.MachineDeployment(ctx, env.Client, cluster, "scheduled")
 
 	By("creating the Cluster from the class without the patch")
 	class := &clusterv1.ClusterClass{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: cluster.Spec.Topology.ClassRef.Name}}

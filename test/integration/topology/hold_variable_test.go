@@ -32,7 +32,7 @@ import (
 )
 
 var _ = It("The holdUntilTainted variable has the pending taint removed in one write, with or without nodeTaints", func() {
-	class, err := env.AddClass(ctx, "hold-variable", environment.Declaring, withHoldVariable)
+	class, err := env.AddClass(ctx, "hold-variable", environment.WithInlineVariables, withHoldVariable)
 	Expect(err).NotTo(HaveOccurred())
 	// A JSON patch cannot add a field to a template that has no spec.
 	template := &bootstrapv1.HostConfigTemplate{ObjectMeta: metav1.ObjectMeta{Namespace: class.Namespace, Name: class.Name}}
@@ -52,7 +52,7 @@ var _ = It("The holdUntilTainted variable has the pending taint removed in one w
 			g.Expect(environment.Condition(&machines[0], v1alpha1.NodeTaintedCondition)).To(Equal("True/Applied"))
 			node := machines[0].Status.NodeRef.Name
 			g.Expect(expectations.NodeTaints(ctx, workload.Client, node)(g)).To(ConsistOf(want))
-			g.Expect(expectations.Writes(workload.ControlPlane, expectations.Us, "nodes", client.ObjectKey{Name: node})).To(HaveLen(1))
+			g.Expect(expectations.Writes(workload.ControlPlane, expectations.ByManager, "nodes", client.ObjectKey{Name: node})).To(HaveLen(1))
 		}).Should(Succeed(), pool)
 	}
 })

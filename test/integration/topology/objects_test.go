@@ -53,9 +53,9 @@ func pinned(replicas int32) poolChange {
 // to make its MachineDeployment.
 func addPool(name string, changes ...poolChange) *clusterv1.MachineDeployment {
 	GinkgoHelper()
-	expectations.EditTopology(ctx, env.Client, cluster, environment.Workers(name, 0, append([]poolChange{expectations.Unpinned}, changes...)...))
+	expectations.EditTopology(ctx, env.Client, cluster, environment.Workers(name, 0, append([]poolChange{expectations.WithoutReplicas}, changes...)...))
 	var md *clusterv1.MachineDeployment
-	Eventually(func(g Gomega) { md = expectations.Scaled(ctx, env.Client, cluster, name)(g) }).Should(Succeed())
+	Eventually(func(g Gomega) { md = expectations.MachineDeployment(ctx, env.Client, cluster, name)(g) }).Should(Succeed())
 	return md
 }
 

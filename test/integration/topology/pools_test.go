@@ -43,7 +43,7 @@ const (
 
 // window is open for 20 minutes, from a minute that no spec comes near by waiting.
 func window() (opening, closing time.Time) {
-	opening = now.Edge()
+	opening = now.TransitionTime()
 	return opening, opening.Add(20 * time.Minute)
 }
 
@@ -158,7 +158,7 @@ var _ = Describe("Whoever else scales a pool", expectations.Thorough, func() {
 
 		had := numbers(md)
 		restart(func() { // Cluster API gives way before anybody is there to take over.
-			editPool("pinned", expectations.Unpinned)
+			editPool("pinned", expectations.WithoutReplicas)
 			applyAgain("pinned", md)
 		})
 		becomes(md, outOfWindow)
@@ -189,7 +189,7 @@ var _ = Describe("Whoever else scales a pool", expectations.Thorough, func() {
 		}
 		DeferCleanup(hold, false)
 		hold(true)
-		editPool("held", expectations.Unpinned)
+		editPool("held", expectations.WithoutReplicas)
 		becomes(md, outOfWindow)
 		Eventually(replicas(md)).Should(BeEquivalentTo(3))
 		hold(false)
@@ -205,7 +205,7 @@ var _ = Describe("Whoever else scales a pool", expectations.Thorough, func() {
 		restart(func() {
 			editPool("dropped", pinned(2))
 			Eventually(replicas(md)).Should(BeEquivalentTo(2))
-			editPool("dropped", expectations.Unpinned)
+			editPool("dropped", expectations.WithoutReplicas)
 			Eventually(replicas(md)).Should(BeEquivalentTo(1), "Cluster API's default")
 		})
 		Eventually(replicas(md)).Should(BeEquivalentTo(3))

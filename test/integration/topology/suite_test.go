@@ -56,16 +56,16 @@ var _ = BeforeSuite(func() {
 	ctx, env = expectations.Start(environment.Options{
 		Shared: true, ControllerManager: true, CoreFeatureGates: map[string]bool{"ClusterTopology": true, "MachineTaintPropagation": true},
 	})
-	_, err := env.AddClass(ctx, "class", environment.Declaring)
+	_, err := env.AddClass(ctx, "class", environment.WithInlineVariables)
 	Expect(err).NotTo(HaveOccurred())
 	workload, err = env.AddTopologyWorkload(ctx, "taints", "class", controlplane.Options{Audit: true},
 		environment.Workers("plain", 1), environment.Workers("gpu", 1, readyOnceTainted))
 	Expect(err).NotTo(HaveOccurred())
-	class, err = env.AddClass(ctx, "scheduled", environment.Declaring)
+	class, err = env.AddClass(ctx, "scheduled", environment.WithInlineVariables)
 	Expect(err).NotTo(HaveOccurred())
 	cluster, err = env.RegisterTopology(ctx, "pools", class.Name, workload.Config())
 	Expect(err).NotTo(HaveOccurred())
-	restart = expectations.StartManagers(env, environment.ManagerOptions{Clock: now})
+	restart = expectations.StartRestartableManager(env, environment.ManagerOptions{Clock: now})
 })
 
 // readyOnceTainted makes our condition a readiness gate of a pool's Machines.

@@ -51,7 +51,7 @@ func clusterAPI(e controlplane.AuditEvent) bool {
 }
 
 // writes are the changes that somebody has made to the Node of the pool plain.
-func writes(who expectations.Who) []controlplane.AuditEvent {
+func writes(who expectations.RequestFilter) []controlplane.AuditEvent {
 	GinkgoHelper()
 	return expectations.Writes(workload.ControlPlane, who, "nodes", client.ObjectKey{Name: machine("plain")(Default).Status.NodeRef.Name})
 }
@@ -74,10 +74,10 @@ var _ = Describe("The variable nodeTaints", func() {
 			"the condition can be a readiness gate")
 
 		By("changing them")
-		before, written := machine("plain")(Default), len(writes(expectations.Us))
+		before, written := machine("plain")(Default), len(writes(expectations.ByManager))
 		edit(everywhere("team=b:NoSchedule"))
 		Eventually(taints("plain")).Should(ConsistOf("team=b:NoSchedule"))
-		Expect(writes(expectations.Us)).To(HaveLen(written + 1))
+		Expect(writes(expectations.ByManager)).To(HaveLen(written + 1))
 		Eventually(expectations.Condition(ctx, env.Client, workload.Cluster, clusterv1.ClusterTopologyReconciledCondition)).Should(HavePrefix("True/"))
 		Expect(machine("plain")(Default).UID).To(Equal(before.UID), "no Machine is replaced")
 		Expect(taints("gpu")(Default)).To(ConsistOf("team=gpu:NoSchedule", "gpu:PreferNoSchedule"))
@@ -159,7 +159,7 @@ var _ = Describe("The variable nodeTaints", func() {
 		edit(clusterAPITaint("0"), everywhere("ours=0:NoSchedule"))
 		Eventually(taints("plain")).Should(ConsistOf("capi=0:NoSchedule", "ours=0:NoSchedule"))
 		const rounds = 5
-		ours, theirs := len(writes(expectations.Us)), len(writes(clusterAPI))
+		ours, theirs := len(writes(expectations.ByManager)), len(writes(clusterAPI))
 		for round := range rounds {
 			value := fmt.Sprint(round + 1)
 			edit(everywhere("ours=" + value + ":NoSchedule"))
@@ -167,7 +167,7 @@ var _ = Describe("The variable nodeTaints", func() {
 			Eventually(taints("plain")).Should(ConsistOf("capi="+value+":NoSchedule", "ours="+value+":NoSchedule"))
 		}
 		Expect(writes(clusterAPI)).To(HaveLen(theirs + rounds))
-		Expect(writes(expectations.Us)).To(HaveLen(ours + rounds))
+		Expect(writes(expectations.ByManager)).To(HaveLen(ours + rounds))
 
 		By("declaring one key on both sides")
 		edit(everywhere("capi=mine:NoSchedule"))

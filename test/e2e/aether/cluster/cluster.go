@@ -100,7 +100,7 @@ func (c *Cluster) AddNode(ctx context.Context, name string, changes ...func(*nod
 		Name: name, ProviderID: "host://default/" + name,
 		Taints:      []corev1.Taint{{Key: gate.TaintKey, Effect: gate.TaintEffect}},
 		Credentials: c.NodeCredentials, Images: c.images, SandboxImage: images.Pause, WithoutCNI: c.flannel,
-		Broken: func(err error) { fmt.Fprintf(c.options.Out, "node %s exited unexpectedly: %v\n", name, err) },
+		OnUnexpectedExit: func(err error) { fmt.Fprintf(c.options.Out, "node %s exited unexpectedly: %v\n", name, err) },
 	}
 	for _, change := range changes {
 		change(&options)
@@ -114,7 +114,7 @@ func (c *Cluster) Apply(ctx context.Context, dir string) error {
 }
 
 func (c *Cluster) apply(ctx context.Context, dir string) error {
-	objects, err := environment.Rendered(dir)
+	objects, err := environment.Kustomize(dir)
 	if err != nil {
 		return err
 	}

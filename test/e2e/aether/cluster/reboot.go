@@ -42,10 +42,10 @@ const rebootTimeout = 2 * time.Minute
 
 // Boot holds the timings of a reboot, measured from when the node's processes were killed.
 type Boot struct {
-	// Told is when the API server had the new boot ID. No controller can react earlier.
-	Told time.Duration
-	// Closed is when the startup taint was added.
-	Closed time.Duration
+	// Reported is when the API server had the new boot ID. No controller can react earlier.
+	Reported time.Duration
+	// Tainted is when the startup taint was added.
+	Tainted time.Duration
 	// Bound is when the last Pod was bound to the Node before the agent started serving the CNI plugin.
 	Bound time.Duration
 }
@@ -122,7 +122,7 @@ func Reboot(ctx context.Context, c client.WithWatch, node *nodes.Node) (_ Boot, 
 	if err := started.Stop(); err != nil {
 		return Boot{}, err
 	}
-	boot := Boot{Told: reported.Sub(ended), Closed: tainted.Sub(ended)}
+	boot := Boot{Reported: reported.Sub(ended), Tainted: tainted.Sub(ended)}
 	for _, at := range bound {
 		if at.Before(served) {
 			boot.Bound = max(boot.Bound, at.Sub(ended))

@@ -163,16 +163,16 @@ func (b *Backend) make(ctx context.Context, m *backend.Machine, credentials Cred
 	}
 	log := ctrl.Log.WithName("kubelet").WithValues("Cluster", m.Cluster, "Node", m.NodeName())
 	node, err := b.Network.Start(ctx, nodes.Options{
-		Name:         m.NodeName(),
-		ProviderID:   m.ProviderID,
-		Taints:       registration.Taints,
-		Labels:       registration.Labels,
-		Kubeadm:      config != nil,
-		Credentials:  credentials,
-		Images:       b.Images,
-		SandboxImage: b.SandboxImage,
-		Registries:   b.Registries,
-		Broken:       func(err error) { log.Error(err, "The node broke down") },
+		Name:             m.NodeName(),
+		ProviderID:       m.ProviderID,
+		Taints:           registration.Taints,
+		Labels:           registration.Labels,
+		Kubeadm:          config != nil,
+		Credentials:      credentials,
+		Images:           b.Images,
+		SandboxImage:     b.SandboxImage,
+		Registries:       b.Registries,
+		OnUnexpectedExit: func(err error) { log.Error(err, "The node broke down") },
 	})
 	if err != nil {
 		return nil, err

@@ -69,7 +69,7 @@ const (
 // run does what a machine is told to, and returns the end of what was printed, or nothing where
 // the node has joined.
 func run(ctx context.Context, node *nodes.Node, config *cloudinit.Config) (said string, err error) {
-	if err := node.Booted(ctx); err != nil {
+	if err := node.WaitForBoot(ctx); err != nil {
 		return "", err
 	}
 	if err := execute(ctx, node, "bootcmd", config.BootCommands); err != nil {
@@ -114,7 +114,7 @@ func write(ctx context.Context, node *nodes.Node, file *cloudinit.File) error {
 	if file.Append {
 		redirect = ">>"
 	}
-	_, err = node.Feed(ctx, bytes.NewReader(data), "bash", "-c",
+	_, err = node.RunWithInput(ctx, bytes.NewReader(data), "bash", "-c",
 		`set -e; mkdir -p "$(dirname "$1")"; cat `+redirect+`"$1"; chmod "$2" "$1"; chown "$3" "$1"`, "write", file.Path, fmt.Sprintf("%o", mode), owner)
 	return err
 }
