@@ -225,7 +225,7 @@ func (o Options) controllerOptions(concurrency int) controller.Options {
 		MaxConcurrentReconciles: concurrency,
 		ReconciliationTimeout:   reconcileTimeout,
 		SkipNameValidation:      &o.SkipNameValidation,
-		NewQueue:                queue.By(o.Clock),
+		NewQueue:                queue.WithClock(o.Clock),
 		RateLimiter:             workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](minRetryDelay, maxRetryDelay),
 	}
 }

@@ -206,9 +206,9 @@ func (r *Reconciler) updateTaint(ctx context.Context, in decisionInput, cause re
 		r.loadCounts(&in)
 		switch d = decide(in); {
 		case d.remove:
-			updated, err = taints.Write(ctx, r.client, in.node, agent.GuardName, gate.Withdraw)
+			updated, err = taints.Write(ctx, r.client, in.node, agent.GuardName, gate.RemoveGuardTaint)
 		case d.addReason != "":
-			updated, err = taints.Write(ctx, r.client, in.node, agent.GuardName, gate.Close(in.now))
+			updated, err = taints.Write(ctx, r.client, in.node, agent.GuardName, gate.AddTaint(in.now))
 		}
 		return err
 	})

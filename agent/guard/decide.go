@@ -99,7 +99,7 @@ func decide(in decisionInput) decision {
 		d.phase, d.requeueAfter = phaseNeverServed, max(remaining, 0)
 	case d.state.startup.needsTaint(in.now):
 		d.phase, d.addReason = phaseStarting, d.state.startup.reason
-	case slices.ContainsFunc(agents, gate.Serves): // The agent Pod's Ready status predates the Node's last boot.
+	case slices.ContainsFunc(agents, gate.IsAgentReady): // The agent Pod's Ready status predates the Node's last boot.
 		d.phase, d.requeueAfter = phaseStarting, d.state.startup.at.Add(gracePeriod).Sub(in.now)
 	case hasNotReadyTaint(in.node):
 		d.phase = phaseNodeNotReady
@@ -114,7 +114,7 @@ func decide(in decisionInput) decision {
 		d.addReason, d.requeueAfter = "", 0
 		// Remove the startup taint only if the guard added it. If another controller added the taint, that
 		// controller would probably add it back.
-		if d.phase == phaseNotEligible && gate.Added(in.node) {
+		if d.phase == phaseNotEligible && gate.TaintedByGuard(in.node) {
 			d.requeueAfter = max(d.state.ineligibleSince.Add(gracePeriod).Sub(in.now), 0)
 			d.remove = d.requeueAfter == 0
 			d.message = "Removed the startup taint because the aether-agent DaemonSet has not targeted this Node since " + formatTime(d.state.ineligibleSince)

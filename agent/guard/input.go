@@ -68,7 +68,7 @@ func (in decisionInput) agentPods() []*corev1.Pod {
 func (in decisionInput) nextState(agents []*corev1.Pod) nodeState {
 	s := in.state
 	s.heldOpenBy, s.eventEmitted = "", false
-	s.eligible = in.daemonSet != nil && in.daemonSet.DeletionTimestamp.IsZero() && gate.MeantFor(in.daemonSet, gate.Lasting(in.node))
+	s.eligible = in.daemonSet != nil && in.daemonSet.DeletionTimestamp.IsZero() && gate.ShouldRunAgent(in.daemonSet, gate.WithoutTemporaryTaints(in.node))
 	if !s.startup.evaluated {
 		s.startup.evaluated, s.startup.staleReadyAt = true, in.lastStaleReadyTime(agents)
 	}
@@ -80,7 +80,7 @@ func (in decisionInput) nextState(agents []*corev1.Pod) nodeState {
 		s.ineligibleSince = in.now
 	}
 	s.missingSince = time.Time{}
-	if s.eligible && !slices.ContainsFunc(agents, gate.Serves) && !hasNotReadyTaint(in.node) {
+	if s.eligible && !slices.ContainsFunc(agents, gate.IsAgentReady) && !hasNotReadyTaint(in.node) {
 		s.missingSince = in.missingSince(agents)
 	}
 	s.evaluated = true
@@ -111,7 +111,7 @@ func (s startup) needsTaint(now time.Time) bool {
 // The kubelet marks a Pod unready before restarting its containers, so a restarted agent gets a newer
 // Ready timestamp. Both compared timestamps come from the kubelet, so clock skew does not matter.
 func (s startup) isReadySince(pod *corev1.Pod, now time.Time) bool {
-	return gate.Serves(pod) &&
+	return gate.IsAgentReady(pod) &&
 		(gate.Readiness(pod).LastTransitionTime.After(s.staleReadyAt) || !now.Before(s.at.Add(gracePeriod)))
 }
 
@@ -124,7 +124,7 @@ func (in decisionInput) lastStaleReadyTime(agents []*corev1.Pod) time.Time {
 		if in.state.startup.reason == reasonNewNode && !pod.CreationTimestamp.Before(&in.node.CreationTimestamp) {
 			continue
 		}
-		if gate.Serves(pod) {
+		if gate.IsAgentReady(pod) {
 			latest = maxTime(latest, gate.Readiness(pod).LastTransitionTime.Time)
 		}
 	}

@@ -142,7 +142,7 @@ func (store *stateStore) observe(node *corev1.Node, now time.Time) {
 	case gate.Tainted(node):
 		s.startup.tainted = true
 		if s.gatedSince.IsZero() {
-			s.gatedSince = cmp.Or(gate.Since(node, known, now), now)
+			s.gatedSince = cmp.Or(gate.TaintedSince(node, known, now), now)
 		}
 	case !outdated:
 		s.gatedSince = time.Time{}
@@ -167,7 +167,7 @@ func (store *stateStore) recordTaint(node *corev1.Node, now time.Time) {
 	}
 	s.startup.tainted, s.writtenVersion = true, node.ResourceVersion
 	if s.gatedSince.IsZero() {
-		s.gatedSince = cmp.Or(gate.Since(node, true, now), now) // Use the same timestamp as the watch handler, which may run first.
+		s.gatedSince = cmp.Or(gate.TaintedSince(node, true, now), now) // Use the same timestamp as the watch handler, which may run first.
 	}
 	store.set(node.Name, s)
 }

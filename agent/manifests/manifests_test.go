@@ -176,7 +176,7 @@ func TestNodesThatCanRunNoAgentAreLeftOut(t *testing.T) {
 			{Key: "node-role.kubernetes.io/control-plane", Effect: corev1.TaintEffectNoSchedule},
 			{Key: "workload", Value: "batch", Effect: corev1.TaintEffectNoExecute},
 		}}}
-		NewWithT(t).Expect(gate.MeantFor(ds, node)).To(Equal(row.want), "%+v", row)
+		NewWithT(t).Expect(gate.ShouldRunAgent(ds, node)).To(Equal(row.want), "%+v", row)
 	}
 }
 

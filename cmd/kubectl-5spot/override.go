@@ -87,7 +87,7 @@ func resumeMessage(state schedule.State) string {
 	switch {
 	case schedule.Overridden(state.Reason):
 		return "the referenced SharedSchedule still has an override. " + state.Message
-	case schedule.Decides(state.Reason):
+	case schedule.IsScheduleReason(state.Reason):
 		return "following the schedule. " + state.Message
 	}
 	return "no override remains. " + state.Message
@@ -144,7 +144,7 @@ func (p plugin) forEachTarget(action func(context.Context, live.Reader, override
 func (o *overrideOptions) apply(ctx context.Context, management live.Reader, target overrideTarget) (string, error) {
 	now := time.Now().Truncate(time.Second) // ScheduleOverrides store whole seconds.
 	current := target.planWith(target.override).At(now)
-	if !schedule.Decides(current.Reason) {
+	if !schedule.IsScheduleReason(current.Reason) {
 		return "", fmt.Errorf("the schedule cannot be overridden now: %s", current.Message)
 	}
 	if target.paused {
@@ -160,7 +160,7 @@ func (o *overrideOptions) apply(ctx context.Context, management live.Reader, tar
 	}
 	spec := v1alpha1.ScheduleOverrideSpec{State: o.state, Until: metav1.NewTime(end), Reason: o.reason}
 	// A ScheduledMachine with invalid Machine fields follows its schedule while it is off, but cannot be started.
-	if result := target.planWith(&v1alpha1.ScheduleOverride{Spec: spec}).At(now); !schedule.Decides(result.Reason) {
+	if result := target.planWith(&v1alpha1.ScheduleOverride{Spec: spec}).At(now); !schedule.IsScheduleReason(result.Reason) {
 		return "", fmt.Errorf("the override would have no effect: %s", result.Message)
 	}
 	override, err := management.Override(ctx, target.Object, spec)

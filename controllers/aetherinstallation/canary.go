@@ -95,7 +95,7 @@ func (inv *inventory) canRunCanary(agentsHash string) bool {
 func selectCanaryNodes(agents []corev1.Pod) []string {
 	var newest *corev1.Pod
 	for i := range agents {
-		if pod := &agents[i]; gate.Serves(pod) && (newest == nil || newest.CreationTimestamp.Before(&pod.CreationTimestamp)) {
+		if pod := &agents[i]; gate.IsAgentReady(pod) && (newest == nil || newest.CreationTimestamp.Before(&pod.CreationTimestamp)) {
 			newest = pod
 		}
 	}
@@ -103,7 +103,7 @@ func selectCanaryNodes(agents []corev1.Pod) []string {
 	for i := range agents {
 		const revision = appsv1.ControllerRevisionHashLabelKey
 		switch pod := &agents[i]; {
-		case gate.Serves(pod) && pod.Labels[revision] == newest.Labels[revision]:
+		case gate.IsAgentReady(pod) && pod.Labels[revision] == newest.Labels[revision]:
 			suitable.Insert(pod.Spec.NodeName)
 		case !hasTerminated(pod):
 			unsuitable.Insert(pod.Spec.NodeName)

@@ -57,8 +57,8 @@ func TestNewCanaryIgnoresPlacementAndHostNetworkOfGuard(t *testing.T) {
 	g.Expect(template.Spec.HostNetwork).To(BeFalse())
 	g.Expect(template.Spec.ImagePullSecrets).To(HaveLen(1))
 	placement := &appsv1.DaemonSet{Spec: appsv1.DaemonSetSpec{Template: template}}
-	g.Expect(gate.MeantFor(placement, testNode("worker", "batch"))).To(BeTrue())
-	g.Expect(gate.MeantFor(placement, testNode("other"))).To(BeFalse())
+	g.Expect(gate.ShouldRunAgent(placement, testNode("worker", "batch"))).To(BeTrue())
+	g.Expect(gate.ShouldRunAgent(placement, testNode("other"))).To(BeFalse())
 }
 
 func TestCanaryConditionBlamesAetherOnlyForItsOwnErrors(t *testing.T) {

@@ -134,7 +134,7 @@ func findCause(ctx context.Context, live client.Reader, workload string) (string
 // getNodesOfUnreadyPods reads the Nodes of unready Pods one by one. A Node informer would stay in memory
 // for every cluster whose Pods were ever slow to start. A deleted Node is returned with only its name set.
 func getNodesOfUnreadyPods(ctx context.Context, live client.Reader, pods []corev1.Pod) ([]*corev1.Node, error) {
-	names := sets.List(nodesWithPod(pods, func(pod *corev1.Pod) bool { return pod.Spec.NodeName != "" && !gate.Serves(pod) }))
+	names := sets.List(nodesWithPod(pods, func(pod *corev1.Pod) bool { return pod.Spec.NodeName != "" && !gate.IsAgentReady(pod) }))
 	var nodes []*corev1.Node
 	for _, name := range names[:min(len(names), maxDiagnosedPods)] {
 		node := &corev1.Node{}
@@ -186,7 +186,7 @@ func listWorkloadPods(ctx context.Context, live client.Reader, workload string) 
 			return nil, fmt.Errorf("listing Pods: %w", err)
 		}
 		for i := range page.Items {
-			if !gate.Serves(&page.Items[i]) {
+			if !gate.IsAgentReady(&page.Items[i]) {
 				unready++
 			}
 		}
@@ -208,7 +208,7 @@ func explainPods(workload string, pods []corev1.Pod, events map[string]corev1.Ev
 		if newest.Before(&pod.CreationTimestamp) {
 			newest = pod.CreationTimestamp
 		}
-		if gate.Serves(pod) || !pod.DeletionTimestamp.IsZero() {
+		if gate.IsAgentReady(pod) || !pod.DeletionTimestamp.IsZero() {
 			continue
 		}
 		unready++

@@ -84,7 +84,7 @@ func (r *Reconciler) refreshNodesIfDue(ctx context.Context, s *scope, inv *inven
 		}
 		delay := time.Until(last.notBefore)
 		if !healthy {
-			delay = max(delay, access.Retry)
+			delay = max(delay, access.RetryInterval)
 		}
 		if delay > 0 {
 			s.requeueAfter(delay)

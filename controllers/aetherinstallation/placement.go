@@ -43,7 +43,7 @@ func placementChanged(current, next *appsv1.DaemonSet) bool {
 // isExcluded reports whether the DaemonSet does not target a Node. Temporary taints and Nodes that are
 // being deleted are ignored.
 func isExcluded(ds *appsv1.DaemonSet, node *corev1.Node) bool {
-	return node.DeletionTimestamp.IsZero() && !gate.MeantFor(ds, gate.Lasting(node))
+	return node.DeletionTimestamp.IsZero() && !gate.ShouldRunAgent(ds, gate.WithoutTemporaryTaints(node))
 }
 
 // nodesLosingAgent returns the Nodes that have an agent now and that the next DaemonSet excludes.

@@ -109,6 +109,6 @@ func TestWithUninstallPlacementReachesEveryNodeThatMayHaveThePlugin(t *testing.T
 		&nodeSnapshot{nodes: []corev1.Node{*tainted, *relabeled, *windows}, installed: sets.New("relabeled")})
 	g.Expect(err).NotTo(HaveOccurred())
 	for node, targeted := range map[*corev1.Node]bool{tainted: true, relabeled: true, windows: false} {
-		g.Expect(gate.MeantFor(asTyped[appsv1.DaemonSet](widened), node)).To(Equal(targeted), node.Name)
+		g.Expect(gate.ShouldRunAgent(asTyped[appsv1.DaemonSet](widened), node)).To(Equal(targeted), node.Name)
 	}
 }

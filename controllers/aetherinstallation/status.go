@@ -95,7 +95,7 @@ func (r *Reconciler) handleError(ctx context.Context, s *scope, err error) (stat
 		return updateStatus, ctrl.Result{}, err
 	case r.Clusters.Untried(ctx, s.cluster):
 		// No connection has been attempted yet. Reporting the cluster as unreachable would let the rollout skip it.
-		return skipStatusUpdate, ctrl.Result{RequeueAfter: access.Retry}, nil
+		return skipStatusUpdate, ctrl.Result{RequeueAfter: access.RetryInterval}, nil
 	}
 	message := fmt.Sprintf("Workload cluster %s is unreachable: %s", s.installation.Spec.ClusterName, r.Clusters.WhyUnreachable(ctx, s.key))
 	if s.deleting {
@@ -106,7 +106,7 @@ func (r *Reconciler) handleError(ctx context.Context, s *scope, err error) (stat
 	case errors.Is(err, clustercache.ErrClusterNotConnected):
 		return updateStatus, ctrl.Result{}, nil // The ClusterCache triggers a reconcile when it connects.
 	case errors.Is(err, errUnreachable), access.TimedOut(err):
-		return updateStatus, ctrl.Result{RequeueAfter: access.Retry}, nil
+		return updateStatus, ctrl.Result{RequeueAfter: access.RetryInterval}, nil
 	}
 	return updateStatus, ctrl.Result{}, err
 }

@@ -47,7 +47,9 @@ func blockedPodsHint(ctx context.Context, live client.Reader, nodes []*corev1.No
 	var blocked []string
 	for i := range pods.Items {
 		pod := &pods.Items[i]
-		if slices.ContainsFunc(nodes, func(node *corev1.Node) bool { return slices.ContainsFunc(blockingTaints(pod, node), gate.Is) }) {
+		if slices.ContainsFunc(nodes, func(node *corev1.Node) bool {
+			return slices.ContainsFunc(blockingTaints(pod, node), gate.IsStartupTaint)
+		}) {
 			blocked = append(blocked, client.ObjectKeyFromObject(pod).String())
 		}
 	}
@@ -72,7 +74,7 @@ func guardTolerationsHint(ctx context.Context, live client.Reader, pods []corev1
 	}
 	untolerated := sets.New[string]()
 	for i := range nodes.Items {
-		for _, taint := range blockingTaints(&pods[unscheduled], gate.Lasting(&nodes.Items[i])) {
+		for _, taint := range blockingTaints(&pods[unscheduled], gate.WithoutTemporaryTaints(&nodes.Items[i])) {
 			untolerated.Insert(taint.ToString())
 		}
 	}

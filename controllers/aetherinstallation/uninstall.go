@@ -134,13 +134,13 @@ func (r *Reconciler) uninstallFromNodes(ctx context.Context, s *scope) (statusAc
 func nodesAwaitingUninstall(inv *inventory, rendered *appsv1.DaemonSet, snapshot *nodeSnapshot) []string {
 	ds, recordComplete := inv.agents(), parseParent(inv.parent).nodeRecordComplete
 	timedOut := inv.observedAt.Sub(lastApplied(ds)) >= unrecordedNodeTimeout
-	cleaned := nodesWithPod(snapshot.pods, func(pod *corev1.Pod) bool { return isUninstaller(pod) && gate.Serves(pod) })
+	cleaned := nodesWithPod(snapshot.pods, func(pod *corev1.Pod) bool { return isUninstaller(pod) && gate.IsAgentReady(pod) })
 	failed := nodesWithPod(snapshot.pods, func(pod *corev1.Pod) bool { return isUninstaller(pod) && podFailure(pod) != "" })
 	var pending []string
 	for i := range snapshot.nodes {
 		node := &snapshot.nodes[i]
 		required := snapshot.hasPlugin(node) || !recordComplete && (rendered == nil || !isExcluded(rendered, node))
-		if gate.MeantFor(ds, node) && !cleaned.Has(node.Name) && (required || !timedOut && !failed.Has(node.Name)) {
+		if gate.ShouldRunAgent(ds, node) && !cleaned.Has(node.Name) && (required || !timedOut && !failed.Has(node.Name)) {
 			pending = append(pending, node.Name)
 		}
 	}
@@ -163,7 +163,7 @@ func withSafeUninstallRollout(ds *unstructured.Unstructured, current *appsv1.Dae
 	}
 	workingImage := ""
 	for i := range snapshot.pods {
-		if pod := &snapshot.pods[i]; gate.Serves(pod) && workingImage != desiredImage {
+		if pod := &snapshot.pods[i]; gate.IsAgentReady(pod) && workingImage != desiredImage {
 			workingImage = agentImage(&pod.Spec)
 		}
 	}
@@ -178,7 +178,7 @@ func withSafeUninstallRollout(ds *unstructured.Unstructured, current *appsv1.Dae
 	st := current.Status
 	maxUnavailable := st.DesiredNumberScheduled - st.NumberAvailable + max(st.DesiredNumberScheduled/10, 1)
 	for i := range snapshot.nodes {
-		if node := &snapshot.nodes[i]; gate.MeantFor(next, node) && !gate.MeantFor(current, node) {
+		if node := &snapshot.nodes[i]; gate.ShouldRunAgent(next, node) && !gate.ShouldRunAgent(current, node) {
 			maxUnavailable++
 		}
 	}
@@ -247,7 +247,7 @@ func (r *Reconciler) removeStartupTaints(ctx context.Context, s *scope) error {
 				return fmt.Errorf("listing Nodes: %w", err)
 			}
 			for i := range page.Items {
-				if _, err := taints.Write(ctx, live, &page.Items[i], v1alpha1.AetherFieldManager, gate.Open); client.IgnoreNotFound(err) != nil {
+				if _, err := taints.Write(ctx, live, &page.Items[i], v1alpha1.AetherFieldManager, gate.RemoveTaint); client.IgnoreNotFound(err) != nil {
 					return err
 				}
 			}

@@ -64,7 +64,7 @@ func scheduledMachineMetrics(all []v1alpha1.ScheduledMachine, now time.Time) []p
 			conflicts++
 			longest = max(longest, now.Sub(c.LastTransitionTime.Time))
 		}
-		if !schedule.Decides(conditions.GetReason(sm, v1alpha1.ScheduleActiveCondition)) || conditions.IsTrue(sm, v1alpha1.PausedCondition) {
+		if !schedule.IsScheduleReason(conditions.GetReason(sm, v1alpha1.ScheduleActiveCondition)) || conditions.IsTrue(sm, v1alpha1.PausedCondition) {
 			continue // A schedule that is not in effect, for example while paused, starts and stops no Machine.
 		}
 		if at := sm.Status.NextActivation; at != nil {

@@ -154,7 +154,7 @@ func (c childSource) groupKind() schema.GroupKind {
 func (o observed) childKinds() []schema.GroupKind {
 	kinds := sets.Set[schema.GroupKind]{}
 	for _, c := range o.sources.all() {
-		if inputs.GroupAdvice(c.kind.Group, string(c.role.other())) == "" && o.machineUses(c) {
+		if inputs.ValidateProviderGroup(c.kind.Group, string(c.role.other())) == "" && o.machineUses(c) {
 			kinds.Insert(c.kind)
 		}
 	}

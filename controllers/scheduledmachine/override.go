@@ -39,5 +39,5 @@ func (r *Reconciler) reconcileOverride(ctx context.Context, s *statusBuilder) er
 	expiry := s.inputs.Override.Spec.Until.Time
 	s.scheduleRefresh(expiry)
 	_, shuttingDown := s.sm.Annotations[v1alpha1.ShutdownSinceAnnotation]
-	return overrides.Tend(ctx, r.Client, s.inputs.Override, s.sm, s.hasPassed(expiry) && !shuttingDown)
+	return overrides.Reconcile(ctx, r.Client, s.inputs.Override, s.sm, s.hasPassed(expiry) && !shuttingDown)
 }

@@ -78,7 +78,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		Named(controllerName).
 		WithOptions(options).
 		For(&v1alpha1.SharedSchedule{}, builder.WithPredicates(predicates.ResourceHasFilterLabel(mgr.GetScheme(), log, r.WatchFilterValue))).
-		Watches(&v1alpha1.ScheduleOverride{}, handler.EnqueueRequestsFromMapFunc(overrides.Of(v1alpha1.SharedScheduleOverrideSuffix))).
+		Watches(&v1alpha1.ScheduleOverride{}, handler.EnqueueRequestsFromMapFunc(overrides.MapToTarget(v1alpha1.SharedScheduleOverrideSuffix))).
 		Watches(&v1alpha1.SharedSchedule{}, handler.EnqueueRequestsFromMapFunc(r.dependentSchedules), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Complete(r)
 }
@@ -118,7 +118,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		for _, due := range []time.Time{end, deleteAt} {
 			result = util.LowestNonZeroResult(result, requeueAt(due, now))
 		}
-		err = errors.Join(err, overrides.Tend(ctx, r.Client, objects.Override, s, !deleteAt.After(now)))
+		err = errors.Join(err, overrides.Reconcile(ctx, r.Client, objects.Override, s, !deleteAt.After(now)))
 	}
 	return result, err
 }
@@ -138,7 +138,7 @@ func computeStatus(objects inputs.SharedObjects, now time.Time) {
 		NextActivation: metav1.NewTime(activation), NextCleanup: metav1.NewTime(cleanup), NextTransitionTime: metav1.NewTime(state.Until),
 		ObservedGeneration: s.Generation,
 	}
-	if schedule.Decides(state.Reason) {
+	if schedule.IsScheduleReason(state.Reason) {
 		s.Status.Active = new(state.Wants == schedule.On)
 	}
 	ready := metav1.Condition{Type: v1alpha1.ReadyCondition, Status: metav1.ConditionTrue, Reason: state.Reason, Message: state.Message}

@@ -47,9 +47,9 @@ const (
 	// UnreachableAfter is how long Cluster API's health probes must fail before a workload cluster counts as
 	// unreachable. Probes run every 10 seconds, so this allows for two missed probes.
 	UnreachableAfter = 25 * time.Second
-	// Retry is the requeue interval while a workload cluster is unreachable. Polling is needed because the
+	// RetryInterval is the requeue interval while a workload cluster is unreachable. Polling is needed because the
 	// ClusterCache sends no event if a cluster recovers without a reconnect.
-	Retry = 5 * time.Second
+	RetryInterval = 5 * time.Second
 
 	// directClientTimeout is the request timeout of the clients that Connect creates. It matches the ClusterCache's
 	// timeout.

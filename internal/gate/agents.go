@@ -29,10 +29,10 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// MeantFor reports whether the DaemonSet controller would run a Pod of ds on the Node if the Node had
+// ShouldRunAgent reports whether the DaemonSet controller would run a Pod of ds on the Node if the Node had
 // the startup taint. It follows NodeShouldRunDaemonPod in Kubernetes' pkg/controller/daemon. The taint
 // is included because a DaemonSet that does not tolerate it could never start the agent that removes it.
-func MeantFor(ds *appsv1.DaemonSet, node *corev1.Node) bool {
+func ShouldRunAgent(ds *appsv1.DaemonSet, node *corev1.Node) bool {
 	pod := &corev1.Pod{Spec: ds.Spec.Template.Spec}
 	if pod.Spec.NodeName != "" && pod.Spec.NodeName != node.Name {
 		return false
@@ -49,10 +49,10 @@ func MeantFor(ds *appsv1.DaemonSet, node *corev1.Node) bool {
 	return !untolerated
 }
 
-// Lasting returns the Node without its temporary taints, such as not-ready and uninitialized. Such taints
+// WithoutTemporaryTaints returns the Node without its temporary taints, such as not-ready and uninitialized. Such taints
 // only delay the agent Pod, so they are ignored when deciding whether the Node should run an agent. The
 // argument is not modified.
-func Lasting(node *corev1.Node) *corev1.Node {
+func WithoutTemporaryTaints(node *corev1.Node) *corev1.Node {
 	if !slices.ContainsFunc(node.Spec.Taints, isTemporary) {
 		return node
 	}
@@ -92,9 +92,9 @@ func existsToleration(key string, effect corev1.TaintEffect) corev1.Toleration {
 	return corev1.Toleration{Key: key, Operator: corev1.TolerationOpExists, Effect: effect}
 }
 
-// Serves reports whether an agent Pod is Ready and not terminating. The guard and the agent both use
+// IsAgentReady reports whether an agent Pod is Ready and not terminating. The guard and the agent both use
 // this check, so that they do not add and remove the startup taint in a loop.
-func Serves(pod *corev1.Pod) bool {
+func IsAgentReady(pod *corev1.Pod) bool {
 	return pod.DeletionTimestamp.IsZero() && Readiness(pod).Status == corev1.ConditionTrue
 }
 

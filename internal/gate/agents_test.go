@@ -47,7 +47,7 @@ func requiring(requirement corev1.NodeSelectorRequirement, field bool) func(*cor
 	}
 }
 
-func TestMeantForAsTheDaemonSetControllerDecides(t *testing.T) {
+func TestShouldRunAgentAsTheDaemonSetControllerDecides(t *testing.T) {
 	taint := func(key string, effect corev1.TaintEffect) func(*corev1.Node) {
 		return func(n *corev1.Node) { n.Spec.Taints = []corev1.Taint{{Key: key, Effect: effect}} }
 	}
@@ -94,13 +94,13 @@ func TestMeantForAsTheDaemonSetControllerDecides(t *testing.T) {
 				row.node(node)
 			}
 			before := ds.DeepCopy()
-			g.Expect(MeantFor(ds, node)).To(Equal(row.want))
+			g.Expect(ShouldRunAgent(ds, node)).To(Equal(row.want))
 			g.Expect(ds).To(Equal(before), "it is the cache's")
 		})
 	}
 }
 
-func TestLastingDropsTemporaryTaints(t *testing.T) {
+func TestWithoutTemporaryTaintsDropsTemporaryTaints(t *testing.T) {
 	g := NewWithT(t)
 	node := &corev1.Node{Spec: corev1.NodeSpec{Taints: []corev1.Taint{
 		{Key: corev1.TaintNodeNotReady}, {Key: "mine"}, {Key: "node.cloudprovider.kubernetes.io/uninitialized"},
@@ -108,8 +108,8 @@ func TestLastingDropsTemporaryTaints(t *testing.T) {
 		{Key: v1alpha1.PendingTaint}, {Key: v1alpha1.ClosingTaint},
 	}}}
 	before := node.DeepCopy()
-	lasting := Lasting(node)
+	lasting := WithoutTemporaryTaints(node)
 	g.Expect(lasting.Spec.Taints).To(Equal([]corev1.Taint{{Key: "mine"}, {Key: "node-role.kubernetes.io/control-plane"}}))
 	g.Expect(node).To(Equal(before), "it is the cache's")
-	g.Expect(Lasting(lasting)).To(BeIdenticalTo(lasting))
+	g.Expect(WithoutTemporaryTaints(lasting)).To(BeIdenticalTo(lasting))
 }

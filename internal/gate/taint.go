@@ -37,21 +37,25 @@ const (
 	TaintValue  = "true"
 )
 
-// Is reports whether t is the startup taint. It accepts NoExecute as well as NoSchedule, because users
+// IsStartupTaint reports whether t is the startup taint. It accepts NoExecute as well as NoSchedule, because users
 // and autoscalers set the taint with either effect.
-func Is(t corev1.Taint) bool { return t.Key == TaintKey && blocksScheduling(&t) }
+func IsStartupTaint(t corev1.Taint) bool { return t.Key == TaintKey && blocksScheduling(&t) }
 
 // Tainted reports whether the Node has the startup taint.
-func Tainted(node *corev1.Node) bool { return slices.ContainsFunc(node.Spec.Taints, Is) }
+func Tainted(node *corev1.Node) bool { return slices.ContainsFunc(node.Spec.Taints, IsStartupTaint) }
 
-// Added reports whether the Node has a startup taint that the guard added. Only the guard sets
+// TaintedByGuard reports whether the Node has a startup taint that the guard added. Only the guard sets
 // timeAdded on a NoSchedule taint.
-func Added(node *corev1.Node) bool { return slices.ContainsFunc(node.Spec.Taints, addedByGuard) }
+func TaintedByGuard(node *corev1.Node) bool {
+	return slices.ContainsFunc(node.Spec.Taints, addedByGuard)
+}
 
-func addedByGuard(t corev1.Taint) bool { return Is(t) && t.Effect == TaintEffect && t.TimeAdded != nil }
+func addedByGuard(t corev1.Taint) bool {
+	return IsStartupTaint(t) && t.Effect == TaintEffect && t.TimeAdded != nil
+}
 
-// Close returns a function that adds the startup taint to a Node, unless the Node already has it.
-func Close(now time.Time) func(*corev1.Node) {
+// AddTaint returns a function that adds the startup taint to a Node, unless the Node already has it.
+func AddTaint(now time.Time) func(*corev1.Node) {
 	return func(node *corev1.Node) {
 		if !Tainted(node) {
 			node.Spec.Taints = append(node.Spec.Taints, corev1.Taint{Key: TaintKey, Value: TaintValue, Effect: TaintEffect, TimeAdded: &metav1.Time{Time: now}})
@@ -59,19 +63,21 @@ func Close(now time.Time) func(*corev1.Node) {
 	}
 }
 
-// Open removes the startup taint from the Node, regardless of who added it.
-func Open(node *corev1.Node) { node.Spec.Taints = slices.DeleteFunc(node.Spec.Taints, Is) }
+// RemoveTaint removes the startup taint from the Node, regardless of who added it.
+func RemoveTaint(node *corev1.Node) {
+	node.Spec.Taints = slices.DeleteFunc(node.Spec.Taints, IsStartupTaint)
+}
 
-// Withdraw removes the startup taint from the Node only if the guard added it.
-func Withdraw(node *corev1.Node) {
+// RemoveGuardTaint removes the startup taint from the Node only if the guard added it.
+func RemoveGuardTaint(node *corev1.Node) {
 	node.Spec.Taints = slices.DeleteFunc(node.Spec.Taints, addedByGuard)
 }
 
-// Since returns when the Node got the startup taint, which the Node must have. It returns the taint's
+// TaintedSince returns when the Node got the startup taint, which the Node must have. It returns the taint's
 // timeAdded if set, or now if the caller last saw the Node untainted. Otherwise, a taint without a value
 // is assumed to date from the Node's registration. In all other cases it returns the zero time.
-func Since(node *corev1.Node, wasUntainted bool, now time.Time) time.Time {
-	taint := node.Spec.Taints[slices.IndexFunc(node.Spec.Taints, Is)]
+func TaintedSince(node *corev1.Node, wasUntainted bool, now time.Time) time.Time {
+	taint := node.Spec.Taints[slices.IndexFunc(node.Spec.Taints, IsStartupTaint)]
 	switch {
 	case taint.TimeAdded != nil:
 		return taint.TimeAdded.Time

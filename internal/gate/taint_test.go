@@ -25,7 +25,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-func TestSince(t *testing.T) {
+func TestTaintedSince(t *testing.T) {
 	now := time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
 	registered, added := now.Add(-24*time.Hour), metav1.NewTime(now.Add(-time.Minute))
 	for _, row := range []struct {
@@ -46,7 +46,7 @@ func TestSince(t *testing.T) {
 				ObjectMeta: metav1.ObjectMeta{CreationTimestamp: metav1.NewTime(registered)},
 				Spec:       corev1.NodeSpec{Taints: []corev1.Taint{{Key: "other", Effect: corev1.TaintEffectNoSchedule}, row.taint}},
 			}
-			NewWithT(t).Expect(Since(node, row.free, now)).To(BeTemporally("==", row.want))
+			NewWithT(t).Expect(TaintedSince(node, row.free, now)).To(BeTemporally("==", row.want))
 		})
 	}
 }

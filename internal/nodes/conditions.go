@@ -171,7 +171,7 @@ func (k *Keeper) diagnoseUnsyncedCache(ctx context.Context, d *Declaration) (ctr
 	case !conditions.Has(d.Object, v1alpha1.NodeTaintedCondition):
 		d.markUnreachable("waiting for the Node cache to sync")
 	}
-	return ctrl.Result{RequeueAfter: access.Retry}, nil
+	return ctrl.Result{RequeueAfter: access.RetryInterval}, nil
 }
 
 // handleRequestError reports a failed workload cluster request in the conditions and decides when to retry.
@@ -191,7 +191,7 @@ func (k *Keeper) handleRequestError(ctx context.Context, d *Declaration, err err
 		k.limiter.recordTimeout(d.clusterKey(), time.Now())
 		d.markUnreachable(k.Clusters.WhyUnreachable(ctx, d.clusterKey()))
 		ctrl.LoggerFrom(ctx).Info("Request to the workload cluster timed out; retrying after the next successful health probe", "error", err.Error())
-		return ctrl.Result{RequeueAfter: access.Retry}, nil
+		return ctrl.Result{RequeueAfter: access.RetryInterval}, nil
 	default:
 		d.markUnreachable(k.Clusters.WhyUnreachable(ctx, d.clusterKey()))
 	}

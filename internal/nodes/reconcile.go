@@ -169,13 +169,13 @@ func (k *Keeper) withCluster(ctx context.Context, req reconcile.Request, d *Decl
 	// A watch ends when its cluster disconnects, so every reconcile makes sure that the Node watch exists.
 	switch err := k.watchNodes(ctx, d.clusterKey()); {
 	case errors.Is(err, clustercache.ErrClusterNotConnected) && conditions.Has(d.Object, v1alpha1.NodeTaintedCondition) && k.Clusters.Untried(ctx, d.Cluster):
-		return ctrl.Result{RequeueAfter: access.Retry}, nil
+		return ctrl.Result{RequeueAfter: access.RetryInterval}, nil
 	case errors.Is(err, clustercache.ErrClusterNotConnected):
 		d.markUnreachable(k.Clusters.WhyUnreachable(ctx, d.clusterKey()))
 		return ctrl.Result{}, nil // The ClusterCache triggers a reconcile when it connects.
 	case k.isUnreachable(ctx, d):
 		d.markUnreachable(k.Clusters.WhyUnreachable(ctx, d.clusterKey()))
-		return ctrl.Result{RequeueAfter: access.Retry}, nil
+		return ctrl.Result{RequeueAfter: access.RetryInterval}, nil
 	case err != nil:
 		return ctrl.Result{}, fmt.Errorf("watching the Nodes of Cluster %s: %w", d.Cluster.Name, err)
 	}

@@ -50,7 +50,7 @@ func TestKeepPreservesStatusUntilFirstConnectionAttempt(t *testing.T) {
 		reason      string
 		result      ctrl.Result
 	}{
-		"it has not tried":                {applied, true, v1alpha1.TaintsAppliedReason, ctrl.Result{RequeueAfter: access.Retry}},
+		"it has not tried":                {applied, true, v1alpha1.TaintsAppliedReason, ctrl.Result{RequeueAfter: access.RetryInterval}},
 		"nothing was said":                {nil, true, v1alpha1.ClusterUnreachableReason, ctrl.Result{}},
 		"it will not: there is no server": {applied, false, v1alpha1.ClusterUnreachableReason, ctrl.Result{}},
 	} {

@@ -36,9 +36,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// Of returns a function that maps a ScheduleOverride to a reconcile request for its target. An override is named
+// MapToTarget returns a function that maps a ScheduleOverride to a reconcile request for its target. An override is named
 // after its target plus a suffix for the target's kind. Overrides without the given suffix are ignored.
-func Of(suffix string) handler.MapFunc {
+func MapToTarget(suffix string) handler.MapFunc {
 	return func(_ context.Context, o client.Object) []reconcile.Request {
 		name, matches := strings.CutSuffix(o.GetName(), suffix)
 		if !matches {
@@ -48,10 +48,10 @@ func Of(suffix string) handler.MapFunc {
 	}
 }
 
-// Tend deletes an expired ScheduleOverride, unless it has changed since it was read. If an unexpired override has
-// no owner reference to its target, for example because a user created it from a manifest, Tend adds one so that
+// Reconcile deletes an expired ScheduleOverride, unless it has changed since it was read. If an unexpired override has
+// no owner reference to its target, for example because a user created it from a manifest, Reconcile adds one so that
 // the override is deleted with the target.
-func Tend(ctx context.Context, c client.Client, override *v1alpha1.ScheduleOverride, target client.Object, ended bool) error {
+func Reconcile(ctx context.Context, c client.Client, override *v1alpha1.ScheduleOverride, target client.Object, ended bool) error {
 	var err error
 	switch owned := slices.ContainsFunc(override.OwnerReferences, func(owner metav1.OwnerReference) bool { return owner.UID == target.GetUID() }); {
 	case ended:

@@ -55,7 +55,7 @@ func TestQueueMeasuresDelaysWithInjectedClock(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
 		fake := clocktesting.NewFakeClock(time.Now())
-		q := By(fake)("test", newLimiter()).(*queue)
+		q := WithClock(fake)("test", newLimiter()).(*queue)
 		defer q.ShutDown()
 
 		q.AddWithOpts(after(time.Hour, 1), named("low"))
@@ -94,7 +94,7 @@ func (c hasty) NewTimer(d time.Duration) clock.Timer {
 
 func TestQueueTimerIsNotLateAfterClockJump(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		q := By(hasty{clocktesting.NewFakeClock(time.Now())})("test", newLimiter()).(*queue)
+		q := WithClock(hasty{clocktesting.NewFakeClock(time.Now())})("test", newLimiter()).(*queue)
 		defer q.ShutDown()
 		q.AddAfter(named("a"), 10*time.Second)
 		NewWithT(t).Expect(ready(q)).To(Equal([]string{"a 0"}))
@@ -105,7 +105,7 @@ func TestQueueRequeuesAtOnceIfClockJumpsDuringReconcile(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
 		fake := clocktesting.NewFakeClock(time.Now())
-		q := By(fake)("test", newLimiter()).(*queue)
+		q := WithClock(fake)("test", newLimiter()).(*queue)
 		defer q.ShutDown()
 		work := func(forward time.Duration) []string {
 			next, _ := q.Get()
@@ -126,7 +126,7 @@ func TestQueueRequeuesAtOnceIfClockJumpsDuringReconcile(t *testing.T) {
 func TestQueueUsesRealClockIfInjectedClockHasNoTimers(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
-		q := By(clocktesting.NewFakePassiveClock(time.Time{}))("test", newLimiter()).(*queue)
+		q := WithClock(clocktesting.NewFakePassiveClock(time.Time{}))("test", newLimiter()).(*queue)
 		defer q.ShutDown()
 		q.AddAfter(named("a"), time.Hour)
 		time.Sleep(time.Hour - 2*moment)
@@ -142,7 +142,7 @@ func TestDelayingQueueOrdersLikeThePriorityQueue(t *testing.T) {
 	for seed := range uint64(200) {
 		synctest.Test(t, func(t *testing.T) {
 			random := rand.New(rand.NewPCG(seed, 0))
-			ours := By(struct{ clock.RealClock }{})("test", newLimiter()).(*queue) // The wrapper type counts as an injected clock.
+			ours := WithClock(struct{ clock.RealClock }{})("test", newLimiter()).(*queue) // The wrapper type counts as an injected clock.
 			defer ours.ShutDown()
 			theirs := priorityqueue.New("test", func(o *priorityqueue.Opts[request]) { o.RateLimiter = newLimiter() })
 			defer theirs.ShutDown()
@@ -164,7 +164,7 @@ func TestDelayingQueueOrdersLikeThePriorityQueue(t *testing.T) {
 }
 
 func TestQueueLeavesDelaysOfRealClockToThePriorityQueue(t *testing.T) {
-	q := By(clock.RealClock{})("test", newLimiter()).(*queue)
+	q := WithClock(clock.RealClock{})("test", newLimiter()).(*queue)
 	defer q.ShutDown()
 	NewWithT(t).Expect(q.PriorityQueue).NotTo(BeAssignableToTypeOf(&delayingQueue{}))
 }

@@ -39,9 +39,9 @@ func New(controllerName string, rateLimiter workqueue.TypedRateLimiter[request])
 	return withSafeShutdown(newPriorityQueue(controllerName, rateLimiter))
 }
 
-// By returns a constructor like [New] whose queues measure RequeueAfter, AddAfter and retry delays
+// WithClock returns a constructor like [New] whose queues measure RequeueAfter, AddAfter and retry delays
 // with the given clock. It returns New itself for the real clock, and for a clock without timers.
-func By(c clock.PassiveClock) func(string, workqueue.TypedRateLimiter[request]) workqueue.TypedRateLimitingInterface[request] {
+func WithClock(c clock.PassiveClock) func(string, workqueue.TypedRateLimiter[request]) workqueue.TypedRateLimitingInterface[request] {
 	injected, hasTimers := c.(timerClock)
 	if _, isReal := c.(clock.RealClock); isReal || !hasTimers {
 		return New

@@ -138,10 +138,10 @@ func Invalid() *State {
 	return &State{Reason: v1alpha1.InvalidSpecReason, Message: "The spec is invalid: existing Machines keep running and no new ones are created"}
 }
 
-// Decides reports whether a reason of the ScheduleActive condition means that the controller is following
+// IsScheduleReason reports whether a reason of the ScheduleActive condition means that the controller is following
 // the schedule or an override. For other reasons, such as KillSwitch, the schedule does not create
 // Machines.
-func Decides(reason string) bool {
+func IsScheduleReason(reason string) bool {
 	switch reason {
 	case v1alpha1.InWindowReason, v1alpha1.OutOfWindowReason, v1alpha1.ForcedOnReason, v1alpha1.ForcedOffReason, v1alpha1.StartingEarlyReason:
 		return true

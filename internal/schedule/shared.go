@@ -34,8 +34,8 @@ import (
 // Shared holds SharedSchedules by namespace and name. A SharedSchedule that does not exist has no entry.
 type Shared map[types.NamespacedName]*v1alpha1.SharedSchedule
 
-// Named returns the key of the SharedSchedule that ref points to. If ref has no namespace, it uses the given one.
-func Named(ref v1alpha1.ScheduleReference, namespace string) types.NamespacedName {
+// ReferenceKey returns the key of the SharedSchedule that ref points to. If ref has no namespace, it uses the given one.
+func ReferenceKey(ref v1alpha1.ScheduleReference, namespace string) types.NamespacedName {
 	return types.NamespacedName{Namespace: cmp.Or(ref.Namespace, namespace), Name: ref.Name}
 }
 
@@ -44,10 +44,10 @@ func Named(ref v1alpha1.ScheduleReference, namespace string) types.NamespacedNam
 func References(spec v1alpha1.Schedule, namespace string) []types.NamespacedName {
 	var keys []types.NamespacedName
 	if spec.Ref != nil {
-		keys = append(keys, Named(*spec.Ref, namespace))
+		keys = append(keys, ReferenceKey(*spec.Ref, namespace))
 	}
 	for _, ref := range spec.ExceptionsFrom {
-		keys = append(keys, Named(ref, namespace))
+		keys = append(keys, ReferenceKey(ref, namespace))
 	}
 	return keys
 }
@@ -104,7 +104,7 @@ func (r *resolver) addExceptions(exceptions []exceptionSpan, sharedName string) 
 // findShared returns the SharedSchedule that ref points to. If it does not exist, findShared records it as missing
 // and returns nil.
 func (r *resolver) findShared(ref v1alpha1.ScheduleReference, namespace string, refPath *field.Path) *v1alpha1.SharedSchedule {
-	key := Named(ref, namespace)
+	key := ReferenceKey(ref, namespace)
 	shared := r.Shared[key]
 	if shared == nil && r.missing == nil {
 		hint := ""

@@ -30,7 +30,7 @@ func shared(namespace string, specs map[string]v1alpha1.Schedule) Shared {
 	for name, spec := range specs {
 		one := &v1alpha1.SharedSchedule{Spec: spec}
 		one.Namespace, one.Name = namespace, name
-		all[Named(v1alpha1.ScheduleReference{Name: name}, namespace)] = one
+		all[ReferenceKey(v1alpha1.ScheduleReference{Name: name}, namespace)] = one
 	}
 	return all
 }

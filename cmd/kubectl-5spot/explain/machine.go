@@ -58,7 +58,7 @@ func Machine(s Situation) Answer {
 	switch message := strings.ToLower(active.Message[:1]) + active.Message[1:]; {
 	case schedule.Overridden(active.Reason):
 		a.addReason("A ScheduleOverride makes the schedule " + message)
-	case schedule.Decides(active.Reason):
+	case schedule.IsScheduleReason(active.Reason):
 		a.addReason("The schedule is " + message)
 	default:
 		a.addReason(withPeriod(active.Message))

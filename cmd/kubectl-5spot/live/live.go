@@ -64,7 +64,7 @@ func (r Reader) Shared(ctx context.Context, sm *v1alpha1.ScheduledMachine, known
 func (r Reader) sharedTimezone(ctx context.Context, sm *v1alpha1.ScheduledMachine) string {
 	shared := &v1alpha1.SharedSchedule{}
 	if ref := sm.Spec.Schedule.Ref; ref != nil {
-		_ = r.management.Get(ctx, schedule.Named(*ref, sm.Namespace), shared) // On error, times are shown in UTC.
+		_ = r.management.Get(ctx, schedule.ReferenceKey(*ref, sm.Namespace), shared) // On error, times are shown in UTC.
 	}
 	return shared.Spec.Timezone
 }

@@ -132,7 +132,7 @@ func With(objects inputs.Objects, readErr error, now time.Time, at string, weeks
 		return nil, fmt.Errorf("ScheduledMachine %s: %w", sm.Name, errs.ToAggregate())
 	}
 	p, err := newCalendar(schedule.Inputs{
-		Own: sm.Spec.Schedule, Shared: objects.Shared, Namespace: sm.Namespace, Early: inputs.Early(sm.Spec.StartEarly, sm.Status.LastStarts),
+		Own: sm.Spec.Schedule, Shared: objects.Shared, Namespace: sm.Namespace, Early: inputs.EarlyStart(sm.Spec.StartEarly, sm.Status.LastStarts),
 	}, actualPlan, readErr, now, at, weeks)
 	if err != nil {
 		return nil, err
@@ -161,7 +161,7 @@ func newCalendar(planInputs schedule.Inputs, actualPlan *schedule.Plan, readErr 
 	case state.Reason != v1alpha1.ScheduleNotFoundReason:
 	case readErr != nil:
 		return nil, fmt.Errorf("the referenced SharedSchedule %s could not be read; you can also pass it in a file with -f: %w",
-			schedule.Named(*planInputs.Own.Ref, planInputs.Namespace), readErr)
+			schedule.ReferenceKey(*planInputs.Own.Ref, planInputs.Namespace), readErr)
 	default:
 		return nil, errors.New(state.Message)
 	}
@@ -181,7 +181,7 @@ func newCalendar(planInputs schedule.Inputs, actualPlan *schedule.Plan, readErr 
 	case state.Reason == v1alpha1.ScheduleNotFoundReason && readErr != nil:
 		p.Notes = []string{fmt.Sprintf("The calendar omits the exceptions of SharedSchedule %s, which could not be read. You can also pass it in a file with -f.",
 			strings.Join(missing, ", "))}
-	case !schedule.Decides(state.Reason):
+	case !schedule.IsScheduleReason(state.Reason):
 		p.Notes = []string{state.Message + ". The calendar shows what the schedule would do otherwise."}
 	}
 	p.Notes = append(p.Notes, plan.Oddities(now)...)
@@ -233,7 +233,7 @@ func createdObjects(sm *v1alpha1.ScheduledMachine) []Object {
 func (p *Preview) See(s explain.Situation, missing []string) {
 	p.Notes = append(p.Notes, missing...)
 	if s.ScheduledMachine != nil { // Past startup times are in the status of the live object, not in the manifest.
-		p.planInputs.Early = inputs.Early(p.startEarly, s.ScheduledMachine.Status.LastStarts)
+		p.planInputs.Early = inputs.EarlyStart(p.startEarly, s.ScheduledMachine.Status.LastStarts)
 	}
 	p.planInputs.Override, p.planInputs.SharedOverride = s.Override, s.SharedOverride
 	plan, _ := schedule.NewPlan(p.planInputs, nil) // The schedule has already been validated.

@@ -50,7 +50,7 @@ func previewableInputs(in schedule.Inputs) (adjusted schedule.Inputs, missing []
 	in.Own.Enabled, in.Shared = nil, known
 	exceptionSources := schedule.References(v1alpha1.Schedule{ExceptionsFrom: in.Own.ExceptionsFrom}, in.Namespace)
 	if in.Own.Ref != nil {
-		key := schedule.Named(*in.Own.Ref, in.Namespace)
+		key := schedule.ReferenceKey(*in.Own.Ref, in.Namespace)
 		if known[key] == nil {
 			return in, nil // The referenced SharedSchedule defines the days and hours, so an empty one cannot replace it.
 		}

@@ -29,10 +29,10 @@ import (
 // defaultAutoEarlyStart applies until the first measurement, and maxAutoEarlyStart is the upper limit.
 const defaultAutoEarlyStart, maxAutoEarlyStart = 10 * time.Minute, time.Hour
 
-// Early returns how long before each window the Machine should be created. If startEarly is auto, it uses the
+// EarlyStart returns how long before each window the Machine should be created. If startEarly is auto, it uses the
 // second-longest startup time in history (or the only one), rounded up to a minute. The longest is ignored so that
 // one slow start at the infrastructure provider does not make later Machines start much too early.
-func Early(startEarly string, history []v1alpha1.MachineStart) time.Duration {
+func EarlyStart(startEarly string, history []v1alpha1.MachineStart) time.Duration {
 	if startEarly != v1alpha1.StartEarlyAuto {
 		fixed, _ := parseDuration(startEarly)
 		return fixed

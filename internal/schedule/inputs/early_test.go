@@ -26,7 +26,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-func TestEarly(t *testing.T) {
+func TestEarlyStart(t *testing.T) {
 	created := time.Date(2026, 12, 1, 8, 50, 0, 0, time.UTC)
 	for _, row := range []struct {
 		name, startEarly string
@@ -48,7 +48,7 @@ func TestEarly(t *testing.T) {
 			for _, took := range row.took {
 				last = append(last, v1alpha1.MachineStart{Created: metav1.NewTime(created), Ready: metav1.NewTime(created.Add(took))})
 			}
-			NewWithT(t).Expect(Early(row.startEarly, last)).To(Equal(row.early))
+			NewWithT(t).Expect(EarlyStart(row.startEarly, last)).To(Equal(row.early))
 		})
 	}
 }

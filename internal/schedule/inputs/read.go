@@ -75,10 +75,10 @@ func Read(ctx context.Context, c client.Reader, sm *v1alpha1.ScheduledMachine) (
 // none.
 func ReadSharedOverride(ctx context.Context, c client.Reader, sm *v1alpha1.ScheduledMachine, known schedule.Shared) (*v1alpha1.ScheduleOverride, error) {
 	ref := sm.Spec.Schedule.Ref
-	if ref == nil || known[schedule.Named(*ref, sm.Namespace)] == nil {
+	if ref == nil || known[schedule.ReferenceKey(*ref, sm.Namespace)] == nil {
 		return nil, nil
 	}
-	return ReadOverride(ctx, c, known[schedule.Named(*ref, sm.Namespace)])
+	return ReadOverride(ctx, c, known[schedule.ReferenceKey(*ref, sm.Namespace)])
 }
 
 // kindAndOverrideSuffix returns the kind of a ScheduledMachine or SharedSchedule, and the name suffix of
@@ -128,7 +128,7 @@ func (o Objects) Plan() (*schedule.Plan, field.ErrorList) {
 	plan, errs := schedule.NewPlan(schedule.Inputs{
 		Own: o.ScheduledMachine.Spec.Schedule, Override: o.Override, Halt: o.haltState(invalid), InvalidMachine: len(machineErrs) > 0,
 		Shared: o.Shared, SharedOverride: o.SharedOverride, Namespace: o.ScheduledMachine.Namespace,
-		Early: Early(o.ScheduledMachine.Spec.StartEarly, o.ScheduledMachine.Status.LastStarts),
+		Early: EarlyStart(o.ScheduledMachine.Spec.StartEarly, o.ScheduledMachine.Status.LastStarts),
 	}, field.NewPath("spec", "schedule"))
 	return plan, slices.Concat(errs, lifecycleErrs, machineErrs)
 }

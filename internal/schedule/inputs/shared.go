@@ -76,7 +76,7 @@ func ReadShared(ctx context.Context, c client.Reader, spec v1alpha1.Schedule, na
 	if spec.Ref == nil {
 		return nil
 	}
-	shared := known[schedule.Named(*spec.Ref, namespace)]
+	shared := known[schedule.ReferenceKey(*spec.Ref, namespace)]
 	if shared == nil {
 		return nil
 	}

@@ -160,17 +160,17 @@ func validateChild(root *field.Path, role, otherRole string, embedded *v1alpha1.
 }
 
 func validateGroup(path *field.Path, group, otherRole string) field.ErrorList {
-	if advice := GroupAdvice(group, otherRole); advice != "" {
+	if advice := ValidateProviderGroup(group, otherRole); advice != "" {
 		return field.ErrorList{field.Invalid(path, group, advice)}
 	}
 	return nil
 }
 
-// GroupAdvice returns an error message if group cannot be the API group of a bootstrap or infrastructure
+// ValidateProviderGroup returns an error message if group cannot be the API group of a bootstrap or infrastructure
 // object, and "" otherwise. It rejects the groups of Kubernetes, core Cluster API and this provider. To
 // detect swapped fields, it also rejects groups that begin with otherRole, which is "infrastructure" for a
 // bootstrap object and vice versa.
-func GroupAdvice(group, otherRole string) string {
+func ValidateProviderGroup(group, otherRole string) string {
 	switch {
 	case !strings.Contains(group, "."), group == "k8s.io", strings.HasSuffix(group, ".k8s.io"):
 		return "built-in Kubernetes kinds are not allowed; use the API group of a Cluster API provider"

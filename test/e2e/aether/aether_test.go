@@ -67,7 +67,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 			Eventually(state(pods[i])).Should(Equal(running))
 			Expect(attached(pods[i], n)).To(BeTrue(), "it should have come through the chain")
 			Expect(closed(n)()).To(BeFalse())
-			Expect(since(time.Time{}, n)[0].Spec.Taints).To(ContainElement(Satisfy(gate.Is)))
+			Expect(since(time.Time{}, n)[0].Spec.Taints).To(ContainElement(Satisfy(gate.IsStartupTaint)))
 		}
 		AddReportEntry("from the manifests to running pods", time.Since(began))
 		Eventually(expectations.Events(ctx, aether.Client, getNode(one), remover.PodsBypassedEvent)).Should(
@@ -96,7 +96,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		pod := createPod(metav1.NamespaceDefault, one)
 		Eventually(state(pod)).Should(Equal(running))
 		Expect(attached(pod, one)).To(BeTrue())
-		Expect(since(began, one)).NotTo(ContainElement(HaveField("Spec.Taints", ContainElement(Satisfy(gate.Is)))))
+		Expect(since(began, one)).NotTo(ContainElement(HaveField("Spec.Taints", ContainElement(Satisfy(gate.IsStartupTaint)))))
 	})
 
 	It("closes no Node while the DaemonSet is rolled", func() {
@@ -109,7 +109,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		AddReportEntry("the roll", time.Since(began))
 		for _, n := range []*nodes.Node{one, two} {
 			Expect(agentOn(n).Annotations).To(HaveKeyWithValue("rolled", "once"))
-			Expect(since(began, n)).NotTo(ContainElement(HaveField("Spec.Taints", ContainElement(Satisfy(gate.Is)))))
+			Expect(since(began, n)).NotTo(ContainElement(HaveField("Spec.Taints", ContainElement(Satisfy(gate.IsStartupTaint)))))
 		}
 	})
 

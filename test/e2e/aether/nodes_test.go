@@ -99,6 +99,6 @@ func closed(n *nodes.Node) func() bool {
 func closeByHand(n *nodes.Node) {
 	GinkgoHelper()
 	Eventually(func() (*corev1.Node, error) {
-		return taints.Write(ctx, aether.Client, getNode(n), "test", gate.Close(time.Now()))
+		return taints.Write(ctx, aether.Client, getNode(n), "test", gate.AddTaint(time.Now()))
 	}).ShouldNot(BeNil())
 }
