@@ -38,8 +38,9 @@ const restoreInterval = time.Second
 func Keep(ctx context.Context, o Options) error {
 	lastError := ""
 	wait.UntilWithContext(ctx, func(context.Context) {
-		err := o.restore()
-		if err != nil && err.Error() != lastError {
+		if err := o.restore(); err == nil {
+			lastError = ""
+		} else if err.Error() != lastError {
 			lastError = err.Error()
 			o.Log.Error(err, "Failed to restore the CNI plugin's files on the node")
 		}

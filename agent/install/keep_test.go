@@ -19,8 +19,13 @@ package install
 import (
 	"context"
 	"os"
+	"strings"
+	"sync/atomic"
 	"testing"
+	"testing/synctest"
+	"time"
 
+	"github.com/go-logr/logr/funcr"
 	. "github.com/onsi/gomega"
 )
 
@@ -46,4 +51,31 @@ func TestKeepPutsBackWhatWasRemoved(t *testing.T) {
 	n.Expect(n.files()).To(Equal(map[string]string{"aether-cni": "version 2", ".aether-cni-entry": entry}))
 	n.Expect(n.stats(n.binary())[0].Mode & 0o7777).To(BeEquivalentTo(0o755))
 	n.Expect(n.stats(n.conf(".aether-cni-entry"))).To(Equal(before))
+}
+
+func TestKeepLogsErrorOncePerOutage(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := newNode(t)
+		n.Expect(Install(n.Options)).To(Succeed())
+		var failures atomic.Int32
+		options := n.Options
+		options.Log = funcr.New(func(_, line string) {
+			if strings.Contains(line, "Failed to restore") {
+				failures.Add(1)
+			}
+		}, funcr.Options{})
+		go func() { _ = Keep(t.Context(), options) }()
+		advanceFakeClock := func() {
+			<-time.After(3 * restoreInterval)
+			synctest.Wait()
+		}
+		for outage := range 2 {
+			n.Expect(os.Remove(n.Plugin)).To(Succeed())
+			n.Expect(os.Remove(n.binary())).To(Succeed())
+			advanceFakeClock()
+			n.Expect(failures.Load()).To(BeEquivalentTo(outage + 1))
+			n.write(n.Plugin, "version 1")
+			advanceFakeClock()
+		}
+	})
 }
