@@ -20,3 +20,7 @@ package agent
 // its Pod names. Unlike other Pods in [Namespace], a canary Pod starts only if the agent accepts its
 // CNI ADD request, so a running canary Pod proves that the agent works.
 const CanaryName = "aether-canary"
+
+// CanaryEnv is the environment variable that, if set to "true", makes aether-guard do nothing until it is
+// stopped. It is set in the canary Pod, which uses the guard's image.
+const CanaryEnv = "AETHER_CANARY"

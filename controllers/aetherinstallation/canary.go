@@ -17,6 +17,7 @@ limitations under the License.
 package aetherinstallation
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"regexp"
@@ -29,6 +30,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -71,12 +73,31 @@ func withAgentsAnnotation(deployment *unstructured.Unstructured, agentsHash stri
 }
 
 // verifiedAgents returns the hash of the latest agent version that is known to let Pods start, or "" if
-// there is none. The version agentsHash qualifies as soon as its canary (test) Pod is running.
-func (inv *inventory) verifiedAgents(agentsHash string) string {
-	if canary := inv.canary(); canary != nil && annotatedAgents(canary) == agentsHash && deploymentProblem(canary) == "" {
+// there is none. The version agentsHash qualifies as soon as its canary (test) Pod has started.
+func (s *scope) verifiedAgents(inv *inventory, agentsHash string) string {
+	if canary := inv.canary(); canary != nil && annotatedAgents(canary) == agentsHash && (deploymentProblem(canary) == "" || s.startedCanary == agentsHash) {
 		return agentsHash
 	}
 	return annotatedAgents(inv.guard())
+}
+
+// checkUnreadyCanary sets s.startedCanary if the canary (test) Pod has started but is not Ready. For example,
+// a guard image from an earlier release ignores agent.CanaryEnv and exits because it has no token. That Pod
+// still passes the test, because the kubelet creates containers only after the Pod's network is set up.
+func (r *Reconciler) checkUnreadyCanary(ctx context.Context, s *scope, canary *appsv1.Deployment) error {
+	if canary == nil || canary.Status.UpdatedReplicas == 0 || deploymentProblem(canary) == "" {
+		return nil
+	}
+	return r.Clusters.Do(ctx, s.key, func(live client.Client) error {
+		pods, err := listWorkloadPods(ctx, live, agent.CanaryName)
+		for _, pod := range pods {
+			started := slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool { return c.ContainerID != "" })
+			if hash := pod.Annotations[agentsAnnotation]; started && hash == annotatedAgents(canary) {
+				s.startedCanary = hash
+			}
+		}
+		return err
+	})
 }
 
 // canRunCanary reports whether the given agent version is rolled out far enough to test it by starting a
@@ -115,9 +136,12 @@ func selectCanaryNodes(agents []corev1.Pod) []string {
 
 // newCanary returns a single-Pod Deployment that tests whether the agents let new Pods start. The Pod runs
 // on one of the given Nodes, or on any Node with an agent if none are given. It uses the guard's Pod
-// template, whose image, pull secrets and patches already suit the cluster, so it briefly acts as an extra
-// guard replica.
-func newCanary(guard *unstructured.Unstructured, agentsHash string, nodes []string) (*unstructured.Unstructured, error) {
+// template, whose image, pull secrets and patches already suit the cluster, but none of the guard's
+// credentials.
+//
+// serviceAccount should be that of the agents. A kubelet can request a token for any Pod on its Node, even if
+// none is mounted, and it already has the agent's token.
+func newCanary(guard *unstructured.Unstructured, serviceAccount, agentsHash string, nodes []string) (*unstructured.Unstructured, error) {
 	canary, err := withAgentsAnnotation(guard.DeepCopy(), agentsHash)
 	if err != nil {
 		return nil, err
@@ -129,15 +153,8 @@ func newCanary(guard *unstructured.Unstructured, agentsHash string, nodes []stri
 	for _, field := range []string{"selector", "strategy", "minReadySeconds"} {
 		unstructured.RemoveNestedField(canary.Object, "spec", field)
 	}
-	for _, field := range []string{"hostNetwork", "topologySpreadConstraints"} {
+	for _, field := range []string{"hostNetwork", "topologySpreadConstraints", "serviceAccount", "volumes", "initContainers"} {
 		unstructured.RemoveNestedField(canary.Object, podSpecPath(field)...)
-	}
-	// Remove the probes, because a started container already proves that the Pod's network was set up. Remove
-	// the ports, because host ports would conflict with those of the guard's Pods.
-	for _, container := range templateContainers(canary) {
-		for _, field := range []string{"startupProbe", "readinessProbe", "livenessProbe", "ports"} {
-			delete(container, field)
-		}
 	}
 	affinity := requireNodes(termsForNodeNames(nodes))
 	if len(nodes) == 0 {
@@ -150,9 +167,29 @@ func newCanary(guard *unstructured.Unstructured, agentsHash string, nodes []stri
 		unstructured.SetNestedField(canary.Object, int64(1), "spec", "replicas"),
 		unstructured.SetNestedStringMap(canary.Object, selector, "spec", "selector", "matchLabels"),
 		unstructured.SetNestedStringMap(canary.Object, podLabels, "spec", "template", "metadata", "labels"),
+		unstructured.SetNestedField(canary.Object, serviceAccount, podSpecPath("serviceAccountName")...),
+		unstructured.SetNestedField(canary.Object, false, podSpecPath("automountServiceAccountToken")...),
+		unstructured.SetNestedSlice(canary.Object, canaryContainers(templateContainers(canary)), podSpecPath("containers")...),
 		replaceNodeSelection(canary, affinity),
 		tolerateAllTaints(canary),
 	)
+}
+
+// canaryContainers returns a single container that runs the guard's image and only waits. Sidecars, mounts
+// and environment variables from users' patches are left out, because they may hold credentials.
+func canaryContainers(guardContainers []map[string]any) []any {
+	if len(guardContainers) == 0 {
+		return nil // A patch broke the guard Deployment. The API server will reject it with a precise error.
+	}
+	// If a patch has renamed the guard's container, use the first one.
+	guard := guardContainers[max(slices.IndexFunc(guardContainers, func(c map[string]any) bool { return c["name"] == agent.GuardName }), 0)]
+	container := map[string]any{"env": []any{map[string]any{"name": agent.CanaryEnv, "value": "true"}}}
+	for _, field := range []string{"name", "image", "imagePullPolicy", "command", "resources", "securityContext", "terminationMessagePolicy"} {
+		if value, ok := guard[field]; ok {
+			container[field] = value
+		}
+	}
+	return []any{container}
 }
 
 // pluginFailure matches a Pod failure message that contains an error from Aether's CNI plugin, in libcni's

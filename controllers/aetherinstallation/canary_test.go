@@ -51,7 +51,7 @@ func TestNewCanaryIgnoresPlacementAndHostNetworkOfGuard(t *testing.T) {
   metadata: {name: aether-guard, namespace: aether-system},
   spec: {template: {spec: {hostNetwork: true, nodeSelector: {pool: system}, imagePullSecrets: [{name: registry}]}}}}`}}})
 	g.Expect(err).NotTo(HaveOccurred())
-	canary, err := newCanary(rendered[indexOf(rendered, guardID)], "hash", []string{"worker"})
+	canary, err := newCanary(rendered[indexOf(rendered, guardID)], agent.Name, "hash", []string{"worker"})
 	g.Expect(err).NotTo(HaveOccurred())
 	template := asTyped[appsv1.Deployment](canary).Spec.Template
 	g.Expect(template.Spec.HostNetwork).To(BeFalse())
@@ -70,4 +70,23 @@ func TestCanaryConditionBlamesAetherOnlyForItsOwnErrors(t *testing.T) {
 	reason, message = canaryCondition(fmt.Sprintf(cause, "bridge"))
 	g.Expect(reason).To(Equal(v1alpha1.StartingReason))
 	g.Expect(message).To(HaveSuffix("no capacity"))
+}
+
+func TestNewCanaryHasNoCredentialsOfGuard(t *testing.T) {
+	g := NewWithT(t)
+	rendered, err := renderer.Install(v1alpha1.AetherSpec{Patches: []v1alpha1.Patch{{Patch: `{apiVersion: apps/v1, kind: Deployment,
+  metadata: {name: aether-guard, namespace: aether-system},
+  spec: {template: {spec: {volumes: [{name: key, secret: {secretName: key}}], initContainers: [{name: login, image: login}], containers: [
+    {name: proxy, image: proxy},
+    {name: aether-guard, args: [--log-level=$(LEVEL)], envFrom: [{secretRef: {name: key}}], volumeMounts: [{name: key, mountPath: /key}]}]}}}}`}}})
+	g.Expect(err).NotTo(HaveOccurred())
+	canary, err := newCanary(rendered[indexOf(rendered, guardID)], agent.Name, "hash", nil)
+	g.Expect(err).NotTo(HaveOccurred())
+	pod := asTyped[appsv1.Deployment](canary).Spec.Template.Spec
+	g.Expect(pod.ServiceAccountName).To(Equal(agent.Name))
+	g.Expect(pod.AutomountServiceAccountToken).To(HaveValue(BeFalse()))
+	g.Expect(pod.Containers).To(ConsistOf(HaveField("Name", agent.GuardName)))
+	c := pod.Containers[0]
+	g.Expect(c.Env).To(ConsistOf(corev1.EnvVar{Name: agent.CanaryEnv, Value: "true"}))
+	g.Expect([]any{pod.Volumes, pod.InitContainers, c.Args, c.EnvFrom, c.VolumeMounts, c.Ports}).To(HaveEach(BeEmpty()))
 }

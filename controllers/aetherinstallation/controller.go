@@ -116,6 +116,8 @@ type scope struct {
 
 	// snapshot is nil until this reconcile has listed the Nodes and agent Pods.
 	snapshot *nodeSnapshot
+	// startedCanary is the hash of the agent version whose canary (test) Pod has started but is not Ready.
+	startedCanary string
 	// rolloutDone is true if the AetherAddon's rollout no longer needs to wait for this Cluster.
 	rolloutDone bool
 	// result holds the earliest requeue that was requested.
@@ -276,6 +278,7 @@ func (r *Reconciler) reconcileNormal(ctx context.Context, s *scope) (statusActio
 }
 
 // observeOtherRelease reports on objects that another release of this provider applied, without changing them.
+// It only keeps the record of Nodes that have the CNI plugin up to date.
 func (r *Reconciler) observeOtherRelease(ctx context.Context, s *scope) error {
 	inv, err := r.cachedInventory(ctx, s)
 	if apierrors.IsTimeout(err) { // The watch cache has not synced yet.
@@ -285,6 +288,14 @@ func (r *Reconciler) observeOtherRelease(ctx context.Context, s *scope) error {
 		})
 	}
 	if err != nil {
+		return err
+	}
+	return r.reportOtherRelease(ctx, s, inv)
+}
+
+// reportOtherRelease sets the conditions of a Cluster that the rollout of the current release has not reached.
+func (r *Reconciler) reportOtherRelease(ctx context.Context, s *scope, inv *inventory) error {
+	if err := r.pollNodesAndCanary(ctx, s, inv); err != nil {
 		return err
 	}
 	applied, format := metav1.ConditionTrue, "Release %s stays installed until AetherAddon %s rolls out the current release, %s, to this Cluster"

@@ -23,6 +23,7 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -35,6 +36,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
 )
@@ -79,4 +81,68 @@ func TestReconcileReportsClusterThatExhaustsTimeout(t *testing.T) {
 		g.Expect(c.Get(t.Context(), key, i)).To(Succeed())
 		g.Expect(conditions.GetReason(i, v1alpha1.AppliedCondition)).To(Equal(v1alpha1.ClusterUnreachableReason))
 	})
+}
+
+// reachable is a healthy workload cluster.
+type reachable struct {
+	clustercache.ClusterCache
+	live client.Client
+}
+
+func (c reachable) GetUncachedClient(context.Context, client.ObjectKey) (client.Client, error) {
+	return c.live, nil
+}
+
+func (reachable) GetHealthCheckingState(context.Context, client.ObjectKey) clustercache.HealthCheckingState {
+	return clustercache.HealthCheckingState{}
+}
+
+func TestReportOtherReleaseKeepsReportingFailures(t *testing.T) {
+	const hash = "current"
+	canary := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Name: agent.CanaryName}, Status: appsv1.DeploymentStatus{Replicas: 1, UpdatedReplicas: 1}}
+	canary.Spec.Template.Annotations = map[string]string{agentsAnnotation: hash}
+	canaryPod := func(agentsHash, containerID string) *corev1.Pod {
+		return &corev1.Pod{
+			ObjectMeta: metav1.ObjectMeta{
+				Namespace: agent.Namespace, Name: agent.CanaryName,
+				Labels: map[string]string{agent.NameLabel: agent.CanaryName}, Annotations: map[string]string{agentsAnnotation: agentsHash},
+			},
+			Status: corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{{ContainerID: containerID}}},
+		}
+	}
+	for name, row := range map[string]struct {
+		taints []string
+		canary *corev1.Pod
+		reason string
+	}{
+		"a release without a canary":        {reason: v1alpha1.RunningReason},
+		"a Node lost its agent":             {taints: []string{"batch"}, reason: v1alpha1.NodesLostAgentReason},
+		"the canary is rejected":            {canary: canaryPod(hash, ""), reason: v1alpha1.PodRejectedReason},
+		"only an earlier canary started":    {canary: canaryPod("earlier", "containerd://1"), reason: v1alpha1.PodRejectedReason},
+		"the canary started and then ended": {canary: canaryPod(hash, "containerd://1"), reason: v1alpha1.RunningReason},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			rendered, err := renderer.Install(narrowTolerations)
+			g.Expect(err).NotTo(HaveOccurred())
+			ds := findAgents(rendered)
+			ds.ResourceVersion, ds.Annotations[v1alpha1.SourceHashAnnotation] = "1", hash
+			ds.Status = appsv1.DaemonSetStatus{DesiredNumberScheduled: 1, UpdatedNumberScheduled: 1, NumberAvailable: 1}
+			inv := &inventory{members: map[string]client.Object{agentsID: cachedObject{Object: ds}, guardID: rendered[indexOf(rendered, guardID)]}}
+			inv.parent = &corev1.ConfigMap{
+				ObjectMeta: metav1.ObjectMeta{Namespace: parentKey.Namespace, Name: parentKey.Name, Labels: map[string]string{parentLabel: applySetID}},
+				Data:       map[string]string{installedNodesKey: "a"},
+			}
+			workload := fake.NewClientBuilder().WithObjects(inv.parent, testNode("a", row.taints...))
+			s := &scope{installation: &v1alpha1.AetherInstallation{}, state: newClusterState()}
+			if row.canary != nil {
+				workload.WithObjects(row.canary)
+				inv.members[canaryID] = cachedObject{Object: canary}
+				s.state.diagnoses[agent.CanaryName] = diagnosis{cause: `a: plugin type="aether-cni" failed (add): full`, checkedAt: time.Now(), interval: time.Hour}
+			}
+			r := &Reconciler{Renderer: renderer, Clusters: access.Clusters{ClusterCache: reachable{live: workload.Build()}}}
+			g.Expect(r.reportOtherRelease(t.Context(), s, inv)).To(Succeed())
+			g.Expect(conditions.GetReason(s.installation, v1alpha1.AgentsReadyCondition)).To(Equal(row.reason))
+		})
+	}
 }

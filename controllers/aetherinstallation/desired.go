@@ -53,9 +53,9 @@ func (s *scope) desiredObjects(inv *inventory, rendered []*unstructured.Unstruct
 		return desired, nil // A user's patch removed or broke the guard Deployment. The status will report it.
 	}
 	agentsHash := sourceHash(desired[agents])
-	verifiedHash := inv.verifiedAgents(agentsHash)
+	verifiedHash := s.verifiedAgents(inv, agentsHash)
 	if verifiedHash != agentsHash && inv.canRunCanary(agentsHash) && s.state.nodes.canaryHash == agentsHash {
-		canary, err := newCanary(desired[guard], agentsHash, s.state.nodes.canaryNodes)
+		canary, err := newCanary(desired[guard], findAgents(rendered).Spec.Template.Spec.ServiceAccountName, agentsHash, s.state.nodes.canaryNodes)
 		if err != nil {
 			return nil, err
 		}

@@ -82,6 +82,9 @@ func (r *Reconciler) refreshNodesIfDue(ctx context.Context, s *scope, inv *inven
 		if ds == nil || ds.GetResourceVersion() == last.resourceVersion && !recheck {
 			return nil
 		}
+		if !healthy && last.takenAt.IsZero() {
+			return errUnreachable // Until the Nodes have been listed once, it is unknown whether any lost its agent.
+		}
 		delay := time.Until(last.notBefore)
 		if !healthy {
 			delay = max(delay, access.RetryInterval)

@@ -74,6 +74,11 @@ func main() {
 }
 
 func run(ctx context.Context, o options) error {
+	if os.Getenv(agent.CanaryEnv) == "true" {
+		ctrl.LoggerFrom(ctx).Info("This is a canary Pod, which only tests that Pods can start; waiting to be deleted")
+		<-ctx.Done()
+		return nil
+	}
 	cfg, err := ctrl.GetConfig()
 	if err != nil {
 		return fmt.Errorf("loading the Kubernetes client configuration: %w", err)

@@ -17,10 +17,15 @@ limitations under the License.
 package main
 
 import (
+	"context"
 	"flag"
+	"os"
 	"testing"
+	"testing/synctest"
 
 	. "github.com/onsi/gomega"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 )
 
 // Manifests and patches of users pass them.
@@ -30,4 +35,19 @@ func TestFlagsAreThoseOfTheContract(t *testing.T) {
 	NewWithT(t).Expect(flags).To(Equal(map[string]string{
 		"log-level": "INFO", "max-closed": "20%", "metrics-bind-address": ":8080", "version": "false",
 	}))
+}
+
+func TestRunOnlyWaitsInCanaryPod(t *testing.T) {
+	t.Setenv(agent.CanaryEnv, "true")
+	t.Setenv("KUBECONFIG", os.DevNull)
+	t.Setenv("KUBERNETES_SERVICE_HOST", "")
+	synctest.Test(t, func(t *testing.T) {
+		g, result := NewWithT(t), make(chan error, 1)
+		ctx, cancel := context.WithCancel(t.Context())
+		go func() { result <- run(ctx, options{}) }()
+		synctest.Wait()
+		g.Expect(result).To(BeEmpty())
+		cancel()
+		g.Expect(<-result).To(Succeed())
+	})
 }
