@@ -158,9 +158,9 @@ const (
 	// InstallationFailedEvent: installing, running or uninstalling Aether has failed and needs user
 	// action. The Event repeats the message of the failed condition.
 	InstallationFailedEvent = "Failed"
-	// LeftOnNodesEvent names CNI configuration files that still reference Aether's plugin after an
-	// uninstall, because they could not be edited. The plugin binary on those Nodes was replaced with a
-	// pass-through version, so Pods still start.
+	// LeftOnNodesEvent: an uninstall may have left Aether's plugin on some Nodes. The Event names either CNI
+	// configuration files that could not be edited, in which case Pods still start, or Nodes that were skipped
+	// because a patch excludes them. If a skipped Node ever had an agent, it cannot start Pods.
 	LeftOnNodesEvent = "LeftOnNodes"
 	// RemovedEvent: Aether has been uninstalled from the workload cluster.
 	RemovedEvent = "Removed"

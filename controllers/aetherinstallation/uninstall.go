@@ -115,6 +115,10 @@ func (r *Reconciler) uninstallFromNodes(ctx context.Context, s *scope) (statusAc
 			return updateStatus, nil
 		}
 	}
+	unpatched, err := r.Renderer.Uninstall(v1alpha1.AetherSpec{})
+	if err != nil {
+		return updateStatus, err
+	}
 	done, err := r.patchMetadata(ctx, s, func(i *v1alpha1.AetherInstallation) {
 		metav1.SetMetaDataAnnotation(&i.ObjectMeta, v1alpha1.AetherUninstalledAnnotation, "true")
 	})
@@ -123,7 +127,30 @@ func (r *Reconciler) uninstallFromNodes(ctx context.Context, s *scope) (statusAc
 			"Some CNI configuration files could not be edited and still reference "+agent.PluginType+". Pods start normally. "+
 				"Remove the entry from these files, then delete the binary from the CNI plugin directory. "+status.JoinTruncated(files)))
 	}
+	if names := nodesPossiblyMissed(inv, findAgents(unpatched), s.snapshot); done && len(names) > 0 {
+		r.Recorder.Event(s.installation, corev1.EventTypeWarning, v1alpha1.LeftOnNodesEvent, status.Message(
+			"The uninstall skipped Nodes that spec.patches excludes, and it is unknown whether they ever had an agent. "+
+				"If they did, they still have the CNI plugin and cannot start Pods. In that case, replace them, or remove "+
+				agent.PluginType+" from their CNI configuration. Nodes: "+status.JoinTruncated(names)))
+	}
 	return skipStatusUpdate, err
+}
+
+// nodesPossiblyMissed returns the Nodes that the uninstall skips although they may have the CNI plugin: the
+// stored list of Nodes with the plugin is incomplete, and only the user's patches exclude them. They are
+// reported instead of cleaned, because the user may have excluded them to keep root Pods away.
+func nodesPossiblyMissed(inv *inventory, unpatched *appsv1.DaemonSet, snapshot *nodeSnapshot) []string {
+	ds := inv.agents()
+	if ds == nil || parseParent(inv.parent).nodeRecordComplete {
+		return nil
+	}
+	var names []string
+	for i := range snapshot.nodes {
+		if node := &snapshot.nodes[i]; isExcluded(ds, node) && !isExcluded(unpatched, node) {
+			names = append(names, node.Name)
+		}
+	}
+	return names
 }
 
 // nodesAwaitingUninstall returns the Nodes that the uninstall must still wait for.

@@ -126,3 +126,21 @@ func TestNodesAwaitingUninstall(t *testing.T) {
 		})
 	}
 }
+
+func TestNodesPossiblyMissed(t *testing.T) {
+	g := NewWithT(t)
+	unpatched, err := renderer.Uninstall(v1alpha1.AetherSpec{})
+	g.Expect(err).NotTo(HaveOccurred())
+	rendered, err := renderer.Uninstall(v1alpha1.AetherSpec{Patches: []v1alpha1.Patch{{Patch: `{apiVersion: apps/v1, kind: DaemonSet,
+  metadata: {name: aether-agent, namespace: aether-system}, spec: {template: {spec: {nodeSelector: {mesh: enabled}}}}}`}}})
+	g.Expect(err).NotTo(HaveOccurred())
+	selected, windows := testNode("selected"), testNode("windows")
+	selected.Labels["mesh"], windows.Labels[corev1.LabelOSStable] = "enabled", "windows"
+	snapshot := &nodeSnapshot{nodes: []corev1.Node{*selected, *windows, *testNode("recorded"), *testNode("relabeled", "batch")}, installed: sets.New("recorded")}
+	ds, err := withUninstallPlacement(rendered[indexOf(rendered, agentsID)], snapshot)
+	g.Expect(err).NotTo(HaveOccurred())
+	inv := &inventory{parent: &corev1.ConfigMap{}, members: map[string]client.Object{agentsID: ds}}
+	g.Expect(nodesPossiblyMissed(inv, findAgents(unpatched), snapshot)).To(ConsistOf("relabeled"))
+	inv.parent.Annotations = map[string]string{nodeRecordAnnotation: "true"}
+	g.Expect(nodesPossiblyMissed(inv, findAgents(unpatched), snapshot)).To(BeEmpty())
+}
