@@ -63,7 +63,7 @@ type Options struct {
 	// agent.Folders. Root is where the host's root directory is mounted; it is needed only if Former
 	// is set.
 	Former, Root string
-	// StandIn is a pass-through binary that Uninstall installs in place of the plugin if a
+	// StandIn is a no-op CNI plugin that Uninstall installs in place of the plugin if a
 	// configuration still refers to aether-cni. If StandIn is empty, the real plugin stays and rejects
 	// new Pods, because no agent is running.
 	StandIn string

@@ -48,7 +48,7 @@ func Uninstall(o Options) error {
 	// The real plugin rejects new Pods now that the agent has stopped. Replace it with a no-op plugin
 	// first, so that Pods can start during the cleanup.
 	if err := o.installStandIn(withBinary); err != nil {
-		o.Log.Error(err, "Failed to install the pass-through plugin; Pods cannot start until "+agent.PluginType+" is removed from the CNI configuration")
+		o.Log.Error(err, "Failed to replace "+agent.PluginType+" with a no-op CNI plugin during uninstall; Pods cannot start until its entry is removed from the CNI configuration")
 	}
 	cleanErrs := o.clean(dirs)
 	var errs []error
@@ -74,14 +74,14 @@ func Uninstall(o Options) error {
 func binaryPath(f agent.Folders) string { return filepath.Join(f.Bin, agent.PluginType) }
 func entryFile(f agent.Folders) string  { return filepath.Join(f.Conf, agent.EntryFile) }
 
-// installStandIn replaces the plugin binary with the pass-through binary, which needs no agent.
+// installStandIn replaces the plugin binary with a no-op CNI plugin, which needs no agent.
 func (o Options) installStandIn(dirs []agent.Folders) error {
 	if o.StandIn == "" || len(dirs) == 0 {
 		return nil
 	}
 	binary, err := os.ReadFile(o.StandIn)
 	if err != nil {
-		return fmt.Errorf("reading the pass-through plugin binary: %w", err)
+		return fmt.Errorf("reading the no-op CNI plugin that replaces %s during uninstall: %w", agent.PluginType, err)
 	}
 	var errs []error
 	for _, f := range dirs {

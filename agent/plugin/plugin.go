@@ -159,7 +159,7 @@ func noAgentHint() string {
 		agent.Namespace, agent.NameLabel, agent.Name, agent.PluginType, os.Args[0])
 }
 
-// StandIn returns the CNI commands of a pass-through plugin that never calls the agent. An uninstall
+// StandIn returns the CNI commands of a no-op CNI plugin that never calls the agent. An uninstall
 // replaces aether-cni with this plugin while a CNI configuration still lists aether-cni, because Pods
 // could not start if the binary were missing.
 func StandIn() skel.CNIFuncs {

@@ -45,7 +45,7 @@ const usage = `Usage: cni-install [install|uninstall|--version]
              configuration. Files that are up to date are not changed. This is the default.
   uninstall  Remove the plugin from all CNI configuration files and delete its binary. Stop
              the agent first, or it will restore the plugin. If a file cannot be cleaned, the
-             binary is replaced with a pass-through plugin so that Pods can still start.
+             binary is replaced with a no-op CNI plugin so that Pods can still start.
 
 Mount these host directories in the container:
 
@@ -63,7 +63,7 @@ const terminationLog = "/dev/termination-log"
 
 func main() {
 	if os.Getenv("CNI_COMMAND") != "" { // A container runtime is running this binary as a CNI plugin.
-		skel.PluginMainFuncs(plugin.StandIn(), cniversion.All, agent.PluginType+" (pass-through): Aether was uninstalled, but a CNI configuration still refers to this plugin. Remove that entry, and then delete this file")
+		skel.PluginMainFuncs(plugin.StandIn(), cniversion.All, agent.PluginType+" (no-op): Aether was uninstalled, but a CNI configuration still refers to this plugin. Remove that entry, and then delete this file")
 		return
 	}
 	os.Exit(start())
