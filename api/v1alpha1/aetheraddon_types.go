@@ -95,9 +95,9 @@ type AetherAgent struct {
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^(/[A-Za-z0-9._-]+)+$') && !self.matches(r'/[.][.]?(/|$)')`,message=`must be an absolute path, such as /opt/cni/bin`
 	CNIBinDir string `json:"cniBinDir,omitempty"`
 
-	// conflistReassert makes the agent restore the aether-cni entry in the CNI configuration when
-	// another program removes it. Defaults to true. If it is false, the agent also becomes Ready and
-	// removes the startup taint without checking the CNI configuration.
+	// conflistReassert makes the agent restore the aether-cni entry in the CNI configuration when another
+	// program removes it. Defaults to true. If it is false, the agent does not restore the entry, and does not
+	// check the CNI configuration before it becomes Ready and removes the startup taint.
 	// +optional
 	ConflistReassert *bool `json:"conflistReassert,omitempty"`
 
@@ -232,11 +232,11 @@ type AetherAddonSpec struct {
 
 // Rollout controls how changes are rolled out across Clusters.
 type Rollout struct {
-	// maxClusters is the maximum number of Clusters in which Aether is being installed, updated or
-	// uninstalled at the same time. Defaults to 1. The limit also applies when the AetherAddon is deleted.
-	// A Cluster in which a change fails keeps counting toward the limit, so a bad change affects at most
-	// this many Clusters. An unreachable Cluster does not count, and is updated when it is reachable again.
-	// A Cluster also stops counting if, after 10 minutes, only a few of its nodes are not updated.
+	// maxClusters is the maximum number of Clusters in which Aether is being installed, updated or uninstalled
+	// at the same time. Defaults to 1. The limit also applies when the AetherAddon is deleted. A Cluster in
+	// which a change fails keeps counting toward the limit, so a bad change affects at most this many
+	// Clusters. An unreachable Cluster does not count, and is updated when it is reachable again. A Cluster
+	// also stops counting if, after 10 minutes, only one Node or up to 10% of its Nodes are not updated.
 	// +optional
 	// +kubebuilder:default=1
 	// +kubebuilder:validation:Minimum=1

@@ -16,7 +16,7 @@ limitations under the License.
 
 package v1alpha1
 
-// Schedule defines when the Machine exists, in the local time of one time zone. Use one of three forms:
+// Schedule defines when the Machine exists, in wall-clock time in one time zone. Use one of three forms:
 // daysOfWeek together with hoursOfDay, windows, or ref. Exceptions take precedence over all three.
 // +kubebuilder:validation:XValidation:rule=`!(has(self.daysOfWeek) && size(self.daysOfWeek) > 0) || (has(self.hoursOfDay) && size(self.hoursOfDay) > 0)`,message=`hoursOfDay is required when daysOfWeek is set: use 0-23 for the whole day`,fieldPath=.hoursOfDay
 // +kubebuilder:validation:XValidation:rule=`!(has(self.hoursOfDay) && size(self.hoursOfDay) > 0) || (has(self.daysOfWeek) && size(self.daysOfWeek) > 0)`,message=`daysOfWeek is required when hoursOfDay is set: use mon-sun for every day`,fieldPath=.daysOfWeek
@@ -77,9 +77,9 @@ type Schedule struct {
 	// +kubebuilder:default=true
 	Enabled *bool `json:"enabled,omitempty"`
 
-	// ref refers to a SharedSchedule that provides the active times and the time zone. The exceptions of this
-	// schedule are also evaluated in that time zone. ref cannot be combined with daysOfWeek, hoursOfDay or
-	// windows.
+	// ref refers to a SharedSchedule that provides the active times and the time zone. Dates and times in the
+	// exceptions field are then interpreted in the SharedSchedule's time zone. ref cannot be combined with
+	// daysOfWeek, hoursOfDay or windows.
 	// +optional
 	Ref *ScheduleReference `json:"ref,omitempty"`
 
@@ -110,7 +110,7 @@ type ScheduleReference struct {
 	Namespace string `json:"namespace,omitempty"`
 }
 
-// Window is a range of local time that repeats on the given days of the week.
+// Window is a time range, in the schedule's time zone, that repeats on the given days of the week.
 type Window struct {
 	// days lists the days on which the window starts, in the same format as daysOfWeek.
 	// +required

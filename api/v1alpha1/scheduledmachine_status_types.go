@@ -78,8 +78,8 @@ type ScheduledMachineStatus struct {
 	// +optional
 	LastScheduledTime *metav1.Time `json:"lastScheduledTime,omitempty"`
 
-	// clusterRef is set once the Cluster has been found. If that Cluster is later deleted, the
-	// ScheduledMachine is deleted too.
+	// clusterRef refers to the Cluster in spec.clusterName, and is set once the controller has found it. If
+	// that Cluster is later deleted, the ScheduledMachine is deleted too.
 	// +optional
 	ClusterRef *ClusterReference `json:"clusterRef,omitempty"`
 
@@ -117,8 +117,9 @@ type ScheduledMachineStatus struct {
 	// +kubebuilder:validation:Minimum=-1
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
-	// lastStarts contains the startup times of the last five Machines, oldest first. They are recorded while
-	// startEarly is auto.
+	// lastStarts records when each of the last five Machines was created and when it became Ready, oldest
+	// first. Entries are added while spec.startEarly is auto, to estimate how long the next Machine will take
+	// to start.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=5
@@ -131,11 +132,12 @@ type ScheduledMachineStatus struct {
 
 // NodeWork describes the Pods that keep a Node from being idle.
 type NodeWork struct {
-	// shutdownSince is the start time of the shutdown during which the Pods were counted. The count is ignored
-	// in later shutdowns.
+	// shutdownSince is the time at which the Machine's shutdown began. It ties the Pod count to that shutdown,
+	// so that a later shutdown does not use a stale count.
 	// +required
 	ShutdownSince metav1.Time `json:"shutdownSince,omitzero"`
-	// pods is the number of Pods that delay the shutdown. The Machine is deleted when it reaches zero.
+	// pods is the number of Pods that delay the shutdown. The Machine is deleted when this number reaches
+	// zero.
 	// +required
 	// +kubebuilder:validation:Minimum=0
 	Pods *int32 `json:"pods,omitempty"`

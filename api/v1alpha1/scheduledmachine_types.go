@@ -127,28 +127,30 @@ type ScheduledMachineSpec struct {
 	// +kubebuilder:validation:MaxItems=50
 	// +kubebuilder:validation:XValidation:rule=`self.all(t, !has(t.key) || !has(t.effect) || self.exists_one(u, has(u.key) && has(u.effect) && u.key == t.key && u.effect == t.effect))`,message=`a Node has at most one taint for each key and effect: remove the duplicate entry or change its effect`
 	// +kubebuilder:validation:items:XValidation:rule=`!has(self.key) || self.key.matches(r'^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && self.key.indexOf('/') <= 253`,message=`must be a qualified name, such as workload or example.com/workload: an optional DNS name of at most 253 characters and a slash, then at most 63 letters, digits, '-', '_' or '.', beginning and ending with a letter or digit`,fieldPath=.key
-	// +kubebuilder:validation:items:XValidation:rule=`!has(self.key) || !self.key.matches(r'^(5spot\.finos\.org|aether\.io|node\.cluster\.x-k8s\.io|([^/]*\.)?(kubernetes\.io|k8s\.io))/')`,messageExpression=`self.key.startsWith("node-role.kubernetes.io/") ? "node roles are set with labels: add the role to spec.machineTemplate.labels (for a pool, to metadata.labels) and use a different key for the taint" : "this prefix is reserved (5spot.finos.org, kubernetes.io and k8s.io with their subdomains, aether.io, node.cluster.x-k8s.io): use a key without a prefix, or with a domain of your own, such as example.com/workload"`,fieldPath=.key
+	// +kubebuilder:validation:items:XValidation:rule=`!has(self.key) || !self.key.matches(r'^(5spot\.finos\.org|aether\.io|node\.cluster\.x-k8s\.io|([^/]*\.)?(kubernetes\.io|k8s\.io))/')`,messageExpression=`self.key.startsWith("node-role.kubernetes.io/") ? "node roles are set with labels: add the role to spec.machineTemplate.labels and use a different key for the taint. In a Cluster topology, add the role to metadata.labels of the MachineDeployment, MachinePool or control plane instead" : "this prefix is reserved (5spot.finos.org, kubernetes.io and k8s.io with their subdomains, aether.io, node.cluster.x-k8s.io): use a key without a prefix, or with a domain of your own, such as example.com/workload"`,fieldPath=.key
 	// +kubebuilder:validation:items:XValidation:rule=`!has(self.value) || self.value.matches(r'^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')`,message=`must be empty or a valid label value, such as batch: at most 63 letters, digits, '-', '_' or '.', beginning and ending with a letter or digit`,fieldPath=.value
 	NodeTaints []NodeTaint `json:"nodeTaints,omitempty"`
 
-	// holdUntilTainted keeps Pods off a new Node until its nodeTaints are applied. The Node registers with
-	// the taint startup-taint.cluster-autoscaler.kubernetes.io/5spot-pending:NoSchedule. When the Node is
-	// Ready, a single write adds the nodeTaints and removes that taint. The taint is added to a KubeadmConfig
-	// automatically. For other bootstrap providers, add it to the bootstrap configuration yourself.
-	// A change applies to the next Machine. Defaults to false.
+	// holdUntilTainted keeps Pods off a new Node until its nodeTaints are applied. The Node registers with the
+	// taint startup-taint.cluster-autoscaler.kubernetes.io/5spot-pending:NoSchedule. When the Node is Ready, a
+	// single write adds the nodeTaints and removes this startup taint. The startup taint is added to a
+	// KubeadmConfig automatically. For other bootstrap providers, add it to the bootstrap configuration
+	// yourself. A change applies to the next Machine. Defaults to false.
 	// +optional
 	HoldUntilTainted bool `json:"holdUntilTainted,omitempty"`
 
 	// startEarly creates the Machine this long before its window opens, so that it is Ready in time. The value
-	// is a duration of at most 24h, such as 10m, or auto. With auto, the lead time is derived from recent
-	// startup times and is at most one hour. By default, the Machine is created when the window opens.
+	// is either auto or a duration of at most 24h, such as 10m. With auto, the lead time is based on how long
+	// recent Machines took to become Ready, and is at most one hour. By default, the Machine is created when
+	// the window opens.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self == 'auto' || self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$') && self != '' && duration(self) <= duration('24h')`,message=`must be auto, or a duration of at most 24h in hours, minutes and seconds, such as 10m`
 	StartEarly string `json:"startEarly,omitempty"`
-	// shutdownWhenIdle ends the grace period early, as soon as no workload Pods are running on the Node. The
-	// Machine is still deleted after gracefulShutdownTimeout at the latest. When the window closes, the Node
-	// gets the taint 5spot.finos.org/closing:NoSchedule, which keeps new Pods off it. Defaults to false.
+	// shutdownWhenIdle ends the grace period early, as soon as no workload Pods are running on the Node. If
+	// the Node does not become idle, the Machine is deleted when gracefulShutdownTimeout expires. When the
+	// window closes, the Node gets the taint 5spot.finos.org/closing:NoSchedule, which keeps new Pods off it.
+	// Defaults to false.
 	// +optional
 	ShutdownWhenIdle bool `json:"shutdownWhenIdle,omitempty"`
 }
@@ -318,5 +320,6 @@ type ScheduledMachineList struct {
 	Items []ScheduledMachine `json:"items"`
 }
 
-// StartEarlyAuto is the value of startEarly that derives the lead time from recent startup times.
+// StartEarlyAuto is the value of startEarly that derives the lead time from how long recent Machines took
+// to become Ready.
 const StartEarlyAuto = "auto"

@@ -137,7 +137,7 @@ func TestOutputs(t *testing.T) {
 	g.Expect(out).To(HavePrefix("<!doctype html>"))
 	out, err = run(t, "preview", "-f", "../../examples/scheduledmachine-batch-nights.yaml")
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(out).To(ContainSubstring("They are deleted once the Node is idle, at the latest 4h after the window closes"))
+	g.Expect(out).To(ContainSubstring("They are deleted when the Node becomes idle during shutdown or 4h after the window closes, whichever comes first"))
 }
 
 func TestErrorsNameTheRemedy(t *testing.T) {

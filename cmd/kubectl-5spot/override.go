@@ -192,7 +192,7 @@ func (o *overrideOptions) endTime(plan *schedule.Plan, now time.Time) (time.Time
 		end, err = plan.Instant(o.until, now)
 	case o.duration == 0 && o.state == v1alpha1.OverrideStopped:
 		if _, end = plan.Edges(now); end.IsZero() {
-			return end, errors.New("the schedule has no window that will close: specify an end time, such as --until 22:00 or --for 2h")
+			return end, errors.New("the override has no default end time, because no current or future window of the schedule ends: specify an end time, such as --until 22:00 or --for 2h")
 		}
 	case o.duration == 0:
 		return end, errors.New("specify an end time, such as --until 22:00 or --for 2h")

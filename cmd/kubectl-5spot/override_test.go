@@ -49,7 +49,7 @@ func TestStartAndStopMessages(t *testing.T) {
 		{"stop for the next window", office, now.Add(4 * time.Hour), overrideOptions{state: stop}, "off until Wed 2026-12-23 09:00 CET (Europe/Berlin), 35h from now"},
 		{"stop for a part of it", office, now, overrideOptions{state: stop, until: "17:55"}, "off until Mon 2026-12-21 17:55 CET (Europe/Berlin), 5m from now"},
 		{"start for ever", office, now, overrideOptions{state: start}, "specify an end time, such as --until 22:00 or --for 2h"},
-		{"stop what never closes", always, now, overrideOptions{state: stop}, "the schedule has no window that will close: specify an end time, such as --until 22:00 or --for 2h"},
+		{"stop what never closes", always, now, overrideOptions{state: stop}, "the override has no default end time, because no current or future window of the schedule ends: specify an end time, such as --until 22:00 or --for 2h"},
 		{"both", office, now, overrideOptions{state: start, until: "22:00", duration: time.Hour}, "specify either --until or --for, not both"},
 		{"yesterday", office, now, overrideOptions{state: start, until: "2026-12-20T22:00"}, "Sun 2026-12-20 22:00 CET (Europe/Berlin) is in the past: specify a future time"},
 		{"back in time", office, now, overrideOptions{state: stop, duration: -time.Hour}, "Mon 2026-12-21 16:50 CET (Europe/Berlin) is in the past: specify a future time"},

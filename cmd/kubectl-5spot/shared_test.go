@@ -50,12 +50,12 @@ func TestPreviewTakesSharedSchedulesFromTheFile(t *testing.T) {
 	out, err = preview(documents[1:]...)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(out).To(And(
-		ContainSubstring("\nThe calendar omits the exceptions of SharedSchedule default/holidays, which could not be read. You can also pass it in a file with -f.\n"),
+		ContainSubstring("\nThe calendar omits the exceptions of SharedSchedule default/holidays, which could not be read from the cluster. To include the exceptions, pass the SharedSchedule's manifest with -f.\n"),
 		ContainSubstring("Thu 2026-12-24  ·········█████████······  09:00-18:00"),
 		ContainSubstring("\nNot checked\n")))
 	_, err = preview(documents[2])
 	g.Expect(err).To(MatchError(And(
-		ContainSubstring("SharedSchedule default/office-hours could not be read; you can also pass it in a file with -f"),
+		ContainSubstring("SharedSchedule default/office-hours could not be read from the cluster; pass the SharedSchedule's manifest with -f instead"),
 		ContainSubstring("check --context and --kubeconfig"))))
 
 	// Each may have a file of its own, in any order.

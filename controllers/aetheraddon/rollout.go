@@ -229,7 +229,7 @@ func (m *member) findUnavailableCause(needsConnection bool) string {
 	case !isConnected(m.cluster):
 		return "Cluster API has no connection to the workload cluster"
 	case m.isRemoving() && m.becameReady(): // The uninstall is stuck on a few nodes and must not block other Clusters.
-		return "Aether is uninstalled from all but a few nodes"
+		return "the uninstall of Aether is still waiting for a few nodes"
 	case !m.leaving && i != nil && !m.isReady() && ptr.Deref(i.Status.Agents.Desired, 1) == 0:
 		// A Cluster may have no Nodes because all its Machines are outside their schedule. Skip the Cluster,
 		// because the rollout cannot verify a change without a running agent.

@@ -211,7 +211,7 @@ func deletingCondition(f *fleet, writeErr error) metav1.Condition {
 	if len(f.leaving) > 0 {
 		parts = append(parts, "Aether is being removed from "+status.JoinTruncated(f.describeLeaving())+f.pendingRemovalNote())
 	}
-	parts = appendClusterList(parts, "Aether stays installed in these Clusters, which are being taken over: ", f.handovers)
+	parts = appendClusterList(parts, "Aether stays installed in these Clusters, which another AetherAddon is taking over: ", f.handovers)
 	if slices.ContainsFunc(f.leaving, func(m *member) bool { return m.state == stateUnavailable }) {
 		parts = append(parts, "set spec.deletionPolicy to Orphan to stop waiting for unavailable Clusters and leave Aether installed")
 	}

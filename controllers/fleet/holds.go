@@ -29,7 +29,7 @@ import (
 )
 
 var longestHold = prometheus.NewDesc("caap5spot_longest_node_hold_seconds",
-	"Longest time that any Node has been waiting for the pending taint of holdUntilTainted to be removed, or 0 if no Node has it.", nil, nil)
+	"Longest time that any Node has been waiting for the removal of the holdUntilTainted taint, which blocks new Pods. The value is 0 if no Node has that taint.", nil, nil)
 
 // holdMetrics reports the longest time that any Node has been waiting for its holdUntilTainted startup taint
 // to be removed.

@@ -33,9 +33,9 @@ var (
 	scheduledMachines = prometheus.NewDesc("caap5spot_scheduledmachines",
 		"Number of ScheduledMachines by phase.", []string{"phase"}, nil)
 	nextTransition = prometheus.NewDesc("caap5spot_next_edge_timestamp_seconds",
-		"Unix time of the next transition of any schedule, by direction: activation (on) or cleanup (off). Absent if no transition is planned. A time in the past means that the transition is overdue.", []string{"edge"}, nil)
+		"Unix time at which the next schedule becomes active (edge label 'activation') or inactive (edge label 'cleanup'). Absent if no transition is planned. A time in the past means that the transition is overdue.", []string{"edge"}, nil)
 	upcomingTransitions = prometheus.NewDesc("caap5spot_upcoming_edges",
-		"Number of ScheduledMachines whose schedule turns on (activation) or off (cleanup) within the period in the within label.", []string{"edge", "within"}, nil)
+		"Number of ScheduledMachines whose schedule is about to become active (edge label 'activation') or inactive (edge label 'cleanup'). The 'within' label specifies how far ahead the count looks.", []string{"edge", "within"}, nil)
 	taintConflicts = prometheus.NewDesc("caap5spot_taint_conflicts",
 		"Number of ScheduledMachines with a taint conflict: another user or controller set a declared taint to a different value on the Node.", nil, nil)
 	longestConflict = prometheus.NewDesc("caap5spot_longest_taint_conflict_seconds",

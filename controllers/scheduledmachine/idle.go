@@ -61,6 +61,6 @@ func (o observed) describeGracePeriod() string {
 			waitingFor += fmt.Sprintf(" and %d more", more)
 		}
 	}
-	return fmt.Sprintf("once its Node is idle, at %s at the latest, unless the window opens again. Shutdown started at %s and is waiting %s",
+	return fmt.Sprintf("when its Node becomes idle or at %s, whichever comes first. The Machine is kept if the window opens again. Shutdown started at %s and is waiting %s",
 		deadline, since.UTC().Format(time.RFC3339), waitingFor)
 }

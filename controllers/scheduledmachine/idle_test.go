@@ -38,7 +38,7 @@ func TestDecideWithShutdownWhenIdle(t *testing.T) {
 			o.sm.Status.NodeWork = &v1alpha1.NodeWork{ShutdownSince: metav1.NewTime(shutdown), Pods: &pods, Example: "jobs/a"}
 		}
 	}
-	const waits = "Machine worker will be deleted once its Node is idle, at 2026-12-01T12:04:00Z at the latest, unless the window opens again. Shutdown started at 2026-12-01T11:59:00Z and is waiting "
+	const waits = "Machine worker will be deleted when its Node becomes idle or at 2026-12-01T12:04:00Z, whichever comes first. The Machine is kept if the window opens again. Shutdown started at 2026-12-01T11:59:00Z and is waiting "
 	for _, row := range []struct {
 		name string
 		o    observed

@@ -32,7 +32,7 @@ import (
 var edgeLateness = prometheus.NewHistogramVec(prometheus.HistogramOpts{
 	Namespace: "caap5spot",
 	Name:      "edge_lateness_seconds",
-	Help:      "Delay between the scheduled start and the creation of a Machine (activation), or between the end of its grace period and its deletion (cleanup).",
+	Help:      "How many seconds late Machines are created or deleted. If the edge label is 'activation', this is the time from the scheduled start to the creation. If it is 'cleanup', this is the time from the end of the grace period to the deletion.",
 	Buckets:   []float64{0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60, 300, 3600},
 }, []string{"edge"})
 

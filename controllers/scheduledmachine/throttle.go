@@ -49,7 +49,7 @@ const (
 // waitForDeletionSlot returns the step for a Machine whose deletion is throttled because its cluster is
 // unreachable.
 func waitForDeletionSlot(o observed, slot time.Time) step {
-	next := waitFor(v1alpha1.MachineDeletingReason, "Machine %s will be deleted once Cluster %s is reachable, or at %s at the latest. Deletions in an unreachable cluster are throttled "+
+	next := waitFor(v1alpha1.MachineDeletingReason, "Machine %s will be deleted when Cluster %s becomes reachable or at %s, whichever comes first. Deletions in an unreachable cluster are throttled "+
 		"so that they do not delay other clusters. Set spec.killSwitch to delete this Machine immediately", o.machine.Name, o.machine.Spec.ClusterName,
 		timezone.Format(slot.UTC()))
 	next.requeueAt = o.now.Add(min(time.Until(slot), probeTTL))

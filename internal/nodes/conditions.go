@@ -165,7 +165,7 @@ func (k *Keeper) diagnoseUnsyncedCache(ctx context.Context, d *Declaration) (ctr
 	err = live.List(ctx, &corev1.NodeList{}, client.Limit(1))
 	switch {
 	case apierrors.IsForbidden(err):
-		d.markUnreachable(fmt.Sprintf("the credentials in Secret %s may not list Nodes: %v", access.SecretName(d.clusterKey()), err))
+		d.markUnreachable(fmt.Sprintf("the credentials in Secret %s are not allowed to list Nodes: %v", access.SecretName(d.clusterKey()), err))
 	case err != nil:
 		return k.handleRequestError(ctx, d, fmt.Errorf("listing the Nodes of Cluster %s: %w", d.Cluster.Name, err))
 	case !conditions.Has(d.Object, v1alpha1.NodeTaintedCondition):

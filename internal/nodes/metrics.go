@@ -31,7 +31,7 @@ import (
 var nodeWrites = prometheus.NewCounterVec(prometheus.CounterOpts{
 	Namespace: "caap5spot",
 	Name:      "node_writes_total",
-	Help:      "Number of writes to Nodes. The reason label is the taint change: added, updated, removed, several (more than one kind), or record (only the ownership annotation).",
+	Help:      "Number of writes to Nodes. The reason label is 'added', 'updated' or 'removed' if a write made that change to taints, and 'several' if it made more than one kind of change. It is 'record' if a write changed only the annotation that lists the taints this provider owns.",
 }, []string{"reason"})
 
 // taintDelay measures how long a Node was Ready without its declared taints.

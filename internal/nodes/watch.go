@@ -97,7 +97,7 @@ func (d *Declaration) findNode(ctx context.Context, c client.Reader) (*corev1.No
 		return nil, nil
 	}
 	// List all Nodes instead of using a providerID index. An index would make the ClusterCache cache the Nodes of
-	// every cluster, and fail to connect to clusters in which it may not list Nodes.
+	// every cluster, and fail to connect to clusters in which it is not allowed to list Nodes.
 	all := &corev1.NodeList{} // The items share memory with the cache and must not be modified.
 	if err := c.List(ctx, all, client.UnsafeDisableDeepCopy); err != nil {
 		return nil, err

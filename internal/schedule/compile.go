@@ -120,7 +120,7 @@ func compileExceptions(errs *field.ErrorList, path *field.Path, specs []v1alpha1
 		}
 		if spec.Active == nil {
 			*errs = append(*errs, field.Required(fieldPath.Child("active"),
-				"set it to true to make the schedule active during the exception, or false to make it inactive"))
+				"set 'active' to true to make the schedule active during the exception, or false to make it inactive"))
 			continue
 		}
 		exceptions = append(exceptions, exceptionSpan{from: from + start, to: to + end, active: *spec.Active, specIndex: i})

@@ -28,8 +28,8 @@ const secondsInDay = 24 * 60 * 60
 // datePattern matches YYYY-MM-DD. It does not check that the day exists in that month.
 var datePattern = regexp.MustCompile(`^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$`)
 
-// parseDate parses YYYY-MM-DD and returns the start of that day, in seconds since 1970-01-01 00:00 local
-// time.
+// parseDate parses YYYY-MM-DD and returns the number of seconds from 1970-01-01 to the start of that date,
+// counting every day as 24 hours. The result does not depend on any time zone.
 func parseDate(s string) (int64, error) {
 	midnight, err := time.Parse(time.DateOnly, s)
 	switch {

@@ -19,7 +19,8 @@ package schedule
 import "fmt"
 
 // exceptionSpan is the period [from, to) in which a schedule exception, such as a holiday, forces the
-// schedule to be active or inactive. The bounds are in seconds since 1970-01-01 00:00 local time.
+// schedule to be active or inactive. The bounds are wall-clock times in seconds: Unix time plus the UTC offset
+// of the schedule's time zone.
 type exceptionSpan struct {
 	from, to int64
 	active   bool

@@ -33,7 +33,7 @@ const (
 const forever = int64(1) << 60
 
 // week is the weekly repeating pattern of a schedule. Its methods use wall-clock seconds, which count from
-// 1970-01-01 00:00 local time.
+// 1970-01-01 00:00 on the calendar of the schedule's time zone, with 24 hours in every day.
 type week struct {
 	// transitions holds the sorted times at which the schedule becomes active or inactive, in seconds since Monday
 	// 00:00. Its length is even. If it is empty, the state is the same all week.

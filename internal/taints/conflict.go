@@ -75,13 +75,13 @@ func (c Conflict) String() string {
 	switch c.Reason {
 	case ChangedByOther:
 		if c.appliedUnknown {
-			return fmt.Sprintf("Taint %s should have the value %q, but has %q on the Node. It is left unchanged because the previous controller did not record the value that it applied", name, c.Declared, c.Present)
+			return fmt.Sprintf("Taint %s should have the value %q, but has %q on the Node. It is left unchanged because the Node's ownership annotation does not record which value 5-Spot applied", name, c.Declared, c.Present)
 		}
 		return fmt.Sprintf("Taint %s should have the value %q, but another user or controller changed it from %q to %q",
 			name, c.Declared, c.Applied, c.Present)
 	case ChangedUndeclared:
 		if c.appliedUnknown {
-			return fmt.Sprintf("Taint %s is no longer declared but stays on the Node with the value %q, because the previous controller did not record the value that it applied", name, c.Present)
+			return fmt.Sprintf("Taint %s is no longer declared but stays on the Node with the value %q, because the Node's ownership annotation does not record which value 5-Spot applied", name, c.Present)
 		}
 		return fmt.Sprintf("Taint %s is no longer declared, but stays on the Node because another user or controller changed its value from %q to %q",
 			name, c.Applied, c.Present)

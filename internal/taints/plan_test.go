@@ -352,7 +352,7 @@ func TestForAdoptsEntriesWithoutValue(t *testing.T) {
 	p := For(node, list("workload=batch:NoSchedule", "dedicated=other:NoExecute"))
 	g.Expect(p.Summary()).To(Equal("adopted workload=batch:NoSchedule"))
 	g.Expect(p.Taints).To(Equal(node.Spec.Taints))
-	g.Expect(p.Conflicts).To(HaveExactElements(ContainSubstring("the previous controller did not record the value")))
+	g.Expect(p.Conflicts).To(HaveExactElements(ContainSubstring("ownership annotation does not record which value 5-Spot applied")))
 
 	node = after(node, p)
 	p = For(node, list("workload=batch:NoSchedule", "dedicated=ml:NoExecute"))

@@ -106,7 +106,7 @@ var Rules = []Rule{
 		func(f Facts) bool { return f.Claimed && f.Declared != nil && !ptr.Equal(f.Declared, f.Present) }},
 	{"OfMachine", "Cluster API manages the taint.", Keep, GiveUp, "", ClusterAPI,
 		func(f Facts) bool { return f.Claimed }},
-	{"StillNeeded", "The taint is the pending taint and a declared taint cannot be applied yet, or it is the closing taint and the Machine is shutting down.", Keep, GiveUp, "", Ours,
+	{"StillNeeded", "The taint still has to keep new Pods off the Node. This applies to the `holdUntilTainted` taint while a declared taint cannot be applied, and to `5spot.finos.org/closing` while the Machine is shutting down.", Keep, GiveUp, "", Ours,
 		func(f Facts) bool { return f.StillNeeded }},
 	{"Released", "The taint is the pending taint of `holdUntilTainted`, and the Node has every declared taint after this write.", Remove, GiveUp, "", Ours,
 		func(f Facts) bool { return f.Pending }},

@@ -83,7 +83,7 @@ func validateKey(key string, path *field.Path) field.ErrorList {
 		prefix, _, _ := strings.Cut(key, "/")
 		if prefix == "node-role.kubernetes.io" {
 			return field.ErrorList{field.Forbidden(path, "node roles are set with labels: add the role to spec.machineTemplate.labels "+
-				"(for a pool, to metadata.labels) and use a different key for the taint")}
+				"and use a different key for the taint. In a Cluster topology, add the role to metadata.labels of the MachineDeployment, MachinePool or control plane instead")}
 		}
 		return field.ErrorList{field.Forbidden(path, fmt.Sprintf("%q has the prefix %s/, which is reserved: "+
 			"use a key without a prefix or with a domain of your own, such as example.com/workload", key, prefix))}

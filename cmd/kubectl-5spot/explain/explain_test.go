@@ -173,11 +173,11 @@ func TestNode(t *testing.T) {
 			Node: node("True", both, workload("web"), dedicated, other("team"), other("machine"), other("aether.io/agent-not-ready"), other("node.kubernetes.io/unschedulable"))},
 			Answer{"Node n has 1 of 2 declared taints.", []string{
 				`Conflict: Taint workload:NoSchedule should have the value "batch", but another user or controller changed it from "batch" to "web". ` +
-					"In spec.nodeTaints, declare the Node's value or delete the entry. Alternatively, remove the taint from the Node: kubectl --kubeconfig $WORKLOAD taint node n workload:NoSchedule-",
+					"In spec.nodeTaints, set the taint to the value that it has on the Node, or delete the entry. Alternatively, remove the taint from the Node: kubectl --kubeconfig $WORKLOAD taint node n workload:NoSchedule-",
 				"dedicated=ml:NoExecute is present, applied by 5-Spot.",
 				"team:NoSchedule is also present: another user or controller set it, and 5-Spot never changes it.",
 				"machine:NoSchedule is also present: Cluster API manages it.",
-				"aether.io/agent-not-ready:NoSchedule is also present: Aether keeps Pods away until its agent on the Node is Ready.",
+				"aether.io/agent-not-ready:NoSchedule is also present: Aether uses it to keep new Pods off the Node until the Aether agent there is Ready.",
 				"node.kubernetes.io/unschedulable:NoSchedule is also present: Kubernetes sets and removes it."}}},
 		{"refuses a write", Situation{ScheduledMachine: tainted(metav1.ConditionFalse, v1alpha1.PatchFailedReason, "The workload cluster refused: ask first"), Machine: machine(joined), Node: node("True", both, workload("batch"))},
 			Answer{"Node n has 1 of 2 declared taints.", []string{"The workload cluster refused: ask first.",
@@ -211,11 +211,11 @@ func TestTaintsThatChange(t *testing.T) {
 		{Text: `Taint kept:NoSchedule is no longer declared, but stays on the Node because another user or controller changed its value from "1" to "2".`},
 		{Text: `Conflict: Taint machine:NoSchedule should have the value "y", but the Machine's own spec.taints sets it to "x". Remove the taint from spec.nodeTaints or from the Machine's spec.taints.`, Conflict: true},
 		{Text: "workload=new:NoSchedule will replace the value that 5-Spot applied earlier, once the Node is Ready."},
-		{Text: "gone:NoSchedule is not in spec.nodeTaints: 5-Spot removes it once the Node is Ready, unless its Cluster declares it."},
+		{Text: "gone:NoSchedule is not in spec.nodeTaints: 5-Spot removes it once the Node is Ready, unless the Cluster's nodeTaints variable declares the taint."},
 	}))
 	n.Annotations[v1alpha1.AppliedTaintsAnnotation] = "broken"
 	g.Expect(Taints(n, Declaration{})).To(ConsistOf(HaveField("Text", HavePrefix("The Node's taint ownership annotation is invalid. 5-Spot owns no taints until"))))
 	g.Expect(Taints(node("True", "", corev1.Taint{Key: v1alpha1.ClosingTaint, Effect: "NoSchedule"}), Declaration{})).To(Equal([]Taint{
-		{Text: "5spot.finos.org/closing:NoSchedule keeps new Pods off the Node because the window has closed: 5-Spot removes it if the window opens again."},
+		{Text: "5spot.finos.org/closing:NoSchedule keeps new Pods off the Node because the window has closed: 5-Spot removes the taint if the window opens again."},
 	}))
 }

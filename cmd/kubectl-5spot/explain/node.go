@@ -129,7 +129,7 @@ func taintSummary(node *corev1.Node, declared Declaration) string {
 var ownerDescriptions = map[taints.Owner]string{
 	taints.Admin:      "another user or controller set it, and 5-Spot never changes it",
 	taints.ClusterAPI: "Cluster API manages it",
-	taints.Aether:     "Aether keeps Pods away until its agent on the Node is Ready",
+	taints.Aether:     "Aether uses it to keep new Pods off the Node until the Aether agent there is Ready",
 	taints.System:     "Kubernetes sets and removes it",
 }
 

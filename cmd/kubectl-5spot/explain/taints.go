@@ -55,7 +55,7 @@ func describeTaints(node *corev1.Node, declared Declaration, frozen bool) []Tain
 	}
 	removed := "is not in " + declared.In + ": 5-Spot removes it once the Node is Ready"
 	if declared.In == specNodeTaintsPath {
-		removed += ", unless its Cluster declares it"
+		removed += ", unless the Cluster's nodeTaints variable declares the taint"
 	}
 	added, updated := "will be added by 5-Spot once the Node is Ready", "will replace the value that 5-Spot applied earlier, once the Node is Ready"
 	if frozen {
@@ -78,7 +78,7 @@ func describeTaints(node *corev1.Node, declared Declaration, frozen bool) []Tain
 			}
 			text := taints.Format(taint) + " " + group.description
 			if taint.Key == v1alpha1.ClosingTaint {
-				text = taints.Format(taint) + " keeps new Pods off the Node because the window has closed: 5-Spot removes it if the window opens again"
+				text = taints.Format(taint) + " keeps new Pods off the Node because the window has closed: 5-Spot removes the taint if the window opens again"
 			}
 			if group.willApply && taint.Effect == v1alpha1.TaintEffect(corev1.TaintEffectNoExecute) {
 				text += ", and will evict Pods that do not tolerate it"
@@ -88,7 +88,7 @@ func describeTaints(node *corev1.Node, declared Declaration, frozen bool) []Tain
 	}
 	if taints.IsHeld(node) {
 		result = append(result, Taint{Text: fmt.Sprintf(
-			"The Node is held: %s keeps new Pods off it until it is Ready and has all declared taints.", v1alpha1.PendingTaint)})
+			"The Node is held: %s keeps new Pods off it until the Node is Ready and has all declared taints.", v1alpha1.PendingTaint)})
 	}
 	return result
 }
@@ -98,6 +98,6 @@ func conflictRemedy(node, declaredIn string, c taints.Conflict) string {
 	if c.Reason == taints.HeldByMachine || c.Reason == taints.ClaimedByMachine {
 		return fmt.Sprintf("Remove the taint from %s or from the Machine's spec.taints.", declaredIn)
 	}
-	return fmt.Sprintf("In %s, declare the Node's value or delete the entry. Alternatively, remove the taint from the Node: kubectl --kubeconfig $WORKLOAD taint node %s %s:%s-",
+	return fmt.Sprintf("In %s, set the taint to the value that it has on the Node, or delete the entry. Alternatively, remove the taint from the Node: kubectl --kubeconfig $WORKLOAD taint node %s %s:%s-",
 		declaredIn, node, c.Key, c.Effect)
 }

@@ -40,11 +40,15 @@ type ClockChange struct {
 // Hour is the state of the schedule during one local hour, which is one cell of the calendar.
 type Hour string
 
-// Values of Hour. Part means active for part of the hour. Skipped means that a DST change skips the hour.
 const (
-	Off     Hour = "off"
-	Part    Hour = "part"
-	On      Hour = "on"
+	// Off means that the schedule is inactive for the whole hour.
+	Off Hour = "off"
+	// Part means that the schedule is active for only part of the hour.
+	Part Hour = "part"
+	// On means that the schedule is active for the whole hour.
+	On Hour = "on"
+	// Skipped means that the hour does not exist on that day, because clocks move forward for daylight
+	// saving time.
 	Skipped Hour = "skipped"
 	// Early means that the Machine runs before its window opens, because of startEarly.
 	Early Hour = "early"

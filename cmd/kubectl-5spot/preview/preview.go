@@ -95,7 +95,7 @@ type Preview struct {
 func (p *Preview) Deleted() string {
 	text := p.Grace + " after the window closes"
 	if p.WhenIdle {
-		text = "once the Node is idle, at the latest " + text
+		text = "when the Node becomes idle during shutdown or " + text + ", whichever comes first"
 	}
 	return text
 }
@@ -160,7 +160,7 @@ func newCalendar(planInputs schedule.Inputs, actualPlan *schedule.Plan, readErr 
 	switch state := plan.At(now); {
 	case state.Reason != v1alpha1.ScheduleNotFoundReason:
 	case readErr != nil:
-		return nil, fmt.Errorf("the referenced SharedSchedule %s could not be read; you can also pass it in a file with -f: %w",
+		return nil, fmt.Errorf("the referenced SharedSchedule %s could not be read from the cluster; pass the SharedSchedule's manifest with -f instead: %w",
 			schedule.ReferenceKey(*planInputs.Own.Ref, planInputs.Namespace), readErr)
 	default:
 		return nil, errors.New(state.Message)
@@ -179,10 +179,10 @@ func newCalendar(planInputs schedule.Inputs, actualPlan *schedule.Plan, readErr 
 	}
 	switch state := actualPlan.At(now); {
 	case state.Reason == v1alpha1.ScheduleNotFoundReason && readErr != nil:
-		p.Notes = []string{fmt.Sprintf("The calendar omits the exceptions of SharedSchedule %s, which could not be read. You can also pass it in a file with -f.",
+		p.Notes = []string{fmt.Sprintf("The calendar omits the exceptions of SharedSchedule %s, which could not be read from the cluster. To include the exceptions, pass the SharedSchedule's manifest with -f.",
 			strings.Join(missing, ", "))}
 	case !schedule.IsScheduleReason(state.Reason):
-		p.Notes = []string{state.Message + ". The calendar shows what the schedule would do otherwise."}
+		p.Notes = []string{state.Message + ". The calendar shows when the Machine would run if the schedule were in effect."}
 	}
 	p.Notes = append(p.Notes, plan.Oddities(now)...)
 	p.fillCalendar(plan, 7*weeks)

@@ -103,9 +103,9 @@ spec:
                       rule: self.matches(r'^(/[A-Za-z0-9._-]+)+$') && !self.matches(r'/[.][.]?(/|$)')
                   conflistReassert:
                     description: |-
-                      conflistReassert makes the agent restore the aether-cni entry in the CNI configuration when
-                      another program removes it. Defaults to true. If it is false, the agent also becomes Ready and
-                      removes the startup taint without checking the CNI configuration.
+                      conflistReassert makes the agent restore the aether-cni entry in the CNI configuration when another
+                      program removes it. Defaults to true. If it is false, the agent does not restore the entry, and does not
+                      check the CNI configuration before it becomes Ready and removes the startup taint.
                     type: boolean
                   healthPort:
                     description: |-
@@ -568,9 +568,10 @@ spec:
               readyGeneration:
                 description: |-
                   readyGeneration is the latest generation that was rolled out successfully: the agents and the guard
-                  became Ready, and an agent attached a canary Pod. After 10 minutes, one Node or up to 10% of the
-                  Nodes may lack a Ready agent. The AetherAddon's rollout moves on when this field equals
-                  metadata.generation, so a Node that fails later does not block other Clusters.
+                  became Ready, and an agent set up the network of a test Pod. After 10 minutes, the rollout counts as
+                  successful even if one Node, or up to 10% of the Nodes, has no Ready agent. The AetherAddon's rollout
+                  moves on when this field equals metadata.generation, so a Node that fails later does not block other
+                  Clusters.
                 format: int64
                 minimum: 1
                 type: integer

@@ -224,11 +224,11 @@ spec:
                     && self != '' && duration(self) <= duration('24h')
               holdUntilTainted:
                 description: |-
-                  holdUntilTainted keeps Pods off a new Node until its nodeTaints are applied. The Node registers with
-                  the taint startup-taint.cluster-autoscaler.kubernetes.io/5spot-pending:NoSchedule. When the Node is
-                  Ready, a single write adds the nodeTaints and removes that taint. The taint is added to a KubeadmConfig
-                  automatically. For other bootstrap providers, add it to the bootstrap configuration yourself.
-                  A change applies to the next Machine. Defaults to false.
+                  holdUntilTainted keeps Pods off a new Node until its nodeTaints are applied. The Node registers with the
+                  taint startup-taint.cluster-autoscaler.kubernetes.io/5spot-pending:NoSchedule. When the Node is Ready, a
+                  single write adds the nodeTaints and removes this startup taint. The startup taint is added to a
+                  KubeadmConfig automatically. For other bootstrap providers, add it to the bootstrap configuration
+                  yourself. A change applies to the next Machine. Defaults to false.
                 type: boolean
               infrastructureRef:
                 description: infrastructureRef refers to an infrastructure template
@@ -428,9 +428,10 @@ spec:
                   - fieldPath: .key
                     messageExpression: 'self.key.startsWith("node-role.kubernetes.io/")
                       ? "node roles are set with labels: add the role to spec.machineTemplate.labels
-                      (for a pool, to metadata.labels) and use a different key for
-                      the taint" : "this prefix is reserved (5spot.finos.org, kubernetes.io
-                      and k8s.io with their subdomains, aether.io, node.cluster.x-k8s.io):
+                      and use a different key for the taint. In a Cluster topology,
+                      add the role to metadata.labels of the MachineDeployment, MachinePool
+                      or control plane instead" : "this prefix is reserved (5spot.finos.org,
+                      kubernetes.io and k8s.io with their subdomains, aether.io, node.cluster.x-k8s.io):
                       use a key without a prefix, or with a domain of your own, such
                       as example.com/workload"'
                     rule: '!has(self.key) || !self.key.matches(r''^(5spot\.finos\.org|aether\.io|node\.cluster\.x-k8s\.io|([^/]*\.)?(kubernetes\.io|k8s\.io))/'')'
@@ -635,9 +636,9 @@ spec:
                     x-kubernetes-list-type: atomic
                   ref:
                     description: |-
-                      ref refers to a SharedSchedule that provides the active times and the time zone. The exceptions of this
-                      schedule are also evaluated in that time zone. ref cannot be combined with daysOfWeek, hoursOfDay or
-                      windows.
+                      ref refers to a SharedSchedule that provides the active times and the time zone. Dates and times in the
+                      exceptions field are then interpreted in the SharedSchedule's time zone. ref cannot be combined with
+                      daysOfWeek, hoursOfDay or windows.
                     properties:
                       name:
                         description: name of the SharedSchedule.
@@ -682,8 +683,8 @@ spec:
                       windows lists the time ranges in which the schedule is active, with minute precision. It cannot be
                       combined with daysOfWeek or hoursOfDay.
                     items:
-                      description: Window is a range of local time that repeats on
-                        the given days of the week.
+                      description: Window is a time range, in the schedule's time
+                        zone, that repeats on the given days of the week.
                       properties:
                         days:
                           description: days lists the days on which the window starts,
@@ -766,15 +767,17 @@ spec:
                     ''UTC'''
               shutdownWhenIdle:
                 description: |-
-                  shutdownWhenIdle ends the grace period early, as soon as no workload Pods are running on the Node. The
-                  Machine is still deleted after gracefulShutdownTimeout at the latest. When the window closes, the Node
-                  gets the taint 5spot.finos.org/closing:NoSchedule, which keeps new Pods off it. Defaults to false.
+                  shutdownWhenIdle ends the grace period early, as soon as no workload Pods are running on the Node. If
+                  the Node does not become idle, the Machine is deleted when gracefulShutdownTimeout expires. When the
+                  window closes, the Node gets the taint 5spot.finos.org/closing:NoSchedule, which keeps new Pods off it.
+                  Defaults to false.
                 type: boolean
               startEarly:
                 description: |-
                   startEarly creates the Machine this long before its window opens, so that it is Ready in time. The value
-                  is a duration of at most 24h, such as 10m, or auto. With auto, the lead time is derived from recent
-                  startup times and is at most one hour. By default, the Machine is created when the window opens.
+                  is either auto or a duration of at most 24h, such as 10m. With auto, the lead time is based on how long
+                  recent Machines took to become Ready, and is at most one hour. By default, the Machine is created when
+                  the window opens.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
@@ -876,8 +879,8 @@ spec:
                 type: object
               clusterRef:
                 description: |-
-                  clusterRef is set once the Cluster has been found. If that Cluster is later deleted, the
-                  ScheduledMachine is deleted too.
+                  clusterRef refers to the Cluster in spec.clusterName, and is set once the controller has found it. If
+                  that Cluster is later deleted, the ScheduledMachine is deleted too.
                 properties:
                   name:
                     description: name of the Cluster.
@@ -999,8 +1002,9 @@ spec:
                 type: string
               lastStarts:
                 description: |-
-                  lastStarts contains the startup times of the last five Machines, oldest first. They are recorded while
-                  startEarly is auto.
+                  lastStarts records when each of the last five Machines was created and when it became Ready, oldest
+                  first. Entries are added while spec.startEarly is auto, to estimate how long the next Machine will take
+                  to start.
                 items:
                   description: MachineStart records how long a Machine took to start.
                   properties:
@@ -1101,15 +1105,16 @@ spec:
                     maxLength: 317
                     type: string
                   pods:
-                    description: pods is the number of Pods that delay the shutdown.
-                      The Machine is deleted when it reaches zero.
+                    description: |-
+                      pods is the number of Pods that delay the shutdown. The Machine is deleted when this number reaches
+                      zero.
                     format: int32
                     minimum: 0
                     type: integer
                   shutdownSince:
                     description: |-
-                      shutdownSince is the start time of the shutdown during which the Pods were counted. The count is ignored
-                      in later shutdowns.
+                      shutdownSince is the time at which the Machine's shutdown began. It ties the Pod count to that shutdown,
+                      so that a later shutdown does not use a stale count.
                     format: date-time
                     type: string
                 required:

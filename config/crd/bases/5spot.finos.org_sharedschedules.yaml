@@ -226,9 +226,9 @@ spec:
                 x-kubernetes-list-type: atomic
               ref:
                 description: |-
-                  ref refers to a SharedSchedule that provides the active times and the time zone. The exceptions of this
-                  schedule are also evaluated in that time zone. ref cannot be combined with daysOfWeek, hoursOfDay or
-                  windows.
+                  ref refers to a SharedSchedule that provides the active times and the time zone. Dates and times in the
+                  exceptions field are then interpreted in the SharedSchedule's time zone. ref cannot be combined with
+                  daysOfWeek, hoursOfDay or windows.
                 properties:
                   name:
                     description: name of the SharedSchedule.
@@ -272,8 +272,8 @@ spec:
                   windows lists the time ranges in which the schedule is active, with minute precision. It cannot be
                   combined with daysOfWeek or hoursOfDay.
                 items:
-                  description: Window is a range of local time that repeats on the
-                    given days of the week.
+                  description: Window is a time range, in the schedule's time zone,
+                    that repeats on the given days of the week.
                   properties:
                     days:
                       description: days lists the days on which the window starts,

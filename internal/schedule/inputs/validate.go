@@ -190,7 +190,7 @@ func validateMetadata(path *field.Path, labels, annotations map[string]string) f
 		for key := range m {
 			if slices.ContainsFunc(reservedKeyPrefixes, func(prefix string) bool { return strings.HasPrefix(key, prefix) }) {
 				errs = append(errs, field.Invalid(path.Child(name).Key(key), key,
-					"this key is reserved: use one without a prefix, or with a domain of your own, such as example.com/team"))
+					"this key is reserved: use a key without a prefix, or with a domain of your own, such as example.com/team"))
 			}
 		}
 	}

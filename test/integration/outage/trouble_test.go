@@ -134,7 +134,7 @@ var _ = Describe("Workload clusters in trouble", Ordered, ContinueOnFailure, fun
 
 	It("say what is wrong with the credentials", func() {
 		Eventually(tainted(blind...)).Should(ConsistOf(unreachable))
-		Eventually(message(blind[0])).Should(And(ContainSubstring("blind-kubeconfig"), ContainSubstring("may not list Nodes")))
+		Eventually(message(blind[0])).Should(And(ContainSubstring("blind-kubeconfig"), ContainSubstring("are not allowed to list Nodes")))
 		Eventually(tainted(powerless...)).Should(ConsistOf("False/PatchFailed"))
 		Eventually(message(powerless[0])).Should(And(ContainSubstring("forbidden"), ContainSubstring("cannot patch")))
 		// Never reached, neither by us nor by Cluster API, which would find the Node.
