@@ -17,6 +17,7 @@ limitations under the License.
 package schedule
 
 import (
+	"errors"
 	"fmt"
 	"time"
 
@@ -137,8 +138,12 @@ func compileTimes(errs *field.ErrorList, fieldPath *field.Path, spec v1alpha1.Ex
 	}
 	if spec.End != "" {
 		minute, err := parseTimeOfDay(spec.End)
-		if err != nil {
-			*errs = append(*errs, invalidValue(fieldPath.Child("end"), spec.End, fmt.Errorf("%w; omit 'end' to include the rest of the day", err)))
+		const omitEnd = "omit 'end' to include the rest of the day"
+		switch {
+		case errors.Is(err, errEndOfDay): // Do not suggest 00:00, which would end the exception a day too early.
+			*errs = append(*errs, invalidValue(fieldPath.Child("end"), spec.End, fmt.Errorf("%w: %s", errEndOfDay, omitEnd)))
+		case err != nil:
+			*errs = append(*errs, invalidValue(fieldPath.Child("end"), spec.End, fmt.Errorf("%w, or %s", err, omitEnd)))
 		}
 		end = int64(minute) * secondsInMinute
 	}

@@ -52,6 +52,9 @@ func formatDate(midnight int64) string {
 
 const minutesInDay = 24 * 60
 
+// errEndOfDay is the error for the time 24:00. The remedy depends on the field.
+var errEndOfDay = errors.New("the latest valid time is 23:59")
+
 // parseTimeOfDay parses HH:MM and returns the minutes since midnight. For common mistakes, the error suggests the
 // correct value.
 func parseTimeOfDay(s string) (int, error) {
@@ -59,7 +62,7 @@ func parseTimeOfDay(s string) (int, error) {
 		return minute, nil
 	}
 	if s == "24:00" {
-		return 0, errors.New("the latest valid time is 23:59: use 00:00 for midnight")
+		return 0, fmt.Errorf("%w: use 00:00 for midnight", errEndOfDay)
 	}
 	for _, suggestion := range []string{"0" + s, s + ":00", "0" + s + ":00"} {
 		if _, ok := parseHHMM(suggestion); ok {

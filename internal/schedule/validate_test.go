@@ -19,6 +19,8 @@ package schedule
 import (
 	"testing"
 
+	"k8s.io/apimachinery/pkg/util/validation/field"
+
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
@@ -156,6 +158,19 @@ func TestTimesOfDay(t *testing.T) {
 	for _, end := range list("00:00", "13:59", "14:00") {
 		refused(t, v1alpha1.Schedule{Exceptions: []v1alpha1.Exception{during(exception("2026-12-24", "2026-12-24", true), "14:00", end)}},
 			"spec.schedule.exceptions[0].end", "the exception ends before it begins: omit 'end' to include the rest of the day, or set 'to' to a later date")
+	}
+}
+
+func TestCompileTimesSuggestsOnlyValidRemediesForEnd(t *testing.T) {
+	for end, want := range map[string]string{
+		"24:00": "the latest valid time is 23:59: omit 'end' to include the rest of the day",
+		"9:00":  "the time must have the format HH:MM: use 09:00, or omit 'end' to include the rest of the day",
+	} {
+		var errs field.ErrorList
+		compileTimes(&errs, field.NewPath("exception"), v1alpha1.Exception{End: end})
+		if len(errs) != 1 || errs[0].Detail != want {
+			t.Errorf("end %s: got %v, expected %q", end, errs, want)
+		}
 	}
 }
 
