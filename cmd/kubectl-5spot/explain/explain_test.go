@@ -89,6 +89,9 @@ func TestMachine(t *testing.T) {
 	}{
 		{"runs", Situation{ScheduledMachine: scheduled(open, machineReady(metav1.ConditionTrue, "Ready", "")), Machine: machine()},
 			Answer{"Machine a exists.", []string{isOpen, "The Machine is Ready."}}},
+		{"has a ScheduleActive condition without a message", Situation{ScheduledMachine: scheduled(
+			condition(v1alpha1.ScheduleActiveCondition, metav1.ConditionTrue, v1alpha1.InWindowReason, ""), machineReady(metav1.ConditionTrue, "Ready", "")), Machine: machine()},
+			Answer{"Machine a exists.", []string{"The controller reports ScheduleActive=True (InWindow).", "The Machine is Ready."}}},
 		{"runs outside its window", Situation{ScheduledMachine: scheduled(condition(v1alpha1.ScheduleActiveCondition, metav1.ConditionTrue, v1alpha1.OverriddenOnReason,
 			`Active until Thu 2026-10-22 22:00 CEST (Europe/Berlin): started by anna, "release night".`)), Machine: machine()},
 			Answer{"Machine a exists.", []string{`A ScheduleOverride makes the schedule active until Thu 2026-10-22 22:00 CEST (Europe/Berlin): started by anna, "release night".`}}},

@@ -55,14 +55,7 @@ func Machine(s Situation) Answer {
 	if active.ObservedGeneration < sm.Generation {
 		a.addReason("The controller has not processed the latest edit yet. The following describes the previous spec.")
 	}
-	switch message := strings.ToLower(active.Message[:1]) + active.Message[1:]; {
-	case schedule.Overridden(active.Reason):
-		a.addReason("A ScheduleOverride makes the schedule " + message)
-	case schedule.IsScheduleReason(active.Reason):
-		a.addReason("The schedule is " + message)
-	default:
-		a.addReason(withPeriod(active.Message))
-	}
+	a.addReason(scheduleMessage(active))
 	ready := conditions.Get(sm, v1alpha1.MachineReadyCondition)
 	for _, t := range []string{v1alpha1.ScheduleValidCondition, v1alpha1.ObjectsValidCondition, v1alpha1.MachineUpToDateCondition} {
 		if c := conditions.Get(sm, t); c != nil && c.Status == metav1.ConditionFalse && (ready == nil || c.Message != ready.Message) {
@@ -70,7 +63,7 @@ func Machine(s Situation) Answer {
 		}
 	}
 	switch owned := s.Machine != nil && !s.Foreign(); {
-	case ready == nil, ready.Message == active.Message:
+	case ready == nil, ready.Message != "" && ready.Message == active.Message:
 	case ready.Status == metav1.ConditionTrue:
 		a.addReason(s.readyMessage())
 	case owned && conditions.GetReason(sm, v1alpha1.ReadyCondition) == v1alpha1.MachineStartingReason:
@@ -81,6 +74,20 @@ func Machine(s Situation) Answer {
 		a.addReason(withPeriod(ready.Message))
 	}
 	return a
+}
+
+// scheduleMessage turns the ScheduleActive condition into a sentence.
+func scheduleMessage(active *metav1.Condition) string {
+	if active.Message == "" {
+		return describeCondition(active)
+	}
+	switch message := strings.ToLower(active.Message[:1]) + active.Message[1:]; {
+	case schedule.Overridden(active.Reason):
+		return "A ScheduleOverride makes the schedule " + message
+	case schedule.IsScheduleReason(active.Reason):
+		return "The schedule is " + message
+	}
+	return withPeriod(active.Message)
 }
 
 // readyMessage describes a Machine whose Ready condition is True. The condition may be stale while reconciliation
