@@ -62,7 +62,7 @@ var refusals = []struct{ name, value, at, message string }{
 	{"nodeTaints", `[{key: aether.io/a, effect: NoSchedule}]`, "[0].key", "this prefix is reserved"},
 	{"nodeTaints", `[{key: 5spot.finos.org/a, effect: NoSchedule}]`, "[0].key", "this prefix is reserved"},
 	{"nodeTaints", `[{key: node.cluster.x-k8s.io/a, effect: NoSchedule}]`, "[0].key", "this prefix is reserved"},
-	{"nodeTaints", `[{key: node-role.kubernetes.io/control-plane, effect: NoSchedule}]`, "[0].key", "for a pool in metadata.labels"},
+	{"nodeTaints", `[{key: node-role.kubernetes.io/control-plane, effect: NoSchedule}]`, "[0].key", "add the role to metadata.labels of the MachineDeployment"},
 	{"nodeTaints", "[" + many(51, "{key: k%d, effect: NoSchedule}") + "]", "", "must have at most 50 items"},
 
 	{"schedule", `{daysOfWeek: [mon], hoursOfDay: ["9"]}`, ".replicas", "Required value"},
