@@ -81,7 +81,7 @@ func TestStopCancelsStartOverride(t *testing.T) {
 		undoes       bool
 	}{
 		{"it works late", overrideOptions{state: v1alpha1.OverrideStopped}, on, off, true},
-		{"invalid window open", overrideOptions{state: v1alpha1.OverrideStopped}, on, on, false},
+		{"the window is open", overrideOptions{state: v1alpha1.OverrideStopped}, on, on, false},
 		{"it does not run: the next window is meant", overrideOptions{state: v1alpha1.OverrideStopped}, off, off, false},
 		{"until a given time", overrideOptions{state: v1alpha1.OverrideStopped, until: "22:00"}, on, off, false},
 		{"longer", overrideOptions{state: v1alpha1.OverrideStarted}, on, off, false},

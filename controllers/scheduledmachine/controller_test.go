@@ -78,7 +78,7 @@ func TestRunStepsKeepsMachineIfInfrastructureIsNotCachedYet(t *testing.T) {
 	after, next, err := r.runSteps(t.Context(), o)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(next).To(Equal(step{}))
-	g.Expect(!isDeleting(after.machine)).To(BeTrue())
+	g.Expect(isDeleting(after.machine)).To(BeFalse())
 }
 
 // The fake client rejects the patch in the same way as OwnerReferencesPermissionEnforcement.

@@ -60,7 +60,7 @@ func TestMachineReadyDiagnostics(t *testing.T) {
 		"that its host was deleted": {func(m *clusterv1.Machine) {
 			m.Status.Initialization.InfrastructureProvisioned = ptr.To(true)
 			conditions.Set(m, metav1.Condition{Type: clusterv1.MachineInfrastructureReadyCondition, Status: metav1.ConditionFalse, Reason: clusterv1.MachineInfrastructureDeletedReason})
-		}, ready + "\n* The bootstrap or infrastructure object was deleted", time.Time{}},
+		}, ready + "\n* The bootstrap or infrastructure object was deleted and cannot be recreated", time.Time{}},
 		"that its Node is silent":             {unreachableNode(time.Minute, now), ready, now.Add(4 * time.Minute)},
 		"that its Node is lost, and for good": {unreachableNode(5*time.Minute, now), ready + "\n* The Node is lost, and no MachineHealthCheck covers", time.Time{}},
 		"that somebody looks after its Node": {func(m *clusterv1.Machine) {

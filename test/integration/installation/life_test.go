@@ -81,10 +81,10 @@ var _ = It("Aether that comes to a workload cluster says how many Pods run there
 	i := install(c.object, quick)
 	becomes(i, running)
 	told := expectations.Message(ctx, env.Client, i, v1alpha1.AgentsReadyCondition)
-	Eventually(told).Should(ContainSubstring("3 Pod(s) on 1 Node(s)"))
+	Eventually(told).Should(HavePrefix("3 Pod(s) on 1 Node(s)"))
 	restart()
 	c.look(i)
-	Expect(told(Default)).To(ContainSubstring("3 Pod(s) on 1 Node(s)"))
+	Expect(told(Default)).To(HavePrefix("3 Pod(s) on 1 Node(s)"))
 })
 
 var _ = Describe("Aether in a workload cluster", func() {
