@@ -98,7 +98,7 @@ var _ = DescribeTable("holdUntilTainted keeps pending Pods off the Node of the R
 			Expect(expectations.Get(ctx, workload.Client, pod)(Default).Spec.NodeName).To(BeEmpty(), "Pod %s", pod.Name)
 		}
 	},
-	Entry("while the manager runs", "held", false, nil, []string{batch}),
+	Entry("while the manager runs", "held-running", false, nil, []string{batch}),
 	Entry("if the manager is stopped when the Node becomes Ready", "held-stopped", true, nil, []string{batch}),
 	Entry("if a kubelet argument registers another taint", "held-argument", true,
 		[]bootstrapv1.Arg{{Name: "register-with-taints", Value: new("dedicated=ml:PreferNoSchedule")}},

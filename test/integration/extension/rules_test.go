@@ -88,7 +88,7 @@ var refusals = []struct{ name, value, at, message string }{
 	{"schedule", `{exceptions: [{from: "2026-12-24", to: "2026-12-24", end: "00:00", active: true}], ` + replicas + `}`, ".exceptions[0].end", "the exception ends before it begins"},
 	{"schedule", `{ref: {name: office-hours}, ` + replicas + `}`, "", "a pool's schedule cannot refer to SharedSchedules"},
 	{"schedule", `{exceptionsFrom: [{name: holidays}], ` + replicas + `}`, "", "a pool's schedule cannot refer to SharedSchedules"},
-	{"schedule", `{ref: {name: Office}, daysOfWeek: [mon], hoursOfDay: ["9"], ` + replicas + `}`, ".ref", "ref says when"},
+	{"schedule", `{ref: {name: Office}, daysOfWeek: [mon], hoursOfDay: ["9"], ` + replicas + `}`, ".ref", "ref cannot be combined with daysOfWeek"},
 	{"schedule", `{ref: {name: Office, namespace: a.b}, timezone: Europe/Berlin, ` + replicas + `}`, ".timezone", "the time zone comes from the SharedSchedule in ref"},
 	{"schedule", `{ref: {name: Office}, ` + replicas + `}`, ".ref.name", "must be the name of a SharedSchedule"},
 	{"schedule", `{ref: {name: office, namespace: a.b}, ` + replicas + `}`, ".ref.namespace", "must be the name of a namespace"},
