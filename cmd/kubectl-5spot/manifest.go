@@ -18,7 +18,6 @@ package main
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -30,10 +29,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
-
-// unquotedMetadataError matches the error of kubectl's manifest decoder for a name, label or annotation that YAML
-// parses as a number or boolean.
-var unquotedMetadataError = regexp.MustCompile(`cannot unmarshal (number|bool) into Go struct field ObjectMeta\.\S+ of type string$`)
 
 // readManifests reads manifest files and returns all their SharedSchedules, and the ScheduledMachine that
 // matches ref. It ignores other kinds. If ref matches no ScheduledMachine but exactly one SharedSchedule,
