@@ -97,6 +97,9 @@ const (
 	// False if holdUntilTainted is true but the Node registered without that taint. It is absent in all other
 	// cases in which the Node does not have the taint.
 	NodeHeldCondition = "NodeHeld"
+	// ReclaimArmedCondition reports whether a process in spec.killIfCommands would trigger an emergency reclaim.
+	// It is absent if killIfCommands is empty or there is no Node.
+	ReclaimArmedCondition = "ReclaimArmed"
 	// PausedCondition reports whether the ScheduledMachine or its Cluster is paused.
 	PausedCondition = "Paused"
 )
@@ -122,6 +125,12 @@ const (
 	// DisabledReason: schedule.enabled is false. An existing Machine keeps running, and no new Machine is
 	// created.
 	DisabledReason = "Disabled"
+	// StoppedWhileDisabledReason: schedule.enabled is false and schedule.whenDisabled is Stop. An existing
+	// Machine is deleted after its grace period, and no new Machine is created.
+	StoppedWhileDisabledReason = "StoppedWhileDisabled"
+	// ReclaimedReason: the host was reclaimed. The Machine is deleted without a grace period, and no new Machine
+	// is created until you run `kubectl 5spot resume`.
+	ReclaimedReason = "Reclaimed"
 	// KillSwitchReason: killSwitch is true. The Machine is deleted without a grace period.
 	KillSwitchReason = "KillSwitch"
 	// DeletingReason: the ScheduledMachine and its Machine are being deleted.
@@ -130,8 +139,9 @@ const (
 	ClusterDeletingReason = "ClusterDeleting"
 	// ClusterNotFoundReason: the Cluster named in spec.clusterName does not exist.
 	ClusterNotFoundReason = "ClusterNotFound"
-	// ScheduleNotFoundReason: the schedule refers to a SharedSchedule that does not exist. An existing Machine
-	// keeps running, and no new Machine is created.
+	// ScheduleNotFoundReason: the schedule refers to a SharedSchedule that does not exist. Only a ScheduleOverride
+	// creates a Machine. An existing Machine keeps running; if only an entry of exceptionsFrom is missing, it is
+	// deleted when its window closes.
 	ScheduleNotFoundReason = "ScheduleNotFound"
 	// InvalidSpecReason: the spec is invalid, and the message names the field and the fix. No new Machine is
 	// created. An existing Machine is still deleted on schedule, unless the invalid field is clusterName,
@@ -245,6 +255,20 @@ const (
 	PendingTaintMissingReason = "PendingTaintMissing"
 )
 
+// Reasons of ReclaimArmed. While the workload cluster is unreachable, the reason is ClusterUnreachable.
+const (
+	// ReclaimArmedReason: the reclaim agent is Ready on the Node, and its ConfigMap lists spec.killIfCommands.
+	ReclaimArmedReason = "Armed"
+	// ReclaimAgentStartingReason: the Node is less than 5 minutes old and has no Ready reclaim agent yet.
+	ReclaimAgentStartingReason = "ReclaimAgentStarting"
+	// ReclaimAgentNotReadyReason: the namespace 5spot-system does not exist in the workload cluster, or the Node
+	// has no Ready reclaim agent. Install the agent, or check its Pod.
+	ReclaimAgentNotReadyReason = "ReclaimAgentNotReady"
+	// ReclaimFailedReason: the manager could not configure the reclaim agent or act on its request. The message
+	// contains the error.
+	ReclaimFailedReason = "ReclaimFailed"
+)
+
 // Reasons of Events on a ScheduledMachine. A problem that needs user action also produces a Warning Event
 // with the same reason as the condition that reports it.
 const (
@@ -264,6 +288,9 @@ const (
 	MachineTakenBackEvent = "MachineTakenBack"
 	// MachineDeletedEvent: deletion of the Machine was requested. The message gives the cause.
 	MachineDeletedEvent = "MachineDeleted"
+	// EmergencyReclaimEvent: the reclaim agent on the Node requested the host back, so the Machine is deleted
+	// without a drain.
+	EmergencyReclaimEvent = "EmergencyReclaim"
 	// ShutdownStartedEvent: the window closed and the grace period started.
 	ShutdownStartedEvent = "ShutdownStarted"
 	// ShutdownCancelledEvent: the window reopened during the grace period, so the Machine keeps running.

@@ -70,12 +70,18 @@ type Schedule struct {
 	// +kubebuilder:validation:XValidation:rule=`!self.matches(r'^(Local|localtime|posixrules|(posix|right)/.*)$')`,message=`this time zone name depends on the host: use an IANA time zone, such as UTC or Europe/Berlin`
 	Timezone string `json:"timezone,omitempty"`
 
-	// enabled can be set to false to suspend the schedule. An existing Machine then keeps running, and no new
-	// Machine is created. Defaults to true.
+	// enabled can be set to false to suspend the schedule. No new Machine is then created, and whenDisabled
+	// determines what happens to an existing one. Defaults to true.
 	// +optional
 	// +default=true
 	// +kubebuilder:default=true
 	Enabled *bool `json:"enabled,omitempty"`
+
+	// whenDisabled determines what happens while enabled is false. With Keep, an existing Machine keeps running
+	// and a pool keeps its size. With Stop, they shut down as at the end of a window. If both this schedule and
+	// the SharedSchedule in ref are disabled, Stop on either takes precedence. Defaults to Keep.
+	// +optional
+	WhenDisabled DisabledPolicy `json:"whenDisabled,omitempty"`
 
 	// ref refers to a SharedSchedule that provides the active times and the time zone. Dates and times in the
 	// exceptions field are then interpreted in the SharedSchedule's time zone. ref cannot be combined with
@@ -91,6 +97,17 @@ type Schedule struct {
 	// +kubebuilder:validation:MaxItems=5
 	ExceptionsFrom []ScheduleReference `json:"exceptionsFrom,omitempty"`
 }
+
+// DisabledPolicy determines what happens to running Machines while a schedule is disabled.
+// +kubebuilder:validation:Enum=Keep;Stop
+type DisabledPolicy string
+
+const (
+	// WhenDisabledKeep leaves existing Machines running.
+	WhenDisabledKeep DisabledPolicy = "Keep"
+	// WhenDisabledStop deletes existing Machines after their grace period.
+	WhenDisabledStop DisabledPolicy = "Stop"
+)
 
 // ScheduleReference refers to a SharedSchedule.
 type ScheduleReference struct {

@@ -117,6 +117,19 @@ type ScheduledMachineSpec struct {
 	// +kubebuilder:default=false
 	KillSwitch bool `json:"killSwitch,omitempty"`
 
+	// killIfCommands lists process names that trigger an emergency reclaim. If one of them runs on the host, the
+	// Machine is deleted without a grace period or a drain, and no Machine is created until you run
+	// `kubectl 5spot resume`. This requires the reclaim agent of FINOS 5-Spot in the workload cluster. The agent
+	// compares each entry with the kernel's process name, which has at most 15 characters. If the list is empty,
+	// reclaim requests are ignored.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=100
+	// +kubebuilder:validation:items:MinLength=1
+	// +kubebuilder:validation:items:MaxLength=256
+	// +nullable
+	KillIfCommands []string `json:"killIfCommands,omitempty"`
+
 	// nodeTaints are the taints to apply to the Machine's Node. They are applied and kept in sync while the
 	// Node is Ready. A taint is identified by its key and effect, and its value can be changed. Taints set by
 	// other users or controllers are never modified.

@@ -27,7 +27,7 @@ const (
 )
 
 // OverrideState is the state that a ScheduleOverride enforces regardless of the schedule.
-// +kubebuilder:validation:Enum=Started;Stopped
+// +kubebuilder:validation:Enum=Started;Stopped;Reclaimed
 type OverrideState string
 
 // The states of a ScheduleOverride. They are not named On and Off because YAML parses those words as
@@ -37,17 +37,21 @@ const (
 	OverrideStarted OverrideState = "Started"
 	// OverrideStopped deletes the Machine after its grace period and prevents the creation of a new one.
 	OverrideStopped OverrideState = "Stopped"
+	// OverrideReclaimed deletes the Machine of a ScheduledMachine without a grace period and prevents the creation
+	// of a new one. If spec.killIfCommands is set, the Node is not drained.
+	OverrideReclaimed OverrideState = "Reclaimed"
 )
 
 // ScheduleOverrideSpec defines the state to enforce and when the override expires.
-// +kubebuilder:validation:XValidation:rule=`has(self.until)`,message=`until is required: set it to the time at which the override expires, such as 2026-12-21T21:00:00Z`,fieldPath=.until
+// +kubebuilder:validation:XValidation:rule=`has(self.until) || has(self.state) && self.state == 'Reclaimed'`,message=`until is required: set it to the time at which the override expires, such as 2026-12-21T21:00:00Z`,fieldPath=.until
 type ScheduleOverrideSpec struct {
 	// state is Started to run the Machine, or Stopped to shut it down.
+	// The manager sets Reclaimed after an emergency reclaim of a ScheduledMachine.
 	// +required
 	State OverrideState `json:"state,omitempty"`
 
-	// until is the time at which the override expires and the schedule applies again. This field is required:
-	// a validation rule rejects an override without it. Expired overrides are deleted.
+	// until is the time at which the override expires and the schedule applies again. This field is required
+	// unless state is Reclaimed. Expired overrides are deleted.
 	// +optional
 	Until metav1.Time `json:"until,omitzero"`
 
