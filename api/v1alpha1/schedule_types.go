@@ -16,12 +16,13 @@ limitations under the License.
 
 package v1alpha1
 
-// Schedule defines when the Machine exists, in wall-clock time in one time zone. Use one of three forms:
-// daysOfWeek together with hoursOfDay, windows, or ref. Exceptions take precedence over all three.
+// Schedule defines when the Machine exists, in wall-clock time in one time zone. Use one of four forms:
+// daysOfWeek together with hoursOfDay, windows, ref, or onDemand. Exceptions take precedence over all four.
 // +kubebuilder:validation:XValidation:rule=`!(has(self.daysOfWeek) && size(self.daysOfWeek) > 0) || (has(self.hoursOfDay) && size(self.hoursOfDay) > 0)`,message=`hoursOfDay is required when daysOfWeek is set: use 0-23 for the whole day`,fieldPath=.hoursOfDay
 // +kubebuilder:validation:XValidation:rule=`!(has(self.hoursOfDay) && size(self.hoursOfDay) > 0) || (has(self.daysOfWeek) && size(self.daysOfWeek) > 0)`,message=`daysOfWeek is required when hoursOfDay is set: use mon-sun for every day`,fieldPath=.daysOfWeek
 // +kubebuilder:validation:XValidation:rule=`(!has(self.windows) || size(self.windows) == 0) || ((!has(self.daysOfWeek) || size(self.daysOfWeek) == 0) && (!has(self.hoursOfDay) || size(self.hoursOfDay) == 0))`,message=`set either windows or daysOfWeek with hoursOfDay, not both`,fieldPath=.windows
-// +kubebuilder:validation:XValidation:rule=`(has(self.enabled) && !self.enabled) || has(self.ref) || (has(self.daysOfWeek) && size(self.daysOfWeek) > 0) || (has(self.hoursOfDay) && size(self.hoursOfDay) > 0) || (has(self.windows) && size(self.windows) > 0) || (has(self.exceptions) && size(self.exceptions) > 0) || (has(self.exceptionsFrom) && size(self.exceptionsFrom) > 0)`,message=`this schedule is never active: set daysOfWeek with hoursOfDay, or windows, or exceptions, or ref; or set enabled to false`
+// +kubebuilder:validation:XValidation:rule=`(has(self.enabled) && !self.enabled) || has(self.ref) || (has(self.daysOfWeek) && size(self.daysOfWeek) > 0) || (has(self.hoursOfDay) && size(self.hoursOfDay) > 0) || (has(self.windows) && size(self.windows) > 0) || (has(self.exceptions) && size(self.exceptions) > 0) || (has(self.exceptionsFrom) && size(self.exceptionsFrom) > 0) || (has(self.onDemand) && self.onDemand)`,message=`this schedule is never active: set daysOfWeek with hoursOfDay, or windows, or exceptions, or ref; or set onDemand to true to run only when started`
+// +kubebuilder:validation:XValidation:rule=`!has(self.onDemand) || !self.onDemand || (!has(self.ref) && (!has(self.daysOfWeek) || size(self.daysOfWeek) == 0) && (!has(self.windows) || size(self.windows) == 0))`,message=`onDemand cannot be combined with daysOfWeek, windows or ref: remove either onDemand or those fields`,fieldPath=.onDemand
 // +kubebuilder:validation:XValidation:rule=`!has(self.ref) || ((!has(self.daysOfWeek) || size(self.daysOfWeek) == 0) && (!has(self.hoursOfDay) || size(self.hoursOfDay) == 0) && (!has(self.windows) || size(self.windows) == 0))`,message=`ref cannot be combined with daysOfWeek, hoursOfDay or windows: remove either ref or those fields`,fieldPath=.ref
 // +kubebuilder:validation:XValidation:rule=`!has(self.ref) || !has(self.timezone) || self.timezone == 'UTC'`,message=`the time zone comes from the SharedSchedule in ref: remove the timezone field`,fieldPath=.timezone
 type Schedule struct {
@@ -96,6 +97,20 @@ type Schedule struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=5
 	ExceptionsFrom []ScheduleReference `json:"exceptionsFrom,omitempty"`
+
+	// onDemand declares that the schedule has no regular hours. It is inactive unless a ScheduleOverride
+	// (kubectl 5spot start) or an exception makes it active. It cannot be combined with daysOfWeek, windows or
+	// ref. Defaults to false.
+	// +optional
+	OnDemand bool `json:"onDemand,omitempty"`
+
+	// coversUntil is the last day for which the list of exceptions is complete, as YYYY-MM-DD. It is used to warn
+	// before a holiday list runs out, and does not change when the schedule is active. In a schedule that has only
+	// exceptions, it defaults to the last date in the list. Use 9999-12-31 for a list that needs no renewal.
+	// +optional
+	// +kubebuilder:validation:MaxLength=32
+	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$') || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')`,messageExpression=`self.matches(r'[\x{2010}-\x{2014}\x{2212}]') ? "contains a typographic dash: use an ASCII hyphen, as in 2026-12-24" : "must be a valid date as YYYY-MM-DD, such as 2026-12-24"`
+	CoversUntil string `json:"coversUntil,omitempty"`
 }
 
 // DisabledPolicy determines what happens to running Machines while a schedule is disabled.
@@ -125,12 +140,20 @@ type ScheduleReference struct {
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')`,message=`must be the name of a namespace: lower case letters, digits or '-', beginning and ending with a letter or digit`
 	Namespace string `json:"namespace,omitempty"`
+
+	// keepTimezone selects the time zone of exceptions that are imported with exceptionsFrom. If true, their dates
+	// and times are in the time zone of the SharedSchedule that lists them. If false or omitted, they are in the
+	// time zone of the importing schedule. It has no effect in ref, which always uses the SharedSchedule's time zone.
+	// +optional
+	KeepTimezone *bool `json:"keepTimezone,omitempty"`
 }
 
-// Window is a time range, in the schedule's time zone, that repeats on the given days of the week.
+// Window is a time range, in the schedule's time zone, that repeats on days of the week or on recurring dates.
+// +kubebuilder:validation:XValidation:rule=`has(self.days) || has(self.repeat)`,message=`list the days on which the window starts, such as mon-fri, or set repeat`,fieldPath=.days,reason=FieldValueRequired
+// +kubebuilder:validation:XValidation:rule=`!has(self.repeat) || !has(self.days)`,message=`days cannot be combined with repeat: move the days to repeat.days`,fieldPath=.days
 type Window struct {
-	// days lists the days on which the window starts, in the same format as daysOfWeek.
-	// +required
+	// days lists the days on which the window starts, in the same format as daysOfWeek. Set either days or repeat.
+	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=7
@@ -150,22 +173,47 @@ type Window struct {
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')`,message=`must be a time of day as HH:MM, from 00:00 to 23:59; midnight is 00:00`
 	End string `json:"end,omitempty"`
+
+	// repeat selects the dates on which the window starts, such as the last business day of each month. Set either
+	// days or repeat.
+	// +optional
+	Repeat *Recurrence `json:"repeat,omitempty"`
+
+	// onDayOff specifies how a day off (an inactive exception without start and end) affects a window that crosses
+	// midnight. With Trim, the hours that fall on the day off are removed. With Skip, a window that starts on the
+	// day off is skipped entirely, and a window that started the day before runs to its end. Defaults to Trim.
+	// +optional
+	OnDayOff DayOffPolicy `json:"onDayOff,omitempty"`
 }
 
-// Exception makes a schedule active or inactive for a range of dates. If start or end is set, the
+// DayOffPolicy specifies how a day off affects a window that crosses midnight.
+// +kubebuilder:validation:Enum=Trim;Skip
+type DayOffPolicy string
+
+const (
+	// DayOffTrim removes the hours of a window that fall on a day off.
+	DayOffTrim DayOffPolicy = "Trim"
+	// DayOffSkip skips the windows that start on a day off, and does not shorten other windows.
+	DayOffSkip DayOffPolicy = "Skip"
+)
+
+// Exception makes a schedule active or inactive for a range of dates, or on recurring dates. Without repeat, the
 // exception covers one continuous period, from the start time on the first day to the end time on the last
 // day.
-// +kubebuilder:validation:XValidation:rule=`!has(self.end) || !has(self.from) || !has(self.to) || self.from != self.to || self.end > (has(self.start) ? self.start : '00:00')`,message=`the exception ends before it begins: omit 'end' to include the rest of the day, or set 'to' to a later date`,fieldPath=.end
+// +kubebuilder:validation:XValidation:rule=`has(self.from) || has(self.repeat)`,message=`set 'from' to the first day of the exception, or set repeat`,fieldPath=.from,reason=FieldValueRequired
+// +kubebuilder:validation:XValidation:rule=`has(self.to) || has(self.repeat) || !has(self.end) || self.end > (has(self.start) ? self.start : '00:00')`,message=`the exception ends before it begins: omit 'end' to include the rest of the day, or set 'to' to a later date`,fieldPath=.end
+// +kubebuilder:validation:XValidation:rule=`!has(self.end) || !has(self.from) || !has(self.to) || self.from != self.to || self.end > (has(self.start) ? self.start : '00:00') || has(self.repeat)`,message=`the exception ends before it begins: omit 'end' to include the rest of the day, or set 'to' to a later date`,fieldPath=.end
 // +kubebuilder:validation:XValidation:rule=`!has(self.from) || !has(self.to) || size(self.from) != 10 || size(self.to) != 10 || self.from <= self.to`,message=`'to' must not be before 'from': use the same date or a later one`,fieldPath=.to
 type Exception struct {
-	// from is the first day of the exception (inclusive), as YYYY-MM-DD.
-	// +required
+	// from is the first day of the exception (inclusive), as YYYY-MM-DD. It is required unless repeat is set.
+	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$') || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')`,messageExpression=`self.matches(r'[\x{2010}-\x{2014}\x{2212}]') ? "contains a typographic dash: use an ASCII hyphen, as in 2026-12-24" : "must be a valid date as YYYY-MM-DD, such as 2026-12-24"`
 	From string `json:"from,omitempty"`
 
-	// to is the last day of the exception (inclusive), as YYYY-MM-DD.
-	// +required
+	// to is the last day of the exception (inclusive), as YYYY-MM-DD. Defaults to from. With repeat, the default is
+	// to repeat indefinitely.
+	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$') || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')`,messageExpression=`self.matches(r'[\x{2010}-\x{2014}\x{2212}]') ? "contains a typographic dash: use an ASCII hyphen, as in 2026-12-24" : "must be a valid date as YYYY-MM-DD, such as 2026-12-24"`
 	To string `json:"to,omitempty"`
@@ -187,4 +235,16 @@ type Exception struct {
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')`,message=`must be a time of day as HH:MM, from 00:00 to 23:59; omit 'end' to include the rest of the day`
 	End string `json:"end,omitempty"`
+
+	// name describes the exception, such as Christmas Day. It appears in conditions and in the output of the
+	// kubectl plugin.
+	// +optional
+	// +kubebuilder:validation:MaxLength=100
+	Name string `json:"name,omitempty"`
+
+	// repeat applies the exception on recurring dates, such as 25 December of every year. from and to optionally
+	// limit those dates. start and end apply on each date. If end is not later than start, each occurrence ends on
+	// the following day.
+	// +optional
+	Repeat *Recurrence `json:"repeat,omitempty"`
 }

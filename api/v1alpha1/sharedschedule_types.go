@@ -20,13 +20,31 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
+// Condition types of a SharedSchedule, in addition to Ready and Stalled.
+const (
+	// ExceptionsCurrentCondition reports whether a list of exceptions, such as holidays, covers at least the next
+	// 30 days. It is absent if status.coversUntil is absent. It does not affect Ready.
+	ExceptionsCurrentCondition = "ExceptionsCurrent"
+)
+
+// Reasons of ExceptionsCurrent on a SharedSchedule.
+const (
+	// ExceptionsCurrentReason: the exceptions cover at least the next 30 days.
+	ExceptionsCurrentReason = "Current"
+	// ExceptionsRunningOutReason: the exceptions run out within 30 days. Add later dates, or set spec.coversUntil.
+	ExceptionsRunningOutReason = "ExceptionsRunningOut"
+	// ExceptionsExpiredReason: the last day that the exceptions cover has passed, so later holidays are treated as
+	// working days. Add later dates, or set spec.coversUntil.
+	ExceptionsExpiredReason = "ExceptionsExpired"
+)
+
 // SharedScheduleStatus reports the current state of the schedule to users and other tools.
 // ScheduledMachines evaluate the spec directly and do not depend on this status.
 type SharedScheduleStatus struct {
 	// conditions contains Ready and Stalled. Ready is False if the spec is invalid (reason InvalidSpec) or
 	// refers to a SharedSchedule that does not exist (reason ScheduleNotFound). Otherwise Ready is True, and
 	// its reason explains why the schedule is active or inactive, such as InWindow or OutOfWindow. Stalled is
-	// True if the problem reported by Ready needs user action.
+	// True if the problem reported by Ready needs user action. A list of exceptions also has ExceptionsCurrent.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
@@ -55,6 +73,18 @@ type SharedScheduleStatus struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=-1
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
+
+	// users is the number of ScheduledMachines, ScheduledPools and other SharedSchedules that name this
+	// SharedSchedule in ref or exceptionsFrom.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	Users *int32 `json:"users,omitempty"`
+
+	// coversUntil is the last day that the exceptions cover, as YYYY-MM-DD. It is spec.coversUntil or its default,
+	// and is absent if there is neither.
+	// +optional
+	// +kubebuilder:validation:MaxLength=32
+	CoversUntil string `json:"coversUntil,omitempty"`
 }
 
 // SharedSchedule is a schedule that many ScheduledMachines can use. A ScheduledMachine uses the whole
@@ -71,6 +101,8 @@ type SharedScheduleStatus struct {
 // +kubebuilder:printcolumn:name="Next Change",type=string,JSONPath=".status.nextTransitionTime"
 // +kubebuilder:printcolumn:name="Time Zone",type=string,JSONPath=".spec.timezone"
 // +kubebuilder:printcolumn:name="Ready",type=string,JSONPath=".status.conditions[?(@.type==\"Ready\")].status"
+// +kubebuilder:printcolumn:name="Users",type=integer,JSONPath=".status.users"
+// +kubebuilder:printcolumn:name="Covers Until",type=string,JSONPath=".status.coversUntil"
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=".metadata.creationTimestamp"
 // +kubebuilder:printcolumn:name="Why",type=string,priority=1,JSONPath=".status.conditions[?(@.type==\"Ready\")].message"
 type SharedSchedule struct {
