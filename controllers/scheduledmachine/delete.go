@@ -149,7 +149,7 @@ func deletionStageOf(machine *clusterv1.Machine) deletionStage {
 			s.timesOut = since.Add(time.Duration(*seconds) * time.Second)
 			hash := fnv.New32a()
 			_, _ = hash.Write([]byte(machine.UID)) // Writing to a hash never fails.
-			s.wakeAt = s.timesOut.Add(clockSkewMargin + time.Duration(hash.Sum32())%wakeJitter)
+			s.wakeAt = s.timesOut.Add(clockSkewMargin + time.Duration(hash.Sum32())*time.Millisecond%wakeJitter)
 		}
 	}
 	switch s.reason {

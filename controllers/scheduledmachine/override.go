@@ -21,6 +21,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
 // reconcileOverride deletes the ScheduledMachine's override after it expires, unless it was modified
@@ -37,7 +38,21 @@ func (r *Reconciler) reconcileOverride(ctx context.Context, s *statusBuilder) er
 		return nil
 	}
 	expiry := s.inputs.Override.Spec.Until.Time
-	s.scheduleRefresh(expiry)
+	s.scheduleRefresh(expiry) // A reclaim can have no expiry time. The zero time never passes.
 	_, shuttingDown := s.sm.Annotations[v1alpha1.ShutdownSinceAnnotation]
 	return overrides.Reconcile(ctx, r.Client, s.inputs.Override, s.sm, s.hasPassed(expiry) && !shuttingDown)
+}
+
+// missingSchedule returns a message about a referenced SharedSchedule that does not exist, or "" if all of them
+// exist. While an override is in effect, the reason of ScheduleActive does not show this problem.
+func (o observed) missingSchedule() string {
+	switch {
+	case o.reason == v1alpha1.ScheduleNotFoundReason:
+		return o.message
+	case schedule.Overridden(o.reason):
+		plan, _ := o.inputs.Plan()
+		return plan.At(o.now).Missing
+	default:
+		return ""
+	}
 }

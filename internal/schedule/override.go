@@ -18,6 +18,7 @@ package schedule
 
 import (
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -41,13 +42,43 @@ func newOverrides(in Inputs, shared string) (overrides []override) {
 		from = in.Since.Unix()
 	}
 	add := func(o *v1alpha1.ScheduleOverride, sharedName string) {
-		if o != nil && (o.Spec.State == v1alpha1.OverrideStarted || o.Spec.State == v1alpha1.OverrideStopped) {
-			overrides = append(overrides, override{ScheduleOverrideSpec: o.Spec, from: from, to: o.Spec.Until.Unix(), sharedName: sharedName})
+		if o == nil {
+			return
+		}
+		if state := o.Spec.State; state == v1alpha1.OverrideStarted || state == v1alpha1.OverrideStopped || state == v1alpha1.OverrideReclaimed && o == in.Override {
+			overrides = append(overrides, override{ScheduleOverrideSpec: o.Spec, from: from, to: overrideEnd(o.Spec), sharedName: sharedName})
 		}
 	}
 	add(in.Override, "")
 	add(in.SharedOverride, shared)
 	return overrides
+}
+
+// overrideEnd returns the Unix time at which an override expires. Only a reclaim can last forever.
+func overrideEnd(spec v1alpha1.ScheduleOverrideSpec) int64 {
+	if spec.State == v1alpha1.OverrideReclaimed && spec.Until.IsZero() {
+		return forever
+	}
+	return spec.Until.Unix()
+}
+
+// Reclaimed reports whether an override, which may be nil, has the state Reclaimed and is in effect at t.
+func Reclaimed(o *v1alpha1.ScheduleOverride, t time.Time) bool {
+	return o != nil && o.Spec.State == v1alpha1.OverrideReclaimed && t.Unix() < overrideEnd(o.Spec)
+}
+
+// reclaimedState returns the desired state while the host is reclaimed.
+func (p *Plan) reclaimedState() State {
+	spec, message := p.reclaim.Spec, "The host was reclaimed"
+	if !spec.Until.IsZero() {
+		message += " until " + p.When(spec.Until.Time)
+	}
+	if spec.Reason != "" {
+		message += fmt.Sprintf(" (%q)", spec.Reason)
+	}
+	name := strings.TrimSuffix(p.reclaim.Name, v1alpha1.ScheduledMachineOverrideSuffix)
+	return State{Wants: Gone, Reason: v1alpha1.ReclaimedReason,
+		Message: fmt.Sprintf("%s. To return it to its schedule, run: kubectl 5spot resume %s -n %s", message, name, p.reclaim.Namespace)}
 }
 
 // overrideAt returns the override that is in effect at the given Unix time, or nil if there is none.

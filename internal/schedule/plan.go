@@ -51,6 +51,9 @@ type Inputs struct {
 	Namespace string
 	// Early is how long before each window the schedule becomes active.
 	Early time.Duration
+	// MissingExceptions determines how the remaining rules apply while a SharedSchedule in exceptionsFrom does not
+	// exist.
+	MissingExceptions MissingExceptionsPolicy
 }
 
 // Plan is a compiled schedule. For any time, it computes whether the Machine should exist and why. It is
@@ -61,6 +64,11 @@ type Plan struct {
 	// invalidMachine is true if no Machine may be created, because the spec fields that describe it are
 	// invalid.
 	invalidMachine bool
+	// missing describes a referenced SharedSchedule that does not exist. It is empty if all of them exist.
+	missing           string
+	missingExceptions MissingExceptionsPolicy
+	// reclaim is the object's own override if its state is Reclaimed. It also applies while the plan is halted.
+	reclaim *v1alpha1.ScheduleOverride
 	// overrides are sorted by precedence, highest first.
 	overrides []override
 	zone      *time.Location
@@ -74,28 +82,32 @@ type Plan struct {
 // error names a field under path and explains how to fix it. Some errors, such as an unknown time zone, cannot be
 // detected by the CRD's CEL rules and are only found here.
 //
-// If the schedule is disabled or invalid, or references a missing SharedSchedule, the plan is never active and
-// uses UTC.
+// If the schedule is disabled or invalid, the plan is never active and uses UTC. If it references a missing
+// SharedSchedule, only an override starts a Machine.
 func NewPlan(in Inputs, path *field.Path) (*Plan, field.ErrorList) {
 	resolved := resolver{Inputs: in}
 	resolved.addSchedule(in.Own, in.Namespace, "", path)
-	halt := resolved.disabled
-	switch {
-	case halt != nil:
-	case len(resolved.errs) > 0, resolved.missing != nil && in.InvalidMachine:
-		halt = Invalid()
-	case resolved.missing != nil:
-		halt = cmp.Or(in.Halt, resolved.missing)
-	default:
-		return &Plan{
-			halt: in.Halt, invalidMachine: in.InvalidMachine, overrides: newOverrides(in, resolved.rules.sharedName),
-			zone: resolved.zone, timeline: resolved.rules.buildTimeline(), rules: resolved.rules, early: int64(in.Early / time.Second),
-		}, nil
+	plan := &Plan{zone: time.UTC}
+	if in.Override != nil && in.Override.Spec.State == v1alpha1.OverrideReclaimed {
+		plan.reclaim = in.Override
 	}
-	if in.Halt != nil && in.Halt.Wants.Leaving() {
-		halt = in.Halt
+	if plan.halt = resolved.suspendedState(path); plan.halt != nil {
+		if in.Halt != nil && in.Halt.Wants.Leaving() {
+			plan.halt = in.Halt
+		}
+		return plan, resolved.errs
 	}
-	return &Plan{halt: halt, zone: time.UTC}, resolved.errs
+	plan.halt, plan.invalidMachine = in.Halt, in.InvalidMachine
+	plan.zone, plan.overrides = cmp.Or(resolved.zone, time.UTC), newOverrides(in, resolved.rules.sharedName)
+	if resolved.missing != nil {
+		plan.missing = resolved.missing.Message
+		if in.MissingExceptions == IgnoreWindows || in.Own.Ref != nil && in.referenced() == nil {
+			return plan, nil
+		}
+		plan.missingExceptions = in.MissingExceptions
+	}
+	plan.timeline, plan.rules, plan.early = resolved.rules.buildTimeline(), resolved.rules, int64(in.Early/time.Second)
+	return plan, nil
 }
 
 // Wants is the desired state of a scheduled Machine.
@@ -131,6 +143,9 @@ type State struct {
 	// Opens is the start of the upcoming window, in UTC, if the schedule is active only because of startEarly.
 	// Otherwise it is zero.
 	Opens time.Time
+	// Missing describes a referenced SharedSchedule that does not exist, and the remedy. It is also set while an
+	// override determines the state.
+	Missing string
 }
 
 // Invalid returns the state for an invalid spec, in which Machines are neither created nor deleted.
@@ -156,6 +171,9 @@ func Overridden(reason string) bool {
 
 // At returns the desired state at t.
 func (p *Plan) At(t time.Time) State {
+	if Reclaimed(p.reclaim, t) && (p.halt == nil || p.halt.Wants != Gone) {
+		return p.reclaimedState()
+	}
 	if p.halt != nil {
 		return *p.halt
 	}
@@ -165,6 +183,9 @@ func (p *Plan) At(t time.Time) State {
 	}
 	state.Since, _ = p.Previous(t)
 	state.Until, _ = p.Next(t)
+	if p.missing != "" {
+		return p.stateWhileMissing(t.Unix(), state)
+	}
 	if p.invalidMachine && state.Wants == On {
 		state.Wants, state.Reason = Keep, v1alpha1.InvalidSpecReason
 		state.Message = "The spec is invalid, so no new Machine is created. An existing Machine is still deleted on schedule"

@@ -1,0 +1,97 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package schedule
+
+import (
+	"cmp"
+	"fmt"
+
+	"k8s.io/apimachinery/pkg/util/validation/field"
+	"k8s.io/utils/ptr"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+// MissingExceptionsPolicy determines how a schedule's remaining rules apply while a SharedSchedule in
+// exceptionsFrom does not exist. They never start a Machine, because the missing list may contain a holiday.
+type MissingExceptionsPolicy int
+
+const (
+	// IgnoreWindows keeps existing Machines, and the plan has no windows.
+	IgnoreWindows MissingExceptionsPolicy = iota
+	// TrackWindows keeps existing Machines, but the plan reports the windows of the remaining rules.
+	TrackWindows
+	// CloseWindows is like TrackWindows, but shuts Machines down outside those windows.
+	CloseWindows
+)
+
+// referenced returns the SharedSchedule in Own.Ref, or nil if there is no reference or it does not exist.
+func (in Inputs) referenced() *v1alpha1.SharedSchedule {
+	if in.Own.Ref == nil {
+		return nil
+	}
+	return in.Shared[ReferenceKey(*in.Own.Ref, in.Namespace)]
+}
+
+// suspendedState returns the fixed state of a disabled or invalid schedule, or nil if the schedule can be
+// evaluated.
+func (r *resolver) suspendedState(path *field.Path) *State {
+	stopped := stoppedState(r.Own, path)
+	if shared := r.referenced(); stopped == nil && shared != nil {
+		stopped = stoppedState(shared.Spec, sharedSpecPath(r.displayName(shared)))
+	}
+	switch {
+	case stopped != nil:
+		return cmp.Or(r.Halt, stopped) // Anything that prevents a scheduled shutdown also prevents this one.
+	case r.disabled != nil:
+		return r.disabled
+	case len(r.errs) > 0, r.missing != nil && r.InvalidMachine:
+		return Invalid()
+	default:
+		return nil
+	}
+}
+
+// stoppedState returns the state of a schedule that is disabled with whenDisabled: Stop, or nil for any other
+// schedule.
+func stoppedState(spec v1alpha1.Schedule, path *field.Path) *State {
+	if ptr.Deref(spec.Enabled, true) || spec.WhenDisabled != v1alpha1.WhenDisabledStop {
+		return nil
+	}
+	return &State{Wants: Off, Reason: v1alpha1.StoppedWhileDisabledReason,
+		Message: path.Child("enabled").String() + " is false and whenDisabled is Stop; set enabled to true to resume the schedule"}
+}
+
+// stateWhileMissing returns the desired state while a referenced SharedSchedule does not exist. state is the
+// result of the overrides and the remaining rules.
+func (p *Plan) stateWhileMissing(unix int64, state State) State {
+	state.Missing = p.missing
+	if o := p.overrideAt(unix); o != nil {
+		reason, rule := o.rule(State{Wants: state.Wants}, p.zone)
+		state.Reason, state.Message = reason, fmt.Sprintf("Overridden: %s. %s", rule, p.missing)
+		state.Until, _ = timeInRange(o.to)
+		return state
+	}
+	state.Reason, state.Message = v1alpha1.ScheduleNotFoundReason, p.missing+". No new Machine is created, and an existing one is deleted when its window closes"
+	if p.missingExceptions == IgnoreWindows {
+		return State{Reason: state.Reason, Message: p.missing + ". Existing Machines keep running and no new ones are created", Missing: p.missing}
+	}
+	if state.Wants == On || p.missingExceptions == TrackWindows {
+		state.Wants = Keep
+	}
+	return state
+}
