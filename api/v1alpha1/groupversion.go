@@ -28,6 +28,7 @@ var (
 	// AddToScheme adds the types of this package to a scheme.
 	AddToScheme = (&scheme.Builder{GroupVersion: GroupVersion}).Register(
 		&ScheduledMachine{}, &ScheduledMachineList{}, &SharedSchedule{}, &SharedScheduleList{}, &ScheduleOverride{}, &ScheduleOverrideList{},
+		&ScheduledPool{}, &ScheduledPoolList{},
 		&AetherAddon{}, &AetherAddonList{}, &AetherInstallation{}, &AetherInstallationList{},
 	).AddToScheme
 )

@@ -9,5 +9,6 @@ resources:
 - bases/5spot.finos.org_aetheraddons.yaml
 - bases/5spot.finos.org_aetherinstallations.yaml
 - bases/5spot.finos.org_scheduledmachines.yaml
+- bases/5spot.finos.org_scheduledpools.yaml
 - bases/5spot.finos.org_scheduleoverrides.yaml
 - bases/5spot.finos.org_sharedschedules.yaml

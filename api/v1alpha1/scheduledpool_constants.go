@@ -1,0 +1,46 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package v1alpha1
+
+// ScheduledPoolOverrideSuffix follows the name of a ScheduledPool in the name of its ScheduleOverride.
+const ScheduledPoolOverrideSuffix = ".scheduledpool"
+
+// Reasons of Ready on a ScheduledPool. If the schedule cannot be evaluated, Ready has the reason of
+// ScheduleActive. If a pool cannot be scaled, Ready has the reason of that pool's ReplicasScheduled condition.
+const (
+	// PoolAtSizeReason: every pool has its desired number of Ready Nodes, which can be zero. Ready is True.
+	PoolAtSizeReason = "AtDesiredSize"
+	// PoolScalingPendingReason: the current size of the schedule has not been written to a pool yet. Ready is
+	// Unknown.
+	PoolScalingPendingReason = "ScalingPending"
+	// PoolScalingUpReason: a pool is waiting for Nodes. Ready is False until the pool has its scheduled minimum
+	// and at least one Node.
+	PoolScalingUpReason = "ScalingUp"
+	// PoolScalingDownReason: surplus Machines are in their grace period or are being deleted. Ready is True.
+	PoolScalingDownReason = "ScalingDown"
+	// PoolScaledByOthersReason: a user or another controller scaled a pool below its scheduled size. The pool
+	// keeps that size until the next schedule transition. Ready is False, but no Warning is emitted.
+	PoolScaledByOthersReason = "ScaledByOthers"
+	// PoolNodesMissingReason: a pool has had too few Ready Nodes for 20 minutes, or Cluster API reports a
+	// problem that keeps the Nodes from starting. The message contains Cluster API's explanation.
+	PoolNodesMissingReason = "NodesMissing"
+	// PoolScaleDownBlockedReason: the removal of a Machine is overdue, for example because a
+	// PodDisruptionBudget blocks its drain. The message contains Cluster API's explanation.
+	PoolScaleDownBlockedReason = "ScaleDownBlocked"
+	// PoolNotFoundReason: no MachineDeployment or MachinePool matches the ScheduledPool.
+	PoolNotFoundReason = "PoolNotFound"
+)

@@ -1,0 +1,277 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package v1alpha1
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+// ScheduledPoolSpec defines which pools are scaled, when, and to which sizes.
+// +kubebuilder:validation:XValidation:rule=`(has(self.machineDeployment) ? 1 : 0) + (has(self.machinePool) ? 1 : 0) + (has(self.selector) ? 1 : 0) == 1`,message=`set exactly one of machineDeployment, machinePool and selector`,fieldPath=.machineDeployment
+// +kubebuilder:validation:XValidation:rule=`has(self.clusterName) || has(self.selector) && (has(self.selector.matchLabels) && size(self.selector.matchLabels) > 0 || has(self.selector.matchExpressions) && size(self.selector.matchExpressions) > 0)`,message=`set clusterName to the Cluster of the pool; it can be omitted only with a selector that is not empty`,fieldPath=.clusterName
+// +kubebuilder:validation:XValidation:rule=`has(self.nodeDrainTimeout) || has(self.machinePool) || !has(self.outside) || (has(self.outside.replicas) ? self.outside.replicas > 0 : !has(self.outside.max) || self.outside.max > 0)`,message=`nodeDrainTimeout is required if outside is 0, because a PodDisruptionBudget can block the drain of the last Node: set a duration such as 10m, or 0s to wait forever`,fieldPath=.nodeDrainTimeout
+// +kubebuilder:validation:XValidation:rule=`!has(self.shutdownWhenIdle) || !self.shutdownWhenIdle || has(self.gracefulShutdownTimeout) && self.gracefulShutdownTimeout.matches('[1-9]')`,message=`shutdownWhenIdle needs a grace period: set gracefulShutdownTimeout to the longest time to wait for running Pods, such as 1h`,fieldPath=.gracefulShutdownTimeout
+type ScheduledPoolSpec struct {
+	// clusterName is the name of the Cluster, in the same namespace, that the pools belong to. It can be
+	// omitted only with a selector that is not empty. That selector then matches pools of all Clusters in the
+	// namespace.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=63
+	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^[A-Za-z0-9][A-Za-z0-9._-]*$')`,message=`must be the name of a Cluster: 1 to 63 letters, digits, '.', '_' or '-', beginning with a letter or digit`
+	ClusterName string `json:"clusterName,omitempty"`
+
+	// machineDeployment is the MachineDeployment to scale. The value is either the name of the object or its
+	// name in the Cluster's topology. Exactly one of machineDeployment, machinePool and selector must be set.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	MachineDeployment string `json:"machineDeployment,omitempty"`
+
+	// machinePool is the MachinePool to scale. The value is either the name of the object or its name in the
+	// Cluster's topology.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	MachinePool string `json:"machinePool,omitempty"`
+
+	// selector selects MachineDeployments and MachinePools in the same namespace by their own labels, not by
+	// the labels of their Cluster. An empty selector, {}, selects all pools of the Cluster in clusterName.
+	// +optional
+	// +kubebuilder:validation:XValidation:rule=`!has(self.matchExpressions) || self.matchExpressions.all(e, e.operator in ['In', 'NotIn'] ? has(e.values) && size(e.values) > 0 : e.operator in ['Exists', 'DoesNotExist'] && (!has(e.values) || size(e.values) == 0))`,fieldPath=`.matchExpressions`,message=`operator must be In or NotIn with values, or Exists or DoesNotExist without values`
+	Selector *metav1.LabelSelector `json:"selector,omitempty"`
+
+	// schedule defines when the pools have the size in inside.
+	// +required
+	Schedule Schedule `json:"schedule,omitzero"`
+
+	// inside is the size of each pool while the schedule is active. If it is omitted, the pools hibernate:
+	// each returns to the size that it had before the schedule became inactive. If several ScheduledPools match
+	// a pool, the largest size applies.
+	// +optional
+	Inside *PoolSize `json:"inside,omitempty"`
+
+	// outside is the size of each pool while the schedule is inactive.
+	// +required
+	Outside PoolSize `json:"outside,omitzero"`
+
+	// nodeDrainTimeout limits how long Cluster API drains the Node of a Machine that the schedule removes. It
+	// does not apply to rollouts or to MachinePools. The value is a duration of at most 24h, such as 10m. With
+	// 0s or no value, the drain never times out. The field is required if outside is 0, unless machinePool is
+	// set.
+	// +optional
+	// +kubebuilder:validation:MaxLength=32
+	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$') && self != '' && duration(self) <= duration('24h')`,message=`must be a duration of at most 24h in hours, minutes and seconds, such as 30s, 5m or 1h30m`
+	NodeDrainTimeout string `json:"nodeDrainTimeout,omitempty"`
+
+	// startEarly scales the pools up this long before the window opens, so that their Nodes are Ready in time.
+	// The value is either auto or a duration of at most 24h, such as 10m. With auto, the lead time is based on
+	// how long recent scale-ups took, and is at most one hour. By default, the pools are scaled when the window
+	// opens.
+	// +optional
+	// +kubebuilder:validation:MaxLength=32
+	// +kubebuilder:validation:XValidation:rule=`self == 'auto' || self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$') && self != '' && duration(self) <= duration('24h')`,message=`must be auto, or a duration of at most 24h in hours, minutes and seconds, such as 10m`
+	StartEarly string `json:"startEarly,omitempty"`
+
+	// gracefulShutdownTimeout is the grace period between the end of the window and the scale-down. If the
+	// window reopens during this period, the Machines keep running. The value is a duration of at most 24h,
+	// such as 30s, 5m or 1h30m. Defaults to 0s.
+	// +optional
+	// +kubebuilder:validation:MaxLength=32
+	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$') && self != '' && duration(self) <= duration('24h')`,message=`must be a duration of at most 24h in hours, minutes and seconds, such as 30s, 5m or 1h30m`
+	GracefulShutdownTimeout string `json:"gracefulShutdownTimeout,omitempty"`
+
+	// shutdownWhenIdle removes each surplus Machine during the grace period, as soon as no workload Pods are
+	// running on its Node. A taint keeps new Pods off these Nodes. It requires gracefulShutdownTimeout, and has
+	// no effect on MachinePools. Defaults to false.
+	// +optional
+	ShutdownWhenIdle bool `json:"shutdownWhenIdle,omitempty"`
+}
+
+// PoolSize is either a number of replicas or the bounds within which the cluster-autoscaler scales a pool.
+// +kubebuilder:validation:XValidation:rule=`has(self.replicas) ? !has(self.min) && !has(self.max) : has(self.min) && has(self.max)`,message=`set either replicas, or both min and max`
+// +kubebuilder:validation:XValidation:rule=`!has(self.min) || !has(self.max) || self.min <= self.max`,message=`must not be less than min`,fieldPath=.max
+type PoolSize struct {
+	// replicas is the number of Machines. If the pool has cluster-autoscaler annotations, both bounds are set
+	// to this number. It cannot be combined with min or max.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	Replicas *int32 `json:"replicas,omitempty"`
+
+	// min is the lower bound for the cluster-autoscaler. A smaller pool is scaled up to it. It requires max.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	Min *int32 `json:"min,omitempty"`
+
+	// max is the upper bound for the cluster-autoscaler. A larger pool is scaled down to it. It requires min.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	Max *int32 `json:"max,omitempty"`
+}
+
+// ScheduledPoolStatus is the observed state of a ScheduledPool and its pools.
+type ScheduledPoolStatus struct {
+	// conditions describe the state in detail. The condition types are Ready, Stalled, ScheduleActive and
+	// Paused. Ready is True if every pool follows the schedule and its Nodes are Ready.
+	// +optional
+	// +listType=map
+	// +listMapKey=type
+	// +kubebuilder:validation:MaxItems=32
+	Conditions []metav1.Condition `json:"conditions,omitempty"`
+
+	// inSchedule reports whether the schedule is active now. It is absent if the schedule is not evaluated,
+	// for example because it is disabled or invalid.
+	// +optional
+	InSchedule *bool `json:"inSchedule,omitempty"`
+
+	// nextActivation is the next time at which the schedule becomes active.
+	// +optional
+	NextActivation metav1.Time `json:"nextActivation,omitzero"`
+
+	// nextCleanup is the next time at which the schedule becomes inactive.
+	// +optional
+	NextCleanup metav1.Time `json:"nextCleanup,omitzero"`
+
+	// nextChange is the earlier of nextActivation and nextCleanup.
+	// +optional
+	NextChange metav1.Time `json:"nextChange,omitzero"`
+
+	// pools is the number of MachineDeployments and MachinePools that match.
+	// +optional
+	Pools *int32 `json:"pools,omitempty"`
+
+	// desiredReplicas is the sum of spec.replicas of these pools.
+	// +optional
+	DesiredReplicas *int32 `json:"desiredReplicas,omitempty"`
+
+	// readyNodes is the number of Ready Nodes in these pools. Nodes of Machines that are being deleted are not
+	// counted.
+	// +optional
+	ReadyNodes *int32 `json:"readyNodes,omitempty"`
+
+	// pendingPools lists the pools that have not reached their desired number of Nodes, longest wait first. It
+	// has at most 20 entries.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=20
+	PendingPools []PendingPool `json:"pendingPools,omitempty"`
+
+	// lastStarts records when each of the last five scheduled scale-ups began and when all Nodes were Ready,
+	// oldest first. Entries are added while spec.startEarly is auto, to estimate how long the next scale-up
+	// will take.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=5
+	LastStarts []MachineStart `json:"lastStarts,omitempty"`
+
+	// currentStart is the scheduled scale-up that is being measured for lastStarts.
+	// +optional
+	CurrentStart *PoolStart `json:"currentStart,omitempty"`
+
+	// observedGeneration is the generation of the spec that this status describes. It is -1 until the
+	// controller has reconciled the object.
+	// +optional
+	// +kubebuilder:validation:Minimum=-1
+	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
+}
+
+// PendingPool is a pool that has not reached its desired number of Nodes.
+type PendingPool struct {
+	// kind is MachineDeployment or MachinePool.
+	// +required
+	// +kubebuilder:validation:MaxLength=63
+	Kind string `json:"kind,omitempty"`
+	// name of the pool.
+	// +required
+	// +kubebuilder:validation:MaxLength=253
+	Name string `json:"name,omitempty"`
+	// desiredReplicas is spec.replicas of the pool.
+	// +required
+	DesiredReplicas int32 `json:"desiredReplicas"`
+	// readyNodes is the number of Ready Nodes in the pool.
+	// +required
+	ReadyNodes int32 `json:"readyNodes"`
+	// since is the time from which the pool has had too few or too many Nodes.
+	// +required
+	Since metav1.Time `json:"since,omitzero"`
+}
+
+// PoolStart records the progress of a scheduled scale-up.
+type PoolStart struct {
+	// started is the time at which the scale-up began.
+	// +required
+	Started metav1.Time `json:"started,omitzero"`
+	// ready is the time at which all Nodes were Ready. It is absent until then.
+	// +optional
+	Ready metav1.Time `json:"ready,omitzero"`
+}
+
+// ScheduledPool scales existing MachineDeployments or MachinePools on a schedule. It sets either their
+// replicas or their cluster-autoscaler bounds.
+//
+// +kubebuilder:object:root=true
+// +kubebuilder:subresource:status
+// +kubebuilder:resource:path=scheduledpools,shortName=sp,scope=Namespaced,categories=cluster-api
+// +kubebuilder:metadata:labels="cluster.x-k8s.io/v1beta2=v1alpha1"
+// +kubebuilder:metadata:labels="clusterctl.cluster.x-k8s.io="
+// +kubebuilder:metadata:labels="clusterctl.cluster.x-k8s.io/move="
+// +kubebuilder:printcolumn:name="Cluster",type=string,JSONPath=".spec.clusterName"
+// +kubebuilder:printcolumn:name="In Schedule",type=boolean,JSONPath=".status.inSchedule"
+// +kubebuilder:printcolumn:name="Pools",type=integer,JSONPath=".status.pools"
+// +kubebuilder:printcolumn:name="Desired",type=integer,JSONPath=".status.desiredReplicas"
+// +kubebuilder:printcolumn:name="Nodes",type=integer,JSONPath=".status.readyNodes"
+// +kubebuilder:printcolumn:name="Ready",type=string,JSONPath=".status.conditions[?(@.type==\"Ready\")].status"
+// +kubebuilder:printcolumn:name="Reason",type=string,JSONPath=".status.conditions[?(@.type==\"Ready\")].reason"
+// +kubebuilder:printcolumn:name="Next Change",type=string,JSONPath=".status.nextChange"
+// +kubebuilder:printcolumn:name="Age",type=date,JSONPath=".metadata.creationTimestamp"
+// +kubebuilder:printcolumn:name="Why",type=string,priority=1,JSONPath=".status.conditions[?(@.type==\"Ready\")].message"
+type ScheduledPool struct {
+	metav1.TypeMeta `json:",inline"`
+	// metadata is the standard object's metadata.
+	// +optional
+	metav1.ObjectMeta `json:"metadata,omitempty"`
+
+	// spec is the desired state of the ScheduledPool.
+	// +required
+	Spec ScheduledPoolSpec `json:"spec,omitzero"`
+	// status is the observed state of the ScheduledPool.
+	// +optional
+	// +kubebuilder:default={"observedGeneration":-1}
+	Status ScheduledPoolStatus `json:"status,omitzero"`
+}
+
+// GetConditions returns the conditions of the ScheduledPool.
+func (p *ScheduledPool) GetConditions() []metav1.Condition {
+	return p.Status.Conditions
+}
+
+// SetConditions replaces the conditions of the ScheduledPool.
+func (p *ScheduledPool) SetConditions(conditions []metav1.Condition) {
+	p.Status.Conditions = conditions
+}
+
+// ScheduledPoolList is a list of ScheduledPools.
+//
+// +kubebuilder:object:root=true
+type ScheduledPoolList struct {
+	metav1.TypeMeta `json:",inline"`
+	// metadata is the standard list's metadata.
+	// +optional
+	metav1.ListMeta `json:"metadata,omitempty"`
+	// items are the ScheduledPools.
+	Items []ScheduledPool `json:"items"`
+}
