@@ -36,10 +36,11 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
 // Index names. clusterNameIndex finds the ScheduledMachines of a Cluster. scheduleRefIndex finds the
-// ScheduledMachines and SharedSchedules that refer to a SharedSchedule.
+// ScheduledMachines, ScheduledPools and SharedSchedules that refer to a SharedSchedule.
 const (
 	clusterNameIndex = "spec.clusterName"
 	scheduleRefIndex = "sharedSchedules"
@@ -54,6 +55,7 @@ func Add(ctx context.Context, mgr ctrl.Manager) error {
 	}{
 		{&v1alpha1.ScheduledMachine{}, clusterNameIndex, func(o client.Object) []string { return []string{o.(*v1alpha1.ScheduledMachine).Spec.ClusterName} }},
 		{&v1alpha1.ScheduledMachine{}, scheduleRefIndex, referencedSchedules},
+		{&v1alpha1.ScheduledPool{}, scheduleRefIndex, referencedSchedules},
 		{&v1alpha1.SharedSchedule{}, scheduleRefIndex, referencedSchedules},
 		{&clusterv1.Machine{}, nodes.Index, nodes.ByNode},
 	} {
@@ -65,15 +67,8 @@ func Add(ctx context.Context, mgr ctrl.Manager) error {
 }
 
 func referencedSchedules(o client.Object) []string {
-	var spec v1alpha1.Schedule
-	switch o := o.(type) {
-	case *v1alpha1.ScheduledMachine:
-		spec = o.Spec.Schedule
-	case *v1alpha1.SharedSchedule:
-		spec = o.Spec
-	}
 	var keys []string
-	for _, key := range schedule.References(spec, o.GetNamespace()) {
+	for _, key := range schedule.References(inputs.ScheduleOf(o), o.GetNamespace()) {
 		keys = append(keys, key.String())
 	}
 	return keys

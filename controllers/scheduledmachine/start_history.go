@@ -25,10 +25,8 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
-
-// maxStartHistory is the maximum number of entries in status.lastStarts.
-const maxStartHistory = 5
 
 // recordStart adds the Machine's startup time to status.lastStarts once the Machine is Ready and its Node is
 // tainted. startEarly: auto uses these times to decide how early to create a Machine. Nothing is recorded
@@ -58,6 +56,5 @@ func (s *statusBuilder) recordStart() {
 			start.Ready = since
 		}
 	}
-	st.LastStarts = append(st.LastStarts, start)
-	st.LastStarts = st.LastStarts[max(len(st.LastStarts)-maxStartHistory, 0):]
+	st.LastStarts = inputs.AppendStart(st.LastStarts, start)
 }

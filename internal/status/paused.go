@@ -54,6 +54,8 @@ func observedGeneration(o Object) *int64 {
 	switch o := o.(type) {
 	case *v1alpha1.ScheduledMachine:
 		return &o.Status.ObservedGeneration
+	case *v1alpha1.ScheduledPool:
+		return &o.Status.ObservedGeneration
 	case *v1alpha1.SharedSchedule:
 		return &o.Status.ObservedGeneration
 	case *v1alpha1.AetherAddon:

@@ -49,6 +49,16 @@ func EarlyStart(startEarly string, history []v1alpha1.MachineStart) time.Duratio
 	return min(max(estimate.Truncate(time.Minute), time.Minute), maxAutoEarlyStart)
 }
 
+// maxStartHistory is the maximum number of entries in status.lastStarts.
+const maxStartHistory = 5
+
+// AppendStart adds a measured start to the history that [EarlyStart] reads, and drops the oldest entry if the
+// history is full.
+func AppendStart(history []v1alpha1.MachineStart, start v1alpha1.MachineStart) []v1alpha1.MachineStart {
+	history = append(history, start)
+	return history[max(len(history)-maxStartHistory, 0):]
+}
+
 func validateEarly(path *field.Path, value string) field.ErrorList {
 	if _, valid := parseDuration(value); valid || value == "" || value == v1alpha1.StartEarlyAuto {
 		return nil

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package inputs reads and validates the objects that determine whether the Machine of a ScheduledMachine should
-// exist, and builds a [schedule.Plan] from them. Both the manager and the kubectl plugin use it.
+// Package inputs reads and validates the objects that determine whether a ScheduledMachine or ScheduledPool is
+// active, and builds a [schedule.Plan] from them. Both the manager and the kubectl plugin use it.
 package inputs
 
 import (
@@ -52,51 +52,84 @@ type Objects struct {
 // Read fetches the Cluster, SharedSchedules and ScheduleOverrides of a ScheduledMachine. It leaves the Machine
 // field unset, because the caller must first check who owns the Machine.
 func Read(ctx context.Context, c client.Reader, sm *v1alpha1.ScheduledMachine) (Objects, error) {
-	o, cluster := Objects{ScheduledMachine: sm}, &clusterv1.Cluster{}
-	switch err := c.Get(ctx, client.ObjectKey{Namespace: sm.Namespace, Name: sm.Spec.ClusterName}, cluster); {
-	case err == nil:
-		o.Cluster = cluster
-	case !apierrors.IsNotFound(err):
-		return o, fmt.Errorf("reading Cluster %s: %w", sm.Spec.ClusterName, err)
-	}
+	o := Objects{ScheduledMachine: sm, Shared: schedule.Shared{}}
 	var err error
-	if o.Override, err = ReadOverride(ctx, c, sm); err != nil {
+	if o.Cluster, err = ReadCluster(ctx, c, sm.Namespace, sm.Spec.ClusterName); err != nil {
 		return o, err
 	}
-	o.Shared = schedule.Shared{}
-	if err = ReadShared(ctx, c, sm.Spec.Schedule, sm.Namespace, o.Shared); err != nil {
-		return o, err
-	}
-	o.SharedOverride, err = ReadSharedOverride(ctx, c, sm, o.Shared)
+	o.Override, o.SharedOverride, err = readSchedule(ctx, c, sm, o.Shared)
 	return o, err
+}
+
+// ReadCluster returns the named Cluster, or nil if it does not exist.
+func ReadCluster(ctx context.Context, c client.Reader, namespace, name string) (*clusterv1.Cluster, error) {
+	cluster := &clusterv1.Cluster{}
+	switch err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, cluster); {
+	case apierrors.IsNotFound(err):
+		return nil, nil
+	case err != nil:
+		return nil, fmt.Errorf("reading Cluster %s: %w", name, err)
+	}
+	return cluster, nil
+}
+
+// ScheduleOf returns the schedule in the spec of a ScheduledMachine, ScheduledPool or SharedSchedule.
+func ScheduleOf(o client.Object) v1alpha1.Schedule {
+	switch o := o.(type) {
+	case *v1alpha1.ScheduledMachine:
+		return o.Spec.Schedule
+	case *v1alpha1.ScheduledPool:
+		return o.Spec.Schedule
+	case *v1alpha1.SharedSchedule:
+		return o.Spec
+	default:
+		return v1alpha1.Schedule{}
+	}
+}
+
+// readSchedule adds the SharedSchedules that the target references to known. It returns the target's own
+// ScheduleOverride and the one that it inherits from a SharedSchedule.
+func readSchedule(ctx context.Context, c client.Reader, target client.Object, known schedule.Shared) (own, inherited *v1alpha1.ScheduleOverride, err error) {
+	if own, err = ReadOverride(ctx, c, target); err != nil {
+		return nil, nil, err
+	}
+	if err = ReadShared(ctx, c, ScheduleOf(target), target.GetNamespace(), known); err != nil {
+		return own, nil, err
+	}
+	inherited, err = ReadSharedOverride(ctx, c, target, known)
+	return own, inherited, err
 }
 
 // ReadSharedOverride returns the ScheduleOverride of the SharedSchedule in spec.schedule.ref, or nil if there is
 // none.
-func ReadSharedOverride(ctx context.Context, c client.Reader, sm *v1alpha1.ScheduledMachine, known schedule.Shared) (*v1alpha1.ScheduleOverride, error) {
-	ref := sm.Spec.Schedule.Ref
-	if ref == nil || known[schedule.ReferenceKey(*ref, sm.Namespace)] == nil {
+func ReadSharedOverride(ctx context.Context, c client.Reader, target client.Object, known schedule.Shared) (*v1alpha1.ScheduleOverride, error) {
+	ref := ScheduleOf(target).Ref
+	if ref == nil || known[schedule.ReferenceKey(*ref, target.GetNamespace())] == nil {
 		return nil, nil
 	}
-	return ReadOverride(ctx, c, known[schedule.ReferenceKey(*ref, sm.Namespace)])
+	return ReadOverride(ctx, c, known[schedule.ReferenceKey(*ref, target.GetNamespace())])
 }
 
-// kindAndOverrideSuffix returns the kind of a ScheduledMachine or SharedSchedule, and the name suffix of
+// kindAndOverrideSuffix returns the kind of an object that has a schedule, and the name suffix of
 // ScheduleOverrides for that kind.
 func kindAndOverrideSuffix(target client.Object) (kind, suffix string) {
-	if _, shared := target.(*v1alpha1.SharedSchedule); shared {
+	switch target.(type) {
+	case *v1alpha1.SharedSchedule:
 		return "SharedSchedule", v1alpha1.SharedScheduleOverrideSuffix
+	case *v1alpha1.ScheduledPool:
+		return "ScheduledPool", v1alpha1.ScheduledPoolOverrideSuffix
+	default:
+		return "ScheduledMachine", v1alpha1.ScheduledMachineOverrideSuffix
 	}
-	return "ScheduledMachine", v1alpha1.ScheduledMachineOverrideSuffix
 }
 
-// OverrideKey returns the namespace and name of the ScheduleOverride for a ScheduledMachine or SharedSchedule.
+// OverrideKey returns the namespace and name of the ScheduleOverride for an object that has a schedule.
 func OverrideKey(target client.Object) client.ObjectKey {
 	_, suffix := kindAndOverrideSuffix(target)
 	return client.ObjectKey{Namespace: target.GetNamespace(), Name: target.GetName() + suffix}
 }
 
-// ReadOverride returns the ScheduleOverride of a ScheduledMachine or SharedSchedule, or nil if there is none. It
+// ReadOverride returns the ScheduleOverride of an object that has a schedule, or nil if there is none. It
 // ignores an override that is owned by a deleted object of the same name, because that override is about to be
 // garbage collected.
 func ReadOverride(ctx context.Context, c client.Reader, target client.Object) (*v1alpha1.ScheduleOverride, error) {
