@@ -1,0 +1,53 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package v1alpha1
+
+// Condition types of a ScheduledMachine that report a problem with a Node. They are absent if there is no
+// such problem.
+const (
+	// NodeCordonedCondition is True if the Node of a running Machine is cordoned.
+	NodeCordonedCondition = "NodeCordoned"
+	// NodeLeftBehindCondition is True if an earlier Machine appears to have left a Node that has no providerID.
+	NodeLeftBehindCondition = "NodeLeftBehind"
+)
+
+// Reasons that report a missing Node or an unwanted host.
+const (
+	// NodeMissingReason: the schedule has required a Ready, schedulable Node for more than 20 minutes, and the
+	// Node is still missing. The message gives the cause.
+	NodeMissingReason = "NodeMissing"
+	// HostNotDeletedReason: a host that should be deleted still exists 20 minutes after its drain and volume
+	// detach timeouts. The message describes what blocks the deletion.
+	HostNotDeletedReason = "HostNotDeleted"
+	// NodeCordonedReason: the Node is cordoned, so it accepts no new Pods.
+	NodeCordonedReason = "NodeCordoned"
+	// NodeWithoutProviderIDReason: a Node has the name of the Machine or its host, but no providerID. Cluster API
+	// cannot delete such a Node. Delete it manually if its host no longer exists.
+	NodeWithoutProviderIDReason = "NodeWithoutProviderID"
+	// RequestsBlockedReason: a request to the management cluster is postponed because similar requests for other
+	// ScheduledMachines are hanging, usually in an admission webhook.
+	RequestsBlockedReason = "RequestsBlocked"
+)
+
+// Reasons of Warning Events about a failed startup or drain.
+const (
+	// MachineReplacedEvent: a Machine was replaced before its Node became Ready and schedulable.
+	MachineReplacedEvent = "MachineReplaced"
+	// DrainTimedOutEvent: nodeDrainTimeout expired before the drain finished, so the host is deleted with its
+	// remaining Pods. The message contains the last progress that Cluster API reported.
+	DrainTimedOutEvent = "DrainTimedOut"
+)

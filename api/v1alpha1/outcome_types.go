@@ -1,0 +1,69 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package v1alpha1
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+// Outcome compares the Nodes and hosts that exist with those that the schedule requires.
+type Outcome struct {
+	// wantedNodes is the number of Ready, schedulable Nodes that the schedule requires now.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	WantedNodes int32 `json:"wantedNodes,omitempty"`
+
+	// missingNodes is set while fewer than wantedNodes Nodes are Ready and schedulable.
+	// +optional
+	MissingNodes *Deviation `json:"missingNodes,omitempty"`
+
+	// unwantedHosts is set while hosts that should be deleted still exist. A host in its grace period does not
+	// count.
+	// +optional
+	UnwantedHosts *Deviation `json:"unwantedHosts,omitempty"`
+
+	// nodeLost is true if a missing Node was Ready and schedulable earlier, so that this is not a normal startup.
+	// +optional
+	NodeLost bool `json:"nodeLost,omitempty"`
+
+	// replacements is the number of Machines that were replaced before their Node became Ready and schedulable.
+	// It is reset when no Node is missing.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	Replacements int32 `json:"replacements,omitempty"`
+}
+
+// Deviation describes how long Nodes have been missing, or how long unwanted hosts have existed.
+type Deviation struct {
+	// count is the number of affected Nodes or hosts.
+	// +required
+	// +kubebuilder:validation:Minimum=1
+	Count int32 `json:"count,omitempty"`
+
+	// since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
+	// change it.
+	// +required
+	Since metav1.Time `json:"since,omitzero"`
+
+	// deadline is the time by which a normal startup or deletion has finished.
+	// +required
+	Deadline metav1.Time `json:"deadline,omitzero"`
+
+	// overdue is true after the deadline. The Ready condition is then False.
+	// +optional
+	Overdue bool `json:"overdue,omitempty"`
+}
