@@ -33,7 +33,7 @@ import (
 // its own: what is to be known there is handed down.
 var rooms = []*regexp.Regexp{
 	regexp.MustCompile(`^(api/|internal/(feature|fields|queue|timezone|version)$)`),
-	regexp.MustCompile(`^internal/(schedule|taints|gate)$`),
+	regexp.MustCompile(`^internal/(outcome|schedule|taints|gate)$`),
 	regexp.MustCompile(`^internal/(schedule/inputs|access|status)$`),
 	regexp.MustCompile(`^(internal/|agent(/|$))`),
 	regexp.MustCompile(`^(controllers|exp)/`),

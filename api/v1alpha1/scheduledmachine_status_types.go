@@ -46,8 +46,8 @@ const (
 // ScheduledMachineStatus is the observed state of a ScheduledMachine.
 type ScheduledMachineStatus struct {
 	// conditions describe the state in detail. The condition types are Ready, Stalled, ScheduleActive,
-	// ScheduleValid, ObjectsValid, MachineReady, MachineUpToDate, NodeTainted, NodeHeld, TaintOwnershipConflict and
-	// Paused.
+	// ScheduleValid, ObjectsValid, MachineReady, MachineUpToDate, NodeTainted, NodeHeld, NodeCordoned,
+	// NodeLeftBehind, TaintOwnershipConflict and Paused.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
@@ -128,6 +128,11 @@ type ScheduledMachineStatus struct {
 	// on the Node have been counted.
 	// +optional
 	NodeWork *NodeWork `json:"nodeWork,omitempty"`
+
+	// outcome reports how long the scheduled Node has been missing, and how long an unwanted host has existed.
+	// It is absent if no Node is scheduled and no host is due for deletion.
+	// +optional
+	Outcome *Outcome `json:"outcome,omitempty"`
 }
 
 // NodeWork describes the Pods that keep a Node from being idle.

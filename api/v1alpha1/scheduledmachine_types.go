@@ -295,6 +295,7 @@ type NodeTaint struct {
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=".metadata.creationTimestamp"
 // +kubebuilder:printcolumn:name="Because",type=string,JSONPath=".status.conditions[?(@.type==\"ScheduleActive\")].reason"
 // +kubebuilder:printcolumn:name="Ready",type=string,priority=1,JSONPath=".status.conditions[?(@.type==\"Ready\")].status"
+// +kubebuilder:printcolumn:name="Paused",type=string,priority=1,JSONPath=".status.conditions[?(@.type==\"Paused\")].status"
 // +kubebuilder:printcolumn:name="Why",type=string,priority=1,JSONPath=".status.conditions[?(@.type==\"Ready\")].message"
 type ScheduledMachine struct {
 	metav1.TypeMeta `json:",inline"`

@@ -40,13 +40,14 @@ var conditionSections = []section{{
 		"reason as `Ready`.",
 	id:    "Condition types of a ScheduledMachine",
 	block: "ReadyCondition",
+	add:   []string{"NodeCordonedCondition", "NodeLeftBehindCondition"},
 }, {
 	text: "### Ready\n\n" +
 		"If no Machine is scheduled, `Ready` has the reason of `ScheduleActive`. If another condition reports a problem,\n" +
 		"`Ready` has the reason of that condition. Otherwise it has one of these reasons.",
 	id:    "Reasons of MachineReady",
 	block: "MachineStartingReason",
-	add:   []string{"WaitingForShutdownGraceReason"},
+	add:   []string{"WaitingForShutdownGraceReason", "NodeMissingReason", "HostNotDeletedReason"},
 }, {
 	text:  "### ScheduleActive",
 	id:    "Reasons of ScheduleActive and ScheduleValid",
@@ -66,6 +67,7 @@ var conditionSections = []section{{
 		"If none of these reasons applies, the condition mirrors the Machine's `Ready` condition, including its reason.",
 	id:    "Reasons of MachineReady",
 	block: "NoMachineReason",
+	add:   []string{"RequestsBlockedReason"},
 }, {
 	text:  "### MachineUpToDate",
 	id:    "Reasons of MachineUpToDate",
@@ -84,10 +86,15 @@ var conditionSections = []section{{
 	id:    "Reasons of NodeHeld",
 	block: "WaitingForTaintsReason",
 }, {
+	text: "### NodeCordoned and NodeLeftBehind",
+	id:   "Reasons of NodeCordoned and NodeLeftBehind",
+	add:  []string{"NodeCordonedReason", "NodeWithoutProviderIDReason"},
+}, {
 	text: "### ScheduledMachine Events\n\n" +
 		"A problem that needs user action also produces a Warning Event with the same reason as its condition.",
 	id:    "Reasons of Events on a ScheduledMachine",
 	block: "MachineCreatedEvent",
+	add:   []string{"MachineReplacedEvent", "DrainTimedOutEvent"},
 }, {
 	text: "## SharedSchedule\n\n" +
 		"A SharedSchedule has the conditions `Ready` and `Stalled`. If the schedule can be evaluated, `Ready` is True and\n" +

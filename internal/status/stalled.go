@@ -40,6 +40,10 @@ var stallAfter = map[string]time.Duration{
 	v1alpha1.InvalidSelectorReason: 0,
 	v1alpha1.InvalidPatchesReason:  0,
 
+	// These reasons are only reported after a deadline of their own.
+	v1alpha1.NodeMissingReason:    0,
+	v1alpha1.HostNotDeletedReason: 0,
+
 	v1alpha1.ClusterNotFoundReason:        transientErrorDelay,
 	v1alpha1.ScheduleNotFoundReason:       transientErrorDelay,
 	v1alpha1.TemplateNotFoundReason:       transientErrorDelay,
