@@ -30,5 +30,6 @@ var (
 		&ScheduledMachine{}, &ScheduledMachineList{}, &SharedSchedule{}, &SharedScheduleList{}, &ScheduleOverride{}, &ScheduleOverrideList{},
 		&ScheduledPool{}, &ScheduledPoolList{},
 		&AetherAddon{}, &AetherAddonList{}, &AetherInstallation{}, &AetherInstallationList{},
+		&NodeGate{}, &NodeGateList{},
 	).AddToScheme
 )

@@ -103,6 +103,23 @@ var conditionSections = []section{{
 		"Warning Event with the same reason and sets `Stalled`. It emits an `Overridden` Event when a ScheduleOverride takes\n" +
 		"effect.",
 }, {
+	text: "## NodeGate\n\n" +
+		"A NodeGate has the conditions `Ready`, `Stalled` and `Paused`. `Ready` has one of these reasons, or `InvalidSelector`,\n" +
+		"`ClusterUnreachable` or `PatchFailed`.",
+	id:    "Reasons of a NodeGate's Ready condition",
+	block: "GateActiveReason",
+}, {
+	text: "### NodeGate problems\n\n" +
+		"An entry of `status.problems` has a reason of `Ready`, or one of these reasons, which do not make `Ready` False.",
+	id:    "Reasons of a NodeGate's problems",
+	block: "GateNodeGatedReason",
+}, {
+	text: "### NodeGate Events\n\n" +
+		"The manager emits these Events for Nodes in the workload cluster. In a dry run, it emits them for the NodeGate\n" +
+		"instead. A problem that makes `Ready` False also produces a Warning Event for the NodeGate.",
+	id:    "Reasons of a NodeGate's Events on a Node",
+	block: "NodeGatedEvent",
+}, {
 	text: "## AetherAddon\n\n" +
 		"An AetherAddon has these conditions in addition to `Ready`, `Stalled` and `Paused`.",
 	id:    "Condition types of an AetherAddon",

@@ -62,6 +62,8 @@ func observedGeneration(o Object) *int64 {
 		return &o.Status.ObservedGeneration
 	case *v1alpha1.AetherInstallation:
 		return &o.Status.ObservedGeneration
+	case *v1alpha1.NodeGate:
+		return &o.Status.ObservedGeneration
 	default:
 		return nil
 	}

@@ -61,6 +61,11 @@ var stallAfter = map[string]time.Duration{
 	v1alpha1.ChangedByOthersReason:        transientErrorDelay,
 	v1alpha1.PodRejectedReason:            transientErrorDelay,
 	v1alpha1.NodesLostAgentReason:         transientErrorDelay,
+
+	v1alpha1.GateNotToleratedReason:      transientErrorDelay,
+	v1alpha1.GateKeyInUseReason:          transientErrorDelay,
+	v1alpha1.GateTaintConflictReason:     transientErrorDelay,
+	v1alpha1.GateDaemonSetNotFoundReason: 10 * time.Minute, // A new Cluster needs time to install its add-ons.
 }
 
 // Stall sets the Stalled condition, which reports whether the reason of Ready needs user action. It
