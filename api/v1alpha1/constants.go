@@ -30,15 +30,15 @@ const (
 	// the source of truth for taint ownership.
 	AppliedTaintsAnnotation = "5spot.finos.org/applied-taints"
 
-	// ShutdownSinceAnnotation is set on a ScheduledMachine that is shutting down. The value is the time (RFC
-	// 3339) at which gracefulShutdownTimeout started. It is stored in metadata because `clusterctl move` does
-	// not copy status.
+	// ShutdownSinceAnnotation is set on a Machine that is shutting down. The value is the time (RFC 3339) at
+	// which gracefulShutdownTimeout started. Earlier releases set it on the ScheduledMachine. There, it is only
+	// read to continue a grace period that such a release started.
 	ShutdownSinceAnnotation = "5spot.finos.org/shutdown-since"
 
-	// SourceHashAnnotation is set on bootstrap and infrastructure objects. The value is a hash of the spec
-	// fields that the object was created from. If those fields change before the Machine exists, the object is
-	// recreated. On Aether objects in a workload cluster, the value is a hash of the object as it was last
-	// applied.
+	// SourceHashAnnotation is set on Machines and their bootstrap and infrastructure objects. The value is a hash
+	// of the spec fields that the object was created from. If those fields change before the Machine has a host,
+	// the object is recreated. On Aether objects in a workload cluster, the value is a hash of the object as it
+	// was last applied.
 	SourceHashAnnotation = "5spot.finos.org/source-hash"
 
 	// BoundPassedAnnotation is set on a terminating Machine when a deletion stage, such as the drain, has
@@ -79,9 +79,8 @@ const (
 	// ScheduleValidCondition reports whether the whole spec, including the schedule, is valid.
 	ScheduleValidCondition = "ScheduleValid"
 	// ObjectsValidCondition reports whether the management cluster accepts the next Machine and its bootstrap
-	// and infrastructure objects in a dry run. The dry run happens after each spec change, even outside the
-	// schedule window, and is retried until it succeeds.
-	// A successful dry run is not repeated if only nodeTaints changes.
+	// and infrastructure objects in a dry run, and whether the control plane supports the Machine's version. The
+	// check runs after a spec change and at least once an hour, even outside the schedule window.
 	ObjectsValidCondition = "ObjectsValid"
 	// MachineReadyCondition mirrors the Ready condition of the Machine, or explains why there is no Machine.
 	MachineReadyCondition = "MachineReady"
@@ -210,15 +209,27 @@ const (
 	// ObjectsNotCheckedReason: the dry run gave no result, usually because a provider's webhook is
 	// unreachable. The dry run will be retried.
 	ObjectsNotCheckedReason = "NotChecked"
+	// VersionSkewReason: the control plane does not support a new Machine with spec.version. This is a warning,
+	// unless versionSkewPolicy is Wait. In that case the condition is False, and no Machine is created.
+	VersionSkewReason = "VersionSkew"
+	// ControlPlaneNotStableReason: the control plane is being upgraded or provisioned. If versionSkewPolicy is
+	// Wait, no Machine is created until that has finished.
+	ControlPlaneNotStableReason = "ControlPlaneNotStable"
+	// UnknownFailureDomainReason: spec.failureDomain is not one of the Cluster's failure domains. This is a
+	// warning, and the Machine is still created.
+	UnknownFailureDomainReason = "UnknownFailureDomain"
 )
 
 // Reasons of MachineUpToDate on a ScheduledMachine.
 const (
 	// MachineUpToDateReason: the Machine matches the current spec.
 	MachineUpToDateReason = "UpToDate"
-	// NextMachineReason: the spec has changes that only apply to the next Machine. The message lists the
-	// changed fields and explains how to replace the Machine now.
+	// NextMachineReason: a change to the spec or to the control plane's version only applies to the next Machine.
+	// The message lists the changes and explains how to replace the Machine now.
 	NextMachineReason = "NextMachine"
+	// MachineAdoptedReason: the Machine was adopted, for example from 5-Spot, so the spec that it was created from
+	// is unknown. The condition is Unknown until the next Machine is created.
+	MachineAdoptedReason = "Adopted"
 )
 
 // Reasons of NodeTainted and TaintOwnershipConflict on a ScheduledMachine.

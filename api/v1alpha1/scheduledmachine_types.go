@@ -61,8 +61,7 @@ type ScheduledMachineSpec struct {
 	InfrastructureRef *TemplateReference `json:"infrastructureRef,omitempty"`
 
 	// version is the Kubernetes version of the Machine, such as v1.36.4. A change applies to the next Machine.
-	// With a KubeadmConfig, which requires a version, it defaults to the version of the Cluster's control
-	// plane.
+	// With a KubeadmConfig or a K0sWorkerConfig, it defaults to the version of the Cluster's control plane.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=256
@@ -166,6 +165,63 @@ type ScheduledMachineSpec struct {
 	// Defaults to false.
 	// +optional
 	ShutdownWhenIdle bool `json:"shutdownWhenIdle,omitempty"`
+
+	// versionSkewPolicy specifies what happens if a Machine is due while the control plane does not support its
+	// version, or while the control plane is being upgraded. Warn reports the problem and creates the Machine.
+	// Wait creates no Machine until the problem is resolved, as a MachineSet does. Defaults to Warn.
+	// +optional
+	VersionSkewPolicy VersionSkewPolicy `json:"versionSkewPolicy,omitempty"`
+
+	// failureDomain is the failure domain, such as an availability zone, in which the Machine is created. It
+	// should be one of the names in the Cluster's status.failureDomains. A change applies to the next Machine.
+	// By default, the infrastructure provider chooses the failure domain.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=256
+	FailureDomain string `json:"failureDomain,omitempty"`
+
+	// readinessGates lists additional conditions of the Machine that must be healthy for the Machine to be Ready.
+	// Another controller must set these conditions. A change also applies to an existing Machine.
+	// +optional
+	// +listType=map
+	// +listMapKey=conditionType
+	// +kubebuilder:validation:MaxItems=32
+	ReadinessGates []MachineReadinessGate `json:"readinessGates,omitempty"`
+
+	// minReadySeconds is how long the Machine must be Ready before Cluster API reports it as Available. A change
+	// also applies to an existing Machine. Defaults to 0.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	MinReadySeconds *int32 `json:"minReadySeconds,omitempty"`
+}
+
+// VersionSkewPolicy specifies whether a Machine is created although it may be unable to join the control plane.
+// +kubebuilder:validation:Enum=Warn;Wait
+type VersionSkewPolicy string
+
+const (
+	// VersionSkewPolicyWarn reports the problem and creates the Machine.
+	VersionSkewPolicyWarn VersionSkewPolicy = "Warn"
+	// VersionSkewPolicyWait creates no Machine until the control plane is stable and supports the Machine's
+	// version.
+	VersionSkewPolicyWait VersionSkewPolicy = "Wait"
+)
+
+// MachineReadinessGate names a condition that Cluster API includes in the Ready condition of the Machine.
+type MachineReadinessGate struct {
+	// conditionType is the type of a condition of the Machine. The Machine is not Ready while the condition is
+	// missing.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=316
+	// +kubebuilder:validation:Pattern=`^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$`
+	ConditionType string `json:"conditionType,omitempty"`
+
+	// polarity is Positive if the condition is healthy when True, and Negative if it is healthy when False.
+	// Defaults to Positive.
+	// +optional
+	// +kubebuilder:validation:Enum=Positive;Negative
+	Polarity string `json:"polarity,omitempty"`
 }
 
 // EmbeddedObject is an object to create in the ScheduledMachine's namespace.
