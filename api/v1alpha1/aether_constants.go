@@ -123,6 +123,9 @@ const (
 	WaitingForRolloutReason = "WaitingForRollout"
 	// ApplyFailedReason: the workload cluster rejected a request. The message quotes the error.
 	ApplyFailedReason = "ApplyFailed"
+	// UnsupportedClusterReason: the workload cluster is older than Kubernetes 1.30, so Aether is not installed
+	// in it. The rollout skips the Cluster until it is upgraded.
+	UnsupportedClusterReason = "UnsupportedCluster"
 	// NodesWouldLoseAgentReason: the spec was not applied because it would remove the agent from Nodes
 	// that have the CNI plugin installed.
 	NodesWouldLoseAgentReason = "NodesWouldLoseAgent"

@@ -226,6 +226,8 @@ func (m *member) findUnavailableCause(needsConnection bool) string {
 		return ""
 	case i != nil && conditions.GetReason(i, v1alpha1.AppliedCondition) == v1alpha1.ClusterUnreachableReason:
 		return "the workload cluster is unreachable"
+	case !m.leaving && i != nil && conditions.GetReason(i, v1alpha1.AppliedCondition) == v1alpha1.UnsupportedClusterReason:
+		return "Aether needs Kubernetes 1.30 or later"
 	case !isConnected(m.cluster):
 		return "Cluster API has no connection to the workload cluster"
 	case m.isRemoving() && m.becameReady(): // The uninstall is stuck on a few nodes and must not block other Clusters.

@@ -50,6 +50,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/prerequisites"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -237,6 +238,9 @@ func (r *Reconciler) reconcileNormal(ctx context.Context, s *scope) (statusActio
 		})
 		return updateStatus, err
 	}
+	if err := r.checkPolicyAPI(ctx, s); err != nil {
+		return updateStatus, err
+	}
 	if err := r.ensureWatches(ctx, s.key, s.state); err != nil {
 		return updateStatus, err
 	}
@@ -275,6 +279,16 @@ func (r *Reconciler) reconcileNormal(ctx context.Context, s *scope) (statusActio
 		s.setCondition(v1alpha1.AppliedCondition, metav1.ConditionTrue, v1alpha1.AetherAppliedReason, "")
 	}
 	return updateStatus, nil
+}
+
+// checkPolicyAPI returns a NoMatch error if the workload cluster does not serve admission policies. Without
+// them, Aether's RBAC roles would allow any change to a Node, so this check must precede the first write.
+// The client caches a successful result.
+func (r *Reconciler) checkPolicyAPI(ctx context.Context, s *scope) error {
+	return r.Clusters.Do(ctx, s.key, func(live client.Client) error {
+		_, err := live.RESTMapper().RESTMapping(prerequisites.AdmissionPolicy.GroupKind(), prerequisites.AdmissionPolicy.Version)
+		return err
+	})
 }
 
 // observeOtherRelease reports on objects that another release of this provider applied, without changing them.

@@ -88,7 +88,8 @@ func (r *Reconciler) handleError(ctx context.Context, s *scope, err error) (stat
 	case apierrors.IsConflict(err):
 		return skipStatusUpdate, ctrl.Result{RequeueAfter: conflictRetryDelay}, nil
 	case meta.IsNoMatchError(err):
-		s.markApplyFailed(fmt.Sprintf("%v: Aether needs Kubernetes 1.30 or later", err))
+		s.markNotApplied(v1alpha1.UnsupportedClusterReason, fmt.Sprintf(
+			"Aether needs Kubernetes 1.30 or later. Upgrade the cluster, or exclude it from the AetherAddon's clusterSelector: %v", err))
 		return updateStatus, ctrl.Result{}, err
 	case isRejection(err):
 		s.markApplyFailed(fmt.Sprintf("The workload cluster rejected a request: %v", err))

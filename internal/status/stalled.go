@@ -56,6 +56,7 @@ var stallAfter = map[string]time.Duration{
 	v1alpha1.PatchFailedReason:            transientErrorDelay,
 	v1alpha1.ClusterTakenReason:           transientErrorDelay,
 	v1alpha1.WriteFailedReason:            transientErrorDelay,
+	v1alpha1.UnsupportedClusterReason:     transientErrorDelay,
 	v1alpha1.ApplyFailedReason:            transientErrorDelay,
 	v1alpha1.NodesWouldLoseAgentReason:    transientErrorDelay,
 	v1alpha1.ChangedByOthersReason:        transientErrorDelay,
