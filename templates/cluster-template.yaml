@@ -47,7 +47,7 @@ spec:
   kubeadmConfigSpec:
     clusterConfiguration:
       apiServer:
-        certSANs: [localhost, 127.0.0.1]
+        certSANs: [localhost, 127.0.0.1, 0.0.0.0, host.docker.internal]
     # Disable disk-pressure eviction, because all Node containers share the Docker host's disk.
     initConfiguration:
       nodeRegistration:
