@@ -71,7 +71,7 @@ func TestComponentsHaveTheNamesAndLabelsThatClusterctlExpects(t *testing.T) {
 			g.Expect(object.GetLabels()).To(And(
 				HaveKeyWithValue("cluster.x-k8s.io/v1beta2", "v1alpha1"),
 				HaveKeyWithValue("clusterctl.cluster.x-k8s.io", "")), id)
-		case "ClusterRole", "ClusterRoleBinding", "ValidatingAdmissionPolicy", "ValidatingAdmissionPolicyBinding":
+		case "ClusterRole", "ClusterRoleBinding", "ValidatingAdmissionPolicy", "ValidatingAdmissionPolicyBinding", "ValidatingWebhookConfiguration":
 			g.Expect(object.GetNamespace()).To(BeEmpty(), id)
 			g.Expect(object.GetName()).To(HavePrefix(config.Namespace+"-"), id)
 		default:
@@ -164,7 +164,7 @@ func TestReferencesResolve(t *testing.T) {
 			}
 			names, _, _ := unstructured.NestedStringSlice(rule.(map[string]any), "resourceNames")
 			for _, name := range names {
-				refer(object, "ValidatingAdmissionPolicy", name)
+				refer(object, "ValidatingAdmissionPolicy", strings.TrimSuffix(name, "-retained")) // The manager creates the copies.
 			}
 		}
 	}

@@ -11,6 +11,7 @@ labels:
     cluster.x-k8s.io/provider: addon-5spot
 resources:
 - namespace.yaml
+- extension_owner.yaml
 - ../crd
 - ../rbac
 - ../manager

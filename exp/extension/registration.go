@@ -54,24 +54,31 @@ const (
 	// Names of the extension's Service and of the Secret in which cert-manager stores its certificate.
 	serviceName    = config.NamePrefix + "webhook-service"
 	certSecretName = serviceName + "-cert"
-	// ownerPolicyName is the ValidatingAdmissionPolicy that owns the ExtensionConfig. Deleting the policy
-	// garbage-collects the ExtensionConfig.
+	// ownerName is the empty ValidatingWebhookConfiguration that owns the ExtensionConfig. ownerPolicyName is the
+	// ValidatingAdmissionPolicy that owns it in installations without that object.
+	ownerName       = config.NamePrefix + "system-extension-owner"
 	ownerPolicyName = config.NamePrefix + "system-scheduledmachine-validation"
 
 	// resyncInterval is how often the ExtensionConfig is reapplied; one object does not justify a watch.
 	// retryInterval applies after a failure, for example while Cluster API is still starting.
 	resyncInterval, retryInterval = time.Minute, 5 * time.Second
+	// certificateTimeout is how long a missing certificate is not reported. The kubelet can take more than a
+	// minute to mount a new Secret.
+	certificateTimeout = 2 * time.Minute
 )
 
 // Reasons of Events on an ExtensionConfig.
 const (
 	// RefusedEvent: Cluster API rejected the ExtensionConfig. The message names the feature gate to enable.
 	RefusedEvent = "RuntimeExtensionRefused"
+	// CertificateMissingEvent: the runtime extension has no serving certificate. The message names the Secret.
+	CertificateMissingEvent = "RuntimeExtensionCertificateMissing"
 )
 
 // Register the runtime extension with Cluster API, and unregister it when its feature gate is disabled.
 // +kubebuilder:rbac:groups=runtime.cluster.x-k8s.io,resources=extensionconfigs,resourceNames="5spot",verbs=get;create;patch;delete
-// Read the admission policy that owns the ExtensionConfig, so that uninstalling deletes both.
+// Read the object that owns the ExtensionConfig, so that uninstalling deletes both.
+// +kubebuilder:rbac:groups=admissionregistration.k8s.io,resources=validatingwebhookconfigurations,resourceNames=caap5spot-system-extension-owner,verbs=get
 // +kubebuilder:rbac:groups=admissionregistration.k8s.io,resources=validatingadmissionpolicies,resourceNames=caap5spot-system-scheduledmachine-validation,verbs=get
 
 // registration maintains the ExtensionConfig that registers the extension with Cluster API. The components
@@ -84,13 +91,13 @@ type registration struct {
 	recorder record.EventRecorder
 	// serverStarted returns nil once the extension's server accepts connections.
 	serverStarted healthz.Checker
+	// ownerSeen is true once the ValidatingWebhookConfiguration has been found.
+	ownerSeen bool
 }
 
 func (r *registration) register(ctx context.Context) error {
-	// Wait for the server first. Cluster API's manager cannot start while a registered extension is unreachable.
-	_ = wait.PollUntilContextCancel(ctx, time.Second, true, func(context.Context) (bool, error) {
-		return r.serverStarted(nil) == nil, nil
-	}) // The error is ignored, because it only means that the manager is shutting down.
+	// Cluster API's manager cannot start while a registered extension is unreachable.
+	r.waitForServer(ctx)
 	var lastOutcome string
 	for ctx.Err() == nil {
 		outcome, delay, caBundle := "registered", resyncInterval, r.caBundle()
@@ -108,6 +115,27 @@ func (r *registration) register(ctx context.Context) error {
 	}
 	return nil
 }
+
+// waitForServer returns when the extension accepts connections or ctx is done. It reports a missing certificate
+// after every certificateTimeout.
+func (r *registration) waitForServer(ctx context.Context) {
+	started := func(context.Context) (bool, error) { return r.serverStarted(nil) == nil, nil }
+	for wait.PollUntilContextTimeout(ctx, time.Second, certificateTimeout, true, started) != nil && ctx.Err() == nil {
+		if _, err := r.loadCertificate(nil); err != nil {
+			r.warn(ctx, err, CertificateMissingEvent, fmt.Sprintf("The runtime extension has no serving certificate, so the manager is not Ready: "+
+				"check that cert-manager has issued the Secret %s/%s, create that Secret yourself, or disable the RuntimeExtension feature gate",
+				managerNamespace(), certSecretName))
+		}
+	}
+}
+
+// warn reports in the log and in a Warning Event why the extension cannot be registered.
+func (r *registration) warn(ctx context.Context, err error, reason, message string) {
+	ctrl.LoggerFrom(ctx).Error(err, "Could not register the runtime extension. "+message, "ExtensionConfig", Name)
+	r.recorder.Event(&runtimev1.ExtensionConfig{ObjectMeta: metav1.ObjectMeta{Name: Name}}, corev1.EventTypeWarning, reason, message)
+}
+
+func managerNamespace() string { return cmp.Or(os.Getenv("POD_NAMESPACE"), config.Namespace) }
 
 // caBundle returns the CA certificate with which Cluster API should verify the extension. It reads the
 // mounted file, not cert-manager's Secret, because after a renewal the server keeps using the old
@@ -130,22 +158,18 @@ func (r *registration) reportOutcome(ctx context.Context, err error) {
 	case strings.Contains(err.Error(), "RuntimeSDK"):
 		const remedy = "Cluster API rejects runtime extensions because its RuntimeSDK feature gate is disabled: " +
 			"set EXP_RUNTIME_SDK=true and CLUSTER_TOPOLOGY=true when you install or upgrade Cluster API with clusterctl"
-		log.Error(err, "Could not register the runtime extension. "+remedy)
-		r.recorder.Event(&runtimev1.ExtensionConfig{ObjectMeta: metav1.ObjectMeta{Name: Name}}, corev1.EventTypeWarning, RefusedEvent, remedy)
+		r.warn(ctx, err, RefusedEvent, remedy)
 	default:
 		log.Error(err, "Could not register the runtime extension, will try again", "after", retryInterval)
 	}
 }
 
 func (r *registration) apply(ctx context.Context, caBundle []byte) error {
-	// `clusterctl delete` and `clusterctl upgrade` skip objects of Cluster API's own kinds, such as the
-	// ExtensionConfig. They do delete the admission policy, so making the policy the owner gets the
-	// ExtensionConfig garbage-collected.
-	policy := &admissionregistrationv1.ValidatingAdmissionPolicy{}
-	if err := r.reader.Get(ctx, client.ObjectKey{Name: ownerPolicyName}, policy); err != nil {
-		return fmt.Errorf("reading the ValidatingAdmissionPolicy that owns the ExtensionConfig: %w", err)
+	owner, err := r.findOwner(ctx)
+	if err != nil {
+		return fmt.Errorf("reading the %s that owns the ExtensionConfig: %w", owner.Kind, err)
 	}
-	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(r.desiredConfig(policy, caBundle))
+	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(r.desiredConfig(owner, caBundle))
 	if err != nil {
 		return err
 	}
@@ -153,17 +177,34 @@ func (r *registration) apply(ctx context.Context, caBundle []byte) error {
 		client.FieldOwner(v1alpha1.FieldManager), client.ForceOwnership)
 }
 
-// desiredConfig returns the desired ExtensionConfig, with the policy as its owner.
-func (r *registration) desiredConfig(policy *admissionregistrationv1.ValidatingAdmissionPolicy, caBundle []byte) *runtimev1.ExtensionConfig {
-	namespace := cmp.Or(os.Getenv("POD_NAMESPACE"), config.Namespace)
+// findOwner returns the object whose deletion garbage-collects the ExtensionConfig. Installers do not delete the
+// ExtensionConfig themselves, because it is one of Cluster API's own kinds.
+//
+// A program that embeds the extension may not install the ValidatingWebhookConfiguration, so an admission policy
+// is the fallback. The fallback does not apply if that object disappears, because the provider is then being
+// removed and Cluster API Operator leaves the policies behind.
+func (r *registration) findOwner(ctx context.Context) (metav1.OwnerReference, error) {
+	read := func(kind, name string, object client.Object) (metav1.OwnerReference, error) {
+		err := r.reader.Get(ctx, client.ObjectKey{Name: name}, object)
+		return metav1.OwnerReference{APIVersion: admissionregistrationv1.SchemeGroupVersion.String(), Kind: kind, Name: name, UID: object.GetUID()}, err
+	}
+	owner, err := read("ValidatingWebhookConfiguration", ownerName, &admissionregistrationv1.ValidatingWebhookConfiguration{})
+	r.ownerSeen = r.ownerSeen || err == nil
+	if !r.ownerSeen && (apierrors.IsNotFound(err) || apierrors.IsForbidden(err)) {
+		return read("ValidatingAdmissionPolicy", ownerPolicyName, &admissionregistrationv1.ValidatingAdmissionPolicy{})
+	}
+	return owner, err
+}
+
+// desiredConfig returns the desired ExtensionConfig.
+func (r *registration) desiredConfig(owner metav1.OwnerReference, caBundle []byte) *runtimev1.ExtensionConfig {
+	namespace := managerNamespace()
 	desired := &runtimev1.ExtensionConfig{
 		TypeMeta: metav1.TypeMeta{APIVersion: runtimev1.GroupVersion.String(), Kind: "ExtensionConfig"},
 		ObjectMeta: metav1.ObjectMeta{
-			Name:   Name,
-			Labels: map[string]string{clusterv1.ProviderNameLabel: config.ProviderName},
-			OwnerReferences: []metav1.OwnerReference{{
-				APIVersion: admissionregistrationv1.SchemeGroupVersion.String(), Kind: "ValidatingAdmissionPolicy", Name: policy.Name, UID: policy.UID,
-			}},
+			Name:            Name,
+			Labels:          map[string]string{clusterv1.ProviderNameLabel: config.ProviderName},
+			OwnerReferences: []metav1.OwnerReference{owner},
 		},
 		Spec: runtimev1.ExtensionConfigSpec{ClientConfig: r.ClientConfig},
 	}

@@ -86,7 +86,9 @@ func TestRegisterWaitsForTheServerAndFollowsTheCA(t *testing.T) {
 			return applied
 		}
 
-		g.Expect(after(time.Hour)).To(BeEmpty(), "Cluster API's manager would wait for an answer")
+		g.Expect(after(certificateTimeout+soon)).To(BeEmpty(), "Cluster API's manager would wait for an answer")
+		g.Expect(events.Events).To(Receive(And(
+			HavePrefix("Warning RuntimeExtensionCertificateMissing"), ContainSubstring("Secret caap5spot-system/caap5spot-webhook-service-cert"))))
 		answers = nil
 		g.Expect(after(soon)).To(ConsistOf(And(
 			HaveField("Spec.ClientConfig.Service", And(HaveField("Name", "caap5spot-webhook-service"), HaveField("Namespace", config.Namespace))),
@@ -106,6 +108,18 @@ func TestRegisterWaitsForTheServerAndFollowsTheCA(t *testing.T) {
 	})
 }
 
+func TestFindOwnerDoesNotFallBackDuringRemoval(t *testing.T) {
+	g := NewWithT(t)
+	owner := &admissionregistrationv1.ValidatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{Name: ownerName}}
+	c := clusterAPI(g, nil, owner)
+	r := &registration{client: c, reader: c}
+	g.Expect(r.findOwner(t.Context())).To(HaveField("Kind", "ValidatingWebhookConfiguration"))
+
+	g.Expect(c.Delete(t.Context(), owner)).To(Succeed())
+	_, err := r.findOwner(t.Context())
+	g.Expect(err).To(MatchError(ContainSubstring("not found")))
+}
+
 func TestUnregisterDeletesOnlyThisProvidersConfig(t *testing.T) {
 	g := NewWithT(t)
 	for provider, left := range map[string]int{config.ProviderName: 0, "somebody": 1} {
@@ -119,9 +133,9 @@ func TestUnregisterDeletesOnlyThisProvidersConfig(t *testing.T) {
 }
 
 func TestDesiredConfigHasTheWatchFilterLabel(t *testing.T) {
-	g, policy := NewWithT(t), &admissionregistrationv1.ValidatingAdmissionPolicy{}
-	g.Expect((&registration{Options: Options{WatchFilterValue: "team"}}).desiredConfig(policy, nil).Labels).To(HaveKeyWithValue(clusterv1.WatchLabel, "team"))
-	g.Expect((&registration{}).desiredConfig(policy, nil).Labels).NotTo(HaveKey(clusterv1.WatchLabel))
+	g, owner := NewWithT(t), metav1.OwnerReference{}
+	g.Expect((&registration{Options: Options{WatchFilterValue: "team"}}).desiredConfig(owner, nil).Labels).To(HaveKeyWithValue(clusterv1.WatchLabel, "team"))
+	g.Expect((&registration{}).desiredConfig(owner, nil).Labels).NotTo(HaveKey(clusterv1.WatchLabel))
 }
 
 // issue puts a new certificate into a folder, as cert-manager and the kubelet do.
@@ -138,7 +152,7 @@ func TestCABundleMatchesTheServedCertificate(t *testing.T) {
 	g, dir := NewWithT(t), t.TempDir()
 	r := &registration{Options: Options{CertDir: dir}}
 	registered := func() []byte {
-		return r.desiredConfig(&admissionregistrationv1.ValidatingAdmissionPolicy{}, r.caBundle()).Spec.ClientConfig.CABundle
+		return r.desiredConfig(metav1.OwnerReference{}, r.caBundle()).Spec.ClientConfig.CABundle
 	}
 	served, err := tls.Listen("tcp", "127.0.0.1:0", &tls.Config{GetCertificate: (&Options{CertDir: dir}).loadCertificate})
 	g.Expect(err).NotTo(HaveOccurred())
@@ -164,7 +178,7 @@ func TestCABundleMatchesTheServedCertificate(t *testing.T) {
 		return err
 	}
 
-	g.Expect(r.desiredConfig(&admissionregistrationv1.ValidatingAdmissionPolicy{}, r.caBundle()).Annotations).
+	g.Expect(r.desiredConfig(metav1.OwnerReference{}, r.caBundle()).Annotations).
 		To(HaveKey(runtimev1.InjectCAFromSecretAnnotation), "without an authority of ours Cluster API looks for cert-manager's")
 	first, err := pki.NewCA("first")
 	g.Expect(err).NotTo(HaveOccurred())

@@ -180,7 +180,7 @@ var conditionSections = []section{{
 	add: []string{"pools.ScaledEvent", "autoscaler.AutoscalerTaintsFailedEvent"},
 }, {
 	text: "## ExtensionConfig\n\n" +
-		"The manager emits this Event for the ExtensionConfig `5spot`.",
+		"The manager emits these Events for the ExtensionConfig `5spot`.",
 	id:    "Reasons of Events on an ExtensionConfig",
 	block: "extension.RefusedEvent",
 }, {

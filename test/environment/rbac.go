@@ -45,8 +45,8 @@ func (e *Environment) ManagerConfig() (*rest.Config, error) {
 	return e.Management.ConfigFor(managerUser, "system:serviceaccounts", "system:serviceaccounts:"+config.Namespace, "system:authenticated")
 }
 
-// installRBAC creates the ServiceAccount and RBAC objects of config/default, and a role for the host provider's
-// kinds.
+// installRBAC creates the ServiceAccount, the RBAC objects and the ExtensionConfig's owner from config/default,
+// and a role for the host provider's kinds.
 func (e *Environment) installRBAC(ctx context.Context) error {
 	objects, err := Kustomize("config/default")
 	if err != nil {
@@ -54,7 +54,7 @@ func (e *Environment) installRBAC(ctx context.Context) error {
 	}
 	installed := []client.Object{HostRole()}
 	for _, object := range objects {
-		if object.GroupVersionKind().Group == rbacv1.GroupName || object.GetKind() == "ServiceAccount" {
+		if object.GroupVersionKind().Group == rbacv1.GroupName || object.GetKind() == "ServiceAccount" || object.GetKind() == "ValidatingWebhookConfiguration" {
 			installed = append(installed, object)
 		}
 	}

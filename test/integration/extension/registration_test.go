@@ -19,12 +19,14 @@ package extension_test
 import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/config"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 )
 
-// When it is registered, and what is said where Cluster API refuses it, TestRegistered has.
+// The unit tests of exp/extension cover the timing of the registration and its Events.
 var _ = Describe("The ExtensionConfig", expectations.Thorough, func() {
 	BeforeEach(func() {
 		DeferCleanup(func() {
@@ -43,15 +45,12 @@ var _ = Describe("The ExtensionConfig", expectations.Thorough, func() {
 		Eventually(expectations.Gone(ctx, env.Client, registered())).Should(BeTrue())
 	})
 
-	It("goes when clusterctl deletes what the package has of cluster-scoped objects", func() {
+	It("is deleted with the ValidatingWebhookConfiguration, although the admission policies stay", func() {
+		owner := &admissionregistrationv1.ValidatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{Name: config.Namespace + "-extension-owner"}}
 		restart(func() {
-			for _, o := range config.AdmissionPolicy() {
-				expectations.Delete(ctx, env.Client, o)
-			}
+			Expect(env.Client.Delete(ctx, owner)).To(Succeed())
 			Eventually(expectations.Gone(ctx, env.Client, registered())).Should(BeTrue())
-			for _, o := range config.AdmissionPolicy() {
-				Expect(env.Client.Create(ctx, o)).To(Succeed())
-			}
+			Expect(env.Client.Create(ctx, owner)).To(Succeed())
 		})
 	})
 })
