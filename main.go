@@ -24,6 +24,7 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"runtime"
 	"runtime/debug"
 	runtimemetrics "runtime/metrics"
 	"time"
@@ -33,6 +34,7 @@ import (
 	// Embed the public root CAs. The image has no CA bundle, and some hosted API servers use publicly signed
 	// certificates.
 	_ "golang.org/x/crypto/x509roots/fallback"
+	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/leaderelection/resourcelock"
 	cliflag "k8s.io/component-base/cli/flag"
 	"k8s.io/component-base/logs"
@@ -48,6 +50,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/policies"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/prerequisites"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/version"
 )
 
@@ -69,6 +73,10 @@ var buildInfo = prometheus.NewGaugeFunc(prometheus.GaugeOpts{
 // Authenticate and authorize requests to the metrics endpoint.
 // +kubebuilder:rbac:groups=authentication.k8s.io,resources=tokenreviews,verbs=create
 // +kubebuilder:rbac:groups=authorization.k8s.io,resources=subjectaccessreviews,verbs=create
+// Read the authorization policies in order to copy them.
+// +kubebuilder:rbac:groups=admissionregistration.k8s.io,resources=validatingadmissionpolicies;validatingadmissionpolicybindings,resourceNames=caap5spot-system-scheduledmachine-authorization;caap5spot-system-sharedschedule-authorization;caap5spot-system-scheduleoverride-validation;caap5spot-system-scheduledpool-authorization;caap5spot-system-nodegate-authorization,verbs=get
+// Keep copies of the authorization policies that outlast `clusterctl upgrade` and `clusterctl delete`. Changing an object's owner requires delete.
+// +kubebuilder:rbac:groups=admissionregistration.k8s.io,resources=validatingadmissionpolicies;validatingadmissionpolicybindings,resourceNames=caap5spot-system-scheduledmachine-authorization-retained;caap5spot-system-sharedschedule-authorization-retained;caap5spot-system-scheduleoverride-validation-retained;caap5spot-system-scheduledpool-authorization-retained;caap5spot-system-nodegate-authorization-retained,verbs=create;patch;delete
 
 type config struct {
 	version             bool
@@ -82,6 +90,9 @@ type config struct {
 	qps                 float32
 	burst               int
 	healthAddress       string
+	profilerAddress     string
+	contentionProfiling bool
+	retainPolicies      bool
 	manager             flags.ManagerOptions
 	logs                *logs.Options
 	controllers         controllers.Options
@@ -108,6 +119,9 @@ func (c *config) addFlags(fs *pflag.FlagSet) {
 	fs.Float32Var(&c.controllers.ClusterCacheClientQPS, "clustercache-client-qps", 100, "Maximum number of requests per second to each workload cluster's API server.")
 	fs.IntVar(&c.controllers.ClusterCacheClientBurst, "clustercache-client-burst", 200, "Maximum burst of requests to each workload cluster's API server.")
 	fs.StringVar(&c.healthAddress, "health-addr", ":9440", "Address on which the /healthz and /readyz endpoints listen.")
+	fs.StringVar(&c.profilerAddress, "profiler-address", "", "Address on which the pprof profiler listens without authentication, such as localhost:6060. Disabled by default.")
+	fs.BoolVar(&c.contentionProfiling, "contention-profiling", false, "Record where goroutines block, for the pprof block profile.")
+	fs.BoolVar(&c.retainPolicies, "retain-authorization-policies", false, "Keep copies of the admission policies that check permissions, so that the checks continue while clusterctl upgrades or removes the provider. The provider's Deployment sets this flag.")
 	fs.IntVar(&c.controllers.Extension.Port, "webhook-port", 9443, "Port on which the runtime extension listens. Used only if the RuntimeExtension feature gate is enabled.")
 	fs.StringVar(&c.controllers.Extension.CertDir, "webhook-cert-dir", "/tmp/k8s-webhook-server/serving-certs/", "Directory that contains the runtime extension's serving certificate (tls.crt), private key (tls.key) and CA certificate (ca.crt).")
 	flags.AddManagerOptions(fs, &c.manager)
@@ -172,6 +186,10 @@ func (c *config) run(ctx context.Context) error {
 	cfg.QPS, cfg.Burst = c.qps, c.burst
 	cfg.UserAgent = version.UserAgent(managerName)
 
+	if err := checkPrerequisites(cfg); err != nil {
+		return err
+	}
+
 	tlsOptions, diagnostics, err := flags.GetManagerOptions(c.manager)
 	if err != nil {
 		return fmt.Errorf("invalid metrics or TLS flags: %w", err)
@@ -186,6 +204,10 @@ func (c *config) run(ctx context.Context) error {
 	options.LeaseDuration, options.RenewDeadline, options.RetryPeriod = &c.leaderLease, &c.leaderRenewDeadline, &c.leaderRetryPeriod
 	options.HealthProbeBindAddress = c.healthAddress
 	options.Metrics = *diagnostics
+	options.PprofBindAddress = c.profilerAddress
+	if c.contentionProfiling {
+		runtime.SetBlockProfileRate(1)
+	}
 	mgr, err := ctrl.NewManager(cfg, options)
 	if err != nil {
 		return fmt.Errorf("creating the manager: %w", err)
@@ -207,5 +229,20 @@ func (c *config) run(ctx context.Context) error {
 	if err := controllers.Setup(ctx, mgr, c.controllers); err != nil {
 		return err
 	}
+	if c.retainPolicies {
+		if err := mgr.Add(policies.Retainer{Reader: mgr.GetAPIReader(), Writer: mgr.GetClient()}); err != nil {
+			return err
+		}
+	}
 	return mgr.Start(ctx)
+}
+
+// checkPrerequisites runs before the manager is created, because a missing API makes the manager's cache fail
+// with an error that names no version.
+func checkPrerequisites(cfg *rest.Config) error {
+	c, err := client.New(cfg, client.Options{})
+	if err != nil {
+		return fmt.Errorf("creating a client for the management cluster: %w", err)
+	}
+	return prerequisites.CheckManagementCluster(c.RESTMapper())
 }

@@ -32,6 +32,7 @@ spec:
         - /manager
         args:
         - --leader-elect
+        - --retain-authorization-policies
         - --diagnostics-address=${CAAP5SPOT_DIAGNOSTICS_ADDRESS:=:8443}
         - --insecure-diagnostics=${CAAP5SPOT_INSECURE_DIAGNOSTICS:=false}
         - --v=${CAAP5SPOT_LOGLEVEL:=2}

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package release_test checks how clusterctl processes the release files, without installing them.
+// Package release_test checks how clusterctl and kubectl process and install the release files.
 package release_test
 
 import (
@@ -170,7 +170,7 @@ func TestVariablesSetFlags(t *testing.T) {
 	}
 	deployment := typed(g, r.generate(t))["Deployment/caap5spot-controller-manager"].(*appsv1.Deployment)
 	g.Expect(deployment.Spec.Template.Spec.Containers[0].Args).To(ConsistOf(
-		"--leader-elect", "--v=5", "--diagnostics-address=:9999", "--insecure-diagnostics=true",
+		"--leader-elect", "--retain-authorization-policies", "--v=5", "--diagnostics-address=:9999", "--insecure-diagnostics=true",
 		"--scheduledmachine-concurrency=41", "--nodetaints-concurrency=21", "--aetheraddon-concurrency=11", "--aetherinstallation-concurrency=22", "--clustercache-concurrency=101",
 		"--feature-gates=AllAlpha=true,AllBeta=true"))
 }
