@@ -175,6 +175,10 @@ test-e2e: runner binaries ## Run the suites on real nodes (needs root). REPEAT=1
 	@env $(BUILD_ENV) GOFLAGS="$(GOFLAGS) $(LINK_CACHE_FLAG)" \
 		hack/scripts/test-e2e.sh $(REPEAT) $(GOTEST_ARGS) $(call slowest-first,$(E2E_PACKAGES))
 
+.PHONY: test-compat
+test-compat: ## Run the demo on the oldest supported Kubernetes and Cluster API (needs micromamba)
+	@hack/scripts/test-compat.sh
+
 .PHONY: servers
 servers: runner ## Keep control planes running for repeated runs of a suite, until Ctrl-C
 	@exec $(BIN)/run host

@@ -27,6 +27,7 @@ import (
 	"sigs.k8s.io/cluster-api/cmd/clusterctl/client/yamlprocessor"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
+	"github.com/5spot/cluster-api-addon-provider-5spot/config"
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/image"
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/feature"
@@ -163,6 +164,15 @@ func names() (string, error) {
 		all["release file "+file] = ""
 	}
 	return lines(all), err
+}
+
+// policies lists the admission policies and their bindings.
+func policies() (string, error) {
+	all := map[string]string{}
+	for _, object := range config.AdmissionPolicy() {
+		all[object.GetObjectKind().GroupVersionKind().Kind+" "+object.GetName()] = ""
+	}
+	return lines(all), nil
 }
 
 // phony matches a .PHONY line of the Makefile.

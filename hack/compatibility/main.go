@@ -61,6 +61,7 @@ func kinds() []kind {
 		{"metrics.txt", "dashboards and alerts that query the metric get no data", metrics, listBreaks},
 		{"conditions.txt", "scripts and alerts that wait for the condition or reason never see it", table("conditions.md", 1), listBreaks},
 		{"names.txt", "pulling, running or downloading by this name fails", names, listBreaks},
+		{"policies.txt", "Cluster API Operator never deletes a policy, so the old one stays in force after an upgrade", policies, listBreaks},
 		{"targets.txt", "scripts that call the make target fail", targets, listBreaks},
 	}
 }

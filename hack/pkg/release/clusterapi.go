@@ -24,6 +24,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"golang.org/x/mod/semver"
 	"sigs.k8s.io/kustomize/api/resmap"
 )
 
@@ -72,7 +73,11 @@ func runGo(ctx context.Context, dir string, args ...string) (string, error) {
 
 // Render runs kustomize on a provider's manifests.
 func (c ClusterAPI) Render(p Provider) (resmap.ResMap, error) {
-	return render(filepath.Join(c.Dir, filepath.FromSlash(p.config)))
+	config := p.config
+	if semver.Compare(c.Version, "v1.14.0") < 0 { // Earlier versions have the core provider in the module's root.
+		config = strings.TrimPrefix(config, "core/")
+	}
+	return render(filepath.Join(c.Dir, filepath.FromSlash(config)))
 }
 
 // Image returns the name of a provider's published container image.

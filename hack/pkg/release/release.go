@@ -39,6 +39,10 @@ const (
 
 	// ComponentsFile is the name of the manifest that clusterctl installs.
 	ComponentsFile = "addon-components.yaml"
+	// InstallFile is the name of the manifest for kubectl, kustomize and GitOps tools. It has no variables.
+	InstallFile = "install.yaml"
+	// PoliciesFile is the name of the manifest with the retained copies of the authorization policies.
+	PoliciesFile = "authorization-policies.yaml"
 	// metadataFile maps each release series to the Cluster API contract that it implements.
 	metadataFile = "metadata.yaml"
 	// ImageName is the name of the manager image that hack/pkg/image builds.
@@ -64,7 +68,7 @@ func Write(dir string, o Options) error {
 	return replaceDir(dir, files)
 }
 
-// Files returns the release files by name: the components manifest, the metadata and the cluster templates.
+// Files returns the release files by name: the manifests, the metadata and the cluster templates.
 func Files(o Options) (map[string][]byte, error) {
 	metadata, err := readMetadata(o)
 	if err != nil {
@@ -74,7 +78,15 @@ func Files(o Options) (map[string][]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	files := map[string][]byte{ComponentsFile: components, metadataFile: metadata}
+	install, err := withDefaults(components)
+	if err != nil {
+		return nil, err
+	}
+	retained, err := retainedPolicies()
+	if err != nil {
+		return nil, err
+	}
+	files := map[string][]byte{ComponentsFile: components, InstallFile: install, PoliciesFile: retained, metadataFile: metadata}
 	for _, pattern := range []string{"cluster-template*.yaml", "clusterclass-*.yaml"} {
 		templates, err := filepath.Glob(filepath.Join(o.Root, "templates", pattern))
 		if err != nil {

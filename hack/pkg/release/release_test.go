@@ -60,7 +60,7 @@ func TestWriteProducesClusterctlFiles(t *testing.T) {
 	g.Expect(os.WriteFile(filepath.Join(out, "cluster-template-old.yaml"), nil, 0o600)).To(Succeed())
 
 	g.Expect(release.Write(out, o)).To(Succeed())
-	g.Expect(names(g, out)).To(ConsistOf("addon-components.yaml", "metadata.yaml",
+	g.Expect(names(g, out)).To(ConsistOf("addon-components.yaml", "install.yaml", "authorization-policies.yaml", "metadata.yaml",
 		"cluster-template.yaml", "cluster-template-night.yaml", "clusterclass-quick.yaml"))
 	g.Expect(os.ReadFile(filepath.Join(out, "clusterclass-quick.yaml"))).To(BeEquivalentTo("clusterclass-quick.yaml"))
 	g.Expect(os.ReadFile(filepath.Join(out, "addon-components.yaml"))).To(ContainSubstring(

@@ -17,9 +17,11 @@ limitations under the License.
 package capi
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
+	"os"
 	"slices"
 	"sync"
 
@@ -68,13 +70,17 @@ func (p program) load() (*components, error) {
 // run several managers.
 var renderCore = sync.OnceValues(func() (*components, error) { return render(release.Core) })
 
+// moduleVariable is the environment variable for the directory of a Go module that requires another version of
+// Cluster API. The CRDs and webhooks then come from that version. Put its manager in KUBEBUILDER_ASSETS.
+const moduleVariable = "CLUSTER_API_MODULE"
+
 // render builds the kustomization of a provider in the pinned Cluster API module.
 func render(provider release.Provider) (*components, error) {
 	pins, err := binaries.ModuleDir()
 	if err != nil {
 		return nil, err
 	}
-	module, err := release.FindClusterAPI(context.Background(), pins)
+	module, err := release.FindClusterAPI(context.Background(), cmp.Or(os.Getenv(moduleVariable), pins))
 	if err != nil {
 		return nil, err
 	}

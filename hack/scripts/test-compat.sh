@@ -1,0 +1,36 @@
+#!/usr/bin/env bash
+# Tests the provider with the oldest supported versions of Kubernetes and Cluster API. It installs all CRDs and
+# admission policies, checks that the policies are enforced, and runs the demo.
+#
+# The Kubernetes binaries come from conda-forge. Cluster API's manager is built from its Go module.
+set -euo pipefail
+
+kubernetes=1.31.4
+cluster_api=v1.12.11
+go=${GO:-go}
+dir="$PWD/bin/_compat/kubernetes-$kubernetes-capi-$cluster_api"
+export KUBEBUILDER_ASSETS="$dir/assets" CLUSTER_API_MODULE="$dir/module"
+mkdir -p "$KUBEBUILDER_ASSETS" "$CLUSTER_API_MODULE"
+
+if [ ! -x "$dir/conda/bin/kube-apiserver" ]; then
+  if ! command -v micromamba > /dev/null; then
+    echo "micromamba is needed to download Kubernetes $kubernetes. To install it, see https://mamba.readthedocs.io." >&2
+    exit 1
+  fi
+  echo "downloading Kubernetes $kubernetes"
+  micromamba create --yes --quiet --prefix "$dir/conda" --override-channels --channel conda-forge "kubernetes-server=$kubernetes"
+fi
+for binary in kube-apiserver kube-controller-manager kube-scheduler; do
+  ln -sf "$dir/conda/bin/$binary" "$KUBEBUILDER_ASSETS/$binary"
+done
+
+if [ ! -x "$KUBEBUILDER_ASSETS/capi-core" ]; then
+  echo "building the manager of Cluster API $cluster_api (first run only; takes several minutes)"
+  echo "module compat" > "$CLUSTER_API_MODULE/go.mod"
+  "$go" -C "$CLUSTER_API_MODULE" get "sigs.k8s.io/cluster-api@$cluster_api"
+  "$go" -C "$CLUSTER_API_MODULE" build -v -buildvcs=false -ldflags "-s -w" -o "$KUBEBUILDER_ASSETS/capi-core" sigs.k8s.io/cluster-api
+fi
+
+echo "testing with $("$KUBEBUILDER_ASSETS/kube-apiserver" --version) and Cluster API $cluster_api"
+"$go" test -vet=off -count=1 -v -run '^TestInstallFile' ./test/integration/release
+"${MAKE:-make}" --no-print-directory demo ARGS=--exit
