@@ -295,6 +295,9 @@ const (
 	// OverriddenEvent: a ScheduleOverride started or stopped the Machine. The message gives the user, the end
 	// time and the reason.
 	OverriddenEvent = "Overridden"
+	// TargetNotFoundEvent: a ScheduleOverride has no effect, because the object that its name selects does not
+	// exist.
+	TargetNotFoundEvent = "TargetNotFound"
 	// MachineTakenBackEvent: the ScheduledMachine adopted its Machine, which had lost its owner reference, for
 	// example during a restore from backup.
 	MachineTakenBackEvent = "MachineTakenBack"
