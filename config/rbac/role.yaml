@@ -82,6 +82,42 @@ rules:
   verbs:
   - get
 - apiGroups:
+  - admissionregistration.k8s.io
+  resourceNames:
+  - caap5spot-system-nodegate-authorization
+  - caap5spot-system-scheduledmachine-authorization
+  - caap5spot-system-scheduledpool-authorization
+  - caap5spot-system-scheduleoverride-validation
+  - caap5spot-system-sharedschedule-authorization
+  resources:
+  - validatingadmissionpolicies
+  - validatingadmissionpolicybindings
+  verbs:
+  - get
+- apiGroups:
+  - admissionregistration.k8s.io
+  resourceNames:
+  - caap5spot-system-nodegate-authorization-retained
+  - caap5spot-system-scheduledmachine-authorization-retained
+  - caap5spot-system-scheduledpool-authorization-retained
+  - caap5spot-system-scheduleoverride-validation-retained
+  - caap5spot-system-sharedschedule-authorization-retained
+  resources:
+  - validatingadmissionpolicies
+  - validatingadmissionpolicybindings
+  verbs:
+  - create
+  - delete
+  - patch
+- apiGroups:
+  - admissionregistration.k8s.io
+  resourceNames:
+  - caap5spot-system-extension-owner
+  resources:
+  - validatingwebhookconfigurations
+  verbs:
+  - get
+- apiGroups:
   - apiextensions.k8s.io
   resources:
   - customresourcedefinitions

@@ -51,6 +51,10 @@ spec:
       name: Ready
       priority: 1
       type: string
+    - jsonPath: .status.conditions[?(@.type=="Paused")].status
+      name: Paused
+      priority: 1
+      type: string
     - jsonPath: .status.conditions[?(@.type=="Ready")].message
       name: Why
       priority: 1
@@ -209,6 +213,14 @@ spec:
                 - message: 'clusterName cannot be changed: delete this ScheduledMachine
                     and create another for the other Cluster'
                   rule: self == oldSelf
+              failureDomain:
+                description: |-
+                  failureDomain is the failure domain, such as an availability zone, in which the Machine is created. It
+                  should be one of the names in the Cluster's status.failureDomains. A change applies to the next Machine.
+                  By default, the infrastructure provider chooses the failure domain.
+                maxLength: 256
+                minLength: 1
+                type: string
               gracefulShutdownTimeout:
                 default: 5m
                 description: |-
@@ -343,6 +355,21 @@ spec:
                   message: 'must not be a bootstrap provider''s API group: use an
                     infrastructure provider''s group, such as infrastructure.cluster.x-k8s.io/v1beta2'
                   rule: '!has(self.apiVersion) || !self.apiVersion.startsWith(''bootstrap.'')'
+              killIfCommands:
+                description: |-
+                  killIfCommands lists process names that trigger an emergency reclaim. If one of them runs on the host, the
+                  Machine is deleted without a grace period or a drain, and no Machine is created until you run
+                  `kubectl 5spot resume`. This requires the reclaim agent of FINOS 5-Spot in the workload cluster. The agent
+                  compares each entry with the kernel's process name, which has at most 15 characters. If the list is empty,
+                  reclaim requests are ignored.
+                items:
+                  maxLength: 256
+                  minLength: 1
+                  type: string
+                maxItems: 100
+                nullable: true
+                type: array
+                x-kubernetes-list-type: atomic
               killSwitch:
                 default: false
                 description: |-
@@ -370,6 +397,13 @@ spec:
                     nullable: true
                     type: object
                 type: object
+              minReadySeconds:
+                description: |-
+                  minReadySeconds is how long the Machine must be Ready before Cluster API reports it as Available. A change
+                  also applies to an existing Machine. Defaults to 0.
+                format: int32
+                minimum: 0
+                type: integer
               nodeDrainTimeout:
                 default: 5m
                 description: |-
@@ -473,9 +507,55 @@ spec:
                 maximum: 255
                 minimum: 0
                 type: integer
+              readinessGates:
+                description: |-
+                  readinessGates lists additional conditions of the Machine that must be healthy for the Machine to be Ready.
+                  Another controller must set these conditions. A change also applies to an existing Machine.
+                items:
+                  description: MachineReadinessGate names a condition that Cluster
+                    API includes in the Ready condition of the Machine.
+                  properties:
+                    conditionType:
+                      description: |-
+                        conditionType is the type of a condition of the Machine. The Machine is not Ready while the condition is
+                        missing.
+                      maxLength: 316
+                      minLength: 1
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$
+                      type: string
+                    polarity:
+                      description: |-
+                        polarity is Positive if the condition is healthy when True, and Negative if it is healthy when False.
+                        Defaults to Positive.
+                      enum:
+                      - Positive
+                      - Negative
+                      type: string
+                  required:
+                  - conditionType
+                  type: object
+                maxItems: 32
+                type: array
+                x-kubernetes-list-map-keys:
+                - conditionType
+                x-kubernetes-list-type: map
               schedule:
                 description: schedule defines when the Machine exists.
                 properties:
+                  coversUntil:
+                    description: |-
+                      coversUntil is the last day for which the list of exceptions is complete, as YYYY-MM-DD. It is used to warn
+                      before a holiday list runs out, and does not change when the schedule is active. In a schedule that has only
+                      exceptions, it defaults to the last date in the list. Use 9999-12-31 for a list that needs no renewal.
+                    maxLength: 32
+                    type: string
+                    x-kubernetes-validations:
+                    - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                        ? "contains a typographic dash: use an ASCII hyphen, as in
+                        2026-12-24" : "must be a valid date as YYYY-MM-DD, such as
+                        2026-12-24"'
+                      rule: self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$')
+                        || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')
                   daysOfWeek:
                     description: |-
                       daysOfWeek lists the days on which the schedule is active. Each entry is a weekday (mon to sun), a range
@@ -497,8 +577,8 @@ spec:
                   enabled:
                     default: true
                     description: |-
-                      enabled can be set to false to suspend the schedule. An existing Machine then keeps running, and no new
-                      Machine is created. Defaults to true.
+                      enabled can be set to false to suspend the schedule. No new Machine is then created, and whenDisabled
+                      determines what happens to an existing one. Defaults to true.
                     type: boolean
                   exceptions:
                     description: |-
@@ -506,7 +586,7 @@ spec:
                       exceptions overlap, the later entry takes precedence.
                     items:
                       description: |-
-                        Exception makes a schedule active or inactive for a range of dates. If start or end is set, the
+                        Exception makes a schedule active or inactive for a range of dates, or on recurring dates. Without repeat, the
                         exception covers one continuous period, from the start time on the first day to the end time on the last
                         day.
                       properties:
@@ -526,7 +606,7 @@ spec:
                             rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
                         from:
                           description: from is the first day of the exception (inclusive),
-                            as YYYY-MM-DD.
+                            as YYYY-MM-DD. It is required unless repeat is set.
                           maxLength: 32
                           type: string
                           x-kubernetes-validations:
@@ -536,6 +616,150 @@ spec:
                               such as 2026-12-24"'
                             rule: self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$')
                               || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')
+                        name:
+                          description: |-
+                            name describes the exception, such as Christmas Day. It appears in conditions and in the output of the
+                            kubectl plugin.
+                          maxLength: 100
+                          type: string
+                        repeat:
+                          description: |-
+                            repeat applies the exception on recurring dates, such as 25 December of every year. from and to optionally
+                            limit those dates. start and end apply on each date. If end is not later than start, each occurrence ends on
+                            the following day.
+                          properties:
+                            businessDaysOfMonth:
+                              description: |-
+                                businessDaysOfMonth selects business days by their position in the month: 1 is the first and -1 is the last.
+                                A business day is a weekday in days that no exception of the schedule turns off for the whole day.
+                                Exceptions that use businessDaysOfMonth themselves do not affect the count.
+                              items:
+                                format: int32
+                                type: integer
+                                x-kubernetes-validations:
+                                - message: must be 1 to 31, or -1 to -31 to count
+                                    from the end of the month
+                                  rule: self != 0 && self >= -31 && self <= 31
+                              maxItems: 31
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            days:
+                              description: |-
+                                days lists days of the week, in the same format as daysOfWeek. Defaults to every day. With
+                                businessDaysOfMonth, it defines the working week and defaults to mon-fri.
+                              items:
+                                maxLength: 32
+                                type: string
+                                x-kubernetes-validations:
+                                - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                                    ? "contains a typographic dash: use an ASCII hyphen,
+                                    as in mon-fri" : "must be weekdays in lower case
+                                    (mon, tue, wed, thu, fri, sat, sun), ranges such
+                                    as mon-fri, or comma-separated lists such as mon-wed,fri"'
+                                  rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
+                              maxItems: 7
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            daysOfMonth:
+                              description: |-
+                                daysOfMonth lists days of the month, from 1 to 31. Negative numbers count from the end, so -1 is the last
+                                day. A month that has no such day is skipped.
+                              items:
+                                format: int32
+                                type: integer
+                                x-kubernetes-validations:
+                                - message: must be 1 to 31, or -1 to -31 to count
+                                    from the end of the month
+                                  rule: self != 0 && self >= -31 && self <= 31
+                              maxItems: 31
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            everyWeeks:
+                              description: everyWeeks selects every nth week, so 2
+                                means every other week. It requires days and startingOn.
+                              format: int32
+                              maximum: 104
+                              minimum: 1
+                              type: integer
+                            months:
+                              description: months lists months of the year, from jan
+                                to dec. Defaults to every month.
+                              items:
+                                enum:
+                                - jan
+                                - feb
+                                - mar
+                                - apr
+                                - may
+                                - jun
+                                - jul
+                                - aug
+                                - sep
+                                - oct
+                                - nov
+                                - dec
+                                maxLength: 16
+                                type: string
+                              maxItems: 12
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            nthOfMonth:
+                              description: |-
+                                nthOfMonth selects occurrences of each weekday in days, from 1 to 5. Negative numbers count from the end.
+                                With days set to tue, 2 is the second Tuesday of the month and -1 is the last.
+                              items:
+                                format: int32
+                                type: integer
+                                x-kubernetes-validations:
+                                - message: must be 1 to 5, or -1 to -5 to count from
+                                    the end of the month
+                                  rule: self != 0 && self >= -5 && self <= 5
+                              maxItems: 5
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            startingOn:
+                              description: |-
+                                startingOn is the first day of the first week that everyWeeks selects, as YYYY-MM-DD. It can be any day of
+                                the week. Earlier dates never match.
+                              maxLength: 32
+                              type: string
+                              x-kubernetes-validations:
+                              - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                                  ? "contains a typographic dash: use an ASCII hyphen,
+                                  as in 2026-12-24" : "must be a valid date as YYYY-MM-DD,
+                                  such as 2026-12-24"'
+                                rule: self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$')
+                                  || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')
+                          type: object
+                          x-kubernetes-validations:
+                          - message: set at least one of days, months, daysOfMonth
+                              and businessDaysOfMonth
+                            rule: has(self.days) || has(self.months) || has(self.daysOfMonth)
+                              || has(self.businessDaysOfMonth)
+                          - message: set at most one of daysOfMonth, nthOfMonth, businessDaysOfMonth
+                              and everyWeeks
+                            rule: '[has(self.daysOfMonth), has(self.nthOfMonth), has(self.businessDaysOfMonth),
+                              has(self.everyWeeks)].filter(isSet, isSet).size() <=
+                              1'
+                          - fieldPath: .days
+                            message: 'days is required with nthOfMonth or everyWeeks:
+                              list the weekdays, such as tue'
+                            rule: has(self.days) || (!has(self.nthOfMonth) && !has(self.everyWeeks))
+                          - fieldPath: .startingOn
+                            message: set everyWeeks and startingOn together
+                            rule: has(self.everyWeeks) == has(self.startingOn)
+                          - message: 'no date matches this rule, because the months
+                              are too short: use -1 in daysOfMonth for the last day'
+                            rule: '!has(self.months) || !has(self.daysOfMonth) ||
+                              self.months.exists(m, !(m in [''feb'', ''apr'', ''jun'',
+                              ''sep'', ''nov''])) || self.daysOfMonth.exists(d, d
+                              >= -29 && d <= 29) || (self.months.exists(m, m != ''feb'')
+                              && self.daysOfMonth.exists(d, d == 30 || d == -30))'
                         start:
                           description: |-
                             start is the time on the first day at which the exception begins (inclusive), as HH:MM. Defaults to the
@@ -547,8 +771,9 @@ spec:
                               23:59
                             rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
                         to:
-                          description: to is the last day of the exception (inclusive),
-                            as YYYY-MM-DD.
+                          description: |-
+                            to is the last day of the exception (inclusive), as YYYY-MM-DD. Defaults to from. With repeat, the default is
+                            to repeat indefinitely.
                           maxLength: 32
                           type: string
                           x-kubernetes-validations:
@@ -560,17 +785,26 @@ spec:
                               || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')
                       required:
                       - active
-                      - from
-                      - to
                       type: object
                       x-kubernetes-validations:
+                      - fieldPath: .from
+                        message: set 'from' to the first day of the exception, or
+                          set repeat
+                        reason: FieldValueRequired
+                        rule: has(self.from) || has(self.repeat)
+                      - fieldPath: .end
+                        message: 'the exception ends before it begins: omit ''end''
+                          to include the rest of the day, or set ''to'' to a later
+                          date'
+                        rule: 'has(self.to) || has(self.repeat) || !has(self.end)
+                          || self.end > (has(self.start) ? self.start : ''00:00'')'
                       - fieldPath: .end
                         message: 'the exception ends before it begins: omit ''end''
                           to include the rest of the day, or set ''to'' to a later
                           date'
                         rule: '!has(self.end) || !has(self.from) || !has(self.to)
                           || self.from != self.to || self.end > (has(self.start) ?
-                          self.start : ''00:00'')'
+                          self.start : ''00:00'') || has(self.repeat)'
                       - fieldPath: .to
                         message: '''to'' must not be before ''from'': use the same
                           date or a later one'
@@ -587,6 +821,12 @@ spec:
                     items:
                       description: ScheduleReference refers to a SharedSchedule.
                       properties:
+                        keepTimezone:
+                          description: |-
+                            keepTimezone selects the time zone of exceptions that are imported with exceptionsFrom. If true, their dates
+                            and times are in the time zone of the SharedSchedule that lists them. If false or omitted, they are in the
+                            time zone of the importing schedule. It has no effect in ref, which always uses the SharedSchedule's time zone.
+                          type: boolean
                         name:
                           description: name of the SharedSchedule.
                           maxLength: 253
@@ -634,12 +874,24 @@ spec:
                     nullable: true
                     type: array
                     x-kubernetes-list-type: atomic
+                  onDemand:
+                    description: |-
+                      onDemand declares that the schedule has no regular hours. It is inactive unless a ScheduleOverride
+                      (kubectl 5spot start) or an exception makes it active. It cannot be combined with daysOfWeek, windows or
+                      ref. Defaults to false.
+                    type: boolean
                   ref:
                     description: |-
                       ref refers to a SharedSchedule that provides the active times and the time zone. Dates and times in the
                       exceptions field are then interpreted in the SharedSchedule's time zone. ref cannot be combined with
                       daysOfWeek, hoursOfDay or windows.
                     properties:
+                      keepTimezone:
+                        description: |-
+                          keepTimezone selects the time zone of exceptions that are imported with exceptionsFrom. If true, their dates
+                          and times are in the time zone of the SharedSchedule that lists them. If false or omitted, they are in the
+                          time zone of the importing schedule. It has no effect in ref, which always uses the SharedSchedule's time zone.
+                        type: boolean
                       name:
                         description: name of the SharedSchedule.
                         maxLength: 253
@@ -678,17 +930,26 @@ spec:
                     - message: 'this time zone name depends on the host: use an IANA
                         time zone, such as UTC or Europe/Berlin'
                       rule: '!self.matches(r''^(Local|localtime|posixrules|(posix|right)/.*)$'')'
+                  whenDisabled:
+                    description: |-
+                      whenDisabled determines what happens while enabled is false. With Keep, an existing Machine keeps running
+                      and a pool keeps its size. With Stop, they shut down as at the end of a window. If both this schedule and
+                      the SharedSchedule in ref are disabled, Stop on either takes precedence. Defaults to Keep.
+                    enum:
+                    - Keep
+                    - Stop
+                    type: string
                   windows:
                     description: |-
                       windows lists the time ranges in which the schedule is active, with minute precision. It cannot be
                       combined with daysOfWeek or hoursOfDay.
                     items:
                       description: Window is a time range, in the schedule's time
-                        zone, that repeats on the given days of the week.
+                        zone, that repeats on days of the week or on recurring dates.
                       properties:
                         days:
                           description: days lists the days on which the window starts,
-                            in the same format as daysOfWeek.
+                            in the same format as daysOfWeek. Set either days or repeat.
                           items:
                             maxLength: 128
                             type: string
@@ -713,6 +974,152 @@ spec:
                           - message: must be a time of day as HH:MM, from 00:00 to
                               23:59; midnight is 00:00
                             rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
+                        onDayOff:
+                          description: |-
+                            onDayOff specifies how a day off (an inactive exception without start and end) affects a window that crosses
+                            midnight. With Trim, the hours that fall on the day off are removed. With Skip, a window that starts on the
+                            day off is skipped entirely, and a window that started the day before runs to its end. Defaults to Trim.
+                          enum:
+                          - Trim
+                          - Skip
+                          type: string
+                        repeat:
+                          description: |-
+                            repeat selects the dates on which the window starts, such as the last business day of each month. Set either
+                            days or repeat.
+                          properties:
+                            businessDaysOfMonth:
+                              description: |-
+                                businessDaysOfMonth selects business days by their position in the month: 1 is the first and -1 is the last.
+                                A business day is a weekday in days that no exception of the schedule turns off for the whole day.
+                                Exceptions that use businessDaysOfMonth themselves do not affect the count.
+                              items:
+                                format: int32
+                                type: integer
+                                x-kubernetes-validations:
+                                - message: must be 1 to 31, or -1 to -31 to count
+                                    from the end of the month
+                                  rule: self != 0 && self >= -31 && self <= 31
+                              maxItems: 31
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            days:
+                              description: |-
+                                days lists days of the week, in the same format as daysOfWeek. Defaults to every day. With
+                                businessDaysOfMonth, it defines the working week and defaults to mon-fri.
+                              items:
+                                maxLength: 32
+                                type: string
+                                x-kubernetes-validations:
+                                - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                                    ? "contains a typographic dash: use an ASCII hyphen,
+                                    as in mon-fri" : "must be weekdays in lower case
+                                    (mon, tue, wed, thu, fri, sat, sun), ranges such
+                                    as mon-fri, or comma-separated lists such as mon-wed,fri"'
+                                  rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
+                              maxItems: 7
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            daysOfMonth:
+                              description: |-
+                                daysOfMonth lists days of the month, from 1 to 31. Negative numbers count from the end, so -1 is the last
+                                day. A month that has no such day is skipped.
+                              items:
+                                format: int32
+                                type: integer
+                                x-kubernetes-validations:
+                                - message: must be 1 to 31, or -1 to -31 to count
+                                    from the end of the month
+                                  rule: self != 0 && self >= -31 && self <= 31
+                              maxItems: 31
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            everyWeeks:
+                              description: everyWeeks selects every nth week, so 2
+                                means every other week. It requires days and startingOn.
+                              format: int32
+                              maximum: 104
+                              minimum: 1
+                              type: integer
+                            months:
+                              description: months lists months of the year, from jan
+                                to dec. Defaults to every month.
+                              items:
+                                enum:
+                                - jan
+                                - feb
+                                - mar
+                                - apr
+                                - may
+                                - jun
+                                - jul
+                                - aug
+                                - sep
+                                - oct
+                                - nov
+                                - dec
+                                maxLength: 16
+                                type: string
+                              maxItems: 12
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            nthOfMonth:
+                              description: |-
+                                nthOfMonth selects occurrences of each weekday in days, from 1 to 5. Negative numbers count from the end.
+                                With days set to tue, 2 is the second Tuesday of the month and -1 is the last.
+                              items:
+                                format: int32
+                                type: integer
+                                x-kubernetes-validations:
+                                - message: must be 1 to 5, or -1 to -5 to count from
+                                    the end of the month
+                                  rule: self != 0 && self >= -5 && self <= 5
+                              maxItems: 5
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            startingOn:
+                              description: |-
+                                startingOn is the first day of the first week that everyWeeks selects, as YYYY-MM-DD. It can be any day of
+                                the week. Earlier dates never match.
+                              maxLength: 32
+                              type: string
+                              x-kubernetes-validations:
+                              - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                                  ? "contains a typographic dash: use an ASCII hyphen,
+                                  as in 2026-12-24" : "must be a valid date as YYYY-MM-DD,
+                                  such as 2026-12-24"'
+                                rule: self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$')
+                                  || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')
+                          type: object
+                          x-kubernetes-validations:
+                          - message: set at least one of days, months, daysOfMonth
+                              and businessDaysOfMonth
+                            rule: has(self.days) || has(self.months) || has(self.daysOfMonth)
+                              || has(self.businessDaysOfMonth)
+                          - message: set at most one of daysOfMonth, nthOfMonth, businessDaysOfMonth
+                              and everyWeeks
+                            rule: '[has(self.daysOfMonth), has(self.nthOfMonth), has(self.businessDaysOfMonth),
+                              has(self.everyWeeks)].filter(isSet, isSet).size() <=
+                              1'
+                          - fieldPath: .days
+                            message: 'days is required with nthOfMonth or everyWeeks:
+                              list the weekdays, such as tue'
+                            rule: has(self.days) || (!has(self.nthOfMonth) && !has(self.everyWeeks))
+                          - fieldPath: .startingOn
+                            message: set everyWeeks and startingOn together
+                            rule: has(self.everyWeeks) == has(self.startingOn)
+                          - message: 'no date matches this rule, because the months
+                              are too short: use -1 in daysOfMonth for the last day'
+                            rule: '!has(self.months) || !has(self.daysOfMonth) ||
+                              self.months.exists(m, !(m in [''feb'', ''apr'', ''jun'',
+                              ''sep'', ''nov''])) || self.daysOfMonth.exists(d, d
+                              >= -29 && d <= 29) || (self.months.exists(m, m != ''feb'')
+                              && self.daysOfMonth.exists(d, d == 30 || d == -30))'
                         start:
                           description: start is the time at which the window opens
                             (inclusive), as HH:MM.
@@ -723,10 +1130,19 @@ spec:
                               23:59; midnight is 00:00
                             rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
                       required:
-                      - days
                       - end
                       - start
                       type: object
+                      x-kubernetes-validations:
+                      - fieldPath: .days
+                        message: list the days on which the window starts, such as
+                          mon-fri, or set repeat
+                        reason: FieldValueRequired
+                        rule: has(self.days) || has(self.repeat)
+                      - fieldPath: .days
+                        message: 'days cannot be combined with repeat: move the days
+                          to repeat.days'
+                        rule: '!has(self.repeat) || !has(self.days)'
                     maxItems: 50
                     type: array
                     x-kubernetes-list-type: atomic
@@ -748,12 +1164,19 @@ spec:
                     || size(self.daysOfWeek) == 0) && (!has(self.hoursOfDay) || size(self.hoursOfDay)
                     == 0))
                 - message: 'this schedule is never active: set daysOfWeek with hoursOfDay,
-                    or windows, or exceptions, or ref; or set enabled to false'
+                    or windows, or exceptions, or ref; or set onDemand to true to
+                    run only when started'
                   rule: (has(self.enabled) && !self.enabled) || has(self.ref) || (has(self.daysOfWeek)
                     && size(self.daysOfWeek) > 0) || (has(self.hoursOfDay) && size(self.hoursOfDay)
                     > 0) || (has(self.windows) && size(self.windows) > 0) || (has(self.exceptions)
                     && size(self.exceptions) > 0) || (has(self.exceptionsFrom) &&
-                    size(self.exceptionsFrom) > 0)
+                    size(self.exceptionsFrom) > 0) || (has(self.onDemand) && self.onDemand)
+                - fieldPath: .onDemand
+                  message: 'onDemand cannot be combined with daysOfWeek, windows or
+                    ref: remove either onDemand or those fields'
+                  rule: '!has(self.onDemand) || !self.onDemand || (!has(self.ref)
+                    && (!has(self.daysOfWeek) || size(self.daysOfWeek) == 0) && (!has(self.windows)
+                    || size(self.windows) == 0))'
                 - fieldPath: .ref
                   message: 'ref cannot be combined with daysOfWeek, hoursOfDay or
                     windows: remove either ref or those fields'
@@ -788,14 +1211,22 @@ spec:
               version:
                 description: |-
                   version is the Kubernetes version of the Machine, such as v1.36.4. A change applies to the next Machine.
-                  With a KubeadmConfig, which requires a version, it defaults to the version of the Cluster's control
-                  plane.
+                  With a KubeadmConfig or a K0sWorkerConfig, it defaults to the version of the Cluster's control plane.
                 maxLength: 256
                 minLength: 1
                 type: string
                 x-kubernetes-validations:
                 - message: must be a Kubernetes version, such as v1.36.4
                   rule: self.matches(r'^v?(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)(-[0-9A-Za-z-]+(\.[0-9A-Za-z-]+)*)?(\+[0-9A-Za-z-]+(\.[0-9A-Za-z-]+)*)?$')
+              versionSkewPolicy:
+                description: |-
+                  versionSkewPolicy specifies what happens if a Machine is due while the control plane does not support its
+                  version, or while the control plane is being upgraded. Warn reports the problem and creates the Machine.
+                  Wait creates no Machine until the problem is resolved, as a MachineSet does. Defaults to Warn.
+                enum:
+                - Warn
+                - Wait
+                type: string
             required:
             - clusterName
             - schedule
@@ -902,8 +1333,8 @@ spec:
               conditions:
                 description: |-
                   conditions describe the state in detail. The condition types are Ready, Stalled, ScheduleActive,
-                  ScheduleValid, ObjectsValid, MachineReady, MachineUpToDate, NodeTainted, NodeHeld, TaintOwnershipConflict and
-                  Paused.
+                  ScheduleValid, ObjectsValid, MachineReady, MachineUpToDate, NodeTainted, NodeHeld, NodeCordoned,
+                  NodeLeftBehind, TaintOwnershipConflict and Paused.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -1128,6 +1559,88 @@ spec:
                 format: int64
                 minimum: -1
                 type: integer
+              outcome:
+                description: |-
+                  outcome reports how long the scheduled Node has been missing, and how long an unwanted host has existed.
+                  It is absent if no Node is scheduled and no host is due for deletion.
+                properties:
+                  missingNodes:
+                    description: missingNodes is set while fewer than wantedNodes
+                      Nodes are Ready and schedulable.
+                    properties:
+                      count:
+                        description: count is the number of affected Nodes or hosts.
+                        format: int32
+                        minimum: 1
+                        type: integer
+                      deadline:
+                        description: deadline is the time by which a normal startup
+                          or deletion has finished.
+                        format: date-time
+                        type: string
+                      overdue:
+                        description: overdue is true after the deadline. The Ready
+                          condition is then False.
+                        type: boolean
+                      since:
+                        description: |-
+                          since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
+                          change it.
+                        format: date-time
+                        type: string
+                    required:
+                    - count
+                    - deadline
+                    - since
+                    type: object
+                  nodeLost:
+                    description: nodeLost is true if a missing Node was Ready and
+                      schedulable earlier, so that this is not a normal startup.
+                    type: boolean
+                  replacements:
+                    description: |-
+                      replacements is the number of Machines that were replaced before their Node became Ready and schedulable.
+                      It is reset when no Node is missing.
+                    format: int32
+                    minimum: 0
+                    type: integer
+                  unwantedHosts:
+                    description: |-
+                      unwantedHosts is set while hosts that should be deleted still exist. A host in its grace period does not
+                      count.
+                    properties:
+                      count:
+                        description: count is the number of affected Nodes or hosts.
+                        format: int32
+                        minimum: 1
+                        type: integer
+                      deadline:
+                        description: deadline is the time by which a normal startup
+                          or deletion has finished.
+                        format: date-time
+                        type: string
+                      overdue:
+                        description: overdue is true after the deadline. The Ready
+                          condition is then False.
+                        type: boolean
+                      since:
+                        description: |-
+                          since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
+                          change it.
+                        format: date-time
+                        type: string
+                    required:
+                    - count
+                    - deadline
+                    - since
+                    type: object
+                  wantedNodes:
+                    description: wantedNodes is the number of Ready, schedulable Nodes
+                      that the schedule requires now.
+                    format: int32
+                    minimum: 0
+                    type: integer
+                type: object
               phase:
                 description: phase summarizes the lifecycle state of the ScheduledMachine.
                 enum:

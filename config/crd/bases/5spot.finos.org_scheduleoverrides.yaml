@@ -74,16 +74,18 @@ spec:
                 maxLength: 256
                 type: string
               state:
-                description: state is Started to run the Machine, or Stopped to shut
-                  it down.
+                description: |-
+                  state is Started to run the Machine, or Stopped to shut it down.
+                  The manager sets Reclaimed after an emergency reclaim of a ScheduledMachine.
                 enum:
                 - Started
                 - Stopped
+                - Reclaimed
                 type: string
               until:
                 description: |-
-                  until is the time at which the override expires and the schedule applies again. This field is required:
-                  a validation rule rejects an override without it. Expired overrides are deleted.
+                  until is the time at which the override expires and the schedule applies again. This field is required
+                  unless state is Reclaimed. Expired overrides are deleted.
                 format: date-time
                 type: string
             required:
@@ -93,7 +95,7 @@ spec:
             - fieldPath: .until
               message: 'until is required: set it to the time at which the override
                 expires, such as 2026-12-21T21:00:00Z'
-              rule: has(self.until)
+              rule: has(self.until) || has(self.state) && self.state == 'Reclaimed'
         required:
         - spec
         type: object

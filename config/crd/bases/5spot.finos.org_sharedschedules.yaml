@@ -33,6 +33,12 @@ spec:
     - jsonPath: .status.conditions[?(@.type=="Ready")].status
       name: Ready
       type: string
+    - jsonPath: .status.users
+      name: Users
+      type: integer
+    - jsonPath: .status.coversUntil
+      name: Covers Until
+      type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
@@ -70,6 +76,19 @@ spec:
               spec is the schedule. It has the same fields as the schedule of a ScheduledMachine, except that ref is
               not allowed.
             properties:
+              coversUntil:
+                description: |-
+                  coversUntil is the last day for which the list of exceptions is complete, as YYYY-MM-DD. It is used to warn
+                  before a holiday list runs out, and does not change when the schedule is active. In a schedule that has only
+                  exceptions, it defaults to the last date in the list. Use 9999-12-31 for a list that needs no renewal.
+                maxLength: 32
+                type: string
+                x-kubernetes-validations:
+                - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                    ? "contains a typographic dash: use an ASCII hyphen, as in 2026-12-24"
+                    : "must be a valid date as YYYY-MM-DD, such as 2026-12-24"'
+                  rule: self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$')
+                    || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')
               daysOfWeek:
                 description: |-
                   daysOfWeek lists the days on which the schedule is active. Each entry is a weekday (mon to sun), a range
@@ -91,8 +110,8 @@ spec:
               enabled:
                 default: true
                 description: |-
-                  enabled can be set to false to suspend the schedule. An existing Machine then keeps running, and no new
-                  Machine is created. Defaults to true.
+                  enabled can be set to false to suspend the schedule. No new Machine is then created, and whenDisabled
+                  determines what happens to an existing one. Defaults to true.
                 type: boolean
               exceptions:
                 description: |-
@@ -100,7 +119,7 @@ spec:
                   exceptions overlap, the later entry takes precedence.
                 items:
                   description: |-
-                    Exception makes a schedule active or inactive for a range of dates. If start or end is set, the
+                    Exception makes a schedule active or inactive for a range of dates, or on recurring dates. Without repeat, the
                     exception covers one continuous period, from the start time on the first day to the end time on the last
                     day.
                   properties:
@@ -120,7 +139,7 @@ spec:
                         rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
                     from:
                       description: from is the first day of the exception (inclusive),
-                        as YYYY-MM-DD.
+                        as YYYY-MM-DD. It is required unless repeat is set.
                       maxLength: 32
                       type: string
                       x-kubernetes-validations:
@@ -130,6 +149,149 @@ spec:
                           as 2026-12-24"'
                         rule: self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$')
                           || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')
+                    name:
+                      description: |-
+                        name describes the exception, such as Christmas Day. It appears in conditions and in the output of the
+                        kubectl plugin.
+                      maxLength: 100
+                      type: string
+                    repeat:
+                      description: |-
+                        repeat applies the exception on recurring dates, such as 25 December of every year. from and to optionally
+                        limit those dates. start and end apply on each date. If end is not later than start, each occurrence ends on
+                        the following day.
+                      properties:
+                        businessDaysOfMonth:
+                          description: |-
+                            businessDaysOfMonth selects business days by their position in the month: 1 is the first and -1 is the last.
+                            A business day is a weekday in days that no exception of the schedule turns off for the whole day.
+                            Exceptions that use businessDaysOfMonth themselves do not affect the count.
+                          items:
+                            format: int32
+                            type: integer
+                            x-kubernetes-validations:
+                            - message: must be 1 to 31, or -1 to -31 to count from
+                                the end of the month
+                              rule: self != 0 && self >= -31 && self <= 31
+                          maxItems: 31
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        days:
+                          description: |-
+                            days lists days of the week, in the same format as daysOfWeek. Defaults to every day. With
+                            businessDaysOfMonth, it defines the working week and defaults to mon-fri.
+                          items:
+                            maxLength: 32
+                            type: string
+                            x-kubernetes-validations:
+                            - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                                ? "contains a typographic dash: use an ASCII hyphen,
+                                as in mon-fri" : "must be weekdays in lower case (mon,
+                                tue, wed, thu, fri, sat, sun), ranges such as mon-fri,
+                                or comma-separated lists such as mon-wed,fri"'
+                              rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
+                          maxItems: 7
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        daysOfMonth:
+                          description: |-
+                            daysOfMonth lists days of the month, from 1 to 31. Negative numbers count from the end, so -1 is the last
+                            day. A month that has no such day is skipped.
+                          items:
+                            format: int32
+                            type: integer
+                            x-kubernetes-validations:
+                            - message: must be 1 to 31, or -1 to -31 to count from
+                                the end of the month
+                              rule: self != 0 && self >= -31 && self <= 31
+                          maxItems: 31
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        everyWeeks:
+                          description: everyWeeks selects every nth week, so 2 means
+                            every other week. It requires days and startingOn.
+                          format: int32
+                          maximum: 104
+                          minimum: 1
+                          type: integer
+                        months:
+                          description: months lists months of the year, from jan to
+                            dec. Defaults to every month.
+                          items:
+                            enum:
+                            - jan
+                            - feb
+                            - mar
+                            - apr
+                            - may
+                            - jun
+                            - jul
+                            - aug
+                            - sep
+                            - oct
+                            - nov
+                            - dec
+                            maxLength: 16
+                            type: string
+                          maxItems: 12
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        nthOfMonth:
+                          description: |-
+                            nthOfMonth selects occurrences of each weekday in days, from 1 to 5. Negative numbers count from the end.
+                            With days set to tue, 2 is the second Tuesday of the month and -1 is the last.
+                          items:
+                            format: int32
+                            type: integer
+                            x-kubernetes-validations:
+                            - message: must be 1 to 5, or -1 to -5 to count from the
+                                end of the month
+                              rule: self != 0 && self >= -5 && self <= 5
+                          maxItems: 5
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        startingOn:
+                          description: |-
+                            startingOn is the first day of the first week that everyWeeks selects, as YYYY-MM-DD. It can be any day of
+                            the week. Earlier dates never match.
+                          maxLength: 32
+                          type: string
+                          x-kubernetes-validations:
+                          - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                              ? "contains a typographic dash: use an ASCII hyphen,
+                              as in 2026-12-24" : "must be a valid date as YYYY-MM-DD,
+                              such as 2026-12-24"'
+                            rule: self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$')
+                              || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')
+                      type: object
+                      x-kubernetes-validations:
+                      - message: set at least one of days, months, daysOfMonth and
+                          businessDaysOfMonth
+                        rule: has(self.days) || has(self.months) || has(self.daysOfMonth)
+                          || has(self.businessDaysOfMonth)
+                      - message: set at most one of daysOfMonth, nthOfMonth, businessDaysOfMonth
+                          and everyWeeks
+                        rule: '[has(self.daysOfMonth), has(self.nthOfMonth), has(self.businessDaysOfMonth),
+                          has(self.everyWeeks)].filter(isSet, isSet).size() <= 1'
+                      - fieldPath: .days
+                        message: 'days is required with nthOfMonth or everyWeeks:
+                          list the weekdays, such as tue'
+                        rule: has(self.days) || (!has(self.nthOfMonth) && !has(self.everyWeeks))
+                      - fieldPath: .startingOn
+                        message: set everyWeeks and startingOn together
+                        rule: has(self.everyWeeks) == has(self.startingOn)
+                      - message: 'no date matches this rule, because the months are
+                          too short: use -1 in daysOfMonth for the last day'
+                        rule: '!has(self.months) || !has(self.daysOfMonth) || self.months.exists(m,
+                          !(m in [''feb'', ''apr'', ''jun'', ''sep'', ''nov''])) ||
+                          self.daysOfMonth.exists(d, d >= -29 && d <= 29) || (self.months.exists(m,
+                          m != ''feb'') && self.daysOfMonth.exists(d, d == 30 || d
+                          == -30))'
                     start:
                       description: |-
                         start is the time on the first day at which the exception begins (inclusive), as HH:MM. Defaults to the
@@ -140,8 +302,9 @@ spec:
                       - message: must be a time of day as HH:MM, from 00:00 to 23:59
                         rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
                     to:
-                      description: to is the last day of the exception (inclusive),
-                        as YYYY-MM-DD.
+                      description: |-
+                        to is the last day of the exception (inclusive), as YYYY-MM-DD. Defaults to from. With repeat, the default is
+                        to repeat indefinitely.
                       maxLength: 32
                       type: string
                       x-kubernetes-validations:
@@ -153,15 +316,24 @@ spec:
                           || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')
                   required:
                   - active
-                  - from
-                  - to
                   type: object
                   x-kubernetes-validations:
+                  - fieldPath: .from
+                    message: set 'from' to the first day of the exception, or set
+                      repeat
+                    reason: FieldValueRequired
+                    rule: has(self.from) || has(self.repeat)
+                  - fieldPath: .end
+                    message: 'the exception ends before it begins: omit ''end'' to
+                      include the rest of the day, or set ''to'' to a later date'
+                    rule: 'has(self.to) || has(self.repeat) || !has(self.end) || self.end
+                      > (has(self.start) ? self.start : ''00:00'')'
                   - fieldPath: .end
                     message: 'the exception ends before it begins: omit ''end'' to
                       include the rest of the day, or set ''to'' to a later date'
                     rule: '!has(self.end) || !has(self.from) || !has(self.to) || self.from
-                      != self.to || self.end > (has(self.start) ? self.start : ''00:00'')'
+                      != self.to || self.end > (has(self.start) ? self.start : ''00:00'')
+                      || has(self.repeat)'
                   - fieldPath: .to
                     message: '''to'' must not be before ''from'': use the same date
                       or a later one'
@@ -178,6 +350,12 @@ spec:
                 items:
                   description: ScheduleReference refers to a SharedSchedule.
                   properties:
+                    keepTimezone:
+                      description: |-
+                        keepTimezone selects the time zone of exceptions that are imported with exceptionsFrom. If true, their dates
+                        and times are in the time zone of the SharedSchedule that lists them. If false or omitted, they are in the
+                        time zone of the importing schedule. It has no effect in ref, which always uses the SharedSchedule's time zone.
+                      type: boolean
                     name:
                       description: name of the SharedSchedule.
                       maxLength: 253
@@ -224,12 +402,24 @@ spec:
                 nullable: true
                 type: array
                 x-kubernetes-list-type: atomic
+              onDemand:
+                description: |-
+                  onDemand declares that the schedule has no regular hours. It is inactive unless a ScheduleOverride
+                  (kubectl 5spot start) or an exception makes it active. It cannot be combined with daysOfWeek, windows or
+                  ref. Defaults to false.
+                type: boolean
               ref:
                 description: |-
                   ref refers to a SharedSchedule that provides the active times and the time zone. Dates and times in the
                   exceptions field are then interpreted in the SharedSchedule's time zone. ref cannot be combined with
                   daysOfWeek, hoursOfDay or windows.
                 properties:
+                  keepTimezone:
+                    description: |-
+                      keepTimezone selects the time zone of exceptions that are imported with exceptionsFrom. If true, their dates
+                      and times are in the time zone of the SharedSchedule that lists them. If false or omitted, they are in the
+                      time zone of the importing schedule. It has no effect in ref, which always uses the SharedSchedule's time zone.
+                    type: boolean
                   name:
                     description: name of the SharedSchedule.
                     maxLength: 253
@@ -267,17 +457,26 @@ spec:
                 - message: 'this time zone name depends on the host: use an IANA time
                     zone, such as UTC or Europe/Berlin'
                   rule: '!self.matches(r''^(Local|localtime|posixrules|(posix|right)/.*)$'')'
+              whenDisabled:
+                description: |-
+                  whenDisabled determines what happens while enabled is false. With Keep, an existing Machine keeps running
+                  and a pool keeps its size. With Stop, they shut down as at the end of a window. If both this schedule and
+                  the SharedSchedule in ref are disabled, Stop on either takes precedence. Defaults to Keep.
+                enum:
+                - Keep
+                - Stop
+                type: string
               windows:
                 description: |-
                   windows lists the time ranges in which the schedule is active, with minute precision. It cannot be
                   combined with daysOfWeek or hoursOfDay.
                 items:
                   description: Window is a time range, in the schedule's time zone,
-                    that repeats on the given days of the week.
+                    that repeats on days of the week or on recurring dates.
                   properties:
                     days:
                       description: days lists the days on which the window starts,
-                        in the same format as daysOfWeek.
+                        in the same format as daysOfWeek. Set either days or repeat.
                       items:
                         maxLength: 128
                         type: string
@@ -302,6 +501,151 @@ spec:
                       - message: must be a time of day as HH:MM, from 00:00 to 23:59;
                           midnight is 00:00
                         rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
+                    onDayOff:
+                      description: |-
+                        onDayOff specifies how a day off (an inactive exception without start and end) affects a window that crosses
+                        midnight. With Trim, the hours that fall on the day off are removed. With Skip, a window that starts on the
+                        day off is skipped entirely, and a window that started the day before runs to its end. Defaults to Trim.
+                      enum:
+                      - Trim
+                      - Skip
+                      type: string
+                    repeat:
+                      description: |-
+                        repeat selects the dates on which the window starts, such as the last business day of each month. Set either
+                        days or repeat.
+                      properties:
+                        businessDaysOfMonth:
+                          description: |-
+                            businessDaysOfMonth selects business days by their position in the month: 1 is the first and -1 is the last.
+                            A business day is a weekday in days that no exception of the schedule turns off for the whole day.
+                            Exceptions that use businessDaysOfMonth themselves do not affect the count.
+                          items:
+                            format: int32
+                            type: integer
+                            x-kubernetes-validations:
+                            - message: must be 1 to 31, or -1 to -31 to count from
+                                the end of the month
+                              rule: self != 0 && self >= -31 && self <= 31
+                          maxItems: 31
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        days:
+                          description: |-
+                            days lists days of the week, in the same format as daysOfWeek. Defaults to every day. With
+                            businessDaysOfMonth, it defines the working week and defaults to mon-fri.
+                          items:
+                            maxLength: 32
+                            type: string
+                            x-kubernetes-validations:
+                            - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                                ? "contains a typographic dash: use an ASCII hyphen,
+                                as in mon-fri" : "must be weekdays in lower case (mon,
+                                tue, wed, thu, fri, sat, sun), ranges such as mon-fri,
+                                or comma-separated lists such as mon-wed,fri"'
+                              rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
+                          maxItems: 7
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        daysOfMonth:
+                          description: |-
+                            daysOfMonth lists days of the month, from 1 to 31. Negative numbers count from the end, so -1 is the last
+                            day. A month that has no such day is skipped.
+                          items:
+                            format: int32
+                            type: integer
+                            x-kubernetes-validations:
+                            - message: must be 1 to 31, or -1 to -31 to count from
+                                the end of the month
+                              rule: self != 0 && self >= -31 && self <= 31
+                          maxItems: 31
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        everyWeeks:
+                          description: everyWeeks selects every nth week, so 2 means
+                            every other week. It requires days and startingOn.
+                          format: int32
+                          maximum: 104
+                          minimum: 1
+                          type: integer
+                        months:
+                          description: months lists months of the year, from jan to
+                            dec. Defaults to every month.
+                          items:
+                            enum:
+                            - jan
+                            - feb
+                            - mar
+                            - apr
+                            - may
+                            - jun
+                            - jul
+                            - aug
+                            - sep
+                            - oct
+                            - nov
+                            - dec
+                            maxLength: 16
+                            type: string
+                          maxItems: 12
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        nthOfMonth:
+                          description: |-
+                            nthOfMonth selects occurrences of each weekday in days, from 1 to 5. Negative numbers count from the end.
+                            With days set to tue, 2 is the second Tuesday of the month and -1 is the last.
+                          items:
+                            format: int32
+                            type: integer
+                            x-kubernetes-validations:
+                            - message: must be 1 to 5, or -1 to -5 to count from the
+                                end of the month
+                              rule: self != 0 && self >= -5 && self <= 5
+                          maxItems: 5
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        startingOn:
+                          description: |-
+                            startingOn is the first day of the first week that everyWeeks selects, as YYYY-MM-DD. It can be any day of
+                            the week. Earlier dates never match.
+                          maxLength: 32
+                          type: string
+                          x-kubernetes-validations:
+                          - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                              ? "contains a typographic dash: use an ASCII hyphen,
+                              as in 2026-12-24" : "must be a valid date as YYYY-MM-DD,
+                              such as 2026-12-24"'
+                            rule: self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$')
+                              || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')
+                      type: object
+                      x-kubernetes-validations:
+                      - message: set at least one of days, months, daysOfMonth and
+                          businessDaysOfMonth
+                        rule: has(self.days) || has(self.months) || has(self.daysOfMonth)
+                          || has(self.businessDaysOfMonth)
+                      - message: set at most one of daysOfMonth, nthOfMonth, businessDaysOfMonth
+                          and everyWeeks
+                        rule: '[has(self.daysOfMonth), has(self.nthOfMonth), has(self.businessDaysOfMonth),
+                          has(self.everyWeeks)].filter(isSet, isSet).size() <= 1'
+                      - fieldPath: .days
+                        message: 'days is required with nthOfMonth or everyWeeks:
+                          list the weekdays, such as tue'
+                        rule: has(self.days) || (!has(self.nthOfMonth) && !has(self.everyWeeks))
+                      - fieldPath: .startingOn
+                        message: set everyWeeks and startingOn together
+                        rule: has(self.everyWeeks) == has(self.startingOn)
+                      - message: 'no date matches this rule, because the months are
+                          too short: use -1 in daysOfMonth for the last day'
+                        rule: '!has(self.months) || !has(self.daysOfMonth) || self.months.exists(m,
+                          !(m in [''feb'', ''apr'', ''jun'', ''sep'', ''nov''])) ||
+                          self.daysOfMonth.exists(d, d >= -29 && d <= 29) || (self.months.exists(m,
+                          m != ''feb'') && self.daysOfMonth.exists(d, d == 30 || d
+                          == -30))'
                     start:
                       description: start is the time at which the window opens (inclusive),
                         as HH:MM.
@@ -312,10 +656,19 @@ spec:
                           midnight is 00:00
                         rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
                   required:
-                  - days
                   - end
                   - start
                   type: object
+                  x-kubernetes-validations:
+                  - fieldPath: .days
+                    message: list the days on which the window starts, such as mon-fri,
+                      or set repeat
+                    reason: FieldValueRequired
+                    rule: has(self.days) || has(self.repeat)
+                  - fieldPath: .days
+                    message: 'days cannot be combined with repeat: move the days to
+                      repeat.days'
+                    rule: '!has(self.repeat) || !has(self.days)'
                 maxItems: 50
                 type: array
                 x-kubernetes-list-type: atomic
@@ -342,12 +695,19 @@ spec:
                 || size(self.daysOfWeek) == 0) && (!has(self.hoursOfDay) || size(self.hoursOfDay)
                 == 0))
             - message: 'this schedule is never active: set daysOfWeek with hoursOfDay,
-                or windows, or exceptions, or ref; or set enabled to false'
+                or windows, or exceptions, or ref; or set onDemand to true to run
+                only when started'
               rule: (has(self.enabled) && !self.enabled) || has(self.ref) || (has(self.daysOfWeek)
                 && size(self.daysOfWeek) > 0) || (has(self.hoursOfDay) && size(self.hoursOfDay)
                 > 0) || (has(self.windows) && size(self.windows) > 0) || (has(self.exceptions)
                 && size(self.exceptions) > 0) || (has(self.exceptionsFrom) && size(self.exceptionsFrom)
-                > 0)
+                > 0) || (has(self.onDemand) && self.onDemand)
+            - fieldPath: .onDemand
+              message: 'onDemand cannot be combined with daysOfWeek, windows or ref:
+                remove either onDemand or those fields'
+              rule: '!has(self.onDemand) || !self.onDemand || (!has(self.ref) && (!has(self.daysOfWeek)
+                || size(self.daysOfWeek) == 0) && (!has(self.windows) || size(self.windows)
+                == 0))'
             - fieldPath: .ref
               message: 'ref cannot be combined with daysOfWeek, hoursOfDay or windows:
                 remove either ref or those fields'
@@ -373,7 +733,7 @@ spec:
                   conditions contains Ready and Stalled. Ready is False if the spec is invalid (reason InvalidSpec) or
                   refers to a SharedSchedule that does not exist (reason ScheduleNotFound). Otherwise Ready is True, and
                   its reason explains why the schedule is active or inactive, such as InWindow or OutOfWindow. Stalled is
-                  True if the problem reported by Ready needs user action.
+                  True if the problem reported by Ready needs user action. A list of exceptions also has ExceptionsCurrent.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -433,6 +793,12 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              coversUntil:
+                description: |-
+                  coversUntil is the last day that the exceptions cover, as YYYY-MM-DD. It is spec.coversUntil or its default,
+                  and is absent if there is neither.
+                maxLength: 32
+                type: string
               nextActivation:
                 description: nextActivation is the next time at which the schedule
                   becomes active.
@@ -454,6 +820,13 @@ spec:
                   controller has reconciled the object.
                 format: int64
                 minimum: -1
+                type: integer
+              users:
+                description: |-
+                  users is the number of ScheduledMachines, ScheduledPools and other SharedSchedules that name this
+                  SharedSchedule in ref or exceptionsFrom.
+                format: int32
+                minimum: 0
                 type: integer
             type: object
         required:

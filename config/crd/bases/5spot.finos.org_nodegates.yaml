@@ -1,0 +1,426 @@
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    controller-gen.kubebuilder.io/version: v0.21.0
+  labels:
+    cluster.x-k8s.io/v1beta2: v1alpha1
+    clusterctl.cluster.x-k8s.io: ""
+    clusterctl.cluster.x-k8s.io/move: ""
+  name: nodegates.5spot.finos.org
+spec:
+  group: 5spot.finos.org
+  names:
+    categories:
+    - cluster-api
+    kind: NodeGate
+    listKind: NodeGateList
+    plural: nodegates
+    singular: nodegate
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .status.clusters
+      name: Clusters
+      type: integer
+    - jsonPath: .status.nodes
+      name: Nodes
+      type: integer
+    - jsonPath: .status.gatedNodes
+      name: Gated
+      type: integer
+    - jsonPath: .status.unprotectedNodes
+      name: Unprotected
+      type: integer
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .spec.taint.key
+      name: Taint
+      priority: 1
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: |-
+          NodeGate keeps Pods off the Nodes of the selected Clusters until the listed DaemonSets are ready on
+          them. It taints a Node when the Node joins, when it reboots, and when a DaemonSet's Pod fails.
+        properties:
+          apiVersion:
+            description: |-
+              APIVersion defines the versioned schema of this representation of an object.
+              Servers should convert recognized schemas to the latest internal value, and
+              may reject unrecognized values.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            type: string
+          kind:
+            description: |-
+              Kind is a string value representing the REST resource this object represents.
+              Servers may infer this from the endpoint the client submits requests to.
+              Cannot be updated.
+              In CamelCase.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: spec is the desired state of the NodeGate.
+            properties:
+              clusterSelector:
+                description: |-
+                  clusterSelector selects Clusters in the same namespace by their labels. An empty
+                  selector, {}, selects all of them.
+                properties:
+                  matchExpressions:
+                    description: matchExpressions is a list of label selector requirements.
+                      The requirements are ANDed.
+                    items:
+                      description: |-
+                        A label selector requirement is a selector that contains values, a key, and an operator that
+                        relates the key and values.
+                      properties:
+                        key:
+                          description: key is the label key that the selector applies
+                            to.
+                          type: string
+                        operator:
+                          description: |-
+                            operator represents a key's relationship to a set of values.
+                            Valid operators are In, NotIn, Exists and DoesNotExist.
+                          type: string
+                        values:
+                          description: |-
+                            values is an array of string values. If the operator is In or NotIn,
+                            the values array must be non-empty. If the operator is Exists or DoesNotExist,
+                            the values array must be empty. This array is replaced during a strategic
+                            merge patch.
+                          items:
+                            type: string
+                          type: array
+                          x-kubernetes-list-type: atomic
+                      required:
+                      - key
+                      - operator
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  matchLabels:
+                    additionalProperties:
+                      type: string
+                    description: |-
+                      matchLabels is a map of {key,value} pairs. A single {key,value} in the matchLabels
+                      map is equivalent to an element of matchExpressions, whose key field is "key", the
+                      operator is "In", and the values array contains only "value". The requirements are ANDed.
+                    type: object
+                type: object
+                x-kubernetes-map-type: atomic
+                x-kubernetes-validations:
+                - fieldPath: .matchExpressions
+                  message: operator must be In or NotIn with values, or Exists or
+                    DoesNotExist without values
+                  rule: '!has(self.matchExpressions) || self.matchExpressions.all(e,
+                    e.operator in [''In'', ''NotIn''] ? has(e.values) && size(e.values)
+                    > 0 : e.operator in [''Exists'', ''DoesNotExist''] && (!has(e.values)
+                    || size(e.values) == 0))'
+              daemonSets:
+                description: |-
+                  daemonSets lists the DaemonSets to wait for. A Node waits only for the DaemonSets that run a Pod
+                  on it. Each DaemonSet must tolerate the taint.
+                items:
+                  description: NodeGateDaemonSet selects DaemonSets in a workload
+                    cluster, either by name or by label.
+                  properties:
+                    csiDriver:
+                      description: |-
+                        csiDriver is the name of a CSI driver, such as ebs.csi.aws.com. If it is set, the DaemonSet is
+                        ready on a Node only if the Node's CSINode object also lists this driver.
+                      maxLength: 63
+                      minLength: 1
+                      type: string
+                    name:
+                      description: name is the name of the DaemonSet.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                    namespace:
+                      description: namespace is the namespace of the DaemonSet in
+                        the workload cluster.
+                      maxLength: 63
+                      minLength: 1
+                      type: string
+                    selector:
+                      description: |-
+                        selector selects DaemonSets in the namespace by their own labels, not by the labels of their Pods.
+                        An empty selector, {}, selects all of them.
+                      properties:
+                        matchExpressions:
+                          description: matchExpressions is a list of label selector
+                            requirements. The requirements are ANDed.
+                          items:
+                            description: |-
+                              A label selector requirement is a selector that contains values, a key, and an operator that
+                              relates the key and values.
+                            properties:
+                              key:
+                                description: key is the label key that the selector
+                                  applies to.
+                                type: string
+                              operator:
+                                description: |-
+                                  operator represents a key's relationship to a set of values.
+                                  Valid operators are In, NotIn, Exists and DoesNotExist.
+                                type: string
+                              values:
+                                description: |-
+                                  values is an array of string values. If the operator is In or NotIn,
+                                  the values array must be non-empty. If the operator is Exists or DoesNotExist,
+                                  the values array must be empty. This array is replaced during a strategic
+                                  merge patch.
+                                items:
+                                  type: string
+                                type: array
+                                x-kubernetes-list-type: atomic
+                            required:
+                            - key
+                            - operator
+                            type: object
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        matchLabels:
+                          additionalProperties:
+                            type: string
+                          description: |-
+                            matchLabels is a map of {key,value} pairs. A single {key,value} in the matchLabels
+                            map is equivalent to an element of matchExpressions, whose key field is "key", the
+                            operator is "In", and the values array contains only "value". The requirements are ANDed.
+                          type: object
+                      type: object
+                      x-kubernetes-map-type: atomic
+                  required:
+                  - namespace
+                  type: object
+                  x-kubernetes-validations:
+                  - message: set exactly one of name and selector
+                    rule: has(self.name) != has(self.selector)
+                maxItems: 10
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: atomic
+              dryRun:
+                description: |-
+                  dryRun makes the NodeGate report which Nodes it would taint, without tainting them. Turning it on
+                  removes the taints that the NodeGate has added. Defaults to false.
+                type: boolean
+              gracePeriod:
+                default: 30s
+                description: |-
+                  gracePeriod is how long a DaemonSet may be unready on a running Node before the Node is tainted.
+                  It should be longer than a rolling update needs to replace one Pod. New and rebooted Nodes are
+                  tainted immediately. Defaults to 30s. It must be between 1s and 1h.
+                maxLength: 32
+                type: string
+                x-kubernetes-validations:
+                - message: must be a duration between 1s and 1h, such as 30s or 2m
+                  rule: self.matches(r'^([0-9]{1,5}([.][0-9]+)?(ms|s|m|h))+$') &&
+                    duration(self) >= duration('1s') && duration(self) <= duration('1h')
+              maxGated:
+                anyOf:
+                - type: integer
+                - type: string
+                default: 20%
+                description: |-
+                  maxGated limits how many Nodes of one Cluster are tainted when Pods fail, so that a cluster-wide
+                  fault does not make every Node unschedulable. The value is a number of Nodes or a percentage, which
+                  is rounded up. Defaults to 20%. New and rebooted Nodes are tainted regardless of the limit, but
+                  count toward it. With 0, only new and rebooted Nodes are tainted.
+                x-kubernetes-int-or-string: true
+                x-kubernetes-validations:
+                - message: must be a number of nodes, such as 2, or a percentage,
+                    such as 20%
+                  rule: 'type(self) == int ? self >= 0 && self <= 100000 : self.matches(r''^(100|[1-9]?[0-9])%$'')'
+              taint:
+                description: taint is the taint that keeps Pods off a Node until the
+                  DaemonSets are ready on it.
+                properties:
+                  key:
+                    description: |-
+                      key is the taint's key, such as example.com/cni-not-ready. The NodeGate adds the taint with the
+                      value true and the effect NoSchedule. It removes NoSchedule and NoExecute taints with this key,
+                      regardless of who added them. The key must have a domain and end in not-ready. It is immutable.
+                    maxLength: 317
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be a domain, a slash and a name of at most 63
+                        characters that ends in not-ready, such as example.com/cni-not-ready
+                      rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/([A-Za-z0-9][-A-Za-z0-9_.]{0,53})?not-ready$')
+                        && self.indexOf('/') <= 253
+                    - message: 'this prefix is reserved: use a domain of your own,
+                        the domain of the agent, startup-taint.cluster-autoscaler.kubernetes.io
+                        or readiness.k8s.io'
+                      rule: self.startsWith('startup-taint.cluster-autoscaler.kubernetes.io/')
+                        || self.startsWith('readiness.k8s.io/') || !self.matches(r'^(5spot\.finos\.org|aether\.io|node\.cluster\.x-k8s\.io|([^/]*\.)?(kubernetes\.io|k8s\.io))/')
+                    - message: 'is immutable: create a NodeGate with the new key,
+                        then delete this one'
+                      rule: self == oldSelf
+                required:
+                - key
+                type: object
+            required:
+            - clusterSelector
+            - daemonSets
+            - taint
+            type: object
+          status:
+            default:
+              observedGeneration: -1
+            description: status is the observed state of the NodeGate.
+            properties:
+              clusters:
+                description: clusters is the number of selected Clusters.
+                format: int32
+                type: integer
+              conditions:
+                description: |-
+                  conditions describe the current state of the NodeGate. The types are Ready, Stalled and Paused.
+                  Ready is True when the NodeGate works in every selected Cluster, even if it has tainted some Nodes.
+                items:
+                  description: Condition contains details for one aspect of the current
+                    state of this API Resource.
+                  properties:
+                    lastTransitionTime:
+                      description: |-
+                        lastTransitionTime is the last time the condition transitioned from one status to another.
+                        This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
+                      format: date-time
+                      type: string
+                    message:
+                      description: |-
+                        message is a human readable message indicating details about the transition.
+                        This may be an empty string.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: |-
+                        observedGeneration represents the .metadata.generation that the condition was set based upon.
+                        For instance, if .metadata.generation is currently 12, but the .status.conditions[x].observedGeneration is 9, the condition is out of date
+                        with respect to the current state of the instance.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: |-
+                        reason contains a programmatic identifier indicating the reason for the condition's last transition.
+                        Producers of specific condition types may define expected values and meanings for this field,
+                        and whether the values are considered a guaranteed API.
+                        The value should be a CamelCase string.
+                        This field may not be empty.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: status of the condition, one of True, False, Unknown.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: type of condition in CamelCase or in foo.example.com/CamelCase.
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                maxItems: 32
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              gatedNodes:
+                description: |-
+                  gatedNodes is the number of Nodes that have the taint. In a dry run, it is the number of Nodes
+                  that would have it.
+                format: int32
+                type: integer
+              nodes:
+                description: nodes is the number of Nodes that should run one of the
+                  DaemonSets or have the taint.
+                format: int32
+                type: integer
+              observedGeneration:
+                description: |-
+                  observedGeneration is the metadata.generation that this status describes. It is -1 until
+                  the controller first reconciles the NodeGate.
+                format: int64
+                minimum: -1
+                type: integer
+              problems:
+                description: |-
+                  problems lists up to 20 problems: first those that make Ready False, then other gated and
+                  unprotected Nodes.
+                items:
+                  description: NodeGateProblem describes a problem with a Cluster
+                    or with one of its Nodes.
+                  properties:
+                    cluster:
+                      description: cluster is the name of the Cluster.
+                      maxLength: 253
+                      type: string
+                    message:
+                      description: message describes the problem.
+                      maxLength: 8192
+                      type: string
+                    node:
+                      description: node is the name of the Node. It is empty if the
+                        problem affects the whole Cluster.
+                      maxLength: 253
+                      type: string
+                    pod:
+                      description: pod is the Pod that the Node waits for, as namespace/name.
+                        It is empty if there is no such Pod.
+                      maxLength: 317
+                      type: string
+                    reason:
+                      description: reason identifies the kind of problem, such as
+                        Gated or DaemonSetNotFound.
+                      maxLength: 63
+                      type: string
+                  required:
+                  - cluster
+                  - reason
+                  type: object
+                maxItems: 20
+                type: array
+                x-kubernetes-list-type: atomic
+              unprotectedNodes:
+                description: |-
+                  unprotectedNodes is the number of Nodes that are not tainted although a DaemonSet has been unready
+                  on them for longer than the grace period, for example because maxGated is reached.
+                format: int32
+                type: integer
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
