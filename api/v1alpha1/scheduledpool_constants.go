@@ -27,20 +27,14 @@ const (
 	// PoolScalingPendingReason: the current size of the schedule has not been written to a pool yet. Ready is
 	// Unknown.
 	PoolScalingPendingReason = "ScalingPending"
-	// PoolScalingUpReason: a pool is waiting for Nodes. Ready is False until the pool has its scheduled minimum
-	// and at least one Node.
+	// PoolScalingUpReason: a pool is waiting for Nodes, and Ready is False. After 20 minutes, the reason
+	// changes to NodeMissing.
 	PoolScalingUpReason = "ScalingUp"
 	// PoolScalingDownReason: surplus Machines are in their grace period or are being deleted. Ready is True.
 	PoolScalingDownReason = "ScalingDown"
 	// PoolScaledByOthersReason: a user or another controller scaled a pool below its scheduled size. The pool
 	// keeps that size until the next schedule transition. Ready is False, but no Warning is emitted.
 	PoolScaledByOthersReason = "ScaledByOthers"
-	// PoolNodesMissingReason: a pool has had too few Ready Nodes for 20 minutes, or Cluster API reports a
-	// problem that keeps the Nodes from starting. The message contains Cluster API's explanation.
-	PoolNodesMissingReason = "NodesMissing"
-	// PoolScaleDownBlockedReason: the removal of a Machine is overdue, for example because a
-	// PodDisruptionBudget blocks its drain. The message contains Cluster API's explanation.
-	PoolScaleDownBlockedReason = "ScaleDownBlocked"
 	// PoolNotFoundReason: no MachineDeployment or MachinePool matches the ScheduledPool.
 	PoolNotFoundReason = "PoolNotFound"
 )

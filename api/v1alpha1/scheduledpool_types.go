@@ -163,12 +163,10 @@ type ScheduledPoolStatus struct {
 	// +optional
 	ReadyNodes *int32 `json:"readyNodes,omitempty"`
 
-	// pendingPools lists the pools that have not reached their desired number of Nodes, longest wait first. It
-	// has at most 20 entries.
+	// outcome reports how long wanted Nodes have been missing, and how long surplus hosts have been due for
+	// deletion. It is absent if no Node is wanted and no surplus host exists.
 	// +optional
-	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=20
-	PendingPools []PendingPool `json:"pendingPools,omitempty"`
+	Outcome *Outcome `json:"outcome,omitempty"`
 
 	// lastStarts records when each of the last five scheduled scale-ups began and when all Nodes were Ready,
 	// oldest first. Entries are added while spec.startEarly is auto, to estimate how long the next scale-up
@@ -187,27 +185,6 @@ type ScheduledPoolStatus struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=-1
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
-}
-
-// PendingPool is a pool that has not reached its desired number of Nodes.
-type PendingPool struct {
-	// kind is MachineDeployment or MachinePool.
-	// +required
-	// +kubebuilder:validation:MaxLength=63
-	Kind string `json:"kind,omitempty"`
-	// name of the pool.
-	// +required
-	// +kubebuilder:validation:MaxLength=253
-	Name string `json:"name,omitempty"`
-	// desiredReplicas is spec.replicas of the pool.
-	// +required
-	DesiredReplicas int32 `json:"desiredReplicas"`
-	// readyNodes is the number of Ready Nodes in the pool.
-	// +required
-	ReadyNodes int32 `json:"readyNodes"`
-	// since is the time from which the pool has had too few or too many Nodes.
-	// +required
-	Since metav1.Time `json:"since,omitzero"`
 }
 
 // PoolStart records the progress of a scheduled scale-up.
