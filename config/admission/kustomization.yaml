@@ -9,6 +9,7 @@ resources:
 - gaps.yaml
 - outdated.yaml
 - overrides.yaml
+- pools.yaml
 - schedules.yaml
 - validation.yaml
 - variables.yaml

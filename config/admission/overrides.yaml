@@ -25,7 +25,7 @@ spec:
   - name: account
     expression: "variables.by.startsWith('system:serviceaccount:') ? variables.by.split(':') : []"
   validations:
-  - expression: object.metadata.name.endsWith('.scheduledmachine') || object.metadata.name.endsWith('.sharedschedule')
+  - expression: object.metadata.name.endsWith('.scheduledmachine') || object.metadata.name.endsWith('.scheduledpool') || object.metadata.name.endsWith('.sharedschedule')
     message: "metadata.name: must be the name and kind of the override's target, such as batch.scheduledmachine or office-hours.sharedschedule; kubectl 5spot start sets it for you"
     reason: Forbidden
   - expression: >-

@@ -517,6 +517,7 @@ type table struct {
 var tables = map[string]table{
 	"ScheduledMachine":   {valid, rules},
 	"AetherAddon":        {validAddon, append(addonRules, aetherRules...)},
+	"ScheduledPool":      {validPool, poolRules()},
 	"ScheduleOverride":   {validOverride, overrideRules},
 	"SharedSchedule":     {validSharedSchedule, sharedScheduleRules()},
 	"AetherInstallation": {validInstallation, append(installationRules, aetherRules...)},
