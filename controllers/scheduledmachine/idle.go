@@ -30,6 +30,9 @@ import (
 // run on its Node. The nodetaints controller counts the Pods and writes status.nodeWork, because it
 // already accesses workload clusters without letting an unreachable cluster block the others.
 
+// Find the Pods that Cluster API's drain skips, so that shutdownWhenIdle does not wait for them.
+// +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machinedrainrules,verbs=list
+
 // currentNodeWork returns status.nodeWork, the count of Pods that keep the Node from being idle, if it was
 // recorded during the current shutdown, and nil otherwise.
 func (o observed) currentNodeWork() *v1alpha1.NodeWork {

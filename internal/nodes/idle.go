@@ -21,14 +21,11 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/utils/ptr"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -68,7 +65,7 @@ func (k *Keeper) checkIdle(ctx context.Context, d *Declaration, since, now time.
 	if firstCheck := added.Add(idlePollInterval); now.Before(firstCheck) {
 		return ctrl.Result{RequeueAfter: firstCheck.Sub(now)}, nil
 	}
-	blocking, err := k.listBlockingPods(ctx, d, node.Name)
+	blocking, err := k.BlockingPods(ctx, d.Cluster, d.Machine)
 	if err != nil {
 		return k.handleRequestError(ctx, d, fmt.Errorf("listing the Pods of Node %s: %w", node.Name, err))
 	}
@@ -99,33 +96,4 @@ func (k *Keeper) addClosingTaint(ctx context.Context, d *Declaration, node *core
 	k.Recorder.Eventf(d.Object, corev1.EventTypeNormal, v1alpha1.NodeTaintsAppliedEvent, "Node %s: added %s:%s",
 		node.Name, v1alpha1.ClosingTaint, corev1.TaintEffectNoSchedule)
 	return ctrl.Result{RequeueAfter: idlePollInterval}, nil
-}
-
-// listBlockingPods returns the Pods that keep a Node from being idle, as namespace/name. It queries the API
-// server, because Pods are not cached.
-func (k *Keeper) listBlockingPods(ctx context.Context, d *Declaration, node string) (names []string, err error) {
-	pods := &metav1.PartialObjectMetadataList{}
-	pods.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("PodList"))
-	selector := client.MatchingFieldsSelector{Selector: fields.AndSelectors(
-		fields.OneTermEqualSelector("spec.nodeName", node),
-		fields.OneTermNotEqualSelector("status.phase", string(corev1.PodSucceeded)),
-		fields.OneTermNotEqualSelector("status.phase", string(corev1.PodFailed)),
-	)}
-	err = k.Clusters.Do(ctx, d.clusterKey(), func(live client.Client) error { return live.List(ctx, pods, selector) })
-	for i := range pods.Items {
-		if blocksShutdown(&pods.Items[i]) {
-			names = append(names, pods.Items[i].Namespace+"/"+pods.Items[i].Name)
-		}
-	}
-	return names, err
-}
-
-// blocksShutdown reports whether an unfinished Pod keeps its Node from being idle. Terminating Pods do. DaemonSet
-// Pods and static Pods do not, because they never finish. Neither do Pods that are labeled to be skipped by
-// Cluster API's drain.
-func blocksShutdown(pod metav1.Object) bool {
-	owner := metav1.GetControllerOfNoCopy(pod)
-	_, static := pod.GetAnnotations()[corev1.MirrorPodAnnotationKey]
-	return !static && (owner == nil || owner.Kind != "DaemonSet") &&
-		!strings.EqualFold(pod.GetLabels()[clusterv1.PodDrainLabel], string(clusterv1.MachineDrainRuleDrainBehaviorSkip))
 }

@@ -69,9 +69,10 @@ func newKeeper(workload client.Client, d *Declaration) *Keeper {
 		Clusters: access.Clusters{
 			ClusterCache: clustercache.NewFakeClusterCache(workload, d.clusterKey(), "test-nodes"), Controller: "test", Secrets: fake.NewClientBuilder().Build(),
 		},
-		Recorder: record.NewFakeRecorder(1),
-		Requests: func(client.ObjectKey) handler.MapFunc { return nil },
-		limiter:  newClusterLimiter(1),
+		APIReader: withDrainRules(),
+		Recorder:  record.NewFakeRecorder(1),
+		Requests:  func(client.ObjectKey) handler.MapFunc { return nil },
+		limiter:   newClusterLimiter(1),
 	}
 }
 

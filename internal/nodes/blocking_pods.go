@@ -1,0 +1,142 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package nodes
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/fields"
+	"k8s.io/apimachinery/pkg/labels"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+// HasNoNode reports whether a Machine's host is known not to have joined the cluster. A missing nodeRef does not
+// prove that, because a Machine loses its status when it is moved or restored. For a Machine with a host, Cluster
+// API reports a search that found no Node only by naming the provider ID in the NodeReady condition.
+func HasNoNode(machine *clusterv1.Machine) bool {
+	return !machine.Status.NodeRef.IsDefined() &&
+		(machine.Spec.ProviderID == "" || strings.Contains(conditions.GetMessage(machine, clusterv1.MachineNodeReadyCondition), machine.Spec.ProviderID))
+}
+
+// BlockingPods returns the Pods that keep a Machine's Node from being idle, as namespace/name. These are the
+// unfinished Pods that Cluster API's drain would not skip. The Machine must have a nodeRef.
+//
+// Cluster API's drain package is not used, because it reads complete Pods, their DaemonSets and all Namespaces on
+// every call. This check is repeated for hours, and only needs metadata.
+func (k *Keeper) BlockingPods(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) ([]string, error) {
+	pods, err := k.listMetadata(ctx, cluster, "PodList", client.MatchingFieldsSelector{Selector: fields.AndSelectors(
+		fields.OneTermEqualSelector("spec.nodeName", machine.Status.NodeRef.Name),
+		fields.OneTermNotEqualSelector("status.phase", string(corev1.PodSucceeded)),
+		fields.OneTermNotEqualSelector("status.phase", string(corev1.PodFailed)),
+	)})
+	pods = slices.DeleteFunc(pods, func(pod metav1.PartialObjectMetadata) bool { return !blocksShutdown(&pod) })
+	if err != nil || len(pods) == 0 {
+		return nil, err
+	}
+	rules, namespaceLabels := k.readDrainRules(ctx, cluster, machine), map[string]labels.Set{}
+	if rules.selectNamespaces() {
+		namespaces, err := k.listMetadata(ctx, cluster, "NamespaceList")
+		if err != nil {
+			return nil, fmt.Errorf("listing Namespaces to evaluate MachineDrainRules: %w", err)
+		}
+		for _, namespace := range namespaces {
+			namespaceLabels[namespace.Name] = namespace.Labels
+		}
+	}
+	var names []string
+	for _, pod := range pods {
+		if !rules.skip(pod.Labels, namespaceLabels[pod.Namespace]) {
+			names = append(names, pod.Namespace+"/"+pod.Name)
+		}
+	}
+	return names, nil
+}
+
+// listMetadata lists the metadata of core objects in a workload cluster, without a cache.
+func (k *Keeper) listMetadata(ctx context.Context, cluster *clusterv1.Cluster, listKind string, options ...client.ListOption) ([]metav1.PartialObjectMetadata, error) {
+	list := &metav1.PartialObjectMetadataList{}
+	list.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind(listKind))
+	err := k.Clusters.Do(ctx, client.ObjectKeyFromObject(cluster), func(live client.Client) error { return live.List(ctx, list, options...) })
+	return list.Items, err
+}
+
+// blocksShutdown reports whether an unfinished Pod keeps its Node from being idle if no MachineDrainRule selects it.
+// Terminating Pods do. DaemonSet Pods and static Pods do not, because they never finish. Neither do Pods that are
+// labeled to be skipped by Cluster API's drain.
+func blocksShutdown(pod metav1.Object) bool {
+	owner := metav1.GetControllerOfNoCopy(pod)
+	_, static := pod.GetAnnotations()[corev1.MirrorPodAnnotationKey]
+	return !static && (owner == nil || owner.Kind != "DaemonSet") && !hasDrainLabel(pod.GetLabels(), clusterv1.MachineDrainRuleDrainBehaviorSkip)
+}
+
+// hasDrainLabel reports whether a Pod's labels request a drain behavior, such as wait-completed for WaitCompleted.
+func hasDrainLabel(pod labels.Set, behavior clusterv1.MachineDrainRuleDrainBehavior) bool {
+	return strings.EqualFold(strings.ReplaceAll(pod[clusterv1.PodDrainLabel], "-", ""), string(behavior))
+}
+
+// drainRules are the MachineDrainRules that select one Machine, sorted by name.
+type drainRules []clusterv1.MachineDrainRule
+
+// readDrainRules returns the rules that select a Machine. It returns none if they cannot be read, which can only
+// delay a shutdown until the end of its grace period.
+func (k *Keeper) readDrainRules(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) drainRules {
+	list := &clusterv1.MachineDrainRuleList{}
+	if err := k.APIReader.List(ctx, list, client.InNamespace(machine.Namespace)); err != nil {
+		ctrl.LoggerFrom(ctx).Error(err, "Failed to list MachineDrainRules, so the Pods that they skip keep the Node from being idle")
+		return nil
+	}
+	rules := slices.DeleteFunc(list.Items, func(rule clusterv1.MachineDrainRule) bool {
+		return len(rule.Spec.Machines) > 0 && !slices.ContainsFunc(rule.Spec.Machines, func(s clusterv1.MachineDrainRuleMachineSelector) bool {
+			return selects(s.Selector, machine.Labels) && selects(s.ClusterSelector, cluster.Labels)
+		})
+	})
+	slices.SortFunc(rules, func(a, b clusterv1.MachineDrainRule) int { return strings.Compare(a.Name, b.Name) })
+	return rules
+}
+
+// selectNamespaces reports whether any rule depends on the labels of a Pod's Namespace.
+func (rules drainRules) selectNamespaces() bool {
+	return slices.ContainsFunc(rules, func(rule clusterv1.MachineDrainRule) bool {
+		return slices.ContainsFunc(rule.Spec.Pods, func(s clusterv1.MachineDrainRulePodSelector) bool { return s.NamespaceSelector != nil })
+	})
+}
+
+// skip reports whether the rules exclude a Pod from the drain. The Pod's drain label takes precedence, and then the
+// first rule that selects the Pod.
+func (rules drainRules) skip(pod, namespace labels.Set) bool {
+	first := slices.IndexFunc(rules, func(rule clusterv1.MachineDrainRule) bool {
+		return len(rule.Spec.Pods) == 0 || slices.ContainsFunc(rule.Spec.Pods, func(s clusterv1.MachineDrainRulePodSelector) bool {
+			return selects(s.Selector, pod) && selects(s.NamespaceSelector, namespace)
+		})
+	})
+	return first >= 0 && rules[first].Spec.Drain.Behavior == clusterv1.MachineDrainRuleDrainBehaviorSkip &&
+		!hasDrainLabel(pod, clusterv1.MachineDrainRuleDrainBehaviorWaitCompleted)
+}
+
+// selects reports whether a selector of a MachineDrainRule matches. An omitted selector matches everything.
+func selects(selector *metav1.LabelSelector, set labels.Set) bool {
+	parsed, err := metav1.LabelSelectorAsSelector(selector)
+	return selector == nil || err == nil && parsed.Matches(set)
+}
