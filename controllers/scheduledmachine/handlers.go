@@ -19,7 +19,6 @@ package scheduledmachine
 import (
 	"context"
 	"slices"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/types"
@@ -27,7 +26,6 @@ import (
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
-	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
 	"sigs.k8s.io/controller-runtime/pkg/event"
@@ -38,7 +36,11 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/index"
 )
 
-const defaultPriority = 50
+const (
+	defaultPriority = 50
+	// killSwitchBoost is added to the priority while killSwitch is set, so that it exceeds every spec.priority.
+	killSwitchBoost = 256
+)
 
 type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
@@ -62,7 +64,12 @@ var enqueueByPriority = handler.Funcs{
 }
 
 func priorityOf(sm client.Object) int {
-	return int(ptr.Deref(sm.(*v1alpha1.ScheduledMachine).Spec.Priority, defaultPriority))
+	spec := sm.(*v1alpha1.ScheduledMachine).Spec
+	priority := int(ptr.Deref(spec.Priority, defaultPriority))
+	if spec.KillSwitch {
+		priority += killSwitchBoost
+	}
+	return priority
 }
 
 func onlyStatusChanged(before, after client.Object) bool {
@@ -126,20 +133,8 @@ func enqueueOwner() handler.EventHandler {
 // override. Each is enqueued with its spec.priority, because a single edit can start many Machines at once.
 func enqueueScheduleUsers(c client.Reader) handler.EventHandler {
 	enqueue := func(ctx context.Context, o client.Object, q queue) {
-		key := client.ObjectKeyFromObject(o)
-		if _, isOverride := o.(*v1alpha1.ScheduleOverride); isOverride {
-			var shared bool
-			if key.Name, shared = strings.CutSuffix(key.Name, v1alpha1.SharedScheduleOverrideSuffix); !shared {
-				return
-			}
-		}
-		machines, err := listScheduleUsers(ctx, c, key)
-		// An error is unexpected here, because the cache is indexed and synced before the controller starts.
-		if err != nil {
-			ctrl.LoggerFrom(ctx).Error(err, "Failed to list the ScheduledMachines that use a SharedSchedule")
-		}
-		for i := range machines {
-			enqueueWithPriority(q, client.ObjectKeyFromObject(&machines[i]), priorityOf(&machines[i]))
+		for _, sm := range index.ScheduleUsers(ctx, c, o, &v1alpha1.ScheduledMachineList{}) {
+			enqueueWithPriority(q, client.ObjectKeyFromObject(sm), priorityOf(sm))
 		}
 	}
 	return handler.Funcs{
@@ -147,26 +142,4 @@ func enqueueScheduleUsers(c client.Reader) handler.EventHandler {
 		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q queue) { enqueue(ctx, e.ObjectNew, q) },
 		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q queue) { enqueue(ctx, e.Object, q) },
 	}
-}
-
-// listScheduleUsers returns the ScheduledMachines that use a SharedSchedule, either directly or through
-// another SharedSchedule that imports its exceptions.
-func listScheduleUsers(ctx context.Context, c client.Reader, shared client.ObjectKey) ([]v1alpha1.ScheduledMachine, error) {
-	importers := &v1alpha1.SharedScheduleList{}
-	if err := index.TakingFrom(ctx, c, shared, importers); err != nil {
-		return nil, err
-	}
-	schedules := []client.ObjectKey{shared}
-	for i := range importers.Items {
-		schedules = append(schedules, client.ObjectKeyFromObject(&importers.Items[i]))
-	}
-	var all []v1alpha1.ScheduledMachine
-	for _, key := range schedules {
-		list := &v1alpha1.ScheduledMachineList{}
-		if err := index.TakingFrom(ctx, c, key, list); err != nil {
-			return nil, err
-		}
-		all = append(all, list.Items...)
-	}
-	return all, nil
 }
