@@ -31,3 +31,38 @@ metadata:
 spec:
   policyName: system-machine-deletion
   validationActions: ["Deny"]
+---
+# Makes `kubectl delete --cascade=orphan` reliable. The finalizer `orphan` is the only record of that option, and the
+# garbage collector removes it within milliseconds. A manager that is busy or restarting would miss it and delete the
+# Machine. The garbage collector retries until the manager has removed its own finalizer.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: system-scheduledmachine-orphaning
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+    - apiGroups: ["5spot.finos.org"]
+      apiVersions: ["*"]
+      operations: ["UPDATE"]
+      resources: ["scheduledmachines"]
+  matchConditions:
+  - name: orphaning
+    expression: has(oldObject.metadata.deletionTimestamp) && 'orphan' in oldObject.metadata.?finalizers.orValue([])
+  validations:
+  - expression: >-
+      'orphan' in object.metadata.?finalizers.orValue([]) ||
+      !('5spot.finos.org/scheduledmachine' in object.metadata.?finalizers.orValue([]))
+    message: >-
+      metadata.finalizers: without the finalizer orphan, the manager would delete the Machine:
+      wait for the manager, or remove the finalizer 5spot.finos.org/scheduledmachine first
+    reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: system-scheduledmachine-orphaning
+spec:
+  policyName: system-scheduledmachine-orphaning
+  validationActions: ["Deny"]

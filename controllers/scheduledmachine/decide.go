@@ -56,7 +56,8 @@ const (
 	actionDeleteMachine
 	// actionDeleteChildren deletes bootstrap and infrastructure objects that no Machine will use.
 	actionDeleteChildren
-	// actionRemoveFinalizer removes the ScheduledMachine's finalizer after all its objects have been deleted.
+	// actionRemoveFinalizer removes the ScheduledMachine's finalizer after all its objects have been deleted, or
+	// to orphan them.
 	actionRemoveFinalizer
 )
 
@@ -105,6 +106,12 @@ func describeFinalizers(o metav1.Object) string {
 func decide(o observed) step {
 	var next step
 	switch {
+	case isDeleting(o.sm) && !slices.Contains(o.sm.Finalizers, v1alpha1.ScheduledMachineFinalizer):
+		return step{} // The Machine was deleted or orphaned, and only other controllers' finalizers remain.
+	case isDeleting(o.sm) && slices.Contains(o.sm.Finalizers, metav1.FinalizerOrphanDependents):
+		// The user passed --cascade=orphan. The policy in config/admission/deletion.yaml keeps the garbage collector
+		// from removing that finalizer before this controller has seen it.
+		return step{action: actionRemoveFinalizer}
 	case o.machine == nil && o.want == schedule.Keep:
 		return step{}
 	case o.machine == nil:

@@ -63,6 +63,13 @@ func TestDecide(t *testing.T) {
 		{"killed: its Machine", newObserved(schedule.Gone, running), actionDeleteMachine, deleting},
 		{"killed: nothing", newObserved(schedule.Gone), actionNone, ""},
 		{"deleted: nothing", newObserved(schedule.Gone, deleted), actionRemoveFinalizer, ""},
+		{"deleted: its Machine", newObserved(schedule.Gone, deleted, running), actionDeleteMachine, deleting},
+		{"deleted with --cascade=orphan: its Machine", newObserved(schedule.Gone, deleted, running, func(o *observed) {
+			o.sm.Finalizers = append(o.sm.Finalizers, "orphan")
+		}), actionRemoveFinalizer, ""},
+		{"deleted, with only another finalizer left: its orphaned Machine", newObserved(schedule.Gone, deleted, running, func(o *observed) {
+			o.sm.Finalizers = []string{"example.com/backup"}
+		}), actionNone, ""},
 		{"deleted: it cannot be told", newObserved(schedule.Gone, deleted, withReadError), actionNone, ""},
 		{"deleted: a stranger of the name", newObserved(schedule.Gone, deleted, withNameConflict), actionRemoveFinalizer, ""},
 

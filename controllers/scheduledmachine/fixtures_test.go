@@ -108,7 +108,9 @@ func terminatingBootstrap(o *observed) {
 	o.children.bootstrap.SetDeletionTimestamp(ptr.To(metav1.NewTime(noon)))
 }
 
-func deleted(o *observed) { o.sm.DeletionTimestamp = ptr.To(metav1.NewTime(noon)) }
+func deleted(o *observed) {
+	o.sm.DeletionTimestamp, o.sm.Finalizers = ptr.To(metav1.NewTime(noon)), []string{v1alpha1.ScheduledMachineFinalizer}
+}
 
 func withNameConflict(o *observed) { o.nameConflict = &clusterv1.Machine{} }
 

@@ -45,6 +45,9 @@ func (o observed) ownsChild(obj metav1.Object) bool {
 	if other, ok := o.nameConflict.(*clusterv1.Machine); ok && metav1.IsControlledBy(obj, other) {
 		return false // Another owner has taken over the Machine, which still needs this object.
 	}
+	if o.machine != nil && metav1.IsControlledBy(obj, o.machine) {
+		return true // The objects of a Machine that was adopted from 5-Spot have no other sign of ownership.
+	}
 	_, hasSourceHash := obj.GetAnnotations()[v1alpha1.SourceHashAnnotation]
 	return slices.ContainsFunc(obj.GetOwnerReferences(), func(ref metav1.OwnerReference) bool { return ref.UID == o.sm.UID }) ||
 		hasSourceHash && isAdoptable(o.sm, obj, o.machine)

@@ -65,7 +65,7 @@ func TestOwnershipWithoutOwnerReferences(t *testing.T) {
 
 			o := observed{sm: sm, machine: &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{UID: "2"}}}
 			child := &metav1.ObjectMeta{Name: "worker", Labels: row.labels, OwnerReferences: row.owners}
-			g.Expect(o.ownsChild(child)).To(BeFalse(), "we never made it")
+			g.Expect(o.ownsChild(child)).To(Equal(name == "our Machine has it"), "without a source hash, only the Machine proves ownership")
 			child.Annotations = map[string]string{v1alpha1.SourceHashAnnotation: "0"}
 			g.Expect(o.ownsChild(child)).To(Equal(row.child))
 		})
