@@ -1,0 +1,203 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package pool
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/labels/format"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/exp/variables"
+)
+
+// The lists in this file share memory with the reader's cache, so their items must not be modified.
+
+// indexName is the name of the cache index of ScheduledPools and pools by scope, and of Machines and
+// MachineSets by pool.
+const indexName = "5spot.pool"
+
+// scopeOf returns a key for the pools that a ScheduledPool can match: one named pool or, with a selector, the
+// pools of a Cluster or of the namespace.
+func scopeOf(sp *v1alpha1.ScheduledPool) string {
+	switch spec := sp.Spec; {
+	case spec.MachineDeployment != "":
+		return namedScope(spec.ClusterName, variables.MachineDeployment, spec.MachineDeployment)
+	case spec.MachinePool != "":
+		return namedScope(spec.ClusterName, variables.MachinePool, spec.MachinePool)
+	default:
+		return selectorScope(spec.ClusterName)
+	}
+}
+
+func namedScope(cluster, kind, name string) string { return cluster + "/" + kind + "/" + name }
+
+func selectorScope(cluster string) string { return cluster + "/*" }
+
+// scopes returns the keys of all scopes that contain the pool.
+func (p Pool) scopes() []string {
+	scopes := []string{selectorScope(""), selectorScope(p.ClusterName()), namedScope(p.ClusterName(), p.Kind(), p.GetName())}
+	if name := p.TopologyName(); name != "" && name != p.GetName() {
+		scopes = append(scopes, namedScope(p.ClusterName(), p.Kind(), name))
+	}
+	return scopes
+}
+
+func isInScope(sp *v1alpha1.ScheduledPool, p Pool) bool {
+	return sp.Namespace == p.GetNamespace() && slices.Contains(p.scopes(), scopeOf(sp))
+}
+
+// AddIndexes registers the indexes that [Indexed] needs with the manager's cache.
+func AddIndexes(ctx context.Context, mgr manager.Manager) error {
+	for _, o := range []client.Object{
+		&v1alpha1.ScheduledPool{}, &clusterv1.MachineDeployment{}, &clusterv1.MachinePool{}, &clusterv1.MachineSet{}, &clusterv1.Machine{},
+	} {
+		if err := mgr.GetFieldIndexer().IndexField(ctx, o, indexName, indexKeys); err != nil {
+			return fmt.Errorf("indexing %T by pool: %w", o, err)
+		}
+	}
+	return nil
+}
+
+func indexKeys(o client.Object) (keys []string) {
+	switch o := o.(type) {
+	case *v1alpha1.ScheduledPool:
+		return []string{scopeOf(o)}
+	case *clusterv1.MachineDeployment, *clusterv1.MachinePool:
+		return Of(o).scopes()
+	}
+	for _, label := range []string{clusterv1.MachineDeploymentNameLabel, clusterv1.MachinePoolNameLabel} {
+		if name := o.GetLabels()[label]; name != "" {
+			keys = append(keys, name)
+		}
+	}
+	return keys
+}
+
+type indexedReader struct{ client.Reader }
+
+// Indexed marks a reader whose cache has the indexes of [AddIndexes]. With any other reader, the functions of
+// this package list a whole namespace.
+func Indexed(c client.Reader) client.Reader { return indexedReader{c} }
+
+// listByKey lists at least the objects of a namespace that have the index key.
+func listByKey(ctx context.Context, c client.Reader, list client.ObjectList, namespace, key string, options ...client.ListOption) error {
+	if _, indexed := c.(indexedReader); indexed {
+		options = append(options, client.MatchingFields{indexName: key})
+	}
+	return c.List(ctx, list, append(options, client.InNamespace(namespace), client.UnsafeDisableDeepCopy)...)
+}
+
+// Matches reports whether a ScheduledPool selects a pool. An invalid selector matches nothing.
+func Matches(sp *v1alpha1.ScheduledPool, p Pool) bool {
+	if !isInScope(sp, p) {
+		return false
+	}
+	if sp.Spec.MachineDeployment != "" || sp.Spec.MachinePool != "" {
+		return true
+	}
+	selector, err := metav1.LabelSelectorAsSelector(sp.Spec.Selector)
+	return err == nil && selector.Matches(labels.Set(p.GetLabels()))
+}
+
+// List returns the pools that a ScheduledPool matches, sorted by kind and name.
+func List(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool) ([]Pool, error) {
+	pools, err := Candidates(ctx, c, sp)
+	pools = slices.DeleteFunc(pools, func(p Pool) bool { return !Matches(sp, p) })
+	slices.SortFunc(pools, func(a, b Pool) int { return strings.Compare(a.String(), b.String()) })
+	return pools, err
+}
+
+// Candidates returns the pools that a ScheduledPool would match if they all had the labels of its selector.
+func Candidates(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool) ([]Pool, error) {
+	deployments, machinePools := &clusterv1.MachineDeploymentList{}, &clusterv1.MachinePoolList{}
+	if sp.Spec.MachinePool == "" {
+		if err := listByKey(ctx, c, deployments, sp.Namespace, scopeOf(sp)); err != nil {
+			return nil, fmt.Errorf("listing MachineDeployments: %w", err)
+		}
+	}
+	if sp.Spec.MachineDeployment == "" {
+		if err := listByKey(ctx, c, machinePools, sp.Namespace, scopeOf(sp)); err != nil {
+			return nil, fmt.Errorf("listing MachinePools: %w", err)
+		}
+	}
+	var pools []Pool
+	for i := range deployments.Items {
+		pools = append(pools, Of(&deployments.Items[i]))
+	}
+	for i := range machinePools.Items {
+		pools = append(pools, Of(&machinePools.Items[i]))
+	}
+	return slices.DeleteFunc(pools, func(p Pool) bool { return !isInScope(sp, p) }), nil
+}
+
+// Schedules returns the ScheduledPools that match a pool, sorted by name.
+//
+// If none matches a pool that has been scheduled, it returns those with an invalid selector. One of them may
+// have matched before, and a mistake in its selector must not end the pool's hibernation.
+func Schedules(ctx context.Context, c client.Reader, p Pool) ([]*v1alpha1.ScheduledPool, error) {
+	scopes := p.scopes()
+	if _, indexed := c.(indexedReader); !indexed {
+		scopes = scopes[:1] // Without the index, one list returns the objects of all scopes.
+	}
+	var matching, invalid []*v1alpha1.ScheduledPool
+	for _, scope := range scopes {
+		list := &v1alpha1.ScheduledPoolList{}
+		if err := listByKey(ctx, c, list, p.GetNamespace(), scope); err != nil {
+			return nil, fmt.Errorf("listing ScheduledPools: %w", err)
+		}
+		for i := range list.Items {
+			if sp := &list.Items[i]; Matches(sp, p) {
+				matching = append(matching, sp)
+			} else if _, err := metav1.LabelSelectorAsSelector(sp.Spec.Selector); err != nil && isInScope(sp, p) {
+				invalid = append(invalid, sp)
+			}
+		}
+	}
+	if len(matching) == 0 && p.GetAnnotations()[RecordAnnotation] != "" {
+		matching = invalid
+	}
+	slices.SortFunc(matching, func(a, b *v1alpha1.ScheduledPool) int { return strings.Compare(a.Name, b.Name) })
+	return matching, nil
+}
+
+// Machines returns the pool's Machines, sorted by name. Many providers create none for a MachinePool.
+func (p Pool) Machines(ctx context.Context, c client.Reader) ([]clusterv1.Machine, error) {
+	list := &clusterv1.MachineList{}
+	if err := p.listMembers(ctx, c, list); err != nil {
+		return nil, fmt.Errorf("listing the Machines of %s: %w", p, err)
+	}
+	slices.SortFunc(list.Items, func(a, b clusterv1.Machine) int { return strings.Compare(a.Name, b.Name) })
+	return list.Items, nil
+}
+
+// listMembers lists the Machines or MachineSets that Cluster API has labeled with the name of the pool.
+func (p Pool) listMembers(ctx context.Context, c client.Reader, list client.ObjectList) error {
+	label, name := clusterv1.MachineDeploymentNameLabel, format.MustFormatValue(p.GetName())
+	if p.IsMachinePool() {
+		label = clusterv1.MachinePoolNameLabel
+	}
+	return listByKey(ctx, c, list, p.GetNamespace(), name, client.MatchingLabels{label: name})
+}

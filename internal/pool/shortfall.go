@@ -1,0 +1,137 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package pool
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+// Shortfall explains why a pool has fewer Ready Nodes than replicas, using Cluster API's conditions. The
+// message is empty if no Node is missing. blocked is true if Cluster API reports an obstacle, as opposed to
+// Machines that are still starting.
+func Shortfall(ctx context.Context, c client.Reader, p Pool, machines []clusterv1.Machine) (message string, blocked bool, err error) {
+	if p.ReadyReplicas() >= p.Replicas() {
+		return "", false, nil
+	}
+	obstacle, err := blockedScaleUp(ctx, c, p)
+	if err != nil {
+		return "", false, err
+	}
+	if drain := BlockedDrain(machines); obstacle == "" && drain != "" && CountRemaining(machines) < p.Replicas() {
+		obstacle = "a terminating Machine still counts as a replica. " + drain
+	}
+	message = fmt.Sprintf("%d of %d Nodes are Ready", p.ReadyReplicas(), p.Replicas())
+	if cause := cmp.Or(obstacle, unreadyMachine(machines), unreadyMachinePool(p)); cause != "" {
+		message += ": " + cause
+	}
+	return message, obstacle != "", nil
+}
+
+// CountRemaining returns the number of Machines that are not terminating.
+func CountRemaining(machines []clusterv1.Machine) (count int32) {
+	for i := range machines {
+		if machines[i].DeletionTimestamp.IsZero() {
+			count++
+		}
+	}
+	return count
+}
+
+// blockedScaleUp returns the reason for which Cluster API creates no Machines, or "". Only MachineSets report
+// failed preflight checks.
+func blockedScaleUp(ctx context.Context, c client.Reader, p Pool) (string, error) {
+	if p.IsMachinePool() {
+		return "", nil
+	}
+	sets := &clusterv1.MachineSetList{}
+	if err := p.listMembers(ctx, c, sets); err != nil {
+		return "", fmt.Errorf("listing the MachineSets of %s: %w", p, err)
+	}
+	messages := []string{conditions.GetMessage(p, clusterv1.ScalingUpCondition)}
+	for i := range sets.Items {
+		messages = append(messages, conditions.GetMessage(&sets.Items[i], clusterv1.ScalingUpCondition))
+	}
+	messages = slices.DeleteFunc(messages, func(message string) bool { return !strings.Contains(message, "is blocked") })
+	if len(messages) == 0 {
+		return "", nil
+	}
+	message := singleLine(slices.Min(messages)) // The order of the list is random.
+	if strings.Contains(message, "preflight check failed") {
+		message += ". Fix the cause, or list the check in the pool's annotation " + clusterv1.MachineSetSkipPreflightChecksAnnotation
+	}
+	return message, nil
+}
+
+// BlockedDrain returns Cluster API's message about the first Machine from whose Node a Pod cannot be evicted,
+// or "" if there is no such Machine.
+func BlockedDrain(machines []clusterv1.Machine) string {
+	for i := range machines {
+		message := conditions.GetMessage(&machines[i], clusterv1.MachineDeletingCondition)
+		if strings.Contains(message, "cannot evict") || strings.Contains(message, "failed to evict") {
+			return describeMachine(&machines[i], clusterv1.MachineDeletingCondition)
+		}
+	}
+	return ""
+}
+
+// unreadyMachine describes the first Machine that is terminating or not Ready.
+func unreadyMachine(machines []clusterv1.Machine) string {
+	for i := range machines {
+		switch m := &machines[i]; {
+		case conditions.IsTrue(m, clusterv1.MachineDeletingCondition):
+			return describeMachine(m, clusterv1.MachineDeletingCondition)
+		case conditions.Has(m, clusterv1.MachineReadyCondition) && !conditions.IsTrue(m, clusterv1.MachineReadyCondition):
+			return describeMachine(m, clusterv1.MachineReadyCondition)
+		}
+	}
+	return ""
+}
+
+// unreadyMachinePool describes why a MachinePool is not ready. Cluster API reports this only in the v1beta1
+// conditions.
+func unreadyMachinePool(p Pool) string {
+	if mp, ok := p.Object.(*clusterv1.MachinePool); ok {
+		for _, c := range mp.GetV1Beta1Conditions() {
+			if c.Type == clusterv1.ReadyV1Beta1Condition {
+				return singleLine(cmp.Or(c.Message, c.Reason))
+			}
+		}
+	}
+	return ""
+}
+
+func describeMachine(m *clusterv1.Machine, conditionType string) string {
+	c := conditions.Get(m, conditionType)
+	return fmt.Sprintf("Machine %s: %s", m.Name, singleLine(cmp.Or(c.Message, c.Reason)))
+}
+
+// singleLine joins the bulleted lines of a Cluster API message.
+func singleLine(message string) string {
+	var lines []string
+	for line := range strings.Lines(message) {
+		lines = append(lines, strings.Trim(line, "* \n"))
+	}
+	return strings.ReplaceAll(strings.Join(lines, "; "), ":; ", ": ")
+}

@@ -1,0 +1,87 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package pool
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+// Size is a number of replicas, or a range within which the cluster-autoscaler scales a pool.
+type Size struct {
+	Min, Max int32
+	// Bounds is true if Min and Max are autoscaler bounds. Otherwise they are equal.
+	Bounds bool
+}
+
+// Exactly returns the size for a number of replicas.
+func Exactly(replicas int32) Size { return Size{Min: replicas, Max: replicas} }
+
+// SizeOf converts a size in the spec of a ScheduledPool.
+func SizeOf(size v1alpha1.PoolSize) Size {
+	if size.Replicas != nil {
+		return Exactly(*size.Replicas)
+	}
+	return Size{Min: ptr.Deref(size.Min, 0), Max: ptr.Deref(size.Max, 0), Bounds: true}
+}
+
+// Largest combines the sizes of two schedules into the larger minimum and the larger maximum.
+func Largest(a, b Size) Size {
+	return Size{Min: max(a.Min, b.Min), Max: max(a.Max, b.Max), Bounds: a.Bounds || b.Bounds}
+}
+
+// Clamp returns the number within the size that is closest to replicas.
+func (s Size) Clamp(replicas int32) int32 { return min(max(replicas, s.Min), s.Max) }
+
+// String formats replicas as "10" and bounds as "2-20".
+func (s Size) String() string {
+	if s.Bounds {
+		return fmt.Sprintf("%d-%d", s.Min, s.Max)
+	}
+	return fmt.Sprint(s.Min)
+}
+
+// Record is the value of an annotation that holds a size and an optional time, such as "10 since
+// 2026-12-17T08:00:00Z".
+type Record struct {
+	Size  string
+	Since time.Time
+}
+
+const recordSeparator = " since "
+
+// ParseRecord parses a record. If the text has no valid time, all of it becomes the size.
+func ParseRecord(text string) Record {
+	size, rest, _ := strings.Cut(text, recordSeparator)
+	since, err := time.Parse(time.RFC3339, rest)
+	if record := (Record{Size: size, Since: since}); err == nil && record.String() == text {
+		return record
+	}
+	return Record{Size: text}
+}
+
+func (r Record) String() string {
+	if r.Since.IsZero() {
+		return r.Size
+	}
+	return r.Size + recordSeparator + r.Since.UTC().Format(time.RFC3339)
+}
