@@ -28,6 +28,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	"k8s.io/utils/clock"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/cluster-api/util/predicates"
@@ -124,6 +125,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	d := r.newDeclaration(objects, running)
 	result, err := r.reconcileNode(ctx, req, objects, d)
 	sm.Status.NodeRef, sm.Status.AppliedNodeTaints, sm.Status.NodeWork = d.NodeRef, d.Applied, nil
+	reportCordon(sm, d)
+	if recheck := r.reportLeftNode(ctx, sm, d); err == nil {
+		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: recheck})
+	}
 	return result, errors.Join(err, r.writeStatus(ctx, original, sm))
 }
 
@@ -134,11 +139,11 @@ func (r *Reconciler) writeStatus(ctx context.Context, before, after *v1alpha1.Sc
 // ownedStatus lists the ScheduledMachine status fields that this controller writes. The scheduledmachine
 // controller writes the others.
 var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
-	Conditions: nodes.Conditions,
+	Conditions: append([]string{v1alpha1.NodeCordonedCondition, v1alpha1.NodeLeftBehindCondition}, nodes.Conditions...),
 	Copy: func(from, to *v1alpha1.ScheduledMachine) {
 		to.Status.NodeRef, to.Status.AppliedNodeTaints, to.Status.NodeWork = from.Status.NodeRef, from.Status.AppliedNodeTaints, from.Status.NodeWork
 	},
-	Events: nodes.EmitWarnings[*v1alpha1.ScheduledMachine],
+	Events: emitWarnings,
 }
 
 // newDeclaration builds the desired state of the Node from the ScheduledMachine's taints and the taints that its

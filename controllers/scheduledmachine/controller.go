@@ -17,6 +17,7 @@ limitations under the License.
 package scheduledmachine
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -92,6 +93,9 @@ type Reconciler struct {
 	// Answers reports whether a workload cluster is reachable now, and when it was last reached. If Answers is
 	// nil, Machine deletions in unreachable clusters are not throttled.
 	Answers func(ctx context.Context, cluster client.ObjectKey) (now bool, last time.Time)
+	// DeletePredecessorNodes is called before the first Machine of a ScheduledMachine is created. It deletes the
+	// Nodes that an earlier ScheduledMachine with the same name left behind. It is optional.
+	DeletePredecessorNodes func(context.Context, *v1alpha1.ScheduledMachine) error
 	// WatchFilterValue restricts the controller to objects whose cluster.x-k8s.io/watch-filter label has this
 	// value. If it is empty, all objects are reconciled.
 	WatchFilterValue string
@@ -101,6 +105,7 @@ type Reconciler struct {
 	expectations expectations
 	preflight    preflight
 	throttle     deletionThrottle
+	writes       writeLimiter
 	// creationsInFlight is the number of reconciles that are currently creating a Machine.
 	creationsInFlight atomic.Int32
 }
@@ -112,12 +117,14 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	// spec.priority is implemented as the priority in the work queue.
 	options.UsePriorityQueue = ptr.To(true)
 	r.expectations = newExpectations()
+	r.writes.workers = cmp.Or(options.MaxConcurrentReconciles, mgr.GetControllerOptions().MaxConcurrentReconciles)
 
 	c, err := ctrl.NewControllerManagedBy(mgr).
 		Named(controllerName).
 		WithOptions(options).
 		Watches(&v1alpha1.ScheduledMachine{}, enqueueByPriority, builder.WithPredicates(filter)).
 		Watches(&clusterv1.Machine{}, enqueueOwner(), builder.WithPredicates(r.expectations.clearOnMachineEvents())).
+		Watches(&clusterv1.Machine{}, r.warnAboutDrainTimeouts()).
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(index.ScheduledMachinesOf(r.Client)),
 			builder.WithPredicates(filter, index.ClusterLifecycle())).
 		Watches(&v1alpha1.ScheduleOverride{}, handler.EnqueueRequestsFromMapFunc(overrides.MapToTarget(v1alpha1.ScheduledMachineOverrideSuffix))).
@@ -141,6 +148,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (_ ctrl.Re
 	sm := &v1alpha1.ScheduledMachine{}
 	if err := r.Client.Get(ctx, req.NamespacedName, sm); err != nil || !index.Ours(sm, r.WatchFilterValue) {
 		r.preflight.forget(req.NamespacedName)
+		r.writes.forget(req.NamespacedName)
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	ctx = ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx).WithValues("cluster", sm.Spec.ClusterName))
@@ -175,6 +183,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (_ ctrl.Re
 		o, next, stepErr = r.runSteps(ctx, o)
 		err = errors.Join(err, stepErr)
 	}
+	if err == nil && next.postponed.isBrief() {
+		return ctrl.Result{Priority: requeuePriority(sm), RequeueAfter: next.postponed.hangingFor}, nil
+	}
 	if isDeleting(o.sm) && len(o.sm.Finalizers) == 0 {
 		return ctrl.Result{}, err // The last finalizer was removed, so there is no status to write.
 	}
@@ -187,6 +198,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (_ ctrl.Re
 		r.runPreflight(ctx, s)
 	}
 	r.setMachineUpToDate(ctx, s)
+	s.deletionRemedy = r.diagnoseDeletion(ctx, o)
 	s.computeStatus(func(gk schema.GroupKind) (schema.GroupVersionKind, error) { return r.servedVersion(ctx, gk) })
 	if err = errors.Join(err, r.writeStatus(ctx, s, o.sm), r.reconcileOverride(ctx, s)); err != nil {
 		return ctrl.Result{Priority: requeuePriority(sm)}, err
@@ -266,7 +278,10 @@ func (r *Reconciler) runSteps(ctx context.Context, o observed) (observed, step, 
 		if next.action != actionCreate { // actionCreate may repeat, because it creates a different object each time.
 			done.Insert(next.action)
 		}
-		after, err := r.runStep(ctx, o, next)
+		after, postponed, err := r.runLimitedStep(ctx, o, next)
+		if postponed != nil {
+			return o, postponed.postpone(o, next), nil
+		}
 		if err != nil {
 			return o, next, err
 		}
@@ -278,6 +293,11 @@ func (r *Reconciler) runSteps(ctx context.Context, o observed) (observed, step, 
 func (r *Reconciler) runStep(ctx context.Context, o observed, next step) (observed, error) {
 	switch next.action {
 	case actionCreate:
+		if r.DeletePredecessorNodes != nil && o.machine == nil && o.sm.Status.LastScheduledTime == nil && o.children.infrastructure == nil {
+			if err := r.DeletePredecessorNodes(ctx, o.sm); err != nil {
+				return o, err
+			}
+		}
 		return r.createNext(ctx, o)
 	case actionUpdateMachine:
 		return r.updateMachine(ctx, o)

@@ -78,6 +78,8 @@ type step struct {
 	requeueAt time.Time
 	// deletionCause explains in the Event and the log why the Machine is being deleted.
 	deletionCause string
+	// postponed is set if the write was not sent because similar requests are hanging.
+	postponed *postponement
 	// problem is a failure that the user must fix, and err is a failure that is retried with backoff. Both are
 	// reported in status.
 	problem *problem

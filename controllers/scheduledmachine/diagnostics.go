@@ -17,16 +17,19 @@ limitations under the License.
 package scheduledmachine
 
 import (
+	"context"
 	"fmt"
 	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
 )
 
 // bootstrapHintDelay is how long bootstrap data may be missing before status suggests checking the
@@ -53,11 +56,45 @@ func (s *statusBuilder) withDiagnostics(message string) string {
 		lines = append(lines, fmt.Sprintf("* There is no bootstrap data after %.0f minutes: check the status of %s %s, and search the bootstrap provider's logs for its name",
 			bootstrapHintDelay.Minutes(), config.Kind, config.Name))
 	}
+	if outcome.Overdue(s.sm.Status.Outcome) != nil && !s.machine.Status.NodeRef.IsDefined() {
+		lines = append(lines, "* The host has not joined the cluster: check the infrastructure provider's logs and the host's bootstrap logs")
+		if !conditions.Has(s.machine, clusterv1.MachineHealthCheckSucceededCondition) {
+			lines = append(lines, "* Without a MachineHealthCheck, the Machine will not be replaced automatically. Delete the Machine to replace it. "+
+				"To replace such Machines automatically, apply this manifest: "+healthCheckManifest(s.machine))
+		}
+	}
 	if s.hasPassed(nodeLost) {
 		lines = append(lines, fmt.Sprintf("* The Node is lost, and no MachineHealthCheck covers this Machine, so it will not be replaced automatically. Delete the Machine to replace it. "+
 			"To replace lost Nodes automatically, apply this manifest: %s", healthCheckManifest(s.machine)))
 	}
 	return strings.Join(lines, "\n")
+}
+
+// diagnoseDeletion returns a hint for each bootstrap or infrastructure object whose finalizers block an overdue
+// deletion. For example, k0smotron never releases a RemoteMachine that is deleted before its bootstrap data exists.
+func (r *Reconciler) diagnoseDeletion(ctx context.Context, o observed) string {
+	if overdue := outcome.Overdue(o.measureOutcome()); overdue == nil || overdue.Reason != v1alpha1.HostNotDeletedReason {
+		return ""
+	}
+	if o.machine == nil {
+		return finalizerHints(o.obsoleteChildren())
+	}
+	// The hints are optional, so objects that cannot be read are left out.
+	o = r.readChildren(ctx, o)
+	return finalizerHints(append(o.children.all(), o.previousKindChildren...))
+}
+
+func finalizerHints(objects []*unstructured.Unstructured) string {
+	var hints strings.Builder
+	for _, obj := range objects {
+		if obj == nil || !isDeleting(obj) || len(obj.GetFinalizers()) == 0 {
+			continue
+		}
+		fmt.Fprintf(&hints, "\n* %s %s is %s: check its provider's logs. If the host no longer exists or was never provisioned, remove the finalizers with "+
+			"`kubectl patch %s %s --namespace %s --type merge --patch '{\"metadata\":{\"finalizers\":null}}'`",
+			obj.GetKind(), obj.GetName(), describeFinalizers(obj), strings.ToLower(obj.GroupVersionKind().GroupKind().String()), obj.GetName(), obj.GetNamespace())
+	}
+	return hints.String()
 }
 
 // childDeleted reports whether the infrastructure or bootstrap object of a provisioned Machine has been

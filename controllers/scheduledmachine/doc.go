@@ -43,6 +43,7 @@ limitations under the License.
 //
 //   - preflight also counts the checks in progress and tracks the kinds whose dry run recently timed out.
 //   - deletionThrottle holds the deletion times assigned to the Machines of unreachable clusters.
+//   - writeLimiter counts the writes in progress, so that a hanging webhook cannot occupy all workers.
 //   - creationsInFlight counts the Machine creations in progress, which take precedence over status writes.
 //   - childWatcher tracks the API version in which each bootstrap and infrastructure kind is watched.
 package scheduledmachine

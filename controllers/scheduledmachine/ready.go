@@ -17,36 +17,45 @@ limitations under the License.
 package scheduledmachine
 
 import (
-	"time"
-
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// progressDeadline is how long Ready stays True while a Machine is starting, or while it is still being
-// deleted after its drain and detach timeouts. It allows for hosts that are reinstalled and boot twice,
-// which takes about 15 minutes.
-const progressDeadline = 20 * time.Minute
-
 // readyCondition computes Ready, which reports whether the actual state matches the schedule. Inside the
 // window, that means a Ready Machine whose Node has its taints. Outside the window, it means no Machine.
 // Ready also stays True during a normal startup or shutdown, so that GitOps tools do not block at every
-// schedule transition. It is never True if the holdUntilTainted startup taint has kept Pods off the Node for
-// too long.
+// schedule transition. It is never True past a deadline in status.outcome, or if the Node is cordoned or has
+// had the holdUntilTainted startup taint for too long.
 func (s *statusBuilder) readyCondition() metav1.Condition {
-	ready, held := s.summarizeConditions(), conditions.Get(s.sm, v1alpha1.NodeHeldCondition)
+	ready := s.summarizeConditions()
+	if status.NeedsUserAction(ready.Reason) {
+		return ready // Ready is already False, and its reason identifies the cause.
+	}
+	if c := s.unschedulableCondition(); c != nil && ready.Reason != v1alpha1.MachineDeletingReason {
+		ready = newCondition(ready.Type, metav1.ConditionFalse, c.Reason, c.Type+": "+c.Message)
+	}
+	if overdue := outcome.Overdue(s.sm.Status.Outcome); overdue != nil {
+		return newCondition(ready.Type, metav1.ConditionFalse, overdue.Reason, overdue.Message+". "+ready.Message)
+	}
+	return ready
+}
+
+// unschedulableCondition returns the condition that explains why the Node accepts no Pods, or nil.
+func (s *statusBuilder) unschedulableCondition() *metav1.Condition {
 	switch {
-	case s.machine == nil, held == nil, held.Reason != v1alpha1.NodeHeldTooLongReason:
-		return ready
-	case status.NeedsUserAction(ready.Reason), ready.Reason == v1alpha1.MachineDeletingReason:
-		return ready // Ready is already False, with a more specific reason than NodeHeldTooLong.
+	case s.machine == nil:
+		return nil
+	case conditions.GetReason(s.sm, v1alpha1.NodeHeldCondition) == v1alpha1.NodeHeldTooLongReason:
+		return conditions.Get(s.sm, v1alpha1.NodeHeldCondition)
+	case s.want == schedule.On:
+		return conditions.Get(s.sm, v1alpha1.NodeCordonedCondition)
 	default:
-		return newCondition(ready.Type, metav1.ConditionFalse, held.Reason, held.Type+": "+held.Message)
+		return nil
 	}
 }
 
@@ -57,7 +66,9 @@ func (s *statusBuilder) summarizeConditions() metav1.Condition {
 		switch c := s.currentObjectsValid(); {
 		case c != nil && c.Status == metav1.ConditionFalse:
 			return newCondition(t, c.Status, c.Reason, c.Type+": "+c.Message)
-		case s.hasMissingReference():
+		case s.missingSchedule() != "":
+			return newCondition(t, metav1.ConditionFalse, v1alpha1.ScheduleNotFoundReason, s.missingSchedule())
+		case s.reason == v1alpha1.ClusterNotFoundReason:
 			return newCondition(t, metav1.ConditionFalse, s.reason, s.message)
 		case s.want != schedule.On && s.machine == nil && !s.next.waiting:
 			return newCondition(t, metav1.ConditionTrue, s.reason, s.message)
@@ -74,11 +85,9 @@ func (s *statusBuilder) summarizeConditions() metav1.Condition {
 			continue
 		}
 		message := source + ": " + c.Message
-		inProgress, deadline := s.transitionInProgress()
-		if status.NeedsUserAction(c.Reason) || !inProgress || s.hasPassed(deadline) {
+		if status.NeedsUserAction(c.Reason) || !s.isInNormalTransition() {
 			return newCondition(t, c.Status, c.Reason, message)
 		}
-		s.scheduleRefresh(deadline)
 		if s.want == schedule.Off {
 			return newCondition(t, metav1.ConditionTrue, v1alpha1.WaitingForShutdownGraceReason, message)
 		}
@@ -87,27 +96,18 @@ func (s *statusBuilder) summarizeConditions() metav1.Condition {
 	return newCondition(t, metav1.ConditionTrue, v1alpha1.MachineReadyReason, "")
 }
 
-// transitionInProgress reports whether the Machine is starting or shutting down as scheduled. It also
-// returns the time at which the transition becomes overdue, or the zero time if there is no limit.
-func (s *statusBuilder) transitionInProgress() (inProgress bool, deadline time.Time) {
-	if s.machine == nil {
-		return s.want == schedule.On && !s.next.waiting, time.Time{} // If true, the Machine is about to be created.
-	}
-	if s.want == schedule.Gone || s.want == schedule.WithCluster || terminalFailure(s.machine) != "" {
-		return false, time.Time{}
-	}
-	started, limit := s.machine.CreationTimestamp.Time, progressDeadline
+// isInNormalTransition reports whether the Machine is starting or shutting down as scheduled.
+func (s *statusBuilder) isInNormalTransition() bool {
+	starting := s.want == schedule.On && outcome.IsStarting(s.sm.Status.Outcome)
 	switch {
-	case s.want == schedule.Off && !isDeleting(s.machine):
-		return true, time.Time{} // The Machine is in its grace period or is about to be deleted.
+	case s.machine == nil:
+		return starting && !s.next.waiting // If true, the Machine is about to be created.
+	case terminalFailure(s.machine) != "":
+		return false
 	case s.want == schedule.Off:
-		timeouts := withDeletionTimeouts(clusterv1.MachineDeletionSpec{}, s.sm.Spec)
-		started = s.machine.DeletionTimestamp.Time
-		limit += time.Duration(*timeouts.NodeDrainTimeoutSeconds+*timeouts.NodeVolumeDetachTimeoutSeconds) * time.Second
-	case isDeleting(s.machine):
-		return false, time.Time{} // The Machine is being deleted although the schedule does not call for it.
+		return true
+	default:
+		// A Machine from an earlier window is not starting, even if its window has only just reopened.
+		return starting && !isDeleting(s.machine) && s.realNow.Sub(s.machine.CreationTimestamp.Time) < outcome.ProgressDeadline
 	}
-	// Tests can inject a clock that differs from the real time in the Machine's timestamps. Therefore, compute
-	// the remaining time with the real clock and add it to s.now.
-	return true, s.now.Add(limit - time.Since(started))
 }

@@ -40,7 +40,8 @@ import (
 // the tests of status.Paused cover a paused one.
 func TestReadyAndKstatus(t *testing.T) {
 	const starts, drains = 20 * time.Minute, 35 * time.Minute
-	ago := func(d time.Duration) metav1.Time { return metav1.NewTime(time.Now().Add(-d)) }
+	realNow := time.Now()
+	ago := func(d time.Duration) metav1.Time { return metav1.NewTime(realNow.Add(-d)) }
 	wrong := func(is metav1.ConditionStatus, reason string, since time.Duration) func(*statusBuilder) {
 		return func(s *statusBuilder) {
 			conditions.Set(s.sm, metav1.Condition{Type: v1alpha1.StalledCondition, Status: is, Reason: reason, LastTransitionTime: ago(since)})
@@ -67,6 +68,7 @@ func TestReadyAndKstatus(t *testing.T) {
 		return func(s *statusBuilder) {
 			closed(s)
 			made(time.Hour, metav1.ConditionTrue)(s)
+			s.machine.Status.NodeRef.Name = "worker"
 			s.machine.DeletionTimestamp = ptr.To(ago(since))
 			s.next = waitFor(v1alpha1.MachineDeletingReason, "Waiting for Cluster API")
 		}
@@ -78,13 +80,13 @@ func TestReadyAndKstatus(t *testing.T) {
 		tools status.Status
 		turns time.Duration // zero: never by time alone
 	}{
-		{"its Machine is about to be made", nil, "True/Starting", status.CurrentStatus, 0},
+		{"its Machine is about to be made", nil, "True/Starting", status.CurrentStatus, starts},
 		{"its Machine starts", []func(*statusBuilder){made(0, metav1.ConditionFalse)}, "True/Starting", status.CurrentStatus, starts},
 		{"its Node waits for taints", []func(*statusBuilder){made(time.Minute, metav1.ConditionTrue), tainted("False", v1alpha1.NodeNotReadyReason)}, "True/Starting", status.CurrentStatus, starts - time.Minute},
-		{"its Machine does not come up", []func(*statusBuilder){made(starts, metav1.ConditionFalse)}, "False/NotReady", status.InProgressStatus, 0},
+		{"its Machine does not come up", []func(*statusBuilder){made(starts, metav1.ConditionFalse)}, "False/NodeMissing", status.FailedStatus, 0},
 		{"its provider gave up", []func(*statusBuilder){made(0, metav1.ConditionFalse), func(s *statusBuilder) {
 			s.machine.Status.Deprecated = &clusterv1.MachineDeprecatedStatus{V1Beta1: &clusterv1.MachineV1Beta1DeprecatedStatus{FailureMessage: ptr.To("no such flavor")}}
-		}}, "False/NotReady", status.InProgressStatus, 0},
+		}}, "False/NotReady", status.InProgressStatus, starts},
 		{"all is well", []func(*statusBuilder){made(time.Hour, metav1.ConditionTrue), tainted("True", v1alpha1.TaintsAppliedReason)}, "True/Ready", status.CurrentStatus, 0},
 		{"NodeTainted describes the previous generation", []func(*statusBuilder){made(time.Hour, "True"), tainted("True", v1alpha1.TaintsAppliedReason), editSpec},
 			"Unknown/TaintsNotObserved", status.InProgressStatus, 0},
@@ -96,10 +98,15 @@ func TestReadyAndKstatus(t *testing.T) {
 		{"the Node is held too long while starting", []func(*statusBuilder){made(0, "False"), held(v1alpha1.NodeHeldTooLongReason)},
 			"False/NodeHeldTooLong", status.InProgressStatus, starts},
 		{"the Node is tainted but held too long", []func(*statusBuilder){made(0, "True"), tainted("True", v1alpha1.TaintsAppliedReason), held(v1alpha1.NodeHeldTooLongReason)},
-			"False/NodeHeldTooLong", status.InProgressStatus, 0},
+			"False/NodeHeldTooLong", status.InProgressStatus, starts},
 		{"the Node is held because of a conflict", []func(*statusBuilder){made(0, "True"), tainted("False", v1alpha1.TaintOwnershipConflictReason), held(v1alpha1.NodeHeldTooLongReason)},
 			"False/TaintOwnershipConflict", status.InProgressStatus, time.Minute},
-		{"its Node broke", []func(*statusBuilder){made(time.Hour, metav1.ConditionFalse)}, "False/NotReady", status.InProgressStatus, 0},
+		{"a new Machine loses its Node", []func(*statusBuilder){made(0, metav1.ConditionFalse), func(s *statusBuilder) {
+			s.sm.Status.Outcome = &v1alpha1.Outcome{WantedNodes: 1}
+		}}, "False/NotReady", status.InProgressStatus, starts},
+		{"the Node is cordoned", []func(*statusBuilder){made(0, "True"), tainted("True", v1alpha1.TaintsAppliedReason), func(s *statusBuilder) {
+			s.setCondition(newCondition(v1alpha1.NodeCordonedCondition, metav1.ConditionTrue, v1alpha1.NodeCordonedReason, ""))
+		}}, "False/NodeCordoned", status.InProgressStatus, starts},
 		{"a taint is another's", []func(*statusBuilder){made(0, metav1.ConditionTrue), tainted("False", v1alpha1.TaintOwnershipConflictReason)}, "False/TaintOwnershipConflict", status.InProgressStatus, time.Minute},
 
 		{"its grace runs", []func(*statusBuilder){closed, made(time.Hour, metav1.ConditionTrue), func(s *statusBuilder) {
@@ -107,7 +114,7 @@ func TestReadyAndKstatus(t *testing.T) {
 			s.next.requeueAt = s.now.Add(time.Hour)
 		}}, "True/ShuttingDown", status.CurrentStatus, 0},
 		{"its Machine goes", []func(*statusBuilder){going(0)}, "True/ShuttingDown", status.CurrentStatus, drains + starts},
-		{"its Machine does not go", []func(*statusBuilder){going(drains + starts)}, "False/Deleting", status.InProgressStatus, 0},
+		{"its Machine does not go", []func(*statusBuilder){going(drains + starts)}, "False/HostNotDeleted", status.FailedStatus, 0},
 		{"it is night", []func(*statusBuilder){closed}, "True/OutOfWindow", status.CurrentStatus, 0},
 
 		{"its spec is wrong", []func(*statusBuilder){func(s *statusBuilder) {
@@ -118,18 +125,18 @@ func TestReadyAndKstatus(t *testing.T) {
 			"False/ClusterNotFound", status.InProgressStatus, time.Minute},
 		{"a template is not there yet", []func(*statusBuilder){func(s *statusBuilder) { s.problem = &problem{v1alpha1.TemplateNotFoundReason, "because"} }},
 			"False/TemplateNotFound", status.InProgressStatus, time.Minute},
-		{"a template does not come", []func(*statusBuilder){wrong("False", v1alpha1.TemplateNotFoundReason, time.Minute)}, "False/TemplateNotFound", status.FailedStatus, 0},
-		{"a name has been taken for long", []func(*statusBuilder){wrong("True", v1alpha1.NameTakenReason, time.Second)}, "False/NameTaken", status.FailedStatus, 0},
+		{"a template does not come", []func(*statusBuilder){wrong("False", v1alpha1.TemplateNotFoundReason, time.Minute)}, "False/TemplateNotFound", status.FailedStatus, starts},
+		{"a name has been taken for long", []func(*statusBuilder){wrong("True", v1alpha1.NameTakenReason, time.Second)}, "False/NameTaken", status.FailedStatus, starts},
 		{"it was edited since a name was taken", []func(*statusBuilder){wrong("True", v1alpha1.NameTakenReason, time.Hour), func(s *statusBuilder) { s.sm.Generation++ }},
 			"False/NameTaken", status.InProgressStatus, time.Minute},
 		{"what was wrong is mended", []func(*statusBuilder){wrong("True", v1alpha1.NameTakenReason, time.Hour), closed, func(s *statusBuilder) { s.problem = nil }},
 			"True/OutOfWindow", status.CurrentStatus, 0},
 		{"it is being deleted", []func(*statusBuilder){going(0), func(s *statusBuilder) { s.want, s.sm.DeletionTimestamp = schedule.Gone, ptr.To(ago(0)) }},
-			"False/Deleting", status.TerminatingStatus, 0},
+			"False/Deleting", status.TerminatingStatus, drains + starts},
 	} {
 		t.Run(row.what, func(t *testing.T) {
 			g := NewWithT(t)
-			s := &statusBuilder{observed: observed{sm: &v1alpha1.ScheduledMachine{}, evaluation: evaluation{now: noon}, desiredState: desiredState{want: schedule.On, reason: v1alpha1.InWindowReason}}}
+			s := &statusBuilder{observed: observed{sm: &v1alpha1.ScheduledMachine{}, evaluation: evaluation{now: noon, realNow: realNow}, desiredState: desiredState{want: schedule.On, reason: v1alpha1.InWindowReason}}}
 			s.sm.Generation, s.sm.Spec.NodeDrainTimeout, s.sm.Spec.NodeVolumeDetachTimeout = 1, "5m", "30m"
 			for _, is := range row.is {
 				is(s)

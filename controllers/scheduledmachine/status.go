@@ -35,6 +35,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -57,7 +58,7 @@ var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 		to.Status = *from.Status.DeepCopy()
 		to.Status.NodeRef, to.Status.AppliedNodeTaints, to.Status.NodeWork, to.Status.Conditions = existing.NodeRef, existing.AppliedNodeTaints, existing.NodeWork, existing.Conditions
 	},
-	Events: func(_, sm *v1alpha1.ScheduledMachine, emit status.EmitFunc) {
+	Events: func(before, sm *v1alpha1.ScheduledMachine, emit status.EmitFunc) {
 		if c := conditions.Get(sm, v1alpha1.ScheduleActiveCondition); c != nil && schedule.Overridden(c.Reason) {
 			emit(corev1.EventTypeNormal, v1alpha1.OverriddenEvent, c.Message)
 		}
@@ -66,6 +67,13 @@ var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 			if c != nil && (c.Status == metav1.ConditionFalse && status.NeedsUserAction(c.Reason) || c.Reason == v1alpha1.TemplateWillGoReason) {
 				emit(corev1.EventTypeWarning, c.Reason, c.Message)
 			}
+		}
+		for _, warning := range outcome.Warnings(before.Status.Outcome, sm.Status.Outcome) {
+			message := warning.Message
+			if ready := conditions.Get(sm, v1alpha1.ReadyCondition); ready.Reason == warning.Reason {
+				message = ready.Message // Ready adds the cause and the remedy.
+			}
+			emit(corev1.EventTypeWarning, warning.Reason, message)
 		}
 	},
 }
@@ -77,6 +85,8 @@ type statusBuilder struct {
 	next     step
 	// problem is the failure to report in the MachineReady condition, if any.
 	problem *problem
+	// deletionRemedy is appended to the message about an overdue deletion.
+	deletionRemedy string
 	// refreshAt is the next time at which the status changes without a watch event. preflightRetryAt is the
 	// time at which to retry the preflight check. Each is zero if not needed.
 	refreshAt, preflightRetryAt time.Time
@@ -92,13 +102,17 @@ func newStatusBuilder(o observed, next step, err error) *statusBuilder {
 	}
 	// Conflicts are retried immediately and are not reported in status.
 	if s.problem == nil && err != nil && !apierrors.IsConflict(err) {
-		reason := v1alpha1.CreateFailedReason
-		if s.want != schedule.On || next.action == actionDeleteMachine || next.action == actionDeleteChildren {
-			reason = v1alpha1.DeleteFailedReason
-		}
-		s.problem = asProblem(reason, err)
+		s.problem = asProblem(failureReason(o, next), err)
 	}
 	return s
+}
+
+// failureReason returns the reason of MachineReady for a step that failed.
+func failureReason(o observed, failed step) string {
+	if o.want != schedule.On || failed.action == actionDeleteMachine || failed.action == actionDeleteChildren {
+		return v1alpha1.DeleteFailedReason
+	}
+	return v1alpha1.CreateFailedReason
 }
 
 // isFullyShutDown reports whether no Machine is scheduled, and the Machine and its objects have all been
@@ -167,6 +181,10 @@ func asProblem(reason string, err error) *problem {
 // versions for object references.
 func (s *statusBuilder) computeStatus(servedVersion func(schema.GroupKind) (schema.GroupVersionKind, error)) {
 	st := &s.sm.Status
+	st.Outcome = s.measureOutcome()
+	if deadline := outcome.NextDeadline(st.Outcome); !deadline.IsZero() {
+		s.scheduleRefresh(s.now.Add(deadline.Sub(s.realNow)))
+	}
 	st.ObservedGeneration = s.sm.Generation
 	st.InSchedule = ptr.To(s.active)
 	st.NextActivation, st.NextCleanup = timeOrNil(s.nextActivation), timeOrNil(s.nextCleanup)
@@ -234,7 +252,7 @@ func (s *statusBuilder) phase() v1alpha1.Phase {
 	switch {
 	case s.problem != nil, s.reason == v1alpha1.InvalidSpecReason, len(s.specErrors) > 0 && s.want == schedule.Off, s.hasMissingReference():
 		return v1alpha1.PhaseError
-	case s.reason == v1alpha1.KillSwitchReason:
+	case s.reason == v1alpha1.KillSwitchReason, s.reason == v1alpha1.ReclaimedReason:
 		return v1alpha1.PhaseTerminated
 	case s.want == schedule.Keep:
 		return v1alpha1.PhaseDisabled
@@ -251,7 +269,7 @@ func (s *statusBuilder) phase() v1alpha1.Phase {
 
 // hasMissingReference reports whether the spec refers to a Cluster or SharedSchedule that does not exist.
 func (s *statusBuilder) hasMissingReference() bool {
-	return s.reason == v1alpha1.ClusterNotFoundReason || s.reason == v1alpha1.ScheduleNotFoundReason
+	return s.reason == v1alpha1.ClusterNotFoundReason || s.missingSchedule() != ""
 }
 
 func (s *statusBuilder) setCondition(c metav1.Condition) {
@@ -286,7 +304,7 @@ func (s *statusBuilder) machineReadyCondition() metav1.Condition {
 	case s.problem != nil:
 		return newCondition(t, metav1.ConditionFalse, s.problem.reason, s.problem.message)
 	case s.next.waiting:
-		return newCondition(t, metav1.ConditionFalse, s.next.reason, s.next.message)
+		return newCondition(t, metav1.ConditionFalse, s.next.reason, s.next.message+s.deletionRemedy)
 	case s.machine == nil:
 		return newCondition(t, metav1.ConditionFalse, v1alpha1.NoMachineReason, s.message)
 	case isDeleting(s.machine):

@@ -50,7 +50,7 @@ func TestStatusEmitsOneEventPerProblem(t *testing.T) {
 	s := newStatusBuilder(observed{sm: &v1alpha1.ScheduledMachine{}, evaluation: invalid}, step{problem: &problem{v1alpha1.DeleteFailedReason, "A webhook keeps Machine worker"}}, nil)
 	s.computeStatus(nil)
 	var told []string
-	ownedStatus.Events(nil, s.sm, func(_, reason, message string) { told = append(told, reason+": "+message) })
+	ownedStatus.Events(&v1alpha1.ScheduledMachine{}, s.sm, func(_, reason, message string) { told = append(told, reason+": "+message) })
 	NewWithT(t).Expect(told).To(Equal([]string{"InvalidSpec: spec.schedule: Required value", "DeleteFailed: A webhook keeps Machine worker"}))
 }
 

@@ -18,6 +18,7 @@ package access
 
 import (
 	"context"
+	"strings"
 	"testing"
 	"time"
 
@@ -61,6 +62,9 @@ func TestRestConfigExplainsInvalidKubeconfig(t *testing.T) {
 		"another document":              {"token: hunter2", "the value in Secret prod-kubeconfig is not a kubeconfig"},
 		"a context that was renamed":    {complete + "admin@prod", `has an unknown current-context "admin@prod": set it to one of ["prod"]`},
 		"a context that was not chosen": {complete, `has an unknown current-context "": set it to one of ["prod"]`},
+		"a CA file":                     {strings.Replace(complete, "server:", "certificate-authority: absent.crt, server:", 1) + "prod", "kubectl config view --flatten"},
+		"client certificate files":      {strings.Replace(complete, "token:", "client-certificate: absent.crt, client-key:", 1) + "prod", "refers to certificate or token files"},
+		"a token file":                  {strings.Replace(complete, "token:", "tokenFile:", 1) + "prod", "replace tokenFile with token"},
 		"a context without a cluster": {"contexts: [{name: prod, context: {user: hunter2}}]\ncurrent-context: prod",
 			"its current context needs a user and a cluster with a server address"},
 	} {

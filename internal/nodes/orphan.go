@@ -27,6 +27,8 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
 // DeleteLeftNode deletes a Node that still exists after its Machine was deleted. Cluster API tries to delete the
@@ -42,32 +44,41 @@ func (k *Keeper) DeleteLeftNode(ctx context.Context, req reconcile.Request, d *D
 }
 
 func (k *Keeper) deleteNode(ctx context.Context, d *Declaration) (ctrl.Result, error) {
-	err := k.Clusters.Do(ctx, d.clusterKey(), func(live client.Client) error {
+	err := k.deleteOrphan(ctx, d.clusterKey(), d.Object.GetName(), d.NodeRef)
+	switch {
+	case apierrors.IsForbidden(err): // A missing permission to delete Nodes must not block the next Machine.
+		d.NoNode(fmt.Sprintf("There is no Machine. Node %s of the previous Machine could not be deleted and must be removed manually: %v", d.NodeRef.Name, err))
+	case err != nil:
+		return k.handleRequestError(ctx, d, fmt.Errorf("deleting orphaned Node %s of the previous Machine: %w", d.NodeRef.Name, err))
+	default:
+		d.NoNode("There is no Machine")
+	}
+	return ctrl.Result{}, nil
+}
+
+// deleteOrphan deletes a Node if it still belongs to the named Machine and that Machine no longer exists.
+func (k *Keeper) deleteOrphan(ctx context.Context, cluster client.ObjectKey, machine string, ref *v1alpha1.NodeReference) error {
+	err := k.Clusters.Do(ctx, cluster, func(live client.Client) error {
 		node := &corev1.Node{}
-		if err := live.Get(ctx, client.ObjectKey{Name: d.NodeRef.Name}, node); err != nil {
+		if err := live.Get(ctx, client.ObjectKey{Name: ref.Name}, node); err != nil {
 			return err
 		}
-		if string(node.UID) != d.NodeRef.UID || node.Annotations[clusterv1.MachineAnnotation] != d.Object.GetName() {
+		if string(node.UID) != ref.UID || node.Annotations[clusterv1.MachineAnnotation] != machine {
 			return nil // The Node was recreated or belongs to another Machine.
 		}
 		// Confirm that the Machine was deleted. It may only have lost its owner reference.
-		switch err := k.APIReader.Get(ctx, client.ObjectKeyFromObject(d.Object), &clusterv1.Machine{}); {
+		switch err := k.APIReader.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: machine}, &clusterv1.Machine{}); {
 		case err == nil:
 			return nil
 		case !apierrors.IsNotFound(err):
 			return fmt.Errorf("%w: %w", errManagementCluster, err)
 		}
 		ctrl.LoggerFrom(ctx).Info("Deleting the orphaned Node of the previous Machine", "Node", node.Name)
-		uid := types.UID(d.NodeRef.UID)
+		uid := types.UID(ref.UID)
 		return live.Delete(ctx, node, client.Preconditions{UID: &uid})
 	})
-	switch {
-	case apierrors.IsForbidden(err): // A missing permission to delete Nodes must not block the next Machine.
-		d.NoNode(fmt.Sprintf("There is no Machine. Node %s of the previous Machine could not be deleted and must be removed manually: %v", d.NodeRef.Name, err))
-	case client.IgnoreNotFound(err) != nil && !apierrors.IsConflict(err):
-		return k.handleRequestError(ctx, d, fmt.Errorf("deleting orphaned Node %s of the previous Machine: %w", d.NodeRef.Name, err))
-	default:
-		d.NoNode("There is no Machine")
+	if apierrors.IsConflict(err) {
+		return nil // The Node was recreated.
 	}
-	return ctrl.Result{}, nil
+	return client.IgnoreNotFound(err)
 }

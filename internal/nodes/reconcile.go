@@ -88,8 +88,9 @@ type Keeper struct {
 	// Requests returns a function that maps the Nodes of a Cluster to the controller's reconcile requests.
 	Requests func(cluster client.ObjectKey) handler.MapFunc
 
-	controller controller.Controller
-	limiter    *clusterLimiter
+	controller     controller.Controller
+	limiter        *clusterLimiter
+	searchTimeouts searchTimeouts
 }
 
 // Source creates the per-cluster concurrency limiter and returns the source that requeues waiting reconciles.
@@ -139,6 +140,8 @@ type Declaration struct {
 	// Seen is true if this reconcile reported the current state of the Node, or found that there is no Node. If it is
 	// false, the status may describe an earlier state.
 	Seen bool
+	// Cordoned is true if this reconcile saw that the Node is cordoned.
+	Cordoned bool
 
 	// held is true if this reconcile saw the holdUntilTainted startup taint on the Node and did not remove it.
 	held bool

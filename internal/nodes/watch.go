@@ -142,13 +142,14 @@ func (k *Keeper) watchNodes(ctx context.Context, cluster client.ObjectKey) error
 	}))
 }
 
-// nodeChanged accepts Node updates that change the Node's identity, readiness, deletion state, taints or taint
+// nodeChanged accepts Node updates that change the Node's identity, readiness, cordon, deletion state, taints or taint
 // ownership annotations. It filters out kubelet heartbeats.
 func nodeChanged() predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		before, after := e.ObjectOld.(*corev1.Node), e.ObjectNew.(*corev1.Node)
 		return before.UID != after.UID ||
 			before.Spec.ProviderID != after.Spec.ProviderID ||
+			before.Spec.Unschedulable != after.Spec.Unschedulable ||
 			util.IsNodeReady(before) != util.IsNodeReady(after) ||
 			before.DeletionTimestamp.IsZero() != after.DeletionTimestamp.IsZero() ||
 			before.Annotations[v1alpha1.AppliedTaintsAnnotation] != after.Annotations[v1alpha1.AppliedTaintsAnnotation] ||

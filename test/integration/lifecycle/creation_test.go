@@ -250,7 +250,7 @@ var _ = Describe("kubectl", func() {
 		next := end.UTC().Format("2006-01-02T15:04:05Z")
 		Expect(table).To(MatchRegexp(`(?m)^glance-on +Active +true +life +glance-on +True +%s +\d+s +InWindow$`, next))
 		Expect(table).To(MatchRegexp(`(?m)^glance-off +Inactive +false +life +Unknown +%s +\d+s +OutOfWindow$`, next))
-		Expect(kubectl("get", "sm", "-o", "wide")).To(MatchRegexp(`READY +WHY\n(?s:.*)glance-off .*True +Inactive until `))
+		Expect(kubectl("get", "sm", "-o", "wide")).To(MatchRegexp(`READY +PAUSED +WHY\n(?s:.*)glance-off .*True +False +Inactive until `))
 		Expect(kubectl("get", "cluster-api", "-o", "name")).To(And(
 			ContainSubstring("scheduledmachine.5spot.finos.org/glance-on\n"), ContainSubstring("machine.cluster.x-k8s.io/glance-on\n")))
 	})

@@ -1,0 +1,68 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scheduledmachine
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+// warnAboutDrainTimeouts returns a handler for Machines that emits a Warning if a drain ends by timeout. A
+// reconcile could miss that moment: Cluster API overwrites the list of remaining Pods, and may remove the
+// Machine immediately afterwards.
+func (r *Reconciler) warnAboutDrainTimeouts() handler.EventHandler {
+	return handler.Funcs{UpdateFunc: func(ctx context.Context, e event.UpdateEvent, _ queue) {
+		message := drainTimeoutMessage(e.ObjectOld.(*clusterv1.Machine), e.ObjectNew.(*clusterv1.Machine), time.Now())
+		if message == "" {
+			return
+		}
+		sm := &v1alpha1.ScheduledMachine{}
+		if r.Client.Get(ctx, client.ObjectKeyFromObject(e.ObjectOld), sm) == nil && metav1.IsControlledBy(e.ObjectOld, sm) && index.Ours(sm, r.WatchFilterValue) {
+			r.Recorder.Event(sm, corev1.EventTypeWarning, v1alpha1.DrainTimedOutEvent, message)
+		}
+	}}
+}
+
+// drainTimeoutMessage returns a message if an update of a Machine shows that Cluster API gave up on the drain,
+// and "" otherwise.
+func drainTimeoutMessage(before, after *clusterv1.Machine, now time.Time) string {
+	const draining = clusterv1.MachineDeletingDrainingNodeReason
+	stage := deletionStageOf(before)
+	if stage.reason != draining || conditions.GetReason(after, clusterv1.MachineDeletingCondition) == draining || now.Before(stage.timesOut) {
+		return ""
+	}
+	timeout := stage.timesOut.Sub(stage.started)
+	if timeout <= time.Second { // There is no timeout, or the user chose not to wait with a timeout of 0s.
+		return ""
+	}
+	return status.Message(fmt.Sprintf("The drain of Node %s timed out after %s, so its host is deleted with the remaining Pods, regardless of PodDisruptionBudgets. "+
+		"To wait longer, increase spec.nodeDrainTimeout. Cluster API last reported: %s",
+		before.Status.NodeRef.Name, timeout, conditions.GetMessage(before, clusterv1.MachineDeletingCondition)))
+}

@@ -1,0 +1,148 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package nodes
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+// This file searches for Nodes of earlier Machines that no status refers to. The searches are skipped if the
+// workload cluster cannot be read, because they must not keep a Machine from being created.
+
+const (
+	// searchTimeout limits how long a search waits for the Node cache of a workload cluster to sync.
+	searchTimeout = time.Second
+	// searchBackoff is how long searches in a workload cluster are skipped after one has timed out.
+	searchBackoff = time.Minute
+)
+
+// DeletePredecessorNodes deletes the Nodes that a deleted ScheduledMachine of the same name left behind, for
+// example because the workload cluster was down. Call it before the first Machine is created, which could
+// otherwise take over a cordoned Node.
+func (k *Keeper) DeletePredecessorNodes(ctx context.Context, sm *v1alpha1.ScheduledMachine) error {
+	cluster := client.ObjectKey{Namespace: sm.Namespace, Name: sm.Spec.ClusterName}
+	all := &corev1.NodeList{} // The items share memory with the cache and must not be modified.
+	k.search(ctx, cluster, func(ctx context.Context, cached client.Reader) error {
+		return cached.List(ctx, all, client.UnsafeDisableDeepCopy)
+	})
+	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+	defer cancel()
+	for i := range all.Items {
+		node := &all.Items[i]
+		if !isPredecessorNode(node, sm) {
+			continue
+		}
+		// A missing permission to delete Nodes must not block the Machine. A cordon is reported later.
+		if err := k.deleteOrphan(ctx, cluster, sm.Name, nodeReference(node.Name, string(node.UID))); err != nil && !apierrors.IsForbidden(err) {
+			return fmt.Errorf("deleting orphaned Node %s of an earlier ScheduledMachine with this name: %w", node.Name, err)
+		}
+	}
+	return nil
+}
+
+// isPredecessorNode reports whether a Node belonged to a ScheduledMachine with the same name and is out of
+// service. A working Node is never deleted, because its Machine may be about to be restored from a backup.
+func isPredecessorNode(node *corev1.Node, sm *v1alpha1.ScheduledMachine) bool {
+	return node.Annotations[clusterv1.MachineAnnotation] == sm.Name &&
+		node.Annotations[clusterv1.ClusterNamespaceAnnotation] == sm.Namespace &&
+		node.Annotations[clusterv1.OwnerKindAnnotation] == "ScheduledMachine" &&
+		(node.Spec.Unschedulable || !util.IsNodeReady(node))
+}
+
+// FindNodeWithoutProviderID returns the name of a Node that an earlier Machine appears to have left behind
+// before the Node got a providerID, or "". Only its name links such a Node to the Machine, which is not enough
+// evidence to delete it. known is false if the workload cluster could not be read.
+func (k *Keeper) FindNodeWithoutProviderID(ctx context.Context, d *Declaration) (name string, known bool) {
+	known = k.search(ctx, d.clusterKey(), func(ctx context.Context, cached client.Reader) error {
+		for _, candidate := range d.likelyNodeNames() {
+			node := &corev1.Node{}
+			switch err := cached.Get(ctx, client.ObjectKey{Name: candidate}, node); {
+			case apierrors.IsNotFound(err):
+			case err != nil:
+				return err
+			case node.Spec.ProviderID == "" && (d.Machine == nil || node.CreationTimestamp.Before(&d.Machine.CreationTimestamp)):
+				name = candidate
+				return nil
+			}
+		}
+		return nil
+	})
+	return name, known
+}
+
+// likelyNodeNames returns the name of the Machine and the host names that its provider reports.
+func (d *Declaration) likelyNodeNames() []string {
+	names := []string{d.Object.GetName()}
+	if d.Machine != nil {
+		for _, address := range d.Machine.Status.Addresses {
+			if address.Type == clusterv1.MachineHostName || address.Type == clusterv1.MachineInternalDNS {
+				names = append(names, address.Address)
+			}
+		}
+	}
+	return slices.Compact(names)
+}
+
+// search calls read with the cache of a workload cluster, and reports whether it succeeded.
+func (k *Keeper) search(ctx context.Context, cluster client.ObjectKey, read func(context.Context, client.Reader) error) bool {
+	cached, err := k.Clusters.GetClient(ctx, cluster)
+	if err != nil || k.searchTimeouts.isRecent(cluster) {
+		return false
+	}
+	ctx, cancel := context.WithTimeout(ctx, searchTimeout)
+	defer cancel()
+	if err = read(ctx, cached); err != nil && ctx.Err() != nil {
+		k.searchTimeouts.record(cluster)
+	}
+	return err == nil
+}
+
+// searchTimeouts holds the time at which a search last timed out in each workload cluster. The zero value is
+// ready to use.
+type searchTimeouts struct {
+	mu sync.Mutex
+	at map[client.ObjectKey]time.Time
+}
+
+func (s *searchTimeouts) record(cluster client.ObjectKey) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.at == nil {
+		s.at = map[client.ObjectKey]time.Time{}
+	}
+	maps.DeleteFunc(s.at, func(_ client.ObjectKey, t time.Time) bool { return time.Since(t) >= searchBackoff })
+	s.at[cluster] = time.Now()
+}
+
+func (s *searchTimeouts) isRecent(cluster client.ObjectKey) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return time.Since(s.at[cluster]) < searchBackoff
+}
