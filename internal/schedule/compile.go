@@ -19,6 +19,7 @@ package schedule
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/validation/field"
@@ -36,6 +37,9 @@ func compile(spec v1alpha1.Schedule, path *field.Path) (*time.Location, rules, f
 		hours:      parseListField(&errs, path.Child("hoursOfDay"), spec.HoursOfDay, parseHours),
 		windows:    compileWindows(&errs, path.Child("windows"), spec.Windows),
 		exceptions: compileExceptions(&errs, path.Child("exceptions"), spec.Exceptions),
+	}
+	if spec.CoversUntil != "" {
+		parseField(&errs, path.Child("coversUntil"), spec.CoversUntil, parseDate)
 	}
 	return zone, parsed, errs
 }
@@ -65,6 +69,8 @@ func validateFieldCombination(spec v1alpha1.Schedule, path *field.Path) field.Er
 	days, hours := len(spec.DaysOfWeek) > 0, len(spec.HoursOfDay) > 0
 	windows, exceptions := len(spec.Windows) > 0, len(spec.Exceptions)+len(spec.ExceptionsFrom) > 0
 	switch {
+	case spec.OnDemand && (spec.Ref != nil || days || windows):
+		return field.ErrorList{field.Forbidden(path.Child("onDemand"), "onDemand cannot be combined with daysOfWeek, windows or ref: remove either onDemand or those fields")}
 	case spec.Ref != nil && (days || hours || windows):
 		return field.ErrorList{field.Forbidden(path.Child("ref"), "ref cannot be combined with daysOfWeek, hoursOfDay or windows: remove either ref or those fields")}
 	case spec.Ref != nil && spec.Timezone != "" && spec.Timezone != utc:
@@ -80,9 +86,9 @@ func validateFieldCombination(spec v1alpha1.Schedule, path *field.Path) field.Er
 	case hours && !days:
 		return field.ErrorList{field.Required(path.Child("daysOfWeek"),
 			"daysOfWeek is required when hoursOfDay is set: list the days, such as mon-fri, or mon-sun for the whole week")}
-	case !days && !windows && !exceptions && ptr.Deref(spec.Enabled, true):
+	case !days && !windows && !exceptions && !spec.OnDemand && ptr.Deref(spec.Enabled, true):
 		return field.ErrorList{field.Required(path,
-			"this schedule is never active: set daysOfWeek and hoursOfDay, or windows, or exceptions, or ref, or set enabled to false")}
+			"this schedule is never active: set daysOfWeek and hoursOfDay, or windows, or exceptions, or ref, or set onDemand to true to run only when started")}
 	}
 	return nil
 }
@@ -91,42 +97,74 @@ func compileWindows(errs *field.ErrorList, path *field.Path, specs []v1alpha1.Wi
 	var windows []window
 	for i, spec := range specs {
 		fieldPath := path.Index(i)
-		if len(spec.Days) == 0 {
+		if len(spec.Days) == 0 && spec.Repeat == nil {
 			*errs = append(*errs, field.Required(fieldPath.Child("days"),
-				"list the days on which the window starts, such as mon-fri, or mon-sun for every day"))
+				"list the days on which the window starts, such as mon-fri, or mon-sun for every day, or set repeat"))
+		}
+		if len(spec.Days) > 0 && spec.Repeat != nil {
+			*errs = append(*errs, field.Forbidden(fieldPath.Child("days"), "days cannot be combined with repeat: move the days to repeat.days"))
+		}
+		if policies := []v1alpha1.DayOffPolicy{v1alpha1.DayOffTrim, v1alpha1.DayOffSkip}; spec.OnDayOff != "" && !slices.Contains(policies, spec.OnDayOff) {
+			*errs = append(*errs, field.NotSupported(fieldPath.Child("onDayOff"), spec.OnDayOff, policies))
 		}
 		windows = append(windows, window{
-			days:  parseListField(errs, fieldPath.Child("days"), spec.Days, parseDays),
-			start: parseField(errs, fieldPath.Child("start"), spec.Start, parseTimeOfDay),
-			end:   parseField(errs, fieldPath.Child("end"), spec.End, parseTimeOfDay),
+			days:     parseListField(errs, fieldPath.Child("days"), spec.Days, parseDays),
+			start:    parseField(errs, fieldPath.Child("start"), spec.Start, parseTimeOfDay),
+			end:      parseField(errs, fieldPath.Child("end"), spec.End, parseTimeOfDay),
+			repeat:   compileRecurrence(errs, fieldPath.Child("repeat"), spec.Repeat, -forever, forever),
+			onDayOff: spec.OnDayOff,
 		})
 	}
 	return windows
 }
 
-func compileExceptions(errs *field.ErrorList, path *field.Path, specs []v1alpha1.Exception) []exceptionSpan {
-	var exceptions []exceptionSpan
+func compileExceptions(errs *field.ErrorList, path *field.Path, specs []v1alpha1.Exception) []exceptionRule {
+	exceptions := make([]exceptionRule, 0, len(specs))
 	for i, spec := range specs {
 		fieldPath, errCount := path.Index(i), len(*errs)
-		from, to := parseField(errs, fieldPath.Child("from"), spec.From, parseDate), parseField(errs, fieldPath.Child("to"), spec.To, parseDate)
-		datesValid := len(*errs) == errCount
-		start, end := compileTimes(errs, fieldPath, spec)
+		first, last := compileDates(errs, fieldPath, spec)
+		e := exceptionRule{name: spec.Name, specIndex: i, timed: spec.Start != "" || spec.End != ""}
+		e.from, e.to = compileTimes(errs, fieldPath, spec)
 		switch {
-		case !datesValid:
-		case to < from:
-			*errs = append(*errs, field.Invalid(fieldPath.Child("to"), spec.To,
-				fmt.Sprintf("the last day of the exception is before its first day: use %s or later, or swap 'from' and 'to'", spec.From)))
-		case len(*errs) == errCount && to+end <= from+start:
+		case spec.Repeat != nil:
+			e.repeat = compileRecurrence(errs, fieldPath.Child("repeat"), spec.Repeat, first, last+secondsInDay)
+			if e.to <= e.from {
+				e.to += secondsInDay
+			}
+		case len(*errs) == errCount && last+e.to <= first+e.from:
 			*errs = append(*errs, field.Invalid(fieldPath.Child("end"), spec.End, "the exception ends before it begins: omit 'end' to include the rest of the day, or set 'to' to a later date"))
+		default:
+			e.from, e.to = first+e.from, last+e.to
 		}
 		if spec.Active == nil {
 			*errs = append(*errs, field.Required(fieldPath.Child("active"),
 				"set 'active' to true to make the schedule active during the exception, or false to make it inactive"))
 			continue
 		}
-		exceptions = append(exceptions, exceptionSpan{from: from + start, to: to + end, active: *spec.Active, specIndex: i})
+		e.active = *spec.Active
+		exceptions = append(exceptions, e)
 	}
 	return exceptions
+}
+
+// compileDates returns the start of the first and of the last day of an exception. A recurring exception is
+// unbounded by default.
+func compileDates(errs *field.ErrorList, fieldPath *field.Path, spec v1alpha1.Exception) (first, last int64) {
+	errCount := len(*errs)
+	first, last = -forever, forever
+	if spec.From != "" || spec.Repeat == nil {
+		first = parseField(errs, fieldPath.Child("from"), spec.From, parseDate)
+	}
+	if spec.To != "" {
+		last = parseField(errs, fieldPath.Child("to"), spec.To, parseDate)
+	} else if spec.Repeat == nil {
+		last = first
+	}
+	if len(*errs) == errCount && last < first {
+		*errs = append(*errs, field.Invalid(fieldPath.Child("to"), spec.To,
+			fmt.Sprintf("the last day of the exception is before its first day: use %s or later, or swap 'from' and 'to'", spec.From)))
+	}
+	return first, last
 }
 
 // compileTimes returns the time at which a schedule exception starts on its first day, and the time at

@@ -29,6 +29,8 @@ limitations under the License.
 //
 //   - The timeline (timeline.go) combines the weekly pattern with the exceptions. It works in wall-clock seconds
 //     and is independent of time zones.
+//   - If the schedule has recurring dates, onDayOff: Skip or keepTimezone, the timeline uses a calendar
+//     (calendar.go), which expands the rules (occurrences.go) one month at a time.
 //   - A time zone (zone.go) is a sequence of segments, each with a constant UTC offset.
 //   - The Plan (transitions.go) walks the segments to translate the timeline into Unix time. Transitions are
 //     therefore exact to the second, even if the UTC offset is not a whole number of hours or minutes.

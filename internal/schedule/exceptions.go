@@ -16,7 +16,10 @@ limitations under the License.
 
 package schedule
 
-import "fmt"
+import (
+	"fmt"
+	"time"
+)
 
 // exceptionSpan is the period [from, to) in which a schedule exception, such as a holiday, forces the
 // schedule to be active or inactive. The bounds are wall-clock times in seconds: Unix time plus the UTC offset
@@ -24,16 +27,43 @@ import "fmt"
 type exceptionSpan struct {
 	from, to int64
 	active   bool
-	// index is the position of the exception in the merged list rules.exceptions. specIndex is its position in the
-	// spec that declares it.
-	index, specIndex int
+	// index is the position of the exception in the merged list rules.exceptions.
+	index int
+}
+
+// exceptionRule is a parsed item of a schedule's exceptions.
+type exceptionRule struct {
+	// exceptionSpan is the declared period. With repeat, it is relative to the start of each recurring date.
+	exceptionSpan
+	repeat *recurrence
+	// timed is true if the exception has a start or an end.
+	timed bool
+	// zone is the time zone of the period if it differs from the schedule's. Otherwise it is nil.
+	zone *time.Location
+	name string
+	// specIndex is the position of the exception in the spec that declares it.
+	specIndex int
 	// sharedName names the SharedSchedule that declares the exception. It is empty for an inline exception.
 	sharedName string
 }
 
+// isDayOff reports whether the exception turns off dates, as opposed to a period with explicit times.
+func (e *exceptionRule) isDayOff() bool { return !e.active && !e.timed }
+
+// wholeDates returns the days of a month that the exception covers entirely, in its own time zone.
+func (e *exceptionRule) wholeDates(m month, holidays dateSet) dateSet {
+	switch {
+	case e.repeat == nil:
+		return m.daysWithin(e.from, e.to)
+	case e.from == 0 && e.to == secondsInDay:
+		return e.repeat.dates(m, holidays)
+	}
+	return 0
+}
+
 // String formats the span as a date or a date range. It includes times unless the span covers whole days.
 func (e exceptionSpan) String() string {
-	first, last := e.from-secondOfDay(e.from), e.to-1-secondOfDay(e.to-1)
+	first, last := startOfDay(e.from), startOfDay(e.to-1)
 	start, end := formatTimeOfDay(int(e.from-first)/secondsInMinute), formatTimeOfDay(int(e.to-last)/secondsInMinute)
 	switch wholeDays := e.from == first && e.to == last+secondsInDay; {
 	case wholeDays && first == last:
@@ -47,8 +77,9 @@ func (e exceptionSpan) String() string {
 	}
 }
 
-// secondOfDay returns the seconds since midnight. It is also correct for times before 1970, which are negative.
-func secondOfDay(wall int64) int64 { return (wall%secondsInDay + secondsInDay) % secondsInDay }
+// startOfDay returns the last midnight at or before a local time. It is also correct for times before 1970, which
+// are negative.
+func startOfDay(wall int64) int64 { return wall - (wall%secondsInDay+secondsInDay)%secondsInDay }
 
 // overlay inserts span into spans, and trims or drops the existing spans that it overlaps. Both the input and the
 // result are sorted and free of overlaps.

@@ -278,6 +278,9 @@ func draw(t *rapid.T, tb testing.TB) question {
 	zone := rapid.SampledFrom(oddZones).Draw(t, "zone")
 	instant := genInstant(zone).Draw(t, "instant")
 	in := Inputs{Own: genSpec(zone, instant).Draw(t, "spec")}
+	if rapid.IntRange(0, 2).Draw(t, "recurring") == 0 {
+		addRecurringRules(t, &in.Own, instant)
+	}
 	if rapid.Bool().Draw(t, "shared") {
 		in = genShared(in.Own, instant).Draw(t, "shared by")
 	}

@@ -17,8 +17,12 @@ limitations under the License.
 package schedule
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
+	"strings"
 	"time"
+	"unicode"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
@@ -33,10 +37,10 @@ func (p *Plan) reasonAndMessage(unix int64, state State) (reason, message string
 		reason, rule = o.rule(state, p.zone)
 	} else if state.Wants == On && !p.activeOnTimeline(unix) {
 		reason, rule = v1alpha1.StartingEarlyReason, p.describeEarlyStart(unix, state)
-	} else if i, ok := p.timeline.exceptionAt(wall); ok {
-		reason, rule = describeException(p.timeline.exceptions[i], p.rules.exceptions)
+	} else if cause, open := p.rules.causeAt(wall); cause != nil {
+		reason, rule = describeException(cause)
 	} else if state.Wants == On {
-		reason, rule = v1alpha1.InWindowReason, p.rules.describeActive(wall)+sharedScheduleSuffix(p.rules.sharedName)
+		reason, rule = v1alpha1.InWindowReason, p.rules.describeActive(open)+sharedScheduleSuffix(p.rules.sharedName)
 	} else {
 		reason, rule = v1alpha1.OutOfWindowReason, p.rules.describeInactive()+sharedScheduleSuffix(p.rules.sharedName)
 	}
@@ -64,29 +68,72 @@ func (p *Plan) When(t time.Time) string {
 	return fmt.Sprintf("%s (%s)", timezone.Format(t), p.zone)
 }
 
-func describeException(span exceptionSpan, exceptions []exceptionSpan) (reason, rule string) {
-	reason, label := v1alpha1.ForcedOffReason, "off"
-	if span.active {
-		reason, label = v1alpha1.ForcedOnReason, "on"
+// describeException returns the condition reason and a description of an exception. It reports the declared dates
+// even if another exception overlaps them, so that the message matches the spec.
+func describeException(e *exceptionRule) (reason, rule string) {
+	reason, state := v1alpha1.ForcedOffReason, "off"
+	if e.active {
+		reason, state = v1alpha1.ForcedOnReason, "on"
 	}
-	// span may have been shortened where another exception overlaps it. Report the original dates, so that the
-	// message matches the spec.
-	declared := exceptions[span.index]
-	return reason, fmt.Sprintf("exceptions[%d] forces %s %s", declared.specIndex, declared, label) + sharedScheduleSuffix(declared.sharedName)
+	return reason, fmt.Sprintf("%s forces %s %s", e.label(), e, state) + sharedScheduleSuffix(e.sharedName)
+}
+
+// printableName returns the name of the exception without control characters.
+func (e *exceptionRule) printableName() string {
+	return strings.Join(strings.FieldsFunc(e.name, unicode.IsControl), " ")
+}
+
+// label identifies the exception in messages, such as `exceptions[1] "Christmas Day"`.
+func (e *exceptionRule) label() string {
+	label := fmt.Sprintf("exceptions[%d]", e.specIndex)
+	if name := e.printableName(); name != "" {
+		label += ` "` + name + `"`
+	}
+	return label
+}
+
+// String describes when the exception applies.
+func (e *exceptionRule) String() string {
+	var text string
+	switch {
+	case e.repeat == nil:
+		text = e.exceptionSpan.String()
+	case e.timed:
+		text = e.repeat.String() + " " + formatTimeRange(int(e.from/secondsInMinute), int((e.to-1)%secondsInDay+1)/secondsInMinute)
+	default:
+		text = e.repeat.String()
+	}
+	if e.zone != nil {
+		text += " in " + e.zone.String()
+	}
+	return text
+}
+
+// expand returns the expansion of the schedule's rules between two instants.
+func (p *Plan) expand(from, to time.Time) *expansion {
+	return new(p.rules.expand(p.wallSeconds(from.Unix()), p.wallSeconds(to.Unix()-1)+1))
 }
 
 // Exceptions returns one description for each exception that is in effect between from and to.
 func (p *Plan) Exceptions(from, to time.Time) []string {
 	var descriptions []string
-	seen := map[int]bool{}
-	for _, span := range p.timeline.exceptions {
-		if span.to > p.wallSeconds(from.Unix()) && span.from < p.wallSeconds(to.Unix()) && !seen[span.index] {
-			seen[span.index] = true
-			_, rule := describeException(span, p.rules.exceptions)
-			descriptions = append(descriptions, rule)
-		}
+	for _, e := range p.expand(from, to).exceptionsInEffect() {
+		_, rule := describeException(e)
+		descriptions = append(descriptions, rule)
 	}
 	return descriptions
+}
+
+// ExceptionNames returns the distinct names of the exceptions that are in effect between from and to. An exception
+// without a name is listed by its position, such as "exceptions[1]".
+func (p *Plan) ExceptionNames(from, to time.Time) []string {
+	var names []string
+	for _, e := range p.expand(from, to).exceptionsInEffect() {
+		if name := cmp.Or(e.printableName(), e.label()); !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	return names
 }
 
 // sharedScheduleSuffix returns " (SharedSchedule NAME)", which messages append to settings that are
@@ -98,14 +145,11 @@ func sharedScheduleSuffix(shared string) string {
 	return " (SharedSchedule " + shared + ")"
 }
 
-// describeActive returns message text that names the fields that make the schedule active at the given
-// local time: either an item of windows, or daysOfWeek and hoursOfDay.
-func (r *rules) describeActive(wall int64) string {
-	minute := int(secondOfWeek(wall) / secondsInMinute)
-	for i, w := range r.windows {
-		if w.covers(minute) {
-			return fmt.Sprintf("in windows[%d], %s", i, w)
-		}
+// describeActive returns message text that names the fields that make the schedule active: either the open item
+// of windows, or daysOfWeek and hoursOfDay.
+func (r *rules) describeActive(open int) string {
+	if open != noWindow {
+		return fmt.Sprintf("in windows[%d], %s", open, r.windows[open])
 	}
 	return "in " + r.daysAndHours()
 }
@@ -118,6 +162,8 @@ func (r *rules) describeInactive() string {
 		return fmt.Sprintf("outside windows[0], %s", r.windows[0])
 	case len(r.windows) > 1:
 		return fmt.Sprintf("outside all %d windows", len(r.windows))
+	case r.onDemand:
+		return "the schedule runs on demand, with kubectl 5spot start"
 	case r.days == daySet{}:
 		return "outside all exceptions, and the schedule has no weekly windows"
 	}
@@ -129,8 +175,16 @@ func (r *rules) daysAndHours() string {
 }
 
 func (w window) String() string {
-	text := fmt.Sprintf("%s %s to %s", w.days, formatTimeOfDay(w.start), formatTimeOfDay(w.end))
-	if w.end <= w.start {
+	if w.repeat != nil {
+		return w.repeat.String() + " " + formatTimeRange(w.start, w.end)
+	}
+	return w.days.String() + " " + formatTimeRange(w.start, w.end)
+}
+
+// formatTimeRange formats two times of day, which are given in minutes since midnight.
+func formatTimeRange(start, end int) string {
+	text := formatTimeOfDay(start) + " to " + formatTimeOfDay(end)
+	if end <= start {
 		text += " of the next day"
 	}
 	return text

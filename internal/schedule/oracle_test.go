@@ -36,9 +36,9 @@ import (
 type oracle struct {
 	zone *time.Location
 	// forced are the exceptions that count, the strongest first.
-	forced []forcedSpan
+	forced []v1alpha1.Exception
 	// windows are those of the spec that counts, and days and hours are on together.
-	windows []daily
+	windows []v1alpha1.Window
 	days    [7]bool
 	hours   [24]bool
 	// kept is why it is never on; empty: it may be.
@@ -56,23 +56,13 @@ type oracle struct {
 	// where there are but exceptions of whole days.
 	seen   map[reading]verdict
 	byDays bool
+	// dates caches the rules that apply to each date.
+	dates map[time.Time]*dateRules
 	// last is the answer for the last reading.
 	last struct {
 		reading
 		verdict
 	}
-}
-
-// forcedSpan begins and ends as a clock with a calendar writes it.
-type forcedSpan struct {
-	from, to string
-	active   bool
-}
-
-// daily is a window that begins on some days of the week.
-type daily struct {
-	days       [7]bool
-	start, end string
 }
 
 type reading struct {
@@ -89,7 +79,7 @@ type verdict struct {
 
 func newOracle(t testing.TB, in Inputs) *oracle {
 	t.Helper()
-	o := &oracle{since: in.Since, early: in.Early, seen: map[reading]verdict{}, byDays: true}
+	o := &oracle{since: in.Since, early: in.Early, seen: map[reading]verdict{}, byDays: true, dates: map[time.Time]*dateRules{}}
 	for _, override := range []*v1alpha1.ScheduleOverride{in.Override, in.SharedOverride} {
 		if override != nil {
 			o.overrides = append(o.overrides, override.Spec)
@@ -105,7 +95,7 @@ func newOracle(t testing.TB, in Inputs) *oracle {
 	}
 	force := func(exceptions []v1alpha1.Exception) {
 		for _, e := range slices.Backward(exceptions) {
-			o.forced = append(o.forced, forcedSpan{e.From + " " + cmp.Or(e.Start, "00:00"), e.To + " " + cmp.Or(e.End, "24:00"), *e.Active})
+			o.forced = append(o.forced, e)
 			o.byDays = o.byDays && e.Start+e.End == ""
 		}
 	}
@@ -125,9 +115,7 @@ func newOracle(t testing.TB, in Inputs) *oracle {
 		}
 	}
 	o.byDays = o.byDays && len(spec.Windows)+len(spec.DaysOfWeek) == 0
-	for _, w := range spec.Windows {
-		o.windows = append(o.windows, daily{named(w.Days), w.Start, w.End})
-	}
+	o.windows = spec.Windows
 	o.days, o.hours = named(spec.DaysOfWeek), numbered(spec.HoursOfDay)
 	var err error
 	if o.zone, err = timezone.Load(spec.Timezone); err != nil {
@@ -195,29 +183,47 @@ func (o *oracle) read(t time.Time) verdict {
 }
 
 func (o *oracle) judge(r reading) verdict {
-	calendar := time.Date(r.year, r.month, r.day, r.hour, r.minute, 0, 0, time.UTC)
-	minute, clock := calendar.Format("2006-01-02 15:04"), calendar.Format("15:04")
-	for _, e := range o.forced {
-		if e.from <= minute && minute < e.to {
-			if e.active {
-				return verdict{true, "ForcedOnByException"}
-			}
+	date := time.Date(r.year, r.month, r.day, 0, 0, 0, 0, time.UTC)
+	clock := time.Date(0, 1, 1, r.hour, r.minute, 0, 0, time.UTC).Format("15:04")
+	today, yesterday := o.rulesOn(date), o.rulesOn(date.AddDate(0, 0, -1))
+	// startDay returns the day on which a daily period would have to start in order to contain the time.
+	startDay := func(start, end string) *dateRules {
+		switch {
+		case start <= clock && (clock < end || end <= start):
+			return today
+		case end <= start && clock < end:
+			return yesterday
+		}
+		return &dateRules{}
+	}
+	open, skipped, protected := o.days[date.Weekday()] && o.hours[r.hour], false, false
+	for i, w := range o.windows {
+		switch day := startDay(w.Start, w.End); {
+		case !day.windows[i]:
+		case w.OnDayOff == "Skip" && day.off:
+			skipped = true
+		default:
+			open, protected = true, protected || w.OnDayOff == "Skip"
+		}
+	}
+	for i, e := range o.forced {
+		start, end := cmp.Or(e.Start, "00:00"), cmp.Or(e.End, "24:00")
+		covers := today.exceptions[i] && (today.date != e.From || start <= clock) && (today.date != cmp.Or(e.To, e.From) || clock < end)
+		if e.Repeat != nil {
+			covers = startDay(start, end).exceptions[i]
+		}
+		switch {
+		case covers && *e.Active:
+			return verdict{true, "ForcedOnByException"}
+		case covers && (!protected || e.Start+e.End != ""):
 			return verdict{false, "ForcedOffByException"}
 		}
 	}
-	today, yesterday := calendar.Weekday(), calendar.AddDate(0, 0, -1).Weekday()
-	for _, w := range o.windows {
-		switch {
-		case w.start < w.end:
-			if w.days[today] && w.start <= clock && clock < w.end {
-				return verdict{true, "InWindow"}
-			}
-		case w.days[today] && w.start <= clock, w.days[yesterday] && clock < w.end:
-			return verdict{true, "InWindow"}
-		}
-	}
-	if o.days[today] && o.hours[r.hour] {
+	switch {
+	case open:
 		return verdict{true, "InWindow"}
+	case skipped:
+		return verdict{false, "ForcedOffByException"}
 	}
 	return verdict{false, "OutOfWindow"}
 }

@@ -172,6 +172,10 @@ func TestPropertyForthAndBack(t *testing.T) {
 			if q.early > 0 && known && next.Sub(previous) > gapSearchLimit*time.Second {
 				return // It bridged gap after gap, and was taken to be on for ever.
 			}
+			if q.timeline.calendar != nil && (!known || next.After(previous.AddDate(searchYears-1, 0, 0))) {
+				instant, previous, known = next, next, true
+				continue // The previous transition may be beyond the search limit.
+			}
 			if back, ok := q.Previous(before); ok != known || !back.Equal(previous) {
 				rt.Fatalf("Previous(%s): got %s, %t, expected %s, %t", before, back, ok, previous, known)
 			}

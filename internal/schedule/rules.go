@@ -16,6 +16,13 @@ limitations under the License.
 
 package schedule
 
+import (
+	"slices"
+	"time"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
 // rules holds the parsed fields of a schedule. They are used to compute when the schedule is active, and
 // to name the responsible field in condition messages.
 type rules struct {
@@ -27,15 +34,27 @@ type rules struct {
 	// inline.
 	sharedName string
 	// exceptions lists all exceptions, including those from SharedSchedules. Later entries take precedence.
-	exceptions []exceptionSpan
+	exceptions []exceptionRule
+	// zone is the time zone in which the schedule is evaluated.
+	zone *time.Location
+	// onDemand is true if the schedule is meant to be inactive unless it is started.
+	onDemand bool
+	// sources lists the schedules that the rules were merged from. The object's own schedule is last.
+	sources []source
 }
 
-// window is a time range that repeats on the given weekdays. start and end are in minutes since midnight.
-// If end is not later than start, the window ends on the next day.
+// window is a time range that repeats on weekdays or on recurring dates. start and end are in minutes since
+// midnight. If end is not later than start, the window ends on the next day.
 type window struct {
 	days       daySet
 	start, end int
+	// repeat, if not nil, replaces days.
+	repeat *recurrence
+	// onDayOff is empty if the user has not chosen a policy.
+	onDayOff v1alpha1.DayOffPolicy
 }
+
+func (w window) skipsDaysOff() bool { return w.onDayOff == v1alpha1.DayOffSkip }
 
 func (w window) length() int {
 	if w.end <= w.start {
@@ -44,14 +63,13 @@ func (w window) length() int {
 	return w.end - w.start
 }
 
-// covers reports whether the window contains the given minute, counted from Monday 00:00.
-func (w window) covers(minute int) bool {
-	for day, dayActive := range w.days {
-		if dayActive && (minute-day*minutesInDay-w.start+2*minutesInWeek)%minutesInWeek < w.length() {
-			return true
-		}
-	}
-	return false
+// isWeekly reports whether the window is the same every week, regardless of exceptions.
+func (w window) isWeekly() bool { return w.repeat == nil && !w.skipsDaysOff() }
+
+// needsCalendar reports whether the schedule is more than a weekly pattern with fixed exceptions.
+func (r *rules) needsCalendar() bool {
+	return slices.ContainsFunc(r.windows, func(w window) bool { return !w.isWeekly() }) ||
+		slices.ContainsFunc(r.exceptions, func(e exceptionRule) bool { return e.repeat != nil || e.zone != nil })
 }
 
 func (r *rules) buildTimeline() timeline {
@@ -65,14 +83,17 @@ func (r *rules) buildTimeline() timeline {
 	}
 	for _, w := range r.windows {
 		for day, dayActive := range w.days {
-			if dayActive {
+			if dayActive && w.isWeekly() {
 				markActive(&minutes, day*minutesInDay+w.start, w.length())
 			}
 		}
 	}
+	if r.needsCalendar() {
+		return timeline{calendar: &calendar{rules: new(*r), week: newWeek(&minutes), months: map[int64]monthPattern{}}}
+	}
 	l := timeline{week: newWeek(&minutes)}
 	for _, e := range r.exceptions {
-		l.exceptions = overlay(l.exceptions, e)
+		l.exceptions = overlay(l.exceptions, e.exceptionSpan)
 	}
 	return l
 }

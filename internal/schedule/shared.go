@@ -74,7 +74,7 @@ func (r *resolver) addSchedule(spec v1alpha1.Schedule, namespace, sharedName str
 	}
 	switch {
 	case spec.Ref == nil:
-		r.zone, r.rules = zone, rules{days: own.days, hours: own.hours, windows: own.windows, sharedName: sharedName}
+		r.zone, r.rules = zone, rules{days: own.days, hours: own.hours, windows: own.windows, sharedName: sharedName, zone: zone, onDemand: spec.OnDemand}
 	case sharedName != "":
 		r.errs = append(r.errs, field.Forbidden(path.Child("ref"), "a SharedSchedule cannot use ref: set daysOfWeek and hoursOfDay, or windows"))
 	default:
@@ -85,15 +85,38 @@ func (r *resolver) addSchedule(spec v1alpha1.Schedule, namespace, sharedName str
 	}
 	for i, ref := range spec.ExceptionsFrom {
 		if shared := r.findShared(ref, namespace, path.Child("exceptionsFrom").Index(i)); shared != nil {
-			name := r.displayName(shared)
-			r.addExceptions(compileExceptions(&r.errs, sharedSpecPath(name).Child("exceptions"), shared.Spec.Exceptions), name)
+			r.importExceptions(shared, ref)
 		}
 	}
 	r.addExceptions(own.exceptions, sharedName)
+	r.rules.sources = append(r.rules.sources, newSource(spec, sharedName, sharedName != "" || isSharedSpec(path)))
 }
 
+// importExceptions appends the exceptions of a SharedSchedule that ref, an item of exceptionsFrom, points to.
+func (r *resolver) importExceptions(shared *v1alpha1.SharedSchedule, ref v1alpha1.ScheduleReference) {
+	name, zoneName := r.displayName(shared), cmp.Or(shared.Spec.Timezone, utc)
+	exceptions := compileExceptions(&r.errs, sharedSpecPath(name).Child("exceptions"), shared.Spec.Exceptions)
+	imported := newSource(shared.Spec, name, true)
+	switch {
+	case zoneName == r.zone.String():
+	case ptr.Deref(ref.KeepTimezone, false):
+		zone := parseField(&r.errs, sharedSpecPath(name).Child("timezone"), zoneName, loadZone)
+		for i := range exceptions {
+			exceptions[i].zone = zone
+		}
+	case ref.KeepTimezone == nil && zoneName != utc: // UTC is the default, so it shows no intent.
+		imported.ignoredZone = zoneName
+	}
+	r.addExceptions(exceptions, name)
+	r.rules.sources = append(r.rules.sources, imported)
+}
+
+// isSharedSpec reports whether path is the spec of a SharedSchedule. Every other kind has its schedule in a field
+// below spec.
+func isSharedSpec(path *field.Path) bool { return path.String() == "spec" }
+
 // addExceptions appends exceptions, which take precedence over those added earlier.
-func (r *resolver) addExceptions(exceptions []exceptionSpan, sharedName string) {
+func (r *resolver) addExceptions(exceptions []exceptionRule, sharedName string) {
 	r.rules.exceptions = slices.Grow(r.rules.exceptions, len(exceptions))
 	for _, e := range exceptions {
 		e.index, e.sharedName = len(r.rules.exceptions), sharedName
@@ -112,7 +135,7 @@ func (r *resolver) findShared(ref v1alpha1.ScheduleReference, namespace string, 
 			hint = ", or the manager does not watch that namespace (--namespace)"
 		}
 		r.missing = &State{Reason: v1alpha1.ScheduleNotFoundReason,
-			Message: fmt.Sprintf("There is no SharedSchedule %s in namespace %s%s: create it, or correct %s. Existing Machines keep running and no new ones are created",
+			Message: fmt.Sprintf("There is no SharedSchedule %s in namespace %s%s: create it, or correct %s",
 				key.Name, key.Namespace, hint, refPath)}
 	}
 	return shared

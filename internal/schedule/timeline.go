@@ -24,6 +24,8 @@ type timeline struct {
 	week week
 	// exceptions are sorted by time and do not overlap.
 	exceptions []exceptionSpan
+	// calendar, if not nil, replaces week and exceptions.
+	calendar *calendar
 }
 
 // exceptionAt returns the index of the first schedule exception that ends after the given local time, and
@@ -51,25 +53,48 @@ func (l *timeline) ruleIntervalAt(wall int64) interval {
 	return current
 }
 
-func (l *timeline) active(wall int64) bool { return l.ruleIntervalAt(wall).active }
+func (l *timeline) active(wall int64) bool {
+	if l.calendar != nil {
+		return l.calendar.intervalInMonth(wall).active
+	}
+	return l.ruleIntervalAt(wall).active
+}
 
 // intervalAt returns the longest period around the given local time in which the schedule stays active or
-// stays inactive. The period can span several exceptions and weekly windows.
+// stays inactive. The period can span several exceptions and windows.
 func (l *timeline) intervalAt(wall int64) interval {
-	current := l.ruleIntervalAt(wall)
-	for current.start > -forever {
-		before := l.ruleIntervalAt(current.start - 1)
+	switch {
+	case l.calendar != nil:
+		return l.calendar.intervalAt(wall)
+	case len(l.exceptions) == 0:
+		return l.week.intervalAt(wall)
+	}
+	return mergeIntervals(l.ruleIntervalAt, wall, -forever, forever)
+}
+
+// mergeIntervals returns the interval at a local time, merged with all adjacent intervals of the same state. If the
+// result reaches earliest or latest, it is unbounded in that direction.
+func mergeIntervals(intervalAt func(wall int64) interval, wall, earliest, latest int64) interval {
+	current := intervalAt(wall)
+	for current.start > earliest {
+		before := intervalAt(current.start - 1)
 		if before.active != current.active {
 			break
 		}
 		current.start = before.start
 	}
-	for current.end < forever {
-		next := l.ruleIntervalAt(current.end)
+	for current.end < latest {
+		next := intervalAt(current.end)
 		if next.active != current.active {
 			break
 		}
 		current.end = next.end
+	}
+	if current.start <= earliest {
+		current.start = -forever
+	}
+	if current.end >= latest {
+		current.end = forever
 	}
 	return current
 }

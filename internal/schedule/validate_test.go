@@ -201,6 +201,9 @@ func TestDates(t *testing.T) {
 	} {
 		refused(t, v1alpha1.Schedule{Exceptions: []v1alpha1.Exception{exception(input, "9999-12-31", true)}},
 			"spec.schedule.exceptions[0].from", advice)
+		if input == "" {
+			continue // 'to' is optional.
+		}
 		refused(t, v1alpha1.Schedule{Exceptions: []v1alpha1.Exception{exception("0000-01-01", input, true)}},
 			"spec.schedule.exceptions[0].to", advice)
 	}

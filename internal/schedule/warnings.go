@@ -25,13 +25,13 @@ import (
 
 // Oddities returns warnings about probably unintended behavior of the schedule in the year after t. It warns if
 // the schedule is never active, if it is inactive for a single minute, or if a DST change skips or repeats part of
-// a window.
+// a window. It also reports recurring windows without a date, and includes [Plan.ExceptionWarnings].
 func (p *Plan) Oddities(t time.Time) []string {
-	var warnings []string
+	warnings := append(p.recurrenceWarnings(t), p.ExceptionWarnings(t)...)
 	end := t.AddDate(1, 0, 0)
 	spans := p.Spans(t, end)
-	if len(spans) == 0 {
-		return []string{"The schedule is never active in the next 12 months. If that is not intended, set daysOfWeek and hoursOfDay, or windows."}
+	if len(spans) == 0 && !p.rules.inactiveByDesign() {
+		return append(warnings, "The schedule is never active in the next 12 months. If that is not intended, set daysOfWeek and hoursOfDay, or windows.")
 	}
 	for i := 1; i < len(spans); i++ {
 		if from, to := spans[i-1].To, spans[i].From; to.Sub(from) == time.Minute {

@@ -109,3 +109,16 @@ func zoneBounds(zone *time.Location, unix int64) segment {
 	}
 	return s
 }
+
+// convertWall returns the local time in the target zone at the first instant at which the local time in the source
+// zone reaches or jumps past wall. The result is rounded down to a whole minute.
+func convertWall(wall int64, source, target *time.Location) int64 {
+	unix := wall - maxOffset
+	seg := zoneBounds(source, unix)
+	for wall-seg.offset >= seg.end {
+		unix, seg = seg.end, zoneBounds(source, seg.end)
+	}
+	unix = max(unix, wall-seg.offset)
+	_, offset := time.Unix(unix, 0).In(target).Zone()
+	return time.Unix(unix+int64(offset), 0).Truncate(time.Minute).Unix()
+}

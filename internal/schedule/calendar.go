@@ -1,0 +1,162 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package schedule
+
+import (
+	"math/bits"
+	"slices"
+	"sync"
+)
+
+// searchYears limits how far a calendar searches for a transition in each direction. Recurring rules can cancel each
+// other out, so there may be none. The limit includes the longest gap between two leap days, which is 8 years.
+const searchYears = 10
+
+// calendar evaluates a schedule that is more than a weekly pattern with fixed exceptions. It computes the
+// transitions of a month when that month is first needed.
+type calendar struct {
+	rules *rules
+	// week holds the days, hours and windows that are the same every week.
+	week week
+
+	lock sync.Mutex
+	// months caches the computed months by their start.
+	months map[int64]monthPattern
+}
+
+// monthPattern holds the sorted wall-clock times within a month at which the schedule becomes active or inactive.
+type monthPattern struct {
+	activeAtStart bool
+	transitions   []int64
+}
+
+// intervalInMonth returns the period around a local time in which the state stays the same, clipped to the month.
+func (c *calendar) intervalInMonth(wall int64) interval {
+	m := monthAt(wall)
+	pattern := c.cachedPattern(m)
+	passed, _ := slices.BinarySearch(pattern.transitions, wall+1)
+	current := interval{active: pattern.activeAtStart != (passed%2 == 1), start: m.start, end: m.end}
+	if passed > 0 {
+		current.start = pattern.transitions[passed-1]
+	}
+	if passed < len(pattern.transitions) {
+		current.end = pattern.transitions[passed]
+	}
+	return current
+}
+
+func (c *calendar) cachedPattern(m month) monthPattern {
+	c.lock.Lock()
+	defer c.lock.Unlock()
+	pattern, found := c.months[m.start]
+	if !found {
+		pattern = c.computePattern(m)
+		c.months[m.start] = pattern
+	}
+	return pattern
+}
+
+// computePattern applies the windows and then the exceptions to the minutes of a month.
+func (c *calendar) computePattern(m month) monthPattern {
+	x, active := c.rules.expand(m.start, m.end), minuteSet{month: m}
+	for wall := m.start; wall < m.end; {
+		weekly := c.week.intervalAt(wall)
+		if weekly.active {
+			active.set(wall, weekly.end, true, nil)
+		}
+		wall = weekly.end
+	}
+	// protected holds the minutes of windows with onDayOff: Skip, which a day off does not shorten.
+	protected := minuteSet{month: m}
+	for _, w := range c.rules.windows {
+		if w.isWeekly() {
+			continue
+		}
+		x.eachWindowOccurrence(w, func(from, to int64, skipped bool) {
+			if skipped {
+				return
+			}
+			active.set(from, to, true, nil)
+			if w.skipsDaysOff() {
+				protected.set(from, to, true, nil)
+			}
+		})
+	}
+	for i := range c.rules.exceptions {
+		e := &c.rules.exceptions[i]
+		var except *minuteSet
+		if e.isDayOff() {
+			except = &protected
+		}
+		x.eachExceptionOccurrence(e, func(from, to int64) { active.set(from, to, e.active, except) })
+	}
+	return active.pattern()
+}
+
+const bitsInWord = 64
+
+// minuteSet has one bit for each minute of a month. Unlike with a list of periods, the cost of applying a rule does
+// not depend on how many rules were applied before.
+type minuteSet struct {
+	month month
+	words [maxDaysInMonth*minutesInDay/bitsInWord + 1]uint64
+}
+
+// set adds or removes the minutes in the wall-clock seconds [from, to). It does not change the minutes in except,
+// which may be nil.
+func (s *minuteSet) set(from, to int64, value bool, except *minuteSet) {
+	end := (min(to, s.month.end) - s.month.start) / secondsInMinute
+	for minute := max(from-s.month.start, 0) / secondsInMinute; minute < end; {
+		i, offset := minute/bitsInWord, minute%bitsInWord
+		count := min(bitsInWord-offset, end-minute)
+		mask := (uint64(1)<<count - 1) << offset
+		if except != nil {
+			mask &^= except.words[i]
+		}
+		if value {
+			s.words[i] |= mask
+		} else {
+			s.words[i] &^= mask
+		}
+		minute += count
+	}
+}
+
+// pattern returns the times at which a minute differs from the minute before. If the last minute is in the set,
+// these include the end of the month.
+func (s *minuteSet) pattern() monthPattern {
+	previous := s.words[0] & 1
+	pattern := monthPattern{activeAtStart: previous == 1}
+	for i, word := range s.words[:] {
+		for changes := word ^ (word<<1 | previous); changes != 0; changes &= changes - 1 {
+			minute := i*bitsInWord + bits.TrailingZeros64(changes)
+			pattern.transitions = append(pattern.transitions, s.month.start+int64(minute)*secondsInMinute)
+		}
+		previous = word >> (bitsInWord - 1)
+	}
+	return pattern
+}
+
+// intervalAt returns the longest period around a local time in which the state stays the same. The period is
+// unbounded in a direction in which there is no transition within searchYears.
+func (c *calendar) intervalAt(wall int64) interval {
+	const limit = searchYears * 366 * secondsInDay
+	if wall < firstUnix-limit || wall > lastUnix+limit {
+		return interval{start: -forever, end: forever}
+	}
+	return mergeIntervals(c.intervalInMonth, wall, wall-limit, wall+limit)
+}

@@ -1,0 +1,131 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package schedule
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+// source holds what warnings need to know about one of the schedules that a Plan was merged from.
+type source struct {
+	// sharedName is empty for the object's own schedule.
+	sharedName string
+	// daysOffList is true for a SharedSchedule that has only inactive exceptions.
+	daysOffList bool
+	// coverage is nil if the exceptions cannot run out.
+	coverage *Coverage
+	// ignoredZone is the time zone of an imported list, if its exceptions are read in another zone by default.
+	ignoredZone string
+}
+
+func newSource(spec v1alpha1.Schedule, sharedName string, isShared bool) source {
+	s := source{sharedName: sharedName}
+	s.daysOffList = isShared && hasOnlyExceptions(spec) &&
+		!slices.ContainsFunc(spec.Exceptions, func(e v1alpha1.Exception) bool { return e.Active != nil && *e.Active })
+	if isShared || spec.CoversUntil != "" {
+		s.coverage = CoverageOf(spec)
+	}
+	return s
+}
+
+// inactiveByDesign reports whether it is normal for the schedule never to be active.
+func (r *rules) inactiveByDesign() bool {
+	return r.onDemand || len(r.sources) > 0 && r.sources[len(r.sources)-1].daysOffList
+}
+
+// ExceptionWarnings returns warnings about exceptions in the year after t: a list that runs out, times that are read
+// in a different time zone than their list has, and days off that cut a window at midnight.
+func (p *Plan) ExceptionWarnings(t time.Time) []string {
+	var warnings []string
+	x, seen := p.expand(t, t.AddDate(1, 0, 0)), map[string]bool{}
+	for _, s := range p.rules.sources {
+		for _, warning := range []string{s.coverageWarning(t), s.zoneWarning(x)} {
+			if warning != "" && !seen[warning] { // A list can be imported both directly and through ref.
+				seen[warning] = true
+				warnings = append(warnings, warning)
+			}
+		}
+	}
+	for i := range p.rules.windows {
+		if warning := p.cutWindowWarning(x, i); warning != "" {
+			warnings = append(warnings, warning)
+		}
+	}
+	return warnings
+}
+
+func (s source) coverageWarning(t time.Time) string {
+	if s.coverage == nil {
+		return ""
+	}
+	reason, message, _ := s.coverage.At(t)
+	if reason == v1alpha1.ExceptionsCurrentReason {
+		return ""
+	}
+	return message + sharedScheduleSuffix(s.sharedName) + "."
+}
+
+func (s source) zoneWarning(x *expansion) string {
+	if s.ignoredZone == "" || !slices.ContainsFunc(x.rules.exceptions, func(e exceptionRule) bool {
+		return e.sharedName == s.sharedName && e.timed && (e.repeat != nil || e.to > x.from)
+	}) {
+		return ""
+	}
+	return fmt.Sprintf("SharedSchedule %s has the time zone %s, but the times of its exceptions are read in %s. "+
+		"In exceptionsFrom, set keepTimezone to true to convert them, or to false if this is intended.", s.sharedName, s.ignoredZone, x.rules.zone)
+}
+
+// cutWindowWarning describes the first day off that removes only the part of a window before or after midnight. It
+// returns "" if there is none.
+func (p *Plan) cutWindowWarning(x *expansion, index int) (warning string) {
+	w := p.rules.windows[index]
+	if w.onDayOff != "" {
+		return ""
+	}
+	x.eachWindowOccurrence(w, func(from, to int64, _ bool) {
+		midnight := startOfDay(to - 1)
+		if warning != "" || midnight <= from || p.timeline.active(midnight-1) == p.timeline.active(midnight) {
+			return
+		}
+		for _, wall := range []int64{midnight - 1, midnight} {
+			if cause, _ := p.rules.causeAt(wall); cause != nil && cause.isDayOff() {
+				warning = fmt.Sprintf("The day off on %s cuts windows[%d]%s at midnight. "+
+					"Set the window's onDayOff to Skip to skip only the nights that start on a day off, or to Trim if this is intended.",
+					formatDate(wall), index, sharedScheduleSuffix(p.rules.sharedName))
+			}
+		}
+	})
+	return warning
+}
+
+// recurrenceWarnings returns a warning for each recurring window that has no date in the year after t.
+func (p *Plan) recurrenceWarnings(t time.Time) []string {
+	var warnings []string
+	x := p.expand(t, t.AddDate(1, 0, 0))
+	for i, w := range p.rules.windows {
+		found := false
+		x.eachWindowOccurrence(w, func(_, _ int64, _ bool) { found = true })
+		if !found {
+			warnings = append(warnings, fmt.Sprintf("No date in the next 12 months matches windows[%d], %s%s.", i, w, sharedScheduleSuffix(p.rules.sharedName)))
+		}
+	}
+	return warnings
+}
