@@ -20,21 +20,35 @@ package v1alpha1
 const ScheduledPoolOverrideSuffix = ".scheduledpool"
 
 // Reasons of Ready on a ScheduledPool. If the schedule cannot be evaluated, Ready has the reason of
-// ScheduleActive. If a pool cannot be scaled, Ready has the reason of that pool's ReplicasScheduled condition.
+// ScheduleActive.
 const (
 	// PoolAtSizeReason: every pool has its desired number of Ready Nodes, which can be zero. Ready is True.
 	PoolAtSizeReason = "AtDesiredSize"
 	// PoolScalingPendingReason: the current size of the schedule has not been written to a pool yet. Ready is
 	// Unknown.
 	PoolScalingPendingReason = "ScalingPending"
-	// PoolScalingUpReason: a pool is waiting for Nodes, and Ready is False. After 20 minutes, the reason
-	// changes to NodeMissing.
+	// PoolScalingUpReason: a pool is waiting for Nodes. Ready is False until the pool has its scheduled
+	// minimum, or one Node if that minimum is zero. After 20 minutes without them, the reason changes to
+	// NodeMissing.
 	PoolScalingUpReason = "ScalingUp"
 	// PoolScalingDownReason: surplus Machines are in their grace period or are being deleted. Ready is True.
 	PoolScalingDownReason = "ScalingDown"
 	// PoolScaledByOthersReason: a user or another controller scaled a pool below its scheduled size. The pool
 	// keeps that size until the next schedule transition. Ready is False, but no Warning is emitted.
 	PoolScaledByOthersReason = "ScaledByOthers"
+	// PoolScalingBlockedReason: Cluster API cannot create the missing Machines, for example because a preflight
+	// check fails. The message contains Cluster API's explanation.
+	PoolScalingBlockedReason = "ScalingBlocked"
+	// PoolReplicasPinnedReason: the Cluster's topology or another tool owns the size of a pool. The message names
+	// the owner and the line to change.
+	PoolReplicasPinnedReason = "ReplicasPinned"
+	// PoolScaleFailedReason: the request to scale a pool failed. The message contains the error.
+	PoolScaleFailedReason = "ScaleFailed"
+	// PoolInvalidScheduleReason: a pool keeps its size because another schedule that matches it is invalid.
+	PoolInvalidScheduleReason = "InvalidSchedule"
+	// PoolSchedulePausedReason: a pool has missed a transition because the pool, its Cluster or another
+	// ScheduledPool that matches it is paused.
+	PoolSchedulePausedReason = "SchedulePaused"
 	// PoolNotFoundReason: no MachineDeployment or MachinePool matches the ScheduledPool.
 	PoolNotFoundReason = "PoolNotFound"
 )

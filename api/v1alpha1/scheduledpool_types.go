@@ -125,12 +125,8 @@ type PoolSize struct {
 
 // ScheduledPoolStatus is the observed state of a ScheduledPool and its pools.
 type ScheduledPoolStatus struct {
-	// conditions describe the state in detail. The condition types are Ready, Stalled, ScheduleActive and
-	// Paused. Ready is True if every pool follows the schedule and its Nodes are Ready.
-	// +optional
-	// +listType=map
-	// +listMapKey=type
-	// +kubebuilder:validation:MaxItems=32
+	// conditions describe the state in detail. The condition types are Ready, Stalled, ScheduleActive,
+	// ScheduleAtRisk and Paused. Ready is True if every pool follows the schedule and its Nodes are Ready.
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 
 	// inSchedule reports whether the schedule is active now. It is absent if the schedule is not evaluated,
@@ -176,8 +172,7 @@ type ScheduledPoolStatus struct {
 	// +kubebuilder:validation:MaxItems=5
 	LastStarts []MachineStart `json:"lastStarts,omitempty"`
 
-	// currentStart is the scheduled scale-up that is being measured for lastStarts.
-	// +optional
+	// currentStart is the scale-up of the current window. It moves to lastStarts when the window closes.
 	CurrentStart *PoolStart `json:"currentStart,omitempty"`
 
 	// observedGeneration is the generation of the spec that this status describes. It is -1 until the
