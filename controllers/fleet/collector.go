@@ -16,7 +16,7 @@ limitations under the License.
 
 // Package fleet exports metrics that aggregate over all of the provider's objects. Gauges are computed from
 // the manager's cache at scrape time, so they need no bookkeeping, and the number of series does not grow
-// with the number of objects. Only Machine uptime is accumulated in the background.
+// with the number of healthy objects. Only the uptime of Machines and Nodes is accumulated in the background.
 package fleet
 
 import (
@@ -56,10 +56,12 @@ var _ prometheus.Collector = &Collector{}
 func (c *Collector) Describe(descs chan<- *prometheus.Desc) {
 	for _, desc := range []*prometheus.Desc{
 		scheduledMachines, nextTransition, upcomingTransitions, taintConflicts, longestConflict, longestHold, clusters, installations, longestUnready,
+		overdueSeconds, pausedObjects,
 	} {
 		descs <- desc
 	}
 	machineSeconds.Describe(descs)
+	wantedNodeSeconds.Describe(descs)
 }
 
 // Collect implements prometheus.Collector. It omits metrics whose objects cannot be listed, because reporting
@@ -71,6 +73,7 @@ func (c *Collector) Collect(metrics chan<- prometheus.Metric) {
 		return
 	}
 	machineSeconds.Collect(metrics)
+	wantedNodeSeconds.Collect(metrics)
 	ctx, cancel := context.WithTimeout(context.Background(), cacheSyncTimeout)
 	defer cancel()
 	now := time.Now()
@@ -92,6 +95,9 @@ func (c *Collector) Collect(metrics chan<- prometheus.Metric) {
 		for _, metric := range source.toMetrics() {
 			metrics <- metric
 		}
+	}
+	for _, metric := range outcomeMetrics(scheduledObjects(scheduled.Items, c.listPools(ctx)), now) {
+		metrics <- metric
 	}
 }
 

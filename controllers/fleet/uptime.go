@@ -54,6 +54,7 @@ func (c *Collector) Start(ctx context.Context) error {
 		}
 		now := time.Now()
 		addUptime(list.Items, now.Sub(last))
+		addWantedNodeTime(scheduledObjects(list.Items, c.listPools(ctx)), now.Sub(last))
 		last = now
 	}, sampleInterval)
 	return nil

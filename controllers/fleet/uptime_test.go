@@ -37,7 +37,9 @@ func (c cached) Get(context.Context, client.ObjectKey, client.Object, ...client.
 }
 
 func (c cached) List(_ context.Context, list client.ObjectList, _ ...client.ListOption) error {
-	list.(*v1alpha1.ScheduledMachineList).Items = c
+	if machines, ok := list.(*v1alpha1.ScheduledMachineList); ok {
+		machines.Items = c
+	}
 	return nil
 }
 

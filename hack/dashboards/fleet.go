@@ -26,14 +26,25 @@ func fleetDashboard() *dashboard.DashboardBuilder {
 	// onlyThisManager filters out other controllers that export the same generic metrics. It matches on a metric
 	// that only this provider exports, so it works with any job name.
 	const onlyThisManager = ` and on (cluster, job, instance) caap5spot_time_zone_rules_info`
+	wantedNodeTime := func(states string) string {
+		return `sum(` + deduplicated(`increase(caap5spot_wanted_node_seconds_total{cluster=~"$cluster", state=~"`+states+`"}[$__range])`, "pod", "kind", "state") + `)`
+	}
 	return newDashboard("5spot-fleet", "5-Spot / Fleet", "Current state, upcoming transitions and problems of all ScheduledMachines.", "caap5spot_scheduledmachines").
 		WithRow(dashboard.NewRowBuilder("Current state")).
 		WithPanel(statPanel("ScheduledMachines", "Number of ScheduledMachines by phase.",
 			`sum by (phase) (`+deduplicated(`caap5spot_scheduledmachines{cluster=~"$cluster"}`, "phase")+`) > 0`, "{{phase}}").Span(half)).
 		WithPanel(statPanel("Taint conflicts", "Number of ScheduledMachines whose declared taint was set to a different value by another user or controller.",
 			`sum(`+deduplicated(`caap5spot_taint_conflicts{cluster=~"$cluster"}`)+`)`, "").Thresholds(threshold(1, "orange"))).
-		WithPanel(statPanel("Unreachable clusters", "Machines of these clusters still follow their schedules, but taints and Aether are not reconciled.",
+		WithPanel(statPanel("Unreachable clusters", "In these clusters, taints and Aether are not reconciled, and Machines can start and stop late.",
 			`sum(`+deduplicated(`caap5spot_clusters{cluster=~"$cluster", connection="down"}`)+`)`, "").Thresholds(threshold(1, "red"))).
+		WithRow(dashboard.NewRowBuilder("Availability")).
+		WithPanel(statPanel("Scheduled time with a Ready Node", "Share of the scheduled time in the selected range in which the Node was Ready and schedulable. Use startEarly to keep startup time from lowering it.",
+			wantedNodeTime("ready")+` / `+wantedNodeTime("ready|missing"), "").Unit("percentunit").Decimals(1).Height(high)).
+		WithPanel(statPanel("Paused", "Number of ScheduledMachines and ScheduledPools that do not follow their schedules because of a pause.",
+			`sum(`+deduplicated(`caap5spot_paused_objects{cluster=~"$cluster"}`, "kind")+`)`, "").Thresholds(threshold(1, "orange")).Height(high)).
+		WithPanel(tablePanel("Overdue, by name", "Objects with a missing Node, an undeleted host or a pause that has lasted past its deadline.",
+			deduplicated(`caap5spot_overdue_seconds{cluster=~"$cluster"}`, "kind", "object_namespace", "name", "reason"), "duration", "kind", "object_namespace", "name", "reason").
+			OverrideByName("duration", []dashboard.DynamicConfigValue{{Id: "unit", Value: "s"}})).
 		WithRow(dashboard.NewRowBuilder("Upcoming")).
 		WithPanel(statPanel("Next transition", "The next time that any schedule turns on (activation) or off (cleanup).",
 			`1000 * min by (edge) (caap5spot_next_edge_timestamp_seconds{cluster=~"$cluster"})`, "{{edge}}").Unit("dateTimeFromNow").Span(third)).

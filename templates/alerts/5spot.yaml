@@ -56,6 +56,41 @@ groups:
         ScheduledMachines in phase Error, and `kubectl 5spot explain NAME` to see the cause.
       runbook_url: *runbook
 
+  # The next three alerts need no `for`, because the manager exports the metric only after a deadline.
+  # last_over_time keeps them firing while the manager restarts.
+  - alert: FiveSpotNodeMissing
+    expr: max by (cluster, kind, object_namespace, name) (last_over_time(caap5spot_overdue_seconds{reason="NodeMissing"}[2m]))
+    labels:
+      severity: warning
+    annotations:
+      summary: "{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} has been missing a Ready, schedulable Node for {{ $value | humanizeDuration }}."
+      description: >-
+        A host was not created, did not join the cluster or was lost, or its Node accepts no Pods.
+        Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
+      runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md#a-node-is-missing
+
+  - alert: FiveSpotHostNotDeleted
+    expr: max by (cluster, kind, object_namespace, name) (last_over_time(caap5spot_overdue_seconds{reason="HostNotDeleted"}[2m]))
+    labels:
+      severity: warning
+    annotations:
+      summary: "{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} has been unable to delete a host for {{ $value | humanizeDuration }}."
+      description: >-
+        The host may still incur costs, and can keep the next window from getting a Node.
+        Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
+      runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md#a-host-is-past-its-deletion-deadline
+
+  - alert: FiveSpotPausedTooLong
+    expr: max by (cluster, kind, object_namespace, name) (last_over_time(caap5spot_overdue_seconds{reason="Paused"}[2m]))
+    labels:
+      severity: warning
+    annotations:
+      summary: "{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is paused, which has delayed a start or a stop for {{ $value | humanizeDuration }}."
+      description: >-
+        Neither the schedule nor killSwitch takes effect while the object or its Cluster is paused.
+        Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
+      runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md#a-pause-delays-the-schedule
+
   - alert: FiveSpotTaintConflict
     expr: max by (cluster) (caap5spot_longest_taint_conflict_seconds) > 900
     labels:
@@ -86,8 +121,9 @@ groups:
     annotations:
       summary: "{{ $value }} workload clusters are unreachable."
       description: >-
-        Machines are still created and deleted on schedule, but taints and Aether are not reconciled in these
-        clusters. The NodeTainted condition of their ScheduledMachines shows the cause.
+        Taints and Aether are not reconciled in these clusters, and Machine deletions are delayed. A
+        ScheduledMachine whose previous Node could not be deleted gets no new Machine until the cluster is
+        reachable. The NodeTainted condition of their ScheduledMachines shows the cause.
       runbook_url: *runbook
 
   - alert: FiveSpotInstallationStuck

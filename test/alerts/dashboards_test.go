@@ -48,6 +48,10 @@ var expectedSamples = map[string][]sample{
 	"Writes to Nodes":                   {{`{reason="added"}`, 2}},
 	"Elected leaders":                   {{`{cluster="a"}`, 1}, {`{cluster="b"}`, 1}},
 
+	"Scheduled time with a Ready Node": {{"{}", 0.75}},
+	"Paused":                           {{"{}", 2}},
+	"Overdue, by name":                 {{`{cluster="a", name="m", reason="NodeMissing"}`, 1500}, {`{cluster="b", name="m", reason="NodeMissing"}`, 1500}},
+
 	"Gated Nodes":                       {{"{}", 2}},
 	"Longest time gated":                {{"{}", 30}},
 	"Nodes missing the CNI plugin":      {{"{}", 2}},

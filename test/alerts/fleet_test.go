@@ -87,6 +87,10 @@ func (f *fleet) managers(cluster string) {
 	f.export(leader, perSecond, `controller_runtime_reconcile_errors_total{controller="scheduledmachine"}`, `caap5spot_node_writes_total{reason="added"}`, `caap5spot_machine_seconds_total{state="on"}`,
 		`caap5spot_edge_lateness_seconds_bucket{edge="activation",le="1"}`, `caap5spot_edge_lateness_seconds_bucket{edge="activation",le="+Inf"}`,
 		`caap5spot_node_taint_delay_seconds_bucket{le="1"}`, `caap5spot_node_taint_delay_seconds_bucket{le="+Inf"}`)
+	f.export(leader, "1"+always, `caap5spot_paused_objects{kind="ScheduledMachine"}`)
+	f.export(leader, "1500"+always, `caap5spot_overdue_seconds{name="m",reason="NodeMissing"}`)
+	f.export(leader, "0+180x70", `caap5spot_wanted_node_seconds_total{kind="ScheduledMachine",state="ready"}`)
+	f.export(leader, perSecond, `caap5spot_wanted_node_seconds_total{kind="ScheduledMachine",state="missing"}`)
 
 	standby := podTargets(cluster, "waits", "caap5spot-manager", "capi-providers")
 	f.export(standby, "1"+always, `caap5spot_time_zone_rules_info{version="2026a"}`)

@@ -27,6 +27,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
@@ -176,7 +177,7 @@ func TestNode(t *testing.T) {
 			Node: node("True", both, workload("web"), dedicated, other("team"), other("machine"), other("aether.io/agent-not-ready"), other("node.kubernetes.io/unschedulable"))},
 			Answer{"Node n has 1 of 2 declared taints.", []string{
 				`Conflict: Taint workload:NoSchedule should have the value "batch", but another user or controller changed it from "batch" to "web". ` +
-					"In spec.nodeTaints, set the taint to the value that it has on the Node, or delete the entry. Alternatively, remove the taint from the Node: kubectl --kubeconfig $WORKLOAD taint node n workload:NoSchedule-",
+					"In spec.nodeTaints, set the taint to the value that it has on the Node, or delete the entry. Alternatively, remove the taint from the Node. Get the kubeconfig with `WORKLOAD=$(mktemp); clusterctl get kubeconfig CLUSTER > $WORKLOAD`, then run: kubectl --kubeconfig $WORKLOAD taint node n workload:NoSchedule-",
 				"dedicated=ml:NoExecute is present, applied by 5-Spot.",
 				"team:NoSchedule is also present: another user or controller set it, and 5-Spot never changes it.",
 				"machine:NoSchedule is also present: Cluster API manages it.",
@@ -220,5 +221,16 @@ func TestTaintsThatChange(t *testing.T) {
 	g.Expect(Taints(n, Declaration{})).To(ConsistOf(HaveField("Text", HavePrefix("The Node's taint ownership annotation is invalid. 5-Spot owns no taints until"))))
 	g.Expect(Taints(node("True", "", corev1.Taint{Key: v1alpha1.ClosingTaint, Effect: "NoSchedule"}), Declaration{})).To(Equal([]Taint{
 		{Text: "5spot.finos.org/closing:NoSchedule keeps new Pods off the Node because the window has closed: 5-Spot removes the taint if the window opens again."},
+	}))
+}
+
+func TestMachineReportsOverdueNodeAndCordon(t *testing.T) {
+	since := time.Date(2026, 10, 22, 9, 0, 0, 0, time.UTC)
+	sm := scheduled(open, condition(v1alpha1.NodeCordonedCondition, metav1.ConditionTrue, v1alpha1.NodeCordonedReason, "Node n is cordoned"))
+	sm.Status.Outcome = outcome.Measure(nil, outcome.Observation{WantedNodes: 1, MissingSince: since, Replacements: 2}, since.Add(time.Hour))
+	NewWithT(t).Expect(Machine(Situation{ScheduledMachine: sm, Machine: machine(joined)}).Because).To(Equal([]string{
+		isOpen,
+		"A Ready, schedulable Node has been missing since 2026-10-22T09:00:00Z, and 2 Machines were replaced after failing to start. The deadline passed at 2026-10-22T09:20:00Z.",
+		"Node n is cordoned.",
 	}))
 }

@@ -25,6 +25,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -73,7 +74,26 @@ func Machine(s Situation) Answer {
 	default: // Includes expected states, such as the grace period, in which the ScheduledMachine is still Ready.
 		a.addReason(withPeriod(ready.Message))
 	}
+	a.Because = append(a.Because, describeOutcome(sm.Status.Outcome)...)
+	for _, t := range []string{v1alpha1.NodeCordonedCondition, v1alpha1.NodeLeftBehindCondition} {
+		if conditions.IsTrue(sm, t) {
+			a.addReason(withPeriod(conditions.GetMessage(sm, t)))
+		}
+	}
 	return a
+}
+
+// describeOutcome describes missing Nodes and unwanted hosts, with their deadlines.
+func describeOutcome(o *v1alpha1.Outcome) []string {
+	var sentences []string
+	for _, finding := range outcome.Findings(o) {
+		deadline := "The deadline is"
+		if finding.Overdue {
+			deadline = "The deadline passed at"
+		}
+		sentences = append(sentences, fmt.Sprintf("%s. %s %s.", finding.Message, deadline, finding.Deadline.UTC().Format(time.RFC3339)))
+	}
+	return sentences
 }
 
 // scheduleMessage turns the ScheduleActive condition into a sentence.

@@ -78,6 +78,8 @@ func (s Situation) NodeName() string {
 type Declaration struct {
 	Taints []v1alpha1.NodeTaint
 	In     string
+	// cluster and namespace identify the Node's Cluster, if it is known.
+	cluster, namespace string
 }
 
 // specNodeTaintsPath is the field in which a ScheduledMachine declares taints.
@@ -86,9 +88,14 @@ const specNodeTaintsPath = "spec.nodeTaints"
 // Declared returns the taints that the Node should have.
 func (s Situation) Declared() Declaration {
 	if s.Pool != nil {
-		return Declaration{Taints: s.Pool.Taints, In: fmt.Sprintf("variable %s of %s", variables.NodeTaints, s.Pool)}
+		d := Declaration{Taints: s.Pool.Taints, In: fmt.Sprintf("variable %s of %s", variables.NodeTaints, s.Pool)}
+		if s.Machine != nil {
+			d.cluster, d.namespace = s.Machine.Spec.ClusterName, s.Machine.Namespace
+		}
+		return d
 	}
-	return Declaration{Taints: s.ScheduledMachine.Spec.NodeTaints, In: specNodeTaintsPath}
+	sm := s.ScheduledMachine
+	return Declaration{Taints: sm.Spec.NodeTaints, In: specNodeTaintsPath, cluster: sm.Spec.ClusterName, namespace: sm.Namespace}
 }
 
 // conditionSource returns the object on which this provider reports conditions. That is the

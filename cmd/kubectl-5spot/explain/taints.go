@@ -17,6 +17,7 @@ limitations under the License.
 package explain
 
 import (
+	"cmp"
 	"fmt"
 
 	corev1 "k8s.io/api/core/v1"
@@ -51,7 +52,7 @@ func describeTaints(node *corev1.Node, declared Declaration, frozen bool) []Tain
 			result = append(result, Taint{Text: c.String() + "."})
 			continue
 		}
-		result = append(result, Taint{Text: "Conflict: " + c.String() + ". " + conflictRemedy(node.Name, declared.In, c), Conflict: true})
+		result = append(result, Taint{Text: "Conflict: " + c.String() + ". " + conflictRemedy(node.Name, declared, c), Conflict: true})
 	}
 	removed := "is not in " + declared.In + ": 5-Spot removes it once the Node is Ready"
 	if declared.In == specNodeTaintsPath {
@@ -94,10 +95,15 @@ func describeTaints(node *corev1.Node, declared Declaration, frozen bool) []Tain
 }
 
 // conflictRemedy returns instructions for resolving a taint ownership conflict.
-func conflictRemedy(node, declaredIn string, c taints.Conflict) string {
+func conflictRemedy(node string, declared Declaration, c taints.Conflict) string {
 	if c.Reason == taints.HeldByMachine || c.Reason == taints.ClaimedByMachine {
-		return fmt.Sprintf("Remove the taint from %s or from the Machine's spec.taints.", declaredIn)
+		return fmt.Sprintf("Remove the taint from %s or from the Machine's spec.taints.", declared.In)
 	}
-	return fmt.Sprintf("In %s, set the taint to the value that it has on the Node, or delete the entry. Alternatively, remove the taint from the Node: kubectl --kubeconfig $WORKLOAD taint node %s %s:%s-",
-		declaredIn, node, c.Key, c.Effect)
+	cluster := cmp.Or(declared.cluster, "CLUSTER")
+	if declared.namespace != "" {
+		cluster += " -n " + declared.namespace
+	}
+	return fmt.Sprintf("In %s, set the taint to the value that it has on the Node, or delete the entry. Alternatively, remove the taint from the Node. "+
+		"Get the kubeconfig with `WORKLOAD=$(mktemp); clusterctl get kubeconfig %s > $WORKLOAD`, then run: kubectl --kubeconfig $WORKLOAD taint node %s %s:%s-",
+		declared.In, cluster, node, c.Key, c.Effect)
 }

@@ -81,5 +81,6 @@ var _ = Describe("The metrics", Ordered, ContinueOnFailure, func() {
 	if folder := os.Getenv("PICTURES"); folder != "" {
 		It("are seen on the dashboards", func() { pictures(folder) })
 	}
+	It("fire alerts that name the objects with a missing Node or an undeleted host", outcomeAlerts)
 	It("make alerts fire, and resolve", alerts)
 })

@@ -1,0 +1,139 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package fleet
+
+import (
+	"context"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	ctrl "sigs.k8s.io/controller-runtime"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+var (
+	// The label is object_namespace because Prometheus Operator sets namespace to that of the manager's Pod.
+	overdueSeconds = prometheus.NewDesc("caap5spot_overdue_seconds",
+		"How long a ScheduledMachine or ScheduledPool has deviated from its schedule, by reason: NodeMissing, HostNotDeleted or Paused. A series exists only after the deadline has passed.",
+		[]string{"kind", "object_namespace", "name", "reason"}, nil)
+	pausedObjects = prometheus.NewDesc("caap5spot_paused_objects",
+		"Number of ScheduledMachines and ScheduledPools that are paused, or whose Cluster is paused.", []string{"kind"}, nil)
+	wantedNodeSeconds = prometheus.NewCounterVec(prometheus.CounterOpts{
+		Namespace: "caap5spot",
+		Name:      "wanted_node_seconds_total",
+		Help:      "Total scheduled time in which a Node was Ready and schedulable (ready) or was not (missing). Early starts and paused objects are not counted.",
+	}, []string{"kind", "state"})
+)
+
+const machineKind, poolKind = "ScheduledMachine", "ScheduledPool"
+
+var scheduledKinds = []string{machineKind, poolKind}
+
+// scheduledObject is a ScheduledMachine or a ScheduledPool.
+type scheduledObject struct {
+	status.Object
+	kind       string
+	outcome    *v1alpha1.Outcome
+	nextChange time.Time
+	// stopRequested is true if a Machine exists although killSwitch is set or the object is being deleted.
+	stopRequested bool
+}
+
+func scheduledObjects(machines []v1alpha1.ScheduledMachine, pools []v1alpha1.ScheduledPool) []scheduledObject {
+	all := make([]scheduledObject, 0, len(machines)+len(pools))
+	for i := range machines {
+		sm := &machines[i]
+		all = append(all, scheduledObject{
+			Object: sm, kind: machineKind, outcome: sm.Status.Outcome, nextChange: ptr.Deref(sm.Status.NextChange, metav1.Time{}).Time,
+			stopRequested: sm.Status.MachineRef != nil && (sm.Spec.KillSwitch || !sm.DeletionTimestamp.IsZero()),
+		})
+	}
+	for i := range pools {
+		pool := &pools[i]
+		all = append(all, scheduledObject{Object: pool, kind: poolKind, outcome: pool.Status.Outcome, nextChange: pool.Status.NextChange.Time})
+	}
+	return all
+}
+
+// listPools returns the ScheduledPools, or none if they cannot be listed. A program that embeds the controllers
+// may run without their CRD.
+func (c *Collector) listPools(ctx context.Context) []v1alpha1.ScheduledPool {
+	ctx, cancel := context.WithTimeout(ctx, cacheSyncTimeout)
+	defer cancel()
+	list := &v1alpha1.ScheduledPoolList{}
+	if err := c.list(ctx, list); err != nil && !meta.IsNoMatchError(err) {
+		ctrl.Log.WithName("fleet").Error(err, "Failed to list ScheduledPools; they are omitted from the metrics")
+	}
+	return list.Items
+}
+
+func outcomeMetrics(all []scheduledObject, now time.Time) []prometheus.Metric {
+	var metrics []prometheus.Metric
+	paused := map[string]int{}
+	for _, o := range all {
+		report := func(reason string, d time.Duration) {
+			metrics = append(metrics, gauge(overdueSeconds, max(d, 0).Seconds(), o.kind, o.GetNamespace(), o.GetName(), reason))
+		}
+		if conditions.IsTrue(o, v1alpha1.PausedCondition) {
+			paused[o.kind]++
+			if d := o.delayByPause(now); d >= outcome.ProgressDeadline {
+				report(v1alpha1.PausedCondition, d)
+			}
+			continue // The outcome is not measured during a pause.
+		}
+		for _, finding := range outcome.Findings(o.outcome) {
+			if finding.Overdue {
+				report(finding.Reason, now.Sub(finding.Since.Time))
+			}
+		}
+	}
+	return append(metrics, gaugesByState(pausedObjects, paused, scheduledKinds)...)
+}
+
+// delayByPause returns how long a pause has delayed a start or a stop. The result is not positive if nothing is due.
+func (o scheduledObject) delayByPause(now time.Time) time.Duration {
+	switch {
+	case o.stopRequested, len(outcome.Findings(o.outcome)) > 0:
+		return now.Sub(conditions.GetLastTransitionTime(o, v1alpha1.PausedCondition).Time)
+	case !o.nextChange.IsZero() && schedule.IsScheduleReason(conditions.GetReason(o, v1alpha1.ScheduleActiveCondition)):
+		return now.Sub(o.nextChange)
+	default:
+		return 0
+	}
+}
+
+func addWantedNodeTime(all []scheduledObject, elapsed time.Duration) {
+	ready, wanted := map[string]float64{}, map[string]float64{}
+	for _, o := range all {
+		if o.outcome != nil && !conditions.IsTrue(o, v1alpha1.PausedCondition) && conditions.GetReason(o, v1alpha1.ScheduleActiveCondition) != v1alpha1.StartingEarlyReason {
+			ready[o.kind] += float64(outcome.ReadyNodes(o.outcome))
+			wanted[o.kind] += float64(o.outcome.WantedNodes)
+		}
+	}
+	for _, kind := range scheduledKinds {
+		wantedNodeSeconds.WithLabelValues(kind, "ready").Add(ready[kind] * elapsed.Seconds())
+		wantedNodeSeconds.WithLabelValues(kind, "missing").Add((wanted[kind] - ready[kind]) * elapsed.Seconds())
+	}
+}
