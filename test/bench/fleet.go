@@ -32,7 +32,13 @@ import (
 
 // startFleet starts a management cluster, and the manager as a separate process with its default flags and RBAC
 // permissions.
-func startFleet(ctx context.Context, options environment.Options) (_ *environment.Environment, manager *process.Process, err error) {
+func startFleet(ctx context.Context, options environment.Options) (*environment.Environment, *process.Process, error) {
+	return startFleetWith(ctx, options, "")
+}
+
+// startFleetWith is like startFleet, but passes flags to the manager. If binary is not empty, it runs that manager
+// instead of the current one.
+func startFleetWith(ctx context.Context, options environment.Options, binary string, flags ...string) (_ *environment.Environment, manager *process.Process, err error) {
 	options.ControllerManager, options.Out = true, os.Stderr
 	options.Step = func(what string) { setActivity("starting %s", what) }
 	env, err := environment.Start(ctx, options)
@@ -44,8 +50,12 @@ func startFleet(ctx context.Context, options environment.Options) (_ *environmen
 			err = errors.Join(err, env.Stop())
 		}
 	}()
+	if binary != "" {
+		manager, err = env.StartManagerBinary(ctx, binary, nil, flags...)
+		return env, manager, err
+	}
 	setActivity("compiling and starting the manager")
-	manager, err = env.StartManagerProcess(ctx, nil)
+	manager, err = env.StartManagerProcess(ctx, nil, flags...)
 	return env, manager, err
 }
 

@@ -52,7 +52,8 @@ type row struct{ measurement, result, sample string }
 
 var benchmarks = []benchmark{
 	{"schedule", "Compute the next schedule transition", 1_000_000, "calls per schedule", false, nextTransition},
-	{"windows", "Open many windows at the same time", 500, "windows", false, openWindows},
+	{"windows", "Open many windows at the same time, compared with the latest release", 500, "windows", false, openWindows},
+	{"webhook", "Set killSwitch while a webhook hangs for 5 objects per worker", 60, "workers", false, killWhileWebhookHangs},
 	{"shared", "Edit a SharedSchedule", 1000, "ScheduledMachines that use it", false, editSharedSchedule},
 	{"silent", "Close the windows of an unreachable cluster", 100, "windows", false, unreachableCluster},
 	{"taints", "Edit taints, compared with Cluster API", 60, "edits of each kind", false, editTaints},

@@ -20,6 +20,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"strings"
 	"time"
 
@@ -31,39 +32,53 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/images/released"
 )
 
 // urgent is the name prefix of the ScheduledMachines with the highest priority.
 const urgent = "urgent"
 
 // openWindows measures how long it takes to create the Machines of many windows that open at the same
-// time.
-func openWindows(ctx context.Context, n int) (_ []row, err error) {
-	env, _, err := startFleet(ctx, environment.Options{})
+// time, with the current manager and with the latest release.
+func openWindows(ctx context.Context, n int) ([]row, error) {
+	binary, err := released.Manager(ctx, os.Stderr, released.Commit)
 	if err != nil {
 		return nil, err
 	}
-	defer func() { err = errors.Join(err, env.Stop()) }()
-	if _, err := env.AddWorkload(ctx, "bench", controlplane.Options{}); err != nil {
+	first, last, err := timeOpening(ctx, n, "")
+	if err != nil {
 		return nil, err
 	}
-	// Leave the manager time to reconcile all ScheduledMachines before the windows open, even on a slow host.
-	opensAt := time.Now().Add(30*time.Second + time.Duration(n)*100*time.Millisecond).Truncate(time.Minute).Add(time.Minute)
-	if err := each(n, "creating ScheduledMachines", func(i int) error {
-		sm := environment.ScheduledMachine("bench", fmt.Sprintf("other-%d", i))
+	_, baseline, err := timeOpening(ctx, n, binary)
+	if err != nil {
+		return nil, err
+	}
+	sample := fmt.Sprintf("%d windows", n)
+	return []row{
+		{"Time until all Machines exist", formatDuration(last), sample},
+		{"Time until all Machines exist, with the manager of " + released.Version, formatDuration(baseline), sample},
+		{"Time until the Machines with the highest priority exist", formatDuration(first), "20% of " + sample},
+	}, nil
+}
+
+// timeOpening returns the time until the Machines with the highest priority exist, and until all exist. An empty
+// binary selects the current manager.
+func timeOpening(ctx context.Context, n int, binary string) (first, last time.Duration, err error) {
+	env, _, err := startFleetWith(ctx, environment.Options{}, binary)
+	if err != nil {
+		return 0, 0, err
+	}
+	defer func() { err = errors.Join(err, env.Stop()) }()
+	if _, err := env.AddWorkload(ctx, "bench", controlplane.Options{}); err != nil {
+		return 0, 0, err
+	}
+	opensAt, err := prepareWindows(ctx, env, n, func(i int, sm *v1alpha1.ScheduledMachine) {
 		if i%5 == 0 {
 			sm.Name, sm.Spec.Priority = fmt.Sprintf("%s-%d", urgent, i), ptr.To[int32](255)
 		}
-		sm.Spec.Schedule = environment.Window(opensAt, opensAt.Add(time.Hour))
-		return env.Client.Create(ctx, sm)
-	}); err != nil {
-		return nil, err
-	}
-	if err := untilAll(ctx, env, "ScheduledMachines have a complete status", hasCompleteStatus); err != nil {
-		return nil, err
-	}
-	if !time.Now().Before(opensAt) {
-		return nil, errors.New("the windows opened before the manager had reconciled all ScheduledMachines; retry when this host is less busy")
+	})
+	if err != nil {
+		return 0, 0, err
 	}
 	if err := until(ctx, time.Second, "all Machines exist", func(ctx context.Context) (bool, error) {
 		if wait := time.Until(opensAt); wait > 0 {
@@ -75,15 +90,14 @@ func openWindows(ctx context.Context, n int) (_ []row, err error) {
 		setActivity("%d of %d Machines exist", len(machines.Items), n)
 		return len(machines.Items) == n, err
 	}); err != nil {
-		return nil, err
+		return 0, 0, err
 	}
 	created, err := env.Management.Audit(func(e controlplane.AuditEvent) bool {
 		return e.Verb == "create" && !e.DryRun && e.Resource == "machines" && e.Code == 201
 	})
 	if err != nil {
-		return nil, err
+		return 0, 0, err
 	}
-	var first, last time.Duration
 	for _, e := range created {
 		took := e.Answered.Sub(opensAt)
 		last = max(last, took)
@@ -91,10 +105,29 @@ func openWindows(ctx context.Context, n int) (_ []row, err error) {
 			first = max(first, took)
 		}
 	}
-	return []row{
-		{"Time until all Machines exist", formatDuration(last), fmt.Sprintf("%d windows", n)},
-		{"Time until the Machines with the highest priority exist", formatDuration(first), fmt.Sprintf("20%% of %d windows", n)},
-	}, nil
+	return first, last, nil
+}
+
+var errOpenedEarly = errors.New("the windows opened before the manager had reconciled all ScheduledMachines; retry when this host is less busy")
+
+// prepareWindows creates n ScheduledMachines and waits until they are reconciled. It returns the time at which
+// their windows open.
+func prepareWindows(ctx context.Context, env *environment.Environment, n int, change func(int, *v1alpha1.ScheduledMachine)) (time.Time, error) {
+	// Leave the manager time to reconcile all ScheduledMachines before the windows open, even on a slow host.
+	opensAt := time.Now().Add(30*time.Second + time.Duration(n)*100*time.Millisecond).Truncate(time.Minute).Add(time.Minute)
+	err := each(n, "creating ScheduledMachines", func(i int) error {
+		sm := environment.ScheduledMachine("bench", fmt.Sprintf("other-%d", i))
+		sm.Spec.Schedule = environment.Window(opensAt, opensAt.Add(time.Hour))
+		change(i, sm)
+		return env.Client.Create(ctx, sm)
+	})
+	if err == nil {
+		err = untilAll(ctx, env, "ScheduledMachines have a complete status", hasCompleteStatus)
+	}
+	if err == nil && !time.Now().Before(opensAt) {
+		err = errOpenedEarly
+	}
+	return opensAt, err
 }
 
 func hasNextActivation(sm *v1alpha1.ScheduledMachine) bool { return sm.Status.NextActivation != nil }

@@ -21,12 +21,10 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
-	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/rand"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -134,18 +132,7 @@ var _ = Describe("What the next Machine is made of", func() {
 			}
 		}()
 		only := map[string]string{"webhook": environment.Namespace}
-		expectations.Create(ctx, env.Client, &admissionregistrationv1.ValidatingWebhookConfiguration{
-			ObjectMeta: metav1.ObjectMeta{Name: "down-" + environment.Namespace},
-			Webhooks: []admissionregistrationv1.ValidatingWebhook{{
-				Name: "down.example.com", AdmissionReviewVersions: []string{"v1"}, SideEffects: ptr.To(admissionregistrationv1.SideEffectClassNone),
-				ClientConfig:   admissionregistrationv1.WebhookClientConfig{URL: ptr.To("https://" + gone.Addr().String())},
-				ObjectSelector: &metav1.LabelSelector{MatchLabels: only},
-				Rules: []admissionregistrationv1.RuleWithOperations{{
-					Operations: []admissionregistrationv1.OperationType{admissionregistrationv1.Create},
-					Rule:       admissionregistrationv1.Rule{APIGroups: []string{infrastructureGroup}, APIVersions: []string{"*"}, Resources: []string{"hostmachines"}},
-				}},
-			}},
-		})
+		expectations.Create(ctx, env.Client, environment.HostWebhook("down", gone.Addr(), only))
 		labelled := func(value string) *v1alpha1.ScheduledMachine {
 			return create("webhook-"+value, schedule(environment.NeverOpen()), func(sm *v1alpha1.ScheduledMachine) {
 				sm.Spec.InfrastructureSpec.Metadata = &v1alpha1.EmbeddedMetadata{Labels: only}
