@@ -83,6 +83,10 @@ func TestTheManagerAndItsPackageAgree(t *testing.T) {
 	}
 }
 
+func TestManagerAcceptsTheProfilingFlagsOfClusterAPI(t *testing.T) {
+	NewWithT(t).Expect(managerFlags().Parse([]string{"--profiler-address=localhost:6060", "--contention-profiling"})).To(Succeed())
+}
+
 func TestPublicAuthoritiesAreTrustedWhereTheSystemNamesNone(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Skip("other systems are asked, not read")

@@ -21,7 +21,11 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"pgregory.net/rapid"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
 // pick tells which Clusters are begun of those at these places.
@@ -66,6 +70,14 @@ func TestSelectBatch(t *testing.T) {
 			NewWithT(t).Expect(pick(row.places, row.maxClusters)).To(Equal(row.picked))
 		})
 	}
+}
+
+func TestNewMemberSkipsAnUnsupportedCluster(t *testing.T) {
+	installation := &v1alpha1.AetherInstallation{ObjectMeta: metav1.ObjectMeta{Generation: 1}}
+	installation.Status.Conditions = []metav1.Condition{{Type: v1alpha1.AppliedCondition, Reason: v1alpha1.UnsupportedClusterReason}}
+	g, m := NewWithT(t), newMember(&clusterv1.Cluster{}, installation, installation.Spec)
+	g.Expect(m.state).To(Equal(stateUnavailable))
+	g.Expect(m.unavailableCause).To(Equal("Aether needs Kubernetes 1.30 or later"))
 }
 
 // A fleet lives through changes that succeed or fail, Clusters that go away and come back,

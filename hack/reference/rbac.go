@@ -143,7 +143,7 @@ func describeResource(resources, group, names string) string {
 		text += " (" + group + ")"
 	}
 	if names != "" {
-		text += " named " + names
+		text += " named " + strings.ReplaceAll(names, ";", ", ")
 	}
 	return text
 }

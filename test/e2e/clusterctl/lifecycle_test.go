@@ -178,12 +178,19 @@ var _ = Describe("clusterctl", Ordered, func() {
 	It("deletes the provider and nothing that is a user's", func() {
 		before := identities(objects(target))
 		Expect(try(target, "clusterctl", "delete", "--addon", "5spot", "--include-crd", "--config", configuration)).Error().To(MatchError(ContainSubstring("found existing objects")))
-		clusterctl(target, "delete", "--addon", "5spot")
+		expectAuthorizationDuring(target, func() { clusterctl(target, "delete", "--addon", "5spot") })
 		left := run(target, "kubectl", "get", "--all-namespaces", "-o", "name", "-l", clusterv1.ProviderNameLabel+"="+config.ProviderName,
-			"namespaces,customresourcedefinitions,clusterroles,clusterrolebindings,validatingadmissionpolicies,validatingadmissionpolicybindings,deployments,serviceaccounts,roles,rolebindings")
-		Expect(strings.Fields(left)).To(HaveEach(Or(HavePrefix("namespace/"), HavePrefix("customresourcedefinition."))))
+			"namespaces,customresourcedefinitions,clusterroles,clusterrolebindings,validatingadmissionpolicies,validatingadmissionpolicybindings,validatingwebhookconfigurations,deployments,serviceaccounts,roles,rolebindings")
+		Expect(strings.Fields(left)).To(HaveEach(Or(HavePrefix("namespace/"), HavePrefix("customresourcedefinition."), HaveSuffix("-retained"))))
 		Expect(identities(objects(target))).To(Equal(before))
 		Expect(environment.TaintTexts(node())).To(ContainElement(taint))
+	})
+
+	It("can be replaced by kubectl apply of the plain release file", func() {
+		run(target, "kubectl", "apply", "--server-side", "--force-conflicts", "-f", work.Path("repository", config.ProviderName, second, release.InstallFile))
+		run(target, "kubectl", "rollout", "status", "--timeout=3m", "--namespace="+config.Namespace, "deployment/caap5spot-controller-manager")
+		expectations.Edit(ctx, target.Client, scheduled(target), environment.Taints(taint, "reinstalled:NoSchedule"))
+		Eventually(expectations.NodeTaints(ctx, workloadClient, machine)).Should(ContainElement("reinstalled:NoSchedule"))
 	})
 })
 

@@ -86,7 +86,9 @@ func upgrade() {
 // goBack installs the last release again, in the midst of the same.
 func goBack() {
 	unnoticed(first, "returned:NoSchedule", func() {
-		clusterctl(source, "upgrade", "apply", "--addon", "5spot:"+first, "--wait-providers")
+		expectAuthorizationDuring(source, func() {
+			clusterctl(source, "upgrade", "apply", "--addon", "5spot:"+first, "--wait-providers")
+		})
 	})
 	// Cluster API looks every 20 s whether the Node is drained.
 	Expect(workloadClient.Delete(ctx, lingering, client.GracePeriodSeconds(0))).To(Succeed())

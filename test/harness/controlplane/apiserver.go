@@ -234,3 +234,13 @@ func (cp *ControlPlane) StopAPIServer() error {
 	cp.probe.CloseIdleConnections()
 	return nil
 }
+
+// WithoutAdmissionPolicies returns Options.ExtraArgs for an API server that does not serve
+// ValidatingAdmissionPolicies, like one older than Kubernetes 1.30.
+func WithoutAdmissionPolicies() []string {
+	const api = "admissionregistration.k8s.io/v1/"
+	return []string{
+		"--disable-admission-plugins=ValidatingAdmissionPolicy",
+		"--runtime-config=" + api + "validatingadmissionpolicies=false," + api + "validatingadmissionpolicybindings=false",
+	}
+}

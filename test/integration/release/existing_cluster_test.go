@@ -59,7 +59,7 @@ func TestReadmeInstallsOnClusterWithAnotherCoreVersion(t *testing.T) {
 	g.Expect(core.Version).NotTo(Equal(installedCoreVersion))
 	bin, err := binaries.Ensure(ctx, os.Stderr, binaries.Clusterctl)
 	g.Expect(err).NotTo(HaveOccurred())
-	management, kubeconfig := startManagementCluster(t, core)
+	_, management, kubeconfig := startManagementCluster(t, core)
 
 	install, err := doctest.ReadSection("README.md", "Install")
 	g.Expect(err).NotTo(HaveOccurred())
@@ -89,8 +89,8 @@ func TestReadmeInstallsOnClusterWithAnotherCoreVersion(t *testing.T) {
 }
 
 // startManagementCluster starts an API server whose clusterctl inventory lists Cluster API at installedCoreVersion.
-// It returns a client and the path of a kubeconfig.
-func startManagementCluster(t *testing.T, core release.ClusterAPI) (client.Client, string) {
+// It returns the server, a client and the path of a kubeconfig.
+func startManagementCluster(t *testing.T, core release.ClusterAPI) (*controlplane.ControlPlane, client.Client, string) {
 	t.Helper()
 	g, ctx := NewWithT(t), context.WithoutCancel(t.Context()) // The cleanup functions stop the servers.
 	cluster, err := controlplane.Start(ctx, controlplane.Options{Name: "management", Out: t.Output()})
@@ -112,7 +112,7 @@ func startManagementCluster(t *testing.T, core release.ClusterAPI) (client.Clien
 	})).To(Succeed())
 	kubeconfig, err := cluster.WriteKubeconfig("admin.kubeconfig", cluster.Config())
 	g.Expect(err).NotTo(HaveOccurred())
-	return c, kubeconfig
+	return cluster, c, kubeconfig
 }
 
 // startFakeGitHub serves the version list and the release metadata of Cluster API. It returns the environment
