@@ -47,7 +47,7 @@ func ManagerOptions(name, namespace string, syncPeriod time.Duration) ctrl.Optio
 // thousands of Machines, managedFields would use most of the cache's memory.
 func trimManagedFields(in any) (any, error) {
 	switch o := in.(type) {
-	case *clusterv1.MachineDeployment: // Keep all managedFields, to find out who else sets spec.replicas.
+	case *clusterv1.MachineDeployment, *clusterv1.MachinePool: // Keep all managedFields, to find out who else sets spec.replicas.
 	case *clusterv1.Machine: // Keep this provider's managedFields, which list the labels and annotations that it set.
 		o.ManagedFields = slices.Clone(slices.DeleteFunc(o.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {
 			return entry.Manager != v1alpha1.FieldManager || entry.Subresource != ""

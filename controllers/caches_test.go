@@ -36,6 +36,7 @@ func TestTrimManagedFieldsKeepsOnlyEntriesInUse(t *testing.T) {
 	}{
 		"a Machine":           {&clusterv1.Machine{}, []metav1.ManagedFieldsEntry{ours}},
 		"a MachineDeployment": {&clusterv1.MachineDeployment{}, []metav1.ManagedFieldsEntry{others, ours, status}},
+		"a MachinePool":       {&clusterv1.MachinePool{}, []metav1.ManagedFieldsEntry{others, ours, status}},
 		"another object":      {&v1alpha1.ScheduledMachine{}, nil},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -46,6 +46,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/fleet"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/autoscaler"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/poolnodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/nodetaints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/sharedschedule"
@@ -146,6 +147,13 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		{"sharedschedule", lightConcurrency, &sharedschedule.Reconciler{
 			Client: mgr.GetClient(), Recorder: recorder, Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
 		}},
+		{"pools", lightConcurrency, &pools.Reconciler{
+			Client: mgr.GetClient(), Recorder: recorder, Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
+			ScheduledPools: true, IgnoreVariable: !feature.Gates.Enabled(feature.ScheduledPools),
+		}},
+		{poolnodes.ControllerName, o.NodeTaintsConcurrency, &poolnodes.Reconciler{
+			Client: mgr.GetClient(), Nodes: newKeeper(poolnodes.ControllerName), Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
+		}},
 		{"nodetaints", o.NodeTaintsConcurrency, taints},
 		{"aetheraddon", o.AetherAddonConcurrency, &aetheraddon.Reconciler{
 			Client: mgr.GetClient(), APIReader: mgr.GetAPIReader(), Recorder: recorder, WatchFilterValue: o.WatchFilterValue,
@@ -164,11 +172,6 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 			Client: mgr.GetClient(), Nodes: newKeeper(topology.ControllerName), WatchFilterValue: o.WatchFilterValue,
 		}}, namedController{autoscaler.ControllerName, lightConcurrency, &autoscaler.Reconciler{
 			Client: mgr.GetClient(), Recorder: recorder, WatchFilterValue: o.WatchFilterValue,
-		}})
-	}
-	if feature.Gates.Enabled(feature.ScheduledPools) {
-		all = append(all, namedController{"pools", lightConcurrency, &pools.Reconciler{
-			Client: mgr.GetClient(), Recorder: recorder, Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
 		}})
 	}
 	for _, c := range all {

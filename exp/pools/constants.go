@@ -16,10 +16,12 @@ limitations under the License.
 
 package pools
 
+import "github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+
 const (
-	// RecordAnnotation records on a MachineDeployment the last scaling decision that was applied, such as "5
-	// since 2026-12-17T08:00:00Z". It is written in the same request as the replicas.
-	RecordAnnotation = "5spot.finos.org/scheduled-replicas"
+	// RecordAnnotation records on a pool the last scaling decision that was applied, such as "5 since
+	// 2026-12-17T08:00:00Z". It is written in the same request as the replicas.
+	RecordAnnotation = pool.RecordAnnotation
 
 	// FieldManager is the server-side apply field manager that writes replicas and RecordAnnotation.
 	FieldManager = "5spot-pools"
@@ -29,21 +31,11 @@ const (
 	topologyManager = "capi-topology"
 )
 
-// Condition types of a MachineDeployment that has a schedule.
+// The condition type, reasons and Event of a scheduled pool. docs/reference/conditions.md describes them.
 const (
-	// ReplicasScheduledCondition reports whether the schedule controls the MachineDeployment's replicas. If it
-	// is True, it uses the same reasons as the ScheduleActive condition of a ScheduledMachine.
-	ReplicasScheduledCondition = "ReplicasScheduled"
-)
-
-// Reasons of ReplicasScheduled and of Events on a MachineDeployment.
-const (
-	// ReplicasPinnedReason: the Cluster's topology sets replicas for the pool, so the schedule is not applied.
-	ReplicasPinnedReason = "ReplicasPinned"
-	// InvalidScheduleReason: the value of the schedule variable is invalid, so replicas are left unchanged.
-	InvalidScheduleReason = "InvalidSchedule"
-	// ScaleFailedReason: the request to scale the MachineDeployment failed. The message contains the error.
-	ScaleFailedReason = "ScaleFailed"
-	// ScaledEvent: the schedule changed the number of replicas.
-	ScaledEvent = "ScaledBySchedule"
+	ReplicasScheduledCondition = pool.ReplicasScheduledCondition
+	ReplicasPinnedReason       = pool.ReplicasPinnedReason
+	InvalidScheduleReason      = pool.InvalidScheduleReason
+	ScaleFailedReason          = pool.ScaleFailedReason
+	ScaledEvent                = pool.ScaledEvent
 )

@@ -17,130 +17,226 @@ limitations under the License.
 package pools
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/sets"
-	"k8s.io/apimachinery/pkg/util/validation/field"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/exp/variables"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/fields"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
-// decision is the desired state of a MachineDeployment, computed from its schedule variable, the Cluster's
-// topology and the current time.
+// observed holds all inputs of a decision. The Machines are shared with the cache.
+type observed struct {
+	cluster *clusterv1.Cluster
+	pool    pool.Pool
+	// machines is empty for a MachinePool.
+	machines []clusterv1.Machine
+	sources  []pool.Source
+	now      time.Time
+
+	// The remaining fields are derived from the ones above.
+	target   pool.Target
+	current  state
+	topology *topologyEntry
+	owners   owners
+}
+
+func newObserved(cluster *clusterv1.Cluster, p pool.Pool, machines []clusterv1.Machine, sources []pool.Source, now time.Time) *observed {
+	o := &observed{
+		cluster: cluster, pool: p, machines: machines, sources: sources, now: now,
+		target: pool.Combine(sources), current: stateOf(p), topology: topologyOf(cluster, p),
+	}
+	if len(sources) > 0 || o.wasScheduled() { // Most pools have no schedule, and parsing managedFields is slow.
+		o.owners = ownersOf(p)
+	}
+	return o
+}
+
+func (o *observed) wasScheduled() bool { return slices.ContainsFunc(ownKeys, o.current.has) }
+
+// decision is the desired state of a pool and its Machines.
 type decision struct {
-	// record is the desired value of the annotation that stores the last scaling decision. If the
-	// MachineDeployment has a different value, the controller writes both replicas and the annotation. If record
-	// is empty, the controller removes the annotation and gives up ownership of replicas.
-	record   string
-	replicas int32
-	// reapply forces a write even though the annotation is up to date, because the replica count or this
-	// controller's ownership of it was lost.
-	reapply bool
-	// scheduleMessage describes the state of the schedule, for the scaling Event.
-	scheduleMessage string
+	state
+	// claim forces a write even if no value changes, to become a field manager of the size.
+	claim bool
+	// release gives up the ownership of all fields.
+	release bool
+	// cause explains a change of size in the Event.
+	cause string
+	// shutdowns has an entry for each Machine that takes part in shutdownWhenIdle, by name.
+	shutdowns map[string]pool.Shutdown
 	// condition is the desired ReplicasScheduled condition, or nil to remove it.
 	condition *metav1.Condition
-	// next is the time of the next schedule transition, or zero if there is none.
-	next time.Time
+	// graceEnd is the end of the current grace period, or zero if there is none.
+	graceEnd time.Time
 }
 
-// decide computes the desired state of a MachineDeployment in the Cluster's topology. It has no side effects.
-func decide(cluster *clusterv1.Cluster, pool *clusterv1.MachineDeploymentTopology, md *clusterv1.MachineDeployment, now time.Time) decision {
-	ref := variables.Pool{Kind: variables.MachineDeployment, Name: pool.Name}
-	spec, err := variables.ScheduleOf(cluster, ref)
-	if spec == nil && err == nil {
-		return decision{}
+// decide computes the desired state of a pool. It has no side effects.
+func decide(o *observed) decision {
+	for _, source := range o.sources {
+		switch {
+		case source.Paused:
+			return o.notScaling(pool.SchedulePausedReason, fmt.Sprintf("%s has the annotation %s", source, clusterv1.PausedAnnotation))
+		case source.Problem != "":
+			return o.notScaling(InvalidScheduleReason, source.Problem)
+		}
 	}
-	lastRecord := md.Annotations[RecordAnnotation]
-	if err != nil {
-		return notScaling(lastRecord, InvalidScheduleReason, "Not scaling on schedule: %v", err)
+	if len(o.target.Sources) == 0 {
+		return o.release()
 	}
-	root := field.NewPath("variable " + variables.Schedule + " of " + ref.String())
-	plan, errs := schedule.NewPlan(schedule.Inputs{Own: spec.Schedule}, root)
-	errs = append(errs, spec.Validate(root)...)
-	state := plan.At(now)
-	switch {
-	case state.Reason == v1alpha1.DisabledReason:
-		// Forget the last scaling decision, so that the pool is scaled as soon as the schedule is enabled again.
-		return notScaling("", state.Reason, "Not scaling on schedule: enabled is false in the %s variable", variables.Schedule)
-	case len(errs) > 0:
-		return notScaling(lastRecord, InvalidScheduleReason, "Not scaling on schedule: %v", errs.ToAggregate())
+	var boundsPin *pin
+	if o.target.HasScheduledPool() { // The variable never sets bounds.
+		boundsPin = o.boundsPin()
 	}
-	owners := fields.Managers(md, "spec", "replicas")
-	// After replicas is removed from the topology, Cluster API may apply the old value once more, which would
-	// overwrite the scheduled value. So wait until it has observed the change. Also wait until this controller
-	// is a field manager of spec.replicas. Otherwise, server-side apply would delete the field when Cluster API
-	// stops setting it.
-	if pool.Replicas != nil || owners.Has(topologyManager) && (!topologyObserved(cluster) || !owners.Has(FieldManager)) {
-		return leaveToTopology(cluster, pool, md, owners)
+	if replicasPin := o.replicasPin(); replicasPin != nil || boundsPin != nil {
+		return o.leaveToOwner(replicasPin, boundsPin)
 	}
+	return o.followSchedule()
+}
 
-	d := decision{replicas: *spec.Replicas.Outside, scheduleMessage: state.Message, next: state.Until}
-	// If the last owner of replicas releases the field, Cluster API's webhook defaults it to 1, and the
-	// scheduled value must be restored. Empty managedFields do not indicate this case: the API server drops them
-	// from objects near the size limit.
-	d.reapply = len(owners) == 0 && len(md.ManagedFields) > 0 && ptr.Equal(md.Spec.Replicas, ptr.To[int32](1))
-	if state.Wants == schedule.On {
-		d.replicas = *spec.Replicas.Inside
-	}
-	d.record = fmt.Sprint(d.replicas)
-	if !state.Since.IsZero() {
-		d.record += " since " + state.Since.Format(time.RFC3339)
-	}
-	d.condition = &metav1.Condition{
-		Type: ReplicasScheduledCondition, Status: metav1.ConditionTrue, Reason: state.Reason,
-		Message: fmt.Sprintf("Scheduled replicas: %d. %s", d.replicas, state.Message),
-	}
+// unchanged returns a decision that does not write the pool.
+func (o *observed) unchanged() decision {
+	return decision{state: stateOf(o.pool), shutdowns: o.pendingRemovals()}
+}
+
+// notScaling returns a decision that keeps the size and sets ReplicasScheduled to False.
+func (o *observed) notScaling(reason, message string) decision {
+	d := o.unchanged()
+	d.condition = replicasScheduled(metav1.ConditionFalse, reason, "Not scaling on schedule: "+message)
 	return d
 }
 
-// leaveToTopology returns a decision that keeps the replica count set by the Cluster's topology, and co-owns
-// the field once Cluster API has written it. Without a second owner, removing replicas from the topology
-// would delete the field, and Cluster API's webhook would default it to 1.
-func leaveToTopology(cluster *clusterv1.Cluster, pool *clusterv1.MachineDeploymentTopology, md *clusterv1.MachineDeployment, owners sets.Set[string]) decision {
-	replicasPath := fmt.Sprintf("spec.topology.workers.machineDeployments[%s].replicas", pool.Name)
-	d := notScaling(md.Annotations[RecordAnnotation], ReplicasPinnedReason,
-		"Not scaling on schedule because the topology sets replicas: remove %s from Cluster %s so that the %s variable takes effect", replicasPath, cluster.Name, variables.Schedule)
-	if pool.Replicas == nil {
+func replicasScheduled(status metav1.ConditionStatus, reason, message string) *metav1.Condition {
+	return &metav1.Condition{Type: ReplicasScheduledCondition, Status: status, Reason: reason, Message: message}
+}
+
+// release returns the decision for a pool without an enabled schedule. It restores the saved size and forgets
+// the last transition, so that the pool is scaled as soon as it has a schedule again.
+func (o *observed) release() decision {
+	d := o.unchanged()
+	if len(o.sources) > 0 {
+		d = o.notScaling(v1alpha1.DisabledReason, "enabled is false in "+o.sources[0].String())
+	}
+	if !o.wasScheduled() {
+		return d
+	}
+	if o.boundsPin() != nil {
+		d.remove(pool.SavedBoundsAnnotation)
+	}
+	if err := d.restore(); err != nil {
+		return o.notScaling(ScaleFailedReason, err.Error())
+	}
+	if o.replicasPin() != nil {
+		d.replicas = o.current.replicas
+	}
+	d.remove(ownKeys...)
+	d.release, d.cause = true, "the pool no longer has an enabled schedule"
+	return d
+}
+
+const pinnedSuffix = " pinned"
+
+// leaveToOwner returns a decision that keeps the size that another controller sets, and co-owns it. Without a
+// second owner, removing replicas from a manifest would delete the field, and Cluster API's webhook would
+// default it to 1.
+func (o *observed) leaveToOwner(replicasPin, boundsPin *pin) decision {
+	d, first := o.unchanged(), cmp.Or(replicasPin, boundsPin)
+	d.condition = replicasScheduled(metav1.ConditionFalse, ReplicasPinnedReason, "Not scaling on schedule "+first.message)
+	if first.temporary {
 		d.condition.Status = metav1.ConditionUnknown
-		d.condition.Message = fmt.Sprintf("Not scaling on schedule until Cluster API has observed that %s was removed from Cluster %s", replicasPath, cluster.Name)
 	}
-	if pool.Replicas == nil || ptr.Equal(pool.Replicas, md.Spec.Replicas) {
-		d.replicas = *md.Spec.Replicas
-		d.record = fmt.Sprintf("%d pinned", d.replicas)
-		d.reapply = !owners.Has(FieldManager) // Manual scaling removes this controller as a field manager of replicas.
+	if first.noWrite {
+		return d
+	}
+	d.claim = replicasPin != nil && o.owners.ofReplicas().areOthers() ||
+		boundsPin != nil && (o.owners.ofAnnotations(minSizeKey).areOthers() || o.owners.ofAnnotations(maxSizeKey).areOthers())
+	if d.claim || !strings.HasSuffix(d.annotations[RecordAnnotation], pinnedSuffix) {
+		d.annotations[RecordAnnotation] = fmt.Sprint(d.replicas, pinnedSuffix)
+		d.remove(pool.GracePeriodAnnotation)
 	}
 	return d
 }
 
-// topologyObserved reports whether Cluster API's topology controller has observed the Cluster's current
-// generation.
-func topologyObserved(cluster *clusterv1.Cluster) bool {
-	c := conditions.Get(cluster, clusterv1.ClusterTopologyReconciledCondition)
-	return c != nil && c.ObservedGeneration >= cluster.Generation
+// followSchedule returns the decision for a pool whose size the schedule controls. It changes the size at a
+// transition and during the grace period. At other times, others may scale the pool.
+func (o *observed) followSchedule() decision {
+	d, target := o.unchanged(), o.target
+	d.cause = target.Deciding.State.Message
+	d.condition = replicasScheduled(metav1.ConditionTrue, target.Deciding.State.Reason, describeTarget(target)+". "+d.cause)
+	// A pool can lose its last ScheduledPool without a transition, if the variable has the same size.
+	mustRestoreBounds := !target.HasScheduledPool() && d.has(pool.SavedBoundsAnnotation)
+	switch {
+	case !target.IsApplied(o.pool):
+		d.annotations[RecordAnnotation] = target.Record().String()
+		d.remove(pool.GracePeriodAnnotation)
+	case d.has(pool.GracePeriodAnnotation), mustRestoreBounds:
+	case o.wasResetToDefault():
+		d.claim = true
+	default:
+		d.claim = o.hasUnownedReplicas()
+		return d
+	}
+
+	var err error
+	switch {
+	case target.Awake:
+		err = d.restore()
+	case target.Hibernates:
+		d.saveReplicas()
+	case mustRestoreBounds:
+		err = d.restoreBounds()
+	}
+	if err != nil {
+		return o.notScaling(ScaleFailedReason, err.Error())
+	}
+	if !target.Awake && !o.waitForGracePeriod(&d) {
+		d.remove(pool.GracePeriodAnnotation)
+		d.replicas = target.Size.Clamp(d.replicas)
+		if target.Size.Bounds || target.HasScheduledPool() && d.hasBounds() {
+			d.setBounds(target.Size)
+		}
+	}
+	o.trackScaleDown(&d.state)
+	return d
 }
 
-// notScaling returns a decision that leaves replicas unchanged and sets ReplicasScheduled to False with the
-// given reason.
-func notScaling(record, reason, format string, args ...any) decision {
-	return decision{record: record, condition: &metav1.Condition{
-		Type: ReplicasScheduledCondition, Status: metav1.ConditionFalse, Reason: reason, Message: fmt.Sprintf(format, args...),
-	}}
+// hasUnownedReplicas reports whether spec.replicas has no field manager on a pool whose default size is 1.
+// Scaling to 0 through the scale subresource has this effect, and later scaling then records no owner either.
+// The controller claims the field, so that it can tell such scaling from a reset to the default.
+//
+// A pool without any managedFields does not count: the API server drops them from objects near the size limit.
+func (o *observed) hasUnownedReplicas() bool {
+	return len(o.owners) > 0 && len(o.owners.ofReplicas()) == 0 && !o.current.hasBounds()
 }
 
-// requeueAfter returns the time until the next schedule transition, or zero if there is none.
-func (d *decision) requeueAfter(now time.Time) time.Duration {
-	if d.next.IsZero() {
+// wasResetToDefault reports whether the last owner of replicas stopped applying the field, so that Cluster
+// API's webhook defaulted it to 1.
+func (o *observed) wasResetToDefault() bool {
+	return o.current.replicas == 1 && o.hasUnownedReplicas() && o.owners.othersAppliedLast()
+}
+
+func describeTarget(target pool.Target) string {
+	text := "Scheduled replicas: " + target.Size.String()
+	if target.Awake {
+		text = "Not hibernating"
+	}
+	if target.HasScheduledPool() {
+		text += " (" + target.Deciding.String() + ")"
+	}
+	return text
+}
+
+// requeueAfter returns the delay until the earliest time that is not zero, or zero if there is no such time.
+func requeueAfter(now time.Time, times ...time.Time) time.Duration {
+	times = slices.DeleteFunc(times, time.Time.IsZero)
+	if len(times) == 0 {
 		return 0
 	}
 	// Return at least one millisecond, because zero disables the requeue.
-	return max(d.next.Sub(now), time.Millisecond)
+	return max(slices.MinFunc(times, time.Time.Compare).Sub(now), time.Millisecond)
 }

@@ -18,108 +18,114 @@ package pools
 
 import (
 	"context"
-	"errors"
 	"fmt"
+	"maps"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// applyDecision writes a new scaling decision to the MachineDeployment. That write triggers another
-// reconcile, which finds the decision already applied and sets the ReplicasScheduled condition. A conflict
-// is ignored, because the competing write also triggers a reconcile.
-func (r *Reconciler) applyDecision(ctx context.Context, md *clusterv1.MachineDeployment, d decision) error {
-	if d.record == md.Annotations[RecordAnnotation] && !d.reapply {
-		return r.writeCondition(ctx, md, d.condition)
+// writePool writes the replicas and annotations of a decision in one request. A conflict is ignored, because
+// the competing write triggers another reconcile.
+func (r *Reconciler) writePool(ctx context.Context, o *observed, d decision) error {
+	var err error
+	if d.release || !o.canApply(d) {
+		err = r.patch(ctx, o, d)
+	} else {
+		err = r.apply(ctx, o, d)
 	}
-	err := r.scaleOrRelease(ctx, md, d)
-	if err == nil || apierrors.IsConflict(err) {
+	switch {
+	case status.IsStaleWrite(err):
 		return nil
+	case err != nil:
+		return fmt.Errorf("scaling the %s to %d replicas: %w", o.pool.Kind(), d.replicas, err)
 	}
-	return errors.Join(err, r.writeCondition(ctx, md, notScaling("", ScaleFailedReason, "%v", err).condition))
+	ctrl.LoggerFrom(ctx).Info("Updated the pool", "before", o.current.replicas, "now", d.replicas, "annotations", d.annotations)
+	r.emitScalingEvents(o, d)
+	return nil
 }
 
-// scaleOrRelease scales the MachineDeployment or gives up ownership of its replicas, in one request.
-func (r *Reconciler) scaleOrRelease(ctx context.Context, md *clusterv1.MachineDeployment, d decision) error {
-	if d.record == "" {
-		return r.releaseReplicas(ctx, md)
+// canApply reports whether server-side apply would remove the annotations that the decision drops. It keeps
+// those that have another owner, for example after a restore from a backup.
+func (o *observed) canApply(d decision) bool {
+	for key := range o.current.annotations {
+		if owners := o.owners.ofAnnotations(key); !d.has(key) && (len(owners) != 1 || !owners.has(FieldManager) || !owners[0].isApplier()) {
+			return false
+		}
 	}
-	if err := r.applyReplicas(ctx, md, d); err != nil {
+	return true
+}
+
+// apply writes the decision with server-side apply. It forces ownership, because at a transition the schedule
+// overrides earlier manual scaling. The resourceVersion prevents a stale cache from undoing scaling that
+// happened after the transition. The UID prevents the request from recreating a deleted pool. The request
+// always has replicas, which Cluster API would otherwise default to 1.
+func (r *Reconciler) apply(ctx context.Context, o *observed, d decision) error {
+	annotations := maps.Clone(d.annotations)
+	for _, key := range boundKeys {
+		// The variable must not co-own the user's bounds, or the user could no longer remove them.
+		if !o.target.HasScheduledPool() && annotations[key] == o.current.annotations[key] && !o.owners.ofAnnotations(key).has(FieldManager) {
+			delete(annotations, key)
+		}
+	}
+	request := newRequest(o.pool, d.replicas)
+	request.SetAnnotations(annotations)
+	return r.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(request), client.ForceOwnership, client.FieldOwner(FieldManager))
+}
+
+// patch writes the decision with a merge patch. To release the pool, it edits managedFields directly. An empty
+// apply would delete replicas if the field has no other owner.
+func (r *Reconciler) patch(ctx context.Context, o *observed, d decision) error {
+	// A nil value removes only that annotation.
+	annotations := map[string]any{}
+	for key := range o.current.annotations {
+		annotations[key] = nil
+	}
+	for key, value := range d.annotations {
+		annotations[key] = value
+	}
+	request := newRequest(o.pool, d.replicas)
+	if err := unstructured.SetNestedMap(request.Object, annotations, "metadata", "annotations"); err != nil {
 		return err
 	}
-	before := ptr.Deref(md.Spec.Replicas, 0)
-	ctrl.LoggerFrom(ctx).Info("Applied the scheduled replica count", "before", before, "now", d.replicas, "record", d.record)
-	if before != d.replicas {
-		r.Recorder.Eventf(md, corev1.EventTypeNormal, ScaledEvent, "Scaled from %d to %d: %s", before, d.replicas, d.scheduleMessage)
+	if !d.release {
+		return r.Client.Patch(ctx, request, client.Merge, client.FieldOwner(FieldManager))
 	}
-	return nil
+	request.SetManagedFields(slices.DeleteFunc(slices.Clone(o.pool.GetManagedFields()), func(e metav1.ManagedFieldsEntry) bool { return e.Manager == FieldManager }))
+	return r.Client.Patch(ctx, request, client.Merge)
 }
 
-// applyReplicas writes replicas and RecordAnnotation with server-side apply. It forces ownership, because at
-// a transition the schedule overrides earlier manual scaling. The resourceVersion prevents a stale cache from
-// undoing scaling that happened after the transition. The UID prevents the request from recreating a deleted
-// MachineDeployment.
-func (r *Reconciler) applyReplicas(ctx context.Context, md *clusterv1.MachineDeployment, d decision) error {
-	request := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"replicas": int64(d.replicas)}}}
-	request.SetGroupVersionKind(clusterv1.GroupVersion.WithKind("MachineDeployment"))
-	request.SetNamespace(md.Namespace)
-	request.SetName(md.Name)
-	request.SetUID(md.UID)
-	request.SetResourceVersion(md.ResourceVersion)
-	request.SetAnnotations(map[string]string{RecordAnnotation: d.record})
-	err := r.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(request), client.ForceOwnership, client.FieldOwner(FieldManager))
-	if err != nil {
-		return fmt.Errorf("scaling the MachineDeployment to %d replicas: %w", d.replicas, err)
-	}
-	return nil
+// newRequest returns a partial object that sets the replicas of exactly this version of the pool.
+func newRequest(p pool.Pool, replicas int32) *unstructured.Unstructured {
+	request := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"replicas": int64(replicas)}}}
+	request.SetGroupVersionKind(clusterv1.GroupVersion.WithKind(p.Kind()))
+	request.SetNamespace(p.GetNamespace())
+	request.SetName(p.GetName())
+	request.SetUID(p.GetUID())
+	request.SetResourceVersion(p.GetResourceVersion())
+	return request
 }
 
-// releaseReplicas removes RecordAnnotation and gives up ownership of replicas without changing the value. It
-// edits managedFields directly. An empty apply would delete the field if it has no other owner, and Cluster
-// API's webhook would then default it to 1.
-func (r *Reconciler) releaseReplicas(ctx context.Context, md *clusterv1.MachineDeployment) error {
-	released, err := status.Metadata(ctx, r.Client, md, func(md *clusterv1.MachineDeployment) {
-		delete(md.Annotations, RecordAnnotation)
-		md.ManagedFields = slices.DeleteFunc(md.ManagedFields, func(e metav1.ManagedFieldsEntry) bool { return e.Manager == FieldManager })
-	})
-	if err != nil {
-		return fmt.Errorf("removing annotation %s: %w", RecordAnnotation, err)
+func (r *Reconciler) emitScalingEvents(o *observed, d decision) {
+	before, _ := pool.BoundsOf(o.current.annotations)
+	after, hasBounds := pool.BoundsOf(d.annotations)
+	switch object := o.pool.Object; {
+	case d.replicas != o.current.replicas:
+		r.Recorder.Eventf(object, corev1.EventTypeNormal, ScaledEvent, "Scaled from %d to %d: %s", o.current.replicas, d.replicas, d.cause)
+	case hasBounds && before != after:
+		r.Recorder.Eventf(object, corev1.EventTypeNormal, ScaledEvent, "Set the autoscaler bounds to %s: %s", after, d.cause)
 	}
-	if released {
-		ctrl.LoggerFrom(ctx).Info("Stopped managing the replica count", "replicas", ptr.Deref(md.Spec.Replicas, 0))
+	if d.replicas == 0 && o.current.replicas > 0 && conditions.IsTrue(o.pool, clusterv1.RollingOutCondition) {
+		r.Recorder.Event(o.pool.Object, corev1.EventTypeWarning, pool.RolloutInterruptedEvent,
+			"Scaled to 0 during a rollout, so all Machines of the next window will use the new template. If the rollout was stuck, fix or revert the template before then")
 	}
-	return nil
-}
-
-// ownedStatus is the part of a MachineDeployment's status that this controller writes. A Warning is emitted
-// when an enabled schedule cannot be applied.
-var ownedStatus = status.OwnedFields[*clusterv1.MachineDeployment]{
-	Conditions: []string{ReplicasScheduledCondition},
-	Events: func(_, md *clusterv1.MachineDeployment, emit status.EmitFunc) {
-		if c := conditions.Get(md, ReplicasScheduledCondition); c != nil && c.Status == metav1.ConditionFalse && c.Reason != v1alpha1.DisabledReason {
-			emit(corev1.EventTypeWarning, c.Reason, c.Message)
-		}
-	},
-}
-
-// writeCondition sets the ReplicasScheduled condition, or removes it if c is nil.
-func (r *Reconciler) writeCondition(ctx context.Context, md *clusterv1.MachineDeployment, c *metav1.Condition) error {
-	before := md.DeepCopy()
-	if c == nil {
-		conditions.Delete(md, ReplicasScheduledCondition)
-	} else {
-		status.Set(md, *c)
-	}
-	return status.Write(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, ownedStatus, before, md)
 }

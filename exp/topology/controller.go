@@ -41,6 +41,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/exp/variables"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -72,21 +73,22 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		_, found := variables.PoolOf(machine)
 		return found
 	})
+	ofCluster := nodes.MachinesOfCluster(r.Client, isEligibleMachine)
 	return r.Nodes.Build(ctrl.NewControllerManagedBy(mgr).
 		Named(ControllerName).
 		WithOptions(options).
 		For(&clusterv1.Machine{}, builder.WithPredicates(filter, predicate.NewPredicateFuncs(isEligibleMachine), nodes.MachineChanged())).
-		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(r.clusterToMachines), builder.WithPredicates(filter, predicate.GenerationChangedPredicate{})).
+		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(ofCluster), builder.WithPredicates(filter, predicate.GenerationChangedPredicate{})).
 		// A ScheduledMachine has the same name as its Machine, so its key can be enqueued directly.
 		Watches(&v1alpha1.ScheduledMachine{}, &handler.EnqueueRequestForObject{}, builder.WithPredicates(filter)),
-		r, r.clusterToMachines, options.MaxConcurrentReconciles)
+		r, ofCluster, options.MaxConcurrentReconciles)
 }
 
 // Reconcile updates the taints of one Machine's Node to match those declared for its pool, and reports the result
 // in the Machine's conditions.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	machine, cluster := &clusterv1.Machine{}, &clusterv1.Cluster{}
-	if err := r.Client.Get(ctx, req.NamespacedName, machine); err != nil {
+	if err := r.Client.Get(ctx, req.NamespacedName, machine); err != nil || !index.Ours(machine, r.WatchFilterValue) {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	if err := r.Client.Get(ctx, client.ObjectKey{Namespace: machine.Namespace, Name: machine.Spec.ClusterName}, cluster); err != nil {

@@ -83,6 +83,12 @@ func TestReconcileRemovesUndeclaredTaintsAfterWaitingForLimiter(t *testing.T) {
 	defer queue.ShutDown()
 	g.Expect(r.Nodes.Source(1).Start(t.Context(), queue)).To(Succeed())
 
+	r.WatchFilterValue = "other"
+	reconcileMachine("first")
+	g.Expect(workload.Get(t.Context(), client.ObjectKeyFromObject(joined[0]), joined[0])).To(Succeed())
+	g.Expect(joined[0]).To(HaveField("Spec.Taints", HaveLen(2)), "the Machine does not match the watch filter")
+
+	r.WatchFilterValue = ""
 	reconcileMachine("first")
 	waited, _ := queue.Get()
 	reconcileMachine(waited.Name)

@@ -17,33 +17,12 @@ limitations under the License.
 package topology
 
 import (
-	"context"
-
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/exp/variables"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 )
-
-// clusterToMachines maps a Cluster to reconcile requests for the Machines that its topology can declare taints
-// for.
-func (r *Reconciler) clusterToMachines(ctx context.Context, o client.Object) []reconcile.Request {
-	machines := &clusterv1.MachineList{} // The items share memory with the cache and must not be modified.
-	if err := r.Client.List(ctx, machines, client.InNamespace(o.GetNamespace()), client.MatchingLabels{clusterv1.ClusterNameLabel: o.GetName()}, client.UnsafeDisableDeepCopy); err != nil {
-		ctrl.LoggerFrom(ctx).Error(err, "Failed to list the Machines of a Cluster", "Cluster", client.ObjectKeyFromObject(o))
-		return nil
-	}
-	var requests []reconcile.Request
-	for i := range machines.Items {
-		if machine := &machines.Items[i]; isEligibleMachine(machine) {
-			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(machine)})
-		}
-	}
-	return requests
-}
 
 // isEligibleMachine reports whether a Cluster's topology can declare taints for a Machine. That is the case if the
 // Machine belongs to a pool of the topology or to a ScheduledMachine.

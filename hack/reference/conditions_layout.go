@@ -165,19 +165,23 @@ var conditionSections = []section{{
 		"[NodeTainted](#nodetainted), [TaintOwnershipConflict](#taintownershipconflict) and [NodeHeld](#nodeheld).",
 }, {
 	text: "## MachineDeployment\n\n" +
-		"A MachineDeployment has this condition if the ClusterClass variable `schedule` applies to it.",
-	id:  "Condition types of a MachineDeployment that has a schedule",
-	add: []string{"pools.ReplicasScheduledCondition"},
+		"A MachineDeployment or MachinePool has these conditions if a ScheduledPool or the ClusterClass variable `schedule` applies to it.",
+	id:    "Condition types of a MachineDeployment that has a schedule",
+	block: "pool.ReplicasScheduledCondition",
 }, {
 	text:  "### ReplicasScheduled",
 	id:    "Reasons of ReplicasScheduled and of Events on a MachineDeployment",
-	block: "pools.ReplicasPinnedReason",
-	omit:  []string{"pools.ScaledEvent"},
+	block: "pool.ReplicasPinnedReason",
+}, {
+	text:  "### ScheduleAtRisk",
+	id:    "Reasons of ScheduleAtRisk",
+	block: "pool.ClientSideApplyReason",
 }, {
 	text: "### MachineDeployment Events\n\n" +
-		"The manager also emits `AutoscalerTaintsFailed` for MachinePools.",
-	id:  "Reasons of ReplicasScheduled and of Events on a MachineDeployment",
-	add: []string{"pools.ScaledEvent", "autoscaler.AutoscalerTaintsFailedEvent"},
+		"The manager also emits `ScaledBySchedule` and `AutoscalerTaintsFailed` for MachinePools.",
+	id:    "Reasons of ReplicasScheduled and of Events on a MachineDeployment",
+	block: "pool.ScaledEvent",
+	add:   []string{"DrainTimedOutEvent", "autoscaler.AutoscalerTaintsFailedEvent"},
 }, {
 	text: "## ExtensionConfig\n\n" +
 		"The manager emits these Events for the ExtensionConfig `5spot`.",

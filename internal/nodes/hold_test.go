@@ -159,7 +159,7 @@ func TestKeepInGracePeriod(t *testing.T) {
 		"held, after the closing taint is added": {func(d *Declaration, node *corev1.Node) {
 			d.Closing = true
 			addPendingTaint(node)
-			taints.Close(machineCreated)(node)
+			taints.Close(v1alpha1.ClosingTaint, machineCreated)(node)
 		}, []string{v1alpha1.ClosingTaint, "workload"}, true},
 	} {
 		t.Run(name, func(t *testing.T) {

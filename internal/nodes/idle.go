@@ -46,10 +46,12 @@ func (k *Keeper) Close(ctx context.Context, req reconcile.Request, d *Declaratio
 	if d.nodeKey().Name == "" {
 		return ctrl.Result{}, nil // If Cluster API finds a Node later, the Machine update triggers a reconcile.
 	}
-	return k.withCluster(ctx, req, d, func(ctx context.Context, d *Declaration) (ctrl.Result, error) { return k.checkIdle(ctx, d, since, now) })
+	return k.withCluster(ctx, req, d, func(ctx context.Context, d *Declaration) (ctrl.Result, error) {
+		return k.checkIdle(ctx, d, v1alpha1.ClosingTaint, since, now)
+	})
 }
 
-func (k *Keeper) checkIdle(ctx context.Context, d *Declaration, since, now time.Time) (ctrl.Result, error) {
+func (k *Keeper) checkIdle(ctx context.Context, d *Declaration, key string, since, now time.Time) (ctrl.Result, error) {
 	d.Work = nil // The Node does not count as idle if its Pods cannot be listed.
 	node, result, err := k.getCachedNode(ctx, d)
 	if node == nil {
@@ -58,16 +60,20 @@ func (k *Keeper) checkIdle(ctx context.Context, d *Declaration, since, now time.
 		}
 		return result, err
 	}
-	added, closed := taints.Closed(node)
+	added, closed := taints.Closed(node, key)
 	if !closed {
-		return k.addClosingTaint(ctx, d, node, now)
+		return k.addClosingTaint(ctx, d, node, key, now)
 	}
 	if firstCheck := added.Add(idlePollInterval); now.Before(firstCheck) {
 		return ctrl.Result{RequeueAfter: firstCheck.Sub(now)}, nil
 	}
+	return k.countPods(ctx, d, since)
+}
+
+func (k *Keeper) countPods(ctx context.Context, d *Declaration, since time.Time) (ctrl.Result, error) {
 	blocking, err := k.BlockingPods(ctx, d.Cluster, d.Machine)
 	if err != nil {
-		return k.handleRequestError(ctx, d, fmt.Errorf("listing the Pods of Node %s: %w", node.Name, err))
+		return k.handleRequestError(ctx, d, fmt.Errorf("listing the Pods of Node %s: %w", d.nodeKey().Name, err))
 	}
 	d.setWork(blocking, since)
 	return ctrl.Result{RequeueAfter: idlePollInterval}, nil
@@ -80,9 +86,9 @@ func (d *Declaration) setWork(pods []string, since time.Time) {
 	}
 }
 
-func (k *Keeper) addClosingTaint(ctx context.Context, d *Declaration, node *corev1.Node, now time.Time) (ctrl.Result, error) {
+func (k *Keeper) addClosingTaint(ctx context.Context, d *Declaration, node *corev1.Node, key string, now time.Time) (ctrl.Result, error) {
 	err := k.Clusters.Do(ctx, d.clusterKey(), func(live client.Client) error {
-		_, err := taints.Write(ctx, live, node, v1alpha1.NodeFieldManager, taints.Close(now))
+		_, err := taints.Write(ctx, live, node, v1alpha1.NodeFieldManager, taints.Close(key, now))
 		return err
 	})
 	switch {
@@ -94,6 +100,6 @@ func (k *Keeper) addClosingTaint(ctx context.Context, d *Declaration, node *core
 	ctrl.LoggerFrom(ctx).Info("Tainted the Node to keep new Pods off it; the Machine will be deleted when the Node is idle", "Node", node.Name)
 	nodeWrites.WithLabelValues("added").Inc()
 	k.Recorder.Eventf(d.Object, corev1.EventTypeNormal, v1alpha1.NodeTaintsAppliedEvent, "Node %s: added %s:%s",
-		node.Name, v1alpha1.ClosingTaint, corev1.TaintEffectNoSchedule)
+		node.Name, key, corev1.TaintEffectNoSchedule)
 	return ctrl.Result{RequeueAfter: idlePollInterval}, nil
 }

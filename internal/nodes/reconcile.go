@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package nodes reconciles declared taints on the Nodes of workload clusters. The nodetaints and topologytaints
-// controllers share it.
+// Package nodes reconciles declared taints on the Nodes of workload clusters. The nodetaints, topologytaints
+// and poolnodes controllers share it.
 //
 // Nodes are watched through Cluster API's ClusterCache; only the wait for an idle Node polls. Changes are
 // planned from the cached Node and sent in a single request. If the API server reports a conflict, the Node
@@ -262,7 +262,7 @@ func (d *Declaration) plan(node *corev1.Node) taints.Plan {
 	if invalid {
 		desired = recordedTaints(node)
 	}
-	_, closed := taints.Closed(node)
+	_, closed := taints.Closed(node, v1alpha1.ClosingTaint)
 	return taints.ForWithOptions(node, desired, taints.Options{KeepPending: invalid || d.Closing && !closed, KeepClosing: d.InGracePeriod})
 }
 

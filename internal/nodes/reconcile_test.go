@@ -97,7 +97,7 @@ func TestKeepWithInvalidTaintsOnlyRemovesClosingTaint(t *testing.T) {
 	ours, foreign := corev1.Taint{Key: "team", Value: "ml", Effect: "NoSchedule"}, corev1.Taint{Key: "other", Effect: "NoSchedule"}
 	metav1.SetMetaDataAnnotation(&node.ObjectMeta, v1alpha1.AppliedTaintsAnnotation, `[{"key":"team","value":"ml","effect":"NoSchedule"}]`)
 	node.Spec.Taints = []corev1.Taint{ours, foreign}
-	taints.Close(time.Now())(node)
+	taints.Close(v1alpha1.ClosingTaint, time.Now())(node)
 	workload := fake.NewClientBuilder().WithObjects(node).Build()
 	g.Expect(newKeeper(workload, d).Keep(t.Context(), reconcile.Request{}, d)).To(BeZero())
 	g.Expect(workload.Get(t.Context(), client.ObjectKeyFromObject(node), node)).To(Succeed())

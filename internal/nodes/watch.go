@@ -85,6 +85,23 @@ func MachinesOf(c client.Reader, wanted func(*clusterv1.Machine) bool) func(clus
 	}
 }
 
+// MachinesOfCluster maps a Cluster to reconcile requests for those of its Machines for which wanted returns true.
+func MachinesOfCluster(c client.Reader, wanted func(machine client.Object) bool) handler.MapFunc {
+	return func(ctx context.Context, o client.Object) (requests []reconcile.Request) {
+		machines := &clusterv1.MachineList{} // The items share memory with the cache and must not be modified.
+		if err := c.List(ctx, machines, client.InNamespace(o.GetNamespace()), client.MatchingLabels{clusterv1.ClusterNameLabel: o.GetName()}, client.UnsafeDisableDeepCopy); err != nil {
+			ctrl.LoggerFrom(ctx).Error(err, "Failed to list the Machines of a Cluster", "Cluster", client.ObjectKeyFromObject(o))
+			return nil
+		}
+		for i := range machines.Items {
+			if machine := &machines.Items[i]; wanted(machine) {
+				requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(machine)})
+			}
+		}
+		return requests
+	}
+}
+
 // findNode returns the Machine's Node, or nil if there is none yet. If status.nodeRef is not set, it searches by
 // providerID. Cluster API reconciles a Machine at most once per second, so waiting for nodeRef would leave time
 // for Pods to be scheduled on the untainted Node.
@@ -177,6 +194,7 @@ func MachineChanged() predicate.Predicate {
 			// Reconcile when the NodeHeld condition reaches the cache. An earlier reconcile could not see the condition,
 			// so it may have failed to remove it.
 			conditions.Has(before, v1alpha1.NodeHeldCondition) != conditions.Has(after, v1alpha1.NodeHeldCondition) ||
+			before.Labels[clusterv1.WatchLabel] != after.Labels[clusterv1.WatchLabel] ||
 			annotations.HasPaused(before) != annotations.HasPaused(after) ||
 			before.DeletionTimestamp.IsZero() != after.DeletionTimestamp.IsZero()
 	}}

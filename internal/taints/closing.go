@@ -22,30 +22,34 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
-	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// closingTaint keeps new Pods off a Node while its Machine waits for the Node to become idle
-// (shutdownWhenIdle). It is removed if the shutdown is cancelled.
-var closingTaint = corev1.Taint{Key: v1alpha1.ClosingTaint, Effect: corev1.TaintEffectNoSchedule}
+// A closing taint keeps new Pods off a Node while its Machine waits for the Node to become idle
+// (shutdownWhenIdle). Its key is v1alpha1.ClosingTaint or v1alpha1.PoolClosingTaint. If the shutdown is
+// cancelled, a [Plan] removes the former and [Reopen] removes the latter.
 
-// Close returns a function for [Write] that taints a Node to keep new Pods off it during shutdown. The
-// taint's timeAdded is set to now.
-func Close(now time.Time) func(*corev1.Node) {
+// Close returns a function for [Write] that adds a closing taint to a Node. The taint's timeAdded is set to now.
+func Close(key string, now time.Time) func(*corev1.Node) {
 	return func(node *corev1.Node) {
-		taint := closingTaint
-		taint.TimeAdded = &metav1.Time{Time: now}
-		node.Spec.Taints = append(node.Spec.Taints, taint)
+		node.Spec.Taints = append(node.Spec.Taints, corev1.Taint{Key: key, Effect: corev1.TaintEffectNoSchedule, TimeAdded: &metav1.Time{Time: now}})
 	}
 }
 
-// Closed reports whether a Node has the taint that keeps new Pods off it during shutdown, and when the taint
-// was added. The time is zero if the taint has no timeAdded.
-func Closed(node *corev1.Node) (since time.Time, closed bool) {
-	i := slices.IndexFunc(node.Spec.Taints, func(t corev1.Taint) bool { return t.MatchTaint(&closingTaint) })
+// Reopen returns a function for [Write] that removes a closing taint from a Node.
+func Reopen(key string) func(*corev1.Node) {
+	return func(node *corev1.Node) { node.Spec.Taints = slices.DeleteFunc(node.Spec.Taints, isClosing(key)) }
+}
+
+// Closed reports whether a Node has a closing taint, and when the taint was added. The time is zero if the
+// taint has no timeAdded.
+func Closed(node *corev1.Node, key string) (since time.Time, closed bool) {
+	i := slices.IndexFunc(node.Spec.Taints, isClosing(key))
 	if i < 0 || node.Spec.Taints[i].TimeAdded == nil {
 		return time.Time{}, i >= 0
 	}
 	return node.Spec.Taints[i].TimeAdded.Time, true
+}
+
+func isClosing(key string) func(corev1.Taint) bool {
+	return func(t corev1.Taint) bool { return t.Key == key && t.Effect == corev1.TaintEffectNoSchedule }
 }

@@ -51,7 +51,7 @@ func TestForReadsTheNodeOfEachRelease(t *testing.T) {
 			g.Expect(p.Unchanged).To(ConsistOf(sm.Spec.NodeTaints), impact)
 			g.Expect(encodeRecord(p.Owned, p.valueless)).To(Equal(node.Annotations[v1alpha1.AppliedTaintsAnnotation]), impact)
 
-			since, closed := Closed(node)
+			since, closed := Closed(node, v1alpha1.ClosingTaint)
 			g.Expect(closed && !since.IsZero()).To(Equal(stored.closing), "the closing taint and its time must be recognized")
 			g.Expect(p.Taints).NotTo(ContainElement(HaveField("Key", v1alpha1.ClosingTaint)), "cancelling the shutdown removes the closing taint")
 		})
