@@ -1,0 +1,147 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package reclaim
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/pelletier/go-toml/v2"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+// These values are defined by 5-Spot's reclaim agent and its DaemonSet.
+const (
+	agentNamespace      = "5spot-system"
+	agentName           = "5spot-reclaim-agent"
+	agentLabel          = "5spot.finos.org/reclaim-agent"
+	agentEnabled        = "enabled"
+	requestedAnnotation = "5spot.finos.org/reclaim-requested"
+	reasonAnnotation    = "5spot.finos.org/reclaim-reason"
+	configMapPrefix     = "reclaim-agent-"
+	configKey           = "reclaim.toml"
+	pollInterval        = 250 * time.Millisecond
+)
+
+// agentStartTime is how long a new Node may be without a Ready agent before the manager emits a Warning.
+const agentStartTime = 5 * time.Minute
+
+// agentMetadataChanged accepts Node updates that change the reclaim request or the agent's label.
+func agentMetadataChanged() predicate.Predicate {
+	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
+		return e.ObjectOld.GetAnnotations()[requestedAnnotation] != e.ObjectNew.GetAnnotations()[requestedAnnotation] ||
+			e.ObjectOld.GetLabels()[agentLabel] != e.ObjectNew.GetLabels()[agentLabel]
+	}}
+}
+
+func configMapOf(node *corev1.Node) *corev1.ConfigMap {
+	return &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: agentNamespace, Name: configMapPrefix + node.Name}}
+}
+
+// arm writes the agent's ConfigMap, adds the label that its DaemonSet selects, and sets ReclaimArmed.
+func arm(ctx context.Context, workload client.Client, sm *v1alpha1.ScheduledMachine, node *corev1.Node) error {
+	switch err := writeConfig(ctx, workload, node, sm.Spec.KillIfCommands); {
+	case apierrors.IsNotFound(err):
+		status.Set(sm, armedCondition(metav1.ConditionFalse, v1alpha1.ReclaimAgentNotReadyReason, fmt.Sprintf(
+			"Workload cluster %s has no namespace %s, so spec.killIfCommands has no effect: install 5-Spot's reclaim agent there", sm.Spec.ClusterName, agentNamespace)))
+		return nil
+	case err != nil:
+		return fmt.Errorf("writing ConfigMap %s in the workload cluster: %w", client.ObjectKeyFromObject(configMapOf(node)), err)
+	}
+	if err := setAgentLabel(ctx, workload, node, true); err != nil {
+		return err
+	}
+	pods := &corev1.PodList{}
+	if err := workload.List(ctx, pods, client.InNamespace(agentNamespace), client.MatchingLabels{"app": agentName}, client.MatchingFields{"spec.nodeName": node.Name}); err != nil {
+		return fmt.Errorf("listing the reclaim agent Pods of Node %s: %w", node.Name, err)
+	}
+	status.Set(sm, agentCondition(node, pods.Items, time.Now()))
+	return nil
+}
+
+// disarm removes the label, the ConfigMap and the condition that arm wrote.
+func disarm(ctx context.Context, workload client.Client, sm *v1alpha1.ScheduledMachine, node *corev1.Node) error {
+	if err := setAgentLabel(ctx, workload, node, false); err != nil {
+		return err
+	}
+	// Without the permission, the ConfigMap stays until its Node is deleted. No agent reads it.
+	if err := workload.Delete(ctx, configMapOf(node)); client.IgnoreNotFound(err) != nil && !apierrors.IsForbidden(err) {
+		return fmt.Errorf("deleting the reclaim agent's ConfigMap for Node %s: %w", node.Name, err)
+	}
+	conditions.Delete(sm, v1alpha1.ReclaimArmedCondition)
+	return nil
+}
+
+// writeConfig creates or updates the agent's ConfigMap. The Node owns it, so that both are deleted together.
+func writeConfig(ctx context.Context, workload client.Client, node *corev1.Node, commands []string) error {
+	config, err := toml.Marshal(map[string]any{"match_commands": commands, "match_argv_substrings": []string{}, "poll_interval_ms": pollInterval.Milliseconds()})
+	if err != nil {
+		return err
+	}
+	configMap := configMapOf(node)
+	_, err = controllerutil.CreateOrPatch(ctx, client.WithFieldOwner(workload, string(fieldOwner)), configMap, func() error {
+		configMap.Data = map[string]string{configKey: string(config)}
+		return controllerutil.SetOwnerReference(node, configMap, workload.Scheme())
+	})
+	return err
+}
+
+func setAgentLabel(ctx context.Context, workload client.Client, node *corev1.Node, enabled bool) error {
+	if labeled := node.Labels[agentLabel] == agentEnabled; labeled == enabled {
+		return nil
+	}
+	updated := node.DeepCopy()
+	delete(updated.Labels, agentLabel)
+	if enabled {
+		metav1.SetMetaDataLabel(&updated.ObjectMeta, agentLabel, agentEnabled)
+	}
+	if err := workload.Patch(ctx, updated, patchWithUID(node), fieldOwner); err != nil {
+		return fmt.Errorf("updating the label %s of Node %s: %w", agentLabel, node.Name, err)
+	}
+	return nil
+}
+
+// agentCondition returns ReclaimArmed for a Node that has its label and ConfigMap, given the agent Pods on it.
+func agentCondition(node *corev1.Node, pods []corev1.Pod, now time.Time) metav1.Condition {
+	switch {
+	case slices.ContainsFunc(pods, isReady):
+		return armedCondition(metav1.ConditionTrue, v1alpha1.ReclaimArmedReason, "The reclaim agent is Ready on Node "+node.Name)
+	case now.Sub(node.CreationTimestamp.Time) < agentStartTime:
+		return armedCondition(metav1.ConditionFalse, v1alpha1.ReclaimAgentStartingReason, "Waiting for the reclaim agent to start on Node "+node.Name)
+	default:
+		return armedCondition(metav1.ConditionFalse, v1alpha1.ReclaimAgentNotReadyReason, fmt.Sprintf(
+			"Node %s has no Ready reclaim agent, so spec.killIfCommands has no effect: check DaemonSet %s/%s in the workload cluster", node.Name, agentNamespace, agentName))
+	}
+}
+
+func isReady(pod corev1.Pod) bool {
+	return pod.DeletionTimestamp.IsZero() && slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
+		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
+	})
+}

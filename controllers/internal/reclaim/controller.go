@@ -1,0 +1,173 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package reclaim implements spec.killIfCommands. It configures the node agent of FINOS 5-Spot, and turns the
+// agent's requests into ScheduleOverrides. The scheduledmachine controller then deletes the Machine.
+package reclaim
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/clock"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/annotations"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/builder"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+// ControllerName identifies the controller in logs and metrics.
+const ControllerName = "reclaim"
+
+// checkInterval is how often the agent's Pod and ConfigMap are checked. They are not watched, because that would
+// cache all Pods and ConfigMaps of the workload cluster. Reclaim requests arrive through the Node watch.
+const checkInterval = 30 * time.Second
+
+// Record an emergency reclaim, so that no new Machine is created on the host.
+// +kubebuilder:rbac:groups=5spot.finos.org,resources=scheduleoverrides,verbs=create;patch
+// Make Cluster API skip the drain of a reclaimed Machine.
+// +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machines,verbs=patch
+
+// Reconciler arms the reclaim agent on the Node of a ScheduledMachine, and acts on its requests.
+type Reconciler struct {
+	// Client reads through the manager's cache.
+	Client client.Client
+	// Nodes gives access to the Nodes of workload clusters.
+	Nodes *nodes.Keeper
+	// Clock provides the time at which overrides are evaluated.
+	Clock clock.PassiveClock
+	// WatchFilterValue limits the controller to objects whose cluster.x-k8s.io/watch-filter label has this value. If
+	// it is empty, all objects are reconciled.
+	WatchFilterValue string
+}
+
+// SetupWithManager registers the controller with the manager.
+func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
+	r.Nodes.Requests, r.Nodes.NodeChanged = nodes.MachinesOf(r.Client, nodes.OfScheduledMachine), agentMetadataChanged()
+	return r.Nodes.Build(ctrl.NewControllerManagedBy(mgr).
+		Named(ControllerName).
+		WithOptions(options).
+		// Status updates also trigger a reconcile. They follow the adoption of a Machine and the end of a pause.
+		For(&v1alpha1.ScheduledMachine{}, builder.WithPredicates(predicate.NewPredicateFuncs(usesReclaim))).
+		Owns(&clusterv1.Machine{}, builder.WithPredicates(nodes.MachineChanged())).
+		Watches(&v1alpha1.ScheduleOverride{}, handler.EnqueueRequestsFromMapFunc(overrides.MapToTarget(v1alpha1.ScheduledMachineOverrideSuffix))),
+		r, index.ScheduledMachinesOf(r.Client), options.MaxConcurrentReconciles)
+}
+
+// usesReclaim reports whether a ScheduledMachine sets killIfCommands, or has an agent that must be disarmed.
+func usesReclaim(o client.Object) bool {
+	sm := o.(*v1alpha1.ScheduledMachine)
+	return len(sm.Spec.KillIfCommands) > 0 || conditions.Has(sm, v1alpha1.ReclaimArmedCondition)
+}
+
+// ownedStatus defines the part of the status that this controller writes.
+var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
+	Conditions: []string{v1alpha1.ReclaimArmedCondition},
+	Events: func(_, sm *v1alpha1.ScheduledMachine, emit status.EmitFunc) {
+		c := conditions.Get(sm, v1alpha1.ReclaimArmedCondition)
+		if c != nil && c.Status == metav1.ConditionFalse && c.Reason != v1alpha1.ReclaimAgentStartingReason {
+			emit(corev1.EventTypeWarning, c.Reason, c.Message)
+		}
+	},
+}
+
+// Reconcile handles one ScheduledMachine, and reports the result in its ReclaimArmed condition.
+func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
+	sm := &v1alpha1.ScheduledMachine{}
+	if err := r.Client.Get(ctx, req.NamespacedName, sm); err != nil || !index.Ours(sm, r.WatchFilterValue) || !usesReclaim(sm) {
+		return ctrl.Result{}, client.IgnoreNotFound(err)
+	}
+	objects, err := inputs.Read(ctx, r.Client, sm)
+	if err != nil || objects.Cluster == nil || annotations.IsPaused(objects.Cluster, sm) {
+		return ctrl.Result{}, err
+	}
+	objects.Machine = &clusterv1.Machine{}
+	if err := r.Client.Get(ctx, req.NamespacedName, objects.Machine); client.IgnoreNotFound(err) != nil {
+		return ctrl.Result{}, fmt.Errorf("reading Machine %s: %w", sm.Name, err)
+	}
+	before := sm.DeepCopy()
+	result, unreachable, err := r.reconcileMachine(ctx, req, objects)
+	switch {
+	case unreachable != "":
+		status.Set(sm, armedCondition(metav1.ConditionUnknown, v1alpha1.ClusterUnreachableReason, unreachable))
+	case err != nil && !status.IsStaleWrite(err):
+		status.Set(sm, armedCondition(metav1.ConditionFalse, v1alpha1.ReclaimFailedReason, err.Error()))
+	}
+	writer := status.Writer{Client: r.Client, Live: r.Nodes.APIReader, Cache: r.Nodes.StatusCache, Recorder: r.Nodes.Recorder}
+	if err := errors.Join(err, status.Write(ctx, writer, ownedStatus, before, sm)); err != nil {
+		return ctrl.Result{}, err
+	}
+	if result.IsZero() && conditions.Has(sm, v1alpha1.ReclaimArmedCondition) {
+		result.RequeueAfter = checkInterval
+	}
+	return result, nil
+}
+
+// reconcileMachine acts on a reclaim request if there is one, and otherwise configures the agent. If the workload
+// cluster is unreachable, it returns a message for users.
+func (r *Reconciler) reconcileMachine(ctx context.Context, req ctrl.Request, objects inputs.Objects) (result ctrl.Result, unreachable string, err error) {
+	sm, machine := objects.ScheduledMachine, objects.Machine
+	enabled := len(sm.Spec.KillIfCommands) > 0
+	switch {
+	case !metav1.IsControlledBy(machine, sm), machine.Spec.ClusterName != sm.Spec.ClusterName, !machine.Status.NodeRef.IsDefined(),
+		// The request stays on the Node until the Node is deleted. Acting on it again would undo an early resume.
+		skipsDrain(machine) && !machine.DeletionTimestamp.IsZero():
+		conditions.Delete(sm, v1alpha1.ReclaimArmedCondition)
+		return result, "", nil
+	case enabled && schedule.Reclaimed(objects.Override, r.Clock.Now()):
+		return result, "", r.skipDrain(ctx, machine)
+	}
+	var requester *corev1.Node
+	result, unreachable, err = r.Nodes.Visit(ctx, req, nodes.Declaration{Object: sm, Cluster: objects.Cluster, Machine: machine},
+		func(ctx context.Context, workload client.Client, node *corev1.Node) error {
+			switch {
+			case node == nil:
+				conditions.Delete(sm, v1alpha1.ReclaimArmedCondition)
+			case !enabled:
+				return disarm(ctx, workload, sm, node)
+			case node.Annotations[requestedAnnotation] == "true":
+				requester = node
+			case machine.DeletionTimestamp.IsZero(): // It is normal for the agent to stop while its host is deleted.
+				return arm(ctx, workload, sm, node)
+			}
+			return nil
+		})
+	if requester != nil {
+		err = r.reclaim(ctx, sm, machine, requester)
+	}
+	return result, unreachable, err
+}
+
+func armedCondition(conditionStatus metav1.ConditionStatus, reason, message string) metav1.Condition {
+	return metav1.Condition{Type: v1alpha1.ReclaimArmedCondition, Status: conditionStatus, Reason: reason, Message: message}
+}
