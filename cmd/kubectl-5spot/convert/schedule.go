@@ -67,7 +67,7 @@ func (c *converter) convertDaysAndHours(fields map[string]any, path string) erro
 			}
 		}
 	}
-	if !empty || slices.ContainsFunc([]string{"ref", "windows", "exceptions", "exceptionsFrom"}, func(name string) bool { return fields[name] != nil }) {
+	if !empty || slices.ContainsFunc([]string{"ref", "windows", "onDemand", "exceptions", "exceptionsFrom"}, func(name string) bool { return fields[name] != nil }) {
 		return nil
 	}
 	// The API rejects days without hours and hours without days, even in a disabled schedule.

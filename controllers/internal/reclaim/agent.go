@@ -33,6 +33,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -130,7 +131,7 @@ func setAgentLabel(ctx context.Context, workload client.Client, node *corev1.Nod
 // agentCondition returns ReclaimArmed for a Node that has its label and ConfigMap, given the agent Pods on it.
 func agentCondition(node *corev1.Node, pods []corev1.Pod, now time.Time) metav1.Condition {
 	switch {
-	case slices.ContainsFunc(pods, isReady):
+	case slices.ContainsFunc(pods, func(pod corev1.Pod) bool { return gate.IsAgentReady(&pod) }):
 		return armedCondition(metav1.ConditionTrue, v1alpha1.ReclaimArmedReason, "The reclaim agent is Ready on Node "+node.Name)
 	case now.Sub(node.CreationTimestamp.Time) < agentStartTime:
 		return armedCondition(metav1.ConditionFalse, v1alpha1.ReclaimAgentStartingReason, "Waiting for the reclaim agent to start on Node "+node.Name)
@@ -138,10 +139,4 @@ func agentCondition(node *corev1.Node, pods []corev1.Pod, now time.Time) metav1.
 		return armedCondition(metav1.ConditionFalse, v1alpha1.ReclaimAgentNotReadyReason, fmt.Sprintf(
 			"Node %s has no Ready reclaim agent, so spec.killIfCommands has no effect: check DaemonSet %s/%s in the workload cluster", node.Name, agentNamespace, agentName))
 	}
-}
-
-func isReady(pod corev1.Pod) bool {
-	return pod.DeletionTimestamp.IsZero() && slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
-		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
-	})
 }
