@@ -47,6 +47,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/autoscaler"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/poolnodes"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/reclaim"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/nodetaints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/sharedschedule"
@@ -155,6 +156,9 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 			Client: mgr.GetClient(), Nodes: newKeeper(poolnodes.ControllerName), Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
 		}},
 		{"nodetaints", o.NodeTaintsConcurrency, taints},
+		{reclaim.ControllerName, o.NodeTaintsConcurrency, &reclaim.Reconciler{
+			Client: mgr.GetClient(), Nodes: newKeeper(reclaim.ControllerName), Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
+		}},
 		{"aetheraddon", o.AetherAddonConcurrency, &aetheraddon.Reconciler{
 			Client: mgr.GetClient(), APIReader: mgr.GetAPIReader(), Recorder: recorder, WatchFilterValue: o.WatchFilterValue,
 			Renderer: renderer, Release: renderer.Release(),

@@ -74,7 +74,7 @@ func newCommand() *cobra.Command {
 	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error {
 		return fmt.Errorf("%w: see `%s --help`", err, cmd.CommandPath())
 	})
-	root.AddCommand(p.previewCommand(), p.explainCommand(), p.nodesCommand(), p.startCommand(), p.stopCommand(), p.resumeCommand(), p.holidaysCommand())
+	root.AddCommand(p.previewCommand(), p.explainCommand(), p.nodesCommand(), p.startCommand(), p.stopCommand(), p.resumeCommand(), p.holidaysCommand(), p.convertCommand())
 	return root
 }
 

@@ -10,6 +10,7 @@ resources:
 - outdated.yaml
 - overrides.yaml
 - pools.yaml
+- reclaim.yaml
 - schedules.yaml
 - validation.yaml
 - variables.yaml

@@ -35,6 +35,15 @@ spec:
     messageExpression: >-
       "spec.by: must be your username, '" + request.userInfo.username + "', or a user that you may impersonate; kubectl 5spot start sets it for you"
     reason: Forbidden
+  - expression: object.spec.state != 'Reclaimed' || object.metadata.name.endsWith('.scheduledmachine')
+    message: "spec.state: only a ScheduledMachine can be Reclaimed: use Stopped"
+    reason: Forbidden
+  # A reclaim bypasses the grace period and disruption budgets.
+  - expression: >-
+      object.spec.state != 'Reclaimed' ||
+      authorizer.group('cluster.x-k8s.io').resource('machines').namespace(request.namespace).check('delete').allowed()
+    message: "spec.state: Reclaimed can skip the drain, so it needs permission to delete Machines in this namespace: use Stopped"
+    reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -52,6 +52,18 @@ func atDeletionStage(reason string) change {
 
 func after(d time.Duration) change { return func(o *observed) { o.realNow = o.realNow.Add(d) } }
 
+func TestDeletionStageSpreadsWakeUpsOverTheJitter(t *testing.T) {
+	g := NewWithT(t)
+	machine := newObserved(schedule.Off, atDeletionStage(clusterv1.MachineDeletingDrainingNodeReason)).machine
+	thirds := map[int]bool{}
+	for range 100 {
+		machine.UID += "a"
+		stage := deletionStageOf(machine)
+		thirds[int((stage.wakeAt.Sub(stage.timesOut)-clockSkewMargin)*3/wakeJitter)] = true
+	}
+	g.Expect(thirds).To(Equal(map[int]bool{0: true, 1: true, 2: true}))
+}
+
 // The message contains the stage, its start and its timeout. After the timeout, the Machine is annotated
 // so that Cluster API reconciles it even while backing off.
 func TestDecideReportsDeletionStage(t *testing.T) {

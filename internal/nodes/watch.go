@@ -155,7 +155,7 @@ func (k *Keeper) watchNodes(ctx context.Context, cluster client.ObjectKey) error
 		Watcher:      k.controller,
 		Kind:         &corev1.Node{},
 		EventHandler: handler.EnqueueRequestsFromMapFunc(k.Requests(cluster)),
-		Predicates:   []predicate.Predicate{nodeChanged()},
+		Predicates:   []predicate.Predicate{cmp.Or(k.NodeChanged, nodeChanged())},
 	}))
 }
 

@@ -51,7 +51,7 @@ func TestOverrides(t *testing.T) {
 			"Inactive until Mon 2026-01-05 15:00 EST (America/New_York): stopped by anna.", "2026-01-05T20:00:00Z", "2026-01-05T23:00:00Z"},
 		{"it has ended", office, says("Started", "2026-01-06T03:00:00Z", ""), "2026-01-06T03:00:00Z", v1alpha1.OutOfWindowReason,
 			"Inactive until Tue 2026-01-06 09:00 EST (America/New_York): outside daysOfWeek mon-fri with hoursOfDay 9-17.", "2026-01-06T14:00:00Z", "2026-01-06T23:00:00Z"},
-		{"a state that only a later release knows", office, says("Reclaimed", "2026-01-06T03:00:00Z", ""), "2026-01-05T15:00:00Z", v1alpha1.InWindowReason,
+		{"a state that only a later release knows", office, says("Hibernated", "2026-01-06T03:00:00Z", ""), "2026-01-05T15:00:00Z", v1alpha1.InWindowReason,
 			"Active until Mon 2026-01-05 18:00 EST (America/New_York): in daysOfWeek mon-fri with hoursOfDay 9-17.", "2026-01-06T14:00:00Z", "2026-01-05T23:00:00Z"},
 		{"a schedule that is disabled stays so", disabled, says("Started", "2026-01-06T03:00:00Z", ""), "2026-01-05T15:00:00Z", v1alpha1.DisabledReason,
 			"spec.schedule.enabled is false: existing Machines keep running and no new ones are created", never, never},

@@ -40,13 +40,13 @@ spec:
 
 var overrideRules = []rule{
 	{
-		name:    "state is one of two",
-		accepts: []string{"{state: Started}", "{state: Stopped}"},
+		name:    "state is one of three",
+		accepts: []string{"{state: Started}", "{state: Stopped}", "{state: Reclaimed, until: null}"},
 		refuses: []refusal{
 			{"null", []string{"spec: Required value"}},
 			{"{state: null}", []string{"spec.state: Required value"}},
 			{"{state: on}", []string{"spec.state"}}, // YAML reads a boolean.
-			{"{state: Reclaimed}", []string{"spec.state: Unsupported value", `supported values: "Started", "Stopped"`}},
+			{"{state: Paused}", []string{"spec.state: Unsupported value", `supported values: "Started", "Stopped"`}},
 		},
 	},
 	{
