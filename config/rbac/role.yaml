@@ -68,6 +68,7 @@ rules:
 - apiGroups:
   - 5spot.finos.org
   resources:
+  - scheduledpools
   - sharedschedules
   verbs:
   - get
@@ -149,6 +150,7 @@ rules:
   - cluster.x-k8s.io
   resources:
   - machinedeployments
+  - machinepools
   verbs:
   - get
   - list
@@ -158,17 +160,16 @@ rules:
   - cluster.x-k8s.io
   resources:
   - machinedeployments/status
+  - machinepools/status
   - machines/status
   verbs:
   - patch
 - apiGroups:
   - cluster.x-k8s.io
   resources:
-  - machinepools
+  - machinedrainrules
   verbs:
   - list
-  - patch
-  - watch
 - apiGroups:
   - cluster.x-k8s.io
   resources:
@@ -179,6 +180,13 @@ rules:
   - get
   - list
   - patch
+  - watch
+- apiGroups:
+  - cluster.x-k8s.io
+  resources:
+  - machinesets
+  verbs:
+  - list
   - watch
 - apiGroups:
   - infrastructure.cluster.x-k8s.io

@@ -954,8 +954,8 @@ spec:
             properties:
               conditions:
                 description: |-
-                  conditions describe the state in detail. The condition types are Ready, Stalled, ScheduleActive and
-                  Paused. Ready is True if every pool follows the schedule and its Nodes are Ready.
+                  conditions describe the state in detail. The condition types are Ready, Stalled, ScheduleActive,
+                  ScheduleAtRisk and Paused. Ready is True if every pool follows the schedule and its Nodes are Ready.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -1010,14 +1010,10 @@ spec:
                   - status
                   - type
                   type: object
-                maxItems: 32
                 type: array
-                x-kubernetes-list-map-keys:
-                - type
-                x-kubernetes-list-type: map
               currentStart:
-                description: currentStart is the scheduled scale-up that is being
-                  measured for lastStarts.
+                description: currentStart is the scale-up of the current window. It
+                  moves to lastStarts when the window closes.
                 properties:
                   ready:
                     description: ready is the time at which all Nodes were Ready.
@@ -1086,46 +1082,88 @@ spec:
                 format: int64
                 minimum: -1
                 type: integer
-              pendingPools:
+              outcome:
                 description: |-
-                  pendingPools lists the pools that have not reached their desired number of Nodes, longest wait first. It
-                  has at most 20 entries.
-                items:
-                  description: PendingPool is a pool that has not reached its desired
-                    number of Nodes.
-                  properties:
-                    desiredReplicas:
-                      description: desiredReplicas is spec.replicas of the pool.
-                      format: int32
-                      type: integer
-                    kind:
-                      description: kind is MachineDeployment or MachinePool.
-                      maxLength: 63
-                      type: string
-                    name:
-                      description: name of the pool.
-                      maxLength: 253
-                      type: string
-                    readyNodes:
-                      description: readyNodes is the number of Ready Nodes in the
-                        pool.
-                      format: int32
-                      type: integer
-                    since:
-                      description: since is the time from which the pool has had too
-                        few or too many Nodes.
-                      format: date-time
-                      type: string
-                  required:
-                  - desiredReplicas
-                  - kind
-                  - name
-                  - readyNodes
-                  - since
-                  type: object
-                maxItems: 20
-                type: array
-                x-kubernetes-list-type: atomic
+                  outcome reports how long wanted Nodes have been missing, and how long surplus hosts have been due for
+                  deletion. It is absent if no Node is wanted and no surplus host exists.
+                properties:
+                  missingNodes:
+                    description: missingNodes is set while fewer than wantedNodes
+                      Nodes are Ready and schedulable.
+                    properties:
+                      count:
+                        description: count is the number of affected Nodes or hosts.
+                        format: int32
+                        minimum: 1
+                        type: integer
+                      deadline:
+                        description: deadline is the time by which a normal startup
+                          or deletion has finished.
+                        format: date-time
+                        type: string
+                      overdue:
+                        description: overdue is true after the deadline. The Ready
+                          condition is then False.
+                        type: boolean
+                      since:
+                        description: |-
+                          since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
+                          change it.
+                        format: date-time
+                        type: string
+                    required:
+                    - count
+                    - deadline
+                    - since
+                    type: object
+                  nodeLost:
+                    description: nodeLost is true if a missing Node was Ready and
+                      schedulable earlier, so that this is not a normal startup.
+                    type: boolean
+                  replacements:
+                    description: |-
+                      replacements is the number of Machines that were replaced before their Node became Ready and schedulable.
+                      It is reset when no Node is missing.
+                    format: int32
+                    minimum: 0
+                    type: integer
+                  unwantedHosts:
+                    description: |-
+                      unwantedHosts is set while hosts that should be deleted still exist. A host in its grace period does not
+                      count.
+                    properties:
+                      count:
+                        description: count is the number of affected Nodes or hosts.
+                        format: int32
+                        minimum: 1
+                        type: integer
+                      deadline:
+                        description: deadline is the time by which a normal startup
+                          or deletion has finished.
+                        format: date-time
+                        type: string
+                      overdue:
+                        description: overdue is true after the deadline. The Ready
+                          condition is then False.
+                        type: boolean
+                      since:
+                        description: |-
+                          since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
+                          change it.
+                        format: date-time
+                        type: string
+                    required:
+                    - count
+                    - deadline
+                    - since
+                    type: object
+                  wantedNodes:
+                    description: wantedNodes is the number of Ready, schedulable Nodes
+                      that the schedule requires now.
+                    format: int32
+                    minimum: 0
+                    type: integer
+                type: object
               pools:
                 description: pools is the number of MachineDeployments and MachinePools
                   that match.
