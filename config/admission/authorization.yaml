@@ -28,7 +28,8 @@ spec:
   # The fields that this request sets or changes, among those that are copied to the created objects.
   - name: changed
     expression: >-
-      ['bootstrapSpec', 'bootstrapRef', 'infrastructureSpec', 'infrastructureRef', 'machineTemplate', 'version']
+      ['bootstrapSpec', 'bootstrapRef', 'infrastructureSpec', 'infrastructureRef', 'machineTemplate', 'version',
+      'failureDomain', 'readinessGates', 'minReadySeconds']
       .filter(field, field in variables.spec &&
         (!(field in variables.oldSpec) || variables.spec[field] != variables.oldSpec[field]))
   # The API groups and kinds to authorize, in the order bootstrapSpec, bootstrapRef, infrastructureSpec,

@@ -88,10 +88,15 @@ rules:
   - tinkerbellmachinetemplates
   - vspheremachinetemplates
   verbs: [get, patch, delete]
-# Read the control plane's Kubernetes version, as the default for a Machine that needs a version if Cluster
-# API does not report one.
+# Read the control plane's Kubernetes version, to detect upgrades and version skew, and as the default
+# version of a Machine.
 - apiGroups: [controlplane.cluster.x-k8s.io]
   resources:
+  - k0scontrolplanes
+  - k0smotroncontrolplanes
   - kamajicontrolplanes
+  - kthreescontrolplanes
   - kubeadmcontrolplanes
+  - rke2controlplanes
+  - taloscontrolplanes
   verbs: [get]

@@ -73,7 +73,7 @@ func (r *Reconciler) isShuttingDown(objects inputs.Objects) bool {
 func idleShutdownSince(objects inputs.Objects, now time.Time) time.Time {
 	if objects.ScheduledMachine.Spec.ShutdownWhenIdle && objects.Machine.DeletionTimestamp.IsZero() {
 		if plan, _ := objects.Plan(); plan.At(now).Wants == schedule.Off {
-			return inputs.ShutdownSince(objects.ScheduledMachine)
+			return objects.ShutdownSince()
 		}
 	}
 	return time.Time{}

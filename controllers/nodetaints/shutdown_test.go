@@ -47,7 +47,7 @@ func TestIdleShutdownSince(t *testing.T) {
 	}{
 		"its grace runs":        {func(inputs.Objects) {}, true},
 		"nobody asked for it":   {func(objects inputs.Objects) { objects.ScheduledMachine.Spec.ShutdownWhenIdle = false }, false},
-		"the grace is to begin": {func(objects inputs.Objects) { objects.ScheduledMachine.Annotations = nil }, false},
+		"the grace is to begin": {func(objects inputs.Objects) { objects.Machine.Annotations = nil }, false},
 		"the window is open":    {func(objects inputs.Objects) { objects.ScheduledMachine.Spec.Schedule.DaysOfWeek = []string{"tue"} }, false},
 		"killSwitch":            {func(objects inputs.Objects) { objects.ScheduledMachine.Spec.KillSwitch = true }, false},
 		"the Machine is going":  {func(objects inputs.Objects) { objects.Machine.DeletionTimestamp = &metav1.Time{Time: since} }, false},
@@ -55,8 +55,8 @@ func TestIdleShutdownSince(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			sm := onSundays()
 			sm.Spec.ShutdownWhenIdle = true
-			sm.Annotations = map[string]string{v1alpha1.ShutdownSinceAnnotation: since.Format(time.RFC3339Nano)}
 			objects := inputs.Objects{ScheduledMachine: sm, Cluster: &clusterv1.Cluster{}, Machine: &clusterv1.Machine{Spec: clusterv1.MachineSpec{ClusterName: "workload"}}}
+			objects.Machine.Annotations = map[string]string{v1alpha1.ShutdownSinceAnnotation: since.Format(time.RFC3339Nano)}
 			row.is(objects)
 			if got := idleShutdownSince(objects, since.Add(time.Minute)); got.Equal(since) != row.closes || got.IsZero() == row.closes {
 				t.Errorf("got %s", got)

@@ -52,8 +52,8 @@ func TestIsCacheOutdated(t *testing.T) {
 		"paused": {func(sm *v1alpha1.ScheduledMachine, _ *clusterv1.Machine) {
 			sm.Annotations = map[string]string{clusterv1.PausedAnnotation: ""}
 		}, true},
-		"its grace began": {func(sm *v1alpha1.ScheduledMachine, _ *clusterv1.Machine) {
-			sm.Annotations = map[string]string{v1alpha1.ShutdownSinceAnnotation: "2026-01-01T00:00:00Z"}
+		"its grace began": {func(_ *v1alpha1.ScheduledMachine, m *clusterv1.Machine) {
+			m.Annotations = map[string]string{v1alpha1.ShutdownSinceAnnotation: "2026-01-01T00:00:00Z"}
 		}, true},
 		"the Machine is another":            {func(_ *v1alpha1.ScheduledMachine, m *clusterv1.Machine) { m.UID = "2" }, true},
 		"the Machine is gone":               {func(_ *v1alpha1.ScheduledMachine, m *clusterv1.Machine) { m.Name = "other" }, true},

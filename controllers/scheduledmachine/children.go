@@ -56,8 +56,7 @@ type childPair[T any] struct {
 	infrastructure, bootstrap T
 }
 
-// all returns both values in creation order. Infrastructure comes first, as in Cluster API's MachineSet
-// controller.
+// all returns both values.
 func (p childPair[T]) all() []T { return []T{p.infrastructure, p.bootstrap} }
 
 func (p childPair[T]) get(role childRole) T {
@@ -204,7 +203,7 @@ func (o observed) terminatingChild() *unstructured.Unstructured {
 func (o observed) obsoleteChildren() []*unstructured.Unstructured {
 	obsolete := slices.Clone(o.previousKindChildren)
 	for _, c := range o.sources.all() {
-		if obj := o.children.get(c.role); obj != nil && (o.want != schedule.On || isDeleting(obj) || obj.GetAnnotations()[v1alpha1.SourceHashAnnotation] != c.hash) {
+		if obj := o.children.get(c.role); obj != nil && (o.want != schedule.On || isDeleting(obj) || sourceHash(obj) != c.hash) {
 			obsolete = append(obsolete, obj)
 		}
 	}

@@ -126,7 +126,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		Watches(&clusterv1.Machine{}, enqueueOwner(), builder.WithPredicates(r.expectations.clearOnMachineEvents())).
 		Watches(&clusterv1.Machine{}, r.warnAboutDrainTimeouts()).
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(index.ScheduledMachinesOf(r.Client)),
-			builder.WithPredicates(filter, index.ClusterLifecycle())).
+			builder.WithPredicates(filter, predicate.Or[client.Object](index.ClusterLifecycle(), clusterFingerprintChanged))).
 		Watches(&v1alpha1.ScheduleOverride{}, handler.EnqueueRequestsFromMapFunc(overrides.MapToTarget(v1alpha1.ScheduledMachineOverrideSuffix))).
 		Watches(&v1alpha1.ScheduleOverride{}, enqueueScheduleUsers(r.Client)).
 		Watches(&v1alpha1.SharedSchedule{}, enqueueScheduleUsers(r.Client), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
@@ -189,18 +189,24 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (_ ctrl.Re
 	if isDeleting(o.sm) && len(o.sm.Finalizers) == 0 {
 		return ctrl.Result{}, err // The last finalizer was removed, so there is no status to write.
 	}
+	o, retry, recordErr := r.recordShutdown(ctx, o, next)
+	if retry {
+		return ctrl.Result{Priority: requeuePriority(sm), RequeueAfter: requeueSoon.RequeueAfter}, nil
+	}
+	err = errors.Join(err, recordErr)
 	s = newStatusBuilder(o, next, err)
-	s.updateShutdownAnnotation()
 	if err == nil {
-		if r.shouldDeferStatus(o.sm, s) {
+		if r.shouldDeferStatus(s) {
 			return requeueSoon, nil
 		}
 		r.runPreflight(ctx, s)
+	} else {
+		r.reportFailedCreation(s, err)
 	}
 	r.setMachineUpToDate(ctx, s)
 	s.deletionRemedy = r.diagnoseDeletion(ctx, o)
 	s.computeStatus(func(gk schema.GroupKind) (schema.GroupVersionKind, error) { return r.servedVersion(ctx, gk) })
-	if err = errors.Join(err, r.writeStatus(ctx, s, o.sm), r.reconcileOverride(ctx, s)); err != nil {
+	if err = errors.Join(err, r.writeStatus(ctx, s, o.sm), r.writeUpToDateCondition(ctx, s), r.reconcileOverride(ctx, s)); err != nil {
 		return ctrl.Result{Priority: requeuePriority(sm)}, err
 	}
 	// The requeue time is computed last, because computeStatus can request an earlier reconcile.
@@ -293,7 +299,7 @@ func (r *Reconciler) runSteps(ctx context.Context, o observed) (observed, step, 
 func (r *Reconciler) runStep(ctx context.Context, o observed, next step) (observed, error) {
 	switch next.action {
 	case actionCreate:
-		if r.DeletePredecessorNodes != nil && o.machine == nil && o.sm.Status.LastScheduledTime == nil && o.children.infrastructure == nil {
+		if r.DeletePredecessorNodes != nil && o.machine == nil && o.sm.Status.LastScheduledTime == nil && o.children.bootstrap == nil {
 			if err := r.DeletePredecessorNodes(ctx, o.sm); err != nil {
 				return o, err
 			}

@@ -44,16 +44,38 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// createNext creates the first missing object in this order: infrastructure object, bootstrap object,
+// createNext creates the first missing object in this order: bootstrap object, infrastructure object,
 // Machine. All three have the ScheduledMachine's name, so after a crash the next reconcile finds the
 // existing objects and continues without creating duplicates.
+//
+// The infrastructure object is only created once the other two are known to be accepted. Some providers never
+// finish deleting an infrastructure object that had no Machine, which would block all later windows.
 func (r *Reconciler) createNext(ctx context.Context, o observed) (observed, error) {
-	for _, c := range o.sources.all() {
-		if o.isMissing(c) {
-			return r.createChild(ctx, o, c)
+	switch {
+	case o.isMissing(o.sources.bootstrap):
+		return r.createChild(ctx, o, o.sources.bootstrap)
+	case o.isMissing(o.sources.infrastructure):
+		if err := r.checkMachineAccepted(ctx, o); err != nil {
+			return o, err
 		}
+		return r.createChild(ctx, o, o.sources.infrastructure)
+	default:
+		return r.createMachine(ctx, o)
 	}
-	return r.createMachine(ctx, o)
+}
+
+// checkMachineAccepted creates the Machine in a dry run. To save a request while many windows open, it relies on a
+// successful preflight check, unless the provider is known to depend on the Machine for deletion.
+func (r *Reconciler) checkMachineAccepted(ctx context.Context, o observed) error {
+	valid := o.currentObjectsValid()
+	if o.machine != nil || valid != nil && valid.Status == metav1.ConditionTrue && !needsMachineForDeletion(o.sources.infrastructure.kind) {
+		return nil
+	}
+	err := r.createObject(ctx, o.newMachine(), client.DryRunAll)
+	if client.IgnoreAlreadyExists(err) == nil || strings.Contains(err.Error(), dryRunUnsupported) {
+		return nil
+	}
+	return fmt.Errorf("creating Machine %s: %w", o.sm.Name, err)
 }
 
 func (r *Reconciler) createChild(ctx context.Context, o observed, c childSource) (observed, error) {
@@ -223,7 +245,7 @@ func (c childSource) wrapCreateError(obj *unstructured.Unstructured, err error) 
 }
 
 func (r *Reconciler) createMachine(ctx context.Context, o observed) (observed, error) {
-	machine := o.newMachine(o.children.infrastructure, o.children.bootstrap)
+	machine := o.newMachine()
 	r.expectations.expect(o.sm.UID)
 	err := r.Client.Create(ctx, machine, client.FieldOwner(v1alpha1.FieldManager))
 	if err != nil {
@@ -242,8 +264,8 @@ func (r *Reconciler) createMachine(ctx context.Context, o observed) (observed, e
 	return o, nil
 }
 
-// newMachine builds a Machine that refers to the given infrastructure and bootstrap objects.
-func (o observed) newMachine(infrastructure, bootstrap *unstructured.Unstructured) *clusterv1.Machine {
+// newMachine builds the Machine without creating it.
+func (o observed) newMachine() *clusterv1.Machine {
 	spec := o.sm.Spec
 	labels, annotations := templateMetadata(spec)
 	return &clusterv1.Machine{
@@ -251,7 +273,7 @@ func (o observed) newMachine(infrastructure, bootstrap *unstructured.Unstructure
 			Namespace:   o.sm.Namespace,
 			Name:        o.sm.Name,
 			Labels:      withManagedLabels(o.sm, labels),
-			Annotations: annotations,
+			Annotations: util.MergeMap(map[string]string{v1alpha1.SourceHashAnnotation: machineSourceHash(spec)}, annotations),
 			// The Cluster is an additional owner. When the Cluster is deleted, Cluster API then deletes the Machine as
 			// soon as the Cluster's lifecycle hooks allow it, even if this controller is not running.
 			OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(o.sm, scheduledMachineKind), clusterOwner(o.cluster)},
@@ -262,19 +284,25 @@ func (o observed) newMachine(infrastructure, bootstrap *unstructured.Unstructure
 		Spec: clusterv1.MachineSpec{
 			ClusterName:       spec.ClusterName,
 			Version:           o.version,
-			InfrastructureRef: contractReference(infrastructure),
-			Bootstrap:         clusterv1.Bootstrap{ConfigRef: contractReference(bootstrap)},
+			FailureDomain:     spec.FailureDomain,
+			ReadinessGates:    readinessGates(spec),
+			MinReadySeconds:   spec.MinReadySeconds,
+			InfrastructureRef: o.contractReference(o.sources.infrastructure),
+			Bootstrap:         clusterv1.Bootstrap{ConfigRef: o.contractReference(o.sources.bootstrap)},
 			Deletion:          withDeletionTimeouts(clusterv1.MachineDeletionSpec{}, spec),
 		},
 	}
 }
 
-func contractReference(obj *unstructured.Unstructured) clusterv1.ContractVersionedObjectReference {
-	return clusterv1.ContractVersionedObjectReference{
-		APIGroup: obj.GroupVersionKind().Group,
-		Kind:     obj.GetKind(),
-		Name:     obj.GetName(),
+func (o observed) contractReference(c childSource) clusterv1.ContractVersionedObjectReference {
+	return clusterv1.ContractVersionedObjectReference{APIGroup: c.kind.Group, Kind: c.kind.Kind, Name: o.sm.Name}
+}
+
+func readinessGates(spec v1alpha1.ScheduledMachineSpec) (gates []clusterv1.MachineReadinessGate) {
+	for _, gate := range spec.ReadinessGates {
+		gates = append(gates, clusterv1.MachineReadinessGate{ConditionType: gate.ConditionType, Polarity: clusterv1.ConditionPolarity(gate.Polarity)})
 	}
+	return gates
 }
 
 const (

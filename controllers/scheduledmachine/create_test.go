@@ -119,3 +119,26 @@ func TestNewChildWithHoldUntilTainted(t *testing.T) {
 		})
 	}
 }
+
+func TestCheckMachineAccepted(t *testing.T) {
+	remote := func(o *observed) { o.sm.Spec.InfrastructureRef.Kind = "RemoteMachineTemplate" }
+	for name, row := range map[string]struct {
+		o        observed
+		response string
+		rejected bool
+	}{
+		"no preflight check has run":                     {newObserved(schedule.On), "denied", true},
+		"a successful preflight check saves the request": {newObserved(schedule.On, checked()), "denied", false},
+		"k0smotron is always checked":                    {newObserved(schedule.On, checked(), remote), "denied", true},
+		"a webhook has side effects":                     {newObserved(schedule.On), `admission webhook "x" does not support dry run`, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := &Reconciler{Client: fake.NewClientBuilder().WithInterceptorFuncs(interceptor.Funcs{
+				Create: func(context.Context, client.WithWatch, client.Object, ...client.CreateOption) error {
+					return apierrors.NewBadRequest(row.response)
+				},
+			}).Build()}
+			NewWithT(t).Expect(r.checkMachineAccepted(t.Context(), row.o) != nil).To(Equal(row.rejected))
+		})
+	}
+}

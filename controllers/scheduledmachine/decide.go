@@ -30,6 +30,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -46,7 +47,7 @@ type action int
 const (
 	// actionNone writes nothing. A watch event or a timed requeue triggers the next reconcile.
 	actionNone action = iota
-	// actionCreate creates the next missing object: the infrastructure object, the bootstrap object or the
+	// actionCreate creates the next missing object: the bootstrap object, the infrastructure object or the
 	// Machine.
 	actionCreate
 	// actionUpdateMachine patches the Machine in place.
@@ -64,7 +65,7 @@ const (
 // needsLiveRead reports whether an action is unsafe to take based on a stale cache. For example, a healthy
 // Machine would be deleted if its infrastructure object were not in the cache yet.
 func (o observed) needsLiveRead(a action) bool {
-	return a == actionDeleteChildren || a == actionRemoveFinalizer || a == actionDeleteMachine && o.want == schedule.On
+	return a == actionDeleteChildren || a == actionRemoveFinalizer || a == actionDeleteMachine && (o.want == schedule.On || o.hasLegacyShutdown())
 }
 
 // step describes what a reconcile does next: either the write to perform, or the reason for waiting.
@@ -147,6 +148,8 @@ func decideAbsent(o observed) step {
 		next := waitFor(v1alpha1.WaitingForPreviousReason, "Waiting for %s of the previous Machine to be deleted", o.leftover)
 		next.requeueAt = o.now.Add(time.Second) // Poll, because the previous Machine's leftover objects are not watched.
 		return next
+	case o.versionBlocker != nil:
+		return o.waitForVersion()
 	case o.want == schedule.On:
 		return step{action: actionCreate}
 	case !o.sm.DeletionTimestamp.IsZero():
@@ -195,6 +198,10 @@ func decideRunning(o observed) step {
 		switch deadline := o.gracePeriodEnd(); {
 		case !o.now.Before(deadline):
 			return deleteBecause(o.message)
+		case collections.IsUnhealthyAndOwnerRemediated(o.machine):
+			return deleteBecause("a MachineHealthCheck found it unhealthy. " + o.message)
+		case o.sm.Spec.ShutdownWhenIdle && o.sm.Status.NodeRef == nil && nodes.HasNoNode(o.machine):
+			return deleteBecause("it has no Node, so it runs no Pods. " + o.message)
 		case o.isNodeIdle():
 			return deleteBecause("its Node is idle. " + o.message)
 		default:
@@ -214,6 +221,8 @@ func decideRunning(o observed) step {
 		// This happens if clusterctl moved the Machine while it was being deleted, because a move does not
 		// preserve the deletion timestamp.
 		return deleteBecause("its infrastructure object no longer exists")
+	case o.isOutdatedWithoutHost():
+		return deleteBecause("the spec changed before it had a host, so it will be replaced")
 	case o.terminatingChild() != nil:
 		return waitForDeletion(o.terminatingChild())
 	case slices.ContainsFunc(o.sources.all(), o.isMissing):

@@ -17,6 +17,7 @@ limitations under the License.
 package scheduledmachine
 
 import (
+	"errors"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -24,6 +25,8 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
+
+func inZone(name string) change { return func(o *observed) { o.sm.Spec.FailureDomain = name } }
 
 // The table lists each state of a ScheduledMachine with the expected action.
 func TestDecide(t *testing.T) {
@@ -50,12 +53,25 @@ func TestDecide(t *testing.T) {
 			o.machine.Status.Initialization.InfrastructureProvisioned, o.machine.Spec.ProviderID, o.children.infrastructure = nil, "host://1", nil
 		}), actionDeleteMachine, deleting},
 		{"open: its Machine, marked by a MachineHealthCheck", newObserved(schedule.On, unhealthy), actionDeleteMachine, deleting},
+		{"open: a Machine without a host", newObserved(schedule.On, provisioning, checked()), actionNone, ""},
+		{"open: an outdated Machine without a host", newObserved(schedule.On, provisioning, outdatedInfrastructure, checked()), actionDeleteMachine, deleting},
+		{"open: the same, before the new spec is checked", newObserved(schedule.On, provisioning, outdatedInfrastructure), actionNone, ""},
+		{"open: the same, and the new spec is rejected", newObserved(schedule.On, provisioning, outdatedInfrastructure, checked(errors.New("no"))), actionNone, ""},
+		{"open: an outdated Machine that lost its status in a move", newObserved(schedule.On, provisioning, outdatedInfrastructure, checked(), func(o *observed) {
+			o.machine.Spec.ProviderID = "host://1"
+		}), actionNone, ""},
+		{"open: an adopted Machine without a host", newObserved(schedule.On, provisioning, adoptedChildren, checked()), actionNone, ""},
+		{"open: no host, and the failure domain was removed", newObserved(schedule.On, inZone("a"), provisioning, inZone(""), checked()), actionDeleteMachine, deleting},
+		{"open: no host, and a webhook changed the failure domain", newObserved(schedule.On, inZone("a"), provisioning, checked(), func(o *observed) {
+			o.machine.Spec.FailureDomain = "b"
+		}), actionNone, ""},
 		{"open: the last Machine, going", newObserved(schedule.On, terminating), actionNone, deleting},
 		{"open: the last Machine, going, with another bound", newObserved(schedule.On, terminating, shortDrainTimeout), actionUpdateMachine, deleting},
 
 		{"closed: nothing", newObserved(schedule.Off), actionNone, ""},
 		{"closed: its objects", newObserved(schedule.Off, withChildren), actionDeleteChildren, waits},
 		{"closed: its Machine, in the grace", newObserved(schedule.Off, running), actionNone, shutsDown},
+		{"closed: an unhealthy Machine in its grace period", newObserved(schedule.Off, unhealthy), actionDeleteMachine, deleting},
 		{"closed: its Machine, after the grace", newObserved(schedule.Off, running, gracePeriodExpired), actionDeleteMachine, deleting},
 		{"closed: its Machine, going", newObserved(schedule.Off, terminating), actionNone, deleting},
 		{"closed: a stranger of the name", newObserved(schedule.Off, withNameConflict), actionNone, ""},

@@ -42,6 +42,7 @@ limitations under the License.
 // The remaining state limits load or tracks watches:
 //
 //   - preflight also counts the checks in progress and tracks the kinds whose dry run recently timed out.
+//     It shares one read of a control plane between the ScheduledMachines of a Cluster for ten seconds.
 //   - deletionThrottle holds the deletion times assigned to the Machines of unreachable clusters.
 //   - writeLimiter counts the writes in progress, so that a hanging webhook cannot occupy all workers.
 //   - creationsInFlight counts the Machine creations in progress, which take precedence over status writes.

@@ -27,6 +27,7 @@ import (
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -81,9 +82,28 @@ func withChildren(o *observed) {
 // running adds a provisioned Machine that matches the spec.
 func running(o *observed) {
 	withChildren(o)
-	o.machine = o.newMachine(o.children.infrastructure, o.children.bootstrap)
+	o.sources = childSources(o.sm.Spec)
+	o.machine = o.newMachine()
 	o.machine.Status.Initialization.InfrastructureProvisioned = ptr.To(true)
 	o.machine.ManagedFields = nil
+}
+
+// provisioning adds a Machine that has no host yet.
+func provisioning(o *observed) {
+	running(o)
+	o.machine.Status.Initialization.InfrastructureProvisioned = nil
+}
+
+// checked sets the ObjectsValid condition to the result of a preflight check with the given errors.
+func checked(errs ...error) change {
+	return func(o *observed) { conditions.Set(o.sm, objectsValidCondition(errs)) }
+}
+
+// adoptedChildren removes the source hashes, which objects created by 5-Spot do not have.
+func adoptedChildren(o *observed) {
+	for _, obj := range o.children.all() {
+		obj.SetAnnotations(nil)
+	}
 }
 
 // terminating adds a Machine that is being deleted.

@@ -65,12 +65,12 @@ func TestShutdownSince(t *testing.T) {
 				s.setCondition(metav1.Condition{Type: v1alpha1.ScheduleActiveCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.InWindowReason})
 			}
 			if row.annotation != "" {
-				s.sm.Annotations = map[string]string{v1alpha1.ShutdownSinceAnnotation: row.annotation}
+				s.machine.Annotations = map[string]string{v1alpha1.ShutdownSinceAnnotation: row.annotation}
 			}
 			since, recorded := s.shutdownSince()
 			g.Expect(since).To(BeTemporally("==", row.want))
 			g.Expect(recorded).To(Equal(row.recorded))
-			s.updateShutdownAnnotation()
+			s.machine = s.withShutdownAnnotation()
 			s.sm.Status.NextCleanup = timeOrNil(later) // Whether the grace runs, or is over and the Machine waits for its turn.
 			again, recorded := s.shutdownSince()
 			g.Expect(again).To(BeTemporally("==", since), "what is written reads back the same")
@@ -81,10 +81,10 @@ func TestShutdownSince(t *testing.T) {
 
 // The window opened while the manager was down, and an override then stopped the Machine.
 func TestShutdownSinceIgnoresTimesBeforeMissedWindow(t *testing.T) {
-	g, o := NewWithT(t), newObserved(schedule.Off)
+	g, o := NewWithT(t), newObserved(schedule.Off, running)
 	o.lastTransition = time.Time{} // Nobody knows since when an override counts.
 	before := noon.Add(-12 * time.Hour)
-	o.sm.Annotations = map[string]string{v1alpha1.ShutdownSinceAnnotation: before.Format(time.RFC3339Nano)}
+	o.machine.Annotations = map[string]string{v1alpha1.ShutdownSinceAnnotation: before.Format(time.RFC3339Nano)}
 	o.sm.Status.NextActivation = timeOrNil(noon.Add(-time.Hour))
 	for _, announced := range []time.Time{before, noon.Add(time.Hour)} {
 		o.sm.Status.NextCleanup = timeOrNil(announced)
@@ -103,9 +103,9 @@ func TestShutdownWithInvalidTaint(t *testing.T) {
 	reconcileAt := func(afterNoon time.Duration, machine *clusterv1.Machine) *statusBuilder {
 		state := evaluateSchedule(inputs.Objects{ScheduledMachine: sm, Cluster: o.cluster, Machine: machine}, noon.Add(afterNoon))
 		s := newStatusBuilder(state, decide(state), nil)
-		s.updateShutdownAnnotation()
+		s.machine = s.withShutdownAnnotation()
 		s.computeStatus(func(gk schema.GroupKind) (schema.GroupVersionKind, error) { return gk.WithVersion("v1"), nil })
-		sm = s.sm
+		sm, o.machine = s.sm, s.machine
 		g.Expect(sm.Status.Phase).To(Equal(v1alpha1.PhaseError))
 		g.Expect(conditions.GetReason(sm, v1alpha1.ReadyCondition)).To(Equal(v1alpha1.InvalidSpecReason))
 		return s
@@ -113,10 +113,20 @@ func TestShutdownWithInvalidTaint(t *testing.T) {
 
 	s := reconcileAt(-time.Hour, o.machine)
 	g.Expect(s.next).To(BeZero(), "the Machine keeps running in its window")
-	g.Expect(s.nextRequeueTime()).To(BeTemporally("==", noon))
-	g.Expect(reconcileAt(0, o.machine).sm.Annotations).To(HaveKey(v1alpha1.ShutdownSinceAnnotation), "the grace period starts")
-	g.Expect(reconcileAt(time.Hour, o.machine).sm.Annotations).To(BeEmpty(), "the second window cancels the shutdown")
+	g.Expect(s.nextCleanup).To(BeTemporally("==", noon))
+	g.Expect(reconcileAt(0, o.machine).machine.Annotations).To(HaveKey(v1alpha1.ShutdownSinceAnnotation), "the grace period starts")
+	g.Expect(reconcileAt(time.Hour, o.machine).machine.Annotations).NotTo(HaveKey(v1alpha1.ShutdownSinceAnnotation), "the second window cancels the shutdown")
 	g.Expect(reconcileAt(3*time.Hour, o.machine).next.action).To(Equal(actionNone))
 	g.Expect(reconcileAt(4*time.Hour, o.machine).next.action).To(Equal(actionDeleteMachine))
 	g.Expect(reconcileAt(22*time.Hour, nil).next).To(BeZero(), "no Machine is created the next morning")
+}
+
+func TestGracePeriodEndsIfMachineCannotBeAnnotated(t *testing.T) {
+	g, o := NewWithT(t), newObserved(schedule.Off, running)
+	reported := metav1.NewTime(noon.Add(-defaultTimeout))
+	o.lastTransition, o.sm.Status.Conditions = time.Time{}, []metav1.Condition{
+		{Type: v1alpha1.ScheduleActiveCondition, Status: metav1.ConditionFalse, LastTransitionTime: reported},
+		{Type: v1alpha1.MachineReadyCondition, Reason: v1alpha1.DeleteFailedReason, LastTransitionTime: reported},
+	}
+	g.Expect(o.gracePeriodEnd()).To(BeTemporally("==", noon))
 }

@@ -31,13 +31,21 @@ func TestDecideWithShutdownWhenIdle(t *testing.T) {
 	since := noon.Add(-time.Minute)
 	asked := func(o *observed) {
 		o.sm.Spec.ShutdownWhenIdle = true
-		o.sm.Annotations = map[string]string{v1alpha1.ShutdownSinceAnnotation: since.Format(time.RFC3339Nano)}
+		o.machine.Status.NodeRef.Name = "worker"
+		o.machine.Annotations = map[string]string{v1alpha1.ShutdownSinceAnnotation: since.Format(time.RFC3339Nano)}
 	}
 	found := func(pods int32, shutdown time.Time) change {
 		return func(o *observed) {
 			o.sm.Status.NodeWork = &v1alpha1.NodeWork{ShutdownSince: metav1.NewTime(shutdown), Pods: &pods, Example: "jobs/a"}
 		}
 	}
+	withoutNodeRef := func(providerID, nodeReady string) change {
+		return func(o *observed) {
+			o.machine.Status.NodeRef.Name, o.machine.Spec.ProviderID = "", providerID
+			o.machine.Status.Conditions = []metav1.Condition{{Type: "NodeReady", Message: nodeReady}}
+		}
+	}
+	const deletes = "Waiting for Cluster API to drain and delete Machine worker"
 	const waits = "Machine worker will be deleted when its Node becomes idle or at 2026-12-01T12:04:00Z, whichever comes first. The Machine is kept if the window opens again. Shutdown started at 2026-12-01T11:59:00Z and is waiting "
 	for _, row := range []struct {
 		name string
@@ -50,7 +58,10 @@ func TestDecideWithShutdownWhenIdle(t *testing.T) {
 		{"a Pod works", newObserved(schedule.Off, running, asked, found(1, since)), actionNone, waits + "for Pod jobs/a"},
 		{"several do", newObserved(schedule.Off, running, asked, found(3, since)), actionNone, waits + "for Pod jobs/a and 2 more"},
 		{"none did in an earlier shutdown", newObserved(schedule.Off, running, asked, found(0, since.Add(-24*time.Hour))), actionNone, waits + "for the Pods on the Node to be counted"},
-		{"none does", newObserved(schedule.Off, running, asked, found(0, since)), actionDeleteMachine, "Waiting for Cluster API to drain and delete Machine worker"},
+		{"none does", newObserved(schedule.Off, running, asked, found(0, since)), actionDeleteMachine, deletes},
+		{"there is no host", newObserved(schedule.Off, running, asked, withoutNodeRef("", "")), actionDeleteMachine, deletes},
+		{"the host has not joined", newObserved(schedule.Off, running, asked, withoutNodeRef("host://1", "Waiting for a Node with spec.providerID host://1 to exist")), actionDeleteMachine, deletes},
+		{"the status was lost in a move", newObserved(schedule.Off, running, asked, withoutNodeRef("host://1", "")), actionNone, waits + "for the Pods on the Node to be counted"},
 		{"none does, and the window is open", newObserved(schedule.On, running, asked, found(0, since)), actionNone, ""},
 	} {
 		t.Run(row.name, func(t *testing.T) {

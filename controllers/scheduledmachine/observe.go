@@ -58,6 +58,8 @@ type observed struct {
 	nameConflict client.Object
 	// version is the Kubernetes version to set on a Machine that does not have one yet.
 	version string
+	// versionBlocker is the reason why versionSkewPolicy Wait holds back a Machine that is due, or nil.
+	versionBlocker *problem
 	// leftover is the kind and name of an object of the previous Machine that another controller has yet to
 	// delete. It is empty if there is none.
 	leftover string
@@ -157,8 +159,11 @@ func (r *Reconciler) readObjects(ctx context.Context, o observed, live bool) (ob
 	if o.want == schedule.On && machine == nil && o.readErr == nil {
 		o.leftover, o.readErr = r.findLeftover(ctx, o)
 	}
-	if o.want == schedule.On && (machine == nil || machine.Spec.Version == "") && o.readErr == nil {
+	if o.want == schedule.On && (machine == nil || lacksRequiredVersion(machine)) && o.readErr == nil {
 		o.version, o.readErr = r.machineVersion(ctx, o)
+	}
+	if o.want == schedule.On && machine == nil && o.readErr == nil && o.waitsForControlPlane() {
+		o.versionBlocker, o.readErr = r.readVersionProblem(ctx, o)
 	}
 	return o, nil
 }

@@ -39,7 +39,7 @@ func (r *Reconciler) reconcileOverride(ctx context.Context, s *statusBuilder) er
 	}
 	expiry := s.inputs.Override.Spec.Until.Time
 	s.scheduleRefresh(expiry) // A reclaim can have no expiry time. The zero time never passes.
-	_, shuttingDown := s.sm.Annotations[v1alpha1.ShutdownSinceAnnotation]
+	shuttingDown := !s.recordedShutdown().IsZero()
 	return overrides.Reconcile(ctx, r.Client, s.inputs.Override, s.sm, s.hasPassed(expiry) && !shuttingDown)
 }
 

@@ -57,10 +57,10 @@ func TestReconcileOverrideDeletesExpiredOverride(t *testing.T) {
 			r := &Reconciler{Client: fake.NewClientBuilder().WithScheme(newScheme()).WithObjects(overrideUntil(row.end)).Build()}
 			now := overrideUntil(row.end)
 			g.Expect(r.Client.Get(t.Context(), client.ObjectKeyFromObject(now), now)).To(Succeed())
-			s := newStatusBuilder(newObserved(schedule.On), step{}, nil)
+			s := newStatusBuilder(newObserved(schedule.On, running), step{}, nil)
 			s.inputs.Override = now.DeepCopy()
 			if row.shuttingDown {
-				s.sm.Annotations = map[string]string{v1alpha1.ShutdownSinceAnnotation: noon.Format(time.RFC3339)}
+				s.machine.Annotations = map[string]string{v1alpha1.ShutdownSinceAnnotation: noon.Format(time.RFC3339)}
 			}
 			if row.meanwhile != nil {
 				row.meanwhile(now)
@@ -78,13 +78,13 @@ func TestReconcileOverrideDeletesExpiredOverride(t *testing.T) {
 
 // An override stopped the SharedSchedule for the last two minutes of its window.
 func TestShutdownSinceSurvivesSharedOverrideExpiry(t *testing.T) {
-	g, o, stopped, begun := NewWithT(t), newObserved(schedule.Off), overrideUntil(noon), noon.Add(-2*time.Minute)
+	g, o, stopped, begun := NewWithT(t), newObserved(schedule.Off, running), overrideUntil(noon), noon.Add(-2*time.Minute)
 	stopped.Spec.State = v1alpha1.OverrideStopped
 	office := &v1alpha1.SharedSchedule{Spec: v1alpha1.Schedule{DaysOfWeek: []string{"mon-sun"}, HoursOfDay: []string{"9-11"}}}
 	o.sm.Spec.Schedule = v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: "office"}}
-	o.sm.Annotations = map[string]string{v1alpha1.ShutdownSinceAnnotation: begun.Format(time.RFC3339Nano)}
+	o.machine.Annotations = map[string]string{v1alpha1.ShutdownSinceAnnotation: begun.Format(time.RFC3339Nano)}
 	o = evaluateSchedule(inputs.Objects{
-		ScheduledMachine: o.sm, Cluster: o.cluster, SharedOverride: stopped, Shared: schedule.Shared{{Namespace: "team", Name: "office"}: office},
+		ScheduledMachine: o.sm, Cluster: o.cluster, Machine: o.machine, SharedOverride: stopped, Shared: schedule.Shared{{Namespace: "team", Name: "office"}: office},
 	}, noon)
 	since, recorded := o.shutdownSince()
 	g.Expect(o.reason).To(Equal(v1alpha1.OutOfWindowReason))

@@ -35,6 +35,7 @@ import (
 	"k8s.io/apimachinery/pkg/version"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -54,39 +55,99 @@ const (
 	// Within these bounds, the delay equals the time for which the check has been failing. Polling is needed
 	// because templates are not watched.
 	minPreflightRetry, maxPreflightRetry = 3 * time.Second, 10 * time.Minute
+	// recheckInterval is the longest time for which a successful check is trusted. templateRecheckInterval applies if
+	// the spec refers to a template, because templates are routinely replaced and deleted.
+	recheckInterval, templateRecheckInterval = time.Hour, 10 * time.Minute
 )
 
-// runPreflight creates the next Machine and its objects in a dry run, and reports the result in the
-// ObjectsValid condition. The check runs after a spec change and is retried until it succeeds. It comes
-// late in the reconcile so that it does not delay the creation or deletion of a Machine.
+// runPreflight creates the next Machine and its objects in a dry run, compares the spec with the Cluster, and reports
+// the result in the ObjectsValid condition. The dry run happens after a spec change, when the result of the
+// comparison changes, and periodically. It comes late in the reconcile so that it does not delay the creation or
+// deletion of a Machine.
 func (r *Reconciler) runPreflight(ctx context.Context, s *statusBuilder) {
-	last := r.preflight.lastResult(s.sm)
-	if last != nil {
-		s.setCondition(last.condition)
-	}
-	if s.problem != nil || s.cluster == nil || isDeleting(s.cluster) || isDeleting(s.sm) || len(s.specErrors) > 0 {
+	last := r.restorePreflightResult(s)
+	if s.problem != nil && s.problem != s.versionBlocker || s.cluster == nil || isDeleting(s.cluster) || isDeleting(s.sm) || len(s.specErrors) > 0 {
 		return // Skip the dry run if another problem must be fixed first, or if there will be no next Machine.
 	}
-	// Do not repeat a dry run that has only just failed. Writing its result to the status triggers another
-	// reconcile, which would otherwise repeat it immediately.
-	if c := s.currentObjectsValid(); c == nil || c.Status != metav1.ConditionTrue && (last == nil || time.Since(last.checkedAt) > expectationTTL) {
+	findings := r.compareWithCluster(ctx, s.observed)
+	if last.isDue(s.now, findings) {
+		s.preflightRetryAt = s.now.Add(minPreflightRetry) // This applies if too many other checks are in progress.
 		r.preflight.runIfBelowLimit(func() {
-			s.setCondition(objectsValidCondition(r.dryRunAll(ctx, s)))
-			r.preflight.record(s.sm, *s.currentObjectsValid(), time.Now())
+			s.setCondition(objectsValidCondition(append(findings, r.dryRunAll(ctx, s)...)))
+			last, s.preflightRetryAt = r.preflight.record(s.observed, findings), time.Time{}
 		})
 	}
-	switch c := s.currentObjectsValid(); {
-	case c == nil: // The dry run was skipped because too many others are in progress.
-		s.preflightRetryAt = s.now.Add(minPreflightRetry)
-	case c.Reason == v1alpha1.ObjectsAcceptedReason:
+	c := s.currentObjectsValid()
+	switch {
+	case c != nil && c.Status != metav1.ConditionTrue:
+		// LastTransitionTime is in real time, so it cannot be compared with the injected clock.
+		s.preflightRetryAt = s.now.Add(min(max(time.Since(c.LastTransitionTime.Time), minPreflightRetry), maxPreflightRetry))
+	case s.preflightRetryAt.IsZero():
+		s.preflightRetryAt = last.recheckAt
+	}
+	if c != nil && c.Reason == v1alpha1.ObjectsAcceptedReason {
 		// Check for outdated API versions on every reconcile, because a provider upgrade can make a version outdated
 		// without a spec change.
 		c.Message = r.outdatedVersionWarnings(ctx, s)
 		s.setCondition(*c)
-	case c.Status != metav1.ConditionTrue:
-		// LastTransitionTime is in real time, so it cannot be compared with the injected clock.
-		s.preflightRetryAt = s.now.Add(min(max(time.Since(c.LastTransitionTime.Time), minPreflightRetry), maxPreflightRetry))
 	}
+}
+
+// restorePreflightResult sets ObjectsValid to the latest result for the current spec, and returns that result or nil.
+// After a restart, a success in the status counts as the latest result, so that not all checks are repeated at once.
+func (r *Reconciler) restorePreflightResult(s *statusBuilder) *preflightResult {
+	if last := r.preflight.lastResult(s.sm); last != nil {
+		s.setCondition(last.condition)
+		return last
+	}
+	if c := s.currentObjectsValid(); c != nil && c.Reason == v1alpha1.ObjectsAcceptedReason {
+		return r.preflight.record(s.observed, nil)
+	}
+	return nil
+}
+
+// reportFailedCreation replaces a successful preflight result if the real creation was rejected. The check is repeated
+// as soon as the creation succeeds or the window closes.
+func (r *Reconciler) reportFailedCreation(s *statusBuilder, err error) {
+	r.restorePreflightResult(s)
+	if s.next.action == actionCreate && !isInconclusive(err) && conditions.IsTrue(s.sm, v1alpha1.ObjectsValidCondition) {
+		s.setCondition(objectsValidCondition([]error{err}))
+		r.preflight.record(s.observed, []error{err})
+	}
+}
+
+// compareWithCluster returns the errors and warnings about the version and the failure domain of the next Machine.
+func (r *Reconciler) compareWithCluster(ctx context.Context, o observed) []error {
+	var findings []error
+	p, err := r.readVersionProblem(ctx, o)
+	switch {
+	case p != nil && p.reason == v1alpha1.VersionSkewReason && o.waitsForControlPlane():
+		findings = append(findings, p)
+	case p != nil:
+		findings = append(findings, warning{p})
+	case err != nil:
+		ctrl.LoggerFrom(ctx).V(2).Info("Checked the version against the Cluster only", "error", err.Error())
+	}
+	domains := make([]string, len(o.cluster.Status.FailureDomains))
+	for i, domain := range o.cluster.Status.FailureDomains {
+		domains[i] = domain.Name
+	}
+	if name := o.sm.Spec.FailureDomain; name != "" && len(domains) > 0 && !slices.Contains(domains, name) {
+		findings = append(findings, warning{&problem{v1alpha1.UnknownFailureDomainReason, fmt.Sprintf(
+			"spec.failureDomain: Cluster %s has no failure domain %s; use one of %s", o.cluster.Name, name, strings.Join(domains, ", "))}})
+	}
+	return findings
+}
+
+// warning is a finding of the preflight check that does not make ObjectsValid False.
+type warning struct{ *problem }
+
+func (w warning) Unwrap() error { return w.problem }
+
+// isPreflightWarning reports whether a condition is ObjectsValid and has the reason of a warning.
+func isPreflightWarning(c *metav1.Condition) bool {
+	return c.Type == v1alpha1.ObjectsValidCondition && c.Status != metav1.ConditionFalse &&
+		c.Reason != v1alpha1.ObjectsAcceptedReason && c.Reason != v1alpha1.ObjectsNotCheckedReason
 }
 
 // outdatedVersionWarnings returns warnings for embedded objects that use an outdated but still served API
@@ -118,8 +179,8 @@ func (c childSource) outdatedVersionWarning(labels map[string]string) string {
 
 // currentObjectsValid returns the ObjectsValid condition, or nil if it is missing or describes an older
 // generation.
-func (s *statusBuilder) currentObjectsValid() *metav1.Condition {
-	if c := conditions.Get(s.sm, v1alpha1.ObjectsValidCondition); c != nil && c.ObservedGeneration == s.sm.Generation {
+func (o observed) currentObjectsValid() *metav1.Condition {
+	if c := conditions.Get(o.sm, v1alpha1.ObjectsValidCondition); c != nil && c.ObservedGeneration == o.sm.Generation {
 		return c
 	}
 	return nil
@@ -141,6 +202,9 @@ func (r *Reconciler) dryRunAll(ctx context.Context, s *statusBuilder) []error {
 	next := s.observed
 	var err error
 	next.version, err = r.machineVersion(ctx, next)
+	if err == nil && next.version == "" && next.followsControlPlane() {
+		err = warning{next.versionMissing("without a version installs the latest release")}
+	}
 	errs = append(errs, err)
 	var children childPair[*unstructured.Unstructured]
 	for _, c := range s.sources.all() {
@@ -149,7 +213,7 @@ func (r *Reconciler) dryRunAll(ctx context.Context, s *statusBuilder) []error {
 		errs = append(errs, childErrs...)
 	}
 	if children.infrastructure != nil && children.bootstrap != nil {
-		machine := next.newMachine(children.infrastructure, children.bootstrap)
+		machine := next.newMachine()
 		if err := r.dryRun(ctx, machine, metav1.FieldValidationIgnore); client.IgnoreAlreadyExists(err) != nil {
 			errs = append(errs, fmt.Errorf("creating Machine %s: %w", machine.Name, err))
 		}
@@ -168,6 +232,10 @@ func (r *Reconciler) dryRunChild(ctx context.Context, s *statusBuilder, c childS
 		return nil, []error{err}
 	}
 	errs := c.templateWarnings(template)
+	// Add the owner now, because the Cluster may be moved before the first window opens.
+	if template != nil {
+		errs = append(errs, r.ensureTemplateOwner(ctx, s.cluster, template))
+	}
 	err = r.dryRun(ctx, obj, metav1.FieldValidationStrict)
 	if fields := unknownFields(err); fields != "" {
 		errs = append(errs, &problem{v1alpha1.UnknownFieldReason, fmt.Sprintf("spec.%s: %s: %s in %s has no such field, so it is dropped when the object is created; correct or remove the field",
@@ -197,13 +265,17 @@ func (r *Reconciler) checkOwner(ctx context.Context, s *statusBuilder, c childSo
 // dryRun sends a dry-run create request. The API server validates the object before it checks for an
 // existing object with the same name, so an AlreadyExists error means that the object is valid.
 func (r *Reconciler) dryRun(ctx context.Context, o client.Object, validation string) error {
-	kind := o.GetObjectKind().GroupVersionKind().GroupKind()
+	gvk, err := r.Client.GroupVersionKindFor(o) // A typed object such as a Machine does not contain its kind.
+	if err != nil {
+		return err
+	}
+	kind := gvk.GroupKind()
 	if r.preflight.isBackingOff(kind) {
 		return fmt.Errorf("postponing validation because a recent dry-run request to create the same resource type timed out: %w", context.DeadlineExceeded)
 	}
 	ctx, cancel := context.WithTimeout(ctx, dryRunTimeout)
 	defer cancel()
-	err := r.createObject(ctx, o.DeepCopyObject().(client.Object), client.DryRunAll, client.FieldValidation(validation))
+	err = r.createObject(ctx, o.DeepCopyObject().(client.Object), client.DryRunAll, client.FieldValidation(validation))
 	if ctx.Err() != nil {
 		r.preflight.backOff(kind)
 	}
@@ -221,15 +293,18 @@ func unknownFields(err error) string {
 	return fields
 }
 
+// dryRunUnsupported is part of the API server's error message for a webhook that has side effects.
+const dryRunUnsupported = "does not support dry run"
+
 // dryRunBlocker matches webhook and quota errors that prevent the API server from completing a dry run.
-var dryRunBlocker = regexp.MustCompile(`failed calling webhook .*|admission webhook .* does not support dry run|(exceeded|status unknown for) quota: [^,]+`)
+var dryRunBlocker = regexp.MustCompile(`failed calling webhook .*|admission webhook .* ` + dryRunUnsupported + `|(exceeded|status unknown for) quota: [^,]+`)
 
 // objectsValidCondition builds the ObjectsValid condition from the dry-run errors. The most severe error
 // determines the reason. The message does not list the objects whose dry run was inconclusive, because on
 // a busy API server that list varies, and every retry would write status.
 func objectsValidCondition(errs []error) metav1.Condition {
 	var messages, blockers []string
-	reason, conclusive := "", true
+	reason, worst, conclusive := "", severityNone, true
 	for _, err := range errs {
 		if isInconclusive(err) {
 			conclusive = false
@@ -239,28 +314,41 @@ func objectsValidCondition(errs []error) metav1.Condition {
 			continue
 		}
 		p := asProblem(v1alpha1.CreateFailedReason, err)
-		if reason == "" || reasonRank[p.reason] < reasonRank[reason] {
-			reason = p.reason
+		if severity := severityOf(err, p.reason); severity > worst {
+			reason, worst = p.reason, severity
 		}
 		messages = append(messages, p.message)
 	}
 	const t = v1alpha1.ObjectsValidCondition
 	switch {
-	case len(messages) > 0 && reason != v1alpha1.TemplateWillGoReason:
+	case worst > severityWarning:
 		return newCondition(t, metav1.ConditionFalse, reason, strings.Join(messages, "; "))
 	case !conclusive:
-		return newCondition(t, metav1.ConditionUnknown, v1alpha1.ObjectsNotCheckedReason,
-			"The dry run could not be completed and will be retried: "+cmp.Or(strings.Join(blockers, "; "), "the management cluster did not respond"))
-	case len(messages) > 0:
-		return newCondition(t, metav1.ConditionTrue, reason, strings.Join(messages, "; "))
+		messages = append(messages, "The dry run could not be completed and will be retried: "+cmp.Or(strings.Join(blockers, "; "), "the management cluster did not respond"))
+		return newCondition(t, metav1.ConditionUnknown, cmp.Or(reason, v1alpha1.ObjectsNotCheckedReason), strings.Join(messages, ". "))
 	default:
-		return newCondition(t, metav1.ConditionTrue, v1alpha1.ObjectsAcceptedReason, "")
+		return newCondition(t, metav1.ConditionTrue, cmp.Or(reason, v1alpha1.ObjectsAcceptedReason), strings.Join(messages, "; "))
 	}
 }
 
-// reasonRank orders the reasons of ObjectsValid by severity, with the lowest rank being the most severe.
-// Reasons that prevent the creation of a Machine are not listed and have rank 0.
-var reasonRank = map[string]int{v1alpha1.UnknownFieldReason: 1, v1alpha1.TemplateWillGoReason: 2}
+// The severities of preflight findings, in ascending order.
+const (
+	severityNone = iota
+	severityWarning
+	severityFieldDropped
+	severityNoMachine
+)
+
+func severityOf(err error, reason string) int {
+	switch {
+	case errors.As(err, &warning{}):
+		return severityWarning
+	case reason == v1alpha1.UnknownFieldReason:
+		return severityFieldDropped
+	default:
+		return severityNoMachine
+	}
+}
 
 // isInconclusive reports whether an error is unrelated to the validity of the object. That includes
 // transient errors, an unreachable API server or webhook, and a webhook that does not support dry runs.
@@ -287,7 +375,7 @@ func (c childSource) templateWarnings(template *unstructured.Unstructured) []err
 	}
 	var warnings []error
 	warn := func(detail string) {
-		warnings = append(warnings, &problem{v1alpha1.TemplateWillGoReason, fmt.Sprintf("spec.%s: %s %s %s", c.specField(), template.GetKind(), template.GetName(), detail)})
+		warnings = append(warnings, warning{&problem{v1alpha1.TemplateWillGoReason, fmt.Sprintf("spec.%s: %s %s %s", c.specField(), template.GetKind(), template.GetName(), detail)}})
 	}
 	if _, owned := template.GetLabels()[clusterv1.ClusterTopologyOwnedLabel]; owned {
 		warn("belongs to a pool that is managed by a ClusterClass, and Cluster API deletes it when the pool's template changes; copy the template and refer to the copy")

@@ -17,6 +17,7 @@ limitations under the License.
 package scheduledmachine
 
 import (
+	"fmt"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -24,6 +25,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -38,6 +40,8 @@ type preflight struct {
 	timeouts sync.Map
 	// running is the number of preflight checks in progress.
 	running atomic.Int32
+	// controlPlanes holds the recently read versions of control planes.
+	controlPlanes controlPlaneCache
 }
 
 // preflightResult is the latest ObjectsValid condition of a ScheduledMachine. It is kept in memory because
@@ -47,13 +51,39 @@ type preflightResult struct {
 	condition metav1.Condition
 	uid       types.UID
 	specHash  string
-	checkedAt time.Time
+	// findings describes the errors and warnings in the condition that did not come from the dry run.
+	findings string
+	// checkedAt is the real time of the check. recheckAt is when a successful check expires, on the injected clock.
+	checkedAt, recheckAt time.Time
 }
 
-// record stores the result of a preflight check.
-func (p *preflight) record(sm *v1alpha1.ScheduledMachine, condition metav1.Condition, now time.Time) {
-	condition.ObservedGeneration = sm.Generation
-	p.results.Store(client.ObjectKeyFromObject(sm), &preflightResult{condition: condition, uid: sm.UID, specHash: hashWithoutTaints(sm.Spec), checkedAt: now})
+// isDue reports whether the check must run again. The receiver is nil if there is no result for the current spec.
+func (r *preflightResult) isDue(now time.Time, findings []error) bool {
+	switch {
+	case r == nil, r.findings != fmt.Sprint(findings):
+		return true
+	case r.condition.Status == metav1.ConditionTrue:
+		return !now.Before(r.recheckAt)
+	default:
+		// Do not repeat a dry run that has only just failed. Writing its result to the status triggers another
+		// reconcile, which would otherwise repeat it immediately.
+		return time.Since(r.checkedAt) > expectationTTL
+	}
+}
+
+// record stores the current ObjectsValid condition as the result of a preflight check. The time of the next check
+// has jitter, so that ScheduledMachines that were created together are not checked together.
+func (p *preflight) record(o observed, findings []error) *preflightResult {
+	interval := recheckInterval
+	if o.sm.Spec.BootstrapRef != nil || o.sm.Spec.InfrastructureRef != nil {
+		interval = templateRecheckInterval
+	}
+	result := &preflightResult{
+		condition: *o.currentObjectsValid(), uid: o.sm.UID, specHash: hashWithoutTaints(o.sm.Spec), findings: fmt.Sprint(findings),
+		checkedAt: time.Now(), recheckAt: o.now.Add(wait.Jitter(interval/2, 1)),
+	}
+	p.results.Store(client.ObjectKeyFromObject(o.sm), result)
+	return result
 }
 
 // lastResult returns the stored preflight result if it applies to the current spec, and nil otherwise.

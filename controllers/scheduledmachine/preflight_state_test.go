@@ -37,11 +37,25 @@ func TestPreflightReusesAcceptedResultAfterTaintEdit(t *testing.T) {
 		"the last check failed":     {errs: []error{errors.New("rejected")}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			p, sm := &preflight{}, newObserved(schedule.On).sm
-			p.record(sm, objectsValidCondition(row.errs), noon)
+			p, o := &preflight{}, newObserved(schedule.On, checked(row.errs...))
+			p.record(o, nil)
+			sm := o.sm
 			sm.Generation++
 			sm.Spec.NodeTaints, sm.Spec.HoldUntilTainted = []v1alpha1.NodeTaint{{Key: "a", Effect: "NoSchedule"}}, row.hold
 			NewWithT(t).Expect(p.lastResult(sm) != nil).To(Equal(row.reused))
 		})
 	}
+}
+
+func TestPreflightRepeatsSuccessfulCheck(t *testing.T) {
+	g, r := NewWithT(t), &Reconciler{}
+	s := newStatusBuilder(newObserved(schedule.On, checked()), step{action: actionCreate}, nil)
+	last := r.restorePreflightResult(s)
+	g.Expect(last.isDue(noon, nil)).To(BeFalse(), "after a restart")
+	g.Expect(last.isDue(noon.Add(templateRecheckInterval), nil)).To(BeTrue(), "periodically")
+	g.Expect(last.isDue(noon, []error{errors.New("skew")})).To(BeTrue(), "after the Cluster changed")
+
+	r.reportFailedCreation(s, &problem{v1alpha1.TemplateNotFoundReason, "no template"})
+	g.Expect(s.currentObjectsValid().Reason).To(Equal(v1alpha1.TemplateNotFoundReason))
+	g.Expect(r.restorePreflightResult(s).isDue(noon, nil)).To(BeTrue(), "after a failed creation")
 }

@@ -31,6 +31,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
@@ -62,7 +63,8 @@ func TestObjectsValidCondition(t *testing.T) {
 		"the API server is busy":            {[]error{apierrors.NewTooManyRequests("x", 1)}, "Unknown/NotChecked"},
 		"it does not answer":                {[]error{fmt.Errorf("x: %w", &url.Error{Op: "Post", Err: errors.New("connection refused")})}, "Unknown/NotChecked"},
 		"it does not answer in time":        {[]error{fmt.Errorf("x: %w", context.DeadlineExceeded)}, "Unknown/NotChecked"},
-		"and a template will go":            {[]error{&problem{v1alpha1.TemplateWillGoReason, ""}, unknown}, "False/UnknownField"},
+		"and a template will go":            {[]error{warning{&problem{v1alpha1.TemplateWillGoReason, ""}}, unknown}, "False/UnknownField"},
+		"a warning without a dry run":       {[]error{warning{&problem{v1alpha1.VersionSkewReason, ""}}, context.DeadlineExceeded}, "Unknown/VersionSkew"},
 		"what is known counts for the rest": {[]error{context.DeadlineExceeded, unknown}, "False/UnknownField"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -140,8 +142,7 @@ func TestPreflightKeepsResultWhileCacheLags(t *testing.T) {
 	r.preflight.running.Store(maxConcurrentPreflights) // Others are asked of.
 	kept := func(change func(*v1alpha1.ScheduledMachine)) bool {
 		s := &statusBuilder{observed: newObserved(schedule.Off)}
-		last := newCondition(v1alpha1.ObjectsValidCondition, metav1.ConditionFalse, v1alpha1.TemplateNotFoundReason, "x")
-		r.preflight.record(s.sm, last, time.Now().Add(-time.Hour))
+		r.preflight.record(newObserved(schedule.Off, checked(errors.New("rejected"))), nil).checkedAt = time.Time{}
 		change(s.sm)
 		r.runPreflight(t.Context(), s)
 		c := s.currentObjectsValid()
@@ -224,4 +225,15 @@ func TestTemplateWarnings(t *testing.T) {
 			g.Expect(is.Reason == v1alpha1.TemplateWillGoReason).To(Equal(row.says != ""))
 		})
 	}
+}
+
+func TestCompareWithClusterWarnsAboutUnknownFailureDomain(t *testing.T) {
+	g, r, o := NewWithT(t), &Reconciler{}, newObserved(schedule.Off, inZone("c"))
+	g.Expect(r.compareWithCluster(t.Context(), o)).To(BeEmpty(), "the Cluster reports no failure domains")
+	o.cluster.Status.FailureDomains = []clusterv1.FailureDomain{{Name: "a"}, {Name: "b"}}
+	c := objectsValidCondition(r.compareWithCluster(t.Context(), o))
+	g.Expect(isPreflightWarning(&c)).To(BeTrue())
+	g.Expect(c.Message).To(Equal("spec.failureDomain: Cluster workload has no failure domain c; use one of a, b"))
+	inZone("b")(&o)
+	g.Expect(r.compareWithCluster(t.Context(), o)).To(BeEmpty())
 }

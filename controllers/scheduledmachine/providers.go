@@ -17,6 +17,7 @@ limitations under the License.
 package scheduledmachine
 
 import (
+	"encoding/json"
 	"errors"
 	"slices"
 	"strings"
@@ -37,6 +38,12 @@ func claimKind(infrastructure schema.GroupKind) (schema.GroupKind, bool) {
 		return schema.GroupKind{}, false
 	}
 	return schema.GroupKind{Group: infrastructure.Group, Kind: "Metal3DataClaim"}, true
+}
+
+// needsMachineForDeletion reports whether a provider keeps its finalizer forever on an infrastructure object that
+// never had a Machine, as k0smotron does.
+func needsMachineForDeletion(infrastructure schema.GroupKind) bool {
+	return infrastructure.Kind == "RemoteMachine"
 }
 
 // providerTemplateWarning describes a provider-specific setting that makes a template unsuitable for a
@@ -83,6 +90,26 @@ var kubeadmConfig = schema.GroupKind{Group: "bootstrap.cluster.x-k8s.io", Kind: 
 // version. The Cluster API contract gives providers no way to declare this. Common providers other than
 // kubeadm have their own version field or use the latest version.
 func requiresMachineVersion(bootstrap schema.GroupKind) bool { return bootstrap == kubeadmConfig }
+
+// requiresSameMinorVersion reports whether a bootstrap provider can only join a control plane of the Machine's own
+// minor version.
+func requiresSameMinorVersion(bootstrap schema.GroupKind) bool { return bootstrap == kubeadmConfig }
+
+// defaultsToControlPlaneVersion reports whether a Machine without spec.version gets the control plane's version.
+// k0smotron would otherwise install the latest k0s, unless the K0sWorkerConfig has a version of its own.
+func defaultsToControlPlaneVersion(bootstrap childSource) bool {
+	if bootstrap.kind.Kind != "K0sWorkerConfig" {
+		return requiresMachineVersion(bootstrap.kind)
+	}
+	var own struct{ Version string }
+	return bootstrap.embedded == nil || json.Unmarshal(bootstrap.embedded.Spec.Raw, &own) != nil || own.Version == ""
+}
+
+// workerVersion converts the version of a control plane to the form that its workers need. A hosted k0s control
+// plane can have an image tag as its version, in which a hyphen replaces the plus sign of the k0s release.
+func workerVersion(controlPlane string) string {
+	return strings.Replace(controlPlane, "-k0s.", "+k0s.", 1)
+}
 
 // supportsPendingTaint reports whether addPendingTaint can modify bootstrap objects of this kind.
 func supportsPendingTaint(bootstrap schema.GroupKind) bool { return bootstrap == kubeadmConfig }

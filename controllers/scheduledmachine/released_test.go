@@ -24,6 +24,8 @@ import (
 
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/client-go/tools/record"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 	"sigs.k8s.io/yaml"
 
@@ -61,16 +63,17 @@ func TestObjectsOfARelease(t *testing.T) {
 func TestAShutdownOfARelease(t *testing.T) {
 	for _, file := range []string{"shutting-down.yaml", "38af5ea/shutting-down.yaml"} {
 		t.Run(file, func(t *testing.T) {
-			g, s := NewWithT(t), &statusBuilder{observed: observed{sm: &v1alpha1.ScheduledMachine{}, desiredState: desiredState{want: schedule.Off}}}
-			g.Expect(yaml.Unmarshal([]byte(stored(g, file)[0]), s.sm)).To(Succeed())
-			s.now = s.sm.CreationTimestamp.Add(time.Hour)
-			before := s.sm.DeepCopy()
-			_, recorded := s.shutdownSince()
-			const impact = "an upgrade or rollback would restart the grace period"
-			g.Expect(recorded).To(BeTrue(), impact)
-			s.next = waitFor(v1alpha1.WaitingForShutdownGraceReason, "it runs")
-			s.updateShutdownAnnotation()
-			g.Expect(s.sm).To(Equal(before), impact)
+			const impact = "an upgrade would restart the grace period"
+			g, o := NewWithT(t), newObserved(schedule.Off, running)
+			o.sm = &v1alpha1.ScheduledMachine{}
+			g.Expect(yaml.Unmarshal([]byte(stored(g, file)[0]), o.sm)).To(Succeed())
+			o.sm.ManagedFields, o.evaluation = nil, evaluation{now: o.sm.CreationTimestamp.Add(time.Hour)}
+			since := o.sm.Annotations[v1alpha1.ShutdownSinceAnnotation]
+			r := &Reconciler{Client: fake.NewClientBuilder().WithScheme(newScheme()).WithObjects(o.sm, o.machine).Build(), Recorder: &record.FakeRecorder{}}
+			o, _, err := r.recordShutdown(t.Context(), o, step{})
+			g.Expect(err).NotTo(HaveOccurred())
+			g.Expect(o.machine.Annotations).To(HaveKeyWithValue(v1alpha1.ShutdownSinceAnnotation, since), impact)
+			g.Expect(o.sm.Annotations).NotTo(HaveKey(v1alpha1.ShutdownSinceAnnotation))
 		})
 	}
 }

@@ -19,7 +19,6 @@ package scheduledmachine
 import (
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
@@ -47,12 +46,9 @@ var requeueSoon = ctrl.Result{RequeueAfter: 500 * time.Millisecond, Priority: pt
 // shouldDeferStatus reports whether the status write for a new Machine should be postponed. A status write
 // costs the API server as much as creating a Machine, so creations go first when many windows open at
 // once. The write is no longer deferred once the Machine is ten seconds old.
-func (r *Reconciler) shouldDeferStatus(original *v1alpha1.ScheduledMachine, s *statusBuilder) bool {
+func (r *Reconciler) shouldDeferStatus(s *statusBuilder) bool {
 	const maxDeferral, imminent = 10 * time.Second, time.Minute
 	if s.want != schedule.On || s.machine == nil || s.next.waiting || s.problem != nil {
-		return false
-	}
-	if !equality.Semantic.DeepEqual(original.Annotations, s.sm.Annotations) {
 		return false
 	}
 	if next := s.requeueAfter(r.Clock.Now()); next != 0 && next < imminent {

@@ -44,17 +44,16 @@ func TestShouldDeferStatus(t *testing.T) {
 		{"that it is to go", 1, func(s *statusBuilder) { s.want = schedule.Gone }, false},
 		{"that it waits for something", 1, func(s *statusBuilder) { s.next = waitFor("Waiting", "for the previous Machine") }, false},
 		{"what a person has to mend", 1, func(s *statusBuilder) { s.problem = &problem{"Failed", "because"} }, false},
-		{"that a shutdown ended", 1, func(s *statusBuilder) { s.updateShutdownAnnotation() }, false},
 		{"just before an edge", 1, func(s *statusBuilder) { s.nextCleanup = now.Add(time.Second) }, false},
 		{"long before an edge", 1, func(s *statusBuilder) { s.nextCleanup = now.Add(time.Hour) }, true},
 	} {
 		t.Run(row.what, func(t *testing.T) {
-			sm := &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{v1alpha1.ShutdownSinceAnnotation: "x"}}}
+			sm := &v1alpha1.ScheduledMachine{}
 			s := newStatusBuilder(observed{sm: sm, desiredState: desiredState{want: schedule.On}, machine: &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{CreationTimestamp: metav1.NewTime(now)}}}, step{}, nil)
 			row.change(s)
 			r := &Reconciler{Clock: clocktesting.NewFakePassiveClock(now)}
 			r.creationsInFlight.Store(row.making)
-			NewWithT(t).Expect(r.shouldDeferStatus(sm, s)).To(Equal(row.later))
+			NewWithT(t).Expect(r.shouldDeferStatus(s)).To(Equal(row.later))
 		})
 	}
 }

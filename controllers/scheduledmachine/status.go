@@ -24,7 +24,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -64,7 +63,7 @@ var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 		}
 		for _, t := range []string{v1alpha1.ScheduleValidCondition, v1alpha1.ScheduleActiveCondition, v1alpha1.MachineReadyCondition, v1alpha1.ObjectsValidCondition} {
 			c := conditions.Get(sm, t)
-			if c != nil && (c.Status == metav1.ConditionFalse && status.NeedsUserAction(c.Reason) || c.Reason == v1alpha1.TemplateWillGoReason) {
+			if c != nil && (c.Status == metav1.ConditionFalse && status.NeedsUserAction(c.Reason) || isPreflightWarning(c)) {
 				emit(corev1.EventTypeWarning, c.Reason, c.Message)
 			}
 		}
@@ -88,7 +87,7 @@ type statusBuilder struct {
 	// deletionRemedy is appended to the message about an overdue deletion.
 	deletionRemedy string
 	// refreshAt is the next time at which the status changes without a watch event. preflightRetryAt is the
-	// time at which to retry the preflight check. Each is zero if not needed.
+	// time of the next preflight check. Each is zero if not needed.
 	refreshAt, preflightRetryAt time.Time
 }
 
@@ -121,28 +120,8 @@ func (s *statusBuilder) isFullyShutDown() bool {
 	return s.want != schedule.On && s.want != schedule.Keep && s.machine == nil && !s.next.waiting && s.problem == nil
 }
 
-// writeStatus writes the shutdown-since annotation if it has changed, and then the status, which depends
-// on that annotation.
 func (r *Reconciler) writeStatus(ctx context.Context, s *statusBuilder, before *v1alpha1.ScheduledMachine) error {
-	if !equality.Semantic.DeepEqual(before.Annotations, s.sm.Annotations) {
-		written, err := status.Metadata(ctx, r.Client, before, func(sm *v1alpha1.ScheduledMachine) { sm.Annotations = s.sm.Annotations })
-		if !written {
-			return err
-		}
-		r.emitShutdownEvent(ctx, s)
-	}
 	return status.Write(ctx, status.Writer{Client: r.Client, Live: r.APIReader, Cache: r.StatusCache, Recorder: r.Recorder}, ownedStatus, before, s.sm)
-}
-
-func (r *Reconciler) emitShutdownEvent(ctx context.Context, s *statusBuilder) {
-	switch _, started := s.sm.Annotations[v1alpha1.ShutdownSinceAnnotation]; {
-	case started:
-		r.Recorder.Eventf(s.sm, corev1.EventTypeNormal, v1alpha1.ShutdownStartedEvent, "%s; %s", strings.TrimSuffix(s.message, "."), s.next.message)
-		ctrl.LoggerFrom(ctx).Info("Shutdown started", "Machine", s.machine.Name, "deadline", s.next.requeueAt)
-	case s.isScheduledToRun() && s.machine != nil && !isDeleting(s.machine):
-		r.Recorder.Eventf(s.sm, corev1.EventTypeNormal, v1alpha1.ShutdownCancelledEvent, "Cancelled the shutdown of Machine %s because the schedule window opened again", s.machine.Name)
-		ctrl.LoggerFrom(ctx).Info("Cancelled the shutdown because the schedule window opened again", "Machine", s.machine.Name)
-	}
 }
 
 // problem is an error that needs user action. It has a reason for the MachineReady or ObjectsValid

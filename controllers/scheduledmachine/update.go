@@ -20,6 +20,8 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -73,7 +75,7 @@ func (o observed) desiredMachine() *clusterv1.Machine {
 	if o.want != schedule.Keep && isDeleting(m) {
 		// Removing a deletion hook annotation from machineTemplate also unblocks a terminating Machine. No
 		// annotations are added, because that would restore hooks that have already finished.
-		for _, key := range ownedKeys(m, "annotations") {
+		for _, key := range templateAnnotationKeys(m) {
 			if _, wanted := annotations[key]; !wanted && key != v1alpha1.BoundPassedAnnotation {
 				delete(m.Annotations, key)
 			}
@@ -95,9 +97,16 @@ func (o observed) desiredMachine() *clusterv1.Machine {
 	if o.want != schedule.On {
 		return m
 	}
-	m.Labels = mergeOwned(m.Labels, withManagedLabels(o.sm, labels), ownedKeys(m, "labels"))
-	m.Annotations = mergeOwned(m.Annotations, annotations, ownedKeys(m, "annotations"))
-	if m.Spec.Version == "" && requiresMachineVersion(machineChildKinds(m).bootstrap) {
+	m.Labels = mergeOwned(m.Labels, withManagedLabels(o.sm, labels), ownedKeys(m, ".metadata.labels"))
+	m.Annotations = mergeOwned(m.Annotations, annotations, templateAnnotationKeys(m))
+	ownedSpec := ownedKeys(m, ".spec") // Keep a value that another client set, unless the spec has one too.
+	if len(o.sm.Spec.ReadinessGates) > 0 || slices.Contains(ownedSpec, "readinessGates") {
+		m.Spec.ReadinessGates = readinessGates(o.sm.Spec)
+	}
+	if o.sm.Spec.MinReadySeconds != nil || slices.Contains(ownedSpec, "minReadySeconds") {
+		m.Spec.MinReadySeconds = o.sm.Spec.MinReadySeconds
+	}
+	if lacksRequiredVersion(m) {
 		m.Spec.Version = o.version // Without a version, the bootstrap provider would wait forever.
 	}
 	return m
@@ -113,17 +122,26 @@ func mergeOwned(current, desired map[string]string, owned []string) map[string]s
 	return util.MergeMap(desired, kept)
 }
 
-// ownedKeys returns the keys of metadata.labels or metadata.annotations that this controller's field
-// manager set.
-func ownedKeys(machine *clusterv1.Machine, name string) []string {
+// templateAnnotationKeys returns the keys of the annotations that this controller set and that must be removed
+// unless spec.machineTemplate contains them.
+func templateAnnotationKeys(machine *clusterv1.Machine) []string {
+	return slices.DeleteFunc(ownedKeys(machine, ".metadata.annotations"), func(key string) bool {
+		return key == v1alpha1.ShutdownSinceAnnotation || key == v1alpha1.SourceHashAnnotation
+	})
+}
+
+// ownedKeys returns the keys directly under a path, such as .metadata.labels, that this controller's field manager
+// set.
+func ownedKeys(machine *clusterv1.Machine, path string) []string {
 	var keys []string
+	depth := strings.Count(path, ".")
 	for _, entry := range machine.ManagedFields {
 		if entry.Manager != v1alpha1.FieldManager || entry.Subresource != "" {
 			continue
 		}
 		fields.Of(entry.FieldsV1).Iterate(func(p fieldpath.Path) {
-			if len(p) == 3 && p[:2].String() == ".metadata."+name && p[2].FieldName != nil {
-				keys = append(keys, *p[2].FieldName)
+			if len(p) > depth && p[depth].FieldName != nil && p[:depth].String() == path {
+				keys = append(keys, *p[depth].FieldName)
 			}
 		})
 	}

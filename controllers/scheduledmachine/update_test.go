@@ -58,8 +58,8 @@ func TestOwnedKeys(t *testing.T) {
 		entry("5spot-controller", `garbage`),
 	}}}
 	g := NewWithT(t)
-	g.Expect(ownedKeys(machine, "labels")).To(ConsistOf("team", "x.io/y"))
-	g.Expect(ownedKeys(machine, "annotations")).To(ConsistOf("note"))
+	g.Expect(ownedKeys(machine, ".metadata.labels")).To(ConsistOf("team", "x.io/y"))
+	g.Expect(ownedKeys(machine, ".metadata.annotations")).To(ConsistOf("note"))
 }
 
 // Removing a hook from machineTemplate unblocks the deletion of the Machine.
@@ -80,7 +80,7 @@ func TestDesiredMachineRemovesTemplateHooks(t *testing.T) {
 	}{
 		"stays while it is there":           {newObserved(schedule.Off, held, template(map[string]string{hook: ""})), []string{hook, theirs, v1alpha1.BoundPassedAnnotation}},
 		"goes with it":                      {newObserved(schedule.Off, held, template(nil)), []string{theirs, v1alpha1.BoundPassedAnnotation}},
-		"is not put back":                   {newObserved(schedule.Off, terminating, template(map[string]string{hook: ""})), nil},
+		"is not put back":                   {newObserved(schedule.Off, terminating, template(map[string]string{hook: ""})), []string{v1alpha1.SourceHashAnnotation}},
 		"stays where nothing is to be done": {newObserved(schedule.Keep, held), []string{hook, theirs, v1alpha1.BoundPassedAnnotation}},
 	} {
 		t.Run(what, func(t *testing.T) {

@@ -18,62 +18,103 @@ package scheduledmachine
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"strings"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// setMachineUpToDate sets the MachineUpToDate condition, which lists the spec changes that only apply to
-// the next Machine.
+// Set the UpToDate condition, which Cluster API leaves to the owner of a Machine.
+// +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machines/status,verbs=patch
+
+// setMachineUpToDate sets the MachineUpToDate condition, which lists the changes that only apply to the next
+// Machine.
 func (r *Reconciler) setMachineUpToDate(ctx context.Context, s *statusBuilder) {
-	const t = v1alpha1.MachineUpToDateCondition
 	if s.machine == nil || isDeleting(s.machine) {
-		conditions.Delete(s.sm, t)
+		conditions.Delete(s.sm, v1alpha1.MachineUpToDateCondition)
 		return
 	}
-	if len(s.specErrors) > 0 {
-		return // Leave the condition unchanged until the spec is valid again.
+	if len(s.specErrors) > 0 || s.cluster == nil {
+		return // Leave the condition unchanged until the next Machine can be determined.
 	}
-	changed, err := r.changedFields(ctx, s.observed)
-	switch {
-	case err != nil: // Keep the previous condition. MachineReady reports read errors that affect the Machine.
-	case len(changed) == 0:
-		s.setCondition(newCondition(t, metav1.ConditionTrue, v1alpha1.MachineUpToDateReason, ""))
-	default:
-		s.setCondition(newCondition(t, metav1.ConditionFalse, v1alpha1.NextMachineReason, fmt.Sprintf(
+	// After a read error, keep the previous condition. MachineReady reports read errors that affect the Machine.
+	o := s.observed
+	for _, c := range o.sources.all() {
+		if o.children.get(c.role) == nil && o.machineUses(c) {
+			obj, err := r.getChild(ctx, c.kind, o.sm, false)
+			if err != nil {
+				return
+			}
+			o.children.set(c.role, obj)
+		}
+	}
+	if version, err := r.machineVersion(ctx, o); err == nil || !isInconclusive(err) {
+		s.setCondition(o.machineUpToDateCondition(version))
+	}
+}
+
+// machineUpToDateCondition compares the Machine with the next one, which would get the given version.
+func (o observed) machineUpToDateCondition(nextVersion string) metav1.Condition {
+	const t = v1alpha1.MachineUpToDateCondition
+	changed := o.changedFields()
+	if o.followsControlPlane() && isOlder(o.machine.Spec.Version, nextVersion) {
+		changed = append(changed, fmt.Sprintf("the control plane's version (from %s to %s)", o.machine.Spec.Version, nextVersion))
+	}
+	if len(changed) > 0 {
+		return newCondition(t, metav1.ConditionFalse, v1alpha1.NextMachineReason, fmt.Sprintf(
 			"These fields changed after Machine %s was created: %s. The changes apply to the next Machine. To drain and replace the Machine now, run: kubectl delete machine %s --namespace %s",
-			s.machine.Name, strings.Join(changed, ", "), s.machine.Name, s.machine.Namespace)))
+			o.machine.Name, strings.Join(changed, ", "), o.machine.Name, o.machine.Namespace))
 	}
+	for _, obj := range o.children.all() {
+		if obj != nil && sourceHash(obj) == "" {
+			return newCondition(t, metav1.ConditionUnknown, v1alpha1.MachineAdoptedReason, fmt.Sprintf(
+				"Machine %s was adopted, so it cannot be compared with the spec. The next Machine will be created from the current spec", o.machine.Name))
+		}
+	}
+	return newCondition(t, metav1.ConditionTrue, v1alpha1.MachineUpToDateReason, "")
+}
+
+// sourceHash returns the hash of the spec fields that an object was created from, or an empty string if it is unknown.
+func sourceHash(obj metav1.Object) string { return obj.GetAnnotations()[v1alpha1.SourceHashAnnotation] }
+
+// machineSourceHash returns a hash of the spec fields that are only copied to a Machine when it is created.
+func machineSourceHash(spec v1alpha1.ScheduledMachineSpec) string {
+	return hashJSON([]string{spec.Version, spec.FailureDomain})
 }
 
 // changedFields returns the spec fields that have changed since the Machine was created and cannot be
 // updated in place.
-func (r *Reconciler) changedFields(ctx context.Context, o observed) ([]string, error) {
+func (o observed) changedFields() []string {
 	var fields []string
-	// Cluster API adds a "v" prefix to the Machine's version if it is missing.
-	if v := o.sm.Spec.Version; v != "" && "v"+strings.TrimPrefix(v, "v") != o.machine.Spec.Version {
-		fields = append(fields, "spec.version")
+	// If the hash is unchanged, a webhook or a provider caused any difference, and the next Machine would have it too.
+	if spec := o.sm.Spec; sourceHash(o.machine) != machineSourceHash(spec) {
+		// Cluster API adds a "v" prefix to the Machine's version if it is missing.
+		if spec.Version != "" && "v"+strings.TrimPrefix(spec.Version, "v") != o.machine.Spec.Version {
+			fields = append(fields, "spec.version")
+		}
+		if spec.FailureDomain != "" && spec.FailureDomain != o.machine.Spec.FailureDomain {
+			fields = append(fields, "spec.failureDomain")
+		}
 	}
 	for _, c := range o.sources.all() {
-		obj := o.children.get(c.role)
-		if obj == nil && o.machineUses(c) {
-			var err error
-			if obj, err = r.getChild(ctx, c.kind, o.sm, false); err != nil {
-				return nil, err
-			}
-			if obj == nil {
-				continue // The Machine's own conditions report the missing object.
-			}
-		}
-		if obj == nil { // The spec now specifies a different kind.
+		if !o.machineUses(c) { // The spec now specifies a different kind.
 			fields = append(fields, "spec."+c.specField())
 			continue
 		}
-		hash, pendingTaint := strings.CutSuffix(obj.GetAnnotations()[v1alpha1.SourceHashAnnotation], pendingTaintSuffix)
+		obj := o.children.get(c.role)
+		if obj == nil || sourceHash(obj) == "" {
+			continue // The object is missing, which the Machine's own conditions report, or it was adopted.
+		}
+		hash, pendingTaint := strings.CutSuffix(sourceHash(obj), pendingTaintSuffix)
 		if hash != strings.TrimSuffix(c.hash, pendingTaintSuffix) {
 			fields = append(fields, "spec."+c.specField())
 		}
@@ -81,5 +122,57 @@ func (r *Reconciler) changedFields(ctx context.Context, o observed) ([]string, e
 			fields = append(fields, "spec.holdUntilTainted")
 		}
 	}
-	return fields, nil
+	return fields
+}
+
+// isOutdatedWithoutHost reports whether the Machine should be replaced now, because it never had a host and the spec
+// has changed, usually to correct that failure. The Machine is kept until the preflight check has run for the new
+// spec, and if that check fails.
+func (o observed) isOutdatedWithoutHost() bool {
+	if isProvisioned(o.machine) || o.machine.Spec.ProviderID != "" || o.machine.Status.NodeRef.IsDefined() {
+		return false
+	}
+	if valid := o.currentObjectsValid(); valid == nil || valid.Status == metav1.ConditionFalse {
+		return false
+	}
+	// The hash also reveals a version or failure domain that was removed from the spec.
+	hash := sourceHash(o.machine)
+	return hash != "" && hash != machineSourceHash(o.sm.Spec) || len(o.changedFields()) > 0
+}
+
+// writeUpToDateCondition copies MachineUpToDate to the Machine's UpToDate condition. Cluster API derives the
+// Cluster's WorkerMachinesUpToDate condition and replica counts from it.
+func (r *Reconciler) writeUpToDateCondition(ctx context.Context, s *statusBuilder) error {
+	const maxDeferral, retry = 2 * time.Minute, 10 * time.Second
+	own := conditions.Get(s.sm, v1alpha1.MachineUpToDateCondition)
+	// Let Cluster API write the first status, which a concurrent write would make it repeat.
+	if own == nil || s.machine == nil || !conditions.Has(s.machine, clusterv1.MachineReadyCondition) {
+		return nil
+	}
+	// observedGeneration is left out, because Cluster API changes the spec of every Machine during provisioning.
+	desired := newCondition(clusterv1.MachineUpToDateCondition, own.Status, own.Reason, own.Message)
+	desired.LastTransitionTime = own.LastTransitionTime
+	if own.Status == metav1.ConditionFalse {
+		desired.Reason = clusterv1.MachineNotUpToDateReason
+	}
+	if c := conditions.Get(s.machine, desired.Type); c != nil && c.Status == desired.Status && c.Message == desired.Message {
+		return nil
+	}
+	if r.creationsInFlight.Load() > 0 && s.realNow.Sub(s.machine.CreationTimestamp.Time) < maxDeferral {
+		s.scheduleRefresh(s.now.Add(retry)) // When many windows open at once, creating their Machines comes first.
+		return nil
+	}
+	// Server-side apply changes one condition without a lock, so it does not conflict with Cluster API's frequent writes.
+	body, err := json.Marshal(map[string]any{
+		"apiVersion": clusterv1.GroupVersion.String(), "kind": "Machine",
+		"metadata": map[string]any{"name": s.machine.Name},
+		"status":   map[string]any{"conditions": []metav1.Condition{desired}},
+	})
+	if err == nil {
+		err = r.Client.Status().Patch(ctx, s.machine.DeepCopy(), client.RawPatch(types.ApplyPatchType, body), client.FieldOwner(v1alpha1.FieldManager), client.ForceOwnership)
+	}
+	if err != nil && !status.IsStaleWrite(err) {
+		return fmt.Errorf("setting the UpToDate condition of Machine %s: %w", s.machine.Name, err)
+	}
+	return nil
 }

@@ -38,6 +38,7 @@ func TestSetMachineUpToDate(t *testing.T) {
 			o.sm.Spec.Version, o.machine.Spec.Version = "1.36.4", "v1.36.4"
 		}), "True/UpToDate"},
 		{"all was edited", newObserved(schedule.On, running, version, outdatedInfrastructure), "False/NextMachine"},
+		{"it was adopted", newObserved(schedule.On, running, adoptedChildren), "Unknown/Adopted"},
 		{"it is going", newObserved(schedule.Off, terminating, version), "/"},
 		{"there is none", newObserved(schedule.Off, version), "/"},
 	} {
@@ -74,10 +75,18 @@ func TestChangedFieldsWithHoldUntilTainted(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g, o := NewWithT(t), newObserved(schedule.On, row.changes...)
-			g.Expect((&Reconciler{}).changedFields(t.Context(), o)).To(Equal(row.want))
+			g.Expect(o.changedFields()).To(Equal(row.want))
 			g.Expect(decide(o)).To(BeZero(), "a running Machine is not replaced")
 			o.machine = nil
 			g.Expect(decide(o).action == actionDeleteChildren).To(Equal(row.want != nil), "an unused, outdated bootstrap object is recreated")
 		})
 	}
+}
+
+func TestMachineUpToDateFollowsControlPlaneVersion(t *testing.T) {
+	g, o := NewWithT(t), newObserved(schedule.On, running)
+	o.machine.Spec.Version = "v1.36.3"
+	g.Expect(o.machineUpToDateCondition("v1.36.3").Reason).To(Equal(v1alpha1.MachineUpToDateReason))
+	g.Expect(o.machineUpToDateCondition("v1.37.0")).To(And(HaveField("Reason", v1alpha1.NextMachineReason),
+		HaveField("Message", ContainSubstring("the control plane's version (from v1.36.3 to v1.37.0)"))))
 }

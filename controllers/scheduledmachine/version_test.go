@@ -18,10 +18,15 @@ package scheduledmachine
 
 import (
 	"testing"
+	"testing/synctest"
+	"time"
 
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
 // cluster returns a Cluster with the given topology version and running control plane versions.
@@ -32,24 +37,97 @@ func cluster(topology string, running []clusterv1.StatusVersion) *clusterv1.Clus
 	return c
 }
 
-// No kubelet may be newer than the API server that it joins.
-func TestControlPlaneVersion(t *testing.T) {
-	controlPlane := func(spec, status string) *unstructured.Unstructured {
-		return &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"version": spec}, "status": map[string]any{"version": status}}}
-	}
+func TestNewControlPlaneState(t *testing.T) {
+	const old, next = "v1.36.3", "v1.37.0"
+	chained := cluster("v1.38.0", nil)
+	chained.Annotations = map[string]string{clusterv1.ClusterTopologyUpgradeStepAnnotation: next}
 	for name, row := range map[string]struct {
 		cluster      *clusterv1.Cluster
-		controlPlane *unstructured.Unstructured
-		want         string
+		spec, status string // These are the versions in the control plane object.
+		want         controlPlaneState
 	}{
-		"in the middle of an upgrade":           {cluster("v1.37.0", []clusterv1.StatusVersion{{Version: "v1.36.3"}, {Version: "v1.37.0"}}), &unstructured.Unstructured{}, "v1.36.3"},
-		"by an older provider":                  {cluster("v1.37.0", nil), controlPlane("v1.37.0", "v1.36.3"), "v1.36.3"},
-		"before it runs":                        {cluster("", nil), controlPlane("v1.36.3", ""), "v1.36.3"},
-		"before it is there, of a ClusterClass": {cluster("v1.36.3", nil), &unstructured.Unstructured{}, "v1.36.3"},
-		"of a provider that tells of none":      {&clusterv1.Cluster{}, &unstructured.Unstructured{}, ""},
+		"the Cluster reports two versions":           {cluster("", []clusterv1.StatusVersion{{Version: old}, {Version: next}}), "", "", controlPlaneState{old, next, false}},
+		"only the control plane reports the upgrade": {cluster("", nil), next, old, controlPlaneState{old, next, false}},
+		"the topology has a pending upgrade":         {cluster(next, nil), old, old, controlPlaneState{old, next, false}},
+		"one step of a chained upgrade is done":      {chained, next, next, controlPlaneState{next, next, false}},
+		"the control plane is not running yet":       {cluster("", nil), old, "", controlPlaneState{old, old, true}},
+		"only the topology has a version":            {cluster(old, nil), "", "", controlPlaneState{old, old, false}},
+		"nothing reports a version":                  {&clusterv1.Cluster{}, "", "", controlPlaneState{}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			NewWithT(t).Expect(controlPlaneVersion(row.cluster, row.controlPlane)).To(Equal(row.want))
+			controlPlane := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"version": row.spec}, "status": map[string]any{"version": row.status}}}
+			NewWithT(t).Expect(newControlPlaneState(row.cluster, controlPlane)).To(Equal(row.want))
+		})
+	}
+}
+
+func TestControlPlaneCacheReadsAgainAfterChangeOrExpiry(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g, cache, reads := NewWithT(t), &controlPlaneCache{}, 0
+		readsAfter := func(topology string) (int, error) {
+			_, err := cache.get(cluster(topology, nil), func() (controlPlaneState, error) {
+				reads++
+				return controlPlaneState{}, nil
+			})
+			return reads, err
+		}
+		g.Expect(readsAfter("v1.36.3")).To(Equal(1))
+		g.Expect(readsAfter("v1.36.3")).To(Equal(1))
+		g.Expect(readsAfter("v1.37.0")).To(Equal(2))
+		time.Sleep(controlPlaneTTL)
+		g.Expect(readsAfter("v1.37.0")).To(Equal(3))
+	})
+}
+
+func TestMachineVersionDefault(t *testing.T) {
+	for name, row := range map[string]struct{ kind, spec, controlPlane, want string }{
+		"kubeadm":                             {"KubeadmConfig", `{}`, "v1.36.3", "v1.36.3"},
+		"k0s":                                 {"K0sWorkerConfig", `{}`, "v1.36.3+k0s.1", "v1.36.3+k0s.1"},
+		"k0s with a hosted control plane":     {"K0sWorkerConfig", `{}`, "v1.36.3-k0s.1", "v1.36.3+k0s.1"},
+		"k0s with its own version":            {"K0sWorkerConfig", `{"version": "v1.35.0+k0s.0"}`, "v1.36.3", ""},
+		"k0s without a control plane version": {"K0sWorkerConfig", `{}`, "", ""},
+		"another provider":                    {"EKSConfig", `{}`, "v1.36", ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			o := newObserved(schedule.On, func(o *observed) {
+				o.cluster, o.sm.Spec.BootstrapSpec.Kind, o.sm.Spec.BootstrapSpec.Spec.Raw = cluster(row.controlPlane, nil), row.kind, []byte(row.spec)
+			})
+			NewWithT(t).Expect((&Reconciler{}).machineVersion(t.Context(), o)).To(Equal(row.want))
+		})
+	}
+}
+
+func TestVersionProblem(t *testing.T) {
+	const kubeadm, talos = "KubeadmConfig", "TalosConfig"
+	stable, upgrading := controlPlaneState{"v1.36.3", "v1.36.3", false}, controlPlaneState{"v1.36.3", "v1.37.0", false}
+	for name, row := range map[string]struct {
+		kind, version string
+		controlPlane  controlPlaneState
+		want          string
+	}{
+		"another patch version":         {kubeadm, "1.36.9", stable, ""},
+		"no version":                    {kubeadm, "", stable, ""},
+		"an unknown control plane":      {kubeadm, "v1.20.0", controlPlaneState{}, ""},
+		"only the suffixes differ":      {talos, "v1.36.3", controlPlaneState{"v1.36.3-k0s.0", "v1.36.3+k0s.0", false}, ""},
+		"three minor versions older":    {talos, "v1.33.0", stable, ""},
+		"four minor versions older":     {talos, "v1.32.0", stable, "at most 3 minor versions older"},
+		"newer":                         {talos, "v1.37.0", stable, "must not be newer than the API server; set spec.version"},
+		"another major version":         {talos, "v2.36.0", stable, "major versions"},
+		"older with kubeadm":            {kubeadm, "v1.35.0", stable, "same minor version; remove spec.version"},
+		"an upgrade from this version":  {kubeadm, "v1.36.3", upgrading, "being upgraded from v1.36.3 to v1.37.0"},
+		"an upgrade to this version":    {kubeadm, "v1.37.0", upgrading, "being upgraded"},
+		"an upgrade that will not help": {kubeadm, "v1.38.0", upgrading, "must not be newer"},
+		"a new control plane":           {kubeadm, "", controlPlaneState{"v1.36.3", "v1.36.3", true}, "being provisioned"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g, p := NewWithT(t), newObserved(schedule.On, func(o *observed) {
+				o.sm.Spec.BootstrapSpec.Kind, o.sm.Spec.Version, o.sm.Spec.VersionSkewPolicy = row.kind, row.version, v1alpha1.VersionSkewPolicyWait
+			}).versionProblem(row.controlPlane)
+			if row.want == "" {
+				g.Expect(p).To(BeNil())
+			} else {
+				g.Expect(p).To(MatchError(ContainSubstring(row.want)))
+			}
 		})
 	}
 }

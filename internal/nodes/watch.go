@@ -195,6 +195,7 @@ func MachineChanged() predicate.Predicate {
 			// so it may have failed to remove it.
 			conditions.Has(before, v1alpha1.NodeHeldCondition) != conditions.Has(after, v1alpha1.NodeHeldCondition) ||
 			before.Labels[clusterv1.WatchLabel] != after.Labels[clusterv1.WatchLabel] ||
+			before.Annotations[v1alpha1.ShutdownSinceAnnotation] != after.Annotations[v1alpha1.ShutdownSinceAnnotation] ||
 			annotations.HasPaused(before) != annotations.HasPaused(after) ||
 			before.DeletionTimestamp.IsZero() != after.DeletionTimestamp.IsZero()
 	}}

@@ -48,6 +48,7 @@ var stallAfter = map[string]time.Duration{
 	v1alpha1.ScheduleNotFoundReason:       transientErrorDelay,
 	v1alpha1.TemplateNotFoundReason:       transientErrorDelay,
 	v1alpha1.VersionMissingReason:         transientErrorDelay,
+	v1alpha1.VersionSkewReason:            transientErrorDelay,
 	v1alpha1.UnknownFieldReason:           transientErrorDelay, // A provider upgrade in progress may add the field.
 	v1alpha1.NameTakenReason:              transientErrorDelay,
 	v1alpha1.CreateFailedReason:           transientErrorDelay,

@@ -139,8 +139,9 @@ func (owned OwnedFields[T]) emitEvents(ctx context.Context, recorder record.Even
 	if owned.Events == nil {
 		return
 	}
+	emitted := map[string]bool{} // Two conditions can report the same problem.
 	owned.Events(before, updated, func(eventType, reason, message string) {
-		if slices.ContainsFunc(before.GetConditions(), func(c metav1.Condition) bool {
+		if emitted[reason+message] || slices.ContainsFunc(before.GetConditions(), func(c metav1.Condition) bool {
 			return c.Message == message && (owned.Conditions == nil || slices.Contains(owned.Conditions, c.Type))
 		}) {
 			return
@@ -148,6 +149,7 @@ func (owned OwnedFields[T]) emitEvents(ctx context.Context, recorder record.Even
 		if eventType == corev1.EventTypeWarning {
 			ctrl.LoggerFrom(ctx).Info("Warning: "+message, "reason", reason)
 		}
+		emitted[reason+message] = true
 		recorder.Event(updated, eventType, reason, message)
 	})
 }

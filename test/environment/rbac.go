@@ -148,6 +148,7 @@ func HostRole() *rbacv1.ClusterRole {
 			rule("bootstrap", childVerbs, "hostconfigs"),
 			rule("infrastructure", templateVerbs, "hostmachinetemplates"),
 			rule("bootstrap", templateVerbs, "hostconfigtemplates"),
+			rule("controlplane", []string{"get"}, "hostcontrolplanes"),
 		},
 	}
 }

@@ -192,17 +192,3 @@ func (o Objects) Leaving(now time.Time) bool {
 	plan, _ := o.Plan()
 	return plan.At(now).Wants.Leaving()
 }
-
-// ShutdownSince returns the start of the grace period, which is stored in an annotation on the ScheduledMachine.
-// It returns the zero time if the annotation is missing or invalid.
-func ShutdownSince(sm *v1alpha1.ScheduledMachine) time.Time {
-	since, _ := time.Parse(time.RFC3339Nano, sm.Annotations[v1alpha1.ShutdownSinceAnnotation])
-	return since
-}
-
-// Going reports whether shutdown has already begun: the Machine or its ScheduledMachine is being deleted, or the
-// grace period has started.
-func (o Objects) Going() bool {
-	return !o.Machine.DeletionTimestamp.IsZero() || !o.ScheduledMachine.DeletionTimestamp.IsZero() ||
-		o.ScheduledMachine.Annotations[v1alpha1.ShutdownSinceAnnotation] != ""
-}

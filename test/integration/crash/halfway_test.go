@@ -90,8 +90,8 @@ var _ = Describe("A manager killed halfway through creation", func() {
 		}
 		g.kill(manager)
 		for _, sm := range sms {
-			if row[sm.Name].after == "create hostmachines" {
-				Expect(leftOf(sm)).To(Equal([]string{hostMachines}), "left of %s by the crash", sm.Name)
+			if row[sm.Name].after == "create hostconfigs" {
+				Expect(leftOf(sm)).To(Equal([]string{hostConfigs}), "left of %s by the crash", sm.Name)
 			}
 			row[sm.Name].meanwhile(sm)
 		}
@@ -103,7 +103,8 @@ var _ = Describe("A manager killed halfway through creation", func() {
 			Eventually(h.done(sm)).Should(BeTrue(), func() string { return fmt.Sprintf("%s did not recover:\n%s", sm.Name, describe(sm)) })
 			expectNoError(sm)
 			Expect(past.uidsOf(machines, sm)).To(HaveLen(h.machines), "Machines %s", sm.Name)
-			Expect(past.uidsOf(hostMachines, sm)).To(HaveLen(1), "HostMachines %s", sm.Name)
+			Expect(past.uidsOf(hostConfigs, sm)).To(HaveLen(1), "HostConfigs %s", sm.Name)
+			Expect(len(past.uidsOf(hostMachines, sm))).To(BeNumerically("<=", 1), "HostMachines %s", sm.Name)
 			if h.machines == 1 && get(sm) && sm.Status.Phase == v1alpha1.PhaseActive {
 				expectMade(sm, 1)
 				expectTainted(sm)

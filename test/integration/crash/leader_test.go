@@ -211,7 +211,7 @@ var _ = Describe("Two managers with leader election", func() {
 		Eventually(isActive(three)).Should(BeTrue(), func() string { return describe(three) })
 		Expect(second.Signal(syscall.SIGCONT)).To(Succeed())
 		Eventually(second.Done()).Should(BeClosed(), "a manager that lost its lease should have ended")
-		Expect(second.written()).NotTo(ContainElement(And(HaveSuffix("led-by-three"), Not(HavePrefix("patch scheduledmachines/status ")))))
+		Expect(second.written()).NotTo(ContainElement(And(HaveSuffix("led-by-three"), Not(MatchRegexp("^patch (scheduled)?machines/status ")))))
 		Eventually(isActive(three)).Should(BeTrue(), func() string { return describe(three) })
 		for _, sm := range []*v1alpha1.ScheduledMachine{one, two, three} {
 			Expect(get(sm)).To(BeTrue())

@@ -32,20 +32,20 @@ var _ = Describe("A clean-up that the API server refuses", func() {
 	It("keeps the finalizer, says which object it is about, and ends once the refusal does", expectations.Thorough, func() {
 		machine := environment.ScheduledMachine(clusterName, "refused-machine")
 		child := environment.ScheduledMachine(clusterName, "refused-child", func(sm *v1alpha1.ScheduledMachine) {
-			sm.Spec.BootstrapSpec = nil
-			sm.Spec.BootstrapRef = &v1alpha1.TemplateReference{APIGroup: "bootstrap.cluster.x-k8s.io", Kind: "HostConfigTemplate", Name: "none"}
+			sm.Spec.InfrastructureSpec = nil
+			sm.Spec.InfrastructureRef = &v1alpha1.TemplateReference{APIGroup: "infrastructure.cluster.x-k8s.io", Kind: "HostMachineTemplate", Name: "none"}
 		})
 
-		By("a Machine, and the infrastructure of one that cannot be made")
+		By("a Machine, and the bootstrap object of one that cannot be made")
 		startManager(toManagement)
 		create(machine, child)
 		Eventually(isActive(machine)).Should(BeTrue(), func() string { return describe(machine) })
-		Eventually(leftOf).WithArguments(child).Should(Equal([]string{hostMachines}))
+		Eventually(leftOf).WithArguments(child).Should(Equal([]string{hostConfigs}))
 
 		By("the deletion of both is refused")
 		deletions := map[string]fault.Action{
-			"machines/" + machine.Name:   fault.Fail(http.StatusUnprocessableEntity), // As an admission policy does.
-			"hostmachines/" + child.Name: fault.Fail(http.StatusInternalServerError),
+			"machines/" + machine.Name:  fault.Fail(http.StatusUnprocessableEntity), // As an admission policy does.
+			"hostconfigs/" + child.Name: fault.Fail(http.StatusInternalServerError),
 		}
 		admit := toManagement.OnRequest(func(r *http.Request) fault.Action {
 			if d := fault.Describe(r); d.Verb == "delete" {
@@ -57,7 +57,7 @@ var _ = Describe("A clean-up that the API server refuses", func() {
 		for _, sm := range []*v1alpha1.ScheduledMachine{machine, child} {
 			Expect(env.Client.Delete(ctx, sm)).To(Succeed())
 		}
-		for sm, what := range map[*v1alpha1.ScheduledMachine]string{machine: "Machine refused-machine", child: "HostMachine refused-child"} {
+		for sm, what := range map[*v1alpha1.ScheduledMachine]string{machine: "Machine refused-machine", child: "HostConfig refused-child"} {
 			Eventually(expectations.Condition(ctx, env.Client, sm, v1alpha1.MachineReadyCondition)).Should(Equal("False/DeleteFailed"))
 			Expect(expectations.Message(ctx, env.Client, sm, v1alpha1.MachineReadyCondition)(Default)).To(And(
 				ContainSubstring(what), ContainSubstring("failed by the test's proxy")))
@@ -65,7 +65,7 @@ var _ = Describe("A clean-up that the API server refuses", func() {
 			Expect(sm.Finalizers).To(ContainElement(v1alpha1.ScheduledMachineFinalizer))
 		}
 		Expect(leftOf(machine)).To(Equal([]string{hostConfigs, hostMachines, machines, "Node"}))
-		Expect(leftOf(child)).To(Equal([]string{hostMachines}))
+		Expect(leftOf(child)).To(Equal([]string{hostConfigs}))
 
 		By("the refusals end")
 		admit()

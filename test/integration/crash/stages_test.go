@@ -66,7 +66,7 @@ var life = []stage{
 		name:   "the window closes",
 		begin:  func(sm *v1alpha1.ScheduledMachine) { edit(sm, closeWindow) },
 		done:   isInactive,
-		writes: []string{"patch scheduledmachines", "delete machines", "patch scheduledmachines/status"},
+		writes: []string{"delete machines", "patch scheduledmachines/status"}, // Releases store the grace period on different objects.
 		trials: 12,
 		check: func(sm *v1alpha1.ScheduledMachine, _ int) {
 			Expect(sm.Annotations).NotTo(HaveKey(v1alpha1.ShutdownSinceAnnotation))

@@ -74,7 +74,7 @@ var _ = Describe("Paused", func() {
 		edit(sm, schedule(environment.NeverOpen()))
 		expectRest(sm)
 		Expect(sm.Status.Phase).To(Equal(v1alpha1.PhaseActive))
-		Expect(sm.Annotations).NotTo(HaveKey(v1alpha1.ShutdownSinceAnnotation))
+		Expect(machine(sm)(Default).Annotations).NotTo(HaveKey(v1alpha1.ShutdownSinceAnnotation))
 		pause(false)
 		reach(sm, v1alpha1.PhaseShuttingDown)
 

@@ -213,7 +213,6 @@ var _ = Describe("Ready", func() {
 		Eventually(made(sm)).Should(BeEmpty())
 		Eventually(isReady).Should(Equal("True/KillSwitch"))
 		expectRest(sm)
-		Expect(sm.Annotations).NotTo(HaveKey(v1alpha1.ShutdownSinceAnnotation))
 		Expect(message(sm, v1alpha1.ScheduleActiveCondition)(Default)).To(ContainSubstring("set it to false to resume the schedule"))
 
 		By("false again, the schedule decides: outside the window, nothing there is as it should be")

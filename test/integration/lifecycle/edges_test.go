@@ -115,7 +115,7 @@ var _ = Describe("The edges of a schedule", func() {
 		By("the window closes: the grace runs")
 		now.Jump(end)
 		reach(sm, v1alpha1.PhaseShuttingDown)
-		Expect(sm.Annotations).To(HaveKeyWithValue(v1alpha1.ShutdownSinceAnnotation, end.UTC().Format(time.RFC3339Nano)))
+		Expect(machine(sm)(Default).Annotations).To(HaveKeyWithValue(v1alpha1.ShutdownSinceAnnotation, end.UTC().Format(time.RFC3339Nano)))
 		Expect(writes(sm, "machines", "delete")).To(BeEmpty())
 		expectEdges(sm, second, last)
 
@@ -124,7 +124,6 @@ var _ = Describe("The edges of a schedule", func() {
 		reach(sm, v1alpha1.PhaseInactive)
 		expectOnce(sm, "delete", "machines", end.Add(3*time.Second))
 		Expect(made(sm)(Default)).To(BeEmpty())
-		Expect(sm.Annotations).NotTo(HaveKey(v1alpha1.ShutdownSinceAnnotation))
 		Expect(sm.Status).To(And(HaveField("MachineRef", BeNil()), HaveField("InfrastructureRef", BeNil()), HaveField("BootstrapRef", BeNil())))
 		Eventually(expectations.Get(ctx, env.Client, sm)).Should(HaveField("Status.NodeRef", BeNil()), "or the next Machine waits for the Node to be gone")
 		secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: sm.Name}}
@@ -154,7 +153,7 @@ var _ = Describe("The edges of a schedule", func() {
 
 		now.Jump(again)
 		reach(sm, v1alpha1.PhaseActive)
-		Expect(sm.Annotations).NotTo(HaveKey(v1alpha1.ShutdownSinceAnnotation))
+		Expect(machine(sm)(Default).Annotations).NotTo(HaveKey(v1alpha1.ShutdownSinceAnnotation))
 		Eventually(events(sm, v1alpha1.ShutdownCancelledEvent)).Should(HaveLen(1))
 
 		By("the end of the grace that ran means nothing any more")
@@ -170,7 +169,7 @@ var _ = Describe("The edges of a schedule", func() {
 		sm := create("failing", windows(minutes(end, -30), end), fromTemplates("none"))
 		reach(sm, v1alpha1.PhaseError)
 		why := message(sm, v1alpha1.MachineReadyCondition)(Default)
-		Expect(why).To(HavePrefix("spec.infrastructureRef: HostMachineTemplate none in namespace " + environment.Namespace + " does not exist; create the template or refer to a different one"))
+		Expect(why).To(HavePrefix("spec.bootstrapRef: HostConfigTemplate none in namespace " + environment.Namespace + " does not exist; create the template or refer to a different one"))
 		Eventually(events(sm, v1alpha1.TemplateNotFoundReason)).Should(ConsistOf(why))
 		// The first retry comes after 50 ms, each later one after twice as long: the tenth is later than anybody waits here.
 		Eventually(func(g Gomega) float64 {

@@ -24,6 +24,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -90,6 +91,29 @@ var _ = Describe("A Machine that goes once its Node is idle", func() {
 		Expect(now.Now()).To(BeTemporally("<", end.Add(2*time.Hour)))
 		Eventually(events(sm, v1alpha1.MachineDeletedEvent)).Should(ConsistOf(ContainSubstring("its Node is idle")))
 		reach(sm, v1alpha1.PhaseInactive)
+	})
+
+	It("does not wait for a Pod that a MachineDrainRule skips", func() {
+		sm := createReady("drain-rule", whenIdle)
+		works("storage", sm.Name)
+		edit(sm, schedule(environment.NeverOpen()))
+		Eventually(waits(sm)).Should(HaveSuffix("is waiting for Pod default/storage"))
+		rule := named[clusterv1.MachineDrainRule](sm)
+		rule.Spec = clusterv1.MachineDrainRuleSpec{
+			Drain:    clusterv1.MachineDrainRuleDrainConfig{Behavior: clusterv1.MachineDrainRuleDrainBehaviorSkip},
+			Machines: []clusterv1.MachineDrainRuleMachineSelector{{Selector: metav1.SetAsLabelSelector(map[string]string{v1alpha1.ScheduledMachineLabel: sm.Name})}},
+			Pods:     []clusterv1.MachineDrainRulePodSelector{{NamespaceSelector: metav1.SetAsLabelSelector(map[string]string{corev1.LabelMetadataName: "default"})}},
+		}
+		expectations.Create(ctx, env.Client, rule)
+		Eventually(waits(sm)).ShouldNot(ContainSubstring("is waiting for"))
+		Eventually(events(sm, v1alpha1.MachineDeletedEvent)).Should(ConsistOf(ContainSubstring("its Node is idle")))
+	})
+
+	It("does not wait for a host that has not joined", func() {
+		sm := create("idle-without-node", whenIdle, hostSpec(`{"simulated":{"joinAfter":"100h"}}`))
+		Eventually(machine(sm)).Should(HaveField("Spec.ProviderID", Not(BeEmpty())))
+		edit(sm, schedule(environment.NeverOpen()))
+		Eventually(events(sm, v1alpha1.MachineDeletedEvent)).Should(ConsistOf(ContainSubstring("it has no Node")))
 	})
 
 	It("goes after its grace where a Pod never ends; its Node takes Pods again as long as somebody works late", func() {

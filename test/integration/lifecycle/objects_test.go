@@ -18,6 +18,7 @@ package lifecycle_test
 
 import (
 	"net"
+	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -64,7 +65,7 @@ var _ = Describe("What the next Machine is made of", func() {
 			}, "spec.infrastructureSpec refers to kind HostMachin", "install its provider", "spec.bootstrapRef: HostConfigTemplate absent", "create the template or refer to a different one"),
 	)
 
-	It("is asked for again until it is right, and never after that", func() {
+	It("is checked until it is right, and adds no dry run to the creation of the Machine", func() {
 		sm := create("later", schedule(environment.NeverOpen()), func(sm *v1alpha1.ScheduledMachine) {
 			sm.Spec.BootstrapSpec, sm.Spec.BootstrapRef = nil, &v1alpha1.TemplateReference{APIGroup: bootstrapGroup, Kind: "HostConfigTemplate", Name: "later"}
 		})
@@ -72,9 +73,9 @@ var _ = Describe("What the next Machine is made of", func() {
 		expectations.Create(ctx, env.Client, &hostbootstrapv1.HostConfigTemplate{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "later"}})
 		Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("True/OutOfWindow"))
 
-		asked := func() int {
+		dryRunsBefore := func(t time.Time) int {
 			events, err := env.Management.Audit(func(e controlplane.AuditEvent) bool {
-				return e.DryRun && e.Namespace == sm.Namespace && e.Name == sm.Name && expectations.ByManager(e)
+				return e.DryRun && e.Received.Before(t) && e.Namespace == sm.Namespace && e.Name == sm.Name && expectations.ByManager(e)
 			})
 			Expect(err).NotTo(HaveOccurred())
 			return len(events)
@@ -83,11 +84,11 @@ var _ = Describe("What the next Machine is made of", func() {
 		edit(sm, schedule(environment.Window(edge, minutes(edge, 60))))
 		Eventually(condition(sm, v1alpha1.ObjectsValidCondition)).Should(Equal("True/Accepted"))
 		expectRest(sm)
-		before := asked()
+		before := dryRunsBefore(time.Now())
 		Expect(before).NotTo(BeZero())
 		now.Jump(edge)
 		Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
-		Expect(asked()).To(Equal(before), "nothing stands between an edge and its Machine")
+		Expect(dryRunsBefore(writes(sm, "machines", "create")[0].Received)).To(Equal(before), "nothing stands between an edge and its Machine")
 	})
 
 	It("loses a field that is misspelt, and no Machine: that is told while it runs", func() {

@@ -53,7 +53,7 @@ var _ = Describe("An override", func() {
 		By("the override ends while no manager runs: the grace counts from there")
 		restart(func() { now.Jump(until.Add(time.Second)) })
 		reach(sm, v1alpha1.PhaseShuttingDown)
-		Expect(sm.Annotations).To(HaveKeyWithValue(v1alpha1.ShutdownSinceAnnotation, until.UTC().Format(time.RFC3339Nano)))
+		Expect(machine(sm)(Default).Annotations).To(HaveKeyWithValue(v1alpha1.ShutdownSinceAnnotation, until.UTC().Format(time.RFC3339Nano)))
 		now.Jump(until.Add(time.Minute))
 		reach(sm, v1alpha1.PhaseInactive)
 		expectOnce(sm, "delete", "machines", until.Add(time.Minute))

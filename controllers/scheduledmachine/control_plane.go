@@ -1,0 +1,133 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scheduledmachine
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"sync"
+	"time"
+
+	"golang.org/x/sync/singleflight"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/cache"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+)
+
+const (
+	// controlPlaneTTL is how long one read of a control plane serves all ScheduledMachines of an unchanged Cluster.
+	controlPlaneTTL = 10 * time.Second
+	// controlPlaneTimeout limits the read, which can depend on the provider's conversion webhook.
+	controlPlaneTimeout = 3 * time.Second
+)
+
+// controlPlaneState holds the Kubernetes versions of a control plane. A version is empty if it is unknown.
+type controlPlaneState struct {
+	// version is the lowest running version, because a kubelet must not be newer than any API server. It is the
+	// desired version if the control plane is not running yet.
+	version string
+	// target is the version that the control plane will have after its current or pending upgrade.
+	target string
+	// provisioning is true if the control plane has a desired version but reports no running version yet.
+	provisioning bool
+}
+
+// newControlPlaneState combines what a Cluster and its control plane object report. The object is empty if it could
+// not be read. The Cluster's status lists the versions in ascending order, but only in recent Cluster API releases.
+func newControlPlaneState(cluster *clusterv1.Cluster, controlPlane *unstructured.Unstructured) controlPlaneState {
+	desired, _, _ := unstructured.NestedString(controlPlane.Object, "spec", "version")
+	lowest, _, _ := unstructured.NestedString(controlPlane.Object, "status", "version")
+	highest := lowest
+	if c := cluster.Status.ControlPlane; c != nil && len(c.Versions) > 0 {
+		lowest, highest = c.Versions[0].Version, c.Versions[len(c.Versions)-1].Version
+	}
+	return controlPlaneState{
+		version:      cmp.Or(lowest, desired, cluster.Spec.Topology.Version),
+		target:       cmp.Or(topologyTarget(cluster), desired, highest),
+		provisioning: lowest == "" && desired != "",
+	}
+}
+
+// topologyTarget returns the version that a Cluster's topology requests. During an upgrade across several minor
+// versions, that is the version of the current step.
+func topologyTarget(cluster *clusterv1.Cluster) string {
+	return cmp.Or(cluster.Annotations[clusterv1.ClusterTopologyUpgradeStepAnnotation], cluster.Spec.Topology.Version)
+}
+
+// clusterFingerprint returns a hash of the Cluster fields that the preflight check depends on. Control plane objects
+// are not watched, but an upgrade also changes the versions or replica counts in the Cluster's status.
+func clusterFingerprint(cluster *clusterv1.Cluster) string {
+	return hashJSON([]any{cluster.UID, cluster.Spec.ControlPlaneRef, topologyTarget(cluster), cluster.Status.ControlPlane, cluster.Status.FailureDomains})
+}
+
+// clusterFingerprintChanged accepts the Cluster updates that can change the result of the preflight check.
+var clusterFingerprintChanged = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
+	return clusterFingerprint(e.ObjectOld.(*clusterv1.Cluster)) != clusterFingerprint(e.ObjectNew.(*clusterv1.Cluster))
+}}
+
+// controlPlaneCache shares the reads of control plane objects between reconciles. The zero value is ready to use.
+type controlPlaneCache struct {
+	once    sync.Once
+	results *cache.Expiring
+	reads   singleflight.Group
+}
+
+// get returns the recent result for a Cluster, or calls read. Errors are cached too, so that a request that hangs
+// is not repeated for each ScheduledMachine.
+func (c *controlPlaneCache) get(cluster *clusterv1.Cluster, read func() (controlPlaneState, error)) (controlPlaneState, error) {
+	c.once.Do(func() { c.results = cache.NewExpiring() })
+	key := clusterFingerprint(cluster)
+	state, err, _ := c.reads.Do(key, func() (any, error) {
+		result, found := c.results.Get(key)
+		if !found {
+			state, err := read()
+			result = singleflight.Result{Val: state, Err: err}
+			c.results.Set(key, result, controlPlaneTTL)
+		}
+		return result.(singleflight.Result).Val, result.(singleflight.Result).Err
+	})
+	return state.(controlPlaneState), err
+}
+
+// readControlPlane returns the versions of a Cluster's control plane. It uses only the Cluster if the control plane
+// object does not exist, if the manager may not read it, or if it returns an error.
+func (r *Reconciler) readControlPlane(ctx context.Context, cluster *clusterv1.Cluster) (controlPlaneState, error) {
+	ref, obj := cluster.Spec.ControlPlaneRef, &unstructured.Unstructured{}
+	if !ref.IsDefined() {
+		return newControlPlaneState(cluster, obj), nil
+	}
+	return r.preflight.controlPlanes.get(cluster, func() (controlPlaneState, error) {
+		gvk, err := r.servedVersion(ctx, ref.GroupKind())
+		if err == nil {
+			ctx, cancel := context.WithTimeout(ctx, controlPlaneTimeout)
+			defer cancel()
+			obj.SetGroupVersionKind(gvk)
+			err = r.APIReader.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: ref.Name}, obj)
+		}
+		state := newControlPlaneState(cluster, obj)
+		if client.IgnoreNotFound(err) == nil || apierrors.IsForbidden(err) || meta.IsNoMatchError(err) {
+			return state, nil
+		}
+		return state, fmt.Errorf("reading the version of the control plane of Cluster %s: %w", cluster.Name, err)
+	})
+}
