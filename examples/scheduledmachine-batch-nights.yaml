@@ -11,7 +11,6 @@ spec:
     - {days: [mon-fri], start: "22:00", end: "06:00"}   # Friday's window ends on Saturday morning.
   bootstrapRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfigTemplate, name: my-cluster-worker}
   infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DevMachineTemplate, name: my-cluster-worker}
-  version: v1.36.4
   machineTemplate:
     labels: {node-role.kubernetes.io/batch: ""}          # Cluster API copies this label to the Node.
   # Keep Pods off the new Node until its taints are applied.

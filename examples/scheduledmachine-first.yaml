@@ -19,7 +19,6 @@ spec:
     apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
     kind: HostMachine
     spec: {}
-  version: v1.36.4
   # Keep Pods off the new Node until its taints are applied.
   holdUntilTainted: true
   nodeTaints:

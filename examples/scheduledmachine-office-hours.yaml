@@ -12,6 +12,5 @@ spec:
     - {days: [fri], start: "08:00", end: "16:00"}
   bootstrapRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfigTemplate, name: my-cluster-worker}
   infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DevMachineTemplate, name: my-cluster-worker}
-  version: v1.36.4
   startEarly: 10m                          # Or "auto", which uses the duration of recent starts.
   gracefulShutdownTimeout: 15m

@@ -12,7 +12,6 @@ spec:
     hoursOfDay: ["8-19"]
   bootstrapRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfigTemplate, name: my-cluster-worker}
   infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DevMachineTemplate, name: my-cluster-worker}   # Use a template that has a GPU.
-  version: v1.36.4
   priority: 200                                             # Start before lower-priority Machines that are due at the same time.
   # Keep Pods off the new Node until its taints are applied.
   holdUntilTainted: true

@@ -119,7 +119,6 @@ spec:
     timezone: "${SCHEDULE_TIMEZONE:=UTC}"
     daysOfWeek: ["${SCHEDULE_DAYS:=mon-fri}"]
     hoursOfDay: ["${SCHEDULE_HOURS:=9-17}"]
-  version: "${KUBERNETES_VERSION}"
   # Use the same templates as the MachineDeployment.
   bootstrapRef:
     apiGroup: bootstrap.cluster.x-k8s.io

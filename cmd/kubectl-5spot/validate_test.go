@@ -45,7 +45,7 @@ func TestPreviewRejectsInvalidManifests(t *testing.T) {
 		{hours, hours + "\n    exceptionsFrom: [holidays]", `spec.schedule.exceptionsFrom[0]: Invalid value: "holidays": must be an object: {name: holidays}`},
 		{hours, "ref: office-hours", `spec.schedule.ref: Invalid value: "office-hours": must be an object: {name: office-hours}`},
 		{value, "value: yes", `spec.nodeTaints[0].value: Invalid value: true: must be a string; put the value in quotes, such as "true"`},
-		{"version: v1.36.4", "version: 1.36", `spec.version: Invalid value: 1.36: must be a string; put the value in quotes, such as "1.36"`},
+		{timeout, "version: 1.36", `spec.version: Invalid value: 1.36: must be a string; put the value in quotes, such as "1.36"`},
 		{timeout, `killSwitch: "false"`, `spec.killSwitch: Invalid value: "false": must not be a string; remove the quotes: false`},
 		{timeout, "killSwitch: never", `spec.killSwitch: Invalid value: "never": must be of type boolean: "string"`},
 		{timeout, "priority: 4294967306", "spec.priority: Invalid value: should be less than or equal to 255"},

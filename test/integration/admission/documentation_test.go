@@ -22,6 +22,7 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	authorizationv1 "k8s.io/api/authorization/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	"sigs.k8s.io/yaml"
 
@@ -71,4 +72,22 @@ var _ = It("The documented Role is enough for the README's ScheduledMachine, and
 	example, err := doctest.Read("examples/scheduledmachine-tainted.yaml")
 	Expect(err).NotTo(HaveOccurred())
 	Expect(try(ctx, team, parse(example.Manifests["scheduledmachine-tainted.yaml"]))).To(Succeed())
+
+	By("reading Events and Clusters, and replacing only the team's own Machine")
+	for _, row := range []struct {
+		verb, group, resource, name string
+		allowed                     bool
+	}{
+		{"list", "", "events", "", true},
+		{"list", "cluster.x-k8s.io", "clusters", "", true},
+		{"delete", "cluster.x-k8s.io", "machines", "batch-worker", true},
+		{"delete", "cluster.x-k8s.io", "machines", "control-plane-1", false},
+	} {
+		review := &authorizationv1.SelfSubjectAccessReview{}
+		review.Spec.ResourceAttributes = &authorizationv1.ResourceAttributes{
+			Namespace: role.Namespace, Verb: row.verb, Group: row.group, Resource: row.resource, Name: row.name,
+		}
+		Expect(team.Create(ctx, review)).To(Succeed())
+		Expect(review.Status.Allowed).To(Equal(row.allowed), "%v", row)
+	}
 })

@@ -39,6 +39,8 @@ var _ = It("The README's ScheduledMachine passes the CRDs and webhooks of the Do
 	for _, object := range generate(filepath.Join(ours, "cluster-template.yaml"), sm.Namespace) {
 		if object.GetKind() == "Cluster" {
 			object.SetName(sm.Spec.ClusterName)
+		}
+		if object.GetKind() == "Cluster" || object.GetKind() == "KubeadmControlPlane" { // The Machine gets the control plane's version.
 			Expect(env.Client.Create(ctx, &object)).To(Succeed())
 		}
 	}
