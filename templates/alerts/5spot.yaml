@@ -126,6 +126,18 @@ groups:
         reachable. The NodeTainted condition of their ScheduledMachines shows the cause.
       runbook_url: *runbook
 
+  - alert: FiveSpotHolidaysRunningOut
+    expr: max by (cluster, reason) (caap5spot_expiring_sharedschedules) > 0
+    for: 15m
+    labels:
+      severity: warning
+    annotations:
+      summary: A holiday list needs later dates ({{ $labels.reason }}).
+      description: >-
+        The exceptions of {{ $value }} SharedSchedules run out within 30 days or have run out. Later holidays are
+        treated as working days. Check the COVERS UNTIL column of `kubectl get sharedschedules -A`.
+      runbook_url: *runbook
+
   - alert: FiveSpotInstallationStuck
     expr: max by (cluster) (caap5spot_aether_longest_unready_seconds) > 1800
     labels:

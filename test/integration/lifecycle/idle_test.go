@@ -32,28 +32,33 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 )
 
+// createServiceAccount creates the default ServiceAccount, because the workload cluster runs no controllers.
+func createServiceAccount() {
+	GinkgoHelper()
+	account := metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "default"}
+	expectations.Create(ctx, workload.Client, &corev1.ServiceAccount{ObjectMeta: account})
+}
+
+// createPod creates a Pod on a Node, or a pending Pod if node is empty.
+func createPod(name, node string) *corev1.Pod {
+	GinkgoHelper()
+	return expectations.Create(ctx, workload.Client, &corev1.Pod{
+		ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: name},
+		Spec: corev1.PodSpec{NodeName: node, Containers: []corev1.Container{{Name: "c", Image: "none", SecurityContext: &corev1.SecurityContext{
+			RunAsNonRoot: ptr.To(true), AllowPrivilegeEscalation: ptr.To(false),
+			Capabilities:   &corev1.Capabilities{Drop: []corev1.Capability{"ALL"}},
+			SeccompProfile: &corev1.SeccompProfile{Type: corev1.SeccompProfileTypeRuntimeDefault},
+		}}}},
+	})
+}
+
 var _ = Describe("A Machine that goes once its Node is idle", func() {
 	const closing = v1alpha1.ClosingTaint + ":NoSchedule"
 
-	BeforeEach(func() { // No controller makes it here.
-		account := metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "default"}
-		expectations.Create(ctx, workload.Client, &corev1.ServiceAccount{ObjectMeta: account})
-	})
+	BeforeEach(createServiceAccount)
 
 	whenIdle := func(sm *v1alpha1.ScheduledMachine) {
 		sm.Spec.ShutdownWhenIdle, sm.Spec.GracefulShutdownTimeout = true, "2h"
-	}
-	// works makes a Pod on a Node, or one that is yet to get one.
-	works := func(name, node string) *corev1.Pod {
-		GinkgoHelper()
-		return expectations.Create(ctx, workload.Client, &corev1.Pod{
-			ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: name},
-			Spec: corev1.PodSpec{NodeName: node, Containers: []corev1.Container{{Name: "c", Image: "none", SecurityContext: &corev1.SecurityContext{
-				RunAsNonRoot: ptr.To(true), AllowPrivilegeEscalation: ptr.To(false),
-				Capabilities:   &corev1.Capabilities{Drop: []corev1.Capability{"ALL"}},
-				SeccompProfile: &corev1.SeccompProfile{Type: corev1.SeccompProfileTypeRuntimeDefault},
-			}}}},
-		})
 	}
 	nodeTaints := func(sm *v1alpha1.ScheduledMachine) func(Gomega) []string {
 		return expectations.NodeTaints(ctx, workload.Client, sm.Name)
@@ -69,7 +74,7 @@ var _ = Describe("A Machine that goes once its Node is idle", func() {
 	It("waits for each Pod that works there, also for one that just came, and no longer", func() {
 		end := now.TransitionTime()
 		sm := createReady("idle", windows(minutes(end, -30), end), whenIdle)
-		batch, late := works("batch", sm.Name), works("late", "")
+		batch, late := createPod("batch", sm.Name), createPod("late", "")
 		now.Jump(end)
 		Eventually(nodeTaints(sm)).Should(Equal([]string{closing}))
 
@@ -95,7 +100,7 @@ var _ = Describe("A Machine that goes once its Node is idle", func() {
 
 	It("does not wait for a Pod that a MachineDrainRule skips", func() {
 		sm := createReady("drain-rule", whenIdle)
-		works("storage", sm.Name)
+		createPod("storage", sm.Name)
 		edit(sm, schedule(environment.NeverOpen()))
 		Eventually(waits(sm)).Should(HaveSuffix("is waiting for Pod default/storage"))
 		rule := named[clusterv1.MachineDrainRule](sm)
@@ -120,7 +125,7 @@ var _ = Describe("A Machine that goes once its Node is idle", func() {
 		end := now.TransitionTime()
 		until := minutes(end, 60)
 		sm := createReady("busy", windows(minutes(end, -30), end), whenIdle)
-		works("server", sm.Name)
+		createPod("server", sm.Name)
 		now.Jump(end)
 		Eventually(waits(sm)).Should(HaveSuffix("is waiting for Pod default/server"))
 
