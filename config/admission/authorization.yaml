@@ -25,10 +25,11 @@ spec:
     expression: object.spec
   - name: oldSpec
     expression: "oldObject != null && has(oldObject.spec) ? oldObject.spec : {}"
-  # The fields that this request sets or changes, among those that are copied to the created objects.
+  # The fields that this request sets or changes, among those that are copied to the created objects or that
+  # allow a drain to be skipped.
   - name: changed
     expression: >-
-      ['bootstrapSpec', 'bootstrapRef', 'infrastructureSpec', 'infrastructureRef', 'machineTemplate', 'version',
+      ['bootstrapSpec', 'bootstrapRef', 'infrastructureSpec', 'infrastructureRef', 'machineTemplate', 'killIfCommands', 'version',
       'failureDomain', 'readinessGates', 'minReadySeconds']
       .filter(field, field in variables.spec &&
         (!(field in variables.oldSpec) || variables.spec[field] != variables.oldSpec[field]))
