@@ -96,6 +96,14 @@ var conditionSections = []section{{
 	block: "MachineCreatedEvent",
 	add:   []string{"MachineReplacedEvent", "DrainTimedOutEvent"},
 }, {
+	text: "## ScheduledPool\n\n" +
+		"A ScheduledPool has the conditions `Ready`, `Stalled`, `Paused` and [`ScheduleActive`](#scheduleactive), and repeats the\n" +
+		"`ScheduleAtRisk` condition of its pools. A problem that needs user action also produces a Warning Event. `Ready`\n" +
+		"has the reason `InvalidSpec`, `ScheduleNotFound`, `Disabled`, `ClusterNotFound` or `ClusterDeleting`, or one of these.",
+	id:    "Reasons of Ready on a ScheduledPool",
+	block: "PoolAtSizeReason",
+	add:   []string{"NodeMissingReason", "HostNotDeletedReason"},
+}, {
 	text: "## SharedSchedule\n\n" +
 		"A SharedSchedule has the conditions `Ready` and `Stalled`. If the schedule can be evaluated, `Ready` is True and\n" +
 		"has one of the [reasons of ScheduleActive](#scheduleactive). `Ready` is False if the spec is invalid\n" +

@@ -64,6 +64,11 @@ var stallAfter = map[string]time.Duration{
 	v1alpha1.PodRejectedReason:            transientErrorDelay,
 	v1alpha1.NodesLostAgentReason:         transientErrorDelay,
 
+	v1alpha1.PoolNotFoundReason:        transientErrorDelay,
+	v1alpha1.PoolReplicasPinnedReason:  transientErrorDelay,
+	v1alpha1.PoolScaleFailedReason:     transientErrorDelay,
+	v1alpha1.PoolInvalidScheduleReason: transientErrorDelay,
+
 	v1alpha1.GateNotToleratedReason:      transientErrorDelay,
 	v1alpha1.GateKeyInUseReason:          transientErrorDelay,
 	v1alpha1.GateTaintConflictReason:     transientErrorDelay,
