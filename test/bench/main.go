@@ -55,6 +55,8 @@ var benchmarks = []benchmark{
 	{"windows", "Open many windows at the same time, compared with the latest release", 500, "windows", false, openWindows},
 	{"webhook", "Set killSwitch while a webhook hangs for 5 objects per worker", 60, "workers", false, killWhileWebhookHangs},
 	{"shared", "Edit a SharedSchedule", 1000, "ScheduledMachines that use it", false, editSharedSchedule},
+	{"pools", "Scale pools at one transition, compared with a plain client", 100, "pools", false, scalePools},
+	{"manypools", "Scale many pools at one transition, compared with a plain client", 1000, "pools", false, scalePools},
 	{"silent", "Close the windows of an unreachable cluster", 100, "windows", false, unreachableCluster},
 	{"taints", "Edit taints, compared with Cluster API", 60, "edits of each kind", false, editTaints},
 	{"ready", "Join Nodes while Pods are pending", 5, "Nodes with and without holdUntilTainted", true, joinWithPendingPods},

@@ -27,7 +27,7 @@ import (
 )
 
 func (s *scenario) status(ctx context.Context) string {
-	out, err := s.runKubectl(ctx, s.management, "describe", "scheduledmachine", name)
+	out, err := s.runKubectl(ctx, s.management, "describe", "scheduledmachines,scheduledpools")
 	return fmt.Sprint(string(out), errText(err))
 }
 

@@ -16,7 +16,9 @@ limitations under the License.
 
 // Command demo shows the lifecycle of a ScheduledMachine on real control planes. A Machine is created and its
 // Node is tainted, an administrator's taints are preserved, an override extends the schedule, and the Machine
-// is deleted. The demo verifies each step, and exits with an error that names the step if one fails.
+// is deleted. A ScheduledPool then scales a MachineDeployment up and down.
+//
+// The demo verifies each step, and exits with an error that names the step if one fails.
 package main
 
 import (
@@ -38,7 +40,7 @@ import (
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
 )
 
-const usage = `Show the lifecycle of a ScheduledMachine on real control planes.
+const usage = `Show a ScheduledMachine and a ScheduledPool on real control planes.
 
 Usage: make demo [NODES=kubelet] [ARGS=--exit]
 
@@ -105,7 +107,7 @@ func (t *timeline) heading(title string) {
 }
 
 func run(ctx context.Context, t *timeline, backend infrav1.BackendType, exit bool, log *logTail) (err error) {
-	fmt.Fprintln(t.out, "This demo runs a ScheduledMachine on real Kubernetes control planes.")
+	fmt.Fprintln(t.out, "This demo runs a ScheduledMachine and a ScheduledPool on real Kubernetes control planes.")
 	t.heading("Setting up")
 	realNodes := backend == infrav1.KubeletBackend
 	required := []binaries.Name{binaries.Etcd, binaries.KubeAPIServer, binaries.KubeControllerManager, binaries.CAPICore, binaries.Kubectl}

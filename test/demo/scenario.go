@@ -35,7 +35,7 @@ import (
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
 )
 
-// scenario takes one ScheduledMachine through the steps of the demo.
+// scenario takes one ScheduledMachine and one ScheduledPool through the steps of the demo.
 type scenario struct {
 	*timeline
 	// backend selects whether the Machine gets a simulated Node or a real kubelet.
@@ -53,6 +53,8 @@ type scenario struct {
 	management, cluster string
 	// overrideEnd is when the start override expires.
 	overrideEnd time.Time
+	// poolWindowEnd is when the window of the ScheduledPool closes.
+	poolWindowEnd time.Time
 }
 
 // name differs from the names in the README and the quick start, so that their manifests can be applied
@@ -79,6 +81,8 @@ func (s *scenario) run(ctx context.Context) error {
 		{"Taints are removed from the spec", s.removeTaints},
 		{"An override keeps the Machine running", s.startOverride},
 		{"The override expires: the Machine is deleted", s.expireOverride},
+		{"A window opens: a pool grows", s.growPool},
+		{"The window closes: the pool shrinks", s.shrinkPool},
 	} {
 		s.heading(step.title)
 		if err := step.run(ctx); err != nil {
@@ -232,9 +236,6 @@ func (s *scenario) expireOverride(ctx context.Context) error {
 	}); err != nil {
 		return err
 	}
-	if err := s.resetClock(ctx); err != nil {
-		return err
-	}
 	return s.showKubectl(ctx, s.management, "get", "scheduledmachines")
 }
 
@@ -252,7 +253,7 @@ func (s *scenario) resetClock(ctx context.Context) error {
 	}
 	ahead := time.Until(s.clock.Now()).Minutes()
 	s.clock.Reset()
-	s.printf("reset the manager's clock to real time and moved the end of the window to %s UTC; times in earlier Events are %.0f minutes ahead", end.Format("15:04:05"), ahead)
+	s.printf("reset the manager's clock to real time and moved the end of the ScheduledMachine's window to %s UTC; times in earlier Events are %.0f minutes ahead", end.Format("15:04:05"), ahead)
 	return nil
 }
 

@@ -53,7 +53,7 @@ func (s *scenario) waitForCondition(ctx context.Context, conditionType, want str
 	})
 }
 
-// waitFor polls until done returns true. On timeout, the error includes the ScheduledMachine's status and the
+// waitFor polls until done returns true. On timeout, the error includes the objects' status and the
 // last log lines.
 func (s *scenario) waitFor(ctx context.Context, what string, done func() (bool, error)) error {
 	timeout := time.After(stepTimeout)
@@ -74,7 +74,7 @@ func (s *scenario) waitFor(ctx context.Context, what string, done func() (bool, 
 		case err := <-s.managerExited:
 			return fmt.Errorf("waiting for %s: the manager exited unexpectedly: %w", what, err)
 		case <-timeout:
-			return fmt.Errorf("timed out waiting for %s\nScheduledMachine:\n%s\nLast controller log lines:\n%s", what, s.status(ctx), s.log)
+			return fmt.Errorf("timed out waiting for %s\nStatus:\n%s\nLast controller log lines:\n%s", what, s.status(ctx), s.log)
 		}
 	}
 }

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package e2e_test tests the lifecycle of a ScheduledMachine with real kubelets, containerd and Pods, including
+// Package e2e_test tests the ScheduledMachine and ScheduledPool kinds with real kubelets, containerd and Pods, including
 // Cluster API's drain.
 package e2e_test
 
@@ -51,7 +51,7 @@ var _ = BeforeSuite(func(setup SpecContext) {
 	SetDefaultConsistentlyDuration(3 * time.Second)
 
 	var err error
-	env, err = environment.Start(ctx, environment.Options{Nodes: true, ControllerManager: true, CoreUnlimited: true, CoreLean: true, Out: GinkgoWriter})
+	env, err = environment.Start(ctx, environment.Options{Nodes: true, ControllerManager: true, CoreLean: true, Out: GinkgoWriter})
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(func() { Expect(env.Stop()).To(Succeed()) })
 	workload, err = env.AddNodeWorkload(ctx, cluster, controlplane.Options{

@@ -32,6 +32,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
 // ScheduledMachine returns a ScheduledMachine for a Cluster, with the changes applied. By default, its schedule is
@@ -82,11 +83,11 @@ func Window(from, to time.Time) v1alpha1.Schedule {
 	}}}
 }
 
-// Override returns a ScheduleOverride that starts or stops a ScheduledMachine until the given time, as a user
+// Override returns a ScheduleOverride that starts or stops its target until the given time, as a user
 // would write it without the plugin.
-func Override(sm *v1alpha1.ScheduledMachine, state v1alpha1.OverrideState, until time.Time) *v1alpha1.ScheduleOverride {
+func Override(target client.Object, state v1alpha1.OverrideState, until time.Time) *v1alpha1.ScheduleOverride {
 	return &v1alpha1.ScheduleOverride{
-		ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: sm.Name + v1alpha1.ScheduledMachineOverrideSuffix},
+		ObjectMeta: metav1.ObjectMeta{Namespace: target.GetNamespace(), Name: inputs.OverrideKey(target).Name},
 		Spec:       v1alpha1.ScheduleOverrideSpec{State: state, Until: metav1.NewTime(until), By: "anna"},
 	}
 }
