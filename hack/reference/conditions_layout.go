@@ -90,6 +90,11 @@ var conditionSections = []section{{
 	id:   "Reasons of NodeCordoned and NodeLeftBehind",
 	add:  []string{"NodeCordonedReason", "NodeWithoutProviderIDReason"},
 }, {
+	text:  "### ReclaimArmed",
+	id:    "Reasons of ReclaimArmed",
+	block: "ReclaimArmedReason",
+	add:   []string{"ClusterUnreachableReason"},
+}, {
 	text: "### ScheduledMachine Events\n\n" +
 		"A problem that needs user action also produces a Warning Event with the same reason as its condition.",
 	id:    "Reasons of Events on a ScheduledMachine",
