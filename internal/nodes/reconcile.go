@@ -88,6 +88,8 @@ type Keeper struct {
 	Recorder record.EventRecorder
 	// Requests returns a function that maps the Nodes of a Cluster to the controller's reconcile requests.
 	Requests func(cluster client.ObjectKey) handler.MapFunc
+	// NodeChanged selects the Node events that trigger a reconcile. It defaults to those that affect taints.
+	NodeChanged predicate.Predicate
 
 	controller     controller.Controller
 	limiter        *clusterLimiter
