@@ -34,6 +34,7 @@ rules:
   - aetheraddons/status
   - aetherinstallations/status
   - scheduledmachines/status
+  - scheduledpools/status
   - sharedschedules/status
   verbs:
   - patch
@@ -41,6 +42,7 @@ rules:
   - 5spot.finos.org
   resources:
   - aetherinstallations
+  - scheduleoverrides
   verbs:
   - create
   - delete
@@ -52,7 +54,6 @@ rules:
   - 5spot.finos.org
   resources:
   - scheduledmachines
-  - scheduleoverrides
   verbs:
   - delete
   - get
@@ -142,6 +143,7 @@ rules:
   - cluster.x-k8s.io
   resources:
   - clusters
+  - machinesets
   verbs:
   - get
   - list
@@ -180,13 +182,6 @@ rules:
   - get
   - list
   - patch
-  - watch
-- apiGroups:
-  - cluster.x-k8s.io
-  resources:
-  - machinesets
-  verbs:
-  - list
   - watch
 - apiGroups:
   - infrastructure.cluster.x-k8s.io
