@@ -78,7 +78,7 @@ func describeTaints(node *corev1.Node, declared Declaration, frozen bool) []Tain
 				continue // The holdUntilTainted taint gets its own message after this loop.
 			}
 			text := taints.Format(taint) + " " + group.description
-			if taint.Key == v1alpha1.ClosingTaint {
+			if taint.Key == v1alpha1.ClosingTaint || taint.Key == v1alpha1.PoolClosingTaint {
 				text = taints.Format(taint) + " keeps new Pods off the Node because the window has closed: 5-Spot removes the taint if the window opens again"
 			}
 			if group.willApply && taint.Effect == v1alpha1.TaintEffect(corev1.TaintEffectNoExecute) {
