@@ -3,13 +3,14 @@
 # admission policies, checks that the policies are enforced, and runs the demo.
 #
 # The Kubernetes binaries come from conda-forge. Cluster API's manager is built from its Go module.
+# CLUSTER_API_VERSION selects another 1.12 or 1.13 release.
 set -euo pipefail
 
 kubernetes=1.31.4
-cluster_api=v1.12.11
+cluster_api=${CLUSTER_API_VERSION:-v1.12.11}
 go=${GO:-go}
-dir="$PWD/bin/_compat/kubernetes-$kubernetes-capi-$cluster_api"
-export KUBEBUILDER_ASSETS="$dir/assets" CLUSTER_API_MODULE="$dir/module"
+dir="$PWD/bin/_compat/kubernetes-$kubernetes"
+export KUBEBUILDER_ASSETS="$dir/$cluster_api/assets" CLUSTER_API_MODULE="$dir/$cluster_api/module"
 mkdir -p "$KUBEBUILDER_ASSETS" "$CLUSTER_API_MODULE"
 
 if [ ! -x "$dir/conda/bin/kube-apiserver" ]; then
