@@ -75,6 +75,8 @@ func explainPoolMachine(s Situation, a Answer) Answer {
 		a.addReason(featureGateHint(variables.Schedule, feature.ScheduledPools))
 	}
 	switch ready := conditions.Get(s.Machine, clusterv1.ReadyCondition); {
+	case conditions.IsTrue(s.Machine, clusterv1.MachineDeletingCondition):
+		a.addReason("Cluster API is deleting the Machine: " + withPeriod(conditions.GetMessage(s.Machine, clusterv1.MachineDeletingCondition)))
 	case ready == nil:
 	case ready.Status == metav1.ConditionTrue:
 		a.addReason(s.readyMessage())

@@ -17,14 +17,17 @@ limitations under the License.
 package live
 
 import (
+	"cmp"
 	"context"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
-	"github.com/5spot/cluster-api-addon-provider-5spot/exp/pools"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
 // Named finds the Machines that `kubectl 5spot explain` can describe by matching key.Name against Machine
@@ -47,7 +50,7 @@ func (r Reader) Named(ctx context.Context, key client.ObjectKey) ([]explain.Situ
 		if err := r.management.Get(ctx, client.ObjectKey{Namespace: key.Namespace, Name: name}, md); err != nil {
 			return nil, wrapReadError("MachineDeployment "+name, err)
 		}
-		s.Pool.Replicas = conditions.Get(md, pools.ReplicasScheduledCondition)
+		s.Pool.Replicas = conditions.Get(md, pool.ReplicasScheduledCondition)
 	}
 	return found, err
 }
@@ -77,4 +80,35 @@ func (r Reader) listPoolMachines(ctx context.Context, namespace string) ([]expla
 		}
 	}
 	return situations, nil
+}
+
+// ExplainPool describes a ScheduledPool and each of its pools, with times in the zone of its schedule. If the
+// user may not read the pools or their Machines, it still describes the ScheduledPool.
+func (r Reader) ExplainPool(ctx context.Context, sp *v1alpha1.ScheduledPool) ([]explain.Answer, error) {
+	summary := explain.ScheduledPool(sp)
+	details, err := r.explainPoolSizes(ctx, sp, summary)
+	switch {
+	case apierrors.IsForbidden(err):
+		details = []explain.Answer{{Says: "The individual pools cannot be shown.", Because: []string{err.Error()}}}
+	case err != nil:
+		return nil, wrapReadError("the pools of ScheduledPool "+sp.Name, err)
+	}
+	zone := cmp.Or(r.sharedTimezone(ctx, sp), sp.Spec.Schedule.Timezone)
+	return explain.InZone(zone, append([]explain.Answer{summary}, details...)...), nil
+}
+
+func (r Reader) explainPoolSizes(ctx context.Context, sp *v1alpha1.ScheduledPool, summary explain.Answer) ([]explain.Answer, error) {
+	matching, err := pool.List(ctx, r.management, sp)
+	if err != nil {
+		return nil, err
+	}
+	answers := make([]explain.Answer, len(matching))
+	for i, p := range matching {
+		progress, err := p.ReadProgress(ctx, r.management)
+		if err != nil {
+			return nil, err
+		}
+		answers[i] = explain.PoolSize(p, progress, summary)
+	}
+	return answers, nil
 }

@@ -1,0 +1,76 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package explain
+
+import (
+	"fmt"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+)
+
+// ScheduledPool explains the state of a ScheduledPool's schedule, and whether its pools follow it.
+func ScheduledPool(sp *v1alpha1.ScheduledPool) Answer {
+	ready, active := conditions.Get(sp, v1alpha1.ReadyCondition), conditions.Get(sp, v1alpha1.ScheduleActiveCondition)
+	subject := "ScheduledPool " + sp.Name
+	switch {
+	case conditions.IsTrue(sp, v1alpha1.PausedCondition):
+		return Answer{Says: subject + " is paused, so its pools keep their size.", Because: []string{withPeriod(conditions.GetMessage(sp, v1alpha1.PausedCondition))}}
+	case ready == nil || active == nil:
+		return Answer{Says: subject + " has no status yet.", Because: []string{"Check that the manager is running and that it watches this namespace."}}
+	}
+	a := Answer{Says: subject + " is Ready."}
+	if ready.Status != metav1.ConditionTrue {
+		a.Says = fmt.Sprintf("%s is not Ready (%s).", subject, ready.Reason)
+	}
+	if sp.Status.ObservedGeneration != sp.Generation {
+		a.addReason("The manager has not processed the latest change to the spec yet.")
+	}
+	a.addReason(withPeriod(ready.Message))
+	if !strings.Contains(ready.Message, active.Message) {
+		a.addReason(withPeriod(active.Message))
+	}
+	inside := "its previous size"
+	if sp.Spec.Inside != nil {
+		inside = "size " + pool.SizeOf(*sp.Spec.Inside).String()
+	}
+	a.addReason(fmt.Sprintf("Each pool should have %s inside the schedule and size %s outside it.", inside, pool.SizeOf(sp.Spec.Outside)))
+	return a
+}
+
+// PoolSize explains the size of a MachineDeployment or MachinePool. It omits facts that the earlier answer
+// already contains.
+func PoolSize(p pool.Pool, progress pool.Progress, earlier Answer) Answer {
+	a := Answer{Says: fmt.Sprintf("%s of Cluster %s has %d of %d Nodes Ready.", p, p.ClusterName(), progress.ReadyNodes, p.Replicas())}
+	facts := []string{
+		conditions.GetMessage(p, pool.ReplicasScheduledCondition), conditions.GetMessage(p, pool.ScheduleAtRiskCondition),
+		progress.Shortfall, progress.Removal,
+	}
+	if saved := p.GetAnnotations()[pool.SavedReplicasAnnotation]; saved != "" {
+		facts = append(facts, "The pool is hibernating, and its replicas will return to "+saved)
+	}
+	for _, fact := range facts {
+		if fact != "" && !strings.Contains(strings.Join(earlier.Because, "\n"), fact) {
+			a.addReason(withPeriod(fact))
+		}
+	}
+	return a
+}

@@ -1,0 +1,61 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package live
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+)
+
+func TestExplainPoolNamesThePodThatBlocksADrain(t *testing.T) {
+	g, scheme := NewWithT(t), runtime.NewScheme()
+	g.Expect(clusterv1.AddToScheme(scheme)).To(Succeed())
+	meta := metav1.ObjectMeta{Namespace: "team", Name: "office"}
+	sp := &v1alpha1.ScheduledPool{ObjectMeta: meta, Spec: v1alpha1.ScheduledPoolSpec{
+		ClusterName: "dev", MachineDeployment: "office", Schedule: v1alpha1.Schedule{Timezone: "Europe/Berlin"}, Outside: v1alpha1.PoolSize{Replicas: new(int32)},
+	}}
+	md := &clusterv1.MachineDeployment{ObjectMeta: meta, Spec: clusterv1.MachineDeploymentSpec{ClusterName: "dev"}}
+	md.Annotations = map[string]string{pool.SavedReplicasAnnotation: "3"}
+	machine := &clusterv1.Machine{ObjectMeta: meta}
+	machine.Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: md.Name}
+	machine.Status.Conditions = []metav1.Condition{{Type: clusterv1.MachineDeletingCondition, Message: "* Pod default/db: cannot evict pod"}}
+	r := Reader{management: fake.NewClientBuilder().WithScheme(scheme).WithObjects(md, machine).Build()}
+	g.Expect(r.ExplainPool(t.Context(), sp)).To(ContainElement(HaveField("Says", "ScheduledPool office has no status yet.")))
+
+	sp.Status.Conditions = []metav1.Condition{
+		{Type: v1alpha1.ReadyCondition, Status: metav1.ConditionFalse, Reason: v1alpha1.HostNotDeletedReason, Message: "Due since 2026-12-21T17:00:00Z"},
+		{Type: v1alpha1.ScheduleActiveCondition, Message: "Off until Tuesday"},
+	}
+	g.Expect(r.ExplainPool(t.Context(), sp)).To(Equal([]explain.Answer{{
+		Says: "ScheduledPool office is not Ready (HostNotDeleted).",
+		Because: []string{
+			"Due since Mon 2026-12-21 18:00 CET.", "Off until Tuesday.", "Each pool should have its previous size inside the schedule and size 0 outside it.",
+		},
+	}, {
+		Says:    "MachineDeployment office of Cluster dev has 0 of 0 Nodes Ready.",
+		Because: []string{"Machine office: Pod default/db: cannot evict pod.", "The pool is hibernating, and its replicas will return to 3."},
+	}}))
+}
