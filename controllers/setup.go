@@ -48,6 +48,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/autoscaler"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/poolnodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/reclaim"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/scheduledpool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/nodetaints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/sharedschedule"
@@ -152,6 +153,10 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 			Client: mgr.GetClient(), Recorder: recorder, Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
 			ScheduledPools: true, IgnoreVariable: !feature.Gates.Enabled(feature.ScheduledPools),
 		}},
+		{"scheduledpool", poolStatusConcurrency, &scheduledpool.Reconciler{
+			Client: mgr.GetClient(), Recorder: recorder, Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
+			VariableEnabled: feature.Gates.Enabled(feature.ScheduledPools),
+		}},
 		{poolnodes.ControllerName, o.NodeTaintsConcurrency, &poolnodes.Reconciler{
 			Client: mgr.GetClient(), Nodes: newKeeper(poolnodes.ControllerName), Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
 		}},
@@ -216,6 +221,10 @@ type reconciler interface {
 // lightConcurrency is the number of workers of the controllers for pools and SharedSchedules. It has
 // no flag, because their reconciles make only about one request each.
 const lightConcurrency = 10
+
+// poolStatusConcurrency is the number of workers that write the status of ScheduledPools. It is low so that status
+// writes do not delay the scaling of pools that share a transition.
+const poolStatusConcurrency = 2
 
 // Failed reconciles are retried with exponential backoff between these delays. The maximum is short because
 // some fixes, such as creating a missing template or granting a permission, trigger no watch event.

@@ -29,7 +29,7 @@ func fleetDashboard() *dashboard.DashboardBuilder {
 	wantedNodeTime := func(states string) string {
 		return `sum(` + deduplicated(`increase(caap5spot_wanted_node_seconds_total{cluster=~"$cluster", state=~"`+states+`"}[$__range])`, "pod", "kind", "state") + `)`
 	}
-	return newDashboard("5spot-fleet", "5-Spot / Fleet", "Current state, upcoming transitions and problems of all ScheduledMachines.", "caap5spot_scheduledmachines").
+	fleet := newDashboard("5spot-fleet", "5-Spot / Fleet", "Current state, upcoming transitions and problems of all ScheduledMachines and ScheduledPools.", "caap5spot_scheduledmachines").
 		WithRow(dashboard.NewRowBuilder("Current state")).
 		WithPanel(statPanel("ScheduledMachines", "Number of ScheduledMachines by phase.",
 			`sum by (phase) (`+deduplicated(`caap5spot_scheduledmachines{cluster=~"$cluster"}`, "phase")+`) > 0`, "{{phase}}").Span(half)).
@@ -78,4 +78,5 @@ func fleetDashboard() *dashboard.DashboardBuilder {
 		WithPanel(statPanel("Machine hours on and off", "Total hours that ScheduledMachines spent with a Machine (on) and without one (off) in the selected time range.",
 			`sum by (state) (`+deduplicated(`increase(caap5spot_machine_seconds_total{cluster=~"$cluster"}[$__range])`, "pod", "state")+`) / 3600`, "{{state}}").
 			Unit("suffix: h").Decimals(1).Span(2 * half))
+	return withPoolPanels(fleet)
 }

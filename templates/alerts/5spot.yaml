@@ -91,6 +91,18 @@ groups:
         Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
       runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md#a-pause-delays-the-schedule
 
+  - alert: FiveSpotPoolScheduleNotApplied
+    expr: max by (cluster) (caap5spot_scheduledpools{state="NotApplied"}) > 0
+    for: 10m
+    labels:
+      severity: warning
+    annotations:
+      summary: "{{ $value }} ScheduledPools are not scaling their pools."
+      description: >-
+        The pools keep their current size at schedule transitions. Run `kubectl get scheduledpools -A -o wide` to
+        find the ScheduledPools that are not Ready, and the cause.
+      runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/api/scheduledpool.md#troubleshooting
+
   - alert: FiveSpotTaintConflict
     expr: max by (cluster) (caap5spot_longest_taint_conflict_seconds) > 900
     labels:

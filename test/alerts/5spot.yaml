@@ -196,3 +196,17 @@ tests:
   - {series: 'caap5spot_scheduledmachines{phase="Active", cluster="b"}', values: '_x10 3x20'}
   promql_expr_test:
   - {expr: *firing, eval_time: 25m}
+
+- name: the schedule of a pool is not applied for ten minutes, while another pool is scaling up
+  interval: 1m
+  input_series:
+  - *leader
+  - {series: 'caap5spot_scheduledpools{state="NotApplied"}', values: '1x15 0x15'}
+  - {series: 'caap5spot_scheduledpools{state="NotReady"}', values: '1x30'}
+  promql_expr_test:
+  - {expr: *firing, eval_time: 9m}
+  - expr: *firing
+    eval_time: 11m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="FiveSpotPoolScheduleNotApplied", alertstate="firing", severity="warning"}', value: 1}
+  - {expr: *firing, eval_time: 20m}

@@ -46,6 +46,8 @@ var expectedSamples = map[string][]sample{
 	"Time from Node Ready to tainted":   {{"{}", 0.5}},
 	"Time from Node Ready to tainted B": {{"{}", 0.99}},
 	"Writes to Nodes":                   {{`{reason="added"}`, 2}},
+	"ScheduledPools":                    {{`{state="Ready"}`, 6}},
+	"Replicas in scheduled pools":       {{`{state="ready"}`, 6}},
 	"Elected leaders":                   {{`{cluster="a"}`, 1}, {`{cluster="b"}`, 1}},
 
 	"Scheduled time with a Ready Node": {{"{}", 0.75}},

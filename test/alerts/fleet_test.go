@@ -81,7 +81,7 @@ func (f *fleet) managers(cluster string) {
 		`caap5spot_taint_conflicts{}`, `caap5spot_clusters{connection="down"}`)
 	f.export(leader, "0"+always, `capi_cluster_cache_connection_up{cluster_namespace="team",cluster_name="w"}`)
 	f.export(leader, "2"+always, `caap5spot_upcoming_edges{edge="activation",within="1h"}`)
-	f.export(leader, "3"+always, `caap5spot_scheduledmachines{phase="Active"}`)
+	f.export(leader, "3"+always, `caap5spot_scheduledmachines{phase="Active"}`, `caap5spot_scheduledpools{state="Ready"}`, `caap5spot_pool_replicas{state="ready"}`)
 	f.export(leader, "4"+always, `caap5spot_aether_installations{state="Running"}`)
 	f.export(leader, "7200"+always, `caap5spot_next_edge_timestamp_seconds{edge="activation"}`)
 	f.export(leader, perSecond, `controller_runtime_reconcile_errors_total{controller="scheduledmachine"}`, `caap5spot_node_writes_total{reason="added"}`, `caap5spot_machine_seconds_total{state="on"}`,
