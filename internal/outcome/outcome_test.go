@@ -1,0 +1,71 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package outcome
+
+import (
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+var start = time.Date(2026, 12, 1, 9, 0, 0, 0, time.UTC)
+
+func TestMeasureTracksDeviationsAndWarnsOnce(t *testing.T) {
+	const missing, undeleted = v1alpha1.NodeMissingReason, v1alpha1.HostNotDeletedReason
+	g := NewWithT(t)
+	var o *v1alpha1.Outcome
+	for _, step := range []struct {
+		what                 string
+		minute, nextDeadline int
+		seen                 Observation
+		starting             bool
+		overdue, warning     string
+	}{
+		{"the window opened while the manager was down", 5, 20, Observation{WantedNodes: 2, MissingSince: start}, true, "", ""},
+		{"one Node joins", 6, 20, Observation{WantedNodes: 2, ReadyNodes: 1}, true, "", ""},
+		{"a Machine is replaced", 10, 20, Observation{WantedNodes: 2, ReadyNodes: 1, Replacements: 1}, false, "", v1alpha1.MachineReplacedEvent},
+		{"the deadline passes", 20, 0, Observation{WantedNodes: 2, ReadyNodes: 1}, false, missing, missing},
+		{"nothing changes", 21, 0, Observation{WantedNodes: 2, ReadyNodes: 1}, false, missing, ""},
+		{"all Nodes are Ready", 30, 0, Observation{WantedNodes: 2, ReadyNodes: 2}, false, "", ""},
+		{"the pool grows", 40, 60, Observation{WantedNodes: 3, ReadyNodes: 2}, true, "", ""},
+		{"a Node is lost", 41, 60, Observation{WantedNodes: 3, ReadyNodes: 1}, false, "", ""},
+		{"the window closes", 50, 75, Observation{UnwantedHosts: 3, DeletionTimeout: 5 * time.Minute}, false, "", ""},
+		{"the next window opens", 70, 75, Observation{WantedNodes: 1, UnwantedHosts: 1, DeletionTimeout: 5 * time.Minute}, true, "", ""},
+		{"a host remains", 75, 90, Observation{WantedNodes: 1, UnwantedHosts: 1}, true, undeleted, undeleted},
+		{"it blocks the Node", 90, 0, Observation{WantedNodes: 1, UnwantedHosts: 1}, false, undeleted, missing},
+		{"the clock is set back", 1, 21, Observation{WantedNodes: 1}, true, "", ""},
+		{"nothing is wanted or left", 100, 0, Observation{}, false, "", ""},
+	} {
+		before := o
+		o = Measure(before, step.seen, start.Add(time.Duration(step.minute)*time.Minute+time.Millisecond))
+		var overdue, warnings string
+		if f := Overdue(o); f != nil {
+			overdue = f.Reason
+		}
+		for _, f := range Warnings(before, o) {
+			warnings += f.Reason
+		}
+		g.Expect(overdue).To(Equal(step.overdue), step.what)
+		g.Expect(warnings).To(Equal(step.warning), step.what)
+		g.Expect(IsStarting(o)).To(Equal(step.starting), step.what)
+		g.Expect(max(NextDeadline(o).Sub(start), 0)).To(Equal(time.Duration(step.nextDeadline)*time.Minute), step.what)
+	}
+	g.Expect(o).To(BeNil())
+}
