@@ -12,7 +12,7 @@ spec:
     - apiGroups: ["5spot.finos.org"]
       apiVersions: ["*"]
       operations: ["CREATE", "UPDATE"]
-      resources: ["scheduledmachines", "sharedschedules"]
+      resources: ["scheduledmachines", "scheduledpools", "sharedschedules"]
   matchConditions:
   - name: spec-changes
     expression: has(object.spec) && (oldObject == null || object.spec != oldObject.spec)
@@ -21,10 +21,10 @@ spec:
     expression: "object.kind == 'SharedSchedule' ? object.spec : object.spec.schedule"
   - name: week
     expression: "'montuewedthufrisatsun'"
-  # For each window: its start and end as minutes of the day, and its days as numbers (Monday is 0).
+  # For each weekly window: its start and end as minutes of the day, and its days as numbers (Monday is 0).
   - name: windows
     expression: >-
-      variables.schedule.?windows.orValue([]).map(w, [
+      variables.schedule.?windows.orValue([]).filter(w, has(w.days)).map(w, [
         [w.start, w.end].map(t, int(t.substring(0, 2)) * 60 + int(t.substring(3))),
         [0, 1, 2, 3, 4, 5, 6].filter(day, w.days.exists(l, l.split(',').exists(r,
           (day - variables.week.indexOf(r.substring(0, 3)) / 3 + 7) % 7 <=

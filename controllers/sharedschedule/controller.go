@@ -80,6 +80,9 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		For(&v1alpha1.SharedSchedule{}, builder.WithPredicates(predicates.ResourceHasFilterLabel(mgr.GetScheme(), log, r.WatchFilterValue))).
 		Watches(&v1alpha1.ScheduleOverride{}, handler.EnqueueRequestsFromMapFunc(overrides.MapToTarget(v1alpha1.SharedScheduleOverrideSuffix))).
 		Watches(&v1alpha1.SharedSchedule{}, handler.EnqueueRequestsFromMapFunc(r.dependentSchedules), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
+		Watches(&v1alpha1.SharedSchedule{}, enqueueReferenced()).
+		Watches(&v1alpha1.ScheduledMachine{}, enqueueReferenced()).
+		Watches(&v1alpha1.ScheduledPool{}, enqueueReferenced()).
 		Complete(r)
 }
 
@@ -108,7 +111,14 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	}
 	before, now := s.DeepCopy(), r.Clock.Now()
 	computeStatus(objects, now)
-	result := status.Stall(s, requeueAt(s.Status.NextTransitionTime.Time, now))
+	if users, err := r.countUsers(ctx, req.NamespacedName); err != nil {
+		// A retry would not help: the cache only fails if a program that embeds this controller omits its indexes.
+		ctrl.LoggerFrom(ctx).Error(err, "Failed to count the users of a SharedSchedule")
+	} else {
+		s.Status.Users = &users
+	}
+	coverageChanges := setCoverage(s, now)
+	result := status.Stall(s, util.LowestNonZeroResult(requeueAt(s.Status.NextTransitionTime.Time, now), requeueAt(coverageChanges, now)))
 	err = status.Write(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, ownedStatus, before, s)
 	if objects.Override != nil {
 		// Keep an expired override for the longest possible grace period. Machines that it stopped or kept running
@@ -142,6 +152,9 @@ func computeStatus(objects inputs.SharedObjects, now time.Time) {
 		s.Status.Active = new(state.Wants == schedule.On)
 	}
 	ready := metav1.Condition{Type: v1alpha1.ReadyCondition, Status: metav1.ConditionTrue, Reason: state.Reason, Message: state.Message}
+	if state.Missing != "" && schedule.Overridden(state.Reason) { // An override must not hide the problem.
+		ready.Reason, ready.Message = v1alpha1.ScheduleNotFoundReason, state.Missing
+	}
 	if len(errs) > 0 { // Report an invalid spec even if the schedule is disabled.
 		ready.Reason, ready.Message = v1alpha1.InvalidSpecReason, errs.ToAggregate().Error()
 	}
@@ -151,11 +164,35 @@ func computeStatus(objects inputs.SharedObjects, now time.Time) {
 	status.Set(s, ready)
 }
 
+// setCoverage reports how far the exceptions reach. It returns the time at which to report it again, or zero if the
+// report will not change.
+func setCoverage(s *v1alpha1.SharedSchedule, now time.Time) time.Time {
+	coverage := schedule.CoverageOf(s.Spec)
+	if coverage == nil {
+		conditions.Delete(s, v1alpha1.ExceptionsCurrentCondition)
+		return time.Time{}
+	}
+	reason, message, until := coverage.At(now)
+	current := metav1.Condition{Type: v1alpha1.ExceptionsCurrentCondition, Status: metav1.ConditionFalse, Reason: reason, Message: message}
+	if reason == v1alpha1.ExceptionsCurrentReason {
+		current.Status = metav1.ConditionTrue
+	}
+	s.Status.CoversUntil = coverage.LastDay
+	status.Set(s, current)
+	if nextYear := now.AddDate(1, 0, 0); until.After(nextYear) {
+		return nextYear // The time until 9999-12-31 does not fit in a time.Duration.
+	}
+	return until
+}
+
 // ownedStatus covers the whole status of a SharedSchedule. An Event is emitted when the schedule needs user
-// action or is overridden.
+// action, is overridden or runs out of exceptions.
 var ownedStatus = status.OwnedFields[*v1alpha1.SharedSchedule]{
 	Copy: func(from, to *v1alpha1.SharedSchedule) { to.Status = *from.Status.DeepCopy() },
 	Events: func(_, s *v1alpha1.SharedSchedule, emit status.EmitFunc) {
+		if c := conditions.Get(s, v1alpha1.ExceptionsCurrentCondition); c != nil && c.Status == metav1.ConditionFalse {
+			emit(corev1.EventTypeWarning, c.Reason, c.Message)
+		}
 		switch c := conditions.Get(s, v1alpha1.ReadyCondition); {
 		case c.Status == metav1.ConditionFalse:
 			emit(corev1.EventTypeWarning, c.Reason, c.Message)

@@ -106,3 +106,41 @@ func TestReconcileKeepsAnExpiredOverrideForTheLongestGracePeriod(t *testing.T) {
 		g.Expect(err == nil).To(Equal(row.exists))
 	}
 }
+
+func TestReconcileWarnsOnceBeforeAndAfterAListRunsOut(t *testing.T) {
+	const day = 24 * time.Hour
+	g, end := NewWithT(t), time.Date(2027, 12, 27, 0, 0, 0, 0, time.UTC)
+	scheme := runtime.NewScheme()
+	g.Expect(v1alpha1.AddToScheme(scheme)).To(Succeed())
+	s := &v1alpha1.SharedSchedule{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "holidays", UID: "1"},
+		Spec:       v1alpha1.Schedule{Exceptions: []v1alpha1.Exception{{From: "2027-12-26", Active: new(false)}}},
+	}
+	c, recorder := fake.NewClientBuilder().WithScheme(scheme).WithObjects(s).WithStatusSubresource(s).Build(), record.NewFakeRecorder(10)
+	for _, row := range []struct {
+		left, requeue time.Duration
+		reason        string
+		events        int
+	}{
+		{40 * day, 10 * day, v1alpha1.ExceptionsCurrentReason, 0},
+		{30 * day, 30 * day, v1alpha1.ExceptionsRunningOutReason, 1},
+		{day, day, v1alpha1.ExceptionsRunningOutReason, 1},
+		{0, 0, v1alpha1.ExceptionsExpiredReason, 2},
+	} {
+		r := &Reconciler{Client: c, Recorder: recorder, Clock: clocktesting.NewFakePassiveClock(end.Add(-row.left))}
+		g.Expect(r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(s)})).To(Equal(ctrl.Result{RequeueAfter: row.requeue}))
+		g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(s), s)).To(Succeed())
+		g.Expect(s.Status.CoversUntil).To(Equal("2027-12-26"))
+		g.Expect(s.Status.Conditions).To(ContainElement(HaveField("Reason", row.reason)))
+		g.Expect(recorder.Events).To(HaveLen(row.events))
+	}
+}
+
+func TestComputeStatusReportsAMissingListDuringAnOverride(t *testing.T) {
+	g, now := NewWithT(t), time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
+	s := &v1alpha1.SharedSchedule{Spec: v1alpha1.Schedule{ExceptionsFrom: []v1alpha1.ScheduleReference{{Name: "holidays"}}}}
+	override := &v1alpha1.ScheduleOverride{Spec: v1alpha1.ScheduleOverrideSpec{State: v1alpha1.OverrideStarted, Until: metav1.NewTime(now.Add(time.Hour))}}
+	computeStatus(inputs.SharedObjects{SharedSchedule: s, Override: override}, now)
+	g.Expect(s.Status.Active).To(HaveValue(BeTrue()))
+	g.Expect(s.Status.Conditions).To(ConsistOf(And(HaveField("Status", metav1.ConditionFalse), HaveField("Reason", v1alpha1.ScheduleNotFoundReason))))
+}

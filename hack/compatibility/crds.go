@@ -152,7 +152,9 @@ func schemaBreaks(path string, was, is map[string]any) []string {
 			}
 		case "x-kubernetes-validations":
 			for _, rule := range added(rules(old), rules(current)) {
-				broken(" has a new rule: %v", rule)
+				if !acceptsReleasedObjects(rule.(string), was) {
+					broken(" has a new rule: %v", rule)
+				}
 			}
 		case "enum":
 			if old == nil {

@@ -59,9 +59,50 @@ func nextTransition(ctx context.Context, calls int) ([]row, error) {
 		took = append(took, time.Since(began)/time.Duration(calls))
 		allocations += testing.AllocsPerRun(100, func() { s.Next(now) })
 	}
-	return []row{
+	monthly, err := monthlyTransition(now, holidays, calls)
+	if err != nil {
+		return nil, err
+	}
+	return append([]row{
 		{"Next transition of the simplest schedule", formatDuration(slices.Min(took)), fmt.Sprintf("Mean of %d calls", calls)},
 		{"Next transition of the hardest schedule", formatDuration(slices.Max(took)), fmt.Sprintf("Mean of %d calls", calls)},
 		{"Allocations to find the next transition", fmt.Sprintf("%.0f", allocations), fmt.Sprintf("%d schedules", len(specs))},
-	}, ctx.Err()
+	}, monthly...), ctx.Err()
+}
+
+// monthlyTransition measures the slowest of several monthly rules, combined with 30 of the given holidays. A plan
+// caches the months that it has computed, so its first call is measured separately.
+func monthlyTransition(now time.Time, holidays v1alpha1.Schedule, calls int) ([]row, error) {
+	const callsPerPlan = 100
+	plans := max(1, calls/callsPerPlan)
+	var first, later time.Duration
+	for _, repeat := range []v1alpha1.Recurrence{
+		{DaysOfMonth: []int32{-1}},
+		{Days: []string{"tue"}, NthOfMonth: []int32{2}},
+		{BusinessDaysOfMonth: []int32{-1}},
+	} {
+		spec := v1alpha1.Schedule{
+			Timezone: holidays.Timezone, Exceptions: holidays.Exceptions[:30],
+			Windows: []v1alpha1.Window{{Repeat: &repeat, Start: "18:00", End: "06:00"}},
+		}
+		var firstSum, laterSum time.Duration
+		for range plans {
+			plan, errs := schedule.NewPlan(schedule.Inputs{Own: spec}, nil)
+			if len(errs) > 0 {
+				return nil, errs.ToAggregate()
+			}
+			began := time.Now()
+			plan.Next(now)
+			cached := time.Now()
+			for range callsPerPlan {
+				plan.Next(now)
+			}
+			firstSum, laterSum = firstSum+cached.Sub(began), laterSum+time.Since(cached)
+		}
+		first, later = max(first, firstSum/time.Duration(plans)), max(later, laterSum/time.Duration(plans*callsPerPlan))
+	}
+	return []row{
+		{"Next transition of the hardest monthly rule, first call", formatDuration(first), fmt.Sprintf("Mean of %d calls", plans)},
+		{"Next transition of the hardest monthly rule, later calls", formatDuration(later), fmt.Sprintf("Mean of %d calls", plans*callsPerPlan)},
+	}, nil
 }
