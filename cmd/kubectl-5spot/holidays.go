@@ -19,64 +19,94 @@ package main
 import (
 	"errors"
 	"fmt"
-	"io"
-	"os"
 	"time"
 
 	"github.com/spf13/cobra"
 	apivalidation "k8s.io/apimachinery/pkg/api/validation"
+	"sigs.k8s.io/yaml"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/holidays"
 )
 
+// holidaysOptions holds the flags of the holidays command.
+type holidaysOptions struct {
+	holidays.Options
+	name   string
+	strict bool
+	output *outputFlag
+}
+
 func (p plugin) holidaysCommand() *cobra.Command {
-	var name string
-	var years int
-	var without []string
+	var o holidaysOptions
 	cmd := &cobra.Command{
 		Use:   "holidays FILE",
 		Short: "Generate a SharedSchedule from the holidays in an iCalendar file",
 		Long: "Print a SharedSchedule with an inactive exception for each holiday in an iCalendar (.ics) file.\n" +
-			"Review and apply it, then add `exceptionsFrom: [{name: holidays}]` to your schedules.\n\n" +
-			"Use - as FILE to read standard input. Past events are omitted. Events that are invalid or do not cover\n" +
-			"whole days are skipped and reported on standard error.",
+			"Review and apply it, then add its name to exceptionsFrom in your schedules. Applying it replaces\n" +
+			"all exceptions of that SharedSchedule, so keep your own exceptions in a separate one.\n\n" +
+			"Use - as FILE to read standard input. Past events are omitted. Events that are invalid or shorter\n" +
+			"than a day are skipped and reported on standard error.\n\n" +
+			"Filters search the name, description and categories of an event, ignore case, and can be repeated.\n" +
+			"To search one field, begin the text with name:, description: or category:.",
 		Example: `  # Write the manifest to a file, so that you can review it before applying it
-  kubectl 5spot holidays public.ics --years 3 --without Halloween > holidays.yaml
+  kubectl 5spot holidays public.ics --name public-holidays --without Observance > holidays.yaml
+
+  # Import an exchange's calendar, in which some days end at 13:00
+  kubectl 5spot holidays nyse.ics --early-close "Early Close=13:00" --timezone America/New_York
 
   # Convert a published calendar into a SharedSchedule in the platform namespace
   curl --location https://example.com/public.ics | kubectl 5spot holidays - --name public -n platform`,
+		ValidArgsFunction: cobra.FixedCompletions([]string{"ics"}, cobra.ShellCompDirectiveFilterFileExt),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) != 1 {
 				return errors.New("specify one iCalendar file, or - for standard input")
 			}
-			if problems := apivalidation.NameIsDNSSubdomain(name, false); len(problems) > 0 {
-				return fmt.Errorf("--name %q: %s", name, problems[0])
-			}
-			read := os.ReadFile
-			if args[0] == "-" {
-				read = func(string) ([]byte, error) { return io.ReadAll(cmd.InOrStdin()) }
-			}
-			data, err := read(args[0])
-			if err != nil {
-				return err
-			}
-			found, err := holidays.Read(data, time.Now(), years, without)
-			if err != nil {
-				return fmt.Errorf("%s: %w", args[0], err)
-			}
-			for _, note := range found.Notes {
-				fmt.Fprintln(cmd.ErrOrStderr(), note)
-			}
-			manifest, err := found.Manifest(name, *p.Namespace)
-			if err != nil {
-				return fmt.Errorf("%s: %w", args[0], err)
-			}
-			fmt.Fprint(cmd.OutOrStdout(), manifest)
-			return nil
+			return o.run(cmd, args[0], *p.Namespace)
 		},
 	}
-	cmd.Flags().StringVar(&name, "name", "holidays", "Name of the generated SharedSchedule")
-	cmd.Flags().IntVar(&years, "years", 3, "Number of years to include after the current year")
-	cmd.Flags().StringArrayVar(&without, "without", nil, "Skip events whose name contains this `text` (case-insensitive); can be repeated")
+	flags := cmd.Flags()
+	flags.StringVar(&o.name, "name", "holidays", "Name of the generated SharedSchedule")
+	flags.IntVar(&o.Years, "years", 3, "Number of years to include after the current year, at most 100")
+	flags.StringArrayVar(&o.Only, "only", nil, "Import only the events that contain this `text` as days off")
+	flags.StringArrayVar(&o.Without, "without", nil, "Skip events whose name contains this `text`; if no name does, search the other fields")
+	flags.StringArrayVar(&o.Active, "active", nil, "Make matching events active, optionally for the given hours: `text[=HH:MM-HH:MM]`")
+	flags.StringArrayVar(&o.EarlyClose, "early-close", nil, "Make matching days inactive only from the given time: `text=HH:MM`")
+	flags.BoolVar(&o.ShortEvents, "short-events", false, "Also import events that last less than a day")
+	flags.StringVar(&o.Timezone, "timezone", "", "Time zone to convert times to; defaults to the zone of the first event with times")
+	flags.BoolVar(&o.strict, "strict", false, "Fail if an event or a line cannot be imported")
+	o.output = addOutputFlag(cmd, "yaml")
 	return cmd
+}
+
+func (o holidaysOptions) run(cmd *cobra.Command, file, namespace string) error {
+	if problems := apivalidation.NameIsDNSSubdomain(o.name, false); len(problems) > 0 {
+		return fmt.Errorf("--name %q: %s", o.name, problems[0])
+	}
+	data, err := readInput(cmd, file)
+	if err != nil {
+		return err
+	}
+	found, err := holidays.Import(data, time.Now(), o.Options)
+	if err != nil {
+		return fmt.Errorf("%s: %w", inputName(file), err)
+	}
+	for _, note := range slices.Concat(found.Notes, found.Summary()) {
+		fmt.Fprintln(cmd.ErrOrStderr(), note)
+	}
+	if o.strict && found.Skipped > 0 {
+		return fmt.Errorf("%s: some events or lines were skipped: correct them, exclude them with --without, or omit --strict", inputName(file))
+	}
+	manifest, err := found.Manifest(o.name, namespace)
+	if err != nil {
+		return fmt.Errorf("%s: %w", inputName(file), err)
+	}
+	if !o.output.structured() {
+		_, err = fmt.Fprint(cmd.OutOrStdout(), manifest)
+		return err
+	}
+	var object map[string]any
+	if err := yaml.Unmarshal([]byte(manifest), &object); err != nil {
+		return err
+	}
+	return o.output.print(cmd.OutOrStdout(), object)
 }

@@ -28,5 +28,13 @@ func TestHolidaysUsesNameAndNamespaceFlags(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(out).To(And(
 		ContainSubstring("\nkind: SharedSchedule\nmetadata:\n  name: \"2027\"\n  namespace: platform\nspec:\n  exceptions:\n"),
-		MatchRegexp(`(?m)^  - \{from: "\d{4}-12-25", to: "\d{4}-12-26", active: false\} # Christmas Day, Boxing Day$`)))
+		MatchRegexp(`(?m)^  - \{from: "\d{4}-12-25", to: "\d{4}-12-25", active: false, name: "Christmas Day"\}$`)))
+}
+
+func TestHolidaysStrictFailsIfAnEventIsSkipped(t *testing.T) {
+	g := NewWithT(t)
+	file := written(t, "BEGIN:VCALENDAR\nBEGIN:VEVENT\nSUMMARY:Party\nDTSTART:20200716T140000\nDURATION:PT4H\nRRULE:FREQ=YEARLY\nEND:VEVENT\nEND:VCALENDAR\n")
+	_, err := run(t, "holidays", file, "--strict")
+	g.Expect(err).To(MatchError(ContainSubstring("some events or lines were skipped")))
+	g.Expect(run(t, "holidays", file, "--strict", "--short-events", "-o", "json")).To(ContainSubstring(`"end": "18:00"`))
 }

@@ -20,230 +20,182 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"math"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
-	"unicode"
-
-	ics "github.com/arran4/golang-ical"
-	"github.com/teambition/rrule-go"
-
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
 )
 
-// event is a VEVENT component of an iCalendar file.
+const (
+	dateLayout     = "20060102"
+	dateTimeLayout = "20060102T150405"
+	secondsPerDay  = 24 * 60 * 60
+	unnamedEvent   = "unnamed event"
+)
+
+// event is a VEVENT component. Its methods return local times in the time zone of its DTSTART.
 type event struct {
-	// line is the line number at which the event begins in the file.
-	line int
-	// values maps property names to values. The values of a repeated property are joined with commas.
-	values map[string]string
-	// timezone is the TZID parameter of DTSTART. It is empty for a plain date, which needs no time zone.
-	timezone string
-	// calendarZone is the default time zone of the enclosing calendar, to which UTC times are converted. If it is
-	// nil, they stay in UTC.
-	calendarZone *time.Location
+	*component
+	zones *zoneTable
+	// start is the DTSTART property.
+	start property
+	// name is the SUMMARY as a single printable line.
+	name string
+	// cancelled is true for STATUS:CANCELLED, and in a calendar with METHOD:CANCEL.
+	cancelled bool
 }
 
-func (e *event) addProperty(property, value string, parameters map[string][]string) {
-	e.values[property] = strings.TrimPrefix(e.values[property]+","+value, ",")
-	if zone := parameters["TZID"]; property == "DTSTART" && len(zone) > 0 {
-		e.timezone = zone[0]
-	}
-	if property == "DTSTART" && strings.HasSuffix(value, "T000000Z") {
-		e.calendarZone = nil // Some applications write a plain date as midnight UTC, whatever the time zone.
+func newEvent(c *component, zones *zoneTable) *event {
+	return &event{
+		component: c, zones: zones, start: c.first("DTSTART"),
+		name:      cmp.Or(shorten(printable(c.first("SUMMARY").value), maxNameLength), unnamedEvent),
+		cancelled: strings.EqualFold(c.first("STATUS").value, "CANCELLED"),
 	}
 }
 
-// loadTimezone returns the time zone for an IANA name, or for a Windows name as used by Outlook.
-func loadTimezone(name string) (*time.Location, error) {
-	if zone := ics.WindowsTimezoneToIANA(name); zone != nil {
-		return zone, nil
-	}
-	return timezone.Load(name)
+func isDate(value string) bool { return len(value) == len(dateLayout) }
+
+// isFloating reports whether the event happens at the same local time in every time zone.
+func (e *event) isFloating() bool {
+	return e.start.tzid == "" && !strings.HasSuffix(e.start.value, "Z")
 }
 
-// name returns the SUMMARY of the event as a single printable line, which is safe to use in a YAML comment.
-func (e *event) name() string {
-	return cmp.Or(strings.Join(strings.FieldsFunc(e.values["SUMMARY"], func(r rune) bool {
-		// Keep zero-width joiners and non-joiners, which are part of the spelling in some languages.
-		return r == ' ' || !unicode.IsPrint(r) && !unicode.Is(unicode.Join_Control, r)
-	}), " "), "unnamed event")
-}
-
-// parseTimes parses the dates and times of a property. Each result holds the event's local date and time, but has
-// the location UTC so that every day is 24 hours long.
-func (e *event) parseTimes(property string) ([]time.Time, error) {
-	if e.values[property] == "" {
-		return nil, nil
-	}
-	var result []time.Time
-	for value := range strings.SplitSeq(e.values[property], ",") {
-		t, err := e.parseTime(value)
-		if err != nil {
-			return nil, fmt.Errorf("invalid %s: %w", property, err)
-		}
-		result = append(result, t)
-	}
-	return result, nil
-}
-
-func (e *event) parseTime(value string) (time.Time, error) {
-	for _, layout := range []string{"20060102", "20060102T150405"} {
-		if t, err := time.Parse(layout, value); err == nil {
-			return t, nil
-		}
-	}
-	instant, err := time.Parse("20060102T150405Z", value)
-	if err != nil {
-		return instant, fmt.Errorf("%q is not a valid date: use a format such as 20261225", value)
-	}
-	zone := e.calendarZone
-	if zone == nil || e.timezone != "" {
-		if zone, err = loadTimezone(e.timezone); err != nil {
-			return instant, fmt.Errorf("%w: set TZID to a time zone such as Europe/Berlin", err)
-		}
-	}
-	_, offset := instant.In(zone).Zone()
-	return instant.Add(time.Duration(offset) * time.Second), nil
-}
-
-const secondsPerDay = 24 * 60 * 60
-
-// spans returns the occurrences of the calendar event from today until the date horizon, as ranges of
-// whole days. It omits the start times listed in replaced, because other events redefine those occurrences
-// with the iCalendar property RECURRENCE-ID.
-func (e *event) spans(today, horizon time.Time, replaced []time.Time) ([]span, error) {
-	var err error
-	times := map[string][]time.Time{}
-	for _, property := range []string{"DTSTART", "DTEND", "RDATE", "EXDATE", "RECURRENCE-ID"} {
-		if times[property], err = e.parseTimes(property); err != nil {
-			return nil, err
-		}
-	}
-	if len(times["DTSTART"]) != 1 {
-		return nil, errors.New("the event must have exactly one DTSTART")
-	}
-	first := times["DTSTART"][0]
-	days, lengthErr := e.lengthInDays(first, times["DTEND"])
-	for _, property := range []string{"RRULE", "EXRULE"} {
-		if times[property], err = e.recurrences(property, first, horizon); err != nil {
-			return nil, err
-		}
-	}
-	if e.values["RRULE"] == "" {
-		times["RRULE"] = times["DTSTART"]
-	}
-	excluded := slices.Concat(times["EXRULE"], times["EXDATE"], replaced)
-	var result []span
-	for _, begin := range slices.Concat(times["RRULE"], times["RDATE"]) {
-		if slices.ContainsFunc(excluded, begin.Equal) {
-			continue
-		}
-		begin = begin.Truncate(secondsPerDay * time.Second)
-		end := begin.AddDate(0, 0, days)
-		if !end.After(today) || !begin.Before(horizon) {
-			continue
-		}
-		if lengthErr != nil { // Report an invalid length only if the event has an upcoming occurrence.
-			return nil, lengthErr
-		}
-		if begin.Before(today) {
-			begin = today
-		}
-		if end.After(horizon) {
-			end = horizon
-		}
-		result = append(result, span{begin, end, []string{e.name()}})
-	}
-	return result, nil
-}
-
-// lengthInDays returns the number of whole days that the event lasts. An event of zero length counts as one day,
-// and an end time of 23:59 counts as the end of that day. On error, it returns 1.
-func (e *event) lengthInDays(first time.Time, ends []time.Time) (int, error) {
-	length, err := parseDuration(e.values["DURATION"])
-	if err != nil {
-		return 1, err
-	}
-	end := first.Add(length)
-	if len(ends) > 0 {
-		end = ends[0]
-	}
-	seconds := end.Unix() - first.Unix()
-	if end.Hour() == 23 && end.Minute() == 59 {
-		seconds += 60 - int64(end.Second())
-	}
+// zone returns the time zone of the event's local times.
+func (e *event) zone() (*zone, error) {
 	switch {
-	case seconds < 0:
-		return 1, errors.New("the event ends before it begins")
-	case first.Unix()%secondsPerDay != 0 || seconds%secondsPerDay != 0:
-		return 1, fmt.Errorf("the event lasts from %s to %s, not whole days: to include it, add an exception with start and end", first.Format("15:04"), end.Format("15:04"))
+	case e.start.tzid != "":
+		return e.zones.lookup(e.start.tzid)
+	case strings.HasSuffix(e.start.value, "T000000Z"):
+		return utc, nil // Some applications write a plain date as midnight UTC, whatever the time zone.
 	}
-	return max(1, int(seconds/secondsPerDay)), nil
+	return e.zones.fallback, nil
+}
+
+// parseTime parses the date or time in a property, and converts it to the event's time zone.
+func (e *event) parseTime(p property) (local time.Time, err error) {
+	defer func() {
+		if err != nil {
+			err = fmt.Errorf("invalid %s: %w", p.name, err)
+		}
+	}()
+	if date, err := time.Parse(dateLayout, p.value); err == nil {
+		return date, nil
+	}
+	value, isUTC := strings.CutSuffix(strings.ToUpper(p.value), "Z")
+	if local, err = time.Parse(dateTimeLayout, value); err != nil {
+		return local, fmt.Errorf("%.40q is not a valid date: use a format such as 20261225", p.value)
+	}
+	source := utc
+	switch {
+	case isUTC && isDate(e.start.value) && isMidnight(local), !isUTC && (p.tzid == "" || p.tzid == e.start.tzid || e.isFloating()):
+		return local, nil
+	case !isUTC:
+		if source, err = e.zones.lookup(p.tzid); err != nil {
+			return local, err
+		}
+	}
+	target, err := e.zone()
+	if err != nil {
+		return local, err
+	}
+	return target.localTime(source.instant(local)), nil
+}
+
+// eachValue calls visit for each item of a property that holds a comma-separated list and can be repeated.
+func (e *event) eachValue(name string, visit func(item property) error) error {
+	for _, p := range e.all(name) {
+		for p.value = range strings.SplitSeq(p.value, ",") {
+			if err := visit(p); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// length is the duration of an occurrence, in seconds. The two parts differ only across a DST change.
+type length struct {
+	// calendar is added to the local time, and elapsed is then added to the instant.
+	calendar, elapsed int64
+}
+
+func isMidnight(local time.Time) bool { return local.Unix()%secondsPerDay == 0 }
+
+// addSeconds also works for spans of more than 292 years, which do not fit in a time.Duration.
+func addSeconds(t time.Time, seconds int64) time.Time { return time.Unix(t.Unix()+seconds, 0).UTC() }
+
+// firstOccurrence returns the start and the length that DTSTART, DTEND and DURATION specify.
+func (e *event) firstOccurrence() (start time.Time, l length, err error) {
+	if len(e.all("DTSTART")) != 1 {
+		return start, l, errors.New("the event must have exactly one DTSTART")
+	}
+	if start, err = e.parseTime(e.start); err != nil {
+		return start, l, err
+	}
+	l, err = e.parseLength(start, e.first("DTEND"), e.first("DURATION").value)
+	return start, l, err
+}
+
+// parseLength returns the length from start to end, or the duration if end is empty. For an event that starts at
+// midnight, a length of zero counts as one day, and an end time of 23:59 counts as the end of that day.
+func (e *event) parseLength(start time.Time, end property, duration string) (length, error) {
+	l, err := parseDuration(duration)
+	if err != nil {
+		return l, err
+	}
+	last := addSeconds(start, l.calendar+l.elapsed)
+	if end.value != "" {
+		if last, err = e.parseTime(end); err != nil {
+			return l, err
+		}
+		z := e.clockZone()
+		l = length{elapsed: z.instant(last).Unix() - z.instant(start).Unix()}
+	}
+	if last.Hour() == 23 && last.Minute() == 59 {
+		last = last.Truncate(day).Add(day)
+	}
+	if isMidnight(start) && isMidnight(last) {
+		return length{calendar: cmp.Or(last.Unix()-start.Unix(), secondsPerDay)}, nil
+	}
+	return l, nil
+}
+
+// clockZone returns the zone whose DST changes affect the length of the event. An unknown zone is reported when the
+// event's times are converted.
+func (e *event) clockZone() *zone {
+	if z, err := e.zone(); err == nil && !e.isFloating() {
+		return z
+	}
+	return utc
+}
+
+// endOf returns the end of an occurrence.
+func (e *event) endOf(start time.Time, l length) time.Time {
+	end := addSeconds(start, l.calendar)
+	if l.elapsed == 0 {
+		return end
+	}
+	z := e.clockZone()
+	return z.localTime(addSeconds(z.instant(end), l.elapsed))
 }
 
 var (
-	durationPattern     = regexp.MustCompile(`^P(\d{1,4}[WD]){0,2}(T(\d{1,6}[HMS]){1,3})?$`)
+	durationPattern     = regexp.MustCompile(`^\+?P(\d{1,4}[WD]){0,2}(T(\d{1,9}[HMS]){1,3})?$`)
 	durationPartPattern = regexp.MustCompile(`(\d+)([WDHMS])`)
-	durationUnits       = map[string]time.Duration{"W": 7 * 24 * time.Hour, "D": 24 * time.Hour, "H": time.Hour, "M": time.Minute, "S": time.Second}
+	durationUnits       = map[string]length{
+		"W": {calendar: 7 * secondsPerDay}, "D": {calendar: secondsPerDay}, "H": {elapsed: 60 * 60}, "M": {elapsed: 60}, "S": {elapsed: 1},
+	}
 )
 
-// parseDuration parses an iCalendar duration such as P1D, P2W or PT24H. It returns 0 for an empty value.
-func parseDuration(value string) (sum time.Duration, err error) {
+// parseDuration parses an iCalendar duration such as P1D, P2W or PT24H. An empty value has the length zero.
+func parseDuration(value string) (sum length, err error) {
 	if value != "" && !durationPattern.MatchString(value) {
-		return 0, fmt.Errorf("invalid DURATION %q: use a format such as P1D", value)
+		return sum, fmt.Errorf("invalid DURATION %.40q: use a format such as P1D", value)
 	}
 	for _, part := range durationPartPattern.FindAllStringSubmatch(value, -1) {
-		number, _ := strconv.Atoi(part[1]) // Cannot fail: the pattern allows at most six digits.
-		sum += time.Duration(number) * durationUnits[part[2]]
+		number, _ := strconv.ParseInt(part[1], 10, 64) // Cannot fail: the pattern allows at most nine digits.
+		sum.calendar += number * durationUnits[part[2]].calendar
+		sum.elapsed += number * durationUnits[part[2]].elapsed
 	}
 	return sum, nil
-}
-
-var untilPattern = regexp.MustCompile(`\bUNTIL=(\w+)`)
-
-// recurrences expands the recurrence rule in property (RRULE or EXRULE) and returns the start of each occurrence
-// up to horizon.
-func (e *event) recurrences(property string, first, horizon time.Time) (days []time.Time, err error) {
-	text := strings.ToUpper(strings.Trim(e.values[property], ";"))
-	if text == "" {
-		return nil, nil
-	}
-	defer func() {
-		// The rrule library panics with an index out of range for impossible dates, such as the 50th Monday of a
-		// month.
-		if recovered := recover(); recovered != nil {
-			err = errors.New("the calendar event repeats on a day that does not exist, such as the 50th Monday of a month: correct its recurrence rule")
-		}
-		if err != nil {
-			err = fmt.Errorf("invalid %s %s: %w", property, text, err)
-		}
-	}()
-	option, err := rrule.StrToROption(text)
-	if err != nil {
-		return nil, err
-	}
-	if option.Freq > rrule.DAILY {
-		return nil, errors.New("only daily, weekly, monthly and yearly recurrences are supported")
-	}
-	option.Dtstart, option.Byhour, option.Byminute, option.Bysecond = first, nil, nil, nil
-	option.Interval = min(option.Interval, math.MaxInt32) // A larger INTERVAL would overflow in the rrule library.
-	option.Until = horizon                                // By default, rrule stops 292 years after the first occurrence.
-	if match := untilPattern.FindStringSubmatch(text); match != nil {
-		t, err := e.parseTime(match[1])
-		if err != nil {
-			return nil, err
-		}
-		if t.Before(horizon) {
-			option.Until = t
-		}
-	}
-	rule, err := rrule.NewRRule(*option)
-	if err != nil {
-		return nil, err
-	}
-	return rule.All(), nil
 }

@@ -14,14 +14,13 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package holidays converts an iCalendar file into a SharedSchedule manifest. It tolerates common deviations from
-// the iCalendar standard and performs no I/O.
+// Package holidays converts an iCalendar file (RFC 5545) into a SharedSchedule manifest. It tolerates common
+// deviations from the standard and performs no I/O.
 package holidays
 
 import (
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
@@ -31,94 +30,95 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
+const (
+	maxYears = 100
+	// maxExceptions is the maximum number of exceptions that the SharedSchedule CRD allows.
+	maxExceptions   = 200
+	timeOfDayLayout = "15:04"
+)
+
+// Options selects the events to import and their meaning. The fields correspond to the flags of the holidays
+// command, and have the same syntax.
+type Options struct {
+	// Years is the number of years to include after the current year, from 0 to 100.
+	Years int
+	// Only and Without include and exclude events by their name, description or category.
+	Only, Without []string
+	// Active selects events that make the schedule active, as TEXT or TEXT=HH:MM-HH:MM.
+	Active []string
+	// EarlyClose selects events that make the schedule inactive for the rest of the day, as TEXT=HH:MM.
+	EarlyClose []string
+	// ShortEvents also imports events that last less than a day.
+	ShortEvents bool
+	// Timezone is the time zone of the result. It defaults to the time zone of the first event that has times.
+	Timezone string
+}
+
 // Holidays holds the current and future holidays of a calendar.
 type Holidays struct {
-	// Notes lists the events and lines that were skipped, with the reason for each.
+	// Notes lists the events and lines that were skipped, with the reason for each, and warnings about events that
+	// may not be holidays.
 	Notes []string
-	// spans are sorted by date. They neither overlap nor touch each other.
+	// Skipped is the number of events and lines that could not be imported. It excludes events that were filtered out.
+	Skipped int
+	// spans are in the order of the manifest.
 	spans []span
+	// timezone is the IANA name of the spans' time zone. It is empty if they need none.
+	timezone string
+	// The import covers the dates [today, horizon).
+	today, horizon time.Time
 }
 
-// span is a range of whole days, [from, end), with the names of the holidays in it.
-type span struct {
-	from, end time.Time
-	names     []string
-}
-
-// Read parses an iCalendar file and returns the holidays in the rest of the current year and the given
-// number of following years. It skips events whose name contains any string in the "without" list.
+// Read is a shorthand for Import with the options Years and Without.
 func Read(data []byte, now time.Time, years int, without []string) (*Holidays, error) {
-	events, notes, err := parseEvents(data)
+	return Import(data, now, Options{Years: years, Without: without})
+}
+
+// Import parses an iCalendar file, and returns the holidays in the rest of the current year and in the following
+// years.
+func Import(data []byte, now time.Time, options Options) (*Holidays, error) {
+	im, err := newImporter(now, options)
 	if err != nil {
 		return nil, err
 	}
-	replaced := map[string][]time.Time{}
-	for _, e := range events {
-		days, _ := e.parseTimes("RECURRENCE-ID") // Parse errors are reported by e.spans below.
-		replaced[e.values["UID"]] = append(replaced[e.values["UID"]], days...)
+	events, err := im.readEvents(data)
+	if err != nil {
+		return nil, err
 	}
+	im.importEvents(events)
+	im.finishSpans()
+	if im.exceedsLimits() {
+		return nil, errTooManyOccurrences
+	}
+	if err := im.finishNotes(); err != nil {
+		return nil, err
+	}
+	if im.target != nil {
+		im.timezone = im.target.name
+	}
+	return new(im.Holidays), nil
+}
+
+func newImporter(now time.Time, options Options) (im *importer, err error) {
+	if options.Years < 0 || options.Years > maxYears {
+		return nil, fmt.Errorf("--years must be from 0 to %d", maxYears)
+	}
+	im = &importer{options: options}
 	// A schedule in any time zone may use these holidays. Therefore treat a day as past only after it has
 	// ended everywhere, which is at midnight in UTC-12.
-	today := now.UTC().Add(-12 * time.Hour).Truncate(24 * time.Hour)
-	horizon := time.Date(today.Year()+years+1, time.January, 1, 0, 0, 0, 0, time.UTC)
-	excludedNames := map[string][]string{}
-	var all []span
-	for _, e := range events {
-		excluded := false
-		for _, text := range without {
-			if strings.Contains(strings.ToLower(e.name()), strings.ToLower(text)) {
-				excludedNames[text] = append(excludedNames[text], e.name())
-				excluded = true
-			}
+	im.today = now.UTC().Add(-12 * time.Hour).Truncate(day)
+	im.horizon = time.Date(im.today.Year()+options.Years+1, time.January, 1, 0, 0, 0, 0, time.UTC)
+	im.expander.horizon = im.horizon.AddDate(1, 0, 0) // A revision can move later occurrences into the range.
+	if options.Timezone != "" {
+		if im.target, err = loadZone(options.Timezone); err != nil {
+			return nil, fmt.Errorf("--timezone: %w", err)
 		}
-		if excluded || strings.EqualFold(e.values["STATUS"], "CANCELLED") {
-			continue
-		}
-		var overridden []time.Time
-		if e.values["RECURRENCE-ID"] == "" {
-			overridden = replaced[e.values["UID"]]
-		}
-		spans, err := e.spans(today, horizon, overridden)
-		if err != nil {
-			notes = append(notes, fmt.Sprintf("line %d (%s) is skipped: %v", e.line, e.name(), err))
-		}
-		all = append(all, spans...)
 	}
-	for _, text := range without {
-		if len(excludedNames[text]) == 0 {
-			return nil, fmt.Errorf("no event name contains %q: omit --without to see all names", text)
-		}
-		slices.Sort(excludedNames[text])
-		notes = append(notes, fmt.Sprintf("--without %q skips %s", text, strings.Join(slices.Compact(excludedNames[text]), ", ")))
-	}
-	return &Holidays{Notes: notes, spans: mergeSpans(all)}, nil
+	im.filters, err = parseFilters(options)
+	return im, err
 }
 
-// mergeSpans sorts the spans and merges those that overlap or are adjacent.
-func mergeSpans(all []span) []span {
-	slices.SortStableFunc(all, func(a, b span) int { return a.from.Compare(b.from) })
-	var merged []span
-	for _, next := range all {
-		if len(merged) == 0 || next.from.After(merged[len(merged)-1].end) {
-			merged = append(merged, next)
-			continue
-		}
-		last := &merged[len(merged)-1]
-		if next.end.After(last.end) {
-			last.end = next.end
-		}
-		if !slices.Contains(last.names, next.names[0]) {
-			last.names = append(last.names, next.names[0])
-		}
-	}
-	return merged
-}
-
-// maxExceptions is the maximum number of exceptions that the SharedSchedule CRD allows.
-const maxExceptions = 200
-
-// Manifest returns the YAML of a SharedSchedule with an inactive exception for each holiday. A comment on each
-// exception names the holiday.
+// Manifest returns the YAML of a SharedSchedule with a named exception for each holiday, one per line.
 func (h *Holidays) Manifest(name, namespace string) (string, error) {
 	switch n := len(h.spans); {
 	case n == 0:
@@ -134,10 +134,55 @@ func (h *Holidays) Manifest(name, namespace string) (string, error) {
 		return "", err
 	}
 	manifest := &strings.Builder{}
-	fmt.Fprintf(manifest, "%sspec:\n  exceptions:\n", header)
+	fmt.Fprintf(manifest, "%sspec:\n", header)
+	if h.timezone != "" {
+		fmt.Fprintf(manifest, "  timezone: %q\n", h.timezone)
+	}
+	fmt.Fprintln(manifest, "  exceptions:")
 	for _, s := range h.spans {
-		fmt.Fprintf(manifest, "  - {from: %q, to: %q, active: false} # %s\n",
-			s.from.Format(time.DateOnly), s.end.AddDate(0, 0, -1).Format(time.DateOnly), strings.Join(s.names, ", "))
+		fmt.Fprintf(manifest, "  - {from: %q, to: %q", s.from.Format(time.DateOnly), s.lastDay().Format(time.DateOnly))
+		if !isMidnight(s.from) {
+			fmt.Fprintf(manifest, ", start: %q", s.from.Format(timeOfDayLayout))
+		}
+		if !isMidnight(s.end) {
+			fmt.Fprintf(manifest, ", end: %q", s.end.Format(timeOfDayLayout))
+		}
+		fmt.Fprintf(manifest, ", active: %t, name: %q}\n", s.active, s.name)
 	}
 	return manifest.String(), nil
+}
+
+// Summary returns lines that help to review the result: the weekdays off in each year, the last date, and the time
+// zone.
+func (h *Holidays) Summary() []string {
+	if len(h.spans) == 0 {
+		return nil
+	}
+	last, weekdaysOff := h.today, map[time.Time]bool{}
+	for _, s := range mergeSpans(h.spans, false) {
+		last = later(last, s.lastDay())
+		for date := s.from.Truncate(day); !date.Add(day).After(s.end); date = date.Add(day) {
+			if !date.Before(s.from) && date.Weekday() != time.Saturday && date.Weekday() != time.Sunday {
+				weekdaysOff[date] = !s.active
+			}
+		}
+	}
+	perYear := map[int]int{}
+	for date, off := range weekdaysOff {
+		if off {
+			perYear[date.Year()]++
+		}
+	}
+	counts := fmt.Sprintf("%d in the rest of %d", perYear[h.today.Year()], h.today.Year())
+	for year := h.today.Year() + 1; year <= last.Year(); year++ {
+		counts += fmt.Sprintf(", %d in %d", perYear[year], year)
+	}
+	lines := []string{fmt.Sprintf("Weekdays off: %s. The last date is %s.", counts, last.Format(time.DateOnly))}
+	if requested := h.horizon.Year() - 1; last.Year() < requested {
+		lines = append(lines, fmt.Sprintf("Warning: the calendar ends in %d, but --years asks for dates through %d: import a newer calendar before the last date", last.Year(), requested))
+	}
+	if h.timezone != "" {
+		lines = append(lines, fmt.Sprintf("Times are in %s. For a schedule in another time zone, use --timezone, or set keepTimezone in exceptionsFrom.", h.timezone))
+	}
+	return lines
 }

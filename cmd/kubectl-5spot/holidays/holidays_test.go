@@ -33,9 +33,9 @@ import (
 // now is when the documented command was run.
 var now = time.Date(2026, 12, 21, 13, 0, 0, 0, time.UTC)
 
-func public(t testing.TB) []byte {
+func sample(t testing.TB, name string) []byte {
 	t.Helper()
-	data, err := os.ReadFile("testdata/public.ics")
+	data, err := os.ReadFile("testdata/" + name + ".ics")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -47,13 +47,13 @@ func TestManifestMatchesDocs(t *testing.T) {
 	page, err := doctest.Read("docs/how-to/recipes.md")
 	g.Expect(err).NotTo(HaveOccurred())
 	documented := slices.IndexFunc(page.Commands, func(command doctest.Command) bool {
-		return command.Line == "kubectl 5spot holidays public.ics --years 1 --without Halloween > holidays.yaml"
+		return command.Line == "kubectl 5spot holidays public.ics --name public-holidays --years 1 --without Halloween > public-holidays.yaml"
 	})
 	g.Expect(documented).To(BeNumerically(">=", 0))
-	found, err := Read(public(t), now, 1, []string{"Halloween"})
+	found, err := Read(sample(t, "public"), now, 1, []string{"Halloween"})
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(strings.Join(found.Notes, "\n") + "\n").To(Equal(page.Commands[documented].Output))
-	g.Expect(found.Manifest("holidays", "")).To(Equal(page.Manifests["holidays.yaml"]))
+	g.Expect(strings.Join(append(found.Notes, found.Summary()...), "\n") + "\n").To(Equal(page.Commands[documented].Output))
+	g.Expect(found.Manifest("public-holidays", "")).To(Equal(page.Manifests["public-holidays.yaml"]))
 }
 
 // calendar puts lines of events, which an empty one ends, into a calendar.
@@ -65,7 +65,14 @@ func calendar(lines ...string) []byte {
 // texts are the spans of holidays, each as its first day, its last, and its names.
 func texts(h *Holidays) (all []string) {
 	for _, s := range h.spans {
-		all = append(all, s.from.Format("060102-")+s.end.AddDate(0, 0, -1).Format("060102 ")+strings.Join(s.names, ", "))
+		text := s.from.Format("060102-") + s.lastDay().Format("060102 ")
+		if !s.isWholeDays() {
+			text = s.from.Format("060102T1504-") + s.end.Format("060102T1504 ")
+		}
+		if s.active {
+			text += "active "
+		}
+		all = append(all, strings.TrimSuffix(text+s.name, " "+unnamedEvent))
 	}
 	return all
 }
@@ -110,19 +117,15 @@ func TestReadConvertsEventsToDays(t *testing.T) {
 			"", "UID:a", "RECURRENCE-ID;VALUE=DATE:20270508", "DTSTART;VALUE=DATE:20270508", "STATUS:CANCELLED"}, []string{"270501-270501"}},
 		{"all were cancelled", []string{"DTSTART;VALUE=DATE:20270501", "RRULE:FREQ=DAILY", "STATUS:Cancelled"}, nil},
 
-		{"days that follow each other, and overlap, are one span", []string{"SUMMARY:a", "DTSTART;VALUE=DATE:20270503", "", "SUMMARY:b\\, c", "DTSTART;VALUE=DATE:20270501", "DURATION:P2D",
-			"", "SUMMARY:a", "DTSTART;VALUE=DATE:20270502"}, []string{"270501-270503 b, c, a"}},
+		{"only days with the same name are merged", []string{"SUMMARY:a", "DTSTART;VALUE=DATE:20270503", "", "SUMMARY:b\\, c", "DTSTART;VALUE=DATE:20270501", "DURATION:P2D",
+			"", "SUMMARY:a", "DTSTART;VALUE=DATE:20270502"}, []string{"270501-270502 b, c", "270502-270503 a"}},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)
 			found, err := Read(calendar(row.lines...), now, 1, nil)
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(found.Notes).To(BeEmpty())
-			days := texts(found)
-			for i, text := range days {
-				days[i] = strings.TrimSuffix(text, " unnamed event")
-			}
-			g.Expect(days).To(Equal(row.days))
+			g.Expect(texts(found)).To(Equal(row.days))
 		})
 	}
 }
@@ -141,7 +144,7 @@ func TestReadUsesCalendarTimezone(t *testing.T) {
 			found, err := Read([]byte(data), now, 1, nil)
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(texts(found)).To(Equal([]string{"270320-270320 moved", "270327-270327 moved", "270517-270517 a", "270601-270601 of UTC"}))
-			g.Expect(found.Notes).To(ConsistOf(ContainSubstring("(to noon) is skipped: the event lasts from 12:00 to 12:00"), ContainSubstring("(of no clock) is skipped: the event lasts from 22:00 to 22:00")))
+			g.Expect(found.Notes).To(ConsistOf(ContainSubstring("(to noon) is skipped: the event at 12:00 has no duration"), ContainSubstring("(of no clock) is skipped: the event at 22:00 has no duration")))
 		})
 	}
 }
@@ -149,7 +152,7 @@ func TestReadUsesCalendarTimezone(t *testing.T) {
 func TestReadReportsSkippedEvents(t *testing.T) {
 	const date = "DTSTART;VALUE=DATE:20270501"
 	for line, told := range map[string]string{
-		"DTSTART:20270501T140000":                                    "line 2 (Fair) is skipped: the event lasts from 14:00 to 14:00, not whole days: to include it, add an exception with start and end",
+		"DTSTART:20270501T140000":                                    "line 2 (Fair) is skipped: the event at 14:00 has no duration",
 		"DTSTART:20270501T000000\nDURATION:PT4H":                     "the event lasts from 00:00 to 04:00",
 		"DTSTART;VALUE=DATE:2027-05-01":                              `invalid DTSTART: "2027-05-01" is not a valid date: use a format such as 20261225`,
 		"DTEND;VALUE=DATE:20270501":                                  "the event must have exactly one DTSTART",
@@ -161,7 +164,7 @@ func TestReadReportsSkippedEvents(t *testing.T) {
 		date + "\nRRULE:FREQ=YEARLY;BYMONTHDAY=32":                   "bymonthday must be between 1 and 31",
 		date + "\nRRULE:FREQ=MONTHLY;BYDAY=50MO":                     "the calendar event repeats on a day that does not exist, such as the 50th Monday of a month: correct its recurrence rule",
 		date + "\nRDATE;VALUE=PERIOD:20270501T0000/P1D":              "invalid RDATE: ",
-		"DTSTART;TZID=Ours:20270501T000000\nEXDATE:20270501T000000Z": "invalid EXDATE: unknown time zone Ours: set TZID to a time zone such as Europe/Berlin",
+		"DTSTART;TZID=Ours:20270501T000000\nEXDATE:20270501T000000Z": `invalid EXDATE: unknown time zone "Ours": use a time zone such as Europe/Berlin`,
 	} {
 		t.Run(line, func(t *testing.T) {
 			g := NewWithT(t)
@@ -185,9 +188,10 @@ func TestReadRejectsMalformedFiles(t *testing.T) {
 	for text, says := range map[string]string{
 		"":                        "not an iCalendar file (it must begin with BEGIN:VCALENDAR): export the calendar, or download",
 		"<!DOCTYPE html>\n<html>": "not an iCalendar file",
-		"BEGIN:VCALENDAR\nBEGIN:VEVENT\nDTSTART:2026":   "the file is truncated inside a VEVENT: export or download it again",
-		"BEGIN:VCALENDAR\nBEGIN:VEVENT\nEND:VCALENDAR":  "line 3 has an unexpected END:VCALENDAR: the file is incomplete, so export or download it again",
-		"BEGIN:VCALENDAR\nEND:VCALENDAR\nEND:VCALENDAR": "line 3 has an unexpected END:VCALENDAR",
+		"BEGIN:VCALENDAR\nBEGIN:VEVENT\nDTSTART:2026":   "the file is truncated inside a \"VEVENT\": export or download it again",
+		"BEGIN:VCALENDAR\nBEGIN:VEVENT\nEND:VCALENDAR":  "line 3 has an unexpected \"END:VCALENDAR\": the file is incomplete, so export or download it again",
+		"BEGIN:VCALENDAR\nEND:VCALENDAR\nEND:VCALENDAR": "line 3 has an unexpected \"END:VCALENDAR\"",
+		"BEGIN:VCALENDAR\nEND:\x1b[2J":                  `line 2 has an unexpected "END:\x1b[2J"`,
 	} {
 		_, err := Read([]byte(text), now, 1, nil)
 		NewWithT(t).Expect(err).To(MatchError(HavePrefix(says)), text)
@@ -203,15 +207,15 @@ func TestReadKeepsDayUntilItEndsInAllZones(t *testing.T) {
 
 func TestReadRequiresExclusionsToMatch(t *testing.T) {
 	g := NewWithT(t)
-	found, err := Read(public(t), now, 0, []string{"BOXING", "day"})
+	found, err := Read(sample(t, "public"), now, 0, []string{"BOXING", "day"})
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(found.Notes).To(Equal([]string{
 		`--without "BOXING" skips Boxing Day`,
 		`--without "day" skips Boxing Day, Christmas Day, Early May bank holiday, New Year's Day, Spring bank holiday, Summer bank holiday, Works holiday`}))
 	_, err = found.Manifest("holidays", "")
 	g.Expect(err).To(MatchError(HavePrefix("the calendar has no upcoming holidays: ")))
-	_, err = Read(public(t), now, 0, []string{"Haloween"})
-	g.Expect(err).To(MatchError(HavePrefix(`no event name contains "Haloween": `)))
+	_, err = Read(sample(t, "public"), now, 0, []string{"Haloween"})
+	g.Expect(err).To(MatchError(HavePrefix(`no event name, description or category matches "Haloween": `)))
 }
 
 func TestManifestEnforcesExceptionLimit(t *testing.T) {
@@ -221,6 +225,7 @@ func TestManifestEnforcesExceptionLimit(t *testing.T) {
 		return crd.Spec.Names.Kind == "SharedSchedule"
 	})]
 	g.Expect(shared.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"].Properties["exceptions"].MaxItems).To(HaveValue(BeEquivalentTo(maxExceptions)))
+	g.Expect(shared.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"].Properties["exceptions"].Items.Schema.Properties["name"].MaxLength).To(HaveValue(BeEquivalentTo(maxNameLength)))
 
 	found, err := Read(calendar("DTSTART:20270101", "RRULE:FREQ=DAILY;INTERVAL=3;COUNT=201"), now, 3, nil)
 	g.Expect(err).NotTo(HaveOccurred())

@@ -20,8 +20,9 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"iter"
+	"slices"
 	"strings"
-	"time"
 	"unicode/utf8"
 
 	ics "github.com/arran4/golang-ical"
@@ -30,85 +31,138 @@ import (
 	"golang.org/x/text/transform"
 )
 
-// contentLine is an unfolded iCalendar line, with the number of the line in the file at which it begins.
-type contentLine struct {
-	number int
-	text   []byte
+// maxLines limits the memory that parsing needs. A typical file of 10 MiB has about 300,000 lines.
+const maxLines = 500_000
+
+var errNotICalendar = errors.New("not an iCalendar file (it must begin with BEGIN:VCALENDAR): export the calendar, or download the .ics file instead of its web page")
+
+// component is a block from BEGIN to END, such as a VCALENDAR or a VEVENT.
+type component struct {
+	kind string
+	// line is the line number at which the component begins in the file.
+	line       int
+	properties []property
+	children   []*component
 }
 
-// unfoldLines splits an iCalendar file into content lines and joins folded (continued) lines. It handles byte
-// order marks, CRLF, LF and CR line endings, and folds inside a multi-byte character. Lines that are not valid
-// UTF-8 are decoded as Windows-1252.
-func unfoldLines(data []byte) ([]contentLine, error) {
+// property is a content line, with the parameters that affect dates.
+type property struct {
+	name, value, tzid string
+	// thisAndFuture is true for RANGE=THISANDFUTURE.
+	thisAndFuture bool
+}
+
+// all returns the properties that have one of the given names.
+func (c *component) all(names ...string) (found []property) {
+	for _, p := range c.properties {
+		if slices.Contains(names, p.name) {
+			found = append(found, p)
+		}
+	}
+	return found
+}
+
+// first returns the first property with the given name. Its value is empty if there is none.
+func (c *component) first(name string) property {
+	for _, p := range c.properties {
+		if p.name == name {
+			return p
+		}
+	}
+	return property{}
+}
+
+// unfoldLines yields each content line with the number of the line at which it begins, and joins folded (continued)
+// lines. It handles CRLF, LF and CR line endings, and folds inside a multi-byte character.
+func unfoldLines(data []byte) iter.Seq2[int, []byte] {
+	data = bytes.ReplaceAll(bytes.ReplaceAll(data, []byte("\r\n"), []byte("\n")), []byte("\r"), []byte("\n"))
+	return func(yield func(int, []byte) bool) {
+		var line []byte
+		number, begins := 0, 0
+		for text := range bytes.SplitSeq(data, []byte("\n")) {
+			number++
+			switch {
+			case len(text) == 0:
+			case line != nil && (text[0] == ' ' || text[0] == '\t'):
+				line = append(line, text[1:]...)
+			case line != nil && !yield(begins, line):
+				return
+			default:
+				line, begins = slices.Clip(text), number
+			}
+		}
+		if line != nil {
+			yield(begins, line)
+		}
+	}
+}
+
+// parseProperty parses a content line. A line that is not valid UTF-8 is decoded as Windows-1252.
+func parseProperty(line []byte) (p property, err error) {
+	if !utf8.Valid(line) {
+		if line, err = charmap.Windows1252.NewDecoder().Bytes(line); err != nil {
+			return p, err
+		}
+	}
+	parsed, err := ics.FallbackParser(ics.LooseParser)(ics.ContentLine(line))
+	if err != nil {
+		return p, err
+	}
+	p.name, p.value = strings.ToUpper(strings.TrimSpace(parsed.IANAToken)), strings.TrimSpace(parsed.Value)
+	for name, values := range parsed.ICalParameters {
+		switch value := strings.Join(values, ","); strings.ToUpper(name) {
+		case "TZID":
+			p.tzid = value
+		case "RANGE":
+			p.thisAndFuture = strings.EqualFold(value, "THISANDFUTURE")
+		}
+	}
+	return p, nil
+}
+
+// parseCalendars returns the calendars in a file, and calls skip with a note for each malformed line. It does not
+// use the iCalendar library's file parser, which stops after the first calendar and reports wrong line numbers after
+// folded lines.
+func parseCalendars(data []byte, skip func(note string)) ([]*component, error) {
 	data, _, err := transform.Bytes(unicode.BOMOverride(transform.Nop), data)
 	if err != nil {
 		return nil, err
 	}
-	data = bytes.ReplaceAll(bytes.ReplaceAll(data, []byte("\r\n"), []byte("\n")), []byte("\r"), []byte("\n"))
-	var lines []contentLine
-	for i, text := range bytes.Split(data, []byte("\n")) {
-		switch {
-		case len(text) == 0:
-		case len(lines) > 0 && (text[0] == ' ' || text[0] == '\t'):
-			last := &lines[len(lines)-1]
-			last.text = append(last.text, text[1:]...)
-		default:
-			lines = append(lines, contentLine{i + 1, text})
+	var calendars []*component
+	file := &component{}
+	open := []*component{file} // The stack of components that have a BEGIN line but no END line yet.
+	for number, line := range unfoldLines(data) {
+		if len(calendars) == 0 && !bytes.EqualFold(bytes.TrimSpace(line), []byte("BEGIN:VCALENDAR")) {
+			break
 		}
-	}
-	for i, line := range lines {
-		if !utf8.Valid(line.text) {
-			if lines[i].text, err = charmap.Windows1252.NewDecoder().Bytes(line.text); err != nil {
-				return nil, err
-			}
-		}
-	}
-	return lines, nil
-}
-
-// parseEvents returns the events of all calendars in a file, and a note for each malformed line. It does not use
-// the iCalendar library's file parser, which stops after the first calendar and reports wrong line numbers after
-// folded lines.
-func parseEvents(data []byte) (events []event, notes []string, err error) {
-	lines, err := unfoldLines(data)
-	if err != nil {
-		return nil, nil, err
-	}
-	if len(lines) == 0 || !strings.EqualFold(string(bytes.TrimSpace(lines[0].text)), "BEGIN:VCALENDAR") {
-		return nil, nil, errors.New("not an iCalendar file (it must begin with BEGIN:VCALENDAR): export the calendar, or download the .ics file instead of its web page")
-	}
-	parseLine := ics.FallbackParser(ics.LooseParser)
-	var openComponents []string // Stack of components that have a BEGIN line but no END line yet.
-	var calendarZone *time.Location
-	for _, line := range lines {
-		property, err := parseLine(ics.ContentLine(line.text))
-		if err != nil {
-			notes = append(notes, fmt.Sprintf("line %d is skipped because it is not valid iCalendar syntax: %.40q", line.number, line.text))
-			continue
-		}
-		name, value := strings.ToUpper(strings.TrimSpace(property.IANAToken)), strings.TrimSpace(property.Value)
-		last := len(openComponents) - 1
-		switch {
-		case name == "BEGIN":
-			openComponents = append(openComponents, strings.ToUpper(value))
-			switch openComponents[last+1] {
+		current := open[len(open)-1]
+		switch p, err := parseProperty(line); {
+		case number > maxLines:
+			return nil, fmt.Errorf("the file has more than %d lines: export only the holidays", maxLines)
+		case err != nil:
+			skip(fmt.Sprintf("line %d is skipped because it is not valid iCalendar syntax: %.40q", number, line))
+		case p.name == "BEGIN":
+			child := &component{kind: strings.ToUpper(p.value), line: number}
+			switch child.kind {
 			case "VCALENDAR":
-				calendarZone = nil
-			case "VEVENT":
-				events = append(events, event{line: line.number, values: map[string]string{}, calendarZone: calendarZone})
+				calendars = append(calendars, child)
+			case "VEVENT": // Do not lose an event that is wrongly nested in another component.
+				current = calendars[len(calendars)-1]
 			}
-		case name == "END" && (last < 0 || !strings.EqualFold(value, openComponents[last])):
-			return nil, nil, fmt.Errorf("line %d has an unexpected END:%s: the file is incomplete, so export or download it again", line.number, value)
-		case name == "END":
-			openComponents = openComponents[:last]
-		case last >= 0 && openComponents[last] == "VEVENT":
-			events[len(events)-1].addProperty(name, value, property.ICalParameters)
-		case calendarZone == nil && (name == "X-WR-TIMEZONE" || name == "TZID"): // A TZID property names a time zone that the calendar defines.
-			calendarZone, _ = loadTimezone(value) // If the zone is unknown, UTC times are not converted.
+			current.children, open = append(current.children, child), append(open, child)
+		case p.name == "END" && (current == file || !strings.EqualFold(p.value, current.kind)):
+			return nil, fmt.Errorf("line %d has an unexpected %.40q: the file is incomplete, so export or download it again", number, "END:"+p.value)
+		case p.name == "END":
+			open = open[:len(open)-1]
+		case p.value != "":
+			current.properties = append(current.properties, p)
 		}
 	}
-	if len(openComponents) > 0 {
-		return nil, nil, fmt.Errorf("the file is truncated inside a %s: export or download it again", openComponents[len(openComponents)-1])
+	switch {
+	case len(calendars) == 0:
+		return nil, errNotICalendar
+	case len(open) > 1:
+		return nil, fmt.Errorf("the file is truncated inside a %.40q: export or download it again", open[len(open)-1].kind)
 	}
-	return events, notes, nil
+	return calendars, nil
 }

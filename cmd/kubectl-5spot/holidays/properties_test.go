@@ -18,6 +18,7 @@ package holidays
 
 import (
 	"fmt"
+	"maps"
 	"strings"
 	"testing"
 	"time"
@@ -30,21 +31,17 @@ import (
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-// exceptions reads a manifest as the API server does, and sees to it that they are in their order and
-// none could be part of another.
+// exceptions parses a manifest and checks that the controller accepts it.
 func exceptions(t interface{ Fatalf(string, ...any) }, manifest string) []v1alpha1.Exception {
 	shared := v1alpha1.SharedSchedule{}
 	if err := yaml.UnmarshalStrict([]byte(manifest), &shared); err != nil {
 		t.Fatalf("%v in\n%s", err, manifest)
 	}
-	last := "2026-12-19"
-	for _, e := range shared.Spec.Exceptions {
-		if e.From <= next(last) || e.To < e.From || *e.Active {
-			t.Fatalf("%+v follows %s in\n%s", e, last, manifest)
-		}
-		last = e.To
+	if _, errs := schedule.NewPlan(schedule.Inputs{Own: shared.Spec}, nil); len(errs) > 0 {
+		t.Fatalf("%v in\n%s", errs, manifest)
 	}
 	return shared.Spec.Exceptions
 }
@@ -82,16 +79,17 @@ func TestPropertyEachDayIsOffThatAnEventHas(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%v", err)
 		}
+		missing := maps.Clone(off)
 		for _, e := range exceptions(t, manifest) {
 			for day := e.From; day <= e.To; day = next(day) {
 				if !off[day] {
 					t.Fatalf("%s is off, and no event has it:\n%s", day, manifest)
 				}
-				delete(off, day)
+				delete(missing, day)
 			}
 		}
-		if len(off) > 0 {
-			t.Fatalf("%v are not off:\n%s", off, manifest)
+		if len(missing) > 0 {
+			t.Fatalf("%v are not off:\n%s", missing, manifest)
 		}
 	})
 }
@@ -141,9 +139,12 @@ func TestPropertyWaysToWriteSayTheSame(t *testing.T) {
 
 // FuzzRead looks for files on which something panics, or whose SharedSchedule would be refused.
 func FuzzRead(f *testing.F) {
-	f.Add(public(f))
+	f.Add(sample(f, "public"))
 	f.Add(calendar("DTSTART;TZID=Europe/Berlin:20251225T000000", "RRULE:FREQ=YEARLY;UNTIL=20261224T230000Z;BYDAY=-5MO;BYSETPOS=-1", "EXDATE:20261224T230000Z"))
 	f.Add(calendar("DTSTART:00010101", "DURATION:P1W2DT3H4M5S", "RRULE:FREQ=WEEKLY;INTERVAL=9223372036854775807;BYWEEKNO=53;WKST=SU;COUNT=7", "EXRULE:FREQ=MONTHLY;BYMONTHDAY=-1"))
+	for _, name := range []string{"custom-zone", "make-up-workday", "moved-occurrence", "timed-shutdown"} {
+		f.Add(sample(f, name))
+	}
 	f.Fuzz(func(t *testing.T, data []byte) {
 		found, err := Read(data, now, 3, nil)
 		if err != nil {

@@ -1,0 +1,211 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package holidays
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+)
+
+const (
+	// maxSpans limits the memory for upcoming occurrences.
+	maxSpans = 200_000
+	// maxSkippedNotes limits how many skipped events and lines are listed.
+	maxSkippedNotes = 100
+)
+
+// importer holds the state of one call to Import.
+type importer struct {
+	Holidays
+	options  Options
+	filters  filters
+	expander expander
+	// target is the time zone of the result. Unless the user chose it, it is nil until an event needs one.
+	target *zone
+	// spanCount counts all spans created so far.
+	spanCount int
+	// workdays are the make-up working days, which are never turned off.
+	workdays []span
+	// ignoredWorkdays names the make-up working days for which the user gave no hours.
+	ignoredWorkdays []string
+	daysOff         []dayOffEvent
+}
+
+func (im *importer) skip(note string) {
+	if im.Skipped++; im.Skipped <= maxSkippedNotes {
+		im.Notes = append(im.Notes, shorten(printable(note), maxNoteLength))
+	}
+}
+
+// appendSpans appends to a list until the import exceeds maxSpans.
+func (im *importer) appendSpans(list []span, spans ...span) []span {
+	if im.spanCount += len(spans); im.exceedsLimits() {
+		return list
+	}
+	return append(list, spans...)
+}
+
+func (im *importer) exceedsLimits() bool {
+	return im.spanCount > maxSpans || im.expander.work > maxWork
+}
+
+// readEvents returns the events of all calendars in a file.
+func (im *importer) readEvents(data []byte) ([]*event, error) {
+	calendars, err := parseCalendars(data, im.skip)
+	if err != nil {
+		return nil, err
+	}
+	var events []*event
+	for _, calendar := range calendars {
+		zones := newZoneTable(calendar, im.options.Timezone, &im.expander)
+		cancels := strings.EqualFold(calendar.first("METHOD").value, "CANCEL")
+		for _, child := range calendar.children {
+			if child.kind == "VEVENT" {
+				e := newEvent(child, zones)
+				e.cancelled = e.cancelled || cancels
+				events = append(events, e)
+			}
+		}
+	}
+	return events, nil
+}
+
+// importEvents expands the events, and adds the upcoming occurrences that the filters select.
+func (im *importer) importEvents(events []*event) {
+	upcoming, failures := map[*event][]span{}, map[*event]error{}
+	for _, s := range groupSeries(events) {
+		s.eachOccurrence(&im.expander, func(e *event, start, end time.Time) {
+			if later(start, end).After(im.today) && start.Before(im.horizon) {
+				upcoming[e] = im.appendSpans(upcoming[e], span{from: start, end: end, name: e.name})
+			}
+		}, func(e *event, err error) { failures[e] = err })
+	}
+	im.filters.preferNames(events)
+	for _, e := range events {
+		l, err := e.labels(), failures[e]
+		imported, mapping := im.filters.apply(e.name, l)
+		isWorkday := err == nil && l.match(makeUpWorkday)
+		if isWorkday {
+			for _, s := range upcoming[e] {
+				im.workdays = append(im.workdays, span{from: s.from.Truncate(day), end: later(s.from.Truncate(day), s.lastDay()).Add(day)})
+			}
+		}
+		switch {
+		case !imported, err != nil, len(upcoming[e]) == 0:
+		case isWorkday && mapping == nil:
+			im.ignoredWorkdays = append(im.ignoredWorkdays, e.name)
+		default:
+			if err = im.addOccurrences(e, upcoming[e], mapping); err == nil && mapping == nil {
+				im.daysOff = append(im.daysOff, dayOffEvent{e.name, l})
+			}
+		}
+		if imported && err != nil {
+			im.skip(fmt.Sprintf("line %d (%s) is skipped: %v", e.line, e.name, err))
+		}
+	}
+}
+
+// addOccurrences adds the occurrences of an event, or none of them if it returns an error. mapping may be nil.
+func (im *importer) addOccurrences(e *event, occurrences []span, mapping *filter) (err error) {
+	var spans []span
+	for _, s := range occurrences {
+		s.active = mapping != nil && mapping.flag == activeFlag
+		hasHours := mapping != nil && mapping.end != 0
+		switch {
+		case s.end.Before(s.from):
+			return errors.New("the event ends before it begins")
+		case hasHours:
+			spans = im.appendHours(spans, s, mapping)
+			continue
+		case s.isWholeDays():
+		case s.end.Equal(s.from):
+			return fmt.Errorf("the event at %s has no duration: give it an end, or make it an all-day event", s.from.Format(timeOfDayLayout))
+		case s.end.Sub(s.from) < day && !s.active && !im.options.ShortEvents:
+			return fmt.Errorf("the event lasts from %s to %s, less than a day: to include it, add --short-events", s.from.Format(timeOfDayLayout), s.end.Format(timeOfDayLayout))
+		default:
+			if s, err = im.convertTimes(e, s); err != nil {
+				return err
+			}
+		}
+		if s.from, s.end = later(s.from, im.today), earlier(s.end, im.horizon); s.from.Before(s.end) {
+			spans = append(spans, s)
+		}
+	}
+	im.spans = append(im.spans, spans...)
+	return nil
+}
+
+// appendHours appends one span with the hours of a filter for each upcoming day of an occurrence.
+func (im *importer) appendHours(spans []span, s span, hours *filter) []span {
+	end := earlier(s.end, im.horizon)
+	for date := later(s.from.Truncate(day), im.today); date.Before(end) && !im.exceedsLimits(); date = date.Add(day) {
+		s.from, s.end = date.Add(hours.start), date.Add(hours.end)
+		spans = im.appendSpans(spans, s)
+	}
+	return spans
+}
+
+// convertTimes converts an occurrence to the time zone of the result, and extends it to whole minutes.
+func (im *importer) convertTimes(e *event, s span) (span, error) {
+	if !e.isFloating() {
+		source, err := e.zone()
+		if err != nil {
+			return s, err
+		}
+		im.target = cmp.Or(im.target, source)
+		s.from, s.end = im.target.localTime(source.instant(s.from)), im.target.localTime(source.instant(s.end))
+	}
+	s.from, s.end = s.from.Truncate(time.Minute), s.end.Add(time.Minute-time.Second).Truncate(time.Minute)
+	return s, nil
+}
+
+// finishSpans removes the make-up working days from the days off, and merges the spans. Differently named events
+// are only merged if there would otherwise be too many exceptions.
+func (im *importer) finishSpans() {
+	var spans []span
+	workdays := mergeSpans(im.workdays, false)
+	for _, s := range mergeSpans(im.spans, true) {
+		switch {
+		case s.active || len(workdays) == 0:
+			spans = append(spans, s)
+		case !im.exceedsLimits():
+			spans = im.appendSpans(spans, s.subtract(workdays)...)
+		}
+	}
+	im.spans = mergeSpans(spans, len(spans) <= maxExceptions)
+}
+
+// finishNotes adds the notes that concern the whole file.
+func (im *importer) finishNotes() error {
+	if im.Skipped > maxSkippedNotes {
+		im.Notes = append(im.Notes, fmt.Sprintf("%d more events or lines are skipped", im.Skipped-maxSkippedNotes))
+	}
+	filtered, err := im.filters.report()
+	if err != nil {
+		return err
+	}
+	im.Notes = append(im.Notes, filtered...)
+	im.Notes = append(im.Notes, markWarnings(im.daysOff, len(im.options.Only) > 0)...)
+	if len(im.ignoredWorkdays) > 0 {
+		im.Notes = append(im.Notes, fmt.Sprintf("Warning: make-up working days follow the usual schedule; to run on them, add %s %q: %s",
+			activeFlag, makeUpWorkday+"=09:00-18:00", listNames(im.ignoredWorkdays)))
+	}
+	return nil
+}
