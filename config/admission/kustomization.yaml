@@ -11,6 +11,7 @@ resources:
 - overrides.yaml
 - pools.yaml
 - reclaim.yaml
+- removals.yaml
 - schedules.yaml
 - validation.yaml
 - variables.yaml

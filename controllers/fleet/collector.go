@@ -56,6 +56,7 @@ var _ prometheus.Collector = &Collector{}
 func (c *Collector) Describe(descs chan<- *prometheus.Desc) {
 	for _, desc := range []*prometheus.Desc{
 		scheduledMachines, nextTransition, upcomingTransitions, taintConflicts, longestConflict, longestHold, clusters, installations, longestUnready,
+		expiringSchedules,
 		overdueSeconds, pausedObjects,
 	} {
 		descs <- desc
@@ -79,6 +80,7 @@ func (c *Collector) Collect(metrics chan<- prometheus.Metric) {
 	now := time.Now()
 	scheduled, clusterList, installed := &v1alpha1.ScheduledMachineList{}, &clusterv1.ClusterList{}, &v1alpha1.AetherInstallationList{}
 	machines := &clusterv1.MachineList{}
+	shared := &v1alpha1.SharedScheduleList{}
 	for _, source := range []struct {
 		list      client.ObjectList
 		toMetrics func() []prometheus.Metric
@@ -87,6 +89,7 @@ func (c *Collector) Collect(metrics chan<- prometheus.Metric) {
 		{machines, func() []prometheus.Metric { return holdMetrics(scheduled.Items, machines.Items, now) }},
 		{clusterList, func() []prometheus.Metric { return c.clusterMetrics(ctx, clusterList.Items, now) }},
 		{installed, func() []prometheus.Metric { return installationMetrics(installed.Items, now) }},
+		{shared, func() []prometheus.Metric { return sharedScheduleMetrics(shared.Items) }},
 	} {
 		if err := c.list(ctx, source.list); err != nil {
 			ctrl.Log.WithName("fleet").Error(err, "Failed to list objects; their metrics are omitted from this scrape")

@@ -114,7 +114,13 @@ var conditionSections = []section{{
 		"has one of the [reasons of ScheduleActive](#scheduleactive). `Ready` is False if the spec is invalid\n" +
 		"(`InvalidSpec`) or refers to a missing SharedSchedule (`ScheduleNotFound`). In that case the manager emits a\n" +
 		"Warning Event with the same reason and sets `Stalled`. It emits an `Overridden` Event when a ScheduleOverride takes\n" +
-		"effect.",
+		"effect. A list of exceptions, such as holidays, has one more condition.",
+	id:    "Additional conditions of a SharedSchedule",
+	block: "ExceptionsCurrentCondition",
+}, {
+	text:  "### ExceptionsCurrent\n\nIf this condition is False, the manager emits a Warning Event with the same reason.",
+	id:    "Reasons of ExceptionsCurrent",
+	block: "ExceptionsCurrentReason",
 }, {
 	text: "## NodeGate\n\n" +
 		"A NodeGate has the conditions `Ready`, `Stalled` and `Paused`. `Ready` has one of these reasons, or `InvalidSelector`,\n" +

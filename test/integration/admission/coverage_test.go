@@ -73,6 +73,8 @@ var _ = Describe("The largest ScheduledMachine that the rules allow", func() {
 			fmt.Sprintf("{daysOfWeek: %s, hoursOfDay: %s, exceptions: %s}", items(50, days), items(50, hours), exceptions),
 			fmt.Sprintf("{windows: %s, exceptions: %s}", items(50, "{days: "+items(7, days)+", start: '22:00', end: '07:00'}"), exceptions),
 			fmt.Sprintf("{ref: %s, exceptionsFrom: %s, exceptions: %s}", shared, items(5, shared), exceptions),
+			fmt.Sprintf("{exceptions: %s}", items(200, fmt.Sprintf("{active: true, repeat: {days: %s, months: %s, daysOfMonth: %s}}",
+				items(7, "'mon-sun,mon-sun,mon-sun,mon-sun'"), items(12, "nov"), items(31, "-30")))),
 		} {
 			object.Object["spec"].(map[string]any)["schedule"] = parse(schedule).Object
 			Expect(try(ctx, admin, object)).To(Succeed())

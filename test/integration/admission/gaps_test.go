@@ -42,6 +42,8 @@ var _ = Describe("Windows that leave a single minute out", func() {
 			{"{days: [mon-wed], start: '08:00', end: '11:59'}, {days: ['fri,tue'], start: '12:00', end: '17:00'}", true},
 			{"{days: [sun], start: '22:00', end: '05:59'}, {days: [mon], start: '06:00', end: '06:00'}", true},
 			{"{days: [sat-mon], start: '18:00', end: '17:59'}", true},
+			{"{repeat: {daysOfMonth: [-1]}, start: '09:00', end: '10:00'}, {days: [mon-sun], start: '00:00', end: '23:59'}", true},
+			{"{repeat: {daysOfMonth: [-1]}, start: '09:00', end: '10:00'}", false},
 			{"{days: [mon-sun], start: '00:00', end: '00:00'}", false},
 			{"{days: [mon-fri], start: '09:00', end: '17:59'}", false},
 			{"{days: ['mon,wed'], start: '00:00', end: '23:59'}", false},

@@ -228,7 +228,7 @@ var rules = []rule{
 			"{schedule: {daysOfWeek: [], hoursOfDay: [], enabled: false}}",
 		},
 		refuses: []refusal{
-			{"{schedule: {daysOfWeek: null, hoursOfDay: null}}", []string{"spec.schedule", "this schedule is never active: set daysOfWeek with hoursOfDay, or windows, or exceptions, or ref; or set enabled to false"}},
+			{"{schedule: {daysOfWeek: null, hoursOfDay: null}}", []string{"spec.schedule", "this schedule is never active: set daysOfWeek with hoursOfDay, or windows, or exceptions, or ref; or set onDemand to true to run only when started"}},
 			{"{schedule: {daysOfWeek: [], hoursOfDay: [], windows: [], exceptions: [], enabled: true}}", []string{"spec.schedule", "this schedule is never active"}},
 		},
 	},
@@ -252,6 +252,7 @@ var rules = []rule{
 			{"{schedule: {timezone: europe/berlin}}", []string{"spec.schedule.timezone: must be an IANA time zone", "unknown time zone europe/berlin"}},
 		},
 	},
+	dateRules(),
 	durations("gracefulShutdownTimeout"),
 	durations("nodeDrainTimeout"),
 	durations("nodeVolumeDetachTimeout"),

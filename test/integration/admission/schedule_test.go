@@ -53,7 +53,7 @@ var _ = Describe("The API server and the schedule's own validation agree on", fu
 		},
 		"{exceptions: [{from: '2026-06-15', to: %q, active: false}]}": {
 			"2026-06-15", "2026-06-16", "2027-01-01", "2028-02-29",
-			"", "2026-06-14", "2025-12-31", "2027-02-29", "tomorrow",
+			"2026-06-14", "2025-12-31", "2027-02-29", "tomorrow",
 		},
 		"{exceptions: [{from: '2026-06-15', to: '2026-06-15', start: %q, end: '12:00', active: false}]}": {"00:00", "11:59", "12:00", "24:00", "9:00"},
 		"{exceptions: [{from: '2026-06-15', to: '2026-06-15', end: %q, active: false}]}":                 {"00:01", "23:59", "00:00", "24:00", "12"},

@@ -53,6 +53,10 @@ func refersTo(shared *v1alpha1.SharedSchedule) change {
 	return schedule(v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: shared.Name}})
 }
 
+func users(shared *v1alpha1.SharedSchedule) func(Gomega) *int32 {
+	return func(g Gomega) *int32 { return expectations.Get(ctx, env.Client, shared)(g).Status.Users }
+}
+
 var _ = Describe("A SharedSchedule", func() {
 	It("decides about all that refer to it, and an edit has each tell of it once", func() {
 		opens, later := now.TransitionTime(), minutes(now.TransitionTime(), 60)
@@ -81,6 +85,8 @@ var _ = Describe("A SharedSchedule", func() {
 		Expect(office.Status.Active).To(HaveValue(BeFalse()))
 		Expect(office.Status.NextTransitionTime.Time).To(BeTemporally("==", opens))
 
+		Eventually(users(office)).Should(HaveValue(BeEquivalentTo(len(all))))
+
 		By("its window moves")
 		edited := time.Now()
 		expectations.Edit(ctx, env.Client, office, func(s *v1alpha1.SharedSchedule) {
@@ -102,8 +108,37 @@ var _ = Describe("A SharedSchedule", func() {
 			Expect(slices.DeleteFunc(writes(sm, "scheduledmachines"), func(e controlplane.AuditEvent) bool { return e.Received.Before(edited) })).To(HaveLen(2), sm.Name)
 		}
 		Eventually(func() []controlplane.AuditEvent {
-			return expectations.Writes(env.Management, expectations.ByManager, "sharedschedules", client.ObjectKeyFromObject(office))
-		}).Should(HaveLen(3), "at first, and for each edit")
+			written := expectations.Writes(env.Management, expectations.ByManager, "sharedschedules", client.ObjectKeyFromObject(office))
+			return slices.DeleteFunc(written, func(e controlplane.AuditEvent) bool { return e.Received.Before(edited) })
+		}).Should(HaveLen(2), "one for each edit")
+	})
+
+	It("counts its users of every kind as they come and go", func() {
+		counted := expectations.Create(ctx, env.Client, sharedSchedule("counted", v1alpha1.Schedule{OnDemand: true}))
+		Eventually(users(counted)).Should(HaveValue(BeZero()))
+		imports := v1alpha1.Schedule{ExceptionsFrom: []v1alpha1.ScheduleReference{{Name: counted.Name}, {Name: counted.Name}}}
+		create("counted", refersTo(counted))
+		importer := expectations.Create(ctx, env.Client, sharedSchedule("importer", imports))
+		pool := expectations.Create(ctx, env.Client, environment.ScheduledPool(cluster, "counted", func(sp *v1alpha1.ScheduledPool) { sp.Spec.Schedule = imports }))
+		Eventually(users(counted)).Should(HaveValue(BeEquivalentTo(3)))
+
+		expectations.Edit(ctx, env.Client, importer, func(s *v1alpha1.SharedSchedule) { s.Spec = environment.AlwaysOpen() })
+		Eventually(users(counted)).Should(HaveValue(BeEquivalentTo(2)))
+		expectations.Delete(ctx, env.Client, pool)
+		Eventually(users(counted)).Should(HaveValue(BeEquivalentTo(1)))
+	})
+
+	It("runs a Machine on a recurring date", func() {
+		opens := now.TransitionTime()
+		monthly := environment.Window(opens, minutes(opens, 10))
+		monthly.Windows[0].Days, monthly.Windows[0].Repeat = nil, &v1alpha1.Recurrence{DaysOfMonth: []int32{int32(opens.UTC().Day())}}
+		sm := create("monthly", refersTo(expectations.Create(ctx, env.Client, sharedSchedule("monthly", monthly))), grace("0s"))
+		reach(sm, v1alpha1.PhaseInactive)
+		now.Jump(opens)
+		reach(sm, v1alpha1.PhaseActive)
+		now.Jump(minutes(opens, 10))
+		reach(sm, v1alpha1.PhaseInactive)
+		Expect(sm.Status.NextActivation.Time).To(BeTemporally(">=", opens.UTC().AddDate(0, 0, 28)))
 	})
 
 	It("that closes a window by an edit leaves the grace from then; that is gone leaves what runs", func() {
