@@ -57,7 +57,7 @@ func (c *Collector) Describe(descs chan<- *prometheus.Desc) {
 	for _, desc := range []*prometheus.Desc{
 		scheduledMachines, nextTransition, upcomingTransitions, taintConflicts, longestConflict, longestHold, clusters, installations, longestUnready,
 		expiringSchedules,
-		overdueSeconds, pausedObjects,
+		overdueSeconds, pausedObjects, scheduledPools, poolReplicas,
 	} {
 		descs <- desc
 	}
@@ -79,7 +79,7 @@ func (c *Collector) Collect(metrics chan<- prometheus.Metric) {
 	defer cancel()
 	now := time.Now()
 	scheduled, clusterList, installed := &v1alpha1.ScheduledMachineList{}, &clusterv1.ClusterList{}, &v1alpha1.AetherInstallationList{}
-	machines := &clusterv1.MachineList{}
+	machines, deployments, machinePools := &clusterv1.MachineList{}, &clusterv1.MachineDeploymentList{}, &clusterv1.MachinePoolList{}
 	shared := &v1alpha1.SharedScheduleList{}
 	for _, source := range []struct {
 		list      client.ObjectList
@@ -89,6 +89,8 @@ func (c *Collector) Collect(metrics chan<- prometheus.Metric) {
 		{machines, func() []prometheus.Metric { return holdMetrics(scheduled.Items, machines.Items, now) }},
 		{clusterList, func() []prometheus.Metric { return c.clusterMetrics(ctx, clusterList.Items, now) }},
 		{installed, func() []prometheus.Metric { return installationMetrics(installed.Items, now) }},
+		{deployments, func() []prometheus.Metric { return nil }}, // These are counted together with the MachinePools.
+		{machinePools, func() []prometheus.Metric { return poolReplicaMetrics(deployments.Items, machinePools.Items) }},
 		{shared, func() []prometheus.Metric { return sharedScheduleMetrics(shared.Items) }},
 	} {
 		if err := c.list(ctx, source.list); err != nil {
@@ -99,7 +101,8 @@ func (c *Collector) Collect(metrics chan<- prometheus.Metric) {
 			metrics <- metric
 		}
 	}
-	for _, metric := range outcomeMetrics(scheduledObjects(scheduled.Items, c.listPools(ctx)), now) {
+	pools := c.listPools(ctx)
+	for _, metric := range append(outcomeMetrics(scheduledObjects(scheduled.Items, pools), now), scheduledPoolMetrics(pools)...) {
 		metrics <- metric
 	}
 }
