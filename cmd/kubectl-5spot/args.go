@@ -28,6 +28,7 @@ import (
 	"k8s.io/cli-runtime/pkg/resource"
 	"k8s.io/client-go/restmapper"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
@@ -35,17 +36,38 @@ import (
 // The kinds that commands accept in TYPE/NAME arguments, and their kubectl short names.
 var (
 	scheduledMachineKind = v1alpha1.GroupVersion.WithKind("ScheduledMachine")
+	scheduledPoolKind    = v1alpha1.GroupVersion.WithKind("ScheduledPool")
 	sharedScheduleKind   = v1alpha1.GroupVersion.WithKind("SharedSchedule")
 	machineKind          = clusterv1.GroupVersion.WithKind("Machine")
 	nodeKind             = corev1.SchemeGroupVersion.WithKind("Node")
 
-	shortNames = map[schema.GroupVersionKind]string{scheduledMachineKind: "sm", sharedScheduleKind: "sharedschedule", machineKind: "ma", nodeKind: "no"}
+	// scheduleKinds are the kinds that have a schedule.
+	scheduleKinds = []schema.GroupVersionKind{scheduledMachineKind, scheduledPoolKind, sharedScheduleKind}
+	allKinds      = slices.Concat(scheduleKinds, []schema.GroupVersionKind{machineKind, nodeKind})
+
+	shortNames = map[schema.GroupVersionKind]string{scheduledMachineKind: "sm", scheduledPoolKind: "sp", sharedScheduleKind: "sharedschedule", machineKind: "ma", nodeKind: "no"}
 )
 
 // objectRef identifies an object given on the command line. Its kind is empty if the user gave only a name.
 type objectRef struct {
-	kind schema.GroupVersionKind
-	name string
+	kind            schema.GroupVersionKind
+	namespace, name string
+}
+
+func (ref objectRef) key() client.ObjectKey {
+	return client.ObjectKey{Namespace: ref.namespace, Name: ref.name}
+}
+
+// describe returns the kind and name, and also the namespace if it differs from the given one.
+func (ref objectRef) describe(namespace string) string {
+	if ref.namespace == namespace {
+		return ref.kind.Kind + " " + ref.name
+	}
+	return ref.kind.Kind + " " + ref.key().String()
+}
+
+func refTo(kind schema.GroupVersionKind, o client.Object) objectRef {
+	return objectRef{kind: kind, namespace: o.GetNamespace(), name: o.GetName()}
 }
 
 // matchesKind reports whether the reference has the given kind or specifies no kind.
@@ -53,29 +75,49 @@ func (ref objectRef) matchesKind(kind schema.GroupVersionKind) bool {
 	return ref.kind.Empty() || ref.kind == kind
 }
 
-// parseObjectRefs parses arguments in the forms that kubectl accepts: NAME, TYPE/NAME or TYPE NAME. It does not
-// use API discovery, so that a file can be previewed without a cluster.
+// parseObjectRefs parses arguments in the forms that kubectl accepts: NAME..., TYPE/NAME... or TYPE NAME... It does
+// not use API discovery, so that a file can be previewed without a cluster.
 func parseObjectRefs(args []string, kinds ...schema.GroupVersionKind) ([]objectRef, error) {
 	var refs []objectRef
-	if len(args) == 1 && !strings.Contains(args[0], "/") {
-		refs = []objectRef{{name: args[0]}}
-	} else {
+	var typed []string
+	startsWithType := len(args) > 1 && parseKinds(args[0], allKinds) != nil
+	for _, arg := range args {
+		if startsWithType || strings.Contains(arg, "/") {
+			typed = append(typed, arg)
+		} else {
+			refs = append(refs, objectRef{name: arg})
+		}
+	}
+	if len(typed) > 0 {
 		infos, err := resource.NewFakeBuilder(
 			func(schema.GroupVersion) (resource.RESTClient, error) { return nil, nil },
 			func() (meta.RESTMapper, error) { return staticRESTMapper(kinds), nil },
 			func() (restmapper.CategoryExpander, error) { return restmapper.SimpleCategoryExpander{}, nil },
-		).Unstructured().RequireObject(false).ResourceTypeOrNameArgs(false, args...).Do().Infos()
+		).Unstructured().RequireObject(false).ResourceTypeOrNameArgs(false, typed...).Do().Infos()
 		if err != nil {
 			return nil, invalidArgsError(args, kinds)
 		}
 		for _, info := range infos {
-			refs = append(refs, objectRef{info.Mapping.GroupVersionKind, info.Name})
+			refs = append(refs, objectRef{kind: info.Mapping.GroupVersionKind, name: info.Name})
 		}
 	}
 	if slices.ContainsFunc(refs, func(ref objectRef) bool { return ref.name == "" || len(content.IsPathSegmentName(ref.name)) > 0 }) {
 		return nil, invalidArgsError(args, kinds)
 	}
 	return refs, nil
+}
+
+// parseKinds parses an argument of the form TYPE[,TYPE...]. It returns nil unless all types are among kinds.
+func parseKinds(arg string, kinds []schema.GroupVersionKind) []schema.GroupVersionKind {
+	var found []schema.GroupVersionKind
+	for _, name := range resource.SplitResourceArgument(arg) {
+		refs, err := parseObjectRefs([]string{name + "/any"}, kinds...)
+		if err != nil {
+			return nil
+		}
+		found = append(found, refs[0].kind)
+	}
+	return found
 }
 
 func staticRESTMapper(kinds []schema.GroupVersionKind) meta.RESTMapper {

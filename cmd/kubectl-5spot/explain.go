@@ -27,87 +27,150 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/util/wait"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
 )
 
 func (p plugin) explainCommand() *cobra.Command {
-	return &cobra.Command{
-		Use:   "explain (NAME | TYPE/NAME...)",
+	cmd := &cobra.Command{
+		Use:   "explain (NAME... | TYPE/NAME... | [TYPE] -l SELECTOR | [TYPE] --all)",
 		Short: "Explain why a Machine does or does not exist, and the state of its Node's taints",
 		Long: "Explain why a Machine does or does not exist, and the state of its Node's taints.\n\n" +
 			"NAME is a ScheduledMachine, or a Machine or Node that `kubectl 5spot nodes` lists.\n" +
-			"Use TYPE/NAME, as in kubectl, to select the kind or to explain several objects.",
+			"Use TYPE/NAME, as in kubectl, to select the kind, or to explain a ScheduledPool (sp) or a SharedSchedule.",
 		Example: `  # Find out why no Machine was created, or why a taint is missing
   kubectl 5spot explain batch-worker
 
   # Explain a ScheduledMachine in another namespace
   kubectl 5spot explain batch-worker -n team-a
 
+  # Explain all ScheduledPools as JSON
+  kubectl 5spot explain sp --all-namespaces -o json
+
   # Use a name as printed by kubectl get -o name
   kubectl 5spot explain scheduledmachine.5spot.finos.org/batch-worker`,
-		Args: func(_ *cobra.Command, args []string) error {
-			if len(args) == 0 {
-				return errors.New("specify a ScheduledMachine, or a Machine or Node that `kubectl 5spot nodes` lists")
+	}
+	flags, output := p.addSelectionFlags(cmd, allKinds...), addOutputFlag(cmd)
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		s, err := flags.parse(args)
+		if err != nil {
+			return err
+		}
+		if s.empty() {
+			return errors.New("specify a ScheduledMachine, or a Machine or Node that `kubectl 5spot nodes` lists")
+		}
+		var all []explanation
+		err = p.forEachSelected(cmd, s, func(management live.Reader, ref objectRef) error {
+			found, err := explainObject(cmd.Context(), management, ref)
+			all = append(all, found...)
+			return err
+		})
+		if output.structured() {
+			return printResults(output, cmd.OutOrStdout(), all, s.single(), err)
+		}
+		printExplanations(cmd.OutOrStdout(), all, s.allNamespaces)
+		return err
+	}
+	return cmd
+}
+
+// explanation is the output of explain for one object.
+type explanation struct {
+	Kind      string               `json:"kind"`
+	Namespace string               `json:"namespace"`
+	Name      string               `json:"name"`
+	Sections  []explanationSection `json:"sections"`
+}
+
+// explanationSection is an [explain.Answer] with the field names of the JSON output.
+type explanationSection struct {
+	Summary string   `json:"summary"`
+	Reasons []string `json:"reasons,omitempty"`
+}
+
+func newExplanation(ref objectRef, answers []explain.Answer) explanation {
+	e := explanation{Kind: ref.kind.Kind, Namespace: ref.namespace, Name: ref.name}
+	for _, a := range answers {
+		e.Sections = append(e.Sections, explanationSection{Summary: a.Says, Reasons: a.Because})
+	}
+	return e
+}
+
+func printExplanations(w io.Writer, all []explanation, withNamespace bool) {
+	separator := ""
+	for _, e := range all {
+		for _, section := range e.Sections {
+			if withNamespace {
+				section.Summary = e.Namespace + ": " + section.Summary
 			}
-			return nil
-		},
-		RunE: func(cmd *cobra.Command, args []string) error {
-			refs, err := parseObjectRefs(args, scheduledMachineKind, machineKind, nodeKind)
-			if err != nil {
-				return err
+			fmt.Fprintln(w, separator+section.Summary)
+			separator = "\n"
+			for _, reason := range section.Reasons {
+				// Indent continuation lines, because Cluster API condition messages can be multi-line lists.
+				fmt.Fprintln(w, "  "+strings.ReplaceAll(reason, "\n", "\n    "))
 			}
-			management, namespace, err := p.managementReader()
-			if err != nil {
-				return err
-			}
-			var found []explain.Situation
-			for _, ref := range refs {
-				situations, err := findSituations(cmd.Context(), management, namespace, ref)
-				if err != nil {
-					return err
-				}
-				found = append(found, situations...)
-			}
-			for i, s := range found {
-				if i > 0 { // One name can match several Nodes, each in a different Cluster.
-					fmt.Fprintln(cmd.OutOrStdout())
-				}
-				printAnswer(cmd.OutOrStdout(), s, explain.Machine(s))
-				fmt.Fprintln(cmd.OutOrStdout())
-				printAnswer(cmd.OutOrStdout(), s, explain.Node(s))
-			}
-			return nil
-		},
+		}
 	}
 }
 
-func printAnswer(w io.Writer, s explain.Situation, a explain.Answer) {
-	fmt.Fprintln(w, s.ByItsClock(a.Says))
-	for _, reason := range a.Because {
-		// Indent continuation lines, because Cluster API condition messages can be multi-line lists.
-		fmt.Fprintln(w, "  "+strings.ReplaceAll(s.ByItsClock(reason), "\n", "\n    "))
+// explainObject explains the objects that match ref. One name can match several Nodes, each in a different Cluster.
+func explainObject(ctx context.Context, management live.Reader, ref objectRef) ([]explanation, error) {
+	var answers []explain.Answer
+	var err error
+	switch ref.kind {
+	case sharedScheduleKind:
+		answers, err = explainSharedSchedule(ctx, management, ref)
+	case scheduledPoolKind:
+		answers, err = explainScheduledPool(ctx, management, ref)
+	default:
+		return explainMachines(ctx, management, ref)
 	}
+	if err != nil {
+		return nil, err
+	}
+	return []explanation{newExplanation(ref, answers)}, nil
+}
+
+func explainMachines(ctx context.Context, management live.Reader, ref objectRef) ([]explanation, error) {
+	situations, err := findSituations(ctx, management, ref)
+	if len(situations) == 0 {
+		return nil, err
+	}
+	var all []explanation
+	for _, s := range situations {
+		answers := explain.Answers(s, err)
+		if s.ScheduledMachine == nil {
+			all = append(all, newExplanation(refTo(machineKind, s.Machine), answers))
+			continue
+		}
+		ref := refTo(scheduledMachineKind, s.ScheduledMachine)
+		all = append(all, newExplanation(ref, append(answers, readExceptionWarnings(ctx, management, ref)...)))
+	}
+	return all, nil
 }
 
 // findSituations reads the ScheduledMachine with the given name. If there is none, it reads the Machines that have
-// this name or whose Node has it.
-func findSituations(ctx context.Context, management live.Reader, namespace string, ref objectRef) ([]explain.Situation, error) {
-	key := client.ObjectKey{Namespace: namespace, Name: ref.name}
+// this name or whose Node has it. If the user may read the ScheduledMachine but not its Machine, it returns both the
+// ScheduledMachine and the error.
+func findSituations(ctx context.Context, management live.Reader, ref objectRef) ([]explain.Situation, error) {
+	key, namespace := ref.key(), ref.namespace
 	if ref.matchesKind(scheduledMachineKind) {
 		s, err := waitForFirstStatus(ctx, func() (explain.Situation, error) { return management.Situation(ctx, key) })
-		if err != nil {
+		switch {
+		case s.ScheduledMachine != nil && (err == nil || apierrors.IsForbidden(err)):
+			return []explain.Situation{s}, err
+		case apierrors.IsForbidden(err): // A misspelled name is more likely to be the problem than the Machine.
+			_, notFound := management.Get(ctx, scheduledMachineKind, key)
+			return nil, cmp.Or(notFound, err)
+		case err != nil:
 			return nil, err
-		}
-		if s.ScheduledMachine != nil {
-			return []explain.Situation{s}, nil
 		}
 	}
 	if ref.kind == scheduledMachineKind {
-		return nil, scheduledMachineNotFound(key)
+		return nil, live.NotFound(ref.kind.Kind, key)
 	}
 	found, err := management.Named(ctx, key)
 	found = slices.DeleteFunc(found, func(s explain.Situation) bool {
@@ -137,8 +200,4 @@ func waitForFirstStatus(ctx context.Context, read func() (explain.Situation, err
 		return err != nil || !s.Unseen() || time.Since(s.ScheduledMachine.CreationTimestamp.Time) > firstStatusTimeout, nil
 	})
 	return s, cmp.Or(err, ctx.Err())
-}
-
-func scheduledMachineNotFound(key client.ObjectKey) error {
-	return fmt.Errorf("there is no ScheduledMachine %s in namespace %s: list them with `kubectl get scheduledmachines --all-namespaces`, or select another namespace with -n", key.Name, key.Namespace)
 }

@@ -102,6 +102,9 @@ func addFilenameFlag(cmd *cobra.Command, files *[]string) {
 // parses as a number or boolean.
 var unquotedMetadataError = regexp.MustCompile(`cannot unmarshal (number|bool) into Go struct field ObjectMeta\.\S+ of type string$`)
 
+// maxDecodeErrorLength limits the errors of kubectl's manifest decoder, some of which quote the whole document.
+const maxDecodeErrorLength = 500
+
 // readObjects decodes the manifests that -f selects, and replaces lists with their items. Each Info holds an
 // *unstructured.Unstructured. It opens the files itself, because resource.Builder cannot limit their size.
 func readObjects(cmd *cobra.Command, files []string) ([]*resource.Info, error) {
@@ -121,8 +124,12 @@ func readObjects(cmd *cobra.Command, files []string) ([]*resource.Info, error) {
 		}
 	}
 	infos, err := builder.Do().Infos()
-	if err != nil && unquotedMetadataError.MatchString(err.Error()) {
+	switch {
+	case err == nil:
+	case unquotedMetadataError.MatchString(err.Error()):
 		err = fmt.Errorf("%w: put the value in quotes", err)
+	case len(err.Error()) > maxDecodeErrorLength:
+		err = fmt.Errorf("%.*s [truncated]", maxDecodeErrorLength, err.Error())
 	}
 	return infos, err
 }

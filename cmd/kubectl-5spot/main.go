@@ -19,28 +19,47 @@ limitations under the License.
 package main
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"slices"
+	"strconv"
+	"strings"
+	"unicode"
 
 	"github.com/go-logr/logr"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
+	_ "k8s.io/client-go/plugin/pkg/client/auth" // Registers the same auth providers as kubectl, such as oidc.
+	"k8s.io/klog/v2"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/version"
 )
 
 func main() {
 	log.SetLogger(logr.Discard()) // Keep controller-runtime logs out of the command's output.
+	root := newCommand()
+	root.SetArgs(commandArgs(os.Args))
 	// Keep the default signal handling so that Ctrl-C exits immediately. There is nothing to clean up, and some
 	// blocking calls ignore context cancellation.
-	if err := newCommand().Execute(); err != nil {
-		fmt.Fprintln(os.Stderr, "error:", err)
+	if err := root.Execute(); err != nil {
+		fmt.Fprintln(os.Stderr, "error:", withoutControlCharacters(err.Error()))
 		os.Exit(1)
 	}
+}
+
+// withoutControlCharacters replaces the characters that a terminal would interpret. Errors can quote input files.
+func withoutControlCharacters(text string) string {
+	return strings.Map(func(r rune) rune {
+		if unicode.IsControl(r) && r != '\n' && r != '\t' {
+			return unicode.ReplacementChar
+		}
+		return r
+	}, text)
 }
 
 // defaultRequestTimeout is the default of --request-timeout. It replaces the default of kubectl, which waits
@@ -56,8 +75,8 @@ func newCommand() *cobra.Command {
 	root := &cobra.Command{
 		Use:         "kubectl-5spot",
 		Annotations: map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl 5spot"},
-		Short:       "Preview, troubleshoot, start and stop ScheduledMachines",
-		Long: "Preview when ScheduledMachines run, explain the state of their Machines and taints, and start or stop them temporarily.\n\n" +
+		Short:       "Preview, troubleshoot, start and stop ScheduledMachines and ScheduledPools",
+		Long: "Preview when ScheduledMachines and ScheduledPools run, explain the state of their Machines and taints,\nand start or stop them temporarily.\n\n" +
 			"The plugin uses your own RBAC permissions. Select the management cluster with the same flags as in kubectl.",
 		Example: "  kubectl 5spot preview -f machine.yaml\n  kubectl 5spot explain batch-worker\n  kubectl 5spot nodes --all-namespaces\n" +
 			"  kubectl 5spot start batch-worker --until 22:00",
@@ -74,8 +93,46 @@ func newCommand() *cobra.Command {
 	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error {
 		return fmt.Errorf("%w: see `%s --help`", err, cmd.CommandPath())
 	})
-	root.AddCommand(p.previewCommand(), p.explainCommand(), p.nodesCommand(), p.startCommand(), p.stopCommand(), p.resumeCommand(), p.holidaysCommand(), p.convertCommand())
+	root.AddCommand(p.previewCommand(), p.explainCommand(), p.nodesCommand(), p.startCommand(), p.stopCommand(), p.resumeCommand(), p.holidaysCommand())
+	root.AddCommand(p.convertCommand(), versionCommand())
+	for _, cmd := range root.Commands() { // On the root command, -v is short for --version.
+		addVerbosityFlag(cmd)
+	}
+	p.completeGlobalFlags(root)
 	return root
+}
+
+// maxVerbosity is the highest log level without response bodies, which would include kubeconfig Secrets.
+const maxVerbosity = 7
+
+// addVerbosityFlag adds kubectl's -v.
+func addVerbosityFlag(cmd *cobra.Command) {
+	cmd.Flags().FuncP("v", "v", "Log `level`; 6 logs each API request", func(value string) error {
+		level, err := strconv.Atoi(value)
+		if err != nil {
+			return errors.New("use a number, such as 6")
+		}
+		return new(klog.Level).Set(strconv.Itoa(min(level, maxVerbosity))) // Set changes the global level.
+	})
+}
+
+func versionCommand() *cobra.Command {
+	cmd := &cobra.Command{
+		Use:               "version",
+		Short:             "Print the version of the plugin",
+		Example:           "  kubectl 5spot version -o json",
+		Args:              cobra.NoArgs,
+		ValidArgsFunction: cobra.NoFileCompletions,
+	}
+	output := addOutputFlag(cmd)
+	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
+		if output.structured() {
+			return output.print(cmd.OutOrStdout(), map[string]string{"version": version.Get().Version, "timezoneRules": timezone.Version()})
+		}
+		fmt.Fprint(cmd.OutOrStdout(), version.Line(cmd.Root().DisplayName()))
+		return nil
+	}
+	return cmd
 }
 
 // managementReader returns a reader for the cluster that the kubectl flags select, and the selected namespace.
@@ -88,6 +145,7 @@ func (p plugin) managementReader() (live.Reader, string, error) {
 	if err != nil {
 		return live.Reader{}, namespace, err
 	}
+	cfg.QPS = -1 // The default of 5 requests per second would slow down commands that select many objects.
 	reader, err := live.NewReader(cfg)
 	return reader, namespace, err
 }

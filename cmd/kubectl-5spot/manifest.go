@@ -17,74 +17,156 @@ limitations under the License.
 package main
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
+	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/cli-runtime/pkg/resource"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
-// readManifests reads manifest files and returns all their SharedSchedules, and the ScheduledMachine that
-// matches ref. It ignores other kinds. If ref matches no ScheduledMachine but exactly one SharedSchedule,
-// the standalone result is that SharedSchedule, which the caller previews instead.
-func readManifests(files []string, ref objectRef, namespace string) (objects inputs.Objects, standalone *v1alpha1.SharedSchedule, err error) {
-	file := strings.Join(files, " with ")
-	infos, err := resource.NewLocalBuilder().Unstructured().
-		FilenameParam(false, &resource.FilenameOptions{Filenames: files}).Flatten().Do().Infos()
-	if err != nil && unquotedMetadataError.MatchString(err.Error()) {
-		return objects, nil, fmt.Errorf("%w: put the value in quotes", err)
-	}
+// manifests holds the objects in the files of -f that have a schedule.
+type manifests struct {
+	// source names the files in messages.
+	source  string
+	objects []*unstructured.Unstructured
+	// shared holds all SharedSchedules, because the selected objects may reference them.
+	shared schedule.Shared
+	// namespace is the current namespace.
+	namespace string
+	// needsConversion is true if the files have kinds that only FINOS 5-Spot serves.
+	needsConversion bool
+}
+
+// readManifests reads manifest files. Objects without a namespace get the given one.
+func readManifests(cmd *cobra.Command, files []string, namespace string) (*manifests, error) {
+	infos, err := readObjects(cmd, files)
 	if err != nil {
-		return objects, nil, err
+		return nil, err
 	}
-	objects.Shared = schedule.Shared{}
-	var found []*unstructured.Unstructured
-	var schedules []*v1alpha1.SharedSchedule
+	m := &manifests{source: inputName(strings.Join(files, " with ")), shared: schedule.Shared{}, namespace: namespace}
 	for _, info := range infos {
 		object := info.Object.(*unstructured.Unstructured)
-		if object.GetNamespace() == "" {
-			object.SetNamespace(namespace)
+		object.SetNamespace(cmp.Or(object.GetNamespace(), namespace))
+		kind := manifestKind(object)
+		m.needsConversion = m.needsConversion || strings.HasSuffix(kind.Group, "."+v1alpha1.GroupVersion.Group)
+		if slices.Contains(scheduleKinds, kind) {
+			m.objects = append(m.objects, object)
 		}
-		nameMatches := ref.name == "" || ref.name == object.GetName()
-		if object.GroupVersionKind().GroupKind() == sharedScheduleKind.GroupKind() {
-			shared, err := decodeSharedSchedule(object)
-			if err != nil {
-				return objects, nil, fmt.Errorf("SharedSchedule %s in %s: %w", object.GetName(), file, err)
-			}
-			objects.Shared[client.ObjectKeyFromObject(shared)] = shared
-			if nameMatches {
-				schedules = append(schedules, shared)
+		if kind == sharedScheduleKind {
+			if m.shared[client.ObjectKeyFromObject(object)], err = decodeSharedSchedule(object); err != nil {
+				return nil, m.wrapError(object, err)
 			}
 		}
-		if object.GroupVersionKind().GroupKind() == scheduledMachineKind.GroupKind() && nameMatches && ref.matchesKind(scheduledMachineKind) {
+	}
+	return m, nil
+}
+
+// manifestKind returns the kind of a manifest regardless of its API version, which is validated later.
+func manifestKind(object *unstructured.Unstructured) schema.GroupVersionKind {
+	return object.GroupVersionKind().GroupKind().WithVersion(v1alpha1.GroupVersion.Version)
+}
+
+func (m *manifests) wrapError(object *unstructured.Unstructured, err error) error {
+	return fmt.Errorf("%s %s in %s: %w", object.GetKind(), object.GetName(), m.source, err)
+}
+
+// find returns the selected objects, and an error for each name that matches none. If enforceNamespace is true, an
+// object outside the current namespace is an error, as in kubectl.
+func (m *manifests) find(s selection, enforceNamespace bool) ([]*unstructured.Unstructured, error) {
+	var found []*unstructured.Unstructured
+	var errs []error
+	if len(s.refs) > 1 {
+		for _, ref := range s.refs {
+			objects, err := m.find(selection{refs: []objectRef{ref}}, enforceNamespace)
+			found, errs = append(found, objects...), append(errs, err)
+		}
+		return found, errors.Join(errs...)
+	}
+	matches := m.matching(s)
+	if len(matches) == 0 {
+		return nil, m.notFound(s)
+	}
+	if s.allNamespaces {
+		return matches, nil
+	}
+	var order []objectRef
+	byName := map[objectRef][]*unstructured.Unstructured{}
+	for _, object := range matches {
+		ref := objectRef{kind: manifestKind(object), name: object.GetName()}
+		if byName[ref] = append(byName[ref], object); len(byName[ref]) == 1 {
+			order = append(order, ref)
+		}
+	}
+	for _, ref := range order {
+		objects, n := byName[ref], len(byName[ref])
+		if n > 1 { // The same name can occur in several namespaces.
+			objects = slices.DeleteFunc(objects, func(o *unstructured.Unstructured) bool { return o.GetNamespace() != m.namespace })
+		}
+		switch {
+		case len(objects) != 1:
+			errs = append(errs, fmt.Errorf("%s has %d %ss named %s: select a namespace with -n, or rename one", m.source, n, ref.kind.Kind, ref.name))
+		case enforceNamespace && objects[0].GetNamespace() != m.namespace:
+			errs = append(errs, m.wrapError(objects[0], fmt.Errorf("its namespace %q does not match -n %s: omit -n, or change the manifest", objects[0].GetNamespace(), m.namespace)))
+		default:
+			found = append(found, objects[0])
+		}
+	}
+	return found, errors.Join(errs...)
+}
+
+// matching returns the objects that match a selection. Unless the user asked for SharedSchedules, it returns them only
+// if nothing else matches, because they usually accompany the objects that reference them.
+func (m *manifests) matching(s selection) []*unstructured.Unstructured {
+	var found, fallback []*unstructured.Unstructured
+	for _, object := range m.objects {
+		switch kind := manifestKind(object); {
+		case !s.matches(kind, object.GetName(), object.GetLabels()):
+		case kind == sharedScheduleKind && len(s.kinds) == 0:
+			fallback = append(fallback, object)
+		default:
 			found = append(found, object)
 		}
 	}
-	n := len(found)
-	if n == 0 {
-		if len(schedules) == 1 {
-			return objects, schedules[0], nil
-		}
-		return objects, nil, fmt.Errorf("%s has no ScheduledMachine%s: specify a file that contains a ScheduledMachine or exactly one SharedSchedule", file, strings.TrimSuffix(" "+ref.name, " "))
+	if len(found) == 0 {
+		return fallback
 	}
-	name := found[0].GetName()
-	if slices.ContainsFunc(found, func(other *unstructured.Unstructured) bool { return other.GetName() != name }) {
-		return objects, nil, fmt.Errorf("%s has %d ScheduledMachines: add the name of one to the command, such as %s", file, n, name)
+	return found
+}
+
+func (m *manifests) notFound(s selection) error {
+	wanted, remedy := "ScheduledMachine, ScheduledPool or SharedSchedule", "specify a file that contains one"
+	switch {
+	case s.single():
+		wanted = cmp.Or(s.refs[0].kind.Kind, wanted) + " named " + s.refs[0].name
+	case s.selector != nil:
+		wanted = "object that matches the type and labels"
 	}
-	if n > 1 { // The same name can occur in several namespaces.
-		found = slices.DeleteFunc(found, func(candidate *unstructured.Unstructured) bool { return candidate.GetNamespace() != namespace })
+	if m.needsConversion {
+		remedy = convertHint
 	}
-	if len(found) != 1 {
-		return objects, nil, fmt.Errorf("%s has %d ScheduledMachines named %s: select a namespace with -n, or rename one", file, n, name)
+	return fmt.Errorf("%s has no %s: %s", m.source, wanted, remedy)
+}
+
+// decode validates a manifest and converts it to its Go type.
+func (m *manifests) decode(object *unstructured.Unstructured) (decoded client.Object, err error) {
+	switch manifestKind(object) {
+	case scheduledMachineKind:
+		decoded, err = decodeScheduledMachine(object)
+	case scheduledPoolKind:
+		decoded, err = decodeScheduledPool(object)
+	default:
+		decoded = m.shared[client.ObjectKeyFromObject(object)]
 	}
-	if objects.ScheduledMachine, err = decodeScheduledMachine(found[0]); err != nil {
-		return objects, nil, fmt.Errorf("ScheduledMachine %s in %s: %w", name, file, err)
+	if err != nil {
+		return nil, m.wrapError(object, err)
 	}
-	return objects, nil, nil
+	return decoded, nil
 }

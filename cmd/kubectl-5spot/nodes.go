@@ -25,82 +25,160 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/cli-runtime/pkg/printers"
 	"sigs.k8s.io/cluster-api/util"
 
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
 func (p plugin) nodesCommand() *cobra.Command {
-	var allNamespaces bool
-	var output string
 	cmd := &cobra.Command{
-		Use:   "nodes",
+		Use:   "nodes [NAME... | -l SELECTOR]",
 		Short: "List the Nodes of ScheduledMachines and pools, with their taints grouped by owner",
 		Long: "List the Nodes of ScheduledMachines, and of pools whose Cluster topology sets the nodeTaints or schedule variable.\n\n" +
 			"Taints are grouped by owner: 5-Spot, an administrator, Cluster API, Aether or Kubernetes. A taint that conflicts\n" +
-			"with a declared taint is marked (conflict). Run `kubectl 5spot explain` for details.",
+			"with a declared taint is marked (conflict). Run `kubectl 5spot explain` for details.\n\n" +
+			"NAME is the name of a Machine or Node. -l matches the labels of the Node, its Machine and its ScheduledMachine.",
 		Example: `  # List Nodes with the keys of their taints
   kubectl 5spot nodes
 
   # Include all namespaces, and show taint values and effects
   kubectl 5spot nodes --all-namespaces -o wide`,
-		Args: func(_ *cobra.Command, args []string) error {
-			if len(args) > 0 {
-				return fmt.Errorf("the nodes command takes no arguments: for a single Node, run `kubectl 5spot explain %s`", args[0])
-			}
-			return nil
-		},
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			if output != "" && output != "wide" {
-				return fmt.Errorf("unsupported output format %q: use -o wide, or omit the flag", output)
-			}
-			management, namespace, err := p.managementReader()
-			if err != nil {
-				return err
-			}
-			scope := " in namespace " + namespace
-			if allNamespaces {
-				namespace, scope = "", ""
-			}
-			found, err := management.Nodes(cmd.Context(), namespace)
-			if err != nil {
-				return err
-			}
-			if len(found) == 0 {
-				fmt.Fprintf(cmd.ErrOrStderr(), "No Nodes found%s for ScheduledMachines, or for pools with the nodeTaints or schedule variable. "+
-					"Run `kubectl get scheduledmachines --all-namespaces` to see when the next Machine starts.\n", scope)
-				return nil
-			}
-			return errors.Join(printNodeTable(cmd.OutOrStdout(), found, output == "wide"), nodeReadErrors(found))
-		},
 	}
-	cmd.Flags().BoolVarP(&allNamespaces, "all-namespaces", "A", false, "List the Nodes of Machines in all namespaces")
-	cmd.Flags().StringVarP(&output, "output", "o", "", "Output format: wide also shows taint values and effects")
+	flags, output := p.addSelectionFlags(cmd, scheduledMachineKind, machineKind, nodeKind), addOutputFlag(cmd, "wide")
+	cmd.Flag("all").Hidden = true // It is the default.
+	noHeaders := cmd.Flags().Bool("no-headers", false, "Omit the header of the table")
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		s, err := flags.parse(args)
+		if err != nil {
+			return err
+		}
+		management, namespace, err := p.managementReader()
+		if err != nil {
+			return err
+		}
+		namespace, scope := s.scope(namespace)
+		found, err := management.Nodes(cmd.Context(), namespace)
+		if err != nil {
+			return err
+		}
+		found = slices.DeleteFunc(found, func(node explain.Situation) bool { return !s.matchesNode(node) })
+		err = nodeReadErrors(found)
+		for _, ref := range s.refs {
+			if !slices.ContainsFunc(found, selection{refs: []objectRef{ref}}.matchesNode) {
+				err = errors.Join(err, fmt.Errorf("no Node found for %s%s: run `kubectl 5spot explain %s` to find out why", ref.name, scope, ref.name))
+			}
+		}
+		switch {
+		case output.structured():
+			return printResults(output, cmd.OutOrStdout(), nodeReports(found), s.single(), err)
+		case len(found) > 0:
+			return errors.Join(printNodeTable(cmd.OutOrStdout(), found, output.format == "wide", !*noHeaders), err)
+		case *flags.LabelSelector != "":
+			fmt.Fprintf(cmd.ErrOrStderr(), "No Nodes found%s with the labels %s.\n", scope, s.selector)
+		case err == nil:
+			fmt.Fprintf(cmd.ErrOrStderr(), "No Nodes found%s for ScheduledMachines, or for pools with a schedule or the nodeTaints variable. "+
+				"Run `kubectl get scheduledmachines --all-namespaces` to see when the next Machine starts.\n", scope)
+		}
+		return err
+	}
 	return cmd
+}
+
+// matchesNode reports whether the selection includes a Node, its Machine or its ScheduledMachine.
+func (s selection) matchesNode(node explain.Situation) bool {
+	merged := nodeLabels(node)
+	return s.matches(nodeKind, node.NodeName(), merged) || s.matches(machineKind, node.Machine.Name, merged) ||
+		node.ScheduledMachine != nil && s.matches(scheduledMachineKind, node.ScheduledMachine.Name, merged)
+}
+
+// nodeLabels merges the labels of a ScheduledMachine, its Machine and its Node. Later objects take precedence.
+func nodeLabels(s explain.Situation) labels.Set {
+	merged := labels.Set(s.Machine.Labels)
+	if s.ScheduledMachine != nil {
+		merged = labels.Merge(s.ScheduledMachine.Labels, merged)
+	}
+	if s.Node != nil {
+		merged = labels.Merge(merged, s.Node.Labels)
+	}
+	return merged
+}
+
+// nodeReport is one row of the table, and one item of the JSON output.
+type nodeReport struct {
+	Namespace string `json:"namespace"`
+	Name      string `json:"name"`
+	Cluster   string `json:"cluster"`
+	Pool      string `json:"pool,omitempty"`
+	Node      string `json:"node"`
+	// Ready is nil if the Node was deleted, or if Error explains why it could not be read.
+	Ready  *bool         `json:"ready,omitempty"`
+	Error  string        `json:"error,omitempty"`
+	Taints []taintReport `json:"taints,omitempty"`
+}
+
+type taintReport struct {
+	v1alpha1.NodeTaint
+	Owner taints.Owner `json:"owner"`
+	// Conflict is true if the taint prevents a declared taint from being applied.
+	Conflict bool `json:"conflict,omitempty"`
+}
+
+func nodeReports(found []explain.Situation) []nodeReport {
+	var reports []nodeReport
+	for _, s := range found {
+		report := nodeReport{Namespace: s.Machine.Namespace, Name: s.Machine.Name, Cluster: s.Machine.Spec.ClusterName, Node: s.NodeName()}
+		if s.Pool != nil {
+			report.Pool = cmp.Or(s.Pool.Name, "control plane")
+		}
+		switch {
+		case s.NodeProblem != nil:
+			report.Error = s.NodeProblem.Error()
+		case s.Node != nil:
+			report.Ready, report.Taints = new(util.IsNodeReady(s.Node)), taintReports(s)
+		}
+		reports = append(reports, report)
+	}
+	return reports
+}
+
+func taintReports(s explain.Situation) []taintReport {
+	var reports []taintReport
+	conflicts := taints.For(s.Node, s.Declared().Taints).Conflicts
+	for _, taint := range taints.Owners(s.Node) {
+		conflict := slices.ContainsFunc(conflicts, func(c taints.Conflict) bool {
+			return !c.Undeclared() && c.Key == taint.Key && c.Effect == taint.Effect
+		})
+		reports = append(reports, taintReport{NodeTaint: taint.NodeTaint, Owner: taint.Owner, Conflict: conflict})
+	}
+	return reports
 }
 
 // ownerColumns lists the taint owners in the order of their table columns.
 var ownerColumns = []taints.Owner{taints.Ours, taints.Admin, taints.ClusterAPI, taints.Aether, taints.System}
 
-func printNodeTable(w io.Writer, found []explain.Situation, wide bool) error {
+func printNodeTable(w io.Writer, found []explain.Situation, wide, withHeader bool) error {
 	tabs := printers.GetNewTabWriter(w)
 	header := []string{"NAMESPACE", "NAME", "CLUSTER", "POOL", "NODE", "READY"}
 	for _, owner := range ownerColumns {
 		header = append(header, strings.ToUpper(string(owner)))
 	}
-	fmt.Fprintln(tabs, strings.Join(header, "\t"))
-	for _, s := range found {
-		row := []string{s.Machine.Namespace, s.Machine.Name, s.Machine.Spec.ClusterName, poolName(s), s.NodeName()}
+	if withHeader {
+		fmt.Fprintln(tabs, strings.Join(header, "\t"))
+	}
+	for _, r := range nodeReports(found) {
+		row := []string{r.Namespace, r.Name, r.Cluster, cmp.Or(r.Pool, "-"), r.Node}
 		switch {
-		case s.NodeProblem != nil:
+		case r.Error != "":
 			row = append(row, "Unknown")
-		case s.Node == nil: // Cluster API deletes the Node before the Machine.
+		case r.Ready == nil: // Cluster API deletes the Node before the Machine.
 			row = append(row, "Gone")
 		default:
-			row = append(row, fmt.Sprint(util.IsNodeReady(s.Node)))
-			row = append(row, taintCells(s, wide)...)
+			row = append(row, fmt.Sprint(*r.Ready))
+			row = append(row, taintCells(r.Taints, wide)...)
 		}
 		row = append(row, make([]string, len(header)-len(row))...) // Pad short rows to keep the following rows aligned.
 		fmt.Fprintln(tabs, strings.Join(row, "\t"))
@@ -108,30 +186,15 @@ func printNodeTable(w io.Writer, found []explain.Situation, wide bool) error {
 	return tabs.Flush()
 }
 
-// poolName returns the value of the POOL column: the pool's name in the Cluster topology, "control plane", or "-"
-// for a ScheduledMachine.
-func poolName(s explain.Situation) string {
-	switch {
-	case s.Pool == nil:
-		return "-"
-	case s.Pool.Name == "":
-		return "control plane"
-	}
-	return s.Pool.Name
-}
-
 // taintCells formats the taints of a Node as one table cell per owner.
-func taintCells(s explain.Situation, wide bool) []string {
-	conflicts := taints.For(s.Node, s.Declared().Taints).Conflicts
+func taintCells(reports []taintReport, wide bool) []string {
 	texts := map[taints.Owner][]string{}
-	for _, taint := range taints.Owners(s.Node) {
+	for _, taint := range reports {
 		text := taint.Key[strings.LastIndex(taint.Key, "/")+1:]
 		if wide {
 			text = taints.Format(taint.NodeTaint)
 		}
-		if slices.ContainsFunc(conflicts, func(c taints.Conflict) bool {
-			return !c.Undeclared() && c.Key == taint.Key && c.Effect == taint.Effect
-		}) {
+		if taint.Conflict {
 			text += " (conflict)"
 		}
 		if !slices.Contains(texts[taint.Owner], text) { // List a key only once, even if it has several effects.

@@ -18,6 +18,7 @@ package main
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -89,11 +90,17 @@ func (o *outputFlag) print(w io.Writer, value any) error {
 // printItems writes items as a List. If the user asked for a single object, it writes only that item, as kubectl
 // does.
 func printItems[T any](o *outputFlag, w io.Writer, items []T, single bool) error {
-	switch {
-	case single && len(items) == 0:
-		return nil
-	case single && len(items) == 1:
+	if single && len(items) == 1 {
 		return o.print(w, items[0])
 	}
 	return o.print(w, map[string]any{"apiVersion": "v1", "kind": "List", "items": append([]T{}, items...)})
+}
+
+// printResults writes the items that a command collected, and returns the command's error. It writes nothing if
+// the command failed without any result.
+func printResults[T any](o *outputFlag, w io.Writer, items []T, single bool, commandErr error) error {
+	if commandErr != nil && len(items) == 0 {
+		return commandErr
+	}
+	return errors.Join(printItems(o, w, items, single), commandErr)
 }

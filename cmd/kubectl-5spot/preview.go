@@ -19,7 +19,6 @@ package main
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -28,9 +27,11 @@ import (
 
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
@@ -40,83 +41,66 @@ import (
 
 func (p plugin) previewCommand() *cobra.Command {
 	var files []string
-	var at, output string
-	var weeks int
+	run := &previewRun{}
 	cmd := &cobra.Command{
-		Use:   "preview (-f FILE [NAME] | NAME)",
+		Use:   "preview [-f FILE] [NAME... | TYPE/NAME... | [TYPE] -l SELECTOR | [TYPE] --all]",
 		Short: "Show when a ScheduledMachine will run, which objects it creates and which taints it applies",
 		Long: "Show a calendar of when a ScheduledMachine will run, in the schedule's time zone and in UTC. The preview also lists\n" +
 			"the objects it creates, the taints it applies, and any conflicts with the taints on its current Node.\n\n" +
 			"With -f, preview a manifest without applying it. This also works without a cluster; the output then lists the\n" +
-			"checks that were skipped. For a SharedSchedule, only the calendar is shown.",
+			"checks that were skipped. For a ScheduledPool (sp/NAME), the preview shows sizes and machine-hours. For a\n" +
+			"SharedSchedule, it shows only the calendar.",
 		Example: `  # Preview a manifest before applying it
   kubectl 5spot preview -f machine.yaml
 
   # Include a SharedSchedule from another file
   kubectl 5spot preview -f machine.yaml -f holidays.yaml
 
+  # Get the totals of all ScheduledMachines and ScheduledPools as JSON
+  kubectl 5spot preview sm,sp --all-namespaces -o json
+
   # Save four weeks around a daylight saving time change as an HTML page
   kubectl 5spot preview batch-worker --at 2026-10-12 --weeks 4 -o html > calendar.html`,
-		RunE: func(cmd *cobra.Command, args []string) error {
-			write, hasWriter := outputWriters[output]
-			if !hasWriter && output != "" {
-				return fmt.Errorf("unsupported output format %q: use -o json or -o html, or omit the flag for text", output)
-			}
-			ref, err := parsePreviewArgs(args)
-			if err != nil {
-				return err
-			}
-			var result *preview.Preview
-			switch {
-			case len(files) > 0:
-				result, err = p.previewFiles(cmd.Context(), files, ref, at, weeks)
-			case ref.name != "":
-				result, err = p.previewLive(cmd.Context(), ref, at, weeks)
-			default:
-				return errors.New("specify a ScheduledMachine, or a manifest file with -f")
-			}
-			if err != nil {
-				return err
-			}
-			if !hasWriter {
-				result.Text(cmd.OutOrStdout(), useColor(cmd.OutOrStdout()))
-				return nil
-			}
-			return write(result, cmd.OutOrStdout())
-		},
 	}
-	cmd.Flags().StringArrayVarP(&files, "filename", "f", nil, "Manifest `file` or URL, or - for standard input; can be repeated")
-	cmd.Flags().StringVar(&at, "at", "", "Start of the preview in the schedule's time zone, such as 2026-12-24, 22:00 or 2026-12-24T18:00 (default now)")
-	cmd.Flags().IntVar(&weeks, "weeks", 2, "Number of weeks to show in the calendar")
-	cmd.Flags().StringVarP(&output, "output", "o", "", "Output format: json or html (default text)")
+	flags, output := p.addSelectionFlags(cmd, scheduleKinds...), addOutputFlag(cmd, "html", "text")
+	cmd.Flag("output").Usage += " (default text)"
+	addFilenameFlag(cmd, &files)
+	cmd.Flags().StringVar(&run.at, "at", "", "Start of the preview in the schedule's time zone, such as 2026-12-24, monday, 22:00 or 2026-12-24T18:00 (default now)")
+	cmd.Flags().IntVar(&run.weeks, "weeks", 2, "Number of weeks to show in the calendar")
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		s, err := flags.parse(args)
+		switch {
+		case err != nil:
+			return err
+		case len(files) > 0:
+			err = p.previewFiles(cmd, run, files, s)
+		case s.empty():
+			return errors.New("specify a ScheduledMachine, or a manifest file with -f")
+		default:
+			err = p.previewLive(cmd, run, s)
+		}
+		if output.structured() {
+			return printResults(output, cmd.OutOrStdout(), run.results, s.single() || s.empty(), err)
+		}
+		return errors.Join(err, printPreviews(cmd.OutOrStdout(), run.results, output.format == "html"))
+	}
 	return cmd
 }
 
-// parsePreviewArgs returns the object to preview. Without arguments it returns an empty reference, and the
-// manifest determines the object.
-func parsePreviewArgs(args []string) (objectRef, error) {
-	if len(args) == 0 {
-		return objectRef{}, nil
+func printPreviews(w io.Writer, results []*preview.Preview, html bool) error {
+	switch {
+	case html && len(results) > 1:
+		return fmt.Errorf("-o html shows one object, but %d are selected: specify the name of one, such as %s", len(results), results[0].Name)
+	case html && len(results) == 1:
+		return results[0].HTML(w)
 	}
-	refs, err := parseObjectRefs(args, scheduledMachineKind, sharedScheduleKind)
-	if err != nil {
-		return objectRef{}, err
+	for i, result := range results {
+		if i > 0 {
+			fmt.Fprintln(w)
+		}
+		result.Text(w, useColor(w))
 	}
-	if len(refs) > 1 {
-		return objectRef{}, errors.New("preview accepts only one object: run the command once for each")
-	}
-	return refs[0], nil
-}
-
-// outputWriters maps each value of --output to the function that writes that format. The default text format has
-// no entry.
-var outputWriters = map[string]func(*preview.Preview, io.Writer) error{
-	"json": func(p *preview.Preview, w io.Writer) error {
-		encoder := json.NewEncoder(w)
-		encoder.SetIndent("", "  ")
-		return encoder.Encode(p)
-	},
-	"html": (*preview.Preview).HTML,
+	return nil
 }
 
 // useColor reports whether w is a terminal and NO_COLOR is not set. See https://no-color.org.
@@ -125,76 +109,113 @@ func useColor(w io.Writer) bool {
 	return ok && os.Getenv("NO_COLOR") == "" && term.IsTerminal(int(file.Fd()))
 }
 
-func (p plugin) previewLive(ctx context.Context, ref objectRef, at string, weeks int) (*preview.Preview, error) {
-	management, namespace, err := p.managementReader()
+func (p plugin) previewLive(cmd *cobra.Command, run *previewRun, s selection) error {
+	run.shared = schedule.Shared{}
+	return p.forEachSelected(cmd, s, func(management live.Reader, ref objectRef) error {
+		object, err := management.Get(cmd.Context(), cmp.Or(ref.kind, scheduledMachineKind), ref.key())
+		if err != nil {
+			return err
+		}
+		run.management, run.clusterErr = management, nil
+		return run.add(cmd.Context(), object)
+	})
+}
+
+func (p plugin) previewFiles(cmd *cobra.Command, run *previewRun, files []string, s selection) error {
+	var namespace string
+	run.management, namespace, run.clusterErr = p.managementReader()
+	m, err := readManifests(cmd, files, cmp.Or(*p.Namespace, namespace, metav1.NamespaceDefault))
+	if err != nil {
+		return err
+	}
+	run.shared = m.shared
+	found, err := m.find(s, *p.Namespace != "")
+	errs := []error{err}
+	for _, manifest := range found {
+		object, err := m.decode(manifest)
+		if err == nil {
+			err = run.add(cmd.Context(), object)
+		}
+		errs = append(errs, err)
+	}
+	return errors.Join(errs...)
+}
+
+// previewRun is one execution of the preview command.
+type previewRun struct {
+	at    string
+	weeks int
+
+	management live.Reader
+	// clusterErr is set if the cluster is not configured or is unreachable. No further requests are sent then.
+	clusterErr error
+	// shared holds the SharedSchedules that have been read. Those from files take precedence over those in the cluster.
+	shared schedule.Shared
+
+	results []*preview.Preview
+}
+
+// read calls a function that reads from the cluster, unless the cluster is known to be unavailable.
+func (r *previewRun) read(fromCluster func() error) error {
+	if r.clusterErr != nil {
+		return r.clusterErr
+	}
+	err := fromCluster()
+	if isUnreachable(err) {
+		r.clusterErr = err
+	}
+	return err
+}
+
+// add previews an object, using all related objects that the user can read from the cluster.
+func (r *previewRun) add(ctx context.Context, object client.Object) (err error) {
+	var result *preview.Preview
+	switch o := object.(type) {
+	case *v1alpha1.ScheduledMachine:
+		result, err = r.previewMachine(ctx, o)
+	case *v1alpha1.ScheduledPool:
+		objects := inputs.PoolObjects{ScheduledPool: o, Shared: r.shared}
+		readErr := r.read(func() (err error) {
+			objects, err = r.management.PoolInputs(ctx, o, r.shared)
+			return err
+		})
+		result, err = preview.Pool(objects, readErr, time.Now(), r.at, r.weeks)
+	case *v1alpha1.SharedSchedule:
+		objects, key := inputs.SharedObjects{SharedSchedule: o, Others: r.shared}, client.ObjectKeyFromObject(o)
+		r.shared[key] = o
+		readErr := r.read(func() (err error) {
+			objects, err = r.management.SharedInputs(ctx, key, r.shared)
+			return err
+		})
+		result, err = preview.Shared(objects, readErr, time.Now(), r.at, r.weeks)
+	}
+	if err == nil {
+		r.results = append(r.results, result)
+	}
+	return err
+}
+
+func (r *previewRun) previewMachine(ctx context.Context, sm *v1alpha1.ScheduledMachine) (*preview.Preview, error) {
+	var current explain.Situation
+	currentErr := r.read(func() (err error) {
+		current, err = r.management.Situation(ctx, client.ObjectKeyFromObject(sm))
+		return err
+	})
+	sharedErr := r.read(func() error { return r.management.Shared(ctx, sm, r.shared) })
+	result, err := preview.With(inputs.Objects{ScheduledMachine: sm, Shared: r.shared}, sharedErr, time.Now(), r.at, r.weeks)
 	if err != nil {
 		return nil, err
 	}
-	key := client.ObjectKey{Namespace: namespace, Name: ref.name}
-	if ref.kind == sharedScheduleKind {
-		return previewShared(ctx, management, nil, key, schedule.Shared{}, at, weeks)
+	// A user who may not read Machines can often read the overrides.
+	if r.clusterErr == nil && (currentErr == nil || apierrors.IsForbidden(currentErr)) {
+		notes := r.management.Missing(ctx, sm)
+		if current.Override, current.SharedOverride, err = r.management.Overridden(ctx, sm, r.shared); err != nil {
+			notes = append(notes, fmt.Sprintf("ScheduleOverrides could not be read, so the calendar may be inaccurate: %v.", err))
+		}
+		result.See(current, notes)
 	}
-	s, clusterErr := management.Situation(ctx, key)
-	if s.ScheduledMachine == nil {
-		return nil, cmp.Or(clusterErr, scheduledMachineNotFound(key))
+	if currentErr != nil {
+		result.Unseen = fmt.Sprintf("current cluster state: %v", currentErr)
 	}
-	objects := inputs.Objects{ScheduledMachine: s.ScheduledMachine, Shared: schedule.Shared{}}
-	result, err := preview.With(objects, management.Shared(ctx, s.ScheduledMachine, objects.Shared), time.Now(), at, weeks)
-	if err == nil {
-		addLiveState(ctx, result, management, objects, s, clusterErr)
-	}
-	return result, err
-}
-
-// addLiveState adds the overrides, Node taints and missing prerequisites from the cluster to the preview. If
-// clusterErr is not nil, it records that error instead.
-func addLiveState(ctx context.Context, result *preview.Preview, management live.Reader, objects inputs.Objects, current explain.Situation, clusterErr error) {
-	if clusterErr != nil {
-		result.Unseen = fmt.Sprintf("current cluster state: %v", clusterErr)
-		return
-	}
-	missing := management.Missing(ctx, objects.ScheduledMachine)
-	var err error
-	if current.Override, current.SharedOverride, err = management.Overridden(ctx, objects.ScheduledMachine, objects.Shared); err != nil {
-		missing = append(missing, fmt.Sprintf("ScheduleOverrides could not be read, so the calendar may be inaccurate: %v.", err))
-	}
-	result.See(current, missing)
-}
-
-func (p plugin) previewFiles(ctx context.Context, files []string, ref objectRef, at string, weeks int) (*preview.Preview, error) {
-	management, namespace, clusterErr := p.managementReader()
-	objects, standalone, err := readManifests(files, ref, cmp.Or(namespace, metav1.NamespaceDefault))
-	if err != nil {
-		return nil, err
-	}
-	if standalone != nil {
-		return previewShared(ctx, management, clusterErr, client.ObjectKeyFromObject(standalone), objects.Shared, at, weeks)
-	}
-	sm := objects.ScheduledMachine
-	var s explain.Situation
-	if clusterErr == nil {
-		s, clusterErr = management.Situation(ctx, client.ObjectKeyFromObject(sm))
-	}
-	readErr := clusterErr
-	if clusterErr == nil {
-		readErr = management.Shared(ctx, sm, objects.Shared)
-	}
-	result, err := preview.With(objects, readErr, time.Now(), at, weeks)
-	if err == nil {
-		addLiveState(ctx, result, management, objects, s, clusterErr)
-	}
-	return result, err
-}
-
-// previewShared previews a SharedSchedule. The "known" map holds the SharedSchedules from manifest files,
-// which take precedence over those in the cluster.
-func previewShared(ctx context.Context, management live.Reader, readErr error, key client.ObjectKey, known schedule.Shared, at string, weeks int) (*preview.Preview, error) {
-	objects := inputs.SharedObjects{SharedSchedule: known[key], Others: known}
-	if readErr == nil {
-		objects, readErr = management.SharedInputs(ctx, key, known)
-	}
-	if objects.SharedSchedule == nil {
-		return nil, readErr
-	}
-	return preview.Shared(objects, readErr, time.Now(), at, weeks)
+	return result, nil
 }

@@ -17,17 +17,14 @@ limitations under the License.
 package main
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
-	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apivalidation "k8s.io/apimachinery/pkg/api/validation"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	openapierrors "k8s.io/kube-openapi/pkg/validation/errors"
 	"k8s.io/kube-openapi/pkg/validation/spec"
@@ -37,9 +34,10 @@ import (
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/config"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
+
+const convertHint = "convert manifests of FINOS 5-Spot with `kubectl 5spot convert -f FILE`"
 
 func decodeScheduledMachine(object *unstructured.Unstructured) (*v1alpha1.ScheduledMachine, error) {
 	sm := &v1alpha1.ScheduledMachine{}
@@ -48,6 +46,14 @@ func decodeScheduledMachine(object *unstructured.Unstructured) (*v1alpha1.Schedu
 			errs = append(errs, field.TooLong(field.NewPath("metadata", "name"), sm.Name, 63))
 		}
 		return append(errs, inputs.Validate(sm)...)
+	})
+}
+
+func decodeScheduledPool(object *unstructured.Unstructured) (*v1alpha1.ScheduledPool, error) {
+	pool := &v1alpha1.ScheduledPool{}
+	return pool, decodeAndValidate(object, pool, func() field.ErrorList {
+		_, errs := inputs.PoolObjects{ScheduledPool: pool}.Plan()
+		return errs
 	})
 }
 
@@ -64,11 +70,19 @@ func decodeSharedSchedule(object *unstructured.Unstructured) (*v1alpha1.SharedSc
 // dropped if another check reports the same field, because those messages are more helpful.
 func decodeAndValidate(object *unstructured.Unstructured, into client.Object, validateSpec func() field.ErrorList) error {
 	if version := object.GetAPIVersion(); version != v1alpha1.GroupVersion.String() {
-		return field.NotSupported(field.NewPath("apiVersion"), version, []string{v1alpha1.GroupVersion.String()})
+		err := field.NotSupported(field.NewPath("apiVersion"), version, []string{v1alpha1.GroupVersion.String()})
+		if object.GroupVersionKind().Version == "v1beta1" {
+			return fmt.Errorf("%w; %s", err, convertHint)
+		}
+		return err
 	}
-	typeErrs, schemaErrs, err := validateAgainstCRD(object)
-	if err != nil || len(typeErrs) > 0 {
-		return errors.Join(err, typeErrs.ToAggregate())
+	crd, err := crdSchemas()[object.GetKind()]()
+	if err != nil {
+		return err
+	}
+	typeErrs, schemaErrs := validateAgainstSchema(object, crd.openAPI)
+	if len(typeErrs) > 0 {
+		return typeErrs.ToAggregate()
 	}
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructuredWithValidation(object.Object, into, true); err != nil {
 		return err
@@ -80,16 +94,15 @@ func decodeAndValidate(object *unstructured.Unstructured, into client.Object, va
 			errs = append(errs, err)
 		}
 	}
+	if len(errs) == 0 { // Most CEL rules repeat the checks above.
+		errs = crd.validateRules(object)
+	}
 	return errs.ToAggregate()
 }
 
-// validateAgainstCRD validates an object against the OpenAPI schema of its CRD. It returns type mismatches
+// validateAgainstSchema validates an object against the OpenAPI schema of its CRD. It returns type mismatches
 // separately, because they prevent decoding the object.
-func validateAgainstCRD(object *unstructured.Unstructured) (typeErrs, schemaErrs field.ErrorList, err error) {
-	schema, err := crdSchema(object.GroupVersionKind())
-	if err != nil {
-		return nil, nil, err
-	}
+func validateAgainstSchema(object *unstructured.Unstructured, schema *spec.Schema) (typeErrs, schemaErrs field.ErrorList) {
 	for _, err := range validate.NewSchemaValidator(schema, nil, "", strfmt.Default).Validate(object.Object).Errors {
 		var violation *openapierrors.Validation
 		if !errors.As(err, &violation) { // Errors of other types have no field path, so report them under spec.
@@ -107,24 +120,7 @@ func validateAgainstCRD(object *unstructured.Unstructured) (typeErrs, schemaErrs
 			typeErrs = append(typeErrs, field.Invalid(field.NewPath(path), value, typeErrorHint(path, value, detail)))
 		}
 	}
-	return typeErrs, schemaErrs, nil
-}
-
-// crdSchema returns the OpenAPI schema for a kind from the CRDs that are embedded in the binary.
-func crdSchema(kind schema.GroupVersionKind) (*spec.Schema, error) {
-	crds := config.CRDs()
-	crd := crds[slices.IndexFunc(crds, func(crd *apiextensionsv1.CustomResourceDefinition) bool {
-		return crd.Spec.Names.Kind == kind.Kind
-	})]
-	versionIndex := slices.IndexFunc(crd.Spec.Versions, func(v apiextensionsv1.CustomResourceDefinitionVersion) bool {
-		return v.Name == kind.Version
-	})
-	data, err := json.Marshal(crd.Spec.Versions[versionIndex].Schema.OpenAPIV3Schema)
-	if err != nil {
-		return nil, err
-	}
-	schema := &spec.Schema{}
-	return schema, json.Unmarshal(data, schema)
+	return typeErrs, schemaErrs
 }
 
 // valueAt returns the value at a path such as spec.schedule.hoursOfDay[0], or nil if there is none. It cannot
@@ -165,8 +161,9 @@ func typeErrorHint(path string, value any, message string) string {
 			return message
 		}
 	}
-	_, isInteger := value.(int64)
+	number, isInteger := value.(int64)
 	_, isString := unquoted.(string)
+	isTimeOfDay := isInteger && (strings.HasSuffix(path, "].start") || strings.HasSuffix(path, "].end"))
 	inExceptionsFrom := strings.Contains(path, ".exceptionsFrom[")
 	switch {
 	case expects("array") && strings.HasSuffix(path, ".exceptionsFrom"):
@@ -175,6 +172,12 @@ func typeErrorHint(path string, value any, message string) string {
 		return fmt.Sprintf("must be an object: {name: %v}", value)
 	case expects("string") && isInteger && (strings.HasSuffix(path, "Timeout") || strings.HasSuffix(path, ".startEarly")):
 		return fmt.Sprintf("must include a unit, such as %vm for minutes", value)
+	case isTimeOfDay && number >= 60 && number <= 24*60: // YAML 1.1 reads 22:00 as a number in base 60.
+		return fmt.Sprintf(`must be a time in quotes: "%02d:%02d" (without the quotes, some YAML tools turn a time into a number of minutes)`, number/60%24, number%60)
+	case isTimeOfDay && number >= 0 && number <= 24:
+		return fmt.Sprintf(`must be a time in quotes: "%02d:00"`, number%24)
+	case isTimeOfDay:
+		return `must be a time in quotes, such as "22:00"`
 	case expects("array"):
 		return fmt.Sprintf(`must be a list: ["%v"]`, value)
 	case expects("string") && isInteger:

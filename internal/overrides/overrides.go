@@ -14,8 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package overrides manages the lifecycle of ScheduleOverrides for the ScheduledMachine and SharedSchedule
-// controllers.
+// Package overrides manages the lifecycle of ScheduleOverrides for the controllers of their targets.
 package overrides
 
 import (

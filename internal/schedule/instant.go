@@ -17,33 +17,68 @@ limitations under the License.
 package schedule
 
 import (
+	"cmp"
 	"fmt"
+	"regexp"
+	"slices"
+	"strings"
 	"time"
 )
 
-// Instant parses a time that a user typed. It accepts RFC 3339, or a date, a time of day or both in the time zone
-// of the schedule. A time of day alone means its next occurrence after now. A time that DST skips resolves to the
-// end of the skipped period, and a time that DST repeats resolves to its first occurrence.
+// instantPattern splits a local time in lower case into a day and a time of day. Each of them is optional.
+var instantPattern = regexp.MustCompile(`^(\d{4}-\d\d-\d\d|[a-z]+)?(?:(?:^|[t ])(\d\d?:\d\d(?::\d\d)?))?$`)
+
+// Instant parses a time that a user typed. It accepts RFC 3339, or a day, a time of day or both in the time zone of
+// the schedule. A day is a date, today, tomorrow or a weekday, and means 00:00 unless a time follows. A weekday, or a
+// time of day alone, means its next occurrence after now. A time that DST skips resolves to the end of the skipped
+// period, and a time that DST repeats resolves to its first occurrence.
 func (p *Plan) Instant(text string, now time.Time) (time.Time, error) {
 	if t, err := time.Parse(time.RFC3339, text); err == nil {
 		return t.In(p.zone), nil
 	}
-	if clock, err := time.Parse("15:04", text); err == nil {
-		year, month, day := now.In(p.zone).Date()
-		// Start with yesterday, because a DST change can set the clock back across midnight.
-		for day--; ; day++ {
-			if t, ok := p.nextWallClockTime(time.Date(year, month, day, clock.Hour(), clock.Minute(), 0, 0, time.UTC), now); ok {
+	if parts := instantPattern.FindStringSubmatch(strings.ToLower(text)); parts != nil && text != "" {
+		if sinceMidnight, ok := parseTypedTime(cmp.Or(parts[2], "00:00")); ok {
+			if t, ok := p.instantOn(parts[1], sinceMidnight, now); ok {
 				return t, nil
 			}
 		}
 	}
-	for _, layout := range []string{"2006-01-02T15:04", "2006-01-02 15:04", time.DateOnly} {
-		if wall, err := time.Parse(layout, text); err == nil {
-			t, _ := p.nextWallClockTime(wall, wall.AddDate(0, 0, -2))
-			return t, nil
+	return time.Time{}, fmt.Errorf("%q is not a valid time: use a format such as 22:00, tomorrow, 'monday 08:00', 2026-12-24, 2026-12-24T18:00 or 2026-12-24T18:00:00+01:00", text)
+}
+
+// parseTypedTime returns the time since midnight for HH:MM or HH:MM:SS. 24:00 is the end of the day.
+func parseTypedTime(text string) (time.Duration, bool) {
+	if strings.Count(text, ":") == 1 {
+		text += ":00"
+	}
+	if text == "24:00:00" {
+		return 24 * time.Hour, true
+	}
+	t, err := time.Parse(time.TimeOnly, text)
+	return t.Sub(time.Date(0, time.January, 1, 0, 0, 0, 0, time.UTC)), err == nil
+}
+
+// instantOn returns the instant at a time of day on the given day. An empty day matches every day.
+func (p *Plan) instantOn(day string, sinceMidnight time.Duration, now time.Time) (time.Time, bool) {
+	local := now.In(p.zone)
+	today := time.Date(local.Year(), local.Month(), local.Day(), 0, 0, 0, 0, time.UTC)
+	date, err := time.Parse(time.DateOnly, day)
+	if offset := slices.Index([]string{"today", "tomorrow"}, day); offset >= 0 {
+		date, err = today.AddDate(0, 0, offset), nil
+	}
+	if err == nil {
+		return p.nextWallClockTime(date.Add(sinceMidnight), date.AddDate(0, 0, -2))
+	}
+	// Start with yesterday, because a DST change can set the clock back across midnight.
+	for offset := -1; offset <= 7; offset++ {
+		date = today.AddDate(0, 0, offset)
+		if weekday := strings.ToLower(date.Weekday().String()); day == "" || day == weekday || day == weekday[:3] {
+			if t, ok := p.nextWallClockTime(date.Add(sinceMidnight), now); ok {
+				return t, true
+			}
 		}
 	}
-	return time.Time{}, fmt.Errorf("%q is not a valid time: use a format such as 22:00, 2026-12-24, 2026-12-24T18:00 or 2026-12-24T18:00:00+01:00", text)
+	return time.Time{}, false
 }
 
 // nextWallClockTime returns the first instant after t at which the local time in the schedule's time zone reaches

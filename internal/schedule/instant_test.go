@@ -18,6 +18,7 @@ package schedule
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -31,6 +32,14 @@ func TestInstant(t *testing.T) {
 		{"Europe/Berlin", "2026-12-21T16:50:00Z", "22:00", "2026-12-21T21:00:00Z"},
 		{"Europe/Berlin", "2026-12-21T16:50:00Z", "9:00", "2026-12-22T08:00:00Z"},
 		{"Europe/Berlin", "2026-12-21T16:50:00Z", "17:50", "2026-12-22T16:50:00Z"}, // It is now.
+		{"Europe/Berlin", "2026-12-21T16:50:00Z", "24:00", "2026-12-21T23:00:00Z"},
+		{"Europe/Berlin", "2026-12-21T16:50:00Z", "2026-12-24T24:00", "2026-12-24T23:00:00Z"},
+		{"Europe/Berlin", "2026-12-21T16:50:00Z", "2026-12-28T22:00:30", "2026-12-28T21:00:30Z"},
+		{"Europe/Berlin", "2026-12-21T16:50:00Z", "tomorrow", "2026-12-21T23:00:00Z"},
+		{"Europe/Berlin", "2026-12-21T16:50:00Z", "today 9:00", "2026-12-21T08:00:00Z"},
+		{"Europe/Berlin", "2026-12-21T16:50:00Z", "Monday", "2026-12-27T23:00:00Z"},
+		{"Europe/Berlin", "2026-12-21T16:50:00Z", "mon 22:00", "2026-12-21T21:00:00Z"},
+		{"Europe/Berlin", "2026-12-21T16:50:00Z", "sat 08:00", "2026-12-26T07:00:00Z"},
 		{"Europe/Berlin", "2026-12-21T16:50:00Z", "2026-12-24", "2026-12-23T23:00:00Z"},
 		{"Europe/Berlin", "2026-12-21T16:50:00Z", "2026-07-01 18:00", "2026-07-01T16:00:00Z"},
 		{"Europe/Berlin", "2026-12-21T16:50:00Z", "2026-12-24T18:00:00-05:00", "2026-12-24T23:00:00Z"},
@@ -50,7 +59,7 @@ func TestInstant(t *testing.T) {
 			}
 		})
 	}
-	for _, text := range []string{"", "tomorrow", "24:00", "2026-02-30", "22:00 CET"} {
+	for _, text := range []string{"", "someday", "24:01", "22:00:60", "monday22:00", "2026-02-30", "22:00 CET"} {
 		if got, err := compiled(t, daysAndHours("mon", "9")).Instant(text, time.Now()); err == nil {
 			t.Errorf("%q was read as %s", text, got)
 		}
@@ -88,6 +97,19 @@ func TestPropertyTheNextTimeOfDay(t *testing.T) {
 		}
 		if got, err := plan.Instant(text, now); err != nil || !got.Equal(expected) {
 			rt.Fatalf("%s after %s: got %s, %v, expected %s", text, now.In(plan.Zone()), got, err, expected.In(plan.Zone()))
+		}
+	})
+}
+
+func FuzzInstant(f *testing.F) {
+	for _, text := range []string{"22:00", "24:00", "monday 08:00:30", "tomorrow", "2026-12-24T18:00", "9999-12-31T24:00", "0000-01-01"} {
+		f.Add(text)
+	}
+	f.Fuzz(func(t *testing.T, text string) {
+		plan, now := compiled(t, daysAndHours("mon", "9")), at(t, "2026-12-21T16:50:00Z")
+		got, err := plan.Instant(text, now)
+		if err == nil && !strings.Contains(text, "-") && got.Sub(now).Abs() > 7*24*time.Hour {
+			t.Errorf("%q has no date, but was read as %s", text, got)
 		}
 	})
 }

@@ -19,7 +19,9 @@ limitations under the License.
 package live
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 
 	authenticationv1 "k8s.io/api/authentication/v1"
@@ -28,6 +30,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/rest"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -117,9 +120,13 @@ func (r Reader) workloadClient(ctx context.Context, cluster client.ObjectKey) (c
 // wrapReadError adds context to an error from the management cluster. It includes a remedy if the cluster is
 // unreachable or lacks the CRDs.
 func wrapReadError(subject string, err error) error {
+	if isClusterAPIMissing(err) {
+		return fmt.Errorf("this cluster does not serve %s: the provider requires Cluster API 1.12 or later; "+
+			"upgrade it with `clusterctl upgrade apply`, or select the management cluster with --context or --kubeconfig: %w", clusterv1.GroupVersion, err)
+	}
 	if meta.IsNoMatchError(err) {
-		return fmt.Errorf("this cluster has no ScheduledMachine CRD: select the management cluster with --context or --kubeconfig, "+
-			"or install the provider there with `clusterctl init --addon 5spot`: %w", err)
+		return fmt.Errorf("this cluster has no %s CRD: select the management cluster with --context or --kubeconfig, "+
+			"or install the provider there with `clusterctl init --addon 5spot`, or upgrade it: %w", cmp.Or(missingKind(err).Kind, "ScheduledMachine"), err)
 	}
 	if access.TimedOut(err) {
 		return fmt.Errorf("the request to the management cluster timed out: check its API server, increase --request-timeout, "+
@@ -134,4 +141,23 @@ func wrapReadError(subject string, err error) error {
 // isConnectionError reports whether a request failed without a status response from the API server.
 func isConnectionError(err error) bool {
 	return err != nil && !meta.IsNoMatchError(err) && apierrors.ReasonForError(err) == metav1.StatusReasonUnknown
+}
+
+// missingKind returns the kind that the cluster does not serve, according to err. If the cluster lacks a whole API
+// version, the result may have only a group.
+func missingKind(err error) schema.GroupKind {
+	var kind *meta.NoKindMatchError
+	var version *meta.NoResourceMatchError
+	switch {
+	case errors.As(err, &kind):
+		return kind.GroupKind
+	case errors.As(err, &version):
+		return schema.GroupKind{Group: version.PartialResource.Group}
+	}
+	return schema.GroupKind{}
+}
+
+// isClusterAPIMissing reports whether err means that Cluster API is too old or not installed.
+func isClusterAPIMissing(err error) bool {
+	return missingKind(err).Group == clusterv1.GroupVersion.Group
 }

@@ -17,8 +17,11 @@ limitations under the License.
 package live
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
+	"time"
 
 	authenticationv1 "k8s.io/api/authentication/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -55,7 +58,7 @@ func wrapInputsError(subject string, err error) error {
 	switch {
 	case err == nil:
 		return nil
-	case meta.IsNoMatchError(err):
+	case meta.IsNoMatchError(err) && !isClusterAPIMissing(err):
 		return fmt.Errorf("the installed provider version does not support overrides: upgrade it with `clusterctl upgrade apply`: %w", err)
 	default:
 		return wrapReadError("the objects related to "+subject, err)
@@ -69,10 +72,11 @@ func (r Reader) SharedInputs(ctx context.Context, key client.ObjectKey, known sc
 	err := inputs.ReadShared(ctx, r.management, v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: key.Name}}, key.Namespace, known)
 	objects := inputs.SharedObjects{SharedSchedule: known[key], Others: known}
 	if err == nil && objects.SharedSchedule == nil {
-		return objects, fmt.Errorf("there is no SharedSchedule %s in namespace %s: list them with `kubectl get sharedschedules --all-namespaces`, or select another namespace with -n", key.Name, key.Namespace)
+		return objects, NotFound("SharedSchedule", key)
 	}
-	if err == nil {
-		objects.Override, err = inputs.ReadOverride(ctx, r.management, objects.SharedSchedule)
+	if objects.SharedSchedule != nil && !isConnectionError(err) {
+		override, overrideErr := inputs.ReadOverride(ctx, r.management, objects.SharedSchedule)
+		objects.Override, err = override, cmp.Or(err, overrideErr)
 	}
 	return objects, wrapInputsError("SharedSchedule "+key.Name, err)
 }
@@ -80,26 +84,64 @@ func (r Reader) SharedInputs(ctx context.Context, key client.ObjectKey, known sc
 // Overridden returns the ScheduleOverrides of a ScheduledMachine and of the SharedSchedule that it references.
 // Each is nil if it does not exist, or if the installed provider version has no ScheduleOverride CRD.
 func (r Reader) Overridden(ctx context.Context, sm *v1alpha1.ScheduledMachine, known schedule.Shared) (own, shared *v1alpha1.ScheduleOverride, err error) {
-	if own, err = inputs.ReadOverride(ctx, r.management, sm); err == nil {
-		shared, err = inputs.ReadSharedOverride(ctx, r.management, sm, known)
-	}
+	own, shared, err = r.readOverrides(ctx, sm, known)
 	if meta.IsNoMatchError(err) {
 		return nil, nil, nil
 	}
 	return own, shared, err
 }
 
-// Override creates or replaces the ScheduleOverride of target. It records the current user in spec.by.
-func (r Reader) Override(ctx context.Context, target client.Object, spec v1alpha1.ScheduleOverrideSpec) (override *v1alpha1.ScheduleOverride, err error) {
+// readOverrides reads the ScheduleOverrides of target and of the SharedSchedule that it references. If the user may
+// read only one of them, it returns that one and an error.
+func (r Reader) readOverrides(ctx context.Context, target client.Object, known schedule.Shared) (own, shared *v1alpha1.ScheduleOverride, err error) {
+	if own, err = inputs.ReadOverride(ctx, r.management, target); isConnectionError(err) {
+		return nil, nil, err
+	}
+	shared, sharedErr := inputs.ReadSharedOverride(ctx, r.management, target, known)
+	return own, shared, cmp.Or(err, sharedErr)
+}
+
+// PoolInputs reads the SharedSchedules and ScheduleOverrides of a ScheduledPool, except for the SharedSchedules in the
+// "known" map. After an error, the result holds the objects that could be read.
+func (r Reader) PoolInputs(ctx context.Context, pool *v1alpha1.ScheduledPool, known schedule.Shared) (inputs.PoolObjects, error) {
+	objects := inputs.PoolObjects{ScheduledPool: pool, Shared: known}
+	var overridesErr error
+	err := inputs.ReadShared(ctx, r.management, pool.Spec.Schedule, pool.Namespace, known)
+	if !isConnectionError(err) {
+		objects.Override, objects.SharedOverride, overridesErr = r.readOverrides(ctx, pool, known)
+	}
+	return objects, wrapInputsError("ScheduledPool "+pool.Name, cmp.Or(err, overridesErr))
+}
+
+// DryRun returns a Reader whose writes the API server checks but does not store.
+func (r Reader) DryRun() Reader { return Reader{management: client.NewDryRunClient(r.management)} }
+
+// NewOverride returns a ScheduleOverride for target with the current user in spec.by, without storing it.
+func (r Reader) NewOverride(ctx context.Context, target client.Object, spec v1alpha1.ScheduleOverrideSpec) (*v1alpha1.ScheduleOverride, error) {
 	review := &authenticationv1.SelfSubjectReview{}
 	if err := r.management.Create(ctx, review); err != nil {
 		return nil, wrapReadError("your user name (SelfSubjectReview)", err)
 	}
-	spec.By = review.Status.UserInfo.Username
+	override := newOverrideFor(target)
+	override.Spec = spec
+	override.Spec.By = review.Status.UserInfo.Username
+	return override, nil
+}
+
+// Override creates or replaces the ScheduleOverride of target. It records the current user in spec.by. It does not
+// replace an override with the state Reclaimed, which the manager can write at any time.
+func (r Reader) Override(ctx context.Context, target client.Object, spec v1alpha1.ScheduleOverrideSpec) (override *v1alpha1.ScheduleOverride, err error) {
+	desired, err := r.NewOverride(ctx, target, spec)
+	if err != nil {
+		return nil, err
+	}
 	err = retry.OnError(retry.DefaultBackoff, status.IsStaleWrite, func() error {
 		override = newOverrideFor(target)
 		_, err := controllerutil.CreateOrUpdate(ctx, r.management, override, func() error {
-			override.Spec = spec
+			if schedule.Reclaimed(override, time.Now()) {
+				return errors.New("the host was just reclaimed: run `kubectl 5spot explain` for details")
+			}
+			override.Spec = desired.Spec
 			return controllerutil.SetOwnerReference(target, override, r.management.Scheme())
 		})
 		return err

@@ -52,6 +52,8 @@ const (
 	Skipped Hour = "skipped"
 	// Early means that the Machine runs before its window opens, because of startEarly.
 	Early Hour = "early"
+	// Grace means that the schedule is inactive, but the grace period covers at least half of the hour.
+	Grace Hour = "grace"
 )
 
 // Day is one calendar day in the time zone of the schedule.
@@ -61,6 +63,8 @@ type Day struct {
 	On          []Span
 	Hours       [24]Hour
 	ClockChange *ClockChange
+	// Exceptions lists the names of the exceptions that apply on the day, separated by commas.
+	Exceptions string
 }
 
 // buildDays returns n calendar days, beginning with the day that contains at.
@@ -69,7 +73,7 @@ func buildDays(plan *schedule.Plan, at time.Time, n int) []Day {
 	start := startOfDay(at.In(plan.Zone()))
 	for range n {
 		end := startOfDay(start.Add(36 * time.Hour)) // Aim for noon of the next day: with DST, adding 24 hours might not reach that day.
-		day := Day{Start: start, End: end, On: activeSpans(plan, start, end)}
+		day := Day{Start: start, End: end, On: activeSpans(plan, start, end), Exceptions: strings.Join(plan.ExceptionNames(start, end), ", ")}
 		day.Hours = classifyHours(start, end, day.On)
 		if shift, ok := plan.NextShift(start.Add(-time.Second)); ok && shift.Before(end) {
 			at := shift.In(plan.Zone())
@@ -193,12 +197,6 @@ func (p *Preview) markEarlyHours() {
 			}
 		}
 	}
-}
-
-// Sum returns a summary line with the total active and inactive time in the calendar.
-func (p *Preview) Sum() string {
-	on := totalDuration(p.On)
-	return fmt.Sprintf("%d days: on for %s, off for %s", len(p.Days), formatHours(on), formatHours(p.To.Sub(p.From)-on))
 }
 
 // OnFor formats the total time for which the schedule is active on this day.

@@ -36,7 +36,7 @@ func (p *Preview) HTML(w io.Writer) error { return pageTemplate.Execute(w, p) }
 func (d Day) HoursOn() int {
 	n := 0
 	for _, hour := range d.Hours {
-		if hour != Off && hour != Skipped {
+		if hour != Off && hour != Skipped && hour != Grace {
 			n++
 		}
 	}

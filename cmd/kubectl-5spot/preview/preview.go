@@ -41,8 +41,8 @@ import (
 // MaxWeeks is the maximum length of a calendar, which covers one year.
 const MaxWeeks = 53
 
-// Preview describes what a ScheduledMachine will do, or when a SharedSchedule is active. For a SharedSchedule,
-// Cluster and Creates are empty. All times are in the time zone of the schedule.
+// Preview describes what a ScheduledMachine or ScheduledPool will do, or when a SharedSchedule is active. Only a
+// ScheduledMachine has Creates and Taints. All times are in the time zone of the schedule.
 type Preview struct {
 	Namespace string `json:"namespace"`
 	Name      string `json:"name"`
@@ -84,11 +84,21 @@ type Preview struct {
 	// early start.
 	StartsEarly string `json:"startsEarly,omitempty"`
 
+	// Kind is ScheduledMachine, ScheduledPool or SharedSchedule.
+	Kind string `json:"kind"`
+	// GracePeriods lists the periods between From and To in which the schedule is inactive, but Machines still exist.
+	GracePeriods []Span `json:"gracePeriods,omitempty"`
+	Totals       Totals `json:"totals"`
+	// Pool is set only for a ScheduledPool.
+	Pool *PoolSizes `json:"pool,omitempty"`
+
 	declared explain.Declaration
 	// planInputs holds the inputs from which the calendar is computed.
 	planInputs schedule.Inputs
 	// startEarly is the value of spec.startEarly.
 	startEarly string
+	// gracePeriod is the parsed value of Grace.
+	gracePeriod time.Duration
 }
 
 // Deleted describes when the created objects are deleted, such as "5m after the window closes".
@@ -131,62 +141,68 @@ func With(objects inputs.Objects, readErr error, now time.Time, at string, weeks
 	if len(errs) > 0 {
 		return nil, fmt.Errorf("ScheduledMachine %s: %w", sm.Name, errs.ToAggregate())
 	}
-	p, err := newCalendar(schedule.Inputs{
+	p := &Preview{
+		Kind: "ScheduledMachine", Name: sm.Name, Cluster: sm.Spec.ClusterName, Creates: createdObjects(sm), startEarly: sm.Spec.StartEarly,
+		Grace: cmp.Or(sm.Spec.GracefulShutdownTimeout, inputs.DefaultGracePeriod), gracePeriod: inputs.GracePeriod(sm), WhenIdle: sm.Spec.ShutdownWhenIdle,
+	}
+	err := p.addCalendar(schedule.Inputs{
 		Own: sm.Spec.Schedule, Shared: objects.Shared, Namespace: sm.Namespace, Early: inputs.EarlyStart(sm.Spec.StartEarly, sm.Status.LastStarts),
 	}, actualPlan, readErr, now, at, weeks)
 	if err != nil {
 		return nil, err
 	}
-	p.Name, p.Cluster, p.startEarly = sm.Name, sm.Spec.ClusterName, sm.Spec.StartEarly
-	p.Creates, p.Grace, p.WhenIdle = createdObjects(sm), cmp.Or(sm.Spec.GracefulShutdownTimeout, "5m"), sm.Spec.ShutdownWhenIdle
 	p.declared = explain.Situation{ScheduledMachine: sm}.Declared()
 	p.Taints = explain.Taints(&corev1.Node{}, p.declared)
 	return p, nil
 }
 
-// newCalendar returns a preview with the calendar of the schedule in planInputs. actualPlan describes what
+// addCalendar completes the preview with the calendar of the schedule in planInputs. actualPlan describes what
 // the controller will really do. If the controller will ignore the schedule, for example because
 // spec.killSwitch is set, the preview gets a note with the reason.
-func newCalendar(planInputs schedule.Inputs, actualPlan *schedule.Plan, readErr error, now time.Time, at string, weeks int) (*Preview, error) {
+func (p *Preview) addCalendar(planInputs schedule.Inputs, actualPlan *schedule.Plan, readErr error, now time.Time, at string, weeks int) error {
 	if weeks < 1 || weeks > MaxWeeks {
-		return nil, fmt.Errorf("the calendar must have 1 to %d weeks, not %d", MaxWeeks, weeks)
+		return fmt.Errorf("the calendar must have 1 to %d weeks, not %d", MaxWeeks, weeks)
 	}
 	planInputs.Since = now
 	planInputs, missing := previewableInputs(planInputs)
-	plan, errs := schedule.NewPlan(planInputs, field.NewPath("spec", "schedule"))
+	path := field.NewPath("spec")
+	if p.Kind != sharedScheduleKind {
+		path = path.Child("schedule")
+	}
+	plan, errs := schedule.NewPlan(planInputs, path)
 	if len(errs) > 0 {
-		return nil, errs.ToAggregate()
+		return errs.ToAggregate()
 	}
 	switch state := plan.At(now); {
-	case state.Reason != v1alpha1.ScheduleNotFoundReason:
+	case state.Missing == "":
 	case readErr != nil:
-		return nil, fmt.Errorf("the referenced SharedSchedule %s could not be read from the cluster; pass the SharedSchedule's manifest with -f instead: %w",
+		return fmt.Errorf("the referenced SharedSchedule %s could not be read from the cluster; pass the SharedSchedule's manifest with -f instead: %w",
 			schedule.ReferenceKey(*planInputs.Own.Ref, planInputs.Namespace), readErr)
 	default:
-		return nil, errors.New(state.Message)
+		return errors.New(state.Missing)
 	}
 	now = now.In(plan.Zone())
 	if at != "" {
 		var err error
 		if now, err = plan.Instant(at, now); err != nil {
-			return nil, err
+			return err
 		}
 	}
 
-	p := &Preview{Namespace: planInputs.Namespace, Timezone: plan.Zone().String(), Rules: timezone.Version(), At: now, planInputs: planInputs}
+	p.Namespace, p.Timezone, p.Rules, p.At, p.planInputs = planInputs.Namespace, plan.Zone().String(), timezone.Version(), now, planInputs
 	if readErr != nil {
 		p.Unseen = readErr.Error()
 	}
 	switch state := actualPlan.At(now); {
-	case state.Reason == v1alpha1.ScheduleNotFoundReason && readErr != nil:
+	case state.Missing != "" && readErr != nil:
 		p.Notes = []string{fmt.Sprintf("The calendar omits the exceptions of SharedSchedule %s, which could not be read from the cluster. To include the exceptions, pass the SharedSchedule's manifest with -f.",
 			strings.Join(missing, ", "))}
-	case !schedule.IsScheduleReason(state.Reason):
+	case !schedule.IsScheduleReason(state.Reason), state.Missing != "":
 		p.Notes = []string{state.Message + ". The calendar shows when the Machine would run if the schedule were in effect."}
 	}
-	p.Notes = append(p.Notes, plan.Oddities(now)...)
+	p.Notes = slices.Concat(p.Notes, plan.Oddities(now), p.gracePeriodWarnings(plan))
 	p.fillCalendar(plan, 7*weeks)
-	return p, nil
+	return nil
 }
 
 // fillCalendar computes the current state and the calendar days of the preview from plan.
@@ -200,6 +216,8 @@ func (p *Preview) fillCalendar(plan *schedule.Plan, dayCount int) {
 		p.StartsEarly = duration.HumanDuration(p.planInputs.Early)
 		p.markEarlyHours()
 	}
+	p.addGracePeriods(plan)
+	p.addTotals()
 	p.ClockChanges = nil
 	for _, day := range p.Days {
 		if day.ClockChange != nil {
@@ -238,6 +256,9 @@ func (p *Preview) See(s explain.Situation, missing []string) {
 	p.planInputs.Override, p.planInputs.SharedOverride = s.Override, s.SharedOverride
 	plan, _ := schedule.NewPlan(p.planInputs, nil) // The schedule has already been validated.
 	p.fillCalendar(plan, len(p.Days))
+	if schedule.Reclaimed(s.Override, p.At) {
+		p.Notes = append(p.Notes, "The host was reclaimed. The calendar shows when the Machine would run after `kubectl 5spot resume`.")
+	}
 	if s.ScheduledMachine != nil && s.ScheduledMachine.Spec.ClusterName != p.Cluster {
 		p.Notes = append(p.Notes, fmt.Sprintf("The manifest cannot be applied: spec.clusterName is %s and cannot be changed. Delete this ScheduledMachine and create another for the other Cluster.",
 			s.ScheduledMachine.Spec.ClusterName))

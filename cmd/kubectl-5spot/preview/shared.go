@@ -17,14 +17,16 @@ limitations under the License.
 package preview
 
 import (
+	"cmp"
 	"fmt"
-	"maps"
 	"time"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
+
+const sharedScheduleKind = "SharedSchedule"
 
 // Shared returns a preview of a SharedSchedule, without any exceptions or overrides of the objects that reference
 // it. readErr is the error from reading related objects from the cluster, if any.
@@ -34,11 +36,12 @@ func Shared(objects inputs.SharedObjects, readErr error, now time.Time, at strin
 	if len(errs) > 0 {
 		return nil, fmt.Errorf("SharedSchedule %s: %w", shared.Name, errs.ToAggregate())
 	}
-	p, err := newCalendar(schedule.Inputs{Own: shared.Spec, Override: objects.Override, Shared: objects.Others, Namespace: shared.Namespace}, actualPlan, readErr, now, at, weeks)
-	if err == nil {
-		p.Name = shared.Name
+	p := &Preview{Kind: sharedScheduleKind, Name: shared.Name}
+	planInputs := schedule.Inputs{Own: shared.Spec, Override: objects.Override, Shared: objects.Others, Namespace: shared.Namespace}
+	if err := p.addCalendar(planInputs, actualPlan, readErr, now, at, weeks); err != nil {
+		return nil, err
 	}
-	return p, err
+	return p, nil
 }
 
 // previewableInputs adjusts the inputs so that a calendar can be shown even if the controller would not
@@ -46,23 +49,23 @@ func Shared(objects inputs.SharedObjects, readErr error, now time.Time, at strin
 // unavailable, it treats them as empty and returns their names.
 func previewableInputs(in schedule.Inputs) (adjusted schedule.Inputs, missing []string) {
 	known := schedule.Shared{}
-	maps.Copy(known, in.Shared)
-	in.Own.Enabled, in.Shared = nil, known
+	in.Own.Enabled = nil
 	exceptionSources := schedule.References(v1alpha1.Schedule{ExceptionsFrom: in.Own.ExceptionsFrom}, in.Namespace)
 	if in.Own.Ref != nil {
 		key := schedule.ReferenceKey(*in.Own.Ref, in.Namespace)
-		if known[key] == nil {
+		if in.Shared[key] == nil {
 			return in, nil // The referenced SharedSchedule defines the days and hours, so an empty one cannot replace it.
 		}
-		known[key] = known[key].DeepCopy()
+		known[key] = in.Shared[key].DeepCopy()
 		known[key].Spec.Enabled = nil
 		exceptionSources = append(exceptionSources, schedule.References(known[key].Spec, key.Namespace)...)
 	}
 	for _, key := range exceptionSources {
-		if known[key] == nil {
+		if known[key] = cmp.Or(known[key], in.Shared[key]); known[key] == nil {
 			known[key] = &v1alpha1.SharedSchedule{}
 			missing = append(missing, key.String())
 		}
 	}
+	in.Shared = known
 	return in, missing
 }

@@ -17,6 +17,7 @@ limitations under the License.
 package preview
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"strings"
@@ -25,8 +26,8 @@ import (
 
 // The character and the ANSI color code for each state of an hour in the text calendar.
 var (
-	glyphs     = map[Hour]string{Off: "·", Part: "▒", On: "█", Skipped: " ", Early: "░"}
-	hourColors = map[Hour]string{Off: "2", Part: "33", On: "32", Early: "36"}
+	glyphs     = map[Hour]string{Off: "·", Part: "▒", On: "█", Skipped: " ", Early: "░", Grace: "▄"}
+	hourColors = map[Hour]string{Off: "2", Part: "33", On: "32", Early: "36", Grace: "33"}
 )
 
 const (
@@ -43,8 +44,11 @@ func (p *Preview) Text(w io.Writer, color bool) {
 		return "\x1b[" + code + "m" + text + "\x1b[0m"
 	}
 	subtitle := "Cluster " + p.Cluster
-	if p.Cluster == "" {
-		subtitle = "SharedSchedule"
+	switch {
+	case p.Cluster == "":
+		subtitle = cmp.Or(p.Kind, sharedScheduleKind)
+	case p.Pool != nil:
+		subtitle = p.Kind + " for " + subtitle
 	}
 	fmt.Fprintf(w, "%s/%s, %s\n%s\n", p.Namespace, p.Name, subtitle, p.Now())
 	for _, note := range p.Notes {
@@ -76,6 +80,9 @@ func (p *Preview) Text(w io.Writer, color bool) {
 			if len(day.On) > 0 {
 				line += "  " + times(day.Local(), day.UTC())
 			}
+			if day.Exceptions != "" {
+				line += "  " + day.Exceptions
+			}
 			fmt.Fprintln(w, line)
 			if day.ClockChange != nil {
 				fmt.Fprintf(w, "%-14s  %s\n", "", colorize(day.ClockChange.Text, clockChangeColor))
@@ -87,10 +94,16 @@ func (p *Preview) Text(w io.Writer, color bool) {
 	if p.StartsEarly != "" {
 		fmt.Fprintf(w, "  %s started %s early", colorize(glyphs[Early], hourColors[Early]), p.StartsEarly)
 	}
+	if p.ShowsGrace() {
+		fmt.Fprintf(w, "  %s grace period", colorize(glyphs[Grace], hourColors[Grace]))
+	}
 	fmt.Fprintln(w)
 
 	if len(p.Exceptions) > 0 {
 		fmt.Fprintf(w, "\nExceptions\n  %s\n", strings.Join(p.Exceptions, "\n  "))
+	}
+	if p.Pool != nil {
+		fmt.Fprintf(w, "\nSize of %s\n  %s\n", p.Pool.Target, strings.Join(p.Pool.Lines(), "\n  "))
 	}
 	if len(p.Creates) > 0 {
 		fmt.Fprintln(w, "\nObjects created for each window")

@@ -1,0 +1,69 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package live
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+// Get reads one object from the management cluster. If the object does not exist, the error explains how to find it.
+func (r Reader) Get(ctx context.Context, kind schema.GroupVersionKind, key client.ObjectKey) (client.Object, error) {
+	empty, err := r.management.Scheme().New(kind)
+	if err != nil {
+		return nil, err
+	}
+	o := empty.(client.Object)
+	switch err := r.management.Get(ctx, key, o); {
+	case apierrors.IsNotFound(err):
+		return nil, NotFound(kind.Kind, key)
+	case err != nil:
+		return nil, wrapReadError(kind.Kind+" "+key.Name, err)
+	}
+	return o, nil
+}
+
+// NotFound returns the error for an object that the user named but that does not exist.
+func NotFound(kind string, key client.ObjectKey) error {
+	return fmt.Errorf("there is no %s %s in namespace %s: list them with `kubectl get %ss --all-namespaces`, or select another namespace with -n",
+		kind, key.Name, key.Namespace, strings.ToLower(kind))
+}
+
+// List reads the objects of a kind from the management cluster. An empty namespace means all namespaces.
+func (r Reader) List(ctx context.Context, kind schema.GroupVersionKind, namespace string, selector labels.Selector) ([]client.Object, error) {
+	list, err := r.management.Scheme().New(kind.GroupVersion().WithKind(kind.Kind + "List"))
+	if err != nil {
+		return nil, err
+	}
+	if err := r.management.List(ctx, list.(client.ObjectList), client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: selector}); err != nil {
+		return nil, wrapReadError(kind.Kind+"s", err)
+	}
+	var objects []client.Object
+	err = meta.EachListItem(list, func(o runtime.Object) error {
+		objects = append(objects, o.(client.Object))
+		return nil
+	})
+	return objects, err
+}

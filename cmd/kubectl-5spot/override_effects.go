@@ -1,0 +1,150 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package main
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+// overrideEffects describes what happens to Machines after start, stop or resume.
+type overrideEffects struct {
+	details, warnings []string
+	goals             []goal
+}
+
+// effectsOf predicts what the controllers do after a change.
+func (t overrideTarget) effectsOf(change overrideChange, now time.Time) overrideEffects {
+	if t.ref.kind != sharedScheduleKind {
+		return t.effectsOfPlan(t.planWith(change.override), now)
+	}
+	var all overrideEffects
+	for _, member := range t.members {
+		name, plan := member.ref.describe(t.ref.namespace), member.compile(member.override, change.override)
+		switch state := plan.At(now); {
+		case member.paused:
+			all.details = append(all.details, name+" is not affected, because it is paused.")
+		case member.hasOwnOverride(now):
+			all.details = append(all.details, name+" is not affected while it has its own override. "+state.Message)
+		case !schedule.IsScheduleReason(state.Reason):
+			all.details = append(all.details, name+" is not affected: "+state.Message)
+		default:
+			effects := member.effectsOfPlan(plan, now)
+			all.details = append(all.details, strings.Join(slices.Insert(effects.details, 0, name+" is "+describeState(plan, now)+"."), " "))
+			all.goals = append(all.goals, effects.goals...)
+			for _, warning := range effects.warnings {
+				all.warnings = append(all.warnings, name+": "+warning)
+			}
+		}
+	}
+	for _, importer := range t.importers {
+		all.details = append(all.details, importer.describe(t.ref.namespace)+" is not affected, because it only imports the exceptions.")
+	}
+	if t.membersErr != nil {
+		all.details = append(all.details, fmt.Sprintf("Other objects may be affected: %v.", t.membersErr))
+	}
+	if len(all.goals) == 0 && change.override != nil {
+		all.warnings = append(all.warnings, "found no ScheduledMachine or ScheduledPool that follows this override. "+
+			"Start or stop them by name, or use the SharedSchedule in their spec.schedule.ref")
+	}
+	return all
+}
+
+// effectsOfPlan predicts what happens to a ScheduledMachine or ScheduledPool that follows plan.
+func (t overrideTarget) effectsOfPlan(plan *schedule.Plan, now time.Time) (e overrideEffects) {
+	state := plan.At(now)
+	if t.paused {
+		return overrideEffects{warnings: []string{"nothing starts or stops while the " + t.ref.kind.Kind + " or its Cluster is paused"}}
+	}
+	if !schedule.IsScheduleReason(state.Reason) {
+		return e
+	}
+	on := state.Wants == schedule.On
+	e.goals = []goal{{ref: t.ref, on: on}}
+	if problem := t.knownProblem(on); problem != "" {
+		e.warnings = []string{problem}
+		return e
+	}
+	switch o := t.Object.(type) {
+	case *v1alpha1.ScheduledMachine:
+		e.details = machineEffect(o, on, plan, now)
+	case *v1alpha1.ScheduledPool:
+		e.details = poolEffect(o, on)
+	}
+	return e
+}
+
+// knownProblem returns a problem in the status that keeps Machines from starting or a pool from scaling, or "".
+func (t overrideTarget) knownProblem(on bool) string {
+	o := t.Object.(conditions.Getter)
+	if sm, isMachine := o.(*v1alpha1.ScheduledMachine); isMachine {
+		if !on || sm.Status.MachineRef != nil {
+			return ""
+		}
+		if conditions.IsFalse(sm, v1alpha1.ObjectsValidCondition) {
+			return "no Machine can be created until this is fixed: " + conditions.GetMessage(sm, v1alpha1.ObjectsValidCondition)
+		}
+	}
+	// An override applies even if a SharedSchedule is missing.
+	reason := conditions.GetReason(o, v1alpha1.ReadyCondition)
+	if conditions.IsFalse(o, v1alpha1.ReadyCondition) && status.NeedsUserAction(reason) && reason != v1alpha1.ScheduleNotFoundReason {
+		return "the command may have no effect until this is fixed: " + conditions.GetMessage(o, v1alpha1.ReadyCondition)
+	}
+	return ""
+}
+
+func machineEffect(sm *v1alpha1.ScheduledMachine, on bool, plan *schedule.Plan, now time.Time) []string {
+	exists, deleting := sm.Status.MachineRef != nil, conditions.GetReason(sm, v1alpha1.MachineReadyCondition) == v1alpha1.MachineDeletingReason
+	switch {
+	case on && deleting:
+		return []string{"A new Machine is created as soon as the previous one has been deleted."}
+	case on && exists:
+		return []string{"The Machine keeps running."}
+	case on:
+		return []string{"A Machine is created now."}
+	case deleting:
+		return []string{"The Machine is being deleted."}
+	case !exists:
+		return nil
+	}
+	deadline := plan.When(cmp.Or(inputs.ShutdownSince(sm), now).Add(inputs.GracePeriod(sm)))
+	if sm.Spec.ShutdownWhenIdle {
+		return []string{"The Machine is deleted when its Node is idle, at the latest " + deadline + "."}
+	}
+	return []string{"The Machine is deleted when its grace period ends, " + deadline + "."}
+}
+
+func poolEffect(pool *v1alpha1.ScheduledPool, on bool) []string {
+	switch {
+	case on:
+		return []string{"The scheduled size of each pool is " + preview.FormatSize(pool.Spec.Inside) + "."}
+	case inputs.PoolObjects{ScheduledPool: pool}.GracePeriod() > 0:
+		return []string{fmt.Sprintf("The scheduled size of each pool is %s. Surplus Machines have a grace period of %s.", preview.FormatSize(&pool.Spec.Outside), pool.Spec.GracefulShutdownTimeout)}
+	}
+	return []string{"The scheduled size of each pool is " + preview.FormatSize(&pool.Spec.Outside) + "."}
+}

@@ -1,0 +1,136 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package main
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"time"
+
+	"github.com/spf13/cobra"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/cli-runtime/pkg/printers"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
+)
+
+// The values of --dry-run, as in kubectl.
+const (
+	dryRunNone   = "none"
+	dryRunClient = "client"
+	dryRunServer = "server"
+)
+
+var dryRunModes = []string{dryRunNone, dryRunClient, dryRunServer}
+
+// overrideRun is one execution of start, stop or resume.
+type overrideRun struct {
+	cmd       *cobra.Command
+	decide    decideFunc
+	selection selection
+	output    *outputFlag
+	dryRun    string
+
+	// overrides collects the objects for -o, and goals collects the states that --wait waits for.
+	overrides []*v1alpha1.ScheduleOverride
+	goals     []goal
+}
+
+// messages returns the writer for text that is meant for people. With -o, standard output is reserved for objects.
+func (r *overrideRun) messages() io.Writer {
+	if r.output.format != "" {
+		return r.cmd.ErrOrStderr()
+	}
+	return r.cmd.OutOrStdout()
+}
+
+// apply changes the override of one object and reports the result.
+func (r *overrideRun) apply(management live.Reader, ref objectRef) error {
+	target, err := findTarget(r.cmd.Context(), management, ref)
+	if err != nil {
+		return err
+	}
+	target.bySelector = r.selection.selector != nil
+	now := time.Now().Truncate(time.Second) // ScheduleOverrides store whole seconds.
+	change, err := r.decide(target, now)
+	var override *v1alpha1.ScheduleOverride
+	if err == nil {
+		override, err = r.write(management, target, change)
+	}
+	label := r.label(target.ref)
+	if err != nil {
+		return fmt.Errorf("%s: %w", label, err)
+	}
+	effects := target.effectsOf(change, now)
+	r.goals = append(r.goals, effects.goals...)
+
+	suffix := map[string]string{dryRunClient: " (dry run)", dryRunServer: " (server dry run)"}[r.dryRun]
+	fmt.Fprintf(r.messages(), "%s: %s%s\n", label, change.summary, suffix)
+	for _, line := range slices.Concat(effects.details, change.details) {
+		fmt.Fprintf(r.messages(), "  %s\n", line)
+	}
+	for _, warning := range slices.Concat(effects.warnings, change.warnings) {
+		fmt.Fprintf(r.cmd.ErrOrStderr(), "Warning: %s: %s\n", label, warning)
+	}
+	if override == nil {
+		return nil
+	}
+	override.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind("ScheduleOverride"))
+	override.ManagedFields = nil
+	r.overrides = append(r.overrides, override)
+	if r.output.format == "name" {
+		return (&printers.NamePrinter{}).PrintObj(override, r.cmd.OutOrStdout())
+	}
+	return nil
+}
+
+// label returns the name of an object in the output. It adds the kind and the namespace if names can be ambiguous.
+func (r *overrideRun) label(ref objectRef) string {
+	label, refs := ref.name, r.selection.refs
+	if len(r.selection.kinds) > 1 || slices.ContainsFunc(refs, func(other objectRef) bool { return other.kind != refs[0].kind }) {
+		label = shortNames[ref.kind] + "/" + label
+	}
+	if r.selection.allNamespaces {
+		label = ref.namespace + "/" + label
+	}
+	return label
+}
+
+// write carries out a change. It returns the target's override, which has a deletion timestamp if it was removed, or
+// nil if there is none.
+func (r *overrideRun) write(management live.Reader, target overrideTarget, change overrideChange) (*v1alpha1.ScheduleOverride, error) {
+	ctx := r.cmd.Context()
+	if r.dryRun == dryRunServer {
+		management = management.DryRun()
+	}
+	switch {
+	case change.override == target.override:
+		return target.override, nil
+	case change.override != nil && r.dryRun == dryRunClient:
+		return management.NewOverride(ctx, target.Object, change.override.Spec)
+	case change.override != nil:
+		return management.Override(ctx, target.Object, change.override.Spec)
+	}
+	removed := target.override.DeepCopy()
+	removed.DeletionTimestamp = new(metav1.Now())
+	if r.dryRun == dryRunClient {
+		return removed, nil
+	}
+	return removed, management.Resume(ctx, target.Object)
+}

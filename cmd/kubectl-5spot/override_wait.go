@@ -1,0 +1,100 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/wait"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+// goal is a state that --wait waits for.
+type goal struct {
+	ref objectRef
+	on  bool
+}
+
+// reached reports whether the status of a ScheduledMachine or ScheduledPool shows the goal. Ready alone is not enough,
+// because it is also True before the controller has seen the override.
+func (g goal) reached(o conditions.Getter) bool {
+	if conditions.IsTrue(o, v1alpha1.ScheduleActiveCondition) != g.on {
+		return false
+	}
+	sm, isMachine := o.(*v1alpha1.ScheduledMachine)
+	switch {
+	case !isMachine:
+		return conditions.GetReason(o, v1alpha1.ReadyCondition) == v1alpha1.PoolAtSizeReason
+	case g.on:
+		return conditions.IsTrue(sm, v1alpha1.MachineReadyCondition) && conditions.IsTrue(sm, v1alpha1.ReadyCondition)
+	}
+	return sm.Status.MachineRef == nil
+}
+
+// describeResult returns the message for a goal that was reached.
+func (g goal) describeResult() string {
+	switch name := g.ref.describe(""); {
+	case g.ref.kind == scheduledPoolKind:
+		return name + " has its scheduled size"
+	case g.on:
+		return name + " is Ready"
+	default:
+		return name + " has no Machine"
+	}
+}
+
+// waitForGoals waits until all goals are reached. It polls, so that users need no watch permission.
+func (p plugin) waitForGoals(ctx context.Context, w io.Writer, goals []goal, timeout time.Duration) error {
+	management, _, err := p.managementReader()
+	if err != nil {
+		return err
+	}
+	deadline, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	var errs []error
+	for _, g := range goals {
+		var progress string
+		// Read with ctx, so that each goal is checked at least once, even after the deadline.
+		err := wait.PollUntilContextCancel(deadline, time.Second, true, func(context.Context) (bool, error) {
+			o, err := management.Get(ctx, g.ref.kind, g.ref.key())
+			if isUnreachable(err) {
+				progress = err.Error()
+				return false, nil
+			}
+			if err != nil {
+				return false, err
+			}
+			progress = conditions.GetMessage(o.(conditions.Getter), v1alpha1.ReadyCondition)
+			return g.reached(o.(conditions.Getter)), nil
+		})
+		switch {
+		case err == nil:
+			fmt.Fprintln(w, g.describeResult())
+		case wait.Interrupted(err):
+			errs = append(errs, fmt.Errorf("timed out after %s waiting until %s; the change remains in effect. Last status: %s", timeout, g.describeResult(), progress))
+		default:
+			errs = append(errs, err)
+		}
+	}
+	return errors.Join(errs...)
+}

@@ -1,0 +1,137 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package preview
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+)
+
+// PoolSizes describes how a ScheduledPool scales each of its pools.
+type PoolSizes struct {
+	// Target describes the pools, such as "MachineDeployment office".
+	Target string `json:"target"`
+	// Inside is nil if each pool returns to its previous size.
+	Inside  *v1alpha1.PoolSize `json:"inside,omitempty"`
+	Outside v1alpha1.PoolSize  `json:"outside"`
+	// MachineHours is the running time of all Machines of one pool within the calendar. UnscheduledMachineHours is
+	// that time if the pool always had the size in Inside. Both are nil if Inside is.
+	MachineHours            *HourRange `json:"machineHours,omitempty"`
+	UnscheduledMachineHours *HourRange `json:"unscheduledMachineHours,omitempty"`
+}
+
+// HourRange is a number of hours that depends on the cluster-autoscaler, or on when Nodes become idle.
+type HourRange struct {
+	Min float64 `json:"min"`
+	Max float64 `json:"max"`
+}
+
+func (r HourRange) String() string {
+	if r.Min == r.Max {
+		return fmt.Sprintf("%.0f", r.Min)
+	}
+	return fmt.Sprintf("%.0f to %.0f", r.Min, r.Max)
+}
+
+// Pool returns a preview of a ScheduledPool, as if no other ScheduledPool matched its pools. readErr is the error from
+// reading related objects from the cluster, if any.
+func Pool(objects inputs.PoolObjects, readErr error, now time.Time, at string, weeks int) (*Preview, error) {
+	pool, spec := objects.ScheduledPool, objects.ScheduledPool.Spec
+	actualPlan, errs := objects.Plan()
+	if len(errs) > 0 {
+		return nil, fmt.Errorf("ScheduledPool %s: %w", pool.Name, errs.ToAggregate())
+	}
+	p := &Preview{
+		Kind: "ScheduledPool", Name: pool.Name, Cluster: spec.ClusterName,
+		Grace: spec.GracefulShutdownTimeout, gracePeriod: objects.GracePeriod(), WhenIdle: spec.ShutdownWhenIdle && spec.MachinePool == "",
+		Pool: &PoolSizes{Target: poolTarget(spec), Inside: spec.Inside, Outside: spec.Outside},
+	}
+	err := p.addCalendar(schedule.Inputs{
+		Own: spec.Schedule, Namespace: pool.Namespace, Shared: objects.Shared, Override: objects.Override, SharedOverride: objects.SharedOverride,
+		Early: inputs.EarlyStart(spec.StartEarly, pool.Status.LastStarts),
+	}, actualPlan, readErr, now, at, weeks)
+	if err != nil {
+		return nil, err
+	}
+	if spec.Inside != nil {
+		p.addMachineHours()
+	}
+	return p, nil
+}
+
+func poolTarget(spec v1alpha1.ScheduledPoolSpec) string {
+	switch {
+	case spec.MachineDeployment != "":
+		return "MachineDeployment " + spec.MachineDeployment
+	case spec.MachinePool != "":
+		return "MachinePool " + spec.MachinePool
+	case len(spec.Selector.MatchLabels)+len(spec.Selector.MatchExpressions) == 0:
+		return "each pool of the Cluster"
+	}
+	return "each pool with the labels " + metav1.FormatLabelSelector(spec.Selector)
+}
+
+func (p *Preview) addMachineHours() {
+	active, grace, off := p.durations()
+	hours := func(whileActive, inGrace, whileOff int32) float64 {
+		return roundHours(float64(whileActive)*active.Hours() + float64(inGrace)*grace.Hours() + float64(whileOff)*off.Hours())
+	}
+	insideMin, insideMax := bounds(p.Pool.Inside)
+	outsideMin, outsideMax := bounds(&p.Pool.Outside)
+	graceMin := outsideMin
+	if insideMin > outsideMax && !p.WhenIdle { // Only a pool that must shrink has a grace period.
+		graceMin = insideMin
+	}
+	p.Pool.MachineHours = &HourRange{Min: hours(insideMin, graceMin, outsideMin), Max: hours(insideMax, max(insideMax, outsideMax), outsideMax)}
+	p.Pool.UnscheduledMachineHours = &HourRange{Min: hours(insideMin, insideMin, insideMin), Max: hours(insideMax, insideMax, insideMax)}
+}
+
+// bounds returns the smallest and largest number of Machines for a valid size.
+func bounds(size *v1alpha1.PoolSize) (lower, upper int32) {
+	return *cmp.Or(size.Replicas, size.Min), *cmp.Or(size.Replicas, size.Max)
+}
+
+// FormatSize describes a valid size, such as "2 to 20 Machines". A nil size stands for hibernation.
+func FormatSize(size *v1alpha1.PoolSize) string {
+	if size == nil {
+		return "the size that it had before the scale-down"
+	}
+	switch lower, upper := bounds(size); {
+	case lower != upper:
+		return fmt.Sprintf("%d to %d Machines", lower, upper)
+	case lower == 1:
+		return "1 Machine"
+	default:
+		return fmt.Sprintf("%d Machines", lower)
+	}
+}
+
+// Lines returns the sizes and machine-hours as lines of text.
+func (s *PoolSizes) Lines() []string {
+	lines := []string{"On: " + FormatSize(s.Inside), "Off: " + FormatSize(&s.Outside)}
+	if s.MachineHours != nil {
+		lines = append(lines, fmt.Sprintf("Machine-hours: %s, compared with %s if always on", s.MachineHours, s.UnscheduledMachineHours))
+	}
+	return lines
+}

@@ -1,0 +1,184 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/cli-runtime/pkg/genericclioptions"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
+)
+
+// selectionFlags are the flags with which a command selects objects: -l, --all and -A.
+type selectionFlags struct {
+	*genericclioptions.ResourceBuilderFlags
+	kinds []schema.GroupVersionKind
+}
+
+// addSelectionFlags adds the flags to a command that accepts the given kinds, and enables shell completion for its
+// arguments.
+func (p plugin) addSelectionFlags(cmd *cobra.Command, kinds ...schema.GroupVersionKind) selectionFlags {
+	flags := new(genericclioptions.ResourceBuilderFlags).WithLabelSelector("").WithAll(false).WithAllNamespaces(false)
+	flags.AddFlags(cmd.Flags())
+	cmd.Flag("selector").Usage = "Label selector, such as team=a or 'tier in (batch,gpu)'"
+	cmd.Flag("all").Usage = "Select all objects in the namespace"
+	cmd.Flag("all-namespaces").Usage = "Select objects in all namespaces"
+	cmd.ValidArgsFunction = p.completeObjects(kinds)
+	return selectionFlags{flags, kinds}
+}
+
+// selection is the set of objects that the arguments and flags of a command ask for. It has either refs or a
+// selector, or neither if the user specified no objects.
+type selection struct {
+	refs     []objectRef
+	selector labels.Selector
+	// kinds are the kinds to which the selector applies. It is empty if the user specified no type.
+	kinds         []schema.GroupVersionKind
+	allNamespaces bool
+}
+
+// parse combines the flags with the arguments. It does not contact the cluster.
+func (f selectionFlags) parse(args []string) (s selection, err error) {
+	s.allNamespaces = *f.AllNamespaces
+	switch {
+	case *f.LabelSelector == "" && !*f.All && !s.allNamespaces:
+		s.refs, err = parseObjectRefs(args, f.kinds...)
+		return s, err
+	case *f.LabelSelector != "" && *f.All:
+		return s, errors.New("specify either -l or --all, not both")
+	case len(args) > 0:
+		if s.kinds = parseKinds(args[0], f.kinds); s.kinds == nil || len(args) > 1 {
+			return s, fmt.Errorf("%q cannot be combined with -l, --all or -A: specify only a type, such as sm, or remove the flag", strings.Join(args, " "))
+		}
+	}
+	if s.selector, err = labels.Parse(*f.LabelSelector); err != nil {
+		return s, fmt.Errorf("invalid label selector %q: %w", *f.LabelSelector, err)
+	}
+	return s, nil
+}
+
+func (s selection) empty() bool { return len(s.refs) == 0 && s.selector == nil }
+
+// single reports whether the user named exactly one object.
+func (s selection) single() bool { return len(s.refs) == 1 }
+
+// scope returns the namespace in which to list objects, and a phrase that describes it.
+func (s selection) scope(current string) (namespace, phrase string) {
+	if s.allNamespaces {
+		return metav1.NamespaceAll, ""
+	}
+	return current, " in namespace " + current
+}
+
+// matches reports whether the selection includes an object, regardless of its namespace. An empty selection includes
+// every object.
+func (s selection) matches(kind schema.GroupVersionKind, name string, objectLabels labels.Set) bool {
+	if s.selector != nil {
+		return (len(s.kinds) == 0 || slices.Contains(s.kinds, kind)) && s.selector.Matches(objectLabels)
+	}
+	return s.empty() || slices.ContainsFunc(s.refs, func(ref objectRef) bool { return ref.matchesKind(kind) && ref.name == name })
+}
+
+// resolve returns a reference, with a namespace, to each selected object in the cluster. A selector without a type
+// selects ScheduledMachines.
+func (s selection) resolve(ctx context.Context, management live.Reader, namespace string) ([]objectRef, error) {
+	var refs []objectRef
+	for _, ref := range s.refs {
+		if ref.namespace = namespace; !slices.Contains(refs, ref) {
+			refs = append(refs, ref)
+		}
+	}
+	if s.selector == nil {
+		return refs, nil
+	}
+	if len(s.kinds) == 0 {
+		s.kinds = []schema.GroupVersionKind{scheduledMachineKind}
+	}
+	namespace, _ = s.scope(namespace)
+	for _, kind := range s.kinds {
+		found, err := listRefs(ctx, management, kind, namespace, s.selector)
+		if err != nil {
+			return nil, err
+		}
+		refs = append(refs, found...)
+	}
+	return refs, nil
+}
+
+// listRefs lists the objects of one kind. Machines and Nodes are limited to those that `kubectl 5spot nodes` shows.
+func listRefs(ctx context.Context, management live.Reader, kind schema.GroupVersionKind, namespace string, selector labels.Selector) (refs []objectRef, err error) {
+	if slices.Contains(scheduleKinds, kind) {
+		objects, err := management.List(ctx, kind, namespace, selector)
+		for _, o := range objects {
+			refs = append(refs, refTo(kind, o))
+		}
+		return refs, err
+	}
+	found, err := management.Nodes(ctx, namespace)
+	for _, s := range found {
+		ref := refTo(kind, s.Machine)
+		if kind == nodeKind {
+			ref.name = s.NodeName()
+		}
+		if selector.Matches(nodeLabels(s)) && !slices.Contains(refs, ref) {
+			refs = append(refs, ref)
+		}
+	}
+	return refs, err
+}
+
+// forEachSelected calls visit for each selected object in the cluster, and returns all errors. It continues after an
+// error, unless the cluster is unreachable: every further request would wait for the same timeout.
+func (p plugin) forEachSelected(cmd *cobra.Command, s selection, visit func(live.Reader, objectRef) error) error {
+	management, namespace, err := p.managementReader()
+	if err != nil {
+		return err
+	}
+	refs, err := s.resolve(cmd.Context(), management, namespace)
+	if err != nil {
+		return err
+	}
+	if _, scope := s.scope(namespace); len(refs) == 0 {
+		fmt.Fprintf(cmd.ErrOrStderr(), "No resources found%s.\n", scope)
+	}
+	var errs []error
+	for i, ref := range refs {
+		err := visit(management, ref)
+		errs = append(errs, err)
+		if remaining := len(refs) - i - 1; remaining > 0 && isUnreachable(err) {
+			errs = append(errs, fmt.Errorf("skipped the remaining %d of %d objects", remaining, len(refs)))
+			break
+		}
+	}
+	return errors.Join(errs...)
+}
+
+// isUnreachable reports whether a request received no response.
+func isUnreachable(err error) bool {
+	var network net.Error
+	return errors.As(err, &network)
+}
