@@ -35,11 +35,11 @@ import (
 // Requests for what is silent are never answered.
 func management(t *testing.T, silent ...string) string {
 	t.Helper()
-	of, _, err := readManifests([]string{manifest(t)}, objectRef{}, "default")
-	if err != nil {
-		t.Fatal(err)
-	}
-	sm := of.ScheduledMachine
+	files, err := readManifests(newCommand(), []string{manifest(t)}, "default")
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	sm, err := decodeScheduledMachine(files.objects[0])
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	sm.Labels = map[string]string{"team": "a"}
 	sm.UID = "its"
 	m := clusterv1.Machine{
 		TypeMeta:   metav1.TypeMeta{APIVersion: clusterv1.GroupVersion.String(), Kind: "Machine"},
@@ -72,6 +72,8 @@ func management(t *testing.T, silent ...string) string {
 		capi + "/namespaces/default/machines":              clusterv1.MachineList{Items: []clusterv1.Machine{m}},
 		capi + "/namespaces/default/machines/batch-worker": m,
 		capi + "/namespaces/default/clusters":              clusterv1.ClusterList{},
+
+		ours + "/scheduledmachines": v1alpha1.ScheduledMachineList{Items: []v1alpha1.ScheduledMachine{*sm}},
 
 		ours + "/namespaces/empty/scheduledmachines": v1alpha1.ScheduledMachineList{},
 		capi + "/namespaces/empty/machines":          clusterv1.MachineList{},
@@ -130,12 +132,14 @@ func TestCommandsRejectUnknownAndInvalidNames(t *testing.T) {
 		"explain sm/ip-10-0-42-17":      "there is no ScheduledMachine ip-10-0-42-17 in namespace default: ",
 		"explain machine/ip-10-0-42-17": "there is no Machine ip-10-0-42-17 in namespace default that 5-Spot manages: ",
 		"explain node/batch-worker":     "there is no Node batch-worker in namespace default that 5-Spot manages: ",
-		"explain pod/a":                 `"pod/a" is not a valid argument for this command: use NAME, or sm/NAME for a ScheduledMachine, ma/NAME for a Machine, no/NAME for a Node`,
+		"explain pod/a":                 `"pod/a" is not a valid argument for this command: use NAME, or sm/NAME for a ScheduledMachine, sp/NAME for a ScheduledPool, sharedschedule/NAME for a SharedSchedule, ma/NAME for a Machine, no/NAME for a Node`,
 		"explain sm/a/b":                `"sm/a/b" is not a valid argument`,
 		"explain 50%":                   `"50%" is not a valid argument`,
 		"preview machine/batch-worker":  `"machine/batch-worker" is not a valid argument for this command: use NAME, or sm/NAME for a ScheduledMachine`,
 		"preview sharedschedule/a":      "there is no SharedSchedule a in namespace default: ",
-		"preview sm/a sm/b sm/c":        "preview accepts only one object",
+		"preview sp/a":                  "this cluster has no ScheduledPool CRD: ",
+		"stop machine batch-worker":     `"machine batch-worker" is not a valid argument`,
+		"nodes nobody":                  "no Node found for nobody in namespace default: run `kubectl 5spot explain nobody`",
 	} {
 		t.Run(command, func(t *testing.T) {
 			_, err := execute(t, strings.Fields(command)...)

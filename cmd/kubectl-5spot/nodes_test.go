@@ -45,7 +45,7 @@ func TestPrintNodeTableAlignsColumns(t *testing.T) {
 		{Key: "a-team-with-a-long-name", Effect: corev1.TaintEffectNoSchedule}, {Key: corev1.TaintNodeUnschedulable, Effect: corev1.TaintEffectNoSchedule},
 	}}}
 	var out bytes.Buffer
-	g.Expect(printNodeTable(&out, []explain.Situation{gone, there}, false)).To(Succeed())
+	g.Expect(printNodeTable(&out, []explain.Situation{gone, there}, false, true)).To(Succeed())
 	lines := strings.Split(out.String(), "\n")
 	g.Expect(regexp.MustCompile(` {2,}`).Split(lines[0], -1)).To(HaveExactElements(
 		"NAMESPACE", "NAME", "CLUSTER", "POOL", "NODE", "READY", "5-SPOT", "ADMIN", "CLUSTER API", "AETHER", "SYSTEM"))

@@ -17,90 +17,210 @@ limitations under the License.
 package main
 
 import (
+	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
-func TestStartAndStopMessages(t *testing.T) {
-	now := time.Date(2026, 12, 21, 16, 50, 0, 0, time.UTC) // A Monday, ten to six in Berlin.
-	office := v1alpha1.Schedule{Timezone: "Europe/Berlin", DaysOfWeek: []string{"mon-fri"}, HoursOfDay: []string{"9-17"}}
-	always := v1alpha1.Schedule{Timezone: "Europe/Berlin", DaysOfWeek: []string{"mon-sun"}, HoursOfDay: []string{"0-23"}}
-	const start, stop = v1alpha1.OverrideStarted, v1alpha1.OverrideStopped
-	for _, row := range []struct {
-		name     string
-		schedule v1alpha1.Schedule
-		now      time.Time
-		wish     overrideOptions
-		answer   string // or the error
-	}{
-		{"until ten", office, now, overrideOptions{state: start, until: "22:00"}, "on until Mon 2026-12-21 22:00 CET (Europe/Berlin), 4h10m from now"},
-		{"for a while", office, now, overrideOptions{state: start, duration: 5 * time.Hour}, "on until Mon 2026-12-21 22:50 CET (Europe/Berlin), 5h from now"},
-		{"start within the window shortens none", office, now, overrideOptions{state: start, duration: time.Minute}, "on until Mon 2026-12-21 18:00 CET (Europe/Berlin), 10m from now"},
-		{"always on", always, now, overrideOptions{state: start, duration: time.Minute}, "on indefinitely, according to the schedule"},
-		{"stop for the rest of the window", office, now, overrideOptions{state: stop}, "off until Tue 2026-12-22 09:00 CET (Europe/Berlin), 15h from now"},
-		{"stop for the next window", office, now.Add(4 * time.Hour), overrideOptions{state: stop}, "off until Wed 2026-12-23 09:00 CET (Europe/Berlin), 35h from now"},
-		{"stop for a part of it", office, now, overrideOptions{state: stop, until: "17:55"}, "off until Mon 2026-12-21 17:55 CET (Europe/Berlin), 5m from now"},
-		{"start for ever", office, now, overrideOptions{state: start}, "specify an end time, such as --until 22:00 or --for 2h"},
-		{"stop what never closes", always, now, overrideOptions{state: stop}, "the override has no default end time, because no current or future window of the schedule ends: specify an end time, such as --until 22:00 or --for 2h"},
-		{"both", office, now, overrideOptions{state: start, until: "22:00", duration: time.Hour}, "specify either --until or --for, not both"},
-		{"yesterday", office, now, overrideOptions{state: start, until: "2026-12-20T22:00"}, "Sun 2026-12-20 22:00 CET (Europe/Berlin) is in the past: specify a future time"},
-		{"back in time", office, now, overrideOptions{state: stop, duration: -time.Hour}, "Mon 2026-12-21 16:50 CET (Europe/Berlin) is in the past: specify a future time"},
-		{"no time", office, now, overrideOptions{state: start, until: "ten"}, `"ten" is not a valid time: use a format such as 22:00, 2026-12-24, 2026-12-24T18:00 or 2026-12-24T18:00:00+01:00`},
-	} {
-		t.Run(row.name, func(t *testing.T) {
-			g := NewWithT(t)
-			in := schedule.Inputs{Own: row.schedule}
-			plan, errs := schedule.NewPlan(in, nil)
-			g.Expect(errs).To(BeEmpty())
-			end, err := row.wish.endTime(plan, row.now)
-			if err != nil {
-				g.Expect(err).To(MatchError(row.answer))
-				return
-			}
-			in.Override = &v1alpha1.ScheduleOverride{Spec: v1alpha1.ScheduleOverrideSpec{State: row.wish.state, Until: metav1.NewTime(end)}}
-			plan, _ = schedule.NewPlan(in, nil)
-			g.Expect(describeState(plan, row.now)).To(Equal(row.answer))
-		})
-	}
-}
+// monday returns a time on Monday, 21 December 2026, in UTC. Hours above 23 fall on later days.
+func monday(hour, minute int) time.Time { return time.Date(2026, 12, 21, hour, minute, 0, 0, time.UTC) }
 
-func TestStopCancelsStartOverride(t *testing.T) {
-	on, off := schedule.State{Wants: schedule.On}, schedule.State{Wants: schedule.Off}
-	for _, row := range []struct {
-		name         string
-		wish         overrideOptions
-		was, without schedule.State
-		undoes       bool
-	}{
-		{"it works late", overrideOptions{state: v1alpha1.OverrideStopped}, on, off, true},
-		{"the window is open", overrideOptions{state: v1alpha1.OverrideStopped}, on, on, false},
-		{"it does not run: the next window is meant", overrideOptions{state: v1alpha1.OverrideStopped}, off, off, false},
-		{"until a given time", overrideOptions{state: v1alpha1.OverrideStopped, until: "22:00"}, on, off, false},
-		{"longer", overrideOptions{state: v1alpha1.OverrideStarted}, on, off, false},
-	} {
-		t.Run(row.name, func(t *testing.T) {
-			NewWithT(t).Expect(row.wish.cancelsStart(row.was, row.without)).To(Equal(row.undoes))
-		})
-	}
-}
+type editObjects = func(*inputs.Objects)
 
-func TestStartRejectsInvalidSpecOutsideWindow(t *testing.T) {
-	never := v1alpha1.Schedule{Exceptions: []v1alpha1.Exception{{From: "2020-01-01", To: "2020-01-01", Active: new(false)}}}
-	target := overrideTarget{planWith: func(override *v1alpha1.ScheduleOverride) *schedule.Plan {
-		plan, _ := schedule.NewPlan(schedule.Inputs{Own: never, Override: override, InvalidMachine: true}, nil)
-		return plan
+// officeTarget returns a ScheduledMachine that runs from 09:00 to 18:00 UTC on weekdays.
+func officeTarget(edits ...editObjects) overrideTarget {
+	objects := inputs.Objects{Cluster: &clusterv1.Cluster{}, ScheduledMachine: &v1alpha1.ScheduledMachine{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "office"},
+		Spec: v1alpha1.ScheduledMachineSpec{
+			ClusterName: "c", GracefulShutdownTimeout: "1h", Schedule: officeHours().Spec,
+			BootstrapRef:      &v1alpha1.TemplateReference{APIGroup: "bootstrap.cluster.x-k8s.io", Kind: "KubeadmConfigTemplate", Name: "a"},
+			InfrastructureRef: &v1alpha1.TemplateReference{APIGroup: "infrastructure.cluster.x-k8s.io", Kind: "DevMachineTemplate", Name: "a"},
+		},
 	}}
-	options := overrideOptions{state: v1alpha1.OverrideStarted, duration: time.Hour}
-	_, err := options.apply(t.Context(), live.Reader{}, target)
-	NewWithT(t).Expect(err).To(MatchError(HavePrefix("the override would have no effect: The spec is invalid")))
+	for _, edit := range edits {
+		edit(&objects)
+	}
+	return machineTarget(objects)
+}
+
+func officeHours() *v1alpha1.SharedSchedule {
+	return &v1alpha1.SharedSchedule{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "hours"},
+		Spec:       v1alpha1.Schedule{DaysOfWeek: []string{"mon-fri"}, HoursOfDay: []string{"9-17"}},
+	}
+}
+
+func withMachine(o *inputs.Objects) {
+	o.ScheduledMachine.Status.MachineRef = &v1alpha1.ObjectReference{}
+}
+
+func withSharedSchedule(o *inputs.Objects) {
+	o.ScheduledMachine.Spec.Schedule = v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: "hours"}}
+	o.Shared = schedule.Shared{client.ObjectKeyFromObject(officeHours()): officeHours()}
+}
+
+func withSchedule(s v1alpha1.Schedule) editObjects {
+	return func(o *inputs.Objects) { o.ScheduledMachine.Spec.Schedule = s }
+}
+
+func withOverride(state v1alpha1.OverrideState, until time.Time) editObjects {
+	return func(o *inputs.Objects) { o.Override = (&overrideOptions{state: state}).overrideUntil(until) }
+}
+
+// decided returns the write that a command chooses, followed by its messages, one per line.
+func decided(decide decideFunc, target overrideTarget, now time.Time) string {
+	change, err := decide(target, now)
+	write := "remove"
+	switch {
+	case err != nil:
+		return "error: " + err.Error()
+	case change.override == target.override:
+		write = "keep"
+	case change.override != nil:
+		write = fmt.Sprintf("%s until %s", change.override.Spec.State, change.override.Spec.Until.UTC().Format("Jan 2 15:04"))
+	}
+	effects := target.effectsOf(change, now)
+	lines := slices.Concat([]string{write, change.summary}, effects.details, change.details)
+	for _, warning := range slices.Concat(effects.warnings, change.warnings) {
+		lines = append(lines, "Warning: "+warning)
+	}
+	return strings.Join(lines, "\n")
+}
+
+func TestDecideOverride(t *testing.T) {
+	const started, stopped = v1alpha1.OverrideStarted, v1alpha1.OverrideStopped
+	start := func(until string) decideFunc { return (&overrideOptions{state: started, until: until}).decide }
+	stop := func(until string) decideFunc { return (&overrideOptions{state: stopped, until: until}).decide }
+	noon, evening, inTwoWeeks := monday(12, 0), monday(18, 10), monday(14*24, 0)
+	always := v1alpha1.Schedule{DaysOfWeek: []string{"mon-sun"}, HoursOfDay: []string{"0-23"}}
+	exceptEaster, missingList := always, officeHours().Spec
+	exceptEaster.Exceptions = []v1alpha1.Exception{{From: "2027-03-26", To: "2027-03-26", Active: new(false)}}
+	missingList.Timezone, missingList.ExceptionsFrom = "Europe/Berlin", []v1alpha1.ScheduleReference{{Name: "holidays"}}
+	onDemand := withSchedule(v1alpha1.Schedule{OnDemand: true})
+	invalid := func(o *inputs.Objects) { o.ScheduledMachine.Spec.Version = "latest" }
+	inGracePeriod := func(o *inputs.Objects) {
+		o.ScheduledMachine.Annotations = map[string]string{v1alpha1.ShutdownSinceAnnotation: "2026-12-21T18:00:00Z"}
+	}
+	noTemplate := func(o *inputs.Objects) {
+		o.ScheduledMachine.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ObjectsValidCondition, Status: metav1.ConditionFalse, Message: "no template"}}
+	}
+	inherited := func(o *inputs.Objects) { o.Override, o.SharedOverride = nil, o.Override }
+	reclaimed := officeTarget(withOverride(v1alpha1.OverrideReclaimed, time.Time{}))
+	reclaimedBySelector := reclaimed
+	reclaimedBySelector.bySelector = true
+	shared := func(members ...overrideTarget) overrideTarget {
+		target := sharedTarget(inputs.SharedObjects{SharedSchedule: officeHours()})
+		target.members = members
+		return target
+	}
+	imported := shared()
+	imported.importers = []objectRef{{kind: scheduledMachineKind, namespace: "other", name: "a"}}
+	pool := func(reason string) overrideTarget {
+		return poolTarget(inputs.PoolObjects{ScheduledPool: &v1alpha1.ScheduledPool{
+			Spec: v1alpha1.ScheduledPoolSpec{
+				ClusterName: "c", MachineDeployment: "a", Schedule: officeHours().Spec, GracefulShutdownTimeout: "1h",
+				Inside: &v1alpha1.PoolSize{Min: new(int32(2)), Max: new(int32(5))}, Outside: v1alpha1.PoolSize{Replicas: new(int32(1))},
+			},
+			Status: v1alpha1.ScheduledPoolStatus{Conditions: []metav1.Condition{{Type: v1alpha1.ReadyCondition, Status: metav1.ConditionTrue, Reason: reason}}},
+		}})
+	}
+
+	for _, row := range []struct {
+		name   string
+		decide decideFunc
+		target overrideTarget
+		now    time.Time
+		want   string // A regular expression for the whole result.
+	}{
+		{"start in the evening", start("22:00"), officeTarget(), evening,
+			`Started until Dec 21 22:00\non until Mon 2026-12-21 22:00 UTC, 3h50m from now\nA Machine is created now.`},
+		{"start does not shorten a window", start("13:00"), officeTarget(withMachine), noon, `.*\non until Mon 2026-12-21 18:00 UTC.*\nThe Machine keeps running.`},
+		{"start if always on", start("13:00"), officeTarget(withSchedule(always)), noon, `.*\non indefinitely, according to the schedule\n.*`},
+		{"start on demand", start("13:00"), officeTarget(onDemand), noon, `Started until Dec 21 13:00\n.*\nA Machine is created now.`},
+		{"start until yesterday", start("2026-12-20T22:00"), officeTarget(), noon, `error: Sun 2026-12-20 22:00 UTC is in the past: .*`},
+		{"start until an invalid time", start("ten"), officeTarget(), noon, `error: "ten" is not a valid time: .*`},
+		{"start until a mistyped year", start("2062-12-28"), officeTarget(), noon, `Started.*\n.*\n.*\nWarning: the override lasts 36y, .*`},
+		{"start while disabled", start("22:00"), officeTarget(withSchedule(v1alpha1.Schedule{Enabled: new(false)})), noon, `error: .* with onDemand: true`},
+		{"start while paused", start("22:00"), officeTarget(func(o *inputs.Objects) { o.Cluster.Spec.Paused = new(true) }), noon, `error: .* is paused, .*`},
+		{"start without a template", start("22:00"), officeTarget(noTemplate), evening, `Started.*\n.*\nWarning: no Machine can be created until this is fixed: no template`},
+		{"start with an invalid spec", start("22:00"), officeTarget(invalid), evening, `error: the override would have no effect: The spec is invalid.*`},
+
+		{"stop in a window", stop(""), officeTarget(withMachine), noon, `Stopped until Dec 21 18:00\noff until Tue 2026-12-22 09:00 UTC, 21h from now\n` +
+			`The Machine is deleted when its grace period ends, Mon 2026-12-21 13:00 UTC.\nThis skips the rest of the current window, .*`},
+		{"stop with an invalid spec", stop(""), officeTarget(invalid, withMachine), noon, `(?s)Stopped until Dec 21 18:00\n.*`},
+		{"stop without a Machine", stop(""), officeTarget(), evening,
+			`Stopped until Dec 22 18:00\n.*\nThis skips the next window, from Tue 2026-12-22 09:00 UTC to Tue 2026-12-22 18:00 UTC.`},
+		{"stop in the grace period", stop(""), officeTarget(withMachine, inGracePeriod), evening,
+			`keep\nunchanged, already off until Tue 2026-12-22 09:00 UTC.*\nThe Machine is deleted .* 19:00 UTC.\n.* add --until 2026-12-22T18:00`},
+		{"stop after start", stop(""), officeTarget(withMachine, withOverride(started, monday(22, 0))), evening, `remove\nfollowing the schedule.*\n.* 19:10 UTC.`},
+		{"stop twice after start", stop(""), officeTarget(withMachine), evening, `(?s)keep\n.*`},
+		{"stop after start in a window", stop(""), officeTarget(withOverride(started, monday(22, 0))), noon, `Stopped until Dec 21 18:00\n.* Previously active .*\n.*`},
+		{"stop after a longer stop", stop(""), officeTarget(withOverride(stopped, inTwoWeeks)), evening, `keep\nunchanged, already off until Mon 2027-01-04 09:00 UTC.*`},
+		{"stop after a longer shared stop", stop(""), officeTarget(withSharedSchedule, withOverride(stopped, inTwoWeeks), inherited), evening, `keep\n.*`},
+		{"stop with an end after a longer stop", stop("13:00"), officeTarget(withOverride(stopped, inTwoWeeks)), noon,
+			`Stopped until Dec 21 13:00\n.*\nWarning: this replaces a longer override, .*`},
+		{"stop until a distant holiday", stop(""), officeTarget(withSchedule(exceptEaster)), noon, `Stopped until Mar 26 00:00\n.*\n.*\nWarning: the override lasts 94d, .*`},
+		{"stop if always on", stop(""), officeTarget(withSchedule(always)), noon, `error: the override has no default end time, .*`},
+		{"stop on demand", stop(""), officeTarget(onDemand), noon, `keep\nunchanged, already off indefinitely.*`},
+
+		{"start while a list is missing", start("22:00"), officeTarget(withSchedule(missingList)), evening,
+			`Started until Dec 21 21:00\non until Mon 2026-12-21 22:00 CET.*\n.*\nWarning: .* There is no SharedSchedule holidays .*`},
+		{"stop with an end while a list is missing", stop("22:00"), officeTarget(withSchedule(missingList)), noon, `Stopped until Dec 21 21:00\n.*\nWarning: .*`},
+		{"stop while a list is missing", stop(""), officeTarget(withSchedule(missingList)), noon, `error: .* specify an end time, .*`},
+
+		{"start while reclaimed", start("22:00"), reclaimed, noon, `error: the host was reclaimed: .*kubectl 5spot resume office -n team.`},
+		{"stop while reclaimed", stop("22:00"), reclaimed, noon, `keep\nunchanged, because the host was reclaimed: .*`},
+		{"resume while reclaimed", decideResume, reclaimed, noon, `remove\n.*\nA Machine is created now.\nThe host is no longer marked as reclaimed.`},
+		{"resume by selector while reclaimed", decideResume, reclaimedBySelector, noon, `keep\n.*`},
+
+		{"start a list of exceptions", start("22:00"), imported, evening,
+			`Started.*\n.*\nScheduledMachine other/a is not affected, because it only imports the exceptions.\nWarning: found no ScheduledMachine .*`},
+		{"stop a SharedSchedule", stop("13:00"), shared(officeTarget(withSharedSchedule), officeTarget(withSharedSchedule, withOverride(started, inTwoWeeks))), noon,
+			`Stopped.*\n.*\nScheduledMachine office is off until Mon 2026-12-21 13:00 UTC.*\nScheduledMachine office is not affected while it has its own override. Active .*`},
+		{"stop a SharedSchedule in the grace period", stop(""), shared(officeTarget(withSharedSchedule, withMachine)), evening, `(?s)keep\n.*`},
+
+		{"start a pool", start("22:00"), pool(v1alpha1.PoolAtSizeReason), evening, `Started.*\n.*\nThe scheduled size of each pool is 2 to 5 Machines.`},
+		{"stop a pool", stop(""), pool(v1alpha1.PoolAtSizeReason), noon, `Stopped until Dec 21 18:00\n.*\n.* is 1 Machine. .* grace period of 1h.\n.*`},
+		{"stop a pool in the grace period", stop(""), pool(v1alpha1.PoolScalingDownReason), evening, `(?s)keep\n.*`},
+	} {
+		t.Run(row.name, func(t *testing.T) {
+			NewWithT(t).Expect(decided(row.decide, row.target, row.now)).To(MatchRegexp("^" + row.want + "$"))
+		})
+	}
+}
+
+func TestStopIsRepeatableAndNeverShortensAStop(t *testing.T) {
+	g, stop := NewWithT(t), (&overrideOptions{state: v1alpha1.OverrideStopped}).decide
+	for hour := range 7 * 24 {
+		for _, remaining := range []int{-1, 0, 1, 8, 30, 100} {
+			now, until := monday(hour, 0), monday(hour+remaining, 0)
+			target := officeTarget(withOverride(v1alpha1.OverrideStopped, until))
+			change, err := stop(target, now)
+			g.Expect(err).NotTo(HaveOccurred())
+			g.Expect(change.override.Spec.Until.Time).To(BeTemporally(">=", until))
+			target.override = change.override
+			g.Expect(decided(stop, target, now.Add(time.Minute))).To(HavePrefix("keep\n"), "at %s", now)
+		}
+	}
+}
+
+func TestParseOverrideDuration(t *testing.T) {
+	for text, hours := range map[string]float64{"1.5h": 1.5, "2d": 48, "1d12h": 36, "1w": 168, "0s": 0, "0d": 0, "-1h": 0, "5ms": 0, "2": 0, "": 0, "999999d": 0} {
+		if got, err := parseOverrideDuration(text); got.Hours() != hours || (err != nil) != (hours == 0) {
+			t.Errorf("%q: got %s, %v", text, got, err)
+		}
+	}
 }
 
 // Resuming a ScheduledMachine does not remove the override of its SharedSchedule.

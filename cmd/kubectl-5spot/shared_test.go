@@ -87,8 +87,9 @@ func TestPreviewShowsASharedScheduleAlone(t *testing.T) {
 				Not(ContainSubstring("Objects created")), Not(ContainSubstring("Taints"))))
 		})
 	}
-	_, err = run(t, "preview", "-f", both)
-	NewWithT(t).Expect(err).To(MatchError(HaveSuffix("has no ScheduledMachine: specify a file that contains a ScheduledMachine or exactly one SharedSchedule")))
+	NewWithT(t).Expect(run(t, "preview", "-f", both, "-o", "jsonpath={.items[*].name}")).To(Equal("holidays office-hours"))
+	_, err = run(t, "preview", "-f", both, "sm/office-hours")
+	NewWithT(t).Expect(err).To(MatchError(ContainSubstring("has no ScheduledMachine named office-hours")))
 
 	logIn(t, management(t))
 	out, err := execute(t, "preview", "sharedschedule/nights", "--at", "2026-12-24")

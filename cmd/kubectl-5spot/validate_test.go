@@ -44,6 +44,11 @@ func TestPreviewRejectsInvalidManifests(t *testing.T) {
 		{hours, hours + "\n    exceptionsFrom: holidays", `spec.schedule.exceptionsFrom: Invalid value: "holidays": must be a list: [{name: holidays}]`},
 		{hours, hours + "\n    exceptionsFrom: [holidays]", `spec.schedule.exceptionsFrom[0]: Invalid value: "holidays": must be an object: {name: holidays}`},
 		{hours, "ref: office-hours", `spec.schedule.ref: Invalid value: "office-hours": must be an object: {name: office-hours}`},
+		{hours, `windows: [{days: [mon], start: 1320, end: "06:00"}]`, `spec.schedule.windows[0].start: Invalid value: 1320: must be a time in quotes: "22:00"`},
+		{hours, `windows: [{days: [mon], start: "06:00", end: 9}]`, `spec.schedule.windows[0].end: Invalid value: 9: must be a time in quotes: "09:00"`},
+		{timeout, `gracefulShutdownTimeout: ""`, `spec.gracefulShutdownTimeout: Invalid value: "": must be a duration`},
+		{timeout, `startEarly: ""`, `spec.startEarly: Invalid value: "": must be auto, or a duration`},
+		{"5spot.finos.org/v1alpha1", "5spot.finos.org/v1beta1", "`kubectl 5spot convert -f FILE`"},
 		{value, "value: yes", `spec.nodeTaints[0].value: Invalid value: true: must be a string; put the value in quotes, such as "true"`},
 		{timeout, "version: 1.36", `spec.version: Invalid value: 1.36: must be a string; put the value in quotes, such as "1.36"`},
 		{timeout, `killSwitch: "false"`, `spec.killSwitch: Invalid value: "false": must not be a string; remove the quotes: false`},
@@ -86,4 +91,11 @@ func TestPreviewWarnsIfClusterWouldRejectManifest(t *testing.T) {
 			g.Expect(out).NotTo(ContainSubstring(row.note))
 		})
 	}
+}
+
+func TestCRDSchemasAreCompiledOnce(t *testing.T) {
+	g := NewWithT(t)
+	first, err := crdSchemas()[sharedScheduleKind.Kind]()
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(crdSchemas()[sharedScheduleKind.Kind]()).To(BeIdenticalTo(first))
 }

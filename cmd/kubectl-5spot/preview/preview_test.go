@@ -167,8 +167,8 @@ func TestPreviewShowsEarlyStart(t *testing.T) {
 
 func TestErrorsNameTheRemedy(t *testing.T) {
 	g, sm := NewWithT(t), officeHours()
-	_, err := New(sm, now, "tomorrow", 1)
-	g.Expect(err).To(MatchError(`"tomorrow" is not a valid time: use a format such as 22:00, 2026-12-24, 2026-12-24T18:00 or 2026-12-24T18:00:00+01:00`))
+	_, err := New(sm, now, "someday", 1)
+	g.Expect(err).To(MatchError(HavePrefix(`"someday" is not a valid time: use a format such as 22:00`)))
 	_, err = New(sm, now, "", 54)
 	g.Expect(err).To(MatchError("the calendar must have 1 to 53 weeks, not 54"))
 	sm.Spec.Schedule.Timezone = "Berlin"

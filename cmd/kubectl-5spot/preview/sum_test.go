@@ -39,7 +39,7 @@ func TestTextEndsWithTotals(t *testing.T) {
 	} {
 		t.Run(row.sum, func(t *testing.T) {
 			g, sm := NewWithT(t), officeHours()
-			sm.Spec.Schedule = row.schedule
+			sm.Spec.Schedule, sm.Spec.GracefulShutdownTimeout = row.schedule, "0s"
 			p := previewed(g, sm, row.at, row.weeks)
 			g.Expect(text(p, false)).To(HaveSuffix("\n" + row.sum + "\n"))
 			g.Expect(asHTML(g, p)).To(ContainSubstring("<p>" + row.sum + "</p>"))
@@ -54,4 +54,29 @@ func TestNewNotesScheduleWarnings(t *testing.T) {
 	}}
 	p := previewed(g, sm, now.Add(100*24*time.Hour).Format(time.RFC3339), 1)
 	g.Expect(p.Notes).To(ContainElements(HavePrefix("The schedule is inactive for a single minute"), HavePrefix("On Sun 2027-03-28, a clock change (DST) skips")))
+}
+
+func TestCalendarAndTotalsIncludeGracePeriod(t *testing.T) {
+	g, sm := NewWithT(t), officeHours()
+	sm.Spec.GracefulShutdownTimeout = "4h"
+	p := previewed(g, sm, "2026-12-07", 2)
+	g.Expect(p.Totals).To(Equal(Totals{OnHours: 130, GraceHours: 40, OffHours: 206}))
+	g.Expect(p.Notes).To(BeEmpty())
+	g.Expect(text(p, false)).To(And(ContainSubstring("·········█████████▄▄▄▄··  09:00-18:00"), ContainSubstring("▄ grace period"),
+		HaveSuffix("14 days: on for 130 h (including 40 h of grace periods), off for 206 h\n")))
+
+	sm.Spec.ShutdownWhenIdle = true
+	g.Expect(previewed(g, sm, "2026-12-07", 2).Sum()).To(HavePrefix("14 days: on for 90 h to 130 h, off for 206 h to 246 h"))
+}
+
+func TestNewWarnsIfGracePeriodCoversGaps(t *testing.T) {
+	g, sm := NewWithT(t), officeHours()
+	sm.Spec.GracefulShutdownTimeout, sm.Spec.StartEarly = "8h", "10m"
+	sm.Spec.Schedule = v1alpha1.Schedule{DaysOfWeek: []string{"mon-sun"}, HoursOfDay: []string{"6-21"}}
+	p := previewed(g, sm, "2026-12-07", 2)
+	g.Expect(p.Totals.OffHours).To(BeZero())
+	g.Expect(p.Notes).To(ConsistOf(ContainSubstring("no Machine is ever deleted")))
+
+	sm.Spec.Schedule.DaysOfWeek = []string{"mon-fri"}
+	g.Expect(previewed(g, sm, "2026-12-07", 2).Notes).To(ConsistOf(ContainSubstring("covers some gaps between windows, for example from Mon 2026-12-07 22:00 UTC")))
 }

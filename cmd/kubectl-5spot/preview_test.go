@@ -1,0 +1,67 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package main
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+)
+
+func TestPreviewScheduledPool(t *testing.T) {
+	const pool = `
+apiVersion: 5spot.finos.org/v1alpha1
+kind: ScheduledPool
+metadata: {name: office}
+spec:
+  clusterName: fleet
+  machineDeployment: workers
+  schedule: {daysOfWeek: [mon-fri], hoursOfDay: ["9-17"]}
+  outside: {replicas: 0}
+  gracefulShutdownTimeout: 1h
+`
+	g := NewWithT(t)
+	g.Expect(run(t, "preview", "-f", written(t, pool))).Error().To(MatchError(ContainSubstring("spec.nodeDrainTimeout")))
+	for fields, want := range map[string]string{
+		"inside: {replicas: 2}":                           "On: 2 Machines\n  Off: 0 Machines\n  Machine-hours: 200, compared with 672 if always on\n",
+		"inside: {replicas: 2}\n  shutdownWhenIdle: true": "Machine-hours: 180 to 200, ",
+		"inside: {min: 1, max: 10}":                       "Machine-hours: 100 to 1000, compared with 336 to 3360 if always on\n",
+		"":                                                "On: the size that it had before the scale-down\n  Off: 0 Machines\n\n",
+	} {
+		file := written(t, pool+"  nodeDrainTimeout: 10m\n  "+fields)
+		g.Expect(run(t, "preview", "-f", file)).To(And(HavePrefix("default/office, ScheduledPool for Cluster fleet\n"), ContainSubstring(want)))
+		g.Expect(run(t, "preview", "-f", file, "sp/office", "-o", "html")).To(ContainSubstring("<h2>Size of MachineDeployment workers</h2>"))
+	}
+}
+
+func TestPreviewNamesExceptionsAndWarnsAboutThem(t *testing.T) {
+	g, file := NewWithT(t), written(t, `
+apiVersion: 5spot.finos.org/v1alpha1
+kind: SharedSchedule
+metadata: {name: holidays}
+spec: {exceptions: [{name: Ascension Day, from: "2027-05-06", active: false}]}`, `
+apiVersion: 5spot.finos.org/v1alpha1
+kind: SharedSchedule
+metadata: {name: nights}
+spec: {windows: [{days: [mon-fri], start: "22:00", end: "06:00"}], exceptionsFrom: [{name: holidays}]}`)
+	show := func(name, format string) (string, error) {
+		return run(t, "preview", "-f", file, name, "--at", "2027-05-03", "-o", format)
+	}
+	g.Expect(show("holidays", "text")).To(And(MatchRegexp(`\nThu 2027-05-06  ·{24}  Ascension Day\n`), Not(ContainSubstring("never active"))))
+	g.Expect(show("nights", "html")).To(ContainSubstring(`<div class="exception">Ascension Day</div>`))
+	g.Expect(show("nights", "jsonpath={.notes}")).To(ContainSubstring("@@WARN"))
+}

@@ -1,0 +1,65 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scheduleoverride
+
+import (
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/client-go/tools/record"
+	clocktesting "k8s.io/utils/clock/testing"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+func TestReconcile(t *testing.T) {
+	now, scheme := time.Date(2026, 12, 21, 12, 0, 0, 0, time.UTC), runtime.NewScheme()
+	NewWithT(t).Expect(v1alpha1.AddToScheme(scheme)).To(Succeed())
+	for _, row := range []struct {
+		name            string
+		until           time.Time
+		filter          string
+		requeue         time.Duration
+		warned, deleted bool
+	}{
+		{name: "typo.scheduledmachine", until: now.Add(time.Minute), requeue: time.Minute, warned: true},
+		{name: "office.scheduledpool", until: now.Add(time.Hour), requeue: recheckInterval, warned: true},
+		{name: "endless.scheduledmachine", requeue: recheckInterval, warned: true},
+		{name: "expired.sharedschedule", until: now, deleted: true},
+		{name: "office.scheduledmachine", until: now, requeue: recheckInterval},
+		{name: "filtered.scheduledmachine", until: now, filter: "other"},
+		{name: "office.futurekind", until: now},
+	} {
+		t.Run(row.name, func(t *testing.T) {
+			g, recorder := NewWithT(t), record.NewFakeRecorder(1)
+			override := &v1alpha1.ScheduleOverride{ObjectMeta: metav1.ObjectMeta{Namespace: "a", Name: row.name}, Spec: v1alpha1.ScheduleOverrideSpec{Until: metav1.NewTime(row.until)}}
+			c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(override, &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{Namespace: "a", Name: "office"}}).Build()
+			r := &Reconciler{Client: c, Recorder: recorder, Clock: clocktesting.NewFakePassiveClock(now), WatchFilterValue: row.filter}
+			key := client.ObjectKeyFromObject(override)
+			g.Expect(r.Reconcile(t.Context(), ctrl.Request{NamespacedName: key})).To(Equal(ctrl.Result{RequeueAfter: row.requeue}))
+			g.Expect(len(recorder.Events) > 0).To(Equal(row.warned))
+			g.Expect(apierrors.IsNotFound(c.Get(t.Context(), key, override))).To(Equal(row.deleted))
+		})
+	}
+}
