@@ -49,6 +49,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/poolnodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/reclaim"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/scheduledpool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/scheduleoverride"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/nodetaints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/sharedschedule"
@@ -159,6 +160,9 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		}},
 		{poolnodes.ControllerName, o.NodeTaintsConcurrency, &poolnodes.Reconciler{
 			Client: mgr.GetClient(), Nodes: newKeeper(poolnodes.ControllerName), Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
+		}},
+		{scheduleoverride.ControllerName, lightConcurrency, &scheduleoverride.Reconciler{
+			Client: mgr.GetClient(), Recorder: recorder, Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
 		}},
 		{"nodetaints", o.NodeTaintsConcurrency, taints},
 		{reclaim.ControllerName, o.NodeTaintsConcurrency, &reclaim.Reconciler{

@@ -63,5 +63,5 @@ spec: {windows: [{days: [mon-fri], start: "22:00", end: "06:00"}], exceptionsFro
 	}
 	g.Expect(show("holidays", "text")).To(And(MatchRegexp(`\nThu 2027-05-06  ·{24}  Ascension Day\n`), Not(ContainSubstring("never active"))))
 	g.Expect(show("nights", "html")).To(ContainSubstring(`<div class="exception">Ascension Day</div>`))
-	g.Expect(show("nights", "jsonpath={.notes}")).To(ContainSubstring("@@WARN"))
+	g.Expect(show("nights", "jsonpath={.notes}")).To(ContainSubstring("2027-05-06"))
 }

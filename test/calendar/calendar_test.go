@@ -100,6 +100,7 @@ func ask[T any](t *testing.T, tab context.Context, expression string) T {
 
 func TestPage(t *testing.T) {
 	p := shown(t)
+	p.Notes = append(p.Notes, "There is no provider CRD for kind VirtualMachineTemplate.infrastructure.cluster.example.com.") // Too wide for a phone.
 	tab := open(t, p)
 
 	for _, scheme := range []string{"light", "dark"} {

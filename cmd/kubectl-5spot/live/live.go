@@ -64,10 +64,10 @@ func (r Reader) Shared(ctx context.Context, sm *v1alpha1.ScheduledMachine, known
 
 // sharedTimezone returns the time zone of the SharedSchedule in spec.schedule.ref. It returns "" if there is no
 // reference or the SharedSchedule cannot be read.
-func (r Reader) sharedTimezone(ctx context.Context, sm *v1alpha1.ScheduledMachine) string {
+func (r Reader) sharedTimezone(ctx context.Context, o client.Object) string {
 	shared := &v1alpha1.SharedSchedule{}
-	if ref := sm.Spec.Schedule.Ref; ref != nil {
-		_ = r.management.Get(ctx, schedule.ReferenceKey(*ref, sm.Namespace), shared) // On error, times are shown in UTC.
+	if ref := inputs.ScheduleOf(o).Ref; ref != nil {
+		_ = r.management.Get(ctx, schedule.ReferenceKey(*ref, o.GetNamespace()), shared) // On error, times are shown in UTC.
 	}
 	return shared.Spec.Timezone
 }

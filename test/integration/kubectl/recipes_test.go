@@ -24,15 +24,11 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
-	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/yaml"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 )
 
 var (
@@ -44,21 +40,7 @@ var (
 )
 
 var _ = It("The recipes do what they say, and the documented Role is enough for whoever works late", func() {
-	security, err := doctest.Read("docs/security.md")
-	Expect(err).NotTo(HaveOccurred())
-	role := &rbacv1.Role{}
-	Expect(yaml.UnmarshalStrict([]byte(security.Manifests["overrides-role.yaml"]), role)).To(Succeed())
-	role.Namespace = environment.Namespace
-	expectations.Create(ctx, env.Client, role)
-	expectations.Create(ctx, env.Client, &rbacv1.RoleBinding{ObjectMeta: metav1.ObjectMeta{Namespace: role.Namespace, Name: role.Name},
-		RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: role.Name},
-		Subjects: []rbacv1.Subject{{APIGroup: rbacv1.GroupName, Kind: "User", Name: "anna"}}})
-	cfg, err := env.Management.ConfigFor("anna")
-	Expect(err).NotTo(HaveOccurred())
-	anna := logIn("anna", cfg)
-	// RBAC reads its rules from a cache.
-	Eventually(func() (string, error) { return kubectl(anna, "auth", "can-i", "create", "scheduleoverrides") }).Should(Equal("yes\n"))
-
+	anna := logInWithOverrideRole("anna")
 	page, err := doctest.Read("docs/how-to/recipes.md")
 	Expect(err).NotTo(HaveOccurred())
 	folder := GinkgoT().TempDir()
