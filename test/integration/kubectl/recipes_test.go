@@ -45,6 +45,9 @@ var _ = It("The recipes do what they say, and the documented Role is enough for 
 	Expect(err).NotTo(HaveOccurred())
 	folder := GinkgoT().TempDir()
 	Expect(page.Save(folder)).To(Succeed())
+	calendars, err := doctest.Read("docs/how-to/calendar-recipes.md")
+	Expect(err).NotTo(HaveOccurred())
+	Expect(calendars.Save(folder)).To(Succeed())
 	examples, err := filepath.Glob("../../../examples/*.yaml")
 	Expect(err).NotTo(HaveOccurred())
 	Expect(os.Mkdir(filepath.Join(folder, "examples"), 0o700)).To(Succeed())
@@ -65,6 +68,9 @@ var _ = It("The recipes do what they say, and the documented Role is enough for 
 			output = "" // It tells of days to come alone.
 		}
 		enter(command.Line, folder, who, output)
+	}
+	for _, command := range calendars.Commands {
+		enter(command.Line, folder, management, command.Pattern())
 	}
 	all := &v1alpha1.ScheduledMachineList{}
 	Expect(env.Client.List(ctx, all, client.InNamespace(environment.Namespace))).To(Succeed())

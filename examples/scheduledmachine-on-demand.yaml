@@ -1,0 +1,12 @@
+# A Machine that runs only after `kubectl 5spot start`. See docs/how-to/calendar-recipes.md.
+apiVersion: 5spot.finos.org/v1alpha1
+kind: ScheduledMachine
+metadata:
+  name: on-demand
+spec:
+  clusterName: my-cluster
+  schedule:
+    onDemand: true
+    timezone: Europe/London   # The time zone of --until.
+  bootstrapRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfigTemplate, name: my-cluster-worker}
+  infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DevMachineTemplate, name: my-cluster-worker}
