@@ -41,7 +41,7 @@ func TestArgoCDHealthCheck(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	var patch struct{ Data map[string]string }
 	g.Expect(yaml.UnmarshalStrict([]byte(page.Manifests["argocd-cm.yaml"]), &patch)).To(Succeed())
-	for _, kind := range []string{"ScheduledMachine", "AetherAddon", "AetherInstallation"} {
+	for _, kind := range []string{"ScheduledMachine", "ScheduledPool", "AetherAddon", "AetherInstallation"} {
 		script := patch.Data["resource.customizations.health."+v1alpha1.GroupVersion.Group+"_"+kind]
 		g.Expect(script).NotTo(BeEmpty(), kind)
 		for _, row := range []struct{ conditions, health string }{
