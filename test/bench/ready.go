@@ -67,14 +67,12 @@ func joinWithPendingPods(ctx context.Context, n int) (rows []row, err error) {
 	return rows, nil
 }
 
+// cniDelay is the time from the initialization of a Node until its CNI configuration arrives.
+const cniDelay = 3 * time.Second
+
 // joinNode joins one Node whose CNI configuration arrives late. It returns the time from Ready until the
 // Node is tainted, and the number of Pods that were bound without a toleration.
 func joinNode(ctx context.Context, env *environment.Environment, workload client.WithWatch, name string, hold bool) (delay time.Duration, bound int, err error) {
-	for range pendingPodsPerNode {
-		if err := workload.Create(ctx, cluster.PodFor(name)); err != nil {
-			return 0, 0, err
-		}
-	}
 	node, err := follow(ctx, workload, name)
 	if err != nil {
 		return 0, 0, err
@@ -92,6 +90,17 @@ func joinNode(ctx context.Context, env *environment.Environment, workload client
 	if _, err := node.next(ctx, func(n *corev1.Node) bool { return n.Annotations[clusterv1.MachineAnnotation] != "" }); err != nil {
 		return 0, 0, err
 	}
+	// Create the Pods only now. In a cluster without Nodes, the scheduler would retry them with a long backoff.
+	for range pendingPodsPerNode {
+		if err := workload.Create(ctx, cluster.PodFor(name)); err != nil {
+			return 0, 0, err
+		}
+	}
+	select {
+	case <-time.After(cniDelay):
+	case <-ctx.Done():
+		return 0, 0, ctx.Err()
+	}
 	if err := env.InstallCNI(ctx, client.ObjectKeyFromObject(sm)); err != nil {
 		return 0, 0, err
 	}
@@ -104,7 +113,9 @@ func joinNode(ctx context.Context, env *environment.Environment, workload client
 		return 0, 0, err
 	}
 	bound, err = countBoundPods(ctx, workload, name, environment.ParseTaint(taint).Key)
-	return taintedAt.Sub(readyAt), bound, err
+	// Pods that stay pending would be ahead of the next Node's Pods in the scheduler's queue, and would hide the race.
+	return taintedAt.Sub(readyAt), bound, errors.Join(err,
+		workload.DeleteAllOf(ctx, &corev1.Pod{}, client.InNamespace(metav1.NamespaceDefault), client.GracePeriodSeconds(0)))
 }
 
 // countBoundPods counts the Pods on a Node after the scheduler has finished the bindings in progress.
