@@ -99,6 +99,7 @@ var conditionSections = []section{{
 		"A problem that needs user action also produces a Warning Event with the same reason as its condition.",
 	id:    "Reasons of Events on a ScheduledMachine",
 	block: "MachineCreatedEvent",
+	omit:  []string{"TargetNotFoundEvent"},
 	add:   []string{"MachineReplacedEvent", "DrainTimedOutEvent"},
 }, {
 	text: "## ScheduledPool\n\n" +
@@ -121,6 +122,10 @@ var conditionSections = []section{{
 	text:  "### ExceptionsCurrent\n\nIf this condition is False, the manager emits a Warning Event with the same reason.",
 	id:    "Reasons of ExceptionsCurrent",
 	block: "ExceptionsCurrentReason",
+}, {
+	text: "## ScheduleOverride\n\nA ScheduleOverride has no conditions. The manager emits this Warning Event for it.",
+	id:   "Reasons of Events on a ScheduleOverride",
+	add:  []string{"TargetNotFoundEvent"},
 }, {
 	text: "## NodeGate\n\n" +
 		"A NodeGate has the conditions `Ready`, `Stalled` and `Paused`. `Ready` has one of these reasons, or `InvalidSelector`,\n" +
