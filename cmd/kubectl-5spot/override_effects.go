@@ -17,7 +17,6 @@ limitations under the License.
 package main
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -26,6 +25,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
@@ -119,7 +119,8 @@ func (t overrideTarget) knownProblem(on bool) string {
 }
 
 func machineEffect(sm *v1alpha1.ScheduledMachine, on bool, plan *schedule.Plan, now time.Time) []string {
-	exists, deleting := sm.Status.MachineRef != nil, conditions.GetReason(sm, v1alpha1.MachineReadyCondition) == v1alpha1.MachineDeletingReason
+	reason := conditions.GetReason(sm, v1alpha1.MachineReadyCondition)
+	exists, deleting := sm.Status.MachineRef != nil, reason == v1alpha1.MachineDeletingReason
 	switch {
 	case on && deleting:
 		return []string{"A new Machine is created as soon as the previous one has been deleted."}
@@ -131,8 +132,10 @@ func machineEffect(sm *v1alpha1.ScheduledMachine, on bool, plan *schedule.Plan, 
 		return []string{"The Machine is being deleted."}
 	case !exists:
 		return nil
+	case reason == v1alpha1.WaitingForShutdownGraceReason: // The controller's message has the deadline.
+		return []string{explain.LocalTimes(plan.Zone().String(), conditions.GetMessage(sm, v1alpha1.MachineReadyCondition)) + "."}
 	}
-	deadline := plan.When(cmp.Or(inputs.ShutdownSince(sm), now).Add(inputs.GracePeriod(sm)))
+	deadline := plan.When(now.Add(inputs.GracePeriod(sm)))
 	if sm.Spec.ShutdownWhenIdle {
 		return []string{"The Machine is deleted when its Node is idle, at the latest " + deadline + "."}
 	}

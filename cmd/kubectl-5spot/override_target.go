@@ -80,7 +80,7 @@ func (t overrideTarget) isShuttingDown(now time.Time) bool {
 		return o.Status.MachineRef != nil
 	case *v1alpha1.ScheduledPool:
 		return ptr.Deref(o.Status.InSchedule, false) || slices.Contains([]string{
-			v1alpha1.PoolScalingPendingReason, v1alpha1.PoolScalingDownReason, v1alpha1.PoolScaleDownBlockedReason,
+			v1alpha1.PoolScalingPendingReason, v1alpha1.PoolScalingDownReason, v1alpha1.HostNotDeletedReason,
 		}, conditions.GetReason(o, v1alpha1.ReadyCondition))
 	}
 	return slices.ContainsFunc(t.members, func(m overrideTarget) bool { return !m.hasOwnOverride(now) && m.isShuttingDown(now) })

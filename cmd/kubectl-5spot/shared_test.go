@@ -31,10 +31,10 @@ func TestPreviewTakesSharedSchedulesFromTheFile(t *testing.T) {
 	out, err := run(t, "preview", "-f", example, "--at", "2026-12-24T15:00", "--weeks", "1")
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(out).To(And(
-		ContainSubstring("Thu 2026-12-24 15:00 CET: inactive until Wed 2026-12-30 00:00 CET (Europe/Berlin): exceptions[0] forces 2026-12-24 14:00 to 24:00 off (SharedSchedule holidays)."),
+		ContainSubstring("Thu 2026-12-24 15:00 CET: inactive until Wed 2026-12-30 00:00 CET (Europe/Berlin): exceptions[0] \"Christmas Eve\" forces 2026-12-24 14:00 to 24:00 off (SharedSchedule holidays)."),
 		ContainSubstring("Thu 2026-12-24  ·········█████··········  09:00-14:00"),
-		ContainSubstring("\nExceptions\n  exceptions[0] forces 2026-12-24 14:00 to 24:00 off (SharedSchedule holidays)\n"+
-			"  exceptions[1] forces 2026-12-25 to 2027-01-01 off (SharedSchedule holidays)\n  exceptions[0] forces 2026-12-30 on\n"),
+		ContainSubstring("\nExceptions\n  exceptions[0] \"Christmas Eve\" forces 2026-12-24 14:00 to 24:00 off (SharedSchedule holidays)\n"+
+			"  exceptions[1] \"Winter break\" forces 2026-12-25 to 2027-01-01 off (SharedSchedule holidays)\n  exceptions[0] \"Year-end run\" forces 2026-12-30 on\n"),
 		Not(ContainSubstring("omits the exceptions")),
 	))
 	out, err = run(t, "preview", "-f", example, "-o", "html")

@@ -48,12 +48,11 @@ func Answers(s Situation, machineErr error) []Answer {
 
 // InZone converts the UTC timestamps in answers to the named time zone.
 func InZone(zone string, answers ...Answer) []Answer {
-	convert := Situation{Pool: &Pool{Timezone: zone}}.ByItsClock
 	converted := make([]Answer, len(answers))
 	for i, a := range answers {
-		converted[i].Says = convert(a.Says)
+		converted[i].Says = LocalTimes(zone, a.Says)
 		for _, reason := range a.Because {
-			converted[i].addReason(convert(reason))
+			converted[i].addReason(LocalTimes(zone, reason))
 		}
 	}
 	return converted

@@ -127,8 +127,11 @@ var timestampPattern = regexp.MustCompile(`\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ`)
 
 // ByItsClock converts the UTC timestamps in text to the time zone of the schedule. Messages about the schedule
 // already use that zone, and output that mixes two time zones is easy to misread.
-func (s Situation) ByItsClock(text string) string {
-	zone, err := timezone.Load(s.timezone())
+func (s Situation) ByItsClock(text string) string { return LocalTimes(s.timezone(), text) }
+
+// LocalTimes converts the UTC timestamps in text to the named time zone.
+func LocalTimes(zoneName, text string) string {
+	zone, err := timezone.Load(zoneName)
 	if err != nil {
 		return text // The controller reports an invalid time zone in a condition.
 	}
