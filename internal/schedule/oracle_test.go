@@ -127,7 +127,7 @@ func newOracle(t testing.TB, in Inputs) *oracle {
 func (o *oracle) active(t time.Time) bool { return o.verdict(t).active }
 
 func (o *oracle) verdict(t time.Time) verdict {
-	if o.kept != "" {
+	if o.kept == "Disabled" {
 		return verdict{false, o.kept}
 	}
 	for _, override := range o.overrides {
@@ -137,6 +137,9 @@ func (o *oracle) verdict(t time.Time) verdict {
 			}
 			return verdict{false, "OverriddenOff"}
 		}
+	}
+	if o.kept != "" { // Only overrides apply while a SharedSchedule is missing.
+		return verdict{false, o.kept}
 	}
 	if v := o.read(t); v.active || !o.opensSoon(t) {
 		return v
