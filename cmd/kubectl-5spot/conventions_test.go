@@ -33,19 +33,19 @@ import (
 func TestCommandsSelectObjectsAndFormatOutput(t *testing.T) {
 	logIn(t, management(t))
 	for command, want := range map[string]string{
-		"preview batch-worker -o yaml":                                        `(?m)^totals:\n  graceHours: 0.83$`,
-		"preview sm/batch-worker sharedschedule/nights -o jsonpath={..kind}":  `^List ScheduledMachine SharedSchedule$`,
-		"preview -A -o jsonpath={.items[*].name}":                             `^batch-worker$`,
-		"preview --all -n empty -o json":                                      `(?s)^No resources found in namespace empty.\n.*"items": \[\]`,
-		"preview nobody batch-worker":                                         `^default/batch-worker, `,
-		"explain nobody batch-worker":                                         `^Machine batch-worker exists`,
-		"explain -A":                                                          `^default: Machine batch-worker exists`,
-		"explain nodes -l team=a -o jsonpath={.items[*].sections[0].summary}": `^Machine batch-worker exists.$`,
-		"nodes -l team=a --no-headers":                                        `^default +batch-worker `,
-		"nodes -l team=b":                                                     `^No Nodes found in namespace default with the labels team=b`,
-		"nodes ip-10-0-42-17 -o go-template={{.name}}":                        `^batch-worker$`,
-		"version -v=0":                                                        `^kubectl 5spot version \S+\n$`,
-		"-v":                                                                  `^kubectl 5spot version \S+\n$`,
+		"preview batch-worker -o yaml": `(?m)^totals:\n  graceHours: 0.83$`,
+		"preview sm/batch-worker sharedschedule/nights -o jsonpath={.items[*].kind}": `^ScheduledMachine SharedSchedule$`,
+		"preview -A -o jsonpath={.items[*].name}":                                    `^batch-worker$`,
+		"preview --all -n empty -o json":                                             `(?s)^No resources found in namespace empty.\n.*"items": \[\]`,
+		"preview nobody batch-worker":                                                `^default/batch-worker, `,
+		"explain nobody batch-worker":                                                `^Machine batch-worker exists`,
+		"explain -A":                                                                 `^default: Machine batch-worker exists`,
+		"explain nodes -l team=a -o jsonpath={.items[*].sections[0].summary}":        `^Machine batch-worker exists.$`,
+		"nodes -l team=a --no-headers":                                               `^default +batch-worker `,
+		"nodes -l team=b":                                                            `^No Nodes found in namespace default with the labels team=b`,
+		"nodes ip-10-0-42-17 -o go-template={{.name}}":                               `^batch-worker$`,
+		"version -v=0":                                                               `^kubectl 5spot version \S+\n$`,
+		"-v":                                                                         `^kubectl 5spot version \S+\n$`,
 	} {
 		t.Run(command, func(t *testing.T) {
 			out, err := execute(t, strings.Fields(command)...) // Missing objects and unreadable Nodes are errors, but the rest is printed.

@@ -76,7 +76,8 @@ func TestReadObjectsAcceptsTheInputsOfKubectl(t *testing.T) {
 		server.URL + "/missing":                     "404 Not Found",
 		written(t, "a: "+strings.Repeat("b", 5000)): "b [truncated]",
 	} {
-		g.Expect(readObjects(cmd, []string{input})).Error().To(MatchError(ContainSubstring(message)))
+		_, err := readObjects(cmd, []string{input})
+		g.Expect(err).To(MatchError(ContainSubstring(message)))
 	}
 }
 
