@@ -34,6 +34,9 @@ spec:
       - class: default-worker
         name: scheduled
         # Do not set replicas: the schedule variable controls the size of this pool.
+        deletion:
+          # Without a timeout, a PodDisruptionBudget can keep a terminating Machine until the next window.
+          nodeDrainTimeoutSeconds: 600
         variables:
           overrides:
           - name: nodeTaints

@@ -119,6 +119,7 @@ func reconcile(ctx context.Context, cfg *rest.Config, live cache.ClusterCache, o
 			sync.WithLogr(logr.Discard()),
 			sync.WithInitialState(phase, message, results, began),
 			sync.WithPrune(true),
+			sync.WithServerSideApplyManager("argocd-controller"),
 			sync.WithHealthOverride(checks),
 			sync.WithSyncWaveHook(pause),
 		)

@@ -34,6 +34,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
@@ -62,6 +63,14 @@ var _ = It("takes ScheduledMachines along, which have no owner, what they refer 
 	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "running"}}
 	Expect(workload.Client.Get(ctx, client.ObjectKeyFromObject(node), node)).To(Succeed())
 	uid := node.UID
+	// The templates of this pool are missing, so it gets no Machines.
+	hibernated := expectations.Create(ctx, source.Client, environment.MachineDeployment("moved", "hibernated", "missing", 3), func(md *clusterv1.MachineDeployment) {
+		md.Annotations = expectations.AutoscalerBounds(1, 5)
+	})
+	hibernation := expectations.Create(ctx, source.Client, environment.ScheduledPool("moved", hibernated.Name, func(sp *v1alpha1.ScheduledPool) {
+		sp.Spec.Schedule, sp.Spec.Inside = closed.Spec.Schedule, nil
+	}))
+	Eventually(expectations.PoolSize(ctx, source.Client, hibernated)).Should(Equal("0 in 0-0"))
 
 	ctx, target := start(false)
 	clusterctl(ctx, "move", "--kubeconfig", kubeconfig(source), "--to-kubeconfig", kubeconfig(target), "--namespace", environment.Namespace)
@@ -79,6 +88,12 @@ var _ = It("takes ScheduledMachines along, which have no owner, what they refer 
 		Expect(expectations.Writes(e.Management, expectations.ByManager, "machines", client.ObjectKeyFromObject(running))).NotTo(
 			ContainElement(HaveField("Verb", "delete")))
 	}
+
+	By("waking the pool that hibernated during the move")
+	Eventually(expectations.Condition(ctx, target.Client, hibernated, pool.ReplicasScheduledCondition)).Should(Equal("True/OutOfWindow"))
+	Expect(hibernated.Generation).To(BeEquivalentTo(1), "the move did not scale it")
+	expectations.Create(ctx, target.Client, environment.Override(hibernation, v1alpha1.OverrideStarted, time.Now().Add(time.Hour)))
+	Eventually(expectations.PoolSize(ctx, target.Client, hibernated)).Should(Equal("3 in 1-5"))
 
 	// The Cluster is still what ends them.
 	Expect(target.Client.Delete(ctx, &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "moved"}})).To(Succeed())

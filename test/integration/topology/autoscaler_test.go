@@ -31,7 +31,7 @@ import (
 )
 
 var _ = It("The autoscaler's taints annotation follows nodeTaints without a rollout, unless the user sets it", func() {
-	const name, key = "autoscaled", "capacity.cluster-autoscaler.kubernetes.io/taints"
+	const name, key = "tainted-from-zero", "capacity.cluster-autoscaler.kubernetes.io/taints"
 	withTaints := func(texts ...string) poolChange { return expectations.Override(variables.NodeTaints, declare(texts)) }
 	opening, closing := window()
 	md := addPool(name, scheduled(opening, closing, 0, 0), withTaints("gpu=yes:NoExecute"))

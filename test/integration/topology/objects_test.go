@@ -32,6 +32,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/exp/pools"
 	"github.com/5spot/cluster-api-addon-provider-5spot/exp/variables"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/versions"
@@ -104,18 +105,22 @@ func scale(md *clusterv1.MachineDeployment, to int32, who string) {
 	Expect(env.Client.SubResource("scale").Update(ctx, md, client.WithSubResourceBody(wanted), client.FieldOwner(who))).To(Succeed())
 }
 
-// numbers records from now on which replicas a MachineDeployment has had, each once in a row.
-func numbers(md *clusterv1.MachineDeployment) func() []int32 {
+// numbers records from now on which replicas a pool has had, each once in a row.
+func numbers(o client.Object) func() []int32 {
 	GinkgoHelper()
 	var mu sync.Mutex
 	var seen []int32
-	stop, err := versions.Watch(ctx, env.Client, &clusterv1.MachineDeploymentList{}, "", func(event watch.Event) {
-		if md, ok := event.Object.(*clusterv1.MachineDeployment); ok {
+	var list client.ObjectList = &clusterv1.MachineDeploymentList{}
+	if pool.Of(o).IsMachinePool() {
+		list = &clusterv1.MachinePoolList{}
+	}
+	stop, err := versions.Watch(ctx, env.Client, list, "", func(event watch.Event) {
+		if version, ok := event.Object.(client.Object); ok {
 			mu.Lock()
 			defer mu.Unlock()
-			seen = slices.Compact(append(seen, ptr.Deref(md.Spec.Replicas, -1)))
+			seen = slices.Compact(append(seen, pool.Of(version).Replicas()))
 		}
-	}, client.InNamespace(md.Namespace), client.MatchingFields{"metadata.name": md.Name})
+	}, client.InNamespace(o.GetNamespace()), client.MatchingFields{"metadata.name": o.GetName()})
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(stop)
 	return func() []int32 {

@@ -26,6 +26,8 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -61,6 +63,8 @@ var _ = BeforeSuite(func() {
 	workload, err = env.AddTopologyWorkload(ctx, "taints", "class", controlplane.Options{Audit: true},
 		environment.Workers("plain", 1), environment.Workers("gpu", 1, readyOnceTainted))
 	Expect(err).NotTo(HaveOccurred())
+	// Pods need this ServiceAccount, and the workload cluster has no controller that creates it.
+	expectations.Create(ctx, workload.Client, &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "default"}})
 	class, err = env.AddClass(ctx, "scheduled", environment.WithInlineVariables)
 	Expect(err).NotTo(HaveOccurred())
 	cluster, err = env.RegisterTopology(ctx, "pools", class.Name, workload.Config())

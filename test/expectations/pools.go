@@ -1,0 +1,45 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package expectations
+
+import (
+	"context"
+	"fmt"
+
+	. "github.com/onsi/gomega"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+)
+
+// PoolSize returns a function that reads a MachineDeployment or MachinePool into o, and formats its replicas and
+// autoscaler bounds as "3" or "3 in 1-4".
+func PoolSize(ctx context.Context, c client.Client, o client.Object) func(Gomega) string {
+	return func(g Gomega) string {
+		p := pool.Of(Get(ctx, c, o)(g))
+		if p.Size().Bounds {
+			return fmt.Sprintf("%d in %s", p.Replicas(), p.Size())
+		}
+		return fmt.Sprint(p.Replicas())
+	}
+}
+
+// AutoscalerBounds returns the annotations that let the cluster-autoscaler scale a pool.
+func AutoscalerBounds(lower, upper int) map[string]string {
+	return map[string]string{clusterv1.AutoscalerMinSizeAnnotation: fmt.Sprint(lower), clusterv1.AutoscalerMaxSizeAnnotation: fmt.Sprint(upper)}
+}
