@@ -43,11 +43,15 @@ type event struct {
 	name string
 	// cancelled is true for STATUS:CANCELLED, and in a calendar with METHOD:CANCEL.
 	cancelled bool
+	// sequence and stamp (DTSTAMP) order the revisions of an event.
+	sequence int
+	stamp    string
 }
 
 func newEvent(c *component, zones *zoneTable) *event {
+	sequence, _ := strconv.Atoi(c.first("SEQUENCE").value) // A missing or invalid value counts as 0.
 	return &event{
-		component: c, zones: zones, start: c.first("DTSTART"),
+		component: c, zones: zones, start: c.first("DTSTART"), sequence: sequence, stamp: c.first("DTSTAMP").value,
 		name:      cmp.Or(shorten(printable(c.first("SUMMARY").value), maxNameLength), unnamedEvent),
 		cancelled: strings.EqualFold(c.first("STATUS").value, "CANCELLED"),
 	}

@@ -174,3 +174,10 @@ func TestImportBoundsLargeCalendars(t *testing.T) {
 	_, err = Read(calendar(strings.Repeat("\r", maxLines)), now, 1, nil)
 	g.Expect(err).To(MatchError(HavePrefix("the file has more than 500000 lines")))
 }
+
+func TestImportWarnsIfARevisionHasAnotherName(t *testing.T) {
+	g := NewWithT(t)
+	found, err := Read(calendar("UID:a", "SUMMARY:Easter", "DTSTART:20270329", "", "UID:a", "SEQUENCE:1", "SUMMARY:May Day", "DTSTART:20270501"), now, 1, nil)
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(found.Notes).To(ConsistOf(HaveSuffix("give each its own UID: Easter")))
+}

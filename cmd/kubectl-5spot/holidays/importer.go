@@ -45,7 +45,10 @@ type importer struct {
 	workdays []span
 	// ignoredWorkdays names the make-up working days for which the user gave no hours.
 	ignoredWorkdays []string
-	daysOff         []dayOffEvent
+	// renamed holds the names of events that were replaced by a revision with another name. The calendar may have
+	// reused a UID by mistake.
+	renamed []string
+	daysOff []dayOffEvent
 }
 
 func (im *importer) skip(note string) {
@@ -91,6 +94,11 @@ func (im *importer) readEvents(data []byte) ([]*event, error) {
 func (im *importer) importEvents(events []*event) {
 	upcoming, failures := map[*event][]span{}, map[*event]error{}
 	for _, s := range groupSeries(events) {
+		for _, old := range s.superseded {
+			if current := s.masters[0]; old.name != current.name && !current.cancelled {
+				im.renamed = append(im.renamed, old.name)
+			}
+		}
 		s.eachOccurrence(&im.expander, func(e *event, start, end time.Time) {
 			if later(start, end).After(im.today) && start.Before(im.horizon) {
 				upcoming[e] = im.appendSpans(upcoming[e], span{from: start, end: end, name: e.name})
@@ -203,6 +211,9 @@ func (im *importer) finishNotes() error {
 	}
 	im.Notes = append(im.Notes, filtered...)
 	im.Notes = append(im.Notes, markWarnings(im.daysOff, len(im.options.Only) > 0)...)
+	if len(im.renamed) > 0 {
+		im.Notes = append(im.Notes, "Warning: events are replaced by a differently named revision; if they are separate events, give each its own UID: "+listNames(im.renamed))
+	}
 	if len(im.ignoredWorkdays) > 0 {
 		im.Notes = append(im.Notes, fmt.Sprintf("Warning: make-up working days follow the usual schedule; to run on them, add %s %q: %s",
 			activeFlag, makeUpWorkday+"=09:00-18:00", listNames(im.ignoredWorkdays)))

@@ -20,7 +20,6 @@ import (
 	"cmp"
 	"slices"
 	"sort"
-	"strconv"
 	"time"
 )
 
@@ -29,16 +28,13 @@ type series struct {
 	// masters are the events without a RECURRENCE-ID that have the highest SEQUENCE. There should be only one, but
 	// some published calendars use the same UID for unrelated events.
 	masters []*event
+	// superseded are the events without a RECURRENCE-ID that have a lower SEQUENCE.
+	superseded []*event
 	// overrides are the events that revise an occurrence, oldest revision first.
 	overrides []*event
 }
 
-func (e *event) sequence() int {
-	sequence, _ := strconv.Atoi(e.first("SEQUENCE").value) // A missing or invalid value counts as 0.
-	return sequence
-}
-
-// groupSeries groups events by UID, in the order of the file, and drops superseded masters.
+// groupSeries groups events by UID, in the order of the file.
 func groupSeries(events []*event) []*series {
 	var all []*series
 	byUID := map[string]*series{}
@@ -52,15 +48,17 @@ func groupSeries(events []*event) []*series {
 		switch {
 		case e.first("RECURRENCE-ID").value != "":
 			s.overrides = append(s.overrides, e)
-		case len(s.masters) == 0 || e.sequence() > s.masters[0].sequence():
-			s.masters = []*event{e}
-		case e.sequence() == s.masters[0].sequence():
+		case len(s.masters) == 0 || e.sequence > s.masters[0].sequence:
+			s.masters, s.superseded = []*event{e}, append(s.superseded, s.masters...)
+		case e.sequence == s.masters[0].sequence:
 			s.masters = append(s.masters, e)
+		default:
+			s.superseded = append(s.superseded, e)
 		}
 	}
 	for _, s := range all {
 		slices.SortStableFunc(s.overrides, func(a, b *event) int {
-			return cmp.Or(cmp.Compare(a.sequence(), b.sequence()), cmp.Compare(a.first("DTSTAMP").value, b.first("DTSTAMP").value))
+			return cmp.Or(cmp.Compare(a.sequence, b.sequence), cmp.Compare(a.stamp, b.stamp))
 		})
 	}
 	return all
