@@ -156,7 +156,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		}},
 		{"scheduledpool", poolStatusConcurrency, &scheduledpool.Reconciler{
 			Client: mgr.GetClient(), Recorder: recorder, Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
-			VariableEnabled: feature.Gates.Enabled(feature.ScheduledPools),
+			Nodes: newKeeper("scheduledpool"), VariableEnabled: feature.Gates.Enabled(feature.ScheduledPools),
 		}},
 		{poolnodes.ControllerName, o.NodeTaintsConcurrency, &poolnodes.Reconciler{
 			Client: mgr.GetClient(), Nodes: newKeeper(poolnodes.ControllerName), Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,

@@ -26,8 +26,6 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
 // OfMember reads the pool of a Machine or MachineSet. It returns false if there is none.
@@ -45,16 +43,33 @@ func OfMember(ctx context.Context, c client.Reader, member client.Object) (Pool,
 
 // Progress describes how far Cluster API has brought a pool toward its spec.replicas.
 type Progress struct {
-	// ReadyNodes excludes the Nodes of terminating Machines and Nodes that wait for their declared taints.
+	// ReadyNodes excludes the Nodes of terminating Machines.
 	ReadyNodes int32
 	// Shortfall explains why Nodes are missing. Blocked is true if Cluster API cannot create their Machines.
 	Shortfall string
 	Blocked   bool
+	// Unschedulable describes the first Node that [Progress.ExcludeUnschedulable] excluded.
+	Unschedulable string
 	// Surplus is the number of hosts that are being deleted or should be, and Removal describes their state.
 	Surplus int32
 	Removal string
 	// DeletingSince is the time at which the deletion of the first terminating Machine began, if there is one.
 	DeletingSince time.Time
+
+	// nodeNames holds the names of the Ready Nodes. For a MachinePool without Machines, it holds all Node names.
+	nodeNames []string
+}
+
+// ExcludeUnschedulable stops counting the Nodes for which why returns a reason, such as a cordon.
+func (progress *Progress) ExcludeUnschedulable(why func(node string) string) {
+	schedulable := int32(len(progress.nodeNames))
+	for _, name := range progress.nodeNames {
+		if reason := why(name); reason != "" {
+			schedulable--
+			progress.Unschedulable = cmp.Or(progress.Unschedulable, reason)
+		}
+	}
+	progress.ReadyNodes = min(progress.ReadyNodes, schedulable)
 }
 
 // ReadProgress reads the Machines of the pool and compares them with its spec.replicas.
@@ -64,28 +79,30 @@ func (p Pool) ReadProgress(ctx context.Context, c client.Reader) (Progress, erro
 		return Progress{}, err
 	}
 	progress := Progress{Surplus: p.surplus(machines)}
-	var held, deleting string
+	var deleting string
 	for i := range machines {
 		switch m := &machines[i]; {
 		case !m.DeletionTimestamp.IsZero():
 			if progress.DeletingSince.IsZero() || m.DeletionTimestamp.Time.Before(progress.DeletingSince) {
 				progress.DeletingSince, deleting = m.DeletionTimestamp.Time, describeDeletion(m)
 			}
-		case conditions.IsTrue(m, v1alpha1.NodeHeldCondition):
-			held = ": " + describeMachine(m, v1alpha1.NodeHeldCondition)
 		case conditions.IsTrue(m, clusterv1.MachineReadyCondition):
 			progress.ReadyNodes++
+			progress.nodeNames = append(progress.nodeNames, m.Status.NodeRef.Name)
 		}
 	}
-	if p.IsMachinePool() && len(machines) == 0 {
+	if mp, ok := p.Object.(*clusterv1.MachinePool); ok && len(machines) == 0 {
 		progress.ReadyNodes = p.ReadyReplicas()
+		for _, node := range mp.Status.NodeRefs {
+			progress.nodeNames = append(progress.nodeNames, node.Name)
+		}
 	}
 	if progress.Surplus > 0 {
 		progress.Removal = cmp.Or(BlockedDrain(machines), deleting, fmt.Sprintf("scaling down from %d to %d", p.Replicas()+progress.Surplus, p.Replicas()))
 	}
 	if progress.ReadyNodes < p.Replicas() {
 		progress.Shortfall, progress.Blocked, err = Shortfall(ctx, c, p, machines)
-		progress.Shortfall = cmp.Or(progress.Shortfall, fmt.Sprintf("%d of %d Nodes are Ready%s", progress.ReadyNodes, p.Replicas(), held))
+		progress.Shortfall = cmp.Or(progress.Shortfall, fmt.Sprintf("%d of %d Nodes are Ready", progress.ReadyNodes, p.Replicas()))
 	}
 	return progress, err
 }

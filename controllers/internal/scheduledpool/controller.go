@@ -37,6 +37,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
@@ -62,6 +63,8 @@ const controllerName = "scheduledpool"
 type Reconciler struct {
 	// Client reads through the manager's cache.
 	Client client.Client
+	// Nodes reads the Nodes of workload clusters.
+	Nodes *nodes.Keeper
 	// Recorder emits Events on ScheduledPools.
 	Recorder record.EventRecorder
 	// Clock provides the time at which schedules are evaluated.
@@ -77,18 +80,19 @@ type Reconciler struct {
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) error {
 	log := ctrl.LoggerFrom(ctx).WithValues("controller", controllerName)
 	users := handler.EnqueueRequestsFromMapFunc(index.ScheduledPoolsUsing(r.Client))
-	return ctrl.NewControllerManagedBy(mgr).
+	r.Nodes.Requests, r.Nodes.NodeChanged = r.requestsForNodesOf, nodes.SchedulabilityChanged()
+	watches := ctrl.NewControllerManagedBy(mgr).
 		Named(controllerName).
 		WithOptions(options).
 		For(&v1alpha1.ScheduledPool{}, builder.WithPredicates(predicates.ResourceHasFilterLabel(mgr.GetScheme(), log, r.WatchFilterValue))).
 		Watches(&v1alpha1.ScheduleOverride{}, users).
 		Watches(&v1alpha1.SharedSchedule{}, users, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Watches(&clusterv1.Cluster{}, enqueueBatched(r.schedulesOfCluster), builder.WithPredicates(index.ClusterLifecycle())).
+		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(r.requestsForCluster), builder.WithPredicates(index.ClusterLifecycle())).
 		Watches(&clusterv1.MachineDeployment{}, enqueueBatched(r.schedulesOfPool)).
 		Watches(&clusterv1.MachinePool{}, enqueueBatched(r.schedulesOfPool)).
 		Watches(&clusterv1.MachineSet{}, enqueueBatched(r.schedulesOfMember)).
-		Watches(&clusterv1.Machine{}, enqueueBatched(r.schedulesOfMember)).
-		Complete(r)
+		Watches(&clusterv1.Machine{}, enqueueBatched(r.schedulesOfMember))
+	return r.Nodes.Build(watches, r, r.requestsForCluster, options.MaxConcurrentReconciles)
 }
 
 // Reconcile updates the status of one ScheduledPool. It requeues at the next time at which the status can
@@ -106,6 +110,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if stop, err := status.Paused(ctx, r.Client, seen.cluster, sp); stop || err != nil {
 		return ctrl.Result{}, err
 	}
+	seen.excludeUnschedulable(ctx, r.Nodes.WhyUnschedulable)
 	before := sp.DeepCopy()
 	computeStatus(seen, now)
 	result := status.Stall(sp, requeue(seen.PoolObjects, now))

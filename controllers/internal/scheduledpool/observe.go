@@ -85,6 +85,15 @@ func observe(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool, v
 	return seen, nil
 }
 
+// excludeUnschedulable stops counting the Nodes that are Ready but accept no Pods.
+func (o observation) excludeUnschedulable(ctx context.Context, why func(ctx context.Context, cluster client.ObjectKey, node string) string) {
+	for i := range o.pools {
+		p := &o.pools[i]
+		cluster := client.ObjectKey{Namespace: p.GetNamespace(), Name: p.ClusterName()}
+		p.ExcludeUnschedulable(func(node string) string { return why(ctx, cluster, node) })
+	}
+}
+
 // isPending reports whether the pool has not been given its current scheduled size.
 func (p observedPool) isPending() bool {
 	return len(p.target.Sources) > 0 && !p.target.IsApplied(p.Pool)

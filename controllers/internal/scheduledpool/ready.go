@@ -178,7 +178,7 @@ func describeMissingNodes(p observedPool) string {
 	if p.ReadyNodes >= p.wantedNodes() {
 		return ""
 	}
-	return cmp.Or(p.Shortfall, describePending(p))
+	return cmp.Or(p.Shortfall, p.Unschedulable, describePending(p))
 }
 
 func describePause(p observedPool) string {

@@ -48,9 +48,6 @@ func TestReadyCondition(t *testing.T) {
 	}{
 		{"all Nodes are Ready", func(*fixture) {}, "True/AtDesiredSize: 2 of 2 Nodes", false},
 		{"a Node is missing", func(f *fixture) { f.setReadyMachines(1) }, "False/ScalingUp: MachineDeployment office: 1 of 2", false},
-		{"a Node waits for its taints", func(f *fixture) {
-			setCondition(f.machines[0], v1alpha1.NodeHeldCondition, metav1.ConditionTrue, "WaitingForTaints", "")
-		}, "False/ScalingUp: .*office-0: WaitingForTaints", false},
 		{"the autoscaler waits for the first Node", autoscaled(0), "False/ScalingUp", false},
 		{"the autoscaler adds more Nodes", autoscaled(1), "True/ScalingUp", false},
 		{"the transition has not been applied", func(f *fixture) { f.now = evening }, "Unknown/ScalingPending", false},

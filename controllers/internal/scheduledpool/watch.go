@@ -57,17 +57,25 @@ func enqueueBatched(find func(context.Context, client.Object) ([]*v1alpha1.Sched
 	}
 }
 
-// schedulesOfCluster returns the ScheduledPools that name a Cluster or can select its pools.
-func (r *Reconciler) schedulesOfCluster(ctx context.Context, cluster client.Object) ([]*v1alpha1.ScheduledPool, error) {
-	list := &v1alpha1.ScheduledPoolList{}
-	err := r.Client.List(ctx, list, client.InNamespace(cluster.GetNamespace()), client.UnsafeDisableDeepCopy)
-	var affected []*v1alpha1.ScheduledPool
-	for i := range list.Items {
-		if sp := &list.Items[i]; sp.Spec.ClusterName == "" || sp.Spec.ClusterName == cluster.GetName() {
-			affected = append(affected, sp)
+// requestsForCluster maps a Cluster to the ScheduledPools that name it or can select its pools.
+func (r *Reconciler) requestsForCluster(ctx context.Context, cluster client.Object) []reconcile.Request {
+	return r.requestsForNodesOf(client.ObjectKeyFromObject(cluster))(ctx, nil)
+}
+
+// requestsForNodesOf returns a function that maps any Node of a Cluster to all ScheduledPools of that Cluster.
+func (r *Reconciler) requestsForNodesOf(cluster client.ObjectKey) handler.MapFunc {
+	return func(ctx context.Context, _ client.Object) (requests []reconcile.Request) {
+		list := &v1alpha1.ScheduledPoolList{}
+		if err := r.Client.List(ctx, list, client.InNamespace(cluster.Namespace), client.UnsafeDisableDeepCopy); err != nil {
+			ctrl.LoggerFrom(ctx).Error(err, "Failed to list the ScheduledPools of a Cluster", "Cluster", cluster)
 		}
+		for i := range list.Items {
+			if sp := &list.Items[i]; sp.Spec.ClusterName == "" || sp.Spec.ClusterName == cluster.Name {
+				requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(sp)})
+			}
+		}
+		return requests
 	}
-	return affected, err
 }
 
 func (r *Reconciler) schedulesOfPool(ctx context.Context, o client.Object) ([]*v1alpha1.ScheduledPool, error) {

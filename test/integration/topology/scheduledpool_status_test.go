@@ -21,9 +21,12 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
@@ -83,6 +86,23 @@ var _ = Describe("The status of a ScheduledPool", func() {
 
 		By("starting all users of the SharedSchedule")
 		expectations.Create(ctx, env.Client, environment.Override(hours, v1alpha1.OverrideStarted, now.TransitionTime()))
+		expectNodes(1, v1alpha1.OverriddenOnReason)
+
+		By("not counting a Node that is cordoned or gated")
+		machines := &clusterv1.MachineList{}
+		Expect(env.Client.List(ctx, machines, client.InNamespace(sp.Namespace), client.MatchingLabels{clusterv1.MachineDeploymentNameLabel: name})).To(Succeed())
+		setNode := func(cordoned bool, taint string) {
+			expectations.Edit(ctx, workload.Client, expectations.NewNode(machines.Items[0].Status.NodeRef.Name), func(n *corev1.Node) {
+				n.Spec.Unschedulable, n.Spec.Taints = cordoned, []corev1.Taint{environment.ParseTaint(taint)}
+			})
+		}
+		message := expectations.Message(ctx, env.Client, sp, v1alpha1.ReadyCondition)
+		setNode(true, "team=a:NoSchedule")
+		Eventually(message).Should(HaveSuffix("is cordoned"))
+		setNode(false, "example.com/cni-not-ready:NoSchedule")
+		Eventually(message).Should(HaveSuffix("has the taint example.com/cni-not-ready"))
+		Expect(ready(Default)).To(Equal("False/" + v1alpha1.PoolScalingUpReason))
+		setNode(false, "team=a:NoSchedule")
 		expectNodes(1, v1alpha1.OverriddenOnReason)
 	})
 
