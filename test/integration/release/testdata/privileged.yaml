@@ -4,7 +4,7 @@ kind: ScheduledMachine
 metadata: {name: worker}
 spec:
   clusterName: my-cluster
-  schedule: {daysOfWeek: [mon-fri]}
+  schedule: {daysOfWeek: [mon-fri], hoursOfDay: ["9-17"]}
   bootstrapSpec: {apiVersion: bootstrap.cluster.x-k8s.io/v1beta2, kind: KubeadmConfig, spec: {}}
   infrastructureSpec: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: DevMachine, spec: {}}
 ---
@@ -14,7 +14,7 @@ metadata: {name: workers}
 spec:
   clusterName: my-cluster
   machineDeployment: workers
-  schedule: {daysOfWeek: [mon-fri]}
+  schedule: {daysOfWeek: [mon-fri], hoursOfDay: ["9-17"]}
   inside: {replicas: 3}
   outside: {replicas: 1}
 ---
