@@ -119,6 +119,9 @@ func readObjects(cmd *cobra.Command, files []string) ([]*resource.Info, error) {
 			if err != nil {
 				return nil, err
 			}
+			if bytes.Contains(data, []byte("\r---")) { // The decoder would silently drop all but the first document.
+				return nil, fmt.Errorf("%s has lines that end in CR alone: save it with LF or CRLF line endings", inputName(name))
+			}
 			// Windows tools write a byte order mark, and often UTF-16.
 			builder.Stream(transform.NewReader(bytes.NewReader(data), unicode.BOMOverride(unicode.UTF8.NewDecoder())), inputName(name))
 		}

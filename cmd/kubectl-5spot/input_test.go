@@ -73,6 +73,7 @@ func TestReadObjectsAcceptsTheInputsOfKubectl(t *testing.T) {
 	for input, message := range map[string]string{
 		filepath.Join(dir, "missing"):               "does not exist",
 		t.TempDir():                                 "has no manifests",
+		written(t, "a: b\r---\rc: d"):               "save it with LF or CRLF",
 		server.URL + "/missing":                     "404 Not Found",
 		written(t, "a: "+strings.Repeat("b", 5000)): "b [truncated]",
 	} {

@@ -57,6 +57,9 @@ func readManifests(cmd *cobra.Command, files []string, namespace string) (*manif
 		object.SetNamespace(cmp.Or(object.GetNamespace(), namespace))
 		kind := manifestKind(object)
 		m.needsConversion = m.needsConversion || strings.HasSuffix(kind.Group, "."+v1alpha1.GroupVersion.Group)
+		if kind.Group == v1alpha1.GroupVersion.Group && crdSchemas()[kind.Kind] == nil {
+			cmd.PrintErrf("Warning: ignoring %q in %s, because this provider has no kind %q\n", object.GetName(), info.Source, kind.Kind)
+		}
 		if slices.Contains(scheduleKinds, kind) {
 			m.objects = append(m.objects, object)
 		}

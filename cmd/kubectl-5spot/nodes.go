@@ -38,7 +38,8 @@ func (p plugin) nodesCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "nodes [NAME... | -l SELECTOR]",
 		Short: "List the Nodes of ScheduledMachines and pools, with their taints grouped by owner",
-		Long: "List the Nodes of ScheduledMachines, and of pools whose Cluster topology sets the nodeTaints or schedule variable.\n\n" +
+		Long: "List the Nodes of ScheduledMachines and ScheduledPools, and of pools whose Cluster topology sets the\n" +
+			"nodeTaints or schedule variable.\n\n" +
 			"Taints are grouped by owner: 5-Spot, an administrator, Cluster API, Aether or Kubernetes. A taint that conflicts\n" +
 			"with a declared taint is marked (conflict). Run `kubectl 5spot explain` for details.\n\n" +
 			"NAME is the name of a Machine or Node. -l matches the labels of the Node, its Machine and its ScheduledMachine.",

@@ -107,7 +107,7 @@ func (t overrideTarget) knownProblem(on bool) string {
 			return ""
 		}
 		if conditions.IsFalse(sm, v1alpha1.ObjectsValidCondition) {
-			return "no Machine can be created until this is fixed: " + conditions.GetMessage(sm, v1alpha1.ObjectsValidCondition)
+			return "the Machine may not start until this is fixed: " + conditions.GetMessage(sm, v1alpha1.ObjectsValidCondition)
 		}
 	}
 	// An override applies even if a SharedSchedule is missing.

@@ -25,6 +25,7 @@ import (
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/cli-runtime/pkg/genericclioptions"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -155,7 +156,7 @@ func TestDecideOverride(t *testing.T) {
 		{"start until a mistyped year", start("2062-12-28"), officeTarget(), noon, `Started.*\n.*\n.*\nWarning: the override lasts 36y, .*`},
 		{"start while disabled", start("22:00"), officeTarget(withSchedule(v1alpha1.Schedule{Enabled: new(false)})), noon, `error: .* with onDemand: true`},
 		{"start while paused", start("22:00"), officeTarget(func(o *inputs.Objects) { o.Cluster.Spec.Paused = new(true) }), noon, `error: .* is paused, .*`},
-		{"start without a template", start("22:00"), officeTarget(noTemplate), evening, `Started.*\n.*\nWarning: no Machine can be created until this is fixed: no template`},
+		{"start without a template", start("22:00"), officeTarget(noTemplate), evening, `Started.*\n.*\nWarning: the Machine may not start until this is fixed: no template`},
 		{"start with an invalid spec", start("22:00"), officeTarget(invalid), evening, `error: the override would have no effect: The spec is invalid.*`},
 
 		{"stop in a window", stop(""), officeTarget(withMachine), noon, `Stopped until Dec 21 18:00\noff until Tue 2026-12-22 09:00 UTC, 21h from now\n` +
@@ -242,4 +243,13 @@ func TestCommandsWithoutScheduleOverrideCRD(t *testing.T) {
 	out, err := execute(t, "preview", "batch-worker")
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	NewWithT(t).Expect(out).NotTo(ContainSubstring("ScheduleOverrides could not be read"))
+}
+
+func TestWaitForGoalsReportsEachGoalAfterTimeout(t *testing.T) {
+	logIn(t, management(t))
+	ref := objectRef{kind: scheduledMachineKind, namespace: "default", name: "batch-worker"}
+	var out strings.Builder
+	err := plugin{genericclioptions.NewConfigFlags(true)}.waitForGoals(t.Context(), &out, []goal{{ref: ref, on: true}, {ref: ref}}, 0)
+	NewWithT(t).Expect(err).To(MatchError(HavePrefix("timed out after 0s waiting until ScheduledMachine default/batch-worker is Ready")))
+	NewWithT(t).Expect(out.String()).To(Equal("ScheduledMachine default/batch-worker has no Machine\n"))
 }

@@ -65,3 +65,8 @@ spec: {windows: [{days: [mon-fri], start: "22:00", end: "06:00"}], exceptionsFro
 	g.Expect(show("nights", "html")).To(ContainSubstring(`<div class="exception">Ascension Day</div>`))
 	g.Expect(show("nights", "jsonpath={.notes}")).To(ContainSubstring("2027-05-06"))
 }
+
+func TestPreviewWarnsAboutMisspelledKind(t *testing.T) {
+	misspelled := written(t, "apiVersion: 5spot.finos.org/v1alpha1\nkind: Sharedschedule\nmetadata: {name: a}")
+	NewWithT(t).Expect(run(t, "preview", "-f", manifest(t), "-f", misspelled)).To(ContainSubstring(`this provider has no kind "Sharedschedule"`))
+}

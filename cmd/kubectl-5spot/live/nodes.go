@@ -34,7 +34,7 @@ import (
 const maxConcurrentClusters = 10
 
 // Nodes returns the Machines that have a Node, together with that Node. It includes the Machines of
-// ScheduledMachines, and Machines to which the ClusterClass variable nodeTaints or schedule applies. An
+// ScheduledMachines and ScheduledPools, and Machines to which the ClusterClass variable nodeTaints or schedule applies. An
 // empty namespace means all namespaces.
 func (r Reader) Nodes(ctx context.Context, namespace string) ([]explain.Situation, error) {
 	return r.listMachines(ctx, namespace, func(s explain.Situation) bool { return s.NodeName() != "" })
@@ -48,6 +48,9 @@ func (r Reader) listMachines(ctx context.Context, namespace string, include func
 		return nil, err
 	}
 	pooled, err := r.listPoolMachines(ctx, namespace)
+	if err == nil {
+		pooled, err = r.addScheduledPoolMachines(ctx, namespace, pooled)
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -17,13 +17,13 @@ limitations under the License.
 package preview
 
 import (
-	"cmp"
 	"fmt"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
@@ -57,19 +57,19 @@ func (r HourRange) String() string {
 // Pool returns a preview of a ScheduledPool, as if no other ScheduledPool matched its pools. readErr is the error from
 // reading related objects from the cluster, if any.
 func Pool(objects inputs.PoolObjects, readErr error, now time.Time, at string, weeks int) (*Preview, error) {
-	pool, spec := objects.ScheduledPool, objects.ScheduledPool.Spec
+	sp, spec := objects.ScheduledPool, objects.ScheduledPool.Spec
 	actualPlan, errs := objects.Plan()
 	if len(errs) > 0 {
-		return nil, fmt.Errorf("ScheduledPool %s: %w", pool.Name, errs.ToAggregate())
+		return nil, fmt.Errorf("ScheduledPool %s: %w", sp.Name, errs.ToAggregate())
 	}
 	p := &Preview{
-		Kind: "ScheduledPool", Name: pool.Name, Cluster: spec.ClusterName,
+		Kind: "ScheduledPool", Name: sp.Name, Cluster: spec.ClusterName,
 		Grace: spec.GracefulShutdownTimeout, gracePeriod: objects.GracePeriod(), WhenIdle: spec.ShutdownWhenIdle && spec.MachinePool == "",
 		Pool: &PoolSizes{Target: poolTarget(spec), Inside: spec.Inside, Outside: spec.Outside},
 	}
 	err := p.addCalendar(schedule.Inputs{
-		Own: spec.Schedule, Namespace: pool.Namespace, Shared: objects.Shared, Override: objects.Override, SharedOverride: objects.SharedOverride,
-		Early: inputs.EarlyStart(spec.StartEarly, pool.Status.LastStarts),
+		Own: spec.Schedule, Namespace: sp.Namespace, Shared: objects.Shared, Override: objects.Override, SharedOverride: objects.SharedOverride,
+		Early: inputs.EarlyStart(spec.StartEarly, sp.Status.LastStarts),
 	}, actualPlan, readErr, now, at, weeks)
 	if err != nil {
 		return nil, err
@@ -97,19 +97,13 @@ func (p *Preview) addMachineHours() {
 	hours := func(whileActive, inGrace, whileOff int32) float64 {
 		return roundHours(float64(whileActive)*active.Hours() + float64(inGrace)*grace.Hours() + float64(whileOff)*off.Hours())
 	}
-	insideMin, insideMax := bounds(p.Pool.Inside)
-	outsideMin, outsideMax := bounds(&p.Pool.Outside)
-	graceMin := outsideMin
-	if insideMin > outsideMax && !p.WhenIdle { // Only a pool that must shrink has a grace period.
-		graceMin = insideMin
+	inside, outside := pool.SizeOf(*p.Pool.Inside), pool.SizeOf(p.Pool.Outside)
+	graceMin := outside.Min
+	if inside.Min > outside.Max && !p.WhenIdle { // Only a pool that must shrink has a grace period.
+		graceMin = inside.Min
 	}
-	p.Pool.MachineHours = &HourRange{Min: hours(insideMin, graceMin, outsideMin), Max: hours(insideMax, max(insideMax, outsideMax), outsideMax)}
-	p.Pool.UnscheduledMachineHours = &HourRange{Min: hours(insideMin, insideMin, insideMin), Max: hours(insideMax, insideMax, insideMax)}
-}
-
-// bounds returns the smallest and largest number of Machines for a valid size.
-func bounds(size *v1alpha1.PoolSize) (lower, upper int32) {
-	return *cmp.Or(size.Replicas, size.Min), *cmp.Or(size.Replicas, size.Max)
+	p.Pool.MachineHours = &HourRange{Min: hours(inside.Min, graceMin, outside.Min), Max: hours(inside.Max, max(inside.Max, outside.Max), outside.Max)}
+	p.Pool.UnscheduledMachineHours = &HourRange{Min: hours(inside.Min, inside.Min, inside.Min), Max: hours(inside.Max, inside.Max, inside.Max)}
 }
 
 // FormatSize describes a valid size, such as "2 to 20 Machines". A nil size stands for hibernation.
@@ -117,13 +111,13 @@ func FormatSize(size *v1alpha1.PoolSize) string {
 	if size == nil {
 		return "the size that it had before the scale-down"
 	}
-	switch lower, upper := bounds(size); {
-	case lower != upper:
-		return fmt.Sprintf("%d to %d Machines", lower, upper)
-	case lower == 1:
+	switch s := pool.SizeOf(*size); {
+	case s.Min != s.Max:
+		return fmt.Sprintf("%d to %d Machines", s.Min, s.Max)
+	case s.Min == 1:
 		return "1 Machine"
 	default:
-		return fmt.Sprintf("%d Machines", lower)
+		return fmt.Sprintf("%d Machines", s.Min)
 	}
 }
 

@@ -198,6 +198,7 @@ var _ = Describe("A workload cluster that cannot be read", expectations.Thorough
 		_, err := env.Register(ctx, "broken", workload.Config())
 		Expect(err).NotTo(HaveOccurred())
 		sm := create("broken", "locked", v1alpha1.NodeTaintedCondition, "True/Applied", taints)
+		eventually(sm, v1alpha1.MachineReadyCondition, "True/Ready") // The taints can be applied before the Machine has a nodeRef.
 		secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: access.SecretName(client.ObjectKey{Name: "broken"})}}
 		expectations.Edit(ctx, env.Client, secret, func(s *corev1.Secret) {
 			s.Data["value"] = []byte("users: [{name: a, user: {token: hunter2}}")

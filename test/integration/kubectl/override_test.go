@@ -104,6 +104,8 @@ var _ = Describe("Overrides", func() {
 		Expect(says("get", "sp", "requested", "-o", "jsonpath={.status.readyNodes}")).To(Equal("1"))
 		Expect(says("5spot", "preview", "sp/requested", "-o", "jsonpath={.active}")).To(Equal("true"))
 		Expect(says("5spot", "explain", "sp/requested", "-o", "json")).To(ContainSubstring("started by"))
+		machine := says("5spot", "nodes", "-o", `jsonpath={.items[?(@.pool=="requested")].name}`)
+		Expect(says("5spot", "explain", machine)).To(ContainSubstring("The Machine belongs to MachineDeployment requested of Cluster my-cluster.\n  Scheduled replicas: 1"))
 		says("5spot", "stop", "sp/requested", "--wait", "--timeout", "2m")
 		Expect(says("get", "sp", "requested", "-o", "jsonpath={.status.readyNodes}")).To(Equal("0"))
 	})
