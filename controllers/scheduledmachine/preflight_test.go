@@ -237,3 +237,9 @@ func TestCompareWithClusterWarnsAboutUnknownFailureDomain(t *testing.T) {
 	inZone("b")(&o)
 	g.Expect(r.compareWithCluster(t.Context(), o)).To(BeEmpty())
 }
+
+func TestDryRunBacksOffMachinesByTheirKind(t *testing.T) {
+	r := &Reconciler{Client: fake.NewClientBuilder().WithScheme(newScheme()).Build()}
+	r.preflight.backOff(clusterv1.GroupVersion.WithKind("Machine").GroupKind())
+	NewWithT(t).Expect(r.dryRun(t.Context(), newObserved(schedule.On).newMachine(), metav1.FieldValidationIgnore)).To(MatchError(context.DeadlineExceeded))
+}

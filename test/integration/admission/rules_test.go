@@ -349,6 +349,15 @@ var rules = []rule{
 		},
 	},
 	{
+		name:    "versionSkewPolicy and the Machine's fields are checked",
+		accepts: []string{"{versionSkewPolicy: Wait, failureDomain: a, minReadySeconds: 0, readinessGates: [{conditionType: example.com/Broken, polarity: Negative}]}"},
+		refuses: []refusal{
+			{"{versionSkewPolicy: Block}", []string{"spec.versionSkewPolicy", `"Warn", "Wait"`}},
+			{"{minReadySeconds: -1}", []string{"spec.minReadySeconds", "greater than or equal to 0"}},
+			{"{readinessGates: [{conditionType: two words}]}", []string{"spec.readinessGates[0].conditionType"}},
+		},
+	},
+	{
 		name:    "priority is a number from 0 to 255",
 		accepts: []string{"{priority: 0}", "{priority: 255}"},
 		refuses: []refusal{
