@@ -100,7 +100,6 @@ func ask[T any](t *testing.T, tab context.Context, expression string) T {
 
 func TestPage(t *testing.T) {
 	p := shown(t)
-	p.Notes = append(p.Notes, "There is no provider CRD for kind VirtualMachineTemplate.infrastructure.cluster.example.com.") // Too wide for a phone.
 	tab := open(t, p)
 
 	for _, scheme := range []string{"light", "dark"} {
@@ -170,6 +169,7 @@ func TestPage(t *testing.T) {
 	t.Run("fits a telephone, and loads nothing", func(t *testing.T) {
 		g := NewWithT(t)
 		g.Expect(chromedp.Do(tab, chromedp.EmulateViewport(360, 740))).To(Succeed())
+		ask[string](t, tab, `document.querySelector('.warn').textContent = 'VirtualMachineTemplate.infrastructure.cluster.example.com'`) // A word wider than the screen.
 		g.Expect(ask[int](t, tab, `document.documentElement.scrollWidth`)).To(BeNumerically("<=", 360))
 		g.Expect(ask[int](t, tab, `performance.getEntriesByType('resource').length`)).To(BeZero())
 	})
