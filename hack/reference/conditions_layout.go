@@ -67,8 +67,7 @@ var conditionSections = []section{{
 		"If none of these reasons applies, the condition mirrors the Machine's `Ready` condition, including its reason.",
 	id:    "Reasons of MachineReady",
 	block: "NoMachineReason",
-	add:   []string{"VersionSkewReason", "ControlPlaneNotStableReason"},
-	add:   []string{"RequestsBlockedReason"},
+	add:   []string{"VersionSkewReason", "ControlPlaneNotStableReason", "RequestsBlockedReason"},
 }, {
 	text:  "### MachineUpToDate",
 	id:    "Reasons of MachineUpToDate",
