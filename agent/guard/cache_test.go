@@ -22,46 +22,23 @@ import (
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/event"
-)
 
-func TestNodeChangedIgnoresHeartbeats(t *testing.T) {
-	heartbeat := func(n *corev1.Node) {
-		n.ResourceVersion = "2"
-		n.Annotations = map[string]string{"some": "annotation"}
-		n.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue, LastHeartbeatTime: metav1.NewTime(now)}}
-	}
-	for _, row := range []struct {
-		name   string
-		change func(*corev1.Node)
-		want   bool
-	}{
-		{"heartbeat", heartbeat, false},
-		{"taint", tainted(startupTaint), true},
-		{"label", func(n *corev1.Node) { n.Labels = map[string]string{"pool": "b"} }, true},
-		{"boot", boot("b"), true},
-		{"another Node", uid("node-2"), true},
-	} {
-		t.Run(row.name, func(t *testing.T) {
-			e := event.TypedUpdateEvent[*corev1.Node]{ObjectOld: newNode(boot("a")), ObjectNew: newNode(boot("a"), row.change)}
-			NewWithT(t).Expect(nodeChanged(e)).To(Equal(row.want))
-		})
-	}
-}
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	. "github.com/5spot/cluster-api-addon-provider-5spot/internal/gate/gatetest"
+)
 
 // decide must return the same result for full objects and for their trimmed copies in the cache.
 func TestCacheTransformsPreserveDecisions(t *testing.T) {
-	node := newNode(made(ago(20*time.Second)), boot("a"), func(n *corev1.Node) {
+	node := NewNode(JoinedAt(Ago(20*time.Second)), WithBootID("a"), func(n *corev1.Node) {
 		n.Annotations = map[string]string{"some": "annotation"}
 		n.Status.Images = []corev1.ContainerImage{{Names: []string{"image"}}}
 	})
 	for name, pod := range map[string]corev1.Pod{
-		"Ready":            agentPod(ready()),
-		"not Ready":        agentPod(notReady(ago(10 * time.Second))),
-		"being deleted":    agentPod(ready(), deleted(ago(5*time.Second))),
-		"not started":      agentPod(createdAt(ago(15 * time.Second))),
-		"of somebody else": agentPod(ready(), ownedBy("other")),
+		"Ready":            AgentPod(ReadyForAnHour()),
+		"not Ready":        AgentPod(UnreadySince(Ago(10 * time.Second))),
+		"being deleted":    AgentPod(ReadyForAnHour(), DeletedAt(Ago(5*time.Second))),
+		"not started":      AgentPod(CreatedAt(Ago(15 * time.Second))),
+		"of somebody else": AgentPod(ReadyForAnHour(), OwnedBy("other")),
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -74,10 +51,11 @@ func TestCacheTransformsPreserveDecisions(t *testing.T) {
 			g.Expect(keptNode.(*corev1.Node).Status).To(Equal(corev1.NodeStatus{NodeInfo: corev1.NodeSystemInfo{BootID: "a"}}))
 			g.Expect(keptPod.(*corev1.Pod).Spec).To(Equal(corev1.PodSpec{}))
 
-			live := decisionInput{node: node, daemonSet: newDaemonSet(selecting("a")), pods: []corev1.Pod{pod}, now: now}
-			cached := live
-			cached.node, cached.pods = keptNode.(*corev1.Node), []corev1.Pod{*keptPod.(*corev1.Pod)}
-			g.Expect(decide(cached)).To(Equal(decide(live)))
+			decide := func(node *corev1.Node, pod corev1.Pod) gate.Decision {
+				agents := []gate.Agent{gate.NewAgent(NewDaemonSet(SelectingPool("a")), []corev1.Pod{pod})}
+				return gate.Decide(gate.Input{Policy: DefaultMaxClosed.policy(), Node: node, Agents: agents, Now: Now})
+			}
+			g.Expect(decide(keptNode.(*corev1.Node), *keptPod.(*corev1.Pod))).To(Equal(decide(node, pod)))
 		})
 	}
 }

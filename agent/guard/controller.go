@@ -23,6 +23,7 @@ import (
 	"fmt"
 	"net/http"
 	"sync"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -71,7 +72,7 @@ type Reconciler struct {
 	// evaluation misses no Node, because workers start only after the event handlers have seen every existing
 	// Node.
 	initMu  sync.Mutex
-	store   stateStore
+	store   gate.Store
 	history readyHistory
 	// limitMu makes checking the maxClosed limit and tainting one more Node a single atomic step.
 	limitMu sync.Mutex
@@ -86,20 +87,20 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err != nil || in == nil {
 		return ctrl.Result{}, err
 	}
-	if d.addReason != "" || d.remove {
-		if remaining := d.standbyWait(in.now); remaining > 0 && !r.isLeader() {
+	if d.AddReason != "" || d.Remove {
+		if remaining := standbyWait(d, in.Now); remaining > 0 && !r.isLeader() {
 			return ctrl.Result{RequeueAfter: remaining}, nil
 		}
-		if d, err = r.updateTaint(ctx, *in, d.addReason); err != nil {
+		if d, err = r.updateTaint(ctx, in, d.AddReason); err != nil {
 			return ctrl.Result{}, client.IgnoreNotFound(err)
 		}
 	}
-	emitEvent := d.state.heldOpenBy != "" && !d.state.eventEmitted && r.isLeader()
-	d.state.eventEmitted = d.state.eventEmitted || emitEvent
-	if r.store.compareAndSwap(in.node.Name, in.state, d.state) && emitEvent {
-		r.recorder.Event(in.node, corev1.EventTypeWarning, HeldOpenEvent, d.message)
+	emitEvent := d.State.HeldOpenBy != "" && !d.State.EventEmitted && r.isLeader()
+	d.State.EventEmitted = d.State.EventEmitted || emitEvent
+	if r.store.CompareAndSwap(in.Node.Name, in.State, d.State) && emitEvent {
+		r.recorder.Event(in.Node, corev1.EventTypeWarning, HeldOpenEvent, explain(*in, d))
 	}
-	return ctrl.Result{RequeueAfter: d.requeueAfter}, nil
+	return ctrl.Result{RequeueAfter: d.RequeueAfter}, nil
 }
 
 // initialize evaluates every Node once before any Node is tainted, because the maxClosed limit
@@ -107,7 +108,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 func (r *Reconciler) initialize(ctx context.Context) error {
 	r.initMu.Lock()
 	defer r.initMu.Unlock()
-	if r.store.initialized.Load() {
+	if r.store.Initialized.Load() {
 		return nil
 	}
 	if _, err := r.loadHistory(ctx); err != nil {
@@ -120,48 +121,45 @@ func (r *Reconciler) initialize(ctx context.Context) error {
 			return err
 		}
 	}
-	r.store.initialized.Store(true)
+	r.store.Initialized.Store(true)
 	return nil
 }
 
 // evaluate computes the decision for a Node from cached objects and stores the resulting state. The
 // returned input is nil if the Node was deleted or is not in the store yet.
-func (r *Reconciler) evaluate(ctx context.Context, name string) (*decisionInput, decision, error) {
-	in := &decisionInput{now: r.Clock.Now()}
+func (r *Reconciler) evaluate(ctx context.Context, name string) (*gate.Input, gate.Decision, error) {
+	in := &gate.Input{Now: r.Clock.Now()}
 	r.loadCounts(in)
 	if err := r.readNodeAndPods(ctx, r.client, name, in); err != nil {
-		return nil, decision{}, client.IgnoreNotFound(err)
+		return nil, gate.Decision{}, client.IgnoreNotFound(err)
 	}
 	var observed bool
-	if in.state, observed = r.store.get(in.node); !observed {
-		return nil, decision{}, nil // The Node's pending watch event triggers another reconcile.
+	if in.State, observed = r.store.Get(in.Node); !observed {
+		return nil, gate.Decision{}, nil // The Node's pending watch event triggers another reconcile.
 	}
-	if err := r.readDaemonSet(ctx, in); err != nil {
-		return nil, decision{}, err
+	in.InReadyHistory = r.history.has(in.Node.UID)
+	d := gate.Decide(*in)
+	if d.State.EverReady && in.Predates(in.Agents) {
+		r.history.add(string(in.Node.UID))
 	}
-	in.inReadyHistory = r.history.has(in.node.UID)
-	d := decide(*in)
-	if d.state.everReady && in.predatesDaemonSet() {
-		r.history.add(string(in.node.UID))
+	r.store.CompareAndSwap(name, in.State, d.State)
+	if d.RequeueAfter > 0 {
+		ctrl.LoggerFrom(ctx).V(1).Info("Node has no Ready Aether agent", "since", d.State.MissingSince, "requeueAfter", d.RequeueAfter.String())
 	}
-	r.store.compareAndSwap(name, in.state, d.state)
-	if d.requeueAfter > 0 {
-		ctrl.LoggerFrom(ctx).V(1).Info("Node has no Ready Aether agent", "since", d.state.missingSince, "requeueAfter", d.requeueAfter.String())
-	}
-	in.state = d.state
+	in.State = d.State
 	return in, d, nil
 }
 
 // loadCounts fills in the cluster-wide inputs of a decision: the Node counts and the maxClosed limit.
-func (r *Reconciler) loadCounts(in *decisionInput) {
-	in.counts, in.clusterOutage = r.store.summarize(in.now)
-	in.maxClosed = *cmp.Or(r.MaxClosed, &DefaultMaxClosed)
+func (r *Reconciler) loadCounts(in *gate.Input) {
+	in.Policy = cmp.Or(r.MaxClosed, &DefaultMaxClosed).policy()
+	in.Counts, in.ClusterOutage = r.store.Summarize(in.Policy, in.Now)
 }
 
 // readNodeAndPods reads a Node and then its Pods. An agent becomes Ready first and then removes the
 // startup taint. Reading in the opposite order could therefore show an unready agent on an untainted Node,
-// and the guard would wrongly taint the Node again.
-func (r *Reconciler) readNodeAndPods(ctx context.Context, reader client.Reader, name string, in *decisionInput) error {
+// and the guard would wrongly taint the Node again. The DaemonSet always comes from the cache.
+func (r *Reconciler) readNodeAndPods(ctx context.Context, reader client.Reader, name string, in *gate.Input) error {
 	node := &corev1.Node{}
 	if err := reader.Get(ctx, client.ObjectKey{Name: name}, node); err != nil {
 		return fmt.Errorf("reading Node %s: %w", name, err)
@@ -170,15 +168,11 @@ func (r *Reconciler) readNodeAndPods(ctx context.Context, reader client.Reader, 
 	if err := reader.List(ctx, pods, client.InNamespace(agent.Namespace), client.MatchingFields{nodeNameField: name}); err != nil {
 		return fmt.Errorf("reading the agent's Pods on Node %s: %w", name, err)
 	}
-	in.node, in.pods = node, pods.Items
-	return nil
-}
-
-func (r *Reconciler) readDaemonSet(ctx context.Context, in *decisionInput) error {
+	in.Node, in.Agents = node, nil
 	ds := &appsv1.DaemonSet{}
 	switch err := r.client.Get(ctx, client.ObjectKey{Namespace: agent.Namespace, Name: agent.Name}, ds); {
 	case err == nil:
-		in.daemonSet = ds
+		in.Agents = []gate.Agent{gate.NewAgent(ds, pods.Items)}
 	case !apierrors.IsNotFound(err):
 		return fmt.Errorf("reading the agent's DaemonSet: %w", err)
 	}
@@ -188,40 +182,40 @@ func (r *Reconciler) readDaemonSet(ctx context.Context, in *decisionInput) error
 // updateTaint re-evaluates a Node with objects read from the API server, and adds or removes the startup
 // taint if that is still needed. Cached objects are not enough: if the Pod cache lags behind the Node
 // cache, a Node whose agent has just recovered would be tainted again.
-func (r *Reconciler) updateTaint(ctx context.Context, in decisionInput, cause reason) (decision, error) {
-	if cause == reasonAgentMissing {
+func (r *Reconciler) updateTaint(ctx context.Context, in *gate.Input, cause gate.Reason) (gate.Decision, error) {
+	if cause == gate.ReasonAgentMissing {
 		r.limitMu.Lock()
 		defer r.limitMu.Unlock()
 	}
 	var updated *corev1.Node
-	d := decision{state: in.state}
+	d := gate.Decision{State: in.State}
 	err := retry.RetryOnConflict(retry.DefaultBackoff, func() (err error) {
-		if err := r.readNodeAndPods(ctx, r.live, in.node.Name, &in); err != nil {
+		if err := r.readNodeAndPods(ctx, r.live, in.Node.Name, in); err != nil {
 			return err
 		}
-		if in.node.UID != in.state.uid {
-			d = decision{state: in.state}
+		if in.Node.UID != in.State.UID {
+			d = gate.Decision{State: in.State}
 			return nil // The Node was recreated. Its own watch events trigger a reconcile.
 		}
-		r.loadCounts(&in)
-		switch d = decide(in); {
-		case d.remove:
-			updated, err = taints.Write(ctx, r.client, in.node, agent.GuardName, gate.RemoveGuardTaint)
-		case d.addReason != "":
-			updated, err = taints.Write(ctx, r.client, in.node, agent.GuardName, gate.AddTaint(in.now))
+		r.loadCounts(in)
+		switch d = gate.Decide(*in); {
+		case d.Remove:
+			updated, err = taints.Write(ctx, r.client, in.Node, agent.GuardName, gate.Aether.RemoveOwnTaint)
+		case d.AddReason != "":
+			updated, err = taints.Write(ctx, r.client, in.Node, agent.GuardName, gate.Aether.AddTaint(in.Now))
 		}
 		return err
 	})
 	switch {
 	case err != nil:
-	case d.remove:
-		r.recorder.Event(in.node, corev1.EventTypeNormal, AgentNotMeantEvent, d.message)
-		ctrl.LoggerFrom(ctx).Info("Removed the startup taint", "details", d.message)
-	case d.addReason != "":
-		r.store.recordTaint(updated, in.now)
-		taintsAdded.WithLabelValues(string(d.addReason)).Inc()
-		r.recorder.Event(in.node, corev1.EventTypeWarning, AgentNotReadyEvent, d.message)
-		ctrl.LoggerFrom(ctx).Info("Added the startup taint", "reason", d.addReason, "details", d.message)
+	case d.Remove:
+		r.recorder.Event(in.Node, corev1.EventTypeNormal, AgentNotMeantEvent, explain(*in, d))
+		ctrl.LoggerFrom(ctx).Info("Removed the startup taint", "details", explain(*in, d))
+	case d.AddReason != "":
+		r.store.RecordTaint(gate.Aether, updated, in.Now)
+		taintsAdded.WithLabelValues(string(d.AddReason)).Inc()
+		r.recorder.Event(in.Node, corev1.EventTypeWarning, AgentNotReadyEvent, explain(*in, d))
+		ctrl.LoggerFrom(ctx).Info("Added the startup taint", "reason", d.AddReason, "details", explain(*in, d))
 	}
 	return d, err
 }
@@ -229,7 +223,7 @@ func (r *Reconciler) updateTaint(ctx context.Context, in decisionInput, cause re
 // Ready is a readiness check that passes once the guard has evaluated all Nodes. It keeps a rolling
 // update from replacing a working replica with one that has no state yet.
 func (r *Reconciler) Ready(*http.Request) error {
-	if !r.store.initialized.Load() {
+	if !r.store.Initialized.Load() {
 		return errors.New("the guard has not finished its initial evaluation of the Nodes")
 	}
 	return nil
@@ -242,4 +236,19 @@ func (r *Reconciler) isLeader() bool {
 	default:
 		return false
 	}
+}
+
+// standbyDelay is how long a non-leader replica waits for the leader to taint a new or rebooted Node
+// before adding the taint itself. The leader may have gone down with the rebooted Node, and waiting for
+// its lease to expire would take too long.
+const standbyDelay = 900 * time.Millisecond // The goal is to taint within 1s; this leaves 100ms for the API call.
+
+// standbyWait returns how long a non-leader replica should wait for the leader to change the Node's taint.
+// The wait ends only for new and rebooted Nodes. Removing a taint is left to the leader. So is tainting a
+// Node for a missing agent, because replicas that count tainted Nodes separately could exceed maxClosed.
+func standbyWait(d gate.Decision, now time.Time) time.Duration {
+	if d.AddReason == gate.ReasonAgentMissing || d.Remove {
+		return gate.RecheckInterval
+	}
+	return d.State.Startup.At.Add(standbyDelay).Sub(now)
 }

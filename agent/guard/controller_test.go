@@ -33,6 +33,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	. "github.com/5spot/cluster-api-addon-provider-5spot/internal/gate/gatetest"
 )
 
 // holding stands in for an API server, or for a cache, that has these objects.
@@ -47,11 +48,11 @@ func leading(cached, live client.Client) (*Reconciler, *record.FakeRecorder) {
 	elected := make(chan struct{})
 	close(elected)
 	events := record.NewFakeRecorder(1)
-	return &Reconciler{Clock: clocktesting.NewFakeClock(now), client: cached, live: live, recorder: events, elected: elected}, events
+	return &Reconciler{Clock: clocktesting.NewFakeClock(Now), client: cached, live: live, recorder: events, elected: elected}, events
 }
 
 func agentsDaemonSet() client.Object {
-	ds := newDaemonSet()
+	ds := NewDaemonSet()
 	ds.Namespace = agent.Namespace
 	return ds
 }
@@ -59,23 +60,23 @@ func agentsDaemonSet() client.Object {
 func onNode(p *corev1.Pod) { p.Namespace, p.Spec.NodeName = agent.Namespace, "node" }
 
 func TestReconcileDoesNotTaintFromStaleCache(t *testing.T) {
-	missing, back := agentPod(onNode, notReady(ago(time.Minute))), agentPod(onNode, ready())
+	missing, back := AgentPod(onNode, UnreadySince(Ago(time.Minute))), AgentPod(onNode, ReadyForAnHour())
 
 	for _, row := range []struct {
 		name string
 		live []client.Object
 		want bool
 	}{
-		{"the agent is missing", []client.Object{newNode(), &missing}, true},
-		{"the agent is back, and took the taint off", []client.Object{newNode(), &back}, false},
-		{"another Node has the name", []client.Object{newNode(uid("node-2")), &missing}, false},
+		{"the agent is missing", []client.Object{NewNode(), &missing}, true},
+		{"the agent is back, and took the taint off", []client.Object{NewNode(), &back}, false},
+		{"another Node has the name", []client.Object{NewNode(WithUID("node-2")), &missing}, false},
 		{"the Node is gone", []client.Object{&missing}, false},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)
-			cached := holding(newNode(), agentsDaemonSet(), missing.DeepCopy())
+			cached := holding(NewNode(), agentsDaemonSet(), missing.DeepCopy())
 			r, events := leading(cached, holding(row.live...))
-			r.store.observe(newNode(), now)
+			r.store.Observe(gate.Aether, NewNode(), Now)
 			_, err := r.Reconcile(t.Context(), requestFor("node"))
 			g.Expect(err).NotTo(HaveOccurred())
 
@@ -90,26 +91,26 @@ func TestReconcileDoesNotTaintFromStaleCache(t *testing.T) {
 // The watch may be interrupted right after the write and never deliver the tainted Node.
 func TestReconcileMarksBootHandledAfterWrite(t *testing.T) {
 	g := NewWithT(t)
-	pod := agentPod(onNode, ready())
-	c := holding(newNode(boot("b")), agentsDaemonSet(), &pod)
+	pod := AgentPod(onNode, ReadyForAnHour())
+	c := holding(NewNode(WithBootID("b")), agentsDaemonSet(), &pod)
 	r, events := leading(c, c)
-	r.store.observe(newNode(boot("a")), now)
-	r.store.observe(newNode(boot("b")), now)
+	r.store.Observe(gate.Aether, NewNode(WithBootID("a")), Now)
+	r.store.Observe(gate.Aether, NewNode(WithBootID("b")), Now)
 	_, err := r.Reconcile(t.Context(), requestFor("node"))
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(events.Events).To(Receive(ContainSubstring("The Node has rebooted")))
-	s, _ := r.store.get(newNode())
-	g.Expect(s.startup.needsTaint(now)).To(BeFalse())
-	all, _ := r.store.summarize(now)
-	g.Expect(all).To(Equal(nodeCounts{nodes: 1, gatedNodes: 1}))
+	s, _ := r.store.Get(NewNode())
+	g.Expect(s.Startup.NeedsTaint(Now)).To(BeFalse())
+	all, _ := r.store.Summarize(DefaultMaxClosed.policy(), Now)
+	g.Expect(all).To(Equal(gate.Counts{Nodes: 1, GatedNodes: 1}))
 }
 
 // The cost of one reconcile must not grow with the size of the cluster.
 func TestReconcileReadsOnlyThePodsOfOneNode(t *testing.T) {
 	g := NewWithT(t)
-	objects := []client.Object{newNode(), agentsDaemonSet()}
+	objects := []client.Object{NewNode(), agentsDaemonSet()}
 	for i := range 20 {
-		pod := agentPod(onNode, ready())
+		pod := AgentPod(onNode, ReadyForAnHour())
 		if i > 0 {
 			pod.Name, pod.Spec.NodeName = fmt.Sprintf("agent-%d", i), fmt.Sprintf("node-%d", i)
 		}
@@ -124,10 +125,20 @@ func TestReconcileReadsOnlyThePodsOfOneNode(t *testing.T) {
 		},
 	})
 	r, _ := leading(c, c)
-	r.store.observe(newNode(), now)
+	r.store.Observe(gate.Aether, NewNode(), Now)
 	g.Expect(r.initialize(t.Context())).To(Succeed())
 	read = 0
 	_, err := r.Reconcile(t.Context(), requestFor("node"))
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(read).To(Equal(1))
+}
+
+// The standby's delay starts at the reboot. The standby never taints a Node for a missing agent, and never
+// removes a taint.
+func TestStandbyWait(t *testing.T) {
+	g := NewWithT(t)
+	rebooted := gate.Decision{AddReason: gate.ReasonReboot, State: gate.NodeState{Startup: gate.Startup{At: Ago(standbyDelay / 4)}}}
+	g.Expect(standbyWait(rebooted, Now)).To(Equal(standbyDelay * 3 / 4))
+	g.Expect(standbyWait(gate.Decision{AddReason: gate.ReasonAgentMissing}, Now)).To(BeNumerically(">", 0))
+	g.Expect(standbyWait(gate.Decision{Remove: true}, Now)).To(BeNumerically(">", 0))
 }

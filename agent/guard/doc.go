@@ -20,7 +20,7 @@ limitations under the License.
 // The guard taints an eligible Node immediately if the Node is new or has rebooted, and otherwise
 // after it has had no Ready agent for a 30-second grace period. An agent counts as Ready if the
 // DaemonSet controls its Pod, the Pod is Ready, and the Pod is not terminating. The agent removes the
-// taint based on the same signal, so the two never undo each other's writes. The function decide
+// taint based on the same signal, so the two never undo each other's writes. The function gate.Decide
 // holds all of these rules.
 //
 // The guard never removes the taint from an eligible Node. However, a patch or an upgrade can make a

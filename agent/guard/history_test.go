@@ -22,6 +22,8 @@ import (
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	. "github.com/5spot/cluster-api-addon-provider-5spot/internal/gate/gatetest"
 )
 
 func TestSyncHistoryMergesReplicasAndDropsDeletedNodes(t *testing.T) {
@@ -30,7 +32,7 @@ func TestSyncHistoryMergesReplicasAndDropsDeletedNodes(t *testing.T) {
 		ObjectMeta: metav1.ObjectMeta{Namespace: historyConfigMap.Namespace, Name: historyConfigMap.Name},
 		Data:       map[string]string{historyDataKey: "deleted\nnode-1"},
 	}
-	c := holding(stored, newNode(), newNode(uid("node-2"), func(n *corev1.Node) { n.Name = "other" }))
+	c := holding(stored, NewNode(), NewNode(WithUID("node-2"), func(n *corev1.Node) { n.Name = "other" }))
 	r, _ := leading(c, c)
 	r.history.add("node-2")
 	g.Expect(r.syncHistory(t.Context())).To(Succeed())

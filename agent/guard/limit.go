@@ -20,6 +20,8 @@ import (
 	"fmt"
 
 	"k8s.io/apimachinery/pkg/util/intstr"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 )
 
 // Share is an absolute number of Nodes or a percentage. A percentage is rounded up, so 20% of
@@ -43,17 +45,5 @@ func (s *Share) UnmarshalText(text []byte) error {
 	return nil
 }
 
-// scaledTo converts the Share to a number of Nodes, given the total number of Nodes.
-func (s Share) scaledTo(nodes int) int {
-	n, _ := intstr.GetScaledValueFromIntOrPercent(&s.IntOrString, nodes, true) // UnmarshalText has already validated the value.
-	return n
-}
-
-// limitMessage returns an explanation if the number of tainted Nodes has reached the maxClosed limit. It
-// returns "" if another Node may be tainted.
-func (in decisionInput) limitMessage() string {
-	if in.counts.gatedNodes < in.maxClosed.scaledTo(in.counts.nodes) {
-		return ""
-	}
-	return fmt.Sprintf("%d of %d Nodes already have the taint, and the maxClosed limit is %s", in.counts.gatedNodes, in.counts.nodes, in.maxClosed.String())
-}
+// policy returns the settings of a guard that has this limit.
+func (s Share) policy() gate.Policy { return gate.AetherPolicy(s.IntOrString) }

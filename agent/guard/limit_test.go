@@ -37,7 +37,7 @@ func TestShareIsANumberOrAPercentageRoundedUp(t *testing.T) {
 			g.Expect(s.UnmarshalText([]byte(text))).To(Succeed())
 			var got []int
 			for _, nodes := range []int{0, 1, 5, 6, 1000} {
-				got = append(got, s.scaledTo(nodes))
+				got = append(got, s.policy().Limit(nodes))
 			}
 			g.Expect(got).To(Equal(want))
 			g.Expect(s.MarshalText()).To(BeEquivalentTo(text))

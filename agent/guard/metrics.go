@@ -19,6 +19,8 @@ package guard
 import (
 	"github.com/prometheus/client_golang/prometheus"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 )
 
 var (
@@ -38,7 +40,7 @@ var (
 
 func init() {
 	metrics.Registry.MustRegister(taintsAdded)
-	for _, label := range []reason{reasonNewNode, reasonReboot, reasonAgentMissing} {
+	for _, label := range gate.Reasons {
 		taintsAdded.WithLabelValues(string(label)) // Start the series at 0, so that rate() sees the first increment.
 	}
 }
@@ -56,10 +58,10 @@ func (r *Reconciler) Describe(descs chan<- *prometheus.Desc) {
 // A startup taint's age is measured from its timeAdded field, or from the Node's creation if the kubelet
 // registered the Node with the taint. Otherwise it is measured from when this replica first saw the taint.
 func (r *Reconciler) Collect(metrics chan<- prometheus.Metric) {
-	if !r.store.initialized.Load() {
+	if !r.store.Initialized.Load() {
 		return
 	}
-	nodes, first, held := r.store.gatedStats()
+	nodes, first, held := r.store.GatedStats()
 	longest := 0.0
 	if nodes > 0 {
 		// Clock skew can put the taint's timestamp in the future.
@@ -67,7 +69,7 @@ func (r *Reconciler) Collect(metrics chan<- prometheus.Metric) {
 	}
 	metrics <- prometheus.MustNewConstMetric(gatedNodes, prometheus.GaugeValue, float64(nodes))
 	metrics <- prometheus.MustNewConstMetric(longestGated, prometheus.GaugeValue, longest)
-	for _, label := range []phase{phaseMaxClosed, phaseNothingServes, phaseNeverServed} {
+	for _, label := range []gate.Phase{gate.PhaseLimitReached, gate.PhaseClusterOutage, gate.PhaseNeverReady} {
 		metrics <- prometheus.MustNewConstMetric(heldOpenNodes, prometheus.GaugeValue, float64(held[label]), string(label))
 	}
 }

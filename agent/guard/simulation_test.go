@@ -34,6 +34,9 @@ import (
 	"k8s.io/client-go/tools/record"
 	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	. "github.com/5spot/cluster-api-addon-provider-5spot/internal/gate/gatetest"
 )
 
 // Agents fail and recover, and Nodes join, leave and reboot, in a seeded random order. Watch events
@@ -115,8 +118,8 @@ type world struct {
 func newWorld(t *testing.T, seed uint64) *world {
 	w := &world{
 		Gomega: NewWithT(t), Rand: rand.New(rand.NewPCG(seed, 0)),
-		server: &server{agents: newDaemonSet(), nodes: map[string]*corev1.Node{}, pods: map[string]*corev1.Pod{}},
-		clock:  clocktesting.NewFakeClock(now), events: record.NewFakeRecorder(100), shown: map[string]*corev1.Node{}, closed: map[string]bool{},
+		server: &server{agents: NewDaemonSet(), nodes: map[string]*corev1.Node{}, pods: map[string]*corev1.Pod{}},
+		clock:  clocktesting.NewFakeClock(Now), events: record.NewFakeRecorder(100), shown: map[string]*corev1.Node{}, closed: map[string]bool{},
 	}
 	w.guard, _ = leading(w.server, w.server)
 	w.guard.Clock, w.guard.recorder = w.clock, w.events
@@ -166,10 +169,10 @@ func (w *world) happen() {
 func (w *world) join() {
 	w.made++
 	name := fmt.Sprint("node-", w.made)
-	pod := agentPod(createdAt(w.clock.Now()))
+	pod := AgentPod(CreatedAt(w.clock.Now()))
 	w.pods[name] = &pod
 	w.report(name, []corev1.ConditionStatus{corev1.ConditionTrue, corev1.ConditionFalse}[w.IntN(2)])
-	node := newNode(boot("a"), made(w.clock.Now()), uid(types.UID(name)), func(n *corev1.Node) { n.Name = name })
+	node := NewNode(WithBootID("a"), JoinedAt(w.clock.Now()), WithUID(types.UID(name)), func(n *corev1.Node) { n.Name = name })
 	w.write(node)
 	w.late = append(w.late, node)
 }
@@ -179,7 +182,7 @@ func (w *world) leave(name string) {
 		return
 	}
 	w.show(len(w.late))
-	w.guard.store.forget(w.nodes[name])
+	w.guard.store.Forget(w.nodes[name])
 	delete(w.shown, name)
 	delete(w.nodes, name)
 	delete(w.pods, name)
@@ -194,7 +197,7 @@ func (w *world) edit(name string, change func(*corev1.Node)) {
 }
 
 func (w *world) report(name string, ready corev1.ConditionStatus) {
-	turned(ready, w.clock.Now())(w.pods[name])
+	WithReadiness(ready, w.clock.Now())(w.pods[name])
 }
 
 // open is what an agent does that serves again.
@@ -208,7 +211,7 @@ func (w *world) open(name string) {
 func (w *world) show(versions int) {
 	for _, node := range w.late[:versions] {
 		w.shown[node.Name] = node
-		w.guard.store.observe(node, w.clock.Now())
+		w.guard.store.Observe(gate.Aether, node, w.clock.Now())
 	}
 	w.late = w.late[versions:]
 }
@@ -232,7 +235,7 @@ func (w *world) decide(name string) {
 func (w *world) expectFew() {
 	nodes, closed := 0, 0
 	for name, node := range w.shown {
-		if !hasNotReadyTaint(node) {
+		if !gate.HasNotReadyTaint(node) {
 			nodes++
 			if w.closed[name] {
 				closed++
@@ -249,7 +252,7 @@ func (w *world) settle() {
 	}
 	w.show(len(w.late))
 	for _, ready := range []corev1.ConditionStatus{corev1.ConditionTrue, corev1.ConditionFalse, corev1.ConditionFalse} {
-		w.clock.Step(gracePeriod)
+		w.clock.Step(gate.DefaultGracePeriod)
 		for _, name := range w.names() {
 			w.report(name, ready)
 			w.decide(name)
@@ -260,8 +263,8 @@ func (w *world) settle() {
 		closed += len(node.Spec.Taints)
 	}
 	w.Expect(closed).To(Equal(fifth(len(w.nodes))))
-	all, _ := w.guard.store.summarize(w.clock.Now())
-	w.Expect(all).To(Equal(nodeCounts{nodes: len(w.nodes), gatedNodes: closed}))
+	all, _ := w.guard.store.Summarize(DefaultMaxClosed.policy(), w.clock.Now())
+	w.Expect(all).To(Equal(gate.Counts{Nodes: len(w.nodes), GatedNodes: closed}))
 }
 
 // fifth is rounded up.

@@ -23,7 +23,6 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/util/workqueue"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -37,6 +36,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 )
 
 const (
@@ -102,30 +102,20 @@ func requestFor(node string) reconcile.Request {
 // nodeSource watches Nodes. For each relevant change it updates the state store and enqueues the Node.
 func (r *Reconciler) nodeSource(c cache.Cache) source.Source {
 	observe := func(node *corev1.Node, q queue) {
-		r.store.observe(node, r.Clock.Now())
+		r.store.Observe(gate.Aether, node, r.Clock.Now())
 		q.Add(requestFor(node.Name))
 	}
 	return source.Kind(c, &corev1.Node{}, handler.TypedFuncs[*corev1.Node, reconcile.Request]{
 		CreateFunc: func(_ context.Context, e event.TypedCreateEvent[*corev1.Node], q queue) { observe(e.Object, q) },
 		UpdateFunc: func(_ context.Context, e event.TypedUpdateEvent[*corev1.Node], q queue) { observe(e.ObjectNew, q) },
-		DeleteFunc: func(_ context.Context, e event.TypedDeleteEvent[*corev1.Node], _ queue) { r.store.forget(e.Object) },
+		DeleteFunc: func(_ context.Context, e event.TypedDeleteEvent[*corev1.Node], _ queue) { r.store.Forget(e.Object) },
 	}, predicate.TypedFuncs[*corev1.Node]{UpdateFunc: func(e event.TypedUpdateEvent[*corev1.Node]) bool {
 		// After the guard taints a Node, accept every update until the watch has caught up with that write. An
 		// interrupted watch can miss both the addition and the removal of the taint, and the guard would otherwise
 		// keep counting the Node as tainted.
-		known, _ := r.store.get(e.ObjectNew)
-		return nodeChanged(e) || known.writtenVersion != ""
+		known, _ := r.store.Get(e.ObjectNew)
+		return gate.NodeChanged(e.ObjectOld, e.ObjectNew) || known.WrittenVersion != ""
 	}})
-}
-
-// nodeChanged reports whether an update can affect the decision to taint the Node. It filters out kubelet
-// heartbeats.
-func nodeChanged(e event.TypedUpdateEvent[*corev1.Node]) bool {
-	before, after := e.ObjectOld, e.ObjectNew
-	return before.UID != after.UID ||
-		before.Status.NodeInfo.BootID != after.Status.NodeInfo.BootID ||
-		!equality.Semantic.DeepEqual(before.Labels, after.Labels) ||
-		!equality.Semantic.DeepEqual(before.Spec.Taints, after.Spec.Taints)
 }
 
 // podSource watches agent Pods and enqueues the Node of each Pod that changes.

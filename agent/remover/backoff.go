@@ -61,7 +61,7 @@ type conflictBackoff struct {
 // stayed untainted for longer than conflictWindow, or if aether-guard added the taint because the
 // agent was not Ready.
 func (b *conflictBackoff) observeTaint(node *corev1.Node, now time.Time) {
-	if now.Sub(b.lastRemoval) > conflictWindow || gate.TaintedByGuard(node) {
+	if now.Sub(b.lastRemoval) > conflictWindow || gate.Aether.TaintedByGate(node) {
 		*b = conflictBackoff{}
 	}
 }

@@ -74,5 +74,5 @@ func TestReconcilerBacksOffWhileTheTaintKeepsReturning(t *testing.T) {
 
 	clock.Step(conflictWindow + time.Second)
 	g.Expect(delays(conflictThreshold, byOther)).To(HaveEach(0.0), "a lasting removal resets the backoff")
-	g.Expect(delays(2*conflictThreshold, gate.AddTaint(clock.Now()))).To(HaveEach(0.0), "the guard's taint is not a conflict")
+	g.Expect(delays(2*conflictThreshold, gate.Aether.AddTaint(clock.Now()))).To(HaveEach(0.0), "the guard's taint is not a conflict")
 }

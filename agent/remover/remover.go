@@ -139,7 +139,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, nil
 	}
 	if r.gated == nil {
-		r.gated = &gatedState{since: gate.TaintedSince(node, r.seenUntainted, r.Clock.Now())}
+		r.gated = &gatedState{since: gate.Aether.TaintedSince(node, r.seenUntainted, r.Clock.Now())}
 		r.backoff.observeTaint(node, r.Clock.Now())
 	}
 	if !r.conditionsMet(ctx) {
@@ -166,7 +166,7 @@ func (r *Reconciler) removeTaint(ctx context.Context) error {
 			return fmt.Errorf("reading Node %s: %w", r.Node, err)
 		}
 		reader = r.APIReader
-		_, err := taints.Write(ctx, r.Client, node, agent.Name, gate.RemoveTaint)
+		_, err := taints.Write(ctx, r.Client, node, agent.Name, gate.Aether.RemoveTaint)
 		return err
 	})
 	if err == nil && gate.Tainted(node) { // node still holds the state from before the patch.

@@ -19,7 +19,6 @@ package aetherinstallation
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"maps"
 	"regexp"
@@ -35,6 +34,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -158,7 +158,7 @@ func listWarnings(ctx context.Context, live client.Reader) (map[string]corev1.Ev
 		{client.InNamespace(agent.Namespace), client.MatchingFields{"reason": "FailedMount"}},
 	} {
 		list := &corev1.EventList{}
-		if err := live.List(ctx, list, append(options, client.Limit(pageSize))...); err != nil {
+		if err := live.List(ctx, list, append(options, client.Limit(access.PageSize))...); err != nil {
 			return nil, fmt.Errorf("listing Events: %w", err)
 		}
 		for _, e := range list.Items {
@@ -181,7 +181,7 @@ func keepLatest(events map[string]corev1.Event, e corev1.Event) {
 // unready ones.
 func listWorkloadPods(ctx context.Context, live client.Reader, workload string) (pods []corev1.Pod, err error) {
 	unready := 0
-	for page, err := range listPages[corev1.PodList](ctx, live, client.InNamespace(agent.Namespace), client.MatchingLabels{agent.NameLabel: workload}) {
+	for page, err := range access.ListPages[corev1.PodList](ctx, live, client.InNamespace(agent.Namespace), client.MatchingLabels{agent.NameLabel: workload}) {
 		if err != nil {
 			return nil, fmt.Errorf("listing Pods: %w", err)
 		}
@@ -239,7 +239,7 @@ func explainPods(workload string, pods []corev1.Pod, events map[string]corev1.Ev
 // explainPod returns why a Pod is not Ready, or "" if the reason is unknown or the Pod is still
 // starting.
 func explainPod(pod *corev1.Pod, events map[string]corev1.Event, unreadyNodes sets.Set[string]) string {
-	if failure := podFailure(pod); failure != "" {
+	if failure := gate.PodFailure(pod); failure != "" {
 		return failure
 	}
 	containers := slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses)
@@ -256,58 +256,7 @@ func explainPod(pod *corev1.Pod, events map[string]corev1.Event, unreadyNodes se
 	if unreadyNodes.Has(pod.Spec.NodeName) {
 		return "the Node is not Ready"
 	}
-	for _, c := range containers {
-		if terminated := c.LastTerminationState.Terminated; !c.Ready && terminated != nil {
-			return terminationMessage(c.Name, terminated)
-		}
-	}
-	for _, c := range pod.Status.Conditions {
-		if c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse {
-			return c.Message
-		}
-	}
-	return ""
-}
-
-// podFailure returns the error of the first container of a Pod that cannot run, or "".
-func podFailure(pod *corev1.Pod) string {
-	for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
-		if failure := containerFailure(&c); failure != "" {
-			return failure
-		}
-	}
-	return ""
-}
-
-// containerFailure returns the error that currently keeps a container from running, or "".
-func containerFailure(c *corev1.ContainerStatus) string {
-	waiting, terminated := c.State.Waiting, cmp.Or(c.State.Terminated, c.LastTerminationState.Terminated)
-	switch {
-	case c.Ready || c.State.Running != nil:
-		return ""
-	case waiting != nil && waiting.Reason == "ErrImagePull":
-		return fmt.Sprintf("image %s cannot be pulled: %s", c.Image, waiting.Message)
-	case waiting != nil && waiting.Reason == "ImagePullBackOff":
-		// The kubelet alternates between ErrImagePull and ImagePullBackOff. Report both with the same text.
-		_, cause, _ := strings.Cut(waiting.Message, "ErrImagePull: ")
-		return fmt.Sprintf("image %s cannot be pulled: %s", c.Image, cmp.Or(cause, waiting.Message))
-	case waiting != nil && waiting.Message != "" && waiting.Reason != "CrashLoopBackOff":
-		return fmt.Sprintf("container %s: %s: %s", c.Name, waiting.Reason, waiting.Message)
-	case terminated != nil && terminated.ExitCode != 0:
-		return terminationMessage(c.Name, terminated)
-	}
-	return ""
-}
-
-// terminationMessage describes a container's exit and quotes the last line of its output.
-func terminationMessage(container string, terminated *corev1.ContainerStateTerminated) string {
-	text := strings.TrimSpace(terminated.Message)
-	text = text[strings.LastIndex(text, "\n")+1:]
-	var logged struct{ Msg, Err string }
-	if json.Unmarshal([]byte(text), &logged) == nil {
-		text = logged.Msg + ": " + logged.Err
-	}
-	return fmt.Sprintf("container %s exited with code %d, %s: %s", container, terminated.ExitCode, terminated.Reason, text)
+	return gate.PastFailure(pod)
 }
 
 // volatileText matches the parts of a message that differ between Pods or attempts: generated name

@@ -119,7 +119,7 @@ func (s *scope) refreshNodes(ctx context.Context, live client.Client, inv *inven
 // takeSnapshot lists the Nodes and agent Pods, and updates the record of Nodes that have the CNI plugin.
 func takeSnapshot(ctx context.Context, live client.Client) (*nodeSnapshot, error) {
 	snapshot := &nodeSnapshot{installed: sets.New[string]()}
-	for page, err := range listPages[corev1.PodList](ctx, live, client.InNamespace(agent.Namespace), client.MatchingLabels{agent.NameLabel: agent.Name}) {
+	for page, err := range access.ListPages[corev1.PodList](ctx, live, client.InNamespace(agent.Namespace), client.MatchingLabels{agent.NameLabel: agent.Name}) {
 		if err != nil {
 			return nil, fmt.Errorf("listing agent Pods: %w", err)
 		}
@@ -128,7 +128,7 @@ func takeSnapshot(ctx context.Context, live client.Client) (*nodeSnapshot, error
 			snapshot.pods = append(snapshot.pods, pod)
 		}
 	}
-	for page, err := range listPages[corev1.NodeList](ctx, live) {
+	for page, err := range access.ListPages[corev1.NodeList](ctx, live) {
 		if err != nil {
 			return nil, fmt.Errorf("listing Nodes: %w", err)
 		}

@@ -33,8 +33,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
 // unrecordedNodeTimeout limits how long an uninstall waits for Nodes that are not known to have the CNI
@@ -162,7 +162,7 @@ func nodesAwaitingUninstall(inv *inventory, rendered *appsv1.DaemonSet, snapshot
 	ds, recordComplete := inv.agents(), parseParent(inv.parent).nodeRecordComplete
 	timedOut := inv.observedAt.Sub(lastApplied(ds)) >= unrecordedNodeTimeout
 	cleaned := nodesWithPod(snapshot.pods, func(pod *corev1.Pod) bool { return isUninstaller(pod) && gate.IsAgentReady(pod) })
-	failed := nodesWithPod(snapshot.pods, func(pod *corev1.Pod) bool { return isUninstaller(pod) && podFailure(pod) != "" })
+	failed := nodesWithPod(snapshot.pods, func(pod *corev1.Pod) bool { return isUninstaller(pod) && gate.PodFailure(pod) != "" })
 	var pending []string
 	for i := range snapshot.nodes {
 		node := &snapshot.nodes[i]
@@ -269,16 +269,6 @@ func (r *Reconciler) deleteRemainingObjects(ctx context.Context, s *scope) (rema
 // and others joined during the uninstall.
 func (r *Reconciler) removeStartupTaints(ctx context.Context, s *scope) error {
 	return r.Clusters.Do(ctx, s.key, func(live client.Client) error {
-		for page, err := range listPages[corev1.NodeList](ctx, live) {
-			if err != nil {
-				return fmt.Errorf("listing Nodes: %w", err)
-			}
-			for i := range page.Items {
-				if _, err := taints.Write(ctx, live, &page.Items[i], v1alpha1.AetherFieldManager, gate.RemoveTaint); client.IgnoreNotFound(err) != nil {
-					return err
-				}
-			}
-		}
-		return nil
+		return nodes.UpdateAll(ctx, live, v1alpha1.AetherFieldManager, gate.Aether.RemoveTaint)
 	})
 }

@@ -23,6 +23,8 @@ import (
 	"github.com/go-logr/logr"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
 	scheduling "k8s.io/component-helpers/scheduling/corev1"
 	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
 
@@ -30,9 +32,46 @@ import (
 )
 
 // ShouldRunAgent reports whether the DaemonSet controller would run a Pod of ds on the Node if the Node had
-// the startup taint. It follows NodeShouldRunDaemonPod in Kubernetes' pkg/controller/daemon. The taint
+// Aether's startup taint. It follows NodeShouldRunDaemonPod in Kubernetes' pkg/controller/daemon. The taint
 // is included because a DaemonSet that does not tolerate it could never start the agent that removes it.
 func ShouldRunAgent(ds *appsv1.DaemonSet, node *corev1.Node) bool {
+	return runsOn(ds, node, append(slices.Clone(node.Spec.Taints), Aether.Taint()))
+}
+
+// Targets reports whether a NodeGate with this key waits for the DaemonSet on the Node. It ignores temporary
+// taints and the taints of other gates, which only delay the Pod.
+func (k Key) Targets(ds *appsv1.DaemonSet, node *corev1.Node) bool {
+	return runsOn(ds, node, slices.DeleteFunc(slices.Clone(node.Spec.Taints), func(t corev1.Taint) bool {
+		return isTemporary(t) || t.Key != string(k) && strings.HasSuffix(t.Key, KeySuffix)
+	}))
+}
+
+// KeySuffix is the end of the taint key of every gate.
+const KeySuffix = "not-ready"
+
+// ToleratedBy reports whether a Pod tolerates the taint that a gate with this key adds.
+func (k Key) ToleratedBy(pod *corev1.PodSpec) bool {
+	return toleratesAll(pod.Tolerations, []corev1.Taint{k.Taint()})
+}
+
+// MatchesDaemonSet reports whether an entry of a NodeGate's spec.daemonSets selects the DaemonSet. An invalid
+// selector matches nothing.
+func MatchesDaemonSet(entry v1alpha1.NodeGateDaemonSet, ds *appsv1.DaemonSet) bool {
+	return entry.Namespace == ds.Namespace && (entry.Name == ds.Name || selects(entry.Selector, ds))
+}
+
+// MatchesCluster reports whether a NodeGate selects the Cluster. An invalid selector matches nothing.
+func MatchesCluster(g *v1alpha1.NodeGate, cluster metav1.Object) bool {
+	return g.Namespace == cluster.GetNamespace() && selects(&g.Spec.ClusterSelector, cluster)
+}
+
+func selects(selector *metav1.LabelSelector, o metav1.Object) bool {
+	parsed, err := metav1.LabelSelectorAsSelector(selector)
+	return err == nil && parsed.Matches(labels.Set(o.GetLabels()))
+}
+
+// runsOn reports whether the DaemonSet controller would run a Pod on the Node if it had the given taints.
+func runsOn(ds *appsv1.DaemonSet, node *corev1.Node, taints []corev1.Taint) bool {
 	pod := &corev1.Pod{Spec: ds.Spec.Template.Spec}
 	if pod.Spec.NodeName != "" && pod.Spec.NodeName != node.Name {
 		return false
@@ -41,11 +80,14 @@ func ShouldRunAgent(ds *appsv1.DaemonSet, node *corev1.Node) bool {
 	if fits, _ := nodeaffinity.GetRequiredNodeAffinity(pod).Match(node); !fits {
 		return false
 	}
+	return len(taints) == 0 || toleratesAll(daemonPodTolerations(&pod.Spec), taints)
+}
+
+func toleratesAll(tolerations []corev1.Toleration, taints []corev1.Taint) bool {
 	// Always evaluate the Gt and Lt toleration operators. No feature gate check is needed, because an API
 	// server that does not support them would have rejected the DaemonSet.
 	const comparisonOperators = true
-	_, untolerated := scheduling.FindMatchingUntoleratedTaint(logr.Discard(),
-		append(slices.Clone(node.Spec.Taints), corev1.Taint{Key: TaintKey, Value: TaintValue, Effect: TaintEffect}), daemonPodTolerations(&pod.Spec), blocksScheduling, comparisonOperators)
+	_, untolerated := scheduling.FindMatchingUntoleratedTaint(logr.Discard(), taints, tolerations, blocksScheduling, comparisonOperators)
 	return !untolerated
 }
 

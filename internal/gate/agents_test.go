@@ -25,11 +25,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	. "github.com/5spot/cluster-api-addon-provider-5spot/internal/gate/gatetest"
 )
-
-func selecting(pool string) func(*corev1.PodSpec) {
-	return func(s *corev1.PodSpec) { s.NodeSelector = map[string]string{"pool": pool} }
-}
 
 func tolerating(tolerations ...corev1.Toleration) func(*corev1.PodSpec) {
 	return func(s *corev1.PodSpec) { s.Tolerations = tolerations }
@@ -62,8 +59,8 @@ func TestShouldRunAgentAsTheDaemonSetControllerDecides(t *testing.T) {
 		want bool
 	}{
 		{"any Node", nil, nil, true},
-		{"its selector matches", selecting("a"), nil, true},
-		{"its selector does not", selecting("b"), nil, false},
+		{"its selector matches", SelectingPool("a"), nil, true},
+		{"its selector does not", SelectingPool("b"), nil, false},
 		{"its affinity matches", requiring(corev1.NodeSelectorRequirement{Key: "pool", Operator: corev1.NodeSelectorOpIn, Values: []string{"a"}}, false), nil, true},
 		{"its affinity does not", requiring(corev1.NodeSelectorRequirement{Key: "pool", Operator: corev1.NodeSelectorOpNotIn, Values: []string{"a"}}, false), nil, false},
 		{"its affinity names another Node", requiring(corev1.NodeSelectorRequirement{Key: "metadata.name", Operator: corev1.NodeSelectorOpIn, Values: []string{"other"}}, true), nil, false},

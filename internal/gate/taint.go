@@ -14,11 +14,10 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package gate defines Aether's startup taint, which keeps Pods off a Node until its agent is Ready. It
-// also determines which Nodes should run an agent and whether an agent is Ready. It makes no API calls.
-//
-// The guard adds the taint. The agent removes it, regardless of who added it. On a Node that should not
-// run an agent, the guard removes the taint if it was the one that added it.
+// Package gate decides when a Node needs a startup taint, which keeps Pods off the Node until its agents
+// are Ready. An agent is the Pod of a DaemonSet, and a Node with the taint is "gated". Aether's guard and
+// the NodeGate controller both call [Decide]; a [Policy] holds their differences. The package makes no
+// API calls.
 package gate
 
 import (
@@ -29,7 +28,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// TaintKey is the key of the startup taint. The guard adds the taint with TaintEffect and TaintValue.
+// TaintKey is the key of Aether's startup taint. Every gate adds its taint with TaintEffect and TaintValue.
 // Kubelets register it without a value.
 const (
 	TaintKey    = "aether.io/agent-not-ready"
@@ -37,47 +36,63 @@ const (
 	TaintValue  = "true"
 )
 
-// IsStartupTaint reports whether t is the startup taint. It accepts NoExecute as well as NoSchedule, because users
-// and autoscalers set the taint with either effect.
-func IsStartupTaint(t corev1.Taint) bool { return t.Key == TaintKey && blocksScheduling(&t) }
+// Key is the key of a startup taint.
+type Key string
 
-// Tainted reports whether the Node has the startup taint.
-func Tainted(node *corev1.Node) bool { return slices.ContainsFunc(node.Spec.Taints, IsStartupTaint) }
+// Aether is the key of Aether's startup taint.
+const Aether Key = TaintKey
 
-// TaintedByGuard reports whether the Node has a startup taint that the guard added. Only the guard sets
-// timeAdded on a NoSchedule taint.
-func TaintedByGuard(node *corev1.Node) bool {
-	return slices.ContainsFunc(node.Spec.Taints, addedByGuard)
+// Tainted reports whether the Node has Aether's startup taint.
+func Tainted(node *corev1.Node) bool { return Aether.Tainted(node) }
+
+// Taint returns the taint that a gate adds, without its timeAdded.
+func (k Key) Taint() corev1.Taint {
+	return corev1.Taint{Key: string(k), Value: TaintValue, Effect: TaintEffect}
 }
 
-func addedByGuard(t corev1.Taint) bool {
-	return IsStartupTaint(t) && t.Effect == TaintEffect && t.TimeAdded != nil
+// Matches reports whether t is the startup taint. It accepts NoExecute as well as NoSchedule, because users
+// and autoscalers set the taint with either effect.
+func (k Key) Matches(t corev1.Taint) bool { return t.Key == string(k) && blocksScheduling(&t) }
+
+// Tainted reports whether the Node has the startup taint.
+func (k Key) Tainted(node *corev1.Node) bool { return slices.ContainsFunc(node.Spec.Taints, k.Matches) }
+
+// TaintedByGate reports whether the Node has a startup taint that the guard or a NodeGate added. Only they
+// set timeAdded on a NoSchedule taint.
+func (k Key) TaintedByGate(node *corev1.Node) bool {
+	return slices.ContainsFunc(node.Spec.Taints, k.addedByGate)
+}
+
+func (k Key) addedByGate(t corev1.Taint) bool {
+	return k.Matches(t) && t.Effect == TaintEffect && t.TimeAdded != nil
 }
 
 // AddTaint returns a function that adds the startup taint to a Node, unless the Node already has it.
-func AddTaint(now time.Time) func(*corev1.Node) {
+func (k Key) AddTaint(now time.Time) func(*corev1.Node) {
 	return func(node *corev1.Node) {
-		if !Tainted(node) {
-			node.Spec.Taints = append(node.Spec.Taints, corev1.Taint{Key: TaintKey, Value: TaintValue, Effect: TaintEffect, TimeAdded: &metav1.Time{Time: now}})
+		if !k.Tainted(node) {
+			taint := k.Taint()
+			taint.TimeAdded = &metav1.Time{Time: now}
+			node.Spec.Taints = append(node.Spec.Taints, taint)
 		}
 	}
 }
 
 // RemoveTaint removes the startup taint from the Node, regardless of who added it.
-func RemoveTaint(node *corev1.Node) {
-	node.Spec.Taints = slices.DeleteFunc(node.Spec.Taints, IsStartupTaint)
+func (k Key) RemoveTaint(node *corev1.Node) {
+	node.Spec.Taints = slices.DeleteFunc(node.Spec.Taints, k.Matches)
 }
 
-// RemoveGuardTaint removes the startup taint from the Node only if the guard added it.
-func RemoveGuardTaint(node *corev1.Node) {
-	node.Spec.Taints = slices.DeleteFunc(node.Spec.Taints, addedByGuard)
+// RemoveOwnTaint removes the startup taint from the Node only if the guard or a NodeGate added it.
+func (k Key) RemoveOwnTaint(node *corev1.Node) {
+	node.Spec.Taints = slices.DeleteFunc(node.Spec.Taints, k.addedByGate)
 }
 
 // TaintedSince returns when the Node got the startup taint, which the Node must have. It returns the taint's
 // timeAdded if set, or now if the caller last saw the Node untainted. Otherwise, a taint without a value
 // is assumed to date from the Node's registration. In all other cases it returns the zero time.
-func TaintedSince(node *corev1.Node, wasUntainted bool, now time.Time) time.Time {
-	taint := node.Spec.Taints[slices.IndexFunc(node.Spec.Taints, IsStartupTaint)]
+func (k Key) TaintedSince(node *corev1.Node, wasUntainted bool, now time.Time) time.Time {
+	taint := node.Spec.Taints[slices.IndexFunc(node.Spec.Taints, k.Matches)]
 	switch {
 	case taint.TimeAdded != nil:
 		return taint.TimeAdded.Time

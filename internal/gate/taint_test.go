@@ -46,7 +46,7 @@ func TestTaintedSince(t *testing.T) {
 				ObjectMeta: metav1.ObjectMeta{CreationTimestamp: metav1.NewTime(registered)},
 				Spec:       corev1.NodeSpec{Taints: []corev1.Taint{{Key: "other", Effect: corev1.TaintEffectNoSchedule}, row.taint}},
 			}
-			NewWithT(t).Expect(TaintedSince(node, row.free, now)).To(BeTemporally("==", row.want))
+			NewWithT(t).Expect(Aether.TaintedSince(node, row.free, now)).To(BeTemporally("==", row.want))
 		})
 	}
 }

@@ -31,6 +31,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/remover"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/e2e/aether/cluster"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
@@ -67,7 +68,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 			Eventually(state(pods[i])).Should(Equal(running))
 			Expect(attached(pods[i], n)).To(BeTrue(), "it should have come through the chain")
 			Expect(closed(n)()).To(BeFalse())
-			Expect(since(time.Time{}, n)[0].Spec.Taints).To(ContainElement(Satisfy(gate.IsStartupTaint)))
+			Expect(since(time.Time{}, n)[0].Spec.Taints).To(ContainElement(Satisfy(gate.Aether.Matches)))
 		}
 		AddReportEntry("from the manifests to running pods", time.Since(began))
 		Eventually(expectations.Events(ctx, aether.Client, getNode(one), remover.PodsBypassedEvent)).Should(
@@ -96,7 +97,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		pod := createPod(metav1.NamespaceDefault, one)
 		Eventually(state(pod)).Should(Equal(running))
 		Expect(attached(pod, one)).To(BeTrue())
-		Expect(since(began, one)).NotTo(ContainElement(HaveField("Spec.Taints", ContainElement(Satisfy(gate.IsStartupTaint)))))
+		Expect(since(began, one)).NotTo(ContainElement(HaveField("Spec.Taints", ContainElement(Satisfy(gate.Aether.Matches)))))
 	})
 
 	It("closes no Node while the DaemonSet is rolled", func() {
@@ -109,7 +110,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		AddReportEntry("the roll", time.Since(began))
 		for _, n := range []*nodes.Node{one, two} {
 			Expect(agentOn(n).Annotations).To(HaveKeyWithValue("rolled", "once"))
-			Expect(since(began, n)).NotTo(ContainElement(HaveField("Spec.Taints", ContainElement(Satisfy(gate.IsStartupTaint)))))
+			Expect(since(began, n)).NotTo(ContainElement(HaveField("Spec.Taints", ContainElement(Satisfy(gate.Aether.Matches)))))
 		}
 	})
 

@@ -28,6 +28,7 @@ import (
 	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/nodes"
@@ -99,6 +100,6 @@ func closed(n *nodes.Node) func() bool {
 func closeByHand(n *nodes.Node) {
 	GinkgoHelper()
 	Eventually(func() (*corev1.Node, error) {
-		return taints.Write(ctx, aether.Client, getNode(n), "test", gate.AddTaint(time.Now()))
+		return taints.Write(ctx, aether.Client, getNode(n), "test", gate.Aether.AddTaint(time.Now()))
 	}).ShouldNot(BeNil())
 }

@@ -95,7 +95,7 @@ func refusal(message string) OmegaMatcher {
 }
 
 // add is what a guard may do.
-var add = gate.AddTaint(time.Now())
+var add = gate.Aether.AddTaint(time.Now())
 
 // own gives a Node an owner, whose end would be the Node's.
 func own(n *corev1.Node) {
@@ -141,7 +141,7 @@ var _ = Describe("The token of", Ordered, func() {
 
 		It("is of no use for another Node", func(ctx SpecContext) {
 			there := asAgent(ctx, open)
-			Expect(try(ctx, there, closed, gate.RemoveTaint)).To(refusal(fmt.Sprintf("the agent of Node %s may only modify that Node", open.Name)))
+			Expect(try(ctx, there, closed, gate.Aether.RemoveTaint)).To(refusal(fmt.Sprintf("the agent of Node %s may only modify that Node", open.Name)))
 			Expect(tell(ctx, here, closed)).To(Succeed())
 			Expect(tell(ctx, here, open)).To(refusal("aether-agent may only write Events about its own Node"))
 		})
@@ -156,7 +156,7 @@ var _ = Describe("The token of", Ordered, func() {
 				Expect(try(ctx, here, closed, m.change)).To(refusal(agentMay), m.what)
 				Expect(try(ctx, here, closed, func(n *corev1.Node) {
 					m.change(n)
-					gate.RemoveTaint(n)
+					gate.Aether.RemoveTaint(n)
 				})).To(refusal(agentMay), m.what+" beside the taint")
 			}
 		})
@@ -173,7 +173,7 @@ var _ = Describe("The token of", Ordered, func() {
 			client.FieldOwner("another"), client.ForceOwnership)).To(Succeed())
 		closed, err := taints.Write(ctx, asGuard(ctx, node), expectations.Get(ctx, admin, node)(Default), agent.GuardName, add)
 		Expect(err).NotTo(HaveOccurred())
-		Expect(taints.Write(ctx, asAgent(ctx, node), closed, agent.Name, gate.RemoveTaint)).Error().NotTo(HaveOccurred())
+		Expect(taints.Write(ctx, asAgent(ctx, node), closed, agent.Name, gate.Aether.RemoveTaint)).Error().NotTo(HaveOccurred())
 		Expect(expectations.Get(ctx, admin, node)(Default).Spec.Taints).To(HaveLen(1))
 	})
 
@@ -188,10 +188,10 @@ var _ = Describe("The token of", Ordered, func() {
 
 		It("withdraws it, and takes off none that somebody else has set", func(ctx SpecContext) {
 			node := expectations.Node(ctx, admin, k)
-			Expect(try(ctx, guard, node, gate.RemoveTaint)).To(refusal(guardMay))
+			Expect(try(ctx, guard, node, gate.Aether.RemoveTaint)).To(refusal(guardMay))
 			expectations.SetTaints(ctx, admin, node)
 			expectations.Edit(ctx, admin, node, add)
-			Expect(try(ctx, guard, node, gate.RemoveTaint)).To(Succeed())
+			Expect(try(ctx, guard, node, gate.Aether.RemoveTaint)).To(Succeed())
 		})
 
 		It("adds it with no effect that evicts", func(ctx SpecContext) {
@@ -214,7 +214,7 @@ var _ = Describe("The token of", Ordered, func() {
 
 	It("either is refused where it does not say on which Node its Pod is", func(ctx SpecContext) {
 		const silent = "the ServiceAccount token has no node name claim"
-		Expect(try(ctx, unbound(ctx, agent.Name), closed, gate.RemoveTaint)).To(refusal(silent))
+		Expect(try(ctx, unbound(ctx, agent.Name), closed, gate.Aether.RemoveTaint)).To(refusal(silent))
 		Expect(try(ctx, unbound(ctx, agent.GuardName), open, add)).To(refusal(silent))
 		Expect(tell(ctx, unbound(ctx, agent.Name), closed)).To(refusal("aether-agent may only write Events"))
 	})
@@ -261,6 +261,6 @@ var _ = Describe("The token of", Ordered, func() {
 		}
 		Expect(admin.Status().Patch(ctx, node, before)).To(Succeed())
 		here := asAgent(ctx, closed)
-		Expect(try(ctx, here, closed, gate.RemoveTaint)).To(Succeed())
+		Expect(try(ctx, here, closed, gate.Aether.RemoveTaint)).To(Succeed())
 	})
 })

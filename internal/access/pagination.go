@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package aetherinstallation
+package access
 
 import (
 	"context"
@@ -23,19 +23,19 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// pageSize is the maximum number of objects per list request.
-const pageSize = 500
+// PageSize is the maximum number of objects per list request.
+const PageSize = 500
 
-// listPages iterates over a list page by page, so that callers need not hold a large list in memory.
+// ListPages iterates over a list page by page, so that callers need not hold a large list in memory.
 // It stops after yielding the first error.
-func listPages[T any, L interface {
+func ListPages[T any, L interface {
 	*T
 	client.ObjectList
 }](ctx context.Context, live client.Reader, options ...client.ListOption) iter.Seq2[L, error] {
 	return func(yield func(L, error) bool) {
 		for next, more := "", true; more; more = next != "" {
 			page := L(new(T)) // Decoding into a reused list would mix old and new items.
-			err := live.List(ctx, page, append(options, client.Limit(pageSize), client.Continue(next))...)
+			err := live.List(ctx, page, append(options, client.Limit(PageSize), client.Continue(next))...)
 			if !yield(page, err) || err != nil {
 				return
 			}

@@ -1,0 +1,235 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package gate
+
+import (
+	"slices"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+// Input holds everything that [Decide] needs to evaluate one Node.
+type Input struct {
+	Policy
+	Node *corev1.Node
+	// Agents has an entry for each DaemonSet of the gate that exists.
+	Agents []Agent
+	State  NodeState
+	// Counts holds the cluster-wide Node counts that MaxGated is checked against.
+	Counts Counts
+	Now    time.Time
+
+	// InReadyHistory is true if any guard replica has recorded that the Node once had a Ready agent.
+	InReadyHistory bool
+	// ClusterOutage is true if the whole cluster has been without a Ready agent for OutageDelay or longer.
+	ClusterOutage bool
+
+	// The remaining fields are set only for a NodeGate.
+
+	// DaemonSetMissing is true if one of the gate's DaemonSets does not exist.
+	DaemonSetMissing bool
+	// NotTolerated is true if the taint would block a Pod that is needed to remove it.
+	NotTolerated bool
+	// ColdStart is true if no Node of the cluster is Ready. The agent may then be waiting for an operator that
+	// does not tolerate the taint.
+	ColdStart bool
+	// Held is true if the Node still has the holdUntilTainted startup taint.
+	Held bool
+}
+
+// Agent is the state of one DaemonSet on one Node.
+type Agent struct {
+	DaemonSet *appsv1.DaemonSet
+	// Pods are the DaemonSet's Pods on the Node.
+	Pods []Pod
+	// MinReady is how long a Pod must have been Ready before it counts.
+	MinReady time.Duration
+	// MissingCSIDriver is the name of a required CSI driver that the Node's CSINode does not list, or empty.
+	MissingCSIDriver string
+}
+
+// NewAgent returns an Agent with those of a Node's Pods that the DaemonSet controls.
+func NewAgent(ds *appsv1.DaemonSet, pods []corev1.Pod) Agent {
+	agent := Agent{DaemonSet: ds}
+	for i := range pods {
+		if metav1.IsControlledBy(&pods[i], ds) {
+			agent.Pods = append(agent.Pods, NewPod(&pods[i]))
+		}
+	}
+	return agent
+}
+
+// isDown reports whether the agent has no Ready Pod, or its CSI driver is not registered.
+func (a Agent) isDown() bool {
+	return a.MissingCSIDriver != "" || !slices.ContainsFunc(a.Pods, func(pod Pod) bool { return pod.Ready })
+}
+
+// Predates reports whether the Node was created before the gate, or before the DaemonSet of one of the agents.
+func (in Input) Predates(agents []Agent) bool {
+	return in.Node.CreationTimestamp.Time.Before(in.Since) || slices.ContainsFunc(agents, func(a Agent) bool {
+		return in.Node.CreationTimestamp.Before(&a.DaemonSet.CreationTimestamp)
+	})
+}
+
+// eligibleAgents returns the agents that should run on the Node.
+func (in Input) eligibleAgents() []Agent {
+	return slices.DeleteFunc(slices.Clone(in.Agents), func(a Agent) bool {
+		switch {
+		case !a.DaemonSet.DeletionTimestamp.IsZero():
+			return true
+		case in.AgentRemovesTaint:
+			return !ShouldRunAgent(a.DaemonSet, WithoutTemporaryTaints(in.Node))
+		default:
+			return !in.Key.Targets(a.DaemonSet, in.Node)
+		}
+	})
+}
+
+// nextState returns the Node's stored state, updated from the current Node and its eligible agents. It also
+// returns the agents that do not count as Ready.
+func (in Input) nextState(agents []Agent) (s NodeState, waitingFor []Agent) {
+	s = in.State
+	s.HeldOpenBy, s.EventEmitted = "", false
+	s.Eligible = len(agents) > 0
+	if !s.Startup.evaluated {
+		s.Startup.evaluated, s.Startup.staleReadyAt = true, in.lastStaleReadyTime()
+	}
+	var down []Agent
+	for _, agent := range agents {
+		counts := func(pod Pod) bool { return pod.Ready && s.Startup.untilCounts(agent, pod, in.Now) == 0 }
+		if agent.isDown() {
+			down = append(down, agent)
+		}
+		if agent.isDown() || !slices.ContainsFunc(agent.Pods, counts) {
+			waitingFor = append(waitingFor, agent)
+		}
+	}
+	s.AgentReady = s.Eligible && len(waitingFor) == 0
+	s.EverReady = s.EverReady || s.AgentReady || in.InReadyHistory || !s.evaluated && in.failedSinceInstallation(down)
+	if s.AgentReady {
+		s.removals = 0
+	}
+	if s.Eligible {
+		s.IneligibleSince = time.Time{}
+	} else if s.IneligibleSince.IsZero() {
+		s.IneligibleSince = in.Now
+	}
+	s.MissingSince = time.Time{}
+	if len(down) > 0 && !HasNotReadyTaint(in.Node) {
+		s.MissingSince = in.missingSince(down)
+	}
+	s.evaluated = true
+	return s, waitingFor
+}
+
+// failedSinceInstallation reports whether the agents' Pods became unready after both the NodeGate and their
+// DaemonSets were installed. A NodeGate stores no history, so after a restart of the manager this is its
+// evidence that the Node has had Ready agents.
+func (in Input) failedSinceInstallation(down []Agent) bool {
+	for _, agent := range down {
+		// The first Pods of a DaemonSet start as unready.
+		installed := maxTime(in.Since, agent.DaemonSet.CreationTimestamp.Add(startupWindow))
+		if !slices.ContainsFunc(agent.Pods, func(pod Pod) bool { return pod.since.After(installed) }) {
+			return false
+		}
+	}
+	return len(down) > 0 && !in.Since.IsZero()
+}
+
+// Startup describes the most recent time that a Node joined the cluster or rebooted.
+type Startup struct {
+	At     time.Time
+	Reason Reason
+	// tainted is true if the Node has had the startup taint since it joined or rebooted.
+	tainted bool
+	// staleReadyAt is the cutoff for outdated Pod status: a Ready condition set at or before this time is left
+	// over from before the Node joined or rebooted. evaluated is true once staleReadyAt is computed.
+	evaluated    bool
+	staleReadyAt time.Time
+}
+
+// NeedsTaint reports whether a new or rebooted Node still has to get the startup taint. It returns false
+// once startupWindow has passed. From then on, the Node is tainted only if it has no Ready agent.
+func (s Startup) NeedsTaint(now time.Time) bool {
+	return !s.tainted && now.Before(s.At.Add(startupWindow))
+}
+
+// untilCounts returns the time until a Ready Pod counts as Ready, or zero if it does. A Pod that became Ready
+// before the Node joined or rebooted counts only after startupWindow.
+//
+// The kubelet marks a Pod unready before restarting its containers, so a restarted agent gets a newer
+// Ready timestamp. Both compared timestamps come from the kubelet, so clock skew does not matter.
+func (s Startup) untilCounts(agent Agent, pod Pod, now time.Time) time.Duration {
+	from := now
+	if !pod.since.After(s.staleReadyAt) {
+		from = maxTime(from, s.At.Add(startupWindow))
+	}
+	if agent.MinReady > 0 {
+		from = maxTime(from, pod.since.Add(agent.MinReady))
+	}
+	return from.Sub(now)
+}
+
+// lastStaleReadyTime returns the latest Ready transition among the agent Pods whose Ready status is left
+// over from before the Node joined or rebooted. It returns the zero time if there is no such Pod.
+func (in Input) lastStaleReadyTime() (latest time.Time) {
+	for _, agent := range in.Agents {
+		for _, pod := range agent.Pods {
+			// A Pod created after the Node joined was started by the current kubelet, so its status is fresh.
+			fresh := in.State.Startup.Reason == ReasonNewNode && !pod.created.Before(in.Node.CreationTimestamp.Time)
+			if pod.Ready && !fresh {
+				latest = maxTime(latest, pod.since)
+			}
+		}
+	}
+	return latest
+}
+
+// missingSince returns the time since which the given agents have been down.
+func (in Input) missingSince(down []Agent) time.Time {
+	switch {
+	case !in.State.MissingSince.IsZero():
+		return in.State.MissingSince
+	case in.State.evaluated:
+		return in.Now
+	}
+	created := in.Node.CreationTimestamp.Time
+	since := created
+	for _, agent := range down {
+		if (len(agent.Pods) == 0 || agent.MissingCSIDriver != "") && in.Now.Sub(created) > in.GracePeriod {
+			// The Pod or the driver may have been removed a moment ago, so allow a full grace period.
+			return in.Now
+		}
+		for _, pod := range agent.Pods {
+			since = maxTime(since, pod.since)
+		}
+	}
+	if since.After(in.Now) {
+		return in.Now // Clock skew can put the timestamp in the future.
+	}
+	return since
+}
+
+func maxTime(a, b time.Time) time.Time {
+	if a.After(b) {
+		return a
+	}
+	return b
+}

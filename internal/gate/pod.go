@@ -1,0 +1,152 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package gate
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+)
+
+// Pod holds the few facts about an agent Pod that a gate needs.
+type Pod struct {
+	Name string
+	// Ready is true if the Pod is Ready and not terminating.
+	Ready, Terminating bool
+	// Problem explains why the Pod is not Ready. It is empty if the Pod's status gives no reason.
+	Problem string
+
+	// since is the time since which Ready has had its current value.
+	created, since time.Time
+}
+
+// NewPod summarizes a Pod.
+func NewPod(pod *corev1.Pod) Pod {
+	p := Pod{
+		Name: pod.Name, Ready: IsAgentReady(pod), Terminating: !pod.DeletionTimestamp.IsZero(),
+		created: pod.CreationTimestamp.Time, since: Readiness(pod).LastTransitionTime.Time,
+	}
+	if !p.Ready {
+		p.since, p.Problem = lastPossibleReadyTime(pod), cmp.Or(PodFailure(pod), PastFailure(pod), Readiness(pod).Message)
+	}
+	return p
+}
+
+// Explain describes why an agent does not count as Ready. It also returns the Pod that the Node waits for, as
+// namespace/name, if there is one.
+func (a Agent) Explain() (pod, message string) {
+	if len(a.Pods) == 0 {
+		return "", fmt.Sprintf("DaemonSet %s/%s has no Pod on the Node", a.DaemonSet.Namespace, a.DaemonSet.Name)
+	}
+	newest := slices.MaxFunc(a.Pods, func(p, q Pod) int { return cmp.Or(p.created.Compare(q.created), cmp.Compare(p.Name, q.Name)) })
+	switch {
+	case newest.Terminating:
+		message = "is being deleted"
+	case !newest.Ready:
+		message = strings.TrimSuffix(strings.TrimSpace("is not Ready: "+newest.Problem), ":")
+	case a.MissingCSIDriver != "":
+		message = "is Ready, but the CSINode does not list the driver " + a.MissingCSIDriver
+	case a.MinReady > 0:
+		message = fmt.Sprintf("has not been Ready for %s (minReadySeconds) since the Node started", a.MinReady)
+	default:
+		message = "has not become Ready since the Node started"
+	}
+	pod = a.DaemonSet.Namespace + "/" + newest.Name
+	return pod, "Pod " + pod + " " + message
+}
+
+// lastPossibleReadyTime returns the latest time at which an unready or terminating Pod could still
+// have counted as Ready.
+func lastPossibleReadyTime(pod *corev1.Pod) time.Time {
+	ready := Readiness(pod)
+	until := ready.LastTransitionTime.Time
+	if until.IsZero() {
+		until = pod.CreationTimestamp.Time
+	}
+	if pod.DeletionTimestamp.IsZero() {
+		return until
+	}
+	requested := pod.DeletionTimestamp.Time
+	if period := pod.DeletionGracePeriodSeconds; period != nil {
+		requested = requested.Add(-time.Duration(*period) * time.Second)
+	}
+	if ready.Status == corev1.ConditionTrue || requested.Before(until) {
+		return requested
+	}
+	return until
+}
+
+// PastFailure returns how an unready container last exited, or why the Pod could not be scheduled, or "".
+func PastFailure(pod *corev1.Pod) string {
+	for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
+		if terminated := c.LastTerminationState.Terminated; !c.Ready && terminated != nil {
+			return terminationMessage(c.Name, terminated)
+		}
+	}
+	for _, c := range pod.Status.Conditions {
+		if c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse {
+			return c.Message
+		}
+	}
+	return ""
+}
+
+// PodFailure returns the error of the first container of a Pod that cannot run, or "".
+func PodFailure(pod *corev1.Pod) string {
+	for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
+		if failure := containerFailure(&c); failure != "" {
+			return failure
+		}
+	}
+	return ""
+}
+
+// containerFailure returns the error that currently keeps a container from running, or "".
+func containerFailure(c *corev1.ContainerStatus) string {
+	waiting, terminated := c.State.Waiting, cmp.Or(c.State.Terminated, c.LastTerminationState.Terminated)
+	switch {
+	case c.Ready || c.State.Running != nil:
+		return ""
+	case waiting != nil && waiting.Reason == "ErrImagePull":
+		return fmt.Sprintf("image %s cannot be pulled: %s", c.Image, waiting.Message)
+	case waiting != nil && waiting.Reason == "ImagePullBackOff":
+		// The kubelet alternates between ErrImagePull and ImagePullBackOff. Report both with the same text.
+		_, cause, _ := strings.Cut(waiting.Message, "ErrImagePull: ")
+		return fmt.Sprintf("image %s cannot be pulled: %s", c.Image, cmp.Or(cause, waiting.Message))
+	case waiting != nil && waiting.Message != "" && waiting.Reason != "CrashLoopBackOff":
+		return fmt.Sprintf("container %s: %s: %s", c.Name, waiting.Reason, waiting.Message)
+	case terminated != nil && terminated.ExitCode != 0:
+		return terminationMessage(c.Name, terminated)
+	}
+	return ""
+}
+
+// terminationMessage describes a container's exit and quotes the last line of its output.
+func terminationMessage(container string, terminated *corev1.ContainerStateTerminated) string {
+	text := strings.TrimSpace(terminated.Message)
+	text = text[strings.LastIndex(text, "\n")+1:]
+	var logged struct{ Msg, Err string }
+	if json.Unmarshal([]byte(text), &logged) == nil {
+		text = logged.Msg + ": " + logged.Err
+	}
+	return fmt.Sprintf("container %s exited with code %d, %s: %s", container, terminated.ExitCode, terminated.Reason, text)
+}

@@ -1,0 +1,271 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package gate
+
+import (
+	"cmp"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/resourceversion"
+)
+
+// NodeState holds what this replica has observed about a Node and cannot read back from the Node object.
+type NodeState struct {
+	UID     types.UID
+	bootID  string
+	Startup Startup
+	// GatedSince is when the Node got the startup taint. It is zero if the Node does not have the taint.
+	GatedSince time.Time
+	// nodeNotReady is true if the Node has the not-ready or unreachable taint.
+	nodeNotReady bool
+	// WrittenVersion is the Node's resourceVersion after this replica added the taint. It is cleared
+	// when the watch delivers that version or a later one.
+	WrittenVersion string
+	// Tainting is true while a request to add the taint is in flight. The Node already counts toward MaxGated.
+	Tainting bool
+	// removals counts how often the taint was removed since the Node last had Ready agents. removedAt is the
+	// time of the last removal.
+	removals  int
+	removedAt time.Time
+
+	// The remaining fields are set by the most recent call to Decide.
+
+	// evaluated is true if the Node has been evaluated at least once.
+	evaluated bool
+	// Eligible is true if the agent DaemonSet targets the Node. AgentReady is true if the Node has a
+	// Ready agent now, and EverReady if it has had one at any time.
+	Eligible, AgentReady, EverReady bool
+	// IneligibleSince is when the agent DaemonSet stopped targeting the Node. It is zero while the Node is eligible.
+	IneligibleSince time.Time
+	// MissingSince is when the Node lost its last Ready agent. It is zero if an agent is Ready, the agent
+	// DaemonSet does not target the Node, or the Node itself is not Ready.
+	MissingSince time.Time
+	// HeldOpenBy is the reason why the Node stays untainted although its agent has been missing for the whole
+	// grace period, or empty. EventEmitted is true once this replica has reported that in an Event.
+	HeldOpenBy   Phase
+	EventEmitted bool
+}
+
+const (
+	// OutageDelay is how long no Node may have a Ready agent before a gate assumes a cluster-wide fault and
+	// stops tainting. The delay allows for a cluster that scales up from zero, where several Nodes join before
+	// the first agent is Ready.
+	OutageDelay = 10 * time.Minute
+	// outageMinNodes is how many Ready Nodes must lack an agent before the guard assumes such a fault.
+	outageMinNodes = 3
+)
+
+// Counts counts the Ready Nodes that should run an agent. Unready and unreachable Nodes are
+// excluded, so that the loss of a zone does not distort the MaxGated limit for the other Nodes.
+type Counts struct {
+	Nodes int
+	// GatedNodes counts the Nodes with the startup taint, regardless of who added it. ReadyNodes counts
+	// the Nodes with a Ready agent.
+	GatedNodes, ReadyNodes int
+	// notReadyNodes counts the excluded Nodes.
+	notReadyNodes int
+}
+
+// HasNotReadyTaint reports whether Kubernetes has tainted the Node as not ready or unreachable.
+func HasNotReadyTaint(node *corev1.Node) bool {
+	return slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool {
+		return t.Key == corev1.TaintNodeNotReady || t.Key == corev1.TaintNodeUnreachable
+	})
+}
+
+// add includes a Node in the counts if delta is 1, and removes it if delta is -1.
+func (c *Counts) add(s NodeState, delta int) {
+	if !s.Eligible {
+		return
+	}
+	if s.nodeNotReady {
+		c.notReadyNodes += delta
+		return
+	}
+	c.Nodes += delta
+	if s.Tainting || !s.GatedSince.IsZero() {
+		c.GatedNodes += delta
+	}
+	if s.AgentReady {
+		c.ReadyNodes += delta
+	}
+}
+
+// Store holds the in-memory state of every Node. It is safe for concurrent use.
+type Store struct {
+	// Initialized is set once every existing Node has been evaluated. A Node first observed after that is new.
+	Initialized atomic.Bool
+
+	mu    sync.Mutex
+	nodes map[string]NodeState
+	// counts holds the totals for the nodes map. noAgentSince is the time since which no Node has had a Ready
+	// agent. It is zero if too few Nodes should run an agent.
+	counts       Counts
+	noAgentSince time.Time
+}
+
+// Observe updates a Node's state from a watch event. It must be called, in order, for every version
+// of the Node in which the boot ID or the taints changed.
+func (store *Store) Observe(key Key, node *corev1.Node, now time.Time) {
+	store.mu.Lock()
+	defer store.mu.Unlock()
+	s := store.nodes[node.Name]
+	known := s.UID == node.UID
+	boot := node.Status.NodeInfo.BootID
+	switch {
+	case !known:
+		s = NodeState{UID: node.UID, bootID: boot, Startup: Startup{At: node.CreationTimestamp.Time, Reason: ReasonNewNode}}
+		if store.Initialized.Load() {
+			s.Startup.At = now
+		}
+	case boot != s.bootID:
+		// A Node can be created before its kubelet reports a boot ID. The first boot ID is not a reboot.
+		if s.bootID != "" {
+			s.Startup = Startup{At: now, Reason: ReasonReboot}
+		}
+		s.bootID = boot
+	}
+	outdated := IsOlder(node.ResourceVersion, s.WrittenVersion)
+	if !outdated {
+		s.WrittenVersion = ""
+	}
+	s.nodeNotReady = HasNotReadyTaint(node)
+	switch {
+	case key.Tainted(node):
+		s.Startup.tainted = true
+		if s.GatedSince.IsZero() {
+			s.GatedSince = cmp.Or(key.TaintedSince(node, known, now), now)
+		}
+	case !outdated && !s.GatedSince.IsZero():
+		s.removals, s.removedAt = s.removals+1, now
+		s.GatedSince = time.Time{}
+	}
+	store.set(node.Name, s)
+}
+
+// IsOlder reports whether one resourceVersion precedes another. It returns false if either is empty or invalid.
+func IsOlder(version, than string) bool {
+	order, err := resourceversion.CompareResourceVersion(version, than)
+	return err == nil && order < 0
+}
+
+// RecordTaint records that this replica added the startup taint. The Node counts toward the MaxGated
+// limit immediately, because other Nodes may be tainted before the watch event arrives.
+func (store *Store) RecordTaint(key Key, node *corev1.Node, now time.Time) {
+	store.mu.Lock()
+	defer store.mu.Unlock()
+	s := store.nodes[node.Name]
+	if s.UID != node.UID {
+		return
+	}
+	s.Startup.tainted, s.WrittenVersion = true, node.ResourceVersion
+	if s.GatedSince.IsZero() {
+		s.GatedSince = cmp.Or(key.TaintedSince(node, true, now), now) // Use the same timestamp as the watch handler, which may run first.
+	}
+	store.set(node.Name, s)
+}
+
+// set replaces a Node's state and updates the counts. The caller must hold the lock.
+func (store *Store) set(node string, s NodeState) {
+	if store.nodes == nil {
+		store.nodes = map[string]NodeState{}
+	}
+	store.counts.add(store.nodes[node], -1)
+	store.counts.add(s, 1)
+	store.nodes[node] = s
+}
+
+// Forget removes the state of a deleted Node, unless a new Node with the same name has replaced it.
+func (store *Store) Forget(node *corev1.Node) {
+	store.mu.Lock()
+	defer store.mu.Unlock()
+	if s := store.nodes[node.Name]; s.UID == node.UID {
+		store.counts.add(s, -1)
+		delete(store.nodes, node.Name)
+	}
+}
+
+// Summarize returns the Node counts, and whether the whole cluster has been without a Ready agent for
+// OutageDelay or longer.
+func (store *Store) Summarize(policy Policy, now time.Time) (_ Counts, clusterOutage bool) {
+	store.mu.Lock()
+	defer store.mu.Unlock()
+	minNodes, nodes := outageMinNodes, store.counts.Nodes
+	if !policy.AgentRemovesTaint {
+		// The taint may be what keeps a new cluster's only Node from becoming Ready.
+		minNodes, nodes = 1, nodes+store.counts.notReadyNodes
+	}
+	if nodes < minNodes || store.counts.ReadyNodes > 0 {
+		store.noAgentSince = time.Time{}
+	} else if store.noAgentSince.IsZero() {
+		store.noAgentSince = now
+	}
+	return store.counts, !store.noAgentSince.IsZero() && now.Sub(store.noAgentSince) >= OutageDelay
+}
+
+// Get returns a Node's state. It returns false if no Node with this name and UID has been observed.
+func (store *Store) Get(node *corev1.Node) (NodeState, bool) {
+	store.mu.Lock()
+	defer store.mu.Unlock()
+	s, found := store.nodes[node.Name]
+	return s, found && s.UID == node.UID
+}
+
+// GatedStats returns the number of Nodes with the startup taint and the time of the oldest such taint. The
+// map counts, by reason, the Nodes that stay untainted although their agent is missing.
+func (store *Store) GatedStats() (nodes int, first time.Time, held map[Phase]int) {
+	store.mu.Lock()
+	defer store.mu.Unlock()
+	held = map[Phase]int{}
+	for _, s := range store.nodes {
+		if s.GatedSince.IsZero() {
+			held[s.HeldOpenBy]++
+			continue
+		}
+		if nodes++; nodes == 1 || s.GatedSince.Before(first) {
+			first = s.GatedSince
+		}
+	}
+	return nodes, first, held
+}
+
+// CompareAndSwap replaces a Node's state if it still equals before. If a watch event changed the state
+// in the meantime, the update is dropped, and that event causes the Node to be evaluated again.
+func (store *Store) CompareAndSwap(node string, before, after NodeState) (swapped bool) {
+	store.mu.Lock()
+	defer store.mu.Unlock()
+	if store.nodes[node] != before {
+		return false
+	}
+	store.set(node, after)
+	return true
+}
+
+// NodeChanged reports whether an update can affect the decision to taint the Node. It filters out kubelet
+// heartbeats.
+func NodeChanged(before, after *corev1.Node) bool {
+	return before.UID != after.UID ||
+		before.Status.NodeInfo.BootID != after.Status.NodeInfo.BootID ||
+		!equality.Semantic.DeepEqual(before.Labels, after.Labels) ||
+		!equality.Semantic.DeepEqual(before.Spec.Taints, after.Spec.Taints)
+}

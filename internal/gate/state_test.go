@@ -1,0 +1,224 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package gate
+
+import (
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	. "github.com/5spot/cluster-api-addon-provider-5spot/internal/gate/gatetest"
+)
+
+func TestStoreRecordsEachStartupOnce(t *testing.T) {
+	const none = Reason("")
+	for _, row := range []struct {
+		name     string
+		versions []*corev1.Node
+		want     Reason
+	}{
+		{"the boot that a Node is found in", []*corev1.Node{NewNode(WithBootID("a"))}, none},
+		{"the same boot", []*corev1.Node{NewNode(WithBootID("a")), NewNode(WithBootID("a"))}, none},
+		{"the first that the kubelet tells of", []*corev1.Node{NewNode(), NewNode(WithBootID("a"))}, none},
+		{"another one", []*corev1.Node{NewNode(WithBootID("a")), NewNode(WithBootID("b"))}, ReasonReboot},
+		{"another one, and the taint was there all along",
+			[]*corev1.Node{NewNode(WithBootID("a"), WithTaints(startupTaint)), NewNode(WithBootID("b"), WithTaints(startupTaint)), NewNode(WithBootID("b"))}, none},
+		{"another one, and the taint came and went",
+			[]*corev1.Node{NewNode(WithBootID("a")), NewNode(WithBootID("b")), NewNode(WithBootID("b"), WithTaints(startupTaint)), NewNode(WithBootID("b"))}, none},
+		{"the next one after that",
+			[]*corev1.Node{NewNode(WithBootID("a")), NewNode(WithBootID("b"), WithTaints(startupTaint)), NewNode(WithBootID("b")), NewNode(WithBootID("c"))}, ReasonReboot},
+		{"another Node of that name", []*corev1.Node{NewNode(WithBootID("a")), NewNode(WithBootID("b"), WithUID("node-2"))}, ReasonNewNode},
+		{"another Node of that name, which registers with the taint",
+			[]*corev1.Node{NewNode(WithBootID("a")), NewNode(WithBootID("b"), WithUID("node-2"), WithTaints(startupTaint)), NewNode(WithBootID("b"), WithUID("node-2"))}, none},
+		{"a Node that is found and has just been made", []*corev1.Node{NewNode(WithBootID("a"), JoinedAt(Ago(time.Second)))}, ReasonNewNode},
+	} {
+		t.Run(row.name, func(t *testing.T) {
+			g := NewWithT(t)
+			var m Store
+			for _, node := range row.versions {
+				m.Observe(Aether, node, Now)
+				m.Initialized.Store(true)
+			}
+			s, shown := m.Get(row.versions[len(row.versions)-1])
+			g.Expect(shown).To(BeTrue())
+			g.Expect(s.Startup.NeedsTaint(Now)).To(Equal(row.want != none))
+			if row.want != none {
+				g.Expect(s.Startup.Reason).To(Equal(row.want))
+			}
+		})
+	}
+}
+
+func TestStoreTracksTaintAge(t *testing.T) {
+	g := NewWithT(t)
+	var m Store
+	gated := func() []any {
+		nodes, first, _ := m.GatedStats()
+		return []any{nodes, first}
+	}
+	named := func(name string) func(*corev1.Node) {
+		return func(n *corev1.Node) { n.Name, n.UID = name, types.UID(name) }
+	}
+	g.Expect(gated()).To(Equal([]any{0, time.Time{}}))
+
+	unknown := NewNode(named("unknown"), WithTaints(startupTaint))
+	m.Observe(Aether, unknown, Ago(time.Minute))
+	m.Observe(Aether, unknown, Now)
+	g.Expect(gated()).To(Equal([]any{1, Ago(time.Minute)}), "from when it was first seen")
+
+	registered := startupTaint
+	registered.Value = ""
+	m.Observe(Aether, NewNode(named("registered"), WithTaints(registered)), Now)
+	g.Expect(gated()).To(Equal([]any{2, Ago(time.Hour)}), "from the Node's registration")
+
+	m.Observe(Aether, NewNode(named("registered")), Now)
+	g.Expect(gated()).To(Equal([]any{1, Ago(time.Minute)}))
+	m.Observe(Aether, NewNode(named("registered"), WithTaints(registered)), Now)
+	m.Forget(unknown)
+	g.Expect(gated()).To(Equal([]any{1, Now}), "it was seen without the taint since")
+}
+
+func version(v string) func(*corev1.Node) {
+	return func(n *corev1.Node) { n.ResourceVersion = v }
+}
+
+// The maxClosed limit depends on taints being counted as soon as they are written.
+func TestStoreCountsWritesBeforeWatchEvents(t *testing.T) {
+	g := NewWithT(t)
+	var m Store
+	count := func() Counts {
+		all, _ := m.Summarize(defaultPolicy, Now)
+		return all
+	}
+	m.Observe(Aether, NewNode(version("9")), Now)
+	s, _ := m.Get(NewNode())
+	m.CompareAndSwap("node", s, NodeState{UID: "node-1", Eligible: true})
+	g.Expect(count()).To(Equal(Counts{Nodes: 1}))
+
+	m.RecordTaint(Aether, NewNode(version("11"), WithTaints(startupTaint)), Now)
+	g.Expect(count()).To(Equal(Counts{Nodes: 1, GatedNodes: 1}))
+	m.Observe(Aether, NewNode(version("10"), WithBootID("a")), Now)
+	g.Expect(count()).To(Equal(Counts{Nodes: 1, GatedNodes: 1}), "that was before the write")
+	s, _ = m.Get(NewNode())
+	g.Expect(s.WrittenVersion).To(Equal("11"))
+
+	m.Observe(Aether, NewNode(version("12"), WithBootID("a")), Now)
+	g.Expect(count()).To(Equal(Counts{Nodes: 1}), "opened, and never shown closed")
+	s, _ = m.Get(NewNode())
+	g.Expect(s.WrittenVersion).To(BeEmpty())
+
+	m.RecordTaint(Aether, NewNode(WithUID("node-2"), version("13")), Now)
+	g.Expect(count()).To(Equal(Counts{Nodes: 1}), "another Node of that name")
+	m.Forget(NewNode())
+	g.Expect(count()).To(BeZero())
+}
+
+func TestStoreResetsRecreatedNode(t *testing.T) {
+	g := NewWithT(t)
+	var m Store
+	first, second := NewNode(WithUID("node-1")), NewNode(WithUID("node-2"))
+	_, shown := m.Get(first)
+	g.Expect(shown).To(BeFalse())
+
+	m.Observe(Aether, first, Now)
+	s, _ := m.Get(first)
+	m.CompareAndSwap("node", s, NodeState{UID: "node-1", evaluated: true, MissingSince: Ago(time.Minute)})
+	_, shown = m.Get(second)
+	g.Expect(shown).To(BeFalse())
+
+	m.Observe(Aether, second, Now)
+	s, _ = m.Get(second)
+	g.Expect(s.UID).To(BeEquivalentTo("node-2"))
+	g.Expect([]any{s.evaluated, s.MissingSince}).To(HaveEach(BeZero()))
+	m.Forget(first)
+	_, shown = m.Get(second)
+	g.Expect(shown).To(BeTrue())
+	m.Forget(second)
+	g.Expect(m.nodes).To(BeEmpty())
+}
+
+func TestStoreRejectsStaleUpdate(t *testing.T) {
+	g := NewWithT(t)
+	var m Store
+	m.Observe(Aether, NewNode(WithBootID("a")), Now)
+	before, _ := m.Get(NewNode())
+	m.Observe(Aether, NewNode(WithBootID("b")), Now)
+
+	after := before
+	after.evaluated = true
+	m.CompareAndSwap("node", before, after)
+	s, _ := m.Get(NewNode())
+	g.Expect(s.evaluated).To(BeFalse())
+	g.Expect(s.Startup).To(Equal(Startup{At: Now, Reason: ReasonReboot}))
+}
+
+func TestStoreDetectsClusterOutage(t *testing.T) {
+	g := NewWithT(t)
+	var m Store
+	add := func(name string, agentReady bool) {
+		node := NewNode(WithUID(types.UID(name)), func(n *corev1.Node) { n.Name = name })
+		m.Observe(Aether, node, Now)
+		before, _ := m.Get(node)
+		after := before
+		after.Eligible, after.AgentReady = true, agentReady
+		m.CompareAndSwap(name, before, after)
+	}
+	clusterOutage := func(d time.Duration) bool {
+		_, nothing := m.Summarize(defaultPolicy, Now.Add(d))
+		return nothing
+	}
+	add("a", false)
+	add("b", false)
+	g.Expect(clusterOutage(0)).To(BeFalse())
+	g.Expect(clusterOutage(time.Hour)).To(BeFalse(), "two Nodes say little")
+	add("c", false)
+	g.Expect(clusterOutage(time.Hour)).To(BeFalse())
+	g.Expect(clusterOutage(time.Hour + OutageDelay - 1)).To(BeFalse())
+	g.Expect(clusterOutage(time.Hour + OutageDelay)).To(BeTrue())
+	add("d", true)
+	g.Expect(clusterOutage(2 * time.Hour)).To(BeFalse())
+	add("d", false)
+	g.Expect(clusterOutage(3 * time.Hour)).To(BeFalse())
+	g.Expect(clusterOutage(4 * time.Hour)).To(BeTrue())
+}
+
+func TestNodeChangedIgnoresHeartbeats(t *testing.T) {
+	heartbeat := func(n *corev1.Node) {
+		n.ResourceVersion = "2"
+		n.Annotations = map[string]string{"some": "annotation"}
+		n.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue, LastHeartbeatTime: metav1.NewTime(Now)}}
+	}
+	for _, row := range []struct {
+		name   string
+		change func(*corev1.Node)
+		want   bool
+	}{
+		{"heartbeat", heartbeat, false},
+		{"taint", WithTaints(startupTaint), true},
+		{"label", func(n *corev1.Node) { n.Labels = map[string]string{"pool": "b"} }, true},
+		{"boot", WithBootID("b"), true},
+		{"another Node", WithUID("node-2"), true},
+	} {
+		t.Run(row.name, func(t *testing.T) {
+			NewWithT(t).Expect(NodeChanged(NewNode(WithBootID("a")), NewNode(WithBootID("a"), row.change))).To(Equal(row.want))
+		})
+	}
+}
