@@ -25,6 +25,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
 )
 
 // Pod holds the few facts about an agent Pod that a gate needs.
@@ -49,6 +50,19 @@ func NewPod(pod *corev1.Pod) Pod {
 		p.since, p.Problem = lastPossibleReadyTime(pod), cmp.Or(PodFailure(pod), PastFailure(pod), Readiness(pod).Message)
 	}
 	return p
+}
+
+// NodeOf returns the name of the Node that a DaemonSet's Pod is for, even if the Pod has not been scheduled. The
+// DaemonSet controller specifies that Node in the Pod's affinity.
+func NodeOf(pod *corev1.Pod) string {
+	if affinity := pod.Spec.Affinity; pod.Spec.NodeName == "" && affinity != nil && affinity.NodeAffinity != nil {
+		for _, term := range ptr.Deref(affinity.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution, corev1.NodeSelector{}).NodeSelectorTerms {
+			if len(term.MatchFields) == 1 && len(term.MatchFields[0].Values) == 1 {
+				return term.MatchFields[0].Values[0]
+			}
+		}
+	}
+	return pod.Spec.NodeName
 }
 
 // Explain describes why an agent does not count as Ready. It also returns the Pod that the Node waits for, as

@@ -1,0 +1,136 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package nodegate
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/rest"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/annotations"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
+)
+
+// reconcileCluster runs the gates that select a Cluster, and cleans up after those that no longer do.
+func (r *Reconciler) reconcileCluster(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
+	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: req.Namespace, Name: req.Name}}
+	defer func() {
+		select {
+		case r.clusterEvents <- event.GenericEvent{Object: cluster}:
+		case <-ctx.Done():
+		}
+	}()
+	if err := r.Client.Get(ctx, req.NamespacedName, cluster); client.IgnoreNotFound(err) != nil {
+		return ctrl.Result{}, err
+	}
+	gates, err := r.listGates(ctx, req.Namespace)
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	owners := keyOwners(gates, cluster)
+	gates = slices.DeleteFunc(gates, func(g selection) bool { return !g.listed.has(cluster.Name) })
+	if len(gates) == 0 || cluster.UID == "" || !cluster.DeletionTimestamp.IsZero() || !index.Ours(cluster, r.WatchFilterValue) {
+		r.stopWorkload(req.NamespacedName)
+		return ctrl.Result{}, nil
+	}
+	w := r.ensureWorkload(req.NamespacedName)
+	w.pruneCleanups(gates)
+	var running, leaving []selection
+	for _, g := range gates {
+		owner, owned := owners[g.key()]
+		switch cleanedUp, _ := w.cleanupResult(g.UID); {
+		case cleanedUp: // Even if the gate selects the Cluster again, reconcileGate may be removing the entry right now.
+		case owned && owner.UID == g.UID:
+			running = append(running, g)
+		case g.selects(cluster) || isPaused(cluster, g):
+		case !owned || owner.Spec.DryRun:
+			leaving = append(leaving, g)
+		case owner.listed.has(cluster.Name):
+			w.recordCleanup(g.UID, nil) // The other gate takes over the taints.
+		}
+	}
+	config := r.restConfig(ctx, req.NamespacedName)
+	if config == nil || len(running) == 0 {
+		w.disconnect()
+	}
+	w.setGates(cluster, running)
+	if config == nil {
+		return ctrl.Result{RequeueAfter: access.RetryInterval}, nil
+	}
+	if len(running) > 0 {
+		err = w.ensureConnection(ctx, config)
+	}
+	for _, g := range leaving {
+		err = errors.Join(err, w.cleanUp(ctx, g))
+	}
+	return ctrl.Result{}, err
+}
+
+// isPaused reports whether the Cluster or the gate is paused.
+func isPaused(cluster *clusterv1.Cluster, g selection) bool {
+	return annotations.IsPaused(cluster, cluster) || annotations.HasPaused(g)
+}
+
+// restConfig returns the configuration of the ClusterCache's connection to a Cluster, or nil if the Cluster is
+// unreachable.
+func (r *Reconciler) restConfig(ctx context.Context, cluster client.ObjectKey) *rest.Config {
+	config, err := r.Clusters.GetRESTConfig(ctx, cluster)
+	if err != nil || r.Clusters.Silent(ctx, cluster, time.Now()) {
+		return nil
+	}
+	return config
+}
+
+// workload returns the state of a Cluster, or nil if no gate lists the Cluster.
+func (r *Reconciler) workload(cluster client.ObjectKey) *workload {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.workloads[cluster]
+}
+
+func (r *Reconciler) ensureWorkload(cluster client.ObjectKey) *workload {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.workloads[cluster] == nil {
+		w := newWorkload(r.lifetime, cluster, r.Clock, r.Recorder, func(ctx context.Context, do func(client.Client) error) error {
+			return r.Clusters.Do(ctx, cluster, do)
+		})
+		for range workersPerCluster {
+			go w.runWorker()
+		}
+		r.workloads[cluster] = w
+	}
+	return r.workloads[cluster]
+}
+
+func (r *Reconciler) stopWorkload(cluster client.ObjectKey) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if w := r.workloads[cluster]; w != nil {
+		w.stop()
+		delete(r.workloads, cluster)
+	}
+}

@@ -1,0 +1,191 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package nodegate
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	storagev1 "k8s.io/api/storage/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/client-go/kubernetes"
+	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
+	typedcorev1 "k8s.io/client-go/kubernetes/typed/core/v1"
+	"k8s.io/client-go/rest"
+	toolscache "k8s.io/client-go/tools/cache"
+	"k8s.io/client-go/tools/record"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+)
+
+// connection holds the watches on a workload cluster, for the lifetime of one ClusterCache connection.
+type connection struct {
+	// config identifies the connection: the ClusterCache creates a new config when it reconnects.
+	config   *rest.Config
+	api      kubernetes.Interface
+	lifetime context.Context
+	stop     context.CancelFunc
+	// nodeEvents emits Events in the workload cluster.
+	nodeEvents record.EventRecorder
+	// managerPod is the manager's own Pod if it runs in this cluster.
+	managerPod *corev1.Pod
+
+	nodes, daemonSets *informer
+	// csiNodes is nil unless a gate requires a CSI driver.
+	csiNodes *informer
+	// pods holds one informer for each required DaemonSet.
+	pods map[types.UID]*informer
+}
+
+// ensureConnection starts the watches, or restarts them if the ClusterCache has reconnected.
+func (w *workload) ensureConnection(ctx context.Context, config *rest.Config) (err error) {
+	w.mu.Lock()
+	connected := w.conn != nil && w.conn.config == config
+	w.mu.Unlock()
+	if connected {
+		return nil
+	}
+	w.disconnect()
+	c := &connection{config: config, pods: map[types.UID]*informer{}}
+	watchConfig := rest.CopyConfig(config)
+	watchConfig.Timeout = 0 // A client timeout would cut watches short.
+	if c.api, err = kubernetes.NewForConfig(watchConfig); err == nil {
+		err = w.withClient(ctx, func(live client.Client) (err error) {
+			c.managerPod, err = findManagerPod(ctx, live)
+			return err
+		})
+	}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.connectErr = err; err != nil {
+		return err
+	}
+	c.lifetime, c.stop = context.WithCancel(w.lifetime)
+	broadcaster := record.NewBroadcaster(record.WithContext(c.lifetime))
+	broadcaster.StartRecordingToSink(&typedcorev1.EventSinkImpl{Interface: c.api.CoreV1().Events("")})
+	c.nodeEvents = broadcaster.NewRecorder(clientgoscheme.Scheme, corev1.EventSource{Component: fieldManager})
+	w.conn = c
+	c.nodes = startInformer(w, c.api.CoreV1().Nodes(), "", trimNode, nil, func(before, after *corev1.Node) {
+		if after == nil {
+			w.forgetNode(before)
+		} else {
+			w.observeNode(after)
+		}
+	})
+	c.daemonSets = startInformer(w, c.api.AppsV1().DaemonSets(""), "", trimDaemonSet, nil, func(before, after *appsv1.DaemonSet) {
+		if before == nil || after == nil || before.UID != after.UID || before.Generation != after.Generation || !maps.Equal(before.Labels, after.Labels) {
+			w.refresh()
+		}
+	})
+	return nil
+}
+
+// disconnect stops the watches. The gates decide nothing until the next connection has synced.
+func (w *workload) disconnect() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.conn != nil {
+		w.conn.stop()
+		w.conn = nil
+		clear(w.written)
+		w.refresh()
+	}
+}
+
+// updateWatches starts the Pod and CSINode watches that the gates need, and stops the others. The caller must
+// hold the lock.
+func (w *workload) updateWatches() {
+	c, required, needCSINodes := w.conn, sets.New[types.UID](), false
+	for _, g := range w.gates {
+		for _, ds := range g.daemonSets {
+			required.Insert(ds.UID)
+			needCSINodes = needCSINodes || ds.csiDriver != ""
+			if c.pods[ds.UID] == nil {
+				c.pods[ds.UID] = startInformer(w, c.api.CoreV1().Pods(ds.Namespace), metav1.FormatLabelSelector(ds.Spec.Selector), trimPod, podIndexers,
+					func(before, after *cachedPod) { w.enqueue(cmp.Or(after, before).node) })
+			}
+		}
+	}
+	for uid, pods := range c.pods {
+		if !required.Has(uid) {
+			pods.stop()
+			delete(c.pods, uid)
+		}
+	}
+	switch {
+	case needCSINodes && c.csiNodes == nil:
+		c.csiNodes = startInformer(w, c.api.StorageV1().CSINodes(), "", trimCSINode, nil,
+			func(before, after *storagev1.CSINode) { w.enqueue(cmp.Or(after, before).Name) })
+	case !needCSINodes && c.csiNodes != nil:
+		c.csiNodes.stop()
+		c.csiNodes = nil
+	}
+}
+
+// informersOf returns the running informers that a gate reads from.
+func (c *connection) informersOf(g *runningGate) []*informer {
+	all := []*informer{c.nodes, c.daemonSets}
+	for _, ds := range g.daemonSets {
+		all = append(all, c.pods[ds.UID])
+		if ds.csiDriver != "" {
+			all = append(all, c.csiNodes)
+		}
+	}
+	return slices.DeleteFunc(all, func(i *informer) bool { return i == nil })
+}
+
+func (c *connection) hasSynced(g *runningGate) bool {
+	return !slices.ContainsFunc(c.informersOf(g), func(i *informer) bool { return !i.synced })
+}
+
+// listDaemonSets returns the cluster's DaemonSets, sorted by namespace and name.
+func (c *connection) listDaemonSets() []*appsv1.DaemonSet {
+	var all []*appsv1.DaemonSet
+	for _, item := range c.daemonSets.store.List() {
+		all = append(all, item.(*appsv1.DaemonSet))
+	}
+	slices.SortFunc(all, func(a, b *appsv1.DaemonSet) int {
+		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
+	})
+	return all
+}
+
+// agentOn returns the state of a DaemonSet on a Node.
+func (c *connection) agentOn(node *corev1.Node, ds requiredDaemonSet) gate.Agent {
+	agent := gate.Agent{DaemonSet: ds.DaemonSet, MinReady: time.Duration(ds.Spec.MinReadySeconds) * time.Second}
+	pods, _ := c.pods[ds.UID].store.(toolscache.Indexer).ByIndex(nodeIndex, node.Name) // This fails only for an unknown index.
+	for _, item := range pods {
+		if pod := item.(*cachedPod); pod.controller == ds.UID {
+			agent.Pods = append(agent.Pods, pod.summary)
+		}
+	}
+	if ds.csiDriver != "" {
+		item, exists, _ := c.csiNodes.store.GetByKey(node.Name)
+		if !exists || !slices.ContainsFunc(item.(*storagev1.CSINode).Spec.Drivers, func(d storagev1.CSINodeDriver) bool { return d.Name == ds.csiDriver }) {
+			agent.MissingCSIDriver = ds.csiDriver
+		}
+	}
+	return agent
+}

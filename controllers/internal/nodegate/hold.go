@@ -1,0 +1,61 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package nodegate
+
+import (
+	"context"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+)
+
+// PendingGates returns the names of the NodeGates that may still have to taint a new Node. The holdUntilTainted
+// startup taint must stay until there are none, or a Pod could be scheduled between the two taints.
+func (r *Reconciler) PendingGates(ctx context.Context, cluster *clusterv1.Cluster, node *corev1.Node) ([]string, error) {
+	gates, err := r.listGates(ctx, cluster.Namespace)
+	if err != nil {
+		return nil, err
+	}
+	w := r.workload(client.ObjectKeyFromObject(cluster))
+	var pending []string
+	for key, g := range keyOwners(gates, cluster) {
+		if !g.Spec.DryRun && !key.Tainted(node) && !w.needsNoTaint(g, node) {
+			pending = append(pending, g.Name)
+		}
+	}
+	slices.Sort(pending)
+	return pending, nil
+}
+
+// needsNoTaint reports whether a gate has seen the Node and has no taint to add to it. w may be nil.
+func (w *workload) needsNoTaint(s selection, node *corev1.Node) bool {
+	if w == nil {
+		return false
+	}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	g, cached := w.gateWithKey(s.key()), w.nodes[node.Name]
+	if g == nil || !g.synced || g.object.UID != s.UID || g.object.Generation != s.Generation || cached == nil || gate.NodeChanged(cached, node) {
+		return false
+	}
+	d := gate.Decide(w.input(g, cached))
+	return d.AddReason == "" && d.Phase != gate.PhaseColdStart
+}

@@ -1,0 +1,115 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package nodegate
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/fields"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+// maxCauseBytes limits the explanation of unready Pods, which can quote a container's output.
+const maxCauseBytes = 800
+
+// waitingFor explains what a Node waits for, and returns the first Pod that the explanation names.
+func waitingFor(d gate.Decision) (pod, message string) {
+	var causes []string
+	for _, a := range d.WaitingFor {
+		name, cause := a.Explain()
+		pod, causes = cmp.Or(pod, name), append(causes, cause)
+	}
+	return pod, status.Shorten(strings.Join(causes, "; "), maxCauseBytes)
+}
+
+func addedMessage(in gate.Input, d gate.Decision) string {
+	why := fmt.Sprintf("the grace period of %s has passed", in.GracePeriod)
+	switch d.AddReason {
+	case gate.ReasonNewNode:
+		why = "the Node is new"
+	case gate.ReasonReboot:
+		why = "the Node has rebooted"
+	}
+	_, cause := waitingFor(d)
+	return fmt.Sprintf("Added the taint %s because %s. %s", in.Key, why, cause)
+}
+
+func removedMessage(in gate.Input, d gate.Decision) string {
+	return fmt.Sprintf("Removed the taint %s because %s", in.Key, whyNoTaint(in, d))
+}
+
+func unprotectedMessage(in gate.Input, d gate.Decision) string {
+	_, cause := waitingFor(d)
+	return fmt.Sprintf("The taint was not added because %s. %s", whyNoTaint(in, d), cause)
+}
+
+// outageCause describes a cluster-wide outage.
+var outageCause = fmt.Sprintf("the DaemonSets have not been ready on any Node for %.0f minutes", gate.OutageDelay.Minutes())
+
+// whyNoTaint explains why a Node should not have the taint.
+func whyNoTaint(in gate.Input, d gate.Decision) string {
+	switch d.Phase {
+	case gate.PhaseNotTolerated:
+		return "a Pod that is needed to remove it does not tolerate it"
+	case gate.PhaseNotEligible:
+		return "none of the DaemonSets runs on the Node"
+	case gate.PhaseClusterOutage:
+		return outageCause
+	case gate.PhaseNeverReady:
+		return "the Node is older than the NodeGate or a DaemonSet, and the DaemonSets have not been ready on it yet"
+	case gate.PhaseLimitReached:
+		return fmt.Sprintf("%d of %d Nodes already have it, and spec.maxGated is %s", in.Counts.GatedNodes, in.Counts.Nodes, in.MaxGated.String())
+	default:
+		return "the DaemonSets are ready"
+	}
+}
+
+func conflictMessage(node *corev1.Node) string {
+	managers := strings.Join(sets.List(fields.Managers(node, "spec", "taints").Delete(fieldManager)), ", ")
+	return fmt.Sprintf("Another controller (field manager %q) keeps adding the taint, so its removal is backing off. "+
+		"Stop that controller from adding it, or use another key. "+
+		"If the taint is in a Machine's spec.taints, change its propagation to OnInitialization", cmp.Or(managers, "unknown"))
+}
+
+// notFoundMessage reports that entry i of spec.daemonSets matches nothing, and lists the DaemonSets that the user
+// may have meant.
+func notFoundMessage(i int, entry v1alpha1.NodeGateDaemonSet, all []*appsv1.DaemonSet) string {
+	message := fmt.Sprintf("DaemonSet %s/%s does not exist", entry.Namespace, entry.Name)
+	if entry.Selector != nil {
+		message = fmt.Sprintf("No DaemonSet in namespace %s matches the selector %s", entry.Namespace, metav1.FormatLabelSelector(entry.Selector))
+	}
+	message += fmt.Sprintf(". Install the DaemonSet, or correct spec.daemonSets[%d]", i)
+	var candidates []string
+	for _, ds := range all {
+		if ds.Name == entry.Name || ds.Namespace == entry.Namespace {
+			candidates = append(candidates, ds.Namespace+"/"+ds.Name)
+		}
+	}
+	if len(candidates) > 0 {
+		message += ". The Cluster has " + status.JoinTruncated(candidates)
+	}
+	return message
+}

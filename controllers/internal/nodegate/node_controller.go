@@ -1,0 +1,248 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package nodegate
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+	corev1 "k8s.io/api/core/v1"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+)
+
+const (
+	// fieldManager identifies the gates' writes and Events in workload clusters.
+	fieldManager = "5spot-nodegate"
+	// workersPerCluster is the number of Nodes of one cluster that can be written at the same time.
+	workersPerCluster = 4
+
+	// If another controller adds the taint again, the delay before the next removal starts at minConflictDelay.
+	// The conflict is reported after conflictThreshold removals, and forgotten after conflictMemory without one.
+	minConflictDelay  = time.Second
+	conflictThreshold = 3
+	conflictMemory    = 2 * gate.MaxConflictDelay
+)
+
+// taintChange is the addition or removal of one gate's taint.
+type taintChange struct {
+	owner *runningGate
+	// addReason is empty for a removal.
+	addReason gate.Reason
+	apply     func(*corev1.Node)
+	message   string
+}
+
+// runWorker reconciles Nodes until the workload is stopped.
+func (w *workload) runWorker() {
+	for {
+		req, shutdown := w.queue.Get()
+		if shutdown {
+			return
+		}
+		requeueAfter, err := w.reconcileNode(w.lifetime, req.Name)
+		if err == nil {
+			w.queue.Forget(req)
+		} else {
+			w.queue.AddRateLimited(req)
+		}
+		if requeueAfter > 0 {
+			w.queue.AddAfter(req, requeueAfter)
+		}
+		w.queue.Done(req)
+	}
+}
+
+// reconcileNode evaluates all gates for a Node and writes the resulting changes.
+//
+// It decides from cached objects, because reading them again would delay the taint after a reboot. The write
+// fails if the cached Node is outdated. A decision from an outdated Pod is reversed when the watch catches up.
+func (w *workload) reconcileNode(ctx context.Context, name string) (requeueAfter time.Duration, err error) {
+	w.writing.RLock()
+	defer w.writing.RUnlock()
+	node, changes, requeueAfter := w.planNode(name)
+	if len(changes) == 0 {
+		return requeueAfter, nil
+	}
+	var updated *corev1.Node
+	err = w.withClient(ctx, func(live client.Client) (err error) {
+		updated, err = taints.Write(ctx, live, node, fieldManager, func(n *corev1.Node) {
+			for _, change := range changes {
+				change.apply(n)
+			}
+		})
+		return err
+	})
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	current := w.nodes[name]
+	if current == nil || current.UID != node.UID {
+		return 0, nil
+	}
+	for _, change := range changes {
+		w.recordWrite(ctx, node, change, err)
+	}
+	if err == nil && gate.IsOlder(current.ResourceVersion, updated.ResourceVersion) {
+		w.observeNode(trimNode(updated))
+		w.written.Insert(name)
+	}
+	return requeueAfter, err
+}
+
+// planNode evaluates all gates for a Node, and returns the cached Node with the changes to write.
+func (w *workload) planNode(name string) (node *corev1.Node, changes []taintChange, requeueAfter time.Duration) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if node = w.nodes[name]; node == nil {
+		return nil, nil, 0
+	}
+	for _, g := range w.gates {
+		if !g.synced {
+			continue
+		}
+		change, delay := w.evaluate(g, node)
+		if g.object.Spec.DryRun && !g.paused {
+			change = w.simulate(g, node, change)
+		}
+		if backoff := g.checkConflict(node, change, w.clock.Now()); backoff > 0 {
+			delay = backoff
+		} else if change != nil {
+			changes = append(changes, *change)
+		}
+		requeueAfter = gate.Sooner(requeueAfter, delay)
+	}
+	return node, changes, requeueAfter
+}
+
+// evaluate makes one gate's decision about a Node and stores the resulting state. The change is nil if the taint
+// should stay as it is. The caller must hold the lock.
+func (w *workload) evaluate(g *runningGate, node *corev1.Node) (change *taintChange, requeueAfter time.Duration) {
+	defer prometheus.NewTimer(decisionSeconds).ObserveDuration()
+	in := w.input(g, node)
+	d := gate.Decide(in)
+	switch {
+	case g.paused:
+	case d.AddReason != "":
+		d.State.Tainting = !g.object.Spec.DryRun
+		change = &taintChange{g, d.AddReason, in.Key.AddTaint(in.Now), addedMessage(in, d)}
+	case d.Remove:
+		change = &taintChange{g, "", in.Key.RemoveTaint, removedMessage(in, d)}
+	case d.State.HeldOpenBy != "" && !d.State.EventEmitted:
+		d.State.EventEmitted = true
+		w.emit(g, node, corev1.EventTypeWarning, v1alpha1.NodeUnprotectedEvent, unprotectedMessage(in, d))
+	}
+	g.store.CompareAndSwap(node.Name, in.State, d.State)
+	g.store.Summarize(g.policy, in.Now) // Start or stop the timer for a cluster-wide outage.
+	return change, d.RequeueAfter
+}
+
+// simulate applies a dry run's change in memory. It returns the change to write instead, which is the removal of
+// a taint from before the dry run, or nil. The caller must hold the lock.
+func (w *workload) simulate(g *runningGate, node *corev1.Node, change *taintChange) *taintChange {
+	key, writes := g.policy.Key, g.writes[node.UID]
+	if change != nil {
+		writes.simulatedAt = time.Time{}
+		if change.addReason != "" {
+			writes.simulatedAt = w.clock.Now()
+		}
+		g.writes[node.UID] = writes
+		g.observe(node, w.clock.Now())
+		w.emitChange(node, *change)
+		w.enqueue(node.Name)
+	}
+	if !key.TaintedByGate(node) {
+		return nil
+	}
+	return &taintChange{g, "", key.RemoveOwnTaint, fmt.Sprintf("Removed the taint %s because spec.dryRun was turned on", key)}
+}
+
+// checkConflict returns how long a removal must wait because another controller keeps adding the taint, and
+// updates the Node's problem accordingly. change may be nil.
+func (g *runningGate) checkConflict(node *corev1.Node, change *taintChange, now time.Time) (backoff time.Duration) {
+	writes, found := g.writes[node.UID]
+	switch {
+	case !found:
+		return 0
+	case change == nil:
+		writes.problem = ""
+	case now.Sub(writes.removedAt) > conflictMemory:
+		writes.removals = 0
+	case change.addReason == "":
+		backoff = max(0, writes.removedAt.Add(gate.ConflictDelay(minConflictDelay, writes.removals)).Sub(now))
+		if writes.removals >= conflictThreshold {
+			writes.problem, writes.message = v1alpha1.GateTaintConflictReason, conflictMessage(node)
+		}
+	}
+	g.writes[node.UID] = writes
+	return backoff
+}
+
+// recordWrite records and reports the result of writing a change. The caller must hold the lock.
+func (w *workload) recordWrite(ctx context.Context, node *corev1.Node, change taintChange, err error) {
+	g, log := change.owner, ctrl.LoggerFrom(ctx, "NodeGate", change.owner.object.Name, "Node", node.Name)
+	before, _ := g.store.Get(node)
+	after := before
+	after.Tainting = false
+	g.store.CompareAndSwap(node.Name, before, after)
+
+	writes := g.writes[node.UID]
+	switch {
+	case errors.Is(err, taints.ErrStale), errors.Is(err, taints.ErrNodeGone), ctx.Err() != nil:
+	case err != nil:
+		log.Error(err, "Failed to update the taint; will retry")
+		writes.problem, writes.message = v1alpha1.PatchFailedReason, fmt.Sprintf("The taint could not be updated: %v", err)
+	case change.addReason != "":
+		writes = nodeWrites{}
+		taintsAdded.WithLabelValues(client.ObjectKeyFromObject(g.object).String(), string(change.addReason)).Inc()
+	default:
+		writes.removals, writes.removedAt = writes.removals+1, w.clock.Now()
+	}
+	g.writes[node.UID] = writes
+	if err == nil {
+		log.Info("Updated the taint", "details", change.message)
+		w.emitChange(node, change)
+	}
+}
+
+func (w *workload) emitChange(node *corev1.Node, change taintChange) {
+	eventType, reason := corev1.EventTypeNormal, v1alpha1.NodeGatedEvent
+	switch change.addReason {
+	case "":
+		reason = v1alpha1.NodeUngatedEvent
+	case gate.ReasonAgentMissing:
+		eventType = corev1.EventTypeWarning
+	}
+	w.emit(change.owner, node, eventType, reason, change.message)
+}
+
+// emit emits an Event for a Node. A dry run emits it for the NodeGate, so that it writes nothing to the workload
+// cluster. The caller must hold the lock.
+func (w *workload) emit(g *runningGate, node *corev1.Node, eventType, reason, message string) {
+	switch {
+	case g.object.Spec.DryRun:
+		w.gateEvents.Eventf(g.object, eventType, reason, "Dry run for Node %s of Cluster %s: %s", node.Name, w.cluster.Name, message)
+	case w.conn != nil:
+		w.conn.nodeEvents.Eventf(node, eventType, reason, "NodeGate %s: %s", g.object.Name, message)
+	}
+}

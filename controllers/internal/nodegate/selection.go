@@ -1,0 +1,153 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package nodegate
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/validation"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	clusterctlv1 "sigs.k8s.io/cluster-api/cmd/clusterctl/api/v1alpha3"
+	"sigs.k8s.io/cluster-api/util/annotations"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+)
+
+// clusterList is the content of NodeGateClustersAnnotation. It maps the name of each Cluster that may have the
+// gate's taint to the time at which the gate first applied to it.
+type clusterList map[string]time.Time
+
+// listedClusters parses a NodeGate's annotation. It accepts an entry without a valid time, because dropping
+// the entry could leave a taint behind.
+func listedClusters(g *v1alpha1.NodeGate) clusterList {
+	listed := clusterList{}
+	for entry := range strings.SplitSeq(g.Annotations[v1alpha1.NodeGateClustersAnnotation], ",") {
+		name, text, _ := strings.Cut(entry, "=")
+		since, err := time.Parse(time.RFC3339, text)
+		if err != nil {
+			since = g.CreationTimestamp.Time
+		}
+		if name = strings.TrimSpace(name); name != "" {
+			listed[name] = since
+		}
+	}
+	return listed
+}
+
+func (l clusterList) has(cluster string) bool {
+	_, found := l[cluster]
+	return found
+}
+
+// String formats the list for the annotation.
+func (l clusterList) String() string {
+	var entries []string
+	for _, name := range slices.Sorted(maps.Keys(l)) {
+		entries = append(entries, name+"="+l[name].Format(time.RFC3339))
+	}
+	return strings.Join(entries, ",")
+}
+
+// selection is a NodeGate with its parsed selector and list of Clusters.
+type selection struct {
+	*v1alpha1.NodeGate
+	listed clusterList
+	// selector is nil if spec.clusterSelector is invalid.
+	selector labels.Selector
+}
+
+func newSelection(g *v1alpha1.NodeGate) selection {
+	selector, _ := metav1.LabelSelectorAsSelector(&g.Spec.ClusterSelector) // validateSelectors reports the error.
+	return selection{NodeGate: g, listed: listedClusters(g), selector: selector}
+}
+
+func (s selection) key() gate.Key { return gate.Key(s.Spec.Taint.Key) }
+
+// selects reports whether the gate should run in the Cluster. While its selector is invalid, a gate keeps the
+// Clusters that it has.
+func (s selection) selects(cluster *clusterv1.Cluster) bool {
+	switch {
+	case !s.DeletionTimestamp.IsZero() || !cluster.DeletionTimestamp.IsZero():
+		return false
+	case s.selector == nil:
+		return s.listed.has(cluster.Name)
+	default:
+		return s.selector.Matches(labels.Set(cluster.Labels))
+	}
+}
+
+// listGates returns the NodeGates of a namespace, oldest first. Dry runs come last, so that they never displace
+// a gate that adds taints.
+func (r *Reconciler) listGates(ctx context.Context, namespace string) ([]selection, error) {
+	list := &v1alpha1.NodeGateList{}
+	if err := r.list(ctx, namespace, list); err != nil {
+		return nil, err
+	}
+	slices.SortFunc(list.Items, func(a, b v1alpha1.NodeGate) int {
+		return cmp.Or(a.CreationTimestamp.Compare(b.CreationTimestamp.Time), cmp.Compare(a.Name, b.Name))
+	})
+	var gates, dryRuns []selection
+	for i := range list.Items {
+		switch g := &list.Items[i]; {
+		case wasMoved(g):
+		case g.Spec.DryRun:
+			dryRuns = append(dryRuns, newSelection(g))
+		default:
+			gates = append(gates, newSelection(g))
+		}
+	}
+	return append(gates, dryRuns...), nil
+}
+
+// wasMoved reports whether clusterctl has moved the NodeGate to another management cluster, which now manages
+// its taints.
+func wasMoved(g *v1alpha1.NodeGate) bool {
+	return metav1.HasAnnotation(g.ObjectMeta, clusterctlv1.DeleteForMoveAnnotation)
+}
+
+// keyOwners returns the gate that manages each taint key in a Cluster: the first one that selects the Cluster.
+// A paused gate does not start in new Clusters.
+func keyOwners(gates []selection, cluster *clusterv1.Cluster) map[gate.Key]selection {
+	owners := map[gate.Key]selection{}
+	for _, g := range slices.Backward(gates) {
+		if g.selects(cluster) && (g.listed.has(cluster.Name) || !annotations.HasPaused(g)) {
+			owners[g.key()] = g
+		}
+	}
+	return owners
+}
+
+// validateSelectors returns the errors in a NodeGate's selectors that the CRD cannot detect.
+func validateSelectors(g *v1alpha1.NodeGate) error {
+	spec, options := field.NewPath("spec"), validation.LabelSelectorValidationOptions{}
+	errs := validation.ValidateLabelSelector(&g.Spec.ClusterSelector, options, spec.Child("clusterSelector"))
+	for i, entry := range g.Spec.DaemonSets {
+		errs = append(errs, validation.ValidateLabelSelector(entry.Selector, options, spec.Child("daemonSets").Index(i).Child("selector"))...)
+	}
+	// Labels are validated in random order, and a changing message would cause status writes.
+	slices.SortFunc(errs, func(a, b *field.Error) int { return cmp.Compare(a.Error(), b.Error()) })
+	return errs.ToAggregate()
+}

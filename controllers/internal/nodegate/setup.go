@@ -1,0 +1,154 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package nodegate reconciles NodeGates. It has three loops:
+//
+//   - reconcileGate maintains a NodeGate's finalizer, its list of Clusters and its status.
+//   - reconcileCluster starts and stops the gates of one Cluster, and removes the taints of those that left.
+//   - workload.reconcileNode evaluates all gates for one Node and updates its taints in a single request.
+//     Each Cluster has its own queue and workers, so a slow Cluster cannot delay the others.
+//
+// A gate runs in a Cluster only while the Cluster is listed in an annotation of the NodeGate. The entry is
+// removed only after the taint has been removed from all Nodes. A manager that starts after a crash or after
+// `clusterctl move` therefore knows every Cluster that may have the taint.
+//
+// The package runs its own informers on the ClusterCache's connection, because the ClusterCache can neither
+// stop a watch nor restrict it to the Pods of one DaemonSet.
+package nodegate
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/client-go/tools/record"
+	"k8s.io/client-go/util/workqueue"
+	"k8s.io/utils/clock"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/builder"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+	"sigs.k8s.io/controller-runtime/pkg/source"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
+)
+
+// ControllerName is the name of the controller that reconciles NodeGates.
+const ControllerName = "nodegate"
+
+// Read NodeGates, manage their finalizer and their list of Clusters, and update their status.
+// +kubebuilder:rbac:groups=5spot.finos.org,resources=nodegates,verbs=get;list;watch;patch
+// +kubebuilder:rbac:groups=5spot.finos.org,resources=nodegates/status,verbs=patch
+
+// Reconciler runs all NodeGates.
+type Reconciler struct {
+	// Client reads through the manager's cache.
+	Client client.Client
+	// Recorder emits Events in the management cluster.
+	Recorder record.EventRecorder
+	// Clusters connects to workload clusters.
+	Clusters access.Clusters
+	// Clock measures grace periods and requeue delays.
+	Clock clock.PassiveClock
+	// WatchFilterValue restricts the controller to objects whose cluster.x-k8s.io/watch-filter label has this
+	// value. If it is empty, all objects are reconciled.
+	WatchFilterValue string
+
+	// lifetime is done when the manager stops. Watches and workers use it, because they outlive a reconcile.
+	lifetime context.Context
+	// clusterEvents triggers the NodeGates in a Cluster's namespace after the Cluster was reconciled.
+	clusterEvents chan event.GenericEvent
+
+	mu        sync.Mutex
+	workloads map[client.ObjectKey]*workload
+	reporters map[client.ObjectKey]*reporter
+}
+
+// IsInstalled reports whether the management cluster serves the NodeGate API. A program that embeds the
+// provider's controllers may have installed only the older CRDs.
+func IsInstalled(mgr ctrl.Manager) (bool, error) {
+	_, err := mgr.GetRESTMapper().RESTMapping(v1alpha1.GroupVersion.WithKind("NodeGate").GroupKind(), v1alpha1.GroupVersion.Version)
+	if err != nil && !meta.IsNoMatchError(err) {
+		return false, fmt.Errorf("looking up the NodeGate API: %w", err)
+	}
+	return err == nil, nil
+}
+
+// SetupWithManager registers the controllers for NodeGates and for their Clusters.
+func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
+	r.workloads, r.reporters = map[client.ObjectKey]*workload{}, map[client.ObjectKey]*reporter{}
+	r.clusterEvents = make(chan event.GenericEvent)
+	metadataChanged := predicate.Or[client.Object](predicate.LabelChangedPredicate{}, predicate.AnnotationChangedPredicate{})
+	if err := ctrl.NewControllerManagedBy(mgr).
+		Named(ControllerName).
+		WithOptions(options).
+		For(&v1alpha1.NodeGate{}).
+		WatchesRawSource(source.Channel(r.clusterEvents, r.enqueueNamespace(&v1alpha1.NodeGateList{}))).
+		Complete(reconcile.Func(r.reconcileGate)); err != nil {
+		return err
+	}
+	return ctrl.NewControllerManagedBy(mgr).
+		Named(ControllerName+"-cluster").
+		WithOptions(options).
+		For(&clusterv1.Cluster{}, builder.WithPredicates(predicate.Or(index.ClusterLifecycle(), metadataChanged))).
+		Watches(&v1alpha1.NodeGate{}, r.enqueueNamespace(&clusterv1.ClusterList{}),
+			builder.WithPredicates(predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, metadataChanged))).
+		WatchesRawSource(r.Clusters.Source(func(_ context.Context, cluster client.Object) []reconcile.Request {
+			return []reconcile.Request{{NamespacedName: client.ObjectKeyFromObject(cluster)}}
+		})).
+		WatchesRawSource(source.Func(func(ctx context.Context, _ workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
+			r.lifetime = ctx
+			return nil
+		})).
+		Complete(reconcile.Func(r.reconcileCluster))
+}
+
+// enqueueNamespace returns a handler that enqueues all objects of a kind in the namespace of the event's object.
+func (r *Reconciler) enqueueNamespace(kind client.ObjectList) handler.EventHandler {
+	return handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) (requests []reconcile.Request) {
+		list := kind.DeepCopyObject().(client.ObjectList)
+		if err := errors.Join(r.list(ctx, o.GetNamespace(), list), meta.EachListItem(list, func(item runtime.Object) error {
+			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(item.(client.Object))})
+			return nil
+		})); err != nil {
+			ctrl.LoggerFrom(ctx).Error(err, "Failed to list the objects to reconcile", "namespace", o.GetNamespace())
+		}
+		return requests
+	})
+}
+
+// list lists the objects in a namespace that match the watch filter. The items are shared with the cache and
+// must not be modified.
+func (r *Reconciler) list(ctx context.Context, namespace string, list client.ObjectList) error {
+	options := []client.ListOption{client.InNamespace(namespace), client.UnsafeDisableDeepCopy}
+	if r.WatchFilterValue != "" {
+		options = append(options, client.MatchingLabels{clusterv1.WatchLabel: r.WatchFilterValue})
+	}
+	if err := r.Client.List(ctx, list, options...); err != nil {
+		return fmt.Errorf("reading a %T from the cache: %w", list, err)
+	}
+	return nil
+}

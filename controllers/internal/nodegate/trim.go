@@ -1,0 +1,94 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package nodegate
+
+import (
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	storagev1 "k8s.io/api/storage/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	toolscache "k8s.io/client-go/tools/cache"
+	"sigs.k8s.io/cluster-api/util"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/fields"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+)
+
+// cachedPod is the form in which Pods are cached. Even an empty corev1.Pod is three times larger, and a cluster
+// may have tens of thousands of DaemonSet Pods.
+type cachedPod struct {
+	metav1.ObjectMeta
+	node       string
+	controller types.UID
+	summary    gate.Pod
+}
+
+const nodeIndex = "node"
+
+var podIndexers = toolscache.Indexers{nodeIndex: func(o any) ([]string, error) { return []string{o.(*cachedPod).node}, nil }}
+
+func trimPod(pod *corev1.Pod) *cachedPod {
+	cached := &cachedPod{
+		ObjectMeta: metav1.ObjectMeta{Name: pod.Name, ResourceVersion: pod.ResourceVersion}, // An informer watches one namespace.
+		node:       gate.NodeOf(pod), summary: gate.NewPod(pod),
+	}
+	if owner := metav1.GetControllerOfNoCopy(pod); owner != nil {
+		cached.controller = owner.UID
+	}
+	return cached
+}
+
+func trimMetadata(m metav1.ObjectMeta) metav1.ObjectMeta {
+	m.Annotations, m.ManagedFields, m.OwnerReferences = nil, nil, nil
+	return m
+}
+
+// trimNode keeps a Node's labels, taints, boot ID and readiness. If another controller added a gate's taint, it
+// also keeps the managedFields entries that name that controller.
+func trimNode(node *corev1.Node) *corev1.Node {
+	kept := &corev1.Node{ObjectMeta: trimMetadata(node.ObjectMeta), Spec: corev1.NodeSpec{Taints: node.Spec.Taints}}
+	kept.Status.NodeInfo.BootID = node.Status.NodeInfo.BootID
+	if util.IsNodeReady(node) {
+		kept.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}
+	}
+	if slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool {
+		return strings.HasSuffix(t.Key, gate.KeySuffix) && t.Key != corev1.TaintNodeNotReady && !gate.Key(t.Key).TaintedByGate(node)
+	}) {
+		managers := fields.Managers(node, "spec", "taints")
+		kept.ManagedFields = slices.DeleteFunc(slices.Clone(node.ManagedFields), func(e metav1.ManagedFieldsEntry) bool { return !managers.Has(e.Manager) })
+	}
+	return kept
+}
+
+// trimDaemonSet keeps the fields that determine where a DaemonSet runs and when its Pods count as Ready.
+func trimDaemonSet(ds *appsv1.DaemonSet) *appsv1.DaemonSet {
+	pod := &ds.Spec.Template.Spec
+	return &appsv1.DaemonSet{ObjectMeta: trimMetadata(ds.ObjectMeta), Spec: appsv1.DaemonSetSpec{
+		Selector: ds.Spec.Selector, MinReadySeconds: ds.Spec.MinReadySeconds,
+		Template: corev1.PodTemplateSpec{Spec: corev1.PodSpec{
+			NodeName: pod.NodeName, NodeSelector: pod.NodeSelector, Affinity: pod.Affinity, Tolerations: pod.Tolerations, HostNetwork: pod.HostNetwork,
+		}},
+	}}
+}
+
+func trimCSINode(csiNode *storagev1.CSINode) *storagev1.CSINode {
+	return &storagev1.CSINode{ObjectMeta: trimMetadata(csiNode.ObjectMeta), Spec: csiNode.Spec}
+}

@@ -1,0 +1,218 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package nodegate
+
+import (
+	"cmp"
+	"context"
+	"sync"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/client-go/tools/record"
+	"k8s.io/client-go/util/workqueue"
+	"k8s.io/utils/clock"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/queue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+)
+
+// Failed Node writes are retried with exponential backoff between these delays. The first retry is early, because
+// a write after a reboot often conflicts with the kubelet's.
+const (
+	minRetryDelay = 5 * time.Millisecond
+	maxRetryDelay = 30 * time.Second
+)
+
+// clientFunc calls do with an uncached client for a workload cluster.
+type clientFunc func(ctx context.Context, do func(client.Client) error) error
+
+// workload runs the gates of one workload cluster. Its state outlives a connection, so that a reboot during
+// a reconnect is detected.
+type workload struct {
+	cluster    client.ObjectKey
+	clock      clock.PassiveClock
+	withClient clientFunc
+	// gateEvents emits Events in the management cluster.
+	gateEvents record.EventRecorder
+	// queue holds the names of the Nodes to evaluate.
+	queue    workqueue.TypedRateLimitingInterface[reconcile.Request]
+	lifetime context.Context
+	stop     context.CancelFunc
+
+	// writing is held for reading from a decision until its write has finished. Lock it before mu.
+	writing sync.RWMutex
+
+	// mu guards the remaining fields and everything that they point to. It is never held during a request.
+	mu sync.Mutex
+	// conn is nil while the cluster is not watched. connectErr is the reason if an attempt to connect failed.
+	conn       *connection
+	connectErr error
+	// gates are in the order of listGates, and have distinct keys.
+	gates []*runningGate
+	nodes map[string]*corev1.Node
+	// written holds the names of the Nodes whose entry is the response to a write that the watch has not delivered.
+	written    sets.Set[string]
+	readyNodes sets.Set[string]
+	// cleanups holds the result of removing the taint, for each gate that is leaving the cluster.
+	cleanups map[types.UID]error
+}
+
+func newWorkload(ctx context.Context, cluster client.ObjectKey, c clock.PassiveClock, gateEvents record.EventRecorder, withClient clientFunc) *workload {
+	w := &workload{
+		cluster: cluster, clock: c, withClient: withClient, gateEvents: gateEvents,
+		// A queue without a name exports no metrics.
+		queue: queue.WithClock(c)("", workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](minRetryDelay, maxRetryDelay)),
+		nodes: map[string]*corev1.Node{}, written: sets.New[string](), readyNodes: sets.New[string](), cleanups: map[types.UID]error{},
+	}
+	w.lifetime, w.stop = context.WithCancel(ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx, "controller", ControllerName, "Cluster", cluster)))
+	context.AfterFunc(w.lifetime, w.queue.ShutDown)
+	return w
+}
+
+// setGates replaces the gates that run in the cluster. When it returns, no write of an earlier gate is in flight.
+// A gate that takes over a taint key inherits the state of its predecessor.
+func (w *workload) setGates(cluster *clusterv1.Cluster, selections []selection) {
+	w.writing.Lock()
+	defer w.writing.Unlock()
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	var gates []*runningGate
+	for _, s := range selections {
+		g := cmp.Or(w.gateWithKey(s.key()), &runningGate{writes: map[types.UID]nodeWrites{}})
+		g.object, g.policy, g.paused = s.NodeGate, policyOf(s, cluster.Name), isPaused(cluster, s)
+		for _, node := range w.nodes {
+			g.observe(node, w.clock.Now())
+		}
+		gates = append(gates, g)
+	}
+	w.gates = gates
+	w.refresh()
+}
+
+// gateWithKey returns the gate that manages a taint key, or nil. The caller must hold the lock.
+func (w *workload) gateWithKey(key gate.Key) *runningGate {
+	for _, g := range w.gates {
+		if g.policy.Key == key {
+			return g
+		}
+	}
+	return nil
+}
+
+// refresh matches the gates to the cluster's DaemonSets, adjusts the watches and enqueues all Nodes. The caller
+// must hold the lock.
+func (w *workload) refresh() {
+	for _, g := range w.gates {
+		g.synced = false
+	}
+	if w.conn == nil || !w.conn.nodes.synced || !w.conn.daemonSets.synced {
+		return
+	}
+	for name, node := range w.nodes {
+		if _, exists, _ := w.conn.nodes.store.GetByKey(name); !exists {
+			w.forgetNode(node) // It was deleted between two connections.
+		}
+	}
+	daemonSets := w.conn.listDaemonSets()
+	for _, g := range w.gates {
+		g.matchDaemonSets(daemonSets)
+	}
+	checkTolerations(w.gates, w.conn.managerPod)
+	w.updateWatches()
+	for _, g := range w.gates {
+		if g.synced = w.conn.hasSynced(g); g.synced && !g.store.Initialized.Swap(true) {
+			// maxGated depends on the state of all Nodes, so evaluate them before the first write.
+			for _, node := range w.nodes {
+				in := w.input(g, node)
+				g.store.CompareAndSwap(node.Name, in.State, gate.Decide(in).State)
+			}
+		}
+	}
+	w.enqueueAll()
+}
+
+// observeNode stores a version of a Node, and enqueues the Node if that can change a decision. The caller must
+// hold the lock.
+func (w *workload) observeNode(node *corev1.Node) {
+	previous := w.nodes[node.Name]
+	if w.written.Has(node.Name) && gate.IsOlder(node.ResourceVersion, previous.ResourceVersion) {
+		return
+	}
+	if previous != nil && previous.UID != node.UID {
+		w.forgetNode(previous)
+	}
+	w.written.Delete(node.Name)
+	w.nodes[node.Name] = node
+	if util.IsNodeReady(node) {
+		if w.readyNodes.Len() == 0 {
+			w.enqueueAll() // The cold start is over.
+		}
+		w.readyNodes.Insert(node.Name)
+	} else {
+		w.readyNodes.Delete(node.Name)
+	}
+	if previous == nil || gate.NodeChanged(previous, node) {
+		for _, g := range w.gates {
+			g.observe(node, w.clock.Now())
+		}
+		w.enqueue(node.Name)
+	}
+}
+
+// forgetNode removes the state of a deleted Node. The caller must hold the lock.
+func (w *workload) forgetNode(node *corev1.Node) {
+	delete(w.nodes, node.Name)
+	w.written.Delete(node.Name)
+	w.readyNodes.Delete(node.Name)
+	for _, g := range w.gates {
+		g.store.Forget(node)
+		delete(g.writes, node.UID)
+	}
+}
+
+func (w *workload) enqueue(node string) {
+	w.queue.Add(reconcile.Request{NamespacedName: client.ObjectKey{Name: node}})
+}
+
+func (w *workload) enqueueAll() {
+	for name := range w.nodes {
+		w.enqueue(name)
+	}
+}
+
+// input collects the facts for the decision of a synced gate about a Node. The caller must hold the lock.
+func (w *workload) input(g *runningGate, node *corev1.Node) gate.Input {
+	in := gate.Input{
+		Policy: g.policy, Node: g.view(node), Now: w.clock.Now(),
+		DaemonSetMissing: len(g.notFound) > 0, NotTolerated: g.notTolerated != "", ColdStart: w.readyNodes.Len() == 0, Held: taints.IsHeld(node),
+	}
+	in.State, _ = g.store.Get(node)
+	in.Counts, in.ClusterOutage = g.store.Summarize(g.policy, in.Now)
+	for _, ds := range g.daemonSets {
+		in.Agents = append(in.Agents, w.conn.agentOn(node, ds))
+	}
+	return in
+}
