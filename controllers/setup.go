@@ -28,6 +28,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
+	"k8s.io/client-go/tools/record"
 	"k8s.io/client-go/util/workqueue"
 	"k8s.io/component-base/featuregate"
 	"k8s.io/utils/clock"
@@ -46,6 +47,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/fleet"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/autoscaler"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/nodegate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/poolnodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/reclaim"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/scheduledpool"
@@ -130,13 +132,18 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 	if err != nil {
 		return err
 	}
+	gates, err := setupNodeGates(ctx, mgr, o, recorder, clusters(nodegate.ControllerName))
+	if err != nil {
+		return err
+	}
 	statusCache := status.NewWriteCache()
 	newKeeper := func(controller string) *nodes.Keeper {
 		return &nodes.Keeper{
-			APIReader:   mgr.GetAPIReader(),
-			StatusCache: statusCache,
-			Recorder:    recorder,
-			Clusters:    clusters(controller),
+			APIReader:    mgr.GetAPIReader(),
+			StatusCache:  statusCache,
+			Recorder:     recorder,
+			Clusters:     clusters(controller),
+			PendingGates: gates.PendingGates,
 		}
 	}
 	renderer := aether.NewRenderer(cmp.Or(o.AetherImageRegistry, manifests.Source), manifests.Version)
@@ -209,6 +216,22 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		return fmt.Errorf("registering the fleet metrics collector: %w", err)
 	}
 	return mgr.Add(collector)
+}
+
+// setupNodeGates adds the NodeGate controller to the manager. It returns nil if NodeGates are disabled or their
+// CRD is not installed.
+func setupNodeGates(ctx context.Context, mgr ctrl.Manager, o Options, recorder record.EventRecorder, clusters access.Clusters) (*nodegate.Reconciler, error) {
+	if !feature.Gates.Enabled(feature.NodeGates) {
+		return nil, nil
+	}
+	if installed, err := nodegate.IsInstalled(mgr); !installed {
+		return nil, err
+	}
+	gates := &nodegate.Reconciler{Client: mgr.GetClient(), Recorder: recorder, Clusters: clusters, Clock: o.Clock, WatchFilterValue: o.WatchFilterValue}
+	if err := gates.SetupWithManager(ctx, mgr, o.controllerOptions(lightConcurrency)); err != nil {
+		return nil, fmt.Errorf("setting up the %s controller: %w", nodegate.ControllerName, err)
+	}
+	return gates, nil
 }
 
 // namedController is a reconciler with its name and its number of workers.

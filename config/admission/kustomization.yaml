@@ -7,6 +7,7 @@ resources:
 - authorization.yaml
 - deletion.yaml
 - gaps.yaml
+- nodegates.yaml
 - outdated.yaml
 - overrides.yaml
 - pools.yaml

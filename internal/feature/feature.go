@@ -30,6 +30,8 @@ const (
 	TopologyTaints featuregate.Feature = "TopologyTaints"
 	// ScheduledPools scales MachineDeployments according to the ClusterClass variable schedule.
 	ScheduledPools featuregate.Feature = "ScheduledPools"
+	// NodeGates runs the controller for NodeGates.
+	NodeGates featuregate.Feature = "NodeGates"
 )
 
 // MutableGates holds the feature gates. The --feature-gates flag sets them.
@@ -43,5 +45,6 @@ func init() {
 		RuntimeExtension: {Default: false, PreRelease: featuregate.Alpha},
 		TopologyTaints:   {Default: true, PreRelease: featuregate.Beta},
 		ScheduledPools:   {Default: false, PreRelease: featuregate.Alpha},
+		NodeGates:        {Default: true, PreRelease: featuregate.Beta},
 	}))
 }

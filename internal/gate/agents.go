@@ -106,7 +106,7 @@ func WithoutTemporaryTaints(node *corev1.Node) *corev1.Node {
 func isTemporary(t corev1.Taint) bool {
 	return strings.HasPrefix(t.Key, "node.kubernetes.io/") ||
 		t.Key == "node.cloudprovider.kubernetes.io/uninitialized" || t.Key == "node.cluster.x-k8s.io/uninitialized" ||
-		t.Key == v1alpha1.PendingTaint || t.Key == v1alpha1.ClosingTaint
+		t.Key == v1alpha1.PendingTaint || t.Key == v1alpha1.ClosingTaint || t.Key == v1alpha1.PoolClosingTaint
 }
 
 func blocksScheduling(t *corev1.Taint) bool {

@@ -17,11 +17,14 @@ limitations under the License.
 package nodes
 
 import (
+	"context"
 	"fmt"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -31,6 +34,18 @@ import (
 // holdWarningAfter is how long a Node may have the holdUntilTainted startup taint before that is reported as
 // a problem. A new Node needs some time to pull the images of its CNI and become Ready.
 const holdWarningAfter = 5 * time.Minute
+
+// gateRetry is the requeue delay while a held Node waits for a NodeGate. A gate that turns out to be satisfied
+// does not write the Node, so no watch event would end the wait.
+const gateRetry = time.Second
+
+// checkGates records which NodeGates must act on a held Node before the holdUntilTainted startup taint is removed.
+func (k *Keeper) checkGates(ctx context.Context, d *Declaration, node *corev1.Node) (err error) {
+	if k.PendingGates != nil && taints.IsHeld(node) && util.IsNodeReady(node) {
+		d.pendingGates, err = k.PendingGates(ctx, d.Cluster, node)
+	}
+	return err
+}
 
 // isReportedNode reports whether the status already refers to this Node, as opposed to an earlier Node of the same name.
 func (d *Declaration) isReportedNode(node *corev1.Node) bool {
@@ -89,6 +104,9 @@ func (d *Declaration) holdCause() string {
 	case v1alpha1.TaintsAppliedReason:
 		if d.Closing {
 			return "The Machine is shutting down, and its Node accepts no new Pods"
+		}
+		if len(d.pendingGates) > 0 {
+			return fmt.Sprintf("It also stays until NodeGate %s has tainted the Node or is satisfied. Check the status of the NodeGate", strings.Join(d.pendingGates, ", "))
 		}
 		return "Check that the Machine's spec.taints does not list the startup taint with propagation Always, which prevents its removal"
 	default:

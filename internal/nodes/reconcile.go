@@ -86,6 +86,8 @@ type Keeper struct {
 	Clusters access.Clusters
 	// Recorder emits Events.
 	Recorder record.EventRecorder
+	// PendingGates returns the names of the NodeGates that may still have to taint a new Node. It is optional.
+	PendingGates func(context.Context, *clusterv1.Cluster, *corev1.Node) ([]string, error)
 	// Requests returns a function that maps the Nodes of a Cluster to the controller's reconcile requests.
 	Requests func(cluster client.ObjectKey) handler.MapFunc
 	// NodeChanged selects the Node events that trigger a reconcile. It defaults to those that affect taints.
@@ -148,6 +150,8 @@ type Declaration struct {
 
 	// held is true if this reconcile saw the holdUntilTainted startup taint on the Node and did not remove it.
 	held bool
+	// pendingGates names the NodeGates for which that taint must stay.
+	pendingGates []string
 }
 
 func (d *Declaration) clusterKey() client.ObjectKey { return client.ObjectKeyFromObject(d.Cluster) }
@@ -165,6 +169,9 @@ func (k *Keeper) Keep(ctx context.Context, req reconcile.Request, d *Declaration
 	untilWarning := d.reportHold(time.Now())
 	if err != nil {
 		return result, err
+	}
+	if len(d.pendingGates) > 0 {
+		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: gateRetry})
 	}
 	return util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: untilWarning}), nil
 }
@@ -240,6 +247,9 @@ func (k *Keeper) reconcileNode(ctx context.Context, d *Declaration) (ctrl.Result
 		return result, err
 	}
 	d.checkRegistration(node)
+	if err := k.checkGates(ctx, d, node); err != nil {
+		return ctrl.Result{}, err
+	}
 	plan := d.plan(node)
 	if d.shouldSkipWrite(node, plan) {
 		d.reportUnwritten(node, plan)
@@ -266,7 +276,7 @@ func (d *Declaration) plan(node *corev1.Node) taints.Plan {
 		desired = recordedTaints(node)
 	}
 	_, closed := taints.Closed(node, v1alpha1.ClosingTaint)
-	return taints.ForWithOptions(node, desired, taints.Options{KeepPending: invalid || d.Closing && !closed, KeepClosing: d.InGracePeriod})
+	return taints.ForWithOptions(node, desired, taints.Options{KeepPending: invalid || len(d.pendingGates) > 0 || d.Closing && !closed, KeepClosing: d.InGracePeriod})
 }
 
 // shouldSkipWrite reports whether the Node must not, or need not, be written. A Node is not tainted before it is

@@ -28,8 +28,12 @@ import (
 )
 
 // PendingGates returns the names of the NodeGates that may still have to taint a new Node. The holdUntilTainted
-// startup taint must stay until there are none, or a Pod could be scheduled between the two taints.
+// startup taint must stay until there are none, or a Pod could be scheduled between the two taints. r is nil
+// if NodeGates are disabled.
 func (r *Reconciler) PendingGates(ctx context.Context, cluster *clusterv1.Cluster, node *corev1.Node) ([]string, error) {
+	if r == nil {
+		return nil, nil
+	}
 	gates, err := r.listGates(ctx, cluster.Namespace)
 	if err != nil {
 		return nil, err

@@ -527,6 +527,7 @@ type table struct {
 var tables = map[string]table{
 	"ScheduledMachine":   {valid, rules},
 	"AetherAddon":        {validAddon, append(addonRules, aetherRules...)},
+	"NodeGate":           {validNodeGate, nodeGateRules},
 	"ScheduledPool":      {validPool, poolRules()},
 	"ScheduleOverride":   {validOverride, overrideRules},
 	"SharedSchedule":     {validSharedSchedule, sharedScheduleRules()},

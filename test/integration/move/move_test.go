@@ -72,6 +72,11 @@ var _ = It("takes ScheduledMachines along, which have no owner, what they refer 
 	}))
 	Eventually(expectations.PoolSize(ctx, source.Client, hibernated)).Should(Equal("0 in 0-0"))
 
+	nodeGate := expectations.Create(ctx, source.Client, environment.NodeGate(expectations.Create(ctx, workload.Client, environment.DaemonSet("cni"))))
+	Eventually(expectations.Condition(ctx, source.Client, nodeGate, v1alpha1.ReadyCondition)).ShouldNot(BeEmpty())
+	gatedNodeTaints := expectations.NodeTaints(ctx, workload.Client, expectations.Create(ctx, workload.Client, expectations.NewNode("gated")).Name)
+	Eventually(gatedNodeTaints).Should(HaveLen(1))
+
 	ctx, target := start(false)
 	clusterctl(ctx, "move", "--kubeconfig", kubeconfig(source), "--to-kubeconfig", kubeconfig(target), "--namespace", environment.Namespace)
 	for _, sm := range []*v1alpha1.ScheduledMachine{running, closed} {
@@ -94,6 +99,12 @@ var _ = It("takes ScheduledMachines along, which have no owner, what they refer 
 	Expect(hibernated.Generation).To(BeEquivalentTo(1), "the move did not scale it")
 	expectations.Create(ctx, target.Client, environment.Override(hibernation, v1alpha1.OverrideStarted, time.Now().Add(time.Hour)))
 	Eventually(expectations.PoolSize(ctx, target.Client, hibernated)).Should(Equal("3 in 1-5"))
+
+	By("deleting the moved NodeGate, which removes the taint that it added before the move")
+	Expect(expectations.Gone(ctx, source.Client, nodeGate)(Default)).To(BeTrue())
+	Expect(gatedNodeTaints(Default)).To(HaveLen(1))
+	expectations.Delete(ctx, target.Client, expectations.Get(ctx, target.Client, nodeGate)(Default))
+	Expect(gatedNodeTaints(Default)).To(BeEmpty())
 
 	// The Cluster is still what ends them.
 	Expect(target.Client.Delete(ctx, &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "moved"}})).To(Succeed())

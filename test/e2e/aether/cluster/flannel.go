@@ -23,9 +23,14 @@ import (
 	"os"
 	"path/filepath"
 
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/images"
 )
 
@@ -42,6 +47,16 @@ func StartWithFlannel(ctx context.Context, options controlplane.Options) (*Clust
 		return nil, errors.Join(fmt.Errorf("installing flannel: %w", err), c.Stop())
 	}
 	return c, nil
+}
+
+// FlannelDaemonSet returns an object with the namespace and name of flannel's DaemonSet.
+func FlannelDaemonSet() *appsv1.DaemonSet {
+	return &appsv1.DaemonSet{ObjectMeta: metav1.ObjectMeta{Namespace: "kube-flannel", Name: "kube-flannel-ds"}}
+}
+
+// WithTaints returns an option for AddNode that replaces Aether's startup taint with the given taints.
+func WithTaints(taints ...corev1.Taint) func(*nodes.Options) {
+	return func(o *nodes.Options) { o.Taints = taints }
 }
 
 func (c *Cluster) installFlannel(ctx context.Context) error {

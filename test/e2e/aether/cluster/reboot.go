@@ -20,6 +20,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"sync"
 	"time"
 
@@ -48,11 +49,28 @@ type Boot struct {
 	Tainted time.Duration
 	// Bound is when the last Pod was bound to the Node before the agent started serving the CNI plugin.
 	Bound time.Duration
+	// EarlyPods counts the Pods that were bound after Reported and before the agent started serving.
+	EarlyPods int
 }
 
 // Reboot reboots a node while creating a Pod for it every 100 ms. The Pods have no tolerations and cannot run
 // elsewhere. It returns after the startup taint has been added and removed again.
-func Reboot(ctx context.Context, c client.WithWatch, node *nodes.Node) (_ Boot, err error) {
+func Reboot(ctx context.Context, c client.WithWatch, node *nodes.Node) (Boot, error) {
+	return reboot(ctx, c, node, gate.Aether, func(ctx context.Context) (bool, error) {
+		return socket.Call(ctx, node.Path(agent.Socket), socket.Request{Command: socket.Status}) == nil, nil
+	})
+}
+
+// RebootWithFlannel is like Reboot, but the agent is flannel, and the startup taint is a NodeGate's. If key is
+// empty, it expects no startup taint.
+func RebootWithFlannel(ctx context.Context, c client.WithWatch, node *nodes.Node, key gate.Key) (Boot, error) {
+	return reboot(ctx, c, node, key, func(context.Context) (bool, error) {
+		_, err := os.Stat(node.Path("/run/flannel/subnet.env")) // flannel's CNI plugin fails until this file exists.
+		return err == nil, nil
+	})
+}
+
+func reboot(ctx context.Context, c client.WithWatch, node *nodes.Node, key gate.Key, isServing wait.ConditionWithContextFunc) (_ Boot, err error) {
 	ctx, cancel := context.WithTimeoutCause(ctx, rebootTimeout, fmt.Errorf("the startup taint of Node %s was not added and removed within %s of its reboot", node.Name(), rebootTimeout))
 	defer cancel()
 	var started stops.Stack
@@ -74,9 +92,9 @@ func Reboot(ctx context.Context, c client.WithWatch, node *nodes.Node) (_ Boot, 
 			reported = time.Now()
 		}
 		switch {
-		case tainted.IsZero() && gate.Tainted(n):
+		case tainted.IsZero() && key.Tainted(n):
 			tainted = time.Now()
-		case !tainted.IsZero() && len(n.Spec.Taints) == 0:
+		case (key == "" || !tainted.IsZero()) && len(n.Spec.Taints) == 0:
 			markUntainted()
 		}
 	}, client.MatchingFields{metav1.ObjectNameField: node.Name()})
@@ -109,9 +127,7 @@ func Reboot(ctx context.Context, c client.WithWatch, node *nodes.Node) (_ Boot, 
 	if err := node.Reboot(ctx); err != nil {
 		return Boot{}, err
 	}
-	if err := wait.PollUntilContextCancel(ctx, 5*time.Millisecond, true, func(ctx context.Context) (bool, error) {
-		return socket.Call(ctx, node.Path(agent.Socket), socket.Request{Command: socket.Status}) == nil, nil
-	}); err != nil {
+	if err := wait.PollUntilContextCancel(ctx, 5*time.Millisecond, true, isServing); err != nil {
 		return Boot{}, err
 	}
 	served := time.Now()
@@ -126,6 +142,9 @@ func Reboot(ctx context.Context, c client.WithWatch, node *nodes.Node) (_ Boot, 
 	for _, at := range bound {
 		if at.Before(served) {
 			boot.Bound = max(boot.Bound, at.Sub(ended))
+			if at.After(reported) {
+				boot.EarlyPods++
+			}
 		}
 	}
 	return boot, nil

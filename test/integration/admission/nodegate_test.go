@@ -1,0 +1,85 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package admission
+
+import (
+	"context"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
+)
+
+const validNodeGate = `
+apiVersion: 5spot.finos.org/v1alpha1
+kind: NodeGate
+metadata:
+  name: cni
+  namespace: default
+spec:
+  clusterSelector: {}
+  taint: {key: example.com/cni-not-ready}
+  daemonSets: [{namespace: kube-system, name: cni}]
+`
+
+var nodeGateRules = []rule{{
+	name:    "the taint key has a domain and ends in not-ready",
+	accepts: []string{"{taint: {key: cni.istio.io/not-ready}}", "{taint: {key: a.io/" + x(54) + "not-ready}}"},
+	refuses: []refusal{
+		{"{taint: {key: cni-not-ready}}", []string{"spec.taint.key", "must be a domain"}},
+		{"{taint: {key: nvidia.com/gpu}}", []string{"spec.taint.key", "ends in not-ready"}},
+		{"{taint: {key: a.io/" + x(55) + "not-ready}}", []string{"spec.taint.key", "at most 63"}},
+	},
+}, {
+	name:    "reserved prefixes are rejected, except those that autoscalers know",
+	accepts: []string{"{taint: {key: readiness.k8s.io/not-ready}}", "{taint: {key: startup-taint.cluster-autoscaler.kubernetes.io/cni-not-ready}}"},
+	refuses: []refusal{
+		{"{taint: {key: node.kubernetes.io/not-ready}}", []string{"spec.taint.key", "reserved"}},
+		{"{taint: {key: aether.io/agent-not-ready}}", []string{"spec.taint.key", "reserved"}},
+	},
+}, {
+	name:    "DaemonSets are selected either by name or by label",
+	accepts: []string{"{daemonSets: [{namespace: a, selector: {matchLabels: {app: b}}, csiDriver: ebs.csi.aws.com}]}"},
+	refuses: []refusal{
+		{"{daemonSets: [{namespace: a}]}", []string{"spec.daemonSets[0]", "exactly one of name and selector"}},
+		{"{daemonSets: [{namespace: a, name: b, selector: {}}]}", []string{"spec.daemonSets[0]", "exactly one of name and selector"}},
+	},
+}, {
+	name:    "the grace period, the limit and the Cluster selector must be valid",
+	accepts: []string{"{gracePeriod: 1h0m0s, maxGated: 0}", "{gracePeriod: 1s, maxGated: 100%}"},
+	refuses: []refusal{
+		{"{gracePeriod: 0s}", []string{"spec.gracePeriod", "between 1s and 1h"}},
+		{"{gracePeriod: 1d}", []string{"spec.gracePeriod", "between 1s and 1h"}},
+		{"{maxGated: half}", []string{"spec.maxGated", "percentage"}},
+		{"{clusterSelector: {matchExpressions: [{key: a, operator: In}]}}", []string{"spec.clusterSelector.matchExpressions", "with values"}},
+	},
+}}
+
+var _ = It("A NodeGate requires permission to patch Clusters, and its taint key is immutable", func(ctx context.Context) {
+	writeGates := may("*", "5spot.finos.org", "nodegates")
+	limited := user(ctx, "gates-only", writeGates)
+	forbidden := MatchError(ContainSubstring("user gates-only may not patch clusters.cluster.x-k8s.io in namespace default"))
+	Eventually(try).WithContext(ctx).WithArguments(limited, changed(validNodeGate, "{}")).Should(forbidden)
+
+	stored := changed(validNodeGate, "{}")
+	stored.SetName("stored")
+	expectations.Create(ctx, user(ctx, "gates-and-clusters", writeGates, may("patch", "cluster.x-k8s.io", "clusters")), stored)
+	Expect(wouldTake(ctx, limited, stored, `{"spec":{"dryRun":true}}`)).To(forbidden)
+	Expect(wouldTake(ctx, limited, stored, `{"metadata":{"labels":{"a":"b"}}}`)).To(Succeed())
+	Expect(wouldTake(ctx, admin, stored, `{"spec":{"taint":{"key":"a.io/not-ready"}}}`)).To(MatchError(ContainSubstring("is immutable")))
+})

@@ -1,0 +1,135 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package nodegate_test
+
+import (
+	"net/http"
+	"sync"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/fault"
+)
+
+var _ = Describe("A NodeGate that meets a problem", func() {
+	It("adds no taint while no Node is Ready, and ends a deadlock of a new cluster", func() {
+		expectations.Delete(ctx, workload.Client, healthy)
+		registered := register(addTaint)
+		Eventually(ready(nodeGate)).Should(Equal("False/AllNodesGated"))
+		plain := register()
+		Consistently(gated(plain)).Should(BeFalse())
+		Expect(gated(registered)(Default)).To(BeTrue())
+		advance(gate.OutageDelay)
+		Eventually(gated(registered)).Should(BeFalse())
+		Eventually(ready(nodeGate)).Should(Equal("False/NoReadyPods"))
+	})
+
+	It("reports a misspelled DaemonSet and taints nothing", func() {
+		editGate("False/DaemonSetNotFound", func(s *v1alpha1.NodeGateSpec) { s.DaemonSets[0].Name = "typo" })
+		Eventually(expectations.Events(ctx, env.Client, nodeGate, v1alpha1.GateDaemonSetNotFoundReason)).Should(ConsistOf(
+			"Cluster gated: DaemonSet kube-system/typo does not exist. Install the DaemonSet, or correct spec.daemonSets[0]. " +
+				"The Cluster has kube-system/" + daemonSet.Name))
+		Consistently(gated(join())).Should(BeFalse())
+	})
+
+	It("removes a taint that the DaemonSet does not tolerate", func() {
+		node := joinGated()
+		expectations.Edit(ctx, workload.Client, daemonSet, func(ds *appsv1.DaemonSet) { ds.Spec.Template.Spec.Tolerations = nil })
+		Eventually(gated(node)).Should(BeFalse())
+		Eventually(ready(nodeGate)).Should(Equal("False/NotTolerated"))
+	})
+
+	DescribeTable("writes no Node while paused, and names the gated Nodes", func(setPaused func(bool)) {
+		node := joinGated()
+		setPaused(true)
+		DeferCleanup(setPaused, false)
+		Eventually(problems).Should(And(haveProblem("", "Paused"), haveProblem(node.Name, "Gated")))
+		setPod(node, corev1.ConditionTrue)
+		join()
+		Consistently(gatedNodes).Should(ConsistOf(HaveField("Name", node.Name)))
+		setPaused(false)
+		Eventually(gated(node)).Should(BeFalse())
+	},
+		Entry("by its Cluster", func(paused bool) {
+			expectations.Edit(ctx, env.Client, workload.Cluster, func(c *clusterv1.Cluster) { c.Spec.Paused = &paused })
+		}),
+		Entry("by its annotation", func(paused bool) {
+			expectations.Edit(ctx, env.Client, nodeGate, func(g *v1alpha1.NodeGate) {
+				if delete(g.Annotations, clusterv1.PausedAnnotation); paused {
+					g.Annotations[clusterv1.PausedAnnotation] = ""
+				}
+			})
+		}),
+	)
+
+	It("names the gated Nodes of an unreachable Cluster, and detects a reboot after it reconnects", expectations.Thorough, func() {
+		node, rebooted := joinGated(), startPod(joinGated())
+		reconnect := sync.OnceFunc(proxy.OnRequest(func(*http.Request) fault.Action { return fault.Fail(http.StatusServiceUnavailable) }))
+		DeferCleanup(reconnect)
+		Eventually(problems).Should(And(haveProblem("", "ClusterUnreachable"), ContainElement(HaveField("Message", HaveSuffix("when it was last read")))))
+		Expect(nodeGate.Status.Problems).To(haveProblem(node.Name, "Gated"))
+		reboot(rebooted)
+		expectations.Delete(ctx, workload.Client, node)
+		reconnect()
+		Eventually(gated(rebooted)).Should(BeTrue())
+		Eventually(problems).Should(BeEmpty())
+	})
+
+	It("taints a Node after the grace period if it rebooted while no manager ran", func() {
+		node := joinGated()
+		restartManager(func() {
+			setPod(node, corev1.ConditionTrue)
+			reboot(healthy)
+			setPod(healthy, corev1.ConditionFalse)
+		})
+		Eventually(gated(node)).Should(BeFalse())
+		Expect(gated(healthy)(Default)).To(BeFalse())
+		Eventually(advancing(gracePeriod, gated(healthy))).Should(BeTrue())
+	})
+
+	It("does not add the taint back at once if the agent removes it", func() {
+		node := joinGated()
+		advance(gracePeriod)
+		expectations.Edit(ctx, workload.Client, node, taintKey().RemoveTaint)
+		Consistently(advancing(time.Second, gated(node))).Should(BeFalse())
+		setPod(node, corev1.ConditionTrue)
+		Eventually(problems).Should(BeEmpty())
+		Expect(writes(node)()).To(HaveLen(1))
+	})
+
+	It("backs off and names the controller that keeps adding the taint", func() {
+		other := client.WithFieldOwner(workload.Client, "other-controller")
+		for range 10 {
+			Eventually(advancing(time.Minute, gated(healthy))).Should(BeFalse())
+			expectations.Edit(ctx, other, healthy, addTaint)
+		}
+		Consistently(gated(healthy)).Should(BeTrue())
+		Eventually(ready(nodeGate)).Should(Equal("False/TaintConflict"))
+		Expect(readyMessage()).To(ContainSubstring(`field manager "other-controller"`))
+		advance(gate.MaxConflictDelay)
+		Eventually(ready(nodeGate)).Should(Equal("True/Active"))
+	})
+})
