@@ -23,6 +23,7 @@ rules:
   - 5spot.finos.org
   resources:
   - aetheraddons
+  - nodegates
   verbs:
   - get
   - list
@@ -33,6 +34,7 @@ rules:
   resources:
   - aetheraddons/status
   - aetherinstallations/status
+  - nodegates/status
   - scheduledmachines/status
   - scheduledpools/status
   - sharedschedules/status
