@@ -29,6 +29,7 @@ import (
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/util/wait"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
@@ -46,6 +47,9 @@ func (p plugin) explainCommand() *cobra.Command {
 
   # Explain a ScheduledMachine in another namespace
   kubectl 5spot explain batch-worker -n team-a
+
+  # Find out which NodeGate keeps Pods off a Node, and why
+  kubectl 5spot explain node/worker-7
 
   # Explain all ScheduledPools as JSON
   kubectl 5spot explain sp --all-namespaces -o json
@@ -137,11 +141,18 @@ func explainObject(ctx context.Context, management live.Reader, ref objectRef) (
 func explainMachines(ctx context.Context, management live.Reader, ref objectRef) ([]explanation, error) {
 	situations, err := findSituations(ctx, management, ref)
 	if len(situations) == 0 {
-		return nil, err
+		return explainUnmanagedNode(ctx, management, ref, err)
 	}
 	var all []explanation
 	for _, s := range situations {
 		answers := explain.Answers(s, err)
+		if s.NodeName() != "" {
+			gates, err := management.ExplainGates(ctx, client.ObjectKey{Namespace: s.Machine.Namespace, Name: s.Machine.Spec.ClusterName}, s.NodeName())
+			if err != nil {
+				return all, err
+			}
+			answers = append(answers, gates...)
+		}
 		if s.ScheduledMachine == nil {
 			all = append(all, newExplanation(refTo(machineKind, s.Machine), answers))
 			continue
@@ -150,6 +161,19 @@ func explainMachines(ctx context.Context, management live.Reader, ref objectRef)
 		all = append(all, newExplanation(ref, append(answers, readExceptionWarnings(ctx, management, ref)...)))
 	}
 	return all, nil
+}
+
+// explainUnmanagedNode explains the NodeGates of a Node that has no managed Machine. It returns notFound if no gate
+// applies. It requires node/NAME, so that a misspelled name does not cause a search of all workload clusters.
+func explainUnmanagedNode(ctx context.Context, management live.Reader, ref objectRef, notFound error) ([]explanation, error) {
+	if ref.kind != nodeKind {
+		return nil, notFound
+	}
+	answers, err := management.ExplainGates(ctx, client.ObjectKey{Namespace: ref.namespace}, ref.name)
+	if len(answers) == 0 {
+		return nil, cmp.Or(err, notFound)
+	}
+	return []explanation{newExplanation(ref, answers)}, nil
 }
 
 // findSituations reads the ScheduledMachine with the given name. If there is none, it reads the Machines that have

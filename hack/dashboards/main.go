@@ -15,7 +15,7 @@ limitations under the License.
 */
 
 // Command dashboards generates the Grafana dashboards in templates/dashboards from the definitions in
-// fleet.go and gate.go.
+// this directory.
 package main
 
 import (
@@ -35,7 +35,7 @@ func main() {
 }
 
 func run(dir string) error {
-	for name, builder := range map[string]*dashboard.DashboardBuilder{"fleet": fleetDashboard(), "node-gate": nodeGateDashboard()} {
+	for name, builder := range map[string]*dashboard.DashboardBuilder{"fleet": withNodeGatePanels(fleetDashboard()), "node-gate": nodeGateDashboard()} {
 		built, err := builder.Build()
 		if err != nil {
 			return fmt.Errorf("building the dashboard %s: %w", name, err)

@@ -137,7 +137,7 @@ func Decide(in Input) Decision {
 		d.Phase, d.RequeueAfter = PhaseColdStart, RecheckInterval
 	case heldAndNew || d.State.Startup.NeedsTaint(in.Now):
 		d.Phase, d.AddReason = PhaseStarting, d.State.Startup.Reason
-	case !slices.ContainsFunc(agents, Agent.isDown): // A Ready status predates the last boot, or is too recent.
+	case !slices.ContainsFunc(agents, Agent.IsDown): // A Ready status predates the last boot, or is too recent.
 		d.Phase = PhaseStarting
 	case HasNotReadyTaint(in.Node):
 		d.Phase = PhaseNodeNotReady

@@ -22,6 +22,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	storagev1 "k8s.io/api/storage/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
@@ -76,8 +77,16 @@ func NewAgent(ds *appsv1.DaemonSet, pods []corev1.Pod) Agent {
 	return agent
 }
 
-// isDown reports whether the agent has no Ready Pod, or its CSI driver is not registered.
-func (a Agent) isDown() bool {
+// RequireCSIDriver sets MissingCSIDriver unless the Node's CSINode, which may be nil, lists the driver. An empty
+// name requires nothing.
+func (a *Agent) RequireCSIDriver(name string, csiNode *storagev1.CSINode) {
+	if csiNode == nil || !slices.ContainsFunc(csiNode.Spec.Drivers, func(d storagev1.CSINodeDriver) bool { return d.Name == name }) {
+		a.MissingCSIDriver = name
+	}
+}
+
+// IsDown reports whether the agent has no Ready Pod, or its CSI driver is not registered.
+func (a Agent) IsDown() bool {
 	return a.MissingCSIDriver != "" || !slices.ContainsFunc(a.Pods, func(pod Pod) bool { return pod.Ready })
 }
 
@@ -114,10 +123,10 @@ func (in Input) nextState(agents []Agent) (s NodeState, waitingFor []Agent) {
 	var down []Agent
 	for _, agent := range agents {
 		counts := func(pod Pod) bool { return pod.Ready && s.Startup.untilCounts(agent, pod, in.Now) == 0 }
-		if agent.isDown() {
+		if agent.IsDown() {
 			down = append(down, agent)
 		}
-		if agent.isDown() || !slices.ContainsFunc(agent.Pods, counts) {
+		if agent.IsDown() || !slices.ContainsFunc(agent.Pods, counts) {
 			waitingFor = append(waitingFor, agent)
 		}
 	}

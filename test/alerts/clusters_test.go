@@ -39,6 +39,8 @@ var alertCases = map[string]struct{ metric, healthy, failing, labels string }{
 	"FiveSpotHolidaysRunningOut": {`caap5spot_expiring_sharedschedules{reason="ExceptionsRunningOut"}`, "0x70", "1x70", `severity="warning", reason="ExceptionsRunningOut"`},
 	"FiveSpotTaintConflict":      {`caap5spot_longest_taint_conflict_seconds{}`, "0x70", "1000x70", `severity="warning"`},
 	"FiveSpotNodeHeld":           {`caap5spot_longest_node_hold_seconds{}`, "0x70", "700x70", `severity="warning"`},
+	"FiveSpotNodeGated":          {`caap5spot_nodegate_longest_gated_seconds{nodegate="g",cluster_name="w"}`, "60x70", "700x70", `severity="warning", nodegate="g", cluster_name="w"`},
+	"FiveSpotNodeGateNotReady":   {`caap5spot_nodegate_ready{nodegate="g"}`, "1x59 0x10", "0x70", `severity="warning", nodegate="g"`},
 	"FiveSpotClusterUnreachable": {`caap5spot_clusters{connection="down"}`, "0x70", "1x70", `severity="warning"`},
 	"FiveSpotInstallationStuck":  {`caap5spot_aether_longest_unready_seconds{}`, "0x70", "2000x70", `severity="warning"`},
 	"FiveSpotWithoutLeader":      {`leader_election_master_status{name="controller-leader-election-caap5spot"}`, "1x70", "0x70", `severity="critical"`},

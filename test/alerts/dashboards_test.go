@@ -65,6 +65,10 @@ var expectedSamples = map[string][]sample{
 	"CNI configuration repairs":         {{`{cluster="a", instance="node"}`, 3600}, {`{cluster="b", instance="node"}`, 3600}},
 	"Failed CNI calls":                  {{`{command="ADD", cause="Timeout"}`, 7200}},
 	"CNI call duration":                 {{`{command="ADD"}`, 0.99}},
+
+	"Nodes waiting for a NodeGate": {{`{nodegate="team/cni", state="gated"}`, 6}},
+	"Oldest NodeGate taint":        {{`{nodegate="team/cni"}`, 3}},
+	"NodeGate taints added":        {{`{nodegate="team/cni", reason="Reboot"}`, 7200}},
 }
 
 type (

@@ -83,6 +83,8 @@ func (f *fleet) managers(cluster string) {
 	f.export(leader, "2"+always, `caap5spot_upcoming_edges{edge="activation",within="1h"}`)
 	f.export(leader, "3"+always, `caap5spot_scheduledmachines{phase="Active"}`, `caap5spot_scheduledpools{state="Ready"}`, `caap5spot_pool_replicas{state="ready"}`)
 	f.export(leader, "4"+always, `caap5spot_aether_installations{state="Running"}`)
+	f.export(leader, "3"+always, `caap5spot_nodegate_nodes{nodegate="team/cni",cluster_name="w",state="gated"}`, `caap5spot_nodegate_longest_gated_seconds{nodegate="team/cni"}`)
+	f.export(leader, perSecond, `caap5spot_nodegate_taints_added_total{nodegate="team/cni",reason="Reboot"}`)
 	f.export(leader, "7200"+always, `caap5spot_next_edge_timestamp_seconds{edge="activation"}`)
 	f.export(leader, perSecond, `controller_runtime_reconcile_errors_total{controller="scheduledmachine"}`, `caap5spot_node_writes_total{reason="added"}`, `caap5spot_machine_seconds_total{state="on"}`,
 		`caap5spot_edge_lateness_seconds_bucket{edge="activation",le="1"}`, `caap5spot_edge_lateness_seconds_bucket{edge="activation",le="+Inf"}`,

@@ -29,6 +29,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/exp/variables"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/feature"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
@@ -96,7 +97,7 @@ func explainNodeTaints(s Situation) Answer {
 		a.addReason(taint.Text)
 	}
 	for _, taint := range unrelatedTaints(s.Node, declared.Taints) {
-		a.addReason(fmt.Sprintf("%s is also present: %s.", taints.Format(taint.NodeTaint), ownerDescriptions[taint.Owner]))
+		a.addReason(fmt.Sprintf("%s is also present: %s.", taints.Format(taint.NodeTaint), describeOwner(taint)))
 	}
 	return a
 }
@@ -124,6 +125,13 @@ func taintSummary(node *corev1.Node, declared Declaration) string {
 	}
 	plan := taints.For(node, declared.Taints)
 	return fmt.Sprintf("Node %s has %d of %d declared taints.", node.Name, len(plan.Unchanged)+len(plan.Satisfied), len(declared.Taints))
+}
+
+func describeOwner(taint taints.Owned) string {
+	if taint.Owner != taints.Aether && taint.Key != corev1.TaintNodeNotReady && strings.HasSuffix(taint.Key, gate.KeySuffix) {
+		return "it looks like a startup taint, which a NodeGate or an agent removes when the agent is ready"
+	}
+	return ownerDescriptions[taint.Owner]
 }
 
 var ownerDescriptions = map[taints.Owner]string{

@@ -182,10 +182,9 @@ func (c *connection) agentOn(node *corev1.Node, ds requiredDaemonSet) gate.Agent
 		}
 	}
 	if ds.csiDriver != "" {
-		item, exists, _ := c.csiNodes.store.GetByKey(node.Name)
-		if !exists || !slices.ContainsFunc(item.(*storagev1.CSINode).Spec.Drivers, func(d storagev1.CSINodeDriver) bool { return d.Name == ds.csiDriver }) {
-			agent.MissingCSIDriver = ds.csiDriver
-		}
+		item, _, _ := c.csiNodes.store.GetByKey(node.Name)
+		csiNode, _ := item.(*storagev1.CSINode)
+		agent.RequireCSIDriver(ds.csiDriver, csiNode)
 	}
 	return agent
 }

@@ -57,7 +57,10 @@ func (w *workload) needsNoTaint(s selection, node *corev1.Node) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	g, cached := w.gateWithKey(s.key()), w.nodes[node.Name]
-	if g == nil || !g.synced || g.object.UID != s.UID || g.object.Generation != s.Generation || cached == nil || gate.NodeChanged(cached, node) {
+	if g == nil || !g.synced || g.object.UID != s.UID || g.object.Generation != s.Generation {
+		return false
+	}
+	if cached == nil || cached.UID != node.UID || gate.IsOlder(cached.ResourceVersion, node.ResourceVersion) {
 		return false
 	}
 	d := gate.Decide(w.input(g, cached))

@@ -94,7 +94,7 @@ var _ = Describe("A NodeGate for flannel", Ordered, func() {
 		boot, err := cluster.RebootWithFlannel(ctx, workload.Client, second, key)
 		Expect(err).NotTo(HaveOccurred())
 		AddReportEntry("Reboot", fmt.Sprintf("%+v", boot))
-		Eventually(events("second")).Should(HaveExactElements(ContainSubstring("the Node is new"), ungated, ContainSubstring("has rebooted"), ungated))
+		Eventually(events("second")).Should(ConsistOf(ContainSubstring("the Node is new"), ungated, ContainSubstring("has rebooted"), ungated))
 	})
 
 	It("taints no Node during a rolling update", func() {

@@ -80,6 +80,9 @@ func alerts() {
 		{"FiveSpotTaintConflict", func() {
 			backdate(&v1alpha1.ScheduledMachine{}, held, v1alpha1.TaintOwnershipConflictCondition, metav1.ConditionTrue, 16*time.Minute)
 		}, func() { setValue(held, "1") }},
+		{"FiveSpotNodeGateNotReady", func() {}, func() { // Its DaemonSet has never existed.
+			Expect(env.Client.Delete(ctx, environment.NodeGate(environment.DaemonSet("missing")))).To(Succeed())
+		}},
 		{"FiveSpotClusterUnreachable", func() {}, func() { // It has been so all the time.
 			Expect(env.Client.Delete(ctx, &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: gone}})).To(Succeed())
 		}},

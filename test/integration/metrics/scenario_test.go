@@ -63,6 +63,7 @@ func fill() {
 	Expect(env.Client.Create(ctx, environment.ScheduledMachine("one", held, environment.Taints("a=1:NoSchedule")))).To(Succeed())
 	Eventually(taintsOf).WithArguments(held).Should(ContainElement("a=1:NoSchedule"))
 	setValue(held, "other")
+	Expect(env.Client.Create(ctx, environment.NodeGate(environment.DaemonSet("missing")))).To(Succeed())
 	addHostsThatNeverJoin()
 
 	By("a Node that was closed long ago, and one that is opened")

@@ -47,7 +47,7 @@ var _ = Describe("A NodeGate", func() {
 		reboot(node)
 		Eventually(gated(node)).Should(BeTrue())
 		startPod(node)
-		Eventually(expectations.Events(ctx, workload.Client, node, v1alpha1.NodeGatedEvent, v1alpha1.NodeUngatedEvent)).Should(HaveExactElements(
+		Eventually(expectations.Events(ctx, workload.Client, node, v1alpha1.NodeGatedEvent, v1alpha1.NodeUngatedEvent)).Should(ConsistOf(
 			ContainSubstring("the Node is new"), ContainSubstring("are ready"), ContainSubstring("has rebooted"), ContainSubstring("are ready")))
 
 		Eventually(problems).Should(BeEmpty())

@@ -1,0 +1,74 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package explain
+
+import (
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+)
+
+// Gate explains whether a NodeGate keeps Pods off a Node, and what it waits for. agents holds the gate's
+// DaemonSets that apply to the Node.
+func Gate(g *v1alpha1.NodeGate, cluster string, node *corev1.Node, agents []gate.Agent) Answer {
+	tainted := gate.Key(g.Spec.Taint.Key).Tainted(node)
+	a := Answer{Says: fmt.Sprintf("NodeGate %s does not keep Pods off Node %s of Cluster %s.", g.Name, node.Name, cluster)}
+	if tainted {
+		a.Says = fmt.Sprintf("NodeGate %s keeps Pods off Node %s of Cluster %s with the taint %s.", g.Name, node.Name, cluster, g.Spec.Taint.Key)
+	}
+	for _, state := range agents {
+		if _, message := state.Explain(); state.IsDown() {
+			a.addReason(withPeriod(message))
+		}
+	}
+	switch {
+	case len(agents) == 0:
+		a.addReason("None of its DaemonSets runs on the Node.")
+	case len(a.Because) > 0:
+	case tainted:
+		a.addReason("Its Pods are Ready. The taint stays for their minReadySeconds, and for up to 30 seconds after a reboot. " +
+			"If it stays longer, check that the manager is running.")
+	default:
+		a.addReason("Its Pods are Ready.")
+	}
+	a.addGateStatus(g, cluster, node.Name)
+	return a
+}
+
+// UnreadableGate explains a NodeGate from its status, because the workload cluster could not be read.
+func UnreadableGate(g *v1alpha1.NodeGate, cluster, node string, problem error) Answer {
+	a := Answer{Says: fmt.Sprintf("NodeGate %s applies to Cluster %s, in which Node %s could not be checked.", g.Name, cluster, node)}
+	a.addReason(withPeriod(problem.Error()))
+	a.addGateStatus(g, cluster, node)
+	return a
+}
+
+// addGateStatus adds the problems that the controller reports for the Node or for its whole Cluster.
+func (a *Answer) addGateStatus(g *v1alpha1.NodeGate, cluster, node string) {
+	if g.Spec.DryRun {
+		a.addReason("The NodeGate is a dry run, so it neither adds the taint nor removes one that others added.")
+	}
+	for _, p := range g.Status.Problems {
+		if p.Cluster == cluster && (p.Node == "" || p.Node == node) && !slices.Contains(a.Because, withPeriod(p.Message)) {
+			a.addReason(fmt.Sprintf("The controller reports %s: %s", p.Reason, withPeriod(p.Message)))
+		}
+	}
+}

@@ -1,0 +1,12 @@
+# Keeps Pods off a Node until the AWS VPC CNI is ready on it. See docs/how-to/gate-nodes.md.
+apiVersion: 5spot.finos.org/v1alpha1
+kind: NodeGate
+metadata:
+  name: aws-vpc-cni
+spec:
+  clusterSelector:
+    matchLabels: {gate-aws-vpc-cni: enabled}
+  taint: {key: readiness.k8s.io/aws-vpc-cni-not-ready}
+  daemonSets:
+  - {namespace: kube-system, name: aws-node}
+  dryRun: true # Remove this line after you have checked the status.

@@ -1,0 +1,14 @@
+# Keeps Pods off a Node until Calico is ready on it. See docs/how-to/gate-nodes.md.
+# If the Tigera operator installed Calico, the namespace is calico-system. If you run Typha, it must tolerate
+# the taint.
+apiVersion: 5spot.finos.org/v1alpha1
+kind: NodeGate
+metadata:
+  name: calico
+spec:
+  clusterSelector:
+    matchLabels: {gate-calico: enabled}
+  taint: {key: readiness.k8s.io/calico-not-ready}
+  daemonSets:
+  - {namespace: kube-system, name: calico-node}
+  dryRun: true # Remove this line after you have checked the status.

@@ -1,0 +1,14 @@
+# Keeps Pods off a Node until flannel is ready on it. See docs/how-to/gate-nodes.md.
+# flannel tolerates only NoSchedule taints, so do not register Nodes with the NoExecute effect. The Pod has no
+# readiness probe, so it is Ready as soon as it starts. Set minReadySeconds on the DaemonSet to wait longer.
+apiVersion: 5spot.finos.org/v1alpha1
+kind: NodeGate
+metadata:
+  name: flannel
+spec:
+  clusterSelector:
+    matchLabels: {gate-flannel: enabled}
+  taint: {key: readiness.k8s.io/flannel-not-ready}
+  daemonSets:
+  - {namespace: kube-flannel, name: kube-flannel-ds}
+  dryRun: true # Remove this line after you have checked the status.

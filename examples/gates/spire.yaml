@@ -1,0 +1,14 @@
+# Keeps Pods off a Node until the SPIRE agent is ready on it. See docs/how-to/gate-nodes.md.
+# The name and namespace depend on your Helm release. Add a toleration for this key to the Helm values
+# spire-agent.tolerations and spire-server.tolerations.
+apiVersion: 5spot.finos.org/v1alpha1
+kind: NodeGate
+metadata:
+  name: spire
+spec:
+  clusterSelector:
+    matchLabels: {gate-spire: enabled}
+  taint: {key: readiness.k8s.io/spire-not-ready}
+  daemonSets:
+  - {namespace: spire-system, name: spire-agent}
+  dryRun: true # Remove this line after you have checked the status.
