@@ -27,7 +27,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/client-go/rest"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -44,7 +43,7 @@ import (
 // endless is a workload cluster that blocks until the context is done.
 type endless struct{ clustercache.ClusterCache }
 
-func (endless) GetRESTConfig(ctx context.Context, _ client.ObjectKey) (*rest.Config, error) {
+func (endless) GetUncachedClient(ctx context.Context, _ client.ObjectKey) (client.Client, error) {
 	<-ctx.Done()
 	return nil, ctx.Err()
 }

@@ -129,7 +129,7 @@ var conditionSections = []section{{
 }, {
 	text: "## NodeGate\n\n" +
 		"A NodeGate has the conditions `Ready`, `Stalled` and `Paused`. `Ready` has one of these reasons, or `InvalidSelector`,\n" +
-		"`ClusterUnreachable` or `PatchFailed`.",
+		"`ClusterUnreachable`, `PatchFailed` or `Paused`.",
 	id:    "Reasons of a NodeGate's Ready condition",
 	block: "GateActiveReason",
 }, {

@@ -187,3 +187,24 @@ groups:
         Machines are not being created or deleted on schedule. Run `kubectl -n caap5spot-system get pods,leases`.
         If a manager is running and holds the Lease, check that Prometheus has permission to scrape it.
       runbook_url: *runbook
+
+  - alert: FiveSpotNodeGated
+    expr: max by (cluster, nodegate, cluster_name) (caap5spot_nodegate_longest_gated_seconds) > 600
+    labels:
+      severity: warning
+    annotations:
+      summary: NodeGate {{ $labels.nodegate }} has kept Pods off a Node of Cluster {{ $labels.cluster_name }} for {{ $value | humanizeDuration }}.
+      description: >-
+        Run `kubectl describe nodegates -A`. The problems in the status name the Node, the Pod that it waits for, and the cause.
+      runbook_url: *runbook
+
+  - alert: FiveSpotNodeGateNotReady
+    expr: max by (cluster, nodegate) (caap5spot_nodegate_ready) == 0
+    for: 15m
+    labels:
+      severity: warning
+    annotations:
+      summary: NodeGate {{ $labels.nodegate }} is not Ready.
+      description: >-
+        Pods may be scheduled on Nodes whose DaemonSets are not ready. Run `kubectl get nodegates -A -o wide` for the cause.
+      runbook_url: *runbook

@@ -178,6 +178,8 @@ func readyCondition(g *v1alpha1.NodeGate) metav1.Condition {
 			subject += ", Node " + first.Node
 		}
 		return condition(metav1.ConditionFalse, first.Reason, subject+": "+first.Message)
+	case len(s.Problems) > 0 && s.Problems[0].Reason == v1alpha1.GatePausedReason:
+		return condition(metav1.ConditionTrue, v1alpha1.GatePausedReason, "Cluster "+s.Problems[0].Cluster+": "+s.Problems[0].Message)
 	case *s.Clusters == 0:
 		return condition(metav1.ConditionTrue, v1alpha1.GateNoClustersReason, "spec.clusterSelector matches no Cluster in namespace "+g.Namespace)
 	case g.Spec.DryRun:
