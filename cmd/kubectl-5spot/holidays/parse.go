@@ -34,6 +34,9 @@ import (
 // maxLines limits the memory that parsing needs. A typical file of 10 MiB has about 300,000 lines.
 const maxLines = 500_000
 
+// maxTextLength is how many characters of a text property are kept for filters.
+const maxTextLength = 10_000
+
 var errNotICalendar = errors.New("not an iCalendar file (it must begin with BEGIN:VCALENDAR): export the calendar, or download the .ics file instead of its web page")
 
 // component is a block from BEGIN to END, such as a VCALENDAR or a VEVENT.
@@ -109,6 +112,9 @@ func parseProperty(line []byte) (p property, err error) {
 		return p, err
 	}
 	p.name, p.value = strings.ToUpper(strings.TrimSpace(parsed.IANAToken)), strings.TrimSpace(parsed.Value)
+	if p.name == "SUMMARY" || p.name == "DESCRIPTION" || p.name == "CATEGORIES" {
+		p.value = shorten(p.value, maxTextLength)
+	}
 	for name, values := range parsed.ICalParameters {
 		switch value := strings.Join(values, ","); strings.ToUpper(name) {
 		case "TZID":
