@@ -72,7 +72,7 @@ func (c *calendar) cachedPattern(m month) monthPattern {
 
 // computePattern applies the windows and then the exceptions to the minutes of a month.
 func (c *calendar) computePattern(m month) monthPattern {
-	x, active := c.rules.expand(m.start, m.end), minuteSet{month: m}
+	x, active := c.rules.expand(m.start, m.end), &minuteSet{month: m}
 	for wall := m.start; wall < m.end; {
 		weekly := c.week.intervalAt(wall)
 		if weekly.active {
@@ -81,7 +81,7 @@ func (c *calendar) computePattern(m month) monthPattern {
 		wall = weekly.end
 	}
 	// protected holds the minutes of windows with onDayOff: Skip, which a day off does not shorten.
-	protected := minuteSet{month: m}
+	protected := &minuteSet{month: m}
 	for _, w := range c.rules.windows {
 		if w.isWeekly() {
 			continue
@@ -100,30 +100,46 @@ func (c *calendar) computePattern(m month) monthPattern {
 		e := &c.rules.exceptions[i]
 		var except *minuteSet
 		if e.isDayOff() {
-			except = &protected
+			except = protected
 		}
 		x.eachExceptionOccurrence(e, func(from, to int64) { active.set(from, to, e.active, except) })
 	}
 	return active.pattern()
 }
 
-const bitsInWord = 64
+const (
+	bitsInWord = 64
+	allBits    = ^uint64(0)
+)
 
 // minuteSet has one bit for each minute of a month. Unlike with a list of periods, the cost of applying a rule does
 // not depend on how many rules were applied before.
 type minuteSet struct {
 	month month
 	words [maxDaysInMonth*minutesInDay/bitsInWord + 1]uint64
+	// All words outside [usedFrom, usedTo) are zero. For a monthly window, that is nearly all of them.
+	usedFrom, usedTo int64
 }
 
-// set adds or removes the minutes in the wall-clock seconds [from, to). It does not change the minutes in except,
-// which may be nil.
+// set adds or removes the minutes in the wall-clock seconds [from, to), which must overlap the month. It does not
+// change the minutes in except, which may be nil.
 func (s *minuteSet) set(from, to int64, value bool, except *minuteSet) {
-	end := (min(to, s.month.end) - s.month.start) / secondsInMinute
-	for minute := max(from-s.month.start, 0) / secondsInMinute; minute < end; {
-		i, offset := minute/bitsInWord, minute%bitsInWord
-		count := min(bitsInWord-offset, end-minute)
-		mask := (uint64(1)<<count - 1) << offset
+	first, last := max(from-s.month.start, 0)/secondsInMinute, (min(to, s.month.end)-s.month.start)/secondsInMinute-1
+	firstWord, lastWord := first/bitsInWord, last/bitsInWord
+	if value {
+		if s.usedTo == 0 {
+			s.usedFrom = firstWord
+		}
+		s.usedFrom, s.usedTo = min(s.usedFrom, firstWord), max(s.usedTo, lastWord+1)
+	}
+	for i := max(firstWord, s.usedFrom); i < min(lastWord+1, s.usedTo); i++ {
+		mask := allBits
+		if i == firstWord {
+			mask <<= first % bitsInWord
+		}
+		if i == lastWord {
+			mask &= allBits >> (bitsInWord - 1 - last%bitsInWord)
+		}
 		if except != nil {
 			mask &^= except.words[i]
 		}
@@ -132,7 +148,6 @@ func (s *minuteSet) set(from, to int64, value bool, except *minuteSet) {
 		} else {
 			s.words[i] &^= mask
 		}
-		minute += count
 	}
 }
 
@@ -141,22 +156,22 @@ func (s *minuteSet) set(from, to int64, value bool, except *minuteSet) {
 func (s *minuteSet) pattern() monthPattern {
 	previous := s.words[0] & 1
 	pattern := monthPattern{activeAtStart: previous == 1}
-	for i, word := range s.words[:] {
+	for i := s.usedFrom; i < min(s.usedTo+1, int64(len(s.words))); i++ {
+		word := s.words[i]
 		for changes := word ^ (word<<1 | previous); changes != 0; changes &= changes - 1 {
-			minute := i*bitsInWord + bits.TrailingZeros64(changes)
-			pattern.transitions = append(pattern.transitions, s.month.start+int64(minute)*secondsInMinute)
+			minute := i*bitsInWord + int64(bits.TrailingZeros64(changes))
+			pattern.transitions = append(pattern.transitions, s.month.start+minute*secondsInMinute)
 		}
 		previous = word >> (bitsInWord - 1)
 	}
 	return pattern
 }
 
-// intervalAt returns the longest period around a local time in which the state stays the same. The period is
-// unbounded in a direction in which there is no transition within searchYears.
-func (c *calendar) intervalAt(wall int64) interval {
+// intervalAt implements [timeline.intervalAt]. It searches at most searchYears in each direction.
+func (c *calendar) intervalAt(wall, back, ahead int64) interval {
 	const limit = searchYears * 366 * secondsInDay
 	if wall < firstUnix-limit || wall > lastUnix+limit {
 		return interval{start: -forever, end: forever}
 	}
-	return mergeIntervals(c.intervalInMonth, wall, wall-limit, wall+limit)
+	return mergeIntervals(c.intervalInMonth, wall, wall-min(back, limit), wall+min(ahead, limit))
 }

@@ -16,6 +16,8 @@ limitations under the License.
 
 package schedule
 
+import "slices"
+
 // occurrenceMargin is the furthest that an occurrence can reach from the start of its date. It can end on the next
 // day, and a different time zone can move it by more than a day.
 const occurrenceMargin = 4 * secondsInDay
@@ -32,16 +34,20 @@ type expansion struct {
 type scheduledMonth struct {
 	month
 	// holidays are the days that do not count as business days. They exclude the effect of exceptions that count
-	// business days themselves, which would be circular. daysOff includes that effect.
+	// business days themselves, which would be circular. daysOff includes that effect, and is only set if a window
+	// skips days off.
 	holidays, daysOff dateSet
 }
 
 func (r *rules) expand(from, to int64) expansion {
 	x := expansion{rules: r, from: from, to: to, months: make([]scheduledMonth, 0, 3)}
+	needsDaysOff := slices.ContainsFunc(r.windows, window.skipsDaysOff)
 	for wall := from - occurrenceMargin; wall < to+occurrenceMargin; {
 		m := scheduledMonth{month: monthAt(wall)}
 		m.holidays = r.daysOff(m.month, m.allDays()) // Without business days, no rule that counts them matches.
-		m.daysOff = r.daysOff(m.month, m.holidays)
+		if needsDaysOff {
+			m.daysOff = r.daysOff(m.month, m.holidays)
+		}
 		x.months, wall = append(x.months, m), m.end
 	}
 	return x

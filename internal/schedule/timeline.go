@@ -61,15 +61,16 @@ func (l *timeline) active(wall int64) bool {
 }
 
 // intervalAt returns the longest period around the given local time in which the schedule stays active or
-// stays inactive. The period can span several exceptions and windows.
-func (l *timeline) intervalAt(wall int64) interval {
+// stays inactive. The period can span several exceptions and windows. If it reaches further than the given number of
+// seconds back or ahead, it may be reported as unbounded in that direction.
+func (l *timeline) intervalAt(wall, back, ahead int64) interval {
 	switch {
 	case l.calendar != nil:
-		return l.calendar.intervalAt(wall)
+		return l.calendar.intervalAt(wall, back, ahead)
 	case len(l.exceptions) == 0:
 		return l.week.intervalAt(wall)
 	}
-	return mergeIntervals(l.ruleIntervalAt, wall, -forever, forever)
+	return mergeIntervals(l.ruleIntervalAt, wall, max(wall-back, -forever), min(wall+ahead, forever))
 }
 
 // mergeIntervals returns the interval at a local time, merged with all adjacent intervals of the same state. If the

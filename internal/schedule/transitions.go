@@ -25,6 +25,10 @@ const (
 	lastUnix  int64 = 253402300799 // 9999-12-31T23:59:59Z
 )
 
+// maxClockJump is the furthest that changes of the UTC offset can move local time against the direction of a search.
+// The search does not need to know what lies beyond that.
+const maxClockJump = 2 * maxOffset
+
 // Next returns the first time after t at which the schedule becomes active or inactive, in UTC and to the
 // second. It returns false if there is no such transition in the years 0 to 9999.
 func (p *Plan) Next(t time.Time) (time.Time, bool) {
@@ -53,7 +57,7 @@ func (p *Plan) wallSeconds(unix int64) int64 {
 // active or inactive, ignoring startEarly and overrides. It returns the constant forever if there is none.
 func (p *Plan) nextTimelineTransition(unix int64) int64 {
 	seg := zoneBounds(p.zone, unix)
-	current := p.timeline.intervalAt(unix + seg.offset)
+	current := p.timeline.intervalAt(unix+seg.offset, maxClockJump, forever)
 	for unix <= lastUnix {
 		// The time zone keeps the same UTC offset until seg.end. If the schedule changes state before seg.end,
 		// subtracting that offset converts the local time of the change to Unix time.
@@ -77,7 +81,7 @@ func (p *Plan) nextTimelineTransition(unix int64) int64 {
 			unix = max(unix, current.end-maxOffset)
 		}
 		seg = zoneBounds(p.zone, unix)
-		adjacent := p.timeline.intervalAt(unix + seg.offset)
+		adjacent := p.timeline.intervalAt(unix+seg.offset, maxClockJump, forever)
 		if adjacent.active != current.active {
 			return unix
 		}
@@ -91,7 +95,7 @@ func (p *Plan) nextTimelineTransition(unix int64) int64 {
 // backwards.
 func (p *Plan) previousTimelineTransition(unix int64) int64 {
 	seg := segmentAt(p.zone, unix)
-	current := p.timeline.intervalAt(unix + seg.offset)
+	current := p.timeline.intervalAt(unix+seg.offset, forever, maxClockJump)
 	for unix >= firstUnix {
 		if start := current.start - seg.offset; start > seg.start {
 			return start
@@ -108,7 +112,7 @@ func (p *Plan) previousTimelineTransition(unix int64) int64 {
 			before = min(before, current.start+maxOffset)
 		}
 		seg = segmentAt(p.zone, before)
-		adjacent := p.timeline.intervalAt(before + seg.offset)
+		adjacent := p.timeline.intervalAt(before+seg.offset, forever, maxClockJump)
 		if adjacent.active != current.active {
 			return before + 1
 		}
