@@ -179,7 +179,8 @@ func TestPropertyForthAndBack(t *testing.T) {
 			if back, ok := q.Previous(before); ok != known || !back.Equal(previous) {
 				rt.Fatalf("Previous(%s): got %s, %t, expected %s, %t", before, back, ok, previous, known)
 			}
-			if is := q.At(before); !is.Since.Equal(previous) || !is.Until.Equal(next) {
+			// While a SharedSchedule is missing, the state reports only the end of an override.
+			if is := q.At(before); is.Missing == "" && (!is.Since.Equal(previous) || !is.Until.Equal(next)) {
 				rt.Fatalf("At(%s): got %+v, expected it since %s, until %s", before, is, previous, next)
 			}
 			instant, previous, known = next, next, true
