@@ -200,7 +200,7 @@ func decideRunning(o observed) step {
 			return deleteBecause(o.message)
 		case collections.IsUnhealthyAndOwnerRemediated(o.machine):
 			return deleteBecause("a MachineHealthCheck found it unhealthy. " + o.message)
-		case o.sm.Spec.ShutdownWhenIdle && o.sm.Status.NodeRef == nil && nodes.HasNoNode(o.machine):
+		case o.sm.Spec.ShutdownWhenIdle && o.sm.Status.NodeRef == nil && nodes.HasNoNode(o.machine) && !deletionWouldHang(o.machine):
 			return deleteBecause("it has no Node, so it runs no Pods. " + o.message)
 		case o.isNodeIdle():
 			return deleteBecause("its Node is idle. " + o.message)
@@ -221,7 +221,7 @@ func decideRunning(o observed) step {
 		// This happens if clusterctl moved the Machine while it was being deleted, because a move does not
 		// preserve the deletion timestamp.
 		return deleteBecause("its infrastructure object no longer exists")
-	case o.isOutdatedWithoutHost():
+	case o.isOutdatedWithoutHost() && !deletionWouldHang(o.machine):
 		return deleteBecause("the spec changed before it had a host, so it will be replaced")
 	case o.terminatingChild() != nil:
 		return waitForDeletion(o.terminatingChild())

@@ -21,6 +21,7 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+	"k8s.io/utils/ptr"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -108,5 +109,20 @@ func TestDecide(t *testing.T) {
 			g.Expect(next.problem != nil).To(Equal(row.o.want == schedule.On && row.o.nameConflict != nil))
 			g.Expect(next.err != nil).To(Equal(row.o.readErr != nil))
 		})
+	}
+}
+
+func TestRemoteMachineIsNotDeletedEarlyWithoutBootstrapData(t *testing.T) {
+	remote := func(o *observed) {
+		o.sm.Spec.InfrastructureRef.Kind, o.sm.Spec.ShutdownWhenIdle = "RemoteMachineTemplate", true
+	}
+	for name, o := range map[string]observed{
+		"outdated": newObserved(schedule.On, remote, provisioning, outdatedInfrastructure, checked()),
+		"idle":     newObserved(schedule.Off, remote, provisioning),
+	} {
+		g := NewWithT(t)
+		g.Expect(decide(o).action).To(Equal(actionNone), name)
+		o.machine.Spec.Bootstrap.DataSecretName = ptr.To("worker")
+		g.Expect(decide(o).action).To(Equal(actionDeleteMachine), name)
 	}
 }

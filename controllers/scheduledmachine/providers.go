@@ -25,6 +25,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
@@ -44,6 +45,12 @@ func claimKind(infrastructure schema.GroupKind) (schema.GroupKind, bool) {
 // never had a Machine, as k0smotron does.
 func needsMachineForDeletion(infrastructure schema.GroupKind) bool {
 	return infrastructure.Kind == "RemoteMachine"
+}
+
+// deletionWouldHang reports whether the provider would never release a Machine that is deleted now. k0smotron keeps
+// its finalizer on a RemoteMachine whose Machine has no bootstrap data.
+func deletionWouldHang(machine *clusterv1.Machine) bool {
+	return needsMachineForDeletion(machineChildKinds(machine).infrastructure) && machine.Spec.Bootstrap.DataSecretName == nil
 }
 
 // providerTemplateWarning describes a provider-specific setting that makes a template unsuitable for a
