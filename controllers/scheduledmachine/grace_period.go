@@ -122,7 +122,7 @@ func (o observed) withShutdownAnnotation() *clusterv1.Machine {
 }
 
 // recordShutdown stores the start or the cancellation of the grace period on the Machine. It must run before the
-// status is written, because the start is derived from the previous status. If retry is true, the cached Machine was
+// status is written, because the start is derived from the previous status. If retry is true, a cached object was
 // stale or the write was postponed, and the status must not be written yet.
 func (r *Reconciler) recordShutdown(ctx context.Context, o observed, next step) (_ observed, retry bool, err error) {
 	legacy := o.hasLegacyShutdown()
@@ -148,9 +148,10 @@ func (r *Reconciler) recordShutdown(ctx context.Context, o observed, next step) 
 	// Remove the annotation of an earlier release once. One that a GitOps tool restores is ignored and left in place.
 	if legacy {
 		o.sm = o.sm.DeepCopy()
-		_, err = status.Metadata(ctx, r.Client, o.sm, func(sm *v1alpha1.ScheduledMachine) { delete(sm.Annotations, v1alpha1.ShutdownSinceAnnotation) })
+		removed, err := status.Metadata(ctx, r.Client, o.sm, func(sm *v1alpha1.ScheduledMachine) { delete(sm.Annotations, v1alpha1.ShutdownSinceAnnotation) })
+		return o, !removed && err == nil, err
 	}
-	return o, false, err
+	return o, false, nil
 }
 
 func (r *Reconciler) emitShutdownEvent(ctx context.Context, o observed, next step) {

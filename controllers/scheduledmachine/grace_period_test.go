@@ -100,6 +100,8 @@ func TestShutdownWithInvalidTaint(t *testing.T) {
 	sm.Spec.Schedule = v1alpha1.Schedule{DaysOfWeek: []string{"mon-sun"}, HoursOfDay: []string{"9-11", "13"}}
 	sm.Spec.GracefulShutdownTimeout = "2h"
 	sm.Spec.NodeTaints = []v1alpha1.NodeTaint{{Key: "node-restriction.kubernetes.io/pool", Effect: "NoSchedule"}}
+	conditions.Set(o.machine, newCondition(clusterv1.MachineReadyCondition, metav1.ConditionTrue, clusterv1.MachineReadyReason, ""))
+	conditions.Set(sm, newCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.InvalidTaintsReason, ""))
 	reconcileAt := func(afterNoon time.Duration, machine *clusterv1.Machine) *statusBuilder {
 		state := evaluateSchedule(inputs.Objects{ScheduledMachine: sm, Cluster: o.cluster, Machine: machine}, noon.Add(afterNoon))
 		s := newStatusBuilder(state, decide(state), nil)
@@ -113,7 +115,7 @@ func TestShutdownWithInvalidTaint(t *testing.T) {
 
 	s := reconcileAt(-time.Hour, o.machine)
 	g.Expect(s.next).To(BeZero(), "the Machine keeps running in its window")
-	g.Expect(s.nextCleanup).To(BeTemporally("==", noon))
+	g.Expect(s.nextRequeueTime()).To(BeTemporally("==", noon))
 	g.Expect(reconcileAt(0, o.machine).machine.Annotations).To(HaveKey(v1alpha1.ShutdownSinceAnnotation), "the grace period starts")
 	g.Expect(reconcileAt(time.Hour, o.machine).machine.Annotations).NotTo(HaveKey(v1alpha1.ShutdownSinceAnnotation), "the second window cancels the shutdown")
 	g.Expect(reconcileAt(3*time.Hour, o.machine).next.action).To(Equal(actionNone))
@@ -129,4 +131,12 @@ func TestGracePeriodEndsIfMachineCannotBeAnnotated(t *testing.T) {
 		{Type: v1alpha1.MachineReadyCondition, Reason: v1alpha1.DeleteFailedReason, LastTransitionTime: reported},
 	}
 	g.Expect(o.gracePeriodEnd()).To(BeTemporally("==", noon))
+}
+
+func TestPostponedDeletionContinuesWhileExceptionsAreMissing(t *testing.T) {
+	o := newObserved(schedule.Off, running)
+	o.sm.Spec.Schedule = v1alpha1.Schedule{DaysOfWeek: []string{"mon-sun"}, HoursOfDay: []string{"9-10"}, ExceptionsFrom: []v1alpha1.ScheduleReference{{Name: "deleted"}}}
+	conditions.Set(o.sm, newCondition(v1alpha1.MachineReadyCondition, metav1.ConditionFalse, v1alpha1.RequestsBlockedReason, ""))
+	o = evaluateSchedule(inputs.Objects{ScheduledMachine: o.sm, Cluster: o.cluster, Machine: o.machine}, noon)
+	NewWithT(t).Expect(decide(o).action).To(Equal(actionDeleteMachine))
 }

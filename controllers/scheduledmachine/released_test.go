@@ -77,3 +77,14 @@ func TestAShutdownOfARelease(t *testing.T) {
 		})
 	}
 }
+
+// Once the status no longer reports the shutdown, the annotation is taken for one from Git and is never removed.
+func TestStatusWaitsForRemovalOfLegacyShutdown(t *testing.T) {
+	g, o := NewWithT(t), newObserved(schedule.Off)
+	o.sm.Annotations = map[string]string{v1alpha1.ShutdownSinceAnnotation: noon.Format(time.RFC3339)}
+	r := &Reconciler{Client: fake.NewClientBuilder().WithScheme(newScheme()).WithObjects(o.sm).Build()}
+	g.Expect(r.Client.Update(t.Context(), o.sm.DeepCopy())).To(Succeed())
+	_, retry, err := r.recordShutdown(t.Context(), o, step{})
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(retry).To(BeTrue())
+}

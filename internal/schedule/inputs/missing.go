@@ -29,7 +29,8 @@ import (
 // Machine. The status must therefore show that a window was open or that the shutdown has already begun.
 func missingExceptionsPolicy(sm *v1alpha1.ScheduledMachine) schedule.MissingExceptionsPolicy {
 	switch conditions.GetReason(sm, v1alpha1.MachineReadyCondition) {
-	case v1alpha1.WaitingForShutdownGraceReason, v1alpha1.MachineDeletingReason, v1alpha1.DeleteFailedReason, v1alpha1.WaitingForPreviousReason:
+	case v1alpha1.WaitingForShutdownGraceReason, v1alpha1.MachineDeletingReason, v1alpha1.DeleteFailedReason, v1alpha1.WaitingForPreviousReason,
+		v1alpha1.RequestsBlockedReason:
 		return schedule.CloseWindows
 	}
 	if ptr.Deref(sm.Status.InSchedule, false) && conditions.GetReason(sm, v1alpha1.ScheduleActiveCondition) != v1alpha1.ForcedOnReason {

@@ -81,7 +81,7 @@ func killAnywhere(prefix string, first, next program, check func(*clusterv1.Mach
 		AddReportEntry(p.name, fmt.Sprintf("crashes after write %s; one without a crash makes %s", strings.Join(tried, ", "), strings.Join(p.whole[true], ", ")))
 		Expect(p.exhausted()).To(BeTrue(), "%s: there is no end of writes to try: %s", p.name, tried)
 		for _, write := range p.writes {
-			Expect(tried).To(ContainElement(HaveSuffix(": "+write)), p.name)
+			Expect(tried).To(ContainElement(MatchRegexp(": "+write+"$")), p.name)
 		}
 	}
 }

@@ -38,7 +38,7 @@ type stage struct {
 	begin func(*v1alpha1.ScheduledMachine)
 	// done tells whether the stage has come to its end.
 	done func(*v1alpha1.ScheduledMachine) func() bool
-	// writes are the kinds of those that a manager makes.
+	// writes are regular expressions for the writes after which a crash must be tried.
 	writes []string
 	// trials is how many ScheduledMachines see the first crash in it: about as many as there are writes to try. The busier
 	// a machine is, the more often status is written, as more of what happens in between is seen: then more crashes follow.
@@ -66,7 +66,7 @@ var life = []stage{
 		name:   "the window closes",
 		begin:  func(sm *v1alpha1.ScheduledMachine) { edit(sm, closeWindow) },
 		done:   isInactive,
-		writes: []string{"delete machines", "patch scheduledmachines/status"}, // Releases store the grace period on different objects.
+		writes: []string{recordingShutdown, "delete machines", "patch scheduledmachines/status"},
 		trials: 12,
 		check: func(sm *v1alpha1.ScheduledMachine, _ int) {
 			Expect(sm.Annotations).NotTo(HaveKey(v1alpha1.ShutdownSinceAnnotation))
@@ -90,6 +90,9 @@ var life = []stage{
 		trials: 8,
 	},
 }
+
+// recordingShutdown stores the start of the grace period. Earlier releases store it on the ScheduledMachine.
+const recordingShutdown = "patch (scheduled)?machines"
 
 // tainting is the write of a Node. Status tells of it after that.
 const tainting = "patch nodes"
