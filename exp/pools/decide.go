@@ -194,6 +194,9 @@ func (o *observed) followSchedule() decision {
 	if err != nil {
 		return o.notScaling(ScaleFailedReason, err.Error())
 	}
+	if !slices.ContainsFunc(o.sources, func(s pool.Source) bool { return s.Inside == nil }) {
+		d.remove(pool.SavedReplicasAnnotation) // No schedule hibernates the pool any more, so the size would become outdated.
+	}
 	if !target.Awake && !o.waitForGracePeriod(&d) {
 		d.remove(pool.GracePeriodAnnotation)
 		d.replicas = target.Size.Clamp(d.replicas)

@@ -237,6 +237,16 @@ func TestDecideKeepsTheSavedSizeUntilThePoolWakes(t *testing.T) {
 	g.Expect(f.settle()).To(Equal("7 in 2-8"), "the size of the last window returns")
 }
 
+func TestDecideForgetsTheSavedSizeOnceTheScheduleHasAnInsideSize(t *testing.T) {
+	f := newFixture(3, closed(nil, pool.Exactly(0)))
+	f.settle()
+	f.sources[0].Inside = ptr.To(pool.Exactly(10))
+	f.transition(schedule.On)
+	f.settle()
+	f.sources = nil
+	NewWithT(t).Expect(f.settle()).To(Equal("10"))
+}
+
 func TestDecideReportsAnInvalidSavedSize(t *testing.T) {
 	for _, key := range []string{pool.SavedReplicasAnnotation, pool.SavedBoundsAnnotation} {
 		g, f := NewWithT(t), newFixture(0)
