@@ -48,6 +48,8 @@ type fakeAutoscaler struct {
 	pool client.Object
 	// pods is the number of Pods that should run.
 	pods int
+	// skipDrain excludes the Pods from drains, because Cluster API waits 20 seconds after an eviction.
+	skipDrain bool
 
 	expectsTaint bool
 }
@@ -90,7 +92,11 @@ func (a *fakeAutoscaler) schedule(g Gomega, names []string) (pending int32, empt
 	}
 	for _, node := range unused {
 		if pending > 0 && !node.Spec.Unschedulable && len(blockingTaints(node)) == 0 {
-			g.Expect(workload.Client.Create(ctx, podOn(node.Name))).To(Succeed())
+			pod := podOn(node.Name)
+			if a.skipDrain {
+				pod.Labels[clusterv1.PodDrainLabel] = "skip"
+			}
+			g.Expect(workload.Client.Create(ctx, pod)).To(Succeed())
 			pending--
 		} else {
 			empty = append(empty, node)

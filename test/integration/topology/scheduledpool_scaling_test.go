@@ -44,9 +44,9 @@ var _ = Describe("Scaling by a ScheduledPool", func() {
 			history  func() []int32
 		}{
 			{fakeAutoscaler: fakeAutoscaler{pool: addDeployment("md-replicas", 0)}, inside: exactly(3), expected: fixed},
-			{fakeAutoscaler: fakeAutoscaler{pool: addDeployment("md-bounds", 0), pods: 3}, inside: between(1, 4), expected: autoscaled},
+			{fakeAutoscaler: fakeAutoscaler{pool: addDeployment("md-bounds", 0), pods: 3, skipDrain: true}, inside: between(1, 4), expected: autoscaled},
 			{fakeAutoscaler: fakeAutoscaler{pool: addMachinePool("mp-replicas")}, inside: exactly(3), expected: fixed},
-			{fakeAutoscaler: fakeAutoscaler{pool: addMachinePool("mp-bounds"), pods: 3}, inside: between(1, 4), expected: autoscaled},
+			{fakeAutoscaler: fakeAutoscaler{pool: addMachinePool("mp-bounds"), pods: 3, skipDrain: true}, inside: between(1, 4), expected: autoscaled},
 		}
 		for _, row := range rows {
 			row.history = numbers(row.pool)

@@ -92,6 +92,7 @@ var _ = Describe("Scale-down by a ScheduledPool", func() {
 		Expect(size(md)(Default)).To(Equal("1 in 1-1"))
 		Eventually(scheduledMessage(md)).Should(HaveSuffix("is waiting for Pod default/" + nodes[0]))
 
+		expectations.Delete(ctx, workload.Client, podOn(nodes[0]))
 		now.Jump(now.Now().Add(gracePeriod))
 		Eventually(autoscaler.run).Should(BeZero())
 		now.Jump(opening.Add(day))
