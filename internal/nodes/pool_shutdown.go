@@ -17,6 +17,7 @@ limitations under the License.
 package nodes
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -48,6 +49,9 @@ func AdvanceShutdown(ctx context.Context, k *Keeper, cluster *clusterv1.Cluster,
 	d := &Declaration{Object: report, Cluster: cluster, Machine: machine, Work: &v1alpha1.NodeWork{Pods: state.Pods, Example: state.Example}}
 	req := reconcile.Request{NamespacedName: client.ObjectKeyFromObject(machine)}
 	result, err := k.withCluster(ctx, req, d, func(ctx context.Context, d *Declaration) (ctrl.Result, error) {
+		// Only a new attempt clears the problem. If waiting for the limiter did, that write would trigger a retry
+		// without backoff.
+		state.Problem = ""
 		switch state.Stage {
 		case pool.Counting:
 			return k.countPods(ctx, d, now)
@@ -62,7 +66,8 @@ func AdvanceShutdown(ctx context.Context, k *Keeper, cluster *clusterv1.Cluster,
 		return ctrl.Result{}, nil
 	})
 	work := ptr.Deref(d.Work, v1alpha1.NodeWork{})
-	state.Pods, state.Example, state.Problem = work.Pods, work.Example, conditions.GetMessage(report, v1alpha1.NodeTaintedCondition)
+	state.Pods, state.Example = work.Pods, work.Example
+	state.Problem = cmp.Or(conditions.GetMessage(report, v1alpha1.NodeTaintedCondition), state.Problem)
 	return state, result, err
 }
 
