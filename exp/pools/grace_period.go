@@ -115,6 +115,7 @@ func (m member) rank() int32 {
 	preferences := []bool{
 		m.Stage == pool.Removing, m.Stage == pool.Closing, markedByUser, nodes.HasNoNode(m.machine),
 		conditions.IsFalse(m.machine, clusterv1.MachineNodeReadyCondition),
+		conditions.GetReason(m.machine, clusterv1.MachineNodeReadyCondition) == clusterv1.MachineNodeReadyUnknownReason, // The kubelet does not respond.
 	}
 	if i := slices.Index(preferences, true); i >= 0 {
 		return int32(i - len(preferences))

@@ -100,6 +100,18 @@ func TestIdleShutdownRemovesAMachineWithoutANodeFirst(t *testing.T) {
 	NewWithT(t).Expect(f.settle()).To(Equal("2 c:Removing"))
 }
 
+func TestIdleShutdownChoosesAnUnreadyNodeBeforeIdleOnes(t *testing.T) {
+	for status, reason := range map[metav1.ConditionStatus]string{
+		metav1.ConditionFalse: clusterv1.MachineNodeNotReadyReason, metav1.ConditionUnknown: clusterv1.MachineNodeReadyUnknownReason,
+	} {
+		f := closingPool(2)
+		f.settle()
+		f.countPods(0, 0, 9)
+		conditions.Set(&f.machines[2], metav1.Condition{Type: clusterv1.MachineNodeReadyCondition, Status: status, Reason: reason})
+		NewWithT(t).Expect(f.settle()).To(Equal("3 a:Reopening b:Reopening c:Closing"), reason)
+	}
+}
+
 func TestIdleShutdownKeepsIdleMachines(t *testing.T) {
 	for name, change := range map[string]func(*fixture){
 		"during a rollout": func(f *fixture) {
