@@ -178,6 +178,9 @@ func (o *observed) followSchedule() decision {
 	case o.wasResetToDefault():
 		d.claim = true
 	default:
+		if message := o.describeRevert(); message != "" {
+			d.condition = replicasScheduled(metav1.ConditionFalse, ReplicasPinnedReason, message)
+		}
 		d.claim = o.hasUnownedReplicas()
 		return d
 	}

@@ -289,6 +289,23 @@ func TestDecideNamesTheOwnerOfTheSize(t *testing.T) {
 	}
 }
 
+func TestDecideNamesAToolThatRevertsTheSizeAfterTheHandover(t *testing.T) {
+	for fields, lines := range map[string]string{replicasField: "spec.replicas", boundsFields: "the annotations"} {
+		g, f := NewWithT(t), newFixture(3, closed(nil, pool.Exactly(0))).withBounds("1", "5")
+		f.md.Annotations[v1alpha1.ReplicasOwnerAnnotation] = v1alpha1.ReplicasOwnerSchedule
+		f.own("flux", fields)
+		g.Expect(f.settle()).To(Equal("0 in 0-0"))
+		g.Expect(f.step().condition.Status).To(Equal(metav1.ConditionTrue))
+
+		*f.withBounds("1", "5").md.Spec.Replicas = 3
+		g.Expect(f.settle()).To(Equal("3 in 1-5"), "the size is not written again")
+		g.Expect(f.step().condition).To(And(HaveField("Reason", ReplicasPinnedReason), HaveField("Message", MatchRegexp("flux overwrote .* remove "+lines))))
+
+		f.own("kubectl", fields)
+		g.Expect(f.step().condition.Status).To(Equal(metav1.ConditionTrue), "the tool only repeats what a user set")
+	}
+}
+
 func TestDecideDoesNotRestoreASizeThatAnotherOwnerHasSet(t *testing.T) {
 	f := newFixture(3, closed(nil, pool.Exactly(0))).withBounds("1", "5")
 	f.settle()

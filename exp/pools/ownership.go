@@ -44,6 +44,11 @@ func (o owner) isApplier() bool {
 	return o.Operation == metav1.ManagedFieldsOperationApply && o.Subresource == ""
 }
 
+// isTool reports whether the owner is an applier such as Flux, as opposed to this controller or Cluster API.
+func (o owner) isTool() bool {
+	return o.isApplier() && o.Manager != FieldManager && o.Manager != topologyManager
+}
+
 type owners []owner
 
 func ownersOf(p pool.Pool) (all owners) {
@@ -180,13 +185,42 @@ func (o *observed) boundsPin() *pin {
 // The remedy includes an annotation because removing the line is not enough. This controller co-owns the
 // value, so Flux would see no difference, skip the apply, and remain an owner.
 func (o *observed) applierPin(ofField owners) *pin {
-	tools := ofField.where(func(e owner) bool { return e.isApplier() && e.Manager != FieldManager && e.Manager != topologyManager })
+	tools := ofField.where(owner.isTool)
 	if len(tools) == 0 || o.isHandedOver() {
 		return nil
 	}
 	hasBounds := o.target.HasScheduledPool() && len(tools.ofAnnotations(boundKeys...)) > 0
 	return &pin{message: fmt.Sprintf("because field manager %s applies the size of the pool: in the manifest of %s, remove %s, and add the annotation %s: %s",
 		tools, o.pool, describeFields(len(tools.ofReplicas()) > 0, hasBounds), v1alpha1.ReplicasOwnerAnnotation, v1alpha1.ReplicasOwnerSchedule)}
+}
+
+// describeRevert names a tool that has overwritten the scheduled size although the pool is handed over, or
+// returns "". Only the sole owner of a field has changed it. A tool that ignores the field applies its current
+// value, and so shares it with the last writer.
+func (o *observed) describeRevert() string {
+	if o.target.Awake {
+		return ""
+	}
+	var tools owners
+	reverted := func(ofField owners, differs bool) bool {
+		if !differs || len(ofField) != 1 || !ofField[0].isTool() {
+			return false
+		}
+		tools = append(tools, ofField[0])
+		return true
+	}
+	revertedBound := func(key string, scheduled int32) bool {
+		return o.target.HasScheduledPool() && reverted(o.owners.ofAnnotations(key), o.current.annotations[key] != fmt.Sprint(scheduled))
+	}
+	size := o.target.Size
+	lines := describeFields(reverted(o.owners.ofReplicas(), size.Clamp(o.current.replicas) != o.current.replicas),
+		revertedBound(minSizeKey, size.Min) || revertedBound(maxSizeKey, size.Max))
+	if lines == "" {
+		return ""
+	}
+	// Without the annotation, this controller co-owns the size. Only then is it safe to remove the lines.
+	return fmt.Sprintf("Field manager %s overwrote the scheduled size of %s: first remove the annotation %s from %s. "+
+		"In a second change, remove %s from its manifest, and add that annotation again", tools, size, v1alpha1.ReplicasOwnerAnnotation, o.pool, lines)
 }
 
 // isHandedOver reports whether the user has declared that the schedule owns the size of the pool.
