@@ -43,7 +43,7 @@ func OfMember(ctx context.Context, c client.Reader, member client.Object) (Pool,
 
 // Progress describes how far Cluster API has brought a pool toward its spec.replicas.
 type Progress struct {
-	// ReadyNodes excludes the Nodes of terminating Machines.
+	// ReadyNodes excludes the Nodes of terminating Machines, and those whose closing taint cannot be removed.
 	ReadyNodes int32
 	// Shortfall explains why Nodes are missing. Blocked is true if Cluster API cannot create their Machines.
 	Shortfall string
@@ -79,13 +79,15 @@ func (p Pool) ReadProgress(ctx context.Context, c client.Reader) (Progress, erro
 		return Progress{}, err
 	}
 	progress := Progress{Surplus: p.surplus(machines)}
-	var deleting string
+	var deleting, stillClosed string
 	for i := range machines {
-		switch m := &machines[i]; {
+		switch m, shutdown := &machines[i], ShutdownOf(&machines[i]); {
 		case !m.DeletionTimestamp.IsZero():
 			if progress.DeletingSince.IsZero() || m.DeletionTimestamp.Time.Before(progress.DeletingSince) {
 				progress.DeletingSince, deleting = m.DeletionTimestamp.Time, describeDeletion(m)
 			}
+		case shutdown.Stage == Reopening && shutdown.Problem != "":
+			stillClosed = cmp.Or(stillClosed, fmt.Sprintf("the closing taint cannot be removed from the Node of Machine %s: %s", m.Name, shutdown.Problem))
 		case conditions.IsTrue(m, clusterv1.MachineReadyCondition):
 			progress.ReadyNodes++
 			progress.nodeNames = append(progress.nodeNames, m.Status.NodeRef.Name)
@@ -102,7 +104,7 @@ func (p Pool) ReadProgress(ctx context.Context, c client.Reader) (Progress, erro
 	}
 	if progress.ReadyNodes < p.Replicas() {
 		progress.Shortfall, progress.Blocked, err = Shortfall(ctx, c, p, machines)
-		progress.Shortfall = cmp.Or(progress.Shortfall, fmt.Sprintf("%d of %d Nodes are Ready", progress.ReadyNodes, p.Replicas()))
+		progress.Shortfall = cmp.Or(progress.Shortfall, stillClosed, fmt.Sprintf("%d of %d Nodes are Ready", progress.ReadyNodes, p.Replicas()))
 	}
 	return progress, err
 }
