@@ -85,6 +85,9 @@ func decodeAndValidate(object *unstructured.Unstructured, into client.Object, va
 		return typeErrs.ToAggregate()
 	}
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructuredWithValidation(object.Object, into, true); err != nil {
+		if strings.Contains(err.Error(), `.cron"`) {
+			return fmt.Errorf(`%w: schedules have no cron syntax; use windows, such as [{days: [mon-fri], start: "09:00", end: "18:00"}]`, err)
+		}
 		return err
 	}
 	errs := apivalidation.ValidateObjectMetaAccessor(into, true, apivalidation.NameIsDNSSubdomain, field.NewPath("metadata"))
@@ -148,9 +151,27 @@ func valueAt(in any, path string) any {
 	return nil
 }
 
+// recurrenceHint describes the value of a field of repeat for which quotes would be the wrong advice. It returns ""
+// for all other paths.
+func recurrenceHint(path string) string {
+	_, rest, found := strings.Cut(path, "].repeat")
+	switch name, _, _ := strings.Cut(rest, "["); {
+	case found && name == "":
+		return "must be an object, such as {daysOfMonth: [1]}"
+	case name == ".months":
+		return "use a list of month names, such as [jun, dec]"
+	case strings.HasSuffix(name, "OfMonth"):
+		return "use a list of numbers without quotes, such as [1, 2], or [-1] for the last one of the month"
+	}
+	return ""
+}
+
 // typeErrorHint explains how to fix a YAML value that has the wrong type, for example by quoting it. If it has no
 // suggestion, it returns the validator's message unchanged.
 func typeErrorHint(path string, value any, message string) string {
+	if hint := recurrenceHint(path); hint != "" {
+		return hint
+	}
 	expects := func(kind string) bool { return strings.Contains(message, "of type "+kind) }
 	var unquoted any
 	switch value := value.(type) {
