@@ -121,7 +121,7 @@ func describeCondition(c *metav1.Condition) string {
 
 func taintSummary(node *corev1.Node, declared Declaration) string {
 	if len(declared.Taints) == 0 {
-		return fmt.Sprintf("Node %s has no taints declared in %s.", node.Name, declared.In)
+		return fmt.Sprintf("Node %s has no declared taints.", node.Name)
 	}
 	plan := taints.For(node, declared.Taints)
 	return fmt.Sprintf("Node %s has %d of %d declared taints.", node.Name, len(plan.Unchanged)+len(plan.Satisfied), len(declared.Taints))

@@ -116,7 +116,7 @@ func TestMachineOfAPool(t *testing.T) {
 		{"that is no longer to be tainted, on its way out",
 			Situation{Pool: &Pool{Pool: variables.Pool{Kind: "ControlPlane"}}, Machine: machine(joined, deleted, inControlPlane), Node: node("True", nodeTaints, batch)},
 			Answer{"Machine a is being deleted (since 2026-10-22T16:05:00Z).", []string{"The Machine belongs to the ControlPlane of Cluster office."}},
-			Answer{"Node n has no taints declared in variable nodeTaints of the ControlPlane.", []string{
+			Answer{"Node n has no declared taints.", []string{
 				"The Machine is shutting down, so the declared taints are no longer updated.",
 				"workload=batch:NoSchedule is present, but is not in variable nodeTaints of the ControlPlane."}}},
 	} {
