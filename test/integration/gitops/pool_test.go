@@ -44,8 +44,9 @@ var _ = Describe("A scheduled MachineDeployment in Git", expectations.Thorough, 
 	start := func(name string, sync tool) (live *clusterv1.MachineDeployment, sp *v1alpha1.ScheduledPool) {
 		GinkgoHelper()
 		Expect(sync(nil, commit{declared(name)})).Error().NotTo(HaveOccurred())
-		DeferCleanup(func() { expectations.Delete(ctx, env.Client, declared(name)) })
-		return declared(name), expectations.Create(ctx, env.Client, environment.ScheduledPool(cluster, name, func(sp *v1alpha1.ScheduledPool) {
+		live = expectations.Get(ctx, env.Client, declared(name))(Default)
+		DeferCleanup(func() { expectations.Delete(ctx, env.Client, live) })
+		return live, expectations.Create(ctx, env.Client, environment.ScheduledPool(cluster, name, func(sp *v1alpha1.ScheduledPool) {
 			sp.Spec.Inside.Replicas = ptr.To[int32](3)
 		}))
 	}
