@@ -193,11 +193,17 @@ func (p Pool) Machines(ctx context.Context, c client.Reader) ([]clusterv1.Machin
 	return list.Items, nil
 }
 
-// listMembers lists the Machines or MachineSets that Cluster API has labeled with the name of the pool.
-func (p Pool) listMembers(ctx context.Context, c client.Reader, list client.ObjectList) error {
-	label, name := clusterv1.MachineDeploymentNameLabel, format.MustFormatValue(p.GetName())
+// MemberLabel returns the label that Cluster API sets on the pool's Machines and MachineSets.
+func (p Pool) MemberLabel() (key, value string) {
+	key = clusterv1.MachineDeploymentNameLabel
 	if p.IsMachinePool() {
-		label = clusterv1.MachinePoolNameLabel
+		key = clusterv1.MachinePoolNameLabel
 	}
+	return key, format.MustFormatValue(p.GetName())
+}
+
+// listMembers lists the pool's Machines or MachineSets.
+func (p Pool) listMembers(ctx context.Context, c client.Reader, list client.ObjectList) error {
+	label, name := p.MemberLabel()
 	return listByKey(ctx, c, list, p.GetNamespace(), name, client.MatchingLabels{label: name})
 }

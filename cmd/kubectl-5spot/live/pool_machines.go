@@ -19,9 +19,11 @@ package live
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -29,6 +31,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/exp/variables"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
 // addScheduledPoolMachines adds the Machines of the pools that ScheduledPools scale to the Machines in situations. It
@@ -44,40 +47,77 @@ func (r Reader) addScheduledPoolMachines(ctx context.Context, namespace string, 
 	}
 	for _, s := range scaled {
 		key := client.ObjectKeyFromObject(s.Machine)
-		if p := known[key]; p != nil { // A ClusterClass variable or another ScheduledPool also applies to the Machine.
+		if p := known[key]; p != nil { // A ClusterClass variable also applies to the Machine.
 			p.Replicas, p.Timezone = s.Pool.Replicas, cmp.Or(p.Timezone, s.Pool.Timezone)
 			continue
 		}
-		known[key], situations = s.Pool, append(situations, s)
+		situations = append(situations, s)
 	}
 	return situations, nil
 }
 
+// listScheduledPoolMachines lists each kind once, however many ScheduledPools there are.
 func (r Reader) listScheduledPoolMachines(ctx context.Context, namespace string) ([]explain.Situation, error) {
-	list := &v1alpha1.ScheduledPoolList{}
-	if err := r.management.List(ctx, list, client.InNamespace(namespace)); err != nil {
+	list, machines := &v1alpha1.ScheduledPoolList{}, &clusterv1.MachineList{}
+	if err := r.management.List(ctx, list, client.InNamespace(namespace)); err != nil || len(list.Items) == 0 {
+		return nil, err
+	}
+	pools, err := r.listPools(ctx, namespace)
+	if err != nil {
+		return nil, err
+	}
+	if err := r.management.List(ctx, machines, client.InNamespace(namespace)); err != nil {
 		return nil, err
 	}
 	var situations []explain.Situation
-	for _, sp := range list.Items {
-		pools, err := pool.List(ctx, r.management, &sp)
-		if err != nil {
-			return nil, err
+	zoneOf := r.cachedTimezones(ctx)
+	for _, p := range pools {
+		first := slices.IndexFunc(list.Items, func(sp v1alpha1.ScheduledPool) bool { return pool.Matches(&sp, p) })
+		if first < 0 {
+			continue
 		}
-		zone := cmp.Or(r.sharedTimezone(ctx, &sp), sp.Spec.Schedule.Timezone)
-		for _, p := range pools {
-			machines, err := p.Machines(ctx, r.management)
-			if err != nil {
-				return nil, err
-			}
-			described := &explain.Pool{
-				Pool:     variables.Pool{Kind: p.Kind(), Name: cmp.Or(p.TopologyName(), p.GetName())},
-				Timezone: zone, Replicas: conditions.Get(p, pool.ReplicasScheduledCondition),
-			}
-			for i := range machines {
-				situations = append(situations, explain.Situation{Machine: &machines[i], Pool: described})
+		described := &explain.Pool{
+			Pool:     variables.Pool{Kind: p.Kind(), Name: cmp.Or(p.TopologyName(), p.GetName())},
+			Timezone: zoneOf(&list.Items[first]), Replicas: conditions.Get(p, pool.ReplicasScheduledCondition),
+		}
+		label, name := p.MemberLabel()
+		for i := range machines.Items {
+			if m := &machines.Items[i]; m.Namespace == p.GetNamespace() && m.Labels[label] == name {
+				situations = append(situations, explain.Situation{Machine: m, Pool: described})
 			}
 		}
 	}
 	return situations, nil
+}
+
+// listPools returns the MachineDeployments and MachinePools. It omits a kind that the user may not list.
+func (r Reader) listPools(ctx context.Context, namespace string) (pools []pool.Pool, err error) {
+	for _, list := range []client.ObjectList{&clusterv1.MachineDeploymentList{}, &clusterv1.MachinePoolList{}} {
+		if err := r.management.List(ctx, list, client.InNamespace(namespace)); err != nil && !apierrors.IsForbidden(err) {
+			return nil, err
+		}
+		items, err := meta.ExtractList(list)
+		if err != nil {
+			return nil, err
+		}
+		for _, item := range items {
+			pools = append(pools, pool.Of(item.(client.Object)))
+		}
+	}
+	return pools, nil
+}
+
+// cachedTimezones returns a function that finds the time zone of a ScheduledPool. It reads each SharedSchedule once.
+func (r Reader) cachedTimezones(ctx context.Context) func(*v1alpha1.ScheduledPool) string {
+	zones := map[client.ObjectKey]string{}
+	return func(sp *v1alpha1.ScheduledPool) string {
+		if sp.Spec.Schedule.Ref == nil {
+			return sp.Spec.Schedule.Timezone
+		}
+		key := schedule.ReferenceKey(*sp.Spec.Schedule.Ref, sp.Namespace)
+		if _, read := zones[key]; !read {
+			zones[key] = r.sharedTimezone(ctx, sp)
+		}
+		return cmp.Or(zones[key], sp.Spec.Schedule.Timezone)
+	}
 }

@@ -17,13 +17,16 @@ limitations under the License.
 package live
 
 import (
+	"context"
 	"testing"
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
@@ -58,4 +61,24 @@ func TestExplainPoolNamesThePodThatBlocksADrain(t *testing.T) {
 		Says:    "MachineDeployment office of Cluster dev has 0 of 0 Nodes Ready.",
 		Because: []string{"Machine office: Pod default/db: cannot evict pod.", "The pool is hibernating, and its replicas will return to 3."},
 	}}))
+}
+
+func TestListScheduledPoolMachinesListsEachKindOnce(t *testing.T) {
+	g, scheme, lists := NewWithT(t), runtime.NewScheme(), 0
+	g.Expect(clusterv1.AddToScheme(scheme)).To(Succeed())
+	g.Expect(v1alpha1.AddToScheme(scheme)).To(Succeed())
+	objects := fake.NewClientBuilder().WithScheme(scheme).WithInterceptorFuncs(interceptor.Funcs{
+		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
+			lists++
+			return c.List(ctx, list, options...)
+		},
+	})
+	for namespace, scheduled := range map[string]string{"a": "office", "b": "office", "c": "other"} {
+		meta := metav1.ObjectMeta{Namespace: namespace, Name: "office", Labels: map[string]string{clusterv1.MachineDeploymentNameLabel: "office"}}
+		objects.WithObjects(&clusterv1.MachineDeployment{ObjectMeta: meta}, &clusterv1.Machine{ObjectMeta: meta},
+			&v1alpha1.ScheduledPool{ObjectMeta: meta, Spec: v1alpha1.ScheduledPoolSpec{MachineDeployment: scheduled}})
+	}
+	r := Reader{management: objects.Build()}
+	g.Expect(r.listScheduledPoolMachines(t.Context(), "")).To(ConsistOf(HaveField("Machine.Namespace", "a"), HaveField("Machine.Namespace", "b")))
+	g.Expect(lists).To(Equal(4))
 }
