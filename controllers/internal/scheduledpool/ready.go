@@ -19,6 +19,7 @@ package scheduledpool
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -88,6 +89,10 @@ func readyCondition(seen observation, state schedule.State, errs field.ErrorList
 			describe = func(p observedPool) string { return p.Removal }
 		}
 		return notReady(overdue.Reason, overdue.Message+". "+describePools(seen.pools, describe))
+	}
+	// One empty pool among others can be intended.
+	if !slices.ContainsFunc(seen.pools, func(p observedPool) bool { return describeEmptyWhileAwake(p) == "" }) {
+		return notReady(v1alpha1.PoolScaledByOthersReason, describePools(seen.pools, describeEmptyWhileAwake))
 	}
 	if ready, found := firstMatch(seen.pools, progressChecks); found {
 		return ready
@@ -194,6 +199,13 @@ func describeManualScaleDown(p observedPool) string {
 	}
 	return fmt.Sprintf("a user or another controller set the replicas to %d, below the scheduled size of %s. Scale the pool up, or wait for the next schedule transition",
 		p.Replicas(), p.scheduledSize())
+}
+
+func describeEmptyWhileAwake(p observedPool) string {
+	if !p.target.Awake || p.isPending() || p.Replicas() > 0 || p.Size().Max > 0 {
+		return ""
+	}
+	return "the pool has 0 replicas while the schedule is active, and hibernation only restores the previous size. Scale the pool up, or set spec.inside"
 }
 
 func describeScaleDown(p observedPool) string {
