@@ -21,8 +21,10 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -34,7 +36,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/nodes"
 )
 
-// rebootGatedNode reboots a node that runs flannel, first without a NodeGate and then with one.
+// rebootGatedNode reboots a node that runs flannel, without a NodeGate, with one, and with minReadySeconds too.
 func rebootGatedNode(ctx context.Context, n int) (_ []row, err error) {
 	env, _, err := startFleet(ctx, environment.Options{})
 	if err != nil {
@@ -68,7 +70,15 @@ func rebootGatedNode(ctx context.Context, n int) (_ []row, err error) {
 		return nil, err
 	}
 	with, err := measureReboots(ctx, c, node, gate.Key(g.Spec.Taint.Key), n, "with a NodeGate")
-	return append(without, with...), err
+	if err != nil {
+		return nil, err
+	}
+	// flannel has no readiness probe, so its Pod is Ready shortly before it works.
+	if err := environment.Edit(ctx, c.Client, cluster.FlannelDaemonSet(), func(ds *appsv1.DaemonSet) { ds.Spec.MinReadySeconds = 5 }); err != nil {
+		return nil, err
+	}
+	delayed, err := measureReboots(ctx, c, node, gate.Key(g.Spec.Taint.Key), n, "with a NodeGate and `minReadySeconds: 5`")
+	return slices.Concat(without, with, delayed), err
 }
 
 func measureReboots(ctx context.Context, c *cluster.Cluster, node *nodes.Node, key gate.Key, n int, variant string) ([]row, error) {
