@@ -60,9 +60,11 @@ func MatchesDaemonSet(entry v1alpha1.NodeGateDaemonSet, ds *appsv1.DaemonSet) bo
 	return entry.Namespace == ds.Namespace && (entry.Name == ds.Name || selects(entry.Selector, ds))
 }
 
-// MatchesCluster reports whether a NodeGate selects the Cluster. An invalid selector matches nothing.
-func MatchesCluster(g *v1alpha1.NodeGate, cluster metav1.Object) bool {
-	return g.Namespace == cluster.GetNamespace() && selects(&g.Spec.ClusterSelector, cluster)
+// AffectsCluster reports whether a NodeGate selects the Cluster or reports a problem in it. A Cluster that is not
+// selected can still have the taint, for example while it is paused or while the selector is invalid.
+func AffectsCluster(g *v1alpha1.NodeGate, cluster metav1.Object) bool {
+	reported := slices.ContainsFunc(g.Status.Problems, func(p v1alpha1.NodeGateProblem) bool { return p.Cluster == cluster.GetName() })
+	return g.Namespace == cluster.GetNamespace() && (reported || selects(&g.Spec.ClusterSelector, cluster))
 }
 
 func selects(selector *metav1.LabelSelector, o metav1.Object) bool {

@@ -22,8 +22,10 @@ import (
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/internal/gate/gatetest"
 )
 
@@ -132,4 +134,14 @@ func TestNodeOfAnUnscheduledPod(t *testing.T) {
 	pod := &corev1.Pod{}
 	requiring(corev1.NodeSelectorRequirement{Key: "metadata.name", Operator: corev1.NodeSelectorOpIn, Values: []string{"a"}}, true)(&pod.Spec)
 	NewWithT(t).Expect(NodeOf(pod)).To(Equal("a"))
+}
+
+func TestAffectsClusterUntilTheTaintIsRemoved(t *testing.T) {
+	g, object := NewWithT(t), &v1alpha1.NodeGate{}
+	object.Spec.ClusterSelector.MatchLabels = map[string]string{"gate": "enabled"}
+	object.Status.Problems = []v1alpha1.NodeGateProblem{{Cluster: "deselected", Reason: v1alpha1.GateRemovingTaintReason}}
+	g.Expect(AffectsCluster(object, &metav1.ObjectMeta{Name: "selected", Labels: object.Spec.ClusterSelector.MatchLabels})).To(BeTrue())
+	g.Expect(AffectsCluster(object, &metav1.ObjectMeta{Name: "deselected"})).To(BeTrue())
+	g.Expect(AffectsCluster(object, &metav1.ObjectMeta{Name: "deselected", Namespace: "other"})).To(BeFalse())
+	g.Expect(AffectsCluster(object, &metav1.ObjectMeta{Name: "unrelated"})).To(BeFalse())
 }

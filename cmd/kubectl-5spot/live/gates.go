@@ -53,7 +53,7 @@ func (r Reader) ExplainGates(ctx context.Context, cluster client.ObjectKey, node
 	group.SetLimit(maxConcurrentClusters)
 	for i := range clusters.Items {
 		c := &clusters.Items[i]
-		applying := slices.DeleteFunc(slices.Clone(gates.Items), func(g v1alpha1.NodeGate) bool { return !gate.MatchesCluster(&g, c) })
+		applying := slices.DeleteFunc(slices.Clone(gates.Items), func(g v1alpha1.NodeGate) bool { return !gate.AffectsCluster(&g, c) })
 		if len(applying) > 0 && (cluster.Name == "" || cluster.Name == c.Name) {
 			group.Go(func() error {
 				answers[i] = r.explainGatesIn(ctx, client.ObjectKeyFromObject(c), node, applying)
