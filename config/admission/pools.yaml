@@ -18,8 +18,9 @@ spec:
       operations: ["CREATE", "UPDATE", "DELETE"]
       resources: ["scheduledpools"]
   matchConditions:
-  # Some metadata also affects the pools: the paused annotation and the watch filter label turn the schedule on
-  # or off, and an owner reference can make the garbage collector delete the ScheduledPool.
+  # Some metadata also affects the pools. The paused annotation suspends the schedule, and an owner reference can make
+  # the garbage collector delete the ScheduledPool. The watch filter label selects the manager that writes the status,
+  # which startEarly: auto uses. Each pool's own label selects the manager that scales it.
   - name: affects-pools
     expression: >-
       request.operation != 'UPDATE' || object.?spec != oldObject.?spec ||
