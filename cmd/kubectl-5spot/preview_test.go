@@ -37,10 +37,11 @@ spec:
 	g := NewWithT(t)
 	g.Expect(run(t, "preview", "-f", written(t, pool))).Error().To(MatchError(ContainSubstring("spec.nodeDrainTimeout")))
 	for fields, want := range map[string]string{
-		"inside: {replicas: 2}":                           "On: 2 Machines\n  Off: 0 Machines\n  Machine-hours: 200, compared with 672 if always on\n",
-		"inside: {replicas: 2}\n  shutdownWhenIdle: true": "Machine-hours: 180 to 200, ",
-		"inside: {min: 1, max: 10}":                       "Machine-hours: 100 to 1000, compared with 336 to 3360 if always on\n",
-		"":                                                "On: the size that it had before the scale-down\n  Off: 0 Machines\n\n",
+		"inside: {replicas: 2}":                           "On: 2 Machines\n  Off: 0 Machines\n  Machine-hours: 200, compared with 672 if always on\n  Machine-hours saved: 472\n",
+		"inside: {replicas: 2}\n  shutdownWhenIdle: true": "Machine-hours: 180 to 200, compared with 672 if always on\n  Machine-hours saved: 472 to 492\n",
+		"inside: {min: 1, max: 10}":                       "Machine-hours: 100 to 1000, compared with 336 to 3360 if always on\n  Machine-hours saved: 236 to 2360\n",
+		"":                                                "On: the size that it had before the scale-down\n  Off: 0 Machines\n  Machine-hours saved: 236 for each Machine that is removed\n",
+		"shutdownWhenIdle: true":                          "Machine-hours saved: 236 to 246 for each",
 	} {
 		file := written(t, pool+"  nodeDrainTimeout: 10m\n  "+fields)
 		g.Expect(run(t, "preview", "-f", file)).To(And(HavePrefix("default/office, ScheduledPool for Cluster fleet\n"), ContainSubstring(want)))

@@ -39,6 +39,10 @@ type PoolSizes struct {
 	// that time if the pool always had the size in Inside. Both are nil if Inside is.
 	MachineHours            *HourRange `json:"machineHours,omitempty"`
 	UnscheduledMachineHours *HourRange `json:"unscheduledMachineHours,omitempty"`
+	// SavedMachineHours is the difference between these two times. It is nil if Inside is.
+	SavedMachineHours *HourRange `json:"savedMachineHours,omitempty"`
+	// SavedHoursPerMachine is the time saved for each Machine that hibernation removes. It is nil if Inside is set.
+	SavedHoursPerMachine *HourRange `json:"savedHoursPerMachine,omitempty"`
 }
 
 // HourRange is a number of hours that depends on the cluster-autoscaler, or on when Nodes become idle.
@@ -76,6 +80,8 @@ func Pool(objects inputs.PoolObjects, readErr error, now time.Time, at string, w
 	}
 	if spec.Inside != nil {
 		p.addMachineHours()
+	} else {
+		p.addHibernationSavings()
 	}
 	return p, nil
 }
@@ -104,6 +110,19 @@ func (p *Preview) addMachineHours() {
 	}
 	p.Pool.MachineHours = &HourRange{Min: hours(inside.Min, graceMin, outside.Min), Max: hours(inside.Max, max(inside.Max, outside.Max), outside.Max)}
 	p.Pool.UnscheduledMachineHours = &HourRange{Min: hours(inside.Min, inside.Min, inside.Min), Max: hours(inside.Max, inside.Max, inside.Max)}
+	// Compare equal loads: an idle pool stays at its minimum with or without the schedule, and a busy one at its maximum.
+	idle := roundHours(p.Pool.UnscheduledMachineHours.Min - p.Pool.MachineHours.Min)
+	busy := roundHours(p.Pool.UnscheduledMachineHours.Max - p.Pool.MachineHours.Max)
+	p.Pool.SavedMachineHours = &HourRange{Min: min(idle, busy), Max: max(idle, busy)}
+}
+
+func (p *Preview) addHibernationSavings() {
+	_, grace, off := p.durations()
+	longest := off
+	if p.WhenIdle {
+		longest += grace
+	}
+	p.Pool.SavedHoursPerMachine = &HourRange{Min: roundHours(off.Hours()), Max: roundHours(longest.Hours())}
 }
 
 // FormatSize describes a valid size, such as "2 to 20 Machines". A nil size stands for hibernation.
@@ -124,8 +143,10 @@ func FormatSize(size *v1alpha1.PoolSize) string {
 // Lines returns the sizes and machine-hours as lines of text.
 func (s *PoolSizes) Lines() []string {
 	lines := []string{"On: " + FormatSize(s.Inside), "Off: " + FormatSize(&s.Outside)}
-	if s.MachineHours != nil {
-		lines = append(lines, fmt.Sprintf("Machine-hours: %s, compared with %s if always on", s.MachineHours, s.UnscheduledMachineHours))
+	if s.Inside == nil {
+		return append(lines, fmt.Sprintf("Machine-hours saved: %s for each Machine that is removed", s.SavedHoursPerMachine))
 	}
-	return lines
+	return append(lines,
+		fmt.Sprintf("Machine-hours: %s, compared with %s if always on", s.MachineHours, s.UnscheduledMachineHours),
+		fmt.Sprintf("Machine-hours saved: %s", s.SavedMachineHours))
 }
