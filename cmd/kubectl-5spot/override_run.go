@@ -132,5 +132,5 @@ func (r *overrideRun) write(management live.Reader, target overrideTarget, chang
 	if r.dryRun == dryRunClient {
 		return removed, nil
 	}
-	return removed, management.Resume(ctx, target.Object)
+	return removed, management.RemoveOverride(ctx, target.override)
 }

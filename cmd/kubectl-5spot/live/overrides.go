@@ -24,6 +24,7 @@ import (
 	"time"
 
 	authenticationv1 "k8s.io/api/authentication/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -149,7 +150,24 @@ func (r Reader) Override(ctx context.Context, target client.Object, spec v1alpha
 	return override, err
 }
 
+// RemoveOverride deletes a ScheduleOverride that the caller has read. It fails if the spec has changed since then,
+// for example because the manager has recorded a reclaim.
+func (r Reader) RemoveOverride(ctx context.Context, seen *v1alpha1.ScheduleOverride) error {
+	return client.IgnoreNotFound(retry.RetryOnConflict(retry.DefaultBackoff, func() error {
+		current := &v1alpha1.ScheduleOverride{}
+		if err := r.management.Get(ctx, client.ObjectKeyFromObject(seen), current); err != nil {
+			return err
+		}
+		if !equality.Semantic.DeepEqual(current.Spec, seen.Spec) {
+			return fmt.Errorf("the override was not removed, because %s just set it to %s: run `kubectl 5spot explain` for details", current.Spec.By, current.Spec.State)
+		}
+		return r.management.Delete(ctx, current, client.Preconditions{ResourceVersion: &current.ResourceVersion})
+	}))
+}
+
 // Resume deletes the ScheduleOverride of target, if it exists.
+//
+// Deprecated: Use RemoveOverride, which does not delete a reclaim that the caller has not seen.
 func (r Reader) Resume(ctx context.Context, target client.Object) error {
 	return client.IgnoreNotFound(r.management.Delete(ctx, newOverrideFor(target)))
 }
