@@ -245,6 +245,21 @@ func TestCommandsWithoutScheduleOverrideCRD(t *testing.T) {
 	NewWithT(t).Expect(out).NotTo(ContainSubstring("ScheduleOverrides could not be read"))
 }
 
+func TestGoalIsReachedWhileASharedScheduleIsMissing(t *testing.T) {
+	g, started := NewWithT(t), goal{on: true}
+	sm := &v1alpha1.ScheduledMachine{Status: v1alpha1.ScheduledMachineStatus{
+		Outcome: &v1alpha1.Outcome{WantedNodes: 1, MissingNodes: &v1alpha1.Deviation{Count: 1}},
+		Conditions: []metav1.Condition{
+			{Type: v1alpha1.ReadyCondition, Status: metav1.ConditionFalse, Reason: v1alpha1.ScheduleNotFoundReason},
+			{Type: v1alpha1.ScheduleActiveCondition, Status: metav1.ConditionTrue},
+			{Type: v1alpha1.NodeTaintedCondition, Status: metav1.ConditionTrue},
+		},
+	}}
+	g.Expect(started.reached(sm)).To(BeFalse())
+	sm.Status.Outcome.MissingNodes = nil
+	g.Expect(started.reached(sm)).To(BeTrue())
+}
+
 func TestWaitForGoalsReportsEachGoalAfterTimeout(t *testing.T) {
 	logIn(t, management(t))
 	ref := objectRef{kind: scheduledMachineKind, namespace: "default", name: "batch-worker"}

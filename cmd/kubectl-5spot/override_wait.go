@@ -27,6 +27,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
 )
 
 // goal is a state that --wait waits for.
@@ -45,6 +46,9 @@ func (g goal) reached(o conditions.Getter) bool {
 	switch {
 	case !isMachine:
 		return conditions.GetReason(o, v1alpha1.ReadyCondition) == v1alpha1.PoolAtSizeReason
+	case g.on && conditions.GetReason(sm, v1alpha1.ReadyCondition) == v1alpha1.ScheduleNotFoundReason:
+		// An override starts the Machine even if a SharedSchedule is missing, but Ready stays False.
+		return outcome.ReadyNodes(sm.Status.Outcome) > 0 && conditions.IsTrue(sm, v1alpha1.NodeTaintedCondition)
 	case g.on:
 		return conditions.IsTrue(sm, v1alpha1.MachineReadyCondition) && conditions.IsTrue(sm, v1alpha1.ReadyCondition)
 	}
