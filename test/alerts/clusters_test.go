@@ -50,6 +50,8 @@ var alertCases = map[string]struct{ metric, healthy, failing, labels string }{
 	"AetherAgentUnchained":       {`aether_agent_chained{}`, "1x70", "0x70", `severity="warning", instance="node"`},
 	"AetherPluginTakenOut":       {`aether_agent_conflist_reasserts_total{}`, "0x70", "0+1x70", `severity="warning", instance="node"`},
 	"AetherTaintConflict":        {`aether_agent_taints_removed_total{}`, "1x60 3x10", "0+1x70", `severity="warning", instance="node"`},
+	"FiveSpotPoolScheduleNotApplied": {`caap5spot_scheduledpools{state="NotApplied"}`, "0x70", "1x70",
+		`severity="warning"`},
 	"AetherPluginFailing": {`aether_agent_cni_failures_total{command="ADD",cause="Timeout"}`, "0x70", "0+1x70",
 		`severity="warning", instance="node", command="ADD", cause="Timeout"`},
 }
