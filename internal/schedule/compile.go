@@ -153,7 +153,7 @@ func compileDates(errs *field.ErrorList, fieldPath *field.Path, spec v1alpha1.Ex
 	errCount := len(*errs)
 	first, last = -forever, forever
 	if spec.From != "" || spec.Repeat == nil {
-		first = parseField(errs, fieldPath.Child("from"), spec.From, parseDate)
+		first = parseField(errs, fieldPath.Child("from"), spec.From, parseExceptionStart)
 	}
 	if spec.To != "" {
 		last = parseField(errs, fieldPath.Child("to"), spec.To, parseDate)

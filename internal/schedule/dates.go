@@ -20,6 +20,7 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"strings"
 	"time"
 )
 
@@ -44,6 +45,15 @@ func parseDate(s string) (int64, error) {
 		}
 	}
 	return 0, errors.New("invalid date: use the format YYYY-MM-DD, such as 2026-12-24")
+}
+
+// parseExceptionStart is like parseDate, but its error suggests repeat for a date without a year.
+func parseExceptionStart(s string) (int64, error) {
+	if day, err := time.Parse("1-2", s); err == nil {
+		return 0, fmt.Errorf("the date has no year: use the format YYYY-MM-DD, such as 2026-12-24, or for every year replace the field with repeat: {months: [%s], daysOfMonth: [%d]}",
+			strings.ToLower(day.Format("Jan")), day.Day())
+	}
+	return parseDate(s)
 }
 
 func formatDate(midnight int64) string {

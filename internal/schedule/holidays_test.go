@@ -42,6 +42,29 @@ func TestOnDayOffSkipsTheNightThatStartsOnAHoliday(t *testing.T) {
 	g.Expect(plan.Oddities(now)).To(BeEmpty())
 }
 
+func TestExceptionWarningsReportANightInHoursOfDay(t *testing.T) {
+	g := NewWithT(t)
+	warnings := func(days, hours string) []string {
+		spec := daysAndHours(days, hours)
+		spec.Exceptions = []v1alpha1.Exception{{From: "2027-11-25", Active: new(false)}} // A Thursday.
+		return compiled(t, spec).ExceptionWarnings(at(t, "2027-11-01T00:00:00Z"))
+	}
+	g.Expect(warnings("mon-fri", "22-5")).To(ConsistOf(HavePrefix("The day off on 2027-11-25 cuts hoursOfDay 22-5 at midnight.")))
+	g.Expect(warnings("mon-wed", "22-5")).To(BeEmpty())
+	g.Expect(warnings("mon-fri", "18-23")).To(BeEmpty())
+	g.Expect(warnings("mon-fri", "0-23")).To(BeEmpty())
+}
+
+func TestNewPlanSuggestsRepeat(t *testing.T) {
+	for spec, want := range map[string]string{
+		`{daysOfWeek: ["sun#3"], hoursOfDay: ["9"]}`:     "repeat: {days: [sun], nthOfMonth: [3]}",
+		`{exceptions: [{from: "12-25", active: false}]}`: "repeat: {months: [dec], daysOfMonth: [25]}",
+	} {
+		_, errs := NewPlan(Inputs{Own: parseSchedule(t, spec)}, field.NewPath("schedule"))
+		NewWithT(t).Expect(errs).To(ConsistOf(MatchError(ContainSubstring(want))))
+	}
+}
+
 // planWithList returns the plan of a London schedule that imports a list of exceptions.
 func planWithList(t *testing.T, list string, keepTimezone *bool) *Plan {
 	t.Helper()

@@ -120,6 +120,9 @@ func parseDays(list string, set *daySet) error {
 	if parseRanges(list, parseDay, set[:]) {
 		return nil
 	}
+	if strings.Contains(list, "#") {
+		return errors.New("days have no cron syntax: use repeat in a window, such as repeat: {days: [sun], nthOfMonth: [3]} for the third Sunday of each month")
+	}
 	if suggestion := rewriteParts(list, guessDay); suggestion != list && parseRanges(suggestion, parseDay, new(daySet)[:]) {
 		return fmt.Errorf("valid days are mon, tue, wed, thu, fri, sat and sun: %s", suggestCorrection(list, suggestion))
 	}

@@ -64,12 +64,7 @@ func (p *Plan) ExceptionWarnings(t time.Time) []string {
 			}
 		}
 	}
-	for i := range p.rules.windows {
-		if warning := p.cutWindowWarning(x, i); warning != "" {
-			warnings = append(warnings, warning)
-		}
-	}
-	return warnings
+	return append(warnings, p.cutNightWarnings(x)...)
 }
 
 func (s source) coverageWarning(t time.Time) string {
@@ -93,27 +88,49 @@ func (s source) zoneWarning(x *expansion) string {
 		"In exceptionsFrom, set keepTimezone to true to convert them, or to false if this is intended.", s.sharedName, s.ignoredZone, x.rules.zone)
 }
 
-// cutWindowWarning describes the first day off that removes only the part of a window before or after midnight. It
-// returns "" if there is none.
-func (p *Plan) cutWindowWarning(x *expansion, index int) (warning string) {
-	w := p.rules.windows[index]
+// cutNightWarnings returns a warning for each window, or for hoursOfDay, if a day off cuts it at midnight.
+func (p *Plan) cutNightWarnings(x *expansion) (warnings []string) {
+	suffix := sharedScheduleSuffix(p.rules.sharedName)
+	for i, w := range p.rules.windows {
+		if date := p.firstCut(x, w); date != "" {
+			warnings = append(warnings, fmt.Sprintf("The day off on %s cuts windows[%d]%s at midnight. "+
+				"Set the window's onDayOff to Skip to skip only the nights that start on a day off, or to Trim if this is intended.", date, i, suffix))
+		}
+	}
+	hours := p.rules.hours
+	if !hours[hoursInDay-1] || !hours[0] || !slices.Contains(hours[:], false) {
+		return warnings
+	}
+	// Days and hours match independently, so a night continues past midnight only if both days match.
+	night := window{start: minutesInDay - 1, end: 1}
+	for day, active := range p.rules.days {
+		night.days[day] = active && p.rules.days[(day+1)%daysInWeek]
+	}
+	if date := p.firstCut(x, night); date != "" {
+		warnings = append(warnings, fmt.Sprintf("The day off on %s cuts hoursOfDay %s%s at midnight. "+
+			"To skip only the nights that start on a day off, replace daysOfWeek and hoursOfDay with a window that sets onDayOff to Skip.", date, hours, suffix))
+	}
+	return warnings
+}
+
+// firstCut returns the first day off that removes only the part of a window before or after midnight. It returns ""
+// if there is none, or if the window sets onDayOff.
+func (p *Plan) firstCut(x *expansion, w window) (date string) {
 	if w.onDayOff != "" {
 		return ""
 	}
 	x.eachWindowOccurrence(w, func(from, to int64, _ bool) {
 		midnight := startOfDay(to - 1)
-		if warning != "" || midnight <= from || p.timeline.active(midnight-1) == p.timeline.active(midnight) {
+		if date != "" || midnight <= from || p.timeline.active(midnight-1) == p.timeline.active(midnight) {
 			return
 		}
 		for _, wall := range []int64{midnight - 1, midnight} {
 			if cause, _ := p.rules.causeAt(wall); cause != nil && cause.isDayOff() {
-				warning = fmt.Sprintf("The day off on %s cuts windows[%d]%s at midnight. "+
-					"Set the window's onDayOff to Skip to skip only the nights that start on a day off, or to Trim if this is intended.",
-					formatDate(wall), index, sharedScheduleSuffix(p.rules.sharedName))
+				date = formatDate(wall)
 			}
 		}
 	})
-	return warning
+	return date
 }
 
 // recurrenceWarnings returns a warning for each recurring window that has no date in the year after t.
