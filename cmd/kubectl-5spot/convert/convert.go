@@ -106,6 +106,10 @@ func (c *converter) convert() (bool, error) {
 		convertSpec = c.convertMachine
 	case gvk.Group == v1alpha1.GroupVersion.Group && gvk.Kind == "ScheduledCapacity":
 		return false, errors.New("this kind is not supported: remove it from the input; to resize a MachineDeployment on a schedule, use a ScheduledPool")
+	case gvk.Kind == "ScheduledMachine":
+		return false, fmt.Errorf("apiVersion %q is not supported: use the API group %s", gvk.GroupVersion(), v1alpha1.GroupVersion.Group)
+	case gvk.Kind == timeBasedKind, gvk.Kind == capitalMarketsKind:
+		return false, fmt.Errorf("apiVersion %q is not supported: use the API group %s", gvk.GroupVersion(), scheduleGroup)
 	case gvk.Kind == "CustomResourceDefinition" && c.object.GetName() == "scheduledmachines."+v1alpha1.GroupVersion.Group:
 		return false, errors.New("applying it would replace this provider's CRD: remove it from the input")
 	default:

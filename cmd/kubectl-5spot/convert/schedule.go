@@ -19,7 +19,9 @@ package convert
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"reflect"
 	"regexp"
 	"slices"
 	"strings"
@@ -93,5 +95,12 @@ func decode(fields map[string]any, into any) error {
 	}
 	decoder := json.NewDecoder(bytes.NewReader(data))
 	decoder.DisallowUnknownFields()
-	return decoder.Decode(into)
+	err = decoder.Decode(into)
+	if mismatch, found := errors.AsType[*json.UnmarshalTypeError](err); found {
+		expected := map[reflect.Kind]string{
+			reflect.String: "a string in quotes", reflect.Int: "a whole number without quotes", reflect.Slice: "a list", reflect.Struct: "an object",
+		}
+		return fmt.Errorf("%s has a value of the wrong type (%s): use %s", mismatch.Field, mismatch.Value, expected[mismatch.Type.Kind()])
+	}
+	return err
 }
