@@ -18,6 +18,7 @@ package migration_test
 
 import (
 	"os"
+	"path/filepath"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -26,6 +27,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/config"
+	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/crds"
@@ -44,6 +46,8 @@ func hostObjects() string {
 
 var _ = DescribeTable("The migration page keeps running Machines, in both directions", func(version string) {
 	workDir = GinkgoT().TempDir()
+	Expect(release.Write(filepath.Join(workDir, "bin", "repository", config.ProviderName, release.NextVersion),
+		release.Options{Root: "../../..", Version: release.NextVersion, Registry: "registry.example.com/team", Tag: "build-1"})).To(Succeed())
 	noon := now.Now().Truncate(24 * time.Hour).Add(36 * time.Hour)
 	now.Jump(noon)
 	installFiveSpot(version)
@@ -54,6 +58,11 @@ var _ = DescribeTable("The migration page keeps running Machines, in both direct
 
 	follow("Step 1: Export and convert", nil)
 	follow("Step 2: Stop 5-Spot", nil)
+	By("rejecting a user who may not create Machines while neither controller runs")
+	shell("kubectl create role " + version + " --verb=create --resource=scheduledmachines")
+	shell("kubectl create rolebinding " + version + " --role=" + version + " --user=team")
+	Eventually(shell).WithArguments("kubectl create --dry-run=server --as=team -f backup/objects/machines.yaml || true").
+		WithPolling(time.Second).Should(ContainSubstring("user team may not create"))
 	if version == "v1beta1" {
 		Expect(crds.Install(ctx, env.Management.Config(), config.CRDs()...)).To(MatchError(ContainSubstring(storedVersionsError)))
 		Expect(os.ReadFile("../../../" + page)).To(ContainSubstring(storedVersionsError))
