@@ -21,6 +21,9 @@ package v1alpha1
 const (
 	// NodeCordonedCondition is True if the Node of a running Machine is cordoned.
 	NodeCordonedCondition = "NodeCordoned"
+	// NodeGatedCondition is True if the Node of a running Machine has a startup taint, such as that of Aether or a
+	// NodeGate. The Node counts as missing until the taint is removed.
+	NodeGatedCondition = "NodeGated"
 	// NodeLeftBehindCondition is True if an earlier Machine appears to have left a Node that has no providerID.
 	NodeLeftBehindCondition = "NodeLeftBehind"
 )
@@ -35,6 +38,8 @@ const (
 	HostNotDeletedReason = "HostNotDeleted"
 	// NodeCordonedReason: the Node is cordoned, so it accepts no new Pods.
 	NodeCordonedReason = "NodeCordoned"
+	// NodeHasStartupTaintReason: a taint whose key ends in not-ready keeps new Pods off the Node.
+	NodeHasStartupTaintReason = "StartupTaint"
 	// NodeWithoutProviderIDReason: a Node has the name of the Machine or its host, but no providerID. Cluster API
 	// cannot delete such a Node. Delete it manually if its host no longer exists.
 	NodeWithoutProviderIDReason = "NodeWithoutProviderID"

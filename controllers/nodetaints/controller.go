@@ -126,6 +126,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	result, err := r.reconcileNode(ctx, req, objects, d)
 	sm.Status.NodeRef, sm.Status.AppliedNodeTaints, sm.Status.NodeWork = d.NodeRef, d.Applied, nil
 	reportCordon(sm, d)
+	reportGate(sm, d)
 	if recheck := r.reportLeftNode(ctx, sm, d); err == nil {
 		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: recheck})
 	}
@@ -139,7 +140,7 @@ func (r *Reconciler) writeStatus(ctx context.Context, before, after *v1alpha1.Sc
 // ownedStatus lists the ScheduledMachine status fields that this controller writes. The scheduledmachine
 // controller writes the others.
 var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
-	Conditions: append([]string{v1alpha1.NodeCordonedCondition, v1alpha1.NodeLeftBehindCondition}, nodes.Conditions...),
+	Conditions: append([]string{v1alpha1.NodeCordonedCondition, v1alpha1.NodeGatedCondition, v1alpha1.NodeLeftBehindCondition}, nodes.Conditions...),
 	Copy: func(from, to *v1alpha1.ScheduledMachine) {
 		to.Status.NodeRef, to.Status.AppliedNodeTaints, to.Status.NodeWork = from.Status.NodeRef, from.Status.AppliedNodeTaints, from.Status.NodeWork
 	},

@@ -47,6 +47,19 @@ func reportCordon(sm *v1alpha1.ScheduledMachine, d *nodes.Declaration) {
 	}
 }
 
+// reportGate updates the NodeGated condition, unless the state of the Node is unknown.
+func reportGate(sm *v1alpha1.ScheduledMachine, d *nodes.Declaration) {
+	switch {
+	case d.StartupTaint != "" && d.NodeRef != nil:
+		status.Set(sm, metav1.Condition{
+			Type: v1alpha1.NodeGatedCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.NodeHasStartupTaintReason,
+			Message: fmt.Sprintf("The startup taint %s keeps new Pods off Node %s. If the taint stays, check the DaemonSet Pods on that Node", d.StartupTaint, d.NodeRef.Name),
+		})
+	case d.Seen:
+		conditions.Delete(sm, v1alpha1.NodeGatedCondition)
+	}
+}
+
 // reportLeftNode updates the NodeLeftBehind condition. It returns the delay until the next check, or zero if
 // none is needed.
 func (r *Reconciler) reportLeftNode(ctx context.Context, sm *v1alpha1.ScheduledMachine, d *nodes.Declaration) time.Duration {

@@ -83,6 +83,7 @@ func idleShutdownSince(objects inputs.Objects, now time.Time) time.Time {
 func (r *Reconciler) reconcileShutdown(ctx context.Context, req ctrl.Request, objects inputs.Objects, stage machineStage) (ctrl.Result, error) {
 	sm, original := objects.ScheduledMachine, objects.ScheduledMachine.DeepCopy()
 	conditions.Delete(sm, v1alpha1.NodeCordonedCondition) // A cordon is expected during a shutdown.
+	conditions.Delete(sm, v1alpha1.NodeGatedCondition)
 	if stage == terminating {
 		conditions.Delete(sm, v1alpha1.NodeHeldCondition) // Do not warn about a startup taint on a Node that will be deleted.
 		return ctrl.Result{}, r.writeStatus(ctx, original, sm)

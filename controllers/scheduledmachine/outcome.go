@@ -63,7 +63,8 @@ func (o observed) hasUsableNode() bool {
 	case "", v1alpha1.NoNodeYetReason, v1alpha1.NodeNotReadyReason:
 		return false
 	}
-	return !conditions.IsTrue(o.sm, v1alpha1.NodeCordonedCondition) && !conditions.IsTrue(o.sm, v1alpha1.NodeHeldCondition)
+	return !conditions.IsTrue(o.sm, v1alpha1.NodeCordonedCondition) && !conditions.IsTrue(o.sm, v1alpha1.NodeHeldCondition) &&
+		!conditions.IsTrue(o.sm, v1alpha1.NodeGatedCondition)
 }
 
 // hasNewMachine reports whether the Machine was created after the previous status was computed.

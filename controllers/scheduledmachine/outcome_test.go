@@ -52,7 +52,7 @@ type simulation struct {
 	cluster *clusterv1.Cluster
 	machine *clusterv1.Machine
 
-	rejectsWrites, neverJoins, neverDeletes, cordoned, managerDown bool
+	rejectsWrites, neverJoins, neverDeletes, cordoned, gated, managerDown bool
 	// The times since which the window has really been closed, the Node missing and the host unwanted.
 	closedSince, missingSince, unwantedSince time.Time
 }
@@ -83,7 +83,7 @@ func (w *simulation) advance() {
 	switch {
 	case w.machine == nil:
 	case isDeleting(w.machine) && !w.neverDeletes:
-		w.machine, w.cordoned = nil, false
+		w.machine, w.cordoned, w.gated = nil, false, false
 	case !isDeleting(w.machine) && !w.hasNode() && !w.neverJoins:
 		w.machine.Status.NodeRef.Name = "worker"
 		w.setMachineCondition(clusterv1.MachineReadyCondition, metav1.ConditionTrue)
@@ -122,6 +122,8 @@ func (w *simulation) disturb(g Gomega, random *rand.Rand, withDowntime bool) {
 		g.Expect(err).NotTo(HaveOccurred())
 		w.sm, w.managerDown = &v1alpha1.ScheduledMachine{}, begins && withDowntime && conditions.Has(w.sm, v1alpha1.ReadyCondition)
 		g.Expect(json.Unmarshal(stored, w.sm)).To(Succeed())
+	case 12:
+		w.gated = begins && w.hasNode()
 	}
 }
 
@@ -135,6 +137,10 @@ func (w *simulation) reportNode() {
 	conditions.Delete(w.sm, v1alpha1.NodeCordonedCondition)
 	if w.cordoned {
 		conditions.Set(w.sm, newCondition(v1alpha1.NodeCordonedCondition, metav1.ConditionTrue, v1alpha1.NodeCordonedReason, ""))
+	}
+	conditions.Delete(w.sm, v1alpha1.NodeGatedCondition)
+	if w.gated {
+		conditions.Set(w.sm, newCondition(v1alpha1.NodeGatedCondition, metav1.ConditionTrue, v1alpha1.NodeHasStartupTaintReason, "the taint"))
 	}
 }
 
@@ -174,7 +180,7 @@ func (w *simulation) trueDeadline() (deadline time.Time) {
 		return holds
 	}
 	closed := track(&w.closedSince, w.now.Hour()%4 >= 2)
-	usable := w.hasNode() && !isDeleting(w.machine) && !w.cordoned && conditions.IsTrue(w.machine, clusterv1.MachineReadyCondition)
+	usable := w.hasNode() && !isDeleting(w.machine) && !w.cordoned && !w.gated && conditions.IsTrue(w.machine, clusterv1.MachineReadyCondition)
 	if track(&w.missingSince, !closed && !w.sm.Spec.KillSwitch && !usable) {
 		deadline = w.missingSince.Add(documentedDeadline)
 	}
@@ -229,4 +235,17 @@ func TestReadyStaysTrueWithoutWarningsOnANormalDay(t *testing.T) {
 		g.Expect(conditions.Get(w.sm, v1alpha1.ReadyCondition)).To(HaveField("Status", metav1.ConditionTrue), "at %s", w.now)
 		ownedStatus.Events(before, w.sm, func(_, reason, message string) { t.Errorf("unexpected Event %s: %s", reason, message) })
 	}
+}
+
+func TestGatedNodeMakesReadyFalseOnlyAtTheDeadline(t *testing.T) {
+	g, w := NewWithT(t), newSimulation()
+	w.reconcile()
+	w.advance()
+	w.reconcile()
+	w.gated = true
+	for since := w.now; w.now.Sub(since) < documentedDeadline; w.advance() {
+		g.Expect(conditions.IsTrue(w.reconcile().sm, v1alpha1.ReadyCondition)).To(BeTrue(), "at %s", w.now)
+	}
+	g.Expect(conditions.Get(w.reconcile().sm, v1alpha1.ReadyCondition)).To(And(
+		HaveField("Reason", v1alpha1.NodeMissingReason), HaveField("Message", HaveSuffix("NodeGated: the taint"))))
 }

@@ -39,6 +39,10 @@ func (s *statusBuilder) readyCondition() metav1.Condition {
 	if c := s.unschedulableCondition(); c != nil && ready.Reason != v1alpha1.MachineDeletingReason {
 		ready = newCondition(ready.Type, metav1.ConditionFalse, c.Reason, c.Type+": "+c.Message)
 	}
+	// A Node is gated briefly after every boot, so Ready only names the taint until the deadline has passed.
+	if c := conditions.Get(s.sm, v1alpha1.NodeGatedCondition); c != nil && ready.Reason == v1alpha1.MachineReadyReason {
+		ready.Message = c.Type + ": " + c.Message
+	}
 	if overdue := outcome.Overdue(s.sm.Status.Outcome); overdue != nil {
 		return newCondition(ready.Type, metav1.ConditionFalse, overdue.Reason, overdue.Message+". "+ready.Message)
 	}

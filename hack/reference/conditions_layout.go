@@ -40,7 +40,7 @@ var conditionSections = []section{{
 		"reason as `Ready`.",
 	id:    "Condition types of a ScheduledMachine",
 	block: "ReadyCondition",
-	add:   []string{"NodeCordonedCondition", "NodeLeftBehindCondition"},
+	add:   []string{"NodeCordonedCondition", "NodeGatedCondition", "NodeLeftBehindCondition"},
 }, {
 	text: "### Ready\n\n" +
 		"If no Machine is scheduled, `Ready` has the reason of `ScheduleActive`. If another condition reports a problem,\n" +
@@ -86,9 +86,9 @@ var conditionSections = []section{{
 	id:    "Reasons of NodeHeld",
 	block: "WaitingForTaintsReason",
 }, {
-	text: "### NodeCordoned and NodeLeftBehind",
-	id:   "Reasons of NodeCordoned and NodeLeftBehind",
-	add:  []string{"NodeCordonedReason", "NodeWithoutProviderIDReason"},
+	text: "### NodeCordoned, NodeGated and NodeLeftBehind",
+	id:   "Reasons of NodeCordoned, NodeGated and NodeLeftBehind",
+	add:  []string{"NodeCordonedReason", "NodeHasStartupTaintReason", "NodeWithoutProviderIDReason"},
 }, {
 	text:  "### ReclaimArmed",
 	id:    "Reasons of ReclaimArmed",

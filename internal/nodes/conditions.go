@@ -84,7 +84,7 @@ func (d *Declaration) markInvalid() {
 func (d *Declaration) observeNode(node *corev1.Node, plan taints.Plan) {
 	d.NodeRef = nodeReference(node.Name, string(node.UID))
 	d.Applied, d.Seen, d.held = recordedTaints(node), true, taints.IsHeld(node)
-	d.Cordoned = node.Spec.Unschedulable
+	d.Cordoned, d.StartupTaint = node.Spec.Unschedulable, findStartupTaint(node)
 	taints.SortAsDeclared(d.Applied, d.Taints)
 	if conflicts := d.conflicts(plan); len(conflicts) == 0 {
 		d.setCondition(v1alpha1.TaintOwnershipConflictCondition, metav1.ConditionFalse, v1alpha1.NoConflictReason, "")

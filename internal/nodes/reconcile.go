@@ -147,6 +147,8 @@ type Declaration struct {
 	Seen bool
 	// Cordoned is true if this reconcile saw that the Node is cordoned.
 	Cordoned bool
+	// StartupTaint is the key of another controller's startup taint that this reconcile saw on the Node, or "".
+	StartupTaint string
 
 	// held is true if this reconcile saw the holdUntilTainted startup taint on the Node and did not remove it.
 	held bool

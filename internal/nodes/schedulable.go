@@ -17,7 +17,9 @@ limitations under the License.
 package nodes
 
 import (
+	"cmp"
 	"context"
+	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -26,6 +28,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
 // WhyUnschedulable explains why a Node is cordoned or gated, and makes sure that the controller watches the
@@ -42,16 +45,26 @@ func (k *Keeper) WhyUnschedulable(ctx context.Context, cluster client.ObjectKey,
 	return whyUnschedulable(node)
 }
 
-// whyUnschedulable ignores taints that reserve a Node for certain Pods. The keys of Aether's taint and of all
-// NodeGate taints end in not-ready. Kubernetes' own not-ready taint only mirrors the Ready condition.
+// whyUnschedulable ignores taints that reserve a Node for certain Pods.
 func whyUnschedulable(node *corev1.Node) string {
-	if node.Spec.Unschedulable {
+	switch key := findStartupTaint(node); {
+	case node.Spec.Unschedulable:
 		return "Node " + node.Name + " is cordoned"
+	case key != "" || taints.IsHeld(node):
+		return "Node " + node.Name + " has the taint " + cmp.Or(key, v1alpha1.PendingTaint)
+	default:
+		return ""
 	}
+}
+
+// findStartupTaint returns the key of a taint that keeps Pods off a Node until an agent is ready, or "". The keys of
+// Aether's taint and of all NodeGate taints end in not-ready. Kubernetes' own not-ready taint only mirrors the Ready
+// condition, and a taint from nodeTaints is meant to stay.
+func findStartupTaint(node *corev1.Node) string {
 	for _, t := range node.Spec.Taints {
-		isGate := strings.HasSuffix(t.Key, "not-ready") && t.Key != corev1.TaintNodeNotReady
-		if t.Effect != corev1.TaintEffectPreferNoSchedule && (isGate || t.Key == v1alpha1.PendingTaint) {
-			return "Node " + node.Name + " has the taint " + t.Key
+		if strings.HasSuffix(t.Key, "not-ready") && t.Key != corev1.TaintNodeNotReady && t.Effect != corev1.TaintEffectPreferNoSchedule &&
+			!slices.ContainsFunc(recordedTaints(node), func(declared v1alpha1.NodeTaint) bool { return declared.Key == t.Key }) {
+			return t.Key
 		}
 	}
 	return ""

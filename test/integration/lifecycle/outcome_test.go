@@ -29,6 +29,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
@@ -70,6 +71,17 @@ var _ = Describe("The outcome of a ScheduledMachine", func() {
 			ContainSubstring("example.com/stuck"), ContainSubstring("kubectl patch hostmachine.%s %s", infrastructureGroup, sm.Name), ContainSubstring(patch)))
 		Expect(env.Client.Patch(ctx, host(sm)(Default), client.RawPatch(types.MergePatchType, []byte(patch)))).To(Succeed())
 		Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
+	})
+
+	It("counts a Node as missing while it has a startup taint that is not declared", func() {
+		sm := createReady("outcome-gated", environment.Taints("example.com/declared-not-ready=true:NoSchedule"))
+		node, key := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: sm.Name}}, gate.Key("example.com/agent-not-ready")
+		expectations.Edit(ctx, workload.Client, node, key.AddTaint(now.Now()))
+		Eventually(message(sm, v1alpha1.ReadyCondition)).Should(ContainSubstring(string(key)))
+		current := expectations.Get(ctx, env.Client, sm)
+		Expect(current(Default).Status.Outcome.MissingNodes).NotTo(BeNil())
+		expectations.Edit(ctx, workload.Client, node, func(n *corev1.Node) { n.Spec.Taints = nil })
+		Eventually(current).Should(HaveField("Status.Outcome.MissingNodes", BeNil()))
 	})
 
 	It("reports a cordoned Node, and deletes one that a deleted ScheduledMachine left behind", func() {

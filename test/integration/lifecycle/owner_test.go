@@ -57,6 +57,13 @@ var _ = Describe("The owner of a Machine", func() {
 		Expect(machine(sm)(Default).Spec).To(And(HaveField("FailureDomain", "zone-a"), HaveField("MinReadySeconds", BeNil())))
 		Expect(message(sm, v1alpha1.MachineUpToDateCondition)(Default)).To(ContainSubstring("spec.failureDomain"))
 		Eventually(workersUpToDate).WithPolling(time.Second).Should(Equal("NotUpToDate"))
+
+		By("not writing the Machine or its status again")
+		Eventually(func() int {
+			before := expectations.Writes(env.Management, expectations.ByManager, "machines", client.ObjectKeyFromObject(sm))
+			expectRest(sm)
+			return len(expectations.Writes(env.Management, expectations.ByManager, "machines", client.ObjectKeyFromObject(sm))) - len(before)
+		}).Should(BeZero())
 	})
 
 	It("replaces it after an edit if it never had a host", func() {
