@@ -33,7 +33,8 @@ type section struct {
 var conditionSections = []section{{
 	text: "# Conditions and Events\n\n" +
 		"This page lists the conditions, condition reasons and Event reasons of each kind. `kubectl describe` shows them for\n" +
-		"an object. To diagnose a problem by its symptom, see [Troubleshooting](../troubleshooting.md).",
+		"an object, and the [kubectl plugin](kubectl.md) summarizes them.\n" +
+		"To diagnose a problem by its symptom, see [Troubleshooting](../troubleshooting.md).",
 }, {
 	text: "## ScheduledMachine\n\n" +
 		"A ScheduledMachine has the following conditions, and the sections below list their reasons. `Stalled` has the same\n" +
