@@ -52,11 +52,13 @@ func scalePools(ctx context.Context, n int) (_ []row, err error) {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, env.Stop()) }()
+	setupBegan := time.Now()
 	if err := createPools(ctx, env, n); err != nil {
 		return nil, err
 	}
-	opensAt, err := schedulePools(ctx, env, n)
-	if err != nil {
+	// Adding the schedules takes fewer writes than creating the pools, so this leaves enough time on a slow host too.
+	opensAt := time.Now().Add(10*time.Second + time.Since(setupBegan)).Truncate(time.Second)
+	if err := schedulePools(ctx, env, n, opensAt); err != nil {
 		return nil, err
 	}
 	if err := until(ctx, time.Second, "the windows open", func(context.Context) (bool, error) {
@@ -106,13 +108,12 @@ func createPools(ctx context.Context, env *environment.Environment, n int) error
 	return untilWritesStop(ctx, env)
 }
 
-// schedulePools creates a ScheduledPool for each MachineDeployment, and returns the time at which all of them
-// become active. The end of an override causes this transition, because a window could only open at a whole minute.
-func schedulePools(ctx context.Context, env *environment.Environment, n int) (time.Time, error) {
-	opensAt := time.Now().Add(15*time.Second + time.Duration(n)*100*time.Millisecond).Truncate(time.Second)
+// schedulePools creates a ScheduledPool for each MachineDeployment. All of them become active at opensAt.
+// The end of an override causes this transition, because a window could only open at a whole minute.
+func schedulePools(ctx context.Context, env *environment.Environment, n int, opensAt time.Time) error {
 	hours := &v1alpha1.SharedSchedule{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "hours"}, Spec: environment.AlwaysOpen()}
 	if err := errors.Join(env.Client.Create(ctx, hours), env.Client.Create(ctx, environment.Override(hours, v1alpha1.OverrideStopped, opensAt))); err != nil {
-		return opensAt, err
+		return err
 	}
 	if err := each(n, "creating ScheduledPools", func(i int) error {
 		return env.Client.Create(ctx, environment.ScheduledPool("bench", poolName(i), func(sp *v1alpha1.ScheduledPool) {
@@ -121,15 +122,15 @@ func schedulePools(ctx context.Context, env *environment.Environment, n int) (ti
 			sp.Spec.Outside = v1alpha1.PoolSize{Min: ptr.To[int32](0), Max: ptr.To[int32](0)}
 		}))
 	}); err != nil {
-		return opensAt, err
+		return err
 	}
 	if err := untilWritesStop(ctx, env); err != nil {
-		return opensAt, err
+		return err
 	}
 	if !time.Now().Before(opensAt) {
-		return opensAt, errors.New("the windows opened before the manager had reconciled all ScheduledPools; retry when this host is less busy")
+		return errors.New("the windows opened before the manager had reconciled all ScheduledPools; retry when this host is less busy")
 	}
-	return opensAt, nil
+	return nil
 }
 
 // patchPools sends each MachineDeployment the kind of server-side apply request that the manager sends.
