@@ -40,6 +40,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/prerequisites"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
@@ -123,8 +124,9 @@ func (r Reader) workloadClient(ctx context.Context, cluster client.ObjectKey) (c
 // unreachable or lacks the CRDs.
 func wrapReadError(subject string, err error) error {
 	if isClusterAPIMissing(err) {
-		return fmt.Errorf("this cluster does not serve %s: the provider requires Cluster API 1.12 or later; "+
-			"upgrade it with `clusterctl upgrade apply`, or select the management cluster with --context or --kubeconfig: %w", clusterv1.GroupVersion, err)
+		return fmt.Errorf("this cluster does not serve %s: the provider requires Cluster API %s or later on Kubernetes %s or later; "+
+			"upgrade Cluster API with `clusterctl upgrade apply`, or select the management cluster with --context or --kubeconfig: %w",
+			clusterv1.GroupVersion, prerequisites.MinClusterAPI, prerequisites.MinKubernetes, err)
 	}
 	if meta.IsNoMatchError(err) {
 		return fmt.Errorf("this cluster has no %s CRD: select the management cluster with --context or --kubeconfig, "+
