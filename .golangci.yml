@@ -61,6 +61,9 @@ linters:
       - path: test/integration/templates/
         linters: [staticcheck]
         text: "SA1019: .*v1beta1" # These tests check that v1beta1 still works.
+      - path: internal/pool/
+        linters: [staticcheck]
+        text: "SA1019: .*V1Beta1.ReadyReplicas" # No other field counts the Ready Nodes of a MachinePool without Machines.
       - path: hack/dashboards/
         linters: [staticcheck]
         text: "SA1019: dashboard\\." # The replacement requires Grafana 12 or later.

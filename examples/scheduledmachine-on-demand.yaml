@@ -1,4 +1,5 @@
-# A Machine that runs only after `kubectl 5spot start`. See docs/how-to/calendar-recipes.md.
+# A Machine that runs only on request. Start it with the plugin (docs/reference/kubectl.md): `kubectl 5spot start`.
+# See docs/how-to/calendar-recipes.md.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: ScheduledMachine
 metadata:

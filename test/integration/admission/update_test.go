@@ -90,7 +90,7 @@ func storeUnknown(ctx context.Context) *unstructured.Unstructured {
 var _ = Describe("A ScheduledMachine that was stored before there were rules", Ordered, func() {
 	It("had broken many rules, and would be refused now", func(ctx context.Context) {
 		Expect(try(ctx, admin, broken)).To(MatchError(And(
-			ContainSubstring("spec.priority"), ContainSubstring("spec.nodeTaints[1]"), ContainSubstring("spec.schedule.exceptions[0].to"))))
+			ContainSubstring("spec.priority"), ContainSubstring("spec.nodeTaints[1]"), ContainSubstring("spec.schedule.exceptions[0].active"))))
 	})
 
 	It("can have other metadata and another status", func(ctx context.Context) {
