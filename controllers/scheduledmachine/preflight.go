@@ -81,7 +81,7 @@ func (r *Reconciler) runPreflight(ctx context.Context, s *statusBuilder) {
 	switch {
 	case c != nil && c.Status != metav1.ConditionTrue:
 		// LastTransitionTime is in real time, so it cannot be compared with the injected clock.
-		s.preflightRetryAt = s.now.Add(min(max(time.Since(c.LastTransitionTime.Time), minPreflightRetry), maxPreflightRetry))
+		s.preflightRetryAt = s.now.Add(preflightRetryDelay(c.Reason, time.Since(c.LastTransitionTime.Time)))
 	case s.preflightRetryAt.IsZero():
 		s.preflightRetryAt = last.recheckAt
 	}
@@ -91,6 +91,16 @@ func (r *Reconciler) runPreflight(ctx context.Context, s *statusBuilder) {
 		c.Message = r.outdatedVersionWarnings(ctx, s)
 		s.setCondition(*c)
 	}
+}
+
+// preflightRetryDelay returns the delay before the next attempt of a check that has been failing for some time. An
+// inconclusive check is retried sooner, because its cause, such as a busy API server, usually ends by itself.
+func preflightRetryDelay(reason string, failingFor time.Duration) time.Duration {
+	limit := maxPreflightRetry
+	if reason == v1alpha1.ObjectsNotCheckedReason {
+		limit = timedOutKindBackoff / 2
+	}
+	return min(max(failingFor, minPreflightRetry), limit)
 }
 
 // restorePreflightResult sets ObjectsValid to the latest result for the current spec, and returns that result or nil.

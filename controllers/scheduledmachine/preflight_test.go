@@ -243,3 +243,9 @@ func TestDryRunBacksOffMachinesByTheirKind(t *testing.T) {
 	r.preflight.backOff(clusterv1.GroupVersion.WithKind("Machine").GroupKind())
 	NewWithT(t).Expect(r.dryRun(t.Context(), newObserved(schedule.On).newMachine(), metav1.FieldValidationIgnore)).To(MatchError(context.DeadlineExceeded))
 }
+
+func TestPreflightRetryDelayIsShortAfterAnInconclusiveCheck(t *testing.T) {
+	g := NewWithT(t)
+	g.Expect(preflightRetryDelay(v1alpha1.ObjectsNotCheckedReason, time.Hour)).To(Equal(30 * time.Second))
+	g.Expect(preflightRetryDelay(v1alpha1.UnknownFieldReason, time.Hour)).To(Equal(10 * time.Minute))
+}
