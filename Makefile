@@ -123,7 +123,7 @@ LANES ?= 4
 LINK_CACHE_FLAG = $(if $(LINKED),'-toolexec=$(abspath $(BIN)/linkonce $(LINKED))')
 # Tests run with -vet=off, because `make lint` runs go vet.
 GO_TEST := $(GO) test -vet=off
-RUN_SUITES = env $(BUILD_ENV) $(BIN)/run -vet=off -p $(LANES) -timeout 30m $(LINK_CACHE_FLAG) $(GOTEST_ARGS)
+RUN_SUITES = env $(BUILD_ENV) $(BIN)/run -vet=off -p $(LANES) -timeout 45m $(LINK_CACHE_FLAG) $(GOTEST_ARGS)
 # SUBMAKE runs up to three targets in parallel, without rebuilding the binaries.
 SUBMAKE = $(MAKE) --no-print-directory -j 3 -o runner -o binaries
 

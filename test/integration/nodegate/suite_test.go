@@ -78,7 +78,10 @@ var _ = BeforeEach(func() {
 	healthy = join()
 	setPod(healthy, corev1.ConditionTrue)
 	nodeGate = createGate(environment.NodeGate(daemonSet))
-	Eventually(ready(nodeGate)).Should(Equal("True/Active"))
+	Eventually(func(g Gomega) {
+		g.Expect(ready(nodeGate)(g)).To(Equal("True/Active"))
+		g.Expect(*nodeGate.Status.Nodes).To(BeNumerically(">", 0), "a gate is also Ready while its Cluster is being provisioned")
+	}).Should(Succeed())
 })
 
 func createGate(g *v1alpha1.NodeGate) *v1alpha1.NodeGate {
