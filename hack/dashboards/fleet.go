@@ -39,12 +39,12 @@ func fleetDashboard() *dashboard.DashboardBuilder {
 			`sum(`+deduplicated(`caap5spot_clusters{cluster=~"$cluster", connection="down"}`)+`)`, "").Thresholds(threshold(1, "red"))).
 		WithRow(dashboard.NewRowBuilder("Availability")).
 		WithPanel(statPanel("Scheduled time with a Ready Node", "Share of the scheduled time in the selected range in which the Node was Ready and schedulable. Use startEarly to keep startup time from lowering it.",
-			wantedNodeTime("ready")+` / `+wantedNodeTime("ready|missing"), "").Unit("percentunit").Decimals(1).Height(high)).
+			wantedNodeTime("ready")+` / `+wantedNodeTime("ready|missing"), "").Unit("percentunit").Decimals(1).Span(half)).
 		WithPanel(statPanel("Paused", "Number of ScheduledMachines and ScheduledPools that do not follow their schedules because of a pause.",
-			`sum(`+deduplicated(`caap5spot_paused_objects{cluster=~"$cluster"}`, "kind")+`)`, "").Thresholds(threshold(1, "orange")).Height(high)).
+			`sum(`+deduplicated(`caap5spot_paused_objects{cluster=~"$cluster"}`, "kind")+`)`, "").Thresholds(threshold(1, "orange")).Span(half)).
 		WithPanel(tablePanel("Overdue, by name", "Objects with a missing Node, an undeleted host or a pause that has lasted past its deadline.",
 			deduplicated(`caap5spot_overdue_seconds{cluster=~"$cluster"}`, "kind", "object_namespace", "name", "reason"), "duration", "kind", "object_namespace", "name", "reason").
-			OverrideByName("duration", []dashboard.DynamicConfigValue{{Id: "unit", Value: "s"}})).
+			OverrideByName("duration", []dashboard.DynamicConfigValue{{Id: "unit", Value: "s"}}).Span(full)).
 		WithRow(dashboard.NewRowBuilder("Upcoming")).
 		WithPanel(statPanel("Next transition", "The next time that any schedule turns on (activation) or off (cleanup).",
 			`1000 * min by (edge) (caap5spot_next_edge_timestamp_seconds{cluster=~"$cluster"})`, "{{edge}}").Unit("dateTimeFromNow").Span(third)).
@@ -61,9 +61,9 @@ func fleetDashboard() *dashboard.DashboardBuilder {
 		WithPanel(tablePanel("Unreachable clusters, by name", "Workload clusters to which the manager's ClusterCache has no connection.",
 			deduplicated(`capi_cluster_cache_connection_up{cluster=~"$cluster"}`+onlyThisManager, "cluster_namespace", "cluster_name")+` == 0`, "", "cluster_namespace", "cluster_name")).
 		WithPanel(timeSeriesPanel("Aether in workload clusters", "Number of AetherInstallations by state.",
-			`sum by (state) (`+deduplicated(`caap5spot_aether_installations{cluster=~"$cluster"}`, "state")+`) > 0`, "{{state}}")).
+			`sum by (state) (`+deduplicated(`caap5spot_aether_installations{cluster=~"$cluster"}`, "state")+`) > 0`, "{{state}}").Span(full)).
 		WithPanel(timeSeriesPanel("Reconcile errors", "Failed reconciles per second, by controller. Failed reconciles are retried.",
-			`sum by (controller) (`+deduplicated(`rate(controller_runtime_reconcile_errors_total{cluster=~"$cluster"}[$__rate_interval])`+onlyThisManager, "pod", "controller")+`)`, "{{controller}}")).
+			`sum by (controller) (`+deduplicated(`rate(controller_runtime_reconcile_errors_total{cluster=~"$cluster"}[$__rate_interval])`+onlyThisManager, "pod", "controller")+`)`, "{{controller}}").Span(full)).
 		WithRow(dashboard.NewRowBuilder("Performance")).
 		WithPanel(timeSeriesPanel("Transition delay", "99th percentile of the delay in creating or deleting a Machine on schedule, over the last hour.",
 			`histogram_quantile(0.99, sum by (le, edge) (increase(caap5spot_edge_lateness_seconds_bucket{cluster=~"$cluster"}[1h])))`, "{{edge}}").Unit("s")).

@@ -34,6 +34,7 @@ const (
 	quarter = 6
 	third   = 8
 	half    = 12
+	full    = 24
 
 	low  = 5
 	high = 8

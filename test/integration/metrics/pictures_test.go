@@ -48,12 +48,16 @@ func pictures(folder string) {
 	for _, name := range []string{"fleet", "node-gate"} {
 		data, err := os.ReadFile(template("dashboards", name+".json"))
 		Expect(err).NotTo(HaveOccurred())
-		Expect(chromedp.Do(tab, chromedp.EmulateViewport(1200, 900, chromedp.EmulateScale(1.5)), chromedp.Navigate(page.URL))).To(Succeed())
+		Expect(chromedp.Do(tab, chromedp.EmulateViewport(1200, 4000, chromedp.EmulateScale(1.5)), chromedp.Navigate(page.URL))).To(Succeed())
 		now := time.Now()
 		incomplete, err := chromedp.Run(tab, chromedp.Evaluate[[]string](fmt.Sprintf(
 			"draw(%s, %q, {from: %d, to: %d, step: 1}, 'templates/dashboards/%s.json in a test, drawn with Grafana\u2019s components')",
 			variables.Replace(string(data)), server.URL, now.Add(-270*time.Second).Unix(), now.Unix(), name), chromedp.EvalAwaitPromise))
 		Expect(err).NotTo(HaveOccurred())
+		// The viewport starts tall, because tables are only painted inside it. Now fit it to the content.
+		height, err := chromedp.Run(tab, chromedp.Evaluate[int64]("document.querySelector('main').offsetHeight"))
+		Expect(err).NotTo(HaveOccurred())
+		Expect(chromedp.Do(tab, chromedp.EmulateViewport(1200, height, chromedp.EmulateScale(1.5)))).To(Succeed())
 		picture, err := chromedp.Run(tab, chromedp.FullScreenshot(100))
 		Expect(err).NotTo(HaveOccurred())
 		Expect(os.WriteFile(filepath.Join(folder, "dashboard-"+name+".png"), picture, 0o644)).To(Succeed())
