@@ -129,7 +129,7 @@ var _ = Describe("The outcome of a ScheduledMachine", func() {
 		}).Should(ConsistOf(ContainSubstring(pod.Name)))
 	})
 
-	It("is not affected by a webhook that hangs for more ScheduledMachines than there are workers", Label("thorough"), func() {
+	It("is not affected by a webhook that hangs for more ScheduledMachines than there are workers", expectations.Thorough, func() {
 		sm, matched := createReady("outcome-bystander"), map[string]string{"hanging": environment.Namespace}
 		stop, err := env.StartHangingWebhook(ctx, matched)
 		Expect(err).NotTo(HaveOccurred())
