@@ -216,13 +216,13 @@ func (r *Reconciler) dryRunAll(ctx context.Context, s *statusBuilder) []error {
 		err = warning{next.versionMissing("without a version installs the latest release")}
 	}
 	errs = append(errs, err)
-	var children childPair[*unstructured.Unstructured]
+	allAccepted := true
 	for _, c := range s.sources.all() {
-		obj, childErrs := r.dryRunChild(ctx, s, c)
-		children.set(c.role, obj)
+		accepted, childErrs := r.dryRunChild(ctx, s, c)
+		allAccepted = allAccepted && accepted
 		errs = append(errs, childErrs...)
 	}
-	if children.infrastructure != nil && children.bootstrap != nil {
+	if allAccepted {
 		machine := next.newMachine()
 		if err := r.dryRun(ctx, machine, metav1.FieldValidationIgnore); client.IgnoreAlreadyExists(err) != nil {
 			errs = append(errs, fmt.Errorf("creating Machine %s: %w", machine.Name, err))
@@ -231,15 +231,15 @@ func (r *Reconciler) dryRunAll(ctx context.Context, s *statusBuilder) []error {
 	return slices.DeleteFunc(errs, func(err error) bool { return err == nil })
 }
 
-// dryRunChild creates a bootstrap or infrastructure object in a dry run. It returns the object, or nil if
-// it was not accepted, together with all errors and warnings.
-func (r *Reconciler) dryRunChild(ctx context.Context, s *statusBuilder, c childSource) (*unstructured.Unstructured, []error) {
+// dryRunChild creates a bootstrap or infrastructure object in a dry run. It reports whether the object was
+// accepted, and returns all errors and warnings.
+func (r *Reconciler) dryRunChild(ctx context.Context, s *statusBuilder, c childSource) (bool, []error) {
 	if err := r.checkContract(ctx, c); err != nil {
-		return nil, []error{err}
+		return false, []error{err}
 	}
 	obj, template, err := r.newChild(ctx, s.observed, c)
 	if err != nil {
-		return nil, []error{err}
+		return false, []error{err}
 	}
 	errs := c.templateWarnings(template)
 	// Add the owner now, because the Cluster may be moved before the first window opens.
@@ -255,11 +255,11 @@ func (r *Reconciler) dryRunChild(ctx context.Context, s *statusBuilder, c childS
 	}
 	switch {
 	case apierrors.IsAlreadyExists(err) && s.machine == nil:
-		return obj, append(errs, r.checkOwner(ctx, s, c))
+		return true, append(errs, r.checkOwner(ctx, s, c))
 	case client.IgnoreAlreadyExists(err) != nil:
-		return nil, append(errs, c.wrapCreateError(obj, err))
+		return false, append(errs, c.wrapCreateError(obj, err))
 	}
-	return obj, errs
+	return true, errs
 }
 
 // checkOwner returns an error if the bootstrap or infrastructure object exists but does not belong to the

@@ -99,8 +99,8 @@ func NewPlan(in Inputs, path *field.Path) (*Plan, field.ErrorList) {
 	}
 	plan.halt, plan.invalidMachine = in.Halt, in.InvalidMachine
 	plan.zone, plan.overrides = cmp.Or(resolved.zone, time.UTC), newOverrides(in, resolved.rules.sharedName)
-	if resolved.missing != nil {
-		plan.missing = resolved.missing.Message
+	if resolved.missing != "" {
+		plan.missing = resolved.missing
 		if in.MissingExceptions == IgnoreWindows || in.Own.Ref != nil && in.referenced() == nil {
 			return plan, nil
 		}

@@ -58,9 +58,10 @@ type resolver struct {
 	zone  *time.Location
 	rules rules
 	errs  field.ErrorList
-	// These fields hold the state to report if the schedule cannot be followed: "disabled" if it has enabled:
-	// false, and "missing" if it references a SharedSchedule that does not exist.
-	disabled, missing *State
+	// disabled is the state to report if the schedule has enabled: false.
+	disabled *State
+	// missing describes the first referenced SharedSchedule that does not exist.
+	missing string
 }
 
 // addSchedule merges spec into the result in order of increasing precedence: the SharedSchedule in ref, then
@@ -129,14 +130,13 @@ func (r *resolver) addExceptions(exceptions []exceptionRule, sharedName string) 
 func (r *resolver) findShared(ref v1alpha1.ScheduleReference, namespace string, refPath *field.Path) *v1alpha1.SharedSchedule {
 	key := ReferenceKey(ref, namespace)
 	shared := r.Shared[key]
-	if shared == nil && r.missing == nil {
+	if shared == nil && r.missing == "" {
 		hint := ""
 		if key.Namespace != r.Namespace {
 			hint = ", or the manager does not watch that namespace (--namespace)"
 		}
-		r.missing = &State{Reason: v1alpha1.ScheduleNotFoundReason,
-			Message: fmt.Sprintf("There is no SharedSchedule %s in namespace %s%s: create it, or correct %s",
-				key.Name, key.Namespace, hint, refPath)}
+		r.missing = fmt.Sprintf("There is no SharedSchedule %s in namespace %s%s: create it, or correct %s",
+			key.Name, key.Namespace, hint, refPath)
 	}
 	return shared
 }

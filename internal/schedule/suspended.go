@@ -59,7 +59,7 @@ func (r *resolver) suspendedState(path *field.Path) *State {
 		return cmp.Or(r.Halt, stopped) // Anything that prevents a scheduled shutdown also prevents this one.
 	case r.disabled != nil:
 		return r.disabled
-	case len(r.errs) > 0, r.missing != nil && r.InvalidMachine:
+	case len(r.errs) > 0, r.missing != "" && r.InvalidMachine:
 		return Invalid()
 	default:
 		return nil

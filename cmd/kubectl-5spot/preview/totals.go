@@ -82,6 +82,9 @@ func (p *Preview) ShowsGrace() bool {
 
 // gracePeriodWarnings warns if the next window opens before the grace period ends, within the next year.
 func (p *Preview) gracePeriodWarnings(plan *schedule.Plan) []string {
+	if p.WhenIdle {
+		return nil
+	}
 	end := p.At.AddDate(1, 0, 0)
 	spans := plan.Spans(p.At, end)
 	var covered []time.Time
@@ -90,7 +93,7 @@ func (p *Preview) gracePeriodWarnings(plan *schedule.Plan) []string {
 			covered = append(covered, spans[i-1].To)
 		}
 	}
-	if len(covered) == 0 || p.WhenIdle {
+	if len(covered) == 0 {
 		return nil
 	}
 	problem := fmt.Sprintf("The grace period of %s covers some gaps between windows, for example from %s, so no Machine is deleted then.", p.Grace, timezone.Format(covered[0]))
