@@ -34,11 +34,11 @@ func TestCacheTransformsPreserveDecisions(t *testing.T) {
 		n.Status.Images = []corev1.ContainerImage{{Names: []string{"image"}}}
 	})
 	for name, pod := range map[string]corev1.Pod{
-		"Ready":            AgentPod(ReadyForAnHour()),
-		"not Ready":        AgentPod(UnreadySince(Ago(10 * time.Second))),
-		"being deleted":    AgentPod(ReadyForAnHour(), DeletedAt(Ago(5*time.Second))),
-		"not started":      AgentPod(CreatedAt(Ago(15 * time.Second))),
-		"of somebody else": AgentPod(ReadyForAnHour(), OwnedBy("other")),
+		"Ready":                      AgentPod(ReadyForAnHour()),
+		"not Ready":                  AgentPod(UnreadySince(Ago(10 * time.Second))),
+		"being deleted":              AgentPod(ReadyForAnHour(), DeletedAt(Ago(5*time.Second))),
+		"not started":                AgentPod(CreatedAt(Ago(15 * time.Second))),
+		"owned by another DaemonSet": AgentPod(ReadyForAnHour(), OwnedBy("other")),
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)

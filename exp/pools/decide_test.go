@@ -154,7 +154,7 @@ func TestDecideDependsOnTheOwnersOfReplicas(t *testing.T) {
 		{name: "Cluster API, which leaves a pool alone that waits for its upgrade", owners: []string{topologyManager, FieldManager}, replicas: 3, seen: 2, record: "5", message: "Scheduled replicas: 5"},
 		{name: "Cluster API alone, which has not released the field yet", owners: []string{topologyManager}, replicas: 3, seen: 2, record: "3 pinned", message: gone, claim: true},
 		{name: "the topology", owners: []string{topologyManager, FieldManager}, replicas: 3, pinned: true, seen: 2, record: "3 pinned", message: "remove spec.topology"},
-		{name: "the topology alone, since somebody else scaled", owners: []string{topologyManager}, replicas: 3, pinned: true, seen: 2, record: "3 pinned", message: "remove spec.topology", claim: true},
+		{name: "only the topology owns replicas after an external change", owners: []string{topologyManager}, replicas: 3, pinned: true, seen: 2, record: "3 pinned", message: "remove spec.topology", claim: true},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)

@@ -117,7 +117,7 @@ func TestIdleShutdownKeepsIdleMachines(t *testing.T) {
 		"during a rollout": func(f *fixture) {
 			conditions.Set(f.md, metav1.Condition{Type: clusterv1.RollingOutCondition, Status: metav1.ConditionTrue})
 		},
-		"after somebody scaled up":            func(f *fixture) { *f.md.Spec.Replicas = 4 },
+		"after a manual scale-up":             func(f *fixture) { *f.md.Spec.Replicas = 4 },
 		"if the count is from the last night": func(f *fixture) { f.transition(schedule.Off) },
 	} {
 		f := closingPool(0)

@@ -69,7 +69,7 @@ func (r *Reconciler) updateMachines(ctx context.Context, o *observed, d decision
 }
 
 // setShutdown moves a Machine to another stage, which discards its Pod count. Without a stage, a Machine that
-// took part in a shutdown is reopened. A delete-machine annotation that somebody else set is never changed.
+// took part in a shutdown is reopened. It changes the delete-machine annotation only if this controller set it.
 func setShutdown(machine *metav1.ObjectMeta, desired pool.Shutdown) {
 	current := pool.ShutdownOf(machine)
 	if desired.Stage == "" && current.Stage != "" {

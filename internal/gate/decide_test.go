@@ -185,7 +185,7 @@ func TestDecide(t *testing.T) {
 			aetherInput{pods: []corev1.Pod{AgentPod(ReadyForAnHour(), DeletedAt(Ago(second)))}, state: watched}, "", DefaultGracePeriod, Now},
 		{"that, and a Ready one: not missing",
 			aetherInput{pods: []corev1.Pod{AgentPod(ReadyForAnHour(), DeletedAt(Ago(time.Minute))), AgentPod(ReadyForAnHour())}, state: missingFor(time.Minute)}, "", 0, none},
-		{"a Ready Pod of somebody else: missing",
+		{"a Ready Pod of another DaemonSet does not count",
 			aetherInput{pods: []corev1.Pod{AgentPod(ReadyForAnHour(), OwnedBy("other"))}, state: missingFor(30 * second)}, ReasonAgentMissing, 0, Ago(30 * second)},
 		{"rebooted, and the agent shown Ready from before: taint",
 			aetherInput{pods: []corev1.Pod{AgentPod(ReadyForAnHour())}, state: rebootedFor(0)}, ReasonReboot, 0, none},
@@ -259,8 +259,8 @@ func TestDecideRemovesOwnTaintFromIneligibleNode(t *testing.T) {
 		{"seen to be left out just now", other, ours, time.Time{}, false, DefaultGracePeriod},
 		{"there is no DaemonSet any more", nil, ours, Ago(DefaultGracePeriod), true, 0},
 		{"an agent is to come", NewDaemonSet(), ours, Ago(DefaultGracePeriod), false, 0},
-		{"somebody else has closed it", other, startupTaint, Ago(DefaultGracePeriod), false, 0},
-		{"somebody else has closed it, who evicts", other, evicting, Ago(DefaultGracePeriod), false, 0},
+		{"another controller added the taint", other, startupTaint, Ago(DefaultGracePeriod), false, 0},
+		{"another controller added the taint with NoExecute", other, evicting, Ago(DefaultGracePeriod), false, 0},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)

@@ -37,7 +37,7 @@ func TestStoreRecordsEachStartupOnce(t *testing.T) {
 	}{
 		{"the boot that a Node is found in", []*corev1.Node{NewNode(WithBootID("a"))}, none},
 		{"the same boot", []*corev1.Node{NewNode(WithBootID("a")), NewNode(WithBootID("a"))}, none},
-		{"the first that the kubelet tells of", []*corev1.Node{NewNode(), NewNode(WithBootID("a"))}, none},
+		{"the first reported boot ID is not a reboot", []*corev1.Node{NewNode(), NewNode(WithBootID("a"))}, none},
 		{"another one", []*corev1.Node{NewNode(WithBootID("a")), NewNode(WithBootID("b"))}, ReasonReboot},
 		{"another one, and the taint was there all along",
 			[]*corev1.Node{NewNode(WithBootID("a"), WithTaints(startupTaint)), NewNode(WithBootID("b"), WithTaints(startupTaint)), NewNode(WithBootID("b"))}, none},
