@@ -45,7 +45,8 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: AetherAddon puts Aether into every Cluster that it selects.
+        description: AetherAddon installs Aether in every Cluster that it selects
+          and keeps it up to date.
         properties:
           apiVersion:
             description: |-
@@ -65,56 +66,57 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec is what the user asks for.
+            description: spec is the desired state of the AetherAddon.
             properties:
               agent:
-                description: agent is for the DaemonSet aether-agent.
+                description: agent configures the aether-agent DaemonSet.
                 properties:
                   cniBinDir:
                     description: |-
-                      cniBinDir is the folder on the nodes in which the container runtime looks for CNI
-                      plugins; /opt/cni/bin where left out. GKE, k3s and MicroK8s have another.
+                      cniBinDir is the absolute path of the directory in which the container runtime looks for CNI
+                      plugin binaries. Defaults to /opt/cni/bin. GKE, k3s and MicroK8s use a different directory.
                     maxLength: 512
                     minLength: 2
                     type: string
                     x-kubernetes-validations:
-                    - message: write an absolute path, such as /opt/cni/bin
+                    - message: must be an absolute path, such as /opt/cni/bin
                       rule: self.matches(r'^(/[A-Za-z0-9._-]+)+$') && !self.matches(r'/[.][.]?(/|$)')
                   cniConfDir:
                     description: |-
-                      cniConfDir is the folder on the nodes in which the container runtime looks for its
-                      CNI configuration; /etc/cni/net.d where left out. k3s and MicroK8s have another.
+                      cniConfDir is the absolute path of the directory from which the container runtime loads its CNI
+                      configuration. Defaults to /etc/cni/net.d. k3s and MicroK8s use a different directory.
                     maxLength: 512
                     minLength: 2
                     type: string
                     x-kubernetes-validations:
-                    - message: write an absolute path, such as /etc/cni/net.d
+                    - message: must be an absolute path, such as /etc/cni/net.d
                       rule: self.matches(r'^(/[A-Za-z0-9._-]+)+$') && !self.matches(r'/[.][.]?(/|$)')
                   conflistReassert:
                     description: |-
-                      conflistReassert keeps the plugin in the CNI configuration when something else takes
-                      it out; true where left out. Where it is false neither an agent's readiness nor the
-                      startup taint depends on the configuration.
+                      conflistReassert makes the agent restore the aether-cni entry in the CNI configuration when another
+                      program removes it. Defaults to true. If it is false, the agent does not restore the entry, and does not
+                      check the CNI configuration before it becomes Ready and removes the startup taint.
                     type: boolean
                   healthPort:
                     description: |-
-                      healthPort is the port on each node, of its loopback interface alone, on which the kubelet
-                      asks the agent whether it is well; 9441 where left out. Set another if a program of the
-                      nodes has that one.
+                      healthPort is the host port on which the agent serves the kubelet's liveness and readiness probes.
+                      It is bound to the loopback interface only. Defaults to 9441. Change it if another process on the
+                      nodes uses that port.
                     format: int32
                     maximum: 65535
                     minimum: 1
                     type: integer
                   metricsPort:
                     description: |-
-                      metricsPort is the port on each node that serves the agent's metrics; 9442 where left out.
-                      An agent runs without them where another program has the port.
+                      metricsPort is the host port on which the agent serves metrics. Defaults to 9442. If the port is
+                      already in use, the agent runs without serving metrics.
                     format: int32
                     maximum: 65535
                     minimum: 1
                     type: integer
                   resources:
-                    description: resources replace those of the agent's container.
+                    description: resources replaces the default resource requests
+                      and limits of the agent container.
                     properties:
                       claims:
                         description: |-
@@ -174,10 +176,11 @@ spec:
                     type: object
                   tolerations:
                     description: |-
-                      tolerations decide which nodes have an agent: the agents tolerate these, what
-                      Kubernetes lets every DaemonSet tolerate, and Aether's startup taint. Left out,
-                      they tolerate every taint. To tolerate less is refused where a node that has an agent
-                      would lose it, as no Pod would start there: remove Aether from that Cluster first.
+                      tolerations restricts which tainted Nodes run an agent. By default, agents tolerate every taint.
+                      If this field is set, agents have only these tolerations, the ones that Kubernetes adds to every
+                      DaemonSet Pod, and one for Aether's startup taint. A change that would remove the agent from a
+                      Node is not applied, because no new Pod could start on that Node. To make such a change,
+                      uninstall Aether from the Cluster first.
                     items:
                       description: |-
                         The pod this Toleration is attached to tolerates any taint that matches
@@ -270,8 +273,8 @@ spec:
                 x-kubernetes-map-type: atomic
                 x-kubernetes-validations:
                 - fieldPath: .matchExpressions
-                  message: write the operator In or NotIn with values, or Exists or
-                    DoesNotExist without
+                  message: operator must be In or NotIn with values, or Exists or
+                    DoesNotExist without values
                   rule: '!has(self.matchExpressions) || self.matchExpressions.all(e,
                     e.operator in [''In'', ''NotIn''] ? has(e.values) && size(e.values)
                     > 0 : e.operator in [''Exists'', ''DoesNotExist''] && (!has(e.values)
@@ -279,38 +282,40 @@ spec:
               deletionPolicy:
                 default: Delete
                 description: |-
-                  deletionPolicy says what becomes of Aether in a cluster that is selected no
-                  more: Delete takes it off every node and deletes it; Orphan leaves it there.
+                  deletionPolicy specifies what happens to Aether when a Cluster is no longer selected or this
+                  object is deleted. Delete uninstalls Aether from the workload cluster and all its nodes.
+                  Orphan leaves Aether running, unmanaged. Defaults to Delete.
                 enum:
                 - Delete
                 - Orphan
                 type: string
               guard:
-                description: guard is for the Deployment aether-guard.
+                description: guard configures the aether-guard Deployment.
                 properties:
                   maxClosed:
                     anyOf:
                     - type: integer
                     - type: string
                     description: |-
-                      maxClosed is how many of a cluster's nodes may be closed to Pods when agents stop, as a
-                      number or a percentage, which is rounded up; 20% where left out. Agents that stop together
-                      have a common cause, and the other nodes stay open until it is mended. New nodes, and those
-                      that reboot, are always closed at once, and count.
+                      maxClosed limits how many Nodes the guard taints when agents fail, so that a cluster-wide fault
+                      does not make every Node unschedulable. The value is a number of Nodes or a percentage, which is
+                      rounded up. Defaults to 20%. New and rebooted Nodes are tainted regardless of the limit, but
+                      count toward it.
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
-                    - message: write a number of nodes, such as 2, or a percentage,
+                    - message: must be a number of nodes, such as 2, or a percentage,
                         such as 20%
                       rule: 'type(self) == int ? self >= 0 && self <= 100000 : self.matches(r''^(100|[1-9]?[0-9])%$'')'
                   replicas:
-                    description: replicas of the guard, one of which leads; 2 where
-                      left out.
+                    description: replicas is the number of guard Pods. They elect
+                      one leader. Defaults to 2.
                     format: int32
                     maximum: 5
                     minimum: 1
                     type: integer
                   resources:
-                    description: resources replace those of the guard's container.
+                    description: resources replaces the default resource requests
+                      and limits of the guard container.
                     properties:
                       claims:
                         description: |-
@@ -368,31 +373,79 @@ spec:
                           More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
                         type: object
                     type: object
+                  tolerations:
+                    description: |-
+                      tolerations are added to the guard Pods. By default, the guard tolerates only Aether's startup
+                      taint and the control plane taint. Set this field if every Node of a cluster has some other
+                      taint; otherwise the guard Pods stay Pending.
+                    items:
+                      description: |-
+                        The pod this Toleration is attached to tolerates any taint that matches
+                        the triple <key,value,effect> using the matching operator <operator>.
+                      properties:
+                        effect:
+                          description: |-
+                            Effect indicates the taint effect to match. Empty means match all taint effects.
+                            When specified, allowed values are NoSchedule, PreferNoSchedule and NoExecute.
+                          type: string
+                        key:
+                          description: |-
+                            Key is the taint key that the toleration applies to. Empty means match all taint keys.
+                            If the key is empty, operator must be Exists; this combination means to match all values and all keys.
+                          type: string
+                        operator:
+                          description: |-
+                            Operator represents a key's relationship to the value.
+                            Valid operators are Exists, Equal, Lt, and Gt. Defaults to Equal.
+                            Exists is equivalent to wildcard for value, so that a pod can
+                            tolerate all taints of a particular category.
+                            Lt and Gt perform numeric comparisons (requires feature gate TaintTolerationComparisonOperators).
+                          type: string
+                        tolerationSeconds:
+                          description: |-
+                            TolerationSeconds represents the period of time the toleration (which must be
+                            of effect NoExecute, otherwise this field is ignored) tolerates the taint. By default,
+                            it is not set, which means tolerate the taint forever (do not evict). Zero and
+                            negative values will be treated as 0 (evict immediately) by the system.
+                          format: int64
+                          type: integer
+                        value:
+                          description: |-
+                            Value is the taint value the toleration matches to.
+                            If the operator is Exists, the value should be empty, otherwise just a regular string.
+                          type: string
+                      type: object
+                    maxItems: 50
+                    minItems: 1
+                    type: array
+                    x-kubernetes-list-type: atomic
                 type: object
               images:
                 description: |-
-                  images replaces the images of this provider's release, for a registry of one's
-                  own or another build.
+                  images overrides the container images of Aether, for example to use a private registry
+                  or a custom build. Defaults to the images released with this provider.
                 properties:
                   agent:
-                    description: agent is the image of the DaemonSet, such as registry.example.com/aether-agent:v0.1.0.
+                    description: agent is the image of the aether-agent DaemonSet,
+                      such as registry.example.com/aether-agent:v0.1.0.
                     maxLength: 512
                     minLength: 1
                     type: string
                   guard:
-                    description: guard is the image of the Deployment, such as registry.example.com/aether-guard:v0.1.0.
+                    description: guard is the image of the aether-guard Deployment,
+                      such as registry.example.com/aether-guard:v0.1.0.
                     maxLength: 512
                     minLength: 1
                     type: string
                 type: object
               patches:
                 description: |-
-                  patches are kustomize patches, applied in their order after all else here, for
-                  what has no field of its own.
+                  patches is a list of kustomize patches for settings that have no dedicated field. They are
+                  applied to Aether's manifests in order, after all other fields.
                 items:
                   description: |-
-                    Patch changes objects before they are applied, as an entry of a kustomization's
-                    patches does.
+                    Patch modifies Aether's manifests before they are applied. It works like an entry of the
+                    patches field in a kustomization.yaml file.
                   properties:
                     patch:
                       description: patch is a strategic merge patch, or a JSON patch
@@ -402,37 +455,43 @@ spec:
                       type: string
                     target:
                       description: |-
-                        target selects the objects to patch. A strategic merge patch that names its object
-                        needs none.
+                        target selects the objects to patch. It can be omitted for a strategic merge patch that
+                        includes the kind and name of its object.
                       minProperties: 1
                       properties:
                         annotationSelector:
-                          description: annotationSelector selects by annotations,
-                            in the same syntax.
+                          description: annotationSelector selects objects by annotation.
+                            It uses the syntax of a label selector.
                           maxLength: 1024
                           type: string
                         group:
-                          description: group of the objects, such as apps.
+                          description: group is the API group of the objects to patch,
+                            such as apps.
                           maxLength: 253
                           type: string
                         kind:
-                          description: kind of the objects, such as DaemonSet.
+                          description: kind is the kind of the objects to patch, such
+                            as DaemonSet.
                           maxLength: 63
                           type: string
                         labelSelector:
-                          description: labelSelector selects by labels, such as app.kubernetes.io/name=aether-agent.
+                          description: labelSelector selects objects by label, such
+                            as app.kubernetes.io/name=aether-agent.
                           maxLength: 1024
                           type: string
                         name:
-                          description: name of the objects.
+                          description: name is a regular expression for the names
+                            of the objects to patch.
                           maxLength: 253
                           type: string
                         namespace:
-                          description: namespace of the objects.
+                          description: namespace is a regular expression for the namespaces
+                            of the objects to patch.
                           maxLength: 253
                           type: string
                         version:
-                          description: version of the objects, such as v1.
+                          description: version is the API version of the objects to
+                            patch, such as v1.
                           maxLength: 63
                           type: string
                       type: object
@@ -443,17 +502,17 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               rollout:
-                description: rollout bounds how a change reaches the Clusters.
+                description: rollout controls how changes are rolled out across the
+                  selected Clusters.
                 properties:
                   maxClusters:
                     default: 1
                     description: |-
-                      maxClusters is how many Clusters may be in the middle of a change; 1 where left out.
-                      A first installation is one, and so is the removal from a Cluster that is selected no
-                      more, also where the AetherAddon is deleted. A Cluster where the change fails keeps its
-                      place, so that at most this many fail. One that cannot be reached holds none, and has the
-                      change when it can be reached again; nor does one where after ten minutes only single
-                      nodes lack it.
+                      maxClusters is the maximum number of Clusters in which Aether is being installed, updated or uninstalled
+                      at the same time. Defaults to 1. The limit also applies when the AetherAddon is deleted. A Cluster in
+                      which a change fails keeps counting toward the limit, so a bad change affects at most this many
+                      Clusters. An unreachable Cluster does not count, and is updated when it is reachable again. A Cluster
+                      also stops counting if, after 10 minutes, only one Node or up to 10% of its Nodes are not updated.
                     format: int32
                     maximum: 1000
                     minimum: 1
@@ -465,18 +524,19 @@ spec:
           status:
             default:
               observedGeneration: -1
-            description: status is what the controller saw and did.
+            description: status is the observed state of the AetherAddon.
             properties:
               clusters:
                 description: |-
-                  clusters is the number of Clusters that are selected; where the AetherAddon is being
-                  deleted, of those that it still has.
+                  clusters is the number of selected Clusters. While the AetherAddon is being deleted, it is
+                  the number of Clusters that the AetherAddon still manages.
                 format: int32
                 type: integer
               conditions:
                 description: |-
-                  conditions tell the state in detail: Ready, Stalled, ClustersSelected, RolledOut,
-                  ClustersReady, Paused. Ready is True once spec is rolled out wherever it can be now.
+                  conditions describe the current state of the AetherAddon. The types are Ready, Stalled,
+                  ClustersSelected, RolledOut, ClustersReady and Paused. Ready is True when the spec is rolled
+                  out to every selected Cluster that can currently be updated.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -538,18 +598,19 @@ spec:
                 x-kubernetes-list-type: map
               observedGeneration:
                 description: |-
-                  observedGeneration is the spec's generation that the status speaks of; -1 until
-                  the controller has looked at it.
+                  observedGeneration is the metadata.generation that this status describes. It is -1 until
+                  the controller first reconciles the AetherAddon.
                 format: int64
                 minimum: -1
                 type: integer
               readyClusters:
-                description: readyClusters is the number of those where Aether runs.
+                description: readyClusters is the number of selected Clusters in which
+                  Aether is Ready.
                 format: int32
                 type: integer
               updatedClusters:
-                description: updatedClusters is the number of those that were given
-                  what spec says now.
+                description: updatedClusters is the number of selected Clusters whose
+                  AetherInstallation has the current spec.
                 format: int32
                 type: integer
             type: object
@@ -610,8 +671,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          AetherInstallation is Aether in one Cluster, whose name it bears. AetherAddons make and
-          delete them.
+          AetherInstallation represents Aether in one workload cluster and has the same name as the Cluster.
+          It is created, updated and deleted by an AetherAddon.
         properties:
           apiVersion:
             description: |-
@@ -631,64 +692,64 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec is what was decided for the Cluster.
+            description: spec is the desired state of Aether in the Cluster.
             properties:
               addonName:
                 description: |-
-                  addonName is the name of the AetherAddon, in the same namespace, that selected the
-                  Cluster. Where that one gives the Cluster up and another selects it, it becomes the
-                  other's name.
+                  addonName is the name of the AetherAddon, in the same namespace, that manages this
+                  AetherInstallation. It changes when another AetherAddon adopts the Cluster.
                 maxLength: 253
                 minLength: 1
                 type: string
               agent:
-                description: agent is for the DaemonSet aether-agent.
+                description: agent configures the aether-agent DaemonSet.
                 properties:
                   cniBinDir:
                     description: |-
-                      cniBinDir is the folder on the nodes in which the container runtime looks for CNI
-                      plugins; /opt/cni/bin where left out. GKE, k3s and MicroK8s have another.
+                      cniBinDir is the absolute path of the directory in which the container runtime looks for CNI
+                      plugin binaries. Defaults to /opt/cni/bin. GKE, k3s and MicroK8s use a different directory.
                     maxLength: 512
                     minLength: 2
                     type: string
                     x-kubernetes-validations:
-                    - message: write an absolute path, such as /opt/cni/bin
+                    - message: must be an absolute path, such as /opt/cni/bin
                       rule: self.matches(r'^(/[A-Za-z0-9._-]+)+$') && !self.matches(r'/[.][.]?(/|$)')
                   cniConfDir:
                     description: |-
-                      cniConfDir is the folder on the nodes in which the container runtime looks for its
-                      CNI configuration; /etc/cni/net.d where left out. k3s and MicroK8s have another.
+                      cniConfDir is the absolute path of the directory from which the container runtime loads its CNI
+                      configuration. Defaults to /etc/cni/net.d. k3s and MicroK8s use a different directory.
                     maxLength: 512
                     minLength: 2
                     type: string
                     x-kubernetes-validations:
-                    - message: write an absolute path, such as /etc/cni/net.d
+                    - message: must be an absolute path, such as /etc/cni/net.d
                       rule: self.matches(r'^(/[A-Za-z0-9._-]+)+$') && !self.matches(r'/[.][.]?(/|$)')
                   conflistReassert:
                     description: |-
-                      conflistReassert keeps the plugin in the CNI configuration when something else takes
-                      it out; true where left out. Where it is false neither an agent's readiness nor the
-                      startup taint depends on the configuration.
+                      conflistReassert makes the agent restore the aether-cni entry in the CNI configuration when another
+                      program removes it. Defaults to true. If it is false, the agent does not restore the entry, and does not
+                      check the CNI configuration before it becomes Ready and removes the startup taint.
                     type: boolean
                   healthPort:
                     description: |-
-                      healthPort is the port on each node, of its loopback interface alone, on which the kubelet
-                      asks the agent whether it is well; 9441 where left out. Set another if a program of the
-                      nodes has that one.
+                      healthPort is the host port on which the agent serves the kubelet's liveness and readiness probes.
+                      It is bound to the loopback interface only. Defaults to 9441. Change it if another process on the
+                      nodes uses that port.
                     format: int32
                     maximum: 65535
                     minimum: 1
                     type: integer
                   metricsPort:
                     description: |-
-                      metricsPort is the port on each node that serves the agent's metrics; 9442 where left out.
-                      An agent runs without them where another program has the port.
+                      metricsPort is the host port on which the agent serves metrics. Defaults to 9442. If the port is
+                      already in use, the agent runs without serving metrics.
                     format: int32
                     maximum: 65535
                     minimum: 1
                     type: integer
                   resources:
-                    description: resources replace those of the agent's container.
+                    description: resources replaces the default resource requests
+                      and limits of the agent container.
                     properties:
                       claims:
                         description: |-
@@ -748,10 +809,11 @@ spec:
                     type: object
                   tolerations:
                     description: |-
-                      tolerations decide which nodes have an agent: the agents tolerate these, what
-                      Kubernetes lets every DaemonSet tolerate, and Aether's startup taint. Left out,
-                      they tolerate every taint. To tolerate less is refused where a node that has an agent
-                      would lose it, as no Pod would start there: remove Aether from that Cluster first.
+                      tolerations restricts which tainted Nodes run an agent. By default, agents tolerate every taint.
+                      If this field is set, agents have only these tolerations, the ones that Kubernetes adds to every
+                      DaemonSet Pod, and one for Aether's startup taint. A change that would remove the agent from a
+                      Node is not applied, because no new Pod could start on that Node. To make such a change,
+                      uninstall Aether from the Cluster first.
                     items:
                       description: |-
                         The pod this Toleration is attached to tolerates any taint that matches
@@ -795,7 +857,9 @@ spec:
                     x-kubernetes-list-type: atomic
                 type: object
               clusterName:
-                description: clusterName is the name of the Cluster, in the same namespace.
+                description: |-
+                  clusterName is the name of the Cluster, in the same namespace. It must equal metadata.name and is
+                  immutable.
                 maxLength: 63
                 minLength: 1
                 type: string
@@ -805,38 +869,40 @@ spec:
               deletionPolicy:
                 default: Delete
                 description: |-
-                  deletionPolicy says what becomes of Aether in a cluster that is selected no
-                  more: Delete takes it off every node and deletes it; Orphan leaves it there.
+                  deletionPolicy specifies what happens to Aether when a Cluster is no longer selected or this
+                  object is deleted. Delete uninstalls Aether from the workload cluster and all its nodes.
+                  Orphan leaves Aether running, unmanaged. Defaults to Delete.
                 enum:
                 - Delete
                 - Orphan
                 type: string
               guard:
-                description: guard is for the Deployment aether-guard.
+                description: guard configures the aether-guard Deployment.
                 properties:
                   maxClosed:
                     anyOf:
                     - type: integer
                     - type: string
                     description: |-
-                      maxClosed is how many of a cluster's nodes may be closed to Pods when agents stop, as a
-                      number or a percentage, which is rounded up; 20% where left out. Agents that stop together
-                      have a common cause, and the other nodes stay open until it is mended. New nodes, and those
-                      that reboot, are always closed at once, and count.
+                      maxClosed limits how many Nodes the guard taints when agents fail, so that a cluster-wide fault
+                      does not make every Node unschedulable. The value is a number of Nodes or a percentage, which is
+                      rounded up. Defaults to 20%. New and rebooted Nodes are tainted regardless of the limit, but
+                      count toward it.
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
-                    - message: write a number of nodes, such as 2, or a percentage,
+                    - message: must be a number of nodes, such as 2, or a percentage,
                         such as 20%
                       rule: 'type(self) == int ? self >= 0 && self <= 100000 : self.matches(r''^(100|[1-9]?[0-9])%$'')'
                   replicas:
-                    description: replicas of the guard, one of which leads; 2 where
-                      left out.
+                    description: replicas is the number of guard Pods. They elect
+                      one leader. Defaults to 2.
                     format: int32
                     maximum: 5
                     minimum: 1
                     type: integer
                   resources:
-                    description: resources replace those of the guard's container.
+                    description: resources replaces the default resource requests
+                      and limits of the guard container.
                     properties:
                       claims:
                         description: |-
@@ -894,31 +960,79 @@ spec:
                           More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
                         type: object
                     type: object
+                  tolerations:
+                    description: |-
+                      tolerations are added to the guard Pods. By default, the guard tolerates only Aether's startup
+                      taint and the control plane taint. Set this field if every Node of a cluster has some other
+                      taint; otherwise the guard Pods stay Pending.
+                    items:
+                      description: |-
+                        The pod this Toleration is attached to tolerates any taint that matches
+                        the triple <key,value,effect> using the matching operator <operator>.
+                      properties:
+                        effect:
+                          description: |-
+                            Effect indicates the taint effect to match. Empty means match all taint effects.
+                            When specified, allowed values are NoSchedule, PreferNoSchedule and NoExecute.
+                          type: string
+                        key:
+                          description: |-
+                            Key is the taint key that the toleration applies to. Empty means match all taint keys.
+                            If the key is empty, operator must be Exists; this combination means to match all values and all keys.
+                          type: string
+                        operator:
+                          description: |-
+                            Operator represents a key's relationship to the value.
+                            Valid operators are Exists, Equal, Lt, and Gt. Defaults to Equal.
+                            Exists is equivalent to wildcard for value, so that a pod can
+                            tolerate all taints of a particular category.
+                            Lt and Gt perform numeric comparisons (requires feature gate TaintTolerationComparisonOperators).
+                          type: string
+                        tolerationSeconds:
+                          description: |-
+                            TolerationSeconds represents the period of time the toleration (which must be
+                            of effect NoExecute, otherwise this field is ignored) tolerates the taint. By default,
+                            it is not set, which means tolerate the taint forever (do not evict). Zero and
+                            negative values will be treated as 0 (evict immediately) by the system.
+                          format: int64
+                          type: integer
+                        value:
+                          description: |-
+                            Value is the taint value the toleration matches to.
+                            If the operator is Exists, the value should be empty, otherwise just a regular string.
+                          type: string
+                      type: object
+                    maxItems: 50
+                    minItems: 1
+                    type: array
+                    x-kubernetes-list-type: atomic
                 type: object
               images:
                 description: |-
-                  images replaces the images of this provider's release, for a registry of one's
-                  own or another build.
+                  images overrides the container images of Aether, for example to use a private registry
+                  or a custom build. Defaults to the images released with this provider.
                 properties:
                   agent:
-                    description: agent is the image of the DaemonSet, such as registry.example.com/aether-agent:v0.1.0.
+                    description: agent is the image of the aether-agent DaemonSet,
+                      such as registry.example.com/aether-agent:v0.1.0.
                     maxLength: 512
                     minLength: 1
                     type: string
                   guard:
-                    description: guard is the image of the Deployment, such as registry.example.com/aether-guard:v0.1.0.
+                    description: guard is the image of the aether-guard Deployment,
+                      such as registry.example.com/aether-guard:v0.1.0.
                     maxLength: 512
                     minLength: 1
                     type: string
                 type: object
               patches:
                 description: |-
-                  patches are kustomize patches, applied in their order after all else here, for
-                  what has no field of its own.
+                  patches is a list of kustomize patches for settings that have no dedicated field. They are
+                  applied to Aether's manifests in order, after all other fields.
                 items:
                   description: |-
-                    Patch changes objects before they are applied, as an entry of a kustomization's
-                    patches does.
+                    Patch modifies Aether's manifests before they are applied. It works like an entry of the
+                    patches field in a kustomization.yaml file.
                   properties:
                     patch:
                       description: patch is a strategic merge patch, or a JSON patch
@@ -928,37 +1042,43 @@ spec:
                       type: string
                     target:
                       description: |-
-                        target selects the objects to patch. A strategic merge patch that names its object
-                        needs none.
+                        target selects the objects to patch. It can be omitted for a strategic merge patch that
+                        includes the kind and name of its object.
                       minProperties: 1
                       properties:
                         annotationSelector:
-                          description: annotationSelector selects by annotations,
-                            in the same syntax.
+                          description: annotationSelector selects objects by annotation.
+                            It uses the syntax of a label selector.
                           maxLength: 1024
                           type: string
                         group:
-                          description: group of the objects, such as apps.
+                          description: group is the API group of the objects to patch,
+                            such as apps.
                           maxLength: 253
                           type: string
                         kind:
-                          description: kind of the objects, such as DaemonSet.
+                          description: kind is the kind of the objects to patch, such
+                            as DaemonSet.
                           maxLength: 63
                           type: string
                         labelSelector:
-                          description: labelSelector selects by labels, such as app.kubernetes.io/name=aether-agent.
+                          description: labelSelector selects objects by label, such
+                            as app.kubernetes.io/name=aether-agent.
                           maxLength: 1024
                           type: string
                         name:
-                          description: name of the objects.
+                          description: name is a regular expression for the names
+                            of the objects to patch.
                           maxLength: 253
                           type: string
                         namespace:
-                          description: namespace of the objects.
+                          description: namespace is a regular expression for the namespaces
+                            of the objects to patch.
                           maxLength: 253
                           type: string
                         version:
-                          description: version of the objects, such as v1.
+                          description: version is the API version of the objects to
+                            patch, such as v1.
                           maxLength: 63
                           type: string
                       type: object
@@ -970,9 +1090,8 @@ spec:
                 x-kubernetes-list-type: atomic
               release:
                 description: |-
-                  release identifies the manifests to apply: those of one release of this provider.
-                  After an upgrade of the provider what runs is left as it is until the AetherAddon's
-                  rollout comes to this Cluster.
+                  release identifies the provider release whose manifests are applied. After a provider upgrade, the
+                  workload cluster is not changed until the AetherAddon's rollout updates this field.
                 maxLength: 128
                 minLength: 1
                 type: string
@@ -984,25 +1103,26 @@ spec:
           status:
             default:
               observedGeneration: -1
-            description: status is what became of it.
+            description: status is the observed state of Aether in the Cluster.
             properties:
               agents:
-                description: agents counts the nodes that are to have an agent, and
-                  those where it is Ready.
+                description: agents counts the Nodes that should run an agent and
+                  the Nodes that have a Ready agent.
                 properties:
                   desired:
-                    description: desired is the number of nodes that are to have an
+                    description: desired is the number of Nodes that should run an
                       agent.
                     format: int32
                     type: integer
                   ready:
-                    description: ready is the number of nodes where it is Ready.
+                    description: ready is the number of Nodes that have a Ready agent.
                     format: int32
                     type: integer
                 type: object
               conditions:
-                description: 'conditions tell the state in detail: Ready, Stalled,
-                  Applied, AgentsReady, GuardReady, Paused.'
+                description: |-
+                  conditions describe the current state. The types are Ready, Stalled, Applied, AgentsReady,
+                  GuardReady and Paused.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -1063,18 +1183,18 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               observedGeneration:
-                description: |-
-                  observedGeneration is the spec's generation that the status speaks of; -1 until
-                  the controller has looked at it.
+                description: observedGeneration is the generation that this status
+                  describes. It is -1 until the first reconcile.
                 format: int64
                 minimum: -1
                 type: integer
               readyGeneration:
                 description: |-
-                  readyGeneration is the latest of the spec's generations with which everything was
-                  Ready at some time, or after ten minutes everything but single nodes. The AetherAddon's
-                  rollout is done with this Cluster then: a node that breaks later, or was broken before,
-                  is no reason to keep the change from others.
+                  readyGeneration is the latest generation that was rolled out successfully: the agents and the guard
+                  became Ready, and an agent set up the network of a test Pod. After 10 minutes, the rollout counts as
+                  successful even if one Node, or up to 10% of the Nodes, has no Ready agent. The AetherAddon's rollout
+                  moves on when this field equals metadata.generation, so a Node that fails later does not block other
+                  Clusters.
                 format: int64
                 minimum: 1
                 type: integer
@@ -1084,9 +1204,434 @@ spec:
         type: object
         x-kubernetes-validations:
         - fieldPath: .spec.clusterName
-          message: 'an AetherInstallation bears its Cluster''s name: write the same
-            in metadata.name'
+          message: metadata.name must equal spec.clusterName
           rule: self.metadata.name == self.spec.clusterName
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    controller-gen.kubebuilder.io/version: v0.21.0
+  labels:
+    cluster.x-k8s.io/v1beta2: v1alpha1
+    clusterctl.cluster.x-k8s.io: ""
+    clusterctl.cluster.x-k8s.io/move: ""
+  name: nodegates.5spot.finos.org
+spec:
+  group: 5spot.finos.org
+  names:
+    categories:
+    - cluster-api
+    kind: NodeGate
+    listKind: NodeGateList
+    plural: nodegates
+    singular: nodegate
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .status.clusters
+      name: Clusters
+      type: integer
+    - jsonPath: .status.nodes
+      name: Nodes
+      type: integer
+    - jsonPath: .status.gatedNodes
+      name: Gated
+      type: integer
+    - jsonPath: .status.unprotectedNodes
+      name: Unprotected
+      type: integer
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .spec.taint.key
+      name: Taint
+      priority: 1
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: |-
+          NodeGate keeps Pods off the Nodes of the selected Clusters until the listed DaemonSets are ready on
+          them. It taints a Node when the Node joins, when it reboots, and when a DaemonSet's Pod fails.
+        properties:
+          apiVersion:
+            description: |-
+              APIVersion defines the versioned schema of this representation of an object.
+              Servers should convert recognized schemas to the latest internal value, and
+              may reject unrecognized values.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            type: string
+          kind:
+            description: |-
+              Kind is a string value representing the REST resource this object represents.
+              Servers may infer this from the endpoint the client submits requests to.
+              Cannot be updated.
+              In CamelCase.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: spec is the desired state of the NodeGate.
+            properties:
+              clusterSelector:
+                description: |-
+                  clusterSelector selects Clusters in the same namespace by their labels. An empty
+                  selector, {}, selects all of them.
+                properties:
+                  matchExpressions:
+                    description: matchExpressions is a list of label selector requirements.
+                      The requirements are ANDed.
+                    items:
+                      description: |-
+                        A label selector requirement is a selector that contains values, a key, and an operator that
+                        relates the key and values.
+                      properties:
+                        key:
+                          description: key is the label key that the selector applies
+                            to.
+                          type: string
+                        operator:
+                          description: |-
+                            operator represents a key's relationship to a set of values.
+                            Valid operators are In, NotIn, Exists and DoesNotExist.
+                          type: string
+                        values:
+                          description: |-
+                            values is an array of string values. If the operator is In or NotIn,
+                            the values array must be non-empty. If the operator is Exists or DoesNotExist,
+                            the values array must be empty. This array is replaced during a strategic
+                            merge patch.
+                          items:
+                            type: string
+                          type: array
+                          x-kubernetes-list-type: atomic
+                      required:
+                      - key
+                      - operator
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  matchLabels:
+                    additionalProperties:
+                      type: string
+                    description: |-
+                      matchLabels is a map of {key,value} pairs. A single {key,value} in the matchLabels
+                      map is equivalent to an element of matchExpressions, whose key field is "key", the
+                      operator is "In", and the values array contains only "value". The requirements are ANDed.
+                    type: object
+                type: object
+                x-kubernetes-map-type: atomic
+                x-kubernetes-validations:
+                - fieldPath: .matchExpressions
+                  message: operator must be In or NotIn with values, or Exists or
+                    DoesNotExist without values
+                  rule: '!has(self.matchExpressions) || self.matchExpressions.all(e,
+                    e.operator in [''In'', ''NotIn''] ? has(e.values) && size(e.values)
+                    > 0 : e.operator in [''Exists'', ''DoesNotExist''] && (!has(e.values)
+                    || size(e.values) == 0))'
+              daemonSets:
+                description: |-
+                  daemonSets lists the DaemonSets to wait for. A Node waits only for the DaemonSets that run a Pod
+                  on it. Each DaemonSet must tolerate the taint.
+                items:
+                  description: NodeGateDaemonSet selects DaemonSets in a workload
+                    cluster, either by name or by label.
+                  properties:
+                    csiDriver:
+                      description: |-
+                        csiDriver is the name of a CSI driver, such as ebs.csi.aws.com. If it is set, the DaemonSet is
+                        ready on a Node only if the Node's CSINode object also lists this driver.
+                      maxLength: 63
+                      minLength: 1
+                      type: string
+                    name:
+                      description: name is the name of the DaemonSet.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                    namespace:
+                      description: namespace is the namespace of the DaemonSet in
+                        the workload cluster.
+                      maxLength: 63
+                      minLength: 1
+                      type: string
+                    selector:
+                      description: |-
+                        selector selects DaemonSets in the namespace by their own labels, not by the labels of their Pods.
+                        An empty selector, {}, selects all of them.
+                      properties:
+                        matchExpressions:
+                          description: matchExpressions is a list of label selector
+                            requirements. The requirements are ANDed.
+                          items:
+                            description: |-
+                              A label selector requirement is a selector that contains values, a key, and an operator that
+                              relates the key and values.
+                            properties:
+                              key:
+                                description: key is the label key that the selector
+                                  applies to.
+                                type: string
+                              operator:
+                                description: |-
+                                  operator represents a key's relationship to a set of values.
+                                  Valid operators are In, NotIn, Exists and DoesNotExist.
+                                type: string
+                              values:
+                                description: |-
+                                  values is an array of string values. If the operator is In or NotIn,
+                                  the values array must be non-empty. If the operator is Exists or DoesNotExist,
+                                  the values array must be empty. This array is replaced during a strategic
+                                  merge patch.
+                                items:
+                                  type: string
+                                type: array
+                                x-kubernetes-list-type: atomic
+                            required:
+                            - key
+                            - operator
+                            type: object
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        matchLabels:
+                          additionalProperties:
+                            type: string
+                          description: |-
+                            matchLabels is a map of {key,value} pairs. A single {key,value} in the matchLabels
+                            map is equivalent to an element of matchExpressions, whose key field is "key", the
+                            operator is "In", and the values array contains only "value". The requirements are ANDed.
+                          type: object
+                      type: object
+                      x-kubernetes-map-type: atomic
+                  required:
+                  - namespace
+                  type: object
+                  x-kubernetes-validations:
+                  - message: set exactly one of name and selector
+                    rule: has(self.name) != has(self.selector)
+                maxItems: 10
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: atomic
+              dryRun:
+                description: |-
+                  dryRun makes the NodeGate report which Nodes it would taint, without tainting them. Turning it on
+                  removes the taints that the NodeGate has added. Defaults to false.
+                type: boolean
+              gracePeriod:
+                default: 30s
+                description: |-
+                  gracePeriod is how long a DaemonSet may be unready on a running Node before the Node is tainted.
+                  It should be longer than a rolling update needs to replace one Pod. New and rebooted Nodes are
+                  tainted immediately. Defaults to 30s. It must be between 1s and 1h.
+                maxLength: 32
+                type: string
+                x-kubernetes-validations:
+                - message: must be a duration between 1s and 1h, such as 30s or 2m
+                  rule: self.matches(r'^([0-9]{1,5}([.][0-9]+)?(ms|s|m|h))+$') &&
+                    duration(self) >= duration('1s') && duration(self) <= duration('1h')
+              maxGated:
+                anyOf:
+                - type: integer
+                - type: string
+                default: 20%
+                description: |-
+                  maxGated limits how many Nodes of one Cluster are tainted when Pods fail, so that a cluster-wide
+                  fault does not make every Node unschedulable. The value is a number of Nodes or a percentage, which
+                  is rounded up. Defaults to 20%. New and rebooted Nodes are tainted regardless of the limit, but
+                  count toward it. With 0, only new and rebooted Nodes are tainted.
+                x-kubernetes-int-or-string: true
+                x-kubernetes-validations:
+                - message: must be a number of nodes, such as 2, or a percentage,
+                    such as 20%
+                  rule: 'type(self) == int ? self >= 0 && self <= 100000 : self.matches(r''^(100|[1-9]?[0-9])%$'')'
+              taint:
+                description: taint is the taint that keeps Pods off a Node until the
+                  DaemonSets are ready on it.
+                properties:
+                  key:
+                    description: |-
+                      key is the taint's key, such as example.com/cni-not-ready. The NodeGate adds the taint with the
+                      value true and the effect NoSchedule. It removes NoSchedule and NoExecute taints with this key,
+                      regardless of who added them. The key must have a domain and end in not-ready. It is immutable.
+                    maxLength: 317
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be a domain, a slash and a name of at most 63
+                        characters that ends in not-ready, such as example.com/cni-not-ready
+                      rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/([A-Za-z0-9][-A-Za-z0-9_.]{0,53})?not-ready$')
+                        && self.indexOf('/') <= 253
+                    - message: 'this prefix is reserved: use a domain of your own,
+                        the domain of the agent, startup-taint.cluster-autoscaler.kubernetes.io
+                        or readiness.k8s.io'
+                      rule: self.startsWith('startup-taint.cluster-autoscaler.kubernetes.io/')
+                        || self.startsWith('readiness.k8s.io/') || !self.matches(r'^(5spot\.finos\.org|aether\.io|node\.cluster\.x-k8s\.io|([^/]*\.)?(kubernetes\.io|k8s\.io))/')
+                    - message: 'is immutable: create a NodeGate with the new key,
+                        then delete this one'
+                      rule: self == oldSelf
+                required:
+                - key
+                type: object
+            required:
+            - clusterSelector
+            - daemonSets
+            - taint
+            type: object
+          status:
+            default:
+              observedGeneration: -1
+            description: status is the observed state of the NodeGate.
+            properties:
+              clusters:
+                description: clusters is the number of selected Clusters.
+                format: int32
+                type: integer
+              conditions:
+                description: |-
+                  conditions describe the current state of the NodeGate. The types are Ready, Stalled and Paused.
+                  Ready is True when the NodeGate works in every selected Cluster, even if it has tainted some Nodes.
+                items:
+                  description: Condition contains details for one aspect of the current
+                    state of this API Resource.
+                  properties:
+                    lastTransitionTime:
+                      description: |-
+                        lastTransitionTime is the last time the condition transitioned from one status to another.
+                        This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
+                      format: date-time
+                      type: string
+                    message:
+                      description: |-
+                        message is a human readable message indicating details about the transition.
+                        This may be an empty string.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: |-
+                        observedGeneration represents the .metadata.generation that the condition was set based upon.
+                        For instance, if .metadata.generation is currently 12, but the .status.conditions[x].observedGeneration is 9, the condition is out of date
+                        with respect to the current state of the instance.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: |-
+                        reason contains a programmatic identifier indicating the reason for the condition's last transition.
+                        Producers of specific condition types may define expected values and meanings for this field,
+                        and whether the values are considered a guaranteed API.
+                        The value should be a CamelCase string.
+                        This field may not be empty.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: status of the condition, one of True, False, Unknown.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: type of condition in CamelCase or in foo.example.com/CamelCase.
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                maxItems: 32
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              gatedNodes:
+                description: |-
+                  gatedNodes is the number of Nodes that have the taint. In a dry run, it is the number of Nodes
+                  that would have it.
+                format: int32
+                type: integer
+              nodes:
+                description: nodes is the number of Nodes that should run one of the
+                  DaemonSets or have the taint.
+                format: int32
+                type: integer
+              observedGeneration:
+                description: |-
+                  observedGeneration is the metadata.generation that this status describes. It is -1 until
+                  the controller first reconciles the NodeGate.
+                format: int64
+                minimum: -1
+                type: integer
+              problems:
+                description: |-
+                  problems lists up to 20 problems: first those that make Ready False, then other gated and
+                  unprotected Nodes.
+                items:
+                  description: NodeGateProblem describes a problem with a Cluster
+                    or with one of its Nodes.
+                  properties:
+                    cluster:
+                      description: cluster is the name of the Cluster.
+                      maxLength: 253
+                      type: string
+                    message:
+                      description: message describes the problem.
+                      maxLength: 8192
+                      type: string
+                    node:
+                      description: node is the name of the Node. It is empty if the
+                        problem affects the whole Cluster.
+                      maxLength: 253
+                      type: string
+                    pod:
+                      description: pod is the Pod that the Node waits for, as namespace/name.
+                        It is empty if there is no such Pod.
+                      maxLength: 317
+                      type: string
+                    reason:
+                      description: reason identifies the kind of problem, such as
+                        Gated or DaemonSetNotFound.
+                      maxLength: 63
+                      type: string
+                  required:
+                  - cluster
+                  - reason
+                  type: object
+                maxItems: 20
+                type: array
+                x-kubernetes-list-type: atomic
+              unprotectedNodes:
+                description: |-
+                  unprotectedNodes is the number of Nodes that are not tainted although a DaemonSet has been unready
+                  on them for longer than the grace period, for example because maxGated is reached.
+                format: int32
+                type: integer
+            type: object
+        required:
+        - spec
+        type: object
     served: true
     storage: true
     subresources:
@@ -1144,6 +1689,10 @@ spec:
       name: Ready
       priority: 1
       type: string
+    - jsonPath: .status.conditions[?(@.type=="Paused")].status
+      name: Paused
+      priority: 1
+      type: string
     - jsonPath: .status.conditions[?(@.type=="Ready")].message
       name: Why
       priority: 1
@@ -1152,8 +1701,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          ScheduledMachine says when a Machine of a Cluster API cluster exists and which
-          taints its Node carries.
+          ScheduledMachine creates and deletes a Cluster API Machine on a schedule, and manages the taints of its
+          Node.
         properties:
           apiVersion:
             description: |-
@@ -1173,11 +1722,11 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec is what the user asks for.
+            description: spec is the desired state of the ScheduledMachine.
             properties:
               bootstrapRef:
-                description: bootstrapRef names a bootstrap template to clone for
-                  each Machine.
+                description: bootstrapRef refers to a bootstrap template that is cloned
+                  for each Machine.
                 properties:
                   apiGroup:
                     description: apiGroup of the template, such as infrastructure.cluster.x-k8s.io.
@@ -1185,25 +1734,26 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: write the group of a Cluster API provider without a
-                        version, such as infrastructure.cluster.x-k8s.io; kinds of
-                        Kubernetes itself (apps, batch) are not allowed
+                    - message: must be the API group of a Cluster API provider without
+                        a version, such as infrastructure.cluster.x-k8s.io; built-in
+                        Kubernetes kinds (apps, batch) are not allowed
                       rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)+$')
-                    - message: 'kinds of Kubernetes itself (groups that end in .k8s.io)
-                        are not allowed: name the group of a Cluster API provider,
+                    - message: 'built-in Kubernetes kinds (groups that end in .k8s.io)
+                        are not allowed: use the API group of a Cluster API provider,
                         such as infrastructure.cluster.x-k8s.io'
                       rule: '!self.matches(r''^(.*\.)?k8s\.io$'')'
-                    - message: 'this group holds no provider''s templates: name the
-                        group of a Cluster API provider, such as infrastructure.cluster.x-k8s.io'
+                    - message: 'this API group contains no provider templates: use
+                        the API group of a Cluster API provider, such as infrastructure.cluster.x-k8s.io'
                       rule: self != 'cluster.x-k8s.io' && self != '5spot.finos.org'
                   kind:
-                    description: kind of the template; it ends in Template.
+                    description: kind of the template, such as KubeadmConfigTemplate.
+                      It must end in Template.
                     maxLength: 63
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: 'write the kind of a template in CamelCase: it ends
-                        in Template, such as KubeadmConfigTemplate'
+                    - message: must be a kind in CamelCase that ends in Template,
+                        such as KubeadmConfigTemplate
                       rule: self.matches(r'^[A-Z][A-Za-z0-9]*Template$')
                   name:
                     description: name of the template.
@@ -1211,9 +1761,9 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: 'write the name of a template in this namespace: lower
-                        case letters, digits, ''-'' or ''.'', beginning and ending
-                        with a letter or digit'
+                    - message: 'must be the name of a template in this namespace:
+                        lower case letters, digits, ''-'' or ''.'', beginning and
+                        ending with a letter or digit'
                       rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                 required:
                 - apiGroup
@@ -1222,8 +1772,8 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .apiGroup
-                  message: 'this is the group of infrastructure providers: name a
-                    bootstrap provider''s group, such as bootstrap.cluster.x-k8s.io'
+                  message: 'must not be an infrastructure provider''s API group: use
+                    a bootstrap provider''s group, such as bootstrap.cluster.x-k8s.io'
                   rule: '!has(self.apiGroup) || !self.apiGroup.startsWith(''infrastructure.'')'
               bootstrapSpec:
                 description: |-
@@ -1236,16 +1786,16 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: write the group of a Cluster API provider and a version,
-                        such as bootstrap.cluster.x-k8s.io/v1beta2; kinds of Kubernetes
-                        itself (v1, apps/v1) are not allowed
+                    - message: must be the API group of a Cluster API provider and
+                        a version, such as bootstrap.cluster.x-k8s.io/v1beta2; built-in
+                        Kubernetes kinds (v1, apps/v1) are not allowed
                       rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)+/[a-z]([-a-z0-9]*[a-z0-9])?$')
-                    - message: 'kinds of Kubernetes itself (groups that end in .k8s.io)
-                        are not allowed: name the group of a Cluster API provider,
+                    - message: 'built-in Kubernetes kinds (groups that end in .k8s.io)
+                        are not allowed: use the API group of a Cluster API provider,
                         such as bootstrap.cluster.x-k8s.io/v1beta2'
                       rule: '!self.matches(r''^([^/]*\.)?k8s\.io/'')'
-                    - message: 'this group holds no provider''s kinds: name the group
-                        of a Cluster API provider, such as bootstrap.cluster.x-k8s.io/v1beta2'
+                    - message: 'this API group contains no provider kinds: use the
+                        API group of a Cluster API provider, such as bootstrap.cluster.x-k8s.io/v1beta2'
                       rule: '!self.matches(r''^(cluster\.x-k8s\.io|5spot\.finos\.org)/'')'
                   kind:
                     description: kind of the object, such as KubeadmConfig.
@@ -1253,12 +1803,12 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: write the kind in CamelCase, such as KubeadmConfig
+                    - message: must be a kind in CamelCase, such as KubeadmConfig
                       rule: self.matches(r'^[A-Z][A-Za-z0-9]*$')
                   metadata:
                     description: |-
-                      metadata holds labels and annotations for the object; its name and
-                      namespace are the ScheduledMachine's.
+                      metadata contains labels and annotations for the object. The object always has the same name and
+                      namespace as the ScheduledMachine.
                     properties:
                       annotations:
                         additionalProperties:
@@ -1284,8 +1834,8 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .apiVersion
-                  message: 'this is the group of infrastructure providers: name a
-                    bootstrap provider''s group, such as bootstrap.cluster.x-k8s.io/v1beta2'
+                  message: 'must not be an infrastructure provider''s API group: use
+                    a bootstrap provider''s group, such as bootstrap.cluster.x-k8s.io/v1beta2'
                   rule: '!has(self.apiVersion) || !self.apiVersion.startsWith(''infrastructure.'')'
               clusterName:
                 description: |-
@@ -1295,28 +1845,44 @@ spec:
                 minLength: 1
                 type: string
                 x-kubernetes-validations:
-                - message: 'write the name of a Cluster: 1 to 63 letters, digits,
+                - message: 'must be the name of a Cluster: 1 to 63 letters, digits,
                     ''.'', ''_'' or ''-'', beginning with a letter or digit'
                   rule: self.matches(r'^[A-Za-z0-9][A-Za-z0-9._-]*$')
                 - message: 'clusterName cannot be changed: delete this ScheduledMachine
                     and create another for the other Cluster'
                   rule: self == oldSelf
+              failureDomain:
+                description: |-
+                  failureDomain is the failure domain, such as an availability zone, in which the Machine is created. It
+                  should be one of the names in the Cluster's status.failureDomains. A change applies to the next Machine.
+                  By default, the infrastructure provider chooses the failure domain.
+                maxLength: 256
+                minLength: 1
+                type: string
               gracefulShutdownTimeout:
                 default: 5m
                 description: |-
-                  gracefulShutdownTimeout is the time between the end of the window and the
-                  deletion of the Machine, such as 30s, 5m or 1h30m; at most 24h. A window
-                  that opens again in that time keeps the Machine.
+                  gracefulShutdownTimeout is the grace period between the end of the window and the deletion of the
+                  Machine. If the window reopens during this period, the Machine keeps running. The value is a duration of
+                  at most 24h, such as 30s, 5m or 1h30m. Defaults to 5m.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
-                - message: write hours, minutes and seconds, such as 30s, 5m or 1h30m;
-                    at most 24h
+                - message: must be a duration of at most 24h in hours, minutes and
+                    seconds, such as 30s, 5m or 1h30m
                   rule: self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$')
                     && self != '' && duration(self) <= duration('24h')
+              holdUntilTainted:
+                description: |-
+                  holdUntilTainted keeps Pods off a new Node until its nodeTaints are applied. The Node registers with the
+                  taint startup-taint.cluster-autoscaler.kubernetes.io/5spot-pending:NoSchedule. When the Node is Ready, a
+                  single write adds the nodeTaints and removes this startup taint. The startup taint is added to a
+                  KubeadmConfig automatically. For other bootstrap providers, add it to the bootstrap configuration
+                  yourself. A change applies to the next Machine. Defaults to false.
+                type: boolean
               infrastructureRef:
-                description: infrastructureRef names an infrastructure template to
-                  clone for each Machine.
+                description: infrastructureRef refers to an infrastructure template
+                  that is cloned for each Machine.
                 properties:
                   apiGroup:
                     description: apiGroup of the template, such as infrastructure.cluster.x-k8s.io.
@@ -1324,25 +1890,26 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: write the group of a Cluster API provider without a
-                        version, such as infrastructure.cluster.x-k8s.io; kinds of
-                        Kubernetes itself (apps, batch) are not allowed
+                    - message: must be the API group of a Cluster API provider without
+                        a version, such as infrastructure.cluster.x-k8s.io; built-in
+                        Kubernetes kinds (apps, batch) are not allowed
                       rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)+$')
-                    - message: 'kinds of Kubernetes itself (groups that end in .k8s.io)
-                        are not allowed: name the group of a Cluster API provider,
+                    - message: 'built-in Kubernetes kinds (groups that end in .k8s.io)
+                        are not allowed: use the API group of a Cluster API provider,
                         such as infrastructure.cluster.x-k8s.io'
                       rule: '!self.matches(r''^(.*\.)?k8s\.io$'')'
-                    - message: 'this group holds no provider''s templates: name the
-                        group of a Cluster API provider, such as infrastructure.cluster.x-k8s.io'
+                    - message: 'this API group contains no provider templates: use
+                        the API group of a Cluster API provider, such as infrastructure.cluster.x-k8s.io'
                       rule: self != 'cluster.x-k8s.io' && self != '5spot.finos.org'
                   kind:
-                    description: kind of the template; it ends in Template.
+                    description: kind of the template, such as KubeadmConfigTemplate.
+                      It must end in Template.
                     maxLength: 63
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: 'write the kind of a template in CamelCase: it ends
-                        in Template, such as KubeadmConfigTemplate'
+                    - message: must be a kind in CamelCase that ends in Template,
+                        such as KubeadmConfigTemplate
                       rule: self.matches(r'^[A-Z][A-Za-z0-9]*Template$')
                   name:
                     description: name of the template.
@@ -1350,9 +1917,9 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: 'write the name of a template in this namespace: lower
-                        case letters, digits, ''-'' or ''.'', beginning and ending
-                        with a letter or digit'
+                    - message: 'must be the name of a template in this namespace:
+                        lower case letters, digits, ''-'' or ''.'', beginning and
+                        ending with a letter or digit'
                       rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                 required:
                 - apiGroup
@@ -1361,8 +1928,8 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .apiGroup
-                  message: 'this is the group of bootstrap providers: name an infrastructure
-                    provider''s group, such as infrastructure.cluster.x-k8s.io'
+                  message: 'must not be a bootstrap provider''s API group: use an
+                    infrastructure provider''s group, such as infrastructure.cluster.x-k8s.io'
                   rule: '!has(self.apiGroup) || !self.apiGroup.startsWith(''bootstrap.'')'
               infrastructureSpec:
                 description: |-
@@ -1375,16 +1942,16 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: write the group of a Cluster API provider and a version,
-                        such as bootstrap.cluster.x-k8s.io/v1beta2; kinds of Kubernetes
-                        itself (v1, apps/v1) are not allowed
+                    - message: must be the API group of a Cluster API provider and
+                        a version, such as bootstrap.cluster.x-k8s.io/v1beta2; built-in
+                        Kubernetes kinds (v1, apps/v1) are not allowed
                       rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)+/[a-z]([-a-z0-9]*[a-z0-9])?$')
-                    - message: 'kinds of Kubernetes itself (groups that end in .k8s.io)
-                        are not allowed: name the group of a Cluster API provider,
+                    - message: 'built-in Kubernetes kinds (groups that end in .k8s.io)
+                        are not allowed: use the API group of a Cluster API provider,
                         such as bootstrap.cluster.x-k8s.io/v1beta2'
                       rule: '!self.matches(r''^([^/]*\.)?k8s\.io/'')'
-                    - message: 'this group holds no provider''s kinds: name the group
-                        of a Cluster API provider, such as bootstrap.cluster.x-k8s.io/v1beta2'
+                    - message: 'this API group contains no provider kinds: use the
+                        API group of a Cluster API provider, such as bootstrap.cluster.x-k8s.io/v1beta2'
                       rule: '!self.matches(r''^(cluster\.x-k8s\.io|5spot\.finos\.org)/'')'
                   kind:
                     description: kind of the object, such as KubeadmConfig.
@@ -1392,12 +1959,12 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: write the kind in CamelCase, such as KubeadmConfig
+                    - message: must be a kind in CamelCase, such as KubeadmConfig
                       rule: self.matches(r'^[A-Z][A-Za-z0-9]*$')
                   metadata:
                     description: |-
-                      metadata holds labels and annotations for the object; its name and
-                      namespace are the ScheduledMachine's.
+                      metadata contains labels and annotations for the object. The object always has the same name and
+                      namespace as the ScheduledMachine.
                     properties:
                       annotations:
                         additionalProperties:
@@ -1423,19 +1990,34 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .apiVersion
-                  message: 'this is the group of bootstrap providers: name an infrastructure
-                    provider''s group, such as infrastructure.cluster.x-k8s.io/v1beta2'
+                  message: 'must not be a bootstrap provider''s API group: use an
+                    infrastructure provider''s group, such as infrastructure.cluster.x-k8s.io/v1beta2'
                   rule: '!has(self.apiVersion) || !self.apiVersion.startsWith(''bootstrap.'')'
+              killIfCommands:
+                description: |-
+                  killIfCommands lists process names that trigger an emergency reclaim. If one of them runs on the host, the
+                  Machine is deleted without a grace period or a drain, and no Machine is created until you run
+                  `kubectl 5spot resume`. This requires the reclaim agent of FINOS 5-Spot in the workload cluster. The agent
+                  compares each entry with the kernel's process name, which has at most 15 characters. If the list is empty,
+                  reclaim requests are ignored.
+                items:
+                  maxLength: 256
+                  minLength: 1
+                  type: string
+                maxItems: 100
+                nullable: true
+                type: array
+                x-kubernetes-list-type: atomic
               killSwitch:
                 default: false
                 description: |-
-                  killSwitch, when true, deletes the Machine at once, without grace, and keeps
-                  it away until it is false again.
+                  killSwitch deletes the Machine immediately, without a grace period. No Machine is created until
+                  killSwitch is set back to false. Defaults to false.
                 type: boolean
               machineTemplate:
                 description: |-
-                  machineTemplate holds labels and annotations for the Machine. The two objects that
-                  are made with it have the labels, too.
+                  machineTemplate contains labels and annotations for the Machine. The labels are also set on the
+                  bootstrap and infrastructure objects when they are created.
                 nullable: true
                 properties:
                   annotations:
@@ -1453,31 +2035,38 @@ spec:
                     nullable: true
                     type: object
                 type: object
+              minReadySeconds:
+                description: |-
+                  minReadySeconds is how long the Machine must be Ready before Cluster API reports it as Available. A change
+                  also applies to an existing Machine. Defaults to 0.
+                format: int32
+                minimum: 0
+                type: integer
               nodeDrainTimeout:
                 default: 5m
                 description: |-
-                  nodeDrainTimeout is how long Cluster API may drain the Node, such as 30s, 5m
-                  or 1h30m; at most 24h. It becomes the Machine's own drain timeout; 0s gives
-                  up draining at once.
+                  nodeDrainTimeout limits how long Cluster API drains the Node, and is copied to the Machine. It is a
+                  duration of at most 24h, such as 30s, 5m or 1h30m. With 0s, the drain times out immediately. Defaults to
+                  5m.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
-                - message: write hours, minutes and seconds, such as 30s, 5m or 1h30m;
-                    at most 24h
+                - message: must be a duration of at most 24h in hours, minutes and
+                    seconds, such as 30s, 5m or 1h30m
                   rule: self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$')
                     && self != '' && duration(self) <= duration('24h')
               nodeTaints:
                 description: |-
-                  nodeTaints are kept on the Machine's Node while it is Ready. A taint is
-                  identified by key and effect; its value may change. Taints that somebody
-                  else set are never touched.
+                  nodeTaints are the taints to apply to the Machine's Node. They are applied and kept in sync while the
+                  Node is Ready. A taint is identified by its key and effect, and its value can be changed. Taints set by
+                  other users or controllers are never modified.
                 items:
                   description: NodeTaint is a taint, identified by key and effect.
                   properties:
                     effect:
                       description: |-
-                        effect is NoSchedule, PreferNoSchedule or NoExecute, which also evicts every Pod
-                        on the Node that does not tolerate the taint, those of DaemonSets included.
+                        effect is NoSchedule, PreferNoSchedule or NoExecute. NoExecute also evicts every Pod on the Node that
+                        does not tolerate the taint, including DaemonSet Pods.
                       enum:
                       - NoSchedule
                       - PreferNoSchedule
@@ -1485,14 +2074,14 @@ spec:
                       type: string
                     key:
                       description: |-
-                        key is a qualified name: an optional DNS prefix and a slash, then a name of
-                        at most 63 characters. Prefixes of Kubernetes, Cluster API, Aether and
-                        5-Spot itself are reserved.
+                        key is the taint key. It consists of an optional DNS prefix and a slash, followed by a name of at most
+                        63 characters. The prefixes used by Kubernetes, Cluster API, Aether and 5-Spot are reserved.
                       maxLength: 317
                       minLength: 1
                       type: string
                     value:
-                      description: value is a label value of at most 63 characters.
+                      description: value is the taint value. It must be a valid label
+                        value of at most 63 characters.
                       maxLength: 63
                       nullable: true
                       type: string
@@ -1502,7 +2091,7 @@ spec:
                   type: object
                   x-kubernetes-validations:
                   - fieldPath: .key
-                    message: 'write a qualified name, such as workload or example.com/workload:
+                    message: 'must be a qualified name, such as workload or example.com/workload:
                       an optional DNS name of at most 253 characters and a slash,
                       then at most 63 letters, digits, ''-'', ''_'' or ''.'', beginning
                       and ending with a letter or digit'
@@ -1510,15 +2099,16 @@ spec:
                       && self.key.indexOf(''/'') <= 253'
                   - fieldPath: .key
                     messageExpression: 'self.key.startsWith("node-role.kubernetes.io/")
-                      ? "a Node''s role is a label: write it in spec.machineTemplate.labels,
-                      or for a pool in metadata.labels, and give the taint a key of
-                      your own" : "this prefix is reserved (5spot.finos.org, kubernetes.io
-                      and k8s.io with their subdomains, aether.io, node.cluster.x-k8s.io):
+                      ? "node roles are set with labels: add the role to spec.machineTemplate.labels
+                      and use a different key for the taint. In a Cluster topology,
+                      add the role to metadata.labels of the MachineDeployment, MachinePool
+                      or control plane instead" : "this prefix is reserved (5spot.finos.org,
+                      kubernetes.io and k8s.io with their subdomains, aether.io, node.cluster.x-k8s.io):
                       use a key without a prefix, or with a domain of your own, such
                       as example.com/workload"'
                     rule: '!has(self.key) || !self.key.matches(r''^(5spot\.finos\.org|aether\.io|node\.cluster\.x-k8s\.io|([^/]*\.)?(kubernetes\.io|k8s\.io))/'')'
                   - fieldPath: .value
-                    message: 'write a label value, such as batch, or leave it out:
+                    message: 'must be empty or a valid label value, such as batch:
                       at most 63 letters, digits, ''-'', ''_'' or ''.'', beginning
                       and ending with a letter or digit'
                     rule: '!has(self.value) || self.value.matches(r''^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'')'
@@ -1530,46 +2120,93 @@ spec:
                 x-kubernetes-list-type: map
                 x-kubernetes-validations:
                 - message: 'a Node has at most one taint for each key and effect:
-                    keep one of the entries, or use another effect'
+                    remove the duplicate entry or change its effect'
                   rule: self.all(t, !has(t.key) || !has(t.effect) || self.exists_one(u,
                     has(u.key) && has(u.effect) && u.key == t.key && u.effect == t.effect))
               nodeVolumeDetachTimeout:
                 default: 30m
                 description: |-
-                  nodeVolumeDetachTimeout is how long Cluster API may wait, once it has drained the
-                  Node, until the volumes of its pods are detached, such as 30s, 5m or 1h30m; at most
-                  24h. It becomes the Machine's own; 0s does not wait.
+                  nodeVolumeDetachTimeout limits how long Cluster API waits for volumes to detach after the drain, and is
+                  copied to the Machine. It is a duration of at most 24h, such as 30s, 5m or 1h30m. With 0s, the wait
+                  times out immediately. Defaults to 30m.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
-                - message: write hours, minutes and seconds, such as 30s, 5m or 1h30m;
-                    at most 24h
+                - message: must be a duration of at most 24h in hours, minutes and
+                    seconds, such as 30s, 5m or 1h30m
                   rule: self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$')
                     && self != '' && duration(self) <= duration('24h')
               priority:
                 default: 50
                 description: |-
-                  priority orders ScheduledMachines that become due at the same instant: the
-                  higher goes first.
+                  priority determines the order in which ScheduledMachines are processed when several are due at the same
+                  time. Higher values are processed first. Defaults to 50.
                 format: int32
                 maximum: 255
                 minimum: 0
                 type: integer
+              readinessGates:
+                description: |-
+                  readinessGates lists additional conditions of the Machine that must be healthy for the Machine to be Ready.
+                  Another controller must set these conditions. A change also applies to an existing Machine.
+                items:
+                  description: MachineReadinessGate names a condition that Cluster
+                    API includes in the Ready condition of the Machine.
+                  properties:
+                    conditionType:
+                      description: |-
+                        conditionType is the type of a condition of the Machine. The Machine is not Ready while the condition is
+                        missing.
+                      maxLength: 316
+                      minLength: 1
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$
+                      type: string
+                    polarity:
+                      description: |-
+                        polarity is Positive if the condition is healthy when True, and Negative if it is healthy when False.
+                        Defaults to Positive.
+                      enum:
+                      - Positive
+                      - Negative
+                      type: string
+                  required:
+                  - conditionType
+                  type: object
+                maxItems: 32
+                type: array
+                x-kubernetes-list-map-keys:
+                - conditionType
+                x-kubernetes-list-type: map
               schedule:
-                description: schedule says when the Machine exists.
+                description: schedule defines when the Machine exists.
                 properties:
+                  coversUntil:
+                    description: |-
+                      coversUntil is the last day for which the list of exceptions is complete, as YYYY-MM-DD. It is used to warn
+                      before a holiday list runs out, and does not change when the schedule is active. In a schedule that has only
+                      exceptions, it defaults to the last date in the list. Use 9999-12-31 for a list that needs no renewal.
+                    maxLength: 32
+                    type: string
+                    x-kubernetes-validations:
+                    - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                        ? "contains a typographic dash: use an ASCII hyphen, as in
+                        2026-12-24" : "must be a valid date as YYYY-MM-DD, such as
+                        2026-12-24"'
+                      rule: self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$')
+                        || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')
                   daysOfWeek:
                     description: |-
-                      daysOfWeek are weekdays (mon … sun), ranges (mon-fri, also over the weekend:
-                      fri-mon) and comma lists (mon-wed,fri).
+                      daysOfWeek lists the days on which the schedule is active. Each entry is a weekday (mon to sun), a range
+                      (mon-fri) or a comma-separated list (mon-wed,fri). A range can wrap around the weekend (fri-mon).
                     items:
                       maxLength: 128
                       type: string
                       x-kubernetes-validations:
                       - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
-                          ? "this is a dash: type a hyphen, as in mon-fri" : "write
-                          weekdays in lower case (mon, tue, wed, thu, fri, sat, sun),
-                          ranges such as mon-fri, or comma lists such as mon-wed,fri"'
+                          ? "contains a typographic dash: use an ASCII hyphen, as
+                          in mon-fri" : "must be weekdays in lower case (mon, tue,
+                          wed, thu, fri, sat, sun), ranges such as mon-fri, or comma-separated
+                          lists such as mon-wed,fri"'
                         rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
                     maxItems: 50
                     nullable: true
@@ -1577,76 +2214,238 @@ spec:
                     x-kubernetes-list-type: atomic
                   enabled:
                     default: true
-                    description: enabled, when false, leaves what runs as it is and
-                      starts nothing new.
+                    description: |-
+                      enabled can be set to false to suspend the schedule. No new Machine is then created, and whenDisabled
+                      determines what happens to an existing one. Defaults to true.
                     type: boolean
                   exceptions:
                     description: |-
-                      exceptions force days, or spans of them, on or off, in local time. Where two cover
-                      the same time the later in the list counts.
+                      exceptions make the schedule active or inactive on specific dates, in the schedule's time zone. If
+                      exceptions overlap, the later entry takes precedence.
                     items:
                       description: |-
-                        Exception forces the days from … to (both inclusive) on or off, or the one span that begins
-                        at start of the first and ends at end of the last.
+                        Exception makes a schedule active or inactive for a range of dates, or on recurring dates. Without repeat, the
+                        exception covers one continuous period, from the start time on the first day to the end time on the last
+                        day.
                       properties:
                         active:
-                          description: active is true to force the days on, false
-                            to force them off.
+                          description: active specifies whether the schedule is active
+                            (true) or inactive (false) during the exception.
                           type: boolean
                         end:
-                          description: 'end is the minute after the last, on the last
-                            day, as HH:MM; left out: all of it.'
+                          description: |-
+                            end is the time on the last day at which the exception ends (exclusive), as HH:MM. Defaults to the end
+                            of that day.
                           maxLength: 32
                           type: string
                           x-kubernetes-validations:
-                          - message: write a time of day as HH:MM, from 00:00 to 23:59;
-                              leave end out for the end of the day
+                          - message: must be a time of day as HH:MM, from 00:00 to
+                              23:59; omit 'end' to include the rest of the day
                             rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
                         from:
-                          description: from is the first day, as YYYY-MM-DD.
+                          description: from is the first day of the exception (inclusive),
+                            as YYYY-MM-DD. It is required unless repeat is set.
                           maxLength: 32
                           type: string
                           x-kubernetes-validations:
                           - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
-                              ? "this is a dash: type a hyphen, as in 2026-12-24"
-                              : "write a date of the calendar as YYYY-MM-DD, such
-                              as 2026-12-24"'
+                              ? "contains a typographic dash: use an ASCII hyphen,
+                              as in 2026-12-24" : "must be a valid date as YYYY-MM-DD,
+                              such as 2026-12-24"'
                             rule: self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$')
                               || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')
+                        name:
+                          description: |-
+                            name describes the exception, such as Christmas Day. It appears in conditions and in the output of the
+                            kubectl plugin.
+                          maxLength: 100
+                          type: string
+                        repeat:
+                          description: |-
+                            repeat applies the exception on recurring dates, such as 25 December of every year. from and to optionally
+                            limit those dates. start and end apply on each date. If end is not later than start, each occurrence ends on
+                            the following day.
+                          properties:
+                            businessDaysOfMonth:
+                              description: |-
+                                businessDaysOfMonth selects business days by their position in the month: 1 is the first and -1 is the last.
+                                A business day is a weekday in days that no exception of the schedule turns off for the whole day.
+                                Exceptions that use businessDaysOfMonth themselves do not affect the count.
+                              items:
+                                format: int32
+                                type: integer
+                                x-kubernetes-validations:
+                                - message: must be 1 to 31, or -1 to -31 to count
+                                    from the end of the month
+                                  rule: self != 0 && self >= -31 && self <= 31
+                              maxItems: 31
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            days:
+                              description: |-
+                                days lists days of the week, in the same format as daysOfWeek. Defaults to every day. With
+                                businessDaysOfMonth, it defines the working week and defaults to mon-fri.
+                              items:
+                                maxLength: 32
+                                type: string
+                                x-kubernetes-validations:
+                                - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                                    ? "contains a typographic dash: use an ASCII hyphen,
+                                    as in mon-fri" : "must be weekdays in lower case
+                                    (mon, tue, wed, thu, fri, sat, sun), ranges such
+                                    as mon-fri, or comma-separated lists such as mon-wed,fri"'
+                                  rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
+                              maxItems: 7
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            daysOfMonth:
+                              description: |-
+                                daysOfMonth lists days of the month, from 1 to 31. Negative numbers count from the end, so -1 is the last
+                                day. A month that has no such day is skipped.
+                              items:
+                                format: int32
+                                type: integer
+                                x-kubernetes-validations:
+                                - message: must be 1 to 31, or -1 to -31 to count
+                                    from the end of the month
+                                  rule: self != 0 && self >= -31 && self <= 31
+                              maxItems: 31
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            everyWeeks:
+                              description: everyWeeks selects every nth week, so 2
+                                means every other week. It requires days and startingOn.
+                              format: int32
+                              maximum: 104
+                              minimum: 1
+                              type: integer
+                            months:
+                              description: months lists months of the year, from jan
+                                to dec. Defaults to every month.
+                              items:
+                                enum:
+                                - jan
+                                - feb
+                                - mar
+                                - apr
+                                - may
+                                - jun
+                                - jul
+                                - aug
+                                - sep
+                                - oct
+                                - nov
+                                - dec
+                                maxLength: 16
+                                type: string
+                              maxItems: 12
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            nthOfMonth:
+                              description: |-
+                                nthOfMonth selects occurrences of each weekday in days, from 1 to 5. Negative numbers count from the end.
+                                With days set to tue, 2 is the second Tuesday of the month and -1 is the last.
+                              items:
+                                format: int32
+                                type: integer
+                                x-kubernetes-validations:
+                                - message: must be 1 to 5, or -1 to -5 to count from
+                                    the end of the month
+                                  rule: self != 0 && self >= -5 && self <= 5
+                              maxItems: 5
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            startingOn:
+                              description: |-
+                                startingOn is the first day of the first week that everyWeeks selects, as YYYY-MM-DD. It can be any day of
+                                the week. Earlier dates never match.
+                              maxLength: 32
+                              type: string
+                              x-kubernetes-validations:
+                              - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                                  ? "contains a typographic dash: use an ASCII hyphen,
+                                  as in 2026-12-24" : "must be a valid date as YYYY-MM-DD,
+                                  such as 2026-12-24"'
+                                rule: self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$')
+                                  || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')
+                          type: object
+                          x-kubernetes-validations:
+                          - message: set at least one of days, months, daysOfMonth
+                              and businessDaysOfMonth
+                            rule: has(self.days) || has(self.months) || has(self.daysOfMonth)
+                              || has(self.businessDaysOfMonth)
+                          - message: set at most one of daysOfMonth, nthOfMonth, businessDaysOfMonth
+                              and everyWeeks
+                            rule: '[has(self.daysOfMonth), has(self.nthOfMonth), has(self.businessDaysOfMonth),
+                              has(self.everyWeeks)].filter(isSet, isSet).size() <=
+                              1'
+                          - fieldPath: .days
+                            message: 'days is required with nthOfMonth or everyWeeks:
+                              list the weekdays, such as tue'
+                            rule: has(self.days) || (!has(self.nthOfMonth) && !has(self.everyWeeks))
+                          - fieldPath: .startingOn
+                            message: set everyWeeks and startingOn together
+                            rule: has(self.everyWeeks) == has(self.startingOn)
+                          - message: 'no date matches this rule, because the months
+                              are too short: use -1 in daysOfMonth for the last day'
+                            rule: '!has(self.months) || !has(self.daysOfMonth) ||
+                              self.months.exists(m, !(m in [''feb'', ''apr'', ''jun'',
+                              ''sep'', ''nov''])) || self.daysOfMonth.exists(d, d
+                              >= -29 && d <= 29) || (self.months.exists(m, m != ''feb'')
+                              && self.daysOfMonth.exists(d, d == 30 || d == -30))'
                         start:
-                          description: 'start is the first minute of the first day,
-                            as HH:MM; left out: all of it.'
+                          description: |-
+                            start is the time on the first day at which the exception begins (inclusive), as HH:MM. Defaults to the
+                            beginning of that day.
                           maxLength: 32
                           type: string
                           x-kubernetes-validations:
-                          - message: write a time of day as HH:MM, from 00:00 to 23:59
+                          - message: must be a time of day as HH:MM, from 00:00 to
+                              23:59
                             rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
                         to:
-                          description: to is the last day, as YYYY-MM-DD.
+                          description: |-
+                            to is the last day of the exception (inclusive), as YYYY-MM-DD. Defaults to from. With repeat, the default is
+                            to repeat indefinitely.
                           maxLength: 32
                           type: string
                           x-kubernetes-validations:
                           - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
-                              ? "this is a dash: type a hyphen, as in 2026-12-24"
-                              : "write a date of the calendar as YYYY-MM-DD, such
-                              as 2026-12-24"'
+                              ? "contains a typographic dash: use an ASCII hyphen,
+                              as in 2026-12-24" : "must be a valid date as YYYY-MM-DD,
+                              such as 2026-12-24"'
                             rule: self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$')
                               || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')
                       required:
                       - active
-                      - from
-                      - to
                       type: object
                       x-kubernetes-validations:
+                      - fieldPath: .from
+                        message: set 'from' to the first day of the exception, or
+                          set repeat
+                        reason: FieldValueRequired
+                        rule: has(self.from) || has(self.repeat)
                       - fieldPath: .end
-                        message: 'the exception ends before it begins: leave end out
-                          for the end of the day, or write a later day in to'
+                        message: 'the exception ends before it begins: omit ''end''
+                          to include the rest of the day, or set ''to'' to a later
+                          date'
+                        rule: 'has(self.to) || has(self.repeat) || !has(self.end)
+                          || self.end > (has(self.start) ? self.start : ''00:00'')'
+                      - fieldPath: .end
+                        message: 'the exception ends before it begins: omit ''end''
+                          to include the rest of the day, or set ''to'' to a later
+                          date'
                         rule: '!has(self.end) || !has(self.from) || !has(self.to)
                           || self.from != self.to || self.end > (has(self.start) ?
-                          self.start : ''00:00'')'
+                          self.start : ''00:00'') || has(self.repeat)'
                       - fieldPath: .to
-                        message: 'to is before from: write the same day or a later
-                          one'
+                        message: '''to'' must not be before ''from'': use the same
+                          date or a later one'
                         rule: '!has(self.from) || !has(self.to) || size(self.from)
                           != 10 || size(self.to) != 10 || self.from <= self.to'
                     maxItems: 200
@@ -1654,33 +2453,39 @@ spec:
                     x-kubernetes-list-type: atomic
                   exceptionsFrom:
                     description: |-
-                      exceptionsFrom names SharedSchedules whose exceptions count here, too: those that are
-                      written there, not those that they take from others. The later in the list counts more,
-                      exceptions here more than any, and those of ref less.
+                      exceptionsFrom lists SharedSchedules whose exceptions are imported into this schedule. Imports are not
+                      transitive. If exceptions overlap, this schedule's own exceptions take precedence, followed by the
+                      entries of this list from last to first, followed by the exceptions of ref.
                     items:
-                      description: ScheduleReference names a SharedSchedule.
+                      description: ScheduleReference refers to a SharedSchedule.
                       properties:
+                        keepTimezone:
+                          description: |-
+                            keepTimezone selects the time zone of exceptions that are imported with exceptionsFrom. If true, their dates
+                            and times are in the time zone of the SharedSchedule that lists them. If false or omitted, they are in the
+                            time zone of the importing schedule. It has no effect in ref, which always uses the SharedSchedule's time zone.
+                          type: boolean
                         name:
                           description: name of the SharedSchedule.
                           maxLength: 253
                           minLength: 1
                           type: string
                           x-kubernetes-validations:
-                          - message: 'write the name of a SharedSchedule: lower case
-                              letters, digits, ''-'' or ''.'', beginning and ending
-                              with a letter or digit'
+                          - message: 'must be the name of a SharedSchedule: lower
+                              case letters, digits, ''-'' or ''.'', beginning and
+                              ending with a letter or digit'
                             rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                         namespace:
                           description: |-
-                            namespace of the SharedSchedule, where that is another one. Whoever writes this has to be
-                            allowed to get it there.
+                            namespace of the SharedSchedule. Defaults to the namespace of the referring object. To refer to another
+                            namespace, you need permission to get the SharedSchedule there.
                           maxLength: 63
                           minLength: 1
                           type: string
                           x-kubernetes-validations:
-                          - message: 'write the name of a namespace: lower case letters,
-                              digits or ''-'', beginning and ending with a letter
-                              or digit'
+                          - message: 'must be the name of a namespace: lower case
+                              letters, digits or ''-'', beginning and ending with
+                              a letter or digit'
                             rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                       required:
                       - name
@@ -1690,46 +2495,60 @@ spec:
                     x-kubernetes-list-type: atomic
                   hoursOfDay:
                     description: |-
-                      hoursOfDay are hours (0 … 23), ranges inclusive at both ends (9-17 is 09:00
-                      to 18:00, 22-6 passes midnight) and comma lists. An instant is in the
-                      schedule when its weekday is among the days and its hour among the hours.
+                      hoursOfDay lists the hours in which the schedule is active. Each entry is an hour (0 to 23), a range or
+                      a comma-separated list. Ranges include both ends, so 9-17 means 09:00 to 18:00, and can wrap around
+                      midnight (22-6). The schedule is active when the current day is in daysOfWeek and the current hour is in
+                      hoursOfDay.
                     items:
                       maxLength: 128
                       type: string
                       x-kubernetes-validations:
                       - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
-                          ? "this is a dash: type a hyphen, as in 9-17" : "write hours
-                          from 0 to 23, ranges such as 9-17 (both ends included),
-                          or comma lists such as 0-9,18-23"'
+                          ? "contains a typographic dash: use an ASCII hyphen, as
+                          in 9-17" : "must be hours from 0 to 23, ranges such as 9-17
+                          (both ends included), or comma-separated lists such as 0-9,18-23"'
                         rule: self.matches(r'^([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?(,([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)*$')
                     maxItems: 50
                     nullable: true
                     type: array
                     x-kubernetes-list-type: atomic
+                  onDemand:
+                    description: |-
+                      onDemand declares that the schedule has no regular hours. It is inactive unless a ScheduleOverride
+                      (kubectl 5spot start) or an exception makes it active. It cannot be combined with daysOfWeek, windows or
+                      ref. Defaults to false.
+                    type: boolean
                   ref:
                     description: |-
-                      ref names a SharedSchedule that says when, in its own time zone, by which exceptions
-                      here are read as well. It excludes daysOfWeek, hoursOfDay and windows.
+                      ref refers to a SharedSchedule that provides the active times and the time zone. Dates and times in the
+                      exceptions field are then interpreted in the SharedSchedule's time zone. ref cannot be combined with
+                      daysOfWeek, hoursOfDay or windows.
                     properties:
+                      keepTimezone:
+                        description: |-
+                          keepTimezone selects the time zone of exceptions that are imported with exceptionsFrom. If true, their dates
+                          and times are in the time zone of the SharedSchedule that lists them. If false or omitted, they are in the
+                          time zone of the importing schedule. It has no effect in ref, which always uses the SharedSchedule's time zone.
+                        type: boolean
                       name:
                         description: name of the SharedSchedule.
                         maxLength: 253
                         minLength: 1
                         type: string
                         x-kubernetes-validations:
-                        - message: 'write the name of a SharedSchedule: lower case
+                        - message: 'must be the name of a SharedSchedule: lower case
                             letters, digits, ''-'' or ''.'', beginning and ending
                             with a letter or digit'
                           rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                       namespace:
                         description: |-
-                          namespace of the SharedSchedule, where that is another one. Whoever writes this has to be
-                          allowed to get it there.
+                          namespace of the SharedSchedule. Defaults to the namespace of the referring object. To refer to another
+                          namespace, you need permission to get the SharedSchedule there.
                         maxLength: 63
                         minLength: 1
                         type: string
                         x-kubernetes-validations:
-                        - message: 'write the name of a namespace: lower case letters,
+                        - message: 'must be the name of a namespace: lower case letters,
                             digits or ''-'', beginning and ending with a letter or
                             digit'
                           rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -1738,34 +2557,46 @@ spec:
                     type: object
                   timezone:
                     default: UTC
-                    description: timezone is an IANA name, such as Europe/Berlin.
+                    description: |-
+                      timezone is the IANA time zone in which the schedule is evaluated, such as Europe/Berlin. Defaults to
+                      UTC.
                     maxLength: 64
                     type: string
                     x-kubernetes-validations:
-                    - message: write an IANA time zone, such as UTC or Europe/Berlin
+                    - message: must be an IANA time zone, such as UTC or Europe/Berlin
                       rule: self.matches(r'^[A-Za-z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$')
-                    - message: 'this name means another zone on another host: write
-                        an IANA time zone, such as UTC or Europe/Berlin'
+                    - message: 'this time zone name depends on the host: use an IANA
+                        time zone, such as UTC or Europe/Berlin'
                       rule: '!self.matches(r''^(Local|localtime|posixrules|(posix|right)/.*)$'')'
+                  whenDisabled:
+                    description: |-
+                      whenDisabled determines what happens while enabled is false. With Keep, an existing Machine keeps running
+                      and a pool keeps its size. With Stop, they shut down as at the end of a window. If both this schedule and
+                      the SharedSchedule in ref are disabled, Stop on either takes precedence. Defaults to Keep.
+                    enum:
+                    - Keep
+                    - Stop
+                    type: string
                   windows:
-                    description: windows are spans to the minute. They exclude daysOfWeek
-                      and hoursOfDay.
+                    description: |-
+                      windows lists the time ranges in which the schedule is active, with minute precision. It cannot be
+                      combined with daysOfWeek or hoursOfDay.
                     items:
-                      description: Window is a span of wall-clock time on each of
-                        its days.
+                      description: Window is a time range, in the schedule's time
+                        zone, that repeats on days of the week or on recurring dates.
                       properties:
                         days:
-                          description: days on which the window starts, written as
-                            in daysOfWeek.
+                          description: days lists the days on which the window starts,
+                            in the same format as daysOfWeek. Set either days or repeat.
                           items:
                             maxLength: 128
                             type: string
                             x-kubernetes-validations:
                             - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
-                                ? "this is a dash: type a hyphen, as in mon-fri" :
-                                "write weekdays in lower case (mon, tue, wed, thu,
-                                fri, sat, sun), ranges such as mon-fri, or comma lists
-                                such as mon-wed,fri"'
+                                ? "contains a typographic dash: use an ASCII hyphen,
+                                as in mon-fri" : "must be weekdays in lower case (mon,
+                                tue, wed, thu, fri, sat, sun), ranges such as mon-fri,
+                                or comma-separated lists such as mon-wed,fri"'
                               rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
                           maxItems: 7
                           minItems: 1
@@ -1773,94 +2604,267 @@ spec:
                           x-kubernetes-list-type: atomic
                         end:
                           description: |-
-                            end is the minute after the last, as HH:MM. Where it is not later than start
-                            the window runs past midnight and belongs to the day it starts on.
+                            end is the time at which the window closes (exclusive), as HH:MM. If end is not later than start, the
+                            window closes on the following day.
                           maxLength: 32
                           type: string
                           x-kubernetes-validations:
-                          - message: write a time of day as HH:MM, from 00:00 to 23:59;
-                              midnight is 00:00
+                          - message: must be a time of day as HH:MM, from 00:00 to
+                              23:59; midnight is 00:00
                             rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
+                        onDayOff:
+                          description: |-
+                            onDayOff specifies how a day off (an inactive exception without start and end) affects a window that crosses
+                            midnight. With Trim, the hours that fall on the day off are removed. With Skip, a window that starts on the
+                            day off is skipped entirely, and a window that started the day before runs to its end. Defaults to Trim.
+                          enum:
+                          - Trim
+                          - Skip
+                          type: string
+                        repeat:
+                          description: |-
+                            repeat selects the dates on which the window starts, such as the last business day of each month. Set either
+                            days or repeat.
+                          properties:
+                            businessDaysOfMonth:
+                              description: |-
+                                businessDaysOfMonth selects business days by their position in the month: 1 is the first and -1 is the last.
+                                A business day is a weekday in days that no exception of the schedule turns off for the whole day.
+                                Exceptions that use businessDaysOfMonth themselves do not affect the count.
+                              items:
+                                format: int32
+                                type: integer
+                                x-kubernetes-validations:
+                                - message: must be 1 to 31, or -1 to -31 to count
+                                    from the end of the month
+                                  rule: self != 0 && self >= -31 && self <= 31
+                              maxItems: 31
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            days:
+                              description: |-
+                                days lists days of the week, in the same format as daysOfWeek. Defaults to every day. With
+                                businessDaysOfMonth, it defines the working week and defaults to mon-fri.
+                              items:
+                                maxLength: 32
+                                type: string
+                                x-kubernetes-validations:
+                                - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                                    ? "contains a typographic dash: use an ASCII hyphen,
+                                    as in mon-fri" : "must be weekdays in lower case
+                                    (mon, tue, wed, thu, fri, sat, sun), ranges such
+                                    as mon-fri, or comma-separated lists such as mon-wed,fri"'
+                                  rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
+                              maxItems: 7
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            daysOfMonth:
+                              description: |-
+                                daysOfMonth lists days of the month, from 1 to 31. Negative numbers count from the end, so -1 is the last
+                                day. A month that has no such day is skipped.
+                              items:
+                                format: int32
+                                type: integer
+                                x-kubernetes-validations:
+                                - message: must be 1 to 31, or -1 to -31 to count
+                                    from the end of the month
+                                  rule: self != 0 && self >= -31 && self <= 31
+                              maxItems: 31
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            everyWeeks:
+                              description: everyWeeks selects every nth week, so 2
+                                means every other week. It requires days and startingOn.
+                              format: int32
+                              maximum: 104
+                              minimum: 1
+                              type: integer
+                            months:
+                              description: months lists months of the year, from jan
+                                to dec. Defaults to every month.
+                              items:
+                                enum:
+                                - jan
+                                - feb
+                                - mar
+                                - apr
+                                - may
+                                - jun
+                                - jul
+                                - aug
+                                - sep
+                                - oct
+                                - nov
+                                - dec
+                                maxLength: 16
+                                type: string
+                              maxItems: 12
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            nthOfMonth:
+                              description: |-
+                                nthOfMonth selects occurrences of each weekday in days, from 1 to 5. Negative numbers count from the end.
+                                With days set to tue, 2 is the second Tuesday of the month and -1 is the last.
+                              items:
+                                format: int32
+                                type: integer
+                                x-kubernetes-validations:
+                                - message: must be 1 to 5, or -1 to -5 to count from
+                                    the end of the month
+                                  rule: self != 0 && self >= -5 && self <= 5
+                              maxItems: 5
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            startingOn:
+                              description: |-
+                                startingOn is the first day of the first week that everyWeeks selects, as YYYY-MM-DD. It can be any day of
+                                the week. Earlier dates never match.
+                              maxLength: 32
+                              type: string
+                              x-kubernetes-validations:
+                              - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                                  ? "contains a typographic dash: use an ASCII hyphen,
+                                  as in 2026-12-24" : "must be a valid date as YYYY-MM-DD,
+                                  such as 2026-12-24"'
+                                rule: self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$')
+                                  || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')
+                          type: object
+                          x-kubernetes-validations:
+                          - message: set at least one of days, months, daysOfMonth
+                              and businessDaysOfMonth
+                            rule: has(self.days) || has(self.months) || has(self.daysOfMonth)
+                              || has(self.businessDaysOfMonth)
+                          - message: set at most one of daysOfMonth, nthOfMonth, businessDaysOfMonth
+                              and everyWeeks
+                            rule: '[has(self.daysOfMonth), has(self.nthOfMonth), has(self.businessDaysOfMonth),
+                              has(self.everyWeeks)].filter(isSet, isSet).size() <=
+                              1'
+                          - fieldPath: .days
+                            message: 'days is required with nthOfMonth or everyWeeks:
+                              list the weekdays, such as tue'
+                            rule: has(self.days) || (!has(self.nthOfMonth) && !has(self.everyWeeks))
+                          - fieldPath: .startingOn
+                            message: set everyWeeks and startingOn together
+                            rule: has(self.everyWeeks) == has(self.startingOn)
+                          - message: 'no date matches this rule, because the months
+                              are too short: use -1 in daysOfMonth for the last day'
+                            rule: '!has(self.months) || !has(self.daysOfMonth) ||
+                              self.months.exists(m, !(m in [''feb'', ''apr'', ''jun'',
+                              ''sep'', ''nov''])) || self.daysOfMonth.exists(d, d
+                              >= -29 && d <= 29) || (self.months.exists(m, m != ''feb'')
+                              && self.daysOfMonth.exists(d, d == 30 || d == -30))'
                         start:
-                          description: start is the first minute, as HH:MM.
+                          description: start is the time at which the window opens
+                            (inclusive), as HH:MM.
                           maxLength: 32
                           type: string
                           x-kubernetes-validations:
-                          - message: write a time of day as HH:MM, from 00:00 to 23:59;
-                              midnight is 00:00
+                          - message: must be a time of day as HH:MM, from 00:00 to
+                              23:59; midnight is 00:00
                             rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
                       required:
-                      - days
                       - end
                       - start
                       type: object
+                      x-kubernetes-validations:
+                      - fieldPath: .days
+                        message: list the days on which the window starts, such as
+                          mon-fri, or set repeat
+                        reason: FieldValueRequired
+                        rule: has(self.days) || has(self.repeat)
+                      - fieldPath: .days
+                        message: 'days cannot be combined with repeat: move the days
+                          to repeat.days'
+                        rule: '!has(self.repeat) || !has(self.days)'
                     maxItems: 50
                     type: array
                     x-kubernetes-list-type: atomic
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .hoursOfDay
-                  message: 'daysOfWeek is set, so hoursOfDay must be too: write 0-23
+                  message: 'hoursOfDay is required when daysOfWeek is set: use 0-23
                     for the whole day'
                   rule: '!(has(self.daysOfWeek) && size(self.daysOfWeek) > 0) || (has(self.hoursOfDay)
                     && size(self.hoursOfDay) > 0)'
                 - fieldPath: .daysOfWeek
-                  message: 'hoursOfDay is set, so daysOfWeek must be too: write mon-sun
+                  message: 'daysOfWeek is required when hoursOfDay is set: use mon-sun
                     for every day'
                   rule: '!(has(self.hoursOfDay) && size(self.hoursOfDay) > 0) || (has(self.daysOfWeek)
                     && size(self.daysOfWeek) > 0)'
                 - fieldPath: .windows
-                  message: write either windows or daysOfWeek with hoursOfDay, not
-                    both
+                  message: set either windows or daysOfWeek with hoursOfDay, not both
                   rule: (!has(self.windows) || size(self.windows) == 0) || ((!has(self.daysOfWeek)
                     || size(self.daysOfWeek) == 0) && (!has(self.hoursOfDay) || size(self.hoursOfDay)
                     == 0))
-                - message: 'this schedule is never active: write daysOfWeek with hoursOfDay,
-                    or windows, or exceptions, or ref; or set enabled to false'
+                - message: 'this schedule is never active: set daysOfWeek with hoursOfDay,
+                    or windows, or exceptions, or ref; or set onDemand to true to
+                    run only when started'
                   rule: (has(self.enabled) && !self.enabled) || has(self.ref) || (has(self.daysOfWeek)
                     && size(self.daysOfWeek) > 0) || (has(self.hoursOfDay) && size(self.hoursOfDay)
                     > 0) || (has(self.windows) && size(self.windows) > 0) || (has(self.exceptions)
                     && size(self.exceptions) > 0) || (has(self.exceptionsFrom) &&
-                    size(self.exceptionsFrom) > 0)
+                    size(self.exceptionsFrom) > 0) || (has(self.onDemand) && self.onDemand)
+                - fieldPath: .onDemand
+                  message: 'onDemand cannot be combined with daysOfWeek, windows or
+                    ref: remove either onDemand or those fields'
+                  rule: '!has(self.onDemand) || !self.onDemand || (!has(self.ref)
+                    && (!has(self.daysOfWeek) || size(self.daysOfWeek) == 0) && (!has(self.windows)
+                    || size(self.windows) == 0))'
                 - fieldPath: .ref
-                  message: 'ref says when: take daysOfWeek, hoursOfDay and windows
-                    out, or ref'
+                  message: 'ref cannot be combined with daysOfWeek, hoursOfDay or
+                    windows: remove either ref or those fields'
                   rule: '!has(self.ref) || ((!has(self.daysOfWeek) || size(self.daysOfWeek)
                     == 0) && (!has(self.hoursOfDay) || size(self.hoursOfDay) == 0)
                     && (!has(self.windows) || size(self.windows) == 0))'
                 - fieldPath: .timezone
-                  message: 'the SharedSchedule that ref names has the time zone: take
-                    this one out'
+                  message: 'the time zone comes from the SharedSchedule in ref: remove
+                    the timezone field'
                   rule: '!has(self.ref) || !has(self.timezone) || self.timezone ==
                     ''UTC'''
               shutdownWhenIdle:
                 description: |-
-                  shutdownWhenIdle, when true, lets the Machine go as soon as no Pod works on its Node
-                  any more, and after gracefulShutdownTimeout at the latest. From the end of the window
-                  on no new Pod comes: the Node has the taint 5spot.finos.org/closing:NoSchedule.
+                  shutdownWhenIdle ends the grace period early, as soon as no workload Pods are running on the Node. If
+                  the Node does not become idle, the Machine is deleted when gracefulShutdownTimeout expires. When the
+                  window closes, the Node gets the taint 5spot.finos.org/closing:NoSchedule, which keeps new Pods off it.
+                  Defaults to false.
                 type: boolean
               startEarly:
                 description: |-
-                  startEarly is how long before its window opens the Machine is made, to be Ready when it does:
-                  a time such as 10m, at most 24h, or auto for as long as the last starts took, at most an hour.
+                  startEarly creates the Machine this long before its window opens, so that it is Ready in time. The value
+                  is either auto or a duration of at most 24h, such as 10m. With auto, the lead time is based on how long
+                  recent Machines took to become Ready, and is at most one hour. By default, the Machine is created when
+                  the window opens.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
-                - message: write auto, or hours, minutes and seconds, such as 10m;
-                    at most 24h
+                - message: must be auto, or a duration of at most 24h in hours, minutes
+                    and seconds, such as 10m
                   rule: self == 'auto' || self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$')
                     && self != '' && duration(self) <= duration('24h')
               version:
                 description: |-
-                  version is the Kubernetes version of the Machine, such as v1.36.4. A change
-                  takes effect with the next Machine. A KubeadmConfig needs one: where it is left
-                  out, that of the Cluster's control plane.
+                  version is the Kubernetes version of the Machine, such as v1.36.4. A change applies to the next Machine.
+                  With a KubeadmConfig or a K0sWorkerConfig, it defaults to the version of the Cluster's control plane.
                 maxLength: 256
                 minLength: 1
                 type: string
                 x-kubernetes-validations:
-                - message: write a Kubernetes version, such as v1.36.4
+                - message: must be a Kubernetes version, such as v1.36.4
                   rule: self.matches(r'^v?(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)(-[0-9A-Za-z-]+(\.[0-9A-Za-z-]+)*)?(\+[0-9A-Za-z-]+(\.[0-9A-Za-z-]+)*)?$')
+              versionSkewPolicy:
+                description: |-
+                  versionSkewPolicy specifies what happens if a Machine is due while the control plane does not support its
+                  version, or while the control plane is being upgraded. Warn reports the problem and creates the Machine.
+                  Wait creates no Machine until the problem is resolved, as a MachineSet does. Defaults to Warn.
+                enum:
+                - Warn
+                - Wait
+                type: string
             required:
             - clusterName
             - schedule
@@ -1875,19 +2879,19 @@ spec:
           status:
             default:
               observedGeneration: -1
-            description: status is what the controllers saw and did.
+            description: status is the observed state of the ScheduledMachine.
             properties:
               appliedNodeTaints:
                 description: |-
-                  appliedNodeTaints mirrors the record on the Node: the taints that this
-                  provider applied there.
+                  appliedNodeTaints lists the taints that this provider has applied to the Node. It mirrors the Node's
+                  5spot.finos.org/applied-taints annotation, in the order of spec.nodeTaints.
                 items:
                   description: NodeTaint is a taint, identified by key and effect.
                   properties:
                     effect:
                       description: |-
-                        effect is NoSchedule, PreferNoSchedule or NoExecute, which also evicts every Pod
-                        on the Node that does not tolerate the taint, those of DaemonSets included.
+                        effect is NoSchedule, PreferNoSchedule or NoExecute. NoExecute also evicts every Pod on the Node that
+                        does not tolerate the taint, including DaemonSet Pods.
                       enum:
                       - NoSchedule
                       - PreferNoSchedule
@@ -1895,14 +2899,14 @@ spec:
                       type: string
                     key:
                       description: |-
-                        key is a qualified name: an optional DNS prefix and a slash, then a name of
-                        at most 63 characters. Prefixes of Kubernetes, Cluster API, Aether and
-                        5-Spot itself are reserved.
+                        key is the taint key. It consists of an optional DNS prefix and a slash, followed by a name of at most
+                        63 characters. The prefixes used by Kubernetes, Cluster API, Aether and 5-Spot are reserved.
                       maxLength: 317
                       minLength: 1
                       type: string
                     value:
-                      description: value is a label value of at most 63 characters.
+                      description: value is the taint value. It must be a valid label
+                        value of at most 63 characters.
                       maxLength: 63
                       nullable: true
                       type: string
@@ -1914,7 +2918,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               bootstrapRef:
-                description: bootstrapRef names the bootstrap object, while it exists.
+                description: bootstrapRef refers to the bootstrap object while it
+                  exists.
                 properties:
                   apiVersion:
                     description: apiVersion of the object.
@@ -1943,8 +2948,8 @@ spec:
                 type: object
               clusterRef:
                 description: |-
-                  clusterRef names the Cluster once that was found. When it is gone, the ScheduledMachine
-                  is deleted.
+                  clusterRef refers to the Cluster in spec.clusterName, and is set once the controller has found it. If
+                  that Cluster is later deleted, the ScheduledMachine is deleted too.
                 properties:
                   name:
                     description: name of the Cluster.
@@ -1953,8 +2958,9 @@ spec:
                     type: string
                   scheduledMachineUID:
                     description: |-
-                      scheduledMachineUID is the uid of the ScheduledMachine that found the Cluster. A copy of it,
-                      as out of a backup, has another uid: it waits for its Cluster instead.
+                      scheduledMachineUID is the UID of the ScheduledMachine at the time its Cluster was found. A
+                      ScheduledMachine restored from a backup has a different UID, so it waits for a missing Cluster instead
+                      of being deleted.
                     maxLength: 64
                     minLength: 1
                     type: string
@@ -1964,8 +2970,9 @@ spec:
                 type: object
               conditions:
                 description: |-
-                  conditions tell the state in detail: Ready, Stalled, ScheduleActive, ScheduleValid,
-                  ObjectsValid, MachineReady, NodeTainted, TaintOwnershipConflict, Paused.
+                  conditions describe the state in detail. The condition types are Ready, Stalled, ScheduleActive,
+                  ScheduleValid, ObjectsValid, MachineReady, MachineUpToDate, NodeTainted, NodeHeld, NodeCordoned,
+                  NodeGated, NodeLeftBehind, ReclaimArmed, TaintOwnershipConflict and Paused.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -2026,12 +3033,11 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               inSchedule:
-                description: inSchedule says whether the schedule asks for the Machine
-                  now.
+                description: inSchedule reports whether the schedule is active now.
                 type: boolean
               infrastructureRef:
-                description: infrastructureRef names the infrastructure object, while
-                  it exists.
+                description: infrastructureRef refers to the infrastructure object
+                  while it exists.
                 properties:
                   apiVersion:
                     description: apiVersion of the object.
@@ -2059,23 +3065,25 @@ spec:
                 - name
                 type: object
               lastScheduledTime:
-                description: lastScheduledTime is when the last Machine was created.
+                description: lastScheduledTime is the creation time of the most recent
+                  Machine.
                 format: date-time
                 type: string
               lastStarts:
                 description: |-
-                  lastStarts are the last five starts of a Machine, the latest at the end. They are kept while
-                  startEarly is auto.
+                  lastStarts records when each of the last five Machines was created and when it became Ready, oldest
+                  first. Entries are added while spec.startEarly is auto, to estimate how long the next Machine will take
+                  to start.
                 items:
-                  description: MachineStart is how long a Machine took to start.
+                  description: MachineStart records how long a Machine took to start.
                   properties:
                     created:
-                      description: created is when the Machine was created.
+                      description: created is the creation time of the Machine.
                       format: date-time
                       type: string
                     ready:
-                      description: ready is when it was Ready, and its Node had its
-                        taints.
+                      description: ready is the time at which the Machine was Ready
+                        and its Node had the declared taints.
                       format: date-time
                       type: string
                   required:
@@ -2086,7 +3094,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               machineRef:
-                description: machineRef names the Machine, while it exists.
+                description: machineRef refers to the Machine while it exists.
                 properties:
                   apiVersion:
                     description: apiVersion of the object.
@@ -2114,8 +3122,8 @@ spec:
                 - name
                 type: object
               nextActivation:
-                description: nextActivation is the next instant at which the schedule
-                  turns on.
+                description: nextActivation is the next time at which the schedule
+                  becomes active.
                 format: date-time
                 type: string
               nextChange:
@@ -2123,20 +3131,20 @@ spec:
                 format: date-time
                 type: string
               nextCleanup:
-                description: nextCleanup is the next instant at which the schedule
-                  turns off.
+                description: nextCleanup is the next time at which the schedule becomes
+                  inactive.
                 format: date-time
                 type: string
               nodeRef:
-                description: nodeRef names the Node, once the Machine has one.
+                description: nodeRef refers to the Machine's Node once it has registered.
                 properties:
                   apiVersion:
-                    description: apiVersion of the Node, v1.
+                    description: apiVersion of the Node. It is always v1.
                     maxLength: 317
                     minLength: 1
                     type: string
                   kind:
-                    description: kind of the Node, Node.
+                    description: kind of the referenced object. It is always Node.
                     maxLength: 63
                     minLength: 1
                     type: string
@@ -2146,8 +3154,8 @@ spec:
                     minLength: 1
                     type: string
                   uid:
-                    description: 'uid of the Node: a Node of the same name with another
-                      uid is another Node.'
+                    description: uid of the Node. It distinguishes the Node from an
+                      earlier or later Node with the same name.
                     maxLength: 64
                     type: string
                 required:
@@ -2157,23 +3165,25 @@ spec:
                 type: object
               nodeWork:
                 description: |-
-                  nodeWork says what works on the Node of a Machine that goes once that is idle. It is
-                  absent as long as that is not known.
+                  nodeWork reports the Pods that delay shutdown when shutdownWhenIdle is true. It is absent until the Pods
+                  on the Node have been counted.
                 properties:
                   example:
-                    description: example is one of them, as namespace/name.
+                    description: example is one of the Pods that delay the shutdown,
+                      as namespace/name.
                     maxLength: 317
                     type: string
                   pods:
-                    description: pods is how many work there; with none the Machine
-                      goes.
+                    description: |-
+                      pods is the number of Pods that delay the shutdown. The Machine is deleted when this number reaches
+                      zero.
                     format: int32
                     minimum: 0
                     type: integer
                   shutdownSince:
                     description: |-
-                      shutdownSince is when the shutdown began in which the Node was looked at. Of a later
-                      one it says nothing.
+                      shutdownSince is the time at which the Machine's shutdown began. It ties the Pod count to that shutdown,
+                      so that a later shutdown does not use a stale count.
                     format: date-time
                     type: string
                 required:
@@ -2182,13 +3192,95 @@ spec:
                 type: object
               observedGeneration:
                 description: |-
-                  observedGeneration is the spec's generation that the status speaks of; -1 until
-                  the controller has looked at it.
+                  observedGeneration is the generation of the spec that this status describes. It is -1 until the
+                  controller has reconciled the object.
                 format: int64
                 minimum: -1
                 type: integer
+              outcome:
+                description: |-
+                  outcome reports how long the scheduled Node has been missing, and how long an unwanted host has existed.
+                  It is absent if no Node is scheduled and no host is due for deletion.
+                properties:
+                  missingNodes:
+                    description: missingNodes is set while fewer than wantedNodes
+                      Nodes are Ready and schedulable.
+                    properties:
+                      count:
+                        description: count is the number of affected Nodes or hosts.
+                        format: int32
+                        minimum: 1
+                        type: integer
+                      deadline:
+                        description: deadline is the time by which a normal startup
+                          or deletion has finished.
+                        format: date-time
+                        type: string
+                      overdue:
+                        description: overdue is true after the deadline. The Ready
+                          condition is then False.
+                        type: boolean
+                      since:
+                        description: |-
+                          since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
+                          change it.
+                        format: date-time
+                        type: string
+                    required:
+                    - count
+                    - deadline
+                    - since
+                    type: object
+                  nodeLost:
+                    description: nodeLost is true if a missing Node was Ready and
+                      schedulable earlier, so that this is not a normal startup.
+                    type: boolean
+                  replacements:
+                    description: |-
+                      replacements is the number of Machines that were replaced before their Node became Ready and schedulable.
+                      It is reset when no Node is missing.
+                    format: int32
+                    minimum: 0
+                    type: integer
+                  unwantedHosts:
+                    description: |-
+                      unwantedHosts is set while hosts that should be deleted still exist. A host in its grace period does not
+                      count.
+                    properties:
+                      count:
+                        description: count is the number of affected Nodes or hosts.
+                        format: int32
+                        minimum: 1
+                        type: integer
+                      deadline:
+                        description: deadline is the time by which a normal startup
+                          or deletion has finished.
+                        format: date-time
+                        type: string
+                      overdue:
+                        description: overdue is true after the deadline. The Ready
+                          condition is then False.
+                        type: boolean
+                      since:
+                        description: |-
+                          since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
+                          change it.
+                        format: date-time
+                        type: string
+                    required:
+                    - count
+                    - deadline
+                    - since
+                    type: object
+                  wantedNodes:
+                    description: wantedNodes is the number of Ready, schedulable Nodes
+                      that the schedule requires now.
+                    format: int32
+                    minimum: 0
+                    type: integer
+                type: object
               phase:
-                description: phase sums the state up in a word.
+                description: phase summarizes the lifecycle state of the ScheduledMachine.
                 enum:
                 - Pending
                 - Active
@@ -2199,9 +3291,1195 @@ spec:
                 - Error
                 type: string
               providerID:
-                description: providerID is the Machine's identifier at its provider.
+                description: providerID is the ID that the infrastructure provider
+                  assigned to the Machine.
                 maxLength: 512
                 type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    controller-gen.kubebuilder.io/version: v0.21.0
+  labels:
+    cluster.x-k8s.io/v1beta2: v1alpha1
+    clusterctl.cluster.x-k8s.io: ""
+    clusterctl.cluster.x-k8s.io/move: ""
+  name: scheduledpools.5spot.finos.org
+spec:
+  group: 5spot.finos.org
+  names:
+    categories:
+    - cluster-api
+    kind: ScheduledPool
+    listKind: ScheduledPoolList
+    plural: scheduledpools
+    shortNames:
+    - sp
+    singular: scheduledpool
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.clusterName
+      name: Cluster
+      type: string
+    - jsonPath: .status.inSchedule
+      name: In Schedule
+      type: boolean
+    - jsonPath: .status.pools
+      name: Pools
+      type: integer
+    - jsonPath: .status.desiredReplicas
+      name: Desired
+      type: integer
+    - jsonPath: .status.readyNodes
+      name: Nodes
+      type: integer
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      type: string
+    - jsonPath: .status.nextChange
+      name: Next Change
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Why
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: |-
+          ScheduledPool scales existing MachineDeployments or MachinePools on a schedule. It sets either their
+          replicas or their cluster-autoscaler bounds.
+        properties:
+          apiVersion:
+            description: |-
+              APIVersion defines the versioned schema of this representation of an object.
+              Servers should convert recognized schemas to the latest internal value, and
+              may reject unrecognized values.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            type: string
+          kind:
+            description: |-
+              Kind is a string value representing the REST resource this object represents.
+              Servers may infer this from the endpoint the client submits requests to.
+              Cannot be updated.
+              In CamelCase.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: spec is the desired state of the ScheduledPool.
+            properties:
+              clusterName:
+                description: |-
+                  clusterName is the name of the Cluster, in the same namespace, that the pools belong to. It can be
+                  omitted only with a selector that is not empty. That selector then matches pools of all Clusters in the
+                  namespace.
+                maxLength: 63
+                minLength: 1
+                type: string
+                x-kubernetes-validations:
+                - message: 'must be the name of a Cluster: 1 to 63 letters, digits,
+                    ''.'', ''_'' or ''-'', beginning with a letter or digit'
+                  rule: self.matches(r'^[A-Za-z0-9][A-Za-z0-9._-]*$')
+              gracefulShutdownTimeout:
+                description: |-
+                  gracefulShutdownTimeout is the grace period between the end of the window and the scale-down. If the
+                  window reopens during this period, the Machines keep running. The value is a duration of at most 24h,
+                  such as 30s, 5m or 1h30m. Defaults to 0s.
+                maxLength: 32
+                type: string
+                x-kubernetes-validations:
+                - message: must be a duration of at most 24h in hours, minutes and
+                    seconds, such as 30s, 5m or 1h30m
+                  rule: self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$')
+                    && self != '' && duration(self) <= duration('24h')
+              inside:
+                description: |-
+                  inside is the size of each pool while the schedule is active. If it is omitted, the pools hibernate:
+                  each returns to the size that it had before the schedule became inactive. If several ScheduledPools match
+                  a pool, the largest size applies.
+                properties:
+                  max:
+                    description: max is the upper bound for the cluster-autoscaler.
+                      A larger pool is scaled down to it. It requires min.
+                    format: int32
+                    minimum: 0
+                    type: integer
+                  min:
+                    description: min is the lower bound for the cluster-autoscaler.
+                      A smaller pool is scaled up to it. It requires max.
+                    format: int32
+                    minimum: 0
+                    type: integer
+                  replicas:
+                    description: |-
+                      replicas is the number of Machines. If the pool has cluster-autoscaler annotations, both bounds are set
+                      to this number. It cannot be combined with min or max.
+                    format: int32
+                    minimum: 0
+                    type: integer
+                type: object
+                x-kubernetes-validations:
+                - message: set either replicas, or both min and max
+                  rule: 'has(self.replicas) ? !has(self.min) && !has(self.max) : has(self.min)
+                    && has(self.max)'
+                - fieldPath: .max
+                  message: must not be less than min
+                  rule: '!has(self.min) || !has(self.max) || self.min <= self.max'
+              machineDeployment:
+                description: |-
+                  machineDeployment is the MachineDeployment to scale. The value is either the name of the object or its
+                  name in the Cluster's topology. Exactly one of machineDeployment, machinePool and selector must be set.
+                maxLength: 253
+                minLength: 1
+                type: string
+              machinePool:
+                description: |-
+                  machinePool is the MachinePool to scale. The value is either the name of the object or its name in the
+                  Cluster's topology.
+                maxLength: 253
+                minLength: 1
+                type: string
+              nodeDrainTimeout:
+                description: |-
+                  nodeDrainTimeout limits how long Cluster API drains the Node of a Machine that the schedule removes. It
+                  does not apply to rollouts or to MachinePools. The value is a duration of at most 24h, such as 10m. With
+                  0s or no value, the drain never times out. The field is required if outside is 0, unless machinePool is
+                  set.
+                maxLength: 32
+                type: string
+                x-kubernetes-validations:
+                - message: must be a duration of at most 24h in hours, minutes and
+                    seconds, such as 30s, 5m or 1h30m
+                  rule: self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$')
+                    && self != '' && duration(self) <= duration('24h')
+              outside:
+                description: outside is the size of each pool while the schedule is
+                  inactive.
+                properties:
+                  max:
+                    description: max is the upper bound for the cluster-autoscaler.
+                      A larger pool is scaled down to it. It requires min.
+                    format: int32
+                    minimum: 0
+                    type: integer
+                  min:
+                    description: min is the lower bound for the cluster-autoscaler.
+                      A smaller pool is scaled up to it. It requires max.
+                    format: int32
+                    minimum: 0
+                    type: integer
+                  replicas:
+                    description: |-
+                      replicas is the number of Machines. If the pool has cluster-autoscaler annotations, both bounds are set
+                      to this number. It cannot be combined with min or max.
+                    format: int32
+                    minimum: 0
+                    type: integer
+                type: object
+                x-kubernetes-validations:
+                - message: set either replicas, or both min and max
+                  rule: 'has(self.replicas) ? !has(self.min) && !has(self.max) : has(self.min)
+                    && has(self.max)'
+                - fieldPath: .max
+                  message: must not be less than min
+                  rule: '!has(self.min) || !has(self.max) || self.min <= self.max'
+              schedule:
+                description: schedule defines when the pools have the size in inside.
+                properties:
+                  coversUntil:
+                    description: |-
+                      coversUntil is the last day for which the list of exceptions is complete, as YYYY-MM-DD. It is used to warn
+                      before a holiday list runs out, and does not change when the schedule is active. In a schedule that has only
+                      exceptions, it defaults to the last date in the list. Use 9999-12-31 for a list that needs no renewal.
+                    maxLength: 32
+                    type: string
+                    x-kubernetes-validations:
+                    - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                        ? "contains a typographic dash: use an ASCII hyphen, as in
+                        2026-12-24" : "must be a valid date as YYYY-MM-DD, such as
+                        2026-12-24"'
+                      rule: self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$')
+                        || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')
+                  daysOfWeek:
+                    description: |-
+                      daysOfWeek lists the days on which the schedule is active. Each entry is a weekday (mon to sun), a range
+                      (mon-fri) or a comma-separated list (mon-wed,fri). A range can wrap around the weekend (fri-mon).
+                    items:
+                      maxLength: 128
+                      type: string
+                      x-kubernetes-validations:
+                      - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                          ? "contains a typographic dash: use an ASCII hyphen, as
+                          in mon-fri" : "must be weekdays in lower case (mon, tue,
+                          wed, thu, fri, sat, sun), ranges such as mon-fri, or comma-separated
+                          lists such as mon-wed,fri"'
+                        rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
+                    maxItems: 50
+                    nullable: true
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  enabled:
+                    default: true
+                    description: |-
+                      enabled can be set to false to suspend the schedule. No new Machine is then created, and whenDisabled
+                      determines what happens to an existing one. Defaults to true.
+                    type: boolean
+                  exceptions:
+                    description: |-
+                      exceptions make the schedule active or inactive on specific dates, in the schedule's time zone. If
+                      exceptions overlap, the later entry takes precedence.
+                    items:
+                      description: |-
+                        Exception makes a schedule active or inactive for a range of dates, or on recurring dates. Without repeat, the
+                        exception covers one continuous period, from the start time on the first day to the end time on the last
+                        day.
+                      properties:
+                        active:
+                          description: active specifies whether the schedule is active
+                            (true) or inactive (false) during the exception.
+                          type: boolean
+                        end:
+                          description: |-
+                            end is the time on the last day at which the exception ends (exclusive), as HH:MM. Defaults to the end
+                            of that day.
+                          maxLength: 32
+                          type: string
+                          x-kubernetes-validations:
+                          - message: must be a time of day as HH:MM, from 00:00 to
+                              23:59; omit 'end' to include the rest of the day
+                            rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
+                        from:
+                          description: from is the first day of the exception (inclusive),
+                            as YYYY-MM-DD. It is required unless repeat is set.
+                          maxLength: 32
+                          type: string
+                          x-kubernetes-validations:
+                          - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                              ? "contains a typographic dash: use an ASCII hyphen,
+                              as in 2026-12-24" : "must be a valid date as YYYY-MM-DD,
+                              such as 2026-12-24"'
+                            rule: self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$')
+                              || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')
+                        name:
+                          description: |-
+                            name describes the exception, such as Christmas Day. It appears in conditions and in the output of the
+                            kubectl plugin.
+                          maxLength: 100
+                          type: string
+                        repeat:
+                          description: |-
+                            repeat applies the exception on recurring dates, such as 25 December of every year. from and to optionally
+                            limit those dates. start and end apply on each date. If end is not later than start, each occurrence ends on
+                            the following day.
+                          properties:
+                            businessDaysOfMonth:
+                              description: |-
+                                businessDaysOfMonth selects business days by their position in the month: 1 is the first and -1 is the last.
+                                A business day is a weekday in days that no exception of the schedule turns off for the whole day.
+                                Exceptions that use businessDaysOfMonth themselves do not affect the count.
+                              items:
+                                format: int32
+                                type: integer
+                                x-kubernetes-validations:
+                                - message: must be 1 to 31, or -1 to -31 to count
+                                    from the end of the month
+                                  rule: self != 0 && self >= -31 && self <= 31
+                              maxItems: 31
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            days:
+                              description: |-
+                                days lists days of the week, in the same format as daysOfWeek. Defaults to every day. With
+                                businessDaysOfMonth, it defines the working week and defaults to mon-fri.
+                              items:
+                                maxLength: 32
+                                type: string
+                                x-kubernetes-validations:
+                                - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                                    ? "contains a typographic dash: use an ASCII hyphen,
+                                    as in mon-fri" : "must be weekdays in lower case
+                                    (mon, tue, wed, thu, fri, sat, sun), ranges such
+                                    as mon-fri, or comma-separated lists such as mon-wed,fri"'
+                                  rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
+                              maxItems: 7
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            daysOfMonth:
+                              description: |-
+                                daysOfMonth lists days of the month, from 1 to 31. Negative numbers count from the end, so -1 is the last
+                                day. A month that has no such day is skipped.
+                              items:
+                                format: int32
+                                type: integer
+                                x-kubernetes-validations:
+                                - message: must be 1 to 31, or -1 to -31 to count
+                                    from the end of the month
+                                  rule: self != 0 && self >= -31 && self <= 31
+                              maxItems: 31
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            everyWeeks:
+                              description: everyWeeks selects every nth week, so 2
+                                means every other week. It requires days and startingOn.
+                              format: int32
+                              maximum: 104
+                              minimum: 1
+                              type: integer
+                            months:
+                              description: months lists months of the year, from jan
+                                to dec. Defaults to every month.
+                              items:
+                                enum:
+                                - jan
+                                - feb
+                                - mar
+                                - apr
+                                - may
+                                - jun
+                                - jul
+                                - aug
+                                - sep
+                                - oct
+                                - nov
+                                - dec
+                                maxLength: 16
+                                type: string
+                              maxItems: 12
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            nthOfMonth:
+                              description: |-
+                                nthOfMonth selects occurrences of each weekday in days, from 1 to 5. Negative numbers count from the end.
+                                With days set to tue, 2 is the second Tuesday of the month and -1 is the last.
+                              items:
+                                format: int32
+                                type: integer
+                                x-kubernetes-validations:
+                                - message: must be 1 to 5, or -1 to -5 to count from
+                                    the end of the month
+                                  rule: self != 0 && self >= -5 && self <= 5
+                              maxItems: 5
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            startingOn:
+                              description: |-
+                                startingOn is the first day of the first week that everyWeeks selects, as YYYY-MM-DD. It can be any day of
+                                the week. Earlier dates never match.
+                              maxLength: 32
+                              type: string
+                              x-kubernetes-validations:
+                              - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                                  ? "contains a typographic dash: use an ASCII hyphen,
+                                  as in 2026-12-24" : "must be a valid date as YYYY-MM-DD,
+                                  such as 2026-12-24"'
+                                rule: self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$')
+                                  || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')
+                          type: object
+                          x-kubernetes-validations:
+                          - message: set at least one of days, months, daysOfMonth
+                              and businessDaysOfMonth
+                            rule: has(self.days) || has(self.months) || has(self.daysOfMonth)
+                              || has(self.businessDaysOfMonth)
+                          - message: set at most one of daysOfMonth, nthOfMonth, businessDaysOfMonth
+                              and everyWeeks
+                            rule: '[has(self.daysOfMonth), has(self.nthOfMonth), has(self.businessDaysOfMonth),
+                              has(self.everyWeeks)].filter(isSet, isSet).size() <=
+                              1'
+                          - fieldPath: .days
+                            message: 'days is required with nthOfMonth or everyWeeks:
+                              list the weekdays, such as tue'
+                            rule: has(self.days) || (!has(self.nthOfMonth) && !has(self.everyWeeks))
+                          - fieldPath: .startingOn
+                            message: set everyWeeks and startingOn together
+                            rule: has(self.everyWeeks) == has(self.startingOn)
+                          - message: 'no date matches this rule, because the months
+                              are too short: use -1 in daysOfMonth for the last day'
+                            rule: '!has(self.months) || !has(self.daysOfMonth) ||
+                              self.months.exists(m, !(m in [''feb'', ''apr'', ''jun'',
+                              ''sep'', ''nov''])) || self.daysOfMonth.exists(d, d
+                              >= -29 && d <= 29) || (self.months.exists(m, m != ''feb'')
+                              && self.daysOfMonth.exists(d, d == 30 || d == -30))'
+                        start:
+                          description: |-
+                            start is the time on the first day at which the exception begins (inclusive), as HH:MM. Defaults to the
+                            beginning of that day.
+                          maxLength: 32
+                          type: string
+                          x-kubernetes-validations:
+                          - message: must be a time of day as HH:MM, from 00:00 to
+                              23:59
+                            rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
+                        to:
+                          description: |-
+                            to is the last day of the exception (inclusive), as YYYY-MM-DD. Defaults to from. With repeat, the default is
+                            to repeat indefinitely.
+                          maxLength: 32
+                          type: string
+                          x-kubernetes-validations:
+                          - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                              ? "contains a typographic dash: use an ASCII hyphen,
+                              as in 2026-12-24" : "must be a valid date as YYYY-MM-DD,
+                              such as 2026-12-24"'
+                            rule: self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$')
+                              || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')
+                      required:
+                      - active
+                      type: object
+                      x-kubernetes-validations:
+                      - fieldPath: .from
+                        message: set 'from' to the first day of the exception, or
+                          set repeat
+                        reason: FieldValueRequired
+                        rule: has(self.from) || has(self.repeat)
+                      - fieldPath: .end
+                        message: 'the exception ends before it begins: omit ''end''
+                          to include the rest of the day, or set ''to'' to a later
+                          date'
+                        rule: 'has(self.to) || has(self.repeat) || !has(self.end)
+                          || self.end > (has(self.start) ? self.start : ''00:00'')'
+                      - fieldPath: .end
+                        message: 'the exception ends before it begins: omit ''end''
+                          to include the rest of the day, or set ''to'' to a later
+                          date'
+                        rule: '!has(self.end) || !has(self.from) || !has(self.to)
+                          || self.from != self.to || self.end > (has(self.start) ?
+                          self.start : ''00:00'') || has(self.repeat)'
+                      - fieldPath: .to
+                        message: '''to'' must not be before ''from'': use the same
+                          date or a later one'
+                        rule: '!has(self.from) || !has(self.to) || size(self.from)
+                          != 10 || size(self.to) != 10 || self.from <= self.to'
+                    maxItems: 200
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  exceptionsFrom:
+                    description: |-
+                      exceptionsFrom lists SharedSchedules whose exceptions are imported into this schedule. Imports are not
+                      transitive. If exceptions overlap, this schedule's own exceptions take precedence, followed by the
+                      entries of this list from last to first, followed by the exceptions of ref.
+                    items:
+                      description: ScheduleReference refers to a SharedSchedule.
+                      properties:
+                        keepTimezone:
+                          description: |-
+                            keepTimezone selects the time zone of exceptions that are imported with exceptionsFrom. If true, their dates
+                            and times are in the time zone of the SharedSchedule that lists them. If false or omitted, they are in the
+                            time zone of the importing schedule. It has no effect in ref, which always uses the SharedSchedule's time zone.
+                          type: boolean
+                        name:
+                          description: name of the SharedSchedule.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                          x-kubernetes-validations:
+                          - message: 'must be the name of a SharedSchedule: lower
+                              case letters, digits, ''-'' or ''.'', beginning and
+                              ending with a letter or digit'
+                            rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                        namespace:
+                          description: |-
+                            namespace of the SharedSchedule. Defaults to the namespace of the referring object. To refer to another
+                            namespace, you need permission to get the SharedSchedule there.
+                          maxLength: 63
+                          minLength: 1
+                          type: string
+                          x-kubernetes-validations:
+                          - message: 'must be the name of a namespace: lower case
+                              letters, digits or ''-'', beginning and ending with
+                              a letter or digit'
+                            rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                      required:
+                      - name
+                      type: object
+                    maxItems: 5
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  hoursOfDay:
+                    description: |-
+                      hoursOfDay lists the hours in which the schedule is active. Each entry is an hour (0 to 23), a range or
+                      a comma-separated list. Ranges include both ends, so 9-17 means 09:00 to 18:00, and can wrap around
+                      midnight (22-6). The schedule is active when the current day is in daysOfWeek and the current hour is in
+                      hoursOfDay.
+                    items:
+                      maxLength: 128
+                      type: string
+                      x-kubernetes-validations:
+                      - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                          ? "contains a typographic dash: use an ASCII hyphen, as
+                          in 9-17" : "must be hours from 0 to 23, ranges such as 9-17
+                          (both ends included), or comma-separated lists such as 0-9,18-23"'
+                        rule: self.matches(r'^([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?(,([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)*$')
+                    maxItems: 50
+                    nullable: true
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  onDemand:
+                    description: |-
+                      onDemand declares that the schedule has no regular hours. It is inactive unless a ScheduleOverride
+                      (kubectl 5spot start) or an exception makes it active. It cannot be combined with daysOfWeek, windows or
+                      ref. Defaults to false.
+                    type: boolean
+                  ref:
+                    description: |-
+                      ref refers to a SharedSchedule that provides the active times and the time zone. Dates and times in the
+                      exceptions field are then interpreted in the SharedSchedule's time zone. ref cannot be combined with
+                      daysOfWeek, hoursOfDay or windows.
+                    properties:
+                      keepTimezone:
+                        description: |-
+                          keepTimezone selects the time zone of exceptions that are imported with exceptionsFrom. If true, their dates
+                          and times are in the time zone of the SharedSchedule that lists them. If false or omitted, they are in the
+                          time zone of the importing schedule. It has no effect in ref, which always uses the SharedSchedule's time zone.
+                        type: boolean
+                      name:
+                        description: name of the SharedSchedule.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'must be the name of a SharedSchedule: lower case
+                            letters, digits, ''-'' or ''.'', beginning and ending
+                            with a letter or digit'
+                          rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                      namespace:
+                        description: |-
+                          namespace of the SharedSchedule. Defaults to the namespace of the referring object. To refer to another
+                          namespace, you need permission to get the SharedSchedule there.
+                        maxLength: 63
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'must be the name of a namespace: lower case letters,
+                            digits or ''-'', beginning and ending with a letter or
+                            digit'
+                          rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                    required:
+                    - name
+                    type: object
+                  timezone:
+                    default: UTC
+                    description: |-
+                      timezone is the IANA time zone in which the schedule is evaluated, such as Europe/Berlin. Defaults to
+                      UTC.
+                    maxLength: 64
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be an IANA time zone, such as UTC or Europe/Berlin
+                      rule: self.matches(r'^[A-Za-z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$')
+                    - message: 'this time zone name depends on the host: use an IANA
+                        time zone, such as UTC or Europe/Berlin'
+                      rule: '!self.matches(r''^(Local|localtime|posixrules|(posix|right)/.*)$'')'
+                  whenDisabled:
+                    description: |-
+                      whenDisabled determines what happens while enabled is false. With Keep, an existing Machine keeps running
+                      and a pool keeps its size. With Stop, they shut down as at the end of a window. If both this schedule and
+                      the SharedSchedule in ref are disabled, Stop on either takes precedence. Defaults to Keep.
+                    enum:
+                    - Keep
+                    - Stop
+                    type: string
+                  windows:
+                    description: |-
+                      windows lists the time ranges in which the schedule is active, with minute precision. It cannot be
+                      combined with daysOfWeek or hoursOfDay.
+                    items:
+                      description: Window is a time range, in the schedule's time
+                        zone, that repeats on days of the week or on recurring dates.
+                      properties:
+                        days:
+                          description: days lists the days on which the window starts,
+                            in the same format as daysOfWeek. Set either days or repeat.
+                          items:
+                            maxLength: 128
+                            type: string
+                            x-kubernetes-validations:
+                            - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                                ? "contains a typographic dash: use an ASCII hyphen,
+                                as in mon-fri" : "must be weekdays in lower case (mon,
+                                tue, wed, thu, fri, sat, sun), ranges such as mon-fri,
+                                or comma-separated lists such as mon-wed,fri"'
+                              rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
+                          maxItems: 7
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        end:
+                          description: |-
+                            end is the time at which the window closes (exclusive), as HH:MM. If end is not later than start, the
+                            window closes on the following day.
+                          maxLength: 32
+                          type: string
+                          x-kubernetes-validations:
+                          - message: must be a time of day as HH:MM, from 00:00 to
+                              23:59; midnight is 00:00
+                            rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
+                        onDayOff:
+                          description: |-
+                            onDayOff specifies how a day off (an inactive exception without start and end) affects a window that crosses
+                            midnight. With Trim, the hours that fall on the day off are removed. With Skip, a window that starts on the
+                            day off is skipped entirely, and a window that started the day before runs to its end. Defaults to Trim.
+                          enum:
+                          - Trim
+                          - Skip
+                          type: string
+                        repeat:
+                          description: |-
+                            repeat selects the dates on which the window starts, such as the last business day of each month. Set either
+                            days or repeat.
+                          properties:
+                            businessDaysOfMonth:
+                              description: |-
+                                businessDaysOfMonth selects business days by their position in the month: 1 is the first and -1 is the last.
+                                A business day is a weekday in days that no exception of the schedule turns off for the whole day.
+                                Exceptions that use businessDaysOfMonth themselves do not affect the count.
+                              items:
+                                format: int32
+                                type: integer
+                                x-kubernetes-validations:
+                                - message: must be 1 to 31, or -1 to -31 to count
+                                    from the end of the month
+                                  rule: self != 0 && self >= -31 && self <= 31
+                              maxItems: 31
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            days:
+                              description: |-
+                                days lists days of the week, in the same format as daysOfWeek. Defaults to every day. With
+                                businessDaysOfMonth, it defines the working week and defaults to mon-fri.
+                              items:
+                                maxLength: 32
+                                type: string
+                                x-kubernetes-validations:
+                                - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                                    ? "contains a typographic dash: use an ASCII hyphen,
+                                    as in mon-fri" : "must be weekdays in lower case
+                                    (mon, tue, wed, thu, fri, sat, sun), ranges such
+                                    as mon-fri, or comma-separated lists such as mon-wed,fri"'
+                                  rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
+                              maxItems: 7
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            daysOfMonth:
+                              description: |-
+                                daysOfMonth lists days of the month, from 1 to 31. Negative numbers count from the end, so -1 is the last
+                                day. A month that has no such day is skipped.
+                              items:
+                                format: int32
+                                type: integer
+                                x-kubernetes-validations:
+                                - message: must be 1 to 31, or -1 to -31 to count
+                                    from the end of the month
+                                  rule: self != 0 && self >= -31 && self <= 31
+                              maxItems: 31
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            everyWeeks:
+                              description: everyWeeks selects every nth week, so 2
+                                means every other week. It requires days and startingOn.
+                              format: int32
+                              maximum: 104
+                              minimum: 1
+                              type: integer
+                            months:
+                              description: months lists months of the year, from jan
+                                to dec. Defaults to every month.
+                              items:
+                                enum:
+                                - jan
+                                - feb
+                                - mar
+                                - apr
+                                - may
+                                - jun
+                                - jul
+                                - aug
+                                - sep
+                                - oct
+                                - nov
+                                - dec
+                                maxLength: 16
+                                type: string
+                              maxItems: 12
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            nthOfMonth:
+                              description: |-
+                                nthOfMonth selects occurrences of each weekday in days, from 1 to 5. Negative numbers count from the end.
+                                With days set to tue, 2 is the second Tuesday of the month and -1 is the last.
+                              items:
+                                format: int32
+                                type: integer
+                                x-kubernetes-validations:
+                                - message: must be 1 to 5, or -1 to -5 to count from
+                                    the end of the month
+                                  rule: self != 0 && self >= -5 && self <= 5
+                              maxItems: 5
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            startingOn:
+                              description: |-
+                                startingOn is the first day of the first week that everyWeeks selects, as YYYY-MM-DD. It can be any day of
+                                the week. Earlier dates never match.
+                              maxLength: 32
+                              type: string
+                              x-kubernetes-validations:
+                              - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                                  ? "contains a typographic dash: use an ASCII hyphen,
+                                  as in 2026-12-24" : "must be a valid date as YYYY-MM-DD,
+                                  such as 2026-12-24"'
+                                rule: self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$')
+                                  || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')
+                          type: object
+                          x-kubernetes-validations:
+                          - message: set at least one of days, months, daysOfMonth
+                              and businessDaysOfMonth
+                            rule: has(self.days) || has(self.months) || has(self.daysOfMonth)
+                              || has(self.businessDaysOfMonth)
+                          - message: set at most one of daysOfMonth, nthOfMonth, businessDaysOfMonth
+                              and everyWeeks
+                            rule: '[has(self.daysOfMonth), has(self.nthOfMonth), has(self.businessDaysOfMonth),
+                              has(self.everyWeeks)].filter(isSet, isSet).size() <=
+                              1'
+                          - fieldPath: .days
+                            message: 'days is required with nthOfMonth or everyWeeks:
+                              list the weekdays, such as tue'
+                            rule: has(self.days) || (!has(self.nthOfMonth) && !has(self.everyWeeks))
+                          - fieldPath: .startingOn
+                            message: set everyWeeks and startingOn together
+                            rule: has(self.everyWeeks) == has(self.startingOn)
+                          - message: 'no date matches this rule, because the months
+                              are too short: use -1 in daysOfMonth for the last day'
+                            rule: '!has(self.months) || !has(self.daysOfMonth) ||
+                              self.months.exists(m, !(m in [''feb'', ''apr'', ''jun'',
+                              ''sep'', ''nov''])) || self.daysOfMonth.exists(d, d
+                              >= -29 && d <= 29) || (self.months.exists(m, m != ''feb'')
+                              && self.daysOfMonth.exists(d, d == 30 || d == -30))'
+                        start:
+                          description: start is the time at which the window opens
+                            (inclusive), as HH:MM.
+                          maxLength: 32
+                          type: string
+                          x-kubernetes-validations:
+                          - message: must be a time of day as HH:MM, from 00:00 to
+                              23:59; midnight is 00:00
+                            rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
+                      required:
+                      - end
+                      - start
+                      type: object
+                      x-kubernetes-validations:
+                      - fieldPath: .days
+                        message: list the days on which the window starts, such as
+                          mon-fri, or set repeat
+                        reason: FieldValueRequired
+                        rule: has(self.days) || has(self.repeat)
+                      - fieldPath: .days
+                        message: 'days cannot be combined with repeat: move the days
+                          to repeat.days'
+                        rule: '!has(self.repeat) || !has(self.days)'
+                    maxItems: 50
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
+                x-kubernetes-validations:
+                - fieldPath: .hoursOfDay
+                  message: 'hoursOfDay is required when daysOfWeek is set: use 0-23
+                    for the whole day'
+                  rule: '!(has(self.daysOfWeek) && size(self.daysOfWeek) > 0) || (has(self.hoursOfDay)
+                    && size(self.hoursOfDay) > 0)'
+                - fieldPath: .daysOfWeek
+                  message: 'daysOfWeek is required when hoursOfDay is set: use mon-sun
+                    for every day'
+                  rule: '!(has(self.hoursOfDay) && size(self.hoursOfDay) > 0) || (has(self.daysOfWeek)
+                    && size(self.daysOfWeek) > 0)'
+                - fieldPath: .windows
+                  message: set either windows or daysOfWeek with hoursOfDay, not both
+                  rule: (!has(self.windows) || size(self.windows) == 0) || ((!has(self.daysOfWeek)
+                    || size(self.daysOfWeek) == 0) && (!has(self.hoursOfDay) || size(self.hoursOfDay)
+                    == 0))
+                - message: 'this schedule is never active: set daysOfWeek with hoursOfDay,
+                    or windows, or exceptions, or ref; or set onDemand to true to
+                    run only when started'
+                  rule: (has(self.enabled) && !self.enabled) || has(self.ref) || (has(self.daysOfWeek)
+                    && size(self.daysOfWeek) > 0) || (has(self.hoursOfDay) && size(self.hoursOfDay)
+                    > 0) || (has(self.windows) && size(self.windows) > 0) || (has(self.exceptions)
+                    && size(self.exceptions) > 0) || (has(self.exceptionsFrom) &&
+                    size(self.exceptionsFrom) > 0) || (has(self.onDemand) && self.onDemand)
+                - fieldPath: .onDemand
+                  message: 'onDemand cannot be combined with daysOfWeek, windows or
+                    ref: remove either onDemand or those fields'
+                  rule: '!has(self.onDemand) || !self.onDemand || (!has(self.ref)
+                    && (!has(self.daysOfWeek) || size(self.daysOfWeek) == 0) && (!has(self.windows)
+                    || size(self.windows) == 0))'
+                - fieldPath: .ref
+                  message: 'ref cannot be combined with daysOfWeek, hoursOfDay or
+                    windows: remove either ref or those fields'
+                  rule: '!has(self.ref) || ((!has(self.daysOfWeek) || size(self.daysOfWeek)
+                    == 0) && (!has(self.hoursOfDay) || size(self.hoursOfDay) == 0)
+                    && (!has(self.windows) || size(self.windows) == 0))'
+                - fieldPath: .timezone
+                  message: 'the time zone comes from the SharedSchedule in ref: remove
+                    the timezone field'
+                  rule: '!has(self.ref) || !has(self.timezone) || self.timezone ==
+                    ''UTC'''
+              selector:
+                description: |-
+                  selector selects MachineDeployments and MachinePools in the same namespace by their own labels, not by
+                  the labels of their Cluster. An empty selector, {}, selects all pools of the Cluster in clusterName.
+                properties:
+                  matchExpressions:
+                    description: matchExpressions is a list of label selector requirements.
+                      The requirements are ANDed.
+                    items:
+                      description: |-
+                        A label selector requirement is a selector that contains values, a key, and an operator that
+                        relates the key and values.
+                      properties:
+                        key:
+                          description: key is the label key that the selector applies
+                            to.
+                          type: string
+                        operator:
+                          description: |-
+                            operator represents a key's relationship to a set of values.
+                            Valid operators are In, NotIn, Exists and DoesNotExist.
+                          type: string
+                        values:
+                          description: |-
+                            values is an array of string values. If the operator is In or NotIn,
+                            the values array must be non-empty. If the operator is Exists or DoesNotExist,
+                            the values array must be empty. This array is replaced during a strategic
+                            merge patch.
+                          items:
+                            type: string
+                          type: array
+                          x-kubernetes-list-type: atomic
+                      required:
+                      - key
+                      - operator
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  matchLabels:
+                    additionalProperties:
+                      type: string
+                    description: |-
+                      matchLabels is a map of {key,value} pairs. A single {key,value} in the matchLabels
+                      map is equivalent to an element of matchExpressions, whose key field is "key", the
+                      operator is "In", and the values array contains only "value". The requirements are ANDed.
+                    type: object
+                type: object
+                x-kubernetes-map-type: atomic
+                x-kubernetes-validations:
+                - fieldPath: .matchExpressions
+                  message: operator must be In or NotIn with values, or Exists or
+                    DoesNotExist without values
+                  rule: '!has(self.matchExpressions) || self.matchExpressions.all(e,
+                    e.operator in [''In'', ''NotIn''] ? has(e.values) && size(e.values)
+                    > 0 : e.operator in [''Exists'', ''DoesNotExist''] && (!has(e.values)
+                    || size(e.values) == 0))'
+              shutdownWhenIdle:
+                description: |-
+                  shutdownWhenIdle removes each surplus Machine during the grace period, as soon as no workload Pods are
+                  running on its Node. A taint keeps new Pods off these Nodes. It requires gracefulShutdownTimeout, and has
+                  no effect on MachinePools. Defaults to false.
+                type: boolean
+              startEarly:
+                description: |-
+                  startEarly scales the pools up this long before the window opens, so that their Nodes are Ready in time.
+                  The value is either auto or a duration of at most 24h, such as 10m. With auto, the lead time is based on
+                  how long recent scale-ups took, and is at most one hour. By default, the pools are scaled when the window
+                  opens.
+                maxLength: 32
+                type: string
+                x-kubernetes-validations:
+                - message: must be auto, or a duration of at most 24h in hours, minutes
+                    and seconds, such as 10m
+                  rule: self == 'auto' || self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$')
+                    && self != '' && duration(self) <= duration('24h')
+            required:
+            - outside
+            - schedule
+            type: object
+            x-kubernetes-validations:
+            - fieldPath: .machineDeployment
+              message: set exactly one of machineDeployment, machinePool and selector
+              rule: '(has(self.machineDeployment) ? 1 : 0) + (has(self.machinePool)
+                ? 1 : 0) + (has(self.selector) ? 1 : 0) == 1'
+            - fieldPath: .clusterName
+              message: set clusterName to the Cluster of the pool; it can be omitted
+                only with a selector that is not empty
+              rule: has(self.clusterName) || has(self.selector) && (has(self.selector.matchLabels)
+                && size(self.selector.matchLabels) > 0 || has(self.selector.matchExpressions)
+                && size(self.selector.matchExpressions) > 0)
+            - fieldPath: .nodeDrainTimeout
+              message: 'nodeDrainTimeout is required if outside is 0, because a PodDisruptionBudget
+                can block the drain of the last Node: set a duration such as 10m,
+                or 0s to wait forever'
+              rule: 'has(self.nodeDrainTimeout) || has(self.machinePool) || !has(self.outside)
+                || (has(self.outside.replicas) ? self.outside.replicas > 0 : !has(self.outside.max)
+                || self.outside.max > 0)'
+            - fieldPath: .gracefulShutdownTimeout
+              message: 'shutdownWhenIdle needs a grace period: set gracefulShutdownTimeout
+                to the longest time to wait for running Pods, such as 1h'
+              rule: '!has(self.shutdownWhenIdle) || !self.shutdownWhenIdle || has(self.gracefulShutdownTimeout)
+                && self.gracefulShutdownTimeout.matches(''[1-9]'')'
+          status:
+            default:
+              observedGeneration: -1
+            description: status is the observed state of the ScheduledPool.
+            properties:
+              conditions:
+                description: |-
+                  conditions describe the state in detail. The condition types are Ready, Stalled, ScheduleActive,
+                  ScheduleAtRisk and Paused. Ready is True if every pool follows the schedule and its Nodes are Ready.
+                items:
+                  description: Condition contains details for one aspect of the current
+                    state of this API Resource.
+                  properties:
+                    lastTransitionTime:
+                      description: |-
+                        lastTransitionTime is the last time the condition transitioned from one status to another.
+                        This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
+                      format: date-time
+                      type: string
+                    message:
+                      description: |-
+                        message is a human readable message indicating details about the transition.
+                        This may be an empty string.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: |-
+                        observedGeneration represents the .metadata.generation that the condition was set based upon.
+                        For instance, if .metadata.generation is currently 12, but the .status.conditions[x].observedGeneration is 9, the condition is out of date
+                        with respect to the current state of the instance.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: |-
+                        reason contains a programmatic identifier indicating the reason for the condition's last transition.
+                        Producers of specific condition types may define expected values and meanings for this field,
+                        and whether the values are considered a guaranteed API.
+                        The value should be a CamelCase string.
+                        This field may not be empty.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: status of the condition, one of True, False, Unknown.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: type of condition in CamelCase or in foo.example.com/CamelCase.
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+              currentStart:
+                description: currentStart is the scale-up of the current window. It
+                  moves to lastStarts when the window closes.
+                properties:
+                  ready:
+                    description: ready is the time at which all Nodes were Ready.
+                      It is absent until then.
+                    format: date-time
+                    type: string
+                  started:
+                    description: started is the time at which the scale-up began.
+                    format: date-time
+                    type: string
+                required:
+                - started
+                type: object
+              desiredReplicas:
+                description: desiredReplicas is the sum of spec.replicas of these
+                  pools.
+                format: int32
+                type: integer
+              inSchedule:
+                description: |-
+                  inSchedule reports whether the schedule is active now. It is absent if the schedule is not evaluated,
+                  for example because it is disabled or invalid.
+                type: boolean
+              lastStarts:
+                description: |-
+                  lastStarts records when each of the last five scheduled scale-ups began and when all Nodes were Ready,
+                  oldest first. Entries are added while spec.startEarly is auto, to estimate how long the next scale-up
+                  will take.
+                items:
+                  description: MachineStart records how long a Machine took to start.
+                  properties:
+                    created:
+                      description: created is the creation time of the Machine.
+                      format: date-time
+                      type: string
+                    ready:
+                      description: ready is the time at which the Machine was Ready
+                        and its Node had the declared taints.
+                      format: date-time
+                      type: string
+                  required:
+                  - created
+                  - ready
+                  type: object
+                maxItems: 5
+                type: array
+                x-kubernetes-list-type: atomic
+              nextActivation:
+                description: nextActivation is the next time at which the schedule
+                  becomes active.
+                format: date-time
+                type: string
+              nextChange:
+                description: nextChange is the earlier of nextActivation and nextCleanup.
+                format: date-time
+                type: string
+              nextCleanup:
+                description: nextCleanup is the next time at which the schedule becomes
+                  inactive.
+                format: date-time
+                type: string
+              observedGeneration:
+                description: |-
+                  observedGeneration is the generation of the spec that this status describes. It is -1 until the
+                  controller has reconciled the object.
+                format: int64
+                minimum: -1
+                type: integer
+              outcome:
+                description: |-
+                  outcome reports how long wanted Nodes have been missing, and how long surplus hosts have been due for
+                  deletion. It is absent if no Node is wanted and no surplus host exists.
+                properties:
+                  missingNodes:
+                    description: missingNodes is set while fewer than wantedNodes
+                      Nodes are Ready and schedulable.
+                    properties:
+                      count:
+                        description: count is the number of affected Nodes or hosts.
+                        format: int32
+                        minimum: 1
+                        type: integer
+                      deadline:
+                        description: deadline is the time by which a normal startup
+                          or deletion has finished.
+                        format: date-time
+                        type: string
+                      overdue:
+                        description: overdue is true after the deadline. The Ready
+                          condition is then False.
+                        type: boolean
+                      since:
+                        description: |-
+                          since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
+                          change it.
+                        format: date-time
+                        type: string
+                    required:
+                    - count
+                    - deadline
+                    - since
+                    type: object
+                  nodeLost:
+                    description: nodeLost is true if a missing Node was Ready and
+                      schedulable earlier, so that this is not a normal startup.
+                    type: boolean
+                  replacements:
+                    description: |-
+                      replacements is the number of Machines that were replaced before their Node became Ready and schedulable.
+                      It is reset when no Node is missing.
+                    format: int32
+                    minimum: 0
+                    type: integer
+                  unwantedHosts:
+                    description: |-
+                      unwantedHosts is set while hosts that should be deleted still exist. A host in its grace period does not
+                      count.
+                    properties:
+                      count:
+                        description: count is the number of affected Nodes or hosts.
+                        format: int32
+                        minimum: 1
+                        type: integer
+                      deadline:
+                        description: deadline is the time by which a normal startup
+                          or deletion has finished.
+                        format: date-time
+                        type: string
+                      overdue:
+                        description: overdue is true after the deadline. The Ready
+                          condition is then False.
+                        type: boolean
+                      since:
+                        description: |-
+                          since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
+                          change it.
+                        format: date-time
+                        type: string
+                    required:
+                    - count
+                    - deadline
+                    - since
+                    type: object
+                  wantedNodes:
+                    description: wantedNodes is the number of Ready, schedulable Nodes
+                      that the schedule requires now.
+                    format: int32
+                    minimum: 0
+                    type: integer
+                type: object
+              pools:
+                description: pools is the number of MachineDeployments and MachinePools
+                  that match.
+                format: int32
+                type: integer
+              readyNodes:
+                description: |-
+                  readyNodes is the number of Ready Nodes in these pools. Nodes of Machines that are being deleted are not
+                  counted.
+                format: int32
+                type: integer
             type: object
         required:
         - spec
@@ -2249,10 +4527,11 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          ScheduleOverride has a ScheduledMachine run, or not, until a given time, whatever its schedule
-          says, or all that refer to a SharedSchedule and have none of their own. It is named after that
-          one, such as batch.scheduledmachine or office-hours.sharedschedule, so that there is one at most.
-          kubectl 5spot writes it, by its commands start and stop.
+          ScheduleOverride starts or stops a ScheduledMachine until a given time, regardless of its schedule. An
+          override of a SharedSchedule applies to every ScheduledMachine that refers to that schedule and has no
+          override of its own. The name selects the target, such as batch.scheduledmachine or
+          office-hours.sharedschedule, so each target has at most one override. The commands `kubectl 5spot start`
+          and `kubectl 5spot stop` create ScheduleOverrides.
         properties:
           apiVersion:
             description: |-
@@ -2272,27 +4551,31 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec is what is to be, and until when.
+            description: spec defines the state to enforce and when the override expires.
             properties:
               by:
-                description: 'by is the user who says so: whoever writes it, or somebody
-                  whom he may impersonate.'
+                description: by is the user who requested the override. It must be
+                  the caller or a user the caller may impersonate.
                 maxLength: 1024
                 type: string
               reason:
-                description: reason is for people.
+                description: reason is a human-readable explanation of why the schedule
+                  is overridden.
                 maxLength: 256
                 type: string
               state:
-                description: state is Started to have the Machine exist, or Stopped
-                  to have none.
+                description: |-
+                  state is Started to run the Machine, or Stopped to shut it down.
+                  The manager sets Reclaimed after an emergency reclaim of a ScheduledMachine.
                 enum:
                 - Started
                 - Stopped
+                - Reclaimed
                 type: string
               until:
-                description: until is when the schedule decides again. An override
-                  that has ended is deleted.
+                description: |-
+                  until is the time at which the override expires and the schedule applies again. This field is required
+                  unless state is Reclaimed. Expired overrides are deleted.
                 format: date-time
                 type: string
             required:
@@ -2300,9 +4583,9 @@ spec:
             type: object
             x-kubernetes-validations:
             - fieldPath: .until
-              message: 'say until when, such as 2026-12-21T21:00:00Z: an override
-                ends by itself'
-              rule: has(self.until)
+              message: 'until is required: set it to the time at which the override
+                expires, such as 2026-12-21T21:00:00Z'
+              rule: has(self.until) || has(self.state) && self.state == 'Reclaimed'
         required:
         - spec
         type: object
@@ -2344,6 +4627,12 @@ spec:
     - jsonPath: .status.conditions[?(@.type=="Ready")].status
       name: Ready
       type: string
+    - jsonPath: .status.users
+      name: Users
+      type: integer
+    - jsonPath: .status.coversUntil
+      name: Covers Until
+      type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
@@ -2355,8 +4644,9 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          SharedSchedule is a schedule for many ScheduledMachines: schedule.ref takes it whole, and
-          schedule.exceptionsFrom its exceptions alone, such as holidays.
+          SharedSchedule is a schedule that many ScheduledMachines can use. A ScheduledMachine uses the whole
+          schedule with schedule.ref, or imports only its exceptions, such as holidays, with
+          schedule.exceptionsFrom.
         properties:
           apiVersion:
             description: |-
@@ -2376,21 +4666,36 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec is a schedule as ScheduledMachines have it, without
-              ref.
+            description: |-
+              spec is the schedule. It has the same fields as the schedule of a ScheduledMachine, except that ref is
+              not allowed.
             properties:
+              coversUntil:
+                description: |-
+                  coversUntil is the last day for which the list of exceptions is complete, as YYYY-MM-DD. It is used to warn
+                  before a holiday list runs out, and does not change when the schedule is active. In a schedule that has only
+                  exceptions, it defaults to the last date in the list. Use 9999-12-31 for a list that needs no renewal.
+                maxLength: 32
+                type: string
+                x-kubernetes-validations:
+                - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                    ? "contains a typographic dash: use an ASCII hyphen, as in 2026-12-24"
+                    : "must be a valid date as YYYY-MM-DD, such as 2026-12-24"'
+                  rule: self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$')
+                    || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')
               daysOfWeek:
                 description: |-
-                  daysOfWeek are weekdays (mon … sun), ranges (mon-fri, also over the weekend:
-                  fri-mon) and comma lists (mon-wed,fri).
+                  daysOfWeek lists the days on which the schedule is active. Each entry is a weekday (mon to sun), a range
+                  (mon-fri) or a comma-separated list (mon-wed,fri). A range can wrap around the weekend (fri-mon).
                 items:
                   maxLength: 128
                   type: string
                   x-kubernetes-validations:
                   - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
-                      ? "this is a dash: type a hyphen, as in mon-fri" : "write weekdays
-                      in lower case (mon, tue, wed, thu, fri, sat, sun), ranges such
-                      as mon-fri, or comma lists such as mon-wed,fri"'
+                      ? "contains a typographic dash: use an ASCII hyphen, as in mon-fri"
+                      : "must be weekdays in lower case (mon, tue, wed, thu, fri,
+                      sat, sun), ranges such as mon-fri, or comma-separated lists
+                      such as mon-wed,fri"'
                     rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
                 maxItems: 50
                 nullable: true
@@ -2398,72 +4703,234 @@ spec:
                 x-kubernetes-list-type: atomic
               enabled:
                 default: true
-                description: enabled, when false, leaves what runs as it is and starts
-                  nothing new.
+                description: |-
+                  enabled can be set to false to suspend the schedule. No new Machine is then created, and whenDisabled
+                  determines what happens to an existing one. Defaults to true.
                 type: boolean
               exceptions:
                 description: |-
-                  exceptions force days, or spans of them, on or off, in local time. Where two cover
-                  the same time the later in the list counts.
+                  exceptions make the schedule active or inactive on specific dates, in the schedule's time zone. If
+                  exceptions overlap, the later entry takes precedence.
                 items:
                   description: |-
-                    Exception forces the days from … to (both inclusive) on or off, or the one span that begins
-                    at start of the first and ends at end of the last.
+                    Exception makes a schedule active or inactive for a range of dates, or on recurring dates. Without repeat, the
+                    exception covers one continuous period, from the start time on the first day to the end time on the last
+                    day.
                   properties:
                     active:
-                      description: active is true to force the days on, false to force
-                        them off.
+                      description: active specifies whether the schedule is active
+                        (true) or inactive (false) during the exception.
                       type: boolean
                     end:
-                      description: 'end is the minute after the last, on the last
-                        day, as HH:MM; left out: all of it.'
+                      description: |-
+                        end is the time on the last day at which the exception ends (exclusive), as HH:MM. Defaults to the end
+                        of that day.
                       maxLength: 32
                       type: string
                       x-kubernetes-validations:
-                      - message: write a time of day as HH:MM, from 00:00 to 23:59;
-                          leave end out for the end of the day
+                      - message: must be a time of day as HH:MM, from 00:00 to 23:59;
+                          omit 'end' to include the rest of the day
                         rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
                     from:
-                      description: from is the first day, as YYYY-MM-DD.
+                      description: from is the first day of the exception (inclusive),
+                        as YYYY-MM-DD. It is required unless repeat is set.
                       maxLength: 32
                       type: string
                       x-kubernetes-validations:
                       - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
-                          ? "this is a dash: type a hyphen, as in 2026-12-24" : "write
-                          a date of the calendar as YYYY-MM-DD, such as 2026-12-24"'
+                          ? "contains a typographic dash: use an ASCII hyphen, as
+                          in 2026-12-24" : "must be a valid date as YYYY-MM-DD, such
+                          as 2026-12-24"'
                         rule: self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$')
                           || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')
+                    name:
+                      description: |-
+                        name describes the exception, such as Christmas Day. It appears in conditions and in the output of the
+                        kubectl plugin.
+                      maxLength: 100
+                      type: string
+                    repeat:
+                      description: |-
+                        repeat applies the exception on recurring dates, such as 25 December of every year. from and to optionally
+                        limit those dates. start and end apply on each date. If end is not later than start, each occurrence ends on
+                        the following day.
+                      properties:
+                        businessDaysOfMonth:
+                          description: |-
+                            businessDaysOfMonth selects business days by their position in the month: 1 is the first and -1 is the last.
+                            A business day is a weekday in days that no exception of the schedule turns off for the whole day.
+                            Exceptions that use businessDaysOfMonth themselves do not affect the count.
+                          items:
+                            format: int32
+                            type: integer
+                            x-kubernetes-validations:
+                            - message: must be 1 to 31, or -1 to -31 to count from
+                                the end of the month
+                              rule: self != 0 && self >= -31 && self <= 31
+                          maxItems: 31
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        days:
+                          description: |-
+                            days lists days of the week, in the same format as daysOfWeek. Defaults to every day. With
+                            businessDaysOfMonth, it defines the working week and defaults to mon-fri.
+                          items:
+                            maxLength: 32
+                            type: string
+                            x-kubernetes-validations:
+                            - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                                ? "contains a typographic dash: use an ASCII hyphen,
+                                as in mon-fri" : "must be weekdays in lower case (mon,
+                                tue, wed, thu, fri, sat, sun), ranges such as mon-fri,
+                                or comma-separated lists such as mon-wed,fri"'
+                              rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
+                          maxItems: 7
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        daysOfMonth:
+                          description: |-
+                            daysOfMonth lists days of the month, from 1 to 31. Negative numbers count from the end, so -1 is the last
+                            day. A month that has no such day is skipped.
+                          items:
+                            format: int32
+                            type: integer
+                            x-kubernetes-validations:
+                            - message: must be 1 to 31, or -1 to -31 to count from
+                                the end of the month
+                              rule: self != 0 && self >= -31 && self <= 31
+                          maxItems: 31
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        everyWeeks:
+                          description: everyWeeks selects every nth week, so 2 means
+                            every other week. It requires days and startingOn.
+                          format: int32
+                          maximum: 104
+                          minimum: 1
+                          type: integer
+                        months:
+                          description: months lists months of the year, from jan to
+                            dec. Defaults to every month.
+                          items:
+                            enum:
+                            - jan
+                            - feb
+                            - mar
+                            - apr
+                            - may
+                            - jun
+                            - jul
+                            - aug
+                            - sep
+                            - oct
+                            - nov
+                            - dec
+                            maxLength: 16
+                            type: string
+                          maxItems: 12
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        nthOfMonth:
+                          description: |-
+                            nthOfMonth selects occurrences of each weekday in days, from 1 to 5. Negative numbers count from the end.
+                            With days set to tue, 2 is the second Tuesday of the month and -1 is the last.
+                          items:
+                            format: int32
+                            type: integer
+                            x-kubernetes-validations:
+                            - message: must be 1 to 5, or -1 to -5 to count from the
+                                end of the month
+                              rule: self != 0 && self >= -5 && self <= 5
+                          maxItems: 5
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        startingOn:
+                          description: |-
+                            startingOn is the first day of the first week that everyWeeks selects, as YYYY-MM-DD. It can be any day of
+                            the week. Earlier dates never match.
+                          maxLength: 32
+                          type: string
+                          x-kubernetes-validations:
+                          - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                              ? "contains a typographic dash: use an ASCII hyphen,
+                              as in 2026-12-24" : "must be a valid date as YYYY-MM-DD,
+                              such as 2026-12-24"'
+                            rule: self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$')
+                              || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')
+                      type: object
+                      x-kubernetes-validations:
+                      - message: set at least one of days, months, daysOfMonth and
+                          businessDaysOfMonth
+                        rule: has(self.days) || has(self.months) || has(self.daysOfMonth)
+                          || has(self.businessDaysOfMonth)
+                      - message: set at most one of daysOfMonth, nthOfMonth, businessDaysOfMonth
+                          and everyWeeks
+                        rule: '[has(self.daysOfMonth), has(self.nthOfMonth), has(self.businessDaysOfMonth),
+                          has(self.everyWeeks)].filter(isSet, isSet).size() <= 1'
+                      - fieldPath: .days
+                        message: 'days is required with nthOfMonth or everyWeeks:
+                          list the weekdays, such as tue'
+                        rule: has(self.days) || (!has(self.nthOfMonth) && !has(self.everyWeeks))
+                      - fieldPath: .startingOn
+                        message: set everyWeeks and startingOn together
+                        rule: has(self.everyWeeks) == has(self.startingOn)
+                      - message: 'no date matches this rule, because the months are
+                          too short: use -1 in daysOfMonth for the last day'
+                        rule: '!has(self.months) || !has(self.daysOfMonth) || self.months.exists(m,
+                          !(m in [''feb'', ''apr'', ''jun'', ''sep'', ''nov''])) ||
+                          self.daysOfMonth.exists(d, d >= -29 && d <= 29) || (self.months.exists(m,
+                          m != ''feb'') && self.daysOfMonth.exists(d, d == 30 || d
+                          == -30))'
                     start:
-                      description: 'start is the first minute of the first day, as
-                        HH:MM; left out: all of it.'
+                      description: |-
+                        start is the time on the first day at which the exception begins (inclusive), as HH:MM. Defaults to the
+                        beginning of that day.
                       maxLength: 32
                       type: string
                       x-kubernetes-validations:
-                      - message: write a time of day as HH:MM, from 00:00 to 23:59
+                      - message: must be a time of day as HH:MM, from 00:00 to 23:59
                         rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
                     to:
-                      description: to is the last day, as YYYY-MM-DD.
+                      description: |-
+                        to is the last day of the exception (inclusive), as YYYY-MM-DD. Defaults to from. With repeat, the default is
+                        to repeat indefinitely.
                       maxLength: 32
                       type: string
                       x-kubernetes-validations:
                       - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
-                          ? "this is a dash: type a hyphen, as in 2026-12-24" : "write
-                          a date of the calendar as YYYY-MM-DD, such as 2026-12-24"'
+                          ? "contains a typographic dash: use an ASCII hyphen, as
+                          in 2026-12-24" : "must be a valid date as YYYY-MM-DD, such
+                          as 2026-12-24"'
                         rule: self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$')
                           || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')
                   required:
                   - active
-                  - from
-                  - to
                   type: object
                   x-kubernetes-validations:
+                  - fieldPath: .from
+                    message: set 'from' to the first day of the exception, or set
+                      repeat
+                    reason: FieldValueRequired
+                    rule: has(self.from) || has(self.repeat)
                   - fieldPath: .end
-                    message: 'the exception ends before it begins: leave end out for
-                      the end of the day, or write a later day in to'
+                    message: 'the exception ends before it begins: omit ''end'' to
+                      include the rest of the day, or set ''to'' to a later date'
+                    rule: 'has(self.to) || has(self.repeat) || !has(self.end) || self.end
+                      > (has(self.start) ? self.start : ''00:00'')'
+                  - fieldPath: .end
+                    message: 'the exception ends before it begins: omit ''end'' to
+                      include the rest of the day, or set ''to'' to a later date'
                     rule: '!has(self.end) || !has(self.from) || !has(self.to) || self.from
-                      != self.to || self.end > (has(self.start) ? self.start : ''00:00'')'
+                      != self.to || self.end > (has(self.start) ? self.start : ''00:00'')
+                      || has(self.repeat)'
                   - fieldPath: .to
-                    message: 'to is before from: write the same day or a later one'
+                    message: '''to'' must not be before ''from'': use the same date
+                      or a later one'
                     rule: '!has(self.from) || !has(self.to) || size(self.from) !=
                       10 || size(self.to) != 10 || self.from <= self.to'
                 maxItems: 200
@@ -2471,31 +4938,37 @@ spec:
                 x-kubernetes-list-type: atomic
               exceptionsFrom:
                 description: |-
-                  exceptionsFrom names SharedSchedules whose exceptions count here, too: those that are
-                  written there, not those that they take from others. The later in the list counts more,
-                  exceptions here more than any, and those of ref less.
+                  exceptionsFrom lists SharedSchedules whose exceptions are imported into this schedule. Imports are not
+                  transitive. If exceptions overlap, this schedule's own exceptions take precedence, followed by the
+                  entries of this list from last to first, followed by the exceptions of ref.
                 items:
-                  description: ScheduleReference names a SharedSchedule.
+                  description: ScheduleReference refers to a SharedSchedule.
                   properties:
+                    keepTimezone:
+                      description: |-
+                        keepTimezone selects the time zone of exceptions that are imported with exceptionsFrom. If true, their dates
+                        and times are in the time zone of the SharedSchedule that lists them. If false or omitted, they are in the
+                        time zone of the importing schedule. It has no effect in ref, which always uses the SharedSchedule's time zone.
+                      type: boolean
                     name:
                       description: name of the SharedSchedule.
                       maxLength: 253
                       minLength: 1
                       type: string
                       x-kubernetes-validations:
-                      - message: 'write the name of a SharedSchedule: lower case letters,
-                          digits, ''-'' or ''.'', beginning and ending with a letter
-                          or digit'
+                      - message: 'must be the name of a SharedSchedule: lower case
+                          letters, digits, ''-'' or ''.'', beginning and ending with
+                          a letter or digit'
                         rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                     namespace:
                       description: |-
-                        namespace of the SharedSchedule, where that is another one. Whoever writes this has to be
-                        allowed to get it there.
+                        namespace of the SharedSchedule. Defaults to the namespace of the referring object. To refer to another
+                        namespace, you need permission to get the SharedSchedule there.
                       maxLength: 63
                       minLength: 1
                       type: string
                       x-kubernetes-validations:
-                      - message: 'write the name of a namespace: lower case letters,
+                      - message: 'must be the name of a namespace: lower case letters,
                           digits or ''-'', beginning and ending with a letter or digit'
                         rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                   required:
@@ -2506,46 +4979,60 @@ spec:
                 x-kubernetes-list-type: atomic
               hoursOfDay:
                 description: |-
-                  hoursOfDay are hours (0 … 23), ranges inclusive at both ends (9-17 is 09:00
-                  to 18:00, 22-6 passes midnight) and comma lists. An instant is in the
-                  schedule when its weekday is among the days and its hour among the hours.
+                  hoursOfDay lists the hours in which the schedule is active. Each entry is an hour (0 to 23), a range or
+                  a comma-separated list. Ranges include both ends, so 9-17 means 09:00 to 18:00, and can wrap around
+                  midnight (22-6). The schedule is active when the current day is in daysOfWeek and the current hour is in
+                  hoursOfDay.
                 items:
                   maxLength: 128
                   type: string
                   x-kubernetes-validations:
                   - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
-                      ? "this is a dash: type a hyphen, as in 9-17" : "write hours
-                      from 0 to 23, ranges such as 9-17 (both ends included), or comma
-                      lists such as 0-9,18-23"'
+                      ? "contains a typographic dash: use an ASCII hyphen, as in 9-17"
+                      : "must be hours from 0 to 23, ranges such as 9-17 (both ends
+                      included), or comma-separated lists such as 0-9,18-23"'
                     rule: self.matches(r'^([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?(,([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)*$')
                 maxItems: 50
                 nullable: true
                 type: array
                 x-kubernetes-list-type: atomic
+              onDemand:
+                description: |-
+                  onDemand declares that the schedule has no regular hours. It is inactive unless a ScheduleOverride
+                  (kubectl 5spot start) or an exception makes it active. It cannot be combined with daysOfWeek, windows or
+                  ref. Defaults to false.
+                type: boolean
               ref:
                 description: |-
-                  ref names a SharedSchedule that says when, in its own time zone, by which exceptions
-                  here are read as well. It excludes daysOfWeek, hoursOfDay and windows.
+                  ref refers to a SharedSchedule that provides the active times and the time zone. Dates and times in the
+                  exceptions field are then interpreted in the SharedSchedule's time zone. ref cannot be combined with
+                  daysOfWeek, hoursOfDay or windows.
                 properties:
+                  keepTimezone:
+                    description: |-
+                      keepTimezone selects the time zone of exceptions that are imported with exceptionsFrom. If true, their dates
+                      and times are in the time zone of the SharedSchedule that lists them. If false or omitted, they are in the
+                      time zone of the importing schedule. It has no effect in ref, which always uses the SharedSchedule's time zone.
+                    type: boolean
                   name:
                     description: name of the SharedSchedule.
                     maxLength: 253
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: 'write the name of a SharedSchedule: lower case letters,
+                    - message: 'must be the name of a SharedSchedule: lower case letters,
                         digits, ''-'' or ''.'', beginning and ending with a letter
                         or digit'
                       rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                   namespace:
                     description: |-
-                      namespace of the SharedSchedule, where that is another one. Whoever writes this has to be
-                      allowed to get it there.
+                      namespace of the SharedSchedule. Defaults to the namespace of the referring object. To refer to another
+                      namespace, you need permission to get the SharedSchedule there.
                     maxLength: 63
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: 'write the name of a namespace: lower case letters,
+                    - message: 'must be the name of a namespace: lower case letters,
                         digits or ''-'', beginning and ending with a letter or digit'
                       rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                 required:
@@ -2553,33 +5040,46 @@ spec:
                 type: object
               timezone:
                 default: UTC
-                description: timezone is an IANA name, such as Europe/Berlin.
+                description: |-
+                  timezone is the IANA time zone in which the schedule is evaluated, such as Europe/Berlin. Defaults to
+                  UTC.
                 maxLength: 64
                 type: string
                 x-kubernetes-validations:
-                - message: write an IANA time zone, such as UTC or Europe/Berlin
+                - message: must be an IANA time zone, such as UTC or Europe/Berlin
                   rule: self.matches(r'^[A-Za-z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$')
-                - message: 'this name means another zone on another host: write an
-                    IANA time zone, such as UTC or Europe/Berlin'
+                - message: 'this time zone name depends on the host: use an IANA time
+                    zone, such as UTC or Europe/Berlin'
                   rule: '!self.matches(r''^(Local|localtime|posixrules|(posix|right)/.*)$'')'
+              whenDisabled:
+                description: |-
+                  whenDisabled determines what happens while enabled is false. With Keep, an existing Machine keeps running
+                  and a pool keeps its size. With Stop, they shut down as at the end of a window. If both this schedule and
+                  the SharedSchedule in ref are disabled, Stop on either takes precedence. Defaults to Keep.
+                enum:
+                - Keep
+                - Stop
+                type: string
               windows:
-                description: windows are spans to the minute. They exclude daysOfWeek
-                  and hoursOfDay.
+                description: |-
+                  windows lists the time ranges in which the schedule is active, with minute precision. It cannot be
+                  combined with daysOfWeek or hoursOfDay.
                 items:
-                  description: Window is a span of wall-clock time on each of its
-                    days.
+                  description: Window is a time range, in the schedule's time zone,
+                    that repeats on days of the week or on recurring dates.
                   properties:
                     days:
-                      description: days on which the window starts, written as in
-                        daysOfWeek.
+                      description: days lists the days on which the window starts,
+                        in the same format as daysOfWeek. Set either days or repeat.
                       items:
                         maxLength: 128
                         type: string
                         x-kubernetes-validations:
                         - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
-                            ? "this is a dash: type a hyphen, as in mon-fri" : "write
-                            weekdays in lower case (mon, tue, wed, thu, fri, sat,
-                            sun), ranges such as mon-fri, or comma lists such as mon-wed,fri"'
+                            ? "contains a typographic dash: use an ASCII hyphen, as
+                            in mon-fri" : "must be weekdays in lower case (mon, tue,
+                            wed, thu, fri, sat, sun), ranges such as mon-fri, or comma-separated
+                            lists such as mon-wed,fri"'
                           rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
                       maxItems: 7
                       minItems: 1
@@ -2587,82 +5087,247 @@ spec:
                       x-kubernetes-list-type: atomic
                     end:
                       description: |-
-                        end is the minute after the last, as HH:MM. Where it is not later than start
-                        the window runs past midnight and belongs to the day it starts on.
+                        end is the time at which the window closes (exclusive), as HH:MM. If end is not later than start, the
+                        window closes on the following day.
                       maxLength: 32
                       type: string
                       x-kubernetes-validations:
-                      - message: write a time of day as HH:MM, from 00:00 to 23:59;
+                      - message: must be a time of day as HH:MM, from 00:00 to 23:59;
                           midnight is 00:00
                         rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
+                    onDayOff:
+                      description: |-
+                        onDayOff specifies how a day off (an inactive exception without start and end) affects a window that crosses
+                        midnight. With Trim, the hours that fall on the day off are removed. With Skip, a window that starts on the
+                        day off is skipped entirely, and a window that started the day before runs to its end. Defaults to Trim.
+                      enum:
+                      - Trim
+                      - Skip
+                      type: string
+                    repeat:
+                      description: |-
+                        repeat selects the dates on which the window starts, such as the last business day of each month. Set either
+                        days or repeat.
+                      properties:
+                        businessDaysOfMonth:
+                          description: |-
+                            businessDaysOfMonth selects business days by their position in the month: 1 is the first and -1 is the last.
+                            A business day is a weekday in days that no exception of the schedule turns off for the whole day.
+                            Exceptions that use businessDaysOfMonth themselves do not affect the count.
+                          items:
+                            format: int32
+                            type: integer
+                            x-kubernetes-validations:
+                            - message: must be 1 to 31, or -1 to -31 to count from
+                                the end of the month
+                              rule: self != 0 && self >= -31 && self <= 31
+                          maxItems: 31
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        days:
+                          description: |-
+                            days lists days of the week, in the same format as daysOfWeek. Defaults to every day. With
+                            businessDaysOfMonth, it defines the working week and defaults to mon-fri.
+                          items:
+                            maxLength: 32
+                            type: string
+                            x-kubernetes-validations:
+                            - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                                ? "contains a typographic dash: use an ASCII hyphen,
+                                as in mon-fri" : "must be weekdays in lower case (mon,
+                                tue, wed, thu, fri, sat, sun), ranges such as mon-fri,
+                                or comma-separated lists such as mon-wed,fri"'
+                              rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
+                          maxItems: 7
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        daysOfMonth:
+                          description: |-
+                            daysOfMonth lists days of the month, from 1 to 31. Negative numbers count from the end, so -1 is the last
+                            day. A month that has no such day is skipped.
+                          items:
+                            format: int32
+                            type: integer
+                            x-kubernetes-validations:
+                            - message: must be 1 to 31, or -1 to -31 to count from
+                                the end of the month
+                              rule: self != 0 && self >= -31 && self <= 31
+                          maxItems: 31
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        everyWeeks:
+                          description: everyWeeks selects every nth week, so 2 means
+                            every other week. It requires days and startingOn.
+                          format: int32
+                          maximum: 104
+                          minimum: 1
+                          type: integer
+                        months:
+                          description: months lists months of the year, from jan to
+                            dec. Defaults to every month.
+                          items:
+                            enum:
+                            - jan
+                            - feb
+                            - mar
+                            - apr
+                            - may
+                            - jun
+                            - jul
+                            - aug
+                            - sep
+                            - oct
+                            - nov
+                            - dec
+                            maxLength: 16
+                            type: string
+                          maxItems: 12
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        nthOfMonth:
+                          description: |-
+                            nthOfMonth selects occurrences of each weekday in days, from 1 to 5. Negative numbers count from the end.
+                            With days set to tue, 2 is the second Tuesday of the month and -1 is the last.
+                          items:
+                            format: int32
+                            type: integer
+                            x-kubernetes-validations:
+                            - message: must be 1 to 5, or -1 to -5 to count from the
+                                end of the month
+                              rule: self != 0 && self >= -5 && self <= 5
+                          maxItems: 5
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        startingOn:
+                          description: |-
+                            startingOn is the first day of the first week that everyWeeks selects, as YYYY-MM-DD. It can be any day of
+                            the week. Earlier dates never match.
+                          maxLength: 32
+                          type: string
+                          x-kubernetes-validations:
+                          - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
+                              ? "contains a typographic dash: use an ASCII hyphen,
+                              as in 2026-12-24" : "must be a valid date as YYYY-MM-DD,
+                              such as 2026-12-24"'
+                            rule: self.matches(r'^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))$')
+                              || self.matches(r'^([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)-02-29$')
+                      type: object
+                      x-kubernetes-validations:
+                      - message: set at least one of days, months, daysOfMonth and
+                          businessDaysOfMonth
+                        rule: has(self.days) || has(self.months) || has(self.daysOfMonth)
+                          || has(self.businessDaysOfMonth)
+                      - message: set at most one of daysOfMonth, nthOfMonth, businessDaysOfMonth
+                          and everyWeeks
+                        rule: '[has(self.daysOfMonth), has(self.nthOfMonth), has(self.businessDaysOfMonth),
+                          has(self.everyWeeks)].filter(isSet, isSet).size() <= 1'
+                      - fieldPath: .days
+                        message: 'days is required with nthOfMonth or everyWeeks:
+                          list the weekdays, such as tue'
+                        rule: has(self.days) || (!has(self.nthOfMonth) && !has(self.everyWeeks))
+                      - fieldPath: .startingOn
+                        message: set everyWeeks and startingOn together
+                        rule: has(self.everyWeeks) == has(self.startingOn)
+                      - message: 'no date matches this rule, because the months are
+                          too short: use -1 in daysOfMonth for the last day'
+                        rule: '!has(self.months) || !has(self.daysOfMonth) || self.months.exists(m,
+                          !(m in [''feb'', ''apr'', ''jun'', ''sep'', ''nov''])) ||
+                          self.daysOfMonth.exists(d, d >= -29 && d <= 29) || (self.months.exists(m,
+                          m != ''feb'') && self.daysOfMonth.exists(d, d == 30 || d
+                          == -30))'
                     start:
-                      description: start is the first minute, as HH:MM.
+                      description: start is the time at which the window opens (inclusive),
+                        as HH:MM.
                       maxLength: 32
                       type: string
                       x-kubernetes-validations:
-                      - message: write a time of day as HH:MM, from 00:00 to 23:59;
+                      - message: must be a time of day as HH:MM, from 00:00 to 23:59;
                           midnight is 00:00
                         rule: self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')
                   required:
-                  - days
                   - end
                   - start
                   type: object
+                  x-kubernetes-validations:
+                  - fieldPath: .days
+                    message: list the days on which the window starts, such as mon-fri,
+                      or set repeat
+                    reason: FieldValueRequired
+                    rule: has(self.days) || has(self.repeat)
+                  - fieldPath: .days
+                    message: 'days cannot be combined with repeat: move the days to
+                      repeat.days'
+                    rule: '!has(self.repeat) || !has(self.days)'
                 maxItems: 50
                 type: array
                 x-kubernetes-list-type: atomic
             type: object
             x-kubernetes-validations:
             - fieldPath: .ref
-              message: 'a SharedSchedule says itself when: write daysOfWeek with hoursOfDay,
-                or windows; exceptionsFrom takes exceptions of others'
+              message: 'a SharedSchedule cannot use ref: set daysOfWeek with hoursOfDay,
+                or windows; to import the exceptions of another SharedSchedule, use
+                exceptionsFrom'
               rule: '!has(self.ref)'
             - fieldPath: .hoursOfDay
-              message: 'daysOfWeek is set, so hoursOfDay must be too: write 0-23 for
+              message: 'hoursOfDay is required when daysOfWeek is set: use 0-23 for
                 the whole day'
               rule: '!(has(self.daysOfWeek) && size(self.daysOfWeek) > 0) || (has(self.hoursOfDay)
                 && size(self.hoursOfDay) > 0)'
             - fieldPath: .daysOfWeek
-              message: 'hoursOfDay is set, so daysOfWeek must be too: write mon-sun
+              message: 'daysOfWeek is required when hoursOfDay is set: use mon-sun
                 for every day'
               rule: '!(has(self.hoursOfDay) && size(self.hoursOfDay) > 0) || (has(self.daysOfWeek)
                 && size(self.daysOfWeek) > 0)'
             - fieldPath: .windows
-              message: write either windows or daysOfWeek with hoursOfDay, not both
+              message: set either windows or daysOfWeek with hoursOfDay, not both
               rule: (!has(self.windows) || size(self.windows) == 0) || ((!has(self.daysOfWeek)
                 || size(self.daysOfWeek) == 0) && (!has(self.hoursOfDay) || size(self.hoursOfDay)
                 == 0))
-            - message: 'this schedule is never active: write daysOfWeek with hoursOfDay,
-                or windows, or exceptions, or ref; or set enabled to false'
+            - message: 'this schedule is never active: set daysOfWeek with hoursOfDay,
+                or windows, or exceptions, or ref; or set onDemand to true to run
+                only when started'
               rule: (has(self.enabled) && !self.enabled) || has(self.ref) || (has(self.daysOfWeek)
                 && size(self.daysOfWeek) > 0) || (has(self.hoursOfDay) && size(self.hoursOfDay)
                 > 0) || (has(self.windows) && size(self.windows) > 0) || (has(self.exceptions)
                 && size(self.exceptions) > 0) || (has(self.exceptionsFrom) && size(self.exceptionsFrom)
-                > 0)
+                > 0) || (has(self.onDemand) && self.onDemand)
+            - fieldPath: .onDemand
+              message: 'onDemand cannot be combined with daysOfWeek, windows or ref:
+                remove either onDemand or those fields'
+              rule: '!has(self.onDemand) || !self.onDemand || (!has(self.ref) && (!has(self.daysOfWeek)
+                || size(self.daysOfWeek) == 0) && (!has(self.windows) || size(self.windows)
+                == 0))'
             - fieldPath: .ref
-              message: 'ref says when: take daysOfWeek, hoursOfDay and windows out,
-                or ref'
+              message: 'ref cannot be combined with daysOfWeek, hoursOfDay or windows:
+                remove either ref or those fields'
               rule: '!has(self.ref) || ((!has(self.daysOfWeek) || size(self.daysOfWeek)
                 == 0) && (!has(self.hoursOfDay) || size(self.hoursOfDay) == 0) &&
                 (!has(self.windows) || size(self.windows) == 0))'
             - fieldPath: .timezone
-              message: 'the SharedSchedule that ref names has the time zone: take
-                this one out'
+              message: 'the time zone comes from the SharedSchedule in ref: remove
+                the timezone field'
               rule: '!has(self.ref) || !has(self.timezone) || self.timezone == ''UTC'''
           status:
             default:
               observedGeneration: -1
-            description: status tells others what the schedule says.
+            description: status reports the current state of the schedule.
             properties:
               active:
                 description: |-
-                  active says whether the schedule is on now. It is absent where the schedule does not say so, as
-                  where it is not enabled, or invalid.
+                  active reports whether the schedule is active now. It is absent if the schedule is not evaluated, for
+                  example because it is disabled or invalid.
                 type: boolean
               conditions:
                 description: |-
-                  conditions has Ready, which is False where the spec is invalid, or a SharedSchedule that it
-                  names is not there, and Stalled, where a person has to mend that.
+                  conditions contains Ready and Stalled. Ready is False if the spec is invalid (reason InvalidSpec) or
+                  refers to a SharedSchedule that does not exist (reason ScheduleNotFound). Otherwise Ready is True, and
+                  its reason explains why the schedule is active or inactive, such as InWindow or OutOfWindow. Stalled is
+                  True if the problem reported by Ready needs user action. A list of exceptions also has ExceptionsCurrent.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -2722,14 +5387,20 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              coversUntil:
+                description: |-
+                  coversUntil is the last day that the exceptions cover, as YYYY-MM-DD. It is spec.coversUntil or its default,
+                  and is absent if there is neither.
+                maxLength: 32
+                type: string
               nextActivation:
-                description: nextActivation is the next instant at which the schedule
-                  turns on.
+                description: nextActivation is the next time at which the schedule
+                  becomes active.
                 format: date-time
                 type: string
               nextCleanup:
-                description: nextCleanup is the next instant at which the schedule
-                  turns off.
+                description: nextCleanup is the next time at which the schedule becomes
+                  inactive.
                 format: date-time
                 type: string
               nextTransitionTime:
@@ -2739,10 +5410,17 @@ spec:
                 type: string
               observedGeneration:
                 description: |-
-                  observedGeneration is the spec's generation that the status speaks of; -1 until
-                  the controller has looked at it.
+                  observedGeneration is the generation of the spec that this status describes. It is -1 until the
+                  controller has reconciled the object.
                 format: int64
                 minimum: -1
+                type: integer
+              users:
+                description: |-
+                  users is the number of ScheduledMachines, ScheduledPools and other SharedSchedules that name this
+                  SharedSchedule in ref or exceptionsFrom.
+                format: int32
+                minimum: 0
                 type: integer
             type: object
         required:
