@@ -109,7 +109,7 @@ INTEGRATION_PACKAGES := $(filter-out $(EXTRA_PACKAGES),$(filter ./test/integrati
 UNIT_PACKAGES := $(filter-out $(E2E_PACKAGES) $(EXTRA_PACKAGES) $(INTEGRATION_PACKAGES),$(TEST_PACKAGES))
 
 # Packages whose goroutines share memory. They also run with the race detector.
-RACE_PACKAGES := $(addprefix ./agent/,conflist guard remover server socket) ./controllers/... ./internal/queue ./internal/nodes ./test/integration/nodetaints
+RACE_PACKAGES := $(addprefix ./agent/,conflist guard remover server socket) ./controllers/... ./internal/queue ./internal/pool/status ./internal/nodes ./test/integration/nodetaints
 # Suites that have specs with the label thorough. test-race already runs all specs of its suites.
 THOROUGH_PACKAGES = $(filter $(patsubst %/,./%,$(dir $(shell grep -lr expectations.Thorough test/integration))),\
 	$(filter-out $(RACE_PACKAGES),$(INTEGRATION_PACKAGES)))
@@ -205,7 +205,7 @@ generate: $(TOOLS)/controller-gen $(TOOLS)/crd-ref-docs ## Regenerate deepcopy f
 	$(TOOLS)/controller-gen object:headerFile=hack/boilerplate.go.txt paths=./api/... paths=./test/infrastructure/api/...
 	$(TOOLS)/controller-gen crd paths=./api/... output:crd:dir=config/crd/bases
 	$(TOOLS)/controller-gen crd paths=./test/infrastructure/api/... output:crd:dir=test/infrastructure/config/crd
-	$(TOOLS)/controller-gen rbac:roleName=manager-role paths=. paths=./controllers/... paths=./exp/... output:rbac:dir=config/rbac
+	$(TOOLS)/controller-gen rbac:roleName=manager-role paths=. paths=./controllers/... paths=./exp/... paths=./internal/... output:rbac:dir=config/rbac
 	@mkdir -p docs/reference
 	$(TOOLS)/crd-ref-docs --source-path=api/v1alpha1 --config=hack/crd-ref-docs/config.yaml --templates-dir=hack/crd-ref-docs --renderer=markdown --output-path=docs/reference/api.md --log-level=ERROR
 	$(GO) run ./hack/dashboards

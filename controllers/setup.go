@@ -45,23 +45,23 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/aetheraddon"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/aetherinstallation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/fleet"
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/autoscaler"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/nodegate"
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/poolnodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/reclaim"
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/scheduledpool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/scheduleoverride"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/nodetaints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/sharedschedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/exp/extension"
-	"github.com/5spot/cluster-api-addon-provider-5spot/exp/pools"
 	"github.com/5spot/cluster-api-addon-provider-5spot/exp/topology"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/feature"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
+	poolnodes "github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/nodes"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaling"
+	poolstatus "github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/queue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -157,11 +157,11 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		{"sharedschedule", lightConcurrency, &sharedschedule.Reconciler{
 			Client: mgr.GetClient(), Recorder: recorder, Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
 		}},
-		{"pools", lightConcurrency, &pools.Reconciler{
+		{"pools", lightConcurrency, &scaling.Reconciler{
 			Client: mgr.GetClient(), Recorder: recorder, Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
 			ScheduledPools: true, IgnoreVariable: !feature.Gates.Enabled(feature.ScheduledPools),
 		}},
-		{"scheduledpool", poolStatusConcurrency, &scheduledpool.Reconciler{
+		{"scheduledpool", poolStatusConcurrency, &poolstatus.Reconciler{
 			Client: mgr.GetClient(), Recorder: recorder, Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
 			Nodes: newKeeper("scheduledpool"), VariableEnabled: feature.Gates.Enabled(feature.ScheduledPools),
 		}},

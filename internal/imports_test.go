@@ -34,7 +34,7 @@ import (
 var rooms = []*regexp.Regexp{
 	regexp.MustCompile(`^(api/|internal/(feature|fields|queue|timezone|version)$)`),
 	regexp.MustCompile(`^internal/(outcome|schedule|taints|gate)$`),
-	regexp.MustCompile(`^(internal/(schedule/inputs|access|status)|exp/variables)$`),
+	regexp.MustCompile(`^internal/(schedule/inputs|access|status|variables)$`),
 	regexp.MustCompile(`^(internal/|agent(/|$))`),
 	regexp.MustCompile(`^(controllers|exp)/`),
 	regexp.MustCompile(`^controllers$`),

@@ -72,7 +72,7 @@ func writeMarkers(page *strings.Builder) error {
 	if err != nil {
 		return err
 	}
-	for _, root := range append(roots, "controllers", "exp") {
+	for _, root := range append(roots, "controllers", "exp", "internal") {
 		if err := filepath.WalkDir(root, func(path string, _ fs.DirEntry, err error) error {
 			if err != nil || filepath.Ext(path) != ".go" {
 				return err

@@ -25,8 +25,8 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/exp/variables"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/feature"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
 // Pool is a group of Machines in a Cluster's topology for which the nodeTaints or schedule variable is set.

@@ -30,9 +30,9 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/exp/variables"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
 // Situation is a snapshot of the objects related to one ScheduledMachine, or to one Machine of a Cluster's

@@ -1,0 +1,44 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package pools exports the controller that scales MachineDeployments and MachinePools on a schedule.
+package pools
+
+import (
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaling"
+)
+
+// Reconciler scales pools according to their schedules. By default, it follows only the schedule variable.
+type Reconciler = scaling.Reconciler
+
+const (
+	// RecordAnnotation records on a pool the last scaling decision that was applied, such as "5 since
+	// 2026-12-17T08:00:00Z". It is written in the same request as the replicas.
+	RecordAnnotation = pool.RecordAnnotation
+
+	// FieldManager is the server-side apply field manager that writes replicas and RecordAnnotation.
+	FieldManager = scaling.FieldManager
+)
+
+// The condition type, reasons and Event of a scheduled pool. docs/reference/conditions.md describes them.
+const (
+	ReplicasScheduledCondition = pool.ReplicasScheduledCondition
+	ReplicasPinnedReason       = pool.ReplicasPinnedReason
+	InvalidScheduleReason      = pool.InvalidScheduleReason
+	ScaleFailedReason          = pool.ScaleFailedReason
+	ScaledEvent                = pool.ScaledEvent
+)

@@ -1,0 +1,100 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package nodes performs the steps of a ScheduledPool's shutdownWhenIdle that need the workload cluster: it
+// counts the Pods on a Node, and adds and removes the closing taint. The controller that scales pools requests
+// each step, and reads the result, through an annotation on the Machine.
+package nodes
+
+import (
+	"context"
+	"errors"
+	"maps"
+
+	"k8s.io/utils/clock"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util"
+	"sigs.k8s.io/cluster-api/util/annotations"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/builder"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+// ControllerName is the name of the controller in logs and metrics.
+const ControllerName = "poolnodes"
+
+// Record on the surplus Machines of a pool how many Pods keep their Nodes from being idle.
+// +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machines,verbs=get;list;watch;patch
+
+// Reconciler acts on the Nodes of Machines that have pool.ShutdownAnnotation.
+type Reconciler struct {
+	// Client reads through the manager's cache.
+	Client client.Client
+	// Nodes reads and writes the Nodes of workload clusters.
+	Nodes *nodes.Keeper
+	// Clock provides the time at which schedules are evaluated.
+	Clock clock.PassiveClock
+	// WatchFilterValue limits the controller to Clusters whose cluster.x-k8s.io/watch-filter label has this
+	// value. If it is empty, the Machines of all Clusters are reconciled.
+	WatchFilterValue string
+}
+
+// SetupWithManager registers the controller with the manager.
+func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
+	ofCluster := nodes.MachinesOfCluster(r.Client, hasPendingStep)
+	r.Nodes.Requests = nodes.MachinesOf(r.Client, func(machine *clusterv1.Machine) bool { return hasPendingStep(machine) })
+	return r.Nodes.Build(ctrl.NewControllerManagedBy(mgr).
+		Named(ControllerName).
+		WithOptions(options).
+		For(&clusterv1.Machine{}, builder.WithPredicates(predicate.NewPredicateFuncs(hasPendingStep))).
+		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(ofCluster), builder.WithPredicates(index.ClusterLifecycle())),
+		r, ofCluster, options.MaxConcurrentReconciles)
+}
+
+func hasPendingStep(machine client.Object) bool {
+	stage := pool.ShutdownOf(machine).Stage
+	return stage != "" && stage != pool.Removing && machine.GetDeletionTimestamp().IsZero()
+}
+
+// Reconcile performs the requested step on the Node of one Machine, and stores the result on the Machine.
+func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
+	machine := &clusterv1.Machine{}
+	if err := r.Client.Get(ctx, req.NamespacedName, machine); err != nil || !hasPendingStep(machine) {
+		return ctrl.Result{}, client.IgnoreNotFound(err)
+	}
+	cluster, err := util.GetClusterByName(ctx, r.Client, machine.Namespace, machine.Spec.ClusterName)
+	if err != nil || !index.Ours(cluster, r.WatchFilterValue) || annotations.IsPaused(cluster, machine) || !cluster.DeletionTimestamp.IsZero() {
+		return ctrl.Result{}, client.IgnoreNotFound(err)
+	}
+	state, result, err := nodes.AdvanceShutdown(ctx, r.Nodes, cluster, machine, r.Clock.Now())
+	desired := machine.ObjectMeta.DeepCopy()
+	if state.SetOn(desired); !maps.Equal(desired.Annotations, machine.Annotations) {
+		_, writeErr := status.Metadata(ctx, r.Client, machine, func(m *clusterv1.Machine) { m.Annotations = desired.Annotations })
+		err = errors.Join(err, writeErr)
+	}
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	return result, nil
+}

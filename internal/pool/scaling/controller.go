@@ -1,0 +1,154 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package scaling scales MachineDeployments and MachinePools according to ScheduledPools and the topology
+// variable "schedule". It is the only writer of a pool's size, however many schedules the pool has.
+//
+// The controller writes the size only when its decision changes: on the first reconcile, at a schedule
+// transition, when an edit changes the current result, and during a grace period. In between, users and the
+// cluster-autoscaler can scale the pool freely. An annotation on the pool records the last decision.
+package scaling
+
+import (
+	"context"
+	"errors"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/tools/record"
+	"k8s.io/utils/clock"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util"
+	"sigs.k8s.io/cluster-api/util/annotations"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+)
+
+// Read a Cluster's schedule variable and topology replicas, and check whether it is paused or being deleted.
+// +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=clusters,verbs=get;list;watch
+// Read the schedules that determine the size of a pool.
+// +kubebuilder:rbac:groups=5spot.finos.org,resources=scheduledpools;sharedschedules;scheduleoverrides,verbs=get;list;watch
+// Scale pools on schedule, and record the last scaling decision in annotations.
+// +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machinedeployments;machinepools,verbs=get;list;watch;patch
+// Set the ReplicasScheduled and ScheduleAtRisk conditions, which report what controls a pool's size.
+// +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machinedeployments/status;machinepools/status,verbs=patch
+// Report the failed preflight checks that keep a scheduled pool from growing.
+// +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machinesets,verbs=list;watch
+// Mark the idle Machines of a pool for deletion, and end drains that exceed nodeDrainTimeout.
+// +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machines,verbs=list;watch;patch
+// Emit Events when a pool is scaled or its schedule cannot be applied.
+// +kubebuilder:rbac:groups="",resources=events,verbs=create;patch
+
+// Reconciler scales pools according to their schedules. By default, it follows only the schedule variable.
+type Reconciler struct {
+	// Client reads through the manager's cache.
+	Client client.Client
+	// Recorder emits Events on pools.
+	Recorder record.EventRecorder
+	// Clock provides the time at which schedules are evaluated.
+	Clock clock.PassiveClock
+	// WatchFilterValue limits the controller to pools whose cluster.x-k8s.io/watch-filter label has this
+	// value. If it is empty, all pools are reconciled.
+	WatchFilterValue string
+	// ScheduledPools makes the controller follow ScheduledPools too. It requires the indexes and the other
+	// controllers that controllers.Setup adds.
+	ScheduledPools bool
+	// IgnoreVariable makes the controller treat the schedule variable as unset.
+	IgnoreVariable bool
+}
+
+// reader returns the reader for the functions of package pool.
+func (r *Reconciler) reader() client.Reader {
+	if r.ScheduledPools {
+		return pool.Indexed(r.Client)
+	}
+	return r.Client
+}
+
+// Reconcile scales one MachineDeployment or reports why it cannot, and requeues at the next schedule
+// transition.
+func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
+	return r.reconcilePool(ctx, req, pool.Of(&clusterv1.MachineDeployment{}))
+}
+
+func (r *Reconciler) reconcileMachinePool(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
+	return r.reconcilePool(ctx, req, pool.Of(&clusterv1.MachinePool{}))
+}
+
+// reconcilePool writes either the pool, or its Machines and conditions. A write to the pool triggers another
+// reconcile for the rest. If many pools have the same transition, all of them are therefore scaled first.
+func (r *Reconciler) reconcilePool(ctx context.Context, req ctrl.Request, p pool.Pool) (ctrl.Result, error) {
+	o, err := r.observe(ctx, req, p)
+	if o == nil {
+		return ctrl.Result{}, client.IgnoreNotFound(err)
+	}
+	d := decide(o)
+	var result ctrl.Result
+	writesPool := d.claim || !d.equal(o.current)
+	if writesPool {
+		err = r.writePool(ctx, o, d)
+	} else {
+		result, err = r.updateMachines(ctx, o, d)
+	}
+	if err != nil {
+		return ctrl.Result{}, errors.Join(err, r.writeConditions(ctx, o, replicasScheduled(metav1.ConditionFalse, pool.ScaleFailedReason, err.Error())))
+	}
+	if !writesPool {
+		condition, err := r.withOutcome(ctx, o, d.condition)
+		if err = errors.Join(err, r.writeConditions(ctx, o, condition)); err != nil {
+			return ctrl.Result{}, err
+		}
+	}
+	result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: requeueAfter(r.Clock.Now(), o.target.Until, d.graceEnd)})
+	result.Priority = ptr.To(0) // A transition must not inherit the low priority of the initial list or a resync.
+	return result, nil
+}
+
+// observe reads the requested pool into p, and everything that its size depends on. It returns nil if the pool
+// must not be changed.
+func (r *Reconciler) observe(ctx context.Context, req ctrl.Request, p pool.Pool) (*observed, error) {
+	if err := r.Client.Get(ctx, req.NamespacedName, p.Object); err != nil || !index.Ours(p, r.WatchFilterValue) {
+		return nil, err
+	}
+	cluster, err := util.GetClusterByName(ctx, r.Client, p.GetNamespace(), p.ClusterName())
+	if err != nil {
+		return nil, err
+	}
+	leftTopology := p.TopologyName() != "" && topologyOf(cluster, p) == nil
+	if leftTopology || annotations.IsPaused(cluster, p) || !cluster.DeletionTimestamp.IsZero() || !p.GetDeletionTimestamp().IsZero() {
+		return nil, nil
+	}
+	now := r.Clock.Now()
+	var sources []pool.Source
+	if r.ScheduledPools {
+		if sources, err = pool.ReadSources(ctx, r.reader(), p, now); err != nil {
+			return nil, err
+		}
+	}
+	if !r.IgnoreVariable {
+		sources = pool.WithVariable(sources, cluster, p, now)
+	}
+	var machines []clusterv1.Machine
+	if !p.IsMachinePool() {
+		if machines, err = p.Machines(ctx, r.reader()); err != nil {
+			return nil, err
+		}
+	}
+	return newObserved(cluster, p, machines, sources, now), nil
+}

@@ -1,0 +1,156 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scaling
+
+import (
+	"fmt"
+	"maps"
+	"strings"
+	"time"
+
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+)
+
+// noon is on a Thursday.
+var noon = time.Date(2026, 12, 17, 12, 0, 0, 0, time.UTC)
+
+// fixture holds the objects from which a decision is computed.
+type fixture struct {
+	cluster  *clusterv1.Cluster
+	md       *clusterv1.MachineDeployment
+	machines []clusterv1.Machine
+	sources  []pool.Source
+	now      time.Time
+}
+
+func newFixture(replicas int32, sources ...pool.Source) *fixture {
+	return &fixture{
+		cluster: &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Name: "office"}},
+		md: &clusterv1.MachineDeployment{
+			ObjectMeta: metav1.ObjectMeta{Name: "workers", Annotations: map[string]string{}},
+			Spec:       clusterv1.MachineDeploymentSpec{ClusterName: "office", Replicas: &replicas},
+		},
+		sources: sources, now: noon,
+	}
+}
+
+// closed returns a ScheduledPool whose window closed at noon. It hibernates if inside is nil.
+func closed(inside *pool.Size, outside pool.Size) pool.Source {
+	return pool.Source{Name: "hours", Inside: inside, Outside: outside, State: schedule.State{Wants: schedule.Off, Reason: "OutOfWindow", Since: noon}}
+}
+
+func bounds(lower, upper int32) pool.Size { return pool.Size{Min: lower, Max: upper, Bounds: true} }
+
+// transition switches the first schedule a minute later.
+func (f *fixture) transition(to schedule.Wants) {
+	f.now = f.now.Add(time.Minute)
+	f.sources[0].State.Wants, f.sources[0].State.Since = to, f.now
+}
+
+// inTopology adds the pool to the Cluster's topology, with the schedule variable unless that is empty.
+func (f *fixture) inTopology(variable string) *clusterv1.MachineDeploymentTopology {
+	f.md.Labels = map[string]string{clusterv1.ClusterTopologyOwnedLabel: "", clusterv1.ClusterTopologyMachineDeploymentNameLabel: "workers"}
+	topology := &f.cluster.Spec.Topology
+	topology.ClassRef.Name = "standard"
+	if variable != "" {
+		topology.Variables = []clusterv1.ClusterVariable{{Name: "schedule", Value: apiextensionsv1.JSON{Raw: []byte(variable)}}}
+	}
+	topology.Workers.MachineDeployments = []clusterv1.MachineDeploymentTopology{{Name: "workers", Class: "worker"}}
+	return &topology.Workers.MachineDeployments[0]
+}
+
+func (f *fixture) withBounds(lower, upper string) *fixture {
+	f.md.Annotations[minSizeKey], f.md.Annotations[maxSizeKey] = lower, upper
+	return f
+}
+
+// Field sets for managedFields.
+const (
+	replicasField = `{"f:spec":{"f:replicas":{}}}`
+	boundsFields  = `{"f:metadata":{"f:annotations":{"f:` + minSizeKey + `":{},"f:` + maxSizeKey + `":{}}}}`
+	otherField    = `{"f:spec":{"f:paused":{}}}`
+)
+
+// own adds an entry to managedFields. All managers except kubectl use server-side apply.
+func (f *fixture) own(manager, fields string) *metav1.ManagedFieldsEntry {
+	entry := metav1.ManagedFieldsEntry{
+		Manager: manager, Operation: metav1.ManagedFieldsOperationApply, Time: &metav1.Time{Time: f.now}, FieldsV1: &metav1.FieldsV1{Raw: []byte(fields)},
+	}
+	if manager == "kubectl" {
+		entry.Operation = metav1.ManagedFieldsOperationUpdate
+	}
+	f.md.ManagedFields = append(f.md.ManagedFields, entry)
+	return &f.md.ManagedFields[len(f.md.ManagedFields)-1]
+}
+
+// withMachines adds Machines that have a Node and were created now.
+func (f *fixture) withMachines(names ...string) *fixture {
+	for _, name := range names {
+		m := clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Name: name, CreationTimestamp: metav1.NewTime(f.now)}}
+		m.Status.NodeRef.Name = name
+		f.machines = append(f.machines, m)
+	}
+	return f
+}
+
+func (f *fixture) observe() *observed {
+	p := pool.Of(f.md)
+	return newObserved(f.cluster, p, f.machines, pool.WithVariable(f.sources, f.cluster, p, f.now), f.now)
+}
+
+// step stores one decision as the controller does: on the pool if that changes, and otherwise on the Machines.
+func (f *fixture) step() decision {
+	o := f.observe()
+	d := decide(o)
+	if d.equal(o.current) {
+		for _, m := range o.members() {
+			setShutdown(&m.machine.ObjectMeta, d.shutdowns[m.machine.Name])
+		}
+		return d
+	}
+	maps.DeleteFunc(f.md.Annotations, func(key, _ string) bool { return o.current.has(key) })
+	maps.Copy(f.md.Annotations, d.annotations)
+	*f.md.Spec.Replicas = d.replicas
+	return d
+}
+
+// settle repeats step until nothing can change any more, and describes the result.
+func (f *fixture) settle() string {
+	for range 5 {
+		f.step()
+	}
+	return f.String()
+}
+
+// String describes the replicas, the bounds and the stages of the Machines, such as "2 in 2-2 a:Closing".
+func (f *fixture) String() string {
+	parts := []string{fmt.Sprint(*f.md.Spec.Replicas)}
+	if size := pool.Of(f.md).Size(); size.Bounds {
+		parts = append(parts, "in "+size.String())
+	}
+	for _, m := range f.observe().members() {
+		if m.Stage != "" {
+			parts = append(parts, fmt.Sprintf("%s:%s", m.machine.Name, m.Stage))
+		}
+	}
+	return strings.Join(parts, " ")
+}

@@ -1,0 +1,147 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scaling
+
+import (
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+)
+
+// closingPool returns a hibernating pool of the Machines a, b and c, with shutdownWhenIdle and a grace period of
+// one hour.
+func closingPool(outside int32) *fixture {
+	source := closed(nil, pool.Exactly(outside))
+	source.GracePeriod, source.ShutdownWhenIdle = time.Hour, true
+	return newFixture(3, source).withMachines("a", "b", "c")
+}
+
+// countPods reports the number of Pods for the first Machines, as the poolnodes controller does.
+func (f *fixture) countPods(counts ...int32) {
+	for i, count := range counts {
+		state := pool.ShutdownOf(&f.machines[i])
+		state.Pods, state.Example = &count, "team/job"
+		state.SetOn(&f.machines[i].ObjectMeta)
+	}
+}
+
+func TestGracePeriodHoldsTheSizeUntilItsEnd(t *testing.T) {
+	g, f := NewWithT(t), closingPool(0).withBounds("1", "5")
+	f.sources[0].ShutdownWhenIdle = false
+	f.now = noon.Add(5 * time.Hour)
+	g.Expect(f.settle()).To(Equal("3 in 3-3"), "the period starts when the transition is seen")
+	f.now = noon
+	f.settle()
+	g.Expect(f.step().graceEnd).To(BeTemporally("==", noon.Add(time.Hour)), "after the clock was set back")
+	f.now = noon.Add(time.Hour - time.Second)
+	g.Expect(f.settle()).To(Equal("3 in 3-3"))
+	f.now = noon.Add(time.Hour)
+	g.Expect(f.settle()).To(Equal("0 in 0-0"))
+	f.transition(schedule.On)
+	g.Expect(f.settle()).To(Equal("3 in 1-5"))
+}
+
+func TestGracePeriodIsSkippedIfTheReplicasFitTheBounds(t *testing.T) {
+	f := closingPool(0)
+	f.sources[0].Outside = bounds(0, 4)
+	NewWithT(t).Expect(f.settle()).To(Equal("3 in 0-4"))
+}
+
+func TestIdleShutdownRemovesTheLeastBusyMachines(t *testing.T) {
+	g, f := NewWithT(t), closingPool(1).withBounds("1", "5")
+	g.Expect(f.settle()).To(Equal("3 in 3-3 a:Counting b:Counting c:Counting"))
+	f.countPods(9, 0, 2)
+	g.Expect(f.settle()).To(Equal("3 in 3-3 a:Reopening b:Closing c:Closing"), "a count from before the taint does not prove that b is idle")
+
+	f.countPods(9, 0, 2)
+	f.step()
+	g.Expect(f.String()).To(Equal("3 in 3-3 a:Reopening b:Removing c:Closing"), "the mark precedes the scale-down")
+	g.Expect(f.settle()).To(Equal("2 in 2-2 a:Reopening b:Removing c:Closing"))
+	g.Expect(f.step().condition.Message).To(HaveSuffix("Machine c is waiting for Pod team/job and 1 more"))
+
+	f.machines[1].DeletionTimestamp = ptr.To(metav1.NewTime(f.now))
+	f.now = noon.Add(time.Hour)
+	g.Expect(f.settle()).To(Equal("1 in 1-1 a:Reopening c:Removing"))
+	g.Expect(f.machines[2].Annotations).To(HaveKey(clusterv1.DeleteMachineAnnotation))
+}
+
+func TestIdleShutdownEndsOnTimeWithoutPodCounts(t *testing.T) {
+	f := closingPool(2)
+	f.settle()
+	f.now = noon.Add(time.Hour)
+	NewWithT(t).Expect(f.settle()).To(Equal("2 a:Removing b:Reopening c:Reopening"))
+}
+
+func TestIdleShutdownRemovesAMachineWithoutANodeFirst(t *testing.T) {
+	f := closingPool(2)
+	f.machines[2].Status.NodeRef.Name = ""
+	NewWithT(t).Expect(f.settle()).To(Equal("2 c:Removing"))
+}
+
+func TestIdleShutdownChoosesAnUnreadyNodeBeforeIdleOnes(t *testing.T) {
+	for status, reason := range map[metav1.ConditionStatus]string{
+		metav1.ConditionFalse: clusterv1.MachineNodeNotReadyReason, metav1.ConditionUnknown: clusterv1.MachineNodeReadyUnknownReason,
+	} {
+		f := closingPool(2)
+		f.settle()
+		f.countPods(0, 0, 9)
+		conditions.Set(&f.machines[2], metav1.Condition{Type: clusterv1.MachineNodeReadyCondition, Status: status, Reason: reason})
+		NewWithT(t).Expect(f.settle()).To(Equal("3 a:Reopening b:Reopening c:Closing"), reason)
+	}
+}
+
+func TestIdleShutdownKeepsIdleMachines(t *testing.T) {
+	for name, change := range map[string]func(*fixture){
+		"during a rollout": func(f *fixture) {
+			conditions.Set(f.md, metav1.Condition{Type: clusterv1.RollingOutCondition, Status: metav1.ConditionTrue})
+		},
+		"after a manual scale-up":             func(f *fixture) { *f.md.Spec.Replicas = 4 },
+		"if the count is from the last night": func(f *fixture) { f.transition(schedule.Off) },
+	} {
+		f := closingPool(0)
+		f.settle()
+		f.countPods(0, 0, 0)
+		change(f)
+		NewWithT(t).Expect(f.settle()).To(MatchRegexp("^[34] a:Closing b:Closing c:Closing$"), name)
+	}
+}
+
+func TestIdleShutdownIsCancelledWithoutRemovingTheMarksOfUsers(t *testing.T) {
+	for name, cancel := range map[string]func(*fixture){
+		"the window opens":        func(f *fixture) { f.transition(schedule.On) },
+		"the schedule is deleted": func(f *fixture) { f.sources = nil },
+		"the schedule is invalid": func(f *fixture) { f.sources[0].Problem = "invalid" },
+	} {
+		g, f := NewWithT(t), closingPool(0)
+		f.machines[0].Annotations = map[string]string{clusterv1.DeleteMachineAnnotation: ""}
+		f.settle()
+		f.countPods(0, 0, 1)
+		f.step()
+		cancel(f)
+		g.Expect(f.settle()).To(Equal("3 a:Reopening b:Reopening c:Reopening"), name)
+		g.Expect(f.machines[0].Annotations).To(HaveKey(clusterv1.DeleteMachineAnnotation), name)
+		g.Expect(f.machines[1].Annotations).NotTo(HaveKey(clusterv1.DeleteMachineAnnotation), name)
+	}
+}

@@ -1,0 +1,81 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scaling
+
+import (
+	"context"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+// withOutcome turns a True ReplicasScheduled condition False if Cluster API cannot reach the size that the
+// variable set. A ScheduledPool has its own status for this.
+func (r *Reconciler) withOutcome(ctx context.Context, o *observed, c *metav1.Condition) (*metav1.Condition, error) {
+	if c == nil || c.Status != metav1.ConditionTrue || o.target.HasScheduledPool() {
+		return c, nil
+	}
+	message, blocked, err := pool.Shortfall(ctx, r.reader(), o.pool, o.machines)
+	if !blocked && !conditions.IsTrue(o.pool, clusterv1.RollingOutCondition) { // A rollout is expected to wait for disruption budgets.
+		message = pool.BlockedDrain(o.machines)
+		blocked = message != ""
+	}
+	if blocked {
+		c = replicasScheduled(metav1.ConditionFalse, pool.ScalingBlockedReason, describeTarget(o.target)+". "+message)
+	}
+	return c, err
+}
+
+// writeConditions sets ReplicasScheduled and ScheduleAtRisk. It removes ReplicasScheduled if scheduled is nil.
+func (r *Reconciler) writeConditions(ctx context.Context, o *observed, scheduled *metav1.Condition) error {
+	updated := o.pool.DeepCopyObject().(status.Object)
+	for conditionType, c := range map[string]*metav1.Condition{pool.ReplicasScheduledCondition: scheduled, pool.ScheduleAtRiskCondition: o.riskCondition()} {
+		if c == nil {
+			conditions.Delete(updated, conditionType)
+		} else {
+			status.Set(updated, *c)
+		}
+	}
+	writer := status.Writer{Client: r.Client, Recorder: r.Recorder}
+	if before, ok := o.pool.Object.(*clusterv1.MachinePool); ok {
+		return status.Write(ctx, writer, ownedStatus[*clusterv1.MachinePool](), before, updated.(*clusterv1.MachinePool))
+	}
+	return status.Write(ctx, writer, ownedStatus[*clusterv1.MachineDeployment](), o.pool.Object.(*clusterv1.MachineDeployment), updated.(*clusterv1.MachineDeployment))
+}
+
+// ownedStatus returns the part of a pool's status that this controller writes. A Warning is emitted when a
+// schedule is at risk, or cannot be applied although it is enabled and not paused.
+func ownedStatus[T status.Object]() status.OwnedFields[T] {
+	return status.OwnedFields[T]{
+		Conditions: []string{pool.ReplicasScheduledCondition, pool.ScheduleAtRiskCondition},
+		Events: func(_, p T, emit status.EmitFunc) {
+			c := conditions.Get(p, pool.ReplicasScheduledCondition)
+			if c != nil && c.Status == metav1.ConditionFalse && c.Reason != v1alpha1.DisabledReason && c.Reason != pool.SchedulePausedReason {
+				emit(corev1.EventTypeWarning, c.Reason, c.Message)
+			}
+			if risk := conditions.Get(p, pool.ScheduleAtRiskCondition); risk != nil {
+				emit(corev1.EventTypeWarning, risk.Reason, risk.Message)
+			}
+		},
+	}
+}

@@ -1,0 +1,158 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scaling
+
+import (
+	"context"
+	"fmt"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util"
+	"sigs.k8s.io/cluster-api/util/annotations"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/builder"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+)
+
+// SetupWithManager registers the controller with the manager. With ScheduledPools, it registers a second one
+// for MachinePools.
+func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) error {
+	if r.ScheduledPools {
+		if err := pool.AddIndexes(ctx, mgr); err != nil {
+			return err
+		}
+		b, err := r.newBuilder(mgr, &clusterv1.MachinePool{}, &clusterv1.MachinePoolList{})
+		if err != nil {
+			return err
+		}
+		if err := b.Named("machinepools").WithOptions(options).Complete(reconcile.Func(r.reconcileMachinePool)); err != nil {
+			return err
+		}
+	}
+	b, err := r.newBuilder(mgr, &clusterv1.MachineDeployment{}, &clusterv1.MachineDeploymentList{})
+	if err != nil {
+		return err
+	}
+	return b.Named("pools").WithOptions(options).
+		Watches(&clusterv1.Machine{}, handler.EnqueueRequestsFromMapFunc(deploymentOf), builder.WithPredicates(predicate.NewPredicateFuncs(isShuttingDown))).
+		Watches(&clusterv1.MachineSet{}, handler.EnqueueRequestsFromMapFunc(deploymentOf), builder.WithPredicates(scalingUpChanged())).
+		Complete(r)
+}
+
+// newBuilder returns a controller builder with the watches that both kinds of pools need.
+func (r *Reconciler) newBuilder(mgr ctrl.Manager, object client.Object, list client.ObjectList) (*builder.Builder, error) {
+	kind := pool.Of(object).Kind()
+	ofCluster, err := util.ClusterToTypedObjectsMapper(r.Client, list, mgr.GetScheme())
+	if err != nil {
+		return nil, fmt.Errorf("mapping Clusters to %ss: %w", kind, err)
+	}
+	b := ctrl.NewControllerManagedBy(mgr).
+		For(object).
+		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(ofCluster), builder.WithPredicates(topologyChanged()))
+	if !r.ScheduledPools {
+		return b, nil
+	}
+	ofSchedule := handler.EnqueueRequestsFromMapFunc(r.poolsUsing(kind))
+	return b.
+		Watches(&v1alpha1.ScheduledPool{}, handler.EnqueueRequestsFromMapFunc(r.poolsOf(kind)), builder.WithPredicates(scheduledPoolChanged())).
+		Watches(&v1alpha1.SharedSchedule{}, ofSchedule, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
+		Watches(&v1alpha1.ScheduleOverride{}, ofSchedule), nil
+}
+
+// poolsOf maps a ScheduledPool to the pools of one kind that it can affect.
+func (r *Reconciler) poolsOf(kind string) handler.MapFunc {
+	return func(ctx context.Context, o client.Object) (requests []reconcile.Request) {
+		candidates, err := pool.Candidates(ctx, r.reader(), o.(*v1alpha1.ScheduledPool))
+		if err != nil {
+			ctrl.LoggerFrom(ctx).Error(err, "Failed to list the pools of a ScheduledPool", "ScheduledPool", client.ObjectKeyFromObject(o))
+		}
+		for _, p := range candidates {
+			if p.Kind() == kind {
+				requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(p)})
+			}
+		}
+		return requests
+	}
+}
+
+// poolsUsing maps a SharedSchedule or ScheduleOverride to the pools of one kind that it can affect.
+func (r *Reconciler) poolsUsing(kind string) handler.MapFunc {
+	return func(ctx context.Context, o client.Object) (requests []reconcile.Request) {
+		for _, user := range index.ScheduledPoolsUsing(r.Client)(ctx, o) {
+			// The cache fails only for a missing object, which affects no pool.
+			if sp := (&v1alpha1.ScheduledPool{}); r.Client.Get(ctx, user.NamespacedName, sp) == nil {
+				requests = append(requests, r.poolsOf(kind)(ctx, sp)...)
+			}
+		}
+		return requests
+	}
+}
+
+// deploymentOf maps a Machine or MachineSet to its MachineDeployment.
+func deploymentOf(_ context.Context, o client.Object) []reconcile.Request {
+	name := o.GetLabels()[clusterv1.MachineDeploymentNameLabel]
+	if name == "" {
+		return nil
+	}
+	return []reconcile.Request{{NamespacedName: client.ObjectKey{Namespace: o.GetNamespace(), Name: name}}}
+}
+
+func isShuttingDown(machine client.Object) bool {
+	return !machine.GetDeletionTimestamp().IsZero() || metav1.HasAnnotation(machine.(*clusterv1.Machine).ObjectMeta, pool.ShutdownAnnotation)
+}
+
+// updated returns a predicate that accepts an update only if changed returns true.
+func updated[T client.Object](changed func(before, after T) bool) predicate.Predicate {
+	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
+		return e.ObjectOld.GetUID() != e.ObjectNew.GetUID() || changed(e.ObjectOld.(T), e.ObjectNew.(T))
+	}}
+}
+
+// topologyChanged accepts a Cluster update if the spec changed, or if Cluster API's topology controller caught
+// up with the spec.
+func topologyChanged() predicate.Predicate {
+	return updated(func(before, after *clusterv1.Cluster) bool {
+		return before.Generation != after.Generation || topologyObserved(before) != topologyObserved(after)
+	})
+}
+
+// scheduledPoolChanged accepts the updates that can change the schedule. With startEarly set to auto, the
+// schedule depends on the status.
+func scheduledPoolChanged() predicate.Predicate {
+	return updated(func(before, after *v1alpha1.ScheduledPool) bool {
+		return before.Generation != after.Generation || annotations.HasPaused(before) != annotations.HasPaused(after) ||
+			!equality.Semantic.DeepEqual(before.Status.LastStarts, after.Status.LastStarts)
+	})
+}
+
+func scalingUpChanged() predicate.Predicate {
+	return updated(func(before, after *clusterv1.MachineSet) bool {
+		return conditions.GetMessage(before, clusterv1.ScalingUpCondition) != conditions.GetMessage(after, clusterv1.ScalingUpCondition)
+	})
+}

@@ -1,0 +1,131 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scaling
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+// writePool writes the replicas and annotations of a decision in one request. A conflict is ignored, because
+// the competing write triggers another reconcile.
+func (r *Reconciler) writePool(ctx context.Context, o *observed, d decision) error {
+	var err error
+	if d.release || !o.canApply(d) {
+		err = r.patch(ctx, o, d)
+	} else {
+		err = r.apply(ctx, o, d)
+	}
+	switch {
+	case status.IsStaleWrite(err):
+		return nil
+	case err != nil:
+		return fmt.Errorf("scaling the %s to %d replicas: %w", o.pool.Kind(), d.replicas, err)
+	}
+	ctrl.LoggerFrom(ctx).Info("Updated the pool", "before", o.current.replicas, "now", d.replicas, "annotations", d.annotations)
+	r.emitScalingEvents(o, d)
+	return nil
+}
+
+// canApply reports whether server-side apply would remove the annotations that the decision drops. It keeps
+// those that have another owner, for example after a restore from a backup.
+func (o *observed) canApply(d decision) bool {
+	for key := range o.current.annotations {
+		if owners := o.owners.ofAnnotations(key); !d.has(key) && (len(owners) != 1 || !owners.has(FieldManager) || !owners[0].isApplier()) {
+			return false
+		}
+	}
+	return true
+}
+
+// apply writes the decision with server-side apply. It forces ownership, because at a transition the schedule
+// overrides earlier manual scaling. The resourceVersion prevents a stale cache from undoing scaling that
+// happened after the transition. The UID prevents the request from recreating a deleted pool. The request
+// always has replicas, which Cluster API would otherwise default to 1.
+func (r *Reconciler) apply(ctx context.Context, o *observed, d decision) error {
+	annotations := maps.Clone(d.annotations)
+	for _, key := range boundKeys {
+		// The variable must not co-own the user's bounds, or the user could no longer remove them.
+		if !o.target.HasScheduledPool() && annotations[key] == o.current.annotations[key] && !o.owners.ofAnnotations(key).has(FieldManager) {
+			delete(annotations, key)
+		}
+	}
+	request := newRequest(o.pool, d.replicas)
+	request.SetAnnotations(annotations)
+	return r.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(request), client.ForceOwnership, client.FieldOwner(FieldManager))
+}
+
+// patch writes the decision with a merge patch. To release the pool, it edits managedFields directly. An empty
+// apply would delete replicas if the field has no other owner.
+func (r *Reconciler) patch(ctx context.Context, o *observed, d decision) error {
+	// A nil value removes only that annotation.
+	annotations := map[string]any{}
+	for key := range o.current.annotations {
+		annotations[key] = nil
+	}
+	for key, value := range d.annotations {
+		annotations[key] = value
+	}
+	request := newRequest(o.pool, d.replicas)
+	if err := unstructured.SetNestedMap(request.Object, annotations, "metadata", "annotations"); err != nil {
+		return err
+	}
+	if !d.release {
+		return r.Client.Patch(ctx, request, client.Merge, client.FieldOwner(FieldManager))
+	}
+	request.SetManagedFields(slices.DeleteFunc(slices.Clone(o.pool.GetManagedFields()), func(e metav1.ManagedFieldsEntry) bool { return e.Manager == FieldManager }))
+	return r.Client.Patch(ctx, request, client.Merge)
+}
+
+// newRequest returns a partial object that sets the replicas of exactly this version of the pool.
+func newRequest(p pool.Pool, replicas int32) *unstructured.Unstructured {
+	request := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"replicas": int64(replicas)}}}
+	request.SetGroupVersionKind(clusterv1.GroupVersion.WithKind(p.Kind()))
+	request.SetNamespace(p.GetNamespace())
+	request.SetName(p.GetName())
+	request.SetUID(p.GetUID())
+	request.SetResourceVersion(p.GetResourceVersion())
+	return request
+}
+
+func (r *Reconciler) emitScalingEvents(o *observed, d decision) {
+	before, _ := pool.BoundsOf(o.current.annotations)
+	after, hasBounds := pool.BoundsOf(d.annotations)
+	switch object := o.pool.Object; {
+	case d.replicas != o.current.replicas:
+		r.Recorder.Eventf(object, corev1.EventTypeNormal, pool.ScaledEvent, "Scaled from %d to %d: %s", o.current.replicas, d.replicas, d.cause)
+	case hasBounds && before != after:
+		r.Recorder.Eventf(object, corev1.EventTypeNormal, pool.ScaledEvent, "Set the autoscaler bounds to %s: %s", after, d.cause)
+	}
+	if d.replicas == 0 && o.current.replicas > 0 && conditions.IsTrue(o.pool, clusterv1.RollingOutCondition) {
+		r.Recorder.Event(o.pool.Object, corev1.EventTypeWarning, pool.RolloutInterruptedEvent,
+			"Scaled to 0 during a rollout, so all Machines of the next window will use the new template. If the rollout was stuck, fix or revert the template before then")
+	}
+}

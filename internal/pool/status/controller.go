@@ -1,0 +1,142 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package status reports the status of ScheduledPools and manages their ScheduleOverrides. It never
+// writes to a pool. Package scaling does that, because several schedules can apply to one pool.
+package status
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"k8s.io/client-go/tools/record"
+	"k8s.io/utils/clock"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util"
+	"sigs.k8s.io/cluster-api/util/predicates"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/builder"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+const controllerName = "scheduledpool"
+
+// Read ScheduledPools and the SharedSchedules that they reference.
+// +kubebuilder:rbac:groups=5spot.finos.org,resources=scheduledpools;sharedschedules,verbs=get;list;watch
+// Report whether the pools follow the schedule and have their Nodes.
+// +kubebuilder:rbac:groups=5spot.finos.org,resources=scheduledpools/status,verbs=patch
+// Read overrides of ScheduledPools, add missing owner references, and delete them when they expire.
+// +kubebuilder:rbac:groups=5spot.finos.org,resources=scheduleoverrides,verbs=get;list;watch;patch;delete
+// Count the Nodes of a ScheduledPool, and find out why some are missing or have not been removed.
+// +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=clusters;machinedeployments;machinepools;machinesets;machines,verbs=get;list;watch
+// Emit Events when a ScheduledPool has a problem or is overridden.
+// +kubebuilder:rbac:groups="",resources=events,verbs=create;patch
+
+// Reconciler writes the status of ScheduledPools. The manager's cache must have the indexes of [index.Add] and
+// [pool.AddIndexes].
+type Reconciler struct {
+	// Client reads through the manager's cache.
+	Client client.Client
+	// Nodes reads the Nodes of workload clusters.
+	Nodes *nodes.Keeper
+	// Recorder emits Events on ScheduledPools.
+	Recorder record.EventRecorder
+	// Clock provides the time at which schedules are evaluated.
+	Clock clock.PassiveClock
+	// WatchFilterValue limits the controller to objects whose cluster.x-k8s.io/watch-filter label has this
+	// value. If it is empty, all objects are reconciled.
+	WatchFilterValue string
+	// VariableEnabled is true if the ClusterClass variable named schedule also affects the size of pools.
+	VariableEnabled bool
+}
+
+// SetupWithManager registers the controller with the manager.
+func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) error {
+	log := ctrl.LoggerFrom(ctx).WithValues("controller", controllerName)
+	users := handler.EnqueueRequestsFromMapFunc(index.ScheduledPoolsUsing(r.Client))
+	r.Nodes.Requests, r.Nodes.NodeChanged = r.requestsForNodesOf, nodes.SchedulabilityChanged()
+	watches := ctrl.NewControllerManagedBy(mgr).
+		Named(controllerName).
+		WithOptions(options).
+		For(&v1alpha1.ScheduledPool{}, builder.WithPredicates(predicates.ResourceHasFilterLabel(mgr.GetScheme(), log, r.WatchFilterValue))).
+		Watches(&v1alpha1.ScheduleOverride{}, users).
+		Watches(&v1alpha1.SharedSchedule{}, users, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
+		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(r.requestsForCluster), builder.WithPredicates(index.ClusterLifecycle())).
+		Watches(&clusterv1.MachineDeployment{}, enqueueBatched(r.schedulesOfPool)).
+		Watches(&clusterv1.MachinePool{}, enqueueBatched(r.schedulesOfPool)).
+		Watches(&clusterv1.MachineSet{}, enqueueBatched(r.schedulesOfMember)).
+		Watches(&clusterv1.Machine{}, enqueueBatched(r.schedulesOfMember))
+	return r.Nodes.Build(watches, r, r.requestsForCluster, options.MaxConcurrentReconciles)
+}
+
+// Reconcile updates the status of one ScheduledPool. It requeues at the next time at which the status can
+// change without an event.
+func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
+	sp := &v1alpha1.ScheduledPool{}
+	if err := r.Client.Get(ctx, req.NamespacedName, sp); err != nil || !index.Ours(sp, r.WatchFilterValue) || !sp.DeletionTimestamp.IsZero() {
+		return ctrl.Result{}, client.IgnoreNotFound(err)
+	}
+	now := r.Clock.Now()
+	seen, err := observe(ctx, pool.Indexed(r.Client), sp, r.VariableEnabled, now)
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	if stop, err := status.Paused(ctx, r.Client, seen.cluster, sp); stop || err != nil {
+		return ctrl.Result{}, err
+	}
+	seen.excludeUnschedulable(ctx, r.Nodes.WhyUnschedulable)
+	before := sp.DeepCopy()
+	computeStatus(seen, now)
+	result := status.Stall(sp, requeue(seen.PoolObjects, now))
+	err = status.Write(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, ownedStatus, before, sp)
+	if o := seen.Override; o != nil {
+		err = errors.Join(err, overrides.Reconcile(ctx, r.Client, o, sp, !o.Spec.Until.After(now)))
+	}
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	return result, nil
+}
+
+// requeue returns a result that requeues at the next transition, deadline, start of a window after an early
+// start, or end of an override.
+func requeue(objects inputs.PoolObjects, now time.Time) (result ctrl.Result) {
+	plan, _ := objects.Plan()
+	state := plan.At(now)
+	times := []time.Time{state.Until, state.Opens, outcome.NextDeadline(objects.ScheduledPool.Status.Outcome)}
+	for _, o := range []*v1alpha1.ScheduleOverride{objects.Override, objects.SharedOverride} {
+		if o != nil {
+			times = append(times, o.Spec.Until.Time)
+		}
+	}
+	for _, t := range times {
+		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: max(t.Sub(now), 0)})
+	}
+	return result
+}

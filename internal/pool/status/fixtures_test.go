@@ -1,0 +1,116 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package status
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+)
+
+// The window of the fixture's ScheduledPool is open daily from 08:00 to 18:00.
+var (
+	morning = time.Date(2026, 12, 21, 8, 0, 0, 0, time.UTC)
+	evening = morning.Add(10 * time.Hour)
+)
+
+// fixture is a ScheduledPool with two replicas by day and none by night, and the objects that it reads.
+type fixture struct {
+	g        Gomega
+	now      time.Time
+	sp       *v1alpha1.ScheduledPool
+	cluster  *clusterv1.Cluster
+	md       *clusterv1.MachineDeployment
+	machines []*clusterv1.Machine
+	others   []client.Object
+	warnings []string
+}
+
+func named(name string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: "team", Name: name} }
+
+// newFixture returns a fixture in the morning, with both Nodes Ready.
+func newFixture(t *testing.T) *fixture {
+	f := &fixture{
+		g: NewWithT(t), now: morning, cluster: &clusterv1.Cluster{ObjectMeta: named("fleet")},
+		md: &clusterv1.MachineDeployment{ObjectMeta: named("office"), Spec: clusterv1.MachineDeploymentSpec{ClusterName: "fleet"}},
+		sp: &v1alpha1.ScheduledPool{ObjectMeta: named("office"), Spec: v1alpha1.ScheduledPoolSpec{
+			ClusterName: "fleet", MachineDeployment: "office", NodeDrainTimeout: "10m",
+			Schedule: v1alpha1.Schedule{DaysOfWeek: []string{"mon-sun"}, HoursOfDay: []string{"8-17"}},
+			Inside:   &v1alpha1.PoolSize{Replicas: ptr.To[int32](2)}, Outside: v1alpha1.PoolSize{Replicas: ptr.To[int32](0)},
+		}},
+	}
+	f.apply("2", 2)
+	f.setReadyMachines(2)
+	return f
+}
+
+// apply changes the MachineDeployment as the pool controller does at a transition.
+func (f *fixture) apply(size string, replicas int32) {
+	f.md.Spec.Replicas = &replicas
+	f.md.Annotations = map[string]string{pool.RecordAnnotation: pool.Record{Size: size, Since: f.now}.String()}
+}
+
+func (f *fixture) setReadyMachines(n int32) {
+	f.machines, f.md.Status.ReadyReplicas = nil, &n
+	for i := range n {
+		m := &clusterv1.Machine{ObjectMeta: named(fmt.Sprint("office-", i))}
+		m.Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: f.md.Name}
+		setCondition(m, clusterv1.MachineReadyCondition, metav1.ConditionTrue, "Ready", "")
+		f.machines = append(f.machines, m)
+	}
+}
+
+// blockDrain starts the deletion of a Machine whose Node has a protected Pod.
+func (f *fixture) blockDrain(m *clusterv1.Machine) {
+	m.DeletionTimestamp, m.Finalizers = ptr.To(metav1.NewTime(f.now)), []string{clusterv1.MachineFinalizer}
+	setCondition(m, clusterv1.MachineDeletingCondition, metav1.ConditionTrue, "DrainingNode", "* Pod default/db: cannot evict pod")
+}
+
+func setCondition(o conditions.Setter, conditionType string, is metav1.ConditionStatus, reason, message string) {
+	conditions.Set(o, metav1.Condition{Type: conditionType, Status: is, Reason: reason, Message: message})
+}
+
+// update computes the status and its Warnings, and returns Ready as "Status/Reason: Message".
+func (f *fixture) update() string {
+	scheme := runtime.NewScheme()
+	f.g.Expect(errors.Join(clusterv1.AddToScheme(scheme), v1alpha1.AddToScheme(scheme))).To(Succeed())
+	objects := fake.NewClientBuilder().WithScheme(scheme).WithObjects(f.sp, f.cluster, f.md).WithObjects(f.others...)
+	for _, m := range f.machines {
+		objects.WithObjects(m)
+	}
+	seen, err := observe(context.Background(), objects.Build(), f.sp, false, f.now)
+	f.g.Expect(err).NotTo(HaveOccurred())
+	before := f.sp.DeepCopy()
+	computeStatus(seen, f.now)
+	emitEvents(before, f.sp, func(_, reason, _ string) { f.warnings = append(f.warnings, reason) })
+	ready := conditions.Get(f.sp, v1alpha1.ReadyCondition)
+	return fmt.Sprintf("%s/%s: %s", ready.Status, ready.Reason, ready.Message)
+}

@@ -1,0 +1,216 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package status
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+func newReady(is metav1.ConditionStatus, reason, message string) metav1.Condition {
+	return metav1.Condition{Type: v1alpha1.ReadyCondition, Status: is, Reason: reason, Message: message}
+}
+
+func notReady(reason, message string) metav1.Condition {
+	return newReady(metav1.ConditionFalse, reason, message)
+}
+
+// poolCheck is a state of a pool that the Ready condition reports.
+type poolCheck struct {
+	status metav1.ConditionStatus
+	reason string
+	// describe returns "" if the pool is not in this state.
+	describe func(observedPool) string
+}
+
+// schedulingChecks find out why a pool is not being scaled. They are in order of precedence.
+var schedulingChecks = []poolCheck{
+	{metav1.ConditionFalse, v1alpha1.PoolInvalidScheduleReason, describeInvalidSchedule},
+	{metav1.ConditionFalse, v1alpha1.PoolReplicasPinnedReason, messageWithReason(metav1.ConditionFalse, pool.ReplicasPinnedReason)},
+	{metav1.ConditionFalse, v1alpha1.PoolScaleFailedReason, messageWithReason(metav1.ConditionFalse, pool.ScaleFailedReason)},
+}
+
+// progressChecks find out what a pool is waiting for. They are in order of precedence.
+var progressChecks = []poolCheck{
+	{metav1.ConditionFalse, v1alpha1.PoolScalingBlockedReason, describeBlockedScaleUp},
+	{metav1.ConditionUnknown, v1alpha1.PoolScalingPendingReason, describePending},
+	{metav1.ConditionFalse, v1alpha1.PoolScalingUpReason, describeMissingNodes},
+	{metav1.ConditionFalse, v1alpha1.PoolSchedulePausedReason, describePause},
+	{metav1.ConditionFalse, v1alpha1.PoolScaledByOthersReason, describeManualScaleDown},
+	{metav1.ConditionTrue, v1alpha1.PoolScalingDownReason, describeScaleDown},
+	{metav1.ConditionTrue, v1alpha1.PoolScalingUpReason, func(p observedPool) string { return p.Shortfall }},
+}
+
+// readyCondition returns the Ready condition. The other status fields must be up to date.
+func readyCondition(seen observation, state schedule.State, errs field.ErrorList) metav1.Condition {
+	switch {
+	case len(errs) > 0:
+		return notReady(v1alpha1.InvalidSpecReason, errs.ToAggregate().Error()+". The pools keep their current size")
+	case state.Missing != "":
+		return notReady(v1alpha1.ScheduleNotFoundReason, state.Missing)
+	case state.Reason == v1alpha1.DisabledReason:
+		return newReady(metav1.ConditionTrue, state.Reason, state.Message)
+	case len(seen.pools) == 0:
+		return notReady(explainNoPools(seen))
+	}
+	if ready, found := firstMatch(seen.pools, schedulingChecks); found {
+		return ready
+	}
+	st := seen.ScheduledPool.Status
+	if overdue := outcome.Overdue(st.Outcome); overdue != nil {
+		describe := describeMissingNodes
+		if overdue.Reason == v1alpha1.HostNotDeletedReason {
+			describe = func(p observedPool) string { return p.Removal }
+		}
+		return notReady(overdue.Reason, overdue.Message+". "+describePools(seen.pools, describe))
+	}
+	// One empty pool among others can be intended.
+	if !slices.ContainsFunc(seen.pools, func(p observedPool) bool { return describeEmptyWhileAwake(p) == "" }) {
+		return notReady(v1alpha1.PoolScaledByOthersReason, describePools(seen.pools, describeEmptyWhileAwake))
+	}
+	if ready, found := firstMatch(seen.pools, progressChecks); found {
+		return ready
+	}
+	return newReady(metav1.ConditionTrue, v1alpha1.PoolAtSizeReason, fmt.Sprintf("%d of %d Nodes are Ready. %s", *st.ReadyNodes, *st.DesiredReplicas, state.Message))
+}
+
+// firstMatch returns the condition of the first check that applies to any pool.
+func firstMatch(all []observedPool, checks []poolCheck) (metav1.Condition, bool) {
+	for _, check := range checks {
+		if message := describePools(all, check.describe); message != "" {
+			return newReady(check.status, check.reason, message), true
+		}
+	}
+	return metav1.Condition{}, false
+}
+
+// describePools returns the first description that is not empty, and names the other pools that have one.
+func describePools(all []observedPool, describe func(observedPool) string) (message string) {
+	var others []string
+	for _, p := range all {
+		switch description := describe(p); {
+		case description == "":
+		case message == "":
+			message = p.String() + ": " + description
+		default:
+			others = append(others, p.String())
+		}
+	}
+	if len(others) > 0 {
+		message = strings.TrimSuffix(message, ".") + ". Also affected: " + status.JoinTruncated(others)
+	}
+	return message
+}
+
+func explainNoPools(seen observation) (reason, message string) {
+	const missingPool = "Cluster %s has no %s with the name or topology name %s: create it, or correct %s"
+	switch spec := seen.ScheduledPool.Spec; {
+	case spec.ClusterName != "" && seen.cluster == nil:
+		return v1alpha1.ClusterNotFoundReason, fmt.Sprintf("There is no Cluster %s in namespace %s: create it, correct spec.clusterName, or delete this ScheduledPool",
+			spec.ClusterName, seen.ScheduledPool.Namespace)
+	case seen.cluster != nil && !seen.cluster.DeletionTimestamp.IsZero():
+		return v1alpha1.ClusterDeletingReason, fmt.Sprintf("Cluster %s is being deleted", spec.ClusterName)
+	case spec.MachineDeployment != "":
+		return v1alpha1.PoolNotFoundReason, fmt.Sprintf(missingPool, spec.ClusterName, "MachineDeployment", spec.MachineDeployment, "spec.machineDeployment")
+	case spec.MachinePool != "":
+		return v1alpha1.PoolNotFoundReason, fmt.Sprintf(missingPool, spec.ClusterName, "MachinePool", spec.MachinePool, "spec.machinePool")
+	default:
+		return v1alpha1.PoolNotFoundReason, "spec.selector matches no MachineDeployment or MachinePool: label the pools themselves, not their Cluster, or correct the selector"
+	}
+}
+
+// messageWithReason returns a function that returns the message of a pool's ReplicasScheduled condition, if it
+// has the given status and reason.
+func messageWithReason(is metav1.ConditionStatus, reason string) func(observedPool) string {
+	return func(p observedPool) string {
+		if c := conditions.Get(p, pool.ReplicasScheduledCondition); c != nil && c.Status == is && c.Reason == reason {
+			return c.Message
+		}
+		return ""
+	}
+}
+
+func describeInvalidSchedule(p observedPool) string {
+	for _, s := range p.sources {
+		if s.Problem != "" {
+			return "the pool keeps its size because another of its schedules cannot be evaluated. " + s.Problem
+		}
+	}
+	return ""
+}
+
+func describeBlockedScaleUp(p observedPool) string {
+	if !p.Blocked {
+		return ""
+	}
+	return describeMissingNodes(p)
+}
+
+func describePending(p observedPool) string {
+	if !p.isPending() || p.isPaused() {
+		return ""
+	}
+	return "waiting for the manager to apply the scheduled size"
+}
+
+func describeMissingNodes(p observedPool) string {
+	if p.ReadyNodes >= p.wantedNodes() {
+		return ""
+	}
+	return cmp.Or(p.Shortfall, p.Unschedulable, describePending(p))
+}
+
+func describePause(p observedPool) string {
+	if !p.isPending() || !p.isPaused() {
+		return ""
+	}
+	return "the scheduled size is not applied because the pool, its Cluster or another of its ScheduledPools is paused"
+}
+
+func describeManualScaleDown(p observedPool) string {
+	if p.Replicas() >= p.scheduledSize().Min {
+		return ""
+	}
+	return fmt.Sprintf("a user or another controller set the replicas to %d, below the scheduled size of %s. Scale the pool up, or wait for the next schedule transition",
+		p.Replicas(), p.scheduledSize())
+}
+
+func describeEmptyWhileAwake(p observedPool) string {
+	if !p.target.Awake || p.isPending() || p.Replicas() > 0 || p.Size().Max > 0 {
+		return ""
+	}
+	return "the pool has 0 replicas while the schedule is active, and hibernation only restores the previous size. Scale the pool up, or set spec.inside"
+}
+
+func describeScaleDown(p observedPool) string {
+	if p.GetAnnotations()[pool.GracePeriodAnnotation] == "" {
+		return p.Removal
+	}
+	return cmp.Or(messageWithReason(metav1.ConditionTrue, pool.GracePeriodReason)(p), "the grace period has started")
+}

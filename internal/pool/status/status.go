@@ -1,0 +1,167 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package status
+
+import (
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+// computeStatus stores the status for the given time in the observed ScheduledPool.
+func computeStatus(seen observation, now time.Time) {
+	plan, errs := seen.Plan()
+	state, sp := plan.At(now), seen.ScheduledPool
+	before := sp.Status
+	var desired, ready int32
+	for _, p := range seen.pools {
+		desired, ready = desired+p.Replicas(), ready+p.ReadyNodes
+	}
+	sp.Status = v1alpha1.ScheduledPoolStatus{
+		Conditions: before.Conditions, LastStarts: before.LastStarts, ObservedGeneration: sp.Generation,
+		Pools: new(int32(len(seen.pools))), DesiredReplicas: &desired, ReadyNodes: &ready,
+	}
+	if state.Reason == v1alpha1.DisabledReason {
+		state.Message = "The schedule is disabled, so this ScheduledPool does not control the size of any pool"
+	} else {
+		sp.Status.Outcome = measure(before.Outcome, seen.pools, now)
+	}
+	setScheduleStatus(sp, plan, state, now)
+	status.Set(sp, readyCondition(seen, state, errs))
+	setRiskCondition(sp, seen.pools)
+	if sp.Spec.StartEarly == v1alpha1.StartEarlyAuto {
+		recordStart(before, sp, now)
+	}
+}
+
+// setScheduleStatus sets the ScheduleActive condition and the fields that describe the schedule.
+func setScheduleStatus(sp *v1alpha1.ScheduledPool, plan *schedule.Plan, state schedule.State, now time.Time) {
+	active := metav1.Condition{Type: v1alpha1.ScheduleActiveCondition, Status: metav1.ConditionFalse, Reason: state.Reason, Message: state.Message}
+	if state.Wants == schedule.On {
+		active.Status = metav1.ConditionTrue
+	}
+	status.Set(sp, active)
+	if st := &sp.Status; state.Wants != schedule.Keep {
+		activation, cleanup := plan.Edges(now)
+		st.NextActivation, st.NextCleanup, st.NextChange = metav1.NewTime(activation), metav1.NewTime(cleanup), metav1.NewTime(state.Until)
+		st.InSchedule = new(state.Wants == schedule.On)
+	}
+}
+
+// measure returns the outcome over all pools. Spare Nodes of one pool do not make up for those that another
+// one lacks.
+func measure(previous *v1alpha1.Outcome, all []observedPool, now time.Time) *v1alpha1.Outcome {
+	var total outcome.Observation
+	oldestDeletion := now
+	for _, p := range all {
+		if p.paused { // Cluster API neither creates nor deletes its Machines.
+			continue
+		}
+		total.WantedNodes += p.wantedNodes()
+		total.ReadyNodes += min(p.ReadyNodes, p.wantedNodes())
+		if p.Surplus == 0 {
+			continue
+		}
+		timeout, _ := p.target.DrainTimeout()
+		total.UnwantedHosts, total.DeletionTimeout = total.UnwantedHosts+p.Surplus, max(total.DeletionTimeout, timeout)
+		if p.DeletingSince.Before(oldestDeletion) {
+			oldestDeletion = p.DeletingSince
+		}
+	}
+	// In a large pool, some Machine may always be terminating. Only a single slow deletion is a problem.
+	if previous = previous.DeepCopy(); previous != nil && previous.UnwantedHosts != nil && oldestDeletion.After(previous.UnwantedHosts.Since.Time) {
+		previous.UnwantedHosts.Since.Time = oldestDeletion
+	}
+	return outcome.Measure(previous, total, now)
+}
+
+// setRiskCondition summarizes the ScheduleAtRisk conditions of the pools.
+func setRiskCondition(sp *v1alpha1.ScheduledPool, all []observedPool) {
+	const atRisk = pool.ScheduleAtRiskCondition
+	first := slices.IndexFunc(all, func(p observedPool) bool { return conditions.IsTrue(p, atRisk) })
+	if first < 0 {
+		conditions.Delete(sp, atRisk)
+		return
+	}
+	status.Set(sp, metav1.Condition{
+		Type: atRisk, Status: metav1.ConditionTrue, Reason: conditions.GetReason(all[first], atRisk),
+		Message: describePools(all, func(p observedPool) string { return conditions.GetMessage(p, atRisk) }),
+	})
+}
+
+// recordStart measures the time from the activation of the schedule until all wanted Nodes are Ready. The
+// result enters status.lastStarts only when the schedule becomes inactive. Before that, a new lead time would
+// move the start of the current window, and the pools would be scaled again.
+func recordStart(before v1alpha1.ScheduledPoolStatus, sp *v1alpha1.ScheduledPool, now time.Time) {
+	st, current := &sp.Status, before.CurrentStart.DeepCopy()
+	waiting := hasMissingNodes(st.Outcome) || conditions.GetReason(sp, v1alpha1.ReadyCondition) == v1alpha1.PoolScalingPendingReason
+	timestamp := metav1.NewTime(now.Truncate(time.Second))
+	switch {
+	case st.InSchedule == nil:
+		current = nil
+	case !*st.InSchedule:
+		if current != nil && !current.Ready.IsZero() {
+			st.LastStarts = inputs.AppendStart(st.LastStarts, v1alpha1.MachineStart{Created: current.Started, Ready: current.Ready})
+		}
+		current = nil
+	case waiting && !ptr.Deref(before.InSchedule, true):
+		current = &v1alpha1.PoolStart{Started: timestamp}
+	case waiting, current == nil, !current.Ready.IsZero():
+	case outcome.ReadyNodes(st.Outcome) > outcome.ReadyNodes(before.Outcome) && hasMissingNodes(before.Outcome):
+		current.Ready = timestamp
+	default: // The wait ended without a new Node.
+		current = nil
+	}
+	st.CurrentStart = current
+}
+
+func hasMissingNodes(o *v1alpha1.Outcome) bool { return o != nil && o.MissingNodes != nil }
+
+// ownedStatus covers the whole status of a ScheduledPool.
+var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledPool]{
+	Copy:   func(from, to *v1alpha1.ScheduledPool) { to.Status = *from.Status.DeepCopy() },
+	Events: emitEvents,
+}
+
+// emitEvents emits an Event when an override takes effect, and a Warning when a problem begins. Cluster API's
+// messages change often, so a new message alone is not a new problem.
+func emitEvents(before, sp *v1alpha1.ScheduledPool, emit status.EmitFunc) {
+	if active := conditions.Get(sp, v1alpha1.ScheduleActiveCondition); schedule.Overridden(active.Reason) {
+		emit(corev1.EventTypeNormal, v1alpha1.OverriddenEvent, active.Message)
+	}
+	ready := conditions.Get(sp, v1alpha1.ReadyCondition)
+	isProblem := status.NeedsUserAction(ready.Reason) || ready.Reason == v1alpha1.PoolScalingBlockedReason
+	if isProblem && ready.Reason != conditions.GetReason(before, v1alpha1.ReadyCondition) {
+		emit(corev1.EventTypeWarning, ready.Reason, ready.Message)
+	}
+	for _, overdue := range outcome.Warnings(before.Status.Outcome, sp.Status.Outcome) {
+		if overdue.Reason != ready.Reason {
+			emit(corev1.EventTypeWarning, overdue.Reason, overdue.Message)
+		}
+	}
+}

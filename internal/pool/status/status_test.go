@@ -1,0 +1,161 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package status
+
+import (
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+)
+
+func TestReadyCondition(t *testing.T) {
+	autoscaled := func(ready int32) func(*fixture) {
+		return func(f *fixture) {
+			f.sp.Spec.Inside = &v1alpha1.PoolSize{Min: ptr.To[int32](0), Max: ptr.To[int32](9)}
+			f.apply("0-9", 3)
+			f.setReadyMachines(ready)
+		}
+	}
+	for _, test := range []struct {
+		name   string
+		change func(*fixture)
+		want   string
+		warns  bool
+	}{
+		{"all Nodes are Ready", func(*fixture) {}, "True/AtDesiredSize: 2 of 2 Nodes", false},
+		{"a Node is missing", func(f *fixture) { f.setReadyMachines(1) }, "False/ScalingUp: MachineDeployment office: 1 of 2", false},
+		{"the autoscaler waits for the first Node", autoscaled(0), "False/ScalingUp", false},
+		{"the autoscaler adds more Nodes", autoscaled(1), "True/ScalingUp", false},
+		{"the transition has not been applied", func(f *fixture) { f.now = evening }, "Unknown/ScalingPending", false},
+		{"a paused pool misses the transition", func(f *fixture) {
+			f.now, f.md.Annotations[clusterv1.PausedAnnotation] = evening, ""
+		}, "False/SchedulePaused", false},
+		{"a user scaled the pool to zero", func(f *fixture) { f.apply("2", 0) }, "False/ScaledByOthers", false},
+		{"the grace period has started", func(f *fixture) {
+			f.now = evening
+			f.apply("0", 2)
+			f.md.Annotations[pool.GracePeriodAnnotation] = "2"
+		}, "True/ScalingDown: .*grace period", false},
+		{"a hibernated pool is waking up", func(f *fixture) { f.sp.Spec.Inside = nil; f.apply("awake", 5) }, "False/ScalingUp: .*2 of 5", false},
+		{"hibernation has no size to restore", func(f *fixture) { f.sp.Spec.Inside = nil; f.apply("awake", 0) }, "False/ScaledByOthers: .*set spec.inside", false},
+		{"a closing taint cannot be removed", func(f *fixture) {
+			pool.Shutdown{Stage: pool.Reopening, Problem: "rejected"}.SetOn(&f.machines[0].ObjectMeta)
+		}, "False/ScalingUp: .*closing taint .* office-0: rejected", false},
+		{"a preflight check fails", func(f *fixture) {
+			f.setReadyMachines(0)
+			setCondition(f.md, clusterv1.ScalingUpCondition, metav1.ConditionTrue, "ScalingUp", "Scaling up is blocked because: preflight check failed")
+		}, "False/ScalingBlocked: .*skip-preflight-checks", true},
+		{"Flux owns the replicas", func(f *fixture) {
+			setCondition(f.md, pool.ReplicasScheduledCondition, metav1.ConditionFalse, pool.ReplicasPinnedReason, "kustomize-controller sets spec.replicas")
+		}, "False/ReplicasPinned: MachineDeployment office: kustomize-controller", true},
+		{"another schedule of the pool is invalid", func(f *fixture) {
+			other := f.sp.DeepCopy()
+			other.Name, other.Spec.Schedule.Timezone = "other", "Mars/Olympus"
+			f.others = append(f.others, other)
+		}, "False/InvalidSchedule: .*ScheduledPool other: spec.schedule.timezone", true},
+		{"one selected pool has spare Nodes, and another has instances without Nodes", func(f *fixture) {
+			f.sp.Spec.MachineDeployment, f.sp.Spec.Selector = "", &metav1.LabelSelector{}
+			f.apply("2", 4)
+			f.setReadyMachines(4)
+			mp := &clusterv1.MachinePool{ObjectMeta: f.md.ObjectMeta}
+			mp.Spec.ClusterName, mp.Spec.Replicas, mp.Status.ReadyReplicas = f.cluster.Name, ptr.To[int32](2), ptr.To[int32](2)
+			f.others = append(f.others, mp)
+		}, "False/ScalingUp: MachinePool office: 0 of 2", false},
+		{"the size is invalid", func(f *fixture) { f.sp.Spec.Outside.Replicas = nil }, "False/InvalidSpec: spec.outside: .*keep their current size", true},
+		{"the selector is invalid", func(f *fixture) {
+			f.sp.Spec.MachineDeployment, f.sp.Spec.Selector = "", &metav1.LabelSelector{MatchLabels: map[string]string{"env": "a b"}}
+		}, "False/InvalidSpec: spec.selector.matchLabels", true},
+		{"the schedule is disabled", func(f *fixture) { f.sp.Spec.Schedule.Enabled = ptr.To(false) }, "True/Disabled", false},
+		{"the Cluster is missing", func(f *fixture) { f.cluster.Name = "other" }, "False/ClusterNotFound", true},
+		{"the pool is missing", func(f *fixture) { f.md.Name = "other" }, "False/PoolNotFound: .*spec.machineDeployment", true},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			f := newFixture(t)
+			test.change(f)
+			f.g.Expect(f.update()).To(MatchRegexp("^" + test.want))
+			f.g.Expect(len(f.warnings) > 0).To(Equal(test.warns))
+			before, warnings := f.sp.Status.DeepCopy(), len(f.warnings)
+			f.now = f.now.Add(time.Second)
+			f.update()
+			f.g.Expect(&f.sp.Status).To(Equal(before))
+			f.g.Expect(f.warnings).To(HaveLen(warnings))
+		})
+	}
+}
+
+func TestStatusReportsABlockedDrainAfterItsDeadline(t *testing.T) {
+	f := newFixture(t)
+	f.now = evening
+	f.apply("0", 0)
+	f.blockDrain(f.machines[0])
+	f.g.Expect(f.update()).To(MatchRegexp("^True/ScalingDown: .*default/db"))
+
+	// The deadline of the first deletion does not apply to a later one.
+	f.now, f.machines = f.now.Add(time.Hour), f.machines[1:]
+	f.blockDrain(f.machines[0])
+	f.g.Expect(f.update()).To(HavePrefix("True/ScalingDown"))
+
+	wait := requeue(inputs.PoolObjects{ScheduledPool: f.sp}, f.now).RequeueAfter
+	f.g.Expect(wait).To(Equal(10*time.Minute + outcome.ProgressDeadline))
+	f.now = f.now.Add(wait)
+	f.g.Expect(f.update()).To(MatchRegexp("^False/HostNotDeleted: .*office-1: Pod default/db: cannot evict"))
+	f.g.Expect(f.warnings).To(ConsistOf(v1alpha1.HostNotDeletedReason))
+}
+
+func TestStatusRepeatsTheRisksOfPools(t *testing.T) {
+	f := newFixture(t)
+	setCondition(f.md, pool.ScheduleAtRiskCondition, metav1.ConditionTrue, pool.ClientSideApplyReason, "argocd-controller sets spec.replicas")
+	f.update()
+	f.g.Expect(conditions.GetMessage(f.sp, pool.ScheduleAtRiskCondition)).To(Equal("MachineDeployment office: argocd-controller sets spec.replicas"))
+	f.md.Status.Conditions = nil
+	f.update()
+	f.g.Expect(conditions.Has(f.sp, pool.ScheduleAtRiskCondition)).To(BeFalse())
+}
+
+func TestRecordStartLearnsTheLeadTimeWhenTheWindowCloses(t *testing.T) {
+	for readyAtNight, lead := range map[int32]time.Duration{0: 4 * time.Minute, 2: 10 * time.Minute} {
+		f := newFixture(t)
+		f.sp.Spec.StartEarly, f.now = v1alpha1.StartEarlyAuto, morning.Add(-time.Hour)
+		f.apply("0", readyAtNight)
+		f.setReadyMachines(readyAtNight)
+		f.update()
+		f.now = f.sp.Status.NextActivation.Time
+		f.g.Expect(f.now).To(Equal(morning.Add(-10 * time.Minute)))
+		f.update()
+		f.apply("2", 2)
+		f.update()
+		f.now = f.now.Add(4 * time.Minute)
+		f.setReadyMachines(2)
+		f.update()
+		f.g.Expect(f.sp.Status.LastStarts).To(BeEmpty())
+
+		f.now = evening
+		f.update()
+		f.update() // The status write triggers this reconcile.
+		f.g.Expect(f.sp.Status.NextActivation.Time).To(Equal(morning.Add(24*time.Hour-lead)), "%d Nodes at night", readyAtNight)
+	}
+}

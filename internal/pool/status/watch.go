@@ -1,0 +1,92 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package status
+
+import (
+	"context"
+	"time"
+
+	"k8s.io/client-go/util/workqueue"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+)
+
+// batchDelay is how long changes to pools and Machines are collected before the status is updated. A selector
+// can match thousands of Machines, and each reconcile reads all of them.
+const batchDelay = 500 * time.Millisecond
+
+type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
+
+// enqueueBatched enqueues the ScheduledPools that a changed object affects, after batchDelay.
+func enqueueBatched(find func(context.Context, client.Object) ([]*v1alpha1.ScheduledPool, error)) handler.EventHandler {
+	enqueue := func(ctx context.Context, q queue, changed ...client.Object) {
+		for _, o := range changed {
+			affected, err := find(ctx, o)
+			if err != nil {
+				ctrl.LoggerFrom(ctx).Error(err, "Failed to find the ScheduledPools of a changed object", "object", client.ObjectKeyFromObject(o))
+			}
+			for _, sp := range affected {
+				q.AddAfter(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(sp)}, batchDelay)
+			}
+		}
+	}
+	return handler.Funcs{
+		CreateFunc: func(ctx context.Context, e event.CreateEvent, q queue) { enqueue(ctx, q, e.Object) },
+		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q queue) { enqueue(ctx, q, e.ObjectOld, e.ObjectNew) },
+		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q queue) { enqueue(ctx, q, e.Object) },
+	}
+}
+
+// requestsForCluster maps a Cluster to the ScheduledPools that name it or can select its pools.
+func (r *Reconciler) requestsForCluster(ctx context.Context, cluster client.Object) []reconcile.Request {
+	return r.requestsForNodesOf(client.ObjectKeyFromObject(cluster))(ctx, nil)
+}
+
+// requestsForNodesOf returns a function that maps any Node of a Cluster to all ScheduledPools of that Cluster.
+func (r *Reconciler) requestsForNodesOf(cluster client.ObjectKey) handler.MapFunc {
+	return func(ctx context.Context, _ client.Object) (requests []reconcile.Request) {
+		list := &v1alpha1.ScheduledPoolList{}
+		if err := r.Client.List(ctx, list, client.InNamespace(cluster.Namespace), client.UnsafeDisableDeepCopy); err != nil {
+			ctrl.LoggerFrom(ctx).Error(err, "Failed to list the ScheduledPools of a Cluster", "Cluster", cluster)
+		}
+		for i := range list.Items {
+			if sp := &list.Items[i]; sp.Spec.ClusterName == "" || sp.Spec.ClusterName == cluster.Name {
+				requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(sp)})
+			}
+		}
+		return requests
+	}
+}
+
+func (r *Reconciler) schedulesOfPool(ctx context.Context, o client.Object) ([]*v1alpha1.ScheduledPool, error) {
+	return pool.Schedules(ctx, pool.Indexed(r.Client), pool.Of(o))
+}
+
+// schedulesOfMember returns the ScheduledPools that match the pool of a Machine or MachineSet.
+func (r *Reconciler) schedulesOfMember(ctx context.Context, member client.Object) ([]*v1alpha1.ScheduledPool, error) {
+	p, found, err := pool.OfMember(ctx, r.Client, member)
+	if !found {
+		return nil, err
+	}
+	return r.schedulesOfPool(ctx, p.Object)
+}
