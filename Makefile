@@ -91,7 +91,7 @@ local-repository: ## Add a release to a local clusterctl repository in bin/repos
 
 .PHONY: release-draft
 release-draft: release-artifacts ## Create a draft GitHub release with the release files (needs gh and a pushed tag)
-	$(if $(VERSION),,$(error VERSION is not set. Set it to the tag of the release, for example VERSION=v0.1.2))
+	$(if $(VERSION),,$(error VERSION is not set. Set it to the tag of the release, for example VERSION=v0.2.0))
 	gh release create $(VERSION) --draft --verify-tag --generate-notes $(BIN)/release/*
 
 ##@ Test

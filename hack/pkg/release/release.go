@@ -32,7 +32,7 @@ import (
 
 const (
 	// NextVersion is the version of unreleased builds. It must match clusterctl-settings.json, which Cluster API's
-	// development tools read.
+	// development tools read. The next release must sort above it, or clusterctl would not offer that upgrade.
 	NextVersion = "v0.1.99"
 	// DevelopmentTag is the tag of images that were not released.
 	DevelopmentTag = version.Unreleased

@@ -20,9 +20,12 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"testing"
 
 	. "github.com/onsi/gomega"
+	"golang.org/x/mod/semver"
 	"sigs.k8s.io/yaml"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
@@ -125,5 +128,23 @@ func TestWriteRepositoryKeepsEarlierVersions(t *testing.T) {
 		g.Expect(components).To(And(
 			MatchRegexp(`image: registry\.k8s\.io/cluster-api/\S+:%s\n`, capi.Version),
 			ContainSubstring("imagePullPolicy: IfNotPresent")))
+	}
+}
+
+func TestNextReleaseSortsAboveTheDocumentedBuilds(t *testing.T) {
+	g, o := NewWithT(t), options()
+	versionsIn := func(page string) (versions []string) {
+		text, err := os.ReadFile(filepath.Join(o.Root, "docs", page))
+		g.Expect(err).NotTo(HaveOccurred())
+		for _, match := range regexp.MustCompile(`VERSION=(v[0-9.]+)`).FindAllStringSubmatch(string(text), -1) {
+			versions = append(versions, match[1])
+		}
+		g.Expect(versions).NotTo(BeEmpty(), page)
+		return versions
+	}
+	o.Version = versionsIn("development/releasing.md")[0]
+	g.Expect(release.Files(o)).Error().NotTo(HaveOccurred())
+	for _, build := range slices.Concat([]string{release.NextVersion}, versionsIn("operations/upgrade.md"), versionsIn("how-to/other-installers.md")) {
+		g.Expect(semver.Compare(o.Version, build)).To(Equal(1), "clusterctl would not upgrade %s to %s", build, o.Version)
 	}
 }

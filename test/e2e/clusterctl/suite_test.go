@@ -60,7 +60,7 @@ import (
 // what README.md installs.
 const (
 	first  = released.Version
-	second = "v0.1.2"
+	second = "v0.2.0"
 )
 
 var (
@@ -93,7 +93,7 @@ var _ = BeforeSuite(func(setup SpecContext) {
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(func() { Expect(work.Close()).To(Succeed()) })
 	sources := work.Path("released")
-	Expect(released.Unpack(ctx, sources)).To(Succeed())
+	Expect(released.Unpack(ctx, released.Commit, sources)).To(Succeed())
 	network, err := nodes.NewNetwork(ctx, GinkgoWriter)
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(func() { Expect(network.Close()).To(Succeed()) })

@@ -41,20 +41,22 @@ import (
 
 const (
 	// Commit is the commit of the latest release.
-	Commit = "38af5ea27a387d09f9e2f31019200d6b5fc703f2"
+	Commit = "c888d9c197c4c95967ab4999e28cb02773f8a73c"
 	// Version is the version that tests give to the latest release.
-	Version = "v0.1.1"
+	Version = "v0.1.2"
 	// FirstCommit is the commit of the first release. The manager migrates the Machines that it created.
 	FirstCommit = "20a59b764f26f7cb750f274993b2a4441843e4ad"
+	// SecondCommit is the commit of the last release without ScheduledPools and NodeGates.
+	SecondCommit = "38af5ea27a387d09f9e2f31019200d6b5fc703f2"
 )
 
-// Unpack creates dir and writes the sources of the latest release into it.
-func Unpack(ctx context.Context, dir string) error {
+// Unpack creates dir and writes the sources of a released commit into it.
+func Unpack(ctx context.Context, commit, dir string) error {
 	root, err := binaries.Repository()
 	if err != nil {
 		return err
 	}
-	return unpack(ctx, root, Commit, dir)
+	return unpack(ctx, root, commit, dir)
 }
 
 func unpack(ctx context.Context, repository, commit, dir string) error {

@@ -60,7 +60,7 @@ var _ = DescribeTable("A manager killed between two writes is followed by one of
 	expectations.Thorough, killAnywhere,
 	Entry("upgrade from the first release", "migrate", releasedManager(released.FirstCommit), ofThisTree, expectRenewed),
 	Entry("upgrade from the latest release", "upgrade", releasedManager(released.Commit), ofThisTree, expectUntouched),
-	Entry("rollback to the latest release", "rollback", ofThisTree, releasedManager(released.Commit), expectRolledBack),
+	Entry("rollback to the latest release", "rollback", ofThisTree, releasedManager(released.Commit), expectUntouched),
 )
 
 // killAnywhere kills a manager after each write in each stage of a ScheduledMachine's life, and has
@@ -238,13 +238,6 @@ func expectRenewed(machine *clusterv1.Machine) {
 func expectUntouched(machine *clusterv1.Machine) {
 	GinkgoHelper()
 	Expect(updatesOf(machine)).To(BeZero(), "Machine %s", machine.Name)
-}
-
-// expectRolledBack allows the update in which a released manager removes the Machine's source-hash annotation, and
-// one repetition of it from a stale cache.
-func expectRolledBack(machine *clusterv1.Machine) {
-	GinkgoHelper()
-	Expect(updatesOf(machine)).To(BeNumerically("<=", 2), "Machine %s", machine.Name)
 }
 
 // updatesOf counts the managers' writes to the metadata or spec of the latest Machine with this name.

@@ -105,7 +105,7 @@ var _ = Describe("Of ten Nodes with the last release", Ordered, expectations.Tho
 			nodes = append(nodes, expectations.Node(ctx, admin))
 		}
 		sources := filepath.Join(GinkgoT().TempDir(), "released")
-		Expect(released.Unpack(ctx, sources)).To(Succeed())
+		Expect(released.Unpack(ctx, released.Commit, sources)).To(Succeed())
 		install(ctx, filepath.Join(sources, "agent", "manifests", manifests.Base))
 		Eventually(rolledOut(ctx)).Should(Succeed())
 	})

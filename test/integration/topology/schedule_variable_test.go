@@ -91,8 +91,8 @@ var _ = Describe("The schedule variable", expectations.Thorough, func() {
 		}
 	})
 
-	It("scales nothing after an upgrade from the latest release, and warns about the autoscaler", func() {
-		previous, err := released.Manager(ctx, GinkgoWriter, released.Commit)
+	It("scales nothing after an upgrade from v0.1.1, and warns about the autoscaler", func() {
+		previous, err := released.Manager(ctx, GinkgoWriter, released.SecondCommit)
 		Expect(err).NotTo(HaveOccurred())
 		var md *clusterv1.MachineDeployment
 		restart(func() {
