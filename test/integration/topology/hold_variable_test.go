@@ -31,7 +31,7 @@ import (
 	bootstrapv1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/bootstrap/v1beta2"
 )
 
-var _ = It("The holdUntilTainted variable has the pending taint removed in one write, with or without nodeTaints", func() {
+var _ = It("The holdUntilTainted variable removes the pending taint in one write, with or without nodeTaints", func() {
 	class, err := env.AddClass(ctx, "hold-variable", environment.WithInlineVariables, withHoldVariable)
 	Expect(err).NotTo(HaveOccurred())
 	// A JSON patch cannot add a field to a template that has no spec.

@@ -47,8 +47,8 @@ func window() (opening, closing time.Time) {
 	return opening, opening.Add(20 * time.Minute)
 }
 
-var _ = Describe("A pool with a schedule", func() {
-	It("has more Machines between two edges, for one write each", func() {
+var _ = Describe("A pool with the schedule variable", func() {
+	It("scales up when the window opens and down when it closes, with one write each", func() {
 		opening, closing := window()
 		md := addPool("office", scheduled(opening, closing, 3, 1))
 		becomes(md, outOfWindow)
@@ -69,7 +69,7 @@ var _ = Describe("A pool with a schedule", func() {
 			"machinedeployments", client.ObjectKeyFromObject(md))).To(HaveLen(3), "at first sight, and at each edge")
 	})
 
-	It("catches up with an edge that no manager saw, and with a whole window does nothing", expectations.Thorough, func() {
+	It("applies a transition that the manager missed, and skips a window that it missed entirely", expectations.Thorough, func() {
 		opening, closing := window()
 		md := addPool("restart", scheduled(opening, closing, 2, 1))
 		becomes(md, outOfWindow)
@@ -84,7 +84,7 @@ var _ = Describe("A pool with a schedule", func() {
 		Eventually(had).Should(Equal([]int32{1, 2}), "over an edge")
 	})
 
-	It("waits while its Cluster is paused", expectations.Thorough, func() {
+	It("is not scaled while its Cluster is paused", expectations.Thorough, func() {
 		opening, closing := window()
 		md := addPool("paused", scheduled(opening, closing, 2, 1))
 		becomes(md, outOfWindow)
@@ -105,7 +105,7 @@ var _ = Describe("A pool with a schedule", func() {
 		Eventually(replicas(md)).Should(BeEquivalentTo(2))
 	})
 
-	It("stays as it is where the variable is wrong, and where it is removed", expectations.Thorough, func() {
+	It("keeps its size if the variable is invalid or removed", expectations.Thorough, func() {
 		opening, closing := window()
 		md := addPool("variable", scheduled(opening, closing, 1, 2))
 		becomes(md, outOfWindow)
@@ -127,8 +127,8 @@ var _ = Describe("A pool with a schedule", func() {
 	})
 })
 
-var _ = Describe("Whoever else scales a pool", expectations.Thorough, func() {
-	It("has it until the next edge, be it a person or the cluster-autoscaler", func() {
+var _ = Describe("A scheduled pool that others also scale", expectations.Thorough, func() {
+	It("keeps the size set by a user or the cluster-autoscaler until the next transition", func() {
 		opening, closing := window()
 		md := addPool("autoscaled", scheduled(opening, closing, 3, 1), func(pool *clusterv1.MachineDeploymentTopology) {
 			pool.Metadata.Annotations = map[string]string{clusterv1.AutoscalerMinSizeAnnotation: "1", clusterv1.AutoscalerMaxSizeAnnotation: "5"}
@@ -147,7 +147,7 @@ var _ = Describe("Whoever else scales a pool", expectations.Thorough, func() {
 		Eventually(replicas(md)).Should(BeEquivalentTo(3))
 	})
 
-	It("keeps it where it is the topology; once that gives way, no Machine is lost", func() {
+	It("keeps the topology's replicas, and loses no Machine when they are removed from the topology", func() {
 		opening, closing := window()
 		md := addPool("pinned", scheduled(opening, closing, 1, 3), pinned(2))
 		becomes(md, "False/"+pools.ReplicasPinnedReason)
@@ -166,7 +166,7 @@ var _ = Describe("Whoever else scales a pool", expectations.Thorough, func() {
 		Eventually(nodes("pinned")).Should(And(HaveLen(3), ContainElements(before)))
 	})
 
-	It("gives way also while Cluster API applies nothing", func() {
+	It("follows the schedule once the topology's replicas are removed, even while the ClusterClass is paused", func() {
 		opening, closing := window()
 		md := addPool("held", scheduled(opening, closing, 1, 3), pinned(2))
 		becomes(md, "False/"+pools.ReplicasPinnedReason)
@@ -197,7 +197,7 @@ var _ = Describe("Whoever else scales a pool", expectations.Thorough, func() {
 		Eventually(had).Should(Equal([]int32{2, 3}))
 	})
 
-	It("gets the schedule's number back where it gave its own up", func() {
+	It("returns to the scheduled size after Cluster API resets its replicas to the default", func() {
 		opening, closing := window()
 		md := addPool("dropped", scheduled(opening, closing, 1, 3))
 		becomes(md, outOfWindow)

@@ -52,7 +52,7 @@ var _ = Describe("Scale-down by a ScheduledPool", func() {
 		}
 	}
 
-	It("removes the idle Machine and keeps the busy one open", func() {
+	It("removes the idle Machine and keeps the busy Node schedulable", func() {
 		opening, closing := openWindow()
 		md := addDeployment("least-busy", 2)
 		addSchedule(md.Name, opening, closing, sizes(exactly(2), exactly(1)), whenIdle)

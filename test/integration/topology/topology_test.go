@@ -56,7 +56,7 @@ func writes(who expectations.RequestFilter) []controlplane.AuditEvent {
 	return expectations.Writes(workload.ControlPlane, who, "nodes", client.ObjectKey{Name: machine("plain")(Default).Status.NodeRef.Name})
 }
 
-var _ = Describe("The variable nodeTaints", func() {
+var _ = Describe("The nodeTaints variable", func() {
 	BeforeEach(func() {
 		edit(everywhere(), override("gpu"), expectations.Pool("plain", func(pool *clusterv1.MachineDeploymentTopology) { pool.Taints = nil }))
 		for _, pool := range []string{"plain", "gpu"} {
@@ -65,7 +65,7 @@ var _ = Describe("The variable nodeTaints", func() {
 		}
 	})
 
-	It("has its taints on the Nodes of each pool, in place, and leaves an admin's", func() {
+	It("updates the taints of each pool's Nodes in place, and keeps an administrator's taints", func() {
 		edit(everywhere("team=a:NoSchedule"), override("gpu", "team=gpu:NoSchedule", "gpu:PreferNoSchedule"))
 		Eventually(taints("plain")).Should(ConsistOf("team=a:NoSchedule"))
 		Eventually(taints("gpu")).Should(ConsistOf("team=gpu:NoSchedule", "gpu:PreferNoSchedule"))
@@ -73,7 +73,7 @@ var _ = Describe("The variable nodeTaints", func() {
 		Eventually(func(g Gomega) bool { return conditions.IsTrue(machine("gpu")(g), clusterv1.ReadyCondition) }).Should(BeTrue(),
 			"the condition can be a readiness gate")
 
-		By("changing them")
+		By("changing the taints")
 		before, written := machine("plain")(Default), len(writes(expectations.ByManager))
 		edit(everywhere("team=b:NoSchedule"))
 		Eventually(taints("plain")).Should(ConsistOf("team=b:NoSchedule"))
@@ -82,7 +82,7 @@ var _ = Describe("The variable nodeTaints", func() {
 		Expect(machine("plain")(Default).UID).To(Equal(before.UID), "no Machine is replaced")
 		Expect(taints("gpu")(Default)).To(ConsistOf("team=gpu:NoSchedule", "gpu:PreferNoSchedule"))
 
-		By("taking them away, in part while no manager runs")
+		By("removing the taints, partly while the manager is stopped")
 		node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: machine("gpu")(Default).Status.NodeRef.Name}}
 		admin := environment.ParseTaint("admin:NoSchedule")
 		expectations.Edit(ctx, workload.Client, node, func(n *corev1.Node) { n.Spec.Taints = append(n.Spec.Taints, admin) })
@@ -97,7 +97,7 @@ var _ = Describe("The variable nodeTaints", func() {
 		Eventually(tainted("gpu")).Should(BeEmpty())
 	})
 
-	It("costs no request where nobody sets it", expectations.Thorough, func() {
+	It("causes no Node requests in a Cluster that does not set it", expectations.Thorough, func() {
 		proxy, mu, asked := expectations.Proxy(workload.Config()), sync.Mutex{}, []string(nil)
 		proxy.OnRequest(func(r *http.Request) fault.Action {
 			if d := fault.Describe(r); d.Resource == "nodes" && strings.Contains(r.UserAgent(), environment.ManagerAgent) {
@@ -125,13 +125,13 @@ var _ = Describe("The variable nodeTaints", func() {
 		Consistently(requests).Should(BeEmpty())
 		Expect(conditions.Has(&its, v1alpha1.NodeTaintedCondition)).To(BeFalse())
 
-		By("setting it, after which the Nodes are watched")
+		By("setting the variable, which starts the Node watch")
 		expectations.EditTopology(ctx, env.Client, bare, everywhere("late:NoSchedule"))
 		Eventually(expectations.NodeTaints(ctx, workload.Client, its.Status.NodeRef.Name)).Should(ConsistOf("late:NoSchedule"))
 		Expect(requests()).To(ContainElements("watch", "patch"))
 	})
 
-	It("is refused where it holds no taint, and changes nothing then", expectations.Thorough, func() {
+	It("reports an invalid taint and leaves the Node unchanged", expectations.Thorough, func() {
 		edit(everywhere("team=a:NoSchedule"))
 		Eventually(tainted("plain")).Should(Equal("True/Applied"))
 		edit(everywhere("kubernetes.io/team=b:NoSchedule"))
@@ -141,7 +141,7 @@ var _ = Describe("The variable nodeTaints", func() {
 		Expect(taints("plain")(Default)).To(ConsistOf("team=a:NoSchedule"))
 	})
 
-	It("adds to what a ScheduledMachine declares, and both tell of a clash", expectations.Thorough, func() {
+	It("is merged with a ScheduledMachine's taints, and a conflict is reported on both objects", expectations.Thorough, func() {
 		edit(everywhere("team=b:NoSchedule"))
 		sm := expectations.Create(ctx, env.Client, environment.ScheduledMachine(workload.Cluster.Name, "scheduled", environment.Taints("own:NoExecute")))
 		its := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: sm.Name}}
@@ -155,7 +155,7 @@ var _ = Describe("The variable nodeTaints", func() {
 		Eventually(expectations.Message(ctx, env.Client, its, v1alpha1.TaintOwnershipConflictCondition)).Should(clash)
 	})
 
-	It("is obeyed beside Cluster API's own Machine taints, at one write a change", expectations.Thorough, func() {
+	It("coexists with Cluster API's Machine taints, with one write per change", expectations.Thorough, func() {
 		edit(clusterAPITaint("0"), everywhere("ours=0:NoSchedule"))
 		Eventually(taints("plain")).Should(ConsistOf("capi=0:NoSchedule", "ours=0:NoSchedule"))
 		const rounds = 5
@@ -169,7 +169,7 @@ var _ = Describe("The variable nodeTaints", func() {
 		Expect(writes(clusterAPI)).To(HaveLen(theirs + rounds))
 		Expect(writes(expectations.ByManager)).To(HaveLen(ours + rounds))
 
-		By("declaring one key on both sides")
+		By("declaring the same key in the variable and on the Machine")
 		edit(everywhere("capi=mine:NoSchedule"))
 		Eventually(tainted("plain")).Should(Equal("False/TaintOwnershipConflict"))
 		Expect(conditions.GetMessage(machine("plain")(Default), v1alpha1.TaintOwnershipConflictCondition)).To(ContainSubstring("the Machine's own spec.taints"))
