@@ -165,7 +165,7 @@ SCHEDULES ?= 100000
 
 .PHONY: test-schedules
 test-schedules: ## Compare random schedules with a reference implementation. SCHEDULES=1000000 sets the number
-	nice -n 19 $(GO_TEST) -count=1 -v -timeout 0 -run '^TestManySchedules$$' ./internal/schedule -rapid.checks=$(SCHEDULES) $(GOTEST_ARGS)
+	nice -n 19 $(GO_TEST) -count=1 -v -timeout 0 -run '^TestRandomSchedulesMatchOracle$$' ./internal/schedule -rapid.checks=$(SCHEDULES) $(GOTEST_ARGS)
 
 REPEAT ?= 1
 
@@ -244,7 +244,7 @@ pictures: binaries ## Regenerate the pictures in docs/images (needs npm; takes s
 	npm --prefix $(PICTURES_DIR) install --ignore-scripts --no-audit --no-fund --loglevel=error
 	npm --prefix $(PICTURES_DIR) run build
 	ARTIFACTS=$(CURDIR)/docs/images $(GO) test -count=1 ./test/calendar/
-	PICTURES=$(CURDIR)/docs/images $(GO) test -count=1 -timeout 20m ./test/integration/metrics/ -ginkgo.focus='are seen on the dashboards'
+	PICTURES=$(CURDIR)/docs/images $(GO) test -count=1 -timeout 20m ./test/integration/metrics/ -ginkgo.focus='are rendered on the dashboards'
 
 .PHONY: time-zones
 time-zones: ## Update the embedded time zone rules, which change several times a year (needs Debian)

@@ -80,7 +80,7 @@ func TestComponentsHaveTheNamesAndLabelsThatClusterctlExpects(t *testing.T) {
 	}
 }
 
-func TestColumnsShowWhatThereIs(t *testing.T) {
+func TestPrinterColumnsReferToExistingFields(t *testing.T) {
 	g := NewWithT(t)
 	all, err := crds.ReadFiles("crd/bases")
 	g.Expect(err).NotTo(HaveOccurred())
@@ -109,7 +109,7 @@ func TestColumnsShowWhatThereIs(t *testing.T) {
 // element is the part of a JSONPath that chooses one of a list.
 var element = regexp.MustCompile(`\[[^]]*\]`)
 
-func TestReferencesResolve(t *testing.T) {
+func TestComponentsReferenceOnlyExistingObjects(t *testing.T) {
 	g := NewWithT(t)
 	_, objects := render(g)
 	defined := map[string]bool{}
@@ -171,7 +171,7 @@ func TestReferencesResolve(t *testing.T) {
 	g.Expect(references).To(BeNumerically(">=", 14))
 }
 
-func TestManagerIsWhatClusterctlAndRestrictedNamespacesWant(t *testing.T) {
+func TestManagerMeetsClusterctlContractAndRestrictedPodSecurity(t *testing.T) {
 	g := NewWithT(t)
 	_, objects := render(g)
 	deployment := &appsv1.Deployment{}
@@ -213,9 +213,9 @@ func TestManagerIsWhatClusterctlAndRestrictedNamespacesWant(t *testing.T) {
 	}
 }
 
-// Cluster API trusts what is renewed before the kubelet has brought it to the Pod, so a renewal must
-// not change whom to trust: neither that of the certificate nor that of its authority.
-func TestWhoTrustsTheExtensionTrustsItForYears(t *testing.T) {
+// Cluster API sees a renewed Secret before the kubelet updates the Pod, so renewing the certificate or its CA must not
+// invalidate the served certificate.
+func TestExtensionCAStaysTrustedAcrossRenewals(t *testing.T) {
 	g := NewWithT(t)
 	_, objects := render(g)
 	// spec is that of the object of a kind that has a value at a path.
@@ -239,7 +239,7 @@ func TestWhoTrustsTheExtensionTrustsItForYears(t *testing.T) {
 
 // clusterctl substitutes variables in the whole file, the regular expressions of the
 // rules included.
-func TestEveryDollarIsAVariableWithADefaultOrLiteral(t *testing.T) {
+func TestComponentsSurviveClusterctlVariableSubstitution(t *testing.T) {
 	g := NewWithT(t)
 	rendered, _ := render(g)
 	text, err := rendered.AsYaml()
@@ -262,7 +262,7 @@ func TestEveryDollarIsAVariableWithADefaultOrLiteral(t *testing.T) {
 	g.Expect(variables).To(BeNumerically(">", 0))
 }
 
-func TestEmbeddedObjectsAreThoseOfTheComponents(t *testing.T) {
+func TestEmbeddedObjectsMatchComponents(t *testing.T) {
 	g := NewWithT(t)
 	_, objects := render(g)
 	rendered := map[string]*unstructured.Unstructured{}
@@ -287,9 +287,8 @@ func TestEmbeddedObjectsAreThoseOfTheComponents(t *testing.T) {
 	}
 }
 
-// Tools that replace what cannot be changed, as Flux does with force, take 422 for the sign of it:
-// a typo would delete the object.
-func TestPoliciesDoNotRefuseLikeImmutableFields(t *testing.T) {
+// Flux with force treats status 422 as a change to an immutable field, so a typo would delete the object.
+func TestPoliciesRejectWithForbiddenInsteadOfInvalid(t *testing.T) {
 	g := NewWithT(t)
 	for _, object := range config.AdmissionPolicy() {
 		if policy, is := object.(*admissionregistrationv1.ValidatingAdmissionPolicy); is {

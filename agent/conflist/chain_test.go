@@ -24,12 +24,12 @@ import (
 
 const ours = `{"type":"aether-cni"}`
 
-func TestChain(t *testing.T) {
+func TestChainAppendsEntryAndKeepsFormatting(t *testing.T) {
 	for _, row := range []struct{ name, before, after string }{
-		{"indented like the one before",
+		{"indented like the previous plugin",
 			"{\n  \"name\": \"n\",\n  \"plugins\": [\n    {\n      \"type\": \"bridge\"\n    }\n  ]\n}\n",
 			"{\n  \"name\": \"n\",\n  \"plugins\": [\n    {\n      \"type\": \"bridge\"\n    },\n    " + ours + "\n  ]\n}\n"},
-		{"lines ended by CRLF",
+		{"CRLF line endings",
 			"{\"name\":\"n\",\r\n\"plugins\":[\r\n\t{\"type\":\"bridge\"}\r\n]}\r\n",
 			"{\"name\":\"n\",\r\n\"plugins\":[\r\n\t{\"type\":\"bridge\"},\r\n\t" + ours + "\r\n]}\r\n"},
 	} {
@@ -53,7 +53,7 @@ func TestChainIgnoresNestedEntries(t *testing.T) {
 	g.Expect(string(chained)).To(Equal(`{"plugins":[{"type":"b","plugins":[` + ours + `]},` + ours + `],"name":"n"}`))
 }
 
-func TestEntry(t *testing.T) {
+func TestEntryReturnsPluginEntryAndWhetherItIsLast(t *testing.T) {
 	for _, row := range []struct {
 		name, plugins, entry string
 		last                 bool
@@ -78,15 +78,15 @@ func TestEntry(t *testing.T) {
 	}
 }
 
-func TestRefusals(t *testing.T) {
+func TestChainRejectsInvalidConfigOrEntry(t *testing.T) {
 	const good = `{"name":"n","plugins":[{"type":"a"}]}`
 	for _, row := range []struct {
 		name, data, entry string
 		want              error
 	}{
 		{"empty file", "", ours, ErrMalformed},
-		{"half a file", good[:20], ours, ErrMalformed},
-		{"something behind it", good + "}", ours, ErrMalformed},
+		{"truncated file", good[:20], ours, ErrMalformed},
+		{"trailing data", good + "}", ours, ErrMalformed},
 		{"a byte order mark", "\ufeff" + good, ours, ErrMalformed},
 		{"a comment", "// mine\n" + good, ours, ErrMalformed},
 		{"not an object", `["plugins",[{"type":"a"}]]`, ours, ErrMalformed},
@@ -96,14 +96,14 @@ func TestRefusals(t *testing.T) {
 		{"an empty list", `{"name":"n","plugins":[ ]}`, ours, ErrNoPlugins},
 		{"null", `{"name":"n","plugins":null}`, ours, ErrNoPlugins},
 		{"a single plugin", `{"name":"n","type":"bridge"}`, ours, ErrNoPlugins},
-		{"a version that there never was", `{"cniVersion":"0.9.0",` + good[1:], ours, ErrMalformed},
-		{"a version that our plugin does not know", `{"cniVersion":"9.0.0",` + good[1:], ours, ErrNewer},
+		{"a nonexistent CNI version", `{"cniVersion":"0.9.0",` + good[1:], ours, ErrMalformed},
+		{"a CNI version that the plugin does not support", `{"cniVersion":"9.0.0",` + good[1:], ours, ErrNewer},
 		{"entry: garbage", good, "\x00\x01", ErrEntry},
 		{"entry: empty", good, "", ErrEntry},
-		{"entry: two", good, ours + "," + ours, ErrEntry},
+		{"entry: two objects", good, ours + "," + ours, ErrEntry},
 		{"entry: a list", good, "[" + ours + "]", ErrEntry},
 		{"entry: another plugin", good, `{"type":"bridge"}`, ErrEntry},
-		{"entry: a version of its own", good, `{"type":"aether-cni","cniVersion":"1.0.0"}`, ErrEntry},
+		{"entry: sets cniVersion", good, `{"type":"aether-cni","cniVersion":"1.0.0"}`, ErrEntry},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)

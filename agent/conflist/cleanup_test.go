@@ -28,7 +28,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 )
 
-func TestNaming(t *testing.T) {
+func TestNamingListsFilesThatMentionThePlugin(t *testing.T) {
 	g := NewWithT(t)
 	dir, path := conf(t)
 	write(t, path, chained)

@@ -27,8 +27,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/cri"
 )
 
-// TestCRIOCandidates: test/e2e/crio has its own library say whether this is so.
-func TestCRIOCandidates(t *testing.T) {
+// test/e2e/crio checks these rules against CRI-O's own library.
+func TestCRIOCandidatesListsConfigsThatCRIOMayLoad(t *testing.T) {
 	const (
 		multus  = `{"name":"m","type":"multus"}`
 		other   = `{"name":"other","type":"bridge"}`
@@ -44,24 +44,24 @@ func TestCRIOCandidates(t *testing.T) {
 		want             []string
 		unverifiedBinary string
 	}{
-		{name: "the first, as for containerd, or the next", files: map[string]string{"10-a.conflist": plain, "20-b.conflist": plain}, want: []string{"10-a.conflist", "20-b.conflist"}},
-		{name: "not one that names a program that is missing", files: map[string]string{"00-m.conf": multus, "05-p.conflist": portmap, "10-a.conflist": plain}, want: []string{"10-a.conflist"}},
-		{name: "unless that may be elsewhere", files: map[string]string{"00-m.conf": multus, "10-a.conflist": plain}, more: true, want: []string{"00-m.conf", "10-a.conflist"}, unverifiedBinary: "multus"},
-		{name: "as what comes after the first plugin mostly is", files: map[string]string{"05-p.conflist": portmap, "10-m.conf": multus}, more: true, want: []string{"05-p.conflist", "10-m.conf"}},
-		{name: "nor one that is malformed, or has no plugins or type", files: map[string]string{
+		{name: "lists valid files in name order", files: map[string]string{"10-a.conflist": plain, "20-b.conflist": plain}, want: []string{"10-a.conflist", "20-b.conflist"}},
+		{name: "skips a file whose binary is missing", files: map[string]string{"00-m.conf": multus, "05-p.conflist": portmap, "10-a.conflist": plain}, want: []string{"10-a.conflist"}},
+		{name: "keeps a file whose binary may be in another directory", files: map[string]string{"00-m.conf": multus, "10-a.conflist": plain}, more: true, want: []string{"00-m.conf", "10-a.conflist"}, unverifiedBinary: "multus"},
+		{name: "assumes that later plugins are in another directory", files: map[string]string{"05-p.conflist": portmap, "10-m.conf": multus}, more: true, want: []string{"05-p.conflist", "10-m.conf"}},
+		{name: "skips a file that is malformed or has no plugins or type", files: map[string]string{
 			"00-a.conflist": "{", "01-b.conflist": `{"name":"b","plugins":[]}`, "02-c.conf": `{"name":"c"}`, "10-d.conflist": plain,
 		}, want: []string{"10-d.conflist"}},
-		{name: "nor a version that there never was", files: map[string]string{
+		{name: "skips a nonexistent CNI version", files: map[string]string{
 			"00-a.conflist": `{"cniVersion":"0.9.0","name":"a","plugins":[{"type":"bridge"}]}`, "01-b.conf": `{"cniVersion":"1.0","name":"b","type":"bridge"}`, "10-d.conflist": plain,
 		}, want: []string{"10-d.conflist"}},
-		{name: "nor one that is newer than a program", files: map[string]string{
+		{name: "skips a CNI version that a binary does not support", files: map[string]string{
 			"00-a.conflist": `{"cniVersion":"1.0.0","name":"a","plugins":[{"type":"bridge"},{"type":"old"}]}`, "01-b.conf": `{"cniVersion":"0.4.0","name":"b","type":"old"}`,
 		}, want: []string{"01-b.conf"}},
-		{name: "but one that is yet to come", files: map[string]string{"10-l.conflist": later}, want: []string{"10-l.conflist"}},
-		{name: "the one of a network by name", files: map[string]string{"10-a.conflist": plain, "15-l.conflist": later, "20-b.conf": other}, network: "other", want: []string{"20-b.conf"}},
-		{name: "what cannot be read may be of use", files: map[string]string{"10-a.conflist": plain, "20-link.conflist": ""}, want: []string{"10-a.conflist", "20-link.conflist"}},
-		{name: "what is wrong with the first is told, where none can be used", files: map[string]string{"10-a.conflist": "{", "20-b.conflist": "{"}, want: []string{"10-a.conflist"}},
-		{name: "the network by name is yet to come", files: map[string]string{"10-a.conflist": plain}, network: "other"},
+		{name: "keeps a future CNI version", files: map[string]string{"10-l.conflist": later}, want: []string{"10-l.conflist"}},
+		{name: "selects the configured network by name", files: map[string]string{"10-a.conflist": plain, "15-l.conflist": later, "20-b.conf": other}, network: "other", want: []string{"20-b.conf"}},
+		{name: "keeps an unreadable file", files: map[string]string{"10-a.conflist": plain, "20-link.conflist": ""}, want: []string{"10-a.conflist", "20-link.conflist"}},
+		{name: "falls back to the first file if none is usable", files: map[string]string{"10-a.conflist": "{", "20-b.conflist": "{"}, want: []string{"10-a.conflist"}},
+		{name: "the configured network does not exist yet", files: map[string]string{"10-a.conflist": plain}, network: "other"},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -93,8 +93,8 @@ func TestCRIOCandidates(t *testing.T) {
 	}
 }
 
-// TestKeeperEditsWhatCRIOUses: it passes over what it cannot use.
-func TestKeeperEditsWhatCRIOUses(t *testing.T) {
+// CRI-O skips configurations that it cannot use.
+func TestKeeperEditsTheConfigThatCRIOLoads(t *testing.T) {
 	g := NewWithT(t)
 	dir, path := conf(t)
 	write(t, filepath.Join(dir, agent.EntryFile), ours)
@@ -116,8 +116,7 @@ func TestKeeperEditsWhatCRIOUses(t *testing.T) {
 	g.Expect(k.logged()).To(ContainElement(And(ContainSubstring("cannot verify"), ContainSubstring(first), ContainSubstring(path))))
 }
 
-// TestKeeperReportsUnverifiableCRIOConfig: a CNI that was removed leaves its configuration, and a distribution has a folder of
-// its own for plugins.
+// A removed CNI can leave its configuration behind, and a distribution can have a second plugin directory.
 func TestKeeperReportsUnverifiableCRIOConfig(t *testing.T) {
 	g := NewWithT(t)
 	dir, path := conf(t)

@@ -29,8 +29,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/cri"
 )
 
-// TestKeeperWhereThePluginsAreInAFolder: the runtime's own library says what it would call.
-func TestKeeperWhereThePluginsAreInAFolder(t *testing.T) {
+// The runtime's own library reports which plugins it would call.
+func TestKeeperChainsPluginInDropInDirectory(t *testing.T) {
 	g := NewWithT(t)
 	dir, path := conf(t)
 	const list = `{"cniVersion":"1.1.0","name":"n"}`
@@ -56,7 +56,7 @@ func TestKeeperWhereThePluginsAreInAFolder(t *testing.T) {
 	g.Expect(CheckPrograms(path, []byte(list), t.TempDir())).To(MatchError(ErrElsewhere))
 }
 
-func TestChainBeside(t *testing.T) {
+func TestChainBesideWritesDropInAndTriggersReload(t *testing.T) {
 	g := NewWithT(t)
 	dir, path := conf(t)
 	write(t, path, `{"cniVersion":"1.1.0","name":"n"}`)
@@ -79,11 +79,11 @@ func TestChainBeside(t *testing.T) {
 	g.Expect(UnchainBeside(dir)).To(BeEmpty())
 }
 
-func TestChainBesideRefusals(t *testing.T) {
+func TestChainBesideRejectsUnusableDropInDirectory(t *testing.T) {
 	for name, list := range map[string]string{
-		"no such folder":         `{"name":"other"}`,
-		"a folder outside":       `{"name":"../n"}`,
-		"the list has to be all": `{"name":"n","loadOnlyInlinedPlugins":true}`,
+		"missing directory":                   `{"name":"other"}`,
+		"directory outside the CNI directory": `{"name":"../n"}`,
+		"loadOnlyInlinedPlugins is set":       `{"name":"n","loadOnlyInlinedPlugins":true}`,
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)

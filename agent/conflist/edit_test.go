@@ -96,9 +96,8 @@ func TestEditKeepsModeAndOwner(t *testing.T) {
 	g.Expect(stat(t, path)).To(Equal(after), "not touched the second time")
 }
 
-// TestEditFollowsLinksAndIsHeardByTheRuntime: containerd loads its configuration again when something
-// in the folder is written, renamed or removed, not when something is created there.
-func TestEditFollowsLinksAndIsHeardByTheRuntime(t *testing.T) {
+// containerd reloads when a file in the directory is written, renamed or removed, but not when one is created.
+func TestEditFollowsSymlinksAndTriggersRuntimeReload(t *testing.T) {
 	g := NewWithT(t)
 	dir, path := conf(t)
 	target := filepath.Join(t.TempDir(), "real")
@@ -129,7 +128,7 @@ func watch(t *testing.T, dir string) <-chan fsnotify.Event {
 	return watcher.Events
 }
 
-func TestEditLeavesSinglePluginsAlone(t *testing.T) {
+func TestEditLeavesSinglePluginConfigUnchanged(t *testing.T) {
 	g := NewWithT(t)
 	path := filepath.Join(t.TempDir(), "10-n.conf")
 	write(t, path, plain) // A list by its content; the runtime goes by the name.
@@ -150,7 +149,7 @@ func withoutRights(f func()) {
 	<-done
 }
 
-func TestEditInAReadOnlyFolder(t *testing.T) {
+func TestEditFailsInReadOnlyDirectory(t *testing.T) {
 	g := NewWithT(t)
 	dir, path := conf(t)
 	g.Expect(os.Chmod(dir, 0o555)).To(Succeed())
@@ -177,20 +176,20 @@ func before(t *testing.T, f func(n int) error) {
 	t.Cleanup(func() { exchange = actual })
 }
 
-func TestEditOverwritesNobody(t *testing.T) {
+func TestEditKeepsConcurrentChanges(t *testing.T) {
 	// Each happens after Edit has looked for the last time.
 	for _, row := range []struct {
 		name   string
 		others func(path string, n int) error
 		want   string
 	}{
-		{"another file took its place", func(path string, n int) error {
+		{"the file is replaced", func(path string, n int) error {
 			if n > 1 {
 				return nil
 			}
 			return errors.Join(os.WriteFile(path+".tmp", []byte(newer), 0o644), os.Rename(path+".tmp", path))
 		}, newer},
-		{"it was written in place", func(path string, n int) error {
+		{"the file is written in place", func(path string, n int) error {
 			if n > 1 {
 				return nil
 			}
@@ -213,7 +212,7 @@ func TestEditOverwritesNobody(t *testing.T) {
 			g.Expect(names(t, dir)).To(ConsistOf("10-n.conflist"))
 		})
 	}
-	t.Run("it was removed", func(t *testing.T) {
+	t.Run("the file is removed", func(t *testing.T) {
 		g := NewWithT(t)
 		dir, path := conf(t)
 		before(t, func(int) error { return os.Remove(path) })
@@ -223,7 +222,7 @@ func TestEditOverwritesNobody(t *testing.T) {
 	})
 }
 
-func TestEditWhereFilesCannotBeExchanged(t *testing.T) {
+func TestEditWorksWithoutRenameExchange(t *testing.T) {
 	g := NewWithT(t)
 	dir, path := conf(t)
 	before(t, func(int) error { return os.NewSyscallError("renameat2", unix.EINVAL) })
@@ -232,9 +231,7 @@ func TestEditWhereFilesCannotBeExchanged(t *testing.T) {
 	g.Expect(names(t, dir)).To(ConsistOf("10-n.conflist"))
 }
 
-// TestEditBesideAnotherWriter: what another writer puts there in the moment of an
-// exchange is never replaced by what was there before.
-func TestEditBesideAnotherWriter(t *testing.T) {
+func TestEditNeverRevertsARacingWrite(t *testing.T) {
 	g := NewWithT(t)
 	dir, path := conf(t)
 	now, ended := make(chan int64, 1), make(chan error)

@@ -25,7 +25,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-func TestInForce(t *testing.T) {
+func TestInForceSelectsFirstConfigByName(t *testing.T) {
 	for _, row := range []struct {
 		name  string
 		files []string
@@ -33,9 +33,9 @@ func TestInForce(t *testing.T) {
 	}{
 		{"first by name, of any kind", []string{"20-b.conflist", "10-a.json", "15-c.conf"}, "10-a.json"},
 		{"capitals come first", []string{"a.conflist", "B.conflist"}, "B.conflist"},
-		{"a hidden one counts", []string{"10-a.conflist", ".x.conf"}, ".x.conf"},
-		{"others do not", []string{".aether-cni-entry", "00-a.conflist.bak", "01-b.CONFLIST", "02-c", "99-d.conflist"}, "99-d.conflist"},
-		{"nor do folders", []string{"00-a.conflist/x", "10-b.conflist"}, "10-b.conflist"},
+		{"hidden files count", []string{"10-a.conflist", ".x.conf"}, ".x.conf"},
+		{"other extensions are ignored", []string{".aether-cni-entry", "00-a.conflist.bak", "01-b.CONFLIST", "02-c", "99-d.conflist"}, "99-d.conflist"},
+		{"directories are ignored", []string{"00-a.conflist/x", "10-b.conflist"}, "10-b.conflist"},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)

@@ -108,22 +108,22 @@ func TestKeeperRestoresTheEntryAfterAnOverwrite(t *testing.T) {
 		name  string
 		strip func(path string)
 	}{
-		{"copied over it", func(path string) { _ = os.WriteFile(path, []byte(plain), 0o644) }},
-		{"moved over it", func(path string) {
+		{"overwritten in place", func(path string) { _ = os.WriteFile(path, []byte(plain), 0o644) }},
+		{"replaced by a rename", func(path string) {
 			_ = os.WriteFile(path+".tmp", []byte(plain), 0o644)
 			_ = os.Rename(path+".tmp", path)
 		}},
-		{"in several steps", steps(
+		{"written in several steps", steps(
 			func(path string) { _ = os.Truncate(path, 0) },
 			func(path string) { _ = os.WriteFile(path, []byte(plain[:10]), 0o644) },
 			func(path string) { _ = os.WriteFile(path, []byte(plain[:30]), 0o644) },
 			func(path string) { _ = os.WriteFile(path, []byte(plain), 0o644) },
 		)},
-		{"removed, and made again", steps(
+		{"removed and recreated", steps(
 			func(path string) { _ = os.Remove(path) },
 			func(path string) { _ = os.WriteFile(path, []byte(plain), 0o644) },
 		)},
-		{"with the whole folder", steps(
+		{"directory replaced", steps(
 			func(path string) { _ = os.Rename(filepath.Dir(path), filepath.Dir(path)+".old") },
 			func(path string) { _ = os.Mkdir(filepath.Dir(path), 0o755) },
 			func(path string) { _ = os.WriteFile(path, []byte(plain), 0o644) },
@@ -149,7 +149,7 @@ func TestKeeperRestoresTheEntryAfterAnOverwrite(t *testing.T) {
 	}
 }
 
-func TestKeeperWithGarbageAsTheDurableEntry(t *testing.T) {
+func TestKeeperIgnoresInvalidEntryFileAndLogsOnce(t *testing.T) {
 	g := NewWithT(t)
 	dir, path := conf(t)
 	durable := filepath.Join(dir, agent.EntryFile)
@@ -176,8 +176,8 @@ func TestKeeperLeavesUnusableConfigsUnchanged(t *testing.T) {
 		{"malformed JSON", "10-n.conflist", "{", ErrMalformed.Error()},
 		{"empty plugin list", "10-n.conflist", `{"name":"n","plugins":[]}`, ErrNoPlugins.Error()},
 		{"a single plugin", "10-n.conf", `{"name":"n","type":"bridge"}`, ErrNotList.Error()},
-		{"missing folder", "", "", "no such file or directory"},
-		{"empty folder", ".aether-cni-entry", ours, ErrNone.Error()},
+		{"missing directory", "", "", "no such file or directory"},
+		{"empty directory", ".aether-cni-entry", ours, ErrNone.Error()},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
@@ -233,8 +233,8 @@ func TestKeeperFollowsTheActiveConfig(t *testing.T) {
 	})
 }
 
-// TestKeeperInAFolderThatLivesOn: one that is mounted elsewhere does not tell that it was removed.
-func TestKeeperInAFolderThatLivesOn(t *testing.T) {
+// A directory that is still open or mounted elsewhere emits no event when it is removed.
+func TestKeeperWatchesRecreatedDirectory(t *testing.T) {
 	g := NewWithT(t)
 	dir := filepath.Join(t.TempDir(), "net.d")
 	g.Expect(os.Mkdir(dir, 0o755)).To(Succeed())
@@ -252,7 +252,7 @@ func TestKeeperInAFolderThatLivesOn(t *testing.T) {
 	g.Eventually(k.Chained, soon, "5ms").Should(BeTrue())
 }
 
-// TestKeeperRateLimitsRepairs: the other takes the entry out as soon as it is there.
+// Another process removes the entry as soon as it appears.
 func TestKeeperRateLimitsRepairs(t *testing.T) {
 	g := NewWithT(t)
 	dir, path := conf(t)
@@ -271,8 +271,8 @@ func TestKeeperRateLimitsRepairs(t *testing.T) {
 	g.Expect(k.logged()[repairLogLimit-1]).To(ContainSubstring("keeps removing"))
 }
 
-// TestKeeperLooksEveryMinute: what a link leads to changes unheard.
-func TestKeeperLooksEveryMinute(t *testing.T) {
+// A change to a symlink's target emits no event.
+func TestKeeperResyncsEveryMinute(t *testing.T) {
 	g := NewWithT(t)
 	dir, path := conf(t)
 	target := filepath.Join(t.TempDir(), "real")
@@ -291,8 +291,7 @@ func TestKeeperLooksEveryMinute(t *testing.T) {
 	g.Expect(os.Readlink(path)).To(Equal(target))
 }
 
-// TestKeeperDoesNotWakeItself: an attempt that fails leaves events of its temporary file.
-func TestKeeperDoesNotWakeItself(t *testing.T) {
+func TestKeeperIgnoresEventsOfItsOwnTemporaryFiles(t *testing.T) {
 	g := NewWithT(t)
 	dir, path := conf(t)
 	write(t, filepath.Join(dir, agent.EntryFile), ours)

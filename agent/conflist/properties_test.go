@@ -155,8 +155,7 @@ func rest(t *rapid.T, text string) map[string]any {
 	return fields
 }
 
-// TestHalfWrittenListsAreRefused: whatever a writer has not finished is left alone.
-func TestHalfWrittenListsAreRefused(t *testing.T) {
+func TestChainRejectsTruncatedConfig(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		whole := strings.TrimRight(genList.Draw(t, "list"), jsonWhitespace)
 		part := whole[:rapid.IntRange(0, len(whole)-1).Draw(t, "length")]
@@ -166,8 +165,7 @@ func TestHalfWrittenListsAreRefused(t *testing.T) {
 	})
 }
 
-// TestChainIsTotal: any text is either chained so that the runtime loads it, or refused.
-func TestChainIsTotal(t *testing.T) {
+func TestChainReturnsLoadableConfigOrError(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		text := genList.Draw(t, "list")
 		at := rapid.IntRange(0, len(text)).Draw(t, "at")

@@ -28,9 +28,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 )
 
-// TestReadyOnlyWherePodsGoThroughThePlugin: waiting mends none of these, so it is told before
-// the first look, with the file and what to do.
-func TestReadyOnlyWherePodsGoThroughThePlugin(t *testing.T) {
+// Waiting fixes none of these problems, so Ready reports the file and the remedy at once.
+func TestReadyFailsIfPodsWouldBypassThePlugin(t *testing.T) {
 	multus := map[string]string{"10-n.conflist": chained, "00-multus.conf": `{"cniVersion":"0.3.1","name":"m","type":"multus"}`}
 	both := []string{"bridge", agent.PluginType}
 	for _, row := range []struct {
@@ -41,21 +40,21 @@ func TestReadyOnlyWherePodsGoThroughThePlugin(t *testing.T) {
 		want           error
 		says           []string
 	}{
-		{name: "all is well", files: map[string]string{"10-n.conflist": chained}, programs: both},
-		{name: "the first file is that of a single plugin", files: multus, programs: both,
+		{name: "the plugin is chained", files: map[string]string{"10-n.conflist": chained}, programs: both},
+		{name: "the first file is a single-plugin configuration", files: multus, programs: both,
 			want: ErrNotList, says: []string{"00-multus.conf", "write a .conflist"}},
 		{name: "no configuration, though there are Pods", pods: true, programs: both,
 			want: ErrNone, says: []string{"net.d", "set cniConfDir"}},
 		{name: "no configuration yet", programs: both},
 		{name: "malformed", files: map[string]string{"10-n.conflist": "{"}, programs: both,
 			want: ErrMalformed, says: []string{"10-n.conflist"}},
-		{name: "the programs are elsewhere", files: map[string]string{"10-n.conflist": plain}, programs: both[1:],
+		{name: "wrong binary directory", files: map[string]string{"10-n.conflist": plain}, programs: both[1:],
 			want: ErrElsewhere, says: []string{"10-n.conflist", "bridge is not in", "bin", "set cniBinDir"}},
-		{name: "and the entry is there", files: map[string]string{"10-n.conflist": chained}, programs: both[1:], want: ErrElsewhere},
-		{name: "and yet Pods came through the plugin", files: map[string]string{"10-n.conflist": chained}, programs: both[1:], attached: true},
-		{name: "the plugin's program is gone", files: map[string]string{"10-n.conflist": chained}, programs: both[:1], attached: true,
+		{name: "wrong binary directory, plugin chained", files: map[string]string{"10-n.conflist": chained}, programs: both[1:], want: ErrElsewhere},
+		{name: "binary directory looks wrong, but Pods were attached", files: map[string]string{"10-n.conflist": chained}, programs: both[1:], attached: true},
+		{name: "the plugin binary is missing", files: map[string]string{"10-n.conflist": chained}, programs: both[:1], attached: true,
 			want: errNoBinary, says: []string{"bin/aether-cni is missing"}},
-		{name: "no folder of programs is mounted", files: map[string]string{"10-n.conflist": chained}},
+		{name: "no binary directory is mounted", files: map[string]string{"10-n.conflist": chained}},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -102,9 +101,8 @@ func TestReadyWaitsForTheFirstConfiguration(t *testing.T) {
 	g.Expect(k.Ready()).To(Succeed(), "the moment that it is there")
 }
 
-// TestKeeperLeavesOutWhatTheRuntimeWouldNotFind: with an entry for a program that it does not
-// find no Pod would start at all.
-func TestKeeperLeavesOutWhatTheRuntimeWouldNotFind(t *testing.T) {
+// No Pod can start if the configuration names a binary that the runtime cannot find.
+func TestKeeperDoesNotChainIfRuntimeCannotFindTheBinary(t *testing.T) {
 	g := NewWithT(t)
 	dir, path := conf(t)
 	write(t, filepath.Join(dir, agent.EntryFile), ours)

@@ -59,8 +59,7 @@ func TestKeeperIsNotReadyIfTheEntryKeepsBeingRemoved(t *testing.T) {
 	g.Expect(k.Stays()).To(BeFalse())
 }
 
-// TestKeeperDoesNotFillTheLog: the other program may also come in between.
-func TestKeeperDoesNotFillTheLog(t *testing.T) {
+func TestKeeperLogsRepeatedRepairsOnce(t *testing.T) {
 	g := NewWithT(t)
 	dir, path := conf(t)
 	write(t, filepath.Join(dir, agent.EntryFile), ours)

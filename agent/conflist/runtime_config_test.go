@@ -34,7 +34,7 @@ import (
 )
 
 // The agent's directories are compared with those that the container runtime reports.
-func TestCheckDirs(t *testing.T) {
+func TestCheckDirsReportsMismatchWithRuntime(t *testing.T) {
 	usual := Folder{Name: "/etc/cni/net.d", Root: "/etc/cni/net.d"}
 	bin := Folder{Name: "/opt/cni/bin"}
 	ours, others := []string{"bridge", agent.PluginType}, []string{"bridge"}
@@ -44,19 +44,19 @@ func TestCheckDirs(t *testing.T) {
 		chained  bool
 		want     string
 	}{
-		{"all is well", cri.Config{ConfDir: "/etc/cni/net.d", Loaded: ours}, true, ""},
-		{"CRI-O, which tells nothing loaded", cri.Config{ConfDir: "/etc/cni/net.d/"}, true, ""},
-		{"another folder", cri.Config{ConfDir: "/k3s/net.d", Loaded: others}, true,
+		{"directories match", cri.Config{ConfDir: "/etc/cni/net.d", Loaded: ours}, true, ""},
+		{"CRI-O reports no loaded plugins", cri.Config{ConfDir: "/etc/cni/net.d/"}, true, ""},
+		{"different configuration directory", cri.Config{ConfDir: "/k3s/net.d", Loaded: others}, true,
 			"the container runtime reads its CNI configuration from /k3s/net.d; set cniConfDir to that directory"},
-		{"two other folders", cri.Config{ConfDir: "/k3s/net.d", PluginDirs: []string{"/k3s/bin"}, Loaded: others}, false,
+		{"both directories differ", cri.Config{ConfDir: "/k3s/net.d", PluginDirs: []string{"/k3s/bin"}, Loaded: others}, false,
 			"set cniConfDir to that directory; in addition, the container runtime loads CNI plugins from /k3s/bin; set cniBinDir to that directory"},
-		{"another folder, and nothing in ours", cri.Config{ConfDir: "/k3s/net.d", Loaded: others}, false, "set cniConfDir to that directory"},
-		{"another folder of CRI-O's", cri.Config{ConfDir: "/k3s/net.d"}, true, "set cniConfDir to that directory"},
-		{"another folder, with an entry from before", cri.Config{ConfDir: "/k3s/net.d", Loaded: ours}, false, "set cniConfDir to that directory"},
-		{"our folder by a name that cannot be followed", cri.Config{ConfDir: "/link/net.d", Loaded: ours}, true, ""},
-		{"the file has the entry, and yet it is not loaded", cri.Config{ConfDir: "/etc/cni/net.d", Loaded: others}, true,
+		{"different directory, plugin not chained", cri.Config{ConfDir: "/k3s/net.d", Loaded: others}, false, "set cniConfDir to that directory"},
+		{"different directory with CRI-O", cri.Config{ConfDir: "/k3s/net.d"}, true, "set cniConfDir to that directory"},
+		{"different directory with a leftover entry", cri.Config{ConfDir: "/k3s/net.d", Loaded: ours}, false, "set cniConfDir to that directory"},
+		{"same directory through an unresolvable symlink", cri.Config{ConfDir: "/link/net.d", Loaded: ours}, true, ""},
+		{"plugin chained but not loaded", cri.Config{ConfDir: "/etc/cni/net.d", Loaded: others}, true,
 			"/etc/cni/net.d: the container runtime has not loaded the current CNI configuration"},
-		{"the file lacks it, which is told by that", cri.Config{ConfDir: "/etc/cni/net.d", Loaded: others}, false, ""},
+		{"plugin not chained, which another check reports", cri.Config{ConfDir: "/etc/cni/net.d", Loaded: others}, false, ""},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			err := runtimeConfig{reported: &row.reported}.checkDirs(usual, bin, row.chained)
@@ -75,7 +75,7 @@ func TestCheckDirs(t *testing.T) {
 	g.Expect(checkBinDir(cri.Config{PluginDirs: []string{"/a", "/b"}}, bin)).To(MatchError("the container runtime loads CNI plugins from /a or /b; set cniBinDir to that directory"))
 }
 
-func TestFolderMatches(t *testing.T) {
+func TestFolderMatchesNameOrMountSource(t *testing.T) {
 	for _, row := range []struct {
 		name, root, path string
 		want             bool
@@ -149,9 +149,8 @@ func TestKeeperTrustsTheRuntimeOverFiles(t *testing.T) {
 	g.Expect(k.logged()).To(HaveLen(2))
 }
 
-// TestKeeperHasTheRuntimeLoadAgain: containerd overlooks files that are moved into its folder from
-// another, and goes by what it has loaded.
-func TestKeeperHasTheRuntimeLoadAgain(t *testing.T) {
+// containerd does not notice files that are moved into its directory.
+func TestKeeperTriggersReloadOfStaleRuntimeConfig(t *testing.T) {
 	g := NewWithT(t)
 	dir, path := conf(t)
 	write(t, path, chained)
@@ -177,8 +176,7 @@ func TestKeeperHasTheRuntimeLoadAgain(t *testing.T) {
 	g.Expect(names(t, dir)).To(ConsistOf(filepath.Base(path)))
 }
 
-// TestKeeperDoesNotWaitForARuntimeThatHangs longer than the entry may be missing.
-func TestKeeperDoesNotWaitForARuntimeThatHangs(t *testing.T) {
+func TestKeeperDoesNotWaitForUnresponsiveRuntime(t *testing.T) {
 	g := NewWithT(t)
 	dir, path := conf(t)
 	write(t, filepath.Join(dir, agent.EntryFile), ours)

@@ -27,14 +27,14 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-func TestUnchainTakesOutWhatOthersMoved(t *testing.T) {
+func TestUnchainRemovesEntryAtAnyPosition(t *testing.T) {
 	for _, row := range []struct{ name, before, after string }{
 		{"first", `{"name":"n","plugins":[ {"type":"aether-cni"}, {"type":"a"} ]}`, `{"name":"n","plugins":[ {"type":"a"} ]}`},
 		{"in the middle", `{"name":"n","plugins":[{"type":"a"} , {"type":"aether-cni"} , {"type":"b"}]}`, `{"name":"n","plugins":[{"type":"a"} , {"type":"b"}]}`},
-		{"again and again", `{"name":"n","plugins":[{"type":"aether-cni"},{"type":"aether-cni","x":[1]},{"type":"a"},{"type":"aether-cni"},{"type":"aether-cni"}]}`, `{"name":"n","plugins":[{"type":"a"}]}`},
+		{"several entries", `{"name":"n","plugins":[{"type":"aether-cni"},{"type":"aether-cni","x":[1]},{"type":"a"},{"type":"aether-cni"},{"type":"aether-cni"}]}`, `{"name":"n","plugins":[{"type":"a"}]}`},
 		{"within a plugin of Multus", `{"type":"multus","delegates":[ {"plugins":[{"type":"a"},{"type":"aether-cni"}]} ]}`, `{"type":"multus","delegates":[ {"plugins":[{"type":"a"}]} ]}`},
-		{"before and within another", `[{"type":"aether-cni"}, {"x":[{"Type":"aether-cni"},0]}, 1]`, `[{"x":[0]}, 1]`},
-		{"not there", `{"name":"aether-cni","plugins":[{"type":"a","types":["aether-cni"]}]}`, `{"name":"aether-cni","plugins":[{"type":"a","types":["aether-cni"]}]}`},
+		{"at the top level and nested", `[{"type":"aether-cni"}, {"x":[{"Type":"aether-cni"},0]}, 1]`, `[{"x":[0]}, 1]`},
+		{"no entry", `{"name":"aether-cni","plugins":[{"type":"a","types":["aether-cni"]}]}`, `{"name":"aether-cni","plugins":[{"type":"a","types":["aether-cni"]}]}`},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -45,7 +45,7 @@ func TestUnchainTakesOutWhatOthersMoved(t *testing.T) {
 	}
 }
 
-func TestUnchainRefusals(t *testing.T) {
+func TestUnchainRejectsInvalidConfig(t *testing.T) {
 	for data, want := range map[string]error{
 		`{"name":"n","plugins":[{"type":"aether-cni"}]}`:            ErrOnlyOurs,
 		`{"delegates":[{"plugins":[{"type":"aether-cni"}]},0]}`:     ErrOnlyOurs,

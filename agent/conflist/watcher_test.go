@@ -26,9 +26,8 @@ import (
 	"k8s.io/utils/clock"
 )
 
-// TestFolderThatIsReplacedAllTheTime: a watcher that cannot tell of an error must not hang
-// the Keeper, which would leave Pods without our plugin and say nothing.
-func TestFolderThatIsReplacedAllTheTime(t *testing.T) {
+// A blocked watcher would stop the Keeper, and Pods would bypass the plugin unnoticed.
+func TestWatcherDoesNotHangIfDirectoryKeepsBeingReplaced(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "net.d")
 	watched := dirWatcher{path: path}
 	ended := make(chan struct{})

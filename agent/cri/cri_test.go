@@ -91,7 +91,7 @@ func listen(t *testing.T, runDir, socket string) net.Listener {
 	return listener
 }
 
-func TestAsk(t *testing.T) {
+func TestAskQueriesTheRuntimeThatRunsTheAgent(t *testing.T) {
 	reported := Config{ConfDir: "/etc/cni/net.d", PluginDirs: []string{"/opt/cni/bin"}, Loaded: []string{"bridge", "aether-cni"}}
 	for _, row := range []struct {
 		name  string
@@ -125,8 +125,7 @@ func TestAsk(t *testing.T) {
 	}
 }
 
-// TestAskIsBounded: a runtime that hangs has accepted the call, and says nothing.
-func TestAskIsBounded(t *testing.T) {
+func TestAskTimesOutOnUnresponsiveRuntime(t *testing.T) {
 	g := NewWithT(t)
 	runDir := t.TempDir()
 	listen(t, runDir, "containerd/containerd.sock")

@@ -73,14 +73,14 @@ func TestParseRuntimeConfig(t *testing.T) {
 			Config{ConfDir: "/etc/cni/net.d", PluginDirs: []string{"/opt/cni/bin", "/opt/local/cni/bin"}, Loaded: []string{"flannel", "portmap"}}, ""},
 		{"containerd 2, without a network", containerd2Empty, parseContainerdConfig,
 			Config{ConfDir: "/etc/cni/net.d", PluginDirs: []string{"/opt/cni/bin"}, Loaded: []string{}}, ""},
-		{"containerd that tells nothing", "", parseContainerdConfig, Config{}, errNoCNISettings.Error()},
-		{"containerd that tells something else", `{"Networks":[]}`, parseContainerdConfig, Config{}, errNoCNISettings.Error()},
-		{"no JSON", "OK", parseContainerdConfig, Config{}, "invalid character"},
+		{"containerd without CNI status", "", parseContainerdConfig, Config{}, errNoCNISettings.Error()},
+		{"containerd with an unknown format", `{"Networks":[]}`, parseContainerdConfig, Config{}, errNoCNISettings.Error()},
+		{"invalid JSON", "OK", parseContainerdConfig, Config{}, "invalid character"},
 		{"CRI-O", crioDefault, parseCRIOConfig, Config{ConfDir: "/etc/cni/net.d/", PluginDirs: []string{"/opt/cni/bin/", "/usr/lib/cni/"}}, ""},
 		{"CRI-O with a network by name", crioMultus, parseCRIOConfig,
 			Config{ConfDir: "/etc/kubernetes/cni/net.d/", PluginDirs: []string{"/var/lib/cni/bin"}, Network: "multus-cni-network"}, ""},
-		{"CRI-O that tells something else", "[crio]", parseCRIOConfig, Config{}, errNoCNISettings.Error()},
-		{"no TOML", "404 page not found", parseCRIOConfig, Config{}, "toml"},
+		{"CRI-O with an unknown format", "[crio]", parseCRIOConfig, Config{}, errNoCNISettings.Error()},
+		{"invalid TOML", "404 page not found", parseCRIOConfig, Config{}, "toml"},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)

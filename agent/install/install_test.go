@@ -116,7 +116,7 @@ func (n node) stats(paths ...string) []syscall.Stat_t {
 	return stats
 }
 
-func TestInstall(t *testing.T) {
+func TestInstallCopiesAndChainsThePlugin(t *testing.T) {
 	t.Run("install twice", func(t *testing.T) {
 		n := newNode(t)
 		n.write(n.conf("10-n.conflist"), plain)
@@ -137,7 +137,7 @@ func TestInstall(t *testing.T) {
 	})
 }
 
-func TestInstallReplacesAPluginThatRuns(t *testing.T) {
+func TestInstallReplacesRunningPluginBinary(t *testing.T) {
 	n := newNode(t)
 	sleep, err := exec.LookPath("sleep")
 	n.Expect(err).NotTo(HaveOccurred())
@@ -156,8 +156,8 @@ func TestInstallReplacesAPluginThatRuns(t *testing.T) {
 	n.Expect(n.files()).To(HaveKeyWithValue("aether-cni", "version 1"))
 }
 
-// TestInstallAfterAnEndInTheMiddle: the process is killed while it writes the plugin.
-func TestInstallAfterAnEndInTheMiddle(t *testing.T) {
+// The process was killed while it wrote the plugin.
+func TestInstallRecoversFromInterruptedInstall(t *testing.T) {
 	n := newNode(t)
 	for _, f := range []file{{path: n.binary()}, {path: n.conf(".aether-cni-entry")}} {
 		for range 2 {
@@ -175,12 +175,12 @@ func TestInstallAfterAnEndInTheMiddle(t *testing.T) {
 	n.Expect(n.files()).To(BeEmpty())
 }
 
-func TestInstallWhereNothingCanBeChained(t *testing.T) {
+func TestInstallSucceedsWithoutChainableConfig(t *testing.T) {
 	for name, files := range map[string]map[string]string{
-		"no configuration yet": {},
-		"malformed":            {"10-n.conflist": "{"},
-		"a single plugin":      {"10-n.conf": `{"name":"n","type":"bridge"}`, "20-n.conflist": plain},
-		"programs elsewhere":   {"10-n.conflist": strings.Replace(plain, "bridge", "flannel", 1)},
+		"no configuration yet":          {},
+		"malformed":                     {"10-n.conflist": "{"},
+		"a single plugin":               {"10-n.conf": `{"name":"n","type":"bridge"}`, "20-n.conflist": plain},
+		"binaries in another directory": {"10-n.conflist": strings.Replace(plain, "bridge", "flannel", 1)},
 	} {
 		t.Run(name, func(t *testing.T) {
 			n := newNode(t)
@@ -197,7 +197,7 @@ func TestInstallWhereNothingCanBeChained(t *testing.T) {
 	}
 }
 
-func TestInstallWhereThePluginsAreInAFolder(t *testing.T) {
+func TestInstallChainsPluginInDropInDirectory(t *testing.T) {
 	n := newNode(t)
 	folder := n.conf("n")
 	n.Expect(os.Mkdir(folder, 0o755)).To(Succeed())
@@ -210,8 +210,8 @@ func TestInstallWhereThePluginsAreInAFolder(t *testing.T) {
 	n.Expect(n.binary()).NotTo(BeAnExistingFile())
 }
 
-// TestLeavesAHugeFileUnread: the container has 128 MiB of memory.
-func TestLeavesAHugeFileUnread(t *testing.T) {
+// The container has 128 MiB of memory.
+func TestInstallDoesNotReadOversizedConfig(t *testing.T) {
 	n := newNode(t)
 	huge := n.conf("00-huge.conflist")
 	n.write(huge, "")
@@ -226,7 +226,7 @@ func TestLeavesAHugeFileUnread(t *testing.T) {
 	n.Expect(n.binary()).NotTo(BeAnExistingFile())
 }
 
-func TestInstallFails(t *testing.T) {
+func TestInstallFailsIfPathsAreUnusable(t *testing.T) {
 	n := newNode(t)
 	n.Expect(os.Remove(n.Plugin)).To(Succeed())
 	n.Expect(Install(n.Options)).To(MatchError(fs.ErrNotExist))
@@ -243,7 +243,7 @@ func TestInstallFails(t *testing.T) {
 	n.Expect(withReadOnlyHint(&fs.PathError{Op: "open", Path: n.binary(), Err: syscall.EROFS})).To(MatchError(HaveSuffix("read-only file system; set cniBinDir and cniConfDir to the directories that the container runtime uses")))
 }
 
-func TestUninstall(t *testing.T) {
+func TestUninstallRemovesPluginAndEntry(t *testing.T) {
 	t.Run("uninstall", func(t *testing.T) {
 		n := newNode(t)
 		others := map[string]string{
@@ -271,9 +271,8 @@ func TestUninstall(t *testing.T) {
 	})
 }
 
-// TestUninstallGoesOn: the agent of the uninstall, which opens the Node to Pods, starts only
-// after a success.
-func TestUninstallGoesOn(t *testing.T) {
+// The container that removes the startup taint starts only after the uninstall succeeds.
+func TestUninstallIgnoresUnrelatedBrokenFiles(t *testing.T) {
 	n := newNode(t)
 	n.write(n.conf("10-n.conflist"), plain)
 	n.Expect(Install(n.Options)).To(Succeed())
@@ -310,8 +309,8 @@ func TestUninstallReportsFilesItCannotClean(t *testing.T) {
 	n.Expect(n.files()).To(Equal(map[string]string{"00-broken.conflist": `{"name":"m","plugins":[{"type":"bridge"}]}`, "10-n.conflist": plain}))
 }
 
-// TestUninstallWhereADiskIsReadOnly: who had chosen such a folder first, as on GKE, has it on record.
-func TestUninstallWhereADiskIsReadOnly(t *testing.T) {
+// A read-only directory, as on GKE, stays recorded after the user chooses another one.
+func TestUninstallToleratesReadOnlyPreviousDirectory(t *testing.T) {
 	if os.Getuid() != 0 {
 		t.Skip("only root can mount")
 	}

@@ -29,7 +29,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-func TestKeepPutsBackWhatWasRemoved(t *testing.T) {
+func TestKeepRestoresRemovedFiles(t *testing.T) {
 	n := newNode(t)
 	n.Expect(Install(n.Options)).To(Succeed())
 	ctx, cancel := context.WithCancel(t.Context())

@@ -152,10 +152,9 @@ func (a *aether) starts(when string) {
 // inBubble hides what may not be called where time stands still.
 type inBubble struct{ rapid.TB }
 
-// TestNothingIsLeftBehind: each field of the agent is changed once, and each outsider does once what
-// it does, in any order. At all times a new Pod starts. In the end all is as on a machine that
-// never had Aether.
-func TestNothingIsLeftBehind(t *testing.T) {
+// The agent's settings and other CNI components change in random order. New Pods must start at every step, and the node
+// must end up like one that never had Aether.
+func TestUninstallRestoresNodeAfterAnySequenceOfChanges(t *testing.T) {
 	dir, err := os.MkdirTemp("/dev/shm", "aether") // To write there takes no time.
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	defer func() { NewWithT(t).Expect(os.RemoveAll(dir)).To(Succeed()) }()
@@ -214,9 +213,8 @@ func TestNothingIsLeftBehind(t *testing.T) {
 	})
 }
 
-// TestUninstallWhereACopyIsMadeAnew: Istio looks at the original all the time, and takes a moment
-// to write its own file.
-func TestUninstallWhereACopyIsMadeAnew(t *testing.T) {
+// Istio watches the original file, and writes its copy with a delay.
+func TestUninstallCleansConfigThatIstioCopiesConcurrently(t *testing.T) {
 	dir := t.TempDir()
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)

@@ -27,7 +27,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 )
 
-func TestFormerFoldersAreFoundAsTheNodeFindsThem(t *testing.T) {
+func TestPreviousDirsResolveSymlinksWithinHostRoot(t *testing.T) {
 	root := t.TempDir()
 	in := func(path string) string { return filepath.Join(root, path) }
 	for link, target := range map[string]string{

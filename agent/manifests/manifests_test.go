@@ -91,7 +91,7 @@ const (
 	deployment = "Deployment/aether-system/aether-guard"
 )
 
-func TestNamesAreThoseThatThePartsUse(t *testing.T) {
+func TestManifestNamesMatchGoConstants(t *testing.T) {
 	g := NewWithT(t)
 	objects := render(g, files(g), manifests.Base)
 	g.Expect(objects).To(HaveKey("Namespace/" + agent.Namespace))
@@ -122,7 +122,7 @@ func TestNamesAreThoseThatThePartsUse(t *testing.T) {
 	}))
 }
 
-func TestImagesAndCommandsAreThoseThatWeBuild(t *testing.T) {
+func TestManifestImagesAndCommandsMatchTheBuild(t *testing.T) {
 	g := NewWithT(t)
 	commands := map[string][]string{}
 	for _, spec := range image.Release() {
@@ -147,7 +147,7 @@ images:
 	}
 }
 
-func TestEveryPartToleratesTheStartupTaint(t *testing.T) {
+func TestAgentAndGuardTolerateTheStartupTaint(t *testing.T) {
 	g := NewWithT(t)
 	objects := render(g, files(g), manifests.Base)
 	tolerates := ContainElement(corev1.Toleration{Key: gate.TaintKey, Operator: corev1.TolerationOpExists})
@@ -155,9 +155,8 @@ func TestEveryPartToleratesTheStartupTaint(t *testing.T) {
 	g.Expect(get[*appsv1.Deployment](g, objects, deployment).Spec.Template.Spec.Tolerations).To(tolerates)
 }
 
-// TestNodesThatCanRunNoAgentAreLeftOut: the guard would close them for ever. All others have one,
-// whatever their taints.
-func TestNodesThatCanRunNoAgentAreLeftOut(t *testing.T) {
+// The guard would gate these Nodes forever. All other Nodes get an agent, whatever their taints.
+func TestDaemonSetExcludesUnsupportedNodes(t *testing.T) {
 	ds := get[*appsv1.DaemonSet](NewWithT(t), render(NewWithT(t), files(NewWithT(t)), manifests.Base), daemonSet)
 	for _, row := range []struct {
 		os, architecture, key, value string
@@ -186,9 +185,8 @@ func TestClusterAPIDrainsNodesWithoutWaitingForTheGuard(t *testing.T) {
 	g.Expect(guard.Labels[clusterv1.PodDrainLabel]).To(BeEquivalentTo(strings.ToLower(string(clusterv1.MachineDrainRuleDrainBehaviorSkip))))
 }
 
-// TestAnAgentThatCannotRunReplacesNone: both agents of a node have the address that the
-// kubelet probes, so that the new one counts as Ready as soon as its process runs.
-func TestAnAgentThatCannotRunReplacesNone(t *testing.T) {
+// Both agents of a node share the address that the kubelet probes, so the new one counts as Ready as soon as it starts.
+func TestDaemonSetKeepsOldAgentUntilNewOneIsStable(t *testing.T) {
 	g := NewWithT(t)
 	ds := get[*appsv1.DaemonSet](g, render(g, files(g), manifests.Base), daemonSet)
 	g.Expect(ds.Spec.UpdateStrategy.RollingUpdate.MaxSurge.String()).NotTo(Equal("0"))
@@ -196,7 +194,7 @@ func TestAnAgentThatCannotRunReplacesNone(t *testing.T) {
 	g.Expect(ds.Spec.MinReadySeconds).To(BeNumerically(">", 0))
 }
 
-func TestContainersHaveNoMoreRightsThanTheyNeed(t *testing.T) {
+func TestContainersHaveMinimalPrivileges(t *testing.T) {
 	g := NewWithT(t)
 	objects := render(g, files(g), manifests.Base)
 	agents := get[*appsv1.DaemonSet](g, objects, daemonSet).Spec.Template.Spec
@@ -230,7 +228,7 @@ func TestContainersHaveNoMoreRightsThanTheyNeed(t *testing.T) {
 	g.Expect(rules).To(BeNumerically(">", 5))
 }
 
-func TestReferencesResolve(t *testing.T) {
+func TestManifestsReferenceOnlyExistingObjects(t *testing.T) {
 	g := NewWithT(t)
 	objects := render(g, files(g), manifests.Base)
 	references := 0
@@ -263,7 +261,7 @@ func TestReferencesResolve(t *testing.T) {
 	g.Expect(references).To(BeNumerically(">=", 16))
 }
 
-func TestUninstallReplacesTheAgentsAndEndsTheGuard(t *testing.T) {
+func TestUninstallReplacesAgentsAndRemovesGuard(t *testing.T) {
 	g := NewWithT(t)
 	base, uninstall := render(g, files(g), manifests.Base), render(g, files(g), manifests.Uninstall)
 	gone := maps.Clone(base)

@@ -32,7 +32,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 )
 
-func TestWithoutAnAgent(t *testing.T) {
+func TestPluginWhileAgentIsDown(t *testing.T) {
 	r := newRuntime(t, "1.1.0")
 
 	t.Run("ADD fails with a CNI error that names the cause, and succeeds once the agent is back", func(t *testing.T) {
@@ -54,10 +54,10 @@ func TestWithoutAnAgent(t *testing.T) {
 		_, err = r.AddNetworkList(t.Context(), r.list, r.pod(t, "default", "late"))
 		g.Expect(err).To(MatchError(ContainSubstring("the agent has exited")))
 	})
-	t.Run("STATUS says that all is well, or the Node would be NotReady and start no Pod of Aether's either", func(t *testing.T) {
+	t.Run("STATUS succeeds, so that the Node stays Ready for Aether's own Pods", func(t *testing.T) {
 		NewWithT(t).Expect(r.GetStatusNetworkList(t.Context(), r.list)).To(Succeed())
 	})
-	t.Run("Pods of Aether itself are let in, and stay right when the agent is there", func(t *testing.T) {
+	t.Run("Aether's own Pods are admitted, and stay valid once the agent runs", func(t *testing.T) {
 		g, pod := NewWithT(t), r.pod(t, agent.Namespace, "guard")
 		_, err := r.AddNetworkList(t.Context(), r.list, pod)
 		g.Expect(err).NotTo(HaveOccurred())
@@ -66,7 +66,7 @@ func TestWithoutAnAgent(t *testing.T) {
 		g.Expect(r.CheckNetworkList(t.Context(), r.list, pod)).To(Succeed())
 		g.Expect(r.DelNetworkList(t.Context(), r.list, pod)).To(Succeed())
 	})
-	t.Run("CHECK and GC fail, DEL succeeds, and the agent finds out later", func(t *testing.T) {
+	t.Run("CHECK and GC fail, DEL succeeds, and the agent cleans up later", func(t *testing.T) {
 		g, pod := NewWithT(t), r.pod(t, "default", "web")
 		s, stop := startAgent(t)
 		_, err := r.AddNetworkList(t.Context(), r.list, pod)
@@ -108,11 +108,11 @@ func valid(pods ...*libcni.RuntimeConf) *libcni.GCArgs {
 	return args
 }
 
-func TestWithAnAgent(t *testing.T) {
+func TestPluginForwardsCommandsToAgent(t *testing.T) {
 	r := newRuntime(t, "1.1.0")
 	s, _ := startAgent(t)
 
-	t.Run("the life of an attachment", func(t *testing.T) {
+	t.Run("ADD, CHECK and DEL of one attachment", func(t *testing.T) {
 		g, pod := NewWithT(t), r.pod(t, "default", "web")
 		g.Expect(r.GetStatusNetworkList(t.Context(), r.list)).To(Succeed())
 		_, err := r.AddNetworkList(t.Context(), r.list, pod)
@@ -121,7 +121,7 @@ func TestWithAnAgent(t *testing.T) {
 		g.Expect(r.DelNetworkList(t.Context(), r.list, pod)).To(Succeed())
 		g.Expect(r.DelNetworkList(t.Context(), r.list, pod)).To(Succeed())
 	})
-	t.Run("GC drops what has no pod", func(t *testing.T) {
+	t.Run("GC removes attachments without a Pod", func(t *testing.T) {
 		g := NewWithT(t)
 		kept, lost := r.pod(t, "default", "kept"), r.pod(t, "default", "lost")
 		for _, pod := range []*libcni.RuntimeConf{kept, lost} {
@@ -139,7 +139,7 @@ func TestWithAnAgent(t *testing.T) {
 	})
 }
 
-func TestPrevResultIsHandedOnInEveryVersion(t *testing.T) {
+func TestAddReturnsPrevResultInEveryCNIVersion(t *testing.T) {
 	startAgent(t)
 	for _, v := range append(version.All.SupportedVersions(), "") {
 		t.Run(v, func(t *testing.T) {
@@ -167,7 +167,7 @@ func TestAddFailsWithoutPreviousPlugin(t *testing.T) {
 	g.Expect(err).To(MatchError(ContainSubstring("List it after the main CNI plugin")))
 }
 
-func TestVersion(t *testing.T) {
+func TestVersionListsSupportedCNIVersions(t *testing.T) {
 	g := NewWithT(t)
 	cmd := exec.Command(pluginPath())
 	cmd.Env = []string{"CNI_COMMAND=VERSION"}

@@ -28,16 +28,16 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/readiness"
 )
 
-func TestProbes(t *testing.T) {
+func TestProbesReflectServerAndConfigHealth(t *testing.T) {
 	silent, unchained := errors.New("no agent answers"), errors.New("unchained for 3m0s")
 	for _, row := range []struct {
 		name            string
 		server, chain   error
 		readyz, healthz int
 	}{
-		{"all is well", nil, nil, http.StatusOK, http.StatusOK},
+		{"healthy", nil, nil, http.StatusOK, http.StatusOK},
 		{"the conflist is broken: not ready, and alive", nil, unchained, http.StatusInternalServerError, http.StatusOK},
-		{"the server is silent", silent, nil, http.StatusInternalServerError, http.StatusInternalServerError},
+		{"the server does not respond", silent, nil, http.StatusInternalServerError, http.StatusInternalServerError},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)

@@ -37,7 +37,7 @@ func haveCode(code uint) OmegaMatcher {
 	}, Equal(code))
 }
 
-func TestAttachments(t *testing.T) {
+func TestServerTracksAttachments(t *testing.T) {
 	t.Run("CHECK after a good ADD succeeds, also after a restart", func(t *testing.T) {
 		g, dir := NewWithT(t), t.TempDir()
 		a := serving(t, dir)
@@ -51,7 +51,7 @@ func TestAttachments(t *testing.T) {
 		pod.Netns = "/run/netns/other"
 		g.Expect(a.call(socket.Check, pod)).To(haveCode(types.ErrInvalidNetNS))
 	})
-	t.Run("DEL twice succeeds, and of what was never there", func(t *testing.T) {
+	t.Run("DEL succeeds if repeated or if the attachment is unknown", func(t *testing.T) {
 		g := NewWithT(t)
 		seen := &observed{}
 		a := serving(t, t.TempDir(), func(s *Server) { s.Observe = seen.observe })
@@ -65,7 +65,7 @@ func TestAttachments(t *testing.T) {
 		g.Expect(a.call(socket.Check, pod)).To(haveCode(types.ErrUnknownContainer))
 		g.Expect(seen.all()).To(Equal([]string{"ADD", "DEL", "DEL", "DEL", "CHECK UnknownContainer"}))
 	})
-	t.Run("GC drops what has no pod, and nothing of other networks", func(t *testing.T) {
+	t.Run("GC removes attachments without a Pod, only in its own network", func(t *testing.T) {
 		g := NewWithT(t)
 		a := serving(t, t.TempDir())
 		listed, stale, other := attachment(t, "listed"), attachment(t, "stale"), attachment(t, "other")
@@ -96,7 +96,7 @@ func (c *careless) Detach(_ context.Context, a socket.Attachment) error {
 	return nil
 }
 
-func TestWhatFailedIsNotOnRecordAndIsDetached(t *testing.T) {
+func TestFailedAddIsNotRecordedButDelStillDetaches(t *testing.T) {
 	g := NewWithT(t)
 	network := &careless{}
 	a := serving(t, t.TempDir(), func(s *Server) { s.Network = network })

@@ -47,12 +47,12 @@ func (s *slow) Attach(ctx context.Context, _ socket.Attachment) error {
 
 func TestServerRejectsMalformedRequests(t *testing.T) {
 	for name, row := range map[string]struct{ sent, answered string }{
-		"no JSON":              {"GET / HTTP/1.1\r\n\r\n", `"code":6`},
-		"another type":         {"\"ADD\"\n", `"code":6`},
-		"no command":           {`{}`, `does not support the command \"\"`},
-		"an unknown command":   {`{"command":"ATTACH"}`, `does not support the command \"ATTACH\"`},
-		"an ADD about nothing": {`{"command":"ADD"}`, `"code":6`},
-		"an endless request":   {strings.Repeat(" ", 1<<20+1), `longer than 1048576 bytes`},
+		"invalid JSON":              {"GET / HTTP/1.1\r\n\r\n", `"code":6`},
+		"wrong JSON type":           {"\"ADD\"\n", `"code":6`},
+		"no command":                {`{}`, `does not support the command \"\"`},
+		"an unknown command":        {`{"command":"ATTACH"}`, `does not support the command \"ATTACH\"`},
+		"ADD without an attachment": {`{"command":"ADD"}`, `"code":6`},
+		"an oversized request":      {strings.Repeat(" ", 1<<20+1), `longer than 1048576 bytes`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -70,7 +70,7 @@ func TestServerRejectsMalformedRequests(t *testing.T) {
 	}
 }
 
-func TestCallersThatHangHarmNobody(t *testing.T) {
+func TestServerIsNotBlockedByStalledClients(t *testing.T) {
 	g := NewWithT(t)
 	a := serving(t, t.TempDir())
 	pod := attachment(t, "a")
@@ -84,7 +84,7 @@ func TestCallersThatHangHarmNobody(t *testing.T) {
 	g.Expect(time.Since(began)).To(BeNumerically("<", 2*requestTimeout))
 }
 
-func TestManyAtOnce(t *testing.T) {
+func TestServerHandlesConcurrentAdds(t *testing.T) {
 	g := NewWithT(t)
 	seen := &observed{}
 	a := serving(t, t.TempDir(), func(s *Server) { s.Observe = seen.observe })
@@ -101,7 +101,7 @@ func TestManyAtOnce(t *testing.T) {
 	g.Eventually(seen.all, "10s").Should(And(HaveLen(pods), HaveEach("ADD")))
 }
 
-func TestOnlyRootMayCall(t *testing.T) {
+func TestServerAcceptsOnlyRootClients(t *testing.T) {
 	if os.Getuid() != 0 {
 		t.Log("only root can start a process as another user")
 		return

@@ -28,7 +28,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/process"
 )
 
-func TestTheSocketIsItsOwnersFromTheFirstInstantOn(t *testing.T) {
+func TestListenCreatesSocketWithMode0600(t *testing.T) {
 	g := NewWithT(t)
 	path := filepath.Join(t.TempDir(), "cni.sock")
 	// Nothing has touched the file since it was bound.
@@ -90,7 +90,7 @@ func TestServerRecoversFromBeingKilledDuringARequest(t *testing.T) {
 	g.Expect(next.call(socket.Add, pod)).To(Succeed())
 }
 
-func TestACallIsAnsweredThoughTheAgentIsToEnd(t *testing.T) {
+func TestServerFinishesRequestsDuringShutdown(t *testing.T) {
 	g := NewWithT(t)
 	slow := &slow{begun: make(chan struct{}), goOn: make(chan struct{})}
 	a := serving(t, t.TempDir(), func(s *Server) { s.Network = slow })

@@ -27,18 +27,18 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
 )
 
-func TestVerify(t *testing.T) {
+func TestVerifyRequiresValidPrevResult(t *testing.T) {
 	for _, row := range []struct{ name, version, prevResult, want string }{
 		{"bridge", "1.1.0", `{"interfaces":[{"name":"cni0"},{"name":"veth1"},{"name":"eth0","sandbox":"/run/netns/a"}],"ips":[{"address":"10.0.0.2/24","interface":2}]}`, ""},
-		{"Calico names the host's end alone", "0.3.1", `{"interfaces":[{"name":"cali1"}],"ips":[{"version":"4","address":"10.0.0.2/32"}]}`, ""},
-		{"interfaces that are somewhere else", "1.0.0", `{"interfaces":[{"name":"eth0","sandbox":"/run/netns/a"},{"name":"dummy","sandbox":"0"}],"ips":[{"address":"10.0.0.2/32"}]}`, ""},
+		{"Calico lists only the host interface", "0.3.1", `{"interfaces":[{"name":"cali1"}],"ips":[{"version":"4","address":"10.0.0.2/32"}]}`, ""},
+		{"interfaces outside the sandbox", "1.0.0", `{"interfaces":[{"name":"eth0","sandbox":"/run/netns/a"},{"name":"dummy","sandbox":"0"}],"ips":[{"address":"10.0.0.2/32"}]}`, ""},
 		{"IPv6", "0.4.0", `{"ips":[{"version":"6","address":"fd00::2/64"}]}`, ""},
 		{"a version without interfaces", "0.2.0", `{"ip4":{"ip":"10.0.0.2/24"}}`, ""},
 		{"no prevResult", "1.1.0", `null`, "has no prevResult"},
 		{"no address", "1.1.0", `{"interfaces":[{"name":"eth0","sandbox":"/run/netns/a"}]}`, "assigned no IP address"},
 		{"an address on no interface", "1.1.0", `{"interfaces":[{"name":"eth0","sandbox":"/run/netns/a"}],"ips":[{"address":"10.0.0.2/24","interface":1}]}`, "address 10.0.0.2/24 to interface index 1, but lists 1 interfaces"},
 		{"an address on a negative interface", "1.1.0", `{"ips":[{"address":"10.0.0.2/24","interface":-1}]}`, "interface index -1, but lists 0 interfaces"},
-		{"an address that is none", "1.1.0", `{"ips":[{"address":"10.0.0"}]}`, "could not parse prevResult"},
+		{"an invalid address", "1.1.0", `{"ips":[{"address":"10.0.0"}]}`, "could not parse prevResult"},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			err := Verify{}.Attach(t.Context(), socket.Attachment{

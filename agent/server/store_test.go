@@ -55,8 +55,7 @@ func TestStoreRemovesCorruptRecords(t *testing.T) {
 	g.Expect(a.call(socket.Check, torn)).To(MatchError(ContainSubstring("has not attached")))
 }
 
-// TestAnyNameIsSafe: container IDs and interfaces are what a runtime makes them.
-func TestAnyNameIsSafe(t *testing.T) {
+func TestStoreAcceptsAnyContainerIDAndInterfaceName(t *testing.T) {
 	dir := t.TempDir()
 	rapid.Check(t, func(t *rapid.T) {
 		g := NewWithT(t)

@@ -58,7 +58,7 @@ func listen(t *testing.T, serve func(*net.UnixConn)) string {
 	return path
 }
 
-func TestTheRequestArrivesAndItsAnswerComesBack(t *testing.T) {
+func TestCallSendsRequestAndReturnsResponse(t *testing.T) {
 	g := NewWithT(t)
 	sent := socket.Request{Command: socket.Add, Attachment: socket.Attachment{
 		ContainerID: "abc", IfName: "eth0", Netns: "/run/netns/abc", Network: "pods",
@@ -96,11 +96,11 @@ func TestCallDescribesWhyTheAgentIsUnreachable(t *testing.T) {
 		{"no socket", filepath.Join(t.TempDir(), "cni.sock"), And(MatchError(fs.ErrNotExist), MatchError(ContainSubstring("no agent has started")))},
 		{"a socket file that a killed agent left", stale, And(MatchError(syscall.ECONNREFUSED), MatchError(ContainSubstring("the agent has exited")))},
 		{"an agent that hangs", listen(t, func(*net.UnixConn) { <-t.Context().Done() }), And(MatchError(context.DeadlineExceeded), MatchError(ContainSubstring("did not respond in time")))},
-		{"an agent that ends before it reads", listen(t, func(*net.UnixConn) {}), MatchError(ContainSubstring("exited while handling the request"))},
-		{"an agent that ends before it answers", answering(t, ""), MatchError(ContainSubstring("exited while handling the request"))},
-		{"an agent that ends in its answer", answering(t, `{"error":`), MatchError(ContainSubstring("exited while handling the request"))},
+		{"the agent exits before reading", listen(t, func(*net.UnixConn) {}), MatchError(ContainSubstring("exited while handling the request"))},
+		{"the agent exits before responding", answering(t, ""), MatchError(ContainSubstring("exited while handling the request"))},
+		{"the agent exits while responding", answering(t, `{"error":`), MatchError(ContainSubstring("exited while handling the request"))},
 		{"garbage", answering(t, "HTTP/1.1 400 Bad Request"), MatchError(ContainSubstring("invalid character 'H'"))},
-		{"an endless answer", answering(t, strings.Repeat(" ", 1<<20)), MatchError(ContainSubstring("longer than 65536 bytes"))},
+		{"an oversized response", answering(t, strings.Repeat(" ", 1<<20)), MatchError(ContainSubstring("longer than 65536 bytes"))},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -121,7 +121,7 @@ func answering(t *testing.T, text string) string {
 	})
 }
 
-func TestARefusalIsHeardBeforeAllIsSent(t *testing.T) {
+func TestCallReturnsRejectionOfPartlySentRequest(t *testing.T) {
 	g := NewWithT(t)
 	path := listen(t, func(conn *net.UnixConn) { _ = socket.Answer(conn, types.NewError(100, "go away", "")) })
 	long := status
@@ -129,7 +129,7 @@ func TestARefusalIsHeardBeforeAllIsSent(t *testing.T) {
 	g.Expect(socket.Call(t.Context(), path, long)).To(MatchError("go away"))
 }
 
-func TestLongRequests(t *testing.T) {
+func TestCallAndReceiveRejectOversizedRequests(t *testing.T) {
 	g := NewWithT(t)
 	long := status
 	long.Config = json.RawMessage(`"` + strings.Repeat("x", 1<<20) + `"`)

@@ -54,7 +54,7 @@ func TestCommandsSelectObjectsAndFormatOutput(t *testing.T) {
 	}
 }
 
-func TestCompletion(t *testing.T) {
+func TestCompletionSuggestsNamesAndFlagValues(t *testing.T) {
 	logIn(t, management(t))
 	for typed, want := range map[string]string{
 		"sto":                   "stop\t",

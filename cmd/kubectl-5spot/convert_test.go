@@ -88,7 +88,7 @@ var conversions = []struct{ name, in, out, warning string }{
 	{"unrelated object", deskManifest("example.com/v1", "Widget", "kata: 1"), deskManifest("example.com/v1", "Widget", "kata: 1"), ""},
 }
 
-func TestConvert(t *testing.T) {
+func TestConvertTranslatesFiveSpotManifests(t *testing.T) {
 	for _, row := range conversions {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)

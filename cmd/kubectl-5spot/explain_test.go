@@ -34,7 +34,7 @@ func TestExplainWaitsForFirstStatus(t *testing.T) {
 		looks int
 	}{
 		{"created just now", 0, 3},
-		{"left alone for long", time.Minute, 1},
+		{"without status for a long time", time.Minute, 1},
 	} {
 		t.Run(row.what, func(t *testing.T) {
 			g, looks := NewWithT(t), 0

@@ -127,7 +127,7 @@ func TestPreviewMatchesDocs(t *testing.T) {
 	g.Expect(shown).To(Equal(1))
 }
 
-func TestOutputs(t *testing.T) {
+func TestPreviewPrintsJSONHTMLAndText(t *testing.T) {
 	g, file := NewWithT(t), manifest(t)
 	out, err := run(t, "preview", "-f", file, "-o", "json")
 	g.Expect(err).NotTo(HaveOccurred())

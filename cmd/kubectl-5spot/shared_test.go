@@ -24,8 +24,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// One file may have a ScheduledMachine and the SharedSchedules that it takes from.
-func TestPreviewTakesSharedSchedulesFromTheFile(t *testing.T) {
+func TestPreviewReadsSharedSchedulesFromTheSameFile(t *testing.T) {
 	g := NewWithT(t)
 	const example = "../../examples/sharedschedule.yaml"
 	out, err := run(t, "preview", "-f", example, "--at", "2026-12-24T15:00", "--weeks", "1")
@@ -67,8 +66,7 @@ func TestPreviewTakesSharedSchedulesFromTheFile(t *testing.T) {
 	g.Expect(err).To(MatchError(ContainSubstring("spec.daysOfWeek[0]: Invalid value: \"Mon-Fri\": valid days are mon, tue")))
 }
 
-// Who writes one looks at it before anybody refers to it.
-func TestPreviewShowsASharedScheduleAlone(t *testing.T) {
+func TestPreviewShowsUnreferencedSharedSchedule(t *testing.T) {
 	const example = "../../examples/sharedschedule.yaml"
 	content, err := os.ReadFile(example)
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())

@@ -40,7 +40,7 @@ func pick(places []rolloutState, maxClusters int) (picked []int) {
 	return picked
 }
 
-func TestSelectBatch(t *testing.T) {
+func TestSelectBatchOrdersAndLimitsChanges(t *testing.T) {
 	for _, row := range []struct {
 		name        string
 		places      []rolloutState
@@ -49,22 +49,22 @@ func TestSelectBatch(t *testing.T) {
 	}{
 		{"nothing is selected", nil, 1, nil},
 		{"everything is done", []rolloutState{stateUpToDate, stateUpToDate}, 1, nil},
-		{"one after the other, in their order", []rolloutState{stateUpToDate, stateAwaitingUpdate, stateAwaitingUpdate}, 1, []int{1}},
-		{"as many as may be", []rolloutState{stateAwaitingUpdate, stateAwaitingUpdate, stateAwaitingUpdate}, 2, []int{0, 1}},
-		{"no more than there are", []rolloutState{stateAwaitingUpdate, stateUpToDate, stateAwaitingUpdate}, 5, []int{0, 2}},
-		{"one that is not Ready with the change stops the next", []rolloutState{stateInProgress, stateAwaitingUpdate}, 1, nil},
-		{"and leaves the other places to others", []rolloutState{stateInProgress, stateAwaitingUpdate, stateAwaitingUpdate}, 2, []int{1}},
-		{"one that cannot be reached holds no place, and is not begun", []rolloutState{stateUnavailable, stateAwaitingUpdate}, 1, []int{1}},
-		{"what an earlier change broke is mended first", []rolloutState{stateAwaitingUpdate, stateSuperseded}, 1, []int{1}},
-		{"and holds its place until then", []rolloutState{stateInProgress, stateSuperseded, stateAwaitingUpdate}, 2, []int{1}},
-		{"a smaller budget begins nothing more", []rolloutState{stateInProgress, stateInProgress, stateSuperseded, stateAwaitingUpdate}, 1, nil},
-		{"and hands a correction on one by one", []rolloutState{stateSuperseded, stateSuperseded, stateAwaitingUpdate}, 1, []int{0}},
-		{"Aether is removed from one after the other as well", []rolloutState{stateAwaitingRemoval, stateAwaitingRemoval, stateUpToDate}, 1, []int{0}},
-		{"which is a change like any other", []rolloutState{stateInProgress, stateAwaitingRemoval}, 1, nil},
-		{"and the last to be made", []rolloutState{stateAwaitingRemoval, stateAwaitingUpdate, stateSuperseded}, 2, []int{2, 1}},
-		{"what another one has given up is taken over at once", []rolloutState{stateAwaitingTakeover, stateAwaitingUpdate, stateAwaitingTakeover, stateInProgress}, 1, []int{0, 2}},
-		{"and takes no place", []rolloutState{stateAwaitingUpdate, stateAwaitingUpdate, stateAwaitingTakeover}, 1, []int{2, 0}},
-		{"but leaves no place unused", []rolloutState{stateAwaitingRemoval, stateAwaitingRemoval, stateAwaitingUpdate, stateInProgress}, 3, []int{2, 0}},
+		{"updates one Cluster at a time, in order", []rolloutState{stateUpToDate, stateAwaitingUpdate, stateAwaitingUpdate}, 1, []int{1}},
+		{"updates up to maxClusters", []rolloutState{stateAwaitingUpdate, stateAwaitingUpdate, stateAwaitingUpdate}, 2, []int{0, 1}},
+		{"maxClusters exceeds the outdated Clusters", []rolloutState{stateAwaitingUpdate, stateUpToDate, stateAwaitingUpdate}, 5, []int{0, 2}},
+		{"an update in progress blocks the next", []rolloutState{stateInProgress, stateAwaitingUpdate}, 1, nil},
+		{"an update in progress uses only one slot", []rolloutState{stateInProgress, stateAwaitingUpdate, stateAwaitingUpdate}, 2, []int{1}},
+		{"an unreachable Cluster is skipped and uses no slot", []rolloutState{stateUnavailable, stateAwaitingUpdate}, 1, []int{1}},
+		{"a Cluster that an earlier change broke is updated first", []rolloutState{stateAwaitingUpdate, stateSuperseded}, 1, []int{1}},
+		{"a broken Cluster keeps its slot", []rolloutState{stateInProgress, stateSuperseded, stateAwaitingUpdate}, 2, []int{1}},
+		{"a lowered maxClusters starts no update", []rolloutState{stateInProgress, stateInProgress, stateSuperseded, stateAwaitingUpdate}, 1, nil},
+		{"a lowered maxClusters fixes one Cluster at a time", []rolloutState{stateSuperseded, stateSuperseded, stateAwaitingUpdate}, 1, []int{0}},
+		{"uninstalls from one Cluster at a time", []rolloutState{stateAwaitingRemoval, stateAwaitingRemoval, stateUpToDate}, 1, []int{0}},
+		{"an update in progress blocks an uninstall", []rolloutState{stateInProgress, stateAwaitingRemoval}, 1, nil},
+		{"updates come before uninstalls", []rolloutState{stateAwaitingRemoval, stateAwaitingUpdate, stateSuperseded}, 2, []int{2, 1}},
+		{"takeovers start at once", []rolloutState{stateAwaitingTakeover, stateAwaitingUpdate, stateAwaitingTakeover, stateInProgress}, 1, []int{0, 2}},
+		{"a takeover uses no slot", []rolloutState{stateAwaitingUpdate, stateAwaitingUpdate, stateAwaitingTakeover}, 1, []int{2, 0}},
+		{"uninstalls fill the remaining slots", []rolloutState{stateAwaitingRemoval, stateAwaitingRemoval, stateAwaitingUpdate, stateInProgress}, 3, []int{2, 0}},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			NewWithT(t).Expect(pick(row.places, row.maxClusters)).To(Equal(row.picked))

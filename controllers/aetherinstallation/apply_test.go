@@ -44,8 +44,8 @@ func TestApplyAndPruneResumesAfterFailure(t *testing.T) {
 		// last matches the number of writes in the second reconcile.
 		last types.GomegaMatcher
 	}{
-		"it takes too long": {takes: 3 * time.Second, last: BeNumerically("<", 15)},
-		"one is refused":    {refuses: true, last: Equal(1)},
+		"the reconcile times out": {takes: 3 * time.Second, last: BeNumerically("<", 15)},
+		"a write is rejected":     {refuses: true, last: Equal(1)},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {

@@ -72,18 +72,18 @@ func TestDesiredObjectsCleanPreviousCNIDirsOnceUnused(t *testing.T) {
 		removing bool
 		cleans   []agent.Folders
 	}{
-		"a first installation":                      {nil, nil, usual, false, nil},
-		"nothing has changed":                       {running(g, true, usual), []agent.Folders{usual}, usual, false, nil},
-		"others are chosen":                         {running(g, true, usual), []agent.Folders{usual}, k3s, false, nil},
-		"agents with both are there":                {running(g, false, k3s), []agent.Folders{usual, k3s}, k3s, false, nil},
-		"all agents use the others":                 {running(g, true, k3s), []agent.Folders{usual, k3s}, k3s, false, []agent.Folders{usual}},
-		"these are being told to clean":             {running(g, false, k3s, usual), []agent.Folders{usual, k3s}, k3s, false, []agent.Folders{usual}},
-		"a third choice":                            {running(g, true, k3s, usual), []agent.Folders{usual, k3s}, snap, false, []agent.Folders{usual}},
-		"back to the first":                         {running(g, true, k3s, usual), []agent.Folders{usual, k3s}, usual, false, nil},
-		"removal, however far that has come":        {running(g, false, k3s), []agent.Folders{usual, k3s}, k3s, true, []agent.Folders{usual}},
-		"removal, with another choice at once":      {running(g, true, usual), []agent.Folders{usual}, k3s, true, []agent.Folders{usual}},
-		"an earlier release has installed it":       {running(g, true, usual), nil, k3s, true, []agent.Folders{usual}},
-		"somebody has deleted the agents meanwhile": {nil, []agent.Folders{usual, k3s}, k3s, false, []agent.Folders{usual}},
+		"a first installation":                       {nil, nil, usual, false, nil},
+		"nothing has changed":                        {running(g, true, usual), []agent.Folders{usual}, usual, false, nil},
+		"the directories change":                     {running(g, true, usual), []agent.Folders{usual}, k3s, false, nil},
+		"agents use both old and new directories":    {running(g, false, k3s), []agent.Folders{usual, k3s}, k3s, false, nil},
+		"all agents use the new directories":         {running(g, true, k3s), []agent.Folders{usual, k3s}, k3s, false, []agent.Folders{usual}},
+		"the cleanup is rolling out":                 {running(g, false, k3s, usual), []agent.Folders{usual, k3s}, k3s, false, []agent.Folders{usual}},
+		"the directories change again":               {running(g, true, k3s, usual), []agent.Folders{usual, k3s}, snap, false, []agent.Folders{usual}},
+		"the change is reverted":                     {running(g, true, k3s, usual), []agent.Folders{usual, k3s}, usual, false, nil},
+		"uninstall during a rollout":                 {running(g, false, k3s), []agent.Folders{usual, k3s}, k3s, true, []agent.Folders{usual}},
+		"uninstall together with a directory change": {running(g, true, usual), []agent.Folders{usual}, k3s, true, []agent.Folders{usual}},
+		"installed by an earlier release":            {running(g, true, usual), nil, k3s, true, []agent.Folders{usual}},
+		"the DaemonSet was deleted":                  {nil, []agent.Folders{usual, k3s}, k3s, false, []agent.Folders{usual}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)

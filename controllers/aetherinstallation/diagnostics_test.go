@@ -64,7 +64,7 @@ func warning(kind, about, reason, message string, at time.Duration) corev1.Event
 	}
 }
 
-func TestExplainPods(t *testing.T) {
+func TestExplainPodsNamesWhyPodsAreNotReady(t *testing.T) {
 	running := corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}
 	backOff := corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "CrashLoopBackOff", Message: "back-off 10s restarting failed container"}}
 	const log = "{\"msg\":\"Starting\"}\n" + `{"time":"2026-03-01T12:00:01Z","level":"ERROR","msg":"The agent has ended","err":"address already in use"}` + "\n"
@@ -82,24 +82,24 @@ func TestExplainPods(t *testing.T) {
 		events []corev1.Event
 		want   string
 	}{
-		"nothing yet":                       {pods: []corev1.Pod{agentOn("a", waits("ContainerCreating", "")), fine}},
-		"an image, while the kubelet tries": {pods: []corev1.Pod{agentOn("a", waits("ErrImagePull", "not found"))}, want: "a: image agent:v2 cannot be pulled: not found"},
-		"an image, while it waits": {
+		"a container is still being created": {pods: []corev1.Pod{agentOn("a", waits("ContainerCreating", "")), fine}},
+		"ErrImagePull":                       {pods: []corev1.Pod{agentOn("a", waits("ErrImagePull", "not found"))}, want: "a: image agent:v2 cannot be pulled: not found"},
+		"ImagePullBackOff": {
 			pods: []corev1.Pod{agentOn("a", waits("ImagePullBackOff", `Back-off pulling image "agent:v2": ErrImagePull: not found`))},
 			want: "a: image agent:v2 cannot be pulled: not found",
 		},
-		"a setting": {
+		"CreateContainerConfigError": {
 			pods: []corev1.Pod{agentOn("a", waits("CreateContainerConfigError", `secret "x" not found`))},
 			want: `a: container aether-agent: CreateContainerConfigError: secret "x" not found`,
 		},
-		"a crash loop, while it waits": {pods: []corev1.Pod{agentOn("a", crashed(backOff, log))}, want: "a: " + crash},
-		"a crash loop, while it runs":  {pods: []corev1.Pod{agentOn("a", crashed(running, log))}, want: "a: " + crash},
-		"the most common reason, of whichever Pods": {
+		"a crash loop during backoff":           {pods: []corev1.Pod{agentOn("a", crashed(backOff, log))}, want: "a: " + crash},
+		"a crash loop while the container runs": {pods: []corev1.Pod{agentOn("a", crashed(running, log))}, want: "a: " + crash},
+		"the most common reason is reported": {
 			pods:   []corev1.Pod{agentOn("d", waits("ErrImagePull", "not found")), agentOn("b"), agentOn("a"), fine},
 			events: []corev1.Event{warning("Node", "a", "AgentUnchained", single, 0), warning("Node", "b", "AgentUnchained", single, 0), warning("Node", "c", "AgentUnchained", "old", 0)},
 			want:   "a and 1 more: " + single,
 		},
-		"a warning that is mended, of a Node that is down": {
+		"a resolved warning on a Node that is down": {
 			pods: []corev1.Pod{agentOn("down")}, events: []corev1.Event{warning("Node", "down", "AgentUnchained", single, -2*time.Minute)},
 			want: "down: the Node is not Ready",
 		},
@@ -108,20 +108,20 @@ func TestExplainPods(t *testing.T) {
 			events: []corev1.Event{warning("Pod", "aether-agent-aaaaa", "FailedCreatePodSandBox", `no network for sandbox "`+strings.Repeat("0f", 32)+`": no aether-cni`, 0)},
 			want:   "a: no network for sandbox: no aether-cni",
 		},
-		"a folder that the node cannot have, until it can": {
+		"a host directory cannot be mounted": {
 			pods: []corev1.Pod{agentOn("a", waits("ContainerCreating", "")), agentOn("b", corev1.ContainerStatus{State: running})},
 			events: []corev1.Event{
 				warning("Pod", "aether-agent-aaaaa", "FailedMount", readOnly, 0), warning("Pod", "aether-agent-bbbbb", "FailedMount", readOnly, 0),
 			},
 			want: "a: " + readOnly,
 		},
-		"no room": {pods: []corev1.Pod{unscheduled}, want: "aether-agent-xxxxx: Too many pods"},
-		"Pods that are refused": {
+		"an unschedulable Pod": {pods: []corev1.Pod{unscheduled}, want: "aether-agent-xxxxx: Too many pods"},
+		"Pod creation is rejected": {
 			pods:   []corev1.Pod{agentOn("a")},
 			events: []corev1.Event{warning("DaemonSet", agent.Name, failedCreate, `(combined from similar events): Error creating: pods "aether-agent-x7k2p" is forbidden`, 0), warning("Job", "other", failedCreate, "no", 0)},
 			want:   `DaemonSet aether-agent: Error creating: pods "aether-agent" is forbidden`,
 		},
-		"Pods that were refused before": {pods: []corev1.Pod{fine}, events: []corev1.Event{warning("DaemonSet", agent.Name, failedCreate, "no", -2*time.Hour)}},
+		"Pod creation was rejected earlier": {pods: []corev1.Pod{fine}, events: []corev1.Event{warning("DaemonSet", agent.Name, failedCreate, "no", -2*time.Hour)}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			events := map[string]corev1.Event{}
@@ -133,8 +133,8 @@ func TestExplainPods(t *testing.T) {
 	}
 }
 
-// TestListWarnings: a cluster has thousands of Events, so the API server selects.
-func TestListWarnings(t *testing.T) {
+// A cluster can have thousands of Events.
+func TestListWarningsFiltersEventsOnTheServer(t *testing.T) {
 	g := NewWithT(t)
 	events := fake.NewClientBuilder()
 	for field, of := range map[string]func(*corev1.Event) string{

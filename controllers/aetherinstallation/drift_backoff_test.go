@@ -23,7 +23,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-func TestDriftDelay(t *testing.T) {
+func TestDriftDelayBacksOffExponentially(t *testing.T) {
 	for rounds, pause := range map[int]time.Duration{
 		1: time.Second, 2: 2 * time.Second, 3: 4 * time.Second, 12: 2048 * time.Second, 13: time.Hour, 1000: time.Hour,
 	} {

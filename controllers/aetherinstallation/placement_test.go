@@ -57,15 +57,15 @@ func TestNodesLosingAgent(t *testing.T) {
 		agents []corev1.Pod
 		want   bool
 	}{
-		{"a taint that is tolerated no more", gpu, node(gpu), running, true},
-		{"a selector that matches no more", plain, node(), running, true},
-		{"one that keeps its agent", gpu, node(), running, false},
+		{"a taint is no longer tolerated", gpu, node(gpu), running, true},
+		{"the selector no longer matches", plain, node(), running, true},
+		{"the Node keeps its agent", gpu, node(), running, false},
 		{"an agent that is not Ready for a while", gpu, node(gpu), notReady, true},
 		{"no agent", gpu, node(gpu), nil, false},
-		{"an agent elsewhere", gpu, node(gpu), []corev1.Pod{{Spec: corev1.PodSpec{NodeName: "other"}}}, false},
+		{"an agent on another Node", gpu, node(gpu), []corev1.Pod{{Spec: corev1.PodSpec{NodeName: "other"}}}, false},
 		{"an agent that never started", gpu, node(gpu), pod(corev1.PodPending, corev1.ContainerStatus{State: waiting}), false},
-		{"an agent that starts again", gpu, node(gpu), pod(corev1.PodPending, corev1.ContainerStatus{State: waiting, RestartCount: 1}), true},
-		{"an agent whose installer is at work", gpu, node(gpu), pod(corev1.PodPending, corev1.ContainerStatus{}), true},
+		{"an agent that is restarting", gpu, node(gpu), pod(corev1.PodPending, corev1.ContainerStatus{State: waiting, RestartCount: 1}), true},
+		{"an agent whose installer is running", gpu, node(gpu), pod(corev1.PodPending, corev1.ContainerStatus{}), true},
 		{"an agent that was deleted before it started", gpu, node(gpu), pod(corev1.PodFailed, corev1.ContainerStatus{
 			State: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{Reason: "ContainerStatusUnknown"}},
 		}), false},

@@ -32,8 +32,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// TestWithSafeUninstallRollout: an uninstall after a failed update must not stop all working agents at once.
-func TestWithSafeUninstallRollout(t *testing.T) {
+func TestUninstallAfterFailedUpdateReplacesAgentsGradually(t *testing.T) {
 	const wanted, other = "agent:v2", "agent:v1"
 	uninstall, err := renderer.Uninstall(v1alpha1.AetherSpec{Images: v1alpha1.AetherImages{Agent: wanted}})
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
@@ -47,12 +46,12 @@ func TestWithSafeUninstallRollout(t *testing.T) {
 		image   string
 		atOnce  string
 	}{
-		"the last change came to all nodes":   {wanted, 40, map[string]bool{wanted: true}, false, wanted, "100%"},
-		"it is on its way":                    {wanted, 8, map[string]bool{wanted: true, other: true}, false, wanted, "7"},
-		"its image cannot be pulled":          {wanted, 4, map[string]bool{wanted: false, other: true}, false, other, "7"},
-		"another release is there yet":        {other, 40, map[string]bool{other: true}, true, wanted, "7"},
-		"no agent runs, whatever its image":   {wanted, 4, map[string]bool{wanted: false, other: false}, false, wanted, "7"},
-		"somebody has deleted all the agents": {wanted, 0, nil, false, wanted, "7"},
+		"the last rollout is complete":       {wanted, 40, map[string]bool{wanted: true}, false, wanted, "100%"},
+		"a rollout is in progress":           {wanted, 8, map[string]bool{wanted: true, other: true}, false, wanted, "7"},
+		"the new image cannot be pulled":     {wanted, 4, map[string]bool{wanted: false, other: true}, false, other, "7"},
+		"another release is still installed": {other, 40, map[string]bool{other: true}, true, wanted, "7"},
+		"no agent is Ready":                  {wanted, 4, map[string]bool{wanted: false, other: false}, false, wanted, "7"},
+		"all agent Pods were deleted":        {wanted, 0, nil, false, wanted, "7"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)

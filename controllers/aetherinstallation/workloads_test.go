@@ -23,19 +23,19 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 )
 
-func TestFewNodesMissing(t *testing.T) {
+func TestFewNodesMissingAllowsOneNodeOrTenPercent(t *testing.T) {
 	for _, row := range []struct {
 		name                        string
 		desired, updated, available int32
 		single                      bool
 	}{
-		{"one of two is down", 2, 1, 1, true},
-		{"the only one is", 1, 0, 0, false},
-		{"the agents start nowhere", 3, 3, 0, false},
-		{"Kubernetes keeps the old agents, as the first new ones fail", 8, 0, 8, false},
-		{"a tenth lacks it", 100, 90, 95, true},
-		{"more than a tenth does", 100, 89, 95, false},
-		{"two of nineteen are more than one", 19, 17, 17, false},
+		{"one of two Nodes is down", 2, 1, 1, true},
+		{"the only Node is down", 1, 0, 0, false},
+		{"no agent starts", 3, 3, 0, false},
+		{"the rollout is stuck with the old agents", 8, 0, 8, false},
+		{"10% are outdated", 100, 90, 95, true},
+		{"11% are outdated", 100, 89, 95, false},
+		{"2 of 19 are outdated", 19, 17, 17, false},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			ds := &appsv1.DaemonSet{Status: appsv1.DaemonSetStatus{

@@ -35,7 +35,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
-func TestComputeStatus(t *testing.T) {
+func TestComputeStatusReportsScheduleState(t *testing.T) {
 	noon := time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 	edge, again := noon.Add(time.Hour), noon.Add(23*time.Hour)
 	daily := func(start, end string) v1alpha1.Schedule {
@@ -52,11 +52,11 @@ func TestComputeStatus(t *testing.T) {
 		activation, cleanup, next time.Time
 		ready, message            string
 	}{
-		{"it is on", open, ptr.To(true), again, edge, edge, "True/InWindow", "Active until Tue 2026-12-01 13:00 UTC"},
-		{"it is off", daily("13:00", "11:00"), ptr.To(false), edge, again, edge, "True/OutOfWindow", "Inactive until Tue 2026-12-01 13:00 UTC"},
-		{"it is disabled", disabled, nil, time.Time{}, time.Time{}, time.Time{}, "True/Disabled", "spec.enabled is false"},
-		{"it is invalid", wrong, nil, time.Time{}, time.Time{}, time.Time{}, "False/InvalidSpec", "spec.timezone: "},
-		{"another is missing", lacking, nil, time.Time{}, time.Time{}, time.Time{}, "False/ScheduleNotFound", "There is no SharedSchedule holidays in namespace team"},
+		{"active", open, ptr.To(true), again, edge, edge, "True/InWindow", "Active until Tue 2026-12-01 13:00 UTC"},
+		{"inactive", daily("13:00", "11:00"), ptr.To(false), edge, again, edge, "True/OutOfWindow", "Inactive until Tue 2026-12-01 13:00 UTC"},
+		{"disabled", disabled, nil, time.Time{}, time.Time{}, time.Time{}, "True/Disabled", "spec.enabled is false"},
+		{"invalid", wrong, nil, time.Time{}, time.Time{}, time.Time{}, "False/InvalidSpec", "spec.timezone: "},
+		{"a referenced SharedSchedule is missing", lacking, nil, time.Time{}, time.Time{}, time.Time{}, "False/ScheduleNotFound", "There is no SharedSchedule holidays in namespace team"},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)

@@ -177,7 +177,7 @@ patches:
 	g.Expect([]string{string(ds.UID), ds.ResourceVersion}).To(HaveEach(BeEmpty()))
 }
 
-// Another manager must not find that what is there has to be applied again.
+// Otherwise a restarted manager would apply unchanged objects again.
 func TestFieldPatchesAreDeterministic(t *testing.T) {
 	g := NewWithT(t)
 	r, all := NewDefaultRenderer(), spec(g, every)
@@ -212,18 +212,18 @@ func TestInstallChangesOnlyTheHashOfChangedObjects(t *testing.T) {
 func TestRendererNamesTheInvalidPatch(t *testing.T) {
 	const good = `{target: {kind: DaemonSet}, patch: '[{"op": "add", "path": "/metadata/labels/a", "value": "b"}]'}`
 	for name, test := range map[string]struct{ patch, message string }{
-		"no patch at all":           {`{patch: "hello"}`, "spec.patches[1].patch"},
-		"for nothing that is there": {`{patch: "{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: other}}"}`, "spec.patches[1].patch"},
-		"a path that is not there":  {`{target: {kind: DaemonSet}, patch: '[{"op": "remove", "path": "/spec/nothing"}]'}`, "spec.patches[1].patch"},
-		"a target that is nowhere":  {`{target: {kind: Daemonset}, patch: '[{"op": "remove", "path": "/spec"}]'}`, "matches none of Aether's objects"},
-		"a target that is no rule":  {`{target: {name: "("}, patch: '[{"op": "remove", "path": "/spec"}]'}`, "spec.patches[1].target"},
-		"no agents any more":        {`{patch: "{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: aether-agent, namespace: aether-system}, $patch: delete}"}`, "spec.patches[1].patch: Invalid value: must not delete, rename or move DaemonSet aether-agent"},
-		"agents by another name":    {`{target: {kind: DaemonSet}, patch: '[{"op": "replace", "path": "/metadata/name", "value": "other"}]'}`, "must not delete, rename or move DaemonSet"},
-		"agents somewhere else":     {`{target: {kind: DaemonSet}, patch: '[{"op": "replace", "path": "/metadata/namespace", "value": "other"}]'}`, "must not delete, rename or move DaemonSet"},
-		"no Namespace":              {`{patch: "{apiVersion: v1, kind: Namespace, metadata: {name: aether-system}, $patch: delete}"}`, "must not delete, rename or move Namespace aether-system"},
-		"aliases":                   {`{patch: "{a: &a [x, x], b: &b [*a, *a], c: [*b, *b]}"}`, "spec.patches[1].patch: Invalid value: YAML aliases are not allowed"},
-		"aliases further below":     {`{patch: "a: b\n---\na: &a b\nc: *a"}`, "YAML aliases are not allowed"},
-		"copies of copies":          {`{target: {kind: DaemonSet}, patch: '[` + strings.Repeat(`{"op": "copy", "from": "/spec", "path": "/spec/a"}, `, 30) + `{"op": "remove", "path": "/spec/a"}]'}`, "Unable to complete the copy"},
+		"not a patch":                              {`{patch: "hello"}`, "spec.patches[1].patch"},
+		"patches a nonexistent object":             {`{patch: "{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: other}}"}`, "spec.patches[1].patch"},
+		"a nonexistent path":                       {`{target: {kind: DaemonSet}, patch: '[{"op": "remove", "path": "/spec/nothing"}]'}`, "spec.patches[1].patch"},
+		"a target that matches nothing":            {`{target: {kind: Daemonset}, patch: '[{"op": "remove", "path": "/spec"}]'}`, "matches none of Aether's objects"},
+		"an invalid target":                        {`{target: {name: "("}, patch: '[{"op": "remove", "path": "/spec"}]'}`, "spec.patches[1].target"},
+		"deletes the DaemonSet":                    {`{patch: "{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: aether-agent, namespace: aether-system}, $patch: delete}"}`, "spec.patches[1].patch: Invalid value: must not delete, rename or move DaemonSet aether-agent"},
+		"renames the DaemonSet":                    {`{target: {kind: DaemonSet}, patch: '[{"op": "replace", "path": "/metadata/name", "value": "other"}]'}`, "must not delete, rename or move DaemonSet"},
+		"moves the DaemonSet to another namespace": {`{target: {kind: DaemonSet}, patch: '[{"op": "replace", "path": "/metadata/namespace", "value": "other"}]'}`, "must not delete, rename or move DaemonSet"},
+		"deletes the Namespace":                    {`{patch: "{apiVersion: v1, kind: Namespace, metadata: {name: aether-system}, $patch: delete}"}`, "must not delete, rename or move Namespace aether-system"},
+		"aliases":                                  {`{patch: "{a: &a [x, x], b: &b [*a, *a], c: [*b, *b]}"}`, "spec.patches[1].patch: Invalid value: YAML aliases are not allowed"},
+		"aliases in a second document":             {`{patch: "a: b\n---\na: &a b\nc: *a"}`, "YAML aliases are not allowed"},
+		"repeated copy operations":                 {`{target: {kind: DaemonSet}, patch: '[` + strings.Repeat(`{"op": "copy", "from": "/spec", "path": "/spec/a"}, `, 30) + `{"op": "remove", "path": "/spec/a"}]'}`, "Unable to complete the copy"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)

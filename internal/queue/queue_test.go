@@ -39,8 +39,8 @@ func newTestQueue() *queue { return New("test", newLimiter()).(*queue) }
 
 func named(name string) request { return request{NamespacedName: types.NamespacedName{Name: name}} }
 
-// The queue that this one is made of hangs in a fifth of these shutdowns.
-func TestEndsUnderLoad(t *testing.T) {
+// The wrapped queue hangs in about 20% of these shutdowns.
+func TestShutDownDoesNotHangUnderLoad(t *testing.T) {
 	for round := range 100 {
 		q := newTestQueue()
 		var workers sync.WaitGroup
@@ -73,7 +73,7 @@ func TestEndsUnderLoad(t *testing.T) {
 	}
 }
 
-func TestHandsOverByPriorityOnceAWorkerAsks(t *testing.T) {
+func TestGetReturnsHighestPriorityAtTimeOfCall(t *testing.T) {
 	g := NewWithT(t)
 	q := newTestQueue()
 	defer q.ShutDown()
@@ -96,7 +96,7 @@ func TestHandsOverByPriorityOnceAWorkerAsks(t *testing.T) {
 	}
 }
 
-func TestShutDown(t *testing.T) {
+func TestShutDownReleasesWorkersAndIgnoresLaterAdds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
 		q := newTestQueue()

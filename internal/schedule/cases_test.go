@@ -80,7 +80,7 @@ func localTime(t testing.TB, zone, wall string) time.Time {
 	return parsed
 }
 
-func TestPlanDaysAccepted(t *testing.T) {
+func TestPlanAcceptsValidDays(t *testing.T) {
 	for input, expected := range map[string]string{
 		"mon-fri":         "mon tue wed thu fri",
 		"fri-mon":         "mon fri sat sun",
@@ -110,7 +110,7 @@ func TestPlanDaysAccepted(t *testing.T) {
 	}
 }
 
-func TestPlanDaysRefused(t *testing.T) {
+func TestPlanRejectsInvalidDays(t *testing.T) {
 	for input, advice := range map[string]string{
 		"monday":           "use mon",
 		"Mon":              "use mon",
@@ -148,7 +148,7 @@ func TestPlanDaysRefused(t *testing.T) {
 	}
 }
 
-func TestPlanHoursAccepted(t *testing.T) {
+func TestPlanAcceptsValidHours(t *testing.T) {
 	span := func(from, to int) (hours []int) {
 		for h := from; h <= to; h++ {
 			hours = append(hours, h)
@@ -187,7 +187,7 @@ func TestPlanHoursAccepted(t *testing.T) {
 	}
 }
 
-func TestPlanHoursRefused(t *testing.T) {
+func TestPlanRejectsInvalidHours(t *testing.T) {
 	for input, advice := range map[string]string{
 		"24":                   "0 to 23",
 		"9-25":                 "0 to 23",
@@ -221,7 +221,7 @@ func TestPlanHoursRefused(t *testing.T) {
 	}
 }
 
-func TestPlanNewYorkOfficeHours(t *testing.T) {
+func TestPlanFollowsOfficeHoursInNewYork(t *testing.T) {
 	s := compiled(t, daysAndHours("mon-fri", "9-17"))
 	for _, row := range []struct {
 		instant string
@@ -249,7 +249,7 @@ func TestPlanNewYorkOfficeHours(t *testing.T) {
 	}
 }
 
-func TestPlanSkippedHourNeverFires(t *testing.T) {
+func TestPlanIsNeverActiveInHourThatDSTSkips(t *testing.T) {
 	s := compiled(t, daysAndHours("sun", "2"))
 	for instant := localTime(t, "America/New_York", "2026-03-08 00:00"); instant.Day() == 8; instant = instant.Add(time.Second) {
 		if s.Active(instant) {
@@ -261,7 +261,7 @@ func TestPlanSkippedHourNeverFires(t *testing.T) {
 	expectPrevious(t, s, "2026-03-15T05:59:59Z", "2026-03-01T08:00:00Z")
 }
 
-func TestPlanNightHoursAndNightWindow(t *testing.T) {
+func TestPlanDistinguishesNightHoursFromOvernightWindow(t *testing.T) {
 	hours, window := compiled(t, daysAndHours("mon-fri", "22-6")), compiled(t, windowOn("mon-fri", "22:00", "07:00"))
 	for _, row := range []struct {
 		wall          string
@@ -288,16 +288,16 @@ func TestPlanNightHoursAndNightWindow(t *testing.T) {
 	}
 }
 
-func TestPlanDisabledIsOffWhateverElseIsWrong(t *testing.T) {
+func TestPlanReportsDisabledEvenIfInvalid(t *testing.T) {
 	no := false
 	for name, spec := range map[string]v1alpha1.Schedule{
-		"right":        daysAndHours("mon-sun", "0-23"),
-		"empty":        {},
-		"wrong days":   daysAndHours("monday", "0-23"),
-		"wrong zone":   {Timezone: "Invalid/Timezone"},
-		"wrong window": windowOn("mon", "24:00", "x"),
-		"both ways":    {DaysOfWeek: list("mon"), Windows: windowOn("mon", "01:00", "02:00").Windows},
-		"forced on":    {Exceptions: []v1alpha1.Exception{{From: "2000-01-01", To: "2999-12-31", Active: new(true)}}},
+		"right":                            daysAndHours("mon-sun", "0-23"),
+		"empty":                            {},
+		"invalid days":                     daysAndHours("monday", "0-23"),
+		"invalid time zone":                {Timezone: "Invalid/Timezone"},
+		"invalid window":                   windowOn("mon", "24:00", "x"),
+		"windows combined with daysOfWeek": {DaysOfWeek: list("mon"), Windows: windowOn("mon", "01:00", "02:00").Windows},
+		"forced on":                        {Exceptions: []v1alpha1.Exception{{From: "2000-01-01", To: "2999-12-31", Active: new(true)}}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			spec.Enabled = &no

@@ -26,7 +26,7 @@ import (
 )
 
 // The office is open on Monday, 5 January 2026, from 14:00 to 23:00 UTC.
-func TestEarlyStarts(t *testing.T) {
+func TestPlanStartsEarlyBeforeWindows(t *testing.T) {
 	office, lunch := daysAndHours("mon-fri", "9-17"), daysAndHours("mon-fri", "9-11,13-17")
 	disabled, holiday, weekend := office, office, office
 	disabled.Enabled = new(false)
@@ -41,7 +41,7 @@ func TestEarlyStarts(t *testing.T) {
 		reason, message     string
 		activation, cleanup string
 	}{
-		{"the night before", office, 10 * time.Minute, "", "2026-01-05T13:49:59Z", v1alpha1.OutOfWindowReason,
+		{"just before the early start", office, 10 * time.Minute, "", "2026-01-05T13:49:59Z", v1alpha1.OutOfWindowReason,
 			"Inactive until Mon 2026-01-05 08:50 EST (America/New_York), 10m before the window opens: outside daysOfWeek mon-fri with hoursOfDay 9-17.",
 			"2026-01-05T13:50:00Z", "2026-01-05T23:00:00Z"},
 		{"early", office, 10 * time.Minute, "", "2026-01-05T13:50:00Z", v1alpha1.StartingEarlyReason,
@@ -50,31 +50,31 @@ func TestEarlyStarts(t *testing.T) {
 		{"the window has opened", office, 10 * time.Minute, "", "2026-01-05T14:00:00Z", v1alpha1.InWindowReason,
 			"Active until Mon 2026-01-05 18:00 EST (America/New_York): in daysOfWeek mon-fri with hoursOfDay 9-17.",
 			"2026-01-06T13:50:00Z", "2026-01-05T23:00:00Z"},
-		{"it stays over a gap that is no longer", lunch, time.Hour, "", "2026-01-05T17:00:00Z", v1alpha1.StartingEarlyReason,
+		{"stays active over a gap no longer than startEarly", lunch, time.Hour, "", "2026-01-05T17:00:00Z", v1alpha1.StartingEarlyReason,
 			"Active until Mon 2026-01-05 18:00 EST (America/New_York): started 60m early for the window that opens Mon 2026-01-05 13:00 EST.",
 			"2026-01-06T13:00:00Z", "2026-01-05T23:00:00Z"},
-		{"and not over one that is", lunch, 59 * time.Minute, "", "2026-01-05T17:00:00Z", v1alpha1.OutOfWindowReason,
+		{"stops in a gap longer than startEarly", lunch, 59 * time.Minute, "", "2026-01-05T17:00:00Z", v1alpha1.OutOfWindowReason,
 			"Inactive until Mon 2026-01-05 12:01 EST (America/New_York), 59m before the window opens: outside daysOfWeek mon-fri with hoursOfDay 9-11,13-17.",
 			"2026-01-05T17:01:00Z", "2026-01-05T23:00:00Z"},
-		{"there is no gap that is longer", windowOn("mon-sun", "00:00", "23:59"), 10 * time.Minute, "", "2026-01-06T04:59:00Z", v1alpha1.StartingEarlyReason,
+		{"never stops if every gap is shorter than startEarly", windowOn("mon-sun", "00:00", "23:59"), 10 * time.Minute, "", "2026-01-06T04:59:00Z", v1alpha1.StartingEarlyReason,
 			"Active indefinitely (America/New_York): started 60s early for the window that opens Tue 2026-01-06 00:00 EST.", never, never},
-		{"not for a holiday", holiday, 10 * time.Minute, "", "2026-01-05T13:50:00Z", v1alpha1.ForcedOffReason,
+		{"no early start on a holiday", holiday, 10 * time.Minute, "", "2026-01-05T13:50:00Z", v1alpha1.ForcedOffReason,
 			"Inactive until Tue 2026-01-06 08:50 EST (America/New_York), 10m before the window opens: exceptions[0] forces 2026-01-05 off.",
 			"2026-01-06T13:50:00Z", "2026-01-06T23:00:00Z"},
-		{"for a day that an exception forces on", weekend, 10 * time.Minute, "", "2026-01-10T04:50:00Z", v1alpha1.StartingEarlyReason,
+		{"starts early for an active exception", weekend, 10 * time.Minute, "", "2026-01-10T04:50:00Z", v1alpha1.StartingEarlyReason,
 			"Active until Sun 2026-01-11 00:00 EST (America/New_York): started 10m early for the window that opens Sat 2026-01-10 00:00 EST.",
 			"2026-01-12T13:50:00Z", "2026-01-11T05:00:00Z"},
-		{"spring skips the beginning of the window", windowOn("sun", "02:30", "06:00"), 30 * time.Minute, "", "2026-03-08T06:30:00Z", v1alpha1.StartingEarlyReason,
+		{"DST skips the start of the window", windowOn("sun", "02:30", "06:00"), 30 * time.Minute, "", "2026-03-08T06:30:00Z", v1alpha1.StartingEarlyReason,
 			"Active until Sun 2026-03-08 06:00 EDT (America/New_York): started 30m early for the window that opens Sun 2026-03-08 03:00 EDT.",
 			"2026-03-15T06:00:00Z", "2026-03-08T10:00:00Z"},
-		{"not while it is stopped", office, 10 * time.Minute, "2026-01-05T15:00:00Z", "2026-01-05T13:50:00Z", v1alpha1.OverriddenOffReason,
+		{"no early start during a stop override", office, 10 * time.Minute, "2026-01-05T15:00:00Z", "2026-01-05T13:50:00Z", v1alpha1.OverriddenOffReason,
 			"Inactive until Mon 2026-01-05 10:00 EST (America/New_York): stopped.", "2026-01-05T15:00:00Z", "2026-01-05T23:00:00Z"},
-		{"that ends when it would have started", office, 10 * time.Minute, "2026-01-05T13:55:00Z", "2026-01-05T13:50:00Z", v1alpha1.OverriddenOffReason,
+		{"a stop override ends during the early start", office, 10 * time.Minute, "2026-01-05T13:55:00Z", "2026-01-05T13:50:00Z", v1alpha1.OverriddenOffReason,
 			"Inactive until Mon 2026-01-05 08:55 EST (America/New_York), 5m before the window opens: stopped.", "2026-01-05T13:55:00Z", "2026-01-05T23:00:00Z"},
-		{"that has ended", office, 10 * time.Minute, "2026-01-05T13:55:00Z", "2026-01-05T13:55:00Z", v1alpha1.StartingEarlyReason,
+		{"a stop override has expired", office, 10 * time.Minute, "2026-01-05T13:55:00Z", "2026-01-05T13:55:00Z", v1alpha1.StartingEarlyReason,
 			"Active until Mon 2026-01-05 18:00 EST (America/New_York): started 5m early for the window that opens Mon 2026-01-05 09:00 EST.",
 			"2026-01-06T13:50:00Z", "2026-01-05T23:00:00Z"},
-		{"not while it is disabled", disabled, 10 * time.Minute, "", "2026-01-05T13:50:00Z", v1alpha1.DisabledReason,
+		{"no early start while disabled", disabled, 10 * time.Minute, "", "2026-01-05T13:50:00Z", v1alpha1.DisabledReason,
 			"spec.schedule.enabled is false: existing Machines keep running and no new ones are created", never, never},
 	} {
 		t.Run(row.name, func(t *testing.T) {

@@ -94,8 +94,7 @@ func TestPropertyParsersMatchCRDPatterns(t *testing.T) {
 	})
 }
 
-// Dates are few enough to try a whole cycle of the calendar.
-func TestDatesAreThoseOfTheCalendar(t *testing.T) {
+func TestParseDateRoundTripsEveryDayOfACentury(t *testing.T) {
 	for day := time.Date(1998, 12, 31, 0, 0, 0, 0, time.UTC); day.Year() < 2101; day = day.AddDate(0, 0, 1) {
 		s := day.Format(time.DateOnly)
 		midnight, err := parseDate(s)
@@ -105,7 +104,7 @@ func TestDatesAreThoseOfTheCalendar(t *testing.T) {
 	}
 }
 
-func TestPropertyRangesAreReadAsTheyAreWritten(t *testing.T) {
+func TestPropertyDayAndHourRangesRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		var days, gotDays daySet
 		var hours, gotHours hourSet

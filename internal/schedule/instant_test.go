@@ -27,7 +27,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-func TestInstant(t *testing.T) {
+func TestInstantParsesTimesInScheduleTimezone(t *testing.T) {
 	for _, row := range []struct{ zone, now, text, instant string }{
 		{"Europe/Berlin", "2026-12-21T16:50:00Z", "22:00", "2026-12-21T21:00:00Z"},
 		{"Europe/Berlin", "2026-12-21T16:50:00Z", "9:00", "2026-12-22T08:00:00Z"},
@@ -67,7 +67,7 @@ func TestInstant(t *testing.T) {
 }
 
 // A time of day is the first minute at which the clock comes to show it, or passes it.
-func TestPropertyTheNextTimeOfDay(t *testing.T) {
+func TestPropertyInstantIsNextOccurrenceOfTimeOfDay(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		zone := rapid.SampledFrom(oddZones).Draw(rt, "zone")
 		plan := compiled(t, v1alpha1.Schedule{Timezone: zone, DaysOfWeek: list("mon"), HoursOfDay: list("9")})

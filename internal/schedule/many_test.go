@@ -26,16 +26,16 @@ import (
 	"pgregory.net/rapid"
 )
 
-// TestManySchedules holds random schedules against the oracle at single seconds, those around edges above all:
+// TestRandomSchedulesMatchOracle holds random schedules against the oracle at single seconds, those around edges above all:
 // it asks little of each, and so has thousands where the other properties have a hundred. Rapid's flags say how
 // many and from which seed; `make test-schedules` has more.
-func TestManySchedules(t *testing.T) {
+func TestRandomSchedulesMatchOracle(t *testing.T) {
 	preset(t, "rapid.checks", "5000")
 	seed := preset(t, "rapid.seed", strconv.FormatUint(rand.Uint64(), 10))
 	t.Logf("the seed is %s", seed)
 	defer func() {
 		if t.Failed() {
-			t.Log("Rerun: go test ./internal/schedule -run '^TestManySchedules$' # begins with the schedule that failed")
+			t.Log("Rerun: go test ./internal/schedule -run '^TestRandomSchedulesMatchOracle$' # begins with the schedule that failed")
 		}
 	}()
 	n, began, told := 0, time.Now(), time.Now()

@@ -25,7 +25,7 @@ import (
 )
 
 // The office is open on Monday, 5 January 2026, from 14:00 to 23:00 UTC.
-func TestOverrides(t *testing.T) {
+func TestOverrideTakesPrecedenceUntilItExpires(t *testing.T) {
 	no := false
 	office := daysAndHours("mon-fri", "9-17")
 	disabled := office
@@ -41,19 +41,19 @@ func TestOverrides(t *testing.T) {
 		reason, message     string
 		activation, cleanup string
 	}{
-		{"on over the end of the window", office, says("Started", "2026-01-06T03:00:00Z", "release night"), "2026-01-05T22:00:00Z", v1alpha1.OverriddenOnReason,
+		{"a start extends the window", office, says("Started", "2026-01-06T03:00:00Z", "release night"), "2026-01-05T22:00:00Z", v1alpha1.OverriddenOnReason,
 			`Active until Mon 2026-01-05 22:00 EST (America/New_York): started by anna, "release night".`, "2026-01-06T14:00:00Z", "2026-01-06T03:00:00Z"},
-		{"an end within the window shortens none", office, says("Started", "2026-01-05T20:00:00Z", ""), "2026-01-05T15:00:00Z", v1alpha1.OverriddenOnReason,
+		{"a start does not shorten the window", office, says("Started", "2026-01-05T20:00:00Z", ""), "2026-01-05T15:00:00Z", v1alpha1.OverriddenOnReason,
 			"Active until Mon 2026-01-05 18:00 EST (America/New_York): started by anna until Mon 2026-01-05 15:00 EST.", "2026-01-06T14:00:00Z", "2026-01-05T23:00:00Z"},
-		{"off for the rest of the window", office, says("Stopped", "2026-01-05T23:00:00Z", ""), "2026-01-05T15:00:00Z", v1alpha1.OverriddenOffReason,
+		{"a stop for the rest of the window", office, says("Stopped", "2026-01-05T23:00:00Z", ""), "2026-01-05T15:00:00Z", v1alpha1.OverriddenOffReason,
 			"Inactive until Tue 2026-01-06 09:00 EST (America/New_York): stopped by anna until Mon 2026-01-05 18:00 EST.", "2026-01-06T14:00:00Z", "2026-01-06T23:00:00Z"},
-		{"off for a part of it", office, says("Stopped", "2026-01-05T20:00:00Z", ""), "2026-01-05T15:00:00Z", v1alpha1.OverriddenOffReason,
+		{"a stop for part of the window", office, says("Stopped", "2026-01-05T20:00:00Z", ""), "2026-01-05T15:00:00Z", v1alpha1.OverriddenOffReason,
 			"Inactive until Mon 2026-01-05 15:00 EST (America/New_York): stopped by anna.", "2026-01-05T20:00:00Z", "2026-01-05T23:00:00Z"},
-		{"it has ended", office, says("Started", "2026-01-06T03:00:00Z", ""), "2026-01-06T03:00:00Z", v1alpha1.OutOfWindowReason,
+		{"an expired override is ignored", office, says("Started", "2026-01-06T03:00:00Z", ""), "2026-01-06T03:00:00Z", v1alpha1.OutOfWindowReason,
 			"Inactive until Tue 2026-01-06 09:00 EST (America/New_York): outside daysOfWeek mon-fri with hoursOfDay 9-17.", "2026-01-06T14:00:00Z", "2026-01-06T23:00:00Z"},
-		{"a state that only a later release knows", office, says("Hibernated", "2026-01-06T03:00:00Z", ""), "2026-01-05T15:00:00Z", v1alpha1.InWindowReason,
+		{"an unknown state is ignored", office, says("Hibernated", "2026-01-06T03:00:00Z", ""), "2026-01-05T15:00:00Z", v1alpha1.InWindowReason,
 			"Active until Mon 2026-01-05 18:00 EST (America/New_York): in daysOfWeek mon-fri with hoursOfDay 9-17.", "2026-01-06T14:00:00Z", "2026-01-05T23:00:00Z"},
-		{"a schedule that is disabled stays so", disabled, says("Started", "2026-01-06T03:00:00Z", ""), "2026-01-05T15:00:00Z", v1alpha1.DisabledReason,
+		{"a disabled schedule stays disabled", disabled, says("Started", "2026-01-06T03:00:00Z", ""), "2026-01-05T15:00:00Z", v1alpha1.DisabledReason,
 			"spec.schedule.enabled is false: existing Machines keep running and no new ones are created", never, never},
 	} {
 		t.Run(row.name, func(t *testing.T) {

@@ -34,7 +34,7 @@ func drawSpan(t *rapid.T, q question) time.Duration {
 	return rapid.SampledFrom([]time.Duration{12 * time.Hour, 36 * time.Hour, 4 * 24 * time.Hour, 9 * 24 * time.Hour}).Draw(t, "span")
 }
 
-func TestPropertyNextIsTheOracles(t *testing.T) {
+func TestPropertyNextMatchesOracle(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		q := draw(rt, t)
 		until := q.instant.Add(drawSpan(rt, q))
@@ -49,7 +49,7 @@ func TestPropertyNextIsTheOracles(t *testing.T) {
 	})
 }
 
-func TestPropertyPreviousIsTheOracles(t *testing.T) {
+func TestPropertyPreviousMatchesOracle(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		q := draw(rt, t)
 		since := q.instant.Add(-drawSpan(rt, q))
@@ -64,7 +64,7 @@ func TestPropertyPreviousIsTheOracles(t *testing.T) {
 	})
 }
 
-func TestPropertyEdgesAreTheOracles(t *testing.T) {
+func TestPropertyTransitionsMatchOracle(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		q := draw(rt, t)
 		until := q.instant.Add(drawSpan(rt, q))
@@ -84,7 +84,7 @@ func TestPropertyEdgesAreTheOracles(t *testing.T) {
 	})
 }
 
-func TestPropertySpansAreTheOracles(t *testing.T) {
+func TestPropertySpansMatchOracle(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		q := draw(rt, t)
 		until := q.instant.Add(drawSpan(rt, q))
@@ -114,7 +114,7 @@ func TestPropertySpansAreTheOracles(t *testing.T) {
 
 // Exceptions alone change at local midnights and at shifts, which since 1975 are at
 // quarters of an hour: coarse steps let the oracle look over two years.
-func TestPropertyEdgesAreTheOraclesOverSeasons(t *testing.T) {
+func TestPropertyTransitionsMatchOracleOverTwoYears(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		zone := rapid.SampledFrom(oddZones).Draw(rt, "zone")
 		start := time.Unix(rapid.Int64Range(unixDate(1975), unixDate(2060)).Draw(rt, "start")/900*900, 0).UTC()
@@ -148,8 +148,7 @@ func TestPropertyEdgesAreTheOraclesOverSeasons(t *testing.T) {
 	})
 }
 
-// Next and Previous walk over the same edges, at which activity changes each time.
-func TestPropertyForthAndBack(t *testing.T) {
+func TestPropertyNextAndPreviousVisitSameTransitions(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		q := draw(rt, t)
 		instant := q.instant
@@ -188,7 +187,7 @@ func TestPropertyForthAndBack(t *testing.T) {
 	})
 }
 
-func TestPropertyOneInstantInAnyZoneOfTheCaller(t *testing.T) {
+func TestPropertyResultIsIndependentOfCallerTimezone(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		q := draw(rt, t)
 		elsewhere := q.instant.In(time.FixedZone("elsewhere", rapid.IntRange(-50_000, 50_000).Draw(rt, "offset")))
@@ -203,8 +202,8 @@ func TestPropertyOneInstantInAnyZoneOfTheCaller(t *testing.T) {
 	})
 }
 
-// The message tells the next edge, so it holds up to it: a condition must not differ from one reconcile to the next.
-func TestPropertyMessageHoldsUntilTheEdge(t *testing.T) {
+// A condition must not change from one reconcile to the next.
+func TestPropertyMessageIsStableUntilNextTransition(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		zone := rapid.SampledFrom(oddZones).Draw(rt, "zone")
 		instant := genInstant(zone).Draw(rt, "instant")
@@ -222,8 +221,7 @@ func TestPropertyMessageHoldsUntilTheEdge(t *testing.T) {
 	})
 }
 
-// A day is forced by the last exception that covers it, and by none twice.
-func TestPropertyOverlay(t *testing.T) {
+func TestPropertyLastOverlappingExceptionWins(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		const days = 40
 		var spans []exceptionSpan

@@ -22,7 +22,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-func TestNextShift(t *testing.T) {
+func TestNextShiftFindsNextUTCOffsetChange(t *testing.T) {
 	for _, row := range []struct{ zone, after, shift string }{
 		{"Europe/Berlin", "2026-07-01T00:00:00Z", "2026-10-25T01:00:00Z"},
 		{"Europe/Berlin", "2026-10-25T01:00:00Z", "2027-03-28T01:00:00Z"},

@@ -35,8 +35,7 @@ func hoursIn(zone, days, hours string) v1alpha1.Schedule {
 	return spec
 }
 
-// The rows tell what a person with a clock on the wall would see.
-func TestShiftsOfTheClock(t *testing.T) {
+func TestWindowsFollowWallClockAcrossDST(t *testing.T) {
 	for _, row := range []struct {
 		name  string
 		spec  v1alpha1.Schedule
@@ -58,12 +57,12 @@ func TestShiftsOfTheClock(t *testing.T) {
 		{"spring: a window over the skipped hour is an hour shorter",
 			windowIn("America/New_York", "sun", "00:00", "06:00"), "2026-03-08T00:00:00Z",
 			[]string{"2026-03-08T05:00:00Z", "2026-03-08T10:00:00Z"}},
-		{"spring: two windows that the skipped hour parts become one",
+		{"spring: two windows separated only by the skipped hour are merged",
 			v1alpha1.Schedule{Timezone: "America/New_York", Windows: []v1alpha1.Window{
 				{Days: list("sun"), Start: "01:00", End: "02:00"}, {Days: list("sun"), Start: "03:00", End: "04:00"}}},
 			"2026-03-08T00:00:00Z",
 			[]string{"2026-03-08T06:00:00Z", "2026-03-08T08:00:00Z"}},
-		{"autumn repeats 01:00 to 02:00: its hour lasts two",
+		{"autumn repeats 01:00 to 02:00: that hour lasts two hours",
 			hoursIn("America/New_York", "sun", "1"), "2026-11-01T00:00:00Z",
 			[]string{"2026-11-01T05:00:00Z", "2026-11-01T07:00:00Z", "2026-11-08T06:00:00Z"}},
 		{"autumn: a window inside the repeated hour fires twice",
@@ -75,7 +74,7 @@ func TestShiftsOfTheClock(t *testing.T) {
 		{"autumn: a window that ends in the repeated hour comes back for its second half",
 			windowIn("America/New_York", "sun", "00:00", "01:30"), "2026-11-01T00:00:00Z",
 			[]string{"2026-11-01T04:00:00Z", "2026-11-01T05:30:00Z", "2026-11-01T06:00:00Z", "2026-11-01T06:30:00Z"}},
-		{"autumn: a window that ends with the hour to repeat goes on",
+		{"autumn: a window that ends with the repeated hour covers both occurrences",
 			windowIn("America/New_York", "sun", "00:00", "02:00"), "2026-11-01T00:00:00Z",
 			[]string{"2026-11-01T04:00:00Z", "2026-11-01T07:00:00Z"}},
 		{"autumn: a window that begins after the repeated hour waits for the second time",
@@ -90,7 +89,7 @@ func TestShiftsOfTheClock(t *testing.T) {
 		{"Chatham shifts at 02:45 and 03:45",
 			hoursIn("Pacific/Chatham", "sun", "2-3"), "2026-09-26T00:00:00Z",
 			[]string{"2026-09-26T13:15:00Z", "2026-09-26T14:15:00Z"}},
-		{"Dublin calls its winter the exception, with the same clocks",
+		{"Dublin has negative DST in winter",
 			windowIn("Europe/Dublin", "sun", "01:15", "01:45"), "2026-10-25T00:00:00Z",
 			[]string{"2026-10-25T00:15:00Z", "2026-10-25T00:45:00Z", "2026-10-25T01:15:00Z", "2026-10-25T01:45:00Z"}},
 		{"Troll shifts by two hours",
@@ -102,16 +101,16 @@ func TestShiftsOfTheClock(t *testing.T) {
 		{"São Paulo skipped midnight: the day begins at 01:00",
 			hoursIn("America/Sao_Paulo", "sun", "0-1"), "2018-11-04T00:00:00Z",
 			[]string{"2018-11-04T03:00:00Z", "2018-11-04T04:00:00Z"}},
-		{"São Paulo repeated the last hour of a Saturday: a window over that midnight is parted",
+		{"São Paulo repeated the last hour of a Saturday: a window over that midnight is split",
 			windowIn("America/Sao_Paulo", "sat", "23:30", "00:30"), "2018-02-17T12:00:00Z",
 			[]string{"2018-02-18T01:30:00Z", "2018-02-18T02:00:00Z", "2018-02-18T02:30:00Z", "2018-02-18T03:30:00Z"}},
-		{"Apia had no 30 December 2011: a Friday's hours did not come",
+		{"Apia skipped 30 December 2011: Friday's hours never occur",
 			hoursIn("Pacific/Apia", "fri", "9-17"), "2011-12-29T00:00:00Z",
 			[]string{"2012-01-05T19:00:00Z", "2012-01-06T04:00:00Z"}},
-		{"Apia: Thursday's night window runs on into the clock's Friday, which is not there",
+		{"Apia: Thursday's overnight window extends into the skipped Friday",
 			windowIn("Pacific/Apia", "thu", "22:00", "04:00"), "2011-12-29T20:00:00Z",
 			[]string{"2011-12-30T08:00:00Z", "2011-12-30T10:00:00Z"}},
-		{"Apia: what the skipped Friday's window leaves to Saturday begins with Saturday",
+		{"Apia: the skipped Friday's overnight window starts on Saturday at midnight",
 			windowIn("Pacific/Apia", "fri", "22:00", "04:00"), "2011-12-29T20:00:00Z",
 			[]string{"2011-12-30T10:00:00Z", "2011-12-30T14:00:00Z"}},
 		{"Caracas moved half an hour forward at 02:30 on 1 May 2016",
@@ -132,7 +131,7 @@ func TestShiftsOfTheClock(t *testing.T) {
 		{"over the last day of a leap year, where the zone follows a rule",
 			hoursIn("America/New_York", "sun-mon", "9"), "2028-12-31T12:00:00Z",
 			[]string{"2028-12-31T14:00:00Z", "2028-12-31T15:00:00Z", "2029-01-01T14:00:00Z", "2029-01-01T15:00:00Z"}},
-		{"in a century to come",
+		{"in a future century",
 			windowIn("America/New_York", "sun", "02:30", "04:00"), "2400-03-12T00:00:00Z",
 			[]string{"2400-03-12T07:00:00Z", "2400-03-12T08:00:00Z"}},
 	} {

@@ -61,12 +61,12 @@ func TestNewPlanValidatesFieldCombinations(t *testing.T) {
 		{"windows with both", v1alpha1.Schedule{Windows: windows, DaysOfWeek: list("mon"), HoursOfDay: list("9")}, "spec.schedule.windows", "keep either"},
 		{"windows with days, disabled", v1alpha1.Schedule{Windows: windows, DaysOfWeek: list("mon"), Enabled: &no}, "spec.schedule.windows", "keep either"},
 		{"ref and exceptions", v1alpha1.Schedule{Ref: office, Exceptions: exceptions, Timezone: "UTC"}, "", ""},
-		{"exceptions of others alone", v1alpha1.Schedule{ExceptionsFrom: []v1alpha1.ScheduleReference{*office}}, "", ""},
+		{"only exceptionsFrom", v1alpha1.Schedule{ExceptionsFrom: []v1alpha1.ScheduleReference{*office}}, "", ""},
 		{"ref with days", v1alpha1.Schedule{Ref: office, DaysOfWeek: list("mon")}, "spec.schedule.ref", "daysOfWeek, hoursOfDay or windows: remove either ref or those fields"},
 		{"ref with windows", v1alpha1.Schedule{Ref: office, Windows: windows}, "spec.schedule.ref", "daysOfWeek, hoursOfDay or windows: remove either ref or those fields"},
 		{"ref with a time zone", v1alpha1.Schedule{Ref: office, Timezone: "Europe/Berlin"}, "spec.schedule.timezone", "remove the timezone field"},
-		{"ref to a name that there cannot be", v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: "Office"}}, "spec.schedule.ref.name", "such as office-hours"},
-		{"exceptions of a namespace that there cannot be", v1alpha1.Schedule{ExceptionsFrom: []v1alpha1.ScheduleReference{*office, {Name: "a", Namespace: "a.b"}}},
+		{"ref with an invalid name", v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: "Office"}}, "spec.schedule.ref.name", "such as office-hours"},
+		{"exceptionsFrom with an invalid namespace", v1alpha1.Schedule{ExceptionsFrom: []v1alpha1.ScheduleReference{*office, {Name: "a", Namespace: "a.b"}}},
 			"spec.schedule.exceptionsFrom[1].namespace", "such as default"},
 	} {
 		t.Run(row.name, func(t *testing.T) {
@@ -118,7 +118,7 @@ func TestNewPlanReportsEveryError(t *testing.T) {
 	}
 }
 
-func TestTimesOfDay(t *testing.T) {
+func TestNewPlanValidatesTimesOfDay(t *testing.T) {
 	for input, minute := range map[string]int{"00:00": 0, "09:05": 545, "17:30": 1050, "23:59": 1439} {
 		if got, err := parseTimeOfDay(input); err != nil || got != minute {
 			t.Errorf("%s: got %d, %v, expected %d", input, got, err, minute)
@@ -174,7 +174,7 @@ func TestCompileTimesSuggestsOnlyValidRemediesForEnd(t *testing.T) {
 	}
 }
 
-func TestDates(t *testing.T) {
+func TestNewPlanValidatesDates(t *testing.T) {
 	for _, input := range list("2026-12-24", "2028-02-29", "2000-02-29", "0000-01-01", "9999-12-31") {
 		accepted(t, v1alpha1.Schedule{Exceptions: []v1alpha1.Exception{exception(input, input, true)}})
 	}
@@ -211,7 +211,7 @@ func TestDates(t *testing.T) {
 		"spec.schedule.exceptions[0].to", "use 2026-12-26 or later")
 }
 
-func TestTimezones(t *testing.T) {
+func TestNewPlanValidatesTimezones(t *testing.T) {
 	for _, name := range list("", "UTC", "Europe/Berlin", "America/Argentina/Buenos_Aires", "America/Port-au-Prince",
 		"Etc/GMT+5", "Etc/GMT-14", "EST5EDT", "GB", "Etc/UTC") {
 		spec := daysAndHours("mon", "9")

@@ -56,7 +56,7 @@ func tzif(shifts []int64, offsets []int32, rule string) []byte {
 // Ciudad Juárez moved by an hour on 2022-11-30, and follows a rule since. In a
 // database without the years that the rule covers, time.Time.ZoneBounds tells days
 // after that shift that they belong to what began on 2022-11-06.
-func TestSegmentAfterTheLastListedShift(t *testing.T) {
+func TestSegmentStartsAtLastListedOffsetChange(t *testing.T) {
 	shift := at(t, "2022-11-30T06:00:00Z")
 	zone, err := time.LoadLocationFromTZData("Test/Juarez", tzif(
 		[]int64{at(t, "2010-01-01T00:00:00Z").Unix(), shift.Unix()}, []int32{-6 * 3600, -7 * 3600}, "MST7MDT,M3.2.0,M11.1.0"))
@@ -78,7 +78,7 @@ func TestSegmentAfterTheLastListedShift(t *testing.T) {
 }
 
 // A leap year's last day has passed the end that time.Time.ZoneBounds gives.
-func TestSegmentOnTheLastDayOfALeapYear(t *testing.T) {
+func TestSegmentContainsLastDayOfLeapYear(t *testing.T) {
 	for _, name := range list("America/New_York", "Australia/Lord_Howe", "Europe/Dublin") {
 		zone, err := timezone.Load(name)
 		if err != nil {
@@ -93,8 +93,7 @@ func TestSegmentOnTheLastDayOfALeapYear(t *testing.T) {
 	}
 }
 
-// A segment holds the instant it was asked for, and one offset.
-func TestPropertySegments(t *testing.T) {
+func TestPropertySegmentContainsInstantAndHasOneOffset(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		name := rapid.SampledFrom(oddZones).Draw(t, "zone")
 		instant := genInstant(name).Draw(t, "instant")

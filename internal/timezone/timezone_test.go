@@ -29,7 +29,7 @@ import (
 )
 
 // British Columbia has kept its summer time since March 2026. It became known that month.
-func TestCurrentRules(t *testing.T) {
+func TestEmbeddedDatabaseHasRecentRuleChanges(t *testing.T) {
 	g := NewWithT(t)
 	r := selectDatabase(embeddedDatabase, t.TempDir())
 	g.Expect(r.version >= "2026b").To(BeTrue(), r.version)

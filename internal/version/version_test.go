@@ -23,7 +23,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-func TestOf(t *testing.T) {
+func TestResolveInfoDerivesVersionAndImageTag(t *testing.T) {
 	ours := func(version string) debug.Module { return debug.Module{Path: modulePath, Version: version} }
 	other := debug.Module{Path: "example.com/platform", Version: "v7.0.0"}
 	checkout := func(modified string) []debug.BuildSetting {
@@ -36,17 +36,17 @@ func TestOf(t *testing.T) {
 		is       Info
 	}{
 		{"a release", "v0.1.0", &debug.BuildInfo{Main: ours("v0.1.1-0.20261221141800-0123456789ab")}, Info{"v0.1.0", "v0.1.0"}},
-		{"images of one's own", "mine", &debug.BuildInfo{Main: ours("(devel)")}, Info{"mine", "mine"}},
+		{"a custom image tag", "mine", &debug.BuildInfo{Main: ours("(devel)")}, Info{"mine", "mine"}},
 		{"go install @v0.1.0", "", &debug.BuildInfo{Main: ours("v0.1.0")}, Info{"v0.1.0", "v0.1.0"}},
 		{"go install @v0.2.0-rc.1", "", &debug.BuildInfo{Main: ours("v0.2.0-rc.1")}, Info{"v0.2.0-rc.1", "v0.2.0-rc.1"}},
 		{"go install @main", "", &debug.BuildInfo{Main: ours("v0.1.1-0.20261221141800-0123456789ab")}, Info{"v0.1.1-0.20261221141800-0123456789ab", "dev"}},
 		{"a checkout of a release, with changes", "", &debug.BuildInfo{Main: ours("v0.1.0+dirty")}, Info{"v0.1.0+dirty", "dev"}},
 		{"a checkout without a version", "", &debug.BuildInfo{Main: ours("(devel)"), Settings: checkout("false")}, Info{"dev-0123456789ab", "dev"}},
-		{"the same with changes", "", &debug.BuildInfo{Main: ours("(devel)"), Settings: checkout("true")}, Info{"dev-0123456789ab+dirty", "dev"}},
+		{"a modified checkout without a version", "", &debug.BuildInfo{Main: ours("(devel)"), Settings: checkout("true")}, Info{"dev-0123456789ab+dirty", "dev"}},
 		{"-buildvcs=false", "", &debug.BuildInfo{Main: ours("(devel)")}, Info{"dev", "dev"}},
-		{"no module", "", nil, Info{"dev", "dev"}},
-		{"another's program", "", &debug.BuildInfo{Main: other, Deps: []*debug.Module{{Path: modulePath, Version: "v0.1.0"}}}, Info{"v0.1.0", "v0.1.0"}},
-		{"another's program, with a folder of ours", "", &debug.BuildInfo{
+		{"no build information", "", nil, Info{"dev", "dev"}},
+		{"an embedding program", "", &debug.BuildInfo{Main: other, Deps: []*debug.Module{{Path: modulePath, Version: "v0.1.0"}}}, Info{"v0.1.0", "v0.1.0"}},
+		{"an embedding program with a replace directive", "", &debug.BuildInfo{
 			Main: other, Settings: checkout("true"),
 			Deps: []*debug.Module{{Path: modulePath, Version: "v0.1.0", Replace: &debug.Module{Path: "../ours"}}},
 		}, Info{"dev", "dev"}},

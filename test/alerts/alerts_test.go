@@ -33,7 +33,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/prometheus"
 )
 
-func TestAlerts(t *testing.T) {
+func TestAlertRulesPassPromtoolTests(t *testing.T) {
 	g := NewWithT(t)
 	tests, err := filepath.Glob("*.yaml")
 	g.Expect(err).NotTo(HaveOccurred())

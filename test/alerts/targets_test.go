@@ -41,7 +41,7 @@ func pod(address, container, port string) labels {
 	}
 }
 
-func TestTargetsHaveAddressesOfEitherFamily(t *testing.T) {
+func TestScrapeConfigsSupportIPv4AndIPv6(t *testing.T) {
 	g := NewWithT(t)
 	manager := scrapeRules(g, "caap5spot-manager")
 	agents := map[string][]any{"Prometheus": scrapeRules(g, "aether-agent"), "its operator": monitorRules(g, "aether-agent")}

@@ -98,12 +98,12 @@ func ask[T any](t *testing.T, tab context.Context, expression string) T {
 	return answer
 }
 
-func TestPage(t *testing.T) {
+func TestPreviewPageInBrowser(t *testing.T) {
 	p := shown(t)
 	tab := open(t, p)
 
 	for _, scheme := range []string{"light", "dark"} {
-		t.Run("is drawn as it says, "+scheme, func(t *testing.T) {
+		t.Run("draws the scheduled hours, "+scheme, func(t *testing.T) {
 			g := NewWithT(t)
 			_, err := chromedp.Call(tab, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{
 				Features: []*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: scheme}},
@@ -135,7 +135,7 @@ func TestPage(t *testing.T) {
 		})
 	}
 
-	t.Run("tells a screen reader the same", func(t *testing.T) {
+	t.Run("describes the same hours to a screen reader", func(t *testing.T) {
 		g := NewWithT(t)
 		tree, err := chromedp.Call(tab, accessibility.GetFullAXTree, accessibility.GetFullAXTreeParams{})
 		g.Expect(err).NotTo(HaveOccurred())
@@ -166,7 +166,7 @@ func TestPage(t *testing.T) {
 		g.Expect(stops).To(Equal([]string{"Week of Thu 2026-10-22", "Week of Thu 2026-10-29", "Created objects", "Taints", "calendar"}))
 	})
 
-	t.Run("fits a telephone, and loads nothing", func(t *testing.T) {
+	t.Run("fits a phone screen, and loads no external resources", func(t *testing.T) {
 		g := NewWithT(t)
 		g.Expect(chromedp.Do(tab, chromedp.EmulateViewport(360, 740))).To(Succeed())
 		ask[string](t, tab, `document.querySelector('.warn').textContent = 'VirtualMachineTemplate.infrastructure.cluster.example.com'`) // A word wider than the screen.

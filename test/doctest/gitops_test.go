@@ -100,7 +100,7 @@ func health(g Gomega, script, object string) string {
 }
 
 // Terraform fails if a finalizer that is not in the manifest appears after the apply.
-func TestTerraformHasTheFinalizerThatTheManagerWouldAdd(t *testing.T) {
+func TestTerraformExampleIncludesManagerFinalizer(t *testing.T) {
 	g := NewWithT(t)
 	page, err := os.ReadFile("../../docs/how-to/gitops.md")
 	g.Expect(err).NotTo(HaveOccurred())

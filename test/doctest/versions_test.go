@@ -30,7 +30,7 @@ import (
 
 // The Cluster API book has a table of supported Kubernetes versions, which marks those that are supported only
 // for workload clusters.
-func TestDocumentedKubernetesIsWhatClusterAPISupports(t *testing.T) {
+func TestDocumentedKubernetesVersionsMatchClusterAPISupport(t *testing.T) {
 	g := NewWithT(t)
 	capi, err := release.FindClusterAPI(t.Context(), "../..")
 	g.Expect(err).NotTo(HaveOccurred())

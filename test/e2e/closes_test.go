@@ -115,7 +115,7 @@ func watchPods(guarded string) *watched {
 }
 
 var _ = Describe("A window that closes", func() {
-	It("has the Node drained by Cluster API's rules, every container with its SIGTERM and its time", func() {
+	It("drains the Node by Cluster API's rules, and gives each container SIGTERM and its grace period", func() {
 		end := now.TransitionTime()
 		sm := createTainted("closes", environment.Taints(batch), schedule(environment.Window(end.Add(-time.Hour), end)),
 			func(sm *v1alpha1.ScheduledMachine) { sm.Spec.NodeDrainTimeout = "3m" })
@@ -147,7 +147,7 @@ var _ = Describe("A window that closes", func() {
 		Eventually(readyOn("guarded", "closes")).Should(Equal(2))
 		Eventually(readyOn("daemon", "closes")).Should(Equal(1))
 
-		By("another Node comes, for what the drain moves")
+		By("adding a Node for the evicted Pods")
 		createTainted("spare", environment.Taints(batch))
 		Eventually(readyOn("daemon", "spare")).Should(Equal(1))
 		logs := map[string]*output{"slow": follow(slow), "unhurried": follow(unhurried)}

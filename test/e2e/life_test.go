@@ -47,7 +47,7 @@ var _ = Describe("A Node in its window", Ordered, func() {
 	})
 	BeforeEach(func() { Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready")) })
 
-	It("loses the pods that do not tolerate a NoExecute taint as soon as it is declared, others in their time", func() {
+	It("evicts Pods for a new NoExecute taint at once, or after their tolerationSeconds", func() {
 		patience := 6 * time.Second
 		intolerant := createPod("intolerant", onNode("lives"), tolerates(batch))
 		patient := createPod("patient", onNode("lives"), tolerates(batch), tolerates(evicts, int64(patience.Seconds())))
@@ -67,7 +67,7 @@ var _ = Describe("A Node in its window", Ordered, func() {
 		Consistently(state(tolerant)).Should(Equal("ready on lives"))
 	})
 
-	It("keeps its taints over a reboot, with nothing written", func() {
+	It("keeps its taints across a reboot without a write", func() {
 		pod := createPod("survivor", onNode("lives"), tolerates(batch), tolerates(evicts))
 		Eventually(state(pod)).Should(Equal("ready on lives"))
 		before, machine, writes := nodeOf(sm), machineUID("lives")(), len(ourWrites("lives"))
@@ -83,7 +83,7 @@ var _ = Describe("A Node in its window", Ordered, func() {
 		Consistently(func() int { return len(ourWrites("lives")) }).Should(Equal(writes))
 	})
 
-	It("is told of where it was cut off the network, and is well again with it", func() {
+	It("is reported as not Ready during a network outage, and recovers without replacement", func() {
 		before, machine, writes := nodeOf(sm), machineUID("lives")(), len(ourWrites("lives"))
 		Expect(host(sm).Disconnect(ctx)).To(Succeed())
 		Eventually(condition(sm, v1alpha1.MachineReadyCondition)).ShouldNot(HavePrefix("True"))
@@ -97,7 +97,7 @@ var _ = Describe("A Node in its window", Ordered, func() {
 		Expect(ourWrites("lives")).To(HaveLen(writes))
 	})
 
-	It("is told of in status and conditions when it crashes, and made again where a MachineHealthCheck says so", func() {
+	It("is reported in status when it crashes, and is replaced if a MachineHealthCheck remediates it", func() {
 		node, machine := nodeOf(sm), machineUID("lives")()
 		crashed := time.Now()
 		Expect(host(sm).Crash()).To(Succeed())
@@ -109,7 +109,7 @@ var _ = Describe("A Node in its window", Ordered, func() {
 		AddReportEntry("from there to the ScheduledMachine's conditions", time.Since(noticed))
 		Consistently(machineUID("lives")).Should(Equal(machine), "nobody asked for another one")
 
-		By("a MachineHealthCheck")
+		By("creating a MachineHealthCheck")
 		expectations.Create(ctx, env.Client, &clusterv1.MachineHealthCheck{
 			ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "lives"},
 			Spec: clusterv1.MachineHealthCheckSpec{
@@ -131,7 +131,7 @@ var _ = Describe("A Node in its window", Ordered, func() {
 		Expect(machines.Items).To(HaveLen(1))
 	})
 
-	It("goes without its grace when killSwitch is set", func() {
+	It("is deleted without a grace period when killSwitch is set", func() {
 		expectations.Edit(ctx, env.Client, sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.KillSwitch = true })
 		began := time.Now()
 		expectations.WaitForPhase(ctx, env.Client, sm, v1alpha1.PhaseTerminated)

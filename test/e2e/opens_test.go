@@ -37,7 +37,7 @@ import (
 const batch = "workload=batch:NoSchedule"
 
 var _ = Describe("A window that opens", func() {
-	It("brings a Node that takes pods with tolerations and no others, none in between where it is born with its taints", func() {
+	It("adds a Node that only ever runs tolerating Pods if it registers with its taints", func() {
 		edge := now.TransitionTime()
 		sm := create("opens", schedule(environment.Window(edge, edge.Add(10*time.Minute))), environment.Taints(batch), func(sm *v1alpha1.ScheduledMachine) {
 			sm.Spec.BootstrapSpec.Spec.Raw = []byte(`{"nodeTaints":[{"key":"workload","value":"batch","effect":"NoSchedule"}]}`)

@@ -30,13 +30,13 @@ import (
 func minutes(t time.Time, n int) time.Time { return t.Add(time.Duration(n) * time.Minute) }
 
 var _ = Describe("ScheduledMachines of one Cluster", func() {
-	It("come and go by their own windows where these overlap, and take edits in flight", func() {
+	It("follow their own overlapping windows, and accept edits during startup and shutdown", func() {
 		start := now.TransitionTime()
 		early := create("early", environment.Taints(batch), schedule(environment.Window(start, minutes(start, 10))))
 		late := create("late-node", environment.Taints(batch), schedule(environment.Window(minutes(start, 5), minutes(start, 15))))
 		expectations.WaitForPhase(ctx, env.Client, early, v1alpha1.PhaseInactive)
 
-		By("the first window opens; the list changes three times before the Node is there")
+		By("opening the first window, and editing the taints three times before the Node joins")
 		now.Jump(start)
 		Eventually(machineUID("early")).ShouldNot(BeEmpty())
 		expectations.Edit(ctx, env.Client, early, environment.Taints(batch, "one=1:NoSchedule"))
@@ -47,13 +47,13 @@ var _ = Describe("ScheduledMachines of one Cluster", func() {
 		Expect(ourWrites("early")).To(HaveLen(1), "of the lists that were, none is worth a write")
 		Expect(machineUID("late-node")()).To(BeEmpty())
 
-		By("the second opens beside it")
+		By("opening the second window")
 		now.Jump(minutes(start, 5))
 		Eventually(condition(late, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 		first, second := machineUID("early")(), machineUID("late-node")()
 		Expect(first).NotTo(Equal(second))
 
-		By("the first closes; an edit comes while it goes")
+		By("closing the first window, and editing during the shutdown")
 		now.Jump(minutes(start, 10))
 		expectations.WaitForPhase(ctx, env.Client, early, v1alpha1.PhaseShuttingDown)
 		expectations.Edit(ctx, env.Client, early, environment.Taints("four=4:NoSchedule"))
@@ -62,7 +62,7 @@ var _ = Describe("ScheduledMachines of one Cluster", func() {
 		Expect(machineUID("late-node")()).To(Equal(second))
 		Expect(expectations.TaintsOf(nodeOf(late))).To(Equal([]string{batch}))
 
-		By("the second closes")
+		By("closing the second window")
 		now.Jump(minutes(start, 15))
 		expectations.WaitForPhase(ctx, env.Client, late, v1alpha1.PhaseInactive)
 		expectNothingOf(late)

@@ -60,7 +60,7 @@ var _ = Describe("A Cluster", func() {
 		Eventually(expectations.Condition(ctx, env.Client, controlPlane, clusterv1.AvailableCondition)).Should(HavePrefix("True/"))
 		Expect(controlPlane.Status).To(And(HaveField("ExternalManagedControlPlane", HaveValue(BeTrue())), HaveField("Version", "v1.36.3")))
 
-		By("an endpoint in the Cluster itself")
+		By("setting the endpoint in the Cluster")
 		expectations.Edit(ctx, env.Client, waiting, func(c *clusterv1.Cluster) {
 			c.Spec.ControlPlaneEndpoint = clusterv1.APIEndpoint{Host: "127.0.0.1", Port: 6443}
 		})
@@ -74,7 +74,7 @@ var _ = Describe("A Cluster", func() {
 	})
 })
 
-func TestNewClusterRefusesAKubeconfigThatDoesNotTellTheEndpoint(t *testing.T) {
+func TestNewClusterRejectsKubeconfigWithoutEndpoint(t *testing.T) {
 	for server, because := range map[string]string{
 		"https://127.0.0.1":             "should be https://HOST:PORT",
 		"https://127.0.0.1:99999999999": "the port of the kubeconfig's server",

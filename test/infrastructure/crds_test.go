@@ -25,7 +25,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure"
 )
 
-func TestCRDsKeepTheContract(t *testing.T) {
+func TestCRDsFollowClusterAPIContract(t *testing.T) {
 	g := NewWithT(t)
 	definitions, err := infrastructure.CRDs()
 	g.Expect(err).NotTo(HaveOccurred())

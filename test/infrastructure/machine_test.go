@@ -61,7 +61,7 @@ func writes(name string) []controlplane.AuditEvent {
 }
 
 var _ = Describe("A Machine", func() {
-	It("becomes a Node as its HostConfig says, Ready after the delay, and sends heartbeats", func() {
+	It("registers a Node from its HostConfig, becomes Ready after the delay, and sends heartbeats", func() {
 		s := create("joins", beating, func(s *set) {
 			s.hostMachine.Spec.Simulated.ReadyAfter = &metav1.Duration{Duration: 2 * time.Second}
 			s.config.Spec.NodeLabels = map[string]string{"example.com/zone": "a"}
@@ -94,7 +94,7 @@ var _ = Describe("A Machine", func() {
 		Eventually(node("joins")).ShouldNot(HaveField("ResourceVersion", version))
 	})
 
-	It("is drained, then its Node is deleted by Cluster API and written no more", func() {
+	It("stops writing its Node after Cluster API drains and deletes it", func() {
 		s := create("drained", beating)
 		ready(s)
 		pod := &corev1.Pod{
@@ -127,7 +127,7 @@ var _ = Describe("A Machine", func() {
 		Expect(last[len(last)-1].Received).To(BeTemporally("<", deletions[0].Received))
 	})
 
-	It("leaves no Node where Cluster API does not delete it, as for a HostMachine that is deleted alone", func() {
+	It("deletes its Node if only the HostMachine is deleted", func() {
 		s := create("alone")
 		ready(s)
 		expectations.Delete(ctx, env.Client, s.hostMachine)
@@ -135,7 +135,7 @@ var _ = Describe("A Machine", func() {
 		Expect(expectations.Gone(ctx, workload.Client, leaseOf("alone"))(Default)).To(BeTrue())
 	})
 
-	It("does not bring back a Node that somebody deleted, before it registers anew", func() {
+	It("does not recreate a deleted Node until it registers again", func() {
 		s := create("deleted", beating, dedicated)
 		first, cluster := ready(s), client.ObjectKeyFromObject(workload.Cluster)
 		expectations.Edit(ctx, workload.Client, first, func(n *corev1.Node) {
@@ -154,7 +154,7 @@ var _ = Describe("A Machine", func() {
 			"Cluster API takes care of the new Node")
 	})
 
-	It("leaves a Node alone that is not its own", func() {
+	It("does not modify another Machine's Node", func() {
 		foreign := expectations.Create(ctx, workload.Client, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "taken"}, Spec: corev1.NodeSpec{ProviderID: "other://taken"}})
 		s := create("taken")
 		Eventually(func() int {
@@ -165,12 +165,12 @@ var _ = Describe("A Machine", func() {
 			return len(tried)
 		}).Should(BeNumerically(">", 1), "it tries to register")
 		Expect(writes("taken")).To(BeEmpty())
-		By("the foreign Node is gone")
+		By("deleting the other Node")
 		Expect(workload.Client.Delete(ctx, foreign)).To(Succeed())
 		Expect(ready(s).Spec.ProviderID).To(HavePrefix("host://"))
 	})
 
-	It("says what is wrong with bootstrap data that no provider here wrote", func() {
+	It("reports bootstrap data in an unknown format", func() {
 		expectations.Create(ctx, env.Client, &corev1.Secret{
 			ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "cloud-init"}, Data: map[string][]byte{"value": []byte("#cloud-config\nruncmd: []\n")},
 		})
@@ -179,7 +179,7 @@ var _ = Describe("A Machine", func() {
 		Expect(expectations.Message(ctx, env.Client, s.hostMachine, clusterv1.ReadyCondition)(Default)).To(ContainSubstring("it does not come from a KubeadmConfig"))
 	})
 
-	It("does not take over a Secret of somebody else", func() {
+	It("does not adopt a Secret with another owner", func() {
 		expectations.Create(ctx, env.Client, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "other"}})
 		s := create("other")
 		Eventually(expectations.Condition(ctx, env.Client, s.config, clusterv1.ReadyCondition)).Should(Equal("False/" + hostbootstrapv1.DataSecretNotOursReason))
@@ -187,15 +187,15 @@ var _ = Describe("A Machine", func() {
 	})
 })
 
-var _ = DescribeTable("The API server refuses a HostMachine with", func(spec, because string) {
+var _ = DescribeTable("The API server rejects a HostMachine with", func(spec, because string) {
 	o := &infrav1.HostMachine{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "refused"}}
 	expectations.Create(ctx, env.Client, o)
 	err := env.Client.Patch(ctx, o, client.RawPatch(types.MergePatchType, []byte(`{"spec":`+spec+`}`)))
 	Expect(apierrors.IsInvalid(err)).To(BeTrue(), "%v", err)
 	Expect(err).To(MatchError(ContainSubstring(because)))
 },
-	Entry("another backend", `{"backend":"cloud"}`, "spec.backend"),
+	Entry("an unknown backend", `{"backend":"cloud"}`, "spec.backend"),
 	Entry("a negative delay", `{"simulated":{"readyAfter":"-1s"}}`, "spec.simulated.readyAfter"),
 	Entry("a delay without a unit", `{"simulated":{"joinAfter":"5"}}`, "spec.simulated.joinAfter"),
-	Entry("settings of a backend that it does not have", `{"backend":"kubelet","simulated":{"nodeName":"n"}}`, "spec.simulated"),
+	Entry("settings for a different backend", `{"backend":"kubelet","simulated":{"nodeName":"n"}}`, "spec.simulated"),
 )

@@ -24,7 +24,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-func TestFlagsAreThoseOfTheContract(t *testing.T) {
+func TestFlagsKeepTheirNamesAndDefaults(t *testing.T) {
 	flags := map[string]string{}
 	(&options{}).flags().VisitAll(func(f *flag.Flag) { flags[f.Name] = f.DefValue })
 	NewWithT(t).Expect(flags).To(Equal(map[string]string{
@@ -32,7 +32,7 @@ func TestFlagsAreThoseOfTheContract(t *testing.T) {
 	}))
 }
 
-func TestSaysWhichVariableIsMissing(t *testing.T) {
+func TestRunNamesMissingEnvironmentVariable(t *testing.T) {
 	g := NewWithT(t)
 	t.Setenv("NODE_NAME", "")
 	t.Setenv("POD_NAME", "")

@@ -28,8 +28,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 )
 
-// Manifests and patches of users pass them.
-func TestFlagsAreThoseOfTheContract(t *testing.T) {
+// Users pass these flags in their manifests and patches.
+func TestFlagsKeepTheirNamesAndDefaults(t *testing.T) {
 	flags := map[string]string{}
 	(&options{}).flags().VisitAll(func(f *flag.Flag) { flags[f.Name] = f.DefValue })
 	NewWithT(t).Expect(flags).To(Equal(map[string]string{

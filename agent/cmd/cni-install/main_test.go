@@ -44,9 +44,8 @@ cat > /dev/null
 [ "$CNI_COMMAND" != ADD ] || echo '{"cniVersion":"1.0.0","ips":[{"address":"10.0.0.2/24"}]}'
 `
 
-// TestPodsStartWhereAFileGoesOnNamingThePlugin: it is the one in force, and a person is in the middle
-// of editing another.
-func TestPodsStartWhereAFileGoesOnNamingThePlugin(t *testing.T) {
+// A half-written file cannot be cleaned, so the plugin must remain callable.
+func TestUninstallLetsPodsStartIfAConfigStillNamesThePlugin(t *testing.T) {
 	g := NewWithT(t)
 	conf, bin := t.TempDir(), t.TempDir()
 	program, err := os.Executable()
@@ -71,7 +70,7 @@ func TestPodsStartWhereAFileGoesOnNamingThePlugin(t *testing.T) {
 	g.Expect(runtime.DelNetworkList(t.Context(), list, pod)).To(Succeed())
 }
 
-func TestCommands(t *testing.T) {
+func TestRunExecutesCommandsAndRejectsInvalidArguments(t *testing.T) {
 	for _, row := range []struct {
 		name          string
 		args          []string
@@ -106,7 +105,7 @@ func TestCommands(t *testing.T) {
 			}
 		})
 	}
-	t.Run("something goes wrong", func(t *testing.T) {
+	t.Run("a command fails", func(t *testing.T) {
 		g := NewWithT(t)
 		var out, problems, left bytes.Buffer
 		g.Expect(run(nil, install.Options{Plugin: "missing"}, &out, &problems, &left)).To(Equal(1))

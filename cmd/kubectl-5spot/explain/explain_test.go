@@ -82,7 +82,7 @@ func machineReady(status metav1.ConditionStatus, reason, message string) metav1.
 	return condition(v1alpha1.MachineReadyCondition, status, reason, message)
 }
 
-func TestMachine(t *testing.T) {
+func TestMachineExplainsEachScheduledMachineState(t *testing.T) {
 	for _, row := range []struct {
 		what string
 		is   Situation
@@ -96,40 +96,40 @@ func TestMachine(t *testing.T) {
 		{"runs outside its window", Situation{ScheduledMachine: scheduled(condition(v1alpha1.ScheduleActiveCondition, metav1.ConditionTrue, v1alpha1.OverriddenOnReason,
 			`Active until Thu 2026-10-22 22:00 CEST (Europe/Berlin): started by anna, "release night".`)), Machine: machine()},
 			Answer{"Machine a exists.", []string{`A ScheduleOverride makes the schedule active until Thu 2026-10-22 22:00 CEST (Europe/Berlin): started by anna, "release night".`}}},
-		{"is being made, as it should", Situation{ScheduledMachine: scheduled(open, machineReady(metav1.ConditionFalse, "NotReady", "* NodeHealthy: Waiting for a Node"),
+		{"is provisioning", Situation{ScheduledMachine: scheduled(open, machineReady(metav1.ConditionFalse, "NotReady", "* NodeHealthy: Waiting for a Node"),
 			condition(v1alpha1.ReadyCondition, metav1.ConditionTrue, v1alpha1.MachineStartingReason, "MachineReady: * NodeHealthy: Waiting for a Node")), Machine: machine()},
 			Answer{"Machine a exists.", []string{isOpen, "The Machine is starting: * NodeHealthy: Waiting for a Node."}}},
-		{"takes too long to be made", Situation{ScheduledMachine: scheduled(open, machineReady(metav1.ConditionFalse, "NotReady", "* NodeHealthy: Waiting for a Node")), Machine: machine()},
+		{"is provisioning for too long", Situation{ScheduledMachine: scheduled(open, machineReady(metav1.ConditionFalse, "NotReady", "* NodeHealthy: Waiting for a Node")), Machine: machine()},
 			Answer{"Machine a exists.", []string{isOpen, "The Machine is not Ready: * NodeHealthy: Waiting for a Node."}}},
 		{"is outside its window", Situation{ScheduledMachine: scheduled(closed, machineReady(metav1.ConditionFalse, "NoMachine", closed.Message))},
 			Answer{"Machine a does not exist.", []string{isShut}}},
 		{"is shutting down", Situation{ScheduledMachine: scheduled(closed, machineReady(metav1.ConditionFalse, "ShuttingDown", "Machine a is deleted at 2026-10-22T16:05:00Z unless the window opens again"),
 			condition(v1alpha1.ReadyCondition, metav1.ConditionTrue, "ShuttingDown", "MachineReady: Machine a is deleted at 2026-10-22T16:05:00Z unless the window opens again")), Machine: machine()},
 			Answer{"Machine a exists.", []string{isShut, "Machine a is deleted at 2026-10-22T16:05:00Z unless the window opens again."}}},
-		{"is going", Situation{ScheduledMachine: scheduled(closed, machineReady(metav1.ConditionFalse, "Deleting", "Drain not completed yet")), Machine: machine(deleted)},
+		{"is being deleted", Situation{ScheduledMachine: scheduled(closed, machineReady(metav1.ConditionFalse, "Deleting", "Drain not completed yet")), Machine: machine(deleted)},
 			Answer{"Machine a is being deleted (since 2026-10-22T16:05:00Z).", []string{isShut, "Drain not completed yet."}}},
 		{"has a name that is taken", Situation{ScheduledMachine: scheduled(open, machineReady(metav1.ConditionFalse, "NameTaken", "Machine a exists and does not belong to this ScheduledMachine")), Machine: machine(foreign)},
 			Answer{"Machine a exists, but this ScheduledMachine does not own it.", []string{isOpen, "Machine a exists and does not belong to this ScheduledMachine."}}},
-		{"is killed", Situation{ScheduledMachine: scheduled(condition(v1alpha1.ScheduleActiveCondition, metav1.ConditionFalse, v1alpha1.KillSwitchReason, "spec.killSwitch is true; set it to false"))},
+		{"has killSwitch set", Situation{ScheduledMachine: scheduled(condition(v1alpha1.ScheduleActiveCondition, metav1.ConditionFalse, v1alpha1.KillSwitchReason, "spec.killSwitch is true; set it to false"))},
 			Answer{"Machine a does not exist.", []string{"spec.killSwitch is true; set it to false."}}},
 		{"is invalid", Situation{ScheduledMachine: scheduled(
 			condition(v1alpha1.ScheduleActiveCondition, metav1.ConditionUnknown, v1alpha1.InvalidSpecReason, "The spec is invalid: nothing new starts"),
 			condition(v1alpha1.ScheduleValidCondition, metav1.ConditionFalse, v1alpha1.InvalidSpecReason, "spec.schedule.timezone: write Europe/Berlin"))},
 			Answer{"Machine a does not exist.", []string{"The spec is invalid: nothing new starts.", "spec.schedule.timezone: write Europe/Berlin."}}},
-		{"is outside its window, and could not be made", Situation{ScheduledMachine: scheduled(closed, machineReady(metav1.ConditionFalse, "NoMachine", closed.Message),
+		{"is outside its window, and creation would fail", Situation{ScheduledMachine: scheduled(closed, machineReady(metav1.ConditionFalse, "NoMachine", closed.Message),
 			condition(v1alpha1.ObjectsValidCondition, metav1.ConditionFalse, v1alpha1.TemplateNotFoundReason, "spec.bootstrapRef: create it"))},
 			Answer{"Machine a does not exist.", []string{isShut, "spec.bootstrapRef: create it."}}},
-		{"was made before an edit", Situation{ScheduledMachine: scheduled(open, machineReady(metav1.ConditionTrue, "Ready", ""),
+		{"was created before an edit", Situation{ScheduledMachine: scheduled(open, machineReady(metav1.ConditionTrue, "Ready", ""),
 			condition(v1alpha1.MachineUpToDateCondition, metav1.ConditionFalse, v1alpha1.NextMachineReason, "Edited since: spec.version")), Machine: machine()},
 			Answer{"Machine a exists.", []string{isOpen, "Edited since: spec.version.", "The Machine is Ready."}}},
 		{"is paused", Situation{ScheduledMachine: scheduled(isPaused)},
 			Answer{"Machine a does not exist.", []string{"Reconciliation is paused: Cluster spec.paused is set to true."}}},
-		{"is paused while it is to go", Situation{ScheduledMachine: going(scheduled(open, isPaused, machineReady(metav1.ConditionTrue, "Ready", ""))), Machine: machine()},
+		{"is paused while its Machine should be deleted", Situation{ScheduledMachine: going(scheduled(open, isPaused, machineReady(metav1.ConditionTrue, "Ready", ""))), Machine: machine()},
 			Answer{"Machine a exists.", []string{"The ScheduledMachine is being deleted (since 2026-10-22T16:00:00Z).",
 				"Reconciliation is paused: Cluster spec.paused is set to true.", isOpen, "The Machine was Ready when it was last checked."}}},
-		{"is out of the controller's reach", Situation{ScheduledMachine: scheduled(open, unreachable, machineReady(metav1.ConditionTrue, "Ready", "")), Machine: machine()},
+		{"has an unreachable workload cluster", Situation{ScheduledMachine: scheduled(open, unreachable, machineReady(metav1.ConditionTrue, "Ready", "")), Machine: machine()},
 			Answer{"Machine a exists.", []string{isOpen, "The Machine was Ready when it was last checked."}}},
-		{"was never looked at", Situation{ScheduledMachine: scheduled()}, Answer{"Machine a does not exist.", []string{notReconciledMessage}}},
+		{"was never reconciled", Situation{ScheduledMachine: scheduled()}, Answer{"Machine a does not exist.", []string{notReconciledMessage}}},
 		{"was just edited", Situation{ScheduledMachine: func() *v1alpha1.ScheduledMachine { sm := scheduled(closed); sm.Generation++; return sm }()},
 			Answer{"Machine a does not exist.", []string{"The controller has not processed the latest edit yet. The following describes the previous spec.", isShut}}},
 	} {
@@ -148,7 +148,7 @@ func node(ready corev1.ConditionStatus, record string, list ...corev1.Taint) *co
 	}
 }
 
-func TestNode(t *testing.T) {
+func TestNodeExplainsEachTaintState(t *testing.T) {
 	workload := func(value string) corev1.Taint {
 		return corev1.Taint{Key: "workload", Value: value, Effect: corev1.TaintEffectNoSchedule}
 	}
@@ -173,7 +173,7 @@ func TestNode(t *testing.T) {
 				"The Node is not Ready. Its taints are not changed until it becomes Ready.",
 				"dedicated=ml:NoExecute is present, set by another user or controller: 5-Spot never removes it.",
 				"workload=batch:NoSchedule will be added by 5-Spot once the Node is Ready."}}},
-		{"has an admin's taint in the way, and those of others", Situation{ScheduledMachine: scheduled(), Machine: machine(joined),
+		{"has a conflicting taint and unrelated taints", Situation{ScheduledMachine: scheduled(), Machine: machine(joined),
 			Node: node("True", both, workload("web"), dedicated, other("team"), other("machine"), other("aether.io/agent-not-ready"), other("node.kubernetes.io/unschedulable"))},
 			Answer{"Node n has 1 of 2 declared taints.", []string{
 				`Conflict: Taint workload:NoSchedule should have the value "batch", but another user or controller changed it from "batch" to "web". ` +
@@ -183,29 +183,29 @@ func TestNode(t *testing.T) {
 				"machine:NoSchedule is also present: Cluster API manages it.",
 				"aether.io/agent-not-ready:NoSchedule is also present: Aether uses it to keep new Pods off the Node until the Aether agent there is Ready.",
 				"node.kubernetes.io/unschedulable:NoSchedule is also present: Kubernetes sets and removes it."}}},
-		{"refuses a write", Situation{ScheduledMachine: tainted(metav1.ConditionFalse, v1alpha1.PatchFailedReason, "The workload cluster refused: ask first"), Machine: machine(joined), Node: node("True", both, workload("batch"))},
+		{"rejects a write", Situation{ScheduledMachine: tainted(metav1.ConditionFalse, v1alpha1.PatchFailedReason, "The workload cluster refused: ask first"), Machine: machine(joined), Node: node("True", both, workload("batch"))},
 			Answer{"Node n has 1 of 2 declared taints.", []string{"The workload cluster refused: ask first.",
 				"workload=batch:NoSchedule is present, applied by 5-Spot.", "dedicated=ml:NoExecute will be added by 5-Spot once the Node is Ready, and will evict Pods that do not tolerate it."}}},
-		{"is out of the controller's reach", Situation{ScheduledMachine: scheduled(unreachable), Machine: machine(joined), Node: node("True", both, workload("batch"), dedicated)},
+		{"has an unreachable workload cluster", Situation{ScheduledMachine: scheduled(unreachable), Machine: machine(joined), Node: node("True", both, workload("batch"), dedicated)},
 			Answer{"Node n has 2 of 2 declared taints.", []string{
 				"The controller reports NodeTainted=Unknown (ClusterUnreachable). Workload cluster c cannot be reached: is its API server up?",
 				"workload=batch:NoSchedule is present, applied by 5-Spot.", "dedicated=ml:NoExecute is present, applied by 5-Spot."}}},
-		{"goes with its ScheduledMachine", Situation{ScheduledMachine: going(scheduled()), Machine: machine(joined), Node: node("True", both, workload("batch"), dedicated)},
+		{"is being deleted with its ScheduledMachine", Situation{ScheduledMachine: going(scheduled()), Machine: machine(joined), Node: node("True", both, workload("batch"), dedicated)},
 			Answer{"Node n has 2 of 2 declared taints.", []string{"The Machine is shutting down, so the declared taints are no longer updated.",
 				"workload=batch:NoSchedule is present, applied by 5-Spot.", "dedicated=ml:NoExecute is present, applied by 5-Spot."}}},
-		{"goes with its Machine", Situation{ScheduledMachine: scheduled(), Machine: machine(joined, deleted), Node: node("True", both, workload("batch"), dedicated)},
+		{"is being deleted with its Machine", Situation{ScheduledMachine: scheduled(), Machine: machine(joined, deleted), Node: node("True", both, workload("batch"), dedicated)},
 			Answer{"Node n has 2 of 2 declared taints.", []string{"The Machine is shutting down, so the declared taints are no longer updated.",
 				"workload=batch:NoSchedule is present, applied by 5-Spot.", "dedicated=ml:NoExecute is present, applied by 5-Spot."}}},
 		{"cannot be read", Situation{ScheduledMachine: tainted(metav1.ConditionTrue, v1alpha1.TaintsAppliedReason, ""), Machine: machine(joined), NodeProblem: errors.New("no answer")},
 			Answer{"Node n could not be read.", []string{"no answer.", "The controller reports NodeTainted=True (Applied)."}}},
-		{"has gone before its Machine", Situation{ScheduledMachine: scheduled(), Machine: machine(joined, deleted)},
+		{"was deleted before its Machine", Situation{ScheduledMachine: scheduled(), Machine: machine(joined, deleted)},
 			Answer{"Node n no longer exists.", []string{"The Machine is shutting down."}}},
 	} {
 		t.Run(row.what, func(t *testing.T) { NewWithT(t).Expect(Node(row.is)).To(Equal(row.says)) })
 	}
 }
 
-func TestTaintsThatChange(t *testing.T) {
+func TestTaintsDescribesPendingChanges(t *testing.T) {
 	g := NewWithT(t)
 	n := node("True", `[{"key":"workload","value":"old","effect":"NoSchedule"},{"key":"gone","value":"","effect":"NoSchedule"},{"key":"kept","value":"1","effect":"NoSchedule"}]`,
 		corev1.Taint{Key: "workload", Value: "old", Effect: "NoSchedule"}, corev1.Taint{Key: "gone", Effect: "NoSchedule"}, corev1.Taint{Key: "kept", Value: "2", Effect: "NoSchedule"},

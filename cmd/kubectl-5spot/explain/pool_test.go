@@ -52,20 +52,20 @@ var (
 	inControlPlane = in(clusterv1.MachineControlPlaneLabel, "")
 )
 
-func TestPoolsAreThoseThatTheTopologyTellsUsAbout(t *testing.T) {
+func TestPoolOfRequiresTaintsOrScheduleVariable(t *testing.T) {
 	for _, row := range []struct {
 		name     string
 		variable []clusterv1.ClusterVariable
 		machine  func(*clusterv1.Machine)
 		is       *Pool
 	}{
-		{"taints, of a MachineDeployment", variable("nodeTaints", nodeTaints), inDeployment, &Pool{
+		{"nodeTaints on a MachineDeployment", variable("nodeTaints", nodeTaints), inDeployment, &Pool{
 			Pool: variables.Pool{Kind: "MachineDeployment", Name: "gpu"}, Taints: []v1alpha1.NodeTaint{{Key: "workload", Value: "batch", Effect: "NoSchedule"}}}},
-		{"taints, of a MachinePool", variable("nodeTaints", `[]`), inPool, &Pool{Pool: variables.Pool{Kind: "MachinePool", Name: "spot"}, Taints: []v1alpha1.NodeTaint{}}},
-		{"taints that cannot be read, of a control plane", variable("nodeTaints", `7`), inControlPlane, &Pool{Pool: variables.Pool{Kind: "ControlPlane"}}},
+		{"nodeTaints on a MachinePool", variable("nodeTaints", `[]`), inPool, &Pool{Pool: variables.Pool{Kind: "MachinePool", Name: "spot"}, Taints: []v1alpha1.NodeTaint{}}},
+		{"invalid nodeTaints on a control plane", variable("nodeTaints", `7`), inControlPlane, &Pool{Pool: variables.Pool{Kind: "ControlPlane"}}},
 		{"a schedule", variable("schedule", always), inDeployment, &Pool{Pool: variables.Pool{Kind: "MachineDeployment", Name: "gpu"}, Scheduled: true}},
-		{"a schedule, which no MachinePool follows", variable("schedule", always), inPool, nil},
-		{"nothing of ours", variable("region", `"eu"`), inDeployment, nil},
+		{"a schedule is ignored for a MachinePool", variable("schedule", always), inPool, nil},
+		{"an unrelated variable", variable("region", `"eu"`), inDeployment, nil},
 		{"taints, and a Machine that is in no pool", variable("nodeTaints", nodeTaints), func(*clusterv1.Machine) {}, nil},
 	} {
 		t.Run(row.name, func(t *testing.T) {
@@ -76,7 +76,7 @@ func TestPoolsAreThoseThatTheTopologyTellsUsAbout(t *testing.T) {
 	}
 }
 
-func TestMachineOfAPool(t *testing.T) {
+func TestMachineAndNodeExplainPoolMembers(t *testing.T) {
 	told := func(conditions ...metav1.Condition) func(*clusterv1.Machine) {
 		return func(m *clusterv1.Machine) { m.Status.Conditions = conditions }
 	}
@@ -102,7 +102,7 @@ func TestMachineOfAPool(t *testing.T) {
 			Answer{"Machine a exists.", []string{"The Machine belongs to MachineDeployment gpu of Cluster office.", "Scheduled replicas: 1. Active indefinitely (UTC): in windows[0].", "The Machine is Ready."}},
 			Answer{"Node n has 1 of 1 declared taints.", []string{
 				"workload=batch:NoSchedule is present, applied by 5-Spot.", "team:NoSchedule is also present: another user or controller set it, and 5-Spot never changes it."}}},
-		{"of which nobody takes care",
+		{"not reconciled by any controller",
 			Situation{
 				Pool:    gpu(func(p *Pool) { p.Scheduled = true }),
 				Machine: machine(joined, inDeployment, told(condition("Ready", metav1.ConditionFalse, "NotReady", "* NodeHealthy: not yet"))),
@@ -113,7 +113,7 @@ func TestMachineOfAPool(t *testing.T) {
 			Answer{"Node n has 0 of 1 declared taints.", []string{
 				"No controller has processed the nodeTaints variable yet. Check that the manager is running with the TopologyTaints feature gate enabled.",
 				"workload=batch:NoSchedule will be added by 5-Spot once the Node is Ready."}}},
-		{"that is no longer to be tainted, on its way out",
+		{"being deleted, without declared taints",
 			Situation{Pool: &Pool{Pool: variables.Pool{Kind: "ControlPlane"}}, Machine: machine(joined, deleted, inControlPlane), Node: node("True", nodeTaints, batch)},
 			Answer{"Machine a is being deleted (since 2026-10-22T16:05:00Z).", []string{"The Machine belongs to the ControlPlane of Cluster office."}},
 			Answer{"Node n has no declared taints.", []string{

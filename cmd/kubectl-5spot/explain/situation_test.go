@@ -22,7 +22,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-func TestAnAnswerHasOneClock(t *testing.T) {
+func TestMessagesShowTimesInScheduleTimezone(t *testing.T) {
 	sm := scheduled()
 	for timezone, says := range map[string]string{
 		"Australia/Sydney": "Since Thu 2026-10-22 23:58 AEDT, until Fri 2026-10-23 00:03:07 AEDT.",

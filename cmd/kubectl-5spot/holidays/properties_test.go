@@ -54,7 +54,7 @@ func next(date string) string {
 	return day.AddDate(0, 0, 1).Format(time.DateOnly)
 }
 
-func TestPropertyEachDayIsOffThatAnEventHas(t *testing.T) {
+func TestPropertyExceptionsCoverExactlyTheDaysOfEvents(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		text, off := "BEGIN:VCALENDAR\n", map[string]bool{}
 		for range rapid.IntRange(1, 30).Draw(t, "events") {
@@ -94,8 +94,7 @@ func TestPropertyEachDayIsOffThatAnEventHas(t *testing.T) {
 	})
 }
 
-// Programs write a calendar in many ways, and each says the same.
-func TestPropertyWaysToWriteSayTheSame(t *testing.T) {
+func TestPropertyEquivalentCalendarsGiveSameExceptions(t *testing.T) {
 	const name = "Fête du Travail – 1er mai"
 	plain := calendar("SUMMARY:"+name, "DTSTART;VALUE=DATE:20270501")
 	rapid.Check(t, func(t *rapid.T) {

@@ -30,7 +30,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// A Machine that is found by its Node tells times by the clock of its schedule, as one found by its name.
+// Times are shown in the schedule's time zone, whether a Machine is found by its own name or by its Node's.
 func TestNamedReturnsSharedScheduleTimezone(t *testing.T) {
 	g, scheme := NewWithT(t), runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{corev1.AddToScheme, clusterv1.AddToScheme, v1alpha1.AddToScheme} {

@@ -28,7 +28,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-func TestDays(t *testing.T) {
+func TestDayShowsActiveHoursAcrossDST(t *testing.T) {
 	every := func(start, end string) v1alpha1.Schedule {
 		return v1alpha1.Schedule{Windows: []v1alpha1.Window{{Days: []string{"mon-sun"}, Start: start, End: end}}}
 	}
@@ -47,21 +47,21 @@ func TestDays(t *testing.T) {
 			".........#########......", "09:00-18:00", "Wed 19:00-04:00", 24 * time.Hour, ""},
 		{"always", "America/New_York", "2026-10-22", every("00:00", "00:00"),
 			"########################", "00:00-24:00", "04:00-Fri 04:00", 24 * time.Hour, ""},
-		{"an hour that spring skips", "Europe/Berlin", "2026-03-29", every("01:00", "04:00"),
+		{"an hour that DST skips", "Europe/Berlin", "2026-03-29", every("01:00", "04:00"),
 			".# #....................", "01:00-04:00", "00:00-02:00", 23 * time.Hour, "02:00 CET becomes 03:00 CEST"},
-		{"on until an hour that spring skips", "Europe/Berlin", "2027-03-28", every("01:45", "02:15"),
+		{"active until an hour that DST skips", "Europe/Berlin", "2027-03-28", every("01:45", "02:15"),
 			".+ .....................", "01:45-02:00", "00:45-01:00", 23 * time.Hour, "02:00 CET becomes 03:00 CEST"},
-		{"an hour that autumn repeats", "Europe/Berlin", "2026-10-25", every("02:00", "03:00"),
+		{"an hour that DST repeats", "Europe/Berlin", "2026-10-25", every("02:00", "03:00"),
 			"..#.....................", "02:00 CEST-03:00", "00:00-02:00", 25 * time.Hour, "03:00 CEST becomes 02:00 CET"},
-		{"a part of an hour that autumn repeats", "Europe/Berlin", "2026-10-25", every("02:30", "04:00"),
+		{"part of an hour that DST repeats", "Europe/Berlin", "2026-10-25", every("02:30", "04:00"),
 			"..+#....................", "02:30 CEST-03:00 CEST, 02:30 CET-04:00", "00:30-01:00, 01:30-03:00", 25 * time.Hour, "03:00 CEST becomes 02:00 CET"},
-		{"half an hour that spring skips", "Australia/Lord_Howe", "2026-10-04", every("01:30", "03:00"),
+		{"30 minutes that DST skips", "Australia/Lord_Howe", "2026-10-04", every("01:30", "03:00"),
 			".+#.....................", "01:30-03:00", "Sat 15:00-Sat 16:00", 23*time.Hour + 30*time.Minute, "02:00 +1030 becomes 02:30 +11"},
-		{"a midnight that spring skips", "Asia/Beirut", "2026-03-29", every("00:00", "00:00"),
+		{"a midnight that DST skips", "Asia/Beirut", "2026-03-29", every("00:00", "00:00"),
 			" #######################", "01:00-24:00", "Sat 22:00-21:00", 23 * time.Hour, "00:00 EET becomes 01:00 EEST"},
-		{"the day before that", "Asia/Beirut", "2026-03-28", every("00:00", "00:00"),
+		{"the day before a skipped midnight", "Asia/Beirut", "2026-03-28", every("00:00", "00:00"),
 			"########################", "00:00-24:00", "Fri 22:00-22:00", 24 * time.Hour, ""},
-		{"a midnight that autumn repeats", "America/Havana", "2025-11-02", every("00:00", "01:00"),
+		{"a midnight that DST repeats", "America/Havana", "2025-11-02", every("00:00", "01:00"),
 			"#.......................", "00:00 CDT-01:00", "04:00-06:00", 25 * time.Hour, "01:00 CDT becomes 00:00 CST"},
 	} {
 		t.Run(row.what, func(t *testing.T) {

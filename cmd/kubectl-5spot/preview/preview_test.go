@@ -78,9 +78,9 @@ func TestSeeAddsClusterState(t *testing.T) {
 		never string
 	}{
 		{"nothing", explain.Situation{}, []string{"Taints of each new Node\n  workload=batch:NoSchedule will be added by 5-Spot once the Node is Ready."}, "Not checked"},
-		{"a Node where an admin holds the taint", explain.Situation{Node: node},
+		{"a Node whose taint an administrator owns", explain.Situation{Node: node},
 			[]string{"Taints of the existing Node node-1\n  Conflict: Taint workload:NoSchedule should have the value \"batch\", but another user or controller set it to \"web\"."}, "new Node"},
-		{"a Machine of somebody else", explain.Situation{Machine: foreign}, []string{"Machine batch already exists and is not owned by this ScheduledMachine"}, "Not checked"},
+		{"a Machine with another owner", explain.Situation{Machine: foreign}, []string{"Machine batch already exists and is not owned by this ScheduledMachine"}, "Not checked"},
 		{"a Node that cannot be read", explain.Situation{NodeProblem: errors.New("no answer")}, []string{"Not checked\n  Node : no answer"}, "existing Node"},
 	} {
 		t.Run(row.what, func(t *testing.T) {
@@ -127,7 +127,7 @@ func TestPreviewOmitsUTCColumnForUTCSchedule(t *testing.T) {
 	}
 }
 
-// What was before somebody looked is not known: an override may have taken another's place.
+// The past is unknown, because the override may have replaced another.
 func TestPreviewShowsOverrideFromNowOn(t *testing.T) {
 	for _, row := range []struct {
 		state v1alpha1.OverrideState

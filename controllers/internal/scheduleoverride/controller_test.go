@@ -33,7 +33,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-func TestReconcile(t *testing.T) {
+func TestReconcileWarnsAboutAndExpiresOverridesWithoutTarget(t *testing.T) {
 	now, scheme := time.Date(2026, 12, 21, 12, 0, 0, 0, time.UTC), runtime.NewScheme()
 	NewWithT(t).Expect(v1alpha1.AddToScheme(scheme)).To(Succeed())
 	for _, row := range []struct {

@@ -128,7 +128,7 @@ func extract(t *testing.T, img v1.Image, dir string) []string {
 	}
 }
 
-func TestTheSandboxRunsUntilItIsToldToEnd(t *testing.T) {
+func TestSandboxRunsUntilSignaled(t *testing.T) {
 	g, dir := NewWithT(t), t.TempDir()
 	img, err := pauses[hostArchitecture(t)]()
 	g.Expect(err).NotTo(HaveOccurred())
@@ -153,7 +153,7 @@ func hostArchitecture(t *testing.T) string {
 	return strings.TrimSpace(string(out))
 }
 
-func TestSeveralBinariesInFolders(t *testing.T) {
+func TestBuildAddsSeveralBinariesWithParentDirectories(t *testing.T) {
 	g := NewWithT(t)
 	spec := pause
 	spec.Binaries = []Binary{{Package: "./test/images/pause", Path: "/opt/bin/one"}, {Package: "./test/images/pause", Path: "/opt/bin/two"}}
@@ -164,7 +164,7 @@ func TestSeveralBinariesInFolders(t *testing.T) {
 	g.Expect(config.Config.Entrypoint).To(Equal([]string{"/opt/bin/one"}))
 }
 
-func TestACommandThatWasBuiltAlreadyIsTakenAsItIs(t *testing.T) {
+func TestBuildUsesPrebuiltBinary(t *testing.T) {
 	g, dir := NewWithT(t), t.TempDir()
 	file := filepath.Join(t.TempDir(), "there-already")
 	g.Expect(os.WriteFile(file, []byte("a program"), 0o600)).To(Succeed())
@@ -174,7 +174,7 @@ func TestACommandThatWasBuiltAlreadyIsTakenAsItIs(t *testing.T) {
 	g.Expect(os.ReadFile(filepath.Join(dir, "manager"))).To(BeEquivalentTo("a program"))
 }
 
-func TestWhatDoesNotBuildSaysWhy(t *testing.T) {
+func TestBuildReportsCauseOfFailure(t *testing.T) {
 	g := NewWithT(t)
 	spec := pause
 	spec.Binaries = []Binary{{Package: "./no/such/command", Path: "/none"}}

@@ -25,7 +25,7 @@ import (
 
 // The manager has dependencies with more than one licence, with notices, and with code of others
 // within theirs.
-func TestEveryLicenceIsThereOnce(t *testing.T) {
+func TestLicencesListsEachLicenceOnce(t *testing.T) {
 	g := NewWithT(t)
 	files, err := licences(t.Context(), source.Dir, amd64, ".")
 	g.Expect(err).NotTo(HaveOccurred())

@@ -26,22 +26,22 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-func TestEarlyStart(t *testing.T) {
+func TestEarlyStartUsesDurationOrStartHistory(t *testing.T) {
 	created := time.Date(2026, 12, 1, 8, 50, 0, 0, time.UTC)
 	for _, row := range []struct {
 		name, startEarly string
 		took             []time.Duration
 		early            time.Duration
 	}{
-		{"left out", "", []time.Duration{time.Minute}, 0},
-		{"as it says", "1h30m", []time.Duration{time.Minute}, 90 * time.Minute},
-		{"what admission refuses", "-10m", nil, 0},
-		{"no start yet", "auto", nil, 10 * time.Minute},
-		{"the only one, up to a full minute", "auto", []time.Duration{4*time.Minute + time.Second}, 5 * time.Minute},
-		{"a full minute is one", "auto", []time.Duration{4 * time.Minute}, 4 * time.Minute},
-		{"the longest but one", "auto", []time.Duration{3 * time.Minute, 50 * time.Minute, 7 * time.Minute, 2 * time.Minute, 4 * time.Minute}, 7 * time.Minute},
-		{"at most an hour", "auto", []time.Duration{2 * time.Hour, 3 * time.Hour}, time.Hour},
-		{"too quick to be told", "auto", []time.Duration{0}, time.Minute},
+		{"unset", "", []time.Duration{time.Minute}, 0},
+		{"a fixed duration", "1h30m", []time.Duration{time.Minute}, 90 * time.Minute},
+		{"an invalid duration", "-10m", nil, 0},
+		{"auto without history", "auto", nil, 10 * time.Minute},
+		{"auto rounds up to a minute", "auto", []time.Duration{4*time.Minute + time.Second}, 5 * time.Minute},
+		{"auto keeps a whole minute", "auto", []time.Duration{4 * time.Minute}, 4 * time.Minute},
+		{"auto uses the second longest start", "auto", []time.Duration{3 * time.Minute, 50 * time.Minute, 7 * time.Minute, 2 * time.Minute, 4 * time.Minute}, 7 * time.Minute},
+		{"auto is at most an hour", "auto", []time.Duration{2 * time.Hour, 3 * time.Hour}, time.Hour},
+		{"auto is at least a minute", "auto", []time.Duration{0}, time.Minute},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			var last []v1alpha1.MachineStart

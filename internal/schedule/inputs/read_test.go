@@ -32,8 +32,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-// The strongest reason comes first: each row adds one on top of the row above.
-func TestPlan(t *testing.T) {
+func TestPlanAppliesReasonsInOrderOfPrecedence(t *testing.T) {
 	noon := time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC) // A Tuesday.
 	deletion := ptr.To(metav1.NewTime(noon))
 	sm := func(changes ...func(*v1alpha1.ScheduledMachine)) *v1alpha1.ScheduledMachine {
@@ -78,13 +77,13 @@ func TestPlan(t *testing.T) {
 		{"started, and killed", of(sm(killed), cluster, machine, started), schedule.Gone, v1alpha1.KillSwitchReason, 0},
 		{"no Cluster: nothing starts, nothing stops", of(sm(), nil, nil, nil), schedule.Keep, v1alpha1.ClusterNotFoundReason, 0},
 		{"an invalid schedule, and no Cluster", of(sm(badTime), nil, nil, nil), schedule.Keep, v1alpha1.InvalidSpecReason, 1},
-		{"invalid otherwise, and no Cluster", of(sm(badVersion), nil, nil, nil), schedule.Keep, v1alpha1.InvalidSpecReason, 1},
+		{"another invalid field, and no Cluster", of(sm(badVersion), nil, nil, nil), schedule.Keep, v1alpha1.InvalidSpecReason, 1},
 		{"an invalid taint prevents creation", of(sm(reservedTaint), cluster, nil, nil), schedule.Keep, v1alpha1.InvalidSpecReason, 1},
 		{"an invalid taint prevents creation by an override", of(sm(reservedTaint, closed), cluster, nil, started), schedule.Keep, v1alpha1.InvalidSpecReason, 1},
 		{"an invalid taint does not prevent shutdown", of(sm(reservedTaint, closed), cluster, machine, nil), schedule.Off, v1alpha1.OutOfWindowReason, 1},
 		{"an invalid grace period prevents shutdown", of(sm(badTimeout, closed), cluster, machine, nil), schedule.Keep, v1alpha1.InvalidSpecReason, 1},
-		{"another Cluster than the Machine's", of(sm(closed), cluster, elsewhere, nil), schedule.Keep, v1alpha1.InvalidSpecReason, 1},
-		{"disabled, whatever else is wrong", of(sm(badTime, badVersion, disabled), nil, nil, nil), schedule.Keep, v1alpha1.DisabledReason, 2},
+		{"clusterName differs from the Machine's", of(sm(closed), cluster, elsewhere, nil), schedule.Keep, v1alpha1.InvalidSpecReason, 1},
+		{"disabled and invalid", of(sm(badTime, badVersion, disabled), nil, nil, nil), schedule.Keep, v1alpha1.DisabledReason, 2},
 		{"Cluster being deleted, though disabled", of(sm(disabled), dying, machine, nil), schedule.WithCluster, v1alpha1.ClusterDeletingReason, 0},
 		{"killSwitch, though invalid", of(sm(badTime, killed), dying, machine, nil), schedule.Gone, v1alpha1.KillSwitchReason, 1},
 		{"killSwitch, though there is no Cluster", of(sm(disabled, killed), nil, nil, nil), schedule.Gone, v1alpha1.KillSwitchReason, 0},
@@ -102,7 +101,7 @@ func TestPlan(t *testing.T) {
 	NewWithT(t).Expect(plan.Active(noon)).To(BeTrue(), "status tells of the schedule all the same")
 }
 
-func TestReadOverride(t *testing.T) {
+func TestReadOverrideIgnoresOverrideOfDeletedOwner(t *testing.T) {
 	sm := &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "batch", UID: "1"}}
 	override := func(name string, owners ...metav1.OwnerReference) *v1alpha1.ScheduleOverride {
 		return &v1alpha1.ScheduleOverride{ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: name, OwnerReferences: owners}}
@@ -117,9 +116,9 @@ func TestReadOverride(t *testing.T) {
 		there *v1alpha1.ScheduleOverride
 		its   bool
 	}{
-		{"its own", override("batch.scheduledmachine", of("1")), true},
-		{"one that was written by hand", override("batch.scheduledmachine"), true},
-		{"that of an earlier one of its name", override("batch.scheduledmachine", of("0")), false},
+		{"owned by the object", override("batch.scheduledmachine", of("1")), true},
+		{"without an owner", override("batch.scheduledmachine"), true},
+		{"owned by an earlier object of the same name", override("batch.scheduledmachine", of("0")), false},
 		{"another's", override("other.scheduledmachine"), false},
 	} {
 		t.Run(row.name, func(t *testing.T) {

@@ -42,17 +42,16 @@ func validSpec() v1alpha1.ScheduledMachineSpec {
 	}
 }
 
-// Each row makes one thing wrong; the error names its field and says what to write.
-func TestValidate(t *testing.T) {
+func TestValidateNamesInvalidFieldAndRemedy(t *testing.T) {
 	type spec = v1alpha1.ScheduledMachineSpec
 	for _, row := range []struct {
 		name   string
 		change func(*spec)
 		want   []string // all in the one error; none: valid
 	}{
-		{"as it is", func(*spec) {}, nil},
-		{"clusterName of 63", func(s *spec) { s.ClusterName = strings.Repeat("a", 63) }, nil},
-		{"clusterName of 64", func(s *spec) { s.ClusterName = strings.Repeat("a", 64) }, []string{"spec.clusterName", "1 to 63"}},
+		{"valid spec", func(*spec) {}, nil},
+		{"clusterName of 63 characters", func(s *spec) { s.ClusterName = strings.Repeat("a", 63) }, nil},
+		{"clusterName of 64 characters", func(s *spec) { s.ClusterName = strings.Repeat("a", 64) }, []string{"spec.clusterName", "1 to 63"}},
 		{"no clusterName", func(s *spec) { s.ClusterName = "" }, []string{"spec.clusterName", "must be the name of a Cluster"}},
 		{"clusterName with a newline", func(s *spec) { s.ClusterName = "a\n" }, []string{"spec.clusterName"}},
 		{"clusterName not ASCII", func(s *spec) { s.ClusterName = "clüster" }, []string{"spec.clusterName"}},
@@ -69,7 +68,7 @@ func TestValidate(t *testing.T) {
 		{"Cluster API's own kinds", func(s *spec) {
 			s.BootstrapSpec.APIVersion = "cluster.x-k8s.io/v1beta2"
 		}, []string{"spec.bootstrapSpec.apiVersion", "no bootstrap or infrastructure kinds"}},
-		{"our own kinds", func(s *spec) {
+		{"this provider's kinds", func(s *spec) {
 			s.BootstrapSpec.APIVersion = "5spot.finos.org/v1alpha1"
 		}, []string{"spec.bootstrapSpec.apiVersion", "no bootstrap or infrastructure kinds"}},
 		{"infrastructure as bootstrap", func(s *spec) {
@@ -97,7 +96,7 @@ func TestValidate(t *testing.T) {
 		{"label of Kubernetes", func(s *spec) {
 			s.MachineTemplate = &v1alpha1.MachineTemplate{Labels: map[string]string{"k8s.io/x": "y"}}
 		}, []string{"spec.machineTemplate.labels[k8s.io/x]", "a domain of your own"}},
-		{"a role label is the user's", func(s *spec) {
+		{"a role label is allowed", func(s *spec) {
 			s.MachineTemplate = &v1alpha1.MachineTemplate{Labels: map[string]string{"node-role.kubernetes.io/worker": ""}}
 		}, nil},
 		{"label value", func(s *spec) {
@@ -109,7 +108,7 @@ func TestValidate(t *testing.T) {
 		{"priority", func(s *spec) { s.Priority = ptr.To[int32](256) }, []string{"spec.priority", "0 to 255"}},
 		{"timeout", func(s *spec) { s.GracefulShutdownTimeout = "25h" }, []string{"spec.gracefulShutdownTimeout", "at most 24h in hours, minutes and seconds, such as 30s, 5m or 1h30m"}},
 		{"startEarly", func(s *spec) { s.StartEarly = "always" }, []string{"spec.startEarly", "must be auto, or a duration of at most 24h in hours, minutes and seconds, such as 10m"}},
-		{"startEarly by itself", func(s *spec) { s.StartEarly = "auto" }, nil},
+		{"startEarly auto", func(s *spec) { s.StartEarly = "auto" }, nil},
 		{"taint", func(s *spec) {
 			s.NodeTaints = []v1alpha1.NodeTaint{{Key: "aether.io/x", Effect: "NoSchedule"}}
 		}, []string{"spec.nodeTaints[0].key"}},
@@ -146,7 +145,7 @@ func TestAdmissionReservesTheSameKeys(t *testing.T) {
 	g.Expect(strings.Split(strings.Trim(list, "[]'"), "', '")).To(Equal(reservedKeyPrefixes))
 }
 
-func TestDurations(t *testing.T) {
+func TestValidateChecksDurations(t *testing.T) {
 	for value, good := range map[string]bool{
 		"30s": true, "2h": true, "24h": true, "1h30m": true, "0s": true,
 		"25h": false, "24h1s": false, "5d": false, "5": false, "m": false, "5M": false, "-5m": false,

@@ -51,7 +51,7 @@ func (s *site) installation() *v1alpha1.AetherInstallation {
 }
 
 var _ = Describe("An AetherAddon", Ordered, func() {
-	It("goes to no other cluster while Pods do not go through the chain in the first, and then to all", func() {
+	It("pauses the rollout while Pods bypass the plugin in the first Cluster, and completes it after the fix", func() {
 		pods := map[*site]*corev1.Pod{}
 		for _, s := range []*site{north, south, west} {
 			pods[s] = s.createPod()
@@ -67,7 +67,7 @@ var _ = Describe("An AetherAddon", Ordered, func() {
 			WithTimeout(time.Minute).Should(MatchRegexp("^1 of 1 Nodes have no Ready agent; north: .*" + multus))
 		AddReportEntry("from the AetherAddon to the cause in the condition", time.Since(began))
 
-		By("ten minutes later, as far as anybody can tell")
+		By("simulating that ten minutes have passed")
 		agents := &appsv1.DaemonSet{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.Name}}
 		expectations.Edit(ctx, north.Client, agents, func(ds *appsv1.DaemonSet) {
 			metav1.SetMetaDataAnnotation(&ds.ObjectMeta, "aged", "") // The API server takes times with another change alone.
@@ -83,7 +83,7 @@ var _ = Describe("An AetherAddon", Ordered, func() {
 			}
 		}).Should(Succeed())
 
-		By("the file is removed")
+		By("removing the conflicting file")
 		began = time.Now()
 		Expect(os.Remove(north.node.Path(multus))).To(Succeed())
 		for _, s := range []*site{north, south, west} {
@@ -131,7 +131,7 @@ var _ = Describe("An AetherAddon", Ordered, func() {
 		Expect(south.node.Path(filepath.Join(elsewhere, agent.EntryFile))).To(BeAnExistingFile())
 	})
 
-	It("leaves nothing in a cluster that it selects no more, and pods start there", func() {
+	It("uninstalls completely from a deselected Cluster, where Pods still start", func() {
 		files := []string{"/etc/cni/net.d/" + agent.EntryFile, "/opt/cni/bin/" + agent.PluginType}
 		for _, file := range files {
 			Expect(south.node.Path(file)).To(BeAnExistingFile())

@@ -49,7 +49,7 @@ const (
 )
 
 var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
-	It("opens Nodes that registered with the startup taint once their agents network pods", func() {
+	It("removes the startup taint from new Nodes once their agents can attach Pods", func() {
 		var pods []*corev1.Pod
 		for _, n := range []*nodes.Node{one, two} {
 			Eventually(ready(n)).Should(BeTrue())
@@ -74,7 +74,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 			ContainElement(MatchRegexp(`started before it was available: [12]\.`)), "the one that tolerates the taint, and a guard that was quicker than the agent")
 	})
 
-	It("leaves it to flannel to connect pods of two nodes", func() {
+	It("does not disturb flannel's traffic between Pods on two Nodes", func() {
 		from, to := createPod(metav1.NamespaceDefault, one), createPod(metav1.NamespaceDefault, two)
 		Eventually(state(from)).Should(Equal(running))
 		Eventually(state(to)).Should(Equal(running))
@@ -82,7 +82,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		Expect(one.Run(ctx, "ip", "route", "get", to.Status.PodIP)).To(ContainSubstring("dev flannel.1"))
 	})
 
-	It("puts the plugin back when flannel starts again and writes its configuration anew, and closes no Node for it", func() {
+	It("restores the plugin entry without gating a Node when flannel rewrites its configuration", func() {
 		began := time.Now()
 		old := flannelOn(one)
 		Expect(aether.Client.Delete(ctx, old)).To(Succeed())
@@ -99,7 +99,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		Expect(since(began, one)).NotTo(ContainElement(HaveField("Spec.Taints", ContainElement(Satisfy(gate.Aether.Matches)))))
 	})
 
-	It("closes no Node while the DaemonSet is rolled", func() {
+	It("gates no Node during a DaemonSet rollout", func() {
 		Eventually(rolledOut).Should(Succeed())
 		began := time.Now()
 		ds := &appsv1.DaemonSet{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.Name}}
@@ -113,7 +113,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		}
 	})
 
-	It("closes a Node on which pods do not go through the plugin, says which file is in the way, and opens it once that is gone", func() {
+	It("gates a Node whose Pods bypass the plugin, and names the conflicting file until it is removed", func() {
 		// As Multus writes it where it is told nothing.
 		const single = confDir + "00-multus.conf"
 		began := time.Now()
@@ -133,7 +133,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		Expect(attached(pod, two)).To(BeTrue())
 	})
 
-	It("puts the plugin back when an upgrade of the node has removed it", func() {
+	It("restores the plugin binary after a node upgrade removes it", func() {
 		Expect(os.Remove(one.Path(plugin))).To(Succeed())
 		Eventually(one.Path(plugin)).Should(BeARegularFile())
 		pod := createPod(metav1.NamespaceDefault, one)
@@ -141,7 +141,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		Expect(attached(pod, one)).To(BeTrue())
 	})
 
-	It("comes last of the plugins that the runtime finds in a folder beside their list", func() {
+	It("attaches Pods if the runtime loads plugins from a drop-in directory", func() {
 		networkBeside(two)
 		pod := createPod(metav1.NamespaceDefault, two)
 		Eventually(state(pod)).Should(Equal(running))
@@ -149,7 +149,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		Expect(attached(pod, two)).To(BeTrue())
 	})
 
-	It("without an agent a pod does not start and says why, and starts once there is one; Aether's own start at once, though the runtime asks plugins for their status", func() {
+	It("blocks new Pods with a clear error until an agent runs, except for its own Pods", func() {
 		networkBeside(two)
 		relent := silence(two)
 		pod, ours := createPod(metav1.NamespaceDefault, two), createPod(agent.Namespace, two)
@@ -165,7 +165,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		Expect(attached(pod, two)).To(BeTrue())
 	})
 
-	It("a Node that is closed keeps its pods, and takes new ones once the agent is back", func() {
+	It("keeps the Pods of a gated Node, and admits new Pods once the agent is Ready", func() {
 		old := createPod(metav1.NamespaceDefault, one)
 		Eventually(state(old)).Should(Equal(running))
 		uid := old.UID
@@ -183,7 +183,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		Expect(old.UID).To(Equal(uid))
 	})
 
-	It("closes a Node that reboots as soon as its kubelet tells of it, until its agent is back", func() {
+	It("gates a rebooted Node until its agent is Ready", func() {
 		letGuardLeadFrom(two)
 		boot, err := cluster.Reboot(ctx, aether.Client, one)
 		Expect(err).NotTo(HaveOccurred())
@@ -196,7 +196,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		Expect(attached(pod, one)).To(BeTrue())
 	})
 
-	It("leaves nothing on the nodes when it is uninstalled, and they take pods", func() {
+	It("leaves no files on the nodes after an uninstall, and Pods still start", func() {
 		for _, n := range []*nodes.Node{one, two} {
 			for _, file := range []string{entry, plugin} {
 				Expect(n.Path(file)).To(BeARegularFile())
@@ -217,7 +217,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 			Eventually(closed(n)).Should(BeFalse())
 		}
 
-		By("deleting all of it")
+		By("deleting all of Aether's objects")
 		Expect(aether.Client.Delete(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: agent.Namespace}})).To(Succeed())
 		for _, n := range []*nodes.Node{one, two} {
 			Eventually(agentOn).WithArguments(n).Should(BeNil())

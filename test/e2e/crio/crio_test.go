@@ -49,9 +49,9 @@ const old = `#!/bin/sh
 if [ "$CNI_COMMAND" = VERSION ]; then echo '{"cniVersion":"0.4.0","supportedVersions":["0.3.1","0.4.0"]}'; else exec %s; fi
 `
 
-// TestTheAgentKnowsWhatCRIOUses: Pods come through the plugin where the agent says so, and else it names the reason. Their
-// network is the one that they would have without us.
-func TestTheAgentKnowsWhatCRIOUses(t *testing.T) {
+// Pods use the plugin if the agent is Ready, and otherwise the agent names the reason. Aether never changes which
+// network CRI-O selects.
+func TestAgentReadinessMatchesCRIONetworkSelection(t *testing.T) {
 	p := startAgent(t)
 	nodes := make([]*node, 40)
 	for seed := range nodes {

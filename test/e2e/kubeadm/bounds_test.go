@@ -72,8 +72,8 @@ func hold(node string) *corev1.Pod {
 	return pod
 }
 
-var _ = Describe("A Machine that is held back", func() {
-	DescribeTable("goes within its bounds, and the next one takes Pods", func(name string, silent bool) {
+var _ = Describe("A Machine whose deletion is blocked", func() {
+	DescribeTable("is deleted within its timeouts, and its successor runs Pods", func(name string, silent bool) {
 		sm := create(name, embedded(registration), func(sm *v1alpha1.ScheduledMachine) {
 			sm.Spec.GracefulShutdownTimeout, sm.Spec.NodeDrainTimeout, sm.Spec.NodeVolumeDetachTimeout = "1s", "5s", "10s"
 		})
@@ -108,7 +108,7 @@ var _ = Describe("A Machine that is held back", func() {
 		next := createPod(name+"-next", name)
 		Eventually(expectations.Get(ctx, workload.Client, next)).Should(HaveField("Status.Phase", corev1.PodRunning))
 	},
-		Entry("by a budget and a volume", "held", false),
-		Entry("by these, in a cluster that is silent", "held-silent", true),
+		Entry("with a PodDisruptionBudget and an attached volume", "held", false),
+		Entry("with both, and an unreachable workload cluster", "held-silent", true),
 	)
 })

@@ -93,7 +93,7 @@ func createPod(name, node string, changes ...func(*corev1.Pod)) *corev1.Pod {
 }
 
 var _ = Describe("A ScheduledMachine with a KubeadmConfig", func() {
-	It("has a Node each day that kubeadm joined, and that takes Pods, also after a reboot and from a template", func() {
+	It("joins a working Node in each window, also after a reboot and from a template", func() {
 		const name = "daily"
 		opens := now.TransitionTime()
 		closes := opens.Add(time.Hour)
@@ -133,7 +133,7 @@ var _ = Describe("A ScheduledMachine with a KubeadmConfig", func() {
 		}
 	})
 
-	It("says why kubeadm did not join, without the token", func() {
+	It("reports why kubeadm join failed, without revealing the token", func() {
 		sm := create("stale", embedded(`{
 			"preKubeadmCommands": ["touch /etc/kubernetes/bootstrap-kubelet.conf"],
 			"postKubeadmCommands": ["grep 'token:' /run/kubeadm/kubeadm-join-config.yaml"]

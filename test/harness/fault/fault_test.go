@@ -141,7 +141,7 @@ func TestProxyDropsConnectionsIfUpstreamIsDown(t *testing.T) {
 	NewWithT(t).Expect(patch(t.Context(), proxy.Config(), "a")).To(MatchError(ContainSubstring("EOF")))
 }
 
-func TestDescribe(t *testing.T) {
+func TestDescribeParsesAPIRequests(t *testing.T) {
 	for _, row := range []struct {
 		method, path string
 		want         fault.Request

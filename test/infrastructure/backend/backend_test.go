@@ -50,7 +50,7 @@ func (r *recorder) Remove(context.Context, backend.Machine, backend.NodeFate) er
 
 func (r *recorder) Forget(client.ObjectKey) { r.asked = append(r.asked, "forget") }
 
-func TestByType(t *testing.T) {
+func TestByTypeDispatchesToSelectedBackend(t *testing.T) {
 	g := NewWithT(t)
 	simulated, kubelet := &recorder{}, &recorder{}
 	both := backend.ByType{infrav1.SimulatedBackend: simulated, infrav1.KubeletBackend: kubelet}

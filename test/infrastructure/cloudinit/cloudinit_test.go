@@ -55,7 +55,7 @@ runcmd:
 
 var variables = map[string]string{"ds.meta_data.local_hostname": "a"}
 
-func TestParse(t *testing.T) {
+func TestParseReadsFilesAndCommands(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(cloudinit.Is([]byte(written))).To(BeTrue())
 	c, err := cloudinit.Parse([]byte(written), variables)
@@ -78,7 +78,7 @@ func TestParse(t *testing.T) {
 	}
 }
 
-func TestRefuses(t *testing.T) {
+func TestParseRejectsUnsupportedCloudConfig(t *testing.T) {
 	for data, why := range map[string]string{
 		"#cloud-config\nntp: {enabled: true}\n":                                 `unknown field "ntp"`,
 		"#cloud-config\nruncmd: [[ls, /]]\n":                                    "commands as text",

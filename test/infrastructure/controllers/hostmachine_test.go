@@ -33,7 +33,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/backend"
 )
 
-func TestNodeFate(t *testing.T) {
+func TestNodeFateDecidesWhoDeletesTheNode(t *testing.T) {
 	deleted := &metav1.Time{Time: time.Now()}
 	cluster := func(deletion *metav1.Time) *clusterv1.Cluster {
 		return &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{DeletionTimestamp: deletion}}
@@ -82,14 +82,14 @@ func TestBootstrapData(t *testing.T) {
 	g.Expect(errors.Is(err, reconcile.TerminalError(nil))).To(BeTrue(), "trying again is of no use")
 }
 
-func TestWaitsFor(t *testing.T) {
+func TestWaitsForNamesMissingPrerequisite(t *testing.T) {
 	for _, row := range []struct {
 		name        string
 		provisioned *bool
 		data        *string
 		want        string
 	}{
-		{"a Cluster that says nothing", nil, ptr.To("d"), infrav1.WaitingForClusterInfrastructureReason},
+		{"a Cluster without status", nil, ptr.To("d"), infrav1.WaitingForClusterInfrastructureReason},
 		{"a Cluster that is not provisioned", ptr.To(false), ptr.To("d"), infrav1.WaitingForClusterInfrastructureReason},
 		{"no bootstrap data", ptr.To(true), nil, infrav1.WaitingForBootstrapDataReason},
 		{"nothing", ptr.To(true), ptr.To("d"), ""},

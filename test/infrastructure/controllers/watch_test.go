@@ -40,7 +40,7 @@ func TestChangedByOthers(t *testing.T) {
 		{"annotation", func(m *infrav1.HostMachine) { m.Annotations = map[string]string{"a": "b"} }, true},
 		{"finalizer", func(m *infrav1.HostMachine) { m.Finalizers = []string{"a"} }, true},
 		{"deletion", func(m *infrav1.HostMachine) { m.DeletionTimestamp = &metav1.Time{} }, true},
-		{"another object of the name", func(m *infrav1.HostMachine) { m.UID = "other" }, true},
+		{"a recreated object", func(m *infrav1.HostMachine) { m.UID = "other" }, true},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			before := &infrav1.HostMachine{ObjectMeta: metav1.ObjectMeta{Generation: 1, UID: "u", ResourceVersion: "1"}}
@@ -53,7 +53,7 @@ func TestChangedByOthers(t *testing.T) {
 	}
 }
 
-func TestClusterTurned(t *testing.T) {
+func TestClusterPredicateIgnoresConditionChanges(t *testing.T) {
 	for _, row := range []struct {
 		name   string
 		change func(*clusterv1.Cluster)

@@ -86,7 +86,7 @@ var addonRules = []rule{
 // installationRules are for AetherInstallations alone.
 var installationRules = []rule{
 	{
-		name:    "it has the name of its Cluster",
+		name:    "the name equals clusterName",
 		accepts: []string{"{}"},
 		refuses: []refusal{
 			{"null", []string{"spec: Required value"}},
@@ -97,7 +97,7 @@ var installationRules = []rule{
 		},
 	},
 	{
-		name:    "it names an AetherAddon and a release",
+		name:    "addonName and release are required",
 		accepts: []string{"{addonName: " + x(253) + ", release: " + x(128) + "}"},
 		refuses: []refusal{
 			{"{addonName: null}", []string{"spec.addonName: Required value"}},
@@ -151,7 +151,7 @@ var aetherRules = []rule{
 		},
 	},
 	{
-		name: "patches are those of a kustomization",
+		name: "patches use the kustomize format",
 		accepts: []string{
 			"{patches: [{patch: a}]}", "{patches: [{patch: a, target: {kind: DaemonSet}}]}",
 			"{patches: [" + many(50, "{patch: p%d}") + "]}", "{patches: [{patch: " + x(16384) + "}]}",
@@ -167,7 +167,7 @@ var aetherRules = []rule{
 		})...),
 	},
 	{
-		name:    "deletionPolicy is one of two",
+		name:    "deletionPolicy is Delete or Orphan",
 		accepts: []string{"{deletionPolicy: Delete}", "{deletionPolicy: Orphan}"},
 		refuses: []refusal{{"{deletionPolicy: Keep}", []string{"spec.deletionPolicy: Unsupported value", `supported values: "Delete", "Orphan"`}}},
 	},
@@ -244,7 +244,7 @@ func targets(longest map[string]int) []refusal {
 }
 
 var _ = Describe("A stored AetherInstallation", func() {
-	It("keeps its Cluster, and may change hands", func(ctx context.Context) {
+	It("has an immutable clusterName and a mutable addonName", func(ctx context.Context) {
 		object := changed(validInstallation, "{}")
 		Expect(admin.Create(ctx, object)).To(Succeed())
 		DeferCleanup(func(ctx context.Context) { Expect(admin.Delete(ctx, object)).To(Succeed()) })

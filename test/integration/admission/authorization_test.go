@@ -82,29 +82,29 @@ func refusedBecause(message string) OmegaMatcher {
 }
 
 var _ = Describe("The authorization policy, when a ScheduledMachine is created,", func() {
-	It("refuses a user who may not create the bootstrap object", func(ctx context.Context) {
+	It("rejects a user who may not create the bootstrap object", func(ctx context.Context) {
 		Expect(try(ctx, user(ctx, "no-bootstrap", createMachines, createHostMachines), with("{}"))).To(refusedBecause(
 			"spec.bootstrapSpec: user no-bootstrap may not create kubeadmconfigs.bootstrap.cluster.x-k8s.io in namespace default: " +
 				"use a kind that you may create, or ask an administrator for this permission"))
 	})
 
-	It("refuses a user who may not create the infrastructure object", func(ctx context.Context) {
+	It("rejects a user who may not create the infrastructure object", func(ctx context.Context) {
 		Expect(try(ctx, user(ctx, "no-infrastructure", createMachines, createKubeadmConfigs), with("{}"))).To(refusedBecause(
 			"spec.infrastructureSpec: user no-infrastructure may not create hostmachines.infrastructure.cluster.x-k8s.io in namespace default"))
 	})
 
-	It("refuses a user who may not create Machines", func(ctx context.Context) {
+	It("rejects a user who may not create Machines", func(ctx context.Context) {
 		Expect(try(ctx, user(ctx, "no-machine", createKubeadmConfigs, createHostMachines), with("{}"))).To(refusedBecause(
 			"spec: user no-machine may not create machines.cluster.x-k8s.io in namespace default"))
 	})
 
-	It("asks for the group that is embedded, not for another with that kind", func(ctx context.Context) {
+	It("checks permissions in the API group of the embedded object", func(ctx context.Context) {
 		c := user(ctx, "other-group", createMachines, createKubeadmConfigs, may("create", "k0smotron.io", "hostmachines"))
 		Expect(try(ctx, c, with("{}"))).To(refusedBecause("may not create hostmachines.infrastructure.cluster.x-k8s.io"))
 		Expect(try(ctx, c, with("{infrastructureSpec: {apiVersion: k0smotron.io/v1beta1}}"))).To(Succeed())
 	})
 
-	It("asks in the ScheduledMachine's namespace", func(ctx context.Context) {
+	It("checks permissions in the ScheduledMachine's namespace", func(ctx context.Context) {
 		c := user(ctx, "elsewhere", createMachines, createKubeadmConfigs, createHostMachines)
 		grant(ctx, "kube-public", "elsewhere", may("*", "5spot.finos.org", "scheduledmachines"), createMachines, createHostMachines)
 		there := with("{}")
@@ -120,27 +120,27 @@ var _ = Describe("The authorization policy, when a ScheduledMachine is created,"
 		getKubeadmConfigTemplates := may("get", "bootstrap.cluster.x-k8s.io", "kubeadmconfigtemplates", "workers")
 		getHostMachineTemplates := may("get", "infrastructure.cluster.x-k8s.io", "hostmachinetemplates", "workers")
 
-		It("lets a user who may read the templates and create what is cloned", func(ctx context.Context) {
+		It("allows a user who may read the templates and create their clones", func(ctx context.Context) {
 			c := user(ctx, "clones", createMachines, createKubeadmConfigs, createHostMachines, getKubeadmConfigTemplates, getHostMachineTemplates)
 			Expect(try(ctx, c, with(bootstrapRef))).To(Succeed())
 			Expect(try(ctx, c, with(infrastructureRef))).To(Succeed())
 		})
 
-		It("refuses a user who may not create what is cloned", func(ctx context.Context) {
+		It("rejects a user who may not create the clones", func(ctx context.Context) {
 			c := user(ctx, "reads", createMachines, createHostMachines, getKubeadmConfigTemplates, getHostMachineTemplates)
 			Expect(try(ctx, c, with(bootstrapRef))).To(refusedBecause("spec.bootstrapRef: user reads may not create kubeadmconfigs.bootstrap.cluster.x-k8s.io in namespace default"))
 			c = user(ctx, "reads-too", createMachines, createKubeadmConfigs, getKubeadmConfigTemplates, getHostMachineTemplates)
 			Expect(try(ctx, c, with(infrastructureRef))).To(refusedBecause("spec.infrastructureRef: user reads-too may not create hostmachines.infrastructure.cluster.x-k8s.io in namespace default"))
 		})
 
-		It("refuses a user who may not read the template of that name", func(ctx context.Context) {
+		It("rejects a user who may not read the named template", func(ctx context.Context) {
 			c := user(ctx, "blind", createMachines, createKubeadmConfigs, createHostMachines)
 			Expect(try(ctx, c, with(bootstrapRef))).To(refusedBecause("spec.bootstrapRef: user blind may not get kubeadmconfigtemplates.bootstrap.cluster.x-k8s.io workers in namespace default: use a template that you may read"))
 			Expect(try(ctx, c, with(infrastructureRef))).To(refusedBecause("spec.infrastructureRef: user blind may not get hostmachinetemplates.infrastructure.cluster.x-k8s.io workers in namespace default"))
 		})
 	})
 
-	It("finds a kind's resource as Cluster API does", func(ctx context.Context) {
+	It("derives the resource from the kind as Cluster API does", func(ctx context.Context) {
 		const group = "infrastructure.cluster.x-k8s.io"
 		nobody := user(ctx, "asks", createMachines, createKubeadmConfigs)
 		for _, kind := range []string{"HostMachine", "AWSMachine", "AzureMachine", "GCPMachine", "VSphereVM", "VSphereMachine", "OpenStackServer", "Metal3Machine",
@@ -152,7 +152,7 @@ var _ = Describe("The authorization policy, when a ScheduledMachine is created,"
 		}
 	})
 
-	It("lets no kind through whose plural it does not know, but for those who may create every kind of the group", func(ctx context.Context) {
+	It("requires permission for the whole API group if the kind has an irregular plural", func(ctx context.Context) {
 		group, kind := "infrastructure.cluster.x-k8s.io", "MachineIndex"
 		Expect(contract.CalculateCRDName(group, kind)).To(HavePrefix("machineindices."))
 		object := with("{infrastructureSpec: {kind: " + kind + "}}")
@@ -179,46 +179,46 @@ var _ = Describe("The authorization policy, when a ScheduledMachine is changed,"
 		})
 	})
 
-	It("lets metadata be changed", func(ctx context.Context) {
+	It("allows metadata changes", func(ctx context.Context) {
 		Expect(wouldTake(ctx, nobody, object, `{"metadata":{"labels":{"a":"b"},"annotations":{"a":"b"},"finalizers":["example.com/wait","example.com/too"]}}`)).To(Succeed())
 	})
 
-	It("lets the status be changed", func(ctx context.Context) {
+	It("allows status changes", func(ctx context.Context) {
 		Expect(nobody.Status().Patch(ctx, object.DeepCopy(), client.RawPatch(types.MergePatchType, []byte(`{"status":{"phase":"Active"}}`)), client.DryRunAll)).To(Succeed())
 	})
 
-	It("lets all of the spec be changed that names nothing to create", func(ctx context.Context) {
+	It("allows spec changes that do not affect the created objects", func(ctx context.Context) {
 		Expect(wouldTake(ctx, nobody, object, `{"spec":{"killSwitch":true,"priority":1,"schedule":{"enabled":false},"nodeTaints":[{"key":"a","effect":"NoSchedule"}],"nodeDrainTimeout":"1m"}}`)).To(Succeed())
 	})
 
-	It("lets what the Machine would be made from be taken away", func(ctx context.Context) {
+	It("allows removing machineTemplate", func(ctx context.Context) {
 		Expect(wouldTake(ctx, nobody, object, `{"spec":{"machineTemplate":null}}`)).To(Succeed())
 	})
 
-	It("asks for the bootstrap object where that changes", func(ctx context.Context) {
+	It("requires permission to create the bootstrap object if it changes", func(ctx context.Context) {
 		body := `{"spec":{"bootstrapSpec":{"spec":{"preKubeadmCommands":["id"]}}}}`
 		Expect(wouldTake(ctx, nobody, object, body)).To(refusedBecause("spec.bootstrapSpec: user nobody may not create kubeadmconfigs.bootstrap.cluster.x-k8s.io"))
 		Expect(wouldTake(ctx, bootstrapper, object, body)).To(Succeed())
 	})
 
-	It("asks for the infrastructure object where that changes", func(ctx context.Context) {
+	It("requires permission to create the infrastructure object if it changes", func(ctx context.Context) {
 		body := `{"spec":{"infrastructureSpec":{"metadata":{"labels":{"a":"b"}}}}}`
 		Expect(wouldTake(ctx, bootstrapper, object, body)).To(refusedBecause("spec.infrastructureSpec: user bootstrapper may not create hostmachines.infrastructure.cluster.x-k8s.io"))
 	})
 
-	It("asks for the template where a reference takes the place of a spec", func(ctx context.Context) {
+	It("requires permission to read a template that replaces an embedded spec", func(ctx context.Context) {
 		body := `{"spec":{"bootstrapSpec":null,"bootstrapRef":{"apiGroup":"bootstrap.cluster.x-k8s.io","kind":"KubeadmConfigTemplate","name":"workers"}}}`
 		Expect(wouldTake(ctx, bootstrapper, object, body)).To(refusedBecause("spec.bootstrapRef: user bootstrapper may not get kubeadmconfigtemplates.bootstrap.cluster.x-k8s.io workers"))
 	})
 
-	It("asks for the Machine where what is put on it changes", func(ctx context.Context) {
+	It("requires permission to create Machines if the Machine's fields change", func(ctx context.Context) {
 		for _, body := range []string{`{"spec":{"machineTemplate":{"labels":{"team":"b"}}}}`, `{"spec":{"version":"v1.36.3"}}`} {
 			Expect(wouldTake(ctx, nobody, object, body)).To(refusedBecause("spec: user nobody may not create machines.cluster.x-k8s.io"))
 			Expect(wouldTake(ctx, bootstrapper, object, body)).To(Succeed())
 		}
 	})
 
-	It("lets the object be deleted and its finalizer be removed", func(ctx context.Context) {
+	It("allows deletion and finalizer removal", func(ctx context.Context) {
 		Expect(nobody.Delete(ctx, object.DeepCopy())).To(Succeed())
 		Expect(nobody.Patch(ctx, object.DeepCopy(), client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"finalizers":null}}`)))).To(Succeed())
 		Expect(admin.Get(ctx, client.ObjectKeyFromObject(object), object.DeepCopy())).To(WithTransform(apierrors.IsNotFound, BeTrue()))

@@ -65,7 +65,7 @@ var _ = Describe("The components", func() {
 		}
 	})
 
-	It("have a Pod where Pods are restricted, and a quota counts what they ask for", func(ctx context.Context) {
+	It("create the manager Pod under restricted Pod Security and a ResourceQuota", func(ctx context.Context) {
 		expectations.Quota(ctx, admin, config.Namespace, "ample", expectations.LargeQuotaLimits())
 		here := client.InNamespace(config.Namespace)
 		Expect(admin.DeleteAllOf(ctx, &corev1.Pod{}, here, client.GracePeriodSeconds(0))).To(Succeed())
@@ -76,7 +76,7 @@ var _ = Describe("The components", func() {
 		}).Should(ConsistOf(HaveField("Spec.ServiceAccountName", config.NamePrefix+"manager")))
 	})
 
-	It("let the manager do what it does", func(ctx context.Context) {
+	It("grant the manager the permissions that it needs", func(ctx context.Context) {
 		for _, verb := range []string{"get", "list", "watch", "create", "delete"} {
 			Eventually(mayManager).WithContext(ctx).WithArguments(verb, "infrastructure.cluster.x-k8s.io", "dockermachines").Should(BeTrue(), verb)
 			Eventually(mayManager).WithContext(ctx).WithArguments(verb, "bootstrap.cluster.x-k8s.io", "kubeadmconfigs").Should(BeTrue(), verb)
@@ -94,16 +94,16 @@ var _ = Describe("The components", func() {
 		Eventually(mayManager).WithContext(ctx).WithArguments("watch", "", "secrets").Should(BeTrue())
 	})
 
-	It("do not let the manager do anything else", func(ctx context.Context) {
+	It("grant the manager no other permissions", func(ctx context.Context) {
 		Expect(mayManager(ctx, "create", "", "secrets")).To(BeFalse())
 		Expect(mayManager(ctx, "delete", "cluster.x-k8s.io", "clusters")).To(BeFalse())
 		Expect(mayManager(ctx, "create", "rbac.authorization.k8s.io", "roles")).To(BeFalse())
 		Expect(mayManager(ctx, "create", "apps", "deployments")).To(BeFalse())
-		By("no wildcard: a kind of a provider's group that is none of ours")
+		By("checking an unrelated kind in a provider's API group")
 		Expect(mayManager(ctx, "create", "infrastructure.cluster.x-k8s.io", "dockerclusters")).To(BeFalse())
 	})
 
-	It("let the manager use a provider's kinds where the provider lets Cluster API use them, and nothing of Cluster API's own role", func(ctx context.Context) {
+	It("aggregate the providers' roles into the manager's role, but not Cluster API's own role", func(ctx context.Context) {
 		role := func(name, provider string, rule rbacv1.PolicyRule) *rbacv1.ClusterRole {
 			return &rbacv1.ClusterRole{
 				ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{

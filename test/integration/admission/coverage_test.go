@@ -84,8 +84,8 @@ var _ = Describe("The largest ScheduledMachine that the rules allow", func() {
 
 var index = regexp.MustCompile(`\[\d+\]`)
 
-var _ = Describe("The tables of rules", func() {
-	It("have a refusal by every rule in the CRDs", func(ctx context.Context) {
+var _ = Describe("The validation test tables", func() {
+	It("contain a rejected case for every CEL rule in the CRDs", func(ctx context.Context) {
 		var known int
 		for _, crd := range config.CRDs() {
 			table := tables[crd.Spec.Names.Kind]

@@ -31,7 +31,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/capi"
 )
 
-var _ = It("Examples and manifests in the documentation are accepted, but for the one that shows refusals", func(ctx context.Context) {
+var _ = It("The API server accepts all examples and documented manifests, except the deliberately invalid one", func(ctx context.Context) {
 	all, err := doctest.All()
 	Expect(err).NotTo(HaveOccurred())
 	Expect(capi.Install(ctx, cluster.Config())).To(Succeed())

@@ -31,8 +31,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 )
 
-var _ = Describe("Windows that leave a single minute out", func() {
-	It("are accepted with a warning, where the preview has one too", func(ctx context.Context) {
+var _ = Describe("Windows with a one-minute gap", func() {
+	It("get an admission warning exactly if the preview warns", func(ctx context.Context) {
 		c, warned := expectations.ClientWithWarnings(cluster.Config())
 		for _, row := range []struct {
 			windows string

@@ -26,8 +26,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 )
 
-var _ = Describe("A ScheduledMachine of kinds that Cluster API is about to drop", func() {
-	It("is accepted with a warning that tells what to write; of others there is none", func(ctx context.Context) {
+var _ = Describe("A ScheduledMachine with deprecated provider kinds", func() {
+	It("is accepted with a warning that names the replacement", func(ctx context.Context) {
 		c, warned := expectations.ClientWithWarnings(cluster.Config())
 		said := func(spec string) func(Gomega) []string {
 			return func(g Gomega) []string {
@@ -54,7 +54,7 @@ var _ = Describe("A ScheduledMachine of kinds that Cluster API is about to drop"
 			Expect(said(spec)(Default)).To(BeEmpty(), spec)
 		}
 
-		By("editing something else of it")
+		By("editing an unrelated field")
 		stored := expectations.Create(ctx, c, with(kubeadm))
 		*warned = nil
 		expectations.Edit(ctx, c, stored, func(o *unstructured.Unstructured) { o.SetLabels(map[string]string{"team": "batch"}) })

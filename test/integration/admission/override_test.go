@@ -40,7 +40,7 @@ spec:
 
 var overrideRules = []rule{
 	{
-		name:    "state is one of three",
+		name:    "state is Started, Stopped or Reclaimed",
 		accepts: []string{"{state: Started}", "{state: Stopped}", "{state: Reclaimed, until: null}"},
 		refuses: []refusal{
 			{"null", []string{"spec: Required value"}},
@@ -50,7 +50,7 @@ var overrideRules = []rule{
 		},
 	},
 	{
-		name:    "it ends by itself",
+		name:    "until is a required timestamp",
 		accepts: []string{"{until: '2026-12-21T22:00:00+01:00'}"},
 		refuses: []refusal{
 			{"{until: null}", []string{"spec.until", "until is required: set it to the time at which the override expires, such as 2026-12-21T21:00:00Z"}},
@@ -58,7 +58,7 @@ var overrideRules = []rule{
 		},
 	},
 	{
-		name:    "who said so, and why, is told in every status",
+		name:    "by and reason have a maximum length",
 		accepts: []string{"{by: " + x(1024) + ", reason: " + x(256) + "}"},
 		refuses: []refusal{
 			{"{by: " + x(1025) + "}", []string{"spec.by: Too long"}},
@@ -68,7 +68,7 @@ var overrideRules = []rule{
 }
 
 var _ = Describe("The policy for overrides", func() {
-	It("has them say who wrote them, or whom that one may impersonate", func(ctx context.Context) {
+	It("requires spec.by to be the requesting user, or a user that they may impersonate", func(ctx context.Context) {
 		anna := user(ctx, "anna", may("*", "5spot.finos.org", "scheduleoverrides"), may("impersonate", "", "serviceaccounts", "robot"))
 		by := func(name string) string { return fmt.Sprintf("{by: %q}", name) }
 		refused := MatchError(ContainSubstring("spec.by: must be your username, 'anna', or a user that you may impersonate; kubectl 5spot start sets it for you"))
@@ -84,7 +84,7 @@ var _ = Describe("The policy for overrides", func() {
 		Expect(wouldTake(ctx, anna, object, `{"spec":{"state":"Stopped","by":"anna"}}`)).To(Succeed())
 	})
 
-	It("has them bear the name of what they are of", func(ctx context.Context) {
+	It("rejects an override name without a kind suffix", func(ctx context.Context) {
 		object := changed(validOverride, "{}")
 		object.SetName("batch")
 		Eventually(try).WithContext(ctx).WithArguments(admin, object).Should(MatchError(ContainSubstring("metadata.name: must be the name and kind of the override's target, such as batch.scheduledmachine or office-hours.sharedschedule")))

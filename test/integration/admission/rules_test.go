@@ -90,7 +90,7 @@ var rules = []rule{
 		},
 	},
 	{
-		name:    "spec, schedule and what it takes to make a Machine are required",
+		name:    "spec, schedule and the fields of embedded objects are required",
 		accepts: []string{"{}"},
 		refuses: []refusal{
 			{"null", []string{"spec: Required value"}},
@@ -135,7 +135,7 @@ var rules = []rule{
 		},
 	},
 	{
-		name:    "daysOfWeek and hoursOfDay come together",
+		name:    "daysOfWeek and hoursOfDay require each other",
 		accepts: []string{"{schedule: {daysOfWeek: [mon-sun], hoursOfDay: ['0-23']}}"},
 		refuses: []refusal{
 			{"{schedule: {hoursOfDay: null}}", []string{"spec.schedule.hoursOfDay", "hoursOfDay is required when daysOfWeek is set: use 0-23 for the whole day"}},
@@ -203,7 +203,7 @@ var rules = []rule{
 		},
 	},
 	{
-		name:    "exceptions may be those of SharedSchedules",
+		name:    "exceptionsFrom has valid SharedSchedule references",
 		accepts: []string{"{schedule: {exceptionsFrom: [{name: holidays}, {name: more.days, namespace: default}]}}", "{schedule: {daysOfWeek: null, hoursOfDay: null, exceptionsFrom: [{name: holidays}]}}"},
 		refuses: []refusal{
 			{"{schedule: {exceptionsFrom: [{name: Holidays}]}}", []string{"spec.schedule.exceptionsFrom[0].name", "must be the name of a SharedSchedule: lower case letters"}},
@@ -212,7 +212,7 @@ var rules = []rule{
 		},
 	},
 	{
-		name:    "a SharedSchedule may say when",
+		name:    "ref is a valid reference and excludes inline hours and time zones",
 		accepts: []string{"{schedule: {daysOfWeek: null, hoursOfDay: null, ref: {name: office-hours}}}", "{schedule: {daysOfWeek: [], hoursOfDay: [], timezone: UTC, ref: {name: office-hours, namespace: default}}}"},
 		refuses: []refusal{
 			{"{schedule: {ref: {name: office-hours}}}", []string{"spec.schedule.ref", "ref cannot be combined with daysOfWeek, hoursOfDay or windows: remove either ref or those fields"}},
@@ -222,7 +222,7 @@ var rules = []rule{
 		},
 	},
 	{
-		name: "a schedule that is enabled is active at some time",
+		name: "an enabled schedule is not empty",
 		accepts: []string{
 			"{schedule: {daysOfWeek: null, hoursOfDay: null, enabled: false}}",
 			"{schedule: {daysOfWeek: [], hoursOfDay: [], enabled: false}}",
@@ -268,7 +268,7 @@ var rules = []rule{
 	oneOf("bootstrap", "KubeadmConfigTemplate"),
 	oneOf("infrastructure", "HostMachineTemplate"),
 	{
-		name: "an embedded object is of a provider's group",
+		name: "an embedded object belongs to a provider's API group",
 		accepts: []string{
 			embedded("bootstrap", "bootstrap.cluster.x-k8s.io/v1beta1", "K0sWorkerConfig"),
 			embedded("infrastructure", "infrastructure.cluster.x-k8s.io/v1alpha3", "RemoteMachine"),
@@ -310,7 +310,7 @@ var rules = []rule{
 		},
 	},
 	{
-		name: "a reference is to a template of a provider's group",
+		name: "a reference names a template in a provider's API group",
 		accepts: []string{
 			template("bootstrap", "bootstrap.cluster.x-k8s.io", "KubeadmConfigTemplate", "workers"),
 			template("infrastructure", "infrastructure.cluster.x-k8s.io", "HostMachineTemplate", "workers.v2"),
@@ -419,7 +419,7 @@ var rules = []rule{
 		},
 	},
 	{
-		name: "a taint's effect is one of three",
+		name: "a taint's effect is NoSchedule, PreferNoSchedule or NoExecute",
 		accepts: []string{
 			"{nodeTaints: [{key: a, effect: NoSchedule}, {key: b, effect: PreferNoSchedule}, {key: c, effect: NoExecute}]}",
 		},
@@ -429,7 +429,7 @@ var rules = []rule{
 		},
 	},
 	{
-		name: "a taint is named once by key and effect",
+		name: "taints are unique by key and effect",
 		accepts: []string{
 			"{nodeTaints: [{key: a, effect: NoSchedule}, {key: a, effect: NoExecute}, {key: b, effect: NoSchedule}]}",
 			"{nodeTaints: [" + many(50, "{key: k%d, effect: NoSchedule}") + "]}",
@@ -537,7 +537,7 @@ var tables = map[string]table{
 var _ = Describe("The API server", func() {
 	for kind, table := range tables {
 		for _, rule := range table.rules {
-			It("knows of a "+kind+" that "+rule.name, func(ctx context.Context) {
+			It("validates for a "+kind+" that "+rule.name, func(ctx context.Context) {
 				for _, spec := range rule.accepts {
 					Expect(answer(ctx, table.valid, spec)).To(Succeed(), short(spec))
 				}

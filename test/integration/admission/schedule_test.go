@@ -30,7 +30,7 @@ import (
 )
 
 // What the API server takes the controller understands, and the other way round.
-var _ = Describe("The API server and the schedule's own validation agree on", func() {
+var _ = Describe("The API server and the controller's schedule validation agree on", func() {
 	for name, values := range map[string][]string{
 		"{daysOfWeek: [%q], hoursOfDay: ['9']}": {
 			"mon", "tue", "wed", "thu", "fri", "sat", "sun", "mon-fri", "fri-mon", "mon-mon", "mon-wed,fri-sun", "mon,mon", "sat,sun,mon-tue",

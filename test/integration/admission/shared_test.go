@@ -44,7 +44,7 @@ func sharedScheduleRules() []rule {
 		return strings.TrimSuffix(strings.TrimPrefix(text, "{schedule: "), "}")
 	}
 	all := []rule{{
-		name:    "itself says when",
+		name:    "ref is not allowed",
 		accepts: []string{"{}"},
 		refuses: []refusal{{"{ref: {name: other}}", []string{"spec.ref", "a SharedSchedule cannot use ref: set daysOfWeek with hoursOfDay, or windows"}}},
 	}}
@@ -70,7 +70,7 @@ func sharedScheduleRules() []rule {
 	return all
 }
 
-var _ = It("A SharedSchedule of another namespace is for those who may read it", func(ctx context.Context) {
+var _ = It("A reference to a SharedSchedule in another namespace requires permission to read it", func(ctx context.Context) {
 	const elsewhere = "{name: office-hours, namespace: kube-public}"
 	mine := "{schedule: {exceptionsFrom: [{name: anything}]}}"
 	refers := "{schedule: {daysOfWeek: null, hoursOfDay: null, ref: " + elsewhere + "}}"

@@ -30,7 +30,7 @@ import (
 )
 
 // What the API server takes the controller applies, and the other way round.
-var _ = Describe("The API server and the taints' own validation", func() {
+var _ = Describe("The API server and the controller's taint validation", func() {
 	agree := func(spec string) {
 		GinkgoHelper()
 		machine := &v1alpha1.ScheduledMachine{}

@@ -31,7 +31,7 @@ import (
 )
 
 var _ = Describe("A stored ScheduledMachine", func() {
-	It("keeps its clusterName", func(ctx context.Context) {
+	It("rejects a change of clusterName", func(ctx context.Context) {
 		object := with("{}")
 		object.SetName("immutable")
 		expectations.Create(ctx, admin, object)
@@ -42,8 +42,8 @@ var _ = Describe("A stored ScheduledMachine", func() {
 	})
 })
 
-var _ = Describe("A name that no host can have", func() {
-	It("is refused, unless it comes from another management cluster or a backup", func(ctx context.Context) {
+var _ = Describe("A ScheduledMachine name longer than 63 characters", func() {
+	It("is rejected, unless the object is moved or restored from a backup", func(ctx context.Context) {
 		object := with("{}")
 		object.SetName(strings.Repeat("a", 63))
 		Expect(try(ctx, admin, object)).To(Succeed())
@@ -87,13 +87,13 @@ func storeUnknown(ctx context.Context) *unstructured.Unstructured {
 
 // Whoever installs the rules over objects that break them must not be left with objects
 // that can be neither mended nor deleted.
-var _ = Describe("A ScheduledMachine that was stored before there were rules", Ordered, func() {
-	It("had broken many rules, and would be refused now", func(ctx context.Context) {
+var _ = Describe("An invalid ScheduledMachine that was stored before validation existed", Ordered, func() {
+	It("would be rejected if it were created now", func(ctx context.Context) {
 		Expect(try(ctx, admin, broken)).To(MatchError(And(
 			ContainSubstring("spec.priority"), ContainSubstring("spec.nodeTaints[1]"), ContainSubstring("spec.schedule.exceptions[0].active"))))
 	})
 
-	It("can have other metadata and another status", func(ctx context.Context) {
+	It("accepts metadata and status changes", func(ctx context.Context) {
 		for _, o := range []*unstructured.Unstructured{broken, unknown} {
 			Expect(wouldTake(ctx, admin, o, `{"metadata":{"labels":{"a":"b"}}}`)).To(Succeed())
 			Expect(admin.Status().Patch(ctx, o.DeepCopy(), client.RawPatch(types.MergePatchType, []byte(`{"status":{"phase":"Error"}}`)))).To(Succeed())
@@ -105,12 +105,12 @@ var _ = Describe("A ScheduledMachine that was stored before there were rules", O
 		Expect(wouldTake(ctx, admin, unknown, `{"spec":{"killSwitch":true,"schedule":{"enabled":false}}}`)).To(Succeed())
 	})
 
-	It("can be mended", func(ctx context.Context) {
+	It("can be corrected", func(ctx context.Context) {
 		Expect(wouldTake(ctx, admin, unknown, `{"spec":{"schedule":{"timezone":"Europe/Berlin"}}}`)).To(Succeed())
 		Expect(wouldTake(ctx, admin, broken, `{"spec":{"priority":255,"gracefulShutdownTimeout":"5m"}}`)).To(Succeed())
 	})
 
-	It("cannot be made worse", func(ctx context.Context) {
+	It("rejects new invalid values", func(ctx context.Context) {
 		Expect(wouldTake(ctx, admin, broken, `{"spec":{"nodeDrainTimeout":"5d"}}`)).To(MatchError(ContainSubstring("spec.nodeDrainTimeout")))
 		Expect(wouldTake(ctx, admin, unknown, `{"spec":{"schedule":{"timezone":"Another/Timezone"}}}`)).To(MatchError(ContainSubstring("unknown time zone Another/Timezone")))
 	})

@@ -26,7 +26,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-var _ = Describe("Tools that wait by kstatus", func() {
+var _ = Describe("Tools that use kstatus", func() {
 	for kind, table := range tables {
 		if kind == "ScheduleOverride" {
 			continue // Its ScheduledMachine tells of it.

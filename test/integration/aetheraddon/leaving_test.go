@@ -30,8 +30,8 @@ func policy(p v1alpha1.DeletionPolicy) func(*v1alpha1.AetherAddon) {
 	return func(a *v1alpha1.AetherAddon) { a.Spec.DeletionPolicy = p }
 }
 
-var _ = Describe("A clusterSelector that is mistyped", func() {
-	It("takes Aether off no more than maxClusters at once, and leaves the others as they were once it is mended", func() {
+var _ = Describe("An AetherAddon whose Clusters are deselected", func() {
+	It("uninstalls from at most maxClusters at once, and cancels queued uninstalls when the selector is fixed", func() {
 		ns, p, m := start(everywhere(clings), "a", "b", "c", "d", "e", "f")
 		addon := newAddon(ns, "addon", maxClusters(2))
 		Eventually(whole(addon)).Should(BeTrue())
@@ -50,7 +50,7 @@ var _ = Describe("A clusterSelector that is mistyped", func() {
 		m.expectRest(addon)
 		Expect(installed(ns, leaving)(Default)).To(Equal([]string{"a leaves", "b leaves", "c", "d", "e", "f"}))
 
-		By("one that cannot be reached any more, which holds nobody up")
+		By("making one Cluster unreachable, which frees its slot")
 		p.now(func(i *v1alpha1.AetherInstallation) outcome {
 			if i.Name == "a" {
 				return stuck
@@ -60,7 +60,7 @@ var _ = Describe("A clusterSelector that is mistyped", func() {
 		Eventually(installed(ns, leaving)).Should(Equal([]string{"a leaves", "b leaves", "c leaves", "d", "e", "f"}))
 		m.expectRest(addon)
 
-		By("mending the selector, where what has begun keeps its place")
+		By("fixing the selector while uninstalls are in progress")
 		expectations.Edit(ctx, admin, addon, selecting("aether=yes"))
 		Eventually(told(addon, v1alpha1.RolledOutCondition)).Should(Equal("False/RollingOut: 3 of 6 Clusters are up to date; " +
 			"waiting for b (Aether is being removed), c (Aether is being removed); skipped until they become available: a (the workload cluster is unreachable)"))
@@ -70,7 +70,7 @@ var _ = Describe("A clusterSelector that is mistyped", func() {
 		Expect(p.mostAtOnce()).To(Equal(2))
 	})
 
-	It("waits with those that cannot be changed", func() {
+	It("waits for an unreachable Cluster until deletionPolicy is Orphan", func() {
 		ns, p, _ := start(everywhere(runs))
 		a, b := newCluster(ns, "a", "aether=yes"), newCluster(ns, "b", "aether=yes")
 		addon := newAddon(ns, "addon")
@@ -83,7 +83,7 @@ var _ = Describe("A clusterSelector that is mistyped", func() {
 			"deselected Clusters that still have Aether: 1; skipped until they become available: a (the workload cluster is unreachable)"))
 		Expect(installed(ns, leaving)(Default)).To(Equal([]string{"a"}))
 
-		By("giving them up")
+		By("setting deletionPolicy to Orphan")
 		expectations.Edit(ctx, admin, addon, policy(v1alpha1.DeletionPolicyOrphan))
 		Eventually(whole(addon)).Should(BeTrue())
 		Expect(installed(ns, nothing)(Default)).To(BeEmpty())
@@ -91,7 +91,7 @@ var _ = Describe("A clusterSelector that is mistyped", func() {
 })
 
 var _ = Describe("A deleted AetherAddon", func() {
-	It("takes Aether off no more than maxClusters at once, and is gone when that is done", func() {
+	It("uninstalls from at most maxClusters at once, and then removes its finalizer", func() {
 		ns, p, m := start(everywhere(clings), "a", "b", "c", "d", "e")
 		addon := newAddon(ns, "addon", maxClusters(2))
 		Eventually(counts(addon)).Should(Equal("5 5 5"))
@@ -107,7 +107,7 @@ var _ = Describe("A deleted AetherAddon", func() {
 		Expect(p.mostAtOnce()).To(Equal(2))
 	})
 
-	It("waits for Clusters that cannot be changed, until they are given up", func() {
+	It("waits for paused and unreachable Clusters until they are orphaned", func() {
 		ns, p, m := start(everywhere(runs), "a", "b", "c", "d")
 		addon := newAddon(ns, "addon")
 		Eventually(counts(addon)).Should(Equal("4 4 4"))
@@ -125,7 +125,7 @@ var _ = Describe("A deleted AetherAddon", func() {
 		m.expectRest(addon)
 		expectations.Edit(ctx, admin, b, func(i *v1alpha1.AetherInstallation) { i.Annotations = nil })
 
-		By("giving one Cluster up")
+		By("orphaning one Cluster")
 		c := &v1alpha1.AetherInstallation{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "c"}}
 		expectations.Edit(ctx, admin, c, func(i *v1alpha1.AetherInstallation) { i.Spec.DeletionPolicy = v1alpha1.DeletionPolicyOrphan })
 		Expect(admin.Delete(ctx, c)).To(Succeed())
@@ -133,13 +133,13 @@ var _ = Describe("A deleted AetherAddon", func() {
 		Eventually(told(addon, v1alpha1.ReadyCondition)).Should(HavePrefix("False/Deleting: Aether is being removed from b (the workload cluster is unreachable), d (the workload cluster is unreachable); set"))
 		m.expectRest(addon)
 
-		By("giving all up that are left")
+		By("orphaning the remaining Clusters")
 		expectations.Edit(ctx, admin, addon, policy(v1alpha1.DeletionPolicyOrphan))
 		Eventually(expectations.Gone(ctx, admin, addon)).Should(BeTrue())
 		Expect(installed(ns, nothing)(Default)).To(BeEmpty())
 	})
 
-	It("leaves Aether where it says Orphan, also where a rollout that stopped had not told so", func() {
+	It("applies deletionPolicy Orphan even to Clusters that a stalled rollout has not reached", func() {
 		ns, p, _ := start(everywhere(runs), "a", "b")
 		addon := newAddon(ns, "addon")
 		Eventually(counts(addon)).Should(Equal("2 2 2"))

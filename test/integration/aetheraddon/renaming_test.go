@@ -37,7 +37,7 @@ func patient(r *aetheraddon.Reconciler) { r.HandoverTime = time.Hour }
 func uid(i v1alpha1.AetherInstallation) string { return " " + string(i.UID) }
 
 var _ = Describe("An AetherAddon that is renamed in Git", func() {
-	DescribeTable("leaves Aether where it is, and the new one goes on from there", func(rename func(old *v1alpha1.AetherAddon, create func())) {
+	DescribeTable("hands its AetherInstallations to the new AetherAddon without deleting them", func(rename func(old *v1alpha1.AetherAddon, create func())) {
 		ns := newNamespace()
 		p := install(ns, everywhere(runs))
 		m := startManager(ns, "r1", patient)
@@ -60,11 +60,11 @@ var _ = Describe("An AetherAddon that is renamed in Git", func() {
 		m.expectRest(renamed)
 		Expect(writes(ns)).NotTo(ContainElement(HavePrefix("delete")))
 	},
-		Entry("made before the old one is deleted", func(old *v1alpha1.AetherAddon, create func()) {
+		Entry("if the new one is created first", func(old *v1alpha1.AetherAddon, create func()) {
 			create()
 			Expect(admin.Delete(ctx, old)).To(Succeed())
 		}),
-		Entry("made after", func(old *v1alpha1.AetherAddon, create func()) {
+		Entry("if the old one is deleted first", func(old *v1alpha1.AetherAddon, create func()) {
 			Expect(admin.Delete(ctx, old)).To(Succeed())
 			Eventually(told(old, v1alpha1.ReadyCondition)).Should(MatchRegexp(
 				`^False/Deleting: Aether is being removed from a, b, c; removal from 3 Cluster\(s\) is delayed until \S+Z, and is canceled if another AetherAddon selects them first$`))
@@ -72,7 +72,7 @@ var _ = Describe("An AetherAddon that is renamed in Git", func() {
 		}),
 	)
 
-	It("hands over also what is being removed, and brings its changes to one Cluster after the other", func() {
+	It("hands over Clusters even after the uninstall has started", func() {
 		ns, p, _ := start(everywhere(clings), "a", "b", "c")
 		only := newCluster(ns, "d", "aether=yes")
 		old := newAddon(ns, "old", image("agent:v1"))
@@ -89,7 +89,7 @@ var _ = Describe("An AetherAddon that is renamed in Git", func() {
 		Expect(installed(ns, holder)(Default)).To(Equal([]string{"a new", "b new", "c new"}))
 	})
 
-	It("is followed by the new one also where managers end in between", func() {
+	It("completes the handover across manager restarts", func() {
 		ns := newNamespace()
 		install(ns, everywhere(runs))
 		first := startManager(ns, "r1", patient)

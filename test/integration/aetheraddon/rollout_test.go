@@ -30,7 +30,7 @@ import (
 )
 
 var _ = Describe("A rollout", func() {
-	It("stops at maxClusters, says where and why, and goes on when it is mended", func() {
+	It("stops after maxClusters failures, names them, and resumes when the spec is fixed", func() {
 		ns, p, m := start(everywhere(runs), "a", "b", "c", "d")
 		addon := newAddon(ns, "addon", image("agent:v1"), maxClusters(2))
 		Eventually(counts(addon)).Should(Equal("4 4 4"))
@@ -52,7 +52,7 @@ var _ = Describe("A rollout", func() {
 		m.expectRest(addon)
 		Expect(installed(ns, agentImage)(Default)).To(ConsistOf("a agent:bad", "b agent:bad", "c agent:bad", "d agent:v1"))
 
-		By("handing on what mends it to the broken ones first")
+		By("rolling out the fix to the failed Clusters first")
 		p.begun()
 		expectations.Edit(ctx, admin, addon, image("agent:v2"))
 		Eventually(whole(addon)).Should(BeTrue())
@@ -61,7 +61,7 @@ var _ = Describe("A rollout", func() {
 		Eventually(expectations.Events(ctx, admin, addon, "RolledOut")).Should(ContainElement("4 of 4 Clusters are up to date"))
 	})
 
-	It("passes Clusters over that cannot be reached, or have no nodes, and comes back to them", func() {
+	It("skips Clusters that are unreachable or have no Nodes, and updates them later", func() {
 		ns, p, m := start(func(i *v1alpha1.AetherInstallation) outcome {
 			if i.Name == "a" { // Nothing is proved there.
 				return vacant
@@ -79,7 +79,7 @@ var _ = Describe("A rollout", func() {
 		Expect(told(addon, v1alpha1.ClustersReadyCondition)(Default)).To(Equal("False/WaitingForClusters: Aether cannot currently be updated in " + away))
 		Expect(told(addon, v1alpha1.ReadyCondition)(Default)).To(Equal("True/RolledOut: Aether cannot currently be updated in " + away))
 
-		By("giving nothing new to what is away")
+		By("changing the spec while the Clusters are unavailable")
 		expectations.Edit(ctx, admin, addon, image("agent:v2"))
 		Eventually(installed(ns, agentImage)).Should(ConsistOf("a ", "b ", "c agent:v2", "d agent:v2"))
 		m.expectRest(addon)
@@ -90,7 +90,7 @@ var _ = Describe("A rollout", func() {
 		Expect(p.mostAtOnce()).To(Equal(1))
 	})
 
-	It("does not wait for what breaks after it was Ready", func() {
+	It("is not blocked by a Cluster that fails after it was Ready", func() {
 		ns, p, _ := start(everywhere(runs), "a")
 		addon := newAddon(ns, "addon")
 		Eventually(counts(addon)).Should(Equal("1 1 1"))
@@ -103,7 +103,7 @@ var _ = Describe("A rollout", func() {
 		Expect(told(addon, v1alpha1.RolledOutCondition)(Default)).To(HavePrefix("True"))
 	})
 
-	It("tells what the management cluster refuses", func() {
+	It("reports a write that the management cluster rejects", func() {
 		ns := newNamespace()
 		startManager(ns, strings.Repeat("r", 129))
 		newCluster(ns, "a", "aether=yes")
@@ -113,7 +113,7 @@ var _ = Describe("A rollout", func() {
 		Expect(counts(addon)(Default)).To(Equal("1 0 0"))
 	})
 
-	It("changes nothing while the patches are invalid, and says so", func() {
+	It("reports invalid patches and updates no Cluster", func() {
 		ns, _, m := start(everywhere(runs), "a")
 		gone := newCluster(ns, "b", "aether=yes")
 		addon := newAddon(ns, "addon", image("agent:v1"))
@@ -132,7 +132,7 @@ var _ = Describe("A rollout", func() {
 })
 
 var _ = Describe("An upgrade of the provider", func() {
-	It("comes to one Cluster after the other", func() {
+	It("updates one Cluster at a time", func() {
 		names := []string{"a", "b", "c", "d"}
 		ns, p, first := start(everywhere(runs), names...)
 		addon := newAddon(ns, "addon")
@@ -157,8 +157,8 @@ var _ = Describe("An upgrade of the provider", func() {
 	})
 })
 
-var _ = Describe("A manager that is replaced in the middle of a rollout", func() {
-	It("is followed by one that goes on where it was", func() {
+var _ = Describe("A restarted manager", func() {
+	It("resumes a rollout without repeating a Cluster", func() {
 		ns := newNamespace()
 		p := install(ns, everywhere(runs))
 		names := make([]string, 30)
@@ -179,8 +179,8 @@ var _ = Describe("A manager that is replaced in the middle of a rollout", func()
 	})
 })
 
-var _ = Describe("Many Clusters at once", func() {
-	It("cost one write each, and then none", func() {
+var _ = Describe("Selecting many Clusters at once", func() {
+	It("writes each AetherInstallation once", func() {
 		ns, p, m := start(everywhere(runs))
 		const clusters = 30
 		for i := range clusters {

@@ -30,7 +30,7 @@ import (
 )
 
 var _ = Describe("The clusterSelector", func() {
-	It("brings Aether to a Cluster that is labelled, and takes it off one that is unlabelled", func() {
+	It("installs Aether when a Cluster is labelled, and uninstalls it when the label is removed", func() {
 		ns, _, m := start(everywhere(runs))
 		first, second := newCluster(ns, "first", "aether=yes"), newCluster(ns, "second", "")
 		addon := newAddon(ns, "addon", image("registry.example.com/agent:v1"))
@@ -59,7 +59,7 @@ var _ = Describe("The clusterSelector", func() {
 		m.expectRest(addon)
 	})
 
-	It("changes nothing while it is invalid, and says so", func() {
+	It("is reported if it is invalid, and nothing is uninstalled", func() {
 		ns, _, m := start(everywhere(runs), "a")
 		addon := newAddon(ns, "addon")
 		Eventually(counts(addon)).Should(Equal("1 1 1"))
@@ -73,7 +73,7 @@ var _ = Describe("The clusterSelector", func() {
 		Eventually(whole(addon)).Should(BeTrue())
 	})
 
-	It("leaves Clusters alone that are another manager's", func() {
+	It("ignores Clusters outside the manager's watch filter", func() {
 		ns := newNamespace()
 		install(ns, everywhere(runs))
 		startManager(ns, "r1", func(r *aetheraddon.Reconciler) { r.WatchFilterValue = "ours" })
@@ -88,7 +88,7 @@ var _ = Describe("The clusterSelector", func() {
 })
 
 var _ = Describe("Two AetherAddons that select one Cluster", func() {
-	It("leave it to the older one, and the other says so until it is its turn", func() {
+	It("leave the Cluster to the first, and the second reports ClusterTaken until it takes over", func() {
 		ns := newNamespace()
 		install(ns, everywhere(runs))
 		newCluster(ns, "a", "aether=yes")
@@ -104,12 +104,12 @@ var _ = Describe("Two AetherAddons that select one Cluster", func() {
 		Expect(installed(ns, holder)(Default)).To(ConsistOf("a a-first"))
 		Eventually(expectations.Events(ctx, admin, younger, "ClusterTaken")).Should(HaveLen(1))
 
-		By("asking for the same: a tool may wait for the new name before it deletes the old one")
+		By("giving both the same spec, as a rename does")
 		expectations.Edit(ctx, admin, younger, image(""))
 		Eventually(told(younger, v1alpha1.ReadyCondition)).Should(HavePrefix("True/RolledOut"))
 		Expect(installed(ns, holder)(Default)).To(ConsistOf("a a-first"))
 
-		By("one that is older by its age, but came later to select it")
+		By("deselecting and reselecting the Cluster in the older AetherAddon")
 		expectations.Edit(ctx, admin, older, func(a *v1alpha1.AetherAddon) { a.Spec.ClusterSelector.MatchLabels = with("aether=other") })
 		Eventually(installed(ns, holder)).Should(ConsistOf("a b-second"))
 		expectations.Edit(ctx, admin, older, func(a *v1alpha1.AetherAddon) { a.Spec.ClusterSelector.MatchLabels = with("aether=yes") })
@@ -117,15 +117,15 @@ var _ = Describe("Two AetherAddons that select one Cluster", func() {
 		m.expectRest(older)
 		Expect(installed(ns, holder)(Default)).To(ConsistOf("a b-second"))
 
-		By("deleting the one that has it")
+		By("deleting the AetherAddon that manages the Cluster")
 		Expect(admin.Delete(ctx, younger)).To(Succeed())
 		Eventually(installed(ns, holder)).Should(ConsistOf("a a-first"))
 		Eventually(whole(older)).Should(BeTrue())
 	})
 })
 
-var _ = Describe("What is paused", func() {
-	It("is left as it is: an AetherAddon, and a Cluster", func() {
+var _ = Describe("An AetherInstallation", func() {
+	It("is not changed while its AetherAddon or Cluster is paused", func() {
 		ns, _, m := start(everywhere(runs))
 		a, b := newCluster(ns, "a", "aether=yes"), newCluster(ns, "b", "aether=yes")
 		addon := newAddon(ns, "addon", image("agent:v1"))
@@ -153,7 +153,7 @@ var _ = Describe("What is paused", func() {
 		Eventually(installed(ns, nothing)).Should(BeEmpty())
 	})
 
-	It("stays at the source of clusterctl move, which takes away what it has moved", func() {
+	It("is kept when clusterctl move deletes its AetherAddon", func() {
 		ns, _, m := start(everywhere(runs), "a")
 		addon := newAddon(ns, "addon")
 		Eventually(counts(addon)).Should(Equal("1 1 1"))

@@ -72,13 +72,13 @@ var _ = Describe("The agent", func() {
 			MatchRegexp(`^Removed the startup taint from the Node after \d+s$`)))
 		Expect(writes(node)).To(ConsistOf(And(HaveField("Verb", "patch"), HaveField("FieldManager", "aether-agent"))))
 
-		By("somebody puts it back")
+		By("adding the taint again")
 		expectations.SetTaints(ctx, admin, node, noExecute)
 		Eventually(gated(ctx, node)).Should(BeFalse())
 		Expect(writes(node)).To(HaveLen(2))
 		Expect(gated(ctx, other)(Default)).To(BeTrue(), "another Node lost its taint")
 
-		By("it has asked for no Node but its own")
+		By("checking that the agent watched only its own Node")
 		stop() // Watches are logged when they end.
 		reads, err := cluster.Audit(func(e controlplane.AuditEvent) bool {
 			return e.User == expectations.AgentUser && e.Resource == "nodes" && e.Verb == "watch"
@@ -126,7 +126,7 @@ var _ = Describe("The agent", func() {
 		Expect(os.ReadFile(filepath.Join(h.Conflists, conflist))).To(BeEquivalentTo(unchained))
 	})
 
-	It("serves the plugin while the API server cannot be reached, and opens the Node once it can", func(ctx SpecContext) {
+	It("serves CNI requests during an API server outage, and removes the taint afterwards", func(ctx SpecContext) {
 		node := expectations.Node(ctx, admin, k)
 		h := newHost(ctx, node)
 		var refused atomic.Int32

@@ -109,10 +109,10 @@ var more = []struct {
 	change func(*corev1.Node)
 }{
 	{"a label", func(n *corev1.Node) { n.Labels["node-role.kubernetes.io/control-plane"] = "" }},
-	{"a label that goes", func(n *corev1.Node) { delete(n.Labels, corev1.LabelHostname) }},
+	{"a removed label", func(n *corev1.Node) { delete(n.Labels, corev1.LabelHostname) }},
 	{"an annotation", func(n *corev1.Node) { n.Annotations = map[string]string{"a": "b"} }},
 	{"a finalizer", func(n *corev1.Node) { n.Finalizers = []string{"example.com/never"} }},
-	{"what somebody is said to have applied, which would go when that one applies anything else", func(n *corev1.Node) {
+	{"another field manager's managedFields entry", func(n *corev1.Node) {
 		n.ManagedFields = append(n.ManagedFields, metav1.ManagedFieldsEntry{
 			Manager: "another", Operation: metav1.ManagedFieldsOperationApply, APIVersion: "v1",
 			FieldsType: "FieldsV1", FieldsV1: &metav1.FieldsV1{Raw: []byte(`{"f:metadata":{"f:labels":{"f:kubernetes.io/hostname":{}}}}`)},
@@ -121,12 +121,12 @@ var more = []struct {
 	{"a cordon", func(n *corev1.Node) { n.Spec.Unschedulable = true }},
 	{"a field that the policy does not name", func(n *corev1.Node) { n.Spec.PodCIDR, n.Spec.PodCIDRs = "10.0.0.0/24", []string{"10.0.0.0/24"} }},
 	{"another taint", func(n *corev1.Node) { n.Spec.Taints = append(n.Spec.Taints, environment.ParseTaint("new:NoExecute")) }},
-	{"another taint that goes", func(n *corev1.Node) { n.Spec.Taints = n.Spec.Taints[1:] }},
+	{"a removed unrelated taint", func(n *corev1.Node) { n.Spec.Taints = n.Spec.Taints[1:] }},
 	{"another taint's value", func(n *corev1.Node) { n.Spec.Taints[0].Value = "2" }},
 	{"the order of taints", func(n *corev1.Node) { n.Spec.Taints[0], n.Spec.Taints[1] = n.Spec.Taints[1], n.Spec.Taints[0] }},
 }
 
-var _ = Describe("The token of", Ordered, func() {
+var _ = Describe("Aether's admission policy", Ordered, func() {
 	var open, closed *corev1.Node // The two Nodes, without and with the startup taint.
 
 	BeforeAll(func(ctx SpecContext) {
@@ -134,24 +134,24 @@ var _ = Describe("The token of", Ordered, func() {
 		open, closed = expectations.Node(ctx, admin, others...), expectations.Node(ctx, admin, append(others, k, noExecute)...)
 	})
 
-	Describe("an agent", func() {
+	Describe("for the agent", func() {
 		var here client.Client
 
 		BeforeAll(func(ctx SpecContext) { here = asAgent(ctx, closed) })
 
-		It("is of no use for another Node", func(ctx SpecContext) {
+		It("rejects writes and Events for another Node", func(ctx SpecContext) {
 			there := asAgent(ctx, open)
 			Expect(try(ctx, there, closed, gate.Aether.RemoveTaint)).To(refusal(fmt.Sprintf("the agent of Node %s may only modify that Node", open.Name)))
 			Expect(tell(ctx, here, closed)).To(Succeed())
 			Expect(tell(ctx, here, open)).To(refusal("aether-agent may only write Events about its own Node"))
 		})
 
-		It("does not put the taint on, nor change it", func(ctx SpecContext) {
+		It("rejects adding or changing the startup taint", func(ctx SpecContext) {
 			Expect(try(ctx, asAgent(ctx, open), open, add)).To(refusal(agentMay))
 			Expect(try(ctx, here, closed, func(n *corev1.Node) { n.Spec.Taints[3].Value = "other" })).To(refusal(agentMay))
 		})
 
-		It("changes nothing else, neither by itself nor beside the taint", func(ctx SpecContext) {
+		It("rejects any other Node change, alone or together with the taint", func(ctx SpecContext) {
 			for _, m := range more {
 				Expect(try(ctx, here, closed, m.change)).To(refusal(agentMay), m.what)
 				Expect(try(ctx, here, closed, func(n *corev1.Node) {
@@ -162,7 +162,7 @@ var _ = Describe("The token of", Ordered, func() {
 		})
 	})
 
-	It("either writes beside somebody who has applied taints and more", func(ctx SpecContext) {
+	It("allows taint changes on a Node that another controller manages with server-side apply", func(ctx SpecContext) {
 		node := expectations.Node(ctx, admin)
 		applied := map[string]any{
 			"apiVersion": "v1", "kind": "Node",
@@ -177,16 +177,16 @@ var _ = Describe("The token of", Ordered, func() {
 		Expect(expectations.Get(ctx, admin, node)(Default).Spec.Taints).To(HaveLen(1))
 	})
 
-	Describe("the guard", func() {
+	Describe("for the guard", func() {
 		var guard client.Client
 
 		BeforeAll(func(ctx SpecContext) { guard = asGuard(ctx, closed) })
 
-		It("puts the startup taint on any Node", func(ctx SpecContext) {
+		It("allows adding the startup taint to any Node", func(ctx SpecContext) {
 			Expect(try(ctx, guard, open, add)).To(Succeed())
 		})
 
-		It("withdraws it, and takes off none that somebody else has set", func(ctx SpecContext) {
+		It("allows removing only a startup taint that the guard added", func(ctx SpecContext) {
 			node := expectations.Node(ctx, admin, k)
 			Expect(try(ctx, guard, node, gate.Aether.RemoveTaint)).To(refusal(guardMay))
 			expectations.SetTaints(ctx, admin, node)
@@ -194,14 +194,14 @@ var _ = Describe("The token of", Ordered, func() {
 			Expect(try(ctx, guard, node, gate.Aether.RemoveTaint)).To(Succeed())
 		})
 
-		It("adds it with no effect that evicts", func(ctx SpecContext) {
+		It("rejects the effect NoExecute", func(ctx SpecContext) {
 			Expect(try(ctx, guard, open, func(n *corev1.Node) {
 				add(n)
 				n.Spec.Taints[3].Effect = corev1.TaintEffectNoExecute
 			})).To(refusal(guardMay))
 		})
 
-		It("changes nothing else, neither by itself nor beside the taint", func(ctx SpecContext) {
+		It("rejects any other Node change, alone or together with the taint", func(ctx SpecContext) {
 			for _, m := range more {
 				Expect(try(ctx, guard, open, m.change)).To(refusal(guardMay), m.what)
 				Expect(try(ctx, guard, open, func(n *corev1.Node) {
@@ -212,14 +212,14 @@ var _ = Describe("The token of", Ordered, func() {
 		})
 	})
 
-	It("either is refused where it does not say on which Node its Pod is", func(ctx SpecContext) {
+	It("rejects a token without a node name claim", func(ctx SpecContext) {
 		const silent = "the ServiceAccount token has no node name claim"
 		Expect(try(ctx, unbound(ctx, agent.Name), closed, gate.Aether.RemoveTaint)).To(refusal(silent))
 		Expect(try(ctx, unbound(ctx, agent.GuardName), open, add)).To(refusal(silent))
 		Expect(tell(ctx, unbound(ctx, agent.Name), closed)).To(refusal("aether-agent may only write Events"))
 	})
 
-	It("an agent does no more where somebody has given it all rights to Nodes", func(ctx SpecContext) {
+	It("still restricts an agent that has full RBAC permissions on Nodes", func(ctx SpecContext) {
 		role := &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: "too-much"}, Rules: []rbacv1.PolicyRule{
 			{APIGroups: []string{""}, Resources: []string{"nodes", "nodes/status"}, Verbs: []string{"*"}},
 		}}
@@ -245,7 +245,7 @@ var _ = Describe("The token of", Ordered, func() {
 		Expect(here.Status().Patch(ctx, status, client.MergeFrom(node), client.DryRunAll)).To(refusal(agentMay))
 	})
 
-	It("an agent is enough for the largest of Nodes", func(ctx SpecContext) {
+	It("allows the agent to remove the taint from a very large Node", func(ctx SpecContext) {
 		expectations.Edit(ctx, admin, closed, func(n *corev1.Node) {
 			n.Annotations = map[string]string{"large": strings.Repeat("x", 250<<10)}
 			for i := range 200 {

@@ -35,7 +35,7 @@ var _ = Describe("The ExtensionConfig", expectations.Thorough, func() {
 		})
 	})
 
-	It("is withdrawn by a manager whose gate is off", func() {
+	It("is deleted by a manager whose feature gate is off", func() {
 		DeferCleanup(func() {
 			turn("true")
 			restart()

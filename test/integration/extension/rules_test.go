@@ -128,7 +128,7 @@ func rulesOf(at string, schema clusterv1.JSONSchemaProps) map[string][]string {
 var index = regexp.MustCompile(`\[\d+\]`)
 
 var _ = Describe("A Cluster that is applied", func() {
-	It("may have the variables", func() {
+	It("is accepted with valid nodeTaints and schedule variables", func() {
 		tried, err := try(
 			expectations.Variable("nodeTaints", `[{key: workload, value: batch, effect: NoSchedule}, {key: example.com/a, effect: NoExecute}]`),
 			expectations.Variable("schedule", `{daysOfWeek: [mon-fri], hoursOfDay: ["9-17"], `+replicas+`}`),
@@ -136,30 +136,30 @@ var _ = Describe("A Cluster that is applied", func() {
 			expectations.OverrideControlPlane("nodeTaints", `[{key: a, effect: NoSchedule}]`),
 		)
 		Expect(err).NotTo(HaveOccurred())
-		By("the defaults are those of a ScheduledMachine")
+		By("checking that the defaults match a ScheduledMachine's")
 		Expect(tried.Spec.Topology.Variables[1].Value.Raw).To(MatchJSON(`{"daysOfWeek": ["mon-fri"], "hoursOfDay": ["9-17"],
 			"timezone": "UTC", "enabled": true, "replicas": {"inside": 3, "outside": 0}}`))
 	})
 
-	DescribeTable("is refused where no schema can see what is wrong:", func(message string, changes ...func(*clusterv1.Topology)) {
+	DescribeTable("is rejected for errors that the schema cannot detect:", func(message string, changes ...func(*clusterv1.Topology)) {
 		_, err := try(changes...)
 		Expect(err).To(MatchError(ContainSubstring(message)))
 	},
 		Entry("an unknown time zone", "variable schedule: must be an IANA time zone that the API server knows",
 			environment.Workers("cpu", 1), environment.Workers("gpu", 1, expectations.WithoutReplicas, expectations.Override("schedule", atlantis))),
-		Entry("a taint twice", "variable nodeTaints: a Node has at most one taint for each key and effect",
+		Entry("a duplicate taint", "variable nodeTaints: a Node has at most one taint for each key and effect",
 			expectations.OverrideControlPlane("nodeTaints", `[{key: a, value: x, effect: NoSchedule}, {key: a, value: z, effect: NoSchedule}]`)),
 		Entry("a schedule for a control plane", "a schedule scales MachineDeployments only", expectations.OverrideControlPlane("schedule", weekdays)),
 	)
 
-	It("may have variables of these names that are not ours", func() {
+	It("is accepted with unrelated variables of the same names", func() {
 		foreign := &clusterv1.ClusterClass{ObjectMeta: metav1.ObjectMeta{Name: "of-others"}}
 		for _, value := range []string{`nightly`, `{timezone: Europe/Atlantis}`, `[{replicas: 1}]`} {
 			Expect(env.Client.Create(ctx, cluster("foreign", foreign, expectations.Variable("schedule", value), expectations.Variable("nodeTaints", value)), client.DryRunAll)).To(Succeed(), value)
 		}
 	})
 
-	It("may be edited where it was stored with a time zone that is unknown", func() {
+	It("can be edited if it was stored with an unknown time zone", func() {
 		var binding client.Object
 		for _, o := range config.AdmissionPolicy() {
 			if b, is := o.(*admissionregistrationv1.ValidatingAdmissionPolicyBinding); is && strings.HasSuffix(b.Name, "cluster-variables") {
@@ -177,7 +177,7 @@ var _ = Describe("A Cluster that is applied", func() {
 		expectations.EditTopology(ctx, env.Client, stored, expectations.Pool("gpu", func(pool *clusterv1.MachineDeploymentTopology) { pool.Replicas = ptr.To[int32](2) }))
 	})
 
-	It("is refused where a value breaks a rule, with what to write instead; every rule has a case here", func() {
+	It("is rejected with a remedy for every validation rule", func() {
 		told := map[string]string{}
 		for _, r := range refusals {
 			_, err := try(expectations.Variable(r.name, r.value))
@@ -205,7 +205,7 @@ var _ = Describe("A Cluster that is applied", func() {
 		Expect(known).To(BeNumerically(">", 15))
 	})
 
-	It("is refused where an override breaks a rule, by the name of the pool", func() {
+	It("is rejected with the pool's name if a variable override is invalid", func() {
 		const reserved = `[{key: kubernetes.io/a, effect: NoSchedule}]`
 		_, err := try(environment.Workers("cpu", 1), environment.Workers("gpu", 1, expectations.Override("nodeTaints", reserved)))
 		Expect(err).To(MatchError(And(

@@ -59,8 +59,8 @@ func network() (url string) {
 	return proxy.URL
 }
 
-var _ = Describe("Cluster API's manager and this provider's", func() {
-	It("go on within a minute each time that both are killed and started together", expectations.Thorough, func() {
+var _ = Describe("The managers of Cluster API and this provider", func() {
+	It("recover within a minute when both restart at the same time", expectations.Thorough, func() {
 		before := expectations.Get(ctx, env.Client, registered())(Default).Generation
 		start := func() *process.Process {
 			GinkgoHelper()

@@ -67,7 +67,7 @@ func tainted(c *clusterv1.Cluster, pool string, machines int, taint string) func
 }
 
 var _ = Describe("A Cluster's topology", func() {
-	It("is made where the variables are right", func() {
+	It("is reconciled if the variables are valid", func() {
 		c := add("right",
 			expectations.Variable("nodeTaints", `[{key: workload, value: batch, effect: NoSchedule}]`), expectations.Variable("schedule", weekdays),
 			environment.Workers("night", 0, expectations.WithoutReplicas), environment.Workers("day", 1, expectations.Override("schedule", `{enabled: false, `+replicas+`}`)),
@@ -85,7 +85,7 @@ var _ = Describe("A Cluster's topology", func() {
 		}
 	}
 
-	It("is made, scaled and upgraded while no manager answers, and has its taints and its schedule once one does", expectations.Thorough, func() {
+	It("is created, scaled and upgraded while the extension is down, and gets its taints and schedule afterwards", expectations.Thorough, func() {
 		lookAgain(class)
 		before := expectations.Get(ctx, env.Client, registered())(Default).Generation
 		var c *clusterv1.Cluster
@@ -104,7 +104,7 @@ var _ = Describe("A Cluster's topology", func() {
 		Eventually(tainted(c, "night", 3, "workload=batch:NoSchedule")).Should(Succeed())
 	})
 
-	It("is reconciled all the while that a pool gives up its replicas for a schedule", expectations.Thorough, func() {
+	It("stays reconciled while a pool switches from fixed replicas to a schedule", expectations.Thorough, func() {
 		c := add("giving-up", environment.Workers("office", 2))
 		Eventually(office(c)).Should(Equal("2  " + well))
 		edit := func(change func(*clusterv1.MachineDeploymentTopology)) {

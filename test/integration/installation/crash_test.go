@@ -116,7 +116,7 @@ func (g *guillotine) between(proxy *fault.Proxy) {
 	DeferCleanup(proxy.OnResponse(g.response))
 }
 
-var _ = It("Aether is installed and removed by managers that follow one that was killed after each of its writes", expectations.Thorough, func() {
+var _ = It("An install and an uninstall complete if the manager is killed after each write", expectations.Thorough, func() {
 	coming, going := register(startServer("two"), "coming"), register(one, "going")
 	leaving := install(going.object, quick)
 	becomes(leaving, running)

@@ -36,8 +36,8 @@ import (
 
 const unreachable = "Unknown/ClusterUnreachable"
 
-var _ = Describe("Aether in a workload cluster that cannot be reached", expectations.Thorough, func() {
-	It("lets its AetherInstallation go, if it never could be", func() {
+var _ = Describe("An AetherInstallation with connection failures", expectations.Thorough, func() {
+	It("is deleted at once if the workload cluster was never reachable", func() {
 		never := register(one, "never")
 		Expect(never.proxy.Close()).To(Succeed())
 		i := install(never.object, "")
@@ -47,7 +47,7 @@ var _ = Describe("Aether in a workload cluster that cannot be reached", expectat
 		Expect(expectations.Gone(ctx, env.Client, i)(Default)).To(BeTrue())
 	})
 
-	It("is installed when that is back, if it went in the middle of it", func() {
+	It("completes an interrupted install when the workload cluster is reachable again", func() {
 		far := register(one, "interrupted")
 		var down atomic.Bool
 		mend := far.proxy.OnRequest(func(r *http.Request) fault.Action {
@@ -67,7 +67,7 @@ var _ = Describe("Aether in a workload cluster that cannot be reached", expectat
 		becomes(i, running)
 	})
 
-	It("with the old credentials, is put back at once with the new ones", func() {
+	It("corrects drift with the new kubeconfig right after a credential rotation", func() {
 		far := register(one, "rotated")
 		i := install(far.object, quick)
 		becomes(i, running)
@@ -97,7 +97,7 @@ var _ = Describe("Aether in a workload cluster that cannot be reached", expectat
 		Expect(by.Load()).To(ContainSubstring(" aetherinstallation "))
 	})
 
-	It("says what helps, when it is to be removed", func() {
+	It("names the remedies if an unreachable workload cluster blocks the uninstall", func() {
 		far := register(one, "dark")
 		i := install(far.object, quick)
 		becomes(i, running)
@@ -109,12 +109,12 @@ var _ = Describe("Aether in a workload cluster that cannot be reached", expectat
 		Eventually(expectations.Gone(ctx, env.Client, i)).Should(BeTrue())
 	})
 
-	It("lets its AetherInstallation go with the Cluster", func() {
+	It("is deleted without an uninstall if its Cluster is deleted", func() {
 		doomed := register(one, "doomed")
 		i := install(doomed.object, quick)
 		becomes(i, running)
 		doomed.look(i)
-		By("one that an earlier Cluster of that name had left")
+		By("deleting the AetherInstallation of an earlier Cluster with the same name")
 		change(i, func(i *v1alpha1.AetherInstallation) {
 			i.Annotations = map[string]string{clusterv1.PausedAnnotation: ""}
 		})
@@ -123,7 +123,7 @@ var _ = Describe("Aether in a workload cluster that cannot be reached", expectat
 		Expect(env.Client.Delete(ctx, i)).To(Succeed())
 		change(i, func(i *v1alpha1.AetherInstallation) { i.Annotations = nil })
 		Eventually(expectations.Gone(ctx, env.Client, i)).Should(BeTrue(), explain(i))
-		By("one that is left by this one")
+		By("deleting the current Cluster")
 		i = install(doomed.object, quick)
 		becomes(i, running)
 		Expect(env.Client.Delete(ctx, doomed.object)).To(Succeed())

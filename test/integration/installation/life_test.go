@@ -73,7 +73,7 @@ func content(o client.Object) func(Gomega) []any {
 	}
 }
 
-var _ = It("Aether that comes to a workload cluster says how many Pods run there without it", func() {
+var _ = It("A new AetherInstallation reports how many running Pods bypass the plugin", func() {
 	expectations.Create(ctx, c.Client, &corev1.Event{
 		ObjectMeta:     metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "a.bypassed", Annotations: map[string]string{agent.PodsAnnotation: "3"}},
 		InvolvedObject: corev1.ObjectReference{APIVersion: "v1", Kind: "Node", Name: "a"}, Reason: agent.PodsBypassedEvent, LastTimestamp: metav1.Now(),
@@ -94,7 +94,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 		becomes(i, running)
 	})
 
-	It("runs, and costs no request while nothing changes", func() {
+	It("becomes Ready, and causes no requests while nothing changes", func() {
 		Expect(i.Status.Agents).To(Equal(v1alpha1.AgentCount{Desired: ptr.To[int32](1), Ready: ptr.To[int32](1)}))
 		Expect(i.Status.ReadyGeneration).To(Equal(i.Generation))
 		Expect(i.OwnerReferences).To(ConsistOf(HaveField("UID", c.object.UID)))
@@ -104,7 +104,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 		restart()
 		Expect(writes(c.look(i))).To(BeEmpty(), "another manager applies nothing again")
 
-		By("with no policy of which the API server would warn")
+		By("checking that its admission policies have no type warnings")
 		policies := &admissionregistrationv1.ValidatingAdmissionPolicyList{}
 		Eventually(func(g Gomega) {
 			g.Expect(c.Client.List(ctx, policies)).To(Succeed())
@@ -116,7 +116,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 		}).Should(Succeed())
 	})
 
-	DescribeTable("is put back where an administrator", func(o client.Object, change func(), written, told string) {
+	DescribeTable("is restored if an administrator", func(o client.Object, change func(), written, told string) {
 		c.look(i)
 		before := content(o)(Default)
 		change()
@@ -134,11 +134,11 @@ var _ = Describe("Aether in a workload cluster", func() {
 		}, "patch deployments/aether-guard", `Deployment aether-system/aether-guard: restored \.spec\.replicas, changed by kubectl$`),
 		Entry("deletes an object", binding(), func() { Expect(c.Client.Delete(ctx, binding())).To(Succeed()) },
 			"patch clusterrolebindings/aether-guard", "ClusterRoleBinding aether-guard: restored after it was deleted"),
-		Entry("takes our label off an object", expectations.Thorough, binding(), func() { edit(binding(), func(b *rbacv1.ClusterRoleBinding) { b.Labels = nil }) },
+		Entry("removes an object's labels", expectations.Thorough, binding(), func() { edit(binding(), func(b *rbacv1.ClusterRoleBinding) { b.Labels = nil }) },
 			"patch clusterrolebindings/aether-guard", "ClusterRoleBinding aether-guard: .*lost its label"),
 	)
 
-	It("is put back ever more seldom where something changes it again and again, which is named", expectations.Thorough, func() {
+	It("is restored with exponential backoff after repeated drift, and the other writer is named", expectations.Thorough, func() {
 		c.look(i)
 		before, began := content(agents())(Default), time.Now()
 		for range 4 {
@@ -151,14 +151,14 @@ var _ = Describe("Aether in a workload cluster", func() {
 		message := conditions.GetMessage(i, v1alpha1.AppliedCondition)
 		Expect(message).To(MatchRegexp(`^kubectl-edit keeps changing \S+\.image of DaemonSet aether-system/aether-agent\. Drift correction is backing off, .* spec\.patches of the AetherAddon$`))
 		Eventually(expectations.Events(ctx, env.Client, i, v1alpha1.InstallationFailedEvent)).Should(ConsistOf(message))
-		By("another spec, which does not wait")
+		By("changing the spec, which bypasses the backoff")
 		changeImage()
 		change(i, func(i *v1alpha1.AetherInstallation) { i.Spec.Images.Agent = "ours" })
 		Eventually(expectations.Get(ctx, c.Client, agents())).Should(HaveField("Spec.Template.Spec.Containers", ContainElement(HaveField("Image", "ours"))))
 		becomes(i, running)
 	})
 
-	It("is not touched where its AetherAddon is renamed in Git", func() {
+	It("is not modified when its AetherAddon is renamed", func() {
 		c.look(i)
 		expectations.Edit(ctx, env.Client, c.object, func(c *clusterv1.Cluster) { metav1.SetMetaDataLabel(&c.ObjectMeta, "aether", "yes") })
 		addon := func(name string) *v1alpha1.AetherAddon {
@@ -184,7 +184,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 		Expect(c.asked()).To(BeEmpty())
 	})
 
-	It("is written only where a new spec differs, and keeps what others add", expectations.Thorough, func() {
+	It("updates only changed objects, and keeps fields that others added", expectations.Thorough, func() {
 		c.look(i)
 		edit(guard(), func(d *appsv1.Deployment) {
 			metav1.SetMetaDataAnnotation(&d.ObjectMeta, "team", "net")
@@ -197,7 +197,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 			HaveField("Annotations", HaveKeyWithValue("team", "net")), HaveField("Spec.Template.Spec.ImagePullSecrets", HaveLen(1))))
 	})
 
-	It("loses what an earlier release had", expectations.Thorough, func() {
+	It("prunes the objects of an earlier release", expectations.Thorough, func() {
 		// The annotation and the labels of an ApplySet.
 		const kinds, member, id = "applyset.kubernetes.io/contains-group-kinds", "applyset.kubernetes.io/part-of", "applyset.kubernetes.io/id"
 		parent := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: "aether"}}
@@ -215,10 +215,10 @@ var _ = Describe("Aether in a workload cluster", func() {
 		Eventually(expectations.Get(ctx, c.Client, parent)).Should(HaveField("Annotations", HaveKeyWithValue(kinds, Not(ContainSubstring("Lease")))))
 	})
 
-	It("is left alone while it is paused, and while the rollout of another release has not come to it", expectations.Thorough, func() {
+	It("is not modified while paused, or while it waits for the rollout of a new release", expectations.Thorough, func() {
 		c.look(i)
 		before := content(agents())(Default)
-		By("pausing it")
+		By("pausing the AetherInstallation")
 		pause := func(policy v1alpha1.DeletionPolicy) {
 			GinkgoHelper()
 			change(i, func(i *v1alpha1.AetherInstallation) {
@@ -230,7 +230,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 		changeImage()
 		pause(v1alpha1.DeletionPolicyDelete) // It looks once more.
 		Expect(c.asked()).To(BeEmpty())
-		By("upgrading the provider meanwhile, which has to wait for the watches")
+		By("upgrading the provider while its watches are delayed")
 		watched := make(chan struct{})
 		var remove func()
 		restart(func() {
@@ -251,13 +251,13 @@ var _ = Describe("Aether in a workload cluster", func() {
 		becomes(i, running)
 		Expect(i.Status.ReadyGeneration).To(BeNumerically("<", i.Generation))
 		Expect(c.written()).To(BeEmpty())
-		By("the rollout coming to it")
+		By("rolling out the new release")
 		change(i, func(i *v1alpha1.AetherInstallation) { i.Spec.Release = manifests.Release() })
 		becomes(i, running)
 		Eventually(content(agents())).Should(Equal(before))
 	})
 
-	It("stays as it is where a patch is invalid, or makes something that is refused", expectations.Thorough, func() {
+	It("reports a patch that is invalid or that the workload cluster rejects", expectations.Thorough, func() {
 		good := i.Spec.Patches
 		patch := func(patch string) {
 			GinkgoHelper()
@@ -278,14 +278,14 @@ var _ = Describe("Aether in a workload cluster", func() {
 		Eventually(expectations.Events(ctx, env.Client, i, v1alpha1.InstallationFailedEvent)).Should(ConsistOf(HavePrefix("spec.patches[2]"), HavePrefix("The workload cluster rejected")))
 	})
 
-	It("says what keeps its Pods from running", expectations.Thorough, func() {
+	It("reports why its Pods do not start", expectations.Thorough, func() {
 		why := expectations.Message(ctx, env.Client, i, v1alpha1.ReadyCondition)
-		By("a namespace that takes no more of them")
+		By("exhausting the Pod quota")
 		quota := expectations.Quota(ctx, c.Client, agent.Namespace, "none", corev1.ResourceList{corev1.ResourcePods: resource.MustParse("0")})
 		change(i, func(i *v1alpha1.AetherInstallation) { i.Spec.Images.Agent = broken })
 		Eventually(why).Should(HaveSuffix("; for details, run `kubectl -n aether-system get pods -o wide` in workload cluster life"))
 		Eventually(why).Should(HavePrefix(`0 of 1 Nodes have an up-to-date agent; DaemonSet aether-agent: Error creating: pods "aether-agent" is forbidden: exceeded quota: none`))
-		By("an image that nobody has")
+		By("failing the image pull")
 		expectations.Delete(ctx, c.Client, quota)
 		waiting := &corev1.PodList{}
 		Eventually(func(g Gomega) []corev1.Pod {
@@ -323,7 +323,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 		Expect(expectations.Events(ctx, env.Client, i, v1alpha1.DriftCorrectedEvent)(Default)).To(BeEmpty())
 	})
 
-	It("keeps a change from no other Cluster for a single node that is down, once ten minutes have passed", expectations.Thorough, func() {
+	It("stops blocking the rollout after ten minutes if only one Node is down", expectations.Thorough, func() {
 		addNode(one, down, "linux")
 		change(i, func(i *v1alpha1.AetherInstallation) { i.Spec.Images.Agent = "another" })
 		Eventually(expectations.Message(ctx, env.Client, i, v1alpha1.ReadyCondition)).Should(Equal("1 of 2 Nodes have no Ready agent; down: the Node is not Ready"))
@@ -333,13 +333,13 @@ var _ = Describe("Aether in a workload cluster", func() {
 		Expect(conditions.IsTrue(i, v1alpha1.ReadyCondition)).To(BeFalse())
 	})
 
-	It("is there again after its Namespace was deleted", expectations.Thorough, func() {
+	It("is reinstalled after its Namespace is deleted", expectations.Thorough, func() {
 		Expect(c.Client.Delete(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: agent.Namespace}})).To(Succeed())
 		Eventually(expectations.Condition(ctx, env.Client, i, v1alpha1.ReadyCondition)).ShouldNot(Equal(running))
 		becomes(i, running)
 	})
 
-	It("stays with the policy Orphan, and is adopted as it is", expectations.Thorough, func() {
+	It("stays installed with deletionPolicy Orphan, and is adopted without a write", expectations.Thorough, func() {
 		c.look(i)
 		change(i, func(i *v1alpha1.AetherInstallation) { i.Spec.DeletionPolicy = v1alpha1.DeletionPolicyOrphan })
 		remove(i)
@@ -349,7 +349,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 		Expect(c.written()).To(BeEmpty())
 	})
 
-	It("stays as it is where nodes would lose their agent, until it was taken off them", func() {
+	It("rejects a change that would leave Nodes without an agent, and still uninstalls from those Nodes", func() {
 		addNode(one, "gpu", "linux", corev1.Taint{Key: "gpu", Effect: corev1.TaintEffectNoSchedule})
 		ready := func(g Gomega) int32 {
 			g.Expect(expectations.Condition(ctx, env.Client, i, v1alpha1.ReadyCondition)(g)).To(Equal(running))
@@ -373,12 +373,12 @@ var _ = Describe("Aether in a workload cluster", func() {
 		Eventually(expectations.Events(ctx, env.Client, i, v1alpha1.InstallationFailedEvent)).Should(ConsistOf(message))
 		Expect(c.written()).To(BeEmpty())
 
-		By("leaving no node out")
+		By("tolerating the taints of all Nodes")
 		tolerate("other", "gpu")
 		Eventually(ready).Should(BeEquivalentTo(2), explain(i))
 		Expect(c.written()).To(ContainElement("patch daemonsets/aether-agent"))
 
-		By("removing it, with a spec that leaves one out")
+		By("uninstalling with a spec that excludes a Node")
 		tolerate("other")
 		becomes(i, "False/NodesWouldLoseAgent")
 		var takenOff sync.Map
@@ -396,7 +396,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 		}
 	})
 
-	It("has folders cleaned that agents used before, and goes without a trace, at once where no agent ever ran", func() {
+	It("cleans previous CNI directories, and uninstalls completely even if no agent ever ran", func() {
 		former := []agent.Folders{{Conf: "/etc/cni/net.d", Bin: "/opt/cni/bin"}}
 		change(i, func(i *v1alpha1.AetherInstallation) { i.Spec.Agent.CNIConfDir = "/etc/cni/other" })
 		Eventually(func(g Gomega) []agent.Folders {
@@ -408,7 +408,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 		restart()
 		Expect(writes(c.look(i))).To(BeEmpty())
 
-		By("removing it, with a node where a file cannot be mended, and one that has no agent")
+		By("uninstalling with one Node that cannot be cleaned and one without an agent")
 		addNode(one, down, "linux")
 		addNode(one, "elsewhere", "windows")
 		Expect(env.Client.Delete(ctx, i)).To(Succeed())
@@ -437,13 +437,13 @@ var _ = Describe("Aether in a workload cluster", func() {
 		}
 		Eventually(expectations.Events(ctx, env.Client, i, v1alpha1.RemovedEvent)).Should(ConsistOf("Aether was uninstalled from Cluster life"))
 
-		By("off the nodes first, then the Pods, then what they needed")
+		By("checking the order: node cleanup, Pods, RBAC, Namespace")
 		place := func(request string) int { return slices.Index(written, request) }
 		order := []int{place("patch daemonsets/aether-agent"), place("delete daemonsets/aether-agent"), place("delete clusterroles/aether-agent"), place("delete namespaces/aether-system")}
 		Expect(order[0]).To(BeNumerically(">=", 0), strings.Join(written, "\n"))
 		Expect(slices.IsSorted(order)).To(BeTrue(), strings.Join(written, "\n"))
 
-		By("where no agent ever ran")
+		By("uninstalling after an install that never started an agent")
 		i = install(c.object, "images: {agent: "+broken+`}
 patches: [{target: {kind: DaemonSet}, patch: '[{"op": "add", "path": "/spec/minReadySeconds", "value": -1}]'}]`)
 		becomes(i, "False/ApplyFailed")

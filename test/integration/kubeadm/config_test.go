@@ -37,7 +37,7 @@ var _ = Describe("A KubeadmConfig", func() {
 		return expectations.Get(ctx, env.Client, &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: sm.Name}})
 	}
 
-	It("without spec.version gets that of the Cluster's control plane, and a Node", func() {
+	It("uses the control plane's version if spec.version is unset", func() {
 		sm := expectations.Create(ctx, env.Client, environment.ScheduledMachine(cluster, "versionless", versionless,
 			embedded(`{"joinConfiguration":{"nodeRegistration":{"criSocket":"unix:///var/run/containerd/containerd.sock"}}}`)))
 		Eventually(expectations.Condition(ctx, env.Client, sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
@@ -45,7 +45,7 @@ var _ = Describe("A KubeadmConfig", func() {
 		Expect(machine(sm)(Default).Status.NodeRef.Name).To(Equal(sm.Name))
 	})
 
-	It("without spec.version asks for one where the control plane tells of none", func() {
+	It("requires spec.version if the control plane has no version", func() {
 		kubeconfig, err := env.Management.Kubeconfig(workload.Config())
 		Expect(err).NotTo(HaveOccurred())
 		bare, err := infrastructure.NewCluster(ctx, env.Client, infrastructure.ClusterOptions{Namespace: environment.Namespace, Name: "bare", Kubeconfig: kubeconfig})
@@ -58,13 +58,13 @@ var _ = Describe("A KubeadmConfig", func() {
 		Eventually(machine(sm)).Should(HaveField("Spec.Version", "v1.36.3"))
 	})
 
-	It("with an empty spec, which its kind refuses, has a Node", func() {
+	It("bootstraps a Node even if its spec is empty", func() {
 		sm := expectations.Create(ctx, env.Client, environment.ScheduledMachine(cluster, "empty", embedded(`{}`)))
 		Eventually(expectations.Condition(ctx, env.Client, sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 		Expect(expectations.Condition(ctx, env.Client, sm, v1alpha1.ObjectsValidCondition)(Default)).To(Equal("True/Accepted"))
 	})
 
-	It("of an outdated version has a Node, and is told which one to write", func() {
+	It("bootstraps a Node with a deprecated API version, and the replacement is reported", func() {
 		sm := expectations.Create(ctx, env.Client, environment.ScheduledMachine(cluster, "outdated", embedded(`{}`), func(sm *v1alpha1.ScheduledMachine) {
 			sm.Spec.BootstrapSpec.APIVersion = "bootstrap.cluster.x-k8s.io/v1beta1"
 		}))
@@ -72,7 +72,7 @@ var _ = Describe("A KubeadmConfig", func() {
 		Expect(expectations.Message(ctx, env.Client, sm, v1alpha1.ObjectsValidCondition)(Default)).To(ContainSubstring("use apiVersion bootstrap.cluster.x-k8s.io/v1beta2"))
 	})
 
-	It("of a control plane's node is named after minutes, for its provider tells its log alone what is wrong", func() {
+	It("is named in status if it produces no bootstrap data within two minutes", func() {
 		sm := expectations.Create(ctx, env.Client, environment.ScheduledMachine(cluster, "not-worker", embedded(`{"joinConfiguration":{"controlPlane":{}}}`)))
 		message := expectations.Message(ctx, env.Client, sm, v1alpha1.MachineReadyCondition)
 		Eventually(message).Should(ContainSubstring("DataSecretAvailable: Condition not yet reported"))

@@ -72,7 +72,7 @@ func embedded(spec string) func(*v1alpha1.ScheduledMachine) {
 }
 
 var _ = Describe("A ScheduledMachine whose Node kubeadm bootstraps", func() {
-	DescribeTable("has a Node each day, with bootstrap data of that day", func(name string, bootstrap func(*v1alpha1.ScheduledMachine)) {
+	DescribeTable("gets a Node with fresh bootstrap data in each window", func(name string, bootstrap func(*v1alpha1.ScheduledMachine)) {
 		edge := now.TransitionTime()
 		sm := expectations.Create(ctx, env.Client, environment.ScheduledMachine(cluster, name, bootstrap,
 			environment.Taints("workload=batch:NoSchedule"),

@@ -32,8 +32,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 )
 
-var _ = Describe("Somebody else's Secret of the name that bootstrap data is to have", func() {
-	It("stays as it is through a day of windows, and is named before anything is made", func() {
+var _ = Describe("An unrelated Secret with the name of the bootstrap data", func() {
+	It("is never modified, and is reported before any object is created", func() {
 		const open, pause = time.Hour, 7 * time.Hour
 		edge := now.TransitionTime()
 		var day v1alpha1.Schedule

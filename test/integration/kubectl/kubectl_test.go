@@ -73,7 +73,7 @@ var _ = Describe("kubectl 5spot nodes", expectations.Thorough, func() {
 })
 
 var _ = Describe("A pool of a Cluster's topology", expectations.Thorough, func() {
-	It("has its Nodes listed, and its Machines explained", func() {
+	It("is supported by the nodes and explain commands", func() {
 		expectations.EditTopology(ctx, env.Client, workload.Cluster, environment.Workers("gpu", 1, expectations.WithoutReplicas,
 			expectations.Override(variables.NodeTaints, `[{key: gpu, value: a100, effect: NoSchedule}, {key: workload, value: batch, effect: NoSchedule}]`),
 			expectations.Override(variables.Schedule, `{windows: [{days: [mon-sun], start: "00:00", end: "00:00"}], replicas: {inside: 1, outside: 0}}`)))
@@ -194,7 +194,7 @@ var _ = Describe("A workload cluster that cannot be read", expectations.Thorough
 		Expect(kubectl(viewer, "5spot", "preview", sm.Name)).To(And(ContainSubstring("Not checked\n  Node private: "), ContainSubstring(why)))
 	})
 
-	It("does not have its credentials shown", func() {
+	It("is reported without revealing its credentials", func() {
 		_, err := env.Register(ctx, "broken", workload.Config())
 		Expect(err).NotTo(HaveOccurred())
 		sm := create("broken", "locked", v1alpha1.NodeTaintedCondition, "True/Applied", taints)

@@ -24,7 +24,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 )
 
-var _ = It("The quick start does what it says", expectations.Thorough, func() {
+var _ = It("The quick start's commands produce the documented output", expectations.Thorough, func() {
 	_, err := env.Register(ctx, "workload-1", workload.Config())
 	Expect(err).NotTo(HaveOccurred())
 	page, err := doctest.Read("docs/quick-start.md")

@@ -48,12 +48,12 @@ const (
 // fill has something of everything happen that dashboards show.
 func fill() {
 	GinkgoHelper()
-	By("what is counted from now on is an increase")
+	By("waiting for a baseline scrape")
 	for _, known := range []string{"caap5spot_node_taint_delay_seconds_count", "aether_agent_gated_seconds_count"} {
 		Eventually(ask).WithArguments(known).ShouldNot(BeEmpty(), known)
 	}
 
-	By("a Cluster that cannot be reached, a window that opens, a taint in conflict")
+	By("adding an unreachable Cluster, an opening window and a taint conflict")
 	_, err := env.Register(ctx, gone, &rest.Config{Host: "https://127.0.0.1:1"})
 	Expect(err).NotTo(HaveOccurred())
 	opens := time.Now().Add(lead).Truncate(time.Minute).Add(time.Minute)
@@ -66,7 +66,7 @@ func fill() {
 	Expect(env.Client.Create(ctx, environment.NodeGate(environment.DaemonSet("missing")))).To(Succeed())
 	addHostsThatNeverJoin()
 
-	By("a Node that was closed long ago, and one that is opened")
+	By("adding a long-gated Node, and releasing another")
 	addNode(gated, corev1.Taint{
 		Key: gate.TaintKey, Value: gate.TaintValue, Effect: gate.TaintEffect, TimeAdded: &metav1.Time{Time: time.Now().Add(-11 * time.Minute)},
 	})
@@ -79,7 +79,7 @@ func fill() {
 // disturb has the CNI plugin called, once in vain, and taken out.
 func disturb() {
 	GinkgoHelper()
-	By("calls of the CNI plugin, and somebody who takes it out")
+	By("calling the CNI plugin, and removing its entry")
 	Expect(socket.Call(ctx, node.socket, socket.Request{Command: socket.Status})).To(Succeed())
 	Expect(socket.Call(ctx, node.socket, socket.Request{Command: socket.Add})).NotTo(Succeed())
 	configure(unchained)

@@ -72,15 +72,15 @@ var _ = BeforeSuite(func() {
 })
 
 var _ = Describe("The metrics", Ordered, ContinueOnFailure, func() {
-	It("of the manager are for those alone who may read them", access)
-	It("may be read by a Prometheus with the rights that the manual gives it", manual)
-	It("may be read by a Prometheus whose operator has our PodMonitors", monitors)
-	It("are found where the scrape configuration says, and nothing else is", scraped)
-	It("are those of the catalogue", catalogue)
-	It("answer each query of the dashboards", dashboards)
+	It("of the manager require authorization", access)
+	It("are readable by Prometheus with the documented RBAC permissions", manual)
+	It("are readable through the shipped PodMonitors", monitors)
+	It("are the only targets of the scrape configuration", scraped)
+	It("match the metrics reference", catalogue)
+	It("return data for every dashboard query", dashboards)
 	if folder := os.Getenv("PICTURES"); folder != "" {
-		It("are seen on the dashboards", func() { pictures(folder) })
+		It("are rendered on the dashboards", func() { pictures(folder) })
 	}
 	It("fire alerts that name the objects with a missing Node or an undeleted host", outcomeAlerts)
-	It("make alerts fire, and resolve", alerts)
+	It("fire and resolve alerts", alerts)
 })

@@ -67,21 +67,21 @@ func expectRefused(sm *v1alpha1.ScheduledMachine, field, remedy string) {
 }
 
 // Without the rules, nothing but the controller holds a ScheduledMachine to them. What each of
-// them says is in TestValidate.
-var _ = Describe("A spec that breaks a rule", func() {
+// them says is in TestValidateNamesInvalidFieldAndRemedy.
+var _ = Describe("An invalid spec that bypassed admission", func() {
 	secret := func(sm *v1alpha1.ScheduledMachine) {
 		sm.Spec.BootstrapSpec = environment.Embedded("v1", "Secret", `{}`)
 	}
 	nowhere := func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule.Timezone = "Invalid/Timezone" }
 
-	It("starts nothing, and its ScheduledMachine can be deleted", func() {
+	It("creates no Machine, and does not block deletion", func() {
 		sm := create("bad", secret)
 		expectRefused(sm, "spec.bootstrapSpec.apiVersion", "built-in Kubernetes kinds are not allowed")
 		Expect(expectations.ChildKinds(ctx, env.Client, sm)(Default)).To(BeEmpty())
 		expectations.Delete(ctx, env.Client, sm)
 	})
 
-	It("stops nothing that runs, and recovers when mended", func() {
+	It("keeps a running Machine, and recovers when corrected", func() {
 		sm := create("worse")
 		reach(sm, v1alpha1.PhaseActive)
 		before, good := machine(sm)(Default), sm.Spec.DeepCopy()
@@ -97,7 +97,7 @@ var _ = Describe("A spec that breaks a rule", func() {
 		Expect(machine(sm)(Default).UID).To(Equal(before.UID))
 	})
 
-	It("is no reason to keep a Machine against killSwitch or deletion", func() {
+	It("does not block killSwitch", func() {
 		sm := create("killed")
 		reach(sm, v1alpha1.PhaseActive)
 		edit(sm, nowhere, secret, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.KillSwitch = true })
@@ -125,7 +125,7 @@ var _ = Describe("A spec that breaks a rule", func() {
 		Expect(expectations.ChildKinds(ctx, env.Client, sm)(Default)).To(BeEmpty())
 	})
 
-	It("leaves the taints on the Node as they are", func() {
+	It("leaves the Node's taints unchanged", func() {
 		sm := create("tainted", environment.Taints("workload=batch:NoSchedule"))
 		onNode := expectations.NodeTaints(ctx, env.Client, sm.Name)
 		Eventually(condition(sm, v1alpha1.NodeTaintedCondition)).Should(Equal("True/Applied"))
@@ -138,7 +138,7 @@ var _ = Describe("A spec that breaks a rule", func() {
 		Eventually(onNode).Should(Equal([]string{"dedicated=ml:NoSchedule"}))
 	})
 
-	It("may name another Cluster: no Machine moves, and no Node of that Cluster is touched", func() {
+	It("leaves the Machine and its Node unchanged if clusterName changes", func() {
 		_, err := env.Register(ctx, "other", env.Management.Config())
 		Expect(err).NotTo(HaveOccurred())
 		sm := create("moved", environment.Taints("workload=batch:NoSchedule"))

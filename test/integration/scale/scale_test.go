@@ -40,7 +40,7 @@ func TestScale(t *testing.T) { expectations.Run(t, "Scale") }
 const half = 50
 
 var _ = Describe("Windows that open in the same instant", func() {
-	It("bring three objects each, those of higher priority first", func() {
+	It("create each Machine and its provider objects once, in order of priority", func() {
 		ctx, env := expectations.Start(environment.Options{Shared: true, CoreUnlimited: true})
 		_, err := env.Register(ctx, "scale", env.Management.Config())
 		Expect(err).NotTo(HaveOccurred())

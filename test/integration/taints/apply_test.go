@@ -39,13 +39,13 @@ import (
 const batch = "workload=batch:NoSchedule"
 
 var _ = Describe("Apply", func() {
-	It("takes no notice of another controller that owns spec.taints, and keeps that one's as they are", func(ctx SpecContext) {
+	It("succeeds if another controller owns spec.taints, and keeps that controller's taints", func(ctx SpecContext) {
 		const notReady = "node.kubernetes.io/not-ready:NoExecute"
 		node := expectations.Node(ctx, admin, notReady)
 		added := metav1.NewTime(time.Now().Add(-time.Hour).Truncate(time.Second))
 		expectations.Edit(ctx, admin, node, func(n *corev1.Node) { n.Spec.Taints[0].TimeAdded = &added })
 
-		By("which an apply without force would fail on")
+		By("checking that an apply without force conflicts")
 		err := admin.Apply(ctx, client.ApplyConfigurationFromUnstructured(&unstructured.Unstructured{Object: map[string]any{
 			"apiVersion": "v1", "kind": "Node", "metadata": map[string]any{"name": node.Name},
 			"spec": map[string]any{"taints": []any{map[string]any{"key": "workload", "effect": "NoSchedule"}}},
@@ -60,7 +60,7 @@ var _ = Describe("Apply", func() {
 		Expect(result.Spec.Taints[0].TimeAdded.Equal(&added)).To(BeTrue(), "timeAdded is %v, was %v", result.Spec.Taints[0].TimeAdded, added)
 	})
 
-	It("empties list and record, also where somebody else owns them as well", func(ctx SpecContext) {
+	It("clears the taints and the ownership annotation even if another field manager owns them", func(ctx SpecContext) {
 		node := reconcile(ctx, admin, expectations.Node(ctx, admin), batch)
 		applied := node.DeepCopy()
 		expectations.Edit(ctx, admin, node, func(n *corev1.Node) { n.Spec.Taints, n.Annotations = nil, nil })
@@ -71,7 +71,7 @@ var _ = Describe("Apply", func() {
 		Expect(node.Annotations).To(HaveKeyWithValue(v1alpha1.AppliedTaintsAnnotation, "[]"))
 	})
 
-	DescribeTable("to a Node that is not the one read any more",
+	DescribeTable("with a stale copy of the Node",
 		func(ctx SpecContext, change func(context.Context, *corev1.Node), answer error, left ...string) {
 			read := expectations.Node(ctx, admin)
 			plan := taints.For(read, environment.ParseTaints(batch))
@@ -86,21 +86,21 @@ var _ = Describe("Apply", func() {
 			reconcile(ctx, admin, read, batch)
 			Expect(expectations.NodeTaints(ctx, admin, read.Name)(Default)).To(Equal(append(left, batch)))
 		},
-		Entry("answers ErrStale where it has changed, and keeps both changes in the end", func(ctx context.Context, read *corev1.Node) {
+		Entry("returns ErrStale if the Node changed, and keeps both changes after a retry", func(ctx context.Context, read *corev1.Node) {
 			expectations.SetTaints(ctx, admin, read.DeepCopy(), "admin=1:NoSchedule")
 		}, taints.ErrStale, "admin=1:NoSchedule"),
-		Entry("answers ErrNodeGone where it is deleted, and makes no ghost", func(ctx context.Context, read *corev1.Node) {
+		Entry("returns ErrNodeGone if the Node was deleted, and does not recreate it", func(ctx context.Context, read *corev1.Node) {
 			expectations.Delete(ctx, admin, read.DeepCopy())
 		}, taints.ErrNodeGone),
 		// The API server compares the resourceVersion first, so that it says only that the Node is
 		// not the one read.
-		Entry("leaves a new one of its name alone", func(ctx context.Context, read *corev1.Node) {
+		Entry("does not modify a new Node of the same name", func(ctx context.Context, read *corev1.Node) {
 			expectations.Delete(ctx, admin, read.DeepCopy())
 			expectations.SetTaints(ctx, admin, expectations.Create(ctx, admin, expectations.NewNode(read.Name)), "fresh:NoSchedule")
 		}, taints.ErrStale, "fresh:NoSchedule"),
 	)
 
-	It("answers ErrNodeGone where the UID alone differs", func(ctx SpecContext) {
+	It("returns ErrNodeGone if only the UID differs", func(ctx SpecContext) {
 		read := expectations.Node(ctx, admin)
 		read.UID = "00000000-0000-0000-0000-000000000000"
 		_, err := taints.Apply(ctx, admin, read, taints.For(read, environment.ParseTaints(batch)))
@@ -109,7 +109,7 @@ var _ = Describe("Apply", func() {
 	})
 })
 
-var _ = It("Validate refuses what the API server refuses on a Node", func(ctx SpecContext) {
+var _ = It("Validate rejects the same taints as the API server", func(ctx SpecContext) {
 	long := strings.Repeat("a", 63)
 	for accepted, lists := range map[bool][][]string{
 		true: {

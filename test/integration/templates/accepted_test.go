@@ -87,7 +87,7 @@ var _ = It("The scheduled flavour adds a ScheduledMachine, and changes nothing e
 	Expect(scheduled[len(scheduled)-1].GetKind()).To(Equal("ScheduledMachine"))
 })
 
-var _ = It("The ScheduledMachines of the documentation name templates that the cluster template makes", func() {
+var _ = It("The documented ScheduledMachines reference templates that the cluster template creates", func() {
 	made := map[string]bool{}
 	for _, object := range generate(filepath.Join(ours, "cluster-template.yaml"), "default") {
 		made[object.GetKind()+" "+strings.Replace(object.GetName(), "mine", "my-cluster", 1)] = true
@@ -110,7 +110,7 @@ var _ = It("The ScheduledMachines of the documentation name templates that the c
 	Expect(tried).To(BeNumerically(">", 3))
 })
 
-var _ = It("The docs and our ClusterClasses declare the variables as the host provider's does", func() {
+var _ = It("The documentation and the shipped ClusterClasses declare the same variables as the tested ClusterClass", func() {
 	class, err := os.ReadFile(filepath.Join(hosts, "clusterclass-nodetaints.yaml"))
 	Expect(err).NotTo(HaveOccurred())
 	_, declaration, found := strings.Cut(string(class), "\n  variables:\n")

@@ -29,7 +29,7 @@ import (
 )
 
 // A port conflict is fatal for the probes, but only disables the metrics.
-func TestAgentWithPortsInUse(t *testing.T) {
+func TestAgentFailsOnlyIfProbePortIsInUse(t *testing.T) {
 	g := NewWithT(t)
 	other, err := net.Listen("tcp", "127.0.0.1:0")
 	g.Expect(err).NotTo(HaveOccurred())

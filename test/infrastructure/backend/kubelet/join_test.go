@@ -22,7 +22,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-func TestWithoutTokens(t *testing.T) {
+func TestWithoutTokensRedactsBootstrapTokens(t *testing.T) {
 	NewWithT(t).Expect(withoutTokens("using token: \"abcdef.0123456789abcdef\"\nof kube-system.default\n")).To(Equal(
 		"using token: \"(token)\"\nof kube-system.default"))
 }

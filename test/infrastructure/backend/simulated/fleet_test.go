@@ -58,7 +58,7 @@ func deletions(client *fake.Clientset, resource string) []clienttesting.DeleteAc
 	return deleted
 }
 
-func TestANodeIsLeftToClusterAPIForAWhile(t *testing.T) {
+func TestCollectWaitsForClusterAPIToDeleteNode(t *testing.T) {
 	g := NewWithT(t)
 	f, m, client := removed(time.Now().Add(time.Hour))
 	g.Expect(f.collect(t.Context(), m)).To(BeNumerically("~", time.Hour, time.Minute))
@@ -66,7 +66,7 @@ func TestANodeIsLeftToClusterAPIForAWhile(t *testing.T) {
 	g.Expect(f.machine("n")).To(Equal(m))
 }
 
-func TestANodeThatIsLeftIsDeletedByItsUID(t *testing.T) {
+func TestCollectDeletesLeftoverNodeByUID(t *testing.T) {
 	g := NewWithT(t)
 	f, m, client := removed(time.Now())
 	g.Expect(f.collect(t.Context(), m)).To(BeNumerically("<", 0))
@@ -76,7 +76,7 @@ func TestANodeThatIsLeftIsDeletedByItsUID(t *testing.T) {
 	g.Expect(f.machine("n")).To(BeNil())
 }
 
-func TestTheNodeOfAnotherIsLeftAlone(t *testing.T) {
+func TestCollectKeepsNodeWithAnotherProviderID(t *testing.T) {
 	g := NewWithT(t)
 	f, m, client := removed(time.Now())
 	m.settings.Store(&settings{providerID: "host://default/other"})
@@ -85,16 +85,16 @@ func TestTheNodeOfAnotherIsLeftAlone(t *testing.T) {
 	g.Expect(deletions(client, "leases")).To(BeEmpty())
 }
 
-func TestALeftNodeIsTriedAgain(t *testing.T) {
+func TestCollectRetriesFailedNodeDeletion(t *testing.T) {
 	for _, row := range []struct {
 		name       string
 		kubeconfig error
 		since      time.Duration
 		again      bool
 	}{
-		{"while the API server does not answer", nil, time.Minute, true},
-		{"not for ever", nil, givenUp, false},
-		{"not once the kubeconfig is gone", apierrors.NewNotFound(schema.GroupResource{Resource: "secrets"}, "c-kubeconfig"), time.Minute, false},
+		{"retries while the API server is unreachable", nil, time.Minute, true},
+		{"gives up after the deadline", nil, givenUp, false},
+		{"gives up if the kubeconfig is deleted", apierrors.NewNotFound(schema.GroupResource{Resource: "secrets"}, "c-kubeconfig"), time.Minute, false},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -114,7 +114,7 @@ func TestALeftNodeIsTriedAgain(t *testing.T) {
 	}
 }
 
-func TestConnectionReadsTheKubeconfigAgainOnlyWhereThatMayHelp(t *testing.T) {
+func TestConnectionReloadsKubeconfigOnlyAfterAuthOrNetworkErrors(t *testing.T) {
 	for _, row := range []struct {
 		name string
 		err  error

@@ -65,7 +65,7 @@ func TestStatusPatch(t *testing.T) {
 	g.Expect(after.Status.Capacity).To(HaveLen(4))
 }
 
-func TestShowsReadyOfANodeWithoutConditions(t *testing.T) {
+func TestShowsReadyIsFalseWithoutConditions(t *testing.T) {
 	ready, _ := showsReady(&corev1.Node{})
 	NewWithT(t).Expect(ready).To(BeFalse())
 }

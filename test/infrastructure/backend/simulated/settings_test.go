@@ -61,7 +61,7 @@ func TestSettings(t *testing.T) {
 	}
 }
 
-func TestFollowingKeepsWhatTheNodeRegisteredWith(t *testing.T) {
+func TestSettingsUpdateKeepsRegistrationFields(t *testing.T) {
 	g := NewWithT(t)
 	s := &settings{uid: "old", providerID: "host://default/m", version: "v1.36.3", taints: []corev1.Taint{{Key: "a"}}, joinAfter: time.Hour}
 	next := s.following(&backend.Machine{UID: "new", ProviderID: "other", Version: "v1.37.0", Spec: infrav1.HostMachineSpec{
