@@ -138,7 +138,7 @@ func TestE2EFrameworkSnippetsComeFromARealTest(t *testing.T) {
 	g := NewWithT(t)
 	page, err := os.ReadFile("../../docs/how-to/e2e-framework.md")
 	g.Expect(err).NotTo(HaveOccurred())
-	test, err := os.ReadFile("../integration/templates/run_test.go")
+	test, err := os.ReadFile("../integration/templates/e2e_framework_test.go")
 	g.Expect(err).NotTo(HaveOccurred())
 	indented := regexp.MustCompile(`(?m)^\s+`)
 	snippets := regexp.MustCompile("(?s)```go\n(.*?)```").FindAllSubmatch(page, -1)
