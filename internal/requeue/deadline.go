@@ -1,0 +1,48 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package requeue computes when a controller reconciles an object again, also after an error.
+package requeue
+
+import (
+	"time"
+)
+
+// immediately is the delay for a deadline that has passed. A delay of zero would disable the requeue.
+const immediately = time.Millisecond
+
+// Earliest returns the earliest non-zero time, or the zero time if there is none.
+func Earliest(times ...time.Time) time.Time { return Next(time.Time{}, times...) }
+
+// Next returns the earliest time that is after now, or the zero time if there is none.
+func Next(now time.Time, times ...time.Time) (next time.Time) {
+	for _, t := range times {
+		if t.After(now) && (next.IsZero() || t.Before(next)) {
+			next = t
+		}
+	}
+	return next
+}
+
+// After returns the RequeueAfter for the earliest non-zero deadline, or zero if there is none. A deadline that
+// has passed causes an immediate requeue. To ignore such deadlines, pass the result of [Next].
+func After(now time.Time, deadlines ...time.Time) time.Duration {
+	first := Earliest(deadlines...)
+	if first.IsZero() {
+		return 0
+	}
+	return max(first.Sub(now), immediately)
+}

@@ -1,0 +1,90 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package shutdown defines how a scheduled Machine is removed, for ScheduledMachines and for pools: the grace
+// period, the wait for an idle Node, the drain and the wait for volumes.
+//
+// Each kind stores the progress and chooses the Machines itself. They also enforce timeouts differently. A
+// ScheduledMachine writes them to its Machine. A pool skips the overdue step, because a MachineSet would revert
+// the timeouts.
+package shutdown
+
+import (
+	"time"
+
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+const (
+	// DefaultTimeout is the default grace period and drain timeout of a ScheduledMachine.
+	DefaultTimeout = 5 * time.Minute
+	// DefaultVolumeTimeout limits the wait for volumes to detach, unless the user sets another limit.
+	DefaultVolumeTimeout = 30 * time.Minute
+)
+
+// Policy is the protection that a user has configured for the Pods of a Machine. With the zero value, the
+// Machine is deleted at once and its drain never times out.
+type Policy struct {
+	// GracePeriod is how long the Machine keeps running after it is no longer scheduled.
+	GracePeriod time.Duration
+	// WhenIdle closes the Node to new Pods during the grace period, and ends the period when the Node is idle.
+	WhenIdle bool
+	// DrainTimeout is nil if it is not specified. Like zero, that means that the drain never times out.
+	DrainTimeout *time.Duration
+}
+
+// ForMachine returns the policy of a ScheduledMachine. A missing or invalid duration has its default.
+func ForMachine(spec v1alpha1.ScheduledMachineSpec) Policy {
+	return Policy{
+		GracePeriod:  durationOr(spec.GracefulShutdownTimeout, DefaultTimeout),
+		WhenIdle:     spec.ShutdownWhenIdle,
+		DrainTimeout: ptr.To(machineTimeout(spec.NodeDrainTimeout, DefaultTimeout)),
+	}
+}
+
+// ForPool returns the policy of a ScheduledPool. An invalid duration counts as zero, so callers must validate
+// the spec before they remove a Machine.
+func ForPool(spec v1alpha1.ScheduledPoolSpec) Policy {
+	p := Policy{GracePeriod: durationOr(spec.GracefulShutdownTimeout, 0), WhenIdle: spec.ShutdownWhenIdle}
+	if spec.NodeDrainTimeout != "" {
+		p.DrainTimeout = ptr.To(durationOr(spec.NodeDrainTimeout, 0))
+	}
+	return p
+}
+
+// WithTimeouts returns d with the drain and volume timeouts of a ScheduledMachine, for Cluster API to enforce.
+func WithTimeouts(d clusterv1.MachineDeletionSpec, spec v1alpha1.ScheduledMachineSpec) clusterv1.MachineDeletionSpec {
+	d.NodeDrainTimeoutSeconds = ptr.To(int32(*ForMachine(spec).DrainTimeout / time.Second))
+	d.NodeVolumeDetachTimeoutSeconds = ptr.To(int32(machineTimeout(spec.NodeVolumeDetachTimeout, DefaultVolumeTimeout) / time.Second))
+	return d
+}
+
+// machineTimeout parses a timeout of a ScheduledMachine. There, 0s means "do not wait". Cluster API would wait
+// forever, so it becomes one second.
+func machineTimeout(value string, fallback time.Duration) time.Duration {
+	return max(durationOr(value, fallback), time.Second)
+}
+
+func durationOr(value string, fallback time.Duration) time.Duration {
+	d, err := time.ParseDuration(value)
+	if err != nil {
+		return fallback
+	}
+	return d
+}
