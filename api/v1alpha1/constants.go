@@ -260,7 +260,8 @@ const (
 	// WaitingForTaintsReason: the Node has had the pending taint for less than 5 minutes. This is normal for a new Node.
 	WaitingForTaintsReason = "WaitingForTaints"
 	// NodeHeldTooLongReason: the Node has had the pending taint for more than 5 minutes. The manager emits a
-	// Warning Event, and the ScheduledMachine is not Ready.
+	// Warning Event, and the ScheduledMachine is not Ready. If no controller is working on the Node, for example
+	// during a pause, the Warning is emitted for the Cluster.
 	NodeHeldTooLongReason = "NodeHeldTooLong"
 	// PendingTaintMissingReason: holdUntilTainted is true, but the Node registered without the pending taint. The
 	// manager emits a Warning Event. Add the taint to the bootstrap configuration.

@@ -24,6 +24,14 @@ const (
 	// comma-separated name=time entries. The time is when the NodeGate first applied to the Cluster. The
 	// list is an annotation because `clusterctl move` and backups do not preserve the status.
 	NodeGateClustersAnnotation = "5spot.finos.org/gated-clusters"
+
+	// NodeGateRecordAnnotationPrefix, followed by a hash of the taint key, is the Node annotation in which a
+	// NodeGate records the Node's boot ID and how long the Node has waited. The manager reads it after a restart.
+	NodeGateRecordAnnotationPrefix = "5spot.finos.org/gate-"
+
+	// SkipGatesAnnotation exempts a Node from NodeGates. Users set it on the Node, to a comma-separated list of
+	// NodeGate names.
+	SkipGatesAnnotation = "5spot.finos.org/skip-gates"
 )
 
 // Reasons of a NodeGate's Ready condition.
@@ -38,7 +46,7 @@ const (
 	// request failed, the message quotes the error.
 	GateSyncingReason = "Syncing"
 	// GateDaemonSetNotFoundReason: an entry of spec.daemonSets matches no DaemonSet in a Cluster. No Node
-	// is tainted for that entry.
+	// is tainted for that entry, unless spec.nodeSelector selects it.
 	GateDaemonSetNotFoundReason = "DaemonSetNotFound"
 	// GateNotToleratedReason: the taint would block a Pod that is needed to remove it, so the NodeGate
 	// keeps no Node of that Cluster tainted. The message names the missing toleration.
@@ -48,13 +56,20 @@ const (
 	// GateTaintConflictReason: another controller keeps adding the taint to a Node. The message names its
 	// field manager. The taint is removed with exponential backoff.
 	GateTaintConflictReason = "TaintConflict"
-	// GateNoReadyPodsReason: the DaemonSets have not been ready on any Node of a Cluster for 10 minutes.
-	// The NodeGate has removed its taint, in case the taint is the cause.
+	// GateNoReadyPodsReason: a Node has waited for 10 minutes, and no comparable Node was ready. The NodeGate
+	// has removed its taint from the Node, in case the taint is the cause. The message names the Pods that the
+	// taint kept from being scheduled.
 	GateNoReadyPodsReason = "NoReadyPods"
+	// GateTimedOutReason: a Node has waited for spec.timeout, so the NodeGate has removed its taint from the Node.
+	GateTimedOutReason = "TimedOut"
+	// GateClusterNotWatchedReason: a Cluster whose Nodes may have the taint has lost the label that the manager's
+	// --watch-filter selects, so the taint is neither added nor removed.
+	GateClusterNotWatchedReason = "ClusterNotWatched"
 	// GateLimitReachedReason: a DaemonSet is unready on a Node, but the Node is not tainted because
 	// spec.maxGated is reached.
 	GateLimitReachedReason = "MaxGatedReached"
-	// GateAllNodesGatedReason: every Node of a Cluster that should run the DaemonSets has the taint.
+	// GateAllNodesGatedReason: every Node of a Cluster that should run the DaemonSets has the taint. This is
+	// normal while a pool wakes, so the Warning Event waits for 5 minutes.
 	GateAllNodesGatedReason = "AllNodesGated"
 	// GateRemovingTaintReason: the NodeGate was deleted or no longer selects a Cluster, and its taint has
 	// not been removed from that Cluster yet.
@@ -69,6 +84,9 @@ const (
 	// GateNeverReadyReason: the Node is not tainted because it is older than the NodeGate or a DaemonSet, and
 	// the DaemonSets have not been ready on it since.
 	GateNeverReadyReason = "NeverReady"
+	// GateTaintKeptReason: Nodes have a taint with the NodeGate's key, which the NodeGate does not remove because
+	// it is a dry run. The manager also emits a Warning Event.
+	GateTaintKeptReason = "TaintKept"
 	// GatePausedReason: the NodeGate or the Cluster is paused, so the taint is neither added nor removed.
 	GatePausedReason = "Paused"
 )

@@ -21,7 +21,10 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 )
 
-// NodeGateSpec specifies which DaemonSets must be ready on a Node before other Pods are scheduled to it.
+// NodeGateSpec specifies what must be ready on a Node before other Pods are scheduled to it.
+// +kubebuilder:validation:XValidation:rule=`has(self.daemonSets) || has(self.nodeConditions)`,fieldPath=`.daemonSets`,message=`the gate has nothing to wait for: set daemonSets, nodeConditions or both`
+// +kubebuilder:validation:XValidation:rule=`!has(self.timeout) || !has(self.gracePeriod) || duration(self.timeout) > duration(self.gracePeriod)`,fieldPath=`.timeout`,message=`must be longer than gracePeriod, which defaults to 30s: increase timeout or decrease gracePeriod`
+// +kubebuilder:validation:XValidation:rule=`!has(self.timeout) || !has(self.daemonSets) || self.daemonSets.all(d, !has(d.minReadySeconds) || duration(self.timeout).getSeconds() > d.minReadySeconds)`,fieldPath=`.timeout`,message=`must be longer than every minReadySeconds in daemonSets: increase timeout or decrease minReadySeconds`
 type NodeGateSpec struct {
 	// clusterSelector selects Clusters in the same namespace by their labels. An empty
 	// selector, {}, selects all of them.
@@ -29,17 +32,43 @@ type NodeGateSpec struct {
 	// +kubebuilder:validation:XValidation:rule=`!has(self.matchExpressions) || self.matchExpressions.all(e, e.operator in ['In', 'NotIn'] ? has(e.values) && size(e.values) > 0 : e.operator in ['Exists', 'DoesNotExist'] && (!has(e.values) || size(e.values) == 0))`,fieldPath=`.matchExpressions`,message=`operator must be In or NotIn with values, or Exists or DoesNotExist without values`
 	ClusterSelector metav1.LabelSelector `json:"clusterSelector"`
 
+	// nodeSelector selects the Nodes that the gate applies to. A selected Node waits even if none of the
+	// DaemonSets targets it yet. Use labels that a Node has when it registers. By default, the gate applies to
+	// the Nodes that run one of the DaemonSets, or to all Nodes if daemonSets is omitted.
+	// +optional
+	// +kubebuilder:validation:XValidation:rule=`!has(self.matchExpressions) || self.matchExpressions.all(e, e.operator in ['In', 'NotIn'] ? has(e.values) && size(e.values) > 0 : e.operator in ['Exists', 'DoesNotExist'] && (!has(e.values) || size(e.values) == 0))`,fieldPath=`.matchExpressions`,message=`operator must be In or NotIn with values, or Exists or DoesNotExist without values`
+	NodeSelector *metav1.LabelSelector `json:"nodeSelector,omitempty"`
+
 	// taint is the taint that keeps Pods off a Node until the DaemonSets are ready on it.
 	// +required
 	Taint NodeGateTaint `json:"taint,omitzero"`
 
 	// daemonSets lists the DaemonSets to wait for. A Node waits only for the DaemonSets that run a Pod
-	// on it. Each DaemonSet must tolerate the taint.
-	// +required
+	// on it. Each DaemonSet must tolerate the taint. The field is required unless nodeConditions is set.
+	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=10
 	DaemonSets []NodeGateDaemonSet `json:"daemonSets,omitempty"`
+
+	// nodeConditions lists the Node conditions to wait for, such as those of node-problem-detector. After a
+	// reboot, a condition counts only when its lastHeartbeatTime has been updated.
+	// +optional
+	// +listType=map
+	// +listMapKey=type
+	// +kubebuilder:validation:MinItems=1
+	// +kubebuilder:validation:MaxItems=10
+	NodeConditions []NodeGateCondition `json:"nodeConditions,omitempty"`
+
+	// timeout is how long a Node may wait after it started or after a failure. The taint is then removed, and
+	// Ready is False. The time does not count while the Node is unreachable. By default, a Node is released
+	// after 10 minutes, and only if no comparable Node is ready. The value must be longer than gracePeriod and
+	// minReadySeconds, and at most 24h.
+	// +optional
+	// +kubebuilder:validation:Type=string
+	// +kubebuilder:validation:MaxLength=32
+	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^([0-9]{1,5}([.][0-9]+)?(ms|s|m|h))+$') && duration(self) <= duration('24h')`,message=`must be a duration of at most 24h, such as 20m`
+	Timeout *metav1.Duration `json:"timeout,omitempty"`
 
 	// gracePeriod is how long a DaemonSet may be unready on a running Node before the Node is tainted.
 	// It should be longer than a rolling update needs to replace one Pod. New and rebooted Nodes are
@@ -106,6 +135,28 @@ type NodeGateDaemonSet struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	CSIDriver string `json:"csiDriver,omitempty"`
+
+	// minReadySeconds is how long a Pod must have been Ready before it counts. Set it if the Pod has no
+	// readiness probe. The larger of this value and the DaemonSet's own minReadySeconds applies. Defaults
+	// to 0. The maximum is 300.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	// +kubebuilder:validation:Maximum=300
+	MinReadySeconds int32 `json:"minReadySeconds,omitempty"`
+}
+
+// NodeGateCondition is a condition that a Node must have.
+type NodeGateCondition struct {
+	// type is the type of the condition, such as nvidia.com/GPUReady.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=316
+	Type string `json:"type,omitempty"`
+
+	// status is the required status, "True" or "False". A Node that lacks the condition has neither.
+	// +required
+	// +kubebuilder:validation:Enum=True;False
+	Status metav1.ConditionStatus `json:"status,omitempty"`
 }
 
 // NodeGateStatus reports the state of the Nodes in all selected Clusters. It is updated at most every
@@ -122,7 +173,7 @@ type NodeGateStatus struct {
 	// clusters is the number of selected Clusters.
 	// +optional
 	Clusters *int32 `json:"clusters,omitempty"`
-	// nodes is the number of Nodes that should run one of the DaemonSets or have the taint.
+	// nodes is the number of Nodes that the gate applies to or that have the taint.
 	// +optional
 	Nodes *int32 `json:"nodes,omitempty"`
 	// gatedNodes is the number of Nodes that have the taint. In a dry run, it is the number of Nodes

@@ -124,6 +124,11 @@ type ScheduledMachineStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=5
 	LastStarts []MachineStart `json:"lastStarts,omitempty"`
+
+	// nodeUsableTime is the time at which the Node of the latest Machine first accepted Pods. It is set only
+	// with startEarly: auto, and is added to lastStarts when the window opens.
+	// +optional
+	NodeUsableTime *metav1.Time `json:"nodeUsableTime,omitempty"`
 	// nodeWork reports the Pods that delay shutdown when shutdownWhenIdle is true. It is absent until the Pods
 	// on the Node have been counted.
 	// +optional
@@ -220,7 +225,7 @@ type MachineStart struct {
 	// created is the creation time of the Machine.
 	// +required
 	Created metav1.Time `json:"created,omitzero"`
-	// ready is the time at which the Machine was Ready and its Node had the declared taints.
+	// ready is the time at which the Machine was Ready and its Node accepted Pods.
 	// +required
 	Ready metav1.Time `json:"ready,omitzero"`
 }

@@ -136,7 +136,7 @@ spec:
               daemonSets:
                 description: |-
                   daemonSets lists the DaemonSets to wait for. A Node waits only for the DaemonSets that run a Pod
-                  on it. Each DaemonSet must tolerate the taint.
+                  on it. Each DaemonSet must tolerate the taint. The field is required unless nodeConditions is set.
                 items:
                   description: NodeGateDaemonSet selects DaemonSets in a workload
                     cluster, either by name or by label.
@@ -148,6 +148,15 @@ spec:
                       maxLength: 63
                       minLength: 1
                       type: string
+                    minReadySeconds:
+                      description: |-
+                        minReadySeconds is how long a Pod must have been Ready before it counts. Set it if the Pod has no
+                        readiness probe. The larger of this value and the DaemonSet's own minReadySeconds applies. Defaults
+                        to 0. The maximum is 300.
+                      format: int32
+                      maximum: 300
+                      minimum: 0
+                      type: integer
                     name:
                       description: name is the name of the DaemonSet.
                       maxLength: 253
@@ -249,6 +258,92 @@ spec:
                 - message: must be a number of nodes, such as 2, or a percentage,
                     such as 20%
                   rule: 'type(self) == int ? self >= 0 && self <= 100000 : self.matches(r''^(100|[1-9]?[0-9])%$'')'
+              nodeConditions:
+                description: |-
+                  nodeConditions lists the Node conditions to wait for, such as those of node-problem-detector. After a
+                  reboot, a condition counts only when its lastHeartbeatTime has been updated.
+                items:
+                  description: NodeGateCondition is a condition that a Node must have.
+                  properties:
+                    status:
+                      description: status is the required status, "True" or "False".
+                        A Node that lacks the condition has neither.
+                      enum:
+                      - "True"
+                      - "False"
+                      type: string
+                    type:
+                      description: type is the type of the condition, such as nvidia.com/GPUReady.
+                      maxLength: 316
+                      minLength: 1
+                      type: string
+                  required:
+                  - status
+                  - type
+                  type: object
+                maxItems: 10
+                minItems: 1
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              nodeSelector:
+                description: |-
+                  nodeSelector selects the Nodes that the gate applies to. A selected Node waits even if none of the
+                  DaemonSets targets it yet. Use labels that a Node has when it registers. By default, the gate applies to
+                  the Nodes that run one of the DaemonSets, or to all Nodes if daemonSets is omitted.
+                properties:
+                  matchExpressions:
+                    description: matchExpressions is a list of label selector requirements.
+                      The requirements are ANDed.
+                    items:
+                      description: |-
+                        A label selector requirement is a selector that contains values, a key, and an operator that
+                        relates the key and values.
+                      properties:
+                        key:
+                          description: key is the label key that the selector applies
+                            to.
+                          type: string
+                        operator:
+                          description: |-
+                            operator represents a key's relationship to a set of values.
+                            Valid operators are In, NotIn, Exists and DoesNotExist.
+                          type: string
+                        values:
+                          description: |-
+                            values is an array of string values. If the operator is In or NotIn,
+                            the values array must be non-empty. If the operator is Exists or DoesNotExist,
+                            the values array must be empty. This array is replaced during a strategic
+                            merge patch.
+                          items:
+                            type: string
+                          type: array
+                          x-kubernetes-list-type: atomic
+                      required:
+                      - key
+                      - operator
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  matchLabels:
+                    additionalProperties:
+                      type: string
+                    description: |-
+                      matchLabels is a map of {key,value} pairs. A single {key,value} in the matchLabels
+                      map is equivalent to an element of matchExpressions, whose key field is "key", the
+                      operator is "In", and the values array contains only "value". The requirements are ANDed.
+                    type: object
+                type: object
+                x-kubernetes-map-type: atomic
+                x-kubernetes-validations:
+                - fieldPath: .matchExpressions
+                  message: operator must be In or NotIn with values, or Exists or
+                    DoesNotExist without values
+                  rule: '!has(self.matchExpressions) || self.matchExpressions.all(e,
+                    e.operator in [''In'', ''NotIn''] ? has(e.values) && size(e.values)
+                    > 0 : e.operator in [''Exists'', ''DoesNotExist''] && (!has(e.values)
+                    || size(e.values) == 0))'
               taint:
                 description: taint is the taint that keeps Pods off a Node until the
                   DaemonSets are ready on it.
@@ -277,11 +372,37 @@ spec:
                 required:
                 - key
                 type: object
+              timeout:
+                description: |-
+                  timeout is how long a Node may wait after it started or after a failure. The taint is then removed, and
+                  Ready is False. The time does not count while the Node is unreachable. By default, a Node is released
+                  after 10 minutes, and only if no comparable Node is ready. The value must be longer than gracePeriod and
+                  minReadySeconds, and at most 24h.
+                maxLength: 32
+                type: string
+                x-kubernetes-validations:
+                - message: must be a duration of at most 24h, such as 20m
+                  rule: self.matches(r'^([0-9]{1,5}([.][0-9]+)?(ms|s|m|h))+$') &&
+                    duration(self) <= duration('24h')
             required:
             - clusterSelector
-            - daemonSets
             - taint
             type: object
+            x-kubernetes-validations:
+            - fieldPath: .daemonSets
+              message: 'the gate has nothing to wait for: set daemonSets, nodeConditions
+                or both'
+              rule: has(self.daemonSets) || has(self.nodeConditions)
+            - fieldPath: .timeout
+              message: 'must be longer than gracePeriod, which defaults to 30s: increase
+                timeout or decrease gracePeriod'
+              rule: '!has(self.timeout) || !has(self.gracePeriod) || duration(self.timeout)
+                > duration(self.gracePeriod)'
+            - fieldPath: .timeout
+              message: 'must be longer than every minReadySeconds in daemonSets: increase
+                timeout or decrease minReadySeconds'
+              rule: '!has(self.timeout) || !has(self.daemonSets) || self.daemonSets.all(d,
+                !has(d.minReadySeconds) || duration(self.timeout).getSeconds() > d.minReadySeconds)'
           status:
             default:
               observedGeneration: -1
@@ -361,8 +482,8 @@ spec:
                 format: int32
                 type: integer
               nodes:
-                description: nodes is the number of Nodes that should run one of the
-                  DaemonSets or have the taint.
+                description: nodes is the number of Nodes that the gate applies to
+                  or that have the taint.
                 format: int32
                 type: integer
               observedGeneration:

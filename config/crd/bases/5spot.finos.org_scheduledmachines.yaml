@@ -1445,7 +1445,7 @@ spec:
                       type: string
                     ready:
                       description: ready is the time at which the Machine was Ready
-                        and its Node had the declared taints.
+                        and its Node accepted Pods.
                       format: date-time
                       type: string
                   required:
@@ -1525,6 +1525,12 @@ spec:
                 - kind
                 - name
                 type: object
+              nodeUsableTime:
+                description: |-
+                  nodeUsableTime is the time at which the Node of the latest Machine first accepted Pods. It is set only
+                  with startEarly: auto, and is added to lastStarts when the window opens.
+                format: date-time
+                type: string
               nodeWork:
                 description: |-
                   nodeWork reports the Pods that delay shutdown when shutdownWhenIdle is true. It is absent until the Pods

@@ -1051,7 +1051,7 @@ spec:
                       type: string
                     ready:
                       description: ready is the time at which the Machine was Ready
-                        and its Node had the declared taints.
+                        and its Node accepted Pods.
                       format: date-time
                       type: string
                   required:
