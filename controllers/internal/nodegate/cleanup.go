@@ -30,7 +30,7 @@ import (
 )
 
 // cleanUp removes the taint of a gate that no longer runs from all Nodes, and records the result.
-func (w *workload) cleanUp(ctx context.Context, g selection) error {
+func (w *gatedCluster) cleanUp(ctx context.Context, g selection) error {
 	remove := g.key().RemoveTaint
 	if g.Spec.DryRun {
 		remove = g.key().RemoveOwnTaint
@@ -44,7 +44,7 @@ func (w *workload) cleanUp(ctx context.Context, g selection) error {
 	return nil
 }
 
-func (w *workload) recordCleanup(uid types.UID, err error) {
+func (w *gatedCluster) recordCleanup(uid types.UID, err error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.cleanups[uid] = err
@@ -52,7 +52,7 @@ func (w *workload) recordCleanup(uid types.UID, err error) {
 
 // cleanupResult reports whether a gate has no taints left in the cluster, or why the last attempt to remove them
 // failed. w may be nil.
-func (w *workload) cleanupResult(uid types.UID) (done bool, err error) {
+func (w *gatedCluster) cleanupResult(uid types.UID) (done bool, err error) {
 	if w == nil {
 		return false, nil
 	}
@@ -63,7 +63,7 @@ func (w *workload) cleanupResult(uid types.UID) (done bool, err error) {
 }
 
 // pruneCleanups forgets the results for all gates except those that still list the Cluster.
-func (w *workload) pruneCleanups(listing []selection) {
+func (w *gatedCluster) pruneCleanups(listing []selection) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	maps.DeleteFunc(w.cleanups, func(uid types.UID, _ error) bool {

@@ -105,17 +105,17 @@ func (r *Reconciler) restConfig(ctx context.Context, cluster client.ObjectKey) *
 }
 
 // workload returns the state of a Cluster, or nil if no gate lists the Cluster.
-func (r *Reconciler) workload(cluster client.ObjectKey) *workload {
+func (r *Reconciler) workload(cluster client.ObjectKey) *gatedCluster {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return r.workloads[cluster]
 }
 
-func (r *Reconciler) ensureWorkload(cluster client.ObjectKey) *workload {
+func (r *Reconciler) ensureWorkload(cluster client.ObjectKey) *gatedCluster {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.workloads[cluster] == nil {
-		w := newWorkload(r.lifetime, cluster, r.Clock, r.Recorder, func(ctx context.Context, do func(client.Client) error) error {
+		w := newGatedCluster(r.lifetime, cluster, r.Clock, r.Recorder, func(ctx context.Context, do func(client.Client) error) error {
 			return r.Clusters.Do(ctx, cluster, do)
 		})
 		for range workersPerCluster {

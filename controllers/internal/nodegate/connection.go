@@ -60,7 +60,7 @@ type connection struct {
 }
 
 // ensureConnection starts the watches, or restarts them if the ClusterCache has reconnected.
-func (w *workload) ensureConnection(ctx context.Context, config *rest.Config) (err error) {
+func (w *gatedCluster) ensureConnection(ctx context.Context, config *rest.Config) (err error) {
 	w.mu.Lock()
 	connected := w.conn != nil && w.conn.config == config
 	w.mu.Unlock()
@@ -103,7 +103,7 @@ func (w *workload) ensureConnection(ctx context.Context, config *rest.Config) (e
 }
 
 // disconnect stops the watches. The gates decide nothing until the next connection has synced.
-func (w *workload) disconnect() {
+func (w *gatedCluster) disconnect() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.conn != nil {
@@ -116,7 +116,7 @@ func (w *workload) disconnect() {
 
 // updateWatches starts the Pod and CSINode watches that the gates need, and stops the others. The caller must
 // hold the lock.
-func (w *workload) updateWatches() {
+func (w *gatedCluster) updateWatches() {
 	c, required, needCSINodes := w.conn, sets.New[types.UID](), false
 	for _, g := range w.gates {
 		for _, ds := range g.daemonSets {

@@ -50,7 +50,7 @@ func (r *Reconciler) PendingGates(ctx context.Context, cluster *clusterv1.Cluste
 }
 
 // needsNoTaint reports whether a gate has seen the Node and has no taint to add to it. w may be nil.
-func (w *workload) needsNoTaint(s selection, node *corev1.Node) bool {
+func (w *gatedCluster) needsNoTaint(s selection, node *corev1.Node) bool {
 	if w == nil {
 		return false
 	}

@@ -44,7 +44,7 @@ type resourceClient[List runtime.Object] interface {
 // idempotent if it returns its argument's type. onChange is called with the workload's lock held. Its first
 // argument is nil for a new object, and its second for a deleted one. The caller must hold the lock.
 func startInformer[Object, Cached any, List runtime.Object](
-	w *workload, objects resourceClient[List], selector string, trim func(*Object) *Cached, indexers toolscache.Indexers, onChange func(before, after *Cached),
+	w *gatedCluster, objects resourceClient[List], selector string, trim func(*Object) *Cached, indexers toolscache.Indexers, onChange func(before, after *Cached),
 ) *informer {
 	ctx, stop := context.WithCancel(w.conn.lifetime)
 	i := &informer{stop: stop}

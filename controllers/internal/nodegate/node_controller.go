@@ -55,7 +55,7 @@ type taintChange struct {
 }
 
 // runWorker reconciles Nodes until the workload is stopped.
-func (w *workload) runWorker() {
+func (w *gatedCluster) runWorker() {
 	for {
 		req, shutdown := w.queue.Get()
 		if shutdown {
@@ -78,7 +78,7 @@ func (w *workload) runWorker() {
 //
 // It decides from cached objects, because reading them again would delay the taint after a reboot. The write
 // fails if the cached Node is outdated. A decision from an outdated Pod is reversed when the watch catches up.
-func (w *workload) reconcileNode(ctx context.Context, name string) (requeueAfter time.Duration, err error) {
+func (w *gatedCluster) reconcileNode(ctx context.Context, name string) (requeueAfter time.Duration, err error) {
 	w.writing.RLock()
 	defer w.writing.RUnlock()
 	node, changes, requeueAfter := w.planNode(name)
@@ -111,7 +111,7 @@ func (w *workload) reconcileNode(ctx context.Context, name string) (requeueAfter
 }
 
 // planNode evaluates all gates for a Node, and returns the cached Node with the changes to write.
-func (w *workload) planNode(name string) (node *corev1.Node, changes []taintChange, requeueAfter time.Duration) {
+func (w *gatedCluster) planNode(name string) (node *corev1.Node, changes []taintChange, requeueAfter time.Duration) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if node = w.nodes[name]; node == nil {
@@ -137,7 +137,7 @@ func (w *workload) planNode(name string) (node *corev1.Node, changes []taintChan
 
 // evaluate makes one gate's decision about a Node and stores the resulting state. The change is nil if the taint
 // should stay as it is. The caller must hold the lock.
-func (w *workload) evaluate(g *runningGate, node *corev1.Node) (change *taintChange, requeueAfter time.Duration) {
+func (w *gatedCluster) evaluate(g *runningGate, node *corev1.Node) (change *taintChange, requeueAfter time.Duration) {
 	defer prometheus.NewTimer(decisionSeconds).ObserveDuration()
 	in := w.input(g, node)
 	d := gate.Decide(in)
@@ -159,7 +159,7 @@ func (w *workload) evaluate(g *runningGate, node *corev1.Node) (change *taintCha
 
 // simulate applies a dry run's change in memory. It returns the change to write instead, which is the removal of
 // a taint from before the dry run, or nil. The caller must hold the lock.
-func (w *workload) simulate(g *runningGate, node *corev1.Node, change *taintChange) *taintChange {
+func (w *gatedCluster) simulate(g *runningGate, node *corev1.Node, change *taintChange) *taintChange {
 	key, writes := g.policy.Key, g.writes[node.UID]
 	if change != nil {
 		writes.simulatedAt = time.Time{}
@@ -199,7 +199,7 @@ func (g *runningGate) checkConflict(node *corev1.Node, change *taintChange, now 
 }
 
 // recordWrite records and reports the result of writing a change. The caller must hold the lock.
-func (w *workload) recordWrite(ctx context.Context, node *corev1.Node, change taintChange, err error) {
+func (w *gatedCluster) recordWrite(ctx context.Context, node *corev1.Node, change taintChange, err error) {
 	g, log := change.owner, ctrl.LoggerFrom(ctx, "NodeGate", change.owner.object.Name, "Node", node.Name)
 	before, _ := g.store.Get(node)
 	after := before
@@ -225,7 +225,7 @@ func (w *workload) recordWrite(ctx context.Context, node *corev1.Node, change ta
 	}
 }
 
-func (w *workload) emitChange(node *corev1.Node, change taintChange) {
+func (w *gatedCluster) emitChange(node *corev1.Node, change taintChange) {
 	eventType, reason := corev1.EventTypeNormal, v1alpha1.NodeGatedEvent
 	switch change.addReason {
 	case "":
@@ -238,7 +238,7 @@ func (w *workload) emitChange(node *corev1.Node, change taintChange) {
 
 // emit emits an Event for a Node. A dry run emits it for the NodeGate, so that it writes nothing to the workload
 // cluster. The caller must hold the lock.
-func (w *workload) emit(g *runningGate, node *corev1.Node, eventType, reason, message string) {
+func (w *gatedCluster) emit(g *runningGate, node *corev1.Node, eventType, reason, message string) {
 	switch {
 	case g.object.Spec.DryRun:
 		w.gateEvents.Eventf(g.object, eventType, reason, "Dry run for Node %s of Cluster %s: %s", node.Name, w.cluster.Name, message)

@@ -94,7 +94,7 @@ func (r *Reconciler) reportCluster(ctx context.Context, g selection, all []selec
 
 // report adds a gate's Nodes and problems to r. If the cluster is not watched, it adds the last known state. It
 // returns whether the gate runs with its current spec, and the error of a failing watch. w may be nil.
-func (w *workload) report(s selection, r *clusterReport) (synced bool, err error) {
+func (w *gatedCluster) report(s selection, r *clusterReport) (synced bool, err error) {
 	if w == nil {
 		return false, nil
 	}
@@ -138,7 +138,7 @@ var unprotectedReasons = map[gate.Phase]string{
 }
 
 // reportNode counts a Node and adds its problem to r. The caller must hold the lock.
-func (w *workload) reportNode(g *runningGate, node *corev1.Node, r *clusterReport) {
+func (w *gatedCluster) reportNode(g *runningGate, node *corev1.Node, r *clusterReport) {
 	state, _ := g.store.Get(node)
 	gated := !state.GatedSince.IsZero()
 	switch {

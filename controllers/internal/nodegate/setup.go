@@ -18,7 +18,7 @@ limitations under the License.
 //
 //   - reconcileGate maintains a NodeGate's finalizer, its list of Clusters and its status.
 //   - reconcileCluster starts and stops the gates of one Cluster, and removes the taints of those that left.
-//   - workload.reconcileNode evaluates all gates for one Node and updates its taints in a single request.
+//   - gatedCluster.reconcileNode evaluates all gates for one Node and updates its taints in a single request.
 //     Each Cluster has its own queue and workers, so a slow Cluster cannot delay the others.
 //
 // A gate runs in a Cluster only while the Cluster is listed in an annotation of the NodeGate. The entry is
@@ -83,7 +83,7 @@ type Reconciler struct {
 	clusterEvents chan event.GenericEvent
 
 	mu        sync.Mutex
-	workloads map[client.ObjectKey]*workload
+	workloads map[client.ObjectKey]*gatedCluster
 	reporters map[client.ObjectKey]*reporter
 }
 
@@ -99,7 +99,7 @@ func IsInstalled(mgr ctrl.Manager) (bool, error) {
 
 // SetupWithManager registers the controllers for NodeGates and for their Clusters.
 func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
-	r.workloads, r.reporters = map[client.ObjectKey]*workload{}, map[client.ObjectKey]*reporter{}
+	r.workloads, r.reporters = map[client.ObjectKey]*gatedCluster{}, map[client.ObjectKey]*reporter{}
 	r.clusterEvents = make(chan event.GenericEvent)
 	metadataChanged := predicate.Or[client.Object](predicate.LabelChangedPredicate{}, predicate.AnnotationChangedPredicate{})
 	if err := ctrl.NewControllerManagedBy(mgr).

@@ -49,9 +49,9 @@ const (
 // clientFunc calls do with an uncached client for a workload cluster.
 type clientFunc func(ctx context.Context, do func(client.Client) error) error
 
-// workload runs the gates of one workload cluster. Its state outlives a connection, so that a reboot during
+// gatedCluster runs the gates of one workload cluster. Its state outlives a connection, so that a reboot during
 // a reconnect is detected.
-type workload struct {
+type gatedCluster struct {
 	cluster    client.ObjectKey
 	clock      clock.PassiveClock
 	withClient clientFunc
@@ -80,8 +80,8 @@ type workload struct {
 	cleanups map[types.UID]error
 }
 
-func newWorkload(ctx context.Context, cluster client.ObjectKey, c clock.PassiveClock, gateEvents record.EventRecorder, withClient clientFunc) *workload {
-	w := &workload{
+func newGatedCluster(ctx context.Context, cluster client.ObjectKey, c clock.PassiveClock, gateEvents record.EventRecorder, withClient clientFunc) *gatedCluster {
+	w := &gatedCluster{
 		cluster: cluster, clock: c, withClient: withClient, gateEvents: gateEvents,
 		// A queue without a name exports no metrics.
 		queue: queue.WithClock(c)("", workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](minRetryDelay, maxRetryDelay)),
@@ -94,7 +94,7 @@ func newWorkload(ctx context.Context, cluster client.ObjectKey, c clock.PassiveC
 
 // setGates replaces the gates that run in the cluster. When it returns, no write of an earlier gate is in flight.
 // A gate that takes over a taint key inherits the state of its predecessor.
-func (w *workload) setGates(cluster *clusterv1.Cluster, selections []selection) {
+func (w *gatedCluster) setGates(cluster *clusterv1.Cluster, selections []selection) {
 	w.writing.Lock()
 	defer w.writing.Unlock()
 	w.mu.Lock()
@@ -113,7 +113,7 @@ func (w *workload) setGates(cluster *clusterv1.Cluster, selections []selection) 
 }
 
 // gateWithKey returns the gate that manages a taint key, or nil. The caller must hold the lock.
-func (w *workload) gateWithKey(key gate.Key) *runningGate {
+func (w *gatedCluster) gateWithKey(key gate.Key) *runningGate {
 	for _, g := range w.gates {
 		if g.policy.Key == key {
 			return g
@@ -124,7 +124,7 @@ func (w *workload) gateWithKey(key gate.Key) *runningGate {
 
 // refresh matches the gates to the cluster's DaemonSets, adjusts the watches and enqueues all Nodes. The caller
 // must hold the lock.
-func (w *workload) refresh() {
+func (w *gatedCluster) refresh() {
 	for _, g := range w.gates {
 		g.synced = false
 	}
@@ -156,7 +156,7 @@ func (w *workload) refresh() {
 
 // observeNode stores a version of a Node, and enqueues the Node if that can change a decision. The caller must
 // hold the lock.
-func (w *workload) observeNode(node *corev1.Node) {
+func (w *gatedCluster) observeNode(node *corev1.Node) {
 	previous := w.nodes[node.Name]
 	if w.written.Has(node.Name) && gate.IsOlder(node.ResourceVersion, previous.ResourceVersion) {
 		return
@@ -183,7 +183,7 @@ func (w *workload) observeNode(node *corev1.Node) {
 }
 
 // forgetNode removes the state of a deleted Node. The caller must hold the lock.
-func (w *workload) forgetNode(node *corev1.Node) {
+func (w *gatedCluster) forgetNode(node *corev1.Node) {
 	delete(w.nodes, node.Name)
 	w.written.Delete(node.Name)
 	w.readyNodes.Delete(node.Name)
@@ -193,18 +193,18 @@ func (w *workload) forgetNode(node *corev1.Node) {
 	}
 }
 
-func (w *workload) enqueue(node string) {
+func (w *gatedCluster) enqueue(node string) {
 	w.queue.Add(reconcile.Request{NamespacedName: client.ObjectKey{Name: node}})
 }
 
-func (w *workload) enqueueAll() {
+func (w *gatedCluster) enqueueAll() {
 	for name := range w.nodes {
 		w.enqueue(name)
 	}
 }
 
 // input collects the facts for the decision of a synced gate about a Node. The caller must hold the lock.
-func (w *workload) input(g *runningGate, node *corev1.Node) gate.Input {
+func (w *gatedCluster) input(g *runningGate, node *corev1.Node) gate.Input {
 	in := gate.Input{
 		Policy: g.policy, Node: g.view(node), Now: w.clock.Now(),
 		DaemonSetMissing: len(g.notFound) > 0, NotTolerated: g.notTolerated != "", ColdStart: w.readyNodes.Len() == 0, Held: taints.IsHeld(node),
