@@ -18,6 +18,7 @@ package scheduledmachine
 
 import (
 	"slices"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -28,13 +29,29 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
-// recordStart adds the Machine's startup time to status.lastStarts once the Machine is Ready and its Node is
-// tainted. startEarly: auto uses these times to decide how early to create a Machine. Nothing is recorded
+// recordUsableNode sets status.nodeUsableTime when the Machine's Node first accepts Pods. No condition keeps that
+// time, because NodeGated and NodeHeld are removed. It must run before status.outcome is updated.
+func (s *statusBuilder) recordUsableNode() {
+	switch st := &s.sm.Status; {
+	case s.sm.Spec.StartEarly != v1alpha1.StartEarlyAuto:
+		st.NodeUsableTime = nil
+	case s.hasUsableNode() && s.previousOutcome().MissingNodes != nil && !s.hasUsableTime():
+		st.NodeUsableTime = timeOrNil(s.realNow.Truncate(time.Second))
+	}
+}
+
+// hasUsableTime reports whether status.nodeUsableTime belongs to the current Machine.
+func (s *statusBuilder) hasUsableTime() bool {
+	return s.machine.CreationTimestamp.Before(s.sm.Status.NodeUsableTime)
+}
+
+// recordStart adds the Machine's startup time to status.lastStarts once the Machine is Ready and its Node accepts
+// Pods. startEarly: auto uses these times to decide how early to create a Machine. Nothing is recorded
 // until the schedule window opens. Otherwise, a fast startup could move the computed start time into the
 // future, which would shut the new Machine down.
 func (s *statusBuilder) recordStart() {
 	if s.sm.Spec.StartEarly != v1alpha1.StartEarlyAuto || s.want != schedule.On || s.reason == v1alpha1.StartingEarlyReason ||
-		conditions.GetReason(s.sm, v1alpha1.ReadyCondition) != v1alpha1.MachineReadyReason {
+		conditions.GetReason(s.sm, v1alpha1.ReadyCondition) != v1alpha1.MachineReadyReason || !s.hasUsableNode() {
 		return
 	}
 	st := &s.sm.Status
@@ -55,6 +72,9 @@ func (s *statusBuilder) recordStart() {
 		if start.Ready.Before(&since) {
 			start.Ready = since
 		}
+	}
+	if s.hasUsableTime() {
+		start.Ready = *st.NodeUsableTime
 	}
 	st.LastStarts = inputs.AppendStart(st.LastStarts, start)
 }

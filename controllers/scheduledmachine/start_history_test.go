@@ -40,24 +40,34 @@ func TestRecordStart(t *testing.T) {
 	for _, row := range []struct {
 		name   string
 		change func(*statusBuilder)
-		told   []v1alpha1.MachineStart
+		want   []v1alpha1.MachineStart
 	}{
 		{"the window is open", nil, []v1alpha1.MachineStart{this}},
-		{"it is not yet", func(s *statusBuilder) { s.reason = v1alpha1.StartingEarlyReason }, nil},
-		{"it is told already", func(s *statusBuilder) { s.sm.Status.LastStarts = []v1alpha1.MachineStart{this} }, []v1alpha1.MachineStart{this}},
-		{"the sixth", func(s *statusBuilder) { s.sm.Status.LastStarts = before }, append(before[1:], this)},
-		{"nobody wants to know", func(s *statusBuilder) { s.sm.Spec.StartEarly = "10m" }, nil},
-		{"it is not Ready", func(s *statusBuilder) {
+		{"the window has not opened", func(s *statusBuilder) { s.reason = v1alpha1.StartingEarlyReason }, nil},
+		{"the start is already recorded", func(s *statusBuilder) { s.sm.Status.LastStarts = []v1alpha1.MachineStart{this} }, []v1alpha1.MachineStart{this}},
+		{"the Node is gated", func(s *statusBuilder) {
+			s.setCondition(newCondition(v1alpha1.NodeGatedCondition, "True", v1alpha1.NodeHasStartupTaintReason, ""))
+		}, nil},
+		{"the Node left its gate before the window opened, and once more after a reboot", func(s *statusBuilder) {
+			s.sm.Status.NodeUsableTime, s.sm.Status.Outcome = &before[4].Ready, &v1alpha1.Outcome{MissingNodes: &v1alpha1.Deviation{Count: 1}}
+			for _, after := range []time.Duration{7 * time.Minute, 9 * time.Minute} {
+				s.realNow = created.Add(after)
+				s.recordUsableNode()
+			}
+		}, []v1alpha1.MachineStart{start(0, 7*time.Minute)}},
+		{"the history is full", func(s *statusBuilder) { s.sm.Status.LastStarts = before }, append(before[1:], this)},
+		{"startEarly is a fixed duration", func(s *statusBuilder) { s.sm.Spec.StartEarly = "10m" }, nil},
+		{"the Machine is not Ready", func(s *statusBuilder) {
 			s.setCondition(newCondition(v1alpha1.ReadyCondition, "True", v1alpha1.MachineStartingReason, ""))
 		}, nil},
-		{"it was disabled, and the Machine stays", func(s *statusBuilder) { s.want = schedule.Keep }, nil},
-		{"clusterctl moved it", func(s *statusBuilder) { s.machine.Generation = 1 }, nil},
+		{"the schedule is disabled", func(s *statusBuilder) { s.want = schedule.Keep }, nil},
+		{"clusterctl moved the Machine", func(s *statusBuilder) { s.machine.Generation = 1 }, nil},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			s := newStatusBuilder(newObserved(schedule.On, running), step{}, nil)
 			s.reason, s.sm.Spec.StartEarly = v1alpha1.InWindowReason, "auto"
 			s.machine.CreationTimestamp, s.machine.Generation = metav1.NewTime(created), 3
-			s.machine.Status.Conditions = []metav1.Condition{{Type: clusterv1.MachineReadyCondition, LastTransitionTime: metav1.NewTime(created.Add(3 * time.Minute))}}
+			s.machine.Status.Conditions = []metav1.Condition{{Type: clusterv1.MachineReadyCondition, Status: metav1.ConditionTrue, LastTransitionTime: metav1.NewTime(created.Add(3 * time.Minute))}}
 			tainted := newCondition(v1alpha1.NodeTaintedCondition, "True", v1alpha1.TaintsAppliedReason, "")
 			tainted.LastTransitionTime = this.Ready
 			s.setCondition(tainted)
@@ -66,7 +76,7 @@ func TestRecordStart(t *testing.T) {
 				row.change(s)
 			}
 			s.recordStart()
-			NewWithT(t).Expect(s.sm.Status.LastStarts).To(Equal(row.told))
+			NewWithT(t).Expect(s.sm.Status.LastStarts).To(Equal(row.want))
 		})
 	}
 }

@@ -160,6 +160,7 @@ func asProblem(reason string, err error) *problem {
 // versions for object references.
 func (s *statusBuilder) computeStatus(servedVersion func(schema.GroupKind) (schema.GroupVersionKind, error)) {
 	st := &s.sm.Status
+	s.recordUsableNode()
 	st.Outcome = s.measureOutcome()
 	if deadline := outcome.NextDeadline(st.Outcome); !deadline.IsZero() {
 		s.scheduleRefresh(s.now.Add(deadline.Sub(s.realNow)))
