@@ -31,6 +31,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 )
 
 const (
@@ -197,7 +198,7 @@ func installerStarted(pod *corev1.Pod) bool {
 
 // isUninstaller reports whether an agent Pod removes the CNI plugin instead of installing it.
 func isUninstaller(pod *corev1.Pod) bool {
-	return slices.ContainsFunc(pod.Spec.InitContainers, func(c corev1.Container) bool { return slices.Equal(c.Args, []string{"uninstall"}) })
+	return gate.UninstallsAether(&pod.Spec)
 }
 
 func hasTerminated(pod *corev1.Pod) bool {

@@ -106,6 +106,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if nodes.OfScheduledMachine(machine) {
 		return ctrl.Result{}, errors.Join(r.mirrorConditions(ctx, machine, declared), r.writeStatus(ctx, before, machine))
 	}
+	expectHold := expectsHold(cluster, pool, machine)
 	if !hasCondition {
 		// Set NodeTainted on the Machine before applying any taint to its Node. A Machine without the condition is
 		// then known to have no taints to clean up, even after a crash.
@@ -118,7 +119,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		before = machine.DeepCopy()
 	}
 	d := &nodes.Declaration{
-		Object: machine, Cluster: cluster, Machine: machine, Taints: list, Invalid: invalid,
+		Object: machine, Cluster: cluster, Machine: machine, Taints: list, Invalid: invalid, HoldUntilTainted: expectHold,
 		Outdated: func(ctx context.Context) (bool, error) { return r.isCacheOutdated(ctx, cluster, machine) },
 	}
 	result, err := r.Nodes.Keep(ctx, req, d)

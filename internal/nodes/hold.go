@@ -31,9 +31,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
-// holdWarningAfter is how long a Node may have the holdUntilTainted startup taint before that is reported as
+// HoldWarningAfter is how long a Node may have the holdUntilTainted startup taint before that is reported as
 // a problem. A new Node needs some time to pull the images of its CNI and become Ready.
-const holdWarningAfter = 5 * time.Minute
+const HoldWarningAfter = 5 * time.Minute
 
 // gateRetry is the requeue delay while a held Node waits for a NodeGate. A gate that turns out to be satisfied
 // does not write the Node, so no watch event would end the wait.
@@ -81,7 +81,7 @@ func (d *Declaration) reportHold(now time.Time) time.Duration {
 		}
 		return 0
 	}
-	remaining := holdWarningAfter
+	remaining := HoldWarningAfter
 	if wasHeld {
 		remaining -= now.Sub(conditions.GetLastTransitionTime(d.Object, v1alpha1.NodeHeldCondition).Time)
 	}
@@ -91,7 +91,7 @@ func (d *Declaration) reportHold(now time.Time) time.Duration {
 		return remaining
 	}
 	d.setCondition(v1alpha1.NodeHeldCondition, metav1.ConditionTrue, v1alpha1.NodeHeldTooLongReason,
-		fmt.Sprintf("The taint %s has kept Pods off the Node for more than %.0f minutes. %s", v1alpha1.PendingTaint, holdWarningAfter.Minutes(), d.holdCause()))
+		fmt.Sprintf("The taint %s has kept Pods off the Node for more than %.0f minutes. %s", v1alpha1.PendingTaint, HoldWarningAfter.Minutes(), d.holdCause()))
 	return 0
 }
 

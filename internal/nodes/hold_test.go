@@ -35,6 +35,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate/gatetest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
@@ -42,16 +44,47 @@ func addPendingTaint(node *corev1.Node) {
 	node.Spec.Taints = append(node.Spec.Taints, corev1.Taint{Key: v1alpha1.PendingTaint, Effect: corev1.TaintEffectNoSchedule})
 }
 
-// keep runs Keep against a cluster that has only the given Node, and returns the Node's taint keys afterwards.
-func keep(t *testing.T, d *Declaration, node *corev1.Node) (keys []string) {
+// keep runs Keep against a cluster that has only the given objects, and returns the Node's taint keys afterwards.
+func keep(t *testing.T, d *Declaration, node *corev1.Node, others ...client.Object) (keys []string) {
 	t.Helper()
-	g, workload := NewWithT(t), fake.NewClientBuilder().WithObjects(node).Build()
+	g, workload := NewWithT(t), fake.NewClientBuilder().WithObjects(append(others, node)...).
+		WithIndex(&corev1.Pod{}, "spec.nodeName", func(o client.Object) []string { return []string{o.(*corev1.Pod).Spec.NodeName} }).Build()
 	g.Expect(newKeeper(workload, d).Keep(t.Context(), reconcile.Request{}, d)).Error().NotTo(HaveOccurred())
 	g.Expect(workload.Get(t.Context(), client.ObjectKeyFromObject(node), node)).To(Succeed())
 	for _, taint := range node.Spec.Taints {
 		keys = append(keys, taint.Key)
 	}
 	return keys
+}
+
+func TestKeepAddsAethersTaintWhenTheHoldEnds(t *testing.T) {
+	for name, row := range map[string]struct {
+		change  func(template *corev1.PodSpec, pod *corev1.Pod)
+		tainted bool
+	}{
+		"the agent is Ready":                   {func(*corev1.PodSpec, *corev1.Pod) {}, false},
+		"the agent is not Ready":               {func(_ *corev1.PodSpec, p *corev1.Pod) { p.Status.Conditions = nil }, true},
+		"the Ready Pod is older than the Node": {func(_ *corev1.PodSpec, p *corev1.Pod) { p.CreationTimestamp = metav1.Unix(1, 0) }, true},
+		"the agent does not tolerate a declared taint": {func(s *corev1.PodSpec, p *corev1.Pod) {
+			s.Tolerations[0].Key, p.Spec.NodeName = gate.TaintKey, ""
+		}, false},
+		"Aether is being uninstalled": {func(s *corev1.PodSpec, p *corev1.Pod) {
+			s.InitContainers, p.Status.Conditions = []corev1.Container{{Args: []string{"uninstall"}}}, nil
+		}, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			node, ds := readyNode("a", "host://1"), gatetest.NewDaemonSet(func(s *corev1.PodSpec) { s.Tolerations[0].Key = "" })
+			pod := gatetest.AgentPod(gatetest.ReadyForAnHour(), gatetest.CreatedAt(node.CreationTimestamp.Time))
+			ds.Namespace, pod.Namespace, pod.Spec.NodeName = "aether-system", "aether-system", node.Name
+			addPendingTaint(node)
+			row.change(&ds.Spec.Template.Spec, &pod)
+			want := []string{"workload"}
+			if row.tainted {
+				want = append(want, gate.TaintKey)
+			}
+			NewWithT(t).Expect(keep(t, newDeclaration(), node, ds, &pod)).To(Equal(want))
+		})
+	}
 }
 
 func TestKeepReportsWhyANodeIsHeld(t *testing.T) {
@@ -74,9 +107,9 @@ func TestKeepReportsWhyANodeIsHeld(t *testing.T) {
 			g.Expect(keep(t, d, node)).To(ContainElement(v1alpha1.PendingTaint))
 			since := conditions.GetLastTransitionTime(d.Object, v1alpha1.NodeHeldCondition).Time
 
-			g.Expect(d.reportHold(since.Add(holdWarningAfter - time.Second))).To(Equal(time.Second))
+			g.Expect(d.reportHold(since.Add(HoldWarningAfter - time.Second))).To(Equal(time.Second))
 			g.Expect(conditions.GetReason(d.Object, v1alpha1.NodeHeldCondition)).To(Equal(v1alpha1.WaitingForTaintsReason))
-			g.Expect(d.reportHold(since.Add(holdWarningAfter))).To(BeZero())
+			g.Expect(d.reportHold(since.Add(HoldWarningAfter))).To(BeZero())
 			g.Expect(conditions.GetReason(d.Object, v1alpha1.NodeHeldCondition)).To(Equal(v1alpha1.NodeHeldTooLongReason))
 			g.Expect(conditions.GetMessage(d.Object, v1alpha1.NodeHeldCondition)).To(ContainSubstring(cause))
 		})

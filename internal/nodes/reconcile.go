@@ -154,6 +154,8 @@ type Declaration struct {
 	held bool
 	// pendingGates names the NodeGates for which that taint must stay.
 	pendingGates []string
+	// aether is set before a held Node is written, if its cluster has Aether.
+	aether *aetherAgent
 }
 
 func (d *Declaration) clusterKey() client.ObjectKey { return client.ObjectKeyFromObject(d.Cluster) }
@@ -290,6 +292,9 @@ func (d *Declaration) shouldSkipWrite(node *corev1.Node, plan taints.Plan) bool 
 // applyWithRetry applies a plan to the Node. After a conflict, it reads the Node from the API server and plans
 // again, because the cache may not even show the controller's own last write.
 func (k *Keeper) applyWithRetry(ctx context.Context, d *Declaration, live client.Client, node *corev1.Node, plan taints.Plan) error {
+	if err := d.readAether(ctx, live, node); err != nil {
+		return err
+	}
 	// Check for a stale cached spec only once, not on every attempt. The check queries the management cluster,
 	// which delays the Node write and makes another conflict more likely.
 	checkAtAttempt := 1
@@ -305,7 +310,7 @@ func (k *Keeper) applyWithRetry(ctx context.Context, d *Declaration, live client
 				return errOutdated
 			}
 		}
-		after, err := taints.Apply(ctx, live, node, plan)
+		after, err := taints.Apply(ctx, live, node, d.withAetherTaint(node, plan))
 		if err == nil {
 			k.recordWrite(ctx, d, after, plan)
 			return nil

@@ -92,12 +92,12 @@ func (r Replicas) Validate(path *field.Path) field.ErrorList {
 // removes the holdUntilTainted startup taint from its Nodes.
 func NodeTaintsOf(cluster *clusterv1.Cluster, pool Pool) (list []v1alpha1.NodeTaint, declared bool, err error) {
 	declared, err = decodeVariable(cluster, pool, NodeTaints, &list)
-	return list, declared || holdsUntilTainted(cluster, pool), err
+	return list, declared || HoldsUntilTainted(cluster, pool), err
 }
 
-// holdsUntilTainted reports whether the pool's holdUntilTainted variable is true. A non-boolean value counts
+// HoldsUntilTainted reports whether the pool's holdUntilTainted variable is true. A non-boolean value counts
 // as false, because the ClusterClass may define an unrelated variable with the same name.
-func holdsUntilTainted(cluster *clusterv1.Cluster, pool Pool) bool {
+func HoldsUntilTainted(cluster *clusterv1.Cluster, pool Pool) bool {
 	var hold bool
 	_, err := decodeVariable(cluster, pool, HoldUntilTainted, &hold)
 	return err == nil && hold

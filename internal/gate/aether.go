@@ -1,0 +1,40 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package gate
+
+import (
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+)
+
+// AetherDaemonSet is the DaemonSet of Aether's agent in a workload cluster.
+var AetherDaemonSet = types.NamespacedName{Namespace: "aether-system", Name: "aether-agent"}
+
+// NeedsAetherTaint reports whether a new Node must wait for Aether's agent. pods are the Pods on the Node. A Pod
+// that is older than the Node may have an outdated Ready status.
+func NeedsAetherTaint(ds *appsv1.DaemonSet, pods []corev1.Pod, node *corev1.Node) bool {
+	ready := slices.ContainsFunc(NewAgent(ds, pods).Pods, func(p Pod) bool { return p.Ready && !p.created.Before(node.CreationTimestamp.Time) })
+	return !ready && ds.DeletionTimestamp.IsZero() && !UninstallsAether(&ds.Spec.Template.Spec) && ShouldRunAgent(ds, WithoutTemporaryTaints(node))
+}
+
+// UninstallsAether reports whether a Pod of Aether's DaemonSet runs the uninstaller instead of the agent.
+func UninstallsAether(pod *corev1.PodSpec) bool {
+	return slices.ContainsFunc(pod.InitContainers, func(c corev1.Container) bool { return slices.Equal(c.Args, []string{"uninstall"}) })
+}

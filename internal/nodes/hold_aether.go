@@ -1,0 +1,70 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package nodes
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+)
+
+// aetherAgent holds Aether's DaemonSet and the Pods of its namespace on one Node.
+type aetherAgent struct {
+	daemonSet appsv1.DaemonSet
+	pods      corev1.PodList
+}
+
+// readAether reads the state of Aether's agent on a held Node. A kubeconfig that may not read the DaemonSet cannot
+// have installed Aether, so it does not keep the Node held.
+func (d *Declaration) readAether(ctx context.Context, live client.Reader, node *corev1.Node) error {
+	if !taints.IsHeld(node) {
+		return nil
+	}
+	a := &aetherAgent{}
+	err := live.Get(ctx, gate.AetherDaemonSet, &a.daemonSet)
+	if err == nil {
+		err = live.List(ctx, &a.pods, client.InNamespace(a.daemonSet.Namespace), client.MatchingFields{"spec.nodeName": node.Name})
+	}
+	switch {
+	case err == nil:
+		d.aether = a
+	case !apierrors.IsNotFound(err) && !apierrors.IsForbidden(err):
+		return fmt.Errorf("checking whether Node %s must wait for Aether: %w", node.Name, err)
+	}
+	return nil
+}
+
+// withAetherTaint adds Aether's startup taint to a plan that ends the hold before the agent is Ready. The guard
+// cannot do that on a cluster's first Node, because it does not run until the hold has ended.
+func (d *Declaration) withAetherTaint(node *corev1.Node, plan taints.Plan) taints.Plan {
+	after := *node
+	after.Spec.Taints = slices.Clone(plan.Taints)
+	if d.aether != nil && !taints.IsHeld(&after) && gate.NeedsAetherTaint(&d.aether.daemonSet, d.aether.pods.Items, &after) {
+		gate.Aether.AddTaint(time.Now())(&after)
+		plan.Taints = after.Spec.Taints
+	}
+	return plan
+}
