@@ -101,7 +101,7 @@ TEST_PACKAGES := $(sort $(patsubst %/,%,$(dir $(shell find . \( -path ./bin -o -
 # Suites on real nodes, which need root.
 E2E_PACKAGES := $(filter ./test/e2e% ./test/harness/nodes,$(TEST_PACKAGES))
 # Tests that `make test` leaves out. They are slow, need Prometheus or a browser, or test our tooling.
-EXTRA_PACKAGES := $(addprefix ./test/integration/,outage scale kubeadm templates metrics release install move gitops migration) \
+EXTRA_PACKAGES := $(addprefix ./test/integration/,crash outage noadmission scale kubeadm templates metrics release install move gitops migration) \
 	$(filter-out $(E2E_PACKAGES),$(filter ./hack/% ./test/harness/% ./test/infrastructure% ./test/alerts ./test/calendar,$(TEST_PACKAGES)))
 # Suites on real API servers.
 INTEGRATION_PACKAGES := $(filter-out $(EXTRA_PACKAGES),$(filter ./test/integration/%,$(TEST_PACKAGES)))
@@ -153,7 +153,7 @@ test-specs: runner ## Run the specs with the label thorough, which `make test` l
 
 .PHONY: test-others
 test-others: runner binaries ## Run the slow suites and the tests of the tooling, which `make test` leaves out
-	@$(RUN_SUITES) $(EXTRA_PACKAGES)
+	@$(RUN_SUITES) $(call slowest-first,$(EXTRA_PACKAGES))
 
 .PHONY: test-race
 test-race: runner ## Test concurrent code with the race detector (needs a C compiler)

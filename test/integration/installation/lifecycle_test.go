@@ -73,7 +73,7 @@ func content(o client.Object) func(Gomega) []any {
 	}
 }
 
-var _ = It("A new AetherInstallation reports how many running Pods bypass the plugin", func() {
+var _ = It("A new AetherInstallation reports how many running Pods bypass the plugin", expectations.Thorough, func() {
 	expectations.Create(ctx, c.Client, &corev1.Event{
 		ObjectMeta:     metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "a.bypassed", Annotations: map[string]string{agent.PodsAnnotation: "3"}},
 		InvolvedObject: corev1.ObjectReference{APIVersion: "v1", Kind: "Node", Name: "a"}, Reason: agent.PodsBypassedEvent, LastTimestamp: metav1.Now(),
@@ -132,7 +132,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 			one := &autoscalingv1.Scale{Spec: autoscalingv1.ScaleSpec{Replicas: 1}}
 			Expect(c.Client.SubResource("scale").Update(ctx, guard(), client.WithSubResourceBody(one), client.FieldOwner("kubectl"))).To(Succeed())
 		}, "patch deployments/aether-guard", `Deployment aether-system/aether-guard: restored \.spec\.replicas, changed by kubectl$`),
-		Entry("deletes an object", binding(), func() { Expect(c.Client.Delete(ctx, binding())).To(Succeed()) },
+		Entry("deletes an object", expectations.Thorough, binding(), func() { Expect(c.Client.Delete(ctx, binding())).To(Succeed()) },
 			"patch clusterrolebindings/aether-guard", "ClusterRoleBinding aether-guard: restored after it was deleted"),
 		Entry("removes an object's labels", expectations.Thorough, binding(), func() { edit(binding(), func(b *rbacv1.ClusterRoleBinding) { b.Labels = nil }) },
 			"patch clusterrolebindings/aether-guard", "ClusterRoleBinding aether-guard: .*lost its label"),
@@ -158,7 +158,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 		becomes(i, running)
 	})
 
-	It("is not modified when its AetherAddon is renamed", func() {
+	It("is not modified when its AetherAddon is renamed", expectations.Thorough, func() {
 		c.look(i)
 		expectations.Edit(ctx, env.Client, c.object, func(c *clusterv1.Cluster) { metav1.SetMetaDataLabel(&c.ObjectMeta, "aether", "yes") })
 		addon := func(name string) *v1alpha1.AetherAddon {
@@ -349,7 +349,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 		Expect(c.written()).To(BeEmpty())
 	})
 
-	It("rejects a change that would leave Nodes without an agent, and still uninstalls from those Nodes", func() {
+	It("rejects a change that would leave Nodes without an agent, and still uninstalls from those Nodes", expectations.Thorough, func() {
 		addNode(one, "gpu", "linux", corev1.Taint{Key: "gpu", Effect: corev1.TaintEffectNoSchedule})
 		ready := func(g Gomega) int32 {
 			g.Expect(expectations.Condition(ctx, env.Client, i, v1alpha1.ReadyCondition)(g)).To(Equal(running))

@@ -32,7 +32,7 @@ import (
 )
 
 var _ = Describe("AgentsReady", func() {
-	It("names a Node whose agent was evicted by a taint, until the taint is removed", func() {
+	It("names a Node whose agent was evicted by a taint, until the taint is removed", expectations.Thorough, func() {
 		i := install(c.object, quick+"agent: {tolerations: [{key: node.kubernetes.io/not-ready, operator: Exists}]}")
 		node := addNode(one, "batch", "linux")
 		Eventually(expectations.Get(ctx, env.Client, i)).Should(HaveField("Status.Agents.Ready", Equal(ptr.To[int32](2))), explain(i))

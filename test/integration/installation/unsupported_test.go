@@ -21,11 +21,12 @@ import (
 	. "github.com/onsi/gomega"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
 )
 
 var _ = Describe("A workload cluster without admission policies", func() {
-	It("is reported as unsupported and receives no object", func() {
+	It("is reported as unsupported and receives no object", expectations.Thorough, func() {
 		workload, err := env.AddWorkload(ctx, "old-server", controlplane.Options{ExtraArgs: controlplane.WithoutAdmissionPolicies()})
 		Expect(err).NotTo(HaveOccurred())
 		old := register(workload, "old")
