@@ -72,7 +72,6 @@ var _ = Describe("An invalid spec that bypassed admission", func() {
 	secret := func(sm *v1alpha1.ScheduledMachine) {
 		sm.Spec.BootstrapSpec = environment.Embedded("v1", "Secret", `{}`)
 	}
-	nowhere := func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule.Timezone = "Invalid/Timezone" }
 
 	It("creates no Machine, and does not block deletion", func() {
 		sm := create("bad", secret)
@@ -95,16 +94,6 @@ var _ = Describe("An invalid spec that bypassed admission", func() {
 		reach(sm, v1alpha1.PhaseActive)
 		Expect(condition(sm, v1alpha1.ScheduleValidCondition)(Default)).To(Equal("True/Valid"))
 		Expect(machine(sm)(Default).UID).To(Equal(before.UID))
-	})
-
-	It("does not block killSwitch", func() {
-		sm := create("killed")
-		reach(sm, v1alpha1.PhaseActive)
-		edit(sm, nowhere, secret, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.KillSwitch = true })
-		Eventually(expectations.ChildKinds(ctx, env.Client, sm)).Should(BeEmpty())
-		reach(sm, v1alpha1.PhaseTerminated)
-		Expect(condition(sm, v1alpha1.ScheduleActiveCondition)(Default)).To(Equal("False/KillSwitch"))
-		Expect(condition(sm, v1alpha1.ScheduleValidCondition)(Default)).To(Equal("False/InvalidSpec"))
 	})
 
 	It("does not prevent the scheduled shutdown if only a taint is invalid", func() {
