@@ -219,7 +219,7 @@ func (c *config) run(ctx context.Context) error {
 		return fmt.Errorf("registering the build_info metric: %w", err)
 	}
 	if pod := os.Getenv("POD_NAME"); pod != "" { // The manager's Deployment sets POD_NAME and POD_NAMESPACE.
-		c.controllers.AetherImageRegistry, err = aether.DetectRegistry(ctx, mgr.GetAPIReader(), client.ObjectKey{Namespace: os.Getenv("POD_NAMESPACE"), Name: pod}, providerName)
+		c.controllers.AetherImageRegistry, err = aether.DetectRegistry(ctx, mgr.GetAPIReader(), client.ObjectKey{Namespace: os.Getenv("POD_NAMESPACE"), Name: pod}, providerName, manifests.Source)
 		if err != nil {
 			return err
 		}

@@ -16,22 +16,24 @@ limitations under the License.
 
 // Package agent defines the names shared by Aether's components in a workload cluster: the guard
 // (which taints Nodes that have no Ready agent), the node agent, the chained CNI plugin, its
-// installer, and their manifests. It imports only the standard library, because the plugin is executed
+// installer, and their manifests. It has no third-party dependencies, because the plugin is executed
 // for every Pod and must start quickly.
 package agent
+
+import "github.com/5spot/cluster-api-addon-provider-5spot/internal/aether/names"
 
 const (
 	// Namespace is the namespace in which Aether runs. The CNI plugin lets Pods in this namespace start
 	// without the agent, because they may be needed to restore it. Only the Pods that test a new agent
 	// version (see CanaryName) still need the agent.
-	Namespace = "aether-system"
+	Namespace = names.Namespace
 
 	// Name is the name of the agent's DaemonSet and ServiceAccount. It is also the agent's field
 	// manager on Nodes and the value of NameLabel on its Pods.
-	Name = "aether-agent"
+	Name = names.Agent
 	// GuardName is the Deployment, ServiceAccount and field manager name of the guard, the controller that
 	// adds the startup taint to Nodes without a Ready agent.
-	GuardName = "aether-guard"
+	GuardName = names.Guard
 	// NameLabel is the label key that identifies the Pods of aether-agent and aether-guard.
 	NameLabel = "app.kubernetes.io/name"
 
@@ -44,18 +46,18 @@ const (
 
 	// ConfDirVariable is the environment variable that holds the host path of the CNI configuration
 	// directory, if that path is not the default.
-	ConfDirVariable = "CNI_CONF_DIR"
+	ConfDirVariable = names.ConfDirVariable
 	// BinDirVariable is the environment variable that holds the host path of the CNI binary directory,
 	// if that path is not the default.
-	BinDirVariable = "CNI_BIN_DIR"
+	BinDirVariable = names.BinDirVariable
 
 	// FormerFolders is the environment variable that lists the previously configured CNI directories
 	// for the installer to clean. Its value is a JSON array of Folders.
-	FormerFolders = "FORMER_CNI_FOLDERS"
+	FormerFolders = names.PreviousDirsVariable
 	// NodeRoot is where the host's root directory is mounted in the installer when FormerFolders is
 	// set. The previous directories are not mounted individually, because mounting one that does not
 	// exist on a node would create it or fail.
-	NodeRoot = "/host/root"
+	NodeRoot = names.NodeRoot
 
 	// RunDir holds the state that must not survive a reboot: the agent's socket and the files that record
 	// which Pods the agent has set up.
@@ -66,7 +68,4 @@ const (
 
 // Folders are the directories in which a container runtime looks for CNI configuration files and CNI
 // plugin binaries.
-type Folders struct {
-	Conf string `json:"conf"`
-	Bin  string `json:"bin"`
-}
+type Folders = names.Folders

@@ -146,7 +146,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 			PendingGates: gates.PendingGates,
 		}
 	}
-	renderer := aether.NewRenderer(cmp.Or(o.AetherImageRegistry, manifests.Source), manifests.Version)
+	renderer := aether.NewRenderer(manifests.Files, manifests.ReleaseFor, cmp.Or(o.AetherImageRegistry, manifests.Source), manifests.Version)
 	taints := &nodetaints.Reconciler{Client: mgr.GetClient(), Nodes: newKeeper("nodetaints"), Clock: o.Clock, WatchFilterValue: o.WatchFilterValue}
 	all := []namedController{
 		{"scheduledmachine", o.ScheduledMachineConcurrency, &scheduledmachine.Reconciler{

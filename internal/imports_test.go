@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package internal_test sees to it that imports run one way.
+// Package internal_test checks the direction of imports between this module's packages.
 package internal_test
 
 import (
@@ -29,46 +29,87 @@ import (
 	"testing"
 )
 
-// rooms are packages from the lowest to the highest, each in the first that fits. None asks one above
-// its own: what is to be known there is handed down.
-var rooms = []*regexp.Regexp{
-	regexp.MustCompile(`^(api/|internal/(feature|fields|queue|timezone|version)$)`),
-	regexp.MustCompile(`^internal/(outcome|schedule|taints|gate)$`),
-	regexp.MustCompile(`^internal/(schedule/inputs|access|status|variables)$`),
-	regexp.MustCompile(`^(internal/|agent(/|$))`),
-	regexp.MustCompile(`^(controllers|exp)/`),
-	regexp.MustCompile(`^controllers$`),
+const modulePrefix = "github.com/5spot/cluster-api-addon-provider-5spot/"
+
+// layer is a group of packages, selected by a regular expression for their whole directory.
+type layer struct{ name, pattern string }
+
+// layers is ordered from bottom to top. A package belongs to the first layer that matches it, and may import only
+// that layer and those below it.
+var layers = []layer{
+	{"API and basics", `api/.*|config|internal/(aether/names|capi|feature|fields|queue|requeue|timezone|version)`},
+	{"decisions", `internal/(gate|outcome|schedule|taints)`},
+	{"cluster access", `internal/(access|schedule/inputs|status|variables)`},
+	{"other internal packages", `internal/.*`},
+	{"Aether's components", `agent(/.*)?`},
+	{"controllers", `(controllers|exp)/.*`},
+	{"controller setup", `controllers`},
+	{"commands", `\.|cmd/.*`},
 }
 
-func TestImportsRunOneWay(t *testing.T) {
-	room := func(folder string) int {
-		return slices.IndexFunc(rooms, func(room *regexp.Regexp) bool { return room.MatchString(folder) })
+// forwarders maps each package that exists only for programs that embed this provider to its implementation.
+var forwarders = map[string]string{
+	"controllers/index": "internal/index",
+	"exp/pools":         "internal/pool/scaling",
+	"exp/variables":     "internal/variables",
+}
+
+func TestPackagesDoNotImportHigherLayers(t *testing.T) {
+	patterns := make([]*regexp.Regexp, len(layers))
+	for i, l := range layers {
+		patterns[i] = regexp.MustCompile("^(" + l.pattern + ")$")
 	}
-	seen := map[int]bool{}
-	for _, root := range []string{"api", "internal", "agent", "controllers", "exp"} {
-		err := fs.WalkDir(os.DirFS(".."), root, func(name string, _ fs.DirEntry, err error) error {
-			if err != nil || !strings.HasSuffix(name, ".go") || strings.HasSuffix(name, "_test.go") {
-				return err
-			}
-			file, err := parser.ParseFile(token.NewFileSet(), "../"+name, nil, parser.ImportsOnly)
-			if err != nil {
-				return err
-			}
-			own := room(path.Dir(name))
-			seen[own] = true
-			for _, spec := range file.Imports {
-				folder, ours := strings.CutPrefix(strings.Trim(spec.Path.Value, `"`), "github.com/5spot/cluster-api-addon-provider-5spot/")
-				if ours && room(folder) > own {
-					t.Errorf("%s imports %s, which is above it", name, folder)
-				}
-			}
-			return nil
-		})
-		if err != nil {
-			t.Fatal(err)
+	layerOf := func(dir string) int {
+		return slices.IndexFunc(patterns, func(p *regexp.Regexp) bool { return p.MatchString(dir) })
+	}
+	used := make([]bool, len(layers))
+	forEachImport(t, func(file, imported string) {
+		switch from, to := layerOf(path.Dir(file)), layerOf(imported); {
+		case from < 0 || to < 0:
+			t.Errorf("%s imports %s, but one of them belongs to no layer", file, imported)
+		case to > from:
+			t.Errorf("%s (%s) imports %s from a higher layer (%s): pass the value in, or move it down", file, layers[from].name, imported, layers[to].name)
+		default:
+			used[from], used[to] = true, true
 		}
+	})
+	if i := slices.Index(used, false); i >= 0 {
+		t.Errorf("the layer %q has no packages", layers[i].name)
 	}
-	if len(seen) != len(rooms) {
-		t.Errorf("there are packages in the rooms %v alone", seen)
+}
+
+func TestPackagesDoNotImportForwarders(t *testing.T) {
+	forEachImport(t, func(file, imported string) {
+		if implementation, found := forwarders[imported]; found {
+			t.Errorf("%s imports %s: import %s instead", file, imported, implementation)
+		}
+	})
+}
+
+// forEachImport calls visit for each import of one of this module's packages. It ignores tests and tools.
+func forEachImport(t *testing.T, visit func(file, imported string)) {
+	t.Helper()
+	err := fs.WalkDir(os.DirFS(".."), ".", func(name string, entry fs.DirEntry, err error) error {
+		switch {
+		case err != nil || name == ".":
+			return err
+		case entry.IsDir() && (name[0] == '.' || slices.Contains([]string{"bin", "hack", "test", "vendor"}, name)):
+			return fs.SkipDir
+		case !strings.HasSuffix(name, ".go") || strings.HasSuffix(name, "_test.go"):
+			return nil
+		}
+		file, err := parser.ParseFile(token.NewFileSet(), "../"+name, nil, parser.ImportsOnly)
+		if err != nil {
+			return err
+		}
+		for _, spec := range file.Imports {
+			if imported, found := strings.CutPrefix(strings.Trim(spec.Path.Value, `"`), modulePrefix); found {
+				visit(name, imported)
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		t.Fatal(err)
 	}
 }

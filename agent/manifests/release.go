@@ -24,15 +24,16 @@ import (
 	"fmt"
 	"io/fs"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether/names"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/version"
 )
 
 const (
 	// Base is the directory in Files that installs Aether.
-	Base = "base"
+	Base = names.BaseDir
 	// Uninstall is the directory in Files that is applied in place of Base before Aether is deleted.
 	// Its DaemonSet removes Aether's files from every node.
-	Uninstall = "uninstall"
+	Uninstall = names.UninstallDir
 )
 
 // Files holds the kustomize sources of Aether.

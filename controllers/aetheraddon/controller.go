@@ -46,6 +46,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
@@ -129,7 +130,7 @@ func (r *Reconciler) renderer() *aether.Renderer {
 	if r.Renderer != nil {
 		return r.Renderer
 	}
-	return aether.NewDefaultRenderer()
+	return aether.NewRenderer(manifests.Files, manifests.ReleaseFor, manifests.Source, manifests.Version)
 }
 
 // applyChanges writes the AetherInstallations of the next batch of Clusters and emits Events for them.

@@ -46,6 +46,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
@@ -143,7 +144,7 @@ const (
 // SetupWithManager registers the controller with the manager.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) (err error) {
 	if r.Renderer == nil {
-		r.Renderer = aether.NewDefaultRenderer()
+		r.Renderer = aether.NewRenderer(manifests.Files, manifests.ReleaseFor, manifests.Source, manifests.Version)
 	}
 	filter := predicates.ResourceHasFilterLabel(mgr.GetScheme(), ctrl.LoggerFrom(ctx).WithValues("controller", controllerName), r.WatchFilterValue)
 	r.controller, err = ctrl.NewControllerManagedBy(mgr).

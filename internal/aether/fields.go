@@ -25,8 +25,8 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether/names"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 )
 
@@ -44,14 +44,14 @@ type jsonObject = map[string]any
 // fieldPatches converts the fields of spec into patches for the agent DaemonSet and the guard Deployment.
 func (r *Renderer) fieldPatches(spec v1alpha1.AetherSpec) []v1alpha1.Patch {
 	return []v1alpha1.Patch{
-		workloadPatch("DaemonSet", agent.Name, r.agentSpecPatch(spec)),
-		workloadPatch("Deployment", agent.GuardName, r.guardSpecPatch(spec)),
+		workloadPatch("DaemonSet", names.Agent, r.agentSpecPatch(spec)),
+		workloadPatch("Deployment", names.Guard, r.guardSpecPatch(spec)),
 	}
 }
 
 func workloadPatch(kind, name string, spec jsonObject) v1alpha1.Patch {
 	text, err := json.Marshal(jsonObject{
-		"apiVersion": "apps/v1", "kind": kind, "metadata": jsonObject{"namespace": agent.Namespace, "name": name}, "spec": spec,
+		"apiVersion": "apps/v1", "kind": kind, "metadata": jsonObject{"namespace": names.Namespace, "name": name}, "spec": spec,
 	})
 	if err != nil {
 		panic(err) // Unreachable: the patch holds only maps, strings and API types.
@@ -60,9 +60,9 @@ func workloadPatch(kind, name string, spec jsonObject) v1alpha1.Patch {
 }
 
 func (r *Renderer) agentSpecPatch(spec v1alpha1.AetherSpec) jsonObject {
-	image := r.imageOrDefault(spec.Images.Agent, agent.Name)
+	image := r.imageOrDefault(spec.Images.Agent, names.Agent)
 	installer := jsonObject{"name": installerName, "image": image}
-	container := jsonObject{"name": agent.Name, "image": image}
+	container := jsonObject{"name": names.Agent, "image": image}
 	pod := jsonObject{"initContainers": []jsonObject{installer}, "containers": []jsonObject{container}}
 	var args []string
 	if reassert := spec.Agent.ConflistReassert; reassert != nil && !*reassert {
@@ -83,7 +83,7 @@ func (r *Renderer) agentSpecPatch(spec v1alpha1.AetherSpec) jsonObject {
 	var volumes, env []jsonObject
 	// Keep the order fixed. A different order would change the Pod template and restart all agents.
 	for _, v := range []struct{ name, variable, dir string }{
-		{confVolume, agent.ConfDirVariable, spec.Agent.CNIConfDir}, {binVolume, agent.BinDirVariable, spec.Agent.CNIBinDir},
+		{confVolume, names.ConfDirVariable, spec.Agent.CNIConfDir}, {binVolume, names.BinDirVariable, spec.Agent.CNIBinDir},
 	} {
 		if v.dir != "" {
 			volumes = append(volumes, jsonObject{"name": v.name, "hostPath": jsonObject{"path": v.dir}})
@@ -108,18 +108,18 @@ func (r *Renderer) agentSpecPatch(spec v1alpha1.AetherSpec) jsonObject {
 
 // CNIDirs returns the host CNI directories that the agent DaemonSet mounts, whether they come from
 // a default, a field or a patch.
-func CNIDirs(ds *appsv1.DaemonSet) agent.Folders {
+func CNIDirs(ds *appsv1.DaemonSet) names.Folders {
 	paths := map[string]string{}
 	for _, v := range ds.Spec.Template.Spec.Volumes {
 		if v.HostPath != nil {
 			paths[v.Name] = v.HostPath.Path
 		}
 	}
-	return agent.Folders{Conf: paths[confVolume], Bin: paths[binVolume]}
+	return names.Folders{Conf: paths[confVolume], Bin: paths[binVolume]}
 }
 
 func (r *Renderer) guardSpecPatch(spec v1alpha1.AetherSpec) jsonObject {
-	container := jsonObject{"name": agent.GuardName, "image": r.imageOrDefault(spec.Images.Guard, agent.GuardName)}
+	container := jsonObject{"name": names.Guard, "image": r.imageOrDefault(spec.Images.Guard, names.Guard)}
 	if resources := spec.Guard.Resources; resources != nil {
 		container["resources"] = replaceResources(resources)
 	}

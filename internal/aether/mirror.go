@@ -25,8 +25,6 @@ import (
 	"sigs.k8s.io/cluster-api/util/container"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
 )
 
 // DetectRegistry returns the registry from which the manager's own image was pulled, so that Aether's
@@ -34,12 +32,12 @@ import (
 // image overrides apply only to the manager.
 //
 // It looks in the manager's Pod for an image called imageName, which skips sidecars and renamed
-// images. If there is none, or if reading the Pod is forbidden, it returns manifests.Source.
+// images. If there is none, or if reading the Pod is forbidden, it returns fallback.
 //
 // The manager must exit on an error. Falling back to the default after a transient failure would
 // roll out different images to every workload cluster.
-func DetectRegistry(ctx context.Context, reader client.Reader, managerPod client.ObjectKey, imageName string) (string, error) {
-	registry := manifests.Source
+func DetectRegistry(ctx context.Context, reader client.Reader, managerPod client.ObjectKey, imageName, fallback string) (string, error) {
+	registry := fallback
 	pod := &corev1.Pod{}
 	if err := reader.Get(ctx, managerPod, pod); apierrors.IsForbidden(err) {
 		ctrl.LoggerFrom(ctx).Info("Using the default registry for Aether images because the manager is not allowed to read its own Pod", "registry", registry, "err", err.Error())

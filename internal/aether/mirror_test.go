@@ -44,10 +44,10 @@ func TestDetectRegistryFollowsTheManagerImage(t *testing.T) {
 			pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "caap5spot-system", Name: "manager"}, Spec: corev1.PodSpec{
 				Containers: []corev1.Container{{Name: "mesh", Image: "mesh.example.org/proxy:v1"}, {Name: "manager", Image: image}},
 			}}
-			g.Expect(DetectRegistry(t.Context(), fake.NewClientBuilder().WithObjects(pod).Build(), client.ObjectKeyFromObject(pod), release.ImageName)).To(Equal(source))
+			g.Expect(DetectRegistry(t.Context(), fake.NewClientBuilder().WithObjects(pod).Build(), client.ObjectKeyFromObject(pod), release.ImageName, manifests.Source)).To(Equal(source))
 			g.Expect(manifests.Source).To(Equal(manifests.Registry))
 
-			objects, err := NewRenderer(source, manifests.Version).Install(v1alpha1.AetherSpec{Images: v1alpha1.AetherImages{Guard: "example.com/guard:own"}})
+			objects, err := NewRenderer(manifests.Files, manifests.ReleaseFor, source, manifests.Version).Install(v1alpha1.AetherSpec{Images: v1alpha1.AetherImages{Guard: "example.com/guard:own"}})
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(find[appsv1.DaemonSet](g, objects, "DaemonSet").Spec.Template.Spec.Containers[0].Image).To(Equal(source + "/aether-agent:" + manifests.Version))
 			g.Expect(find[appsv1.Deployment](g, objects, "Deployment").Spec.Template.Spec.Containers[0].Image).To(Equal("example.com/guard:own"))

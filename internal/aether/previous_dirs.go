@@ -25,14 +25,14 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/cluster-api/util/annotations"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether/names"
 )
 
 // WithCleanupDirs returns the rendered agent DaemonSet, changed so that its installer also removes
 // Aether from previously used CNI directories. It does not modify ds. The extra volume is added after
 // the user's patches, because those may refer to volumes by index.
-func WithCleanupDirs(ds *unstructured.Unstructured, previous []agent.Folders) *unstructured.Unstructured {
+func WithCleanupDirs(ds *unstructured.Unstructured, previous []names.Folders) *unstructured.Unstructured {
 	if len(previous) == 0 {
 		return ds
 	}
@@ -50,8 +50,8 @@ func WithCleanupDirs(ds *unstructured.Unstructured, previous []agent.Folders) *u
 	containers, _ := pod["initContainers"].([]any)
 	for _, c := range containers {
 		if container, ok := c.(jsonObject); ok && container["name"] == installerName {
-			appendToList(container, "volumeMounts", jsonObject{"name": rootVolume, "mountPath": agent.NodeRoot})
-			appendToList(container, "env", jsonObject{"name": agent.FormerFolders, "value": string(list)})
+			appendToList(container, "volumeMounts", jsonObject{"name": rootVolume, "mountPath": names.NodeRoot})
+			appendToList(container, "env", jsonObject{"name": names.PreviousDirsVariable, "value": string(list)})
 		}
 	}
 	hash := sha256.Sum256(append([]byte(ds.GetAnnotations()[v1alpha1.SourceHashAnnotation]), list...))
@@ -65,11 +65,11 @@ func appendToList(to jsonObject, list string, element jsonObject) {
 }
 
 // CleanupDirs returns the previously used CNI directories that the agent DaemonSet is set up to clean.
-func CleanupDirs(ds *appsv1.DaemonSet) []agent.Folders {
-	var previous []agent.Folders
+func CleanupDirs(ds *appsv1.DaemonSet) []names.Folders {
+	var previous []names.Folders
 	for _, c := range ds.Spec.Template.Spec.InitContainers {
 		for _, variable := range c.Env {
-			if variable.Name == agent.FormerFolders {
+			if variable.Name == names.PreviousDirsVariable {
 				_ = json.Unmarshal([]byte(variable.Value), &previous) // Ignore invalid JSON: reapplying the DaemonSet replaces it.
 			}
 		}

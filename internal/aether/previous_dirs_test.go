@@ -29,7 +29,7 @@ import (
 
 func TestWithCleanupDirsChangesOnlyTheInstaller(t *testing.T) {
 	g := NewWithT(t)
-	objects, err := NewDefaultRenderer().Install(spec(g, every))
+	objects, err := defaultRenderer().Install(spec(g, every))
 	g.Expect(err).NotTo(HaveOccurred())
 	var rendered *unstructured.Unstructured
 	for _, o := range objects {

@@ -43,9 +43,8 @@ import (
 	"sigs.k8s.io/kustomize/kyaml/resid"
 	"sigs.k8s.io/kustomize/kyaml/yaml"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
-	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether/names"
 )
 
 // cacheSize is the number of rendered specs that a Renderer keeps.
@@ -64,6 +63,8 @@ func init() {
 // Renderer turns an AetherSpec into the objects to apply to a workload cluster. It is safe for
 // concurrent use.
 type Renderer struct {
+	// files holds the kustomize sources.
+	files fs.FS
 	// registry and tag locate the images that the AetherSpec does not override.
 	registry, tag string
 	release       string
@@ -74,15 +75,13 @@ type Renderer struct {
 	unpatched func() (resmap.ResMap, error)
 }
 
-// NewRenderer returns a Renderer whose default images have the given registry and tag.
-func NewRenderer(registry, tag string) *Renderer {
-	r := &Renderer{registry: registry, tag: tag, release: manifests.ReleaseFor(registry, tag), cache: lru.New(cacheSize)}
-	r.unpatched = sync.OnceValues(func() (resmap.ResMap, error) { return r.build(manifests.Base, v1alpha1.AetherSpec{}) })
+// NewRenderer returns a Renderer for the kustomize sources in files, whose default images have the given registry and
+// tag. releaseFor returns the identifier of that combination.
+func NewRenderer(files fs.FS, releaseFor func(registry, tag string) string, registry, tag string) *Renderer {
+	r := &Renderer{files: files, registry: registry, tag: tag, release: releaseFor(registry, tag), cache: lru.New(cacheSize)}
+	r.unpatched = sync.OnceValues(func() (resmap.ResMap, error) { return r.build(names.BaseDir, v1alpha1.AetherSpec{}) })
 	return r
 }
-
-// NewDefaultRenderer returns a Renderer for the current values of manifests.Source and manifests.Version.
-func NewDefaultRenderer() *Renderer { return NewRenderer(manifests.Source, manifests.Version) }
 
 // Release returns an identifier for the manifests and default images that the Renderer uses.
 func (r *Renderer) Release() string { return r.release }
@@ -91,13 +90,13 @@ func (r *Renderer) Release() string { return r.release }
 // annotation v1alpha1.SourceHashAnnotation. The objects are cached, so callers must not modify
 // them. If a patch is invalid, the error identifies the patch.
 func (r *Renderer) Install(spec v1alpha1.AetherSpec) ([]*unstructured.Unstructured, error) {
-	return r.renderCached(manifests.Base, spec)
+	return r.renderCached(names.BaseDir, spec)
 }
 
 // Uninstall returns a variant of Aether's objects whose DaemonSet removes Aether's files from the nodes.
 // An uninstall applies these objects first and deletes them afterwards. Callers must not modify them.
 func (r *Renderer) Uninstall(spec v1alpha1.AetherSpec) ([]*unstructured.Unstructured, error) {
-	return r.renderCached(manifests.Uninstall, spec)
+	return r.renderCached(names.UninstallDir, spec)
 }
 
 type renderResult struct {
@@ -230,13 +229,13 @@ func stripQuotedInput(err error) string {
 // requiredObjects lists the objects that a patch must not delete, rename or move. Objects that are no
 // longer rendered are pruned, and a node that loses its agent cannot start new Pods.
 var requiredObjects = []resid.ResId{
-	resid.NewResId(resid.NewGvk("", "v1", "Namespace"), agent.Namespace),
-	resid.NewResIdWithNamespace(resid.NewGvk("apps", "v1", "DaemonSet"), agent.Name, agent.Namespace),
+	resid.NewResId(resid.NewGvk("", "v1", "Namespace"), names.Namespace),
+	resid.NewResIdWithNamespace(resid.NewGvk("apps", "v1", "DaemonSet"), names.Agent, names.Namespace),
 }
 
 // Directories of the in-memory kustomize layers. embeddedDir holds the embedded base manifests,
-// fieldsDir applies the spec's fields to them, and manifests.Base applies the spec's patches.
-// The uninstall overlay builds on manifests.Base, so it is applied last and no patch overrides it.
+// fieldsDir applies the spec's fields to them, and names.BaseDir applies the spec's patches.
+// The uninstall overlay builds on names.BaseDir, so it is applied last and no patch overrides it.
 const (
 	embeddedDir = "embedded"
 	fieldsDir   = "chosen"
@@ -245,15 +244,15 @@ const (
 // build runs the equivalent of `kustomize build dir` in memory.
 func (r *Renderer) build(dir string, spec v1alpha1.AetherSpec) (resmap.ResMap, error) {
 	files := filesys.MakeFsInMemory()
-	if err := fs.WalkDir(manifests.Files, ".", func(name string, entry fs.DirEntry, err error) error {
+	if err := fs.WalkDir(r.files, ".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
 			return err
 		}
-		data, err := manifests.Files.ReadFile(name)
+		data, err := fs.ReadFile(r.files, name)
 		if err != nil {
 			return err
 		}
-		if path.Dir(name) == manifests.Base {
+		if path.Dir(name) == names.BaseDir {
 			name = path.Join(embeddedDir, path.Base(name))
 		}
 		return files.WriteFile(name, data)
@@ -263,7 +262,7 @@ func (r *Renderer) build(dir string, spec v1alpha1.AetherSpec) (resmap.ResMap, e
 	if err := writeLayer(files, fieldsDir, embeddedDir, r.fieldPatches(spec)); err != nil {
 		return nil, err
 	}
-	if err := writeLayer(files, manifests.Base, fieldsDir, spec.Patches); err != nil {
+	if err := writeLayer(files, names.BaseDir, fieldsDir, spec.Patches); err != nil {
 		return nil, err
 	}
 	resources, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(files, dir)

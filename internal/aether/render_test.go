@@ -80,7 +80,7 @@ func spec(g Gomega, text string) v1alpha1.AetherSpec {
 
 func TestInstallAppliesEveryField(t *testing.T) {
 	g := NewWithT(t)
-	objects, err := NewDefaultRenderer().Install(spec(g, every))
+	objects, err := defaultRenderer().Install(spec(g, every))
 	g.Expect(err).NotTo(HaveOccurred())
 
 	ds := find[appsv1.DaemonSet](g, objects, "DaemonSet")
@@ -130,7 +130,7 @@ func expectProbesOn(g Gomega, container corev1.Container, port int32) {
 
 func TestInstallUsesDefaultsForAnEmptySpec(t *testing.T) {
 	g := NewWithT(t)
-	objects, err := NewDefaultRenderer().Install(v1alpha1.AetherSpec{})
+	objects, err := defaultRenderer().Install(v1alpha1.AetherSpec{})
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(find[appsv1.Deployment](g, objects, "Deployment").Spec.Template.Spec.Containers[0].Image).To(Equal("ghcr.io/5spot/aether-guard:" + manifests.Version))
 	ds := find[appsv1.DaemonSet](g, objects, "DaemonSet").Spec.Template.Spec
@@ -150,7 +150,7 @@ patches:
 - target: {kind: DaemonSet}
   patch: '[{"op": "replace", "path": "/spec/template/spec/initContainers/0/args", "value": ["install"]}]'
 `).Patches...)
-	objects, err := NewDefaultRenderer().Uninstall(asked)
+	objects, err := defaultRenderer().Uninstall(asked)
 	g.Expect(err).NotTo(HaveOccurred())
 	ds := find[appsv1.DaemonSet](g, objects, "DaemonSet")
 	g.Expect(ds.Spec.Template.Spec.InitContainers[0].Args).To(Equal([]string{"uninstall"}))
@@ -164,7 +164,7 @@ patches:
 
 func TestInstallDropsUIDAndResourceVersion(t *testing.T) {
 	g := NewWithT(t)
-	objects, err := NewDefaultRenderer().Install(spec(g, `
+	objects, err := defaultRenderer().Install(spec(g, `
 patches:
 - patch: |-
     apiVersion: apps/v1
@@ -180,7 +180,7 @@ patches:
 // Otherwise a restarted manager would apply unchanged objects again.
 func TestFieldPatchesAreDeterministic(t *testing.T) {
 	g := NewWithT(t)
-	r, all := NewDefaultRenderer(), spec(g, every)
+	r, all := defaultRenderer(), spec(g, every)
 	first := r.fieldPatches(all)
 	for range 200 { // A map that has two keys mostly gives them in the same order.
 		g.Expect(r.fieldPatches(all)).To(Equal(first))
@@ -190,7 +190,7 @@ func TestFieldPatchesAreDeterministic(t *testing.T) {
 func TestInstallChangesOnlyTheHashOfChangedObjects(t *testing.T) {
 	g := NewWithT(t)
 	hashes := func(s v1alpha1.AetherSpec) map[string]string {
-		objects, err := NewDefaultRenderer().Install(s)
+		objects, err := defaultRenderer().Install(s)
 		g.Expect(err).NotTo(HaveOccurred())
 		all := map[string]string{}
 		for _, o := range objects {
@@ -227,10 +227,10 @@ func TestRendererNamesTheInvalidPatch(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			_, err := NewDefaultRenderer().Install(spec(g, "patches: ["+good+", "+test.patch+"]"))
+			_, err := defaultRenderer().Install(spec(g, "patches: ["+good+", "+test.patch+"]"))
 			g.Expect(err).To(MatchError(ContainSubstring(test.message)))
 			g.Expect(err).NotTo(MatchError(ContainSubstring("hello")), "who reads Events may not know what patches hold")
-			_, err = NewDefaultRenderer().Uninstall(spec(g, "patches: ["+good+", "+test.patch+"]"))
+			_, err = defaultRenderer().Uninstall(spec(g, "patches: ["+good+", "+test.patch+"]"))
 			g.Expect(err).To(MatchError(ContainSubstring(test.message)))
 			t.Log(err)
 		})
@@ -241,20 +241,20 @@ func TestRenderersAreIndependent(t *testing.T) {
 	g := NewWithT(t)
 	releases := map[string]bool{}
 	for _, images := range []struct{ registry, tag string }{{manifests.Registry, "v1"}, {"mirror.example.org", "v1"}, {manifests.Registry, "v2"}} {
-		r := NewRenderer(images.registry, images.tag)
+		r := NewRenderer(manifests.Files, manifests.ReleaseFor, images.registry, images.tag)
 		objects, err := r.Install(v1alpha1.AetherSpec{})
 		g.Expect(err).NotTo(HaveOccurred())
 		g.Expect(find[appsv1.DaemonSet](g, objects, "DaemonSet").Spec.Template.Spec.Containers[0].Image).To(Equal(images.registry + "/aether-agent:" + images.tag))
 		releases[r.Release()] = true
 	}
 	g.Expect(releases).To(HaveLen(3))
-	g.Expect(NewDefaultRenderer().Release()).To(Equal(manifests.Release()))
+	g.Expect(defaultRenderer().Release()).To(Equal(manifests.Release()))
 }
 
 func TestInstallAddsGuardTolerationsToTheDefaults(t *testing.T) {
 	g := NewWithT(t)
 	tolerations := func(text string) []corev1.Toleration {
-		objects, err := NewDefaultRenderer().Install(spec(g, text))
+		objects, err := defaultRenderer().Install(spec(g, text))
 		g.Expect(err).NotTo(HaveOccurred())
 		return find[appsv1.Deployment](g, objects, "Deployment").Spec.Template.Spec.Tolerations
 	}
@@ -263,7 +263,7 @@ func TestInstallAddsGuardTolerationsToTheDefaults(t *testing.T) {
 }
 
 func BenchmarkRender(b *testing.B) {
-	r := NewDefaultRenderer()
+	r := defaultRenderer()
 	for name, f := range map[string]func(string, v1alpha1.AetherSpec) ([]*unstructured.Unstructured, error){"uncached": r.render, "cached": r.renderCached} {
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
@@ -273,4 +273,8 @@ func BenchmarkRender(b *testing.B) {
 			}
 		})
 	}
+}
+
+func defaultRenderer() *Renderer {
+	return NewRenderer(manifests.Files, manifests.ReleaseFor, manifests.Source, manifests.Version)
 }

@@ -22,6 +22,7 @@ import (
 	. "github.com/onsi/gomega"
 	"sigs.k8s.io/yaml"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
@@ -39,7 +40,7 @@ func TestPatchesOfDocumentedAetherAddonsApply(t *testing.T) {
 			if yaml.UnmarshalStrict([]byte(text), addon) != nil || len(addon.Spec.Patches) == 0 {
 				continue
 			}
-			_, err := aether.NewDefaultRenderer().Install(addon.Spec.AetherSpec)
+			_, err := aether.NewRenderer(manifests.Files, manifests.ReleaseFor, manifests.Source, manifests.Version).Install(addon.Spec.AetherSpec)
 			g.Expect(err).NotTo(HaveOccurred(), "%s: %s", page.Name, name)
 			tried++
 		}

@@ -33,6 +33,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
@@ -174,7 +175,7 @@ func agentImage() (string, error) {
 // have less of it.
 func installed() map[string]types.UID {
 	GinkgoHelper()
-	all, err := aether.NewDefaultRenderer().Install(v1alpha1.AetherSpec{})
+	all, err := aether.NewRenderer(manifests.Files, manifests.ReleaseFor, manifests.Source, manifests.Version).Install(v1alpha1.AetherSpec{})
 	Expect(err).NotTo(HaveOccurred())
 	uids := map[string]types.UID{}
 	for _, o := range all {

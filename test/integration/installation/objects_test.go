@@ -114,7 +114,7 @@ func guard() *appsv1.Deployment {
 // left is what there is of Aether in a workload cluster: whatever it consists of.
 func left(w *environment.Workload) []string {
 	GinkgoHelper()
-	all, err := aether.NewDefaultRenderer().Install(v1alpha1.AetherSpec{})
+	all, err := aether.NewRenderer(manifests.Files, manifests.ReleaseFor, manifests.Source, manifests.Version).Install(v1alpha1.AetherSpec{})
 	Expect(err).NotTo(HaveOccurred())
 	var found []string
 	for _, o := range all {
