@@ -31,10 +31,10 @@ type Recurrence struct {
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=7
 	// +kubebuilder:validation:items:MaxLength=32
-	// +kubebuilder:validation:items:XValidation:rule=`self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')`,messageExpression=`self.matches(r'[\x{2010}-\x{2014}\x{2212}]') ? "contains a typographic dash: use an ASCII hyphen, as in mon-fri" : "must be weekdays in lower case (mon, tue, wed, thu, fri, sat, sun), ranges such as mon-fri, or comma-separated lists such as mon-wed,fri"`
+	// +kubebuilder:validation:items:XValidation:rule=`self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')`,messageExpression=`self.matches(r'[\x{2010}-\x{2014}\x{2212}]') ? "contains a typographic dash: use an ASCII hyphen, as in mon-fri" : self.contains('#') ? "days have no cron syntax: use repeat.nthOfMonth, such as repeat: {days: [sun], nthOfMonth: [3]} for the third Sunday of each month" : "must be weekdays in lower case (mon, tue, wed, thu, fri, sat, sun), ranges such as mon-fri, or comma-separated lists such as mon-wed,fri"`
 	Days []string `json:"days,omitempty"`
 
-	// months lists months of the year, from jan to dec. Defaults to every month.
+	// months lists months of the year, one per item, such as [jun, jul, aug]. Ranges are not allowed. Defaults to every month.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1

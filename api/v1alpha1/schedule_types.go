@@ -32,7 +32,7 @@ type Schedule struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=50
 	// +kubebuilder:validation:items:MaxLength=128
-	// +kubebuilder:validation:items:XValidation:rule=`self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')`,messageExpression=`self.matches(r'[\x{2010}-\x{2014}\x{2212}]') ? "contains a typographic dash: use an ASCII hyphen, as in mon-fri" : "must be weekdays in lower case (mon, tue, wed, thu, fri, sat, sun), ranges such as mon-fri, or comma-separated lists such as mon-wed,fri"`
+	// +kubebuilder:validation:items:XValidation:rule=`self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')`,messageExpression=`self.matches(r'[\x{2010}-\x{2014}\x{2212}]') ? "contains a typographic dash: use an ASCII hyphen, as in mon-fri" : self.contains('#') ? "days have no cron syntax: use repeat.nthOfMonth, such as repeat: {days: [sun], nthOfMonth: [3]} for the third Sunday of each month" : "must be weekdays in lower case (mon, tue, wed, thu, fri, sat, sun), ranges such as mon-fri, or comma-separated lists such as mon-wed,fri"`
 	// +nullable
 	DaysOfWeek []string `json:"daysOfWeek,omitempty"`
 
@@ -158,7 +158,7 @@ type Window struct {
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=7
 	// +kubebuilder:validation:items:MaxLength=128
-	// +kubebuilder:validation:items:XValidation:rule=`self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')`,messageExpression=`self.matches(r'[\x{2010}-\x{2014}\x{2212}]') ? "contains a typographic dash: use an ASCII hyphen, as in mon-fri" : "must be weekdays in lower case (mon, tue, wed, thu, fri, sat, sun), ranges such as mon-fri, or comma-separated lists such as mon-wed,fri"`
+	// +kubebuilder:validation:items:XValidation:rule=`self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')`,messageExpression=`self.matches(r'[\x{2010}-\x{2014}\x{2212}]') ? "contains a typographic dash: use an ASCII hyphen, as in mon-fri" : self.contains('#') ? "days have no cron syntax: use repeat.nthOfMonth, such as repeat: {days: [sun], nthOfMonth: [3]} for the third Sunday of each month" : "must be weekdays in lower case (mon, tue, wed, thu, fri, sat, sun), ranges such as mon-fri, or comma-separated lists such as mon-wed,fri"`
 	Days []string `json:"days,omitempty"`
 
 	// start is the time at which the window opens (inclusive), as HH:MM.

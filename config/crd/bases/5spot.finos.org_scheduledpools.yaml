@@ -223,9 +223,12 @@ spec:
                       x-kubernetes-validations:
                       - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
                           ? "contains a typographic dash: use an ASCII hyphen, as
-                          in mon-fri" : "must be weekdays in lower case (mon, tue,
-                          wed, thu, fri, sat, sun), ranges such as mon-fri, or comma-separated
-                          lists such as mon-wed,fri"'
+                          in mon-fri" : self.contains(''#'') ? "days have no cron
+                          syntax: use repeat.nthOfMonth, such as repeat: {days: [sun],
+                          nthOfMonth: [3]} for the third Sunday of each month" : "must
+                          be weekdays in lower case (mon, tue, wed, thu, fri, sat,
+                          sun), ranges such as mon-fri, or comma-separated lists such
+                          as mon-wed,fri"'
                         rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
                     maxItems: 50
                     nullable: true
@@ -311,9 +314,13 @@ spec:
                                 x-kubernetes-validations:
                                 - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
                                     ? "contains a typographic dash: use an ASCII hyphen,
-                                    as in mon-fri" : "must be weekdays in lower case
-                                    (mon, tue, wed, thu, fri, sat, sun), ranges such
-                                    as mon-fri, or comma-separated lists such as mon-wed,fri"'
+                                    as in mon-fri" : self.contains(''#'') ? "days
+                                    have no cron syntax: use repeat.nthOfMonth, such
+                                    as repeat: {days: [sun], nthOfMonth: [3]} for
+                                    the third Sunday of each month" : "must be weekdays
+                                    in lower case (mon, tue, wed, thu, fri, sat, sun),
+                                    ranges such as mon-fri, or comma-separated lists
+                                    such as mon-wed,fri"'
                                   rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
                               maxItems: 7
                               minItems: 1
@@ -342,8 +349,9 @@ spec:
                               minimum: 1
                               type: integer
                             months:
-                              description: months lists months of the year, from jan
-                                to dec. Defaults to every month.
+                              description: months lists months of the year, one per
+                                item, such as [jun, jul, aug]. Ranges are not allowed.
+                                Defaults to every month.
                               items:
                                 enum:
                                 - jan
@@ -613,7 +621,10 @@ spec:
                             x-kubernetes-validations:
                             - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
                                 ? "contains a typographic dash: use an ASCII hyphen,
-                                as in mon-fri" : "must be weekdays in lower case (mon,
+                                as in mon-fri" : self.contains(''#'') ? "days have
+                                no cron syntax: use repeat.nthOfMonth, such as repeat:
+                                {days: [sun], nthOfMonth: [3]} for the third Sunday
+                                of each month" : "must be weekdays in lower case (mon,
                                 tue, wed, thu, fri, sat, sun), ranges such as mon-fri,
                                 or comma-separated lists such as mon-wed,fri"'
                               rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
@@ -671,9 +682,13 @@ spec:
                                 x-kubernetes-validations:
                                 - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
                                     ? "contains a typographic dash: use an ASCII hyphen,
-                                    as in mon-fri" : "must be weekdays in lower case
-                                    (mon, tue, wed, thu, fri, sat, sun), ranges such
-                                    as mon-fri, or comma-separated lists such as mon-wed,fri"'
+                                    as in mon-fri" : self.contains(''#'') ? "days
+                                    have no cron syntax: use repeat.nthOfMonth, such
+                                    as repeat: {days: [sun], nthOfMonth: [3]} for
+                                    the third Sunday of each month" : "must be weekdays
+                                    in lower case (mon, tue, wed, thu, fri, sat, sun),
+                                    ranges such as mon-fri, or comma-separated lists
+                                    such as mon-wed,fri"'
                                   rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
                               maxItems: 7
                               minItems: 1
@@ -702,8 +717,9 @@ spec:
                               minimum: 1
                               type: integer
                             months:
-                              description: months lists months of the year, from jan
-                                to dec. Defaults to every month.
+                              description: months lists months of the year, one per
+                                item, such as [jun, jul, aug]. Ranges are not allowed.
+                                Defaults to every month.
                               items:
                                 enum:
                                 - jan

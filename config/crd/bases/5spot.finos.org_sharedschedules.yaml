@@ -99,9 +99,11 @@ spec:
                   x-kubernetes-validations:
                   - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
                       ? "contains a typographic dash: use an ASCII hyphen, as in mon-fri"
-                      : "must be weekdays in lower case (mon, tue, wed, thu, fri,
-                      sat, sun), ranges such as mon-fri, or comma-separated lists
-                      such as mon-wed,fri"'
+                      : self.contains(''#'') ? "days have no cron syntax: use repeat.nthOfMonth,
+                      such as repeat: {days: [sun], nthOfMonth: [3]} for the third
+                      Sunday of each month" : "must be weekdays in lower case (mon,
+                      tue, wed, thu, fri, sat, sun), ranges such as mon-fri, or comma-separated
+                      lists such as mon-wed,fri"'
                     rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
                 maxItems: 50
                 nullable: true
@@ -187,7 +189,10 @@ spec:
                             x-kubernetes-validations:
                             - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
                                 ? "contains a typographic dash: use an ASCII hyphen,
-                                as in mon-fri" : "must be weekdays in lower case (mon,
+                                as in mon-fri" : self.contains(''#'') ? "days have
+                                no cron syntax: use repeat.nthOfMonth, such as repeat:
+                                {days: [sun], nthOfMonth: [3]} for the third Sunday
+                                of each month" : "must be weekdays in lower case (mon,
                                 tue, wed, thu, fri, sat, sun), ranges such as mon-fri,
                                 or comma-separated lists such as mon-wed,fri"'
                               rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
@@ -218,8 +223,9 @@ spec:
                           minimum: 1
                           type: integer
                         months:
-                          description: months lists months of the year, from jan to
-                            dec. Defaults to every month.
+                          description: months lists months of the year, one per item,
+                            such as [jun, jul, aug]. Ranges are not allowed. Defaults
+                            to every month.
                           items:
                             enum:
                             - jan
@@ -483,8 +489,11 @@ spec:
                         x-kubernetes-validations:
                         - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
                             ? "contains a typographic dash: use an ASCII hyphen, as
-                            in mon-fri" : "must be weekdays in lower case (mon, tue,
-                            wed, thu, fri, sat, sun), ranges such as mon-fri, or comma-separated
+                            in mon-fri" : self.contains(''#'') ? "days have no cron
+                            syntax: use repeat.nthOfMonth, such as repeat: {days:
+                            [sun], nthOfMonth: [3]} for the third Sunday of each month"
+                            : "must be weekdays in lower case (mon, tue, wed, thu,
+                            fri, sat, sun), ranges such as mon-fri, or comma-separated
                             lists such as mon-wed,fri"'
                           rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
                       maxItems: 7
@@ -541,7 +550,10 @@ spec:
                             x-kubernetes-validations:
                             - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
                                 ? "contains a typographic dash: use an ASCII hyphen,
-                                as in mon-fri" : "must be weekdays in lower case (mon,
+                                as in mon-fri" : self.contains(''#'') ? "days have
+                                no cron syntax: use repeat.nthOfMonth, such as repeat:
+                                {days: [sun], nthOfMonth: [3]} for the third Sunday
+                                of each month" : "must be weekdays in lower case (mon,
                                 tue, wed, thu, fri, sat, sun), ranges such as mon-fri,
                                 or comma-separated lists such as mon-wed,fri"'
                               rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
@@ -572,8 +584,9 @@ spec:
                           minimum: 1
                           type: integer
                         months:
-                          description: months lists months of the year, from jan to
-                            dec. Defaults to every month.
+                          description: months lists months of the year, one per item,
+                            such as [jun, jul, aug]. Ranges are not allowed. Defaults
+                            to every month.
                           items:
                             enum:
                             - jan

@@ -113,6 +113,7 @@ var rules = []rule{
 			{"{schedule: {daysOfWeek: [mon-tuesday]}}", []string{"spec.schedule.daysOfWeek[0]", daysRemedy}},
 			{"{schedule: {daysOfWeek: ['mon-']}}", []string{"spec.schedule.daysOfWeek[0]", daysRemedy}},
 			{"{schedule: {daysOfWeek: ['']}}", []string{"spec.schedule.daysOfWeek[0]", daysRemedy}},
+			{"{schedule: {daysOfWeek: ['sun#3']}}", []string{"spec.schedule.daysOfWeek[0]", "use repeat.nthOfMonth"}},
 			{"{schedule: {daysOfWeek: [mon–fri]}}", []string{"spec.schedule.daysOfWeek[0]", dashRemedy}},
 			{"{schedule: {daysOfWeek: [" + many(51, "mon") + "]}}", []string{"spec.schedule.daysOfWeek: Too many", "at most 50 items"}},
 		},
