@@ -26,6 +26,10 @@ import (
 // other out, so there may be none. The limit includes the longest gap between two leap days, which is 8 years.
 const searchYears = 10
 
+// maxCalendarSize limits the memory of a calendar, which can stay in the cache of compiled schedules for a long time.
+// It is more than the transitions of any single month.
+const maxCalendarSize = 50_000
+
 // calendar evaluates a schedule that is more than a weekly pattern with fixed exceptions. It computes the
 // transitions of a month when that month is first needed.
 type calendar struct {
@@ -36,6 +40,8 @@ type calendar struct {
 	lock sync.Mutex
 	// months caches the computed months by their start.
 	months map[int64]monthPattern
+	// size is the number of cached months plus the number of their transitions.
+	size int
 }
 
 // monthPattern holds the sorted wall-clock times within a month at which the schedule becomes active or inactive.
@@ -65,7 +71,12 @@ func (c *calendar) cachedPattern(m month) monthPattern {
 	pattern, found := c.months[m.start]
 	if !found {
 		pattern = c.computePattern(m)
+		if c.size > maxCalendarSize {
+			clear(c.months)
+			c.size = 0
+		}
 		c.months[m.start] = pattern
+		c.size += 1 + len(pattern.transitions)
 	}
 	return pattern
 }
@@ -98,11 +109,11 @@ func (c *calendar) computePattern(m month) monthPattern {
 	}
 	for i := range c.rules.exceptions {
 		e := &c.rules.exceptions[i]
-		var except *minuteSet
+		var keep *minuteSet
 		if e.isDayOff() {
-			except = protected
+			keep = protected
 		}
-		x.eachExceptionOccurrence(e, func(from, to int64) { active.set(from, to, e.active, except) })
+		x.eachExceptionOccurrence(e, func(from, to int64) { active.set(from, to, e.active, keep) })
 	}
 	return active.pattern()
 }
@@ -122,8 +133,8 @@ type minuteSet struct {
 }
 
 // set adds or removes the minutes in the wall-clock seconds [from, to), which must overlap the month. It does not
-// change the minutes in except, which may be nil.
-func (s *minuteSet) set(from, to int64, value bool, except *minuteSet) {
+// remove the minutes in keep, which may be nil.
+func (s *minuteSet) set(from, to int64, value bool, keep *minuteSet) {
 	first, last := max(from-s.month.start, 0)/secondsInMinute, (min(to, s.month.end)-s.month.start)/secondsInMinute-1
 	firstWord, lastWord := first/bitsInWord, last/bitsInWord
 	if value {
@@ -132,23 +143,23 @@ func (s *minuteSet) set(from, to int64, value bool, except *minuteSet) {
 		}
 		s.usedFrom, s.usedTo = min(s.usedFrom, firstWord), max(s.usedTo, lastWord+1)
 	}
-	for i := max(firstWord, s.usedFrom); i < min(lastWord+1, s.usedTo); i++ {
-		mask := allBits
-		if i == firstWord {
-			mask <<= first % bitsInWord
+	firstMask, lastMask := allBits<<(first%bitsInWord), allBits>>(bitsInWord-1-last%bitsInWord)
+	// Change whole words, and then restore the minutes that the first and the last word have outside the period.
+	oldFirst, oldLast := s.words[firstWord], s.words[lastWord]
+	switch words := s.words[firstWord : lastWord+1]; {
+	case value:
+		for i := range words {
+			words[i] = allBits
 		}
-		if i == lastWord {
-			mask &= allBits >> (bitsInWord - 1 - last%bitsInWord)
-		}
-		if except != nil {
-			mask &^= except.words[i]
-		}
-		if value {
-			s.words[i] |= mask
-		} else {
-			s.words[i] &^= mask
+	case keep == nil || keep.usedTo == 0:
+		clear(words)
+	default:
+		for i, kept := range keep.words[firstWord : lastWord+1] {
+			words[i] &= kept
 		}
 	}
+	s.words[firstWord] = s.words[firstWord]&firstMask | oldFirst&^firstMask
+	s.words[lastWord] = s.words[lastWord]&lastMask | oldLast&^lastMask
 }
 
 // pattern returns the times at which a minute differs from the minute before. If the last minute is in the set,

@@ -36,4 +36,6 @@ limitations under the License.
 //     therefore exact to the second, even if the UTC offset is not a whole number of hours or minutes.
 //   - An early start (early.go) moves each activation to an earlier time.
 //   - ScheduleOverrides (override.go) take precedence over all of the above.
+//
+// Callers compile a Plan for every reconcile. Schedules with many recurring rules are cached (cache.go).
 package schedule

@@ -18,6 +18,8 @@ package schedule
 
 import (
 	"fmt"
+	"slices"
+	"sort"
 	"time"
 )
 
@@ -82,24 +84,15 @@ func (e exceptionSpan) String() string {
 func startOfDay(wall int64) int64 { return wall - (wall%secondsInDay+secondsInDay)%secondsInDay }
 
 // overlay inserts span into spans, and trims or drops the existing spans that it overlaps. Both the input and the
-// result are sorted and free of overlaps.
+// result are sorted and free of overlaps. It modifies the input.
 func overlay(spans []exceptionSpan, span exceptionSpan) []exceptionSpan {
-	if n := len(spans); n == 0 || spans[n-1].to <= span.from {
-		return append(spans, span)
+	first := sort.Search(len(spans), func(i int) bool { return spans[i].to > span.from })
+	end := sort.Search(len(spans), func(i int) bool { return spans[i].from >= span.to })
+	if first == end {
+		return slices.Insert(spans, first, span)
 	}
-	result := make([]exceptionSpan, 0, len(spans)+2)
-	for _, s := range spans {
-		if s.from < span.from {
-			s.to = min(s.to, span.from)
-			result = append(result, s)
-		}
-	}
-	result = append(result, span)
-	for _, s := range spans {
-		if s.to > span.to {
-			s.from = max(s.from, span.to)
-			result = append(result, s)
-		}
-	}
-	return result
+	before, after := spans[first], spans[end-1]
+	before.to, after.from = span.from, span.to
+	parts := slices.DeleteFunc([]exceptionSpan{before, span, after}, func(s exceptionSpan) bool { return s.from >= s.to })
+	return slices.Replace(spans, first, end, parts...)
 }

@@ -30,6 +30,9 @@ const (
 // dateSet is a set of days of one month. Bit 0 is the first day.
 type dateSet uint32
 
+// everySeventh holds the days that fall on the same weekday as the first day of the month.
+const everySeventh dateSet = 1 | 1<<7 | 1<<14 | 1<<21 | 1<<28
+
 // nth returns the days at the given positions within the set. 1 is its first day and -1 is its last.
 func (s dateSet) nth(positions []int32) (selected dateSet) {
 	size := int32(bits.OnesCount32(uint32(s)))
@@ -78,19 +81,19 @@ func (m month) daysWithin(from, to int64) dateSet {
 
 // weekday returns the days of the month that fall on a weekday. Monday is 0.
 func (m month) weekday(day int) dateSet {
-	const everySeventh dateSet = 1 | 1<<7 | 1<<14 | 1<<21 | 1<<28
 	first := (int64(day) + daysInWeek - secondOfWeek(m.start)/secondsInDay) % daysInWeek
 	return everySeventh << first & m.allDays()
 }
 
 // weekdays returns the days of the month that fall on one of the weekdays.
 func (m month) weekdays(days daySet) (dates dateSet) {
-	for day, selected := range days {
-		if selected {
-			dates |= m.weekday(day)
+	first := int(secondOfWeek(m.start) / secondsInDay)
+	for i := range daysInWeek {
+		if days[(first+i)%daysInWeek] {
+			dates |= everySeventh << i
 		}
 	}
-	return dates
+	return dates & m.allDays()
 }
 
 // midnights yields the start of each of the given days, in order.

@@ -16,7 +16,10 @@ limitations under the License.
 
 package schedule
 
-import "slices"
+import (
+	"slices"
+	"time"
+)
 
 // occurrenceMargin is the furthest that an occurrence can reach from the start of its date. It can end on the next
 // day, and a different time zone can move it by more than a day.
@@ -28,6 +31,8 @@ type expansion struct {
 	rules    *rules
 	from, to int64
 	months   []scheduledMonth
+	// converters holds a converter for each time zone of an exception that has been expanded.
+	converters map[*time.Location]*zoneConverter
 }
 
 // scheduledMonth is a month with the days that a schedule's exceptions turn off entirely.
@@ -37,6 +42,8 @@ type scheduledMonth struct {
 	// business days themselves, which would be circular. daysOff includes that effect, and is only set if a window
 	// skips days off.
 	holidays, daysOff dateSet
+	// nearby are the days whose occurrences can reach into the range of the expansion.
+	nearby dateSet
 }
 
 func (r *rules) expand(from, to int64) expansion {
@@ -44,6 +51,7 @@ func (r *rules) expand(from, to int64) expansion {
 	needsDaysOff := slices.ContainsFunc(r.windows, window.skipsDaysOff)
 	for wall := from - occurrenceMargin; wall < to+occurrenceMargin; {
 		m := scheduledMonth{month: monthAt(wall)}
+		m.nearby = m.daysWithin(from-occurrenceMargin, to+occurrenceMargin)
 		m.holidays = r.daysOff(m.month, m.allDays()) // Without business days, no rule that counts them matches.
 		if needsDaysOff {
 			m.daysOff = r.daysOff(m.month, m.holidays)
@@ -84,11 +92,13 @@ func (x *expansion) eachWindowOccurrence(w window, visit func(from, to int64, sk
 	}
 }
 
-// eachExceptionOccurrence calls visit for each occurrence of an exception, in the schedule's time zone.
+// eachExceptionOccurrence calls visit for each occurrence of an exception, in the schedule's time zone. The parts
+// of an occurrence that lie outside the range may be cut off.
 func (x *expansion) eachExceptionOccurrence(e *exceptionRule, visit func(from, to int64)) {
+	converter := x.converterFrom(e.zone)
 	visitIfInRange := func(from, to int64) {
-		if e.zone != nil && x.overlaps(from-occurrenceMargin, to+occurrenceMargin) {
-			from, to = convertWall(from, e.zone, x.rules.zone), convertWall(to, e.zone, x.rules.zone)
+		if converter != nil {
+			from, to = converter.convert(from), converter.convert(to)
 		}
 		if x.overlaps(from, to) {
 			visit(from, to)
@@ -99,10 +109,21 @@ func (x *expansion) eachExceptionOccurrence(e *exceptionRule, visit func(from, t
 		return
 	}
 	for _, m := range x.months {
-		for day := range m.midnights(e.repeat.dates(m.month, m.holidays)) {
+		for day := range m.midnights(e.repeat.dates(m.month, m.holidays) & m.nearby) {
 			visitIfInRange(day+e.from, day+e.to)
 		}
 	}
+}
+
+// converterFrom returns the converter from a time zone to the schedule's, or nil if zone is nil.
+func (x *expansion) converterFrom(zone *time.Location) *zoneConverter {
+	if zone != nil && x.converters[zone] == nil {
+		if x.converters == nil {
+			x.converters = map[*time.Location]*zoneConverter{}
+		}
+		x.converters[zone] = newZoneConverter(zone, x.rules.zone, x.from-occurrenceMargin, x.to+occurrenceMargin)
+	}
+	return x.converters[zone]
 }
 
 // exceptionOccurs reports whether an exception has an occurrence in the range.
@@ -112,22 +133,30 @@ func (x *expansion) exceptionOccurs(e *exceptionRule) (found bool) {
 }
 
 // exceptionsInEffect returns the exceptions that take precedence at some time in the range, in order of that time.
+// It handles one day at a time, because the cost of each overlay grows with the number of spans.
 func (x *expansion) exceptionsInEffect() []*exceptionRule {
-	var spans []exceptionSpan
+	var exceptions []*exceptionRule
+	seen := map[int]bool{}
+	for from := x.from; from < x.to; from += secondsInDay {
+		day := x.rules.expand(from, min(from+secondsInDay, x.to))
+		for _, span := range day.exceptionSpans() {
+			if !seen[span.index] {
+				seen[span.index] = true
+				exceptions = append(exceptions, &x.rules.exceptions[span.index])
+			}
+		}
+	}
+	return exceptions
+}
+
+// exceptionSpans returns the sorted periods within the range in which each exception takes precedence.
+func (x *expansion) exceptionSpans() (spans []exceptionSpan) {
 	for i := range x.rules.exceptions {
 		x.eachExceptionOccurrence(&x.rules.exceptions[i], func(from, to int64) {
 			spans = overlay(spans, exceptionSpan{from: max(from, x.from), to: min(to, x.to), index: i})
 		})
 	}
-	var exceptions []*exceptionRule
-	seen := map[int]bool{}
-	for _, span := range spans {
-		if !seen[span.index] {
-			seen[span.index] = true
-			exceptions = append(exceptions, &x.rules.exceptions[span.index])
-		}
-	}
-	return exceptions
+	return spans
 }
 
 // noWindow is the index that causeAt returns if no window is open.

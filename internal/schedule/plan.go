@@ -85,8 +85,7 @@ type Plan struct {
 // If the schedule is disabled or invalid, the plan is never active and uses UTC. If it references a missing
 // SharedSchedule, only an override starts a Machine.
 func NewPlan(in Inputs, path *field.Path) (*Plan, field.ErrorList) {
-	resolved := resolver{Inputs: in}
-	resolved.addSchedule(in.Own, in.Namespace, "", path)
+	resolved := resolver{Inputs: in, compiledSchedule: resolveCached(in, path)}
 	plan := &Plan{zone: time.UTC}
 	if in.Override != nil && in.Override.Spec.State == v1alpha1.OverrideReclaimed {
 		plan.reclaim = in.Override
@@ -106,7 +105,7 @@ func NewPlan(in Inputs, path *field.Path) (*Plan, field.ErrorList) {
 		}
 		plan.missingExceptions = in.MissingExceptions
 	}
-	plan.timeline, plan.rules, plan.early = resolved.rules.buildTimeline(), resolved.rules, int64(in.Early/time.Second)
+	plan.timeline, plan.rules, plan.early = resolved.timeline, resolved.rules, int64(in.Early/time.Second)
 	return plan, nil
 }
 

@@ -55,13 +55,30 @@ func References(spec v1alpha1.Schedule, namespace string) []types.NamespacedName
 // resolver merges a schedule with the SharedSchedules that it references.
 type resolver struct {
 	Inputs
-	zone  *time.Location
-	rules rules
-	errs  field.ErrorList
+	compiledSchedule
+}
+
+// compiledSchedule is the part of a Plan that depends only on a schedule and the SharedSchedules that it references.
+type compiledSchedule struct {
+	// timeline is empty if the schedule is disabled or invalid.
+	timeline timeline
+	zone     *time.Location
+	rules    rules
+	errs     field.ErrorList
 	// disabled is the state to report if the schedule has enabled: false.
 	disabled *State
 	// missing describes the first referenced SharedSchedule that does not exist.
 	missing string
+}
+
+// resolve compiles a schedule together with the SharedSchedules that it references.
+func resolve(in Inputs, path *field.Path) compiledSchedule {
+	r := resolver{Inputs: in}
+	r.addSchedule(in.Own, in.Namespace, "", path)
+	if len(r.errs) == 0 && r.disabled == nil {
+		r.timeline = r.rules.buildTimeline()
+	}
+	return r.compiledSchedule
 }
 
 // addSchedule merges spec into the result in order of increasing precedence: the SharedSchedule in ref, then

@@ -110,15 +110,50 @@ func zoneBounds(zone *time.Location, unix int64) segment {
 	return s
 }
 
-// convertWall returns the local time in the target zone at the first instant at which the local time in the source
-// zone reaches or jumps past wall. The result is rounded down to a whole minute.
-func convertWall(wall int64, source, target *time.Location) int64 {
-	unix := wall - maxOffset
-	seg := zoneBounds(source, unix)
-	for wall-seg.offset >= seg.end {
-		unix, seg = seg.end, zoneBounds(source, seg.end)
+// offsetTable holds consecutive segments of a time zone. Searching it is much faster than querying the zone.
+type offsetTable []segment
+
+// newOffsetTable returns the segments that cover the Unix seconds from from to to.
+func newOffsetTable(zone *time.Location, from, to int64) (table offsetTable) {
+	for from <= to {
+		seg := zoneBounds(zone, from)
+		seg.start, from = from, seg.end
+		table = append(table, seg)
 	}
-	unix = max(unix, wall-seg.offset)
-	_, offset := time.Unix(unix, 0).In(target).Zone()
-	return time.Unix(unix+int64(offset), 0).Truncate(time.Minute).Unix()
+	return table
+}
+
+// zoneConverter converts the wall-clock seconds from from to to between two time zones.
+type zoneConverter struct {
+	from, to       int64
+	source, target offsetTable
+}
+
+func newZoneConverter(source, target *time.Location, from, to int64) *zoneConverter {
+	return &zoneConverter{
+		from: from, to: to,
+		source: newOffsetTable(source, from-maxOffset, to+maxOffset),
+		target: newOffsetTable(target, from-maxOffset, to+maxOffset),
+	}
+}
+
+// convert returns the local time in the target zone at the first instant at which the local time in the source
+// zone reaches or jumps past wall. The result is rounded down to a whole minute. A time outside the converter's range
+// is treated as the nearest end of that range.
+func (c *zoneConverter) convert(wall int64) int64 {
+	wall = min(max(wall, c.from), c.to)
+	source, target := c.source, c.target
+	for wall-source[0].offset >= source[0].end {
+		source = source[1:]
+	}
+	unix := max(source[0].start, wall-source[0].offset)
+	for unix >= target[0].end {
+		target = target[1:]
+	}
+	wall = unix + target[0].offset
+	seconds := wall % secondsInMinute
+	if seconds < 0 {
+		seconds += secondsInMinute
+	}
+	return wall - seconds
 }

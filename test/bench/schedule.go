@@ -63,11 +63,15 @@ func nextTransition(ctx context.Context, calls int) ([]row, error) {
 	if err != nil {
 		return nil, err
 	}
-	return append([]row{
+	largest, err := largestSchedule(now)
+	if err != nil {
+		return nil, err
+	}
+	return slices.Concat([]row{
 		{"Next transition of the simplest schedule", formatDuration(slices.Min(took)), fmt.Sprintf("Mean of %d calls", calls)},
 		{"Next transition of the hardest schedule", formatDuration(slices.Max(took)), fmt.Sprintf("Mean of %d calls", calls)},
 		{"Allocations to find the next transition", fmt.Sprintf("%.0f", allocations), fmt.Sprintf("%d schedules", len(specs))},
-	}, monthly...), ctx.Err()
+	}, monthly, largest), ctx.Err()
 }
 
 // monthlyTransition measures the slowest of several monthly rules, combined with 30 of the given holidays. A plan
