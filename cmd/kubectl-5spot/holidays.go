@@ -73,7 +73,7 @@ func (p plugin) holidaysCommand() *cobra.Command {
 	flags.StringArrayVar(&o.Active, "active", nil, "Make matching events active, optionally for the given hours: `text[=HH:MM-HH:MM]`")
 	flags.StringArrayVar(&o.EarlyClose, "early-close", nil, "Make matching days inactive only from the given time: `text=HH:MM`")
 	flags.BoolVar(&o.ShortEvents, "short-events", false, "Also import events that last less than a day")
-	flags.StringVar(&o.Timezone, "timezone", "", "Time zone to convert times to; defaults to the zone of the first event with times")
+	flags.StringVar(&o.Timezone, "timezone", "", "Time zone to convert times to; defaults to the zone of the calendar or of its events")
 	flags.BoolVar(&o.strict, "strict", false, "Fail if an event or a line cannot be imported")
 	o.output = addOutputFlag(cmd, "yaml")
 	return cmd

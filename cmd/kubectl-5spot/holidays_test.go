@@ -27,7 +27,7 @@ func TestHolidaysUsesNameAndNamespaceFlags(t *testing.T) {
 	out, err := run(t, "holidays", "holidays/testdata/public.ics", "--years", "1", "--name", "2027", "-n", "platform")
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(out).To(And(
-		ContainSubstring("\nkind: SharedSchedule\nmetadata:\n  name: \"2027\"\n  namespace: platform\nspec:\n  exceptions:\n"),
+		ContainSubstring("\nkind: SharedSchedule\nmetadata:\n  name: \"2027\"\n  namespace: platform\nspec:\n"),
 		MatchRegexp(`(?m)^  - \{from: "\d{4}-12-25", to: "\d{4}-12-25", active: false, name: "Christmas Day"\}$`)))
 }
 

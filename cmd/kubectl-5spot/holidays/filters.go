@@ -27,12 +27,13 @@ import (
 
 // labels holds the normalized text of an event that filters search.
 type labels struct {
-	name, description string
-	categories        []string
+	name, description            string
+	categories, descriptionMarks []string
 }
 
 func (e *event) labels() labels {
 	l := labels{name: normalize(cmp.Or(e.first("SUMMARY").value, e.name)), description: normalize(e.first("DESCRIPTION").value)}
+	l.descriptionMarks = descriptionMarks(e.first("DESCRIPTION").value)
 	for _, p := range e.all("CATEGORIES", "X-APPLE-SPECIAL-DAY") {
 		for category := range strings.SplitSeq(p.value, ",") {
 			if category = normalize(category); category != "" {
@@ -154,9 +155,9 @@ func (all filters) apply(name string, l labels) (imported bool, mapping *filter)
 	return !excluded && (included || !hasOnly), mapping
 }
 
-// report returns a note for each --without. It returns an error for a filter that matched nothing, which is probably
-// a typo.
-func (all filters) report() (notes []string, err error) {
+// report returns a note for each --without, and one for the events that --only skips. It returns an error for a
+// filter that matched nothing, which is probably a typo.
+func (all filters) report(events []upcomingEvent) (notes []string, err error) {
 	for _, f := range all {
 		if len(f.matched) == 0 {
 			return nil, fmt.Errorf("no event name, description or category matches %q: omit %s to see all names", f.text, f.flag)
@@ -164,6 +165,15 @@ func (all filters) report() (notes []string, err error) {
 		if f.flag == withoutFlag {
 			notes = append(notes, fmt.Sprintf("%s %q skips %s", f.flag, f.text, listNames(f.matched)))
 		}
+	}
+	var skipped []string
+	for _, e := range events {
+		if !e.imported && !slices.ContainsFunc(all, func(f *filter) bool { return f.flag == withoutFlag && e.labels.match(f.pattern) }) {
+			skipped = append(skipped, e.name)
+		}
+	}
+	if len(skipped) > 0 {
+		notes = append(notes, onlyFlag+" skips "+listNames(skipped))
 	}
 	return notes, nil
 }

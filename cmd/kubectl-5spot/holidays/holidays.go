@@ -19,8 +19,10 @@ limitations under the License.
 package holidays
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -50,7 +52,7 @@ type Options struct {
 	EarlyClose []string
 	// ShortEvents also imports events that last less than a day.
 	ShortEvents bool
-	// Timezone is the time zone of the result. It defaults to the time zone of the first event that has times.
+	// Timezone is the time zone of the result. It defaults to the time zone of the calendar, or else of its events.
 	Timezone string
 }
 
@@ -63,7 +65,7 @@ type Holidays struct {
 	Skipped int
 	// spans are in the order of the manifest.
 	spans []span
-	// timezone is the IANA name of the spans' time zone. It is empty if they need none.
+	// timezone is the IANA name of the spans' time zone. It is empty if that is unknown.
 	timezone string
 	// The import covers the dates [today, horizon).
 	today, horizon time.Time
@@ -93,8 +95,8 @@ func Import(data []byte, now time.Time, options Options) (*Holidays, error) {
 	if err := im.finishNotes(); err != nil {
 		return nil, err
 	}
-	if im.target != nil {
-		im.timezone = im.target.name
+	if z := cmp.Or(im.target, im.eventZone); z != nil {
+		im.timezone = z.name
 	}
 	return new(im.Holidays), nil
 }
@@ -181,7 +183,11 @@ func (h *Holidays) Summary() []string {
 	if requested := h.horizon.Year() - 1; last.Year() < requested {
 		lines = append(lines, fmt.Sprintf("Warning: the calendar ends in %d, but --years asks for dates through %d: import a newer calendar before the last date", last.Year(), requested))
 	}
-	if h.timezone != "" {
+	switch {
+	case !slices.ContainsFunc(h.spans, func(s span) bool { return !s.isWholeDays() }):
+	case h.timezone == "":
+		lines = append(lines, "Warning: the exceptions have times but no known time zone, so keepTimezone would read them as UTC: name their zone with --timezone")
+	default:
 		lines = append(lines, fmt.Sprintf("Times are in %s. For a schedule in another time zone, use --timezone, or set keepTimezone in exceptionsFrom.", h.timezone))
 	}
 	return lines

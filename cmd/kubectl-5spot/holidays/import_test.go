@@ -33,15 +33,15 @@ func TestImportSampleCalendars(t *testing.T) {
 	}{
 		{"observances", Options{}, "270101-270101 New Year’s Day; 270415-270415 Tax Day; 270531-270531 Memorial Day", []string{`add --without "description:observance": Tax Day`}},
 		{"observances", Options{Without: []string{"Observance", "New Year's Day"}}, "270531-270531 Memorial Day", []string{"skips Tax Day", "skips New Year’s Day"}},
-		{"observances", Options{Only: []string{"public holiday"}}, "270101-270101 New Year’s Day; 270531-270531 Memorial Day", nil},
+		{"observances", Options{Only: []string{"public holiday"}}, "270101-270101 New Year’s Day; 270531-270531 Memorial Day", []string{"--only skips Tax Day"}},
 		{"make-up-workday", Options{}, "271001-271007 国庆节（休）; 271008-271008 寒露", []string{`add --only "work-holiday": 寒露`, `add --active "category:alternate-workday=09:00-18:00"`}},
 		{"make-up-workday", Options{Only: []string{"work-holiday"}, Active: []string{"category:alternate-workday=09:00-18:00"}},
-			"271001-271007 国庆节（休）; 271009T0900-271009T1800 active 国庆节（班）", nil},
-		{"early-close", Options{Only: []string{"category:US"}}, "271125-271125 Thanksgiving; 271126-271126 Market closes at 13:00", []string{`add --early-close "category:early close=HH:MM"`}},
-		{"early-close", Options{Only: []string{"category:US"}, EarlyClose: []string{"Early Close=13:00"}}, "271125-271125 Thanksgiving; 271126T1300-271127T0000 Market closes at 13:00", nil},
+			"271001-271007 国庆节（休）; 271009T0900-271009T1800 active 国庆节（班）", []string{"--only skips 寒露"}},
+		{"early-close", Options{Only: []string{"category:US"}}, "271125-271125 Thanksgiving; 271126-271126 Market closes at 13:00", []string{"--only skips", `add --early-close "category:early close=HH:MM"`}},
+		{"early-close", Options{Only: []string{"category:US"}, EarlyClose: []string{"Early Close=13:00"}}, "271125-271125 Thanksgiving; 271126T1300-271127T0000 Market closes at 13:00", []string{"--only skips"}},
 		{"moved-occurrence", Options{}, "270702-270702 Summer Friday; 270708-270708 Summer Friday (moved); 270716-270716 Summer Friday", nil},
 		{"timed-shutdown", Options{Years: 2, Timezone: "Europe/London"}, "270101-270101 New Year; 271223T1100-280103T0700 Year-end shutdown", nil},
-		{"custom-zone", Options{Years: 5, Only: []string{"name:eve"}}, "271224-271224 Christmas Eve; 281224-281224 Christmas Eve; 291224-291224 Christmas Eve", nil},
+		{"custom-zone", Options{Years: 5, Only: []string{"name:eve"}}, "271224-271224 Christmas Eve; 281224-281224 Christmas Eve; 291224-291224 Christmas Eve", []string{"--only skips New Year"}},
 		{"two-rules", Options{}, "270101-270101 New Year; 270531-270531 Bank holiday; 270830-270830 Bank holiday", nil},
 	} {
 		t.Run(row.file, func(t *testing.T) {
@@ -180,4 +180,32 @@ func TestImportWarnsIfARevisionHasAnotherName(t *testing.T) {
 	found, err := Read(calendar("UID:a", "SUMMARY:Easter", "DTSTART:20270329", "", "UID:a", "SEQUENCE:1", "SUMMARY:May Day", "DTSTART:20270501"), now, 1, nil)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(found.Notes).To(ConsistOf(HaveSuffix("give each its own UID: Easter")))
+}
+
+func TestImportKeepsTheCalendarTimezoneOrWarns(t *testing.T) {
+	const newYork, allDay = "America/New_York", "DTSTART:20271126"
+	definition := func(tzid string) string { return "BEGIN:VTIMEZONE\nTZID:" + tzid + "\nEND:VTIMEZONE\n" }
+	for _, row := range []struct{ name, header, lines, flag, want string }{
+		{"X-WR-TIMEZONE", "X-WR-TIMEZONE:" + newYork + "\n", allDay, "", newYork},
+		{"one VTIMEZONE", definition(newYork), allDay, "", newYork},
+		{"TZID of the event", "", "DTSTART;TZID=" + newYork + ":20271126T000000\nDURATION:P1D", "", newYork},
+		{"another event is in another zone", definition(newYork), allDay + "\n\nDTSTART;TZID=Asia/Tokyo:20270501T120000\nDURATION:P2D", "", newYork},
+		{"--timezone takes precedence", definition(newYork), allDay, "Europe/London", "Europe/London"},
+		{"no zone", "", allDay, "", ""},
+		{"UTC as a default", "X-WR-TIMEZONE:UTC\n", allDay, "", ""},
+		{"several VTIMEZONEs", definition("Asia/Tokyo") + definition(newYork), allDay, "", ""},
+	} {
+		t.Run(row.name, func(t *testing.T) {
+			g := NewWithT(t)
+			data := strings.Replace(string(calendar("SUMMARY:Early Close", row.lines)), "\n", "\n"+row.header, 1)
+			found, err := Import([]byte(data), now, Options{Years: 1, EarlyClose: []string{"Early Close=13:00"}, Timezone: row.flag})
+			g.Expect(err).NotTo(HaveOccurred())
+			g.Expect(texts(found)).To(ContainElement("271126T1300-271127T0000 Early Close"))
+			if row.want == "" {
+				g.Expect(found.Summary()).To(ContainElement(MatchRegexp("^Warning: .* --timezone$")))
+				return
+			}
+			g.Expect(found.Manifest("a", "")).To(ContainSubstring("timezone: %q", row.want))
+		})
+	}
 }

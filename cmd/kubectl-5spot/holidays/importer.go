@@ -37,8 +37,10 @@ type importer struct {
 	options  Options
 	filters  filters
 	expander expander
-	// target is the time zone of the result. Unless the user chose it, it is nil until an event needs one.
+	// target is the time zone of the result. Unless the user or the calendar states it, it is nil until an event needs one.
 	target *zone
+	// eventZone is the first zone that an imported event names. It applies if target stays nil.
+	eventZone *zone
 	// spanCount counts all spans created so far.
 	spanCount int
 	// workdays are the make-up working days, which are never turned off.
@@ -47,8 +49,8 @@ type importer struct {
 	ignoredWorkdays []string
 	// renamed holds the names of events that were replaced by a revision with another name. The calendar may have
 	// reused a UID by mistake.
-	renamed []string
-	daysOff []dayOffEvent
+	renamed  []string
+	upcoming []upcomingEvent
 }
 
 func (im *importer) skip(note string) {
@@ -78,6 +80,7 @@ func (im *importer) readEvents(data []byte) ([]*event, error) {
 	var events []*event
 	for _, calendar := range calendars {
 		zones := newZoneTable(calendar, im.options.Timezone, &im.expander)
+		im.target = cmp.Or(im.target, zones.declared)
 		cancels := strings.EqualFold(calendar.first("METHOD").value, "CANCEL")
 		for _, child := range calendar.children {
 			if child.kind == "VEVENT" {
@@ -120,9 +123,11 @@ func (im *importer) importEvents(events []*event) {
 		case isWorkday && mapping == nil:
 			im.ignoredWorkdays = append(im.ignoredWorkdays, e.name)
 		default:
-			if err = im.addOccurrences(e, upcoming[e], mapping); err == nil && mapping == nil {
-				im.daysOff = append(im.daysOff, dayOffEvent{e.name, l})
-			}
+			err = im.addOccurrences(e, upcoming[e], mapping)
+		}
+		if len(upcoming[e]) > 0 {
+			dayOff := imported && err == nil && mapping == nil && !isWorkday
+			im.upcoming = append(im.upcoming, upcomingEvent{name: e.name, labels: l, imported: imported, dayOff: dayOff})
 		}
 		if imported && err != nil {
 			im.skip(fmt.Sprintf("line %d (%s) is skipped: %v", e.line, e.name, err))
@@ -157,6 +162,9 @@ func (im *importer) addOccurrences(e *event, occurrences []span, mapping *filter
 		}
 	}
 	im.spans = append(im.spans, spans...)
+	if z, err := e.zone(); err == nil && e.start.tzid != "" && z.isRegional() {
+		im.eventZone = cmp.Or(im.eventZone, z)
+	}
 	return nil
 }
 
@@ -205,18 +213,18 @@ func (im *importer) finishNotes() error {
 	if im.Skipped > maxSkippedNotes {
 		im.Notes = append(im.Notes, fmt.Sprintf("%d more events or lines are skipped", im.Skipped-maxSkippedNotes))
 	}
-	filtered, err := im.filters.report()
+	filtered, err := im.filters.report(im.upcoming)
 	if err != nil {
 		return err
 	}
 	im.Notes = append(im.Notes, filtered...)
-	im.Notes = append(im.Notes, markWarnings(im.daysOff, len(im.options.Only) > 0)...)
+	im.Notes = append(im.Notes, markWarnings(im.upcoming, len(im.options.Only) > 0)...)
 	if len(im.renamed) > 0 {
 		im.Notes = append(im.Notes, "Warning: events are replaced by a differently named revision; if they are separate events, give each its own UID: "+listNames(im.renamed))
 	}
 	if len(im.ignoredWorkdays) > 0 {
-		im.Notes = append(im.Notes, fmt.Sprintf("Warning: make-up working days follow the usual schedule; to run on them, add %s %q: %s",
-			activeFlag, makeUpWorkday+"=09:00-18:00", listNames(im.ignoredWorkdays)))
+		im.Notes = append(im.Notes, fmt.Sprintf("Warning: make-up working days follow the usual schedule; to run on them, add %s: %s",
+			suggestFlag(activeFlag, makeUpWorkday+"=09:00-18:00"), listNames(im.ignoredWorkdays)))
 	}
 	return nil
 }

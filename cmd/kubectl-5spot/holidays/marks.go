@@ -17,7 +17,6 @@ limitations under the License.
 package holidays
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 )
@@ -25,56 +24,51 @@ import (
 // makeUpWorkday is the category with which Apple's calendars mark a weekend day that is a working day.
 const makeUpWorkday = "category:alternate-workday"
 
-// dayOffEvent is an event that is imported as a day off.
-type dayOffEvent struct {
-	name   string
-	labels labels
+// The marks with which calendars identify days off.
+const (
+	appleHoliday   = "work-holiday"
+	federalHoliday = "federal holiday"
+	publicHoliday  = "public holiday"
+)
+
+var dayOffMarks = []string{appleHoliday, federalHoliday, publicHoliday, "national holiday", "bank holiday"}
+
+// maxMarkWords is the number of words above which the beginning of a description counts as prose.
+const maxMarkWords = 5
+
+// descriptionMarks returns the short labels with which a description begins, as in "Federal Holiday - Labor Day is
+// ...". It returns nothing if the description begins with a sentence.
+func descriptionMarks(description string) []string {
+	heading, _, _ := strings.Cut(description, "\n")
+	heading = normalize(heading)
+	for _, separator := range []string{" - ", ": "} {
+		heading, _, _ = strings.Cut(heading, separator)
+	}
+	if heading == "" || strings.HasSuffix(heading, ".") || strings.Count(heading, " ") >= maxMarkWords {
+		return nil
+	}
+	return strings.Split(heading, ", ")
 }
 
-// findMark returns the filter that selects an event by a category that contains mark, or by a description that
-// begins with it. It returns "" if the event has no such mark.
-func (l labels) findMark(mark string) string {
+// marks returns the categories of an event and the labels at the beginning of its description.
+func (l labels) marks() []string { return slices.Concat(l.categories, l.descriptionMarks) }
+
+// hasMark reports whether the event has exactly the given mark, in singular or plural.
+func (l labels) hasMark(mark string) bool {
+	return slices.ContainsFunc(l.marks(), func(m string) bool { return strings.TrimSuffix(m, "s") == mark })
+}
+
+// isMarkedDayOff reports whether the calendar states that the event is a day off.
+func (l labels) isMarkedDayOff() bool { return slices.ContainsFunc(dayOffMarks, l.hasMark) }
+
+// filterForMark returns the filter that selects an event by a category that contains mark, or by its description. A
+// description may add a time to the mark, as in "Early close at 13:00". It returns "" if the event has no such mark.
+func (l labels) filterForMark(mark string) string {
 	if i := slices.IndexFunc(l.categories, func(category string) bool { return strings.Contains(category, mark) }); i >= 0 {
 		return "category:" + l.categories[i]
 	}
-	if strings.HasPrefix(l.description, mark) {
+	if l.hasMark(mark) || strings.HasPrefix(l.description, mark+" at ") || strings.HasPrefix(l.description, mark+".") {
 		return "description:" + mark
 	}
 	return ""
-}
-
-// markWarnings warns about days off that the calendar itself does not mark as holidays, and names the flag to use.
-func markWarnings(events []dayOffEvent, hasOnly bool) (warnings []string) {
-	for _, hint := range []struct{ mark, flag, hours string }{
-		{"observance", withoutFlag, ""}, {"early close", earlyCloseFlag, "=HH:MM"}, {"half day", earlyCloseFlag, "=HH:MM"},
-	} {
-		var pattern string
-		var names []string
-		for _, e := range events {
-			if found := e.labels.findMark(hint.mark); found != "" {
-				pattern, names = shorten(found, maxNameLength), append(names, e.name)
-			}
-		}
-		if len(names) > 0 {
-			warnings = append(warnings, fmt.Sprintf("Warning: events marked %q become whole days off; to change that, add %s %q: %s",
-				hint.mark, hint.flag, pattern+hint.hours, listNames(names)))
-		}
-	}
-	if len(warnings) > 0 || hasOnly {
-		return warnings
-	}
-	for _, mark := range []string{"work-holiday", "federal holiday", "public holiday"} {
-		var unmarked []string
-		usesMark := false
-		for _, e := range events {
-			usesMark = usesMark || e.labels.findMark(mark) != "" || e.labels.match("description:"+mark)
-			if !e.labels.match(mark) {
-				unmarked = append(unmarked, e.name)
-			}
-		}
-		if usesMark && len(unmarked) > 0 {
-			return []string{fmt.Sprintf("Warning: events that are not marked %q also become days off; to skip them, add %s %q: %s", mark, onlyFlag, mark, listNames(unmarked))}
-		}
-	}
-	return nil
 }

@@ -41,6 +41,9 @@ type zone struct {
 
 var utc = &zone{name: "UTC", offsetAt: func(time.Time) time.Duration { return 0 }}
 
+// isRegional reports whether the zone has an IANA name other than UTC.
+func (z *zone) isRegional() bool { return z.name != "" && !strings.HasSuffix(z.name, utc.name) }
+
 func (z *zone) localTime(instant time.Time) time.Time { return instant.Add(z.offsetAt(instant)) }
 
 // instant resolves a local time as in RFC 5545, section 3.3.5: a time that DST skips or repeats has the UTC offset
@@ -75,6 +78,9 @@ type zoneTable struct {
 	loaded      map[string]func() (*zone, error)
 	// fallback is the zone of the calendar, to which UTC times are converted.
 	fallback *zone
+	// declared is the zone that the calendar states for itself, or nil. UTC does not count, because many
+	// applications write it by default.
+	declared *zone
 }
 
 // newZoneTable indexes the VTIMEZONE components of a calendar. preferred, if not empty, replaces the calendar's own
@@ -82,15 +88,22 @@ type zoneTable struct {
 func newZoneTable(calendar *component, preferred string, x *expander) *zoneTable {
 	t := &zoneTable{expander: x, definitions: map[string]*component{}, loaded: map[string]func() (*zone, error){}, fallback: utc}
 	candidates := []string{preferred, calendar.first("X-WR-TIMEZONE").value, calendar.first("TZID").value}
+	explicit := len(candidates)
 	for _, child := range calendar.children {
 		if child.kind == "VTIMEZONE" {
 			tzid := child.first("TZID").value
 			t.definitions[tzid], candidates = child, append(candidates, tzid)
 		}
 	}
-	for _, tzid := range slices.DeleteFunc(candidates, func(tzid string) bool { return tzid == "" }) {
+	for i, tzid := range candidates {
+		if tzid == "" {
+			continue
+		}
 		if z, err := t.lookup(tzid); err == nil {
 			t.fallback = z
+			if z.isRegional() && (i < explicit || len(t.definitions) == 1) {
+				t.declared = z
+			}
 			break
 		}
 	}
