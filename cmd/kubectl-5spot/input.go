@@ -94,7 +94,7 @@ func inputName(name string) string {
 
 // addFilenameFlag adds -f to a command that passes its value to readObjects.
 func addFilenameFlag(cmd *cobra.Command, files *[]string) {
-	cmd.Flags().StringArrayVarP(files, "filename", "f", nil, "Manifest `file`, directory or URL, or - for standard input; can be repeated")
+	cmd.Flags().StringArrayVarP(files, "filename", "f", nil, "Manifest `file`, directory or URL, or - for standard input; can be repeated or comma-separated")
 	cobra.CheckErr(cmd.MarkFlagFilename("filename", "json", "yaml", "yml"))
 }
 
@@ -109,7 +109,7 @@ const maxDecodeErrorLength = 500
 // *unstructured.Unstructured. It opens the files itself, because resource.Builder cannot limit their size.
 func readObjects(cmd *cobra.Command, files []string) ([]*resource.Info, error) {
 	builder := resource.NewLocalBuilder().Unstructured().Flatten()
-	for _, pattern := range files {
+	for _, pattern := range splitFilenames(files) {
 		names, err := expandFilename(pattern)
 		if err != nil {
 			return nil, err
@@ -135,6 +135,19 @@ func readObjects(cmd *cobra.Command, files []string) ([]*resource.Info, error) {
 		err = fmt.Errorf("%.*s [truncated]", maxDecodeErrorLength, err.Error())
 	}
 	return infos, err
+}
+
+// splitFilenames splits the values of -f at commas, as kubectl does. It keeps a value whole if it matches a file, or
+// if it is a single URL.
+func splitFilenames(values []string) (names []string) {
+	for _, value := range values {
+		parts := strings.Split(value, ",")
+		if _, err := expandFilename(value); err == nil && !slices.ContainsFunc(parts[1:], isURL) {
+			parts = []string{value}
+		}
+		names = append(names, parts...)
+	}
+	return names
 }
 
 // expandFilename returns the inputs that one value of -f selects. Like kubectl, it expands glob patterns, and

@@ -85,3 +85,19 @@ func TestReadObjectsAcceptsTheInputsOfKubectl(t *testing.T) {
 func TestWithoutControlCharacters(t *testing.T) {
 	NewWithT(t).Expect(withoutControlCharacters("a\x1b[2J\nb")).To(Equal("a\uFFFD[2J\nb"))
 }
+
+func TestReadObjectsSplitsAtCommasUnlessTheFileExists(t *testing.T) {
+	g, cmd := NewWithT(t), newCommand()
+	cmd.SetContext(t.Context())
+	t.Chdir(t.TempDir())
+	for file, name := range map[string]string{"a.yaml": "a", "b.yaml": "b", "b.yaml,a.yaml": "whole"} {
+		g.Expect(os.WriteFile(file, []byte("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: "+name+"}"), 0o600)).To(Succeed())
+	}
+	server := httptest.NewServer(http.FileServer(http.Dir(".")))
+	defer server.Close()
+	for _, prefix := range []string{"", server.URL + "/"} {
+		g.Expect(readObjects(cmd, []string{prefix + "a.yaml," + prefix + "b.yaml"})).To(HaveExactElements(HaveField("Name", "a"), HaveField("Name", "b")))
+		g.Expect(readObjects(cmd, []string{prefix + "b.yaml,a.yaml"})).To(HaveExactElements(HaveField("Name", "whole")))
+	}
+	g.Expect(readObjects(cmd, []string{"a.yaml,c.yaml"})).Error().To(MatchError(`the path "c.yaml" does not exist`))
+}
