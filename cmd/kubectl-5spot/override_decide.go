@@ -203,6 +203,9 @@ func describeState(plan *schedule.Plan, now time.Time) string {
 	if state.Wants == schedule.On {
 		label = "on"
 	}
+	if state.Wants == schedule.On && plan.StopsOnlyByOverride() {
+		return "on until it is stopped, although the override expires " + plan.When(state.Until)
+	}
 	if state.Until.IsZero() {
 		return label + " indefinitely, according to the schedule"
 	}

@@ -86,8 +86,11 @@ func (t overrideTarget) effectsOfPlan(plan *schedule.Plan, now time.Time) (e ove
 	}
 	on := state.Wants == schedule.On
 	e.goals = []goal{{ref: t.ref, on: on}}
+	if on && plan.StopsOnlyByOverride() {
+		e.warnings = append(e.warnings, t.keepsRunningWarning())
+	}
 	if problem := t.knownProblem(on); problem != "" {
-		e.warnings = []string{problem}
+		e.warnings = append(e.warnings, problem)
 		return e
 	}
 	switch o := t.Object.(type) {
@@ -103,8 +106,11 @@ func (t overrideTarget) effectsOfPlan(plan *schedule.Plan, now time.Time) (e ove
 func (t overrideTarget) knownProblem(on bool) string {
 	o := t.Object.(conditions.Getter)
 	if sm, isMachine := o.(*v1alpha1.ScheduledMachine); isMachine {
-		if !on || sm.Status.MachineRef != nil {
+		if !on || sm.Status.MachineRef != nil && conditions.GetReason(sm, v1alpha1.MachineReadyCondition) != v1alpha1.MachineDeletingReason {
 			return ""
+		}
+		if waitsForControlPlane(sm) {
+			return "the Machine waits for the control plane: " + conditions.GetMessage(sm, v1alpha1.ObjectsValidCondition)
 		}
 		if conditions.IsFalse(sm, v1alpha1.ObjectsValidCondition) {
 			return "the Machine may not start until this is fixed: " + conditions.GetMessage(sm, v1alpha1.ObjectsValidCondition)
@@ -116,6 +122,27 @@ func (t overrideTarget) knownProblem(on bool) string {
 		return "the command may have no effect until this is fixed: " + conditions.GetMessage(o, v1alpha1.ReadyCondition)
 	}
 	return ""
+}
+
+// waitsForControlPlane reports whether versionSkewPolicy delays the next Machine. ObjectsValid stays True meanwhile.
+func waitsForControlPlane(sm *v1alpha1.ScheduledMachine) bool {
+	return sm.Spec.VersionSkewPolicy == v1alpha1.VersionSkewPolicyWait &&
+		conditions.GetReason(sm, v1alpha1.ObjectsValidCondition) == v1alpha1.ControlPlaneNotStableReason
+}
+
+// keepsRunningWarning returns the warning for a start that no schedule will end. The suggested stop outlasts the
+// grace period, because its expiry would cancel the shutdown.
+func (t overrideTarget) keepsRunningWarning() string {
+	var subject string
+	var gracePeriod time.Duration
+	switch o := t.Object.(type) {
+	case *v1alpha1.ScheduledMachine:
+		subject, gracePeriod = "the Machine keeps running", inputs.GracePeriod(o)
+	case *v1alpha1.ScheduledPool:
+		subject, gracePeriod = "each pool keeps its size", inputs.PoolObjects{ScheduledPool: o}.GracePeriod()
+	}
+	return fmt.Sprintf("%s after the override expires, as long as the SharedSchedule is missing. To stop it, run `kubectl 5spot stop %s/%s -n %s --for %dh`",
+		subject, shortNames[t.ref.kind], t.ref.name, t.ref.namespace, int(gracePeriod.Round(time.Hour).Hours())+1)
 }
 
 func machineEffect(sm *v1alpha1.ScheduledMachine, on bool, plan *schedule.Plan, now time.Time) []string {

@@ -118,6 +118,14 @@ func TestDecideOverride(t *testing.T) {
 	noTemplate := func(o *inputs.Objects) {
 		o.ScheduledMachine.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ObjectsValidCondition, Status: metav1.ConditionFalse, Message: "no template"}}
 	}
+	upgrading := func(policy v1alpha1.VersionSkewPolicy) editObjects {
+		return func(o *inputs.Objects) {
+			o.ScheduledMachine.Spec.VersionSkewPolicy = policy
+			o.ScheduledMachine.Status.Conditions = []metav1.Condition{{
+				Type: v1alpha1.ObjectsValidCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.ControlPlaneNotStableReason, Message: "being upgraded",
+			}}
+		}
+	}
 	inherited := func(o *inputs.Objects) { o.Override, o.SharedOverride = nil, o.Override }
 	reclaimed := officeTarget(withOverride(v1alpha1.OverrideReclaimed, time.Time{}))
 	reclaimedBySelector := reclaimed
@@ -177,6 +185,13 @@ func TestDecideOverride(t *testing.T) {
 		{"stop if always on", stop(""), officeTarget(withSchedule(always)), noon, `error: the override has no default end time, .*`},
 		{"stop on demand", stop(""), officeTarget(onDemand), noon, `keep\nunchanged, already off indefinitely.*`},
 
+		{"resume during an upgrade with versionSkewPolicy Wait", decideResume, officeTarget(upgrading(v1alpha1.VersionSkewPolicyWait), withOverride(stopped, evening)), noon,
+			`remove\n.*\nWarning: the Machine waits for the control plane: being upgraded`},
+		{"start during an upgrade with the default policy", start("22:00"), officeTarget(upgrading("")), evening, `Started.*\n.*\nA Machine is created now.`},
+
+		{"start while the referenced schedule is missing", start("22:00"), officeTarget(withSharedSchedule, func(o *inputs.Objects) { o.Shared = nil }), evening,
+			`Started.*\non until it is stopped, .*\nA Machine is created now.\n` +
+				`Warning: the Machine keeps running after the override expires, .*kubectl 5spot stop sm/office -n team --for 2h.\nWarning: .* There is no SharedSchedule hours .*`},
 		{"start while a list is missing", start("22:00"), officeTarget(withSchedule(missingList)), evening,
 			`Started until Dec 21 21:00\non until Mon 2026-12-21 22:00 CET.*\n.*\nWarning: .* There is no SharedSchedule holidays .*`},
 		{"stop with an end while a list is missing", stop("22:00"), officeTarget(withSchedule(missingList)), noon, `Stopped until Dec 21 21:00\n.*\nWarning: .*`},

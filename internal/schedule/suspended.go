@@ -76,6 +76,12 @@ func stoppedState(spec v1alpha1.Schedule, path *field.Path) *State {
 		Message: path.Child("enabled").String() + " is false and whenDisabled is Stop; set enabled to true to resume the schedule"}
 }
 
+// StopsOnlyByOverride reports whether a missing SharedSchedule leaves the plan without windows. Machines then keep
+// running even after the override that started them has expired.
+func (p *Plan) StopsOnlyByOverride() bool {
+	return p.missing != "" && p.missingExceptions == IgnoreWindows
+}
+
 // stateWhileMissing returns the desired state while a referenced SharedSchedule does not exist. state is the
 // result of the overrides and the remaining rules.
 func (p *Plan) stateWhileMissing(unix int64, state State) State {
