@@ -46,6 +46,7 @@ func management(t *testing.T, silent ...string) string {
 		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: sm.Name, OwnerReferences: []metav1.OwnerReference{{UID: "its", Controller: new(true)}}},
 		Status:     clusterv1.MachineStatus{NodeRef: clusterv1.MachineNodeReference{Name: "ip-10-0-42-17"}},
 	}
+	m.Labels = map[string]string{v1alpha1.ScheduledMachineLabel: sm.Name}
 	const ours, capi = "/apis/5spot.finos.org/v1alpha1", "/apis/cluster.x-k8s.io/v1beta2"
 	group := func(name, version string) metav1.APIGroup {
 		only := metav1.GroupVersionForDiscovery{GroupVersion: name + "/" + version, Version: version}
@@ -73,6 +74,7 @@ func management(t *testing.T, silent ...string) string {
 		capi + "/namespaces/default/machines/batch-worker": m,
 		capi + "/namespaces/default/clusters":              clusterv1.ClusterList{},
 
+		capi + "/machines":          clusterv1.MachineList{Items: []clusterv1.Machine{m}},
 		ours + "/scheduledmachines": v1alpha1.ScheduledMachineList{Items: []v1alpha1.ScheduledMachine{*sm}},
 
 		ours + "/namespaces/empty/scheduledmachines": v1alpha1.ScheduledMachineList{},

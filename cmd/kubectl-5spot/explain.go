@@ -66,6 +66,7 @@ func (p plugin) explainCommand() *cobra.Command {
 		if s.empty() {
 			return errors.New("specify a ScheduledMachine, or a Machine or Node that `kubectl 5spot nodes` lists")
 		}
+		s.readOnly = true
 		var all []explanation
 		err = p.forEachSelected(cmd, s, func(management live.Reader, ref objectRef) error {
 			found, err := explainObject(cmd.Context(), management, ref)
@@ -182,7 +183,12 @@ func explainUnmanagedNode(ctx context.Context, management live.Reader, ref objec
 func findSituations(ctx context.Context, management live.Reader, ref objectRef) ([]explain.Situation, error) {
 	key, namespace := ref.key(), ref.namespace
 	if ref.matchesKind(scheduledMachineKind) {
-		s, err := waitForFirstStatus(ctx, func() (explain.Situation, error) { return management.Situation(ctx, key) })
+		reader := management
+		s, err := waitForFirstStatus(ctx, func() (explain.Situation, error) {
+			s, err := reader.Situation(ctx, key)
+			reader = reader.Direct() // A snapshot would never show the new status.
+			return s, err
+		})
 		switch {
 		case s.ScheduledMachine != nil && (err == nil || apierrors.IsForbidden(err)):
 			return []explain.Situation{s}, err

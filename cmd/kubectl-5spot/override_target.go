@@ -132,7 +132,7 @@ func findTarget(ctx context.Context, management live.Reader, ref objectRef) (ove
 			return overrideTarget{}, err
 		}
 		target := sharedTarget(objects)
-		target.readMembers(ctx, management)
+		target.readMembers(ctx, management.Snapshot(true))
 		return target, nil
 	case scheduledPoolKind:
 		pool, err := management.Get(ctx, ref.kind, ref.key())
@@ -149,7 +149,8 @@ func findTarget(ctx context.Context, management live.Reader, ref objectRef) (ove
 	return machineTarget(objects), nil
 }
 
-// maxConcurrentReads limits how many members of a SharedSchedule are read in parallel.
+// maxConcurrentReads limits how many members of a SharedSchedule are read in parallel. That matters if
+// the user may get ScheduleOverrides or Clusters, but not list them.
 const maxConcurrentReads = 10
 
 // readMembers finds the objects that use a SharedSchedule, as far as the user may read them.

@@ -59,6 +59,8 @@ type selection struct {
 	// kinds are the kinds to which the selector applies. It is empty if the user specified no type.
 	kinds         []schema.GroupVersionKind
 	allNamespaces bool
+	// readOnly is true if the command changes nothing, so that it can read the selected objects from a snapshot.
+	readOnly bool
 }
 
 // parse combines the flags with the arguments. It does not contact the cluster.
@@ -157,6 +159,9 @@ func (p plugin) forEachSelected(cmd *cobra.Command, s selection, visit func(live
 	management, namespace, err := p.managementReader()
 	if err != nil {
 		return err
+	}
+	if s.readOnly && s.selector != nil {
+		management = management.Snapshot(s.allNamespaces)
 	}
 	refs, err := s.resolve(cmd.Context(), management, namespace)
 	if err != nil {

@@ -17,12 +17,10 @@ limitations under the License.
 package live
 
 import (
-	"cmp"
 	"context"
 	"slices"
 
 	"golang.org/x/sync/errgroup"
-	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -74,10 +72,11 @@ func (r Reader) explainGatesIn(ctx context.Context, cluster client.ObjectKey, na
 			return nil
 		}
 	}
+	read := r.agentReader(ctx, workload, cluster, name)
 	for i := range gates {
 		var agents []gate.Agent
 		if err == nil {
-			agents, err = readAgents(ctx, workload, &gates[i], node)
+			agents, err = readAgents(ctx, workload, read, &gates[i], node)
 		}
 		if err != nil {
 			answers = append(answers, explain.UnreadableGate(&gates[i], cluster.Name, name, err))
@@ -89,19 +88,17 @@ func (r Reader) explainGatesIn(ctx context.Context, cluster client.ObjectKey, na
 }
 
 // readAgents reads the state of a gate's DaemonSets on a Node.
-func readAgents(ctx context.Context, workload client.Reader, g *v1alpha1.NodeGate, node *corev1.Node) (agents []gate.Agent, err error) {
+func readAgents(ctx context.Context, workload client.Reader, read func(namespace string) (agentObjects, error), g *v1alpha1.NodeGate, node *corev1.Node) (agents []gate.Agent, err error) {
 	for _, entry := range g.Spec.DaemonSets {
-		daemonSets, bound, unscheduled, csiNode := &appsv1.DaemonSetList{}, &corev1.PodList{}, &corev1.PodList{}, &storagev1.CSINode{}
-		namespace := client.InNamespace(entry.Namespace)
-		if err := cmp.Or(
-			workload.List(ctx, daemonSets, namespace),
-			workload.List(ctx, bound, namespace, client.MatchingFields{"spec.nodeName": node.Name}),
-			workload.List(ctx, unscheduled, namespace, client.MatchingFields{"spec.nodeName": ""}),
-			client.IgnoreNotFound(workload.Get(ctx, client.ObjectKeyFromObject(node), csiNode)),
-		); err != nil {
+		objects, err := read(entry.Namespace)
+		csiNode := &storagev1.CSINode{}
+		if err == nil && entry.CSIDriver != "" {
+			err = client.IgnoreNotFound(workload.Get(ctx, client.ObjectKeyFromObject(node), csiNode))
+		}
+		if err != nil {
 			return nil, err
 		}
-		pods := slices.DeleteFunc(slices.Concat(bound.Items, unscheduled.Items), func(pod corev1.Pod) bool { return gate.NodeOf(&pod) != node.Name })
+		daemonSets, pods := objects.daemonSets, objects.podsByNode[node.Name]
 		for i := range daemonSets.Items {
 			if ds := &daemonSets.Items[i]; gate.MatchesDaemonSet(entry, ds) && gate.Key(g.Spec.Taint.Key).Targets(ds, node) {
 				state := gate.NewAgent(ds, pods)

@@ -46,7 +46,11 @@ import (
 )
 
 // Reader reads objects from the management cluster, and from workload clusters by using their kubeconfig Secrets.
-type Reader struct{ management client.Client }
+type Reader struct {
+	management client.Client
+	// snapshot is nil unless the Reader comes from [Reader.Snapshot].
+	snapshot *snapshot
+}
 
 // NewReader returns a Reader for the management cluster. It does not contact the API server.
 func NewReader(management *rest.Config) (Reader, error) {
@@ -117,7 +121,16 @@ func clusterKey(machine *clusterv1.Machine) client.ObjectKey {
 // workloadClient returns a client for a workload cluster. Like Cluster API, it uses the Cluster's kubeconfig
 // Secret.
 func (r Reader) workloadClient(ctx context.Context, cluster client.ObjectKey) (client.Client, error) {
-	return access.Clusters{Secrets: r.management, Scheme: r.management.Scheme(), Controller: "kubectl-5spot"}.Connect(ctx, cluster)
+	if r.snapshot == nil {
+		return access.Clusters{Secrets: r.management, Scheme: r.management.Scheme(), Controller: "kubectl-5spot"}.Connect(ctx, cluster)
+	}
+	return r.snapshot.workloads.get(cluster, func() (client.Client, error) {
+		c, err := r.Direct().workloadClient(ctx, cluster)
+		if err != nil {
+			return nil, err
+		}
+		return &listingClient{Client: c}, nil
+	})
 }
 
 // wrapReadError adds context to an error from the management cluster. It includes a remedy if the cluster is

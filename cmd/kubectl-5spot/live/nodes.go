@@ -43,6 +43,17 @@ func (r Reader) Nodes(ctx context.Context, namespace string) ([]explain.Situatio
 // listMachines returns the Machines for which the include function returns true, with their Nodes. The
 // result is sorted by namespace and name.
 func (r Reader) listMachines(ctx context.Context, namespace string, include func(explain.Situation) bool) ([]explain.Situation, error) {
+	if r.snapshot == nil {
+		return r.readMachines(ctx, namespace, include)
+	}
+	all, err := r.snapshot.machines.get(namespace, func() ([]explain.Situation, error) {
+		return r.readMachines(ctx, namespace, func(explain.Situation) bool { return true })
+	})
+	return slices.DeleteFunc(slices.Clone(all), func(s explain.Situation) bool { return !include(s) }), err
+}
+
+// readMachines implements listMachines. It reads only the Nodes of Clusters that have an included Machine.
+func (r Reader) readMachines(ctx context.Context, namespace string, include func(explain.Situation) bool) ([]explain.Situation, error) {
 	scheduled, err := r.listScheduledMachines(ctx, namespace)
 	if err != nil {
 		return nil, err

@@ -53,12 +53,20 @@ func NotFound(kind string, key client.ObjectKey) error {
 
 // List reads the objects of a kind from the management cluster. An empty namespace means all namespaces.
 func (r Reader) List(ctx context.Context, kind schema.GroupVersionKind, namespace string, selector labels.Selector) ([]client.Object, error) {
-	list, err := r.management.Scheme().New(kind.GroupVersion().WithKind(kind.Kind + "List"))
+	objects, err := listObjects(ctx, r.management, kind, client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: selector})
+	if err != nil {
+		return nil, wrapReadError(kind.Kind+"s", err)
+	}
+	return objects, nil
+}
+
+func listObjects(ctx context.Context, c client.Client, kind schema.GroupVersionKind, options ...client.ListOption) ([]client.Object, error) {
+	list, err := c.Scheme().New(kind.GroupVersion().WithKind(kind.Kind + "List"))
 	if err != nil {
 		return nil, err
 	}
-	if err := r.management.List(ctx, list.(client.ObjectList), client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: selector}); err != nil {
-		return nil, wrapReadError(kind.Kind+"s", err)
+	if err := c.List(ctx, list.(client.ObjectList), options...); err != nil {
+		return nil, err
 	}
 	var objects []client.Object
 	err = meta.EachListItem(list, func(o runtime.Object) error {

@@ -1,0 +1,69 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package live
+
+import (
+	"context"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+)
+
+// agentsKey identifies a namespace in a workload cluster.
+type agentsKey struct {
+	cluster   client.ObjectKey
+	namespace string
+}
+
+// agentObjects holds the DaemonSets of a namespace, and its Pods by the Node that they run on or are meant for.
+type agentObjects struct {
+	daemonSets *appsv1.DaemonSetList
+	podsByNode map[string][]corev1.Pod
+}
+
+// agentReader returns a function that reads each namespace once, however many gates refer to it. A snapshot reads the
+// Pods of all Nodes. Any other Reader reads only those that can belong to the given Node.
+func (r Reader) agentReader(ctx context.Context, c client.Reader, cluster client.ObjectKey, node string) func(namespace string) (agentObjects, error) {
+	results := &memo[agentsKey, agentObjects]{}
+	podFilters := []client.ListOption{client.MatchingFields{"spec.nodeName": node}, client.MatchingFields{"spec.nodeName": ""}}
+	if r.snapshot != nil {
+		results, podFilters = &r.snapshot.agents, []client.ListOption{&client.ListOptions{}}
+	}
+	return func(namespace string) (agentObjects, error) {
+		return results.get(agentsKey{cluster, namespace}, func() (agentObjects, error) {
+			return listAgentObjects(ctx, c, namespace, podFilters)
+		})
+	}
+}
+
+func listAgentObjects(ctx context.Context, c client.Reader, namespace string, podFilters []client.ListOption) (agentObjects, error) {
+	objects := agentObjects{daemonSets: &appsv1.DaemonSetList{}, podsByNode: map[string][]corev1.Pod{}}
+	for _, filter := range podFilters {
+		pods := &corev1.PodList{}
+		if err := c.List(ctx, pods, client.InNamespace(namespace), filter); err != nil {
+			return objects, err
+		}
+		for _, pod := range pods.Items {
+			node := gate.NodeOf(&pod)
+			objects.podsByNode[node] = append(objects.podsByNode[node], pod)
+		}
+	}
+	return objects, c.List(ctx, objects.daemonSets, client.InNamespace(namespace))
+}

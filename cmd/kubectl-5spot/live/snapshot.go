@@ -1,0 +1,155 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package live
+
+import (
+	"context"
+	"reflect"
+	"strings"
+	"sync"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
+)
+
+// Snapshot returns a Reader for a command that reads many objects. It lists each kind once, in each namespace or
+// across all of them, and does not see later changes. Do not use it to change overrides.
+func (r Reader) Snapshot(allNamespaces bool) Reader {
+	if r.snapshot == nil {
+		r.snapshot = &snapshot{direct: r.management}
+		r.management = &listingClient{Client: r.management, allNamespaces: allNamespaces}
+	}
+	return r
+}
+
+// Direct returns a Reader that sends every read to the API server, even if r is a snapshot.
+func (r Reader) Direct() Reader {
+	if r.snapshot != nil {
+		r.management, r.snapshot = r.snapshot.direct, nil
+	}
+	return r
+}
+
+// snapshot holds the results that a Reader from [Reader.Snapshot] computes only once.
+type snapshot struct {
+	direct client.Client
+	// workloads holds the client of each Cluster, and machines holds the managed Machines of each namespace.
+	workloads memo[client.ObjectKey, client.Client]
+	machines  memo[string, []explain.Situation]
+	agents    memo[agentsKey, agentObjects]
+}
+
+// memo remembers a result for each key, including an error. It is safe for concurrent use.
+type memo[K comparable, V any] struct{ results sync.Map }
+
+func (m *memo[K, V]) get(key K, compute func() (V, error)) (V, error) {
+	result, _ := m.results.LoadOrStore(key, sync.OnceValues(compute))
+	return result.(func() (V, error))()
+}
+
+// listingClient answers reads from one list of each kind. Unlike an informer cache, it needs no watch permission,
+// and it falls back to narrower requests if the user may not list a kind.
+type listingClient struct {
+	client.Client
+	// allNamespaces selects one list for the cluster instead of one for each namespace.
+	allNamespaces bool
+	lists         memo[listKey, listedObjects]
+}
+
+type listKey struct {
+	kind      schema.GroupVersionKind
+	namespace string
+}
+
+type listedObjects struct {
+	ordered []client.Object
+	byKey   map[client.ObjectKey]client.Object
+}
+
+// Get implements [client.Reader]. It never lists Secrets, so that only the required credentials are read.
+func (c *listingClient) Get(ctx context.Context, key client.ObjectKey, o client.Object, options ...client.GetOption) error {
+	kind, err := c.GroupVersionKindFor(o)
+	if _, isSecret := o.(*corev1.Secret); isSecret || err != nil || !c.isTyped(kind, o) {
+		return c.Client.Get(ctx, key, o, options...)
+	}
+	listed, err := c.listIncluding(ctx, kind, key.Namespace)
+	switch {
+	case apierrors.IsForbidden(err):
+		return c.Client.Get(ctx, key, o, options...)
+	case err != nil:
+		return err
+	case listed.byKey[key] == nil:
+		resource, _ := meta.UnsafeGuessKindToResource(kind)
+		return apierrors.NewNotFound(resource.GroupResource(), key.Name)
+	}
+	reflect.ValueOf(o).Elem().Set(reflect.ValueOf(listed.byKey[key].DeepCopyObject()).Elem())
+	return nil
+}
+
+// List implements [client.Reader].
+func (c *listingClient) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
+	want := (&client.ListOptions{}).ApplyOptions(options)
+	kind, err := c.GroupVersionKindFor(list)
+	if err != nil || want.FieldSelector != nil || !c.isTyped(kind, list) {
+		return c.Client.List(ctx, list, options...)
+	}
+	kind.Kind = strings.TrimSuffix(kind.Kind, "List")
+	listed, err := c.listIncluding(ctx, kind, want.Namespace)
+	if err != nil {
+		return err
+	}
+	var items []runtime.Object
+	for _, o := range listed.ordered {
+		if (want.Namespace == "" || want.Namespace == o.GetNamespace()) && (want.LabelSelector == nil || want.LabelSelector.Matches(labels.Set(o.GetLabels()))) {
+			items = append(items, o.DeepCopyObject())
+		}
+	}
+	return meta.SetList(list, items)
+}
+
+// isTyped reports whether an object has the Go type of its kind, as opposed to being unstructured or only metadata.
+func (c *listingClient) isTyped(kind schema.GroupVersionKind, o runtime.Object) bool {
+	return c.Scheme().AllKnownTypes()[kind] == reflect.TypeOf(o).Elem()
+}
+
+// listIncluding returns a list that includes the objects of a namespace.
+func (c *listingClient) listIncluding(ctx context.Context, kind schema.GroupVersionKind, namespace string) (listedObjects, error) {
+	if c.allNamespaces {
+		if listed, err := c.listOnce(ctx, kind, ""); !apierrors.IsForbidden(err) {
+			return listed, err
+		}
+	}
+	return c.listOnce(ctx, kind, namespace)
+}
+
+func (c *listingClient) listOnce(ctx context.Context, kind schema.GroupVersionKind, namespace string) (listedObjects, error) {
+	return c.lists.get(listKey{kind, namespace}, func() (listedObjects, error) {
+		objects, err := listObjects(ctx, c.Client, kind, client.InNamespace(namespace))
+		listed := listedObjects{ordered: objects, byKey: make(map[client.ObjectKey]client.Object, len(objects))}
+		for _, o := range objects {
+			listed.byKey[client.ObjectKeyFromObject(o)] = o
+		}
+		return listed, err
+	})
+}
