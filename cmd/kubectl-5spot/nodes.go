@@ -62,7 +62,7 @@ func (p plugin) nodesCommand() *cobra.Command {
 			return err
 		}
 		namespace, scope := s.scope(namespace)
-		found, err := management.Nodes(cmd.Context(), namespace)
+		found, err := management.WithWarnings(cmd.ErrOrStderr()).Nodes(cmd.Context(), namespace)
 		if err != nil {
 			return err
 		}

@@ -160,6 +160,7 @@ func (p plugin) forEachSelected(cmd *cobra.Command, s selection, visit func(live
 	if err != nil {
 		return err
 	}
+	management = management.WithWarnings(cmd.ErrOrStderr())
 	if s.readOnly && s.selector != nil {
 		management = management.Snapshot(s.allNamespaces)
 	}

@@ -23,6 +23,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 
 	appsv1 "k8s.io/api/apps/v1"
 	authenticationv1 "k8s.io/api/authentication/v1"
@@ -50,6 +51,8 @@ type Reader struct {
 	management client.Client
 	// snapshot is nil unless the Reader comes from [Reader.Snapshot].
 	snapshot *snapshot
+	// warnings, if not nil, is notified of incomplete results.
+	warnings rest.WarningHandler
 }
 
 // NewReader returns a Reader for the management cluster. It does not contact the API server.
@@ -61,6 +64,12 @@ func NewReader(management *rest.Config) (Reader, error) {
 	}
 	c, err := client.New(management, client.Options{Scheme: scheme})
 	return Reader{management: c}, err
+}
+
+// WithWarnings returns a Reader that writes a warning to w if missing permissions make a result incomplete.
+func (r Reader) WithWarnings(w io.Writer) Reader {
+	r.warnings = rest.NewWarningWriter(w, rest.WarningWriterOptions{Deduplicate: true})
+	return r
 }
 
 // Shared reads the SharedSchedules that a ScheduledMachine references and adds them to the map named

@@ -20,6 +20,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -38,7 +39,7 @@ import (
 // adds none if the user may not list those objects, or if the provider is too old to have the CRD.
 func (r Reader) addScheduledPoolMachines(ctx context.Context, namespace string, situations []explain.Situation) ([]explain.Situation, error) {
 	scaled, err := r.listScheduledPoolMachines(ctx, namespace)
-	if err != nil && !apierrors.IsForbidden(err) && !meta.IsNoMatchError(err) {
+	if err != nil && !meta.IsNoMatchError(err) {
 		return nil, wrapReadError("the Machines of ScheduledPools", err)
 	}
 	known := map[client.ObjectKey]*explain.Pool{}
@@ -59,7 +60,7 @@ func (r Reader) addScheduledPoolMachines(ctx context.Context, namespace string, 
 // listScheduledPoolMachines lists each kind once, however many ScheduledPools there are.
 func (r Reader) listScheduledPoolMachines(ctx context.Context, namespace string) ([]explain.Situation, error) {
 	list, machines := &v1alpha1.ScheduledPoolList{}, &clusterv1.MachineList{}
-	if err := r.management.List(ctx, list, client.InNamespace(namespace)); err != nil || len(list.Items) == 0 {
+	if err := r.listOrWarn(ctx, list, namespace); err != nil || len(list.Items) == 0 {
 		return nil, err
 	}
 	pools, err := r.listPools(ctx, namespace)
@@ -93,7 +94,7 @@ func (r Reader) listScheduledPoolMachines(ctx context.Context, namespace string)
 // listPools returns the MachineDeployments and MachinePools. It omits a kind that the user may not list.
 func (r Reader) listPools(ctx context.Context, namespace string) (pools []pool.Pool, err error) {
 	for _, list := range []client.ObjectList{&clusterv1.MachineDeploymentList{}, &clusterv1.MachinePoolList{}} {
-		if err := r.management.List(ctx, list, client.InNamespace(namespace)); err != nil && !apierrors.IsForbidden(err) {
+		if err := r.listOrWarn(ctx, list, namespace); err != nil {
 			return nil, err
 		}
 		items, err := meta.ExtractList(list)
@@ -105,6 +106,21 @@ func (r Reader) listPools(ctx context.Context, namespace string) (pools []pool.P
 		}
 	}
 	return pools, nil
+}
+
+// listOrWarn lists a kind that is needed to find the Machines of pools. If the user may not list it, listOrWarn warns
+// and leaves the list empty.
+func (r Reader) listOrWarn(ctx context.Context, list client.ObjectList, namespace string) error {
+	if err := r.management.List(ctx, list, client.InNamespace(namespace)); !apierrors.IsForbidden(err) {
+		return err
+	}
+	kind, err := r.management.GroupVersionKindFor(list)
+	if err == nil && r.warnings != nil {
+		const persistentWarning = 299 // The only code that client-go prints.
+		r.warnings.HandleWarningHeader(persistentWarning, "", "you may not list "+strings.TrimSuffix(kind.Kind, "List")+
+			"s, so Machines and Nodes of scheduled pools may be missing: ask for that RBAC permission")
+	}
+	return err
 }
 
 // cachedTimezones returns a function that finds the time zone of a ScheduledPool. It reads each SharedSchedule once.
