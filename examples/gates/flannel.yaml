@@ -1,6 +1,6 @@
 # Keeps Pods off a Node until flannel is ready on it. See docs/how-to/gate-nodes.md.
 # flannel tolerates only NoSchedule taints, so do not register Nodes with the NoExecute effect. The Pod has no
-# readiness probe, so it is Ready as soon as it starts. Set minReadySeconds on the DaemonSet to wait longer.
+# readiness probe, so it is Ready as soon as it starts. minReadySeconds covers the time until it works.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: NodeGate
 metadata:
@@ -10,5 +10,5 @@ spec:
     matchLabels: {gate-flannel: enabled}
   taint: {key: readiness.k8s.io/flannel-not-ready}
   daemonSets:
-  - {namespace: kube-flannel, name: kube-flannel-ds}
+  - {namespace: kube-flannel, name: kube-flannel-ds, minReadySeconds: 5}
   dryRun: true # Remove this line after you have checked the status.

@@ -1,6 +1,6 @@
 # Keeps Pods off a Node until Linkerd's CNI plugin is ready on it. See docs/how-to/gate-nodes.md.
-# The Pod has no readiness probe, so it is Ready as soon as it starts. Set minReadySeconds on the DaemonSet to
-# wait longer.
+# The Pod has no readiness probe, so it is Ready as soon as it starts. minReadySeconds covers the time until
+# it works.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: NodeGate
 metadata:
@@ -10,5 +10,5 @@ spec:
     matchLabels: {gate-linkerd-cni: enabled}
   taint: {key: readiness.k8s.io/linkerd-cni-not-ready}
   daemonSets:
-  - {namespace: linkerd-cni, name: linkerd-cni}
+  - {namespace: linkerd-cni, name: linkerd-cni, minReadySeconds: 10}
   dryRun: true # Remove this line after you have checked the status.

@@ -38,11 +38,14 @@ func ShouldRunAgent(ds *appsv1.DaemonSet, node *corev1.Node) bool {
 	return runsOn(ds, node, append(slices.Clone(node.Spec.Taints), Aether.Taint()))
 }
 
-// Targets reports whether a NodeGate with this key waits for the DaemonSet on the Node. It ignores temporary
-// taints and the taints of other gates, which only delay the Pod.
-func (k Key) Targets(ds *appsv1.DaemonSet, node *corev1.Node) bool {
-	return runsOn(ds, node, slices.DeleteFunc(slices.Clone(node.Spec.Taints), func(t corev1.Taint) bool {
-		return isTemporary(t) || t.Key != string(k) && strings.HasSuffix(t.Key, KeySuffix)
+// WaitsFor reports whether a NodeGate with this key waits for the agent on the Node: its Pod is bound to the Node, or
+// could be scheduled there. It ignores temporary taints and the taints of other gates, which only delay the Pod.
+func (k Key) WaitsFor(a Agent, node *corev1.Node) bool {
+	if slices.ContainsFunc(a.Pods, func(p Pod) bool { return p.bound && !p.Terminating }) {
+		return true
+	}
+	return runsOn(a.DaemonSet, node, slices.DeleteFunc(slices.Clone(node.Spec.Taints), func(t corev1.Taint) bool {
+		return t.Key != string(k) && (isTemporary(t) || t.Key == TaintKey)
 	}))
 }
 
@@ -52,6 +55,19 @@ const KeySuffix = "not-ready"
 // ToleratedBy reports whether a Pod tolerates the taint that a gate with this key adds.
 func (k Key) ToleratedBy(pod *corev1.PodSpec) bool {
 	return toleratesAll(pod.Tolerations, []corev1.Taint{k.Taint()})
+}
+
+// Blocks reports whether the taint keeps a Pod off a Node whose labels and lasting taints would allow the Pod.
+func (k Key) Blocks(pod *corev1.Pod, node *corev1.Node) bool {
+	fits, _ := nodeaffinity.GetRequiredNodeAffinity(pod).Match(node)
+	return fits && !k.ToleratedBy(&pod.Spec) && toleratesAll(pod.Spec.Tolerations, lastingTaints(node))
+}
+
+// lastingTaints returns the taints that reserve a Node for certain Pods.
+func lastingTaints(node *corev1.Node) []corev1.Taint {
+	return slices.DeleteFunc(slices.Clone(node.Spec.Taints), func(t corev1.Taint) bool {
+		return isTemporary(t) || t.Key == TaintKey || !blocksScheduling(&t)
+	})
 }
 
 // MatchesDaemonSet reports whether an entry of a NodeGate's spec.daemonSets selects the DaemonSet. An invalid
@@ -93,7 +109,7 @@ func toleratesAll(tolerations []corev1.Toleration, taints []corev1.Taint) bool {
 	return !untolerated
 }
 
-// WithoutTemporaryTaints returns the Node without its temporary taints, such as not-ready and uninitialized. Such taints
+// WithoutTemporaryTaints returns the Node without its temporary taints, such as those of NodeGates. Such taints
 // only delay the agent Pod, so they are ignored when deciding whether the Node should run an agent. The
 // argument is not modified.
 func WithoutTemporaryTaints(node *corev1.Node) *corev1.Node {
@@ -106,7 +122,7 @@ func WithoutTemporaryTaints(node *corev1.Node) *corev1.Node {
 }
 
 func isTemporary(t corev1.Taint) bool {
-	return strings.HasPrefix(t.Key, "node.kubernetes.io/") ||
+	return strings.HasPrefix(t.Key, "node.kubernetes.io/") || t.Key != TaintKey && strings.HasSuffix(t.Key, KeySuffix) ||
 		t.Key == "node.cloudprovider.kubernetes.io/uninitialized" || t.Key == "node.cluster.x-k8s.io/uninitialized" ||
 		t.Key == v1alpha1.PendingTaint || t.Key == v1alpha1.ClosingTaint || t.Key == v1alpha1.PoolClosingTaint
 }

@@ -102,7 +102,7 @@ func TestWithoutTemporaryTaintsDropsTemporaryTaints(t *testing.T) {
 	node := &corev1.Node{Spec: corev1.NodeSpec{Taints: []corev1.Taint{
 		{Key: corev1.TaintNodeNotReady}, {Key: "mine"}, {Key: "node.cloudprovider.kubernetes.io/uninitialized"},
 		{Key: "node-role.kubernetes.io/control-plane"}, {Key: "node.cluster.x-k8s.io/uninitialized"},
-		{Key: v1alpha1.PendingTaint}, {Key: v1alpha1.ClosingTaint},
+		{Key: v1alpha1.PendingTaint}, {Key: v1alpha1.ClosingTaint}, {Key: string(testKey)},
 	}}}
 	before := node.DeepCopy()
 	lasting := WithoutTemporaryTaints(node)

@@ -20,7 +20,7 @@ import (
 	"slices"
 	"time"
 
-	"k8s.io/apimachinery/pkg/util/intstr"
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
 const (
@@ -33,7 +33,8 @@ const (
 	// MaxConflictDelay limits the backoff when another controller keeps undoing a NodeGate's writes.
 	MaxConflictDelay = 5 * time.Minute
 
-	// startupWindow is how long a Node counts as new or rebooted.
+	// startupWindow is how long a Ready status from before a boot is ignored, and how long the guard treats a Node
+	// as new or rebooted.
 	startupWindow = 30 * time.Second
 	// ineligibleDelay is how long the taint stays on a Node that should run no agent. The Node may be waiting
 	// for a label, or the DaemonSet may be being recreated.
@@ -42,30 +43,6 @@ const (
 	// not been installed yet.
 	missingDaemonSetDelay = 10 * time.Minute
 )
-
-// Policy holds the settings of one gate.
-type Policy struct {
-	Key         Key
-	GracePeriod time.Duration
-	// MaxGated is the number or percentage of gated Nodes at which failing agents cause no more taints.
-	MaxGated intstr.IntOrString
-	// AgentRemovesTaint is true for Aether. Otherwise the gate itself removes the taint, regardless of who
-	// added it.
-	AgentRemovesTaint bool
-	// Since is when a NodeGate first applied to the cluster.
-	Since time.Time
-}
-
-// AetherPolicy returns the Policy of Aether's guard.
-func AetherPolicy(maxGated intstr.IntOrString) Policy {
-	return Policy{Key: Aether, GracePeriod: DefaultGracePeriod, MaxGated: maxGated, AgentRemovesTaint: true}
-}
-
-// Limit converts MaxGated to a number of Nodes, given the total number. A percentage is rounded up.
-func (p Policy) Limit(nodes int) int {
-	n, _ := intstr.GetScaledValueFromIntOrPercent(&p.MaxGated, nodes, true) // The flag parser or the CRD has validated the value.
-	return n
-}
 
 // Reason is the cause for tainting a Node.
 type Reason string
@@ -89,6 +66,7 @@ const (
 	PhaseNotEligible   Phase = "NotMeant"
 	PhaseAgentReady    Phase = "Serving"
 	PhaseClusterOutage Phase = "NothingServes"
+	PhaseExpired       Phase = "Expired"
 	PhaseNeverReady    Phase = "NeverServed"
 	PhaseColdStart     Phase = "ColdStart"
 	PhaseStarting      Phase = "Starting"
@@ -106,6 +84,12 @@ type Decision struct {
 	Remove bool
 	// WaitingFor lists the agents that should run on the Node but do not count as Ready.
 	WaitingFor []Agent
+	// UnmetConditions lists the required Node conditions that do not match or are left over from an earlier boot.
+	UnmetConditions []v1alpha1.NodeGateCondition
+	// Untargeted is true if the gate selects the Node, but none of its DaemonSets does.
+	Untargeted bool
+	// down is true if something is known not to work, as opposed to having a status that does not count yet.
+	down bool
 	// RequeueAfter is the delay before the Node is evaluated again. Zero means no requeue.
 	RequeueAfter time.Duration
 	// State is the Node's state to store for the next evaluation.
@@ -115,11 +99,11 @@ type Decision struct {
 // Decide determines whether to add or remove a Node's startup taint. The first matching case wins.
 func Decide(in Input) Decision {
 	agents := in.eligibleAgents()
-	var d Decision
-	d.State, d.WaitingFor = in.nextState(agents)
+	d := in.collectEvidence(agents)
+	if !in.AgentRemovesTaint {
+		in.trackWait(&d.State, agents)
+	}
 	remaining := in.graceEnd(d.State).Sub(in.Now)
-	// A held Node has never been open to Pods, so it counts as new regardless of its age.
-	heldAndNew := in.Held && !d.State.Startup.tainted
 	switch {
 	case in.NotTolerated:
 		d.Phase = PhaseNotTolerated
@@ -129,15 +113,17 @@ func Decide(in Input) Decision {
 		d.Phase = PhaseAgentReady
 	case in.ClusterOutage:
 		d.Phase, d.RequeueAfter = PhaseClusterOutage, RecheckInterval
-	case !d.State.EverReady && !in.Held && in.Predates(agents):
+	case d.State.Startup.expired:
+		d.Phase = PhaseExpired
+	case !in.Held && (!d.State.EverReady && in.Predates(agents) || d.State.Startup.finished && in.hasNewRequirement(d.State)):
 		// The Node was in use before the gate or the agent was installed. Do not taint it until it has had a Ready
 		// agent, so that an installation cannot take a working Node out of service.
 		d.Phase, d.RequeueAfter = PhaseNeverReady, max(remaining, 0)
 	case in.ColdStart:
 		d.Phase, d.RequeueAfter = PhaseColdStart, RecheckInterval
-	case heldAndNew || d.State.Startup.NeedsTaint(in.Now):
+	case in.needsStartupTaint(d):
 		d.Phase, d.AddReason = PhaseStarting, d.State.Startup.Reason
-	case !slices.ContainsFunc(agents, Agent.IsDown): // A Ready status predates the last boot, or is too recent.
+	case !d.down: // A Ready status predates the last boot, or is too recent.
 		d.Phase = PhaseStarting
 	case HasNotReadyTaint(in.Node):
 		d.Phase = PhaseNodeNotReady
@@ -151,10 +137,14 @@ func Decide(in Input) Decision {
 	if in.Key.Tainted(in.Node) {
 		d.AddReason = ""
 		d.Remove, d.RequeueAfter = in.decideRemoval(d)
+		d.State.removing = d.Remove
 		return d
 	}
 	if d.AddReason == "" {
-		d.RequeueAfter = Sooner(d.RequeueAfter, d.untilAgentCounts(in.Now))
+		d.RequeueAfter = Sooner(d.RequeueAfter, in.untilNextChange(d))
+	}
+	if d.Phase == PhaseExpired && !IsUnreachable(in.Node) {
+		d.State.HeldOpenBy, d.State.EventEmitted = d.Phase, in.State.EventEmitted
 	}
 	exempt := slices.Contains([]Phase{PhaseNotTolerated, PhaseClusterOutage, PhaseNeverReady, PhaseLimitReached}, d.Phase)
 	if exempt && !d.State.MissingSince.IsZero() {
@@ -167,6 +157,20 @@ func Decide(in Input) Decision {
 	return d
 }
 
+// needsStartupTaint reports whether the Node must have the taint regardless of the grace period and MaxGated.
+func (in Input) needsStartupTaint(d Decision) bool {
+	switch s := d.State; {
+	case in.AgentRemovesTaint:
+		return s.Startup.NeedsTaint(in.Now)
+	case s.removals > 0:
+		return false
+	default:
+		// A held Node has never been open to Pods. A start that nobody observed may have ended long ago, so a Ready
+		// status of unknown age is no reason to take the Node out of service.
+		return in.Held || !s.Startup.finished && (d.down || !s.Startup.unobserved)
+	}
+}
+
 // decideRemoval determines whether to remove the taint from a gated Node, or when to evaluate it again.
 func (in Input) decideRemoval(d Decision) (remove bool, requeueAfter time.Duration) {
 	own := in.Key.TaintedByGate(in.Node)
@@ -177,15 +181,15 @@ func (in Input) decideRemoval(d Decision) (remove bool, requeueAfter time.Durati
 		return false, 0
 	case d.Phase == PhaseNotEligible:
 		delay := ineligibleDelay
-		if !own && in.DaemonSetMissing {
+		if !own && in.DaemonSetMissing && in.Exclusion(in.Node) == "" {
 			delay = missingDaemonSetDelay
 		}
 		remaining := max(d.State.IneligibleSince.Add(delay).Sub(in.Now), 0)
 		return remaining == 0, remaining
-	case d.Phase == PhaseNotTolerated, d.Phase == PhaseAgentReady, d.Phase == PhaseClusterOutage:
+	case d.Phase == PhaseNotTolerated, d.Phase == PhaseAgentReady, d.Phase == PhaseExpired:
 		return true, 0
 	default:
-		return false, Sooner(RecheckInterval, d.untilAgentCounts(in.Now))
+		return false, Sooner(RecheckInterval, in.untilNextChange(d))
 	}
 }
 
@@ -207,12 +211,14 @@ func ConflictDelay(initial time.Duration, conflicts int) time.Duration {
 	return min(initial, MaxConflictDelay)
 }
 
-// untilAgentCounts returns the time until the next Ready Pod starts to count, or zero if there is no such Pod.
-func (d Decision) untilAgentCounts(now time.Time) (delay time.Duration) {
+// untilNextChange returns the time until the deadline passes or a Ready Pod starts to count, or zero if neither
+// will happen.
+func (in Input) untilNextChange(d Decision) (delay time.Duration) {
+	delay = in.untilDeadline(d.State.Startup)
 	for _, agent := range d.WaitingFor {
 		for _, pod := range agent.Pods {
 			if pod.Ready {
-				delay = Sooner(delay, d.State.Startup.untilCounts(agent, pod, now))
+				delay = Sooner(delay, d.State.Startup.untilCounts(agent, pod, in.Now))
 			}
 		}
 	}

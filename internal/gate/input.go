@@ -39,7 +39,7 @@ type Input struct {
 
 	// InReadyHistory is true if any guard replica has recorded that the Node once had a Ready agent.
 	InReadyHistory bool
-	// ClusterOutage is true if the whole cluster has been without a Ready agent for OutageDelay or longer.
+	// ClusterOutage is true if the guard has seen no Ready agent in the whole cluster for OutageDelay or longer.
 	ClusterOutage bool
 
 	// The remaining fields are set only for a NodeGate.
@@ -53,6 +53,10 @@ type Input struct {
 	ColdStart bool
 	// Held is true if the Node still has the holdUntilTainted startup taint.
 	Held bool
+	// PeerReady is the result of [Store.HasReadyPeer].
+	PeerReady bool
+	// Requirements names all DaemonSets and Node conditions of the gate.
+	Requirements Names
 }
 
 // Agent is the state of one DaemonSet on one Node.
@@ -106,17 +110,22 @@ func (in Input) eligibleAgents() []Agent {
 		case in.AgentRemovesTaint:
 			return !ShouldRunAgent(a.DaemonSet, WithoutTemporaryTaints(in.Node))
 		default:
-			return !in.Key.Targets(a.DaemonSet, in.Node)
+			return !in.Key.WaitsFor(a, in.Node)
 		}
 	})
 }
 
-// nextState returns the Node's stored state, updated from the current Node and its eligible agents. It also
-// returns the agents that do not count as Ready.
-func (in Input) nextState(agents []Agent) (s NodeState, waitingFor []Agent) {
-	s = in.State
+// collectEvidence returns a Decision that lists what the Node waits for. Its state is updated from the current Node
+// and its eligible agents.
+func (in Input) collectEvidence(agents []Agent) (d Decision) {
+	s := in.State
 	s.HeldOpenBy, s.EventEmitted = "", false
-	s.Eligible = len(agents) > 0
+	if s.Eligible = in.Applies(in.Node, agents); s.Eligible {
+		d.UnmetConditions, d.down = in.unmetConditions()
+		d.Untargeted = len(agents) == 0 && !in.ConditionsOnly
+	} else {
+		agents = nil
+	}
 	if !s.Startup.evaluated {
 		s.Startup.evaluated, s.Startup.staleReadyAt = true, in.lastStaleReadyTime()
 	}
@@ -127,10 +136,11 @@ func (in Input) nextState(agents []Agent) (s NodeState, waitingFor []Agent) {
 			down = append(down, agent)
 		}
 		if agent.IsDown() || !slices.ContainsFunc(agent.Pods, counts) {
-			waitingFor = append(waitingFor, agent)
+			d.WaitingFor = append(d.WaitingFor, agent)
 		}
 	}
-	s.AgentReady = s.Eligible && len(waitingFor) == 0
+	d.down = d.down || d.Untargeted || len(down) > 0
+	s.AgentReady = s.Eligible && !d.down && len(d.WaitingFor)+len(d.UnmetConditions) == 0
 	s.EverReady = s.EverReady || s.AgentReady || in.InReadyHistory || !s.evaluated && in.failedSinceInstallation(down)
 	if s.AgentReady {
 		s.removals = 0
@@ -141,15 +151,16 @@ func (in Input) nextState(agents []Agent) (s NodeState, waitingFor []Agent) {
 		s.IneligibleSince = in.Now
 	}
 	s.MissingSince = time.Time{}
-	if len(down) > 0 && !HasNotReadyTaint(in.Node) {
+	if d.down && !HasNotReadyTaint(in.Node) {
 		s.MissingSince = in.missingSince(down)
 	}
 	s.evaluated = true
-	return s, waitingFor
+	d.State = s
+	return d
 }
 
 // failedSinceInstallation reports whether the agents' Pods became unready after both the NodeGate and their
-// DaemonSets were installed. A NodeGate stores no history, so after a restart of the manager this is its
+// DaemonSets were installed. If the Node has no record, then after a restart of the manager this is the
 // evidence that the Node has had Ready agents.
 func (in Input) failedSinceInstallation(down []Agent) bool {
 	for _, agent := range down {
@@ -172,9 +183,11 @@ type Startup struct {
 	// over from before the Node joined or rebooted. evaluated is true once staleReadyAt is computed.
 	evaluated    bool
 	staleReadyAt time.Time
+
+	wait
 }
 
-// NeedsTaint reports whether a new or rebooted Node still has to get the startup taint. It returns false
+// NeedsTaint reports whether the guard still has to taint a new or rebooted Node. It returns false
 // once startupWindow has passed. From then on, the Node is tainted only if it has no Ready agent.
 func (s Startup) NeedsTaint(now time.Time) bool {
 	return !s.tainted && now.Before(s.At.Add(startupWindow))
@@ -216,7 +229,7 @@ func (in Input) missingSince(down []Agent) time.Time {
 	switch {
 	case !in.State.MissingSince.IsZero():
 		return in.State.MissingSince
-	case in.State.evaluated:
+	case in.State.evaluated, len(down) == 0:
 		return in.Now
 	}
 	created := in.Node.CreationTimestamp.Time

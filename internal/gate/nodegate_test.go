@@ -39,14 +39,15 @@ func agentWith(change ...func(*corev1.Pod)) Agent {
 func nodeGateInput() Input {
 	return Input{
 		Policy: Policy{Key: testKey, GracePeriod: time.Minute, MaxGated: intstr.FromInt32(1), Since: Ago(30 * time.Minute)},
-		Node:   NewNode(), Agents: []Agent{agentWith(ReadyForAnHour()), agentWith(UnreadySince(Ago(time.Minute)))}, Counts: calm, Now: Now,
-		State: NodeState{evaluated: true, EverReady: true, MissingSince: Ago(time.Minute), Startup: Startup{Reason: ReasonNewNode}},
+		Node:   NewNode(), Agents: []Agent{agentWith(ReadyForAnHour()), agentWith(UnreadySince(Ago(time.Minute)))}, Counts: calm, PeerReady: true, Now: Now,
+		State: NodeState{evaluated: true, EverReady: true, MissingSince: Ago(time.Minute), Startup: Startup{Reason: ReasonNewNode, wait: wait{finished: true}}},
 	}
 }
 
 func TestDecideForANodeGate(t *testing.T) {
 	allReady := func(in *Input) { in.Agents[1] = agentWith(WithReadiness(corev1.ConditionTrue, Ago(time.Second))) }
 	rebooted := func(in *Input) { in.State.Startup = Startup{At: Now, Reason: ReasonReboot} }
+	overdue := func(in *Input) { in.State.Startup.since = Ago(OutageDelay) }
 	for _, row := range []struct {
 		name   string
 		change func(*Input)
@@ -67,7 +68,16 @@ func TestDecideForANodeGate(t *testing.T) {
 		{"maxGated is 0", func(in *Input) { in.MaxGated.IntVal = 0 }, PhaseLimitReached, "", false},
 		{"maxGated is 0 and the Node rebooted", func(in *Input) { in.MaxGated.IntVal = 0; rebooted(in) }, PhaseStarting, ReasonReboot, false},
 		{"no Node is Ready", func(in *Input) { in.ColdStart = true; rebooted(in) }, PhaseColdStart, "", false},
-		{"no Node has had ready Pods for a long time", func(in *Input) { in.ClusterOutage = true }, PhaseClusterOutage, "", true},
+		{"the deadline has passed", overdue, PhaseMissing, ReasonAgentMissing, false},
+		{"the deadline has passed without a ready peer", func(in *Input) { overdue(in); in.PeerReady = false }, PhaseExpired, "", true},
+		{"the timeout has passed", func(in *Input) { overdue(in); in.Timeout = OutageDelay }, PhaseExpired, "", true},
+		{"the timeout has not passed", func(in *Input) { overdue(in); in.Timeout, in.PeerReady = time.Hour, false }, PhaseMissing, ReasonAgentMissing, false},
+		{"the bound Pod does not tolerate a later taint", func(in *Input) {
+			in.Node.Spec.Taints, in.Agents[1].Pods[0].bound = []corev1.Taint{Key("workload").Taint()}, true
+		}, PhaseMissing, ReasonAgentMissing, false},
+		{"the Node is exempt", func(in *Input) {
+			in.Name, in.Node.Annotations, in.State.IneligibleSince = "b", map[string]string{v1alpha1.SkipGatesAnnotation: "a, b"}, Ago(time.Minute)
+		}, PhaseNotEligible, "", true},
 		{"the taint is not tolerated", func(in *Input) { in.NotTolerated = true }, PhaseNotTolerated, "", true},
 		{"the Node is older than the gate and was never ready", func(in *Input) { in.State.EverReady = false }, PhaseNeverReady, "", false},
 		{"such a Node is held", func(in *Input) { in.State.EverReady, in.Held = false, true }, PhaseStarting, ReasonNewNode, false},

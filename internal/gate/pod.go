@@ -33,6 +33,8 @@ type Pod struct {
 	Name string
 	// Ready is true if the Pod is Ready and not terminating.
 	Ready, Terminating bool
+	// bound is true if the Pod has been scheduled.
+	bound bool
 	// Problem explains why the Pod is not Ready. It is empty if the Pod's status gives no reason.
 	Problem string
 
@@ -43,7 +45,7 @@ type Pod struct {
 // NewPod summarizes a Pod.
 func NewPod(pod *corev1.Pod) Pod {
 	p := Pod{
-		Name: pod.Name, Ready: IsAgentReady(pod), Terminating: !pod.DeletionTimestamp.IsZero(),
+		Name: pod.Name, Ready: IsAgentReady(pod), Terminating: !pod.DeletionTimestamp.IsZero(), bound: pod.Spec.NodeName != "",
 		created: pod.CreationTimestamp.Time, since: Readiness(pod).LastTransitionTime.Time,
 	}
 	if !p.Ready {

@@ -43,10 +43,13 @@ type NodeState struct {
 	WrittenVersion string
 	// Tainting is true while a request to add the taint is in flight. The Node already counts toward MaxGated.
 	Tainting bool
-	// removals counts how often the taint was removed since the Node last had Ready agents. removedAt is the
-	// time of the last removal.
+	// removing is true if the gate itself has decided to remove the taint.
+	removing bool
+	// removals counts how often others removed the taint since the Node booted or last had Ready agents. removedAt
+	// is the time of the last removal.
 	removals  int
 	removedAt time.Time
+	placement
 
 	// The remaining fields are set by the most recent call to Decide.
 
@@ -55,6 +58,10 @@ type NodeState struct {
 	// Eligible is true if the agent DaemonSet targets the Node. AgentReady is true if the Node has a
 	// Ready agent now, and EverReady if it has had one at any time.
 	Eligible, AgentReady, EverReady bool
+	// readyWith holds a NodeGate's requirements at the time when the Node was last ready.
+	readyWith Names
+	// sources is 0 if a NodeGate does not apply to the Node. Otherwise it is 1 plus the number of its DaemonSets there.
+	sources int
 	// IneligibleSince is when the agent DaemonSet stopped targeting the Node. It is zero while the Node is eligible.
 	IneligibleSince time.Time
 	// MissingSince is when the Node lost its last Ready agent. It is zero if an agent is Ready, the agent
@@ -67,9 +74,9 @@ type NodeState struct {
 }
 
 const (
-	// OutageDelay is how long no Node may have a Ready agent before a gate assumes a cluster-wide fault and
+	// OutageDelay is how long no Node may have a Ready agent before the guard assumes a cluster-wide fault and
 	// stops tainting. The delay allows for a cluster that scales up from zero, where several Nodes join before
-	// the first agent is Ready.
+	// the first agent is Ready. It is also a NodeGate's default deadline for each Node.
 	OutageDelay = 10 * time.Minute
 	// outageMinNodes is how many Ready Nodes must lack an agent before the guard assumes such a fault.
 	outageMinNodes = 3
@@ -82,8 +89,6 @@ type Counts struct {
 	// GatedNodes counts the Nodes with the startup taint, regardless of who added it. ReadyNodes counts
 	// the Nodes with a Ready agent.
 	GatedNodes, ReadyNodes int
-	// notReadyNodes counts the excluded Nodes.
-	notReadyNodes int
 }
 
 // HasNotReadyTaint reports whether Kubernetes has tainted the Node as not ready or unreachable.
@@ -95,11 +100,7 @@ func HasNotReadyTaint(node *corev1.Node) bool {
 
 // add includes a Node in the counts if delta is 1, and removes it if delta is -1.
 func (c *Counts) add(s NodeState, delta int) {
-	if !s.Eligible {
-		return
-	}
-	if s.nodeNotReady {
-		c.notReadyNodes += delta
+	if !s.Eligible || s.nodeNotReady {
 		return
 	}
 	c.Nodes += delta
@@ -122,6 +123,7 @@ type Store struct {
 	// agent. It is zero if too few Nodes should run an agent.
 	counts       Counts
 	noAgentSince time.Time
+	peers        peerCounts
 }
 
 // Observe updates a Node's state from a watch event. It must be called, in order, for every version
@@ -132,24 +134,26 @@ func (store *Store) Observe(key Key, node *corev1.Node, now time.Time) {
 	s := store.nodes[node.Name]
 	known := s.UID == node.UID
 	boot := node.Status.NodeInfo.BootID
-	switch {
-	case !known:
+	if !known {
 		s = NodeState{UID: node.UID, bootID: boot, Startup: Startup{At: node.CreationTimestamp.Time, Reason: ReasonNewNode}}
 		if store.Initialized.Load() {
 			s.Startup.At = now
 		}
-	case boot != s.bootID:
-		// A Node can be created before its kubelet reports a boot ID. The first boot ID is not a reboot.
-		if s.bootID != "" {
-			s.Startup = Startup{At: now, Reason: ReasonReboot}
-		}
-		s.bootID = boot
+		s.restore(node.Annotations[key.Annotation()])
 	}
+	unobserved := !known && (s.Startup.restored || now.Sub(s.Startup.At) > startupWindow)
+	// A Node can be created before its kubelet reports a boot ID. The first boot ID is not a reboot.
+	rebooted := boot != s.bootID && s.bootID != ""
+	if rebooted {
+		s.Startup, s.removals = Startup{At: now, Reason: ReasonReboot}, 0
+		s.Startup.firstHeartbeat = conditionOf(node, corev1.NodeReady).LastHeartbeatTime.Time
+	}
+	s.bootID, s.Startup.unobserved = boot, s.Startup.unobserved || unobserved
 	outdated := IsOlder(node.ResourceVersion, s.WrittenVersion)
 	if !outdated {
 		s.WrittenVersion = ""
 	}
-	s.nodeNotReady = HasNotReadyTaint(node)
+	s.nodeNotReady, s.placement = HasNotReadyTaint(node), placementOf(node)
 	switch {
 	case key.Tainted(node):
 		s.Startup.tainted = true
@@ -157,8 +161,10 @@ func (store *Store) Observe(key Key, node *corev1.Node, now time.Time) {
 			s.GatedSince = cmp.Or(key.TaintedSince(node, known, now), now)
 		}
 	case !outdated && !s.GatedSince.IsZero():
-		s.removals, s.removedAt = s.removals+1, now
-		s.GatedSince = time.Time{}
+		if !s.removing && !rebooted {
+			s.removals, s.removedAt = s.removals+1, now
+		}
+		s.GatedSince, s.removing = time.Time{}, false
 	}
 	store.set(node.Name, s)
 }
@@ -188,10 +194,12 @@ func (store *Store) RecordTaint(key Key, node *corev1.Node, now time.Time) {
 // set replaces a Node's state and updates the counts. The caller must hold the lock.
 func (store *Store) set(node string, s NodeState) {
 	if store.nodes == nil {
-		store.nodes = map[string]NodeState{}
+		store.nodes, store.peers = map[string]NodeState{}, peerCounts{}
 	}
 	store.counts.add(store.nodes[node], -1)
 	store.counts.add(s, 1)
+	store.peers.add(store.nodes[node], -1)
+	store.peers.add(s, 1)
 	store.nodes[node] = s
 }
 
@@ -200,22 +208,31 @@ func (store *Store) Forget(node *corev1.Node) {
 	store.mu.Lock()
 	defer store.mu.Unlock()
 	if s := store.nodes[node.Name]; s.UID == node.UID {
-		store.counts.add(s, -1)
+		store.set(node.Name, NodeState{})
 		delete(store.nodes, node.Name)
 	}
 }
 
-// Summarize returns the Node counts, and whether the whole cluster has been without a Ready agent for
-// OutageDelay or longer.
+// Update changes the state of an observed Node.
+func (store *Store) Update(node *corev1.Node, change func(*NodeState)) {
+	store.mu.Lock()
+	defer store.mu.Unlock()
+	if s, found := store.nodes[node.Name]; found && s.UID == node.UID {
+		change(&s)
+		store.set(node.Name, s)
+	}
+}
+
+// ForgetTaint discards the history of the Node's taint. Use it when a dry run begins or ends, because the taint
+// then appears or disappears without anyone having changed it.
+func (s *NodeState) ForgetTaint() { s.GatedSince, s.removals, s.removing = time.Time{}, 0, false }
+
+// Summarize returns the Node counts. For the guard, it also returns whether the whole cluster has been without a
+// Ready agent for OutageDelay or longer.
 func (store *Store) Summarize(policy Policy, now time.Time) (_ Counts, clusterOutage bool) {
 	store.mu.Lock()
 	defer store.mu.Unlock()
-	minNodes, nodes := outageMinNodes, store.counts.Nodes
-	if !policy.AgentRemovesTaint {
-		// The taint may be what keeps a new cluster's only Node from becoming Ready.
-		minNodes, nodes = 1, nodes+store.counts.notReadyNodes
-	}
-	if nodes < minNodes || store.counts.ReadyNodes > 0 {
+	if !policy.AgentRemovesTaint || store.counts.Nodes < outageMinNodes || store.counts.ReadyNodes > 0 {
 		store.noAgentSince = time.Time{}
 	} else if store.noAgentSince.IsZero() {
 		store.noAgentSince = now

@@ -18,6 +18,7 @@ package taints
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"strings"
@@ -122,10 +123,37 @@ func Write(ctx context.Context, c client.Client, node *corev1.Node, owner string
 	}
 	base.UID = "" // Clearing the UID in the base makes the patch include it as a precondition.
 	patch := client.MergeFromWithOptions(&base, client.MergeFromWithOptimisticLock{})
+	if len(changed.Annotations) == 0 && len(base.Annotations) > 0 {
+		patch = keepOtherAnnotations{patch, base.Annotations}
+	}
 	if err := c.Patch(ctx, changed, patch, client.FieldOwner(owner)); err != nil {
 		return nil, fmt.Errorf("writing the taints of Node %s: %w", node.Name, classifyWriteError(err))
 	}
 	return changed, nil
+}
+
+// keepOtherAnnotations is a merge patch that deletes annotations by name. A computed patch deletes the whole map
+// with its last entry, which would include the annotations that a cache has dropped from its copy of the Node.
+type keepOtherAnnotations struct {
+	client.Patch
+	deleted map[string]string
+}
+
+func (p keepOtherAnnotations) Data(o client.Object) ([]byte, error) {
+	data, err := p.Patch.Data(o)
+	if err != nil {
+		return nil, err
+	}
+	var patch map[string]map[string]any
+	if err := json.Unmarshal(data, &patch); err != nil {
+		return nil, err
+	}
+	nulls := map[string]any{}
+	for name := range p.deleted {
+		nulls[name] = nil
+	}
+	patch["metadata"]["annotations"] = nulls
+	return json.Marshal(patch)
 }
 
 // classifyWriteError wraps the error of a Node write in [ErrStale] or [ErrNodeGone] if one of them applies.

@@ -24,19 +24,20 @@ import (
 	"slices"
 	"time"
 
-	appsv1 "k8s.io/api/apps/v1"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/e2e/aether/cluster"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/nodes"
 )
 
-// rebootGatedNode reboots a node that runs flannel, without a NodeGate, with one, and with minReadySeconds too.
+// rebootGatedNode reboots a node that runs flannel, without a NodeGate and with the example for flannel.
 func rebootGatedNode(ctx context.Context, n int) (_ []row, err error) {
 	env, _, err := startFleet(ctx, environment.Options{})
 	if err != nil {
@@ -65,20 +66,27 @@ func rebootGatedNode(ctx context.Context, n int) (_ []row, err error) {
 	if err != nil {
 		return nil, err
 	}
-	g := environment.NodeGate(cluster.FlannelDaemonSet())
-	if err := createGates(ctx, env, 2, g); err != nil {
-		return nil, err
-	}
-	with, err := measureReboots(ctx, c, node, gate.Key(g.Spec.Taint.Key), n, "with a NodeGate")
+	g, err := flannelExample()
 	if err != nil {
 		return nil, err
 	}
-	// flannel has no readiness probe, so its Pod is Ready shortly before it works.
-	if err := environment.Edit(ctx, c.Client, cluster.FlannelDaemonSet(), func(ds *appsv1.DaemonSet) { ds.Spec.MinReadySeconds = 5 }); err != nil {
+	if err := createGates(ctx, env, 2, g); err != nil {
 		return nil, err
 	}
-	delayed, err := measureReboots(ctx, c, node, gate.Key(g.Spec.Taint.Key), n, "with a NodeGate and `minReadySeconds: 5`")
-	return slices.Concat(without, with, delayed), err
+	with, err := measureReboots(ctx, c, node, gate.Key(g.Spec.Taint.Key), n, "with the example NodeGate")
+	return slices.Concat(without, with), err
+}
+
+// flannelExample returns the example NodeGate for flannel, turned on for all Clusters.
+func flannelExample() (*v1alpha1.NodeGate, error) {
+	example, err := doctest.Read("examples/gates/flannel.yaml")
+	if err != nil {
+		return nil, err
+	}
+	g := &v1alpha1.NodeGate{}
+	err = yaml.UnmarshalStrict([]byte(example.Manifests["flannel.yaml"]), g)
+	g.Namespace, g.Spec.ClusterSelector.MatchLabels, g.Spec.DryRun = environment.Namespace, nil, false
+	return g, err
 }
 
 func measureReboots(ctx context.Context, c *cluster.Cluster, node *nodes.Node, key gate.Key, n int, variant string) ([]row, error) {

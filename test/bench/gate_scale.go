@@ -28,9 +28,11 @@ import (
 	"github.com/prometheus/common/model"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/uuid"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/ports"
@@ -101,7 +103,7 @@ func measureGates(ctx context.Context, n int) (_ []row, err error) {
 
 // populateGatedCluster creates n Nodes, and DaemonSets with a Ready Pod on each. It returns a NodeGate for each DaemonSet.
 func populateGatedCluster(ctx context.Context, c client.Client, n int) (gates []*v1alpha1.NodeGate, err error) {
-	if err := each(n, "registering Nodes", func(i int) error { return c.Create(ctx, newSimulatedNode(nodeName(i))) }); err != nil {
+	if err := each(n, "registering Nodes", func(i int) error { return c.Create(ctx, newGatedNode(i)) }); err != nil {
 		return nil, err
 	}
 	for i := range gateCount {
@@ -123,6 +125,18 @@ func populateGatedCluster(ctx context.Context, c client.Client, n int) (gates []
 		gates = append(gates, environment.NodeGate(ds))
 	}
 	return gates, nil
+}
+
+// newGatedNode returns a Node that has passed all gates, and so has their records, which the manager must cache.
+func newGatedNode(index int) *corev1.Node {
+	node := newSimulatedNode(nodeName(index))
+	node.Status.NodeInfo.BootID = string(uuid.NewUUID())
+	for i := range gateCount {
+		ds := environment.DaemonSet(fmt.Sprint("agent-", i))
+		metav1.SetMetaDataAnnotation(&node.ObjectMeta, gate.Key(environment.NodeGate(ds).Spec.Taint.Key).Annotation(),
+			fmt.Sprintf(`{"bootID":%q,"readyWith":%q}`, node.Status.NodeInfo.BootID, client.ObjectKeyFromObject(ds)))
+	}
+	return node
 }
 
 // gateMetrics holds values from the manager's metrics endpoint.

@@ -34,23 +34,60 @@ func Gate(g *v1alpha1.NodeGate, cluster string, node *corev1.Node, agents []gate
 	if tainted {
 		a.Says = fmt.Sprintf("NodeGate %s keeps Pods off Node %s of Cluster %s with the taint %s.", g.Name, node.Name, cluster, g.Spec.Taint.Key)
 	}
+	policy, _ := gate.NodeGatePolicy(g) // The gate's Ready condition reports an invalid selector.
+	switch exclusion := policy.Exclusion(node); {
+	case exclusion != "":
+		a.addReason("It does not apply, because " + exclusion + ".")
+	case !policy.Applies(node, agents):
+		a.addReason("None of its DaemonSets runs on the Node.")
+	default:
+		a.addEvidence(policy, node, agents)
+	}
+	a.addGateStatus(g, cluster, node.Name)
+	return a
+}
+
+// addEvidence describes the Pods and Node conditions that a gate requires on one of its Nodes.
+func (a *Answer) addEvidence(policy gate.Policy, node *corev1.Node, agents []gate.Agent) {
+	if len(agents) == 0 && !policy.ConditionsOnly {
+		a.addReason(withPeriod(gate.UntargetedMessage))
+	}
 	for _, state := range agents {
 		if _, message := state.Explain(); state.IsDown() {
 			a.addReason(withPeriod(message))
 		}
 	}
-	switch {
-	case len(agents) == 0:
-		a.addReason("None of its DaemonSets runs on the Node.")
+	for _, required := range policy.Conditions {
+		if !gate.HasCondition(node, required) {
+			a.addReason(withPeriod(gate.ExplainCondition(node, required)))
+		}
+	}
+	switch tainted := policy.Key.Tainted(node); {
+	case len(a.Because) > 0 && tainted:
+		a.addReason(describeDeadline(policy, node))
 	case len(a.Because) > 0:
+	case len(policy.Conditions) > 0 && tainted:
+		a.addReason("The Node meets its requirements. The taint stays for minReadySeconds, and after a reboot until each condition " +
+			"has a new heartbeat. If it stays longer, check that the manager is running.")
+	case len(policy.Conditions) > 0:
+		a.addReason("The Node meets its requirements.")
 	case tainted:
 		a.addReason("Its Pods are Ready. The taint stays for their minReadySeconds, and for up to 30 seconds after a reboot. " +
 			"If it stays longer, check that the manager is running.")
 	default:
 		a.addReason("Its Pods are Ready.")
 	}
-	a.addGateStatus(g, cluster, node.Name)
-	return a
+}
+
+func describeDeadline(policy gate.Policy, node *corev1.Node) string {
+	switch {
+	case gate.IsUnreachable(node):
+		return "The Node is unreachable, so its deadline is paused."
+	case policy.Timeout > 0:
+		return fmt.Sprintf("The gate releases a Node that has waited for %s (spec.timeout).", policy.Timeout)
+	default:
+		return fmt.Sprintf("The gate releases a Node that has waited for %.0f minutes, unless a comparable Node is ready.", policy.Deadline().Minutes())
+	}
 }
 
 // UnreadableGate explains a NodeGate from its status, because the workload cluster could not be read.

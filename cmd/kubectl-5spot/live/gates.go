@@ -100,7 +100,7 @@ func readAgents(ctx context.Context, workload client.Reader, read func(namespace
 		}
 		daemonSets, pods := objects.daemonSets, objects.podsByNode[node.Name]
 		for i := range daemonSets.Items {
-			if ds := &daemonSets.Items[i]; gate.MatchesDaemonSet(entry, ds) && gate.Key(g.Spec.Taint.Key).Targets(ds, node) {
+			if ds := &daemonSets.Items[i]; gate.MatchesDaemonSet(entry, ds) && gate.Key(g.Spec.Taint.Key).WaitsFor(gate.NewAgent(ds, pods), node) {
 				state := gate.NewAgent(ds, pods)
 				state.RequireCSIDriver(entry.CSIDriver, csiNode)
 				agents = append(agents, state)

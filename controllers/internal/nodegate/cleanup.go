@@ -22,6 +22,7 @@ import (
 	"maps"
 	"slices"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -29,11 +30,15 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 )
 
-// cleanUp removes the taint of a gate that no longer runs from all Nodes, and records the result.
+// cleanUp removes the taint and the records of a gate that no longer runs from all Nodes, and records the result.
 func (w *gatedCluster) cleanUp(ctx context.Context, g selection) error {
-	remove := g.key().RemoveTaint
-	if g.Spec.DryRun {
-		remove = g.key().RemoveOwnTaint
+	remove := func(node *corev1.Node) {
+		g.key().RemoveRecord(node)
+		if g.Spec.DryRun {
+			g.key().RemoveOwnTaint(node)
+		} else {
+			g.key().RemoveTaint(node)
+		}
 	}
 	err := w.withClient(ctx, func(live client.Client) error { return nodes.UpdateAll(ctx, live, fieldManager, remove) })
 	w.recordCleanup(g.UID, err)

@@ -21,7 +21,6 @@ import (
 	"context"
 	"maps"
 	"slices"
-	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -174,7 +173,7 @@ func (c *connection) listDaemonSets() []*appsv1.DaemonSet {
 
 // agentOn returns the state of a DaemonSet on a Node.
 func (c *connection) agentOn(node *corev1.Node, ds requiredDaemonSet) gate.Agent {
-	agent := gate.Agent{DaemonSet: ds.DaemonSet, MinReady: time.Duration(ds.Spec.MinReadySeconds) * time.Second}
+	agent := gate.Agent{DaemonSet: ds.DaemonSet, MinReady: ds.minReady}
 	pods, _ := c.pods[ds.UID].store.(toolscache.Indexer).ByIndex(nodeIndex, node.Name) // This fails only for an unknown index.
 	for _, item := range pods {
 		if pod := item.(*cachedPod); pod.controller == ds.UID {

@@ -49,11 +49,13 @@ func (r *Reconciler) reconcileGate(ctx context.Context, req ctrl.Request) (ctrl.
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	clusters := &clusterv1.ClusterList{}
-	if err := r.list(ctx, g.Namespace, clusters); err != nil {
+	if err := r.Client.List(ctx, clusters, client.InNamespace(g.Namespace), client.UnsafeDisableDeepCopy); err != nil {
 		return ctrl.Result{}, err
 	}
 	slices.SortFunc(clusters.Items, func(a, b clusterv1.Cluster) int { return cmp.Compare(a.Name, b.Name) })
 	s, desired := newSelection(g), g.DeepCopy()
+	// A listed Cluster may have the taint, so it is reported even if it no longer matches the watch filter.
+	clusters.Items = slices.DeleteFunc(clusters.Items, func(c clusterv1.Cluster) bool { return !index.Ours(&c, r.WatchFilterValue) && !s.listed.has(c.Name) })
 	setClusterList(desired, r.nextClusterList(ctx, s, clusters.Items))
 	if !annotations.HasPaused(g) && !equality.Semantic.DeepEqual(g.ObjectMeta, desired.ObjectMeta) {
 		_, err := status.Metadata(ctx, r.Client, g, desired.DeepCopyInto)

@@ -102,10 +102,7 @@ func (w *gatedCluster) setGates(cluster *clusterv1.Cluster, selections []selecti
 	var gates []*runningGate
 	for _, s := range selections {
 		g := cmp.Or(w.gateWithKey(s.key()), &runningGate{writes: map[types.UID]nodeWrites{}})
-		g.object, g.policy, g.paused = s.NodeGate, policyOf(s, cluster.Name), isPaused(cluster, s)
-		for _, node := range w.nodes {
-			g.observe(node, w.clock.Now())
-		}
+		g.configure(s, cluster, w.nodes, w.clock.Now())
 		gates = append(gates, g)
 	}
 	w.gates = gates
@@ -140,15 +137,16 @@ func (w *gatedCluster) refresh() {
 	for _, g := range w.gates {
 		g.matchDaemonSets(daemonSets)
 	}
-	checkTolerations(w.gates, w.conn.managerPod)
+	checkTolerations(withAether(w.gates, daemonSets), w.conn.managerPod)
 	w.updateWatches()
 	for _, g := range w.gates {
-		if g.synced = w.conn.hasSynced(g); g.synced && !g.store.Initialized.Swap(true) {
-			// maxGated depends on the state of all Nodes, so evaluate them before the first write.
+		if g.synced = w.conn.hasSynced(g); g.synced && !g.store.Initialized.Load() {
+			// maxGated and the deadline depend on the state of all Nodes, so evaluate them before the first write.
 			for _, node := range w.nodes {
 				in := w.input(g, node)
 				g.store.CompareAndSwap(node.Name, in.State, gate.Decide(in).State)
 			}
+			g.store.Initialized.Store(true)
 		}
 	}
 	w.enqueueAll()
@@ -174,11 +172,11 @@ func (w *gatedCluster) observeNode(node *corev1.Node) {
 	} else {
 		w.readyNodes.Delete(node.Name)
 	}
-	if previous == nil || gate.NodeChanged(previous, node) {
-		for _, g := range w.gates {
+	for _, g := range w.gates {
+		if previous == nil || g.policy.NodeChanged(previous, node) {
 			g.observe(node, w.clock.Now())
+			w.enqueue(node.Name)
 		}
-		w.enqueue(node.Name)
 	}
 }
 
@@ -206,11 +204,12 @@ func (w *gatedCluster) enqueueAll() {
 // input collects the facts for the decision of a synced gate about a Node. The caller must hold the lock.
 func (w *gatedCluster) input(g *runningGate, node *corev1.Node) gate.Input {
 	in := gate.Input{
-		Policy: g.policy, Node: g.view(node), Now: w.clock.Now(),
+		Policy: g.policy, Node: g.view(node), Now: w.clock.Now(), Requirements: g.requirements,
 		DaemonSetMissing: len(g.notFound) > 0, NotTolerated: g.notTolerated != "", ColdStart: w.readyNodes.Len() == 0, Held: taints.IsHeld(node),
 	}
 	in.State, _ = g.store.Get(node)
-	in.Counts, in.ClusterOutage = g.store.Summarize(g.policy, in.Now)
+	in.PeerReady = g.store.HasReadyPeer(in.State)
+	in.Counts, _ = g.store.Summarize(g.policy, in.Now)
 	for _, ds := range g.daemonSets {
 		in.Agents = append(in.Agents, w.conn.agentOn(node, ds))
 	}

@@ -38,15 +38,18 @@ func (r *Reconciler) PendingGates(ctx context.Context, cluster *clusterv1.Cluste
 	if err != nil {
 		return nil, err
 	}
-	w := r.workload(client.ObjectKeyFromObject(cluster))
-	var pending []string
+	return r.workload(client.ObjectKeyFromObject(cluster)).pendingGates(gates, cluster, node), nil
+}
+
+// pendingGates implements PendingGates for the gates of the Cluster's namespace. w may be nil.
+func (w *gatedCluster) pendingGates(gates []selection, cluster *clusterv1.Cluster, node *corev1.Node) (pending []string) {
 	for key, g := range keyOwners(gates, cluster) {
 		if !g.Spec.DryRun && !key.Tainted(node) && !w.needsNoTaint(g, node) {
 			pending = append(pending, g.Name)
 		}
 	}
 	slices.Sort(pending)
-	return pending, nil
+	return pending
 }
 
 // needsNoTaint reports whether a gate has seen the Node and has no taint to add to it. w may be nil.

@@ -36,11 +36,17 @@ import (
 const maxCauseBytes = 800
 
 // waitingFor explains what a Node waits for, and returns the first Pod that the explanation names.
-func waitingFor(d gate.Decision) (pod, message string) {
+func waitingFor(in gate.Input, d gate.Decision) (pod, message string) {
 	var causes []string
 	for _, a := range d.WaitingFor {
 		name, cause := a.Explain()
 		pod, causes = cmp.Or(pod, name), append(causes, cause)
+	}
+	if d.Untargeted {
+		causes = append(causes, gate.UntargetedMessage)
+	}
+	for _, c := range d.UnmetConditions {
+		causes = append(causes, gate.ExplainCondition(in.Node, c))
 	}
 	return pod, status.Shorten(strings.Join(causes, "; "), maxCauseBytes)
 }
@@ -53,21 +59,34 @@ func addedMessage(in gate.Input, d gate.Decision) string {
 	case gate.ReasonReboot:
 		why = "the Node has rebooted"
 	}
-	_, cause := waitingFor(d)
+	_, cause := waitingFor(in, d)
 	return fmt.Sprintf("Added the taint %s because %s. %s", in.Key, why, cause)
 }
 
-func removedMessage(in gate.Input, d gate.Decision) string {
-	return fmt.Sprintf("Removed the taint %s because %s", in.Key, whyNoTaint(in, d))
+// message describes the addition or removal of the taint.
+func (c taintChange) message() string {
+	switch {
+	case c.undo:
+		return fmt.Sprintf("Removed the taint %s because spec.dryRun was turned on", c.in.Key)
+	case c.decision.Remove:
+		return fmt.Sprintf("Removed the taint %s because %s", c.in.Key, whyNoTaint(c.in, c.decision))
+	default:
+		return addedMessage(c.in, c.decision)
+	}
 }
 
 func unprotectedMessage(in gate.Input, d gate.Decision) string {
-	_, cause := waitingFor(d)
-	return fmt.Sprintf("The taint was not added because %s. %s", whyNoTaint(in, d), cause)
+	_, cause := waitingFor(in, d)
+	if d.Phase != gate.PhaseExpired {
+		return fmt.Sprintf("The taint was not added because %s. %s", whyNoTaint(in, d), cause)
+	}
+	remedy := "Check that everything that the agent depends on tolerates the taint"
+	if pods := d.State.Startup.BlockedPods; pods != "" {
+		remedy = fmt.Sprintf("The taint kept these Pods from being scheduled: %s. If the agent depends on one of them, "+
+			"add the toleration {key: %s, operator: Exists} to its Pod template", status.Shorten(pods, maxCauseBytes), in.Key)
+	}
+	return fmt.Sprintf("The Node is no longer gated because %s. %s. %s", whyNoTaint(in, d), cause, remedy)
 }
-
-// outageCause describes a cluster-wide outage.
-var outageCause = fmt.Sprintf("the DaemonSets have not been ready on any Node for %.0f minutes", gate.OutageDelay.Minutes())
 
 // whyNoTaint explains why a Node should not have the taint.
 func whyNoTaint(in gate.Input, d gate.Decision) string {
@@ -75,14 +94,20 @@ func whyNoTaint(in gate.Input, d gate.Decision) string {
 	case gate.PhaseNotTolerated:
 		return "a Pod that is needed to remove it does not tolerate it"
 	case gate.PhaseNotEligible:
-		return "none of the DaemonSets runs on the Node"
-	case gate.PhaseClusterOutage:
-		return outageCause
+		return cmp.Or(in.Exclusion(in.Node), "none of the DaemonSets runs on the Node")
+	case gate.PhaseExpired:
+		if in.Timeout > 0 {
+			return fmt.Sprintf("spec.timeout of %s has passed", in.Timeout)
+		}
+		return fmt.Sprintf("%.0f minutes have passed and no comparable Node was ready", in.Deadline().Minutes())
 	case gate.PhaseNeverReady:
-		return "the Node is older than the NodeGate or a DaemonSet, and the DaemonSets have not been ready on it yet"
+		return "the Node was running before the NodeGate or one of its requirements was added, and has not been ready since"
 	case gate.PhaseLimitReached:
 		return fmt.Sprintf("%d of %d Nodes already have it, and spec.maxGated is %s", in.Counts.GatedNodes, in.Counts.Nodes, in.MaxGated.String())
 	default:
+		if len(in.Conditions) > 0 {
+			return "the Node meets all requirements"
+		}
 		return "the DaemonSets are ready"
 	}
 }

@@ -24,6 +24,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -45,13 +46,30 @@ const (
 	conflictMemory    = 2 * gate.MaxConflictDelay
 )
 
-// taintChange is the addition or removal of one gate's taint.
+// taintChange is one gate's change to a Node: a new record, and the addition or removal of the taint unless
+// recordOnly is true.
 type taintChange struct {
-	owner *runningGate
-	// addReason is empty for a removal.
-	addReason gate.Reason
-	apply     func(*corev1.Node)
-	message   string
+	owner      *runningGate
+	in         gate.Input
+	decision   gate.Decision
+	recordOnly bool
+	// undo replaces the decision with the removal of what the gate wrote before its dry run began.
+	undo bool
+}
+
+func (c taintChange) apply(node *corev1.Node) {
+	key := c.in.Key
+	switch {
+	case c.undo:
+		key.RemoveOwnTaint(node)
+		key.RemoveRecord(node)
+		return
+	case c.decision.AddReason != "":
+		key.AddTaint(c.in.Now)(node)
+	case c.decision.Remove:
+		key.RemoveTaint(node)
+	}
+	metav1.SetMetaDataAnnotation(&node.ObjectMeta, key.Annotation(), c.in.Record(c.decision))
 }
 
 // runWorker reconciles Nodes until the workload is stopped.
@@ -84,6 +102,9 @@ func (w *gatedCluster) reconcileNode(ctx context.Context, name string) (requeueA
 	node, changes, requeueAfter := w.planNode(name)
 	if len(changes) == 0 {
 		return requeueAfter, nil
+	}
+	for i := range changes {
+		w.diagnoseDeadlock(ctx, &changes[i])
 	}
 	var updated *corev1.Node
 	err = w.withClient(ctx, func(live client.Client) (err error) {
@@ -135,35 +156,35 @@ func (w *gatedCluster) planNode(name string) (node *corev1.Node, changes []taint
 	return node, changes, requeueAfter
 }
 
-// evaluate makes one gate's decision about a Node and stores the resulting state. The change is nil if the taint
+// evaluate makes one gate's decision about a Node and stores the resulting state. The change is nil if the Node
 // should stay as it is. The caller must hold the lock.
 func (w *gatedCluster) evaluate(g *runningGate, node *corev1.Node) (change *taintChange, requeueAfter time.Duration) {
 	defer prometheus.NewTimer(decisionSeconds).ObserveDuration()
 	in := w.input(g, node)
 	d := gate.Decide(in)
-	switch {
+	switch record := in.Record(d); {
 	case g.paused:
-	case d.AddReason != "":
-		d.State.Tainting = !g.object.Spec.DryRun
-		change = &taintChange{g, d.AddReason, in.Key.AddTaint(in.Now), addedMessage(in, d)}
-	case d.Remove:
-		change = &taintChange{g, "", in.Key.RemoveTaint, removedMessage(in, d)}
-	case d.State.HeldOpenBy != "" && !d.State.EventEmitted:
+	case d.AddReason != "", d.Remove:
+		d.State.Tainting = !d.Remove && !g.object.Spec.DryRun
+		change = &taintChange{owner: g, in: in, decision: d}
+	case record != "" && record != node.Annotations[in.Key.Annotation()] && !g.object.Spec.DryRun:
+		change = &taintChange{owner: g, in: in, decision: d, recordOnly: true}
+	}
+	if d.State.HeldOpenBy != "" && !d.State.EventEmitted && !g.paused {
 		d.State.EventEmitted = true
 		w.emit(g, node, corev1.EventTypeWarning, v1alpha1.NodeUnprotectedEvent, unprotectedMessage(in, d))
 	}
 	g.store.CompareAndSwap(node.Name, in.State, d.State)
-	g.store.Summarize(g.policy, in.Now) // Start or stop the timer for a cluster-wide outage.
 	return change, d.RequeueAfter
 }
 
 // simulate applies a dry run's change in memory. It returns the change to write instead, which is the removal of
-// a taint from before the dry run, or nil. The caller must hold the lock.
+// a taint and a record from before the dry run, or nil. The caller must hold the lock.
 func (w *gatedCluster) simulate(g *runningGate, node *corev1.Node, change *taintChange) *taintChange {
 	key, writes := g.policy.Key, g.writes[node.UID]
 	if change != nil {
 		writes.simulatedAt = time.Time{}
-		if change.addReason != "" {
+		if change.decision.AddReason != "" {
 			writes.simulatedAt = w.clock.Now()
 		}
 		g.writes[node.UID] = writes
@@ -171,10 +192,10 @@ func (w *gatedCluster) simulate(g *runningGate, node *corev1.Node, change *taint
 		w.emitChange(node, *change)
 		w.enqueue(node.Name)
 	}
-	if !key.TaintedByGate(node) {
+	if !key.TaintedByGate(node) && node.Annotations[key.Annotation()] == "" {
 		return nil
 	}
-	return &taintChange{g, "", key.RemoveOwnTaint, fmt.Sprintf("Removed the taint %s because spec.dryRun was turned on", key)}
+	return &taintChange{owner: g, in: gate.Input{Policy: g.policy}, undo: true, recordOnly: !key.TaintedByGate(node)}
 }
 
 // checkConflict returns how long a removal must wait because another controller keeps adding the taint, and
@@ -186,9 +207,10 @@ func (g *runningGate) checkConflict(node *corev1.Node, change *taintChange, now 
 		return 0
 	case change == nil:
 		writes.problem = ""
+	case change.recordOnly:
 	case now.Sub(writes.removedAt) > conflictMemory:
 		writes.removals = 0
-	case change.addReason == "":
+	case change.decision.AddReason == "":
 		backoff = max(0, writes.removedAt.Add(gate.ConflictDelay(minConflictDelay, writes.removals)).Sub(now))
 		if writes.removals >= conflictThreshold {
 			writes.problem, writes.message = v1alpha1.GateTaintConflictReason, conflictMessage(node)
@@ -201,10 +223,7 @@ func (g *runningGate) checkConflict(node *corev1.Node, change *taintChange, now 
 // recordWrite records and reports the result of writing a change. The caller must hold the lock.
 func (w *gatedCluster) recordWrite(ctx context.Context, node *corev1.Node, change taintChange, err error) {
 	g, log := change.owner, ctrl.LoggerFrom(ctx, "NodeGate", change.owner.object.Name, "Node", node.Name)
-	before, _ := g.store.Get(node)
-	after := before
-	after.Tainting = false
-	g.store.CompareAndSwap(node.Name, before, after)
+	g.store.Update(node, func(s *gate.NodeState) { s.Tainting = false })
 
 	writes := g.writes[node.UID]
 	switch {
@@ -212,28 +231,30 @@ func (w *gatedCluster) recordWrite(ctx context.Context, node *corev1.Node, chang
 	case err != nil:
 		log.Error(err, "Failed to update the taint; will retry")
 		writes.problem, writes.message = v1alpha1.PatchFailedReason, fmt.Sprintf("The taint could not be updated: %v", err)
-	case change.addReason != "":
+	case change.recordOnly:
+		writes.problem = ""
+	case change.decision.AddReason != "":
 		writes = nodeWrites{}
-		taintsAdded.WithLabelValues(client.ObjectKeyFromObject(g.object).String(), string(change.addReason)).Inc()
+		taintsAdded.WithLabelValues(client.ObjectKeyFromObject(g.object).String(), string(change.decision.AddReason)).Inc()
 	default:
 		writes.removals, writes.removedAt = writes.removals+1, w.clock.Now()
 	}
 	g.writes[node.UID] = writes
-	if err == nil {
-		log.Info("Updated the taint", "details", change.message)
+	if err == nil && !change.recordOnly {
+		log.Info("Updated the taint", "details", change.message())
 		w.emitChange(node, change)
 	}
 }
 
 func (w *gatedCluster) emitChange(node *corev1.Node, change taintChange) {
 	eventType, reason := corev1.EventTypeNormal, v1alpha1.NodeGatedEvent
-	switch change.addReason {
+	switch change.decision.AddReason {
 	case "":
 		reason = v1alpha1.NodeUngatedEvent
 	case gate.ReasonAgentMissing:
 		eventType = corev1.EventTypeWarning
 	}
-	w.emit(change.owner, node, eventType, reason, change.message)
+	w.emit(change.owner, node, eventType, reason, change.message())
 }
 
 // emit emits an Event for a Node. A dry run emits it for the NodeGate, so that it writes nothing to the workload

@@ -20,17 +20,17 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
 // maxProblems is the maximum length of status.problems.
@@ -39,7 +39,7 @@ const maxProblems = 20
 // clusterReport is the state of one gate in one Cluster.
 type clusterReport struct {
 	cluster string
-	// Each Node that should run a DaemonSet or has the taint is in one of these counts.
+	// Each Node that the gate applies to or that has the taint is in one of these counts.
 	ready, waiting, gated, unprotected int32
 	longestGated                       time.Duration
 	problems                           []v1alpha1.NodeGateProblem
@@ -57,6 +57,12 @@ func (r *clusterReport) addNodeProblem(node, pod, reason, message string) {
 // reportCluster returns the state of a gate in a Cluster that it selects or lists.
 func (r *Reconciler) reportCluster(ctx context.Context, g selection, all []selection, cluster *clusterv1.Cluster) *clusterReport {
 	key, report := client.ObjectKeyFromObject(cluster), &clusterReport{cluster: cluster.Name}
+	const abandon = "To leave the taint on the Nodes, remove the Cluster from the annotation " + v1alpha1.NodeGateClustersAnnotation
+	if !index.Ours(cluster, r.WatchFilterValue) {
+		report.addProblem(v1alpha1.GateClusterNotWatchedReason, fmt.Sprintf(
+			"The Cluster has lost the label %s=%s, so the taint %s is neither added nor removed. Restore the label. %s", clusterv1.WatchLabel, r.WatchFilterValue, g.key(), abandon))
+		return report
+	}
 	w := r.workload(key)
 	synced, syncErr := w.report(g, report)
 	unreachable := ""
@@ -72,8 +78,7 @@ func (r *Reconciler) reportCluster(ctx context.Context, g selection, all []selec
 		} else if err != nil && unreachable == "" {
 			message = fmt.Sprintf("The taint could not be removed: %v", err)
 		}
-		report.addProblem(v1alpha1.GateRemovingTaintReason,
-			message+". To leave the taint on the Nodes, remove the Cluster from the annotation "+v1alpha1.NodeGateClustersAnnotation)
+		report.addProblem(v1alpha1.GateRemovingTaintReason, message+". "+abandon)
 	case isPaused(cluster, g):
 		report.addProblem(v1alpha1.GatePausedReason, paused)
 	case owned && owner.UID != g.UID:
@@ -98,11 +103,22 @@ func (w *gatedCluster) report(s selection, r *clusterReport) (synced bool, err e
 	if w == nil {
 		return false, nil
 	}
+	nodes, synced, err := w.snapshot(s, r)
+	for _, n := range nodes {
+		if pod, message := n.explain(); message != "" {
+			r.addNodeProblem(n.node.Name, pod, n.reason, message)
+		}
+	}
+	return synced, err
+}
+
+// snapshot implements the part of report that needs the lock. It returns the Node problems that the status can hold.
+func (w *gatedCluster) snapshot(s selection, r *clusterReport) (nodes []nodeProblem, synced bool, err error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	g := w.gateWithKey(s.key())
 	if g == nil || g.object.UID != s.UID {
-		return false, nil
+		return nil, false, nil
 	}
 	for _, message := range g.notFound {
 		r.addProblem(v1alpha1.GateDaemonSetNotFoundReason, message)
@@ -110,64 +126,56 @@ func (w *gatedCluster) report(s selection, r *clusterReport) (synced bool, err e
 	if g.notTolerated != "" {
 		r.addProblem(v1alpha1.GateNotToleratedReason, g.notTolerated)
 	}
-	if _, outage := g.store.Summarize(g.policy, w.clock.Now()); outage && !g.paused {
-		r.addProblem(v1alpha1.GateNoReadyPodsReason, "No Node is tainted because "+outageCause+
-			". Check their Pods, and check that everything they depend on tolerates the taint")
-	}
-	for _, name := range slices.Sorted(maps.Keys(w.nodes)) {
-		w.reportNode(g, w.nodes[name], r)
-	}
-	if r.gated > 0 && r.gated == r.nodes() && !s.Spec.DryRun {
-		r.addProblem(v1alpha1.GateAllNodesGatedReason, "Every Node has the taint. See status.problems for the Pods that they wait for")
+	nodes = w.countNodes(g, r)
+	if s.Spec.DryRun {
+		w.reportKeptTaints(g, r)
+	} else if r.gated == r.nodes() {
+		w.reportAllGated(g, r)
 	}
 	if w.conn == nil {
-		return false, w.connectErr
+		return nodes, false, w.connectErr
 	}
 	for _, i := range w.conn.informersOf(g) {
 		err = cmp.Or(err, i.err)
 	}
-	return g.synced && g.object.Generation == s.Generation, err
+	return nodes, g.synced && g.object.Generation == s.Generation, err
 }
 
-// unprotectedReasons maps the phases in which a Node is left untainted to the reason of its problem.
-var unprotectedReasons = map[gate.Phase]string{
-	gate.PhaseNotTolerated:  v1alpha1.GateNotToleratedReason,
-	gate.PhaseClusterOutage: v1alpha1.GateNoReadyPodsReason,
-	gate.PhaseNeverReady:    v1alpha1.GateNeverReadyReason,
-	gate.PhaseLimitReached:  v1alpha1.GateLimitReachedReason,
-}
+// allGatedWarningAfter is how long all Nodes may be gated before a Warning is emitted. Every Node is gated for a
+// while when a pool wakes.
+const allGatedWarningAfter = 5 * time.Minute
 
-// reportNode counts a Node and adds its problem to r. The caller must hold the lock.
-func (w *gatedCluster) reportNode(g *runningGate, node *corev1.Node, r *clusterReport) {
-	state, _ := g.store.Get(node)
-	gated := !state.GatedSince.IsZero()
-	switch {
-	case gated:
-		r.gated++
-		r.longestGated = max(r.longestGated, w.clock.Since(state.GatedSince))
-	case state.HeldOpenBy != "":
-		r.unprotected++
-	case state.AgentReady:
-		r.ready++
-	case state.Eligible:
-		r.waiting++
-	}
-	switch writes := g.writes[node.UID]; {
-	case writes.problem != "":
-		r.addNodeProblem(node.Name, "", writes.problem, writes.message)
-	case gated && r.gated > maxProblems:
-	case gated && !g.synced:
-		r.addNodeProblem(node.Name, "", v1alpha1.GateNodeGatedReason, "The Node had the taint when it was last read")
-	case gated:
-		in := w.input(g, node)
-		d := gate.Decide(in)
-		pod, cause := waitingFor(d)
-		r.addNodeProblem(node.Name, pod, v1alpha1.GateNodeGatedReason, cmp.Or(cause, "The taint will be removed because "+whyNoTaint(in, d)))
-	case state.HeldOpenBy != "" && g.synced:
-		in := w.input(g, node)
-		if d := gate.Decide(in); d.State.HeldOpenBy != "" {
-			pod, _ := waitingFor(d)
-			r.addNodeProblem(node.Name, pod, unprotectedReasons[d.Phase], unprotectedMessage(in, d))
+const allGatedRemedy = "See status.problems for the Pods that they wait for"
+
+var allGatedTooLongMessage = fmt.Sprintf("Every Node has had the taint for more than %.0f minutes. %s", allGatedWarningAfter.Minutes(), allGatedRemedy)
+
+// reportAllGated reports that every Node is gated, unless they are all off. The caller must hold the lock.
+func (w *gatedCluster) reportAllGated(g *runningGate, r *clusterReport) {
+	var waits []time.Duration
+	for _, node := range w.nodes {
+		if state, _ := g.store.Get(node); state.Eligible && !gate.IsUnreachable(node) {
+			waits = append(waits, state.Startup.Waited(w.clock.Now()))
 		}
+	}
+	switch {
+	case len(waits) == 0:
+	case slices.Min(waits) < allGatedWarningAfter:
+		r.addProblem(v1alpha1.GateAllNodesGatedReason, "Every Node has the taint. "+allGatedRemedy)
+	default:
+		r.addProblem(v1alpha1.GateAllNodesGatedReason, allGatedTooLongMessage)
+	}
+}
+
+// reportKeptTaints reports the Nodes on which a dry run leaves a real taint. The caller must hold the lock.
+func (w *gatedCluster) reportKeptTaints(g *runningGate, r *clusterReport) {
+	var names []string
+	for name, node := range w.nodes {
+		if g.policy.Key.Tainted(node) && !g.policy.Key.TaintedByGate(node) {
+			names = append(names, name)
+		}
+	}
+	if slices.Sort(names); len(names) > 0 {
+		r.addProblem(v1alpha1.GateTaintKeptReason, fmt.Sprintf("These Nodes keep the taint %s, because a dry run does not remove it: %s. "+
+			"Unless the agent removes it, set spec.dryRun to false, or remove it with kubectl taint", g.policy.Key, status.JoinTruncated(names)))
 	}
 }

@@ -23,6 +23,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
@@ -33,11 +34,13 @@ type runningGate struct {
 	// object is shared with the manager's cache and must not be modified.
 	object *v1alpha1.NodeGate
 	policy gate.Policy
+	// paused is also true while spec.nodeSelector is invalid, so that a typo neither gates nor releases Nodes.
 	paused bool
 
 	// synced is true if all watches that the gate needs have synced. Until then, the gate decides nothing.
-	synced     bool
-	daemonSets []requiredDaemonSet
+	synced       bool
+	daemonSets   []requiredDaemonSet
+	requirements gate.Names
 	// notFound has a message for each entry of spec.daemonSets that matches no DaemonSet.
 	notFound []string
 	// notTolerated explains why the gate must not taint any Node, or is empty.
@@ -46,12 +49,15 @@ type runningGate struct {
 	store gate.Store
 	// writes has an entry for each Node whose taint the gate has changed.
 	writes map[types.UID]nodeWrites
+	// blocked is the result of the last search for Pods that the taint blocks.
+	blocked blockedPods
 }
 
 // requiredDaemonSet is a DaemonSet that matches an entry of spec.daemonSets.
 type requiredDaemonSet struct {
 	*appsv1.DaemonSet
 	csiDriver string
+	minReady  time.Duration
 }
 
 // nodeWrites records a gate's recent changes to one Node.
@@ -65,9 +71,20 @@ type nodeWrites struct {
 	problem, message string
 }
 
-// policyOf returns the settings of a gate in a Cluster. The CRD sets the defaults.
-func policyOf(s selection, cluster string) gate.Policy {
-	return gate.Policy{Key: s.key(), GracePeriod: s.Spec.GracePeriod.Duration, MaxGated: *s.Spec.MaxGated, Since: s.listed[cluster]}
+// configure applies a NodeGate's settings for a Cluster, and observes the Cluster's Nodes with them.
+func (g *runningGate) configure(s selection, cluster *clusterv1.Cluster, nodes map[string]*corev1.Node, now time.Time) {
+	if g.object != nil && g.object.Spec.DryRun != s.Spec.DryRun {
+		clear(g.writes)
+		for _, node := range nodes {
+			g.store.Update(node, (*gate.NodeState).ForgetTaint)
+		}
+	}
+	policy, invalid := gate.NodeGatePolicy(s.NodeGate)
+	policy.Since = s.listed[cluster.Name]
+	g.object, g.policy, g.paused = s.NodeGate, policy, isPaused(cluster, s) || invalid != nil
+	for _, node := range nodes {
+		g.observe(node, now)
+	}
 }
 
 // view returns the Node as the gate sees it. In a dry run, the Node has the taint only if the gate would have added it.
@@ -91,15 +108,21 @@ func (g *runningGate) observe(node *corev1.Node, now time.Time) {
 // matchDaemonSets finds the gate's DaemonSets among all DaemonSets of the cluster.
 func (g *runningGate) matchDaemonSets(all []*appsv1.DaemonSet) {
 	g.daemonSets, g.notFound = nil, nil
+	var required []string
+	for _, c := range g.policy.Conditions {
+		required = append(required, c.Type+"="+string(c.Status))
+	}
 	for i, entry := range g.object.Spec.DaemonSets {
 		before := len(g.daemonSets)
 		for _, ds := range all {
 			if gate.MatchesDaemonSet(entry, ds) {
-				g.daemonSets = append(g.daemonSets, requiredDaemonSet{ds, entry.CSIDriver})
+				g.daemonSets = append(g.daemonSets, requiredDaemonSet{ds, entry.CSIDriver, time.Duration(max(entry.MinReadySeconds, ds.Spec.MinReadySeconds)) * time.Second})
+				required = append(required, ds.Namespace+"/"+ds.Name)
 			}
 		}
 		if len(g.daemonSets) == before {
 			g.notFound = append(g.notFound, notFoundMessage(i, entry, all))
 		}
 	}
+	g.requirements = gate.NewNames(required...)
 }

@@ -144,6 +144,7 @@ func keyOwners(gates []selection, cluster *clusterv1.Cluster) map[gate.Key]selec
 func validateSelectors(g *v1alpha1.NodeGate) error {
 	spec, options := field.NewPath("spec"), validation.LabelSelectorValidationOptions{}
 	errs := validation.ValidateLabelSelector(&g.Spec.ClusterSelector, options, spec.Child("clusterSelector"))
+	errs = append(errs, validation.ValidateLabelSelector(g.Spec.NodeSelector, options, spec.Child("nodeSelector"))...)
 	for i, entry := range g.Spec.DaemonSets {
 		errs = append(errs, validation.ValidateLabelSelector(entry.Selector, options, spec.Child("daemonSets").Index(i).Child("selector"))...)
 	}

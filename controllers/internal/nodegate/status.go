@@ -47,13 +47,21 @@ const (
 
 // notReadyReasons lists the problems that make Ready False, most important first.
 var notReadyReasons = []string{
-	v1alpha1.GateRemovingTaintReason, v1alpha1.ClusterUnreachableReason, v1alpha1.GateSyncingReason, v1alpha1.GateKeyInUseReason,
+	v1alpha1.GateClusterNotWatchedReason, v1alpha1.GateRemovingTaintReason, v1alpha1.ClusterUnreachableReason, v1alpha1.GateSyncingReason, v1alpha1.GateKeyInUseReason,
 	v1alpha1.GateNotToleratedReason, v1alpha1.GateDaemonSetNotFoundReason, v1alpha1.PatchFailedReason, v1alpha1.GateTaintConflictReason,
-	v1alpha1.GateNoReadyPodsReason, v1alpha1.GateLimitReachedReason, v1alpha1.GateAllNodesGatedReason,
+	v1alpha1.GateNoReadyPodsReason, v1alpha1.GateTimedOutReason, v1alpha1.GateLimitReachedReason, v1alpha1.GateAllNodesGatedReason,
 }
 
 // problemOrder is the order of status.problems.
-var problemOrder = slices.Concat(notReadyReasons, []string{v1alpha1.GatePausedReason, v1alpha1.GateNodeGatedReason, v1alpha1.GateNeverReadyReason})
+var problemOrder = slices.Concat(notReadyReasons, []string{v1alpha1.GatePausedReason, v1alpha1.GateTaintKeptReason, v1alpha1.GateNodeGatedReason, v1alpha1.GateNeverReadyReason})
+
+// compareReasons orders the reasons of problems by importance.
+func compareReasons(a, b string) int {
+	if a == b {
+		return 0
+	}
+	return slices.Index(problemOrder, a) - slices.Index(problemOrder, b)
+}
 
 // reporter remembers what was last reported for one NodeGate.
 type reporter struct {
@@ -129,8 +137,13 @@ var ownedStatus = status.OwnedFields[*v1alpha1.NodeGate]{
 	Copy: func(from, to *v1alpha1.NodeGate) { to.Status = from.Status },
 	Events: func(before, updated *v1alpha1.NodeGate, emit status.EmitFunc) {
 		ready := conditions.Get(updated, v1alpha1.ReadyCondition)
-		if ready.Status == metav1.ConditionFalse && ready.Reason != conditions.GetReason(before, v1alpha1.ReadyCondition) {
+		if ready.Status == metav1.ConditionFalse && ready.Reason != v1alpha1.GateAllNodesGatedReason && ready.Reason != conditions.GetReason(before, v1alpha1.ReadyCondition) {
 			emit(corev1.EventTypeWarning, ready.Reason, ready.Message)
+		}
+		for _, p := range updated.Status.Problems {
+			if (p.Reason == v1alpha1.GateTaintKeptReason || p.Message == allGatedTooLongMessage) && !slices.Contains(before.Status.Problems, p) {
+				emit(corev1.EventTypeWarning, p.Reason, "Cluster "+p.Cluster+": "+p.Message)
+			}
 		}
 	},
 }
@@ -145,7 +158,7 @@ func setStatus(g *v1alpha1.NodeGate, reports []*clusterReport) {
 	}
 	slices.SortStableFunc(problems, func(a, b v1alpha1.NodeGateProblem) int {
 		// Among problems with the same reason, those of whole Clusters come first.
-		return cmp.Or(slices.Index(problemOrder, a.Reason)-slices.Index(problemOrder, b.Reason), cmp.Compare(a.Node, b.Node))
+		return cmp.Or(compareReasons(a.Reason, b.Reason), cmp.Compare(a.Node, b.Node))
 	})
 	problems = problems[:min(len(problems), maxProblems)]
 	for i := range problems {
@@ -183,7 +196,11 @@ func readyCondition(g *v1alpha1.NodeGate) metav1.Condition {
 	case *s.Clusters == 0:
 		return condition(metav1.ConditionTrue, v1alpha1.GateNoClustersReason, "spec.clusterSelector matches no Cluster in namespace "+g.Namespace)
 	case g.Spec.DryRun:
-		return condition(metav1.ConditionTrue, v1alpha1.GateDryRunReason, fmt.Sprintf("%d of %d Nodes would have the taint", *s.GatedNodes, *s.Nodes))
+		message := fmt.Sprintf("%d of %d Nodes would have the taint", *s.GatedNodes, *s.Nodes)
+		if len(s.Problems) > 0 && s.Problems[0].Reason == v1alpha1.GateTaintKeptReason {
+			message += ". Cluster " + s.Problems[0].Cluster + ": " + s.Problems[0].Message
+		}
+		return condition(metav1.ConditionTrue, v1alpha1.GateDryRunReason, message)
 	default:
 		return condition(metav1.ConditionTrue, v1alpha1.GateActiveReason, fmt.Sprintf("%d of %d Nodes have the taint", *s.GatedNodes, *s.Nodes))
 	}

@@ -22,9 +22,24 @@ import (
 	"os"
 	"slices"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 )
+
+// withAether prepends Aether to the gates if it is installed. Aether cannot yield, so it counts as the oldest gate.
+func withAether(gates []*runningGate, all []*appsv1.DaemonSet) []*runningGate {
+	for _, ds := range all {
+		if client.ObjectKeyFromObject(ds) == gate.AetherDaemonSet {
+			aether := &runningGate{object: &v1alpha1.NodeGate{}, policy: gate.Policy{Key: gate.Aether}, daemonSets: []requiredDaemonSet{{DaemonSet: ds}}}
+			return append([]*runningGate{aether}, gates...)
+		}
+	}
+	return gates
+}
 
 // checkTolerations sets notTolerated for each gate whose taint would block a Pod that is needed to remove it.
 // If gates block each other's DaemonSets, the newest of them yields. managerPod is nil unless the manager runs
@@ -33,7 +48,7 @@ func checkTolerations(gates []*runningGate, managerPod *corev1.Pod) {
 	var tainting []*runningGate
 	for _, g := range gates {
 		g.notTolerated = ""
-		if blocked := blockedWorkload(g, tainting, managerPod); blocked != "" {
+		if blocked := blockedWorkload(g, tainting, managerPod); blocked != "" && g.policy.Key != gate.Aether {
 			g.notTolerated = fmt.Sprintf("%s does not tolerate the taint, so the NodeGate taints no Node. "+
 				"Add the toleration {key: %s, operator: Exists} to its Pod template", blocked, g.policy.Key)
 		} else if !g.object.Spec.DryRun {
@@ -58,12 +73,19 @@ func blockedWorkload(g *runningGate, older []*runningGate, managerPod *corev1.Po
 				continue
 			}
 			if ds := other.daemonSetBlockedBy(g); ds != "" {
-				return fmt.Sprintf("This NodeGate and NodeGate %s would block each other. %s", other.object.Name, ds)
+				return fmt.Sprintf("This NodeGate and %s would block each other. %s", other.displayName(), ds)
 			}
 			needed = append(needed, other)
 		}
 	}
 	return ""
+}
+
+func (g *runningGate) displayName() string {
+	if g.policy.Key == gate.Aether {
+		return "Aether, whose AetherAddon restricts spec.agent.tolerations,"
+	}
+	return "NodeGate " + g.object.Name
 }
 
 // daemonSetBlockedBy names one of the gate's DaemonSets that does not tolerate the other gate's taint, or returns "".

@@ -19,6 +19,7 @@ package nodegate
 import (
 	"slices"
 	"strings"
+	"unique"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -26,32 +27,37 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	toolscache "k8s.io/client-go/tools/cache"
-	"sigs.k8s.io/cluster-api/util"
 
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/fields"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 )
 
-// cachedPod is the form in which Pods are cached. Even an empty corev1.Pod is three times larger, and a cluster
+// cachedPod is the form in which Pods are cached. Even an empty corev1.Pod is eight times larger, and a cluster
 // may have tens of thousands of DaemonSet Pods.
 type cachedPod struct {
-	metav1.ObjectMeta
-	node       string
-	controller types.UID
-	summary    gate.Pod
+	resourceVersion string
+	node            string
+	controller      types.UID
+	summary         gate.Pod
 }
+
+// GetObjectMeta gives the informer the Pod's key. It has no namespace, because an informer watches only one.
+func (p *cachedPod) GetObjectMeta() metav1.Object {
+	return &metav1.ObjectMeta{Name: p.summary.Name, ResourceVersion: p.resourceVersion}
+}
+
+// intern returns a copy of a string that is shared with recently cached objects.
+func intern[T ~string](s T) T { return T(unique.Make(string(s)).Value()) }
 
 const nodeIndex = "node"
 
 var podIndexers = toolscache.Indexers{nodeIndex: func(o any) ([]string, error) { return []string{o.(*cachedPod).node}, nil }}
 
 func trimPod(pod *corev1.Pod) *cachedPod {
-	cached := &cachedPod{
-		ObjectMeta: metav1.ObjectMeta{Name: pod.Name, ResourceVersion: pod.ResourceVersion}, // An informer watches one namespace.
-		node:       gate.NodeOf(pod), summary: gate.NewPod(pod),
-	}
+	cached := &cachedPod{resourceVersion: pod.ResourceVersion, node: gate.NodeOf(pod), summary: gate.NewPod(pod)}
 	if owner := metav1.GetControllerOfNoCopy(pod); owner != nil {
-		cached.controller = owner.UID
+		cached.controller = intern(owner.UID)
 	}
 	return cached
 }
@@ -61,13 +67,19 @@ func trimMetadata(m metav1.ObjectMeta) metav1.ObjectMeta {
 	return m
 }
 
-// trimNode keeps a Node's labels, taints, boot ID and readiness. If another controller added a gate's taint, it
-// also keeps the managedFields entries that name that controller.
+// trimNode keeps a Node's labels, taints, cordon, boot ID, conditions and gate annotations. If another controller added
+// a gate's taint, it also keeps the managedFields entries that name that controller.
 func trimNode(node *corev1.Node) *corev1.Node {
-	kept := &corev1.Node{ObjectMeta: trimMetadata(node.ObjectMeta), Spec: corev1.NodeSpec{Taints: node.Spec.Taints}}
+	kept := &corev1.Node{ObjectMeta: trimMetadata(node.ObjectMeta), Spec: corev1.NodeSpec{Taints: node.Spec.Taints, Unschedulable: node.Spec.Unschedulable}}
 	kept.Status.NodeInfo.BootID = node.Status.NodeInfo.BootID
-	if util.IsNodeReady(node) {
-		kept.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}
+	kept.Status.Conditions = make([]corev1.NodeCondition, len(node.Status.Conditions))
+	for i, c := range node.Status.Conditions {
+		kept.Status.Conditions[i] = corev1.NodeCondition{Type: intern(c.Type), Status: intern(c.Status), LastHeartbeatTime: c.LastHeartbeatTime}
+	}
+	for name, value := range node.Annotations {
+		if name == v1alpha1.SkipGatesAnnotation || strings.HasPrefix(name, v1alpha1.NodeGateRecordAnnotationPrefix) {
+			metav1.SetMetaDataAnnotation(&kept.ObjectMeta, intern(name), value)
+		}
 	}
 	if slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool {
 		return strings.HasSuffix(t.Key, gate.KeySuffix) && t.Key != corev1.TaintNodeNotReady && !gate.Key(t.Key).TaintedByGate(node)

@@ -68,6 +68,23 @@ var nodeGateRules = []rule{{
 		{"{maxGated: half}", []string{"spec.maxGated", "percentage"}},
 		{"{clusterSelector: {matchExpressions: [{key: a, operator: In}]}}", []string{"spec.clusterSelector.matchExpressions", "with values"}},
 	},
+}, {
+	name:    "a gate waits for DaemonSets, Node conditions or both",
+	accepts: []string{`{daemonSets: null, nodeConditions: [{type: a, status: "False"}], nodeSelector: {}, timeout: 1m}`},
+	refuses: []refusal{
+		{"{daemonSets: null}", []string{"spec.daemonSets", "set daemonSets, nodeConditions or both"}},
+		{"{nodeConditions: [{type: a, status: Unknown}]}", []string{"spec.nodeConditions[0].status", "supported values"}},
+		{`{nodeConditions: [{type: a, status: "True"}, {type: a, status: "False"}]}`, []string{"spec.nodeConditions[1]", "Duplicate"}},
+		{"{nodeSelector: {matchExpressions: [{key: a, operator: In}]}}", []string{"spec.nodeSelector.matchExpressions", "with values"}},
+	},
+}, {
+	name:    "the timeout exceeds the grace period and minReadySeconds",
+	accepts: []string{"{timeout: 24h}", "{timeout: 2m1s, daemonSets: [{namespace: a, name: b, minReadySeconds: 120}]}"},
+	refuses: []refusal{
+		{"{timeout: 25h}", []string{"spec.timeout", "at most 24h"}},
+		{"{timeout: 30s}", []string{"spec.timeout", "decrease gracePeriod"}},
+		{"{timeout: 2m, daemonSets: [{namespace: a, name: b, minReadySeconds: 120}]}", []string{"spec.timeout", "decrease minReadySeconds"}},
+	},
 }}
 
 var _ = It("A NodeGate requires permission to patch Clusters, and its taint key is immutable", func(ctx context.Context) {

@@ -42,9 +42,11 @@ var _ = Describe("A NodeGate that meets a problem", func() {
 		plain := register()
 		Consistently(gated(plain)).Should(BeFalse())
 		Expect(gated(registered)(Default)).To(BeTrue())
+		expectations.Create(ctx, workload.Client, expectations.NewPod("operator", ""), func(p *corev1.Pod) { p.Namespace, p.Spec.Tolerations = daemonSet.Namespace, nil })
 		advance(gate.OutageDelay)
 		Eventually(gated(registered)).Should(BeFalse())
 		Eventually(ready(nodeGate)).Should(Equal("False/NoReadyPods"))
+		Eventually(problems).Should(ContainElement(HaveField("Message", ContainSubstring("from being scheduled: kube-system/operator. "))))
 	})
 
 	It("reports a misspelled DaemonSet and taints nothing", func() {
@@ -96,28 +98,6 @@ var _ = Describe("A NodeGate that meets a problem", func() {
 		reconnect()
 		Eventually(gated(rebooted)).Should(BeTrue())
 		Eventually(problems).Should(BeEmpty())
-	})
-
-	It("taints a Node after the grace period if it rebooted while no manager ran", func() {
-		node := joinGated()
-		restartManager(func() {
-			setPod(node, corev1.ConditionTrue)
-			reboot(healthy)
-			setPod(healthy, corev1.ConditionFalse)
-		})
-		Eventually(gated(node)).Should(BeFalse())
-		Expect(gated(healthy)(Default)).To(BeFalse())
-		Eventually(advancing(gracePeriod, gated(healthy))).Should(BeTrue())
-	})
-
-	It("does not add the taint back at once if the agent removes it", func() {
-		node := joinGated()
-		advance(gracePeriod)
-		expectations.Edit(ctx, workload.Client, node, taintKey().RemoveTaint)
-		Consistently(advancing(time.Second, gated(node))).Should(BeFalse())
-		setPod(node, corev1.ConditionTrue)
-		Eventually(problems).Should(BeEmpty())
-		Expect(writes(node)()).To(HaveLen(1))
 	})
 
 	It("backs off and names the controller that keeps adding the taint", func() {

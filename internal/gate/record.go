@@ -1,0 +1,101 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package gate
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+// record is the part of a [NodeState] that a NodeGate stores on the Node, so that it survives a restart of the
+// manager. The JSON names are a stored format.
+type record struct {
+	BootID    string `json:"bootID"`
+	ReadyWith Names  `json:"readyWith,omitempty"`
+
+	// StartedAt is set until the Node has been ready in this boot.
+	StartedAt      time.Time `json:"startedAt,omitzero"`
+	Rebooted       bool      `json:"rebooted,omitempty"`
+	StaleReadyAt   time.Time `json:"staleReadyAt,omitzero"`
+	FirstHeartbeat time.Time `json:"firstHeartbeat,omitzero"`
+
+	WaitingSince time.Time `json:"waitingSince,omitzero"`
+	PausedAt     time.Time `json:"pausedAt,omitzero"`
+	Expired      bool      `json:"expired,omitempty"`
+	BlockedPods  string    `json:"blockedPods,omitempty"`
+}
+
+// Annotation returns the name of the Node annotation that holds the record of a NodeGate with this key. It contains
+// a hash, because a key can be too long for an annotation's name.
+func (k Key) Annotation() string {
+	sum := sha256.Sum256([]byte(k))
+	return v1alpha1.NodeGateRecordAnnotationPrefix + hex.EncodeToString(sum[:5])
+}
+
+// RemoveRecord removes the record of a NodeGate with this key from the Node.
+func (k Key) RemoveRecord(node *corev1.Node) { delete(node.Annotations, k.Annotation()) }
+
+// Record returns the record that the Node should have after a NodeGate's decision, or "" if it needs none. A Node
+// gets a record only when it has to wait, so neither a new gate nor an upgrade writes healthy Nodes.
+func (in Input) Record(d Decision) string {
+	tainted, s := d.AddReason != "" || in.Key.Tainted(in.Node), d.State.Startup
+	waiting := d.Phase == PhaseColdStart && !s.finished || s.expired && (d.State.EverReady || !in.Predates(in.Agents))
+	if !tainted && !waiting && in.Node.Annotations[in.Key.Annotation()] == "" {
+		return ""
+	}
+	return d.State.encode(tainted && !d.Remove)
+}
+
+func (s NodeState) encode(tainted bool) string {
+	stored, start := func(t time.Time) time.Time { return t.UTC().Truncate(time.Second) }, s.Startup
+	r := record{BootID: s.bootID, ReadyWith: s.readyWith, FirstHeartbeat: stored(start.firstHeartbeat), Expired: start.expired, BlockedPods: start.BlockedPods}
+	if !start.finished {
+		r.StartedAt, r.Rebooted, r.StaleReadyAt = stored(start.At), start.Reason == ReasonReboot, stored(start.staleReadyAt)
+	}
+	// A failure is recorded only with the taint, so that a rolling update writes no Node.
+	if (tainted || !start.finished) && !start.expired {
+		r.WaitingSince, r.PausedAt = stored(start.since), stored(start.pausedAt)
+	}
+	text, _ := json.Marshal(r) // This fails only for a year outside 0 to 9999. An empty record is ignored.
+	return string(text)
+}
+
+// restore sets the state of a newly observed Node from its record. It ignores a missing or invalid record.
+func (s *NodeState) restore(text string) {
+	var r record
+	if text == "" || json.Unmarshal([]byte(text), &r) != nil {
+		return
+	}
+	s.bootID, s.readyWith, s.EverReady = r.BootID, r.ReadyWith, r.ReadyWith != ""
+	s.Startup.evaluated, s.Startup.staleReadyAt = true, r.StaleReadyAt
+	s.Startup.wait = wait{
+		restored: true, finished: r.StartedAt.IsZero(), expired: r.Expired,
+		since: r.WaitingSince, pausedAt: r.PausedAt, firstHeartbeat: r.FirstHeartbeat, BlockedPods: r.BlockedPods,
+	}
+	if !r.StartedAt.IsZero() {
+		s.Startup.At = r.StartedAt
+	}
+	if r.Rebooted {
+		s.Startup.Reason = ReasonReboot
+	}
+}

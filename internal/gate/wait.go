@@ -1,0 +1,109 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package gate
+
+import "time"
+
+// wait is what a NodeGate tracks about a Node during one boot. The zero value describes a Node that has just started.
+type wait struct {
+	// finished is true once the Node has been ready in this boot, or has had nothing to wait for.
+	finished bool
+	// expired is true from the release at the deadline until the Node is ready.
+	expired bool
+	// unobserved is true if the Node started before the manager watched it. restored is true if the Node had a
+	// record at that time.
+	unobserved, restored bool
+	// since is the time from which the deadline counts, or zero if the Node is not waiting. pausedAt is set while
+	// the Node is unreachable. When the Node returns, since moves forward by the length of the pause.
+	since, pausedAt time.Time
+	// firstHeartbeat is the kubelet's time when it reported a reboot. Older Node conditions are outdated.
+	firstHeartbeat time.Time
+	// BlockedPods names the Pods that the taint kept from being scheduled when the deadline passed.
+	BlockedPods string
+}
+
+// Waited returns how much of its deadline the Node has used.
+func (w wait) Waited(now time.Time) time.Duration {
+	switch {
+	case w.since.IsZero():
+		return 0
+	case w.pausedAt.IsZero():
+		return now.Sub(w.since)
+	default:
+		return w.pausedAt.Sub(w.since)
+	}
+}
+
+// trackWait updates whether the Node is starting, and the progress of its deadline.
+func (in Input) trackWait(s *NodeState, agents []Agent) {
+	if s.AgentReady || s.EverReady && s.readyWith == "" {
+		s.readyWith = in.Requirements
+	}
+	if s.sources = 0; s.Eligible {
+		s.sources = 1 + len(agents)
+	}
+	w, recent := &s.Startup.wait, in.Now.Before(s.Startup.At.Add(in.Deadline()))
+	unknown := !in.State.evaluated && !w.restored
+	switch {
+	case s.AgentReady:
+		*w = wait{finished: true}
+		return
+	case !s.Eligible, in.NotTolerated:
+		*w = wait{finished: w.finished || !s.Eligible || !recent, firstHeartbeat: w.firstHeartbeat}
+		return
+	case unknown:
+		w.finished = !recent
+	case recent && s.sources > in.State.sources && (in.State.evaluated || !s.EverReady) && !in.hasNewRequirement(*s):
+		w.finished = false // A label that arrives soon after the start is a part of the start.
+	}
+	if unknown && (recent || !s.GatedSince.IsZero()) {
+		w.since = maxTime(s.Startup.At, s.GatedSince)
+	}
+	w.runClock(in.Now, IsUnreachable(in.Node))
+	// If a peer is ready, whatever the agent needs can run there, so the taint is not the cause.
+	w.expired = w.expired || w.pausedAt.IsZero() && w.Waited(in.Now) >= in.Deadline() && (in.Timeout > 0 || !in.PeerReady)
+}
+
+// runClock starts, pauses or resumes the deadline.
+func (w *wait) runClock(now time.Time, paused bool) {
+	if w.since.IsZero() || w.since.After(now) {
+		w.since = now
+	}
+	switch {
+	case paused && w.pausedAt.IsZero():
+		w.pausedAt = now
+	case !paused && !w.pausedAt.IsZero():
+		w.since, w.pausedAt = now.Add(-w.Waited(now)), time.Time{}
+	}
+}
+
+// untilDeadline returns when to check a Node's deadline again, or zero if it is not running.
+func (in Input) untilDeadline(s Startup) time.Duration {
+	switch remaining := in.Deadline() - s.Waited(in.Now); {
+	case s.since.IsZero(), !s.pausedAt.IsZero(), s.expired:
+		return 0
+	case remaining > 0:
+		return remaining
+	default:
+		return RecheckInterval // The last ready peer may go away.
+	}
+}
+
+// hasNewRequirement reports whether the gate has gained a DaemonSet or condition since the Node was last ready.
+func (in Input) hasNewRequirement(s NodeState) bool {
+	return s.readyWith != "" && !in.Requirements.isSubsetOf(s.readyWith)
+}
