@@ -30,7 +30,7 @@ import (
 
 func TestNamingListsFilesThatMentionThePlugin(t *testing.T) {
 	g := NewWithT(t)
-	dir, path := conf(t)
+	dir, path := newConfDir(t)
 	write(t, path, chained)
 	for name, text := range map[string]string{
 		"00-multus.conf":                   `{"type":"multus","delegates":[` + chained + `]}`,

@@ -96,7 +96,7 @@ func TestCRIOCandidatesListsConfigsThatCRIOMayLoad(t *testing.T) {
 // CRI-O skips configurations that it cannot use.
 func TestKeeperEditsTheConfigThatCRIOLoads(t *testing.T) {
 	g := NewWithT(t)
-	dir, path := conf(t)
+	dir, path := newConfDir(t)
 	write(t, filepath.Join(dir, agent.EntryFile), ours)
 	first := filepath.Join(dir, "00-first.conflist")
 	write(t, first, `{"name":"first","plugins":[{"type":"first"}]}`)
@@ -105,7 +105,7 @@ func TestKeeperEditsTheConfigThatCRIOLoads(t *testing.T) {
 		write(t, filepath.Join(bin, binary), "")
 	}
 	r := &fakeRuntime{says: cri.Config{ConfDir: dir, PluginDirs: []string{bin}}}
-	k := keep(t, dir, func(k *Keeper) {
+	k := startKeeper(t, dir, func(k *Keeper) {
 		k.Bin, k.Ask, k.NodeDir, k.NodeBin = bin, r.ask, Folder{Name: dir}, Folder{Name: bin}
 	})
 	g.Eventually(k.Steady, "10s", "5ms").Should(Succeed())
@@ -119,7 +119,7 @@ func TestKeeperEditsTheConfigThatCRIOLoads(t *testing.T) {
 // A removed CNI can leave its configuration behind, and a distribution can have a second plugin directory.
 func TestKeeperReportsUnverifiableCRIOConfig(t *testing.T) {
 	g := NewWithT(t)
-	dir, path := conf(t)
+	dir, path := newConfDir(t)
 	bin := t.TempDir()
 	write(t, filepath.Join(bin, agent.PluginType), "")
 	k := &Keeper{Dir: dir, Bin: bin, NodeDir: Folder{Name: dir}, NodeBin: Folder{Name: bin}}

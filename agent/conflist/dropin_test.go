@@ -32,11 +32,11 @@ import (
 // The runtime's own library reports which plugins it would call.
 func TestKeeperChainsPluginInDropInDirectory(t *testing.T) {
 	g := NewWithT(t)
-	dir, path := conf(t)
+	dir, path := newConfDir(t)
 	const list = `{"cniVersion":"1.1.0","name":"n"}`
 	write(t, path, list)
 	write(t, filepath.Join(dir, agent.EntryFile), ours)
-	k := keep(t, dir, nil)
+	k := startKeeper(t, dir, nil)
 	g.Eventually(k.logged, "10s").Should(ContainElement(ContainSubstring(ErrNoPlugins.Error())))
 
 	folder := filepath.Join(dir, "n")
@@ -58,7 +58,7 @@ func TestKeeperChainsPluginInDropInDirectory(t *testing.T) {
 
 func TestChainBesideWritesDropInAndTriggersReload(t *testing.T) {
 	g := NewWithT(t)
-	dir, path := conf(t)
+	dir, path := newConfDir(t)
 	write(t, path, `{"cniVersion":"1.1.0","name":"n"}`)
 	folder := filepath.Join(dir, "n")
 	g.Expect(os.Mkdir(folder, 0o755)).To(Succeed())
@@ -87,7 +87,7 @@ func TestChainBesideRejectsUnusableDropInDirectory(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			dir, path := conf(t)
+			dir, path := newConfDir(t)
 			write(t, path, list)
 			for _, folder := range []string{filepath.Join(dir, "n"), filepath.Join(dir, "..", "n")} {
 				g.Expect(os.Mkdir(folder, 0o755)).To(Succeed())
@@ -102,7 +102,7 @@ func TestChainBesideRejectsUnusableDropInDirectory(t *testing.T) {
 
 func TestKeeperWithInlineAndDropInPlugins(t *testing.T) {
 	g := NewWithT(t)
-	dir, path := conf(t)
+	dir, path := newConfDir(t)
 	write(t, path, chained)
 	g.Expect(os.Mkdir(filepath.Join(dir, "n"), 0o755)).To(Succeed())
 	write(t, filepath.Join(dir, "n", "20-portmap.conf"), `{"type":"portmap"}`)

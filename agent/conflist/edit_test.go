@@ -45,8 +45,8 @@ const (
 
 func chain(data []byte) ([]byte, error) { return Chain(data, []byte(ours)) }
 
-// conf makes a folder with the configuration plain.
-func conf(t *testing.T) (dir, path string) {
+// newConfDir creates a directory with a configuration that lacks the plugin.
+func newConfDir(t *testing.T) (dir, path string) {
 	t.Helper()
 	dir = filepath.Join(t.TempDir(), "net.d")
 	NewWithT(t).Expect(os.Mkdir(dir, 0o755)).To(Succeed())
@@ -79,7 +79,7 @@ func stat(t *testing.T, path string) *syscall.Stat_t {
 
 func TestEditKeepsModeAndOwner(t *testing.T) {
 	g := NewWithT(t)
-	dir, path := conf(t)
+	dir, path := newConfDir(t)
 	uid, gid := os.Getuid(), os.Getgid()
 	if uid == 0 {
 		uid, gid = 1234, 2345
@@ -99,7 +99,7 @@ func TestEditKeepsModeAndOwner(t *testing.T) {
 // containerd reloads when a file in the directory is written, renamed or removed, but not when one is created.
 func TestEditFollowsSymlinksAndTriggersRuntimeReload(t *testing.T) {
 	g := NewWithT(t)
-	dir, path := conf(t)
+	dir, path := newConfDir(t)
 	target := filepath.Join(t.TempDir(), "real")
 	g.Expect(os.Rename(path, target)).To(Succeed())
 	g.Expect(os.Symlink(target, path)).To(Succeed())
@@ -137,8 +137,8 @@ func TestEditLeavesSinglePluginConfigUnchanged(t *testing.T) {
 	g.Expect(content(t, path)).To(Equal(plain))
 }
 
-// withoutRights runs f as a user who may only read, also where the tests run as root.
-func withoutRights(f func()) {
+// asReadOnlyUser runs f as a user who may only read, also where the tests run as root.
+func asReadOnlyUser(f func()) {
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
@@ -151,19 +151,19 @@ func withoutRights(f func()) {
 
 func TestEditFailsInReadOnlyDirectory(t *testing.T) {
 	g := NewWithT(t)
-	dir, path := conf(t)
+	dir, path := newConfDir(t)
 	g.Expect(os.Chmod(dir, 0o555)).To(Succeed())
 	defer func() { g.Expect(os.Chmod(dir, 0o755)).To(Succeed()) }()
 	g.Expect(os.Chmod(filepath.Join(dir, "..", ".."), 0o755)).To(Succeed(), "others may not read in it")
 	var err error
-	withoutRights(func() { _, err = Edit(path, chain) })
+	asReadOnlyUser(func() { _, err = Edit(path, chain) })
 	g.Expect(err).To(MatchError(fs.ErrPermission))
 	g.Expect(err).To(MatchError("writing "+path+": open "+path+": permission denied"), "it is the same each time, as people are told what is new")
 	g.Expect(content(t, path)).To(Equal(plain))
 }
 
-// before runs a function before each exchange, with the number of the exchange.
-func before(t *testing.T, f func(n int) error) {
+// beforeExchange runs a function before each exchange, with the number of the exchange.
+func beforeExchange(t *testing.T, f func(n int) error) {
 	t.Helper()
 	actual, n := exchange, 0
 	exchange = func(a, b string) error {
@@ -204,8 +204,8 @@ func TestEditKeepsConcurrentChanges(t *testing.T) {
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)
-			dir, path := conf(t)
-			before(t, func(n int) error { return row.others(path, n) })
+			dir, path := newConfDir(t)
+			beforeExchange(t, func(n int) error { return row.others(path, n) })
 			_, err := Edit(path, chain)
 			g.Expect(err).To(MatchError(ErrChanged))
 			g.Expect(content(t, path)).To(Equal(row.want))
@@ -214,8 +214,8 @@ func TestEditKeepsConcurrentChanges(t *testing.T) {
 	}
 	t.Run("the file is removed", func(t *testing.T) {
 		g := NewWithT(t)
-		dir, path := conf(t)
-		before(t, func(int) error { return os.Remove(path) })
+		dir, path := newConfDir(t)
+		beforeExchange(t, func(int) error { return os.Remove(path) })
 		_, err := Edit(path, chain)
 		g.Expect(err).To(MatchError(fs.ErrNotExist))
 		g.Expect(names(t, dir)).To(BeEmpty())
@@ -224,8 +224,8 @@ func TestEditKeepsConcurrentChanges(t *testing.T) {
 
 func TestEditWorksWithoutRenameExchange(t *testing.T) {
 	g := NewWithT(t)
-	dir, path := conf(t)
-	before(t, func(int) error { return os.NewSyscallError("renameat2", unix.EINVAL) })
+	dir, path := newConfDir(t)
+	beforeExchange(t, func(int) error { return os.NewSyscallError("renameat2", unix.EINVAL) })
 	g.Expect(Edit(path, chain)).To(BeTrue())
 	g.Expect(content(t, path)).To(Equal(chained))
 	g.Expect(names(t, dir)).To(ConsistOf("10-n.conflist"))
@@ -233,7 +233,7 @@ func TestEditWorksWithoutRenameExchange(t *testing.T) {
 
 func TestEditNeverRevertsARacingWrite(t *testing.T) {
 	g := NewWithT(t)
-	dir, path := conf(t)
+	dir, path := newConfDir(t)
 	now, ended := make(chan int64, 1), make(chan error)
 	var written atomic.Int64
 	go func() {
@@ -253,7 +253,7 @@ func TestEditNeverRevertsARacingWrite(t *testing.T) {
 			now <- version
 		}
 	}
-	before(t, func(int) error { next(); return nil })
+	beforeExchange(t, func(int) error { next(); return nil })
 	write(t, path, `{"name":"0","plugins":[{"type":"bridge"}]}`)
 	for version < 100 {
 		changed, err := Edit(path, chain)

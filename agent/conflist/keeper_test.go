@@ -58,8 +58,8 @@ type kept struct {
 	logs []string
 }
 
-// keep runs a Keeper until the test ends.
-func keep(t *testing.T, dir string, more func(*Keeper)) *kept {
+// startKeeper runs a Keeper until the test ends.
+func startKeeper(t *testing.T, dir string, more func(*Keeper)) *kept {
 	t.Helper()
 	k := &kept{}
 	k.Keeper = &Keeper{
@@ -132,9 +132,9 @@ func TestKeeperRestoresTheEntryAfterAnOverwrite(t *testing.T) {
 		t.Run("another writer's conflist "+row.name, func(t *testing.T) {
 			t.Parallel()
 			g := NewWithT(t)
-			dir, path := conf(t)
+			dir, path := newConfDir(t)
 			g.Expect(Edit(path, func(data []byte) ([]byte, error) { return Chain(data, []byte(fancy)) })).To(BeTrue())
-			k := keep(t, dir, nil)
+			k := startKeeper(t, dir, nil)
 			g.Eventually(k.looked, "10s", "5ms").Should(BeTrue())
 			g.Expect(k.Chained()).To(BeTrue())
 			g.Expect(k.reasserts.Load()).To(BeZero())
@@ -151,11 +151,11 @@ func TestKeeperRestoresTheEntryAfterAnOverwrite(t *testing.T) {
 
 func TestKeeperIgnoresInvalidEntryFileAndLogsOnce(t *testing.T) {
 	g := NewWithT(t)
-	dir, path := conf(t)
+	dir, path := newConfDir(t)
 	durable := filepath.Join(dir, agent.EntryFile)
 	write(t, durable, `{"type":"bridge"}`)
 	before := stat(t, path)
-	k := keep(t, dir, nil)
+	k := startKeeper(t, dir, nil)
 	g.Eventually(k.logged, "10s").Should(ConsistOf(And(ContainSubstring(ErrEntry.Error()), ContainSubstring(durable))))
 	// It is looked at again with each change in the folder.
 	for range 10 {
@@ -190,7 +190,7 @@ func TestKeeperLeavesUnusableConfigsUnchanged(t *testing.T) {
 				write(t, path, row.text)
 				there = names(t, dir)
 			}
-			k := keep(t, dir, nil)
+			k := startKeeper(t, dir, nil)
 			g.Eventually(k.logged, "10s").Should(ContainElement(ContainSubstring(row.why)))
 			lines := len(k.logged())
 			g.Consistently(k.logged, minRepairInterval*3/2).Should(HaveLen(lines))
@@ -217,12 +217,12 @@ func TestKeeperLeavesUnusableConfigsUnchanged(t *testing.T) {
 func TestKeeperFollowsTheActiveConfig(t *testing.T) {
 	t.Run("a new conflist that sorts earlier", func(t *testing.T) {
 		g := NewWithT(t)
-		dir, path := conf(t)
+		dir, path := newConfDir(t)
 		write(t, path, chained)
 		later := filepath.Join(dir, "20-later.conflist")
 		write(t, later, plain)
 		before := []any{stat(t, path), stat(t, later)}
-		k := keep(t, dir, nil)
+		k := startKeeper(t, dir, nil)
 		g.Eventually(k.looked, "10s", "5ms").Should(BeTrue())
 
 		write(t, filepath.Join(dir, "05-new.conflist"), newer)
@@ -241,7 +241,7 @@ func TestKeeperWatchesRecreatedDirectory(t *testing.T) {
 	held, err := os.Open(dir)
 	g.Expect(err).NotTo(HaveOccurred())
 	defer func() { g.Expect(held.Close()).To(Succeed()) }()
-	k := keep(t, dir, nil)
+	k := startKeeper(t, dir, nil)
 	g.Eventually(k.looked, "10s", "5ms").Should(BeTrue())
 
 	g.Expect(os.Remove(dir)).To(Succeed())
@@ -255,9 +255,9 @@ func TestKeeperWatchesRecreatedDirectory(t *testing.T) {
 // Another process removes the entry as soon as it appears.
 func TestKeeperRateLimitsRepairs(t *testing.T) {
 	g := NewWithT(t)
-	dir, path := conf(t)
+	dir, path := newConfDir(t)
 	write(t, filepath.Join(dir, agent.EntryFile), ours)
-	k := keep(t, dir, nil)
+	k := startKeeper(t, dir, nil)
 	const rounds = repairLogLimit
 	began := time.Now()
 	for range rounds {
@@ -274,13 +274,13 @@ func TestKeeperRateLimitsRepairs(t *testing.T) {
 // A change to a symlink's target emits no event.
 func TestKeeperResyncsEveryMinute(t *testing.T) {
 	g := NewWithT(t)
-	dir, path := conf(t)
+	dir, path := newConfDir(t)
 	target := filepath.Join(t.TempDir(), "real")
 	write(t, target, chained)
 	g.Expect(os.Remove(path)).To(Succeed())
 	g.Expect(os.Symlink(target, path)).To(Succeed())
 	clock := clocktesting.NewFakeClock(time.Now())
-	k := keep(t, dir, func(k *Keeper) { k.Clock = clock })
+	k := startKeeper(t, dir, func(k *Keeper) { k.Clock = clock })
 	g.Eventually(clock.HasWaiters, "10s").Should(BeTrue())
 
 	write(t, target, plain)
@@ -293,14 +293,14 @@ func TestKeeperResyncsEveryMinute(t *testing.T) {
 
 func TestKeeperIgnoresEventsOfItsOwnTemporaryFiles(t *testing.T) {
 	g := NewWithT(t)
-	dir, path := conf(t)
+	dir, path := newConfDir(t)
 	write(t, filepath.Join(dir, agent.EntryFile), ours)
 	var attempts atomic.Int64
-	before(t, func(int) error {
+	beforeExchange(t, func(int) error {
 		attempts.Add(1)
 		return os.ErrPermission
 	})
-	k := keep(t, dir, nil)
+	k := startKeeper(t, dir, nil)
 	g.Eventually(attempts.Load, "10s").Should(BeEquivalentTo(1))
 	g.Consistently(attempts.Load, 5*debounceDelay).Should(BeEquivalentTo(1))
 	g.Expect(content(t, path)).To(Equal(plain))

@@ -39,7 +39,7 @@ func TestChainLeavesOneEntryInAMultusList(t *testing.T) {
 			g := NewWithT(t)
 			g.Expect(Chain([]byte(initial), []byte(ours))).To(BeEquivalentTo(want))
 
-			dir, path := conf(t)
+			dir, path := newConfDir(t)
 			write(t, path, initial)
 			write(t, filepath.Join(dir, agent.EntryFile), ours)
 			k := &Keeper{Dir: dir}

@@ -45,9 +45,9 @@ func genValue(depth int) *rapid.Generator[string] {
 		case 0:
 			return genScalar.Draw(t, "scalar")
 		case 1:
-			return between(t, "[", rapid.SliceOfN(genValue(depth-1), 0, 3).Draw(t, "elements"), "]")
+			return joinWithWhitespace(t, "[", rapid.SliceOfN(genValue(depth-1), 0, 3).Draw(t, "elements"), "]")
 		default:
-			return between(t, "{", genMembers(depth-1).Draw(t, "members"), "}")
+			return joinWithWhitespace(t, "{", genMembers(depth-1).Draw(t, "members"), "}")
 		}
 	})
 }
@@ -62,8 +62,8 @@ func member(t *rapid.T, key, value string) string {
 	return key + genBlank.Draw(t, "blank") + ":" + genBlank.Draw(t, "blank") + value
 }
 
-// between joins values, with blanks around each.
-func between(t *rapid.T, first string, values []string, last string) string {
+// joinWithWhitespace joins values, with blanks around each.
+func joinWithWhitespace(t *rapid.T, first string, values []string, last string) string {
 	var text strings.Builder
 	text.WriteString(first + genBlank.Draw(t, "blank"))
 	for i, value := range values {
@@ -77,7 +77,7 @@ func between(t *rapid.T, first string, values []string, last string) string {
 
 func genObject(t *rapid.T, required ...string) string {
 	members := append(genMembers(2).Draw(t, "more"), required...)
-	return between(t, "{", rapid.Permutation(members).Draw(t, "members"), "}")
+	return joinWithWhitespace(t, "{", rapid.Permutation(members).Draw(t, "members"), "}")
 }
 
 var genPlugin = rapid.Custom(func(t *rapid.T) string {
@@ -88,7 +88,7 @@ var genPlugin = rapid.Custom(func(t *rapid.T) string {
 var genList = rapid.Custom(func(t *rapid.T) string {
 	plugins := rapid.SliceOfN(genPlugin, 1, 4).Draw(t, "plugins")
 	key := rapid.SampledFrom([]string{`"plugins"`, `"\u0070lugins"`}).Draw(t, "key")
-	list := genObject(t, member(t, `"name"`, `"n"`), member(t, key, between(t, "[", plugins, "]")))
+	list := genObject(t, member(t, `"name"`, `"n"`), member(t, key, joinWithWhitespace(t, "[", plugins, "]")))
 	if rapid.Bool().Draw(t, "twice") {
 		// The first of two lists does not count, whatever it is.
 		list = "{" + member(t, `"plugins"`, genValue(2).Draw(t, "other")) + "," + list[1:]
@@ -119,7 +119,7 @@ func TestChainAddsOneEntryAndChangesNothingElse(t *testing.T) {
 		if len(is.Plugins) != n+1 || is.Plugins[n].Network.Type != "aether-cni" {
 			t.Fatalf("%d plugins became %d:\n%s", n, len(is.Plugins), after)
 		}
-		if !reflect.DeepEqual(is.Plugins[:n], was.Plugins) || !reflect.DeepEqual(rest(t, before), rest(t, string(after))) {
+		if !reflect.DeepEqual(is.Plugins[:n], was.Plugins) || !reflect.DeepEqual(fieldsExceptPlugins(t, before), fieldsExceptPlugins(t, string(after))) {
 			t.Fatalf("something else changed:\n%s", after)
 		}
 		if got, last, err := Entry(after); err != nil || !last || string(got) != entry {
@@ -145,8 +145,8 @@ func load(t *rapid.T, text string) *libcni.NetworkConfigList {
 	return list
 }
 
-// rest is all but the plugins.
-func rest(t *rapid.T, text string) map[string]any {
+// fieldsExceptPlugins parses a configuration and drops its plugins.
+func fieldsExceptPlugins(t *rapid.T, text string) map[string]any {
 	var fields map[string]any
 	if err := json.Unmarshal([]byte(text), &fields); err != nil {
 		t.Fatal(err)

@@ -87,10 +87,10 @@ func TestReadyFailsIfPodsWouldBypassThePlugin(t *testing.T) {
 
 func TestReadyWaitsForTheFirstConfiguration(t *testing.T) {
 	g := NewWithT(t)
-	dir, path := conf(t)
+	dir, path := newConfDir(t)
 	g.Expect(os.Remove(path)).To(Succeed())
 	clock := clocktesting.NewFakeClock(time.Now())
-	k := keep(t, dir, func(k *Keeper) { k.Clock = clock })
+	k := startKeeper(t, dir, func(k *Keeper) { k.Clock = clock })
 	g.Eventually(clock.HasWaiters, "10s").Should(BeTrue())
 	clock.Step(firstConfigTimeout - time.Second)
 	g.Expect(k.Ready()).To(Succeed())
@@ -104,11 +104,11 @@ func TestReadyWaitsForTheFirstConfiguration(t *testing.T) {
 // No Pod can start if the configuration names a binary that the runtime cannot find.
 func TestKeeperDoesNotChainIfRuntimeCannotFindTheBinary(t *testing.T) {
 	g := NewWithT(t)
-	dir, path := conf(t)
+	dir, path := newConfDir(t)
 	write(t, filepath.Join(dir, agent.EntryFile), ours)
 	bin := t.TempDir()
 	write(t, filepath.Join(bin, agent.PluginType), "")
-	k := keep(t, dir, func(k *Keeper) { k.Bin = bin })
+	k := startKeeper(t, dir, func(k *Keeper) { k.Bin = bin })
 	g.Eventually(k.logged, "10s").Should(ConsistOf(ContainSubstring(ErrElsewhere.Error())))
 	g.Expect(content(t, path)).To(Equal(plain))
 

@@ -31,7 +31,7 @@ import (
 // plugin, however often it is put back.
 func TestKeeperIsNotReadyIfTheEntryKeepsBeingRemoved(t *testing.T) {
 	g := NewWithT(t)
-	dir, path := conf(t)
+	dir, path := newConfDir(t)
 	write(t, filepath.Join(dir, agent.EntryFile), ours)
 	k := &Keeper{Dir: dir}
 	look := func() { k.recordResult(k.repair()) }
@@ -61,7 +61,7 @@ func TestKeeperIsNotReadyIfTheEntryKeepsBeingRemoved(t *testing.T) {
 
 func TestKeeperLogsRepeatedRepairsOnce(t *testing.T) {
 	g := NewWithT(t)
-	dir, path := conf(t)
+	dir, path := newConfDir(t)
 	write(t, filepath.Join(dir, agent.EntryFile), ours)
 	lines := 0
 	k := &Keeper{Dir: dir, Log: funcr.New(func(_, _ string) { lines++ }, funcr.Options{})}

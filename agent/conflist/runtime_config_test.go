@@ -123,13 +123,13 @@ func (r *fakeRuntime) times() int {
 // TestKeeperTrustsTheRuntimeOverFiles: k3s with the defaults, on a node that has the usual folders too.
 func TestKeeperTrustsTheRuntimeOverFiles(t *testing.T) {
 	g := NewWithT(t)
-	dir, path := conf(t)
+	dir, path := newConfDir(t)
 	write(t, path, chained)
 	loaded := []string{"bridge", agent.PluginType}
 	r := &fakeRuntime{says: cri.Config{ConfDir: "/k3s/net.d", Loaded: []string{"flannel"}}}
 	clock := clocktesting.NewFakeClock(time.Now())
 	g.Expect((&Keeper{Dir: dir, Ask: r.ask}).Ready()).To(MatchError(errRuntimeNotQueried))
-	k := keep(t, dir, func(k *Keeper) { k.Ask, k.Clock, k.NodeDir = r.ask, clock, Folder{Name: "/etc/cni/net.d"} })
+	k := startKeeper(t, dir, func(k *Keeper) { k.Ask, k.Clock, k.NodeDir = r.ask, clock, Folder{Name: "/etc/cni/net.d"} })
 	g.Eventually(clock.HasWaiters, "10s").Should(BeTrue())
 	g.Expect(k.Ready()).To(MatchError(ContainSubstring("from /k3s/net.d; set cniConfDir to that directory")))
 	g.Expect(r.times()).To(Equal(1))
@@ -152,7 +152,7 @@ func TestKeeperTrustsTheRuntimeOverFiles(t *testing.T) {
 // containerd does not notice files that are moved into its directory.
 func TestKeeperTriggersReloadOfStaleRuntimeConfig(t *testing.T) {
 	g := NewWithT(t)
-	dir, path := conf(t)
+	dir, path := newConfDir(t)
 	write(t, path, chained)
 	r := &fakeRuntime{says: cri.Config{ConfDir: dir, Loaded: []string{"bridge"}}}
 	events := watch(t, dir)
@@ -164,7 +164,7 @@ func TestKeeperTriggersReloadOfStaleRuntimeConfig(t *testing.T) {
 		}
 	}()
 	clock := clocktesting.NewFakeClock(time.Now())
-	k := keep(t, dir, func(k *Keeper) { k.Ask, k.Clock, k.NodeDir = r.ask, clock, Folder{Name: dir} })
+	k := startKeeper(t, dir, func(k *Keeper) { k.Ask, k.Clock, k.NodeDir = r.ask, clock, Folder{Name: dir} })
 	g.Eventually(clock.HasWaiters, "10s").Should(BeTrue())
 	g.Expect(k.Steady()).To(MatchError(errNotReloaded))
 	g.Eventually(func() []string {
@@ -178,9 +178,9 @@ func TestKeeperTriggersReloadOfStaleRuntimeConfig(t *testing.T) {
 
 func TestKeeperDoesNotWaitForUnresponsiveRuntime(t *testing.T) {
 	g := NewWithT(t)
-	dir, path := conf(t)
+	dir, path := newConfDir(t)
 	write(t, filepath.Join(dir, agent.EntryFile), ours)
-	k := keep(t, dir, func(k *Keeper) {
+	k := startKeeper(t, dir, func(k *Keeper) {
 		k.Ask = func(ctx context.Context) (cri.Config, error) {
 			<-ctx.Done()
 			return cri.Config{}, ctx.Err()
@@ -198,7 +198,7 @@ func TestKeeperUnchainsIfBinDirIsWrong(t *testing.T) {
 	for name, attached := range map[string]bool{"no Pod would start": false, "Pods came through it": true} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			dir, path := conf(t)
+			dir, path := newConfDir(t)
 			write(t, path, chained)
 			beside := filepath.Join(dir, "other", dropInFile)
 			g.Expect(os.Mkdir(filepath.Dir(beside), 0o755)).To(Succeed())
@@ -208,7 +208,7 @@ func TestKeeperUnchainsIfBinDirIsWrong(t *testing.T) {
 				write(t, filepath.Join(bin, program), "")
 			}
 			r := &fakeRuntime{says: cri.Config{ConfDir: dir, PluginDirs: []string{"/usr/lib/cni"}, Loaded: []string{"bridge", agent.PluginType}}}
-			k := keep(t, dir, func(k *Keeper) {
+			k := startKeeper(t, dir, func(k *Keeper) {
 				k.Bin, k.Ask, k.NodeDir, k.NodeBin = bin, r.ask, Folder{Name: dir}, Folder{Name: bin}
 				k.Attached = func() bool { return attached }
 			})

@@ -27,15 +27,15 @@ import (
 
 // Outsiders do to a folder of CNI configurations what is known of them.
 
-// base has the network of each Pod made, and writes its file in the same way each time.
-func base(dir string) error {
-	return put(dir, "10-base.conflist", "{\n  \"cniVersion\": \"1.0.0\",\n  \"name\": \"base\",\n  \"plugins\": [\n    {\"type\": \"bridge\", \"mtu\": 1450},\n    {\"type\": \"portmap\"}\n  ]\n}\n")
+// writeBaseCNI writes the configuration of the primary CNI.
+func writeBaseCNI(dir string) error {
+	return replaceFile(dir, "10-base.conflist", "{\n  \"cniVersion\": \"1.0.0\",\n  \"name\": \"base\",\n  \"plugins\": [\n    {\"type\": \"bridge\", \"mtu\": 1450},\n    {\"type\": \"portmap\"}\n  ]\n}\n")
 }
 
 // cilium takes another CNI's place: it puts every other file aside.
 func cilium(dir string) error {
 	const own = "05-cilium.conflist"
-	err := put(dir, own, `{"cniVersion":"1.0.0","name":"cilium","plugins":[{"type":"cilium-cni"}]}`)
+	err := replaceFile(dir, own, `{"cniVersion":"1.0.0","name":"cilium","plugins":[{"type":"cilium-cni"}]}`)
 	for _, path := range loaded(dir) {
 		if filepath.Base(path) != own {
 			err = errors.Join(err, os.Rename(path, path+".cilium_bak"))
@@ -60,19 +60,19 @@ func restore(dir string) error {
 // multus makes a file of its own, whose one plugin calls those of the first file.
 func multus(dir string) error {
 	const own = "00-multus.conf"
-	first, err := master(dir, own)
+	first, err := primaryConfig(dir, own)
 	if err != nil {
 		return err
 	}
 	delegate, err := json.Marshal(first)
-	return errors.Join(err, put(dir, own, "{\n        \"cniVersion\": \"1.0.0\",\n        \"name\": \"multus-cni-network\",\n"+
+	return errors.Join(err, replaceFile(dir, own, "{\n        \"cniVersion\": \"1.0.0\",\n        \"name\": \"multus-cni-network\",\n"+
 		"        \"type\": \"multus\",\n        \"delegates\": [\n                "+string(delegate)+"\n        ]\n}\n"))
 }
 
 // istio makes a file of its own, which has the plugins of the first file, and one more.
 func istio(dir string) error {
 	const own = "02-istio-cni.conflist"
-	first, err := master(dir, own)
+	first, err := primaryConfig(dir, own)
 	if err != nil {
 		return err
 	}
@@ -83,11 +83,11 @@ func istio(dir string) error {
 	}
 	first["plugins"] = append(plugins, map[string]any{"type": "istio-cni"})
 	merged, err := json.MarshalIndent(first, "", "  ")
-	return errors.Join(err, put(dir, own, string(merged)+"\n"))
+	return errors.Join(err, replaceFile(dir, own, string(merged)+"\n"))
 }
 
-// master is the first configuration that is not an outsider's own.
-func master(dir, own string) (map[string]any, error) {
+// primaryConfig returns the first configuration other than the caller's own.
+func primaryConfig(dir, own string) (map[string]any, error) {
 	files := slices.DeleteFunc(loaded(dir), func(path string) bool { return filepath.Base(path) == own })
 	data, err := os.ReadFile(files[0])
 	if err != nil {
@@ -108,8 +108,8 @@ func loaded(dir string) []string {
 	return files
 }
 
-// put replaces a file, as all of them do.
-func put(dir, name, text string) error {
+// replaceFile replaces a file as the simulated CNIs do.
+func replaceFile(dir, name, text string) error {
 	path := filepath.Join(dir, name)
 	return errors.Join(os.WriteFile(path+".tmp", []byte(text), 0o640), os.Rename(path+".tmp", path))
 }

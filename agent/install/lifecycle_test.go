@@ -186,20 +186,20 @@ func TestUninstallRestoresNodeAfterAnySequenceOfChanges(t *testing.T) {
 				"conflistReassert": change(func() { a.careless = true }),
 				"tolerations":      change(func() {}), // Neither this nor the next is anything on the node.
 				"resources":        change(func() {}),
-				"base CNI":         outsider(base),
+				"base CNI":         outsider(writeBaseCNI),
 				"Cilium":           outsider(cilium),
 				"Cilium's end":     outsider(restore),
 				"Multus":           outsider(multus),
 				"Istio":            outsider(istio),
 				"other folder": func() {
-					g.Expect(base(never.path("conf-1"))).To(Succeed())
-					g.Expect(base(a.path("conf-1"))).To(Succeed())
+					g.Expect(writeBaseCNI(never.path("conf-1"))).To(Succeed())
+					g.Expect(writeBaseCNI(a.path("conf-1"))).To(Succeed())
 					a.tend()
 				},
 			}
 			names := slices.Sorted(maps.Keys(steps))
 			for _, m := range []*machine{never, a.machine} {
-				g.Expect(base(m.containerd.conf)).To(Succeed())
+				g.Expect(writeBaseCNI(m.containerd.conf)).To(Succeed())
 			}
 			a.roll(func() {})
 			for _, step := range rapid.Permutation(names).Draw(t, "steps")[:rapid.IntRange(0, len(names)).Draw(t, "how many")] {
@@ -219,7 +219,7 @@ func TestUninstallCleansConfigThatIstioCopiesConcurrently(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
 		m := newMachine(g, dir, false)
-		g.Expect(base(m.conf)).To(Succeed())
+		g.Expect(writeBaseCNI(m.conf)).To(Succeed())
 		o := Options{Plugin: filepath.Join(dir, "plugin"), ConfDir: m.conf, BinDir: m.bin, Log: logr.Discard()}
 		g.Expect(os.WriteFile(o.Plugin, []byte(asking), 0o755)).To(Succeed())
 		g.Expect(Install(o)).To(Succeed())
@@ -251,6 +251,6 @@ func copyLate(dir, aside string) error {
 		return err
 	}
 	time.Sleep(settleDelay / 2)
-	return errors.Join(os.MkdirAll(aside, 0o755), put(aside, original, string(read)), istio(aside),
+	return errors.Join(os.MkdirAll(aside, 0o755), replaceFile(aside, original, string(read)), istio(aside),
 		os.Rename(filepath.Join(aside, own), filepath.Join(dir, own)))
 }

@@ -40,13 +40,13 @@ func haveCode(code uint) OmegaMatcher {
 func TestServerTracksAttachments(t *testing.T) {
 	t.Run("CHECK after a good ADD succeeds, also after a restart", func(t *testing.T) {
 		g, dir := NewWithT(t), t.TempDir()
-		a := serving(t, dir)
+		a := startServer(t, dir)
 		pod := attachment(t, "a")
 		g.Expect(a.call(socket.Check, pod)).To(haveCode(types.ErrUnknownContainer))
 		g.Expect(a.call(socket.Add, pod)).To(Succeed())
 		g.Expect(a.call(socket.Check, pod)).To(Succeed())
 		g.Expect(a.stop()).To(Succeed())
-		a = serving(t, dir)
+		a = startServer(t, dir)
 		g.Expect(a.call(socket.Check, pod)).To(Succeed())
 		pod.Netns = "/run/netns/other"
 		g.Expect(a.call(socket.Check, pod)).To(haveCode(types.ErrInvalidNetNS))
@@ -54,7 +54,7 @@ func TestServerTracksAttachments(t *testing.T) {
 	t.Run("DEL succeeds if repeated or if the attachment is unknown", func(t *testing.T) {
 		g := NewWithT(t)
 		seen := &observed{}
-		a := serving(t, t.TempDir(), func(s *Server) { s.Observe = seen.observe })
+		a := startServer(t, t.TempDir(), func(s *Server) { s.Observe = seen.observe })
 		pod := attachment(t, "a")
 		g.Expect(a.call(socket.Add, pod)).To(Succeed())
 		withoutSandbox := pod
@@ -67,7 +67,7 @@ func TestServerTracksAttachments(t *testing.T) {
 	})
 	t.Run("GC removes attachments without a Pod, only in its own network", func(t *testing.T) {
 		g := NewWithT(t)
-		a := serving(t, t.TempDir())
+		a := startServer(t, t.TempDir())
 		listed, stale, other := attachment(t, "listed"), attachment(t, "stale"), attachment(t, "other")
 		other.Network = "storage"
 		second := listed
@@ -83,23 +83,23 @@ func TestServerTracksAttachments(t *testing.T) {
 	})
 }
 
-// careless fails to attach, and remembers what it was to detach.
-type careless struct {
+// failingNetwork fails to attach, and remembers what it was to detach.
+type failingNetwork struct {
 	Verify
 	detached []string
 }
 
-func (*careless) Attach(context.Context, socket.Attachment) error { return errors.New("no room") }
+func (*failingNetwork) Attach(context.Context, socket.Attachment) error { return errors.New("no room") }
 
-func (c *careless) Detach(_ context.Context, a socket.Attachment) error {
+func (c *failingNetwork) Detach(_ context.Context, a socket.Attachment) error {
 	c.detached = append(c.detached, a.ContainerID)
 	return nil
 }
 
 func TestFailedAddIsNotRecordedButDelStillDetaches(t *testing.T) {
 	g := NewWithT(t)
-	network := &careless{}
-	a := serving(t, t.TempDir(), func(s *Server) { s.Network = network })
+	network := &failingNetwork{}
+	a := startServer(t, t.TempDir(), func(s *Server) { s.Network = network })
 	pod := attachment(t, "a")
 	g.Expect(a.call(socket.Add, pod)).To(And(haveCode(types.ErrInternal), MatchError("no room")))
 	g.Expect(a.call(socket.Check, pod)).To(haveCode(types.ErrUnknownContainer))

@@ -57,7 +57,7 @@ func TestServerRejectsMalformedRequests(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			seen := &observed{}
-			a := serving(t, t.TempDir(), func(s *Server) { s.Observe = seen.observe })
+			a := startServer(t, t.TempDir(), func(s *Server) { s.Observe = seen.observe })
 			conn := dial(t, a.Socket)
 			_, _ = io.WriteString(conn, row.sent)
 			answer := make([]byte, 4096)
@@ -72,7 +72,7 @@ func TestServerRejectsMalformedRequests(t *testing.T) {
 
 func TestServerIsNotBlockedByStalledClients(t *testing.T) {
 	g := NewWithT(t)
-	a := serving(t, t.TempDir())
+	a := startServer(t, t.TempDir())
 	pod := attachment(t, "a")
 	// More than are served at once never send anything, and as many never read.
 	for range maxConcurrentCalls + 10 {
@@ -87,7 +87,7 @@ func TestServerIsNotBlockedByStalledClients(t *testing.T) {
 func TestServerHandlesConcurrentAdds(t *testing.T) {
 	g := NewWithT(t)
 	seen := &observed{}
-	a := serving(t, t.TempDir(), func(s *Server) { s.Observe = seen.observe })
+	a := startServer(t, t.TempDir(), func(s *Server) { s.Observe = seen.observe })
 	const pods = 100
 	errs := make([]error, pods)
 	var group sync.WaitGroup
@@ -111,7 +111,7 @@ func TestServerAcceptsOnlyRootClients(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	t.Cleanup(func() { _ = os.RemoveAll(dir) })
 	g.Expect(os.Chmod(dir, 0o755)).To(Succeed())
-	a := serving(t, dir)
+	a := startServer(t, dir)
 	callAs := func(uid uint32) string {
 		cmd := exec.Command("/proc/self/exe")
 		cmd.Env = inRole("caller", a.Socket)

@@ -43,7 +43,7 @@ func TestListenCreatesSocketWithMode0600(t *testing.T) {
 // No request may fail during the handover, because Pods keep starting during a rolling update.
 func TestServerWaitsForThePreviousAgent(t *testing.T) {
 	g, dir := NewWithT(t), filepath.Join(t.TempDir(), "run", "aether") // The first makes these folders.
-	serves, pod := serving(t, dir), attachment(t, "a")
+	serves, pod := startServer(t, dir), attachment(t, "a")
 	g.Expect(serves.call(socket.Add, pod)).To(Succeed())
 	waiting := func() *agent {
 		next := newAgent(t, dir).run()
@@ -85,7 +85,7 @@ func TestServerRecoversFromBeingKilledDuringARequest(t *testing.T) {
 	// The next one finds the socket file, and no record of what was not finished.
 	g.Expect(killed.Socket).To(BeAnExistingFile())
 	g.Expect(killed.Ready(t.Context())).To(MatchError(ContainSubstring("the agent has exited")))
-	next := serving(t, dir)
+	next := startServer(t, dir)
 	g.Expect(next.call(socket.Check, pod)).To(MatchError(ContainSubstring("has not attached")))
 	g.Expect(next.call(socket.Add, pod)).To(Succeed())
 }
@@ -93,7 +93,7 @@ func TestServerRecoversFromBeingKilledDuringARequest(t *testing.T) {
 func TestServerFinishesRequestsDuringShutdown(t *testing.T) {
 	g := NewWithT(t)
 	slow := &slow{begun: make(chan struct{}), goOn: make(chan struct{})}
-	a := serving(t, t.TempDir(), func(s *Server) { s.Network = slow })
+	a := startServer(t, t.TempDir(), func(s *Server) { s.Network = slow })
 	answer, stopped := make(chan error, 1), make(chan error, 1)
 	go func() { answer <- a.call(socket.Add, attachment(t, "a")) }()
 	<-slow.begun

@@ -87,7 +87,7 @@ func TestServerAttachesPodsOfSupportedCNIs(t *testing.T) {
 	} {
 		t.Run(row.cni, func(t *testing.T) {
 			g := NewWithT(t)
-			a, pod := serving(t, t.TempDir()), attachment(t, "a")
+			a, pod := startServer(t, t.TempDir()), attachment(t, "a")
 			result := strings.ReplaceAll(row.result, "/var/run/netns/a", pod.Netns)
 			pod.Config = fmt.Appendf(nil, `{"cniVersion":%q,"name":"pods","type":"aether-cni","prevResult":%s}`, row.version, result)
 			for _, command := range []string{socket.Add, socket.Check, socket.Del} {

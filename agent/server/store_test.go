@@ -31,7 +31,7 @@ import (
 
 func TestStoreRemovesCorruptRecords(t *testing.T) {
 	g, dir := NewWithT(t), t.TempDir()
-	a := serving(t, dir)
+	a := startServer(t, dir)
 	good, torn := attachment(t, "good"), attachment(t, "torn")
 	g.Expect(a.call(socket.Add, good)).To(Succeed())
 	g.Expect(a.call(socket.Add, torn)).To(Succeed())
@@ -48,7 +48,7 @@ func TestStoreRemovesCorruptRecords(t *testing.T) {
 	}
 	g.Expect(a.stop()).To(Succeed())
 
-	a = serving(t, dir)
+	a = startServer(t, dir)
 	g.Eventually(func() ([]os.DirEntry, error) { return os.ReadDir(a.Dir) }, "5s").Should(HaveLen(1))
 	g.Expect(a.log.String()).To(And(ContainSubstring(copied), ContainSubstring("Removing a corrupt attachment record"), ContainSubstring("partially written")))
 	g.Expect(a.call(socket.Check, good)).To(Succeed())

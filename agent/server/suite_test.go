@@ -114,8 +114,8 @@ func (a *agent) run() *agent {
 	return a
 }
 
-// serving is a Server in dir that answers.
-func serving(t *testing.T, dir string, change ...func(*Server)) *agent {
+// startServer starts a Server in dir and waits until it responds.
+func startServer(t *testing.T, dir string, change ...func(*Server)) *agent {
 	t.Helper()
 	a := newAgent(t, dir, change...).run()
 	NewWithT(t).Eventually(a.log.String, "10s", "5ms").Should(ContainSubstring("Serving CNI requests"))

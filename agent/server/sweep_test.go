@@ -33,7 +33,7 @@ const otherPodNetns = "cni-0d8a4a3c-6f0e-4c3b-9a53-0f3a1f6f2b11"
 
 func TestSweepRunsAtStartupAndPeriodically(t *testing.T) {
 	g, dir := NewWithT(t), t.TempDir()
-	a := serving(t, dir)
+	a := startServer(t, dir)
 	early, late, unseen := attachment(t, "early"), attachment(t, "late"), attachment(t, "unseen")
 	for _, pod := range []socket.Attachment{early, late, unseen} {
 		g.Expect(os.WriteFile(filepath.Join(filepath.Dir(pod.Netns), otherPodNetns), nil, 0o600)).To(Succeed())
@@ -45,7 +45,7 @@ func TestSweepRunsAtStartupAndPeriodically(t *testing.T) {
 	g.Expect(os.RemoveAll(filepath.Dir(unseen.Netns))).To(Succeed())
 
 	clock := testclock.NewFakeClock(time.Now())
-	a = serving(t, dir, func(s *Server) { s.clock = clock })
+	a = startServer(t, dir, func(s *Server) { s.clock = clock })
 	onRecord := func() []socket.Attachment { return a.store.all() }
 	g.Eventually(onRecord, "5s").Should(ConsistOf(HaveField("ContainerID", "late"), HaveField("ContainerID", "unseen")))
 	g.Expect(os.Remove(late.Netns)).To(Succeed())

@@ -97,10 +97,10 @@ func TestCallDescribesWhyTheAgentIsUnreachable(t *testing.T) {
 		{"a socket file that a killed agent left", stale, And(MatchError(syscall.ECONNREFUSED), MatchError(ContainSubstring("the agent has exited")))},
 		{"an agent that hangs", listen(t, func(*net.UnixConn) { <-t.Context().Done() }), And(MatchError(context.DeadlineExceeded), MatchError(ContainSubstring("did not respond in time")))},
 		{"the agent exits before reading", listen(t, func(*net.UnixConn) {}), MatchError(ContainSubstring("exited while handling the request"))},
-		{"the agent exits before responding", answering(t, ""), MatchError(ContainSubstring("exited while handling the request"))},
-		{"the agent exits while responding", answering(t, `{"error":`), MatchError(ContainSubstring("exited while handling the request"))},
-		{"garbage", answering(t, "HTTP/1.1 400 Bad Request"), MatchError(ContainSubstring("invalid character 'H'"))},
-		{"an oversized response", answering(t, strings.Repeat(" ", 1<<20)), MatchError(ContainSubstring("longer than 65536 bytes"))},
+		{"the agent exits before responding", listenAndRespond(t, ""), MatchError(ContainSubstring("exited while handling the request"))},
+		{"the agent exits while responding", listenAndRespond(t, `{"error":`), MatchError(ContainSubstring("exited while handling the request"))},
+		{"garbage", listenAndRespond(t, "HTTP/1.1 400 Bad Request"), MatchError(ContainSubstring("invalid character 'H'"))},
+		{"an oversized response", listenAndRespond(t, strings.Repeat(" ", 1<<20)), MatchError(ContainSubstring("longer than 65536 bytes"))},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -114,7 +114,7 @@ func TestCallDescribesWhyTheAgentIsUnreachable(t *testing.T) {
 	}
 }
 
-func answering(t *testing.T, text string) string {
+func listenAndRespond(t *testing.T, text string) string {
 	return listen(t, func(conn *net.UnixConn) {
 		_, _ = socket.Receive(conn)
 		_, _ = io.WriteString(conn, text)

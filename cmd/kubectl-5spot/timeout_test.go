@@ -26,8 +26,8 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// silent starts a server that accepts connections and never answers. Each of them is told of.
-func silent(t *testing.T) (server string, accepted <-chan net.Conn) {
+// startUnresponsiveServer starts a server that never responds. It sends each accepted connection to the channel.
+func startUnresponsiveServer(t *testing.T) (server string, accepted <-chan net.Conn) {
 	t.Helper()
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -50,7 +50,7 @@ func silent(t *testing.T) (server string, accepted <-chan net.Conn) {
 func TestCommandsTimeOutOnUnresponsiveCluster(t *testing.T) {
 	NewWithT(t).Expect(newCommand().PersistentFlags().Lookup("request-timeout").DefValue).To(Equal("15s"))
 	file := manifest(t)
-	server, accepted := silent(t)
+	server, accepted := startUnresponsiveServer(t)
 	logIn(t, server)
 	says := And(ContainSubstring("the request to the management cluster timed out"), ContainSubstring(server),
 		ContainSubstring("select another cluster with --context or --kubeconfig"), ContainSubstring("--request-timeout"))
@@ -94,7 +94,7 @@ func TestCtrlCEndsACommandAtOnce(t *testing.T) {
 	for _, command := range []string{"explain x", "nodes", "preview x", "preview -f " + manifest(t)} {
 		t.Run(command, func(t *testing.T) {
 			g := NewWithT(t)
-			server, accepted := silent(t)
+			server, accepted := startUnresponsiveServer(t)
 			logIn(t, server)
 			again := exec.Command(os.Args[0], "-test.run=^TestCtrlCEndsACommandAtOnce$")
 			again.Env = append(os.Environ(), "COMMAND=kubectl-5spot "+command)

@@ -48,7 +48,7 @@ func agentOn(node string, containers ...corev1.ContainerStatus) corev1.Pod {
 	}
 }
 
-func waits(reason, message string) corev1.ContainerStatus {
+func containerWaiting(reason, message string) corev1.ContainerStatus {
 	return corev1.ContainerStatus{Name: "aether-agent", Image: "agent:v2", State: corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: reason, Message: message}}}
 }
 
@@ -82,20 +82,20 @@ func TestExplainPodsNamesWhyPodsAreNotReady(t *testing.T) {
 		events []corev1.Event
 		want   string
 	}{
-		"a container is still being created": {pods: []corev1.Pod{agentOn("a", waits("ContainerCreating", "")), fine}},
-		"ErrImagePull":                       {pods: []corev1.Pod{agentOn("a", waits("ErrImagePull", "not found"))}, want: "a: image agent:v2 cannot be pulled: not found"},
+		"a container is still being created": {pods: []corev1.Pod{agentOn("a", containerWaiting("ContainerCreating", "")), fine}},
+		"ErrImagePull":                       {pods: []corev1.Pod{agentOn("a", containerWaiting("ErrImagePull", "not found"))}, want: "a: image agent:v2 cannot be pulled: not found"},
 		"ImagePullBackOff": {
-			pods: []corev1.Pod{agentOn("a", waits("ImagePullBackOff", `Back-off pulling image "agent:v2": ErrImagePull: not found`))},
+			pods: []corev1.Pod{agentOn("a", containerWaiting("ImagePullBackOff", `Back-off pulling image "agent:v2": ErrImagePull: not found`))},
 			want: "a: image agent:v2 cannot be pulled: not found",
 		},
 		"CreateContainerConfigError": {
-			pods: []corev1.Pod{agentOn("a", waits("CreateContainerConfigError", `secret "x" not found`))},
+			pods: []corev1.Pod{agentOn("a", containerWaiting("CreateContainerConfigError", `secret "x" not found`))},
 			want: `a: container aether-agent: CreateContainerConfigError: secret "x" not found`,
 		},
 		"a crash loop during backoff":           {pods: []corev1.Pod{agentOn("a", crashed(backOff, log))}, want: "a: " + crash},
 		"a crash loop while the container runs": {pods: []corev1.Pod{agentOn("a", crashed(running, log))}, want: "a: " + crash},
 		"the most common reason is reported": {
-			pods:   []corev1.Pod{agentOn("d", waits("ErrImagePull", "not found")), agentOn("b"), agentOn("a"), fine},
+			pods:   []corev1.Pod{agentOn("d", containerWaiting("ErrImagePull", "not found")), agentOn("b"), agentOn("a"), fine},
 			events: []corev1.Event{warning("Node", "a", "AgentUnchained", single, 0), warning("Node", "b", "AgentUnchained", single, 0), warning("Node", "c", "AgentUnchained", "old", 0)},
 			want:   "a and 1 more: " + single,
 		},
@@ -109,7 +109,7 @@ func TestExplainPodsNamesWhyPodsAreNotReady(t *testing.T) {
 			want:   "a: no network for sandbox: no aether-cni",
 		},
 		"a host directory cannot be mounted": {
-			pods: []corev1.Pod{agentOn("a", waits("ContainerCreating", "")), agentOn("b", corev1.ContainerStatus{State: running})},
+			pods: []corev1.Pod{agentOn("a", containerWaiting("ContainerCreating", "")), agentOn("b", corev1.ContainerStatus{State: running})},
 			events: []corev1.Event{
 				warning("Pod", "aether-agent-aaaaa", "FailedMount", readOnly, 0), warning("Pod", "aether-agent-bbbbb", "FailedMount", readOnly, 0),
 			},
@@ -159,7 +159,7 @@ func TestExplainPodsIsStable(t *testing.T) {
 	g := NewWithT(t)
 	var pods []corev1.Pod
 	for n := range 2 * maxDiagnosedPods {
-		pods = append(pods, agentOn(fmt.Sprintf("node-%03d", n), waits("ErrImagePull", "not found")))
+		pods = append(pods, agentOn(fmt.Sprintf("node-%03d", n), containerWaiting("ErrImagePull", "not found")))
 	}
 	first := explainPods(agent.Name, pods, nil, nil)
 	g.Expect(first).To(Equal("node-000 and many more: image agent:v2 cannot be pulled: not found"))

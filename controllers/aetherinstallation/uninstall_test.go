@@ -104,7 +104,7 @@ func TestNodesAwaitingUninstall(t *testing.T) {
 				node = testNode("a", "batch")
 			}
 			if row.pullFails {
-				pod.Status.InitContainerStatuses = []corev1.ContainerStatus{waits("ErrImagePull", "not found")}
+				pod.Status.InitContainerStatuses = []corev1.ContainerStatus{containerWaiting("ErrImagePull", "not found")}
 			}
 			if row.cleaned {
 				pod.Status.Conditions[0].Status = corev1.ConditionTrue

@@ -24,16 +24,15 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-func accepted(t *testing.T, spec v1alpha1.Schedule) {
+func expectValid(t *testing.T, spec v1alpha1.Schedule) {
 	t.Helper()
 	if _, errs := NewPlan(Inputs{Own: spec}, root); len(errs) > 0 {
 		t.Errorf("%+v was refused: %v", spec, errs.ToAggregate())
 	}
 }
 
-// refused expects exactly one error, at that field and with that advice, and that all is
-// kept as it is.
-func refused(t *testing.T, spec v1alpha1.Schedule, at, advice string) {
+// expectInvalid expects exactly one error with the given field and advice, and a plan that keeps existing Machines.
+func expectInvalid(t *testing.T, spec v1alpha1.Schedule, at, advice string) {
 	t.Helper()
 	plan, errs := NewPlan(Inputs{Own: spec}, root)
 	if len(errs) != 1 {
@@ -50,7 +49,7 @@ func refused(t *testing.T, spec v1alpha1.Schedule, at, advice string) {
 	}
 }
 
-func expectSays(t testing.TB, p *Plan, instant, reason, message string) {
+func expectReasonAndMessage(t testing.TB, p *Plan, instant, reason, message string) {
 	t.Helper()
 	if is := p.At(at(t, instant)); is.Reason != reason || is.Message != message {
 		t.Errorf("got      %s: %s\nexpected %s: %s", is.Reason, is.Message, reason, message)

@@ -143,7 +143,7 @@ func TestPlanRejectsInvalidDays(t *testing.T) {
 		t.Run(input, func(t *testing.T) {
 			spec := daysAndHours("mon", "9")
 			spec.DaysOfWeek = list("tue", input)
-			refused(t, spec, "spec.schedule.daysOfWeek[1]", advice)
+			expectInvalid(t, spec, "spec.schedule.daysOfWeek[1]", advice)
 		})
 	}
 }
@@ -216,7 +216,7 @@ func TestPlanRejectsInvalidHours(t *testing.T) {
 		t.Run(input, func(t *testing.T) {
 			spec := daysAndHours("mon", "9")
 			spec.HoursOfDay = list("8", input)
-			refused(t, spec, "spec.schedule.hoursOfDay[1]", advice)
+			expectInvalid(t, spec, "spec.schedule.hoursOfDay[1]", advice)
 		})
 	}
 }

@@ -83,7 +83,7 @@ func TestPlanStartsEarlyBeforeWindows(t *testing.T) {
 				in.Override = &v1alpha1.ScheduleOverride{Spec: v1alpha1.ScheduleOverrideSpec{State: v1alpha1.OverrideStopped, Until: metav1.NewTime(at(t, row.stopped))}}
 			}
 			plan := planned(t, in)
-			expectSays(t, plan, row.instant, row.reason, row.message)
+			expectReasonAndMessage(t, plan, row.instant, row.reason, row.message)
 			expectEdges(t, plan, row.instant, row.activation, row.cleanup)
 		})
 	}

@@ -34,15 +34,15 @@ var grammars = []struct {
 	// narrower says that the parser knows more than the pattern can say.
 	narrower bool
 }{
-	{"days", admitted("daysOfWeek"), func(s string) error { return parseDays(s, new(daySet)) }, false},
-	{"hours", admitted("hoursOfDay"), func(s string) error { return parseHours(s, new(hourSet)) }, false},
-	{"time of day", admitted("start"), func(s string) error { _, err := parseTimeOfDay(s); return err }, false},
+	{"days", crdPattern("daysOfWeek"), func(s string) error { return parseDays(s, new(daySet)) }, false},
+	{"hours", crdPattern("hoursOfDay"), func(s string) error { return parseHours(s, new(hourSet)) }, false},
+	{"time of day", crdPattern("start"), func(s string) error { _, err := parseTimeOfDay(s); return err }, false},
 	{"date", datePattern, func(s string) error { _, err := parseDate(s); return err }, true},
-	{"timezone", admitted("timezone"), func(s string) error { _, err := loadZone(s); return err }, true},
+	{"timezone", crdPattern("timezone"), func(s string) error { _, err := loadZone(s); return err }, true},
 }
 
-// admitted is the first pattern by which the API server judges a field of schedules.
-func admitted(name string) *regexp.Regexp {
+// crdPattern returns the first pattern with which the API server validates a schedule field.
+func crdPattern(name string) *regexp.Regexp {
 	crd, err := os.ReadFile("../../config/crd/bases/5spot.finos.org_sharedschedules.yaml")
 	if err != nil {
 		panic(err)
@@ -71,9 +71,8 @@ func checkGrammars(t interface{ Fatalf(string, ...any) }, input string) {
 	}
 }
 
-// genNearlyRight gives what a grammar accepts, with a character put in, taken out or
-// replaced now and then.
-func genNearlyRight() *rapid.Generator[string] {
+// genAlmostValid generates valid input, sometimes with one character inserted, removed or replaced.
+func genAlmostValid() *rapid.Generator[string] {
 	return rapid.Custom(func(t *rapid.T) string {
 		pattern := grammars[rapid.IntRange(0, len(grammars)-1).Draw(t, "grammar")].pattern.String()
 		s := rapid.StringMatching(pattern).Draw(t, "right")
@@ -89,7 +88,7 @@ func genNearlyRight() *rapid.Generator[string] {
 
 func TestPropertyParsersMatchCRDPatterns(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		checkGrammars(t, genNearlyRight().Draw(t, "input"))
+		checkGrammars(t, genAlmostValid().Draw(t, "input"))
 		checkGrammars(t, rapid.String().Draw(t, "anything"))
 	})
 }

@@ -38,7 +38,7 @@ func TestOnDayOffSkipsTheNightThatStartsOnAHoliday(t *testing.T) {
 	spec.Windows[0].OnDayOff = v1alpha1.DayOffSkip
 	plan := compiled(t, spec)
 	expectTimeline(t, plan, "2027-11-24T23:00:00Z", "2027-11-25T06:00:00Z", "2027-11-26T22:00:00Z")
-	expectSays(t, plan, "2027-11-26T03:00:00Z", v1alpha1.ForcedOffReason, `Inactive until Fri 2027-11-26 22:00 UTC: exceptions[0] "Thanksgiving" forces 2027-11-25 off.`)
+	expectReasonAndMessage(t, plan, "2027-11-26T03:00:00Z", v1alpha1.ForcedOffReason, `Inactive until Fri 2027-11-26 22:00 UTC: exceptions[0] "Thanksgiving" forces 2027-11-25 off.`)
 	g.Expect(plan.Oddities(now)).To(BeEmpty())
 }
 
@@ -107,6 +107,6 @@ func TestSharedListOfDaysOffHasNamesAndNoWarning(t *testing.T) {
 	g.Expect(errs).To(BeEmpty())
 	g.Expect(plan.Oddities(day)).To(BeEmpty())
 	g.Expect(plan.ExceptionNames(day, day.Add(24*time.Hour))).To(Equal(list("exceptions[0]", "Christmas Eve")))
-	expectSays(t, plan, "2027-12-24T15:00:00Z", v1alpha1.ForcedOffReason,
+	expectReasonAndMessage(t, plan, "2027-12-24T15:00:00Z", v1alpha1.ForcedOffReason,
 		`Inactive indefinitely (UTC): exceptions[1] "Christmas Eve" forces the 24th day of dec 14:00 to 24:00 off.`)
 }

@@ -58,7 +58,7 @@ func TestOverrideTakesPrecedenceUntilItExpires(t *testing.T) {
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			plan := planned(t, Inputs{Own: row.spec, Override: row.override})
-			expectSays(t, plan, row.instant, row.reason, row.message)
+			expectReasonAndMessage(t, plan, row.instant, row.reason, row.message)
 			expectEdges(t, plan, row.instant, row.activation, row.cleanup)
 		})
 	}

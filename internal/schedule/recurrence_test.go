@@ -73,7 +73,7 @@ func TestNewPlanRejectsRulesThatNeverMatch(t *testing.T) {
 		"repeat: {days: [mon], months: [jul], everyWeeks: 52, startingOn: '2027-01-04'}",
 		"repeat: {months: [dec]}, from: '2027-01-01', to: '2027-11-30'",
 	} {
-		refused(t, parseSchedule(t, "{exceptions: [{active: true, "+fields+"}]}"), "spec.schedule.exceptions[0].repeat", "no date matches this rule")
+		expectInvalid(t, parseSchedule(t, "{exceptions: [{active: true, "+fields+"}]}"), "spec.schedule.exceptions[0].repeat", "no date matches this rule")
 	}
 }
 
@@ -94,7 +94,7 @@ func TestSearchFindsLeapDayAfterEightYears(t *testing.T) {
 
 func TestOnDemandScheduleIsInactiveWithoutWarning(t *testing.T) {
 	plan := compiled(t, v1alpha1.Schedule{OnDemand: true})
-	expectSays(t, plan, "2027-05-10T00:00:00Z", v1alpha1.OutOfWindowReason, "Inactive indefinitely (UTC): the schedule runs on demand, with kubectl 5spot start.")
+	expectReasonAndMessage(t, plan, "2027-05-10T00:00:00Z", v1alpha1.OutOfWindowReason, "Inactive indefinitely (UTC): the schedule runs on demand, with kubectl 5spot start.")
 	NewWithT(t).Expect(plan.Oddities(at(t, "2027-05-10T00:00:00Z"))).To(BeEmpty())
-	refused(t, v1alpha1.Schedule{}, "spec.schedule", "set onDemand to true")
+	expectInvalid(t, v1alpha1.Schedule{}, "spec.schedule", "set onDemand to true")
 }

@@ -99,7 +99,7 @@ func TestPlanPrecedenceWithSharedSchedules(t *testing.T) {
 				"SharedSchedule platform/lacking: spec.exceptionsFrom[0]. Existing Machines keep running and no new ones are created"},
 	} {
 		t.Run(row.name, func(t *testing.T) {
-			expectSays(t, planned(t, Inputs{Own: row.spec, Namespace: row.namespace, Shared: all}), row.instant, row.reason, row.message)
+			expectReasonAndMessage(t, planned(t, Inputs{Own: row.spec, Namespace: row.namespace, Shared: all}), row.instant, row.reason, row.message)
 		})
 	}
 	until := func(state v1alpha1.OverrideState, end, by string) *v1alpha1.ScheduleOverride {

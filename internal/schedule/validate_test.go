@@ -71,9 +71,9 @@ func TestNewPlanValidatesFieldCombinations(t *testing.T) {
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			if row.at == "" {
-				accepted(t, row.spec)
+				expectValid(t, row.spec)
 			} else {
-				refused(t, row.spec, row.at, row.advice)
+				expectInvalid(t, row.spec, row.at, row.advice)
 			}
 		})
 	}
@@ -147,16 +147,16 @@ func TestNewPlanValidatesTimesOfDay(t *testing.T) {
 		"09:+1":    "such as 09:00",
 		"0９:00":    "such as 09:00",
 	} {
-		refused(t, windowOn("mon", input, "18:00"), "spec.schedule.windows[0].start", advice)
-		refused(t, windowOn("mon", "18:00", input), "spec.schedule.windows[0].end", advice)
+		expectInvalid(t, windowOn("mon", input, "18:00"), "spec.schedule.windows[0].start", advice)
+		expectInvalid(t, windowOn("mon", "18:00", input), "spec.schedule.windows[0].end", advice)
 		if input != "" {
 			at := exception("2026-12-24", "2026-12-25", true)
-			refused(t, v1alpha1.Schedule{Exceptions: []v1alpha1.Exception{during(at, input, "")}}, "spec.schedule.exceptions[0].start", advice)
-			refused(t, v1alpha1.Schedule{Exceptions: []v1alpha1.Exception{during(at, "", input)}}, "spec.schedule.exceptions[0].end", "omit 'end' to include the rest of the day")
+			expectInvalid(t, v1alpha1.Schedule{Exceptions: []v1alpha1.Exception{during(at, input, "")}}, "spec.schedule.exceptions[0].start", advice)
+			expectInvalid(t, v1alpha1.Schedule{Exceptions: []v1alpha1.Exception{during(at, "", input)}}, "spec.schedule.exceptions[0].end", "omit 'end' to include the rest of the day")
 		}
 	}
 	for _, end := range list("00:00", "13:59", "14:00") {
-		refused(t, v1alpha1.Schedule{Exceptions: []v1alpha1.Exception{during(exception("2026-12-24", "2026-12-24", true), "14:00", end)}},
+		expectInvalid(t, v1alpha1.Schedule{Exceptions: []v1alpha1.Exception{during(exception("2026-12-24", "2026-12-24", true), "14:00", end)}},
 			"spec.schedule.exceptions[0].end", "the exception ends before it begins: omit 'end' to include the rest of the day, or set 'to' to a later date")
 	}
 }
@@ -176,7 +176,7 @@ func TestCompileTimesSuggestsOnlyValidRemediesForEnd(t *testing.T) {
 
 func TestNewPlanValidatesDates(t *testing.T) {
 	for _, input := range list("2026-12-24", "2028-02-29", "2000-02-29", "0000-01-01", "9999-12-31") {
-		accepted(t, v1alpha1.Schedule{Exceptions: []v1alpha1.Exception{exception(input, input, true)}})
+		expectValid(t, v1alpha1.Schedule{Exceptions: []v1alpha1.Exception{exception(input, input, true)}})
 	}
 	for input, advice := range map[string]string{
 		"2026-02-30":           "no such day",
@@ -199,15 +199,15 @@ func TestNewPlanValidatesDates(t *testing.T) {
 		"-001-01-01":           "such as 2026-12-24",
 		"2026-12-24 ":          "such as 2026-12-24",
 	} {
-		refused(t, v1alpha1.Schedule{Exceptions: []v1alpha1.Exception{exception(input, "9999-12-31", true)}},
+		expectInvalid(t, v1alpha1.Schedule{Exceptions: []v1alpha1.Exception{exception(input, "9999-12-31", true)}},
 			"spec.schedule.exceptions[0].from", advice)
 		if input == "" {
 			continue // 'to' is optional.
 		}
-		refused(t, v1alpha1.Schedule{Exceptions: []v1alpha1.Exception{exception("0000-01-01", input, true)}},
+		expectInvalid(t, v1alpha1.Schedule{Exceptions: []v1alpha1.Exception{exception("0000-01-01", input, true)}},
 			"spec.schedule.exceptions[0].to", advice)
 	}
-	refused(t, v1alpha1.Schedule{Exceptions: []v1alpha1.Exception{exception("2026-12-26", "2026-12-24", true)}},
+	expectInvalid(t, v1alpha1.Schedule{Exceptions: []v1alpha1.Exception{exception("2026-12-26", "2026-12-24", true)}},
 		"spec.schedule.exceptions[0].to", "use 2026-12-26 or later")
 }
 
@@ -216,7 +216,7 @@ func TestNewPlanValidatesTimezones(t *testing.T) {
 		"Etc/GMT+5", "Etc/GMT-14", "EST5EDT", "GB", "Etc/UTC") {
 		spec := daysAndHours("mon", "9")
 		spec.Timezone = name
-		accepted(t, spec)
+		expectValid(t, spec)
 	}
 	for name, advice := range map[string]string{
 		"Local":                    "depends on the host",
@@ -245,7 +245,7 @@ func TestNewPlanValidatesTimezones(t *testing.T) {
 	} {
 		spec := daysAndHours("mon", "9")
 		spec.Timezone = name
-		refused(t, spec, "spec.schedule.timezone", advice)
+		expectInvalid(t, spec, "spec.schedule.timezone", advice)
 	}
 }
 

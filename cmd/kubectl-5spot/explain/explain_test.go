@@ -72,8 +72,8 @@ var (
 	unreachable = condition(v1alpha1.NodeTaintedCondition, metav1.ConditionUnknown, v1alpha1.ClusterUnreachableReason, "Workload cluster c cannot be reached: is its API server up?")
 )
 
-// going is a ScheduledMachine that is being deleted.
-func going(sm *v1alpha1.ScheduledMachine) *v1alpha1.ScheduledMachine {
+// beingDeleted is a ScheduledMachine that is being deleted.
+func beingDeleted(sm *v1alpha1.ScheduledMachine) *v1alpha1.ScheduledMachine {
 	sm.DeletionTimestamp = &metav1.Time{Time: time.Date(2026, 10, 22, 16, 0, 0, 0, time.UTC)}
 	return sm
 }
@@ -124,7 +124,7 @@ func TestMachineExplainsEachScheduledMachineState(t *testing.T) {
 			Answer{"Machine a exists.", []string{isOpen, "Edited since: spec.version.", "The Machine is Ready."}}},
 		{"is paused", Situation{ScheduledMachine: scheduled(isPaused)},
 			Answer{"Machine a does not exist.", []string{"Reconciliation is paused: Cluster spec.paused is set to true."}}},
-		{"is paused while its Machine should be deleted", Situation{ScheduledMachine: going(scheduled(open, isPaused, machineReady(metav1.ConditionTrue, "Ready", ""))), Machine: machine()},
+		{"is paused while its Machine should be deleted", Situation{ScheduledMachine: beingDeleted(scheduled(open, isPaused, machineReady(metav1.ConditionTrue, "Ready", ""))), Machine: machine()},
 			Answer{"Machine a exists.", []string{"The ScheduledMachine is being deleted (since 2026-10-22T16:00:00Z).",
 				"Reconciliation is paused: Cluster spec.paused is set to true.", isOpen, "The Machine was Ready when it was last checked."}}},
 		{"has an unreachable workload cluster", Situation{ScheduledMachine: scheduled(open, unreachable, machineReady(metav1.ConditionTrue, "Ready", "")), Machine: machine()},
@@ -190,7 +190,7 @@ func TestNodeExplainsEachTaintState(t *testing.T) {
 			Answer{"Node n has 2 of 2 declared taints.", []string{
 				"The controller reports NodeTainted=Unknown (ClusterUnreachable). Workload cluster c cannot be reached: is its API server up?",
 				"workload=batch:NoSchedule is present, applied by 5-Spot.", "dedicated=ml:NoExecute is present, applied by 5-Spot."}}},
-		{"is being deleted with its ScheduledMachine", Situation{ScheduledMachine: going(scheduled()), Machine: machine(joined), Node: node("True", both, workload("batch"), dedicated)},
+		{"is being deleted with its ScheduledMachine", Situation{ScheduledMachine: beingDeleted(scheduled()), Machine: machine(joined), Node: node("True", both, workload("batch"), dedicated)},
 			Answer{"Node n has 2 of 2 declared taints.", []string{"The Machine is shutting down, so the declared taints are no longer updated.",
 				"workload=batch:NoSchedule is present, applied by 5-Spot.", "dedicated=ml:NoExecute is present, applied by 5-Spot."}}},
 		{"is being deleted with its Machine", Situation{ScheduledMachine: scheduled(), Machine: machine(joined, deleted), Node: node("True", both, workload("batch"), dedicated)},

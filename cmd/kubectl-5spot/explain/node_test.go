@@ -74,7 +74,7 @@ func TestNodeInGracePeriodIsFrozenOnlyAfterItWasTainted(t *testing.T) {
 }
 
 func TestNodeAnnouncesNoChangeWhileTaintsAreNotUpdated(t *testing.T) {
-	for name, sm := range map[string]*v1alpha1.ScheduledMachine{"paused": scheduled(isPaused), "shutting down": going(scheduled())} {
+	for name, sm := range map[string]*v1alpha1.ScheduledMachine{"paused": scheduled(isPaused), "shutting down": beingDeleted(scheduled())} {
 		reasons := Node(Situation{ScheduledMachine: sm, Machine: machine(joined), Node: node("True", "[]")}).Because
 		NewWithT(t).Expect(reasons).To(ContainElements("workload=batch:NoSchedule is missing.", "dedicated=ml:NoExecute is missing."), name)
 	}

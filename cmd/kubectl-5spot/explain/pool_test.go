@@ -38,8 +38,8 @@ func variable(name, value string) []clusterv1.ClusterVariable {
 	return []clusterv1.ClusterVariable{{Name: name, Value: apiextensionsv1.JSON{Raw: []byte(value)}}}
 }
 
-// in puts a Machine into a pool, by the labels that Cluster API gives it.
-func in(label, value string) func(*clusterv1.Machine) {
+// withPoolLabel puts a Machine into a pool, by the labels that Cluster API gives it.
+func withPoolLabel(label, value string) func(*clusterv1.Machine) {
 	return func(m *clusterv1.Machine) {
 		m.Labels = map[string]string{clusterv1.ClusterTopologyOwnedLabel: "", label: value}
 		m.Spec.ClusterName = "office"
@@ -47,9 +47,9 @@ func in(label, value string) func(*clusterv1.Machine) {
 }
 
 var (
-	inDeployment   = in(clusterv1.ClusterTopologyMachineDeploymentNameLabel, "gpu")
-	inPool         = in(clusterv1.ClusterTopologyMachinePoolNameLabel, "spot")
-	inControlPlane = in(clusterv1.MachineControlPlaneLabel, "")
+	inDeployment   = withPoolLabel(clusterv1.ClusterTopologyMachineDeploymentNameLabel, "gpu")
+	inPool         = withPoolLabel(clusterv1.ClusterTopologyMachinePoolNameLabel, "spot")
+	inControlPlane = withPoolLabel(clusterv1.MachineControlPlaneLabel, "")
 )
 
 func TestPoolOfRequiresTaintsOrScheduleVariable(t *testing.T) {

@@ -66,7 +66,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		for i, n := range []*nodes.Node{one, two} {
 			Eventually(state(pods[i])).Should(Equal(running))
 			Expect(attached(pods[i], n)).To(BeTrue(), "it should have come through the chain")
-			Expect(closed(n)()).To(BeFalse())
+			Expect(isGated(n)()).To(BeFalse())
 			Expect(since(time.Time{}, n)[0].Spec.Taints).To(ContainElement(Satisfy(gate.Aether.Matches)))
 		}
 		AddReportEntry("from the manifests to running pods", time.Since(began))
@@ -123,11 +123,11 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		Eventually(func() bool { return isReady(agentOn(two)) }).Should(BeFalse())
 		AddReportEntry("from the configuration to an agent that is not Ready", time.Since(began))
 		Eventually(expectations.Events(ctx, aether.Client, getNode(two), remover.AgentUnchainedEvent)).Should(ContainElement(ContainSubstring(single)))
-		Eventually(closed(two)).Should(BeTrue())
+		Eventually(isGated(two)).Should(BeTrue())
 		AddReportEntry("from the configuration to the taint", time.Since(began))
 
 		Expect(os.Remove(two.Path(single))).To(Succeed())
-		Eventually(closed(two)).Should(BeFalse())
+		Eventually(isGated(two)).Should(BeFalse())
 		pod := createPod(metav1.NamespaceDefault, two)
 		Eventually(state(pod)).Should(Equal(running))
 		Expect(attached(pod, two)).To(BeTrue())
@@ -142,7 +142,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 	})
 
 	It("attaches Pods if the runtime loads plugins from a drop-in directory", func() {
-		networkBeside(two)
+		useDropInNetwork(two)
 		pod := createPod(metav1.NamespaceDefault, two)
 		Eventually(state(pod)).Should(Equal(running))
 		Expect(pod.Status.PodIP).To(HavePrefix(besideRange))
@@ -150,10 +150,10 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 	})
 
 	It("blocks new Pods with a clear error until an agent runs, except for its own Pods", func() {
-		networkBeside(two)
-		relent := silence(two)
+		useDropInNetwork(two)
+		relent := blockAgent(two)
 		pod, ours := createPod(metav1.NamespaceDefault, two), createPod(agent.Namespace, two)
-		Eventually(troubles(pod)).Should(ContainElement(And(
+		Eventually(sandboxErrors(pod)).Should(ContainElement(And(
 			ContainSubstring(`plugin type="aether-cni"`),
 			ContainSubstring("the Aether agent on this node does not answer on /run/aether/cni.sock: the agent has exited"),
 		)))
@@ -170,8 +170,8 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		Eventually(state(old)).Should(Equal(running))
 		uid := old.UID
 		began := time.Now()
-		relent := silence(one)
-		Eventually(closed(one)).Should(BeTrue())
+		relent := blockAgent(one)
+		Eventually(isGated(one)).Should(BeTrue())
 		AddReportEntry("from the agent's end to the taint", time.Since(began))
 		Expect(time.Since(began)).To(BeNumerically(">=", grace))
 
@@ -213,8 +213,8 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 			data, err := os.ReadFile(n.Path(conflist))
 			Expect(err).NotTo(HaveOccurred())
 			Expect(string(data)).NotTo(ContainSubstring(agent.PluginType))
-			closeByHand(n)
-			Eventually(closed(n)).Should(BeFalse())
+			addStartupTaint(n)
+			Eventually(isGated(n)).Should(BeFalse())
 		}
 
 		By("deleting all of Aether's objects")

@@ -52,9 +52,9 @@ func agentOn(n *nodes.Node) *corev1.Pod {
 	return oldest
 }
 
-// silence kills the agent of a node, and keeps the next one, which the kubelet starts, from serving
+// blockAgent kills the agent of a node, and keeps the next one, which the kubelet starts, from serving
 // until relent is called: it waits for a lock, as it would for an agent that does not end.
-func silence(n *nodes.Node) (relent func()) {
+func blockAgent(n *nodes.Node) (relent func()) {
 	GinkgoHelper()
 	folder, err := os.Open(n.Path(agent.RunDir))
 	Expect(err).NotTo(HaveOccurred())

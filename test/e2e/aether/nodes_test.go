@@ -90,13 +90,13 @@ func ready(n *nodes.Node) func() bool {
 	}
 }
 
-// closed says whether a Node has the startup taint.
-func closed(n *nodes.Node) func() bool {
+// isGated says whether a Node has the startup taint.
+func isGated(n *nodes.Node) func() bool {
 	return func() bool { return gate.Tainted(getNode(n)) }
 }
 
-// closeByHand puts the startup taint on a Node, as a person may.
-func closeByHand(n *nodes.Node) {
+// addStartupTaint puts the startup taint on a Node, as a person may.
+func addStartupTaint(n *nodes.Node) {
 	GinkgoHelper()
 	Eventually(func() (*corev1.Node, error) {
 		return taints.Write(ctx, aether.Client, getNode(n), "test", gate.Aether.AddTaint(time.Now()))

@@ -62,8 +62,8 @@ func isReady(pod *corev1.Pod) bool {
 	return gate.Readiness(pod).Status == corev1.ConditionTrue
 }
 
-// troubles are what the kubelet says of a pod's sandbox that it could not make.
-func troubles(pod *corev1.Pod) func() []string {
+// sandboxErrors returns the kubelet's errors about creating a Pod's sandbox.
+func sandboxErrors(pod *corev1.Pod) func() []string {
 	return func() []string {
 		GinkgoHelper()
 		events := &corev1.EventList{}

@@ -32,10 +32,10 @@ import (
 // besideRange begins the addresses of networkBeside.
 const besideRange = "10.245.0."
 
-// networkBeside has the Pods of a node networked as CNI 1.1 allows it, until the spec ends: the list has no
+// useDropInNetwork has the Pods of a node networked as CNI 1.1 allows it, until the spec ends: the list has no
 // plugins, for they are in the folder beside it. It returns once ours is the last there. Only containerd 2
 // takes such a list, and asks plugins for their status.
-func networkBeside(n *nodes.Node) {
+func useDropInNetwork(n *nodes.Node) {
 	GinkgoHelper()
 	const list, folder = confDir + "00-beside.conflist", confDir + "beside/"
 	DeferCleanup(func() {

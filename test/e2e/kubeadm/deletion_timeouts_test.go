@@ -35,8 +35,8 @@ import (
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
 )
 
-// hold puts a Pod on a Node that a budget keeps there, with a volume that is never detached.
-func hold(node string) *corev1.Pod {
+// blockDeletion puts a Pod on a Node, with a PodDisruptionBudget and a volume that is never detached.
+func blockDeletion(node string) *corev1.Pod {
 	GinkgoHelper()
 	named := metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: node}
 	size := corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("1Mi")}
@@ -79,7 +79,7 @@ var _ = Describe("A Machine whose deletion is blocked", func() {
 		})
 		ready := expectations.Condition(ctx, env.Client, sm, v1alpha1.ReadyCondition)
 		Eventually(ready).Should(Equal("True/Ready"))
-		pod := hold(name)
+		pod := blockDeletion(name)
 		if silent {
 			Expect(workload.StopAPIServer()).To(Succeed())
 			DeferCleanup(func() { Expect(workload.StartAPIServer(ctx)).To(Succeed()) })

@@ -249,8 +249,8 @@ var _ = Describe("A stored AetherInstallation", func() {
 		Expect(admin.Create(ctx, object)).To(Succeed())
 		DeferCleanup(func(ctx context.Context) { Expect(admin.Delete(ctx, object)).To(Succeed()) })
 
-		Expect(wouldTake(ctx, admin, object, `{"spec":{"clusterName":"other"}}`)).To(MatchError(ContainSubstring("clusterName cannot be changed")))
-		Expect(wouldTake(ctx, admin, object, `{"spec":{"addonName":"other"}}`)).To(Succeed())
-		Expect(wouldTake(ctx, admin, object, `{"spec":{"release":"b"}}`)).To(Succeed())
+		Expect(dryRunPatch(ctx, admin, object, `{"spec":{"clusterName":"other"}}`)).To(MatchError(ContainSubstring("clusterName cannot be changed")))
+		Expect(dryRunPatch(ctx, admin, object, `{"spec":{"addonName":"other"}}`)).To(Succeed())
+		Expect(dryRunPatch(ctx, admin, object, `{"spec":{"release":"b"}}`)).To(Succeed())
 	})
 })

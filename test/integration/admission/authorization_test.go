@@ -180,7 +180,7 @@ var _ = Describe("The authorization policy, when a ScheduledMachine is changed,"
 	})
 
 	It("allows metadata changes", func(ctx context.Context) {
-		Expect(wouldTake(ctx, nobody, object, `{"metadata":{"labels":{"a":"b"},"annotations":{"a":"b"},"finalizers":["example.com/wait","example.com/too"]}}`)).To(Succeed())
+		Expect(dryRunPatch(ctx, nobody, object, `{"metadata":{"labels":{"a":"b"},"annotations":{"a":"b"},"finalizers":["example.com/wait","example.com/too"]}}`)).To(Succeed())
 	})
 
 	It("allows status changes", func(ctx context.Context) {
@@ -188,33 +188,33 @@ var _ = Describe("The authorization policy, when a ScheduledMachine is changed,"
 	})
 
 	It("allows spec changes that do not affect the created objects", func(ctx context.Context) {
-		Expect(wouldTake(ctx, nobody, object, `{"spec":{"killSwitch":true,"priority":1,"schedule":{"enabled":false},"nodeTaints":[{"key":"a","effect":"NoSchedule"}],"nodeDrainTimeout":"1m"}}`)).To(Succeed())
+		Expect(dryRunPatch(ctx, nobody, object, `{"spec":{"killSwitch":true,"priority":1,"schedule":{"enabled":false},"nodeTaints":[{"key":"a","effect":"NoSchedule"}],"nodeDrainTimeout":"1m"}}`)).To(Succeed())
 	})
 
 	It("allows removing machineTemplate", func(ctx context.Context) {
-		Expect(wouldTake(ctx, nobody, object, `{"spec":{"machineTemplate":null}}`)).To(Succeed())
+		Expect(dryRunPatch(ctx, nobody, object, `{"spec":{"machineTemplate":null}}`)).To(Succeed())
 	})
 
 	It("requires permission to create the bootstrap object if it changes", func(ctx context.Context) {
 		body := `{"spec":{"bootstrapSpec":{"spec":{"preKubeadmCommands":["id"]}}}}`
-		Expect(wouldTake(ctx, nobody, object, body)).To(refusedBecause("spec.bootstrapSpec: user nobody may not create kubeadmconfigs.bootstrap.cluster.x-k8s.io"))
-		Expect(wouldTake(ctx, bootstrapper, object, body)).To(Succeed())
+		Expect(dryRunPatch(ctx, nobody, object, body)).To(refusedBecause("spec.bootstrapSpec: user nobody may not create kubeadmconfigs.bootstrap.cluster.x-k8s.io"))
+		Expect(dryRunPatch(ctx, bootstrapper, object, body)).To(Succeed())
 	})
 
 	It("requires permission to create the infrastructure object if it changes", func(ctx context.Context) {
 		body := `{"spec":{"infrastructureSpec":{"metadata":{"labels":{"a":"b"}}}}}`
-		Expect(wouldTake(ctx, bootstrapper, object, body)).To(refusedBecause("spec.infrastructureSpec: user bootstrapper may not create hostmachines.infrastructure.cluster.x-k8s.io"))
+		Expect(dryRunPatch(ctx, bootstrapper, object, body)).To(refusedBecause("spec.infrastructureSpec: user bootstrapper may not create hostmachines.infrastructure.cluster.x-k8s.io"))
 	})
 
 	It("requires permission to read a template that replaces an embedded spec", func(ctx context.Context) {
 		body := `{"spec":{"bootstrapSpec":null,"bootstrapRef":{"apiGroup":"bootstrap.cluster.x-k8s.io","kind":"KubeadmConfigTemplate","name":"workers"}}}`
-		Expect(wouldTake(ctx, bootstrapper, object, body)).To(refusedBecause("spec.bootstrapRef: user bootstrapper may not get kubeadmconfigtemplates.bootstrap.cluster.x-k8s.io workers"))
+		Expect(dryRunPatch(ctx, bootstrapper, object, body)).To(refusedBecause("spec.bootstrapRef: user bootstrapper may not get kubeadmconfigtemplates.bootstrap.cluster.x-k8s.io workers"))
 	})
 
 	It("requires permission to create Machines if the Machine's fields change", func(ctx context.Context) {
 		for _, body := range []string{`{"spec":{"machineTemplate":{"labels":{"team":"b"}}}}`, `{"spec":{"version":"v1.36.3"}}`} {
-			Expect(wouldTake(ctx, nobody, object, body)).To(refusedBecause("spec: user nobody may not create machines.cluster.x-k8s.io"))
-			Expect(wouldTake(ctx, bootstrapper, object, body)).To(Succeed())
+			Expect(dryRunPatch(ctx, nobody, object, body)).To(refusedBecause("spec: user nobody may not create machines.cluster.x-k8s.io"))
+			Expect(dryRunPatch(ctx, bootstrapper, object, body)).To(Succeed())
 		}
 	})
 

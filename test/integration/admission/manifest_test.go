@@ -82,8 +82,8 @@ func try(ctx context.Context, c client.Client, object client.Object) error {
 // answers are what the API server has said to specs of the tables, by manifest.
 var answers = map[string]error{}
 
-// answer tries a manifest with another spec, once for all that want to know.
-func answer(ctx context.Context, manifest, specPatch string) error {
+// dryRunSpec creates a manifest with a patched spec in a dry run, and caches the result.
+func dryRunSpec(ctx context.Context, manifest, specPatch string) error {
 	GinkgoHelper()
 	key := manifest + specPatch
 	if _, known := answers[key]; !known {

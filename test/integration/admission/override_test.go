@@ -79,9 +79,9 @@ var _ = Describe("The policy for overrides", func() {
 		Expect(try(ctx, anna, changed(validOverride, by("anna")))).To(Succeed())
 
 		object := expectations.Create(ctx, admin, changed(validOverride, by("ben"))) // As clusterctl move does.
-		Expect(wouldTake(ctx, anna, object, `{"metadata":{"labels":{"a":"b"}}}`)).To(Succeed())
-		Expect(wouldTake(ctx, anna, object, `{"spec":{"state":"Stopped"}}`)).To(refused)
-		Expect(wouldTake(ctx, anna, object, `{"spec":{"state":"Stopped","by":"anna"}}`)).To(Succeed())
+		Expect(dryRunPatch(ctx, anna, object, `{"metadata":{"labels":{"a":"b"}}}`)).To(Succeed())
+		Expect(dryRunPatch(ctx, anna, object, `{"spec":{"state":"Stopped"}}`)).To(refused)
+		Expect(dryRunPatch(ctx, anna, object, `{"spec":{"state":"Stopped","by":"anna"}}`)).To(Succeed())
 	})
 
 	It("rejects an override name without a kind suffix", func(ctx context.Context) {

@@ -137,7 +137,7 @@ var _ = Describe("The authorization policy for ScheduledPools", func() {
 		expectations.Create(ctx, admin, stored)
 		c := user(ctx, "pool-machinepools", writePools, may("patch", capi, "machinepools"))
 		Expect(try(ctx, c, changed(validPool, forMachinePool))).To(Succeed())
-		Expect(wouldTake(ctx, c, stored, `{"metadata":{"labels":{"a":"b"},"annotations":{"a":"b"}}}`)).To(Succeed())
+		Expect(dryRunPatch(ctx, c, stored, `{"metadata":{"labels":{"a":"b"},"annotations":{"a":"b"}}}`)).To(Succeed())
 		for _, patch := range []string{
 			`{"spec":{"outside":{"replicas":9}}}`,
 			`{"spec":{"machineDeployment":null,"machinePool":"other"}}`,
@@ -145,7 +145,7 @@ var _ = Describe("The authorization policy for ScheduledPools", func() {
 			`{"metadata":{"labels":{"cluster.x-k8s.io/watch-filter":"other"}}}`,
 			`{"metadata":{"ownerReferences":[{"apiVersion":"v1","kind":"ConfigMap","name":"owner","uid":"1"}]}}`,
 		} {
-			Expect(wouldTake(ctx, c, stored, patch)).To(mayNotPatch("machinedeployments"), patch)
+			Expect(dryRunPatch(ctx, c, stored, patch)).To(mayNotPatch("machinedeployments"), patch)
 		}
 		Expect(c.Delete(ctx, stored, client.DryRunAll)).To(mayNotPatch("machinedeployments"))
 		Expect(c.DeleteAllOf(ctx, &v1alpha1.ScheduledPool{}, client.InNamespace("default"), client.DryRunAll)).To(mayNotPatch("machinedeployments"))

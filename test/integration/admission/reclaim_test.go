@@ -46,7 +46,7 @@ var _ = Describe("The policies for emergency reclaim", func() {
 		machine := with("{}")
 		machine.SetName("reclaimable")
 		expectations.Create(ctx, admin, machine)
-		Expect(wouldTake(ctx, rita, machine, `{"spec":{"killIfCommands":["java"]}}`)).To(MatchError(ContainSubstring("may not create machines")))
+		Expect(dryRunPatch(ctx, rita, machine, `{"spec":{"killIfCommands":["java"]}}`)).To(MatchError(ContainSubstring("may not create machines")))
 	})
 
 	It("reject the state Reclaimed for a SharedSchedule", func(ctx context.Context) {

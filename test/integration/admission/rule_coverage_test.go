@@ -93,7 +93,7 @@ var _ = Describe("The validation test tables", func() {
 			for _, rule := range table.rules {
 				for _, refusal := range rule.refuses {
 					var status apierrors.APIStatus
-					Expect(errors.As(answer(ctx, table.valid, refusal.spec), &status)).To(BeTrue())
+					Expect(errors.As(dryRunSpec(ctx, table.valid, refusal.spec), &status)).To(BeTrue())
 					for _, cause := range status.Status().Details.Causes {
 						refused[index.ReplaceAllString(cause.Field, "[]")] += cause.Message
 					}

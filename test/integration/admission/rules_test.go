@@ -540,10 +540,10 @@ var _ = Describe("The API server", func() {
 		for _, rule := range table.rules {
 			It("validates for a "+kind+" that "+rule.name, func(ctx context.Context) {
 				for _, spec := range rule.accepts {
-					Expect(answer(ctx, table.valid, spec)).To(Succeed(), short(spec))
+					Expect(dryRunSpec(ctx, table.valid, spec)).To(Succeed(), short(spec))
 				}
 				for _, bad := range rule.refuses {
-					err := answer(ctx, table.valid, bad.spec)
+					err := dryRunSpec(ctx, table.valid, bad.spec)
 					Expect(apierrors.IsInvalid(err) || apierrors.IsForbidden(err)).To(BeTrue(), "%s: %v", short(bad.spec), err)
 					for _, part := range bad.message {
 						Expect(err).To(MatchError(ContainSubstring(part)), short(bad.spec))

@@ -84,8 +84,8 @@ var _ = It("A reference to a SharedSchedule in another namespace requires permis
 	stored := with(refers)
 	stored.SetName("takes")
 	expectations.Create(ctx, admin, stored)
-	Expect(wouldTake(ctx, c, stored, `{"spec":{"killSwitch":true}}`)).To(Succeed(), "what was there before is not asked for")
-	Expect(wouldTake(ctx, c, stored, `{"spec":{"schedule":{"ref":{"name":"other"}}}}`)).To(MatchError(ContainSubstring("SharedSchedules: kube-public/other")))
+	Expect(dryRunPatch(ctx, c, stored, `{"spec":{"killSwitch":true}}`)).To(Succeed(), "what was there before is not asked for")
+	Expect(dryRunPatch(ctx, c, stored, `{"spec":{"schedule":{"ref":{"name":"other"}}}}`)).To(MatchError(ContainSubstring("SharedSchedules: kube-public/other")))
 
 	grant(ctx, "kube-public", "takes", may("get", "5spot.finos.org", "sharedschedules", "office-hours"))
 	Eventually(try).WithContext(ctx).WithArguments(c, with(refers)).Should(Succeed())

@@ -39,7 +39,7 @@ var _ = Describe("The API server and the controller's taint validation", func() 
 			return
 		}
 		verdict := taints.Validate(machine.Spec.NodeTaints, field.NewPath("spec", "nodeTaints")).ToAggregate()
-		err := answer(context.Background(), valid, spec)
+		err := dryRunSpec(context.Background(), valid, spec)
 		Expect(err != nil).To(Equal(verdict != nil), "%s: the API server says %v, taints.Validate says %v", spec, err, verdict)
 	}
 

@@ -36,9 +36,9 @@ var _ = Describe("A stored ScheduledMachine", func() {
 		object.SetName("immutable")
 		expectations.Create(ctx, admin, object)
 
-		Expect(wouldTake(ctx, admin, object, `{"spec":{"clusterName":"other"}}`)).To(MatchError(ContainSubstring(
+		Expect(dryRunPatch(ctx, admin, object, `{"spec":{"clusterName":"other"}}`)).To(MatchError(ContainSubstring(
 			`spec.clusterName: Invalid value: "other": clusterName cannot be changed: delete this ScheduledMachine and create another for the other Cluster`)))
-		Expect(wouldTake(ctx, admin, object, `{"spec":{"clusterName":"production","priority":51}}`)).To(Succeed())
+		Expect(dryRunPatch(ctx, admin, object, `{"spec":{"clusterName":"production","priority":51}}`)).To(Succeed())
 	})
 })
 
@@ -54,8 +54,8 @@ var _ = Describe("A ScheduledMachine name longer than 63 characters", func() {
 	})
 })
 
-// wouldTake asks the API server whether it would take a merge patch, and stores nothing.
-func wouldTake(ctx context.Context, c client.Client, object *unstructured.Unstructured, patch string) error {
+// dryRunPatch asks the API server whether it would take a merge patch, and stores nothing.
+func dryRunPatch(ctx context.Context, c client.Client, object *unstructured.Unstructured, patch string) error {
 	return c.Patch(ctx, object.DeepCopy(), client.RawPatch(types.MergePatchType, []byte(patch)), client.DryRunAll)
 }
 
@@ -95,24 +95,24 @@ var _ = Describe("An invalid ScheduledMachine that was stored before validation 
 
 	It("accepts metadata and status changes", func(ctx context.Context) {
 		for _, o := range []*unstructured.Unstructured{broken, unknown} {
-			Expect(wouldTake(ctx, admin, o, `{"metadata":{"labels":{"a":"b"}}}`)).To(Succeed())
+			Expect(dryRunPatch(ctx, admin, o, `{"metadata":{"labels":{"a":"b"}}}`)).To(Succeed())
 			Expect(admin.Status().Patch(ctx, o.DeepCopy(), client.RawPatch(types.MergePatchType, []byte(`{"status":{"phase":"Error"}}`)))).To(Succeed())
 		}
 	})
 
 	It("can be stopped", func(ctx context.Context) {
-		Expect(wouldTake(ctx, admin, broken, `{"spec":{"killSwitch":true}}`)).To(Succeed())
-		Expect(wouldTake(ctx, admin, unknown, `{"spec":{"killSwitch":true,"schedule":{"enabled":false}}}`)).To(Succeed())
+		Expect(dryRunPatch(ctx, admin, broken, `{"spec":{"killSwitch":true}}`)).To(Succeed())
+		Expect(dryRunPatch(ctx, admin, unknown, `{"spec":{"killSwitch":true,"schedule":{"enabled":false}}}`)).To(Succeed())
 	})
 
 	It("can be corrected", func(ctx context.Context) {
-		Expect(wouldTake(ctx, admin, unknown, `{"spec":{"schedule":{"timezone":"Europe/Berlin"}}}`)).To(Succeed())
-		Expect(wouldTake(ctx, admin, broken, `{"spec":{"priority":255,"gracefulShutdownTimeout":"5m"}}`)).To(Succeed())
+		Expect(dryRunPatch(ctx, admin, unknown, `{"spec":{"schedule":{"timezone":"Europe/Berlin"}}}`)).To(Succeed())
+		Expect(dryRunPatch(ctx, admin, broken, `{"spec":{"priority":255,"gracefulShutdownTimeout":"5m"}}`)).To(Succeed())
 	})
 
 	It("rejects new invalid values", func(ctx context.Context) {
-		Expect(wouldTake(ctx, admin, broken, `{"spec":{"nodeDrainTimeout":"5d"}}`)).To(MatchError(ContainSubstring("spec.nodeDrainTimeout")))
-		Expect(wouldTake(ctx, admin, unknown, `{"spec":{"schedule":{"timezone":"Another/Timezone"}}}`)).To(MatchError(ContainSubstring("unknown time zone Another/Timezone")))
+		Expect(dryRunPatch(ctx, admin, broken, `{"spec":{"nodeDrainTimeout":"5d"}}`)).To(MatchError(ContainSubstring("spec.nodeDrainTimeout")))
+		Expect(dryRunPatch(ctx, admin, unknown, `{"spec":{"schedule":{"timezone":"Another/Timezone"}}}`)).To(MatchError(ContainSubstring("unknown time zone Another/Timezone")))
 	})
 
 	It("can be deleted, and its finalizer removed", func(ctx context.Context) {

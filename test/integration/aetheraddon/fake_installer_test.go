@@ -49,10 +49,10 @@ var (
 	// broken never becomes Ready.
 	broken = outcome{reason: "AgentsNotReady", message: "0 of 3 agents are Ready: ImagePullBackOff"}
 	// stuck is like unreachable, and is not done with removing Aether either.
-	stuck  = outcome{reason: v1alpha1.ClusterUnreachableReason, message: "no answer: delete the Cluster, or set deletionPolicy: Orphan", stays: true}
-	vacant = outcome{reason: v1alpha1.StartingReason, message: "0 of 2 guards are Ready", empty: true}
-	// clings runs, and takes its time to go.
-	clings = outcome{reason: "Running", stays: true}
+	stuck   = outcome{reason: v1alpha1.ClusterUnreachableReason, message: "no answer: delete the Cluster, or set deletionPolicy: Orphan", stays: true}
+	noNodes = outcome{reason: v1alpha1.StartingReason, message: "0 of 2 guards are Ready", empty: true}
+	// slowUninstall is Ready, but does not finish an uninstall.
+	slowUninstall = outcome{reason: "Running", stays: true}
 )
 
 // installer answers for what would bring AetherInstallations to workload clusters.
@@ -68,11 +68,11 @@ type installer struct {
 	most  int
 }
 
-// install answers in a namespace from now on. What decides may change with refresh.
-func install(namespace string, decide func(*v1alpha1.AetherInstallation) outcome) *installer {
+// startFakeInstaller simulates the AetherInstallation controller in a namespace.
+func startFakeInstaller(namespace string, decide func(*v1alpha1.AetherInstallation) outcome) *installer {
 	GinkgoHelper()
 	p := &installer{decide: decide, latest: map[string]*v1alpha1.AetherInstallation{}}
-	stop, err := versions.Watch(ctx, admin, &v1alpha1.AetherInstallationList{}, "", p.see, client.InNamespace(namespace))
+	stop, err := versions.Watch(ctx, admin, &v1alpha1.AetherInstallationList{}, "", p.onEvent, client.InNamespace(namespace))
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(stop)
 	return p
@@ -83,8 +83,8 @@ func everywhere(o outcome) func(*v1alpha1.AetherInstallation) outcome {
 	return func(*v1alpha1.AetherInstallation) outcome { return o }
 }
 
-// but is that for some Clusters.
-func but(o outcome, clusters ...string) func(*v1alpha1.AetherInstallation) outcome {
+// onlyIn gives the named Clusters an outcome, and makes all others Ready.
+func onlyIn(o outcome, clusters ...string) func(*v1alpha1.AetherInstallation) outcome {
 	return func(i *v1alpha1.AetherInstallation) outcome {
 		for _, name := range clusters {
 			if i.Name == name {
@@ -95,7 +95,7 @@ func but(o outcome, clusters ...string) func(*v1alpha1.AetherInstallation) outco
 	}
 }
 
-func (p *installer) see(e watch.Event) {
+func (p *installer) onEvent(e watch.Event) {
 	defer GinkgoRecover()
 	i, ok := e.Object.(*v1alpha1.AetherInstallation)
 	Expect(ok).To(BeTrue(), "%v", e.Object)
@@ -114,27 +114,27 @@ func (p *installer) see(e watch.Event) {
 	for _, one := range p.latest {
 		applied := conditions.Get(one, v1alpha1.AppliedCondition)
 		if (!one.DeletionTimestamp.IsZero() || one.Status.ReadyGeneration != one.Generation) &&
-			(applied == nil || applied.Reason != unreachable.reason && applied.Reason != vacant.reason) {
+			(applied == nil || applied.Reason != unreachable.reason && applied.Reason != noNodes.reason) {
 			middle++
 		}
 	}
 	p.most = max(p.most, middle)
-	p.answer(i.DeepCopy())
+	p.writeStatus(i.DeepCopy())
 }
 
-// now changes what becomes of Aether, where it is and where it comes to.
-func (p *installer) now(decide func(*v1alpha1.AetherInstallation) outcome) {
+// setOutcome changes the outcome of existing and future AetherInstallations.
+func (p *installer) setOutcome(decide func(*v1alpha1.AetherInstallation) outcome) {
 	GinkgoHelper()
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.decide = decide
 	for _, i := range p.latest {
-		p.answer(i.DeepCopy())
+		p.writeStatus(i.DeepCopy())
 	}
 }
 
-// begun are the Clusters in the order in which they were given something, since the last time.
-func (p *installer) begun() []string {
+// takeUpdateOrder returns the Clusters that were updated since the last call, in order.
+func (p *installer) takeUpdateOrder() []string {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	defer func() { p.order = nil }()
@@ -147,8 +147,8 @@ func (p *installer) mostAtOnce() int {
 	return p.most
 }
 
-// answer writes what became of it. What changed meanwhile is seen once more.
-func (p *installer) answer(i *v1alpha1.AetherInstallation) {
+// writeStatus reports the outcome. After a conflict, the next watch event repeats it.
+func (p *installer) writeStatus(i *v1alpha1.AetherInstallation) {
 	original := i.DeepCopy()
 	o := p.decide(i)
 	lock := client.MergeFromWithOptions(original, client.MergeFromWithOptimisticLock{})

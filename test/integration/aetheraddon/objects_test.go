@@ -33,8 +33,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
 )
 
-// with is a set of labels, written as kubectl does.
-func with(labels string) map[string]string {
+// parseLabels parses labels in kubectl's syntax.
+func parseLabels(labels string) map[string]string {
 	all := map[string]string{}
 	for pair := range strings.SplitSeq(labels, ",") {
 		if key, value, ok := strings.Cut(pair, "="); ok {
@@ -48,7 +48,7 @@ func with(labels string) map[string]string {
 func newCluster(namespace, name, labels string) *clusterv1.Cluster {
 	GinkgoHelper()
 	cluster := &clusterv1.Cluster{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, Labels: with(labels)},
+		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, Labels: parseLabels(labels)},
 		Spec: clusterv1.ClusterSpec{InfrastructureRef: clusterv1.ContractVersionedObjectReference{
 			APIGroup: "infrastructure.cluster.x-k8s.io", Kind: "HostCluster", Name: name,
 		}},
@@ -71,7 +71,7 @@ func connect(cluster *clusterv1.Cluster, yes bool) {
 
 func relabel(cluster *clusterv1.Cluster, labels string) {
 	GinkgoHelper()
-	expectations.Edit(ctx, admin, cluster, func(c *clusterv1.Cluster) { c.Labels = with(labels) })
+	expectations.Edit(ctx, admin, cluster, func(c *clusterv1.Cluster) { c.Labels = parseLabels(labels) })
 }
 
 // newAddon makes an AetherAddon that selects the Clusters labelled aether=yes.
@@ -79,7 +79,7 @@ func newAddon(namespace, name string, changes ...func(*v1alpha1.AetherAddon)) *v
 	GinkgoHelper()
 	addon := &v1alpha1.AetherAddon{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
-		Spec:       v1alpha1.AetherAddonSpec{ClusterSelector: metav1.LabelSelector{MatchLabels: with("aether=yes")}},
+		Spec:       v1alpha1.AetherAddonSpec{ClusterSelector: metav1.LabelSelector{MatchLabels: parseLabels("aether=yes")}},
 	}
 	for _, change := range changes {
 		change(addon)
@@ -96,15 +96,15 @@ func image(reference string) func(*v1alpha1.AetherAddon) {
 	return func(a *v1alpha1.AetherAddon) { a.Spec.Images.Agent = reference }
 }
 
-// told reads a condition of the present generation as "Status/Reason: message".
-func told(addon *v1alpha1.AetherAddon, conditionType string) func(Gomega) string {
+// conditionText reads a condition of the present generation as "Status/Reason: message".
+func conditionText(addon *v1alpha1.AetherAddon, conditionType string) func(Gomega) string {
 	return func(g Gomega) string {
 		return expectations.Condition(ctx, admin, addon, conditionType)(g) + ": " + conditions.GetMessage(addon, conditionType)
 	}
 }
 
-// whole tells whether all Clusters are up to date, and Aether runs in them.
-func whole(addon *v1alpha1.AetherAddon) func(Gomega) bool {
+// isRolledOut tells whether all Clusters are up to date, and Aether runs in them.
+func isRolledOut(addon *v1alpha1.AetherAddon) func(Gomega) bool {
 	return func(g Gomega) bool {
 		is := expectations.Get(ctx, admin, addon)(g)
 		return is.Status.ObservedGeneration == is.Generation && conditions.IsTrue(is, v1alpha1.ReadyCondition) &&
@@ -133,7 +133,7 @@ func installed(namespace string, spell func(v1alpha1.AetherInstallation) string)
 	}
 }
 
-func nothing(v1alpha1.AetherInstallation) string { return "" }
+func nameOnly(v1alpha1.AetherInstallation) string { return "" }
 
 func release(i v1alpha1.AetherInstallation) string { return " " + i.Spec.Release }
 
@@ -143,14 +143,14 @@ func identity(i v1alpha1.AetherInstallation) string {
 	return fmt.Sprintf(" %s %d", i.UID, i.Generation)
 }
 
-func leaving(i v1alpha1.AetherInstallation) string {
+func deletionState(i v1alpha1.AetherInstallation) string {
 	if i.DeletionTimestamp.IsZero() {
 		return ""
 	}
 	return " leaves"
 }
 
-func holder(i v1alpha1.AetherInstallation) string { return " " + i.Spec.AddonName }
+func addonName(i v1alpha1.AetherInstallation) string { return " " + i.Spec.AddonName }
 
 // writes are the managers' in a namespace, Events aside, each as "verb resource/subresource",
 // with the status code of those that failed.

@@ -30,8 +30,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 )
 
-// patient has a deleted AetherAddon wait longer than a spec takes.
-func patient(r *aetheraddon.Reconciler) { r.HandoverTime = time.Hour }
+// longHandover makes a deleted AetherAddon wait longer than any spec runs.
+func longHandover(r *aetheraddon.Reconciler) { r.HandoverTime = time.Hour }
 
 // uid is what an AetherInstallation keeps for as long as nobody deletes it.
 func uid(i v1alpha1.AetherInstallation) string { return " " + string(i.UID) }
@@ -39,25 +39,25 @@ func uid(i v1alpha1.AetherInstallation) string { return " " + string(i.UID) }
 var _ = Describe("An AetherAddon that is renamed in Git", func() {
 	DescribeTable("hands its AetherInstallations to the new AetherAddon without deleting them", func(rename func(old *v1alpha1.AetherAddon, create func())) {
 		ns := newNamespace()
-		p := install(ns, everywhere(runs))
-		m := startManager(ns, "r1", patient)
+		p := startFakeInstaller(ns, everywhere(runs))
+		m := startManager(ns, "r1", longHandover)
 		for _, name := range []string{"a", "b", "c"} {
 			newCluster(ns, name, "aether=yes")
 		}
 		old := newAddon(ns, "old", image("agent:v1"))
 		Eventually(counts(old)).Should(Equal("3 3 3"))
 		before := installed(ns, uid)(Default)
-		p.now(but(broken, "a", "b")) // What broke since does not stop the new one.
+		p.setOutcome(onlyIn(broken, "a", "b")) // What broke since does not stop the new one.
 		Eventually(counts(old)).Should(Equal("3 3 1"))
 
 		var renamed *v1alpha1.AetherAddon
 		rename(old, func() { renamed = newAddon(ns, "new", image("agent:v1")) })
 		Eventually(expectations.Gone(ctx, admin, old)).Should(BeTrue())
-		Eventually(told(renamed, v1alpha1.RolledOutCondition)).Should(Equal("True/RolledOut: 3 of 3 Clusters are up to date"))
-		Expect(installed(ns, holder)(Default)).To(Equal([]string{"a new", "b new", "c new"}))
+		Eventually(conditionText(renamed, v1alpha1.RolledOutCondition)).Should(Equal("True/RolledOut: 3 of 3 Clusters are up to date"))
+		Expect(installed(ns, addonName)(Default)).To(Equal([]string{"a new", "b new", "c new"}))
 		Expect(installed(ns, uid)(Default)).To(Equal(before))
 		Eventually(expectations.Events(ctx, admin, renamed, v1alpha1.TakingOverEvent)).Should(ContainElement(HavePrefix("Taking over Aether in a")))
-		m.expectRest(renamed)
+		m.expectNoWrites(renamed)
 		Expect(writes(ns)).NotTo(ContainElement(HavePrefix("delete")))
 	},
 		Entry("if the new one is created first", expectations.Thorough, func(old *v1alpha1.AetherAddon, create func()) {
@@ -66,33 +66,33 @@ var _ = Describe("An AetherAddon that is renamed in Git", func() {
 		}),
 		Entry("if the old one is deleted first", func(old *v1alpha1.AetherAddon, create func()) {
 			Expect(admin.Delete(ctx, old)).To(Succeed())
-			Eventually(told(old, v1alpha1.ReadyCondition)).Should(MatchRegexp(
+			Eventually(conditionText(old, v1alpha1.ReadyCondition)).Should(MatchRegexp(
 				`^False/Deleting: Aether is being removed from a, b, c; removal from 3 Cluster\(s\) is delayed until \S+Z, and is canceled if another AetherAddon selects them first$`))
 			create()
 		}),
 	)
 
 	It("hands over Clusters even after the uninstall has started", expectations.Thorough, func() {
-		ns, p, _ := start(everywhere(clings), "a", "b", "c")
+		ns, p, _ := start(everywhere(slowUninstall), "a", "b", "c")
 		only := newCluster(ns, "d", "aether=yes")
 		old := newAddon(ns, "old", image("agent:v1"))
 		Eventually(counts(old)).Should(Equal("4 4 4"))
 		Expect(admin.Delete(ctx, old)).To(Succeed())
-		Eventually(installed(ns, leaving)).Should(Equal([]string{"a leaves", "b", "c", "d"}))
+		Eventually(installed(ns, deletionState)).Should(Equal([]string{"a leaves", "b", "c", "d"}))
 		relabel(only, "aether=old")
 		renamed := newAddon(ns, "new", image("agent:v2"))
-		Eventually(whole(renamed)).Should(BeTrue())
-		Eventually(installed(ns, leaving)).Should(Equal([]string{"a", "b", "c", "d leaves"}), "nobody else selects it")
+		Eventually(isRolledOut(renamed)).Should(BeTrue())
+		Eventually(installed(ns, deletionState)).Should(Equal([]string{"a", "b", "c", "d leaves"}), "nobody else selects it")
 		Expect(installed(ns, agentImage)(Default)).To(Equal([]string{"a agent:v2", "b agent:v2", "c agent:v2", "d agent:v1"}))
-		p.now(everywhere(runs))
+		p.setOutcome(everywhere(runs))
 		Eventually(expectations.Gone(ctx, admin, old)).Should(BeTrue())
-		Expect(installed(ns, holder)(Default)).To(Equal([]string{"a new", "b new", "c new"}))
+		Expect(installed(ns, addonName)(Default)).To(Equal([]string{"a new", "b new", "c new"}))
 	})
 
 	It("completes the handover across manager restarts", expectations.Thorough, func() {
 		ns := newNamespace()
-		install(ns, everywhere(runs))
-		first := startManager(ns, "r1", patient)
+		startFakeInstaller(ns, everywhere(runs))
+		first := startManager(ns, "r1", longHandover)
 		const clusters = 30
 		for i := range clusters {
 			newCluster(ns, fmt.Sprintf("c-%02d", i), "aether=yes")
@@ -109,10 +109,10 @@ var _ = Describe("An AetherAddon that is renamed in Git", func() {
 				return len(slices.DeleteFunc(list.Items, func(i v1alpha1.AetherInstallation) bool { return i.Spec.AddonName != renamed.Name }))
 			}).Should(BeNumerically(">=", at))
 			first.stop()
-			first = startManager(ns, "r1", patient)
+			first = startManager(ns, "r1", longHandover)
 		}
 		Eventually(expectations.Gone(ctx, admin, old)).Should(BeTrue())
-		Eventually(whole(renamed)).Should(BeTrue())
+		Eventually(isRolledOut(renamed)).Should(BeTrue())
 		Expect(installed(ns, uid)(Default)).To(Equal(before))
 	})
 })

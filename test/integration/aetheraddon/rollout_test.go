@@ -35,9 +35,9 @@ var _ = Describe("A rollout", func() {
 		addon := newAddon(ns, "addon", image("agent:v1"), maxClusters(2))
 		Eventually(counts(addon)).Should(Equal("4 4 4"))
 		Expect(p.mostAtOnce()).To(BeNumerically("<=", 2))
-		Expect(p.begun()).To(Equal([]string{"a", "b", "c", "d"}))
+		Expect(p.takeUpdateOrder()).To(Equal([]string{"a", "b", "c", "d"}))
 
-		p.now(func(i *v1alpha1.AetherInstallation) outcome {
+		p.setOutcome(func(i *v1alpha1.AetherInstallation) outcome {
 			if i.Spec.Images.Agent == "agent:bad" && i.Name != "a" {
 				return broken
 			}
@@ -45,18 +45,18 @@ var _ = Describe("A rollout", func() {
 		})
 		expectations.Edit(ctx, admin, addon, image("agent:bad"))
 		const why = `not Ready since \S+Z: 0 of 3 agents are Ready: ImagePullBackOff`
-		Eventually(told(addon, v1alpha1.RolledOutCondition)).Should(MatchRegexp(`^False/RollingOut: 1 of 4 Clusters are up to date; ` +
+		Eventually(conditionText(addon, v1alpha1.RolledOutCondition)).Should(MatchRegexp(`^False/RollingOut: 1 of 4 Clusters are up to date; ` +
 			`waiting for b \(` + why + `\), c \(` + why + `\); the remaining Clusters are queued because spec.rollout.maxClusters is 2$`))
-		Expect(told(addon, v1alpha1.ReadyCondition)(Default)).To(HavePrefix("False/RollingOut: RolledOut: 1 of 4"))
+		Expect(conditionText(addon, v1alpha1.ReadyCondition)(Default)).To(HavePrefix("False/RollingOut: RolledOut: 1 of 4"))
 		Expect(counts(addon)(Default)).To(Equal("4 3 2"))
-		m.expectRest(addon)
+		m.expectNoWrites(addon)
 		Expect(installed(ns, agentImage)(Default)).To(ConsistOf("a agent:bad", "b agent:bad", "c agent:bad", "d agent:v1"))
 
 		By("rolling out the fix to the failed Clusters first")
-		p.begun()
+		p.takeUpdateOrder()
 		expectations.Edit(ctx, admin, addon, image("agent:v2"))
-		Eventually(whole(addon)).Should(BeTrue())
-		Expect(p.begun()).To(Equal([]string{"b", "c", "a", "d"}))
+		Eventually(isRolledOut(addon)).Should(BeTrue())
+		Expect(p.takeUpdateOrder()).To(Equal([]string{"b", "c", "a", "d"}))
 		Expect(p.mostAtOnce()).To(BeNumerically("<=", 2))
 		Eventually(expectations.Events(ctx, admin, addon, "RolledOut")).Should(ContainElement("4 of 4 Clusters are up to date"))
 	})
@@ -64,28 +64,28 @@ var _ = Describe("A rollout", func() {
 	It("skips Clusters that are unreachable or have no Nodes, and updates them later", func() {
 		ns, p, m := start(func(i *v1alpha1.AetherInstallation) outcome {
 			if i.Name == "a" { // Nothing is proved there.
-				return vacant
+				return noNodes
 			}
-			return but(unreachable, "b")(i)
+			return onlyIn(unreachable, "b")(i)
 		}, "a", "b", "c", "d")
 		young := newCluster(ns, "0-young", "")
 		connect(young, false)
 		relabel(young, "aether=yes")
 		addon := newAddon(ns, "addon")
 		const away = "0-young (Cluster API has no connection to the workload cluster), a (the Cluster has no Node that can run an agent), b (the workload cluster is unreachable)"
-		Eventually(told(addon, v1alpha1.RolledOutCondition)).Should(Equal("False/WaitingForClusters: 2 of 5 Clusters are up to date; skipped until they become available: " + away))
+		Eventually(conditionText(addon, v1alpha1.RolledOutCondition)).Should(Equal("False/WaitingForClusters: 2 of 5 Clusters are up to date; skipped until they become available: " + away))
 		Expect(counts(addon)(Default)).To(Equal("5 4 2"))
 		// Who waits for Ready has all that there is to wait for.
-		Expect(told(addon, v1alpha1.ClustersReadyCondition)(Default)).To(Equal("False/WaitingForClusters: Aether cannot currently be updated in " + away))
-		Expect(told(addon, v1alpha1.ReadyCondition)(Default)).To(Equal("True/RolledOut: Aether cannot currently be updated in " + away))
+		Expect(conditionText(addon, v1alpha1.ClustersReadyCondition)(Default)).To(Equal("False/WaitingForClusters: Aether cannot currently be updated in " + away))
+		Expect(conditionText(addon, v1alpha1.ReadyCondition)(Default)).To(Equal("True/RolledOut: Aether cannot currently be updated in " + away))
 
 		By("changing the spec while the Clusters are unavailable")
 		expectations.Edit(ctx, admin, addon, image("agent:v2"))
 		Eventually(installed(ns, agentImage)).Should(ConsistOf("a ", "b ", "c agent:v2", "d agent:v2"))
-		m.expectRest(addon)
-		p.now(everywhere(runs))
+		m.expectNoWrites(addon)
+		p.setOutcome(everywhere(runs))
 		connect(young, true)
-		Eventually(whole(addon)).Should(BeTrue())
+		Eventually(isRolledOut(addon)).Should(BeTrue())
 		Expect(installed(ns, agentImage)(Default)).To(ConsistOf("0-young agent:v2", "a agent:v2", "b agent:v2", "c agent:v2", "d agent:v2"))
 		Expect(p.mostAtOnce()).To(Equal(1))
 	})
@@ -94,13 +94,13 @@ var _ = Describe("A rollout", func() {
 		ns, p, _ := start(everywhere(runs), "a")
 		addon := newAddon(ns, "addon")
 		Eventually(counts(addon)).Should(Equal("1 1 1"))
-		p.now(but(broken, "a"))
-		Eventually(told(addon, v1alpha1.ClustersReadyCondition)).Should(MatchRegexp(
+		p.setOutcome(onlyIn(broken, "a"))
+		Eventually(conditionText(addon, v1alpha1.ClustersReadyCondition)).Should(MatchRegexp(
 			`^False/ClustersNotReady: Aether is not Ready in a \(not Ready since \S+: 0 of 3 agents are Ready: ImagePullBackOff\)$`))
-		Expect(told(addon, v1alpha1.ReadyCondition)(Default)).To(HavePrefix("True/RolledOut: Aether is not Ready in a"))
+		Expect(conditionText(addon, v1alpha1.ReadyCondition)(Default)).To(HavePrefix("True/RolledOut: Aether is not Ready in a"))
 		newCluster(ns, "b", "aether=yes")
 		Eventually(counts(addon)).Should(Equal("2 2 1"))
-		Expect(told(addon, v1alpha1.RolledOutCondition)(Default)).To(HavePrefix("True"))
+		Expect(conditionText(addon, v1alpha1.RolledOutCondition)(Default)).To(HavePrefix("True"))
 	})
 
 	It("reports a write that the management cluster rejects", expectations.Thorough, func() {
@@ -108,7 +108,7 @@ var _ = Describe("A rollout", func() {
 		startManager(ns, strings.Repeat("r", 129))
 		newCluster(ns, "a", "aether=yes")
 		addon := newAddon(ns, "addon")
-		Eventually(told(addon, v1alpha1.ReadyCondition)).Should(And(
+		Eventually(conditionText(addon, v1alpha1.ReadyCondition)).Should(And(
 			HavePrefix("False/WriteFailed: RolledOut: writing the AetherInstallation of Cluster a: "), ContainSubstring("spec.release: Too long")))
 		Expect(counts(addon)(Default)).To(Equal("1 0 0"))
 	})
@@ -121,11 +121,11 @@ var _ = Describe("A rollout", func() {
 		expectations.Edit(ctx, admin, addon, func(a *v1alpha1.AetherAddon) {
 			a.Spec.Images.Agent, a.Spec.Patches = "agent:v2", []v1alpha1.Patch{{Patch: "[{op: remove, path: /spec/replicas}]"}}
 		})
-		Eventually(told(addon, v1alpha1.ReadyCondition)).Should(HavePrefix(
+		Eventually(conditionText(addon, v1alpha1.ReadyCondition)).Should(HavePrefix(
 			"False/InvalidPatches: RolledOut: The rollout is blocked by an invalid patch: spec.patches[0]"))
 		relabel(gone, "")
 		Eventually(installed(ns, agentImage)).Should(ConsistOf("a agent:v1"), "to remove Aether takes no patches")
-		m.expectRest(addon)
+		m.expectNoWrites(addon)
 		expectations.Edit(ctx, admin, addon, func(a *v1alpha1.AetherAddon) { a.Spec.Patches = nil })
 		Eventually(installed(ns, agentImage)).Should(ConsistOf("a agent:v2"))
 	})
@@ -138,21 +138,21 @@ var _ = Describe("An upgrade of the provider", func() {
 		addon := newAddon(ns, "addon")
 		Eventually(counts(addon)).Should(Equal("4 4 4"))
 		first.stop()
-		p.begun()
+		p.takeUpdateOrder()
 
-		p.now(func(i *v1alpha1.AetherInstallation) outcome {
+		p.setOutcome(func(i *v1alpha1.AetherInstallation) outcome {
 			if i.Spec.Release == "r2" && i.Name == "c" {
 				return broken
 			}
 			return runs
 		})
 		m := startManager(ns, "r2")
-		Eventually(told(addon, v1alpha1.RolledOutCondition)).Should(HavePrefix("False/RollingOut: 2 of 4 Clusters are up to date; waiting for c (not Ready since"))
-		m.expectRest(addon)
+		Eventually(conditionText(addon, v1alpha1.RolledOutCondition)).Should(HavePrefix("False/RollingOut: 2 of 4 Clusters are up to date; waiting for c (not Ready since"))
+		m.expectNoWrites(addon)
 		Expect(installed(ns, release)(Default)).To(ConsistOf("a r2", "b r2", "c r2", "d r1"))
-		p.now(everywhere(runs))
-		Eventually(whole(addon)).Should(BeTrue())
-		Expect(p.begun()).To(Equal(names))
+		p.setOutcome(everywhere(runs))
+		Eventually(isRolledOut(addon)).Should(BeTrue())
+		Expect(p.takeUpdateOrder()).To(Equal(names))
 		Expect(p.mostAtOnce()).To(Equal(1))
 	})
 })
@@ -160,7 +160,7 @@ var _ = Describe("An upgrade of the provider", func() {
 var _ = Describe("A restarted manager", func() {
 	It("resumes a rollout without repeating a Cluster", expectations.Thorough, func() {
 		ns := newNamespace()
-		p := install(ns, everywhere(runs))
+		p := startFakeInstaller(ns, everywhere(runs))
 		names := make([]string, 30)
 		for i := range names {
 			names[i] = fmt.Sprintf("c-%02d", i)
@@ -169,12 +169,12 @@ var _ = Describe("A restarted manager", func() {
 		addon := newAddon(ns, "addon", maxClusters(3))
 		for at := 1; at < len(names); at += 7 {
 			first := startManager(ns, "r1")
-			Eventually(func(g Gomega) int { return len(installed(ns, nothing)(g)) }).Should(BeNumerically(">=", at))
+			Eventually(func(g Gomega) int { return len(installed(ns, nameOnly)(g)) }).Should(BeNumerically(">=", at))
 			first.stop()
 		}
 		startManager(ns, "r1")
-		Eventually(whole(addon)).Should(BeTrue())
-		Expect(p.begun()).To(Equal(names), "each is made once")
+		Eventually(isRolledOut(addon)).Should(BeTrue())
+		Expect(p.takeUpdateOrder()).To(Equal(names), "each is made once")
 		Expect(p.mostAtOnce()).To(BeNumerically("<=", 3))
 	})
 })
@@ -187,11 +187,11 @@ var _ = Describe("Selecting many Clusters at once", func() {
 			newCluster(ns, fmt.Sprintf("c-%02d", i), "aether=soon")
 		}
 		addon := newAddon(ns, "addon", maxClusters(clusters))
-		Eventually(told(addon, v1alpha1.ReadyCondition)).Should(Equal("True/RolledOut: No Cluster in namespace " + ns + " matches spec.clusterSelector"))
+		Eventually(conditionText(addon, v1alpha1.ReadyCondition)).Should(Equal("True/RolledOut: No Cluster in namespace " + ns + " matches spec.clusterSelector"))
 		before := len(writes(ns))
-		expectations.Edit(ctx, admin, addon, func(a *v1alpha1.AetherAddon) { a.Spec.ClusterSelector.MatchLabels = with("aether=soon") })
+		expectations.Edit(ctx, admin, addon, func(a *v1alpha1.AetherAddon) { a.Spec.ClusterSelector.MatchLabels = parseLabels("aether=soon") })
 		Eventually(counts(addon)).Should(Equal("30 30 30"))
-		m.expectRest(addon)
+		m.expectNoWrites(addon)
 
 		made := map[string]int{}
 		for _, write := range writes(ns)[before:] {

@@ -35,10 +35,10 @@ var _ = Describe("The clusterSelector", func() {
 		first, second := newCluster(ns, "first", "aether=yes"), newCluster(ns, "second", "")
 		addon := newAddon(ns, "addon", image("registry.example.com/agent:v1"))
 
-		Eventually(whole(addon)).Should(BeTrue())
-		Expect(told(addon, v1alpha1.ReadyCondition)(Default)).To(Equal("True/RolledOut: "))
+		Eventually(isRolledOut(addon)).Should(BeTrue())
+		Expect(conditionText(addon, v1alpha1.ReadyCondition)(Default)).To(Equal("True/RolledOut: "))
 		Expect(counts(addon)(Default)).To(Equal("1 1 1"))
-		Expect(told(addon, v1alpha1.RolledOutCondition)(Default)).To(Equal("True/RolledOut: 1 of 1 Clusters are up to date"))
+		Expect(conditionText(addon, v1alpha1.RolledOutCondition)(Default)).To(Equal("True/RolledOut: 1 of 1 Clusters are up to date"))
 		made := &v1alpha1.AetherInstallation{}
 		Expect(admin.Get(ctx, client.ObjectKeyFromObject(first), made)).To(Succeed())
 		Expect(made.Spec).To(Equal(v1alpha1.AetherInstallationSpec{
@@ -52,37 +52,37 @@ var _ = Describe("The clusterSelector", func() {
 		relabel(second, "aether=yes")
 		Eventually(counts(addon)).Should(Equal("2 2 2"))
 		relabel(first, "aether=no")
-		Eventually(installed(ns, nothing)).Should(ConsistOf("second"))
+		Eventually(installed(ns, nameOnly)).Should(ConsistOf("second"))
 		Eventually(counts(addon)).Should(Equal("1 1 1"))
 		Eventually(expectations.Events(ctx, admin, addon, "Installing", "Removing")).Should(ConsistOf(
 			"Installing Aether into first", "Installing Aether into second", "Removing Aether from first"))
-		m.expectRest(addon)
+		m.expectNoWrites(addon)
 	})
 
 	It("is reported if it is invalid, and nothing is uninstalled", func() {
 		ns, _, m := start(everywhere(runs), "a")
 		addon := newAddon(ns, "addon")
 		Eventually(counts(addon)).Should(Equal("1 1 1"))
-		expectations.Edit(ctx, admin, addon, func(a *v1alpha1.AetherAddon) { a.Spec.ClusterSelector.MatchLabels = with("a b=c") })
-		Eventually(told(addon, v1alpha1.ReadyCondition)).Should(And(HavePrefix("False/InvalidSelector: ClustersSelected: spec.clusterSelector: "), ContainSubstring(`"a b"`)))
-		Expect(told(addon, v1alpha1.StalledCondition)(Default)).To(HavePrefix("True/InvalidSelector: "))
-		Expect(told(addon, v1alpha1.RolledOutCondition)(Default)).To(Equal("False/InvalidSelector: The rollout is blocked until spec.clusterSelector is fixed"))
-		m.expectRest(addon)
-		Expect(installed(ns, nothing)(Default)).To(ConsistOf("a"))
-		expectations.Edit(ctx, admin, addon, func(a *v1alpha1.AetherAddon) { a.Spec.ClusterSelector.MatchLabels = with("aether=yes") })
-		Eventually(whole(addon)).Should(BeTrue())
+		expectations.Edit(ctx, admin, addon, func(a *v1alpha1.AetherAddon) { a.Spec.ClusterSelector.MatchLabels = parseLabels("a b=c") })
+		Eventually(conditionText(addon, v1alpha1.ReadyCondition)).Should(And(HavePrefix("False/InvalidSelector: ClustersSelected: spec.clusterSelector: "), ContainSubstring(`"a b"`)))
+		Expect(conditionText(addon, v1alpha1.StalledCondition)(Default)).To(HavePrefix("True/InvalidSelector: "))
+		Expect(conditionText(addon, v1alpha1.RolledOutCondition)(Default)).To(Equal("False/InvalidSelector: The rollout is blocked until spec.clusterSelector is fixed"))
+		m.expectNoWrites(addon)
+		Expect(installed(ns, nameOnly)(Default)).To(ConsistOf("a"))
+		expectations.Edit(ctx, admin, addon, func(a *v1alpha1.AetherAddon) { a.Spec.ClusterSelector.MatchLabels = parseLabels("aether=yes") })
+		Eventually(isRolledOut(addon)).Should(BeTrue())
 	})
 
 	It("ignores Clusters outside the manager's watch filter", func() {
 		ns := newNamespace()
-		install(ns, everywhere(runs))
+		startFakeInstaller(ns, everywhere(runs))
 		startManager(ns, "r1", func(r *aetheraddon.Reconciler) { r.WatchFilterValue = "ours" })
 		const ours = clusterv1.WatchLabel + "=ours"
 		newCluster(ns, "a", "aether=yes")
 		newCluster(ns, "b", "aether=yes,"+ours)
 		newAddon(ns, "older") // Nobody's that runs.
-		addon := newAddon(ns, "addon", func(a *v1alpha1.AetherAddon) { a.Labels = with(ours) })
-		Eventually(whole(addon)).Should(BeTrue())
+		addon := newAddon(ns, "addon", func(a *v1alpha1.AetherAddon) { a.Labels = parseLabels(ours) })
+		Eventually(isRolledOut(addon)).Should(BeTrue())
 		Expect(installed(ns, func(i v1alpha1.AetherInstallation) string { return " " + i.Labels[clusterv1.WatchLabel] })(Default)).To(ConsistOf("b ours"))
 	})
 })
@@ -90,37 +90,37 @@ var _ = Describe("The clusterSelector", func() {
 var _ = Describe("Two AetherAddons that select one Cluster", func() {
 	It("leave the Cluster to the first, and the second reports ClusterTaken until it takes over", func() {
 		ns := newNamespace()
-		install(ns, everywhere(runs))
+		startFakeInstaller(ns, everywhere(runs))
 		newCluster(ns, "a", "aether=yes")
 		// Of two of one second the name decides.
 		older := newAddon(ns, "a-first")
 		younger := newAddon(ns, "b-second", image("agent:v2"))
 		m := startManager(ns, "r1")
 
-		Eventually(whole(older)).Should(BeTrue())
-		Eventually(told(younger, v1alpha1.ReadyCondition)).Should(Equal(
+		Eventually(isRolledOut(older)).Should(BeTrue())
+		Eventually(conditionText(younger, v1alpha1.ReadyCondition)).Should(Equal(
 			"False/ClusterTaken: ClustersSelected: Only one AetherAddon can manage a Cluster: Cluster a is already managed by AetherAddon a-first; change one of the two clusterSelectors"))
 		Expect(counts(younger)(Default)).To(Equal("1 0 0"))
-		Expect(installed(ns, holder)(Default)).To(ConsistOf("a a-first"))
+		Expect(installed(ns, addonName)(Default)).To(ConsistOf("a a-first"))
 		Eventually(expectations.Events(ctx, admin, younger, "ClusterTaken")).Should(HaveLen(1))
 
 		By("giving both the same spec, as a rename does")
 		expectations.Edit(ctx, admin, younger, image(""))
-		Eventually(told(younger, v1alpha1.ReadyCondition)).Should(HavePrefix("True/RolledOut"))
-		Expect(installed(ns, holder)(Default)).To(ConsistOf("a a-first"))
+		Eventually(conditionText(younger, v1alpha1.ReadyCondition)).Should(HavePrefix("True/RolledOut"))
+		Expect(installed(ns, addonName)(Default)).To(ConsistOf("a a-first"))
 
 		By("deselecting and reselecting the Cluster in the older AetherAddon")
-		expectations.Edit(ctx, admin, older, func(a *v1alpha1.AetherAddon) { a.Spec.ClusterSelector.MatchLabels = with("aether=other") })
-		Eventually(installed(ns, holder)).Should(ConsistOf("a b-second"))
-		expectations.Edit(ctx, admin, older, func(a *v1alpha1.AetherAddon) { a.Spec.ClusterSelector.MatchLabels = with("aether=yes") })
-		Eventually(told(older, v1alpha1.ClustersSelectedCondition)).Should(HavePrefix("False/ClusterTaken"))
-		m.expectRest(older)
-		Expect(installed(ns, holder)(Default)).To(ConsistOf("a b-second"))
+		expectations.Edit(ctx, admin, older, func(a *v1alpha1.AetherAddon) { a.Spec.ClusterSelector.MatchLabels = parseLabels("aether=other") })
+		Eventually(installed(ns, addonName)).Should(ConsistOf("a b-second"))
+		expectations.Edit(ctx, admin, older, func(a *v1alpha1.AetherAddon) { a.Spec.ClusterSelector.MatchLabels = parseLabels("aether=yes") })
+		Eventually(conditionText(older, v1alpha1.ClustersSelectedCondition)).Should(HavePrefix("False/ClusterTaken"))
+		m.expectNoWrites(older)
+		Expect(installed(ns, addonName)(Default)).To(ConsistOf("a b-second"))
 
 		By("deleting the AetherAddon that manages the Cluster")
 		Expect(admin.Delete(ctx, younger)).To(Succeed())
-		Eventually(installed(ns, holder)).Should(ConsistOf("a a-first"))
-		Eventually(whole(older)).Should(BeTrue())
+		Eventually(installed(ns, addonName)).Should(ConsistOf("a a-first"))
+		Eventually(isRolledOut(older)).Should(BeTrue())
 	})
 })
 
@@ -134,23 +134,23 @@ var _ = Describe("An AetherInstallation", func() {
 		By("pausing a Cluster")
 		expectations.Edit(ctx, admin, a, func(c *clusterv1.Cluster) { c.Spec.Paused = new(true) })
 		expectations.Edit(ctx, admin, addon, image("agent:v2"))
-		Eventually(told(addon, v1alpha1.RolledOutCondition)).Should(Equal(
+		Eventually(conditionText(addon, v1alpha1.RolledOutCondition)).Should(Equal(
 			"False/WaitingForClusters: 1 of 2 Clusters are up to date; skipped until they become available: a (the Cluster is paused)"))
 		relabel(a, "")
-		Eventually(told(addon, v1alpha1.ClustersSelectedCondition)).Should(Equal("True/Selected: Aether is being removed from a (the Cluster is paused)"))
+		Eventually(conditionText(addon, v1alpha1.ClustersSelectedCondition)).Should(Equal("True/Selected: Aether is being removed from a (the Cluster is paused)"))
 		Expect(installed(ns, agentImage)(Default)).To(ConsistOf("a agent:v1", "b agent:v2"))
 		expectations.Edit(ctx, admin, a, func(c *clusterv1.Cluster) { c.Spec.Paused = nil })
-		Eventually(installed(ns, nothing)).Should(ConsistOf("b"))
+		Eventually(installed(ns, nameOnly)).Should(ConsistOf("b"))
 
 		By("pausing the AetherAddon")
 		expectations.Edit(ctx, admin, addon, func(a *v1alpha1.AetherAddon) { a.Annotations = map[string]string{clusterv1.PausedAnnotation: ""} })
-		Eventually(told(addon, v1alpha1.PausedCondition)).Should(HavePrefix("True"))
+		Eventually(conditionText(addon, v1alpha1.PausedCondition)).Should(HavePrefix("True"))
 		relabel(b, "")
 		Expect(admin.Delete(ctx, addon)).To(Succeed())
-		m.expectRest(addon)
-		Expect(installed(ns, nothing)(Default)).To(ConsistOf("b"))
+		m.expectNoWrites(addon)
+		Expect(installed(ns, nameOnly)(Default)).To(ConsistOf("b"))
 		expectations.Edit(ctx, admin, addon, func(a *v1alpha1.AetherAddon) { a.Annotations = nil })
-		Eventually(installed(ns, nothing)).Should(BeEmpty())
+		Eventually(installed(ns, nameOnly)).Should(BeEmpty())
 	})
 
 	It("is kept when clusterctl move deletes its AetherAddon", func() {
@@ -161,7 +161,7 @@ var _ = Describe("An AetherInstallation", func() {
 			a.Annotations = map[string]string{clusterctlv1.DeleteForMoveAnnotation: ""}
 		})
 		Expect(admin.Delete(ctx, addon)).To(Succeed())
-		m.expectRest(addon)
-		Expect(installed(ns, nothing)(Default)).To(ConsistOf("a"))
+		m.expectNoWrites(addon)
+		Expect(installed(ns, nameOnly)(Default)).To(ConsistOf("a"))
 	})
 })

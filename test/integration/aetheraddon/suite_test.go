@@ -95,7 +95,7 @@ func newNamespace() string {
 func start(decide func(*v1alpha1.AetherInstallation) outcome, clusters ...string) (ns string, p *installer, m *manager) {
 	GinkgoHelper()
 	ns = newNamespace()
-	p, m = install(ns, decide), startManager(ns, "r1")
+	p, m = startFakeInstaller(ns, decide), startManager(ns, "r1")
 	for _, name := range clusters {
 		newCluster(ns, name, "aether=yes")
 	}
@@ -139,10 +139,9 @@ func startManager(namespace, release string, changes ...func(*aetheraddon.Reconc
 	return m
 }
 
-// expectRest holds where the manager comes to write nothing more, however often it looks at an
-// AetherAddon once its cache holds what the API server does. A cache has an order of its own each
-// time. What others wrote meanwhile, as the manager by itself to another AetherAddon, begins it anew.
-func (m *manager) expectRest(addon *v1alpha1.AetherAddon) {
+// expectNoWrites waits until the cache is current and repeated reconciles write nothing. It reconciles many times,
+// because a cache lists objects in random order.
+func (m *manager) expectNoWrites(addon *v1alpha1.AetherAddon) {
 	GinkgoHelper()
 	Eventually(func(g Gomega) {
 		g.Expect(revisions(g, m.cache, m.namespace)).To(Equal(revisions(g, admin, m.namespace)))

@@ -32,40 +32,40 @@ func policy(p v1alpha1.DeletionPolicy) func(*v1alpha1.AetherAddon) {
 
 var _ = Describe("An AetherAddon whose Clusters are deselected", func() {
 	It("uninstalls from at most maxClusters at once, and cancels queued uninstalls when the selector is fixed", func() {
-		ns, p, m := start(everywhere(clings), "a", "b", "c", "d", "e", "f")
+		ns, p, m := start(everywhere(slowUninstall), "a", "b", "c", "d", "e", "f")
 		addon := newAddon(ns, "addon", maxClusters(2))
-		Eventually(whole(addon)).Should(BeTrue())
+		Eventually(isRolledOut(addon)).Should(BeTrue())
 		untouched := installed(ns, identity)(Default)[3:]
 		selecting := func(labels string) func(*v1alpha1.AetherAddon) {
-			return func(a *v1alpha1.AetherAddon) { a.Spec.ClusterSelector.MatchLabels = with(labels) }
+			return func(a *v1alpha1.AetherAddon) { a.Spec.ClusterSelector.MatchLabels = parseLabels(labels) }
 		}
 		expectations.Edit(ctx, admin, addon, selecting("aether=yse"))
-		Eventually(told(addon, v1alpha1.ClustersSelectedCondition)).Should(Equal("True/Selected: Aether is being removed from a, b, c, d, e and 1 more; " +
+		Eventually(conditionText(addon, v1alpha1.ClustersSelectedCondition)).Should(Equal("True/Selected: Aether is being removed from a, b, c, d, e and 1 more; " +
 			"removal from 4 Cluster(s) is delayed because spec.rollout.maxClusters is 2, and is canceled if they are selected again first"))
-		Expect(told(addon, v1alpha1.ReadyCondition)(Default)).To(Equal("False/RollingOut: RolledOut: 0 of 0 Clusters are up to date; " +
+		Expect(conditionText(addon, v1alpha1.ReadyCondition)(Default)).To(Equal("False/RollingOut: RolledOut: 0 of 0 Clusters are up to date; " +
 			"deselected Clusters that still have Aether: 6; waiting for a (Aether is being removed), b (Aether is being removed); " +
 			"the remaining Clusters are queued because spec.rollout.maxClusters is 2"))
 		Eventually(expectations.Events(ctx, admin, addon, "Removing")).Should(ContainElement("Removing Aether from a, b; " +
 			"removal from 4 Cluster(s) is delayed because spec.rollout.maxClusters is 2, and is canceled if they are selected again first"))
-		m.expectRest(addon)
-		Expect(installed(ns, leaving)(Default)).To(Equal([]string{"a leaves", "b leaves", "c", "d", "e", "f"}))
+		m.expectNoWrites(addon)
+		Expect(installed(ns, deletionState)(Default)).To(Equal([]string{"a leaves", "b leaves", "c", "d", "e", "f"}))
 
 		By("making one Cluster unreachable, which frees its slot")
-		p.now(func(i *v1alpha1.AetherInstallation) outcome {
+		p.setOutcome(func(i *v1alpha1.AetherInstallation) outcome {
 			if i.Name == "a" {
 				return stuck
 			}
-			return clings
+			return slowUninstall
 		})
-		Eventually(installed(ns, leaving)).Should(Equal([]string{"a leaves", "b leaves", "c leaves", "d", "e", "f"}))
-		m.expectRest(addon)
+		Eventually(installed(ns, deletionState)).Should(Equal([]string{"a leaves", "b leaves", "c leaves", "d", "e", "f"}))
+		m.expectNoWrites(addon)
 
 		By("fixing the selector while uninstalls are in progress")
 		expectations.Edit(ctx, admin, addon, selecting("aether=yes"))
-		Eventually(told(addon, v1alpha1.RolledOutCondition)).Should(Equal("False/RollingOut: 3 of 6 Clusters are up to date; " +
+		Eventually(conditionText(addon, v1alpha1.RolledOutCondition)).Should(Equal("False/RollingOut: 3 of 6 Clusters are up to date; " +
 			"waiting for b (Aether is being removed), c (Aether is being removed); skipped until they become available: a (the workload cluster is unreachable)"))
-		p.now(everywhere(runs))
-		Eventually(whole(addon)).Should(BeTrue())
+		p.setOutcome(everywhere(runs))
+		Eventually(isRolledOut(addon)).Should(BeTrue())
 		Expect(installed(ns, identity)(Default)).To(And(HaveLen(6), ContainElements(untouched)))
 		Expect(p.mostAtOnce()).To(Equal(2))
 	})
@@ -75,35 +75,35 @@ var _ = Describe("An AetherAddon whose Clusters are deselected", func() {
 		a, b := newCluster(ns, "a", "aether=yes"), newCluster(ns, "b", "aether=yes")
 		addon := newAddon(ns, "addon")
 		Eventually(counts(addon)).Should(Equal("2 2 2"))
-		p.now(but(stuck, "a"))
+		p.setOutcome(onlyIn(stuck, "a"))
 		Eventually(counts(addon)).Should(Equal("2 2 1"))
 		relabel(a, "")
 		relabel(b, "")
-		Eventually(told(addon, v1alpha1.RolledOutCondition)).Should(Equal("False/WaitingForClusters: 0 of 0 Clusters are up to date; " +
+		Eventually(conditionText(addon, v1alpha1.RolledOutCondition)).Should(Equal("False/WaitingForClusters: 0 of 0 Clusters are up to date; " +
 			"deselected Clusters that still have Aether: 1; skipped until they become available: a (the workload cluster is unreachable)"))
-		Expect(installed(ns, leaving)(Default)).To(Equal([]string{"a"}))
+		Expect(installed(ns, deletionState)(Default)).To(Equal([]string{"a"}))
 
 		By("setting deletionPolicy to Orphan")
 		expectations.Edit(ctx, admin, addon, policy(v1alpha1.DeletionPolicyOrphan))
-		Eventually(whole(addon)).Should(BeTrue())
-		Expect(installed(ns, nothing)(Default)).To(BeEmpty())
+		Eventually(isRolledOut(addon)).Should(BeTrue())
+		Expect(installed(ns, nameOnly)(Default)).To(BeEmpty())
 	})
 })
 
 var _ = Describe("A deleted AetherAddon", func() {
 	It("uninstalls from at most maxClusters at once, and then removes its finalizer", func() {
-		ns, p, m := start(everywhere(clings), "a", "b", "c", "d", "e")
+		ns, p, m := start(everywhere(slowUninstall), "a", "b", "c", "d", "e")
 		addon := newAddon(ns, "addon", maxClusters(2))
 		Eventually(counts(addon)).Should(Equal("5 5 5"))
 		Expect(admin.Delete(ctx, addon)).To(Succeed())
-		Eventually(told(addon, v1alpha1.ReadyCondition)).Should(Equal("False/Deleting: Aether is being removed from a, b, c, d, e; " +
+		Eventually(conditionText(addon, v1alpha1.ReadyCondition)).Should(Equal("False/Deleting: Aether is being removed from a, b, c, d, e; " +
 			"removal from 3 Cluster(s) is delayed because spec.rollout.maxClusters is 2, and is canceled if another AetherAddon selects them first"))
-		m.expectRest(addon)
-		Expect(installed(ns, leaving)(Default)).To(Equal([]string{"a leaves", "b leaves", "c", "d", "e"}))
+		m.expectNoWrites(addon)
+		Expect(installed(ns, deletionState)(Default)).To(Equal([]string{"a leaves", "b leaves", "c", "d", "e"}))
 		Expect(counts(addon)(Default)).To(Equal("5 -1 -1"))
-		p.now(everywhere(runs))
+		p.setOutcome(everywhere(runs))
 		Eventually(expectations.Gone(ctx, admin, addon)).Should(BeTrue())
-		Expect(installed(ns, nothing)(Default)).To(BeEmpty())
+		Expect(installed(ns, nameOnly)(Default)).To(BeEmpty())
 		Expect(p.mostAtOnce()).To(Equal(2))
 	})
 
@@ -111,18 +111,18 @@ var _ = Describe("A deleted AetherAddon", func() {
 		ns, p, m := start(everywhere(runs), "a", "b", "c", "d")
 		addon := newAddon(ns, "addon")
 		Eventually(counts(addon)).Should(Equal("4 4 4"))
-		p.now(but(stuck, "b", "c", "d"))
+		p.setOutcome(onlyIn(stuck, "b", "c", "d"))
 		Eventually(counts(addon)).Should(Equal("4 4 1"))
 		b := &v1alpha1.AetherInstallation{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "b"}}
 		expectations.Edit(ctx, admin, b, func(i *v1alpha1.AetherInstallation) {
 			i.Annotations = map[string]string{clusterv1.PausedAnnotation: ""}
 		})
 		Expect(admin.Delete(ctx, addon)).To(Succeed())
-		Eventually(told(addon, v1alpha1.ReadyCondition)).Should(Equal("False/Deleting: Aether is being removed from " +
+		Eventually(conditionText(addon, v1alpha1.ReadyCondition)).Should(Equal("False/Deleting: Aether is being removed from " +
 			"b (its AetherInstallation is paused), c (the workload cluster is unreachable), d (the workload cluster is unreachable); set spec.deletionPolicy to Orphan to stop waiting for unavailable Clusters and leave Aether installed"))
-		Expect(installed(ns, leaving)(Default)).To(ConsistOf("b", "c", "d"))
+		Expect(installed(ns, deletionState)(Default)).To(ConsistOf("b", "c", "d"))
 		Expect(counts(addon)(Default)).To(Equal("3 -1 -1"))
-		m.expectRest(addon)
+		m.expectNoWrites(addon)
 		expectations.Edit(ctx, admin, b, func(i *v1alpha1.AetherInstallation) { i.Annotations = nil })
 
 		By("orphaning one Cluster")
@@ -130,23 +130,23 @@ var _ = Describe("A deleted AetherAddon", func() {
 		expectations.Edit(ctx, admin, c, func(i *v1alpha1.AetherInstallation) { i.Spec.DeletionPolicy = v1alpha1.DeletionPolicyOrphan })
 		Expect(admin.Delete(ctx, c)).To(Succeed())
 		Eventually(expectations.Gone(ctx, admin, c)).Should(BeTrue())
-		Eventually(told(addon, v1alpha1.ReadyCondition)).Should(HavePrefix("False/Deleting: Aether is being removed from b (the workload cluster is unreachable), d (the workload cluster is unreachable); set"))
-		m.expectRest(addon)
+		Eventually(conditionText(addon, v1alpha1.ReadyCondition)).Should(HavePrefix("False/Deleting: Aether is being removed from b (the workload cluster is unreachable), d (the workload cluster is unreachable); set"))
+		m.expectNoWrites(addon)
 
 		By("orphaning the remaining Clusters")
 		expectations.Edit(ctx, admin, addon, policy(v1alpha1.DeletionPolicyOrphan))
 		Eventually(expectations.Gone(ctx, admin, addon)).Should(BeTrue())
-		Expect(installed(ns, nothing)(Default)).To(BeEmpty())
+		Expect(installed(ns, nameOnly)(Default)).To(BeEmpty())
 	})
 
 	It("applies deletionPolicy Orphan even to Clusters that a stalled rollout has not reached", expectations.Thorough, func() {
 		ns, p, _ := start(everywhere(runs), "a", "b")
 		addon := newAddon(ns, "addon")
 		Eventually(counts(addon)).Should(Equal("2 2 2"))
-		p.now(everywhere(broken))
+		p.setOutcome(everywhere(broken))
 		expectations.Edit(ctx, admin, addon, image("agent:bad"))
 		Eventually(installed(ns, agentImage)).Should(ConsistOf("a agent:bad", "b "))
-		p.now(everywhere(stuck)) // What is deleted by another policy stays.
+		p.setOutcome(everywhere(stuck)) // What is deleted by another policy stays.
 		Eventually(counts(addon)).Should(Equal("2 1 0"))
 		expectations.Edit(ctx, admin, addon, policy(v1alpha1.DeletionPolicyOrphan))
 		Expect(admin.Delete(ctx, addon)).To(Succeed())

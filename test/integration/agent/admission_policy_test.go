@@ -48,8 +48,8 @@ func waitForPolicy(ctx context.Context) {
 	GinkgoHelper()
 	node := expectations.Node(ctx, admin)
 	c := asAgent(ctx, node)
-	Eventually(try).WithContext(ctx).WithArguments(c, node, func(n *corev1.Node) { n.Labels["a"] = "b" }).Should(refusal(agentMay))
-	Eventually(tell).WithContext(ctx).WithArguments(c, expectations.NewNode("another")).Should(refusal("aether-agent may only write Events about its own Node"))
+	Eventually(dryRunPatch).WithContext(ctx).WithArguments(c, node, func(n *corev1.Node) { n.Labels["a"] = "b" }).Should(beDeniedWith(agentMay))
+	Eventually(dryRunEvent).WithContext(ctx).WithArguments(c, expectations.NewNode("another")).Should(beDeniedWith("aether-agent may only write Events about its own Node"))
 }
 
 // asAgent and asGuard are clients with the tokens of such Pods on a Node.
@@ -63,25 +63,25 @@ func asGuard(ctx context.Context, node *corev1.Node) client.Client {
 	return expectations.Client(expectations.Credentials(ctx, cluster, expectations.GuardPod(ctx, admin, node.Name)))
 }
 
-// unbound is a client with a token that does not say where it is used.
-func unbound(ctx context.Context, account string) client.Client {
+// withUnboundToken returns a client whose token has no node name claim.
+func withUnboundToken(ctx context.Context, account string) client.Client {
 	GinkgoHelper()
 	return expectations.Client(expectations.Credentials(ctx, cluster, &corev1.Pod{
 		ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace}, Spec: corev1.PodSpec{ServiceAccountName: account},
 	}))
 }
 
-// try asks the API server whether it would let somebody change a Node so, and changes
+// dryRunPatch asks the API server whether it would let somebody change a Node so, and changes
 // nothing.
-func try(ctx context.Context, c client.Client, node *corev1.Node, change func(*corev1.Node)) error {
+func dryRunPatch(ctx context.Context, c client.Client, node *corev1.Node, change func(*corev1.Node)) error {
 	before := expectations.Get(ctx, admin, node)(Default)
 	after := before.DeepCopy()
 	change(after)
 	return c.Patch(ctx, after, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}), client.DryRunAll)
 }
 
-// tell asks whether somebody may write an Event of a Node.
-func tell(ctx context.Context, c client.Client, node *corev1.Node) error {
+// dryRunEvent creates an Event for a Node in a dry run.
+func dryRunEvent(ctx context.Context, c client.Client, node *corev1.Node) error {
 	return c.Create(ctx, &corev1.Event{
 		ObjectMeta:     metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, GenerateName: "story-"},
 		InvolvedObject: corev1.ObjectReference{APIVersion: "v1", Kind: "Node", Name: node.Name},
@@ -89,22 +89,22 @@ func tell(ctx context.Context, c client.Client, node *corev1.Node) error {
 	}, client.DryRunAll)
 }
 
-// refusal matches an error by which the admission policies refused.
-func refusal(message string) OmegaMatcher {
+// beDeniedWith matches an error by which the admission policies refused.
+func beDeniedWith(message string) OmegaMatcher {
 	return And(WithTransform(apierrors.IsForbidden, BeTrue()), MatchError(ContainSubstring("denied request: "+message)))
 }
 
 // add is what a guard may do.
 var add = gate.Aether.AddTaint(time.Now())
 
-// own gives a Node an owner, whose end would be the Node's.
-func own(n *corev1.Node) {
+// addOwner adds an owner reference that would get the Node garbage collected.
+func addOwner(n *corev1.Node) {
 	n.OwnerReferences = []metav1.OwnerReference{{APIVersion: "v1", Kind: "ConfigMap", Name: "gone", UID: "gone"}}
 }
 
-// more are changes that neither the agent nor the guard may make, alone or beside the one
+// forbiddenChanges are changes that neither the agent nor the guard may make, alone or beside the one
 // that it may make.
-var more = []struct {
+var forbiddenChanges = []struct {
 	what   string
 	change func(*corev1.Node)
 }{
@@ -131,7 +131,7 @@ var _ = Describe("Aether's admission policy", Ordered, func() {
 
 	BeforeAll(func(ctx SpecContext) {
 		others := []string{"first=1:NoSchedule", "second:NoExecute", "aether.io/agent-not-ready:PreferNoSchedule"}
-		open, closed = expectations.Node(ctx, admin, others...), expectations.Node(ctx, admin, append(others, k, noExecute)...)
+		open, closed = expectations.Node(ctx, admin, others...), expectations.Node(ctx, admin, append(others, startupTaint, noExecute)...)
 	})
 
 	Describe("for the agent", func() {
@@ -141,23 +141,23 @@ var _ = Describe("Aether's admission policy", Ordered, func() {
 
 		It("rejects writes and Events for another Node", func(ctx SpecContext) {
 			there := asAgent(ctx, open)
-			Expect(try(ctx, there, closed, gate.Aether.RemoveTaint)).To(refusal(fmt.Sprintf("the agent of Node %s may only modify that Node", open.Name)))
-			Expect(tell(ctx, here, closed)).To(Succeed())
-			Expect(tell(ctx, here, open)).To(refusal("aether-agent may only write Events about its own Node"))
+			Expect(dryRunPatch(ctx, there, closed, gate.Aether.RemoveTaint)).To(beDeniedWith(fmt.Sprintf("the agent of Node %s may only modify that Node", open.Name)))
+			Expect(dryRunEvent(ctx, here, closed)).To(Succeed())
+			Expect(dryRunEvent(ctx, here, open)).To(beDeniedWith("aether-agent may only write Events about its own Node"))
 		})
 
 		It("rejects adding or changing the startup taint", func(ctx SpecContext) {
-			Expect(try(ctx, asAgent(ctx, open), open, add)).To(refusal(agentMay))
-			Expect(try(ctx, here, closed, func(n *corev1.Node) { n.Spec.Taints[3].Value = "other" })).To(refusal(agentMay))
+			Expect(dryRunPatch(ctx, asAgent(ctx, open), open, add)).To(beDeniedWith(agentMay))
+			Expect(dryRunPatch(ctx, here, closed, func(n *corev1.Node) { n.Spec.Taints[3].Value = "other" })).To(beDeniedWith(agentMay))
 		})
 
 		It("rejects any other Node change, alone or together with the taint", func(ctx SpecContext) {
-			for _, m := range more {
-				Expect(try(ctx, here, closed, m.change)).To(refusal(agentMay), m.what)
-				Expect(try(ctx, here, closed, func(n *corev1.Node) {
+			for _, m := range forbiddenChanges {
+				Expect(dryRunPatch(ctx, here, closed, m.change)).To(beDeniedWith(agentMay), m.what)
+				Expect(dryRunPatch(ctx, here, closed, func(n *corev1.Node) {
 					m.change(n)
 					gate.Aether.RemoveTaint(n)
-				})).To(refusal(agentMay), m.what+" beside the taint")
+				})).To(beDeniedWith(agentMay), m.what+" beside the taint")
 			}
 		})
 	})
@@ -183,40 +183,40 @@ var _ = Describe("Aether's admission policy", Ordered, func() {
 		BeforeAll(func(ctx SpecContext) { guard = asGuard(ctx, closed) })
 
 		It("allows adding the startup taint to any Node", func(ctx SpecContext) {
-			Expect(try(ctx, guard, open, add)).To(Succeed())
+			Expect(dryRunPatch(ctx, guard, open, add)).To(Succeed())
 		})
 
 		It("allows removing only a startup taint that the guard added", func(ctx SpecContext) {
-			node := expectations.Node(ctx, admin, k)
-			Expect(try(ctx, guard, node, gate.Aether.RemoveTaint)).To(refusal(guardMay))
+			node := expectations.Node(ctx, admin, startupTaint)
+			Expect(dryRunPatch(ctx, guard, node, gate.Aether.RemoveTaint)).To(beDeniedWith(guardMay))
 			expectations.SetTaints(ctx, admin, node)
 			expectations.Edit(ctx, admin, node, add)
-			Expect(try(ctx, guard, node, gate.Aether.RemoveTaint)).To(Succeed())
+			Expect(dryRunPatch(ctx, guard, node, gate.Aether.RemoveTaint)).To(Succeed())
 		})
 
 		It("rejects the effect NoExecute", func(ctx SpecContext) {
-			Expect(try(ctx, guard, open, func(n *corev1.Node) {
+			Expect(dryRunPatch(ctx, guard, open, func(n *corev1.Node) {
 				add(n)
 				n.Spec.Taints[3].Effect = corev1.TaintEffectNoExecute
-			})).To(refusal(guardMay))
+			})).To(beDeniedWith(guardMay))
 		})
 
 		It("rejects any other Node change, alone or together with the taint", func(ctx SpecContext) {
-			for _, m := range more {
-				Expect(try(ctx, guard, open, m.change)).To(refusal(guardMay), m.what)
-				Expect(try(ctx, guard, open, func(n *corev1.Node) {
+			for _, m := range forbiddenChanges {
+				Expect(dryRunPatch(ctx, guard, open, m.change)).To(beDeniedWith(guardMay), m.what)
+				Expect(dryRunPatch(ctx, guard, open, func(n *corev1.Node) {
 					m.change(n)
 					add(n)
-				})).To(refusal(guardMay), m.what+" beside the taint")
+				})).To(beDeniedWith(guardMay), m.what+" beside the taint")
 			}
 		})
 	})
 
 	It("rejects a token without a node name claim", func(ctx SpecContext) {
 		const silent = "the ServiceAccount token has no node name claim"
-		Expect(try(ctx, unbound(ctx, agent.Name), closed, gate.Aether.RemoveTaint)).To(refusal(silent))
-		Expect(try(ctx, unbound(ctx, agent.GuardName), open, add)).To(refusal(silent))
-		Expect(tell(ctx, unbound(ctx, agent.Name), closed)).To(refusal("aether-agent may only write Events"))
+		Expect(dryRunPatch(ctx, withUnboundToken(ctx, agent.Name), closed, gate.Aether.RemoveTaint)).To(beDeniedWith(silent))
+		Expect(dryRunPatch(ctx, withUnboundToken(ctx, agent.GuardName), open, add)).To(beDeniedWith(silent))
+		Expect(dryRunEvent(ctx, withUnboundToken(ctx, agent.Name), closed)).To(beDeniedWith("aether-agent may only write Events"))
 	})
 
 	It("still restricts an agent that has full RBAC permissions on Nodes", func(ctx SpecContext) {
@@ -235,14 +235,14 @@ var _ = Describe("Aether's admission policy", Ordered, func() {
 		here := asAgent(ctx, closed)
 		node := expectations.Get(ctx, admin, closed)(Default)
 		// RBAC reads its rules from a cache.
-		Eventually(func() error { return here.Delete(ctx, node.DeepCopy(), client.DryRunAll) }).Should(refusal(agentMay))
+		Eventually(func() error { return here.Delete(ctx, node.DeepCopy(), client.DryRunAll) }).Should(beDeniedWith(agentMay))
 		Expect(here.Create(ctx, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "ghost"}}, client.DryRunAll)).
-			To(refusal(fmt.Sprintf("the agent of Node %s may only modify that Node", closed.Name)))
+			To(beDeniedWith(fmt.Sprintf("the agent of Node %s may only modify that Node", closed.Name)))
 		// Who may not delete a Node is kept from it by the API server itself.
-		Expect(try(ctx, here, closed, own)).To(refusal(agentMay))
+		Expect(dryRunPatch(ctx, here, closed, addOwner)).To(beDeniedWith(agentMay))
 		status := node.DeepCopy()
 		status.Status.Phase = corev1.NodeTerminated
-		Expect(here.Status().Patch(ctx, status, client.MergeFrom(node), client.DryRunAll)).To(refusal(agentMay))
+		Expect(here.Status().Patch(ctx, status, client.MergeFrom(node), client.DryRunAll)).To(beDeniedWith(agentMay))
 	})
 
 	It("allows the agent to remove the taint from a very large Node", func(ctx SpecContext) {
@@ -261,6 +261,6 @@ var _ = Describe("Aether's admission policy", Ordered, func() {
 		}
 		Expect(admin.Status().Patch(ctx, node, before)).To(Succeed())
 		here := asAgent(ctx, closed)
-		Expect(try(ctx, here, closed, gate.Aether.RemoveTaint)).To(Succeed())
+		Expect(dryRunPatch(ctx, here, closed, gate.Aether.RemoveTaint)).To(Succeed())
 	})
 })

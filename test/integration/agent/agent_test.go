@@ -40,8 +40,8 @@ import (
 )
 
 const (
-	// k is the startup taint as a kubelet registers with it.
-	k = "aether.io/agent-not-ready:NoSchedule"
+	// startupTaint is the startup taint as a kubelet registers with it.
+	startupTaint = "aether.io/agent-not-ready:NoSchedule"
 	// noExecute is as people give it who copy what others' agents ask for.
 	noExecute = "aether.io/agent-not-ready=true:NoExecute"
 )
@@ -59,7 +59,7 @@ func writes(node *corev1.Node) []controlplane.AuditEvent {
 
 var _ = Describe("The agent", func() {
 	It("removes the startup taint from its own Node in one write, and keeps the other taints", func(ctx SpecContext) {
-		node, other := expectations.Node(ctx, admin, "first=1:NoSchedule", k, "aether.io/agent-not-ready:PreferNoSchedule", "last:NoExecute", noExecute), expectations.Node(ctx, admin, k)
+		node, other := expectations.Node(ctx, admin, "first=1:NoSchedule", startupTaint, "aether.io/agent-not-ready:PreferNoSchedule", "last:NoExecute", noExecute), expectations.Node(ctx, admin, startupTaint)
 		added := metav1.NewTime(time.Now().Add(-time.Hour).Truncate(time.Second))
 		expectations.Edit(ctx, admin, node, func(n *corev1.Node) { n.Spec.Taints[3].TimeAdded = &added })
 		before := node.DeepCopy()
@@ -89,7 +89,7 @@ var _ = Describe("The agent", func() {
 	})
 
 	It("keeps the taint until its Pod is Ready, it serves CNI requests, and the plugin is chained", func(ctx SpecContext) {
-		node := expectations.Node(ctx, admin, k)
+		node := expectations.Node(ctx, admin, startupTaint)
 		h := newHost(ctx, node)
 		expectations.ReportReady(ctx, admin, h.pod, corev1.ConditionFalse, time.Now())
 		vacate := h.occupy()
@@ -127,7 +127,7 @@ var _ = Describe("The agent", func() {
 	})
 
 	It("serves CNI requests during an API server outage, and removes the taint afterwards", func(ctx SpecContext) {
-		node := expectations.Node(ctx, admin, k)
+		node := expectations.Node(ctx, admin, startupTaint)
 		h := newHost(ctx, node)
 		var refused atomic.Int32
 		mend := throughProxy(h).OnRequest(func(*http.Request) fault.Action {
@@ -143,7 +143,7 @@ var _ = Describe("The agent", func() {
 	})
 
 	It("backs off and keeps serving while its Node patches conflict", func(ctx SpecContext) {
-		node := expectations.Node(ctx, admin, k)
+		node := expectations.Node(ctx, admin, startupTaint)
 		h := newHost(ctx, node)
 		proxy := throughProxy(h)
 		var mu sync.Mutex
@@ -176,7 +176,7 @@ var _ = Describe("The agent", func() {
 	})
 
 	It("is not Ready if Pods bypass the plugin, and reports the cause in a Node Event", func(ctx SpecContext) {
-		node := expectations.Node(ctx, admin, k)
+		node := expectations.Node(ctx, admin, startupTaint)
 		h := newHost(ctx, node)
 		single := filepath.Join(h.Conflists, "00-multus.conf")
 		Expect(os.WriteFile(single, []byte(`{"cniVersion":"0.3.1","name":"multus-cni-network","type":"multus"}`), 0o600)).To(Succeed())

@@ -27,13 +27,13 @@ import (
 
 var _ = Describe("The agent", func() {
 	It("names the controller that keeps adding the startup taint, and recovers when it stops", func(ctx SpecContext) {
-		node := expectations.Node(ctx, admin, k)
+		node := expectations.Node(ctx, admin, startupTaint)
 		newHost(ctx, node).start()
 		other := client.WithFieldOwner(admin, "machine-controller")
 		warnings := expectations.Events(ctx, admin, node, agent.TaintConflictEvent)
 		for range 5 {
 			Eventually(gated(ctx, node)).Should(BeFalse())
-			expectations.SetTaints(ctx, other, node, k)
+			expectations.SetTaints(ctx, other, node, startupTaint)
 		}
 		Eventually(warnings).Should(ConsistOf(And(ContainSubstring(`"machine-controller"`), ContainSubstring("OnInitialization"))))
 		Eventually(gated(ctx, node)).Should(BeFalse())

@@ -30,7 +30,7 @@ func init() {
 }
 
 var _ = It("The schedule variable accepts recurring dates", func() {
-	tried, err := try(expectations.Variable("schedule", "{"+expectations.ValidDateRules+", "+replicas+"}"))
+	tried, err := dryRunCluster(expectations.Variable("schedule", "{"+expectations.ValidDateRules+", "+replicas+"}"))
 	Expect(err).NotTo(HaveOccurred())
 	Expect(string(tried.Spec.Topology.Variables[0].Value.Raw)).To(ContainSubstring(`"businessDaysOfMonth":[1,-1]`))
 })

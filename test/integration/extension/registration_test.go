@@ -31,16 +31,16 @@ var _ = Describe("The ExtensionConfig", expectations.Thorough, func() {
 	BeforeEach(func() {
 		DeferCleanup(func() {
 			discovered(0)
-			lookAgain(class)
+			reconcileClass(class)
 		})
 	})
 
 	It("is deleted by a manager whose feature gate is off", func() {
 		DeferCleanup(func() {
-			turn("true")
+			setFeatureGate("true")
 			restart()
 		})
-		turn("false")
+		setFeatureGate("false")
 		restart()
 		Eventually(expectations.Gone(ctx, env.Client, registered())).Should(BeTrue())
 	})

@@ -41,8 +41,8 @@ import (
 // has installed.
 var installed extension.Options
 
-// network is a proxy that leads to it whoever asks for its Service.
-func network() (url string) {
+// startServiceProxy starts a proxy that routes requests for the extension's Service to the manager.
+func startServiceProxy() (url string) {
 	GinkgoHelper()
 	var err error
 	var release func() error

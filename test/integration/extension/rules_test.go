@@ -37,8 +37,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 )
 
-// try has the API server judge a Cluster, and stores nothing.
-func try(changes ...func(*clusterv1.Topology)) (*clusterv1.Cluster, error) {
+// dryRunCluster creates a Cluster in a dry run.
+func dryRunCluster(changes ...func(*clusterv1.Topology)) (*clusterv1.Cluster, error) {
 	tried := cluster("tried", class, changes...)
 	return tried, env.Client.Create(ctx, tried, client.DryRunAll)
 }
@@ -129,7 +129,7 @@ var index = regexp.MustCompile(`\[\d+\]`)
 
 var _ = Describe("A Cluster that is applied", func() {
 	It("is accepted with valid nodeTaints and schedule variables", func() {
-		tried, err := try(
+		tried, err := dryRunCluster(
 			expectations.Variable("nodeTaints", `[{key: workload, value: batch, effect: NoSchedule}, {key: example.com/a, effect: NoExecute}]`),
 			expectations.Variable("schedule", `{daysOfWeek: [mon-fri], hoursOfDay: ["9-17"], `+replicas+`}`),
 			environment.Workers("gpu", 1, expectations.WithoutReplicas, expectations.Override("nodeTaints", "[]"), expectations.Override("schedule", `{exceptions: [{from: "2026-12-24", to: "2026-12-24", active: true}], timezone: Europe/Berlin, `+replicas+`}`)),
@@ -142,7 +142,7 @@ var _ = Describe("A Cluster that is applied", func() {
 	})
 
 	DescribeTable("is rejected for errors that the schema cannot detect:", func(message string, changes ...func(*clusterv1.Topology)) {
-		_, err := try(changes...)
+		_, err := dryRunCluster(changes...)
 		Expect(err).To(MatchError(ContainSubstring(message)))
 	},
 		Entry("an unknown time zone", "variable schedule: must be an IANA time zone that the API server knows",
@@ -172,7 +172,7 @@ var _ = Describe("A Cluster that is applied", func() {
 		Eventually(func() error { return env.Client.Create(ctx, stored) }).Should(Succeed())
 		DeferCleanup(func(ctx context.Context) { expectations.Delete(ctx, env.Client, stored) })
 		Expect(env.Client.Create(ctx, binding)).To(Succeed())
-		Eventually(func() error { _, err := try(wrong...); return err }).Should(HaveOccurred())
+		Eventually(func() error { _, err := dryRunCluster(wrong...); return err }).Should(HaveOccurred())
 
 		expectations.EditTopology(ctx, env.Client, stored, expectations.Pool("gpu", func(pool *clusterv1.MachineDeploymentTopology) { pool.Replicas = ptr.To[int32](2) }))
 	})
@@ -180,7 +180,7 @@ var _ = Describe("A Cluster that is applied", func() {
 	It("is rejected with a remedy for every validation rule", func() {
 		told := map[string]string{}
 		for _, r := range refusals {
-			_, err := try(expectations.Variable(r.name, r.value))
+			_, err := dryRunCluster(expectations.Variable(r.name, r.value))
 			at := fmt.Sprintf("spec.topology.variables[%s]", r.name)
 			if r.at != "" {
 				at += ".value" + r.at
@@ -207,10 +207,10 @@ var _ = Describe("A Cluster that is applied", func() {
 
 	It("is rejected with the pool's name if a variable override is invalid", func() {
 		const reserved = `[{key: kubernetes.io/a, effect: NoSchedule}]`
-		_, err := try(environment.Workers("cpu", 1), environment.Workers("gpu", 1, expectations.Override("nodeTaints", reserved)))
+		_, err := dryRunCluster(environment.Workers("cpu", 1), environment.Workers("gpu", 1, expectations.Override("nodeTaints", reserved)))
 		Expect(err).To(MatchError(And(
 			ContainSubstring("spec.topology.workers.machineDeployments[gpu].variables.overrides[nodeTaints].value[0].key"), ContainSubstring("this prefix is reserved"))))
-		_, err = try(expectations.OverrideControlPlane("nodeTaints", reserved))
+		_, err = dryRunCluster(expectations.OverrideControlPlane("nodeTaints", reserved))
 		Expect(err).To(MatchError(ContainSubstring("spec.topology.controlPlane.variables.overrides[nodeTaints].value[0].key")))
 	})
 })

@@ -47,21 +47,21 @@ var (
 func TestExtension(t *testing.T) { expectations.Run(t, "Runtime extension") }
 
 var _ = BeforeSuite(func() {
-	turn("true")
+	setFeatureGate("true")
 	// The one who obeys the variable schedule.
 	Expect(feature.MutableGates.Set(string(feature.ScheduledPools) + "=true")).To(Succeed())
 	// Not shared: managers without the gate withdraw the extension, of which there is one in a cluster.
 	ctx, env = expectations.Start(environment.Options{
 		ControllerManager: true, // It collects garbage.
-		CoreFeatureGates:  map[string]bool{"ClusterTopology": true, "RuntimeSDK": true}, CoreProxy: network(),
+		CoreFeatureGates:  map[string]bool{"ClusterTopology": true, "RuntimeSDK": true}, CoreProxy: startServiceProxy(),
 	})
 	restart = expectations.StartRestartableManager(env, environment.ManagerOptions{})
 	discovered(0)
 	class = addClass("extended", environment.WithRuntimeExtension)
 })
 
-// turn turns the gate for managers that are started from now on.
-func turn(on string) {
+// setFeatureGate turns the gate for managers that are started from now on.
+func setFeatureGate(on string) {
 	GinkgoHelper()
 	Expect(feature.MutableGates.Set(string(feature.RuntimeExtension) + "=" + on)).To(Succeed())
 }
@@ -89,13 +89,13 @@ func addClass(name string, changes ...func(*clusterv1.ClusterClass)) *clusterv1.
 	GinkgoHelper()
 	class, err := env.AddClass(ctx, name, changes...)
 	Expect(err).NotTo(HaveOccurred())
-	Eventually(known(class)).Should(Succeed())
+	Eventually(variablesDiscovered(class)).Should(Succeed())
 	return class
 }
 
-// known holds once Cluster API knows a ClusterClass' variables. After the extension was away it may
+// variablesDiscovered holds once Cluster API knows a ClusterClass' variables. After the extension was away it may
 // have to find out anew, and makes nothing of the class until then.
-func known(class *clusterv1.ClusterClass) func(Gomega) {
+func variablesDiscovered(class *clusterv1.ClusterClass) func(Gomega) {
 	return func(g Gomega) {
 		expectations.Get(ctx, env.Client, class)(g)
 		g.Expect(conditions.IsTrue(class, clusterv1.ClusterClassVariablesReadyCondition)).To(BeTrue(),
@@ -104,17 +104,17 @@ func known(class *clusterv1.ClusterClass) func(Gomega) {
 	}
 }
 
-// lookAgain has Cluster API ask for the variables of a class anew, and waits for its answer. After each
+// reconcileClass has Cluster API ask for the variables of a class anew, and waits for its answer. After each
 // start of a manager it does so by itself, and the class says nothing of that until it is done: what it was
 // about to do while it looked the first time is over when it has looked a second time.
-func lookAgain(class *clusterv1.ClusterClass) {
+func reconcileClass(class *clusterv1.ClusterClass) {
 	GinkgoHelper()
 	for range 2 {
 		expectations.Edit(ctx, env.Client, class, func(class *clusterv1.ClusterClass) {
 			class.Spec.ControlPlane.Metadata.Annotations = map[string]string{"example.com/looked": metav1.Now().Format(time.RFC3339Nano)}
 		})
 		Eventually(func(g Gomega) {
-			known(class)(g)
+			variablesDiscovered(class)(g)
 			g.Expect(class.Status.ObservedGeneration).To(Equal(class.Generation))
 		}).Should(Succeed())
 	}

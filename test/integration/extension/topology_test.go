@@ -86,7 +86,7 @@ var _ = Describe("A Cluster's topology", func() {
 	}
 
 	It("is created, scaled and upgraded while the extension is down, and gets its taints and schedule afterwards", expectations.Thorough, func() {
-		lookAgain(class)
+		reconcileClass(class)
 		before := expectations.Get(ctx, env.Client, registered())(Default).Generation
 		var c *clusterv1.Cluster
 		restart(func() {

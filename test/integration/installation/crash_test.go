@@ -33,17 +33,16 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/fault"
 )
 
-// guillotine stands between one manager after another and both its API servers. It lets
-// each write for an AetherInstallation until it has made a write that none before it has
-// come to: of that it never learns the outcome, and it makes no other.
-type guillotine struct {
+// crashInjector simulates a manager crash after each distinct write for an AetherInstallation. It drops the response to
+// the first write that no earlier manager has made, and all later writes.
+type crashInjector struct {
 	name string
 
 	mu sync.Mutex
 	// made are the writes of all managers, each once.
 	made []string
-	// fallen: the present manager has made its last.
-	fallen bool
+	// crashed: the present manager has made its last.
+	crashed bool
 }
 
 // needed are the kinds of what Aether's Pods need, whose objects are written in one loop: it makes no
@@ -55,7 +54,7 @@ var needed = []string{
 
 // concerns tells whether a request is a write for the AetherInstallation: to that itself,
 // or anything in its workload cluster. Events tell of what was done and are not part of it.
-func (g *guillotine) concerns(r *http.Request) (write string, ok bool) {
+func (g *crashInjector) concerns(r *http.Request) (write string, ok bool) {
 	d := fault.Describe(r)
 	if !d.Write() || d.Resource == "events" || !strings.Contains(r.UserAgent(), managerAgent) ||
 		d.Resource == "aetherinstallations" && d.Name != g.name {
@@ -72,19 +71,19 @@ func (g *guillotine) concerns(r *http.Request) (write string, ok bool) {
 	return fmt.Sprintf("%s (%x)", write, crc32.ChecksumIEEE(body)), err == nil
 }
 
-func (g *guillotine) request(r *http.Request) fault.Action {
+func (g *crashInjector) request(r *http.Request) fault.Action {
 	if _, ok := g.concerns(r); !ok {
 		return fault.Pass
 	}
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if g.fallen {
+	if g.crashed {
 		return fault.Drop
 	}
 	return fault.Pass
 }
 
-func (g *guillotine) response(r *http.Request, code int) fault.Action {
+func (g *crashInjector) response(r *http.Request, code int) fault.Action {
 	write, ok := g.concerns(r)
 	if !ok {
 		return fault.Pass
@@ -94,24 +93,24 @@ func (g *guillotine) response(r *http.Request, code int) fault.Action {
 	if code >= http.StatusMultipleChoices || slices.Contains(g.made, write) {
 		return fault.Pass
 	}
-	g.made, g.fallen = append(g.made, write), true
+	g.made, g.crashed = append(g.made, write), true
 	return fault.Drop
 }
 
-func (g *guillotine) hasFallen() bool {
+func (g *crashInjector) hasCrashed() bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	return g.fallen
+	return g.crashed
 }
 
-func (g *guillotine) raise() {
+func (g *crashInjector) reset() {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	g.fallen = false
+	g.crashed = false
 }
 
-// between puts it into a proxy.
-func (g *guillotine) between(proxy *fault.Proxy) {
+// attachTo installs the injector in a proxy.
+func (g *crashInjector) attachTo(proxy *fault.Proxy) {
 	DeferCleanup(proxy.OnRequest(g.request))
 	DeferCleanup(proxy.OnResponse(g.response))
 }
@@ -119,31 +118,31 @@ func (g *guillotine) between(proxy *fault.Proxy) {
 var _ = It("An install and an uninstall complete if the manager is killed after each write", expectations.Thorough, func() {
 	coming, going := register(startServer("two"), "coming"), register(one, "going")
 	leaving := install(going.object, quick)
-	becomes(leaving, running)
+	waitForCondition(leaving, running)
 	var arriving *v1alpha1.AetherInstallation
 	restart(func() {
 		toManagement := expectations.ManagerProxy(env)
-		arrivals, departures := &guillotine{name: "coming"}, &guillotine{name: "going"}
-		for g, c := range map[*guillotine]*cluster{arrivals: coming, departures: going} {
-			g.between(toManagement)
-			g.between(c.proxy)
+		arrivals, departures := &crashInjector{name: "coming"}, &crashInjector{name: "going"}
+		for g, c := range map[*crashInjector]*cluster{arrivals: coming, departures: going} {
+			g.attachTo(toManagement)
+			g.attachTo(c.proxy)
 		}
 		arriving = install(coming.object, quick)
 		Expect(env.Client.Delete(ctx, leaving)).To(Succeed())
 
 		lives := 0
 		for done := false; !done; lives++ {
-			arrivals.raise()
-			departures.raise()
+			arrivals.reset()
+			departures.reset()
 			manager, err := env.StartManagerProcess(ctx, toManagement.Config())
 			Expect(err).NotTo(HaveOccurred())
 			Eventually(func(g Gomega) bool {
 				gone := expectations.Gone(ctx, env.Client, leaving)(g)
 				there := expectations.Condition(ctx, env.Client, arriving, v1alpha1.ReadyCondition)(g) == running
 				done = gone && there
-				return done || (arrivals.hasFallen() || there) && (departures.hasFallen() || gone)
+				return done || (arrivals.hasCrashed() || there) && (departures.hasCrashed() || gone)
 			}).Should(BeTrue(), func() string {
-				return explain(arriving)() + explain(leaving)() + strings.Join(arrivals.made, "\n") + "\n\n" + strings.Join(departures.made, "\n")
+				return dumpStatus(arriving)() + dumpStatus(leaving)() + strings.Join(arrivals.made, "\n") + "\n\n" + strings.Join(departures.made, "\n")
 			})
 			Expect(manager.Kill()).To(Succeed())
 		}

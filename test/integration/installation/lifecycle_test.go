@@ -79,11 +79,11 @@ var _ = It("A new AetherInstallation reports how many running Pods bypass the pl
 		InvolvedObject: corev1.ObjectReference{APIVersion: "v1", Kind: "Node", Name: "a"}, Reason: agent.PodsBypassedEvent, LastTimestamp: metav1.Now(),
 	})
 	i := install(c.object, quick)
-	becomes(i, running)
+	waitForCondition(i, running)
 	told := expectations.Message(ctx, env.Client, i, v1alpha1.AgentsReadyCondition)
 	Eventually(told).Should(HavePrefix("3 Pod(s) on 1 Node(s)"))
 	restart()
-	c.look(i)
+	c.reconcileTwice(i)
 	Expect(told(Default)).To(HavePrefix("3 Pod(s) on 1 Node(s)"))
 })
 
@@ -91,7 +91,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 	var i *v1alpha1.AetherInstallation
 	BeforeEach(func() {
 		i = install(c.object, quick)
-		becomes(i, running)
+		waitForCondition(i, running)
 	})
 
 	It("becomes Ready, and causes no requests while nothing changes", func() {
@@ -99,10 +99,10 @@ var _ = Describe("Aether in a workload cluster", func() {
 		Expect(i.Status.ReadyGeneration).To(Equal(i.Generation))
 		Expect(i.OwnerReferences).To(ConsistOf(HaveField("UID", c.object.UID)))
 		Eventually(expectations.Events(ctx, env.Client, i, v1alpha1.InstalledEvent)).Should(ConsistOf("Aether " + manifests.Release() + " is running in Cluster life"))
-		c.look(i)
-		Expect(c.look(i)).To(BeEmpty())
+		c.reconcileTwice(i)
+		Expect(c.reconcileTwice(i)).To(BeEmpty())
 		restart()
-		Expect(writes(c.look(i))).To(BeEmpty(), "another manager applies nothing again")
+		Expect(writes(c.reconcileTwice(i))).To(BeEmpty(), "another manager applies nothing again")
 
 		By("checking that its admission policies have no type warnings")
 		policies := &admissionregistrationv1.ValidatingAdmissionPolicyList{}
@@ -117,12 +117,12 @@ var _ = Describe("Aether in a workload cluster", func() {
 	})
 
 	DescribeTable("is restored if an administrator", func(o client.Object, change func(), written, told string) {
-		c.look(i)
+		c.reconcileTwice(i)
 		before := content(o)(Default)
 		change()
 		Eventually(expectations.Events(ctx, env.Client, i, v1alpha1.DriftCorrectedEvent)).Should(ConsistOf(MatchRegexp("^" + told)))
 		Expect(content(o)(Default)).To(Equal(before))
-		Expect(c.written()).To(Equal([]string{written}))
+		Expect(c.takeWrites()).To(Equal([]string{written}))
 	},
 		Entry("changes a field", agents(), changeImage,
 			"patch daemonsets/aether-agent", `DaemonSet aether-system/aether-agent: restored .*\.image, changed by kubectl-edit$`),
@@ -139,15 +139,15 @@ var _ = Describe("Aether in a workload cluster", func() {
 	)
 
 	It("is restored with exponential backoff after repeated drift, and the other writer is named", expectations.Thorough, func() {
-		c.look(i)
+		c.reconcileTwice(i)
 		before, began := content(agents())(Default), time.Now()
 		for range 4 {
 			changeImage()
 			Eventually(content(agents())).Should(Equal(before))
 		}
 		Expect(time.Since(began)).To(BeNumerically(">=", (1+2+4)*time.Second))
-		Expect(c.written()).To(HaveLen(4))
-		becomes(i, "False/ChangedByOthers", v1alpha1.AppliedCondition)
+		Expect(c.takeWrites()).To(HaveLen(4))
+		waitForCondition(i, "False/ChangedByOthers", v1alpha1.AppliedCondition)
 		message := conditions.GetMessage(i, v1alpha1.AppliedCondition)
 		Expect(message).To(MatchRegexp(`^kubectl-edit keeps changing \S+\.image of DaemonSet aether-system/aether-agent\. Drift correction is backing off, .* spec\.patches of the AetherAddon$`))
 		Eventually(expectations.Events(ctx, env.Client, i, v1alpha1.InstallationFailedEvent)).Should(ConsistOf(message))
@@ -155,11 +155,11 @@ var _ = Describe("Aether in a workload cluster", func() {
 		changeImage()
 		change(i, func(i *v1alpha1.AetherInstallation) { i.Spec.Images.Agent = "ours" })
 		Eventually(expectations.Get(ctx, c.Client, agents())).Should(HaveField("Spec.Template.Spec.Containers", ContainElement(HaveField("Image", "ours"))))
-		becomes(i, running)
+		waitForCondition(i, running)
 	})
 
 	It("is not modified when its AetherAddon is renamed", expectations.Thorough, func() {
-		c.look(i)
+		c.reconcileTwice(i)
 		expectations.Edit(ctx, env.Client, c.object, func(c *clusterv1.Cluster) { metav1.SetMetaDataLabel(&c.ObjectMeta, "aether", "yes") })
 		addon := func(name string) *v1alpha1.AetherAddon {
 			GinkgoHelper()
@@ -178,21 +178,21 @@ var _ = Describe("Aether in a workload cluster", func() {
 				Expect(env.Client.Delete(ctx, &v1alpha1.AetherAddon{ObjectMeta: metav1.ObjectMeta{Namespace: i.Namespace, Name: "old"}})).To(Succeed())
 			}
 			Eventually(expectations.Get(ctx, env.Client, i)).Should(HaveField("Spec.AddonName", name))
-			Eventually(expectations.Condition(ctx, env.Client, renamed, v1alpha1.RolledOutCondition)).Should(Equal("True/RolledOut"), explain(i))
+			Eventually(expectations.Condition(ctx, env.Client, renamed, v1alpha1.RolledOutCondition)).Should(Equal("True/RolledOut"), dumpStatus(i))
 		}
 		Expect(i.UID).To(Equal(before))
-		Expect(c.asked()).To(BeEmpty())
+		Expect(c.takeRequests()).To(BeEmpty())
 	})
 
 	It("updates only changed objects, and keeps fields that others added", expectations.Thorough, func() {
-		c.look(i)
+		c.reconcileTwice(i)
 		edit(guard(), func(d *appsv1.Deployment) {
 			metav1.SetMetaDataAnnotation(&d.ObjectMeta, "team", "net")
 			d.Spec.Template.Spec.ImagePullSecrets = []corev1.LocalObjectReference{{Name: "registry"}}
 		})
 		change(i, func(i *v1alpha1.AetherInstallation) { i.Spec.Guard.Replicas = ptr.To[int32](1) })
-		becomes(i, running)
-		Expect(c.written()).To(Equal([]string{"patch deployments/aether-guard", "patch configmaps/aether"}))
+		waitForCondition(i, running)
+		Expect(c.takeWrites()).To(Equal([]string{"patch deployments/aether-guard", "patch configmaps/aether"}))
 		Expect(expectations.Get(ctx, c.Client, guard())(Default)).To(And(
 			HaveField("Annotations", HaveKeyWithValue("team", "net")), HaveField("Spec.Template.Spec.ImagePullSecrets", HaveLen(1))))
 	})
@@ -216,7 +216,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 	})
 
 	It("is not modified while paused, or while it waits for the rollout of a new release", expectations.Thorough, func() {
-		c.look(i)
+		c.reconcileTwice(i)
 		before := content(agents())(Default)
 		By("pausing the AetherInstallation")
 		pause := func(policy v1alpha1.DeletionPolicy) {
@@ -224,12 +224,12 @@ var _ = Describe("Aether in a workload cluster", func() {
 			change(i, func(i *v1alpha1.AetherInstallation) {
 				i.Annotations, i.Spec.DeletionPolicy = map[string]string{clusterv1.PausedAnnotation: ""}, policy
 			})
-			becomes(i, "True/Paused", v1alpha1.PausedCondition)
+			waitForCondition(i, "True/Paused", v1alpha1.PausedCondition)
 		}
 		pause(v1alpha1.DeletionPolicyOrphan)
 		changeImage()
 		pause(v1alpha1.DeletionPolicyDelete) // It looks once more.
-		Expect(c.asked()).To(BeEmpty())
+		Expect(c.takeRequests()).To(BeEmpty())
 		By("upgrading the provider while its watches are delayed")
 		watched := make(chan struct{})
 		var remove func()
@@ -245,15 +245,15 @@ var _ = Describe("Aether in a workload cluster", func() {
 			i.Annotations = nil
 			i.Spec.Release = "v0.0.1-earlier"
 		})
-		becomes(i, "True/WaitingForRollout", v1alpha1.AppliedCondition)
+		waitForCondition(i, "True/WaitingForRollout", v1alpha1.AppliedCondition)
 		remove()
 		close(watched)
-		becomes(i, running)
+		waitForCondition(i, running)
 		Expect(i.Status.ReadyGeneration).To(BeNumerically("<", i.Generation))
-		Expect(c.written()).To(BeEmpty())
+		Expect(c.takeWrites()).To(BeEmpty())
 		By("rolling out the new release")
 		change(i, func(i *v1alpha1.AetherInstallation) { i.Spec.Release = manifests.Release() })
-		becomes(i, running)
+		waitForCondition(i, running)
 		Eventually(content(agents())).Should(Equal(before))
 	})
 
@@ -265,15 +265,15 @@ var _ = Describe("Aether in a workload cluster", func() {
 				i.Spec.Patches = append(slices.Clone(good), v1alpha1.Patch{Patch: patch, Target: &v1alpha1.PatchTarget{Kind: "Deployment"}})
 			})
 		}
-		c.look(i)
+		c.reconcileTwice(i)
 		patch(`[{"op": "remove", "path": "/spec/nothing"}]`)
-		becomes(i, "False/InvalidPatches")
-		becomes(i, "True/InvalidPatches", v1alpha1.StalledCondition)
+		waitForCondition(i, "False/InvalidPatches")
+		waitForCondition(i, "True/InvalidPatches", v1alpha1.StalledCondition)
 		Expect(conditions.GetMessage(i, v1alpha1.ReadyCondition)).To(And(ContainSubstring("spec.patches[2].patch"), ContainSubstring("/spec/nothing")))
-		Expect(c.asked()).To(BeEmpty())
+		Expect(c.takeRequests()).To(BeEmpty())
 
 		patch(`[{"op": "replace", "path": "/spec/replicas", "value": -1}]`)
-		becomes(i, "False/ApplyFailed")
+		waitForCondition(i, "False/ApplyFailed")
 		Expect(conditions.GetMessage(i, v1alpha1.ReadyCondition)).To(And(ContainSubstring("Deployment aether-system/aether-guard"), ContainSubstring("spec.replicas")))
 		Eventually(expectations.Events(ctx, env.Client, i, v1alpha1.InstallationFailedEvent)).Should(ConsistOf(HavePrefix("spec.patches[2]"), HavePrefix("The workload cluster rejected")))
 	})
@@ -312,13 +312,13 @@ var _ = Describe("Aether in a workload cluster", func() {
 
 		withoutNetwork.Store(agent.GuardName)
 		Expect(c.Client.DeleteAllOf(ctx, &corev1.Pod{}, client.InNamespace(agent.Namespace), client.MatchingLabels{agent.NameLabel: agent.CanaryName})).To(Succeed())
-		becomes(i, running, v1alpha1.AgentsReadyCondition)
-		becomes(i, "False/Starting", v1alpha1.GuardReadyCondition)
+		waitForCondition(i, running, v1alpha1.AgentsReadyCondition)
+		waitForCondition(i, "False/Starting", v1alpha1.GuardReadyCondition)
 		Expect(i.Status.ReadyGeneration).To(BeNumerically("<", i.Generation))
 		Expect(expectations.Gone(ctx, c.Client, canary)(Default)).To(BeTrue())
 		withoutNetwork.Store("")
 		Expect(c.Client.DeleteAllOf(ctx, &corev1.Pod{}, client.InNamespace(agent.Namespace), client.MatchingLabels{agent.NameLabel: agent.GuardName})).To(Succeed())
-		becomes(i, running)
+		waitForCondition(i, running)
 		Expect(i.Status.ReadyGeneration).To(Equal(i.Generation))
 		Expect(expectations.Events(ctx, env.Client, i, v1alpha1.DriftCorrectedEvent)(Default)).To(BeEmpty())
 	})
@@ -336,17 +336,17 @@ var _ = Describe("Aether in a workload cluster", func() {
 	It("is reinstalled after its Namespace is deleted", expectations.Thorough, func() {
 		Expect(c.Client.Delete(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: agent.Namespace}})).To(Succeed())
 		Eventually(expectations.Condition(ctx, env.Client, i, v1alpha1.ReadyCondition)).ShouldNot(Equal(running))
-		becomes(i, running)
+		waitForCondition(i, running)
 	})
 
 	It("stays installed with deletionPolicy Orphan, and is adopted without a write", expectations.Thorough, func() {
-		c.look(i)
+		c.reconcileTwice(i)
 		change(i, func(i *v1alpha1.AetherInstallation) { i.Spec.DeletionPolicy = v1alpha1.DeletionPolicyOrphan })
 		remove(i)
-		Expect(c.asked()).To(BeEmpty())
+		Expect(c.takeRequests()).To(BeEmpty())
 		Expect(expectations.Gone(ctx, c.Client, agents())(Default)).To(BeFalse())
-		becomes(install(c.object, quick), running)
-		Expect(c.written()).To(BeEmpty())
+		waitForCondition(install(c.object, quick), running)
+		Expect(c.takeWrites()).To(BeEmpty())
 	})
 
 	It("rejects a change that would leave Nodes without an agent, and still uninstalls from those Nodes", expectations.Thorough, func() {
@@ -355,8 +355,8 @@ var _ = Describe("Aether in a workload cluster", func() {
 			g.Expect(expectations.Condition(ctx, env.Client, i, v1alpha1.ReadyCondition)(g)).To(Equal(running))
 			return *i.Status.Agents.Ready
 		}
-		Eventually(ready).Should(BeEquivalentTo(2), explain(i))
-		c.look(i)
+		Eventually(ready).Should(BeEquivalentTo(2), dumpStatus(i))
+		c.reconcileTwice(i)
 		tolerate := func(keys ...string) {
 			GinkgoHelper()
 			change(i, func(i *v1alpha1.AetherInstallation) {
@@ -367,20 +367,20 @@ var _ = Describe("Aether in a workload cluster", func() {
 			})
 		}
 		tolerate("other")
-		becomes(i, "False/NodesWouldLoseAgent")
+		waitForCondition(i, "False/NodesWouldLoseAgent")
 		message := conditions.GetMessage(i, v1alpha1.ReadyCondition)
 		Expect(message).To(HaveSuffix("Nodes: gpu"))
 		Eventually(expectations.Events(ctx, env.Client, i, v1alpha1.InstallationFailedEvent)).Should(ConsistOf(message))
-		Expect(c.written()).To(BeEmpty())
+		Expect(c.takeWrites()).To(BeEmpty())
 
 		By("tolerating the taints of all Nodes")
 		tolerate("other", "gpu")
-		Eventually(ready).Should(BeEquivalentTo(2), explain(i))
-		Expect(c.written()).To(ContainElement("patch daemonsets/aether-agent"))
+		Eventually(ready).Should(BeEquivalentTo(2), dumpStatus(i))
+		Expect(c.takeWrites()).To(ContainElement("patch daemonsets/aether-agent"))
 
 		By("uninstalling with a spec that excludes a Node")
 		tolerate("other")
-		becomes(i, "False/NodesWouldLoseAgent")
+		waitForCondition(i, "False/NodesWouldLoseAgent")
 		var takenOff sync.Map
 		stopWatching, err := versions.Watch(ctx, c.Client, &corev1.PodList{}, "", func(e watch.Event) {
 			if pod, ok := e.Object.(*corev1.Pod); ok && pod.Status.Phase == corev1.PodRunning && slices.Equal(pod.Spec.InitContainers[0].Args, []string{"uninstall"}) {
@@ -401,12 +401,12 @@ var _ = Describe("Aether in a workload cluster", func() {
 		change(i, func(i *v1alpha1.AetherInstallation) { i.Spec.Agent.CNIConfDir = "/etc/cni/other" })
 		Eventually(func(g Gomega) []agent.Folders {
 			return aether.CleanupDirs(expectations.Get(ctx, c.Client, agents())(g))
-		}).Should(Equal(former), explain(i))
-		becomes(i, running)
+		}).Should(Equal(former), dumpStatus(i))
+		waitForCondition(i, running)
 		Expect(expectations.Events(ctx, env.Client, i, v1alpha1.DriftCorrectedEvent)(Default)).To(BeEmpty())
-		c.look(i)
+		c.reconcileTwice(i)
 		restart()
-		Expect(writes(c.look(i))).To(BeEmpty())
+		Expect(writes(c.reconcileTwice(i))).To(BeEmpty())
 
 		By("uninstalling with one Node that cannot be cleaned and one without an agent")
 		addNode(one, down, "linux")
@@ -426,10 +426,10 @@ var _ = Describe("Aether in a workload cluster", func() {
 			}}
 			g.Expect(c.Client.Status().Update(ctx, pod)).To(Succeed())
 		}).Should(Succeed())
-		Eventually(expectations.Gone(ctx, env.Client, i)).Should(BeTrue(), explain(i))
+		Eventually(expectations.Gone(ctx, env.Client, i)).Should(BeTrue(), dumpStatus(i))
 		Eventually(expectations.Events(ctx, env.Client, i, v1alpha1.LeftOnNodesEvent)).Should(ConsistOf(HaveSuffix("Node down: /etc/cni/net.d/10-half.conflist")))
-		written := c.written()
-		Expect(left(one)).To(BeEmpty())
+		written := c.takeWrites()
+		Expect(remainingObjects(one)).To(BeEmpty())
 		nodes := &corev1.NodeList{}
 		Expect(c.Client.List(ctx, nodes)).To(Succeed())
 		for n := range nodes.Items {
@@ -446,8 +446,8 @@ var _ = Describe("Aether in a workload cluster", func() {
 		By("uninstalling after an install that never started an agent")
 		i = install(c.object, "images: {agent: "+broken+`}
 patches: [{target: {kind: DaemonSet}, patch: '[{"op": "add", "path": "/spec/minReadySeconds", "value": -1}]'}]`)
-		becomes(i, "False/ApplyFailed")
+		waitForCondition(i, "False/ApplyFailed")
 		remove(i)
-		Expect(left(one)).To(BeEmpty())
+		Expect(remainingObjects(one)).To(BeEmpty())
 	})
 })

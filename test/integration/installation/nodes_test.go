@@ -35,8 +35,8 @@ var _ = Describe("AgentsReady", func() {
 	It("names a Node whose agent was evicted by a taint, until the taint is removed", expectations.Thorough, func() {
 		i := install(c.object, quick+"agent: {tolerations: [{key: node.kubernetes.io/not-ready, operator: Exists}]}")
 		node := addNode(one, "batch", "linux")
-		Eventually(expectations.Get(ctx, env.Client, i)).Should(HaveField("Status.Agents.Ready", Equal(ptr.To[int32](2))), explain(i))
-		becomes(i, running)
+		Eventually(expectations.Get(ctx, env.Client, i)).Should(HaveField("Status.Agents.Ready", Equal(ptr.To[int32](2))), dumpStatus(i))
+		waitForCondition(i, running)
 		restart(func() { // The next manager never sees an agent on this Node.
 			edit(node, func(n *corev1.Node) {
 				n.Spec.Taints = []corev1.Taint{{Key: "workload", Effect: corev1.TaintEffectNoExecute}}
@@ -44,10 +44,10 @@ var _ = Describe("AgentsReady", func() {
 			Eventually(expectations.Get(ctx, c.Client, agents())).Should(And(
 				HaveField("Status.DesiredNumberScheduled", BeEquivalentTo(1)), HaveField("Status.NumberMisscheduled", BeZero())))
 		})
-		becomes(i, "False/NodesLostAgent")
+		waitForCondition(i, "False/NodesLostAgent")
 		Eventually(expectations.Events(ctx, env.Client, i, v1alpha1.InstallationFailedEvent)).Should(ConsistOf(HaveSuffix("Nodes: batch")))
 		edit(node, func(n *corev1.Node) { n.Spec.Taints = nil })
-		becomes(i, running)
+		waitForCondition(i, running)
 	})
 
 	It("names the Pending host-network Pods that the startup taint blocks", expectations.Thorough, func() {
@@ -73,17 +73,17 @@ var _ = Describe("AgentsReady", func() {
 var _ = It("An uninstall does not wait for a Node that is down and never ran the installer", expectations.Thorough, func() {
 	By("removing what earlier specs left, so that all Nodes are recorded from the start")
 	i := install(c.object, quick)
-	becomes(i, running)
+	waitForCondition(i, running)
 	remove(i)
 
 	addNode(one, down, "linux")
 	i = install(c.object, quick)
-	Eventually(expectations.Get(ctx, env.Client, i)).Should(HaveField("Status.Agents.Ready", Equal(ptr.To[int32](1))), explain(i))
+	Eventually(expectations.Get(ctx, env.Client, i)).Should(HaveField("Status.Agents.Ready", Equal(ptr.To[int32](1))), dumpStatus(i))
 	Expect(env.Client.Delete(ctx, i)).To(Succeed())
 	Eventually(expectations.Message(ctx, env.Client, i, v1alpha1.ReadyCondition)).Should(HavePrefix("Uninstalling Aether from Nodes down: "))
 	backdateAgents(time.Minute)
-	Eventually(expectations.Gone(ctx, env.Client, i)).Should(BeTrue(), explain(i))
-	Expect(left(one)).To(BeEmpty())
+	Eventually(expectations.Gone(ctx, env.Client, i)).Should(BeTrue(), dumpStatus(i))
+	Expect(remainingObjects(one)).To(BeEmpty())
 })
 
 // backdateAgents makes the agent DaemonSet look as if it was last applied the given time ago.

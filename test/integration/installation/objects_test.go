@@ -68,7 +68,7 @@ func install(c *clusterv1.Cluster, spec string) *v1alpha1.AetherInstallation {
 func remove(i *v1alpha1.AetherInstallation) {
 	GinkgoHelper()
 	Expect(env.Client.Delete(ctx, i)).To(Succeed())
-	Eventually(expectations.Gone(ctx, env.Client, i)).Should(BeTrue(), explain(i))
+	Eventually(expectations.Gone(ctx, env.Client, i)).Should(BeTrue(), dumpStatus(i))
 }
 
 // change edits an AetherInstallation as its AetherAddon does.
@@ -77,14 +77,14 @@ func change(i *v1alpha1.AetherInstallation, change func(*v1alpha1.AetherInstalla
 	expectations.Edit(ctx, env.Client, i, change)
 }
 
-// becomes waits for Ready, or another condition, to be Status/Reason.
-func becomes(i *v1alpha1.AetherInstallation, is string, conditionType ...string) {
+// waitForCondition waits for Ready, or another condition, to be Status/Reason.
+func waitForCondition(i *v1alpha1.AetherInstallation, is string, conditionType ...string) {
 	GinkgoHelper()
-	Eventually(expectations.Condition(ctx, env.Client, i, append(conditionType, v1alpha1.ReadyCondition)[0])).Should(Equal(is), explain(i))
+	Eventually(expectations.Condition(ctx, env.Client, i, append(conditionType, v1alpha1.ReadyCondition)[0])).Should(Equal(is), dumpStatus(i))
 }
 
-// explain tells the whole status, for a spec that fails.
-func explain(i *v1alpha1.AetherInstallation) func() string {
+// dumpStatus returns the whole status, for a failure message.
+func dumpStatus(i *v1alpha1.AetherInstallation) func() string {
 	return func() string {
 		text, err := yaml.Marshal(i.Status)
 		Expect(err).NotTo(HaveOccurred())
@@ -92,15 +92,14 @@ func explain(i *v1alpha1.AetherInstallation) func() string {
 	}
 }
 
-// look has the manager look at an AetherInstallation that runs, twice, and returns what it asked
-// the workload cluster for since the last time.
-func (c *cluster) look(i *v1alpha1.AetherInstallation) []string {
+// reconcileTwice triggers two reconciles of a Ready AetherInstallation, and returns the result of takeRequests.
+func (c *cluster) reconcileTwice(i *v1alpha1.AetherInstallation) []string {
 	GinkgoHelper()
 	for _, policy := range []v1alpha1.DeletionPolicy{v1alpha1.DeletionPolicyOrphan, v1alpha1.DeletionPolicyDelete} {
 		change(i, func(i *v1alpha1.AetherInstallation) { i.Spec.DeletionPolicy = policy })
-		becomes(i, running)
+		waitForCondition(i, running)
 	}
-	return c.asked()
+	return c.takeRequests()
 }
 
 func agents() *appsv1.DaemonSet {
@@ -111,8 +110,8 @@ func guard() *appsv1.Deployment {
 	return &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.GuardName}}
 }
 
-// left is what there is of Aether in a workload cluster: whatever it consists of.
-func left(w *environment.Workload) []string {
+// remainingObjects lists Aether's objects that exist in a workload cluster.
+func remainingObjects(w *environment.Workload) []string {
 	GinkgoHelper()
 	all, err := aether.NewRenderer(manifests.Files, manifests.ReleaseFor, manifests.Source, manifests.Version).Install(v1alpha1.AetherSpec{})
 	Expect(err).NotTo(HaveOccurred())

@@ -65,7 +65,7 @@ var _ = BeforeSuite(func() {
 	restart = expectations.StartRestartableManager(env, environment.ManagerOptions{})
 })
 
-// startServer starts a workload cluster with its controllers, and a Node.
+// startServer starts a Server in dir and waits until it responds.
 func startServer(name string) *environment.Workload {
 	GinkgoHelper()
 	w, err := env.AddWorkload(ctx, name, controlplane.Options{
@@ -117,7 +117,7 @@ type cluster struct {
 func register(w *environment.Workload, name string) *cluster {
 	GinkgoHelper()
 	c := &cluster{Workload: w, proxy: expectations.Proxy(w.Config())}
-	c.proxy.OnRequest(c.note)
+	c.proxy.OnRequest(c.recordRequest)
 	var err error
 	c.object, err = env.Register(ctx, name, c.proxy.Config())
 	Expect(err).NotTo(HaveOccurred())
@@ -125,8 +125,8 @@ func register(w *environment.Workload, name string) *cluster {
 	return c
 }
 
-// note takes down what the manager asks for: all but watches, discovery and health probes.
-func (c *cluster) note(r *http.Request) fault.Action {
+// recordRequest records the manager's requests, except for watches, discovery and health probes.
+func (c *cluster) recordRequest(r *http.Request) fault.Action {
 	d := fault.Describe(r)
 	if d.Resource != "" && d.Verb != "watch" && strings.Contains(r.UserAgent(), managerAgent) {
 		c.mu.Lock()
@@ -136,8 +136,8 @@ func (c *cluster) note(r *http.Request) fault.Action {
 	return fault.Pass
 }
 
-// asked are the requests since the last call.
-func (c *cluster) asked() []string {
+// takeRequests returns the requests since the last call.
+func (c *cluster) takeRequests() []string {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	asked := c.requests
@@ -145,8 +145,8 @@ func (c *cluster) asked() []string {
 	return asked
 }
 
-// written are those that were to change something.
-func (c *cluster) written() []string { return writes(c.asked()) }
+// takeWrites is like takeRequests, but returns only writes.
+func (c *cluster) takeWrites() []string { return writes(c.takeRequests()) }
 
 func writes(requests []string) []string {
 	return slices.DeleteFunc(requests, func(request string) bool {

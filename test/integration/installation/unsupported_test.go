@@ -32,9 +32,9 @@ var _ = Describe("A workload cluster without admission policies", func() {
 		old := register(workload, "old")
 
 		installation := install(old.object, "{}")
-		becomes(installation, "False/"+v1alpha1.UnsupportedClusterReason)
+		waitForCondition(installation, "False/"+v1alpha1.UnsupportedClusterReason)
 		Expect(installation.Status.Conditions).To(ContainElement(HaveField("Message", ContainSubstring("needs Kubernetes 1.30 or later"))))
 		remove(installation)
-		Expect(old.written()).To(BeEmpty())
+		Expect(old.takeWrites()).To(BeEmpty())
 	})
 })

@@ -108,7 +108,7 @@ func alerts() {
 // firing are the names of the alerts that fire.
 func firing(g Gomega) []string {
 	var names []string
-	for _, sample := range ask(g, `ALERTS{alertstate="firing"}`) {
+	for _, sample := range queryPrometheus(g, `ALERTS{alertstate="firing"}`) {
 		names = append(names, string(sample.Metric["alertname"]))
 	}
 	return names

@@ -110,7 +110,7 @@ func startGuard() {
 	r := &guard.Reconciler{Clock: clock.RealClock{}}
 	Expect(r.SetupWithManager(ctx, mgr)).To(Succeed())
 	Expect(ctrlmetrics.Registry.Register(r)).To(Succeed())
-	stop := runs(mgr.Start)
+	stop := runInBackground(mgr.Start)
 	stopGuard = func() {
 		stop()
 		ctrlmetrics.Registry.Unregister(r)
@@ -143,7 +143,7 @@ func startAgent() {
 	addNode(served, corev1.Taint{Key: gate.TaintKey, Effect: gate.TaintEffect})
 	node.pod = expectations.AgentPod(ctx, workload.Client, served)
 
-	runs((&app.Agent{
+	runInBackground((&app.Agent{
 		Config: workload.Config(), Node: served, Pod: node.pod.Name, Reassert: true,
 		Socket: node.socket, Record: dir.Path("run", "attachments"), Conflists: conflists,
 		HealthAddress: "127.0.0.1:0", MetricsAddress: metrics.agent.Address(), Log: GinkgoLogr,
@@ -158,8 +158,8 @@ func addNode(name string, taint corev1.Taint) {
 	Expect(workload.Client.Create(ctx, node)).To(Succeed())
 }
 
-// runs runs a part of this process until it is stopped or the suite ends.
-func runs(run func(context.Context) error) (stop func()) {
+// runInBackground runs a part of this process until it is stopped or the suite ends.
+func runInBackground(run func(context.Context) error) (stop func()) {
 	ctx, cancel := context.WithCancel(ctx)
 	ended := make(chan error, 1)
 	go func() { ended <- run(ctx) }()

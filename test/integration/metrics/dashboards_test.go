@@ -55,7 +55,7 @@ func dashboards() {
 	Expect(len(unanswered)).To(BeNumerically(">", 20))
 	Eventually(func(g Gomega) map[string]string {
 		for query, panel := range unanswered {
-			if answer := ask(g, query); len(answer) > 0 {
+			if answer := queryPrometheus(g, query); len(answer) > 0 {
 				GinkgoWriter.Printf("%s: %s\n%s\n", panel, query, answer)
 				delete(unanswered, query)
 			}

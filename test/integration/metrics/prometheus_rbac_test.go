@@ -51,9 +51,9 @@ func kubectl(cp *controlplane.ControlPlane, line string) {
 	Expect(err).NotTo(HaveOccurred(), "%s\n%s", line, out)
 }
 
-// manual shows that with the rights that docs/monitoring.md gives it Prometheus finds the manager
+// expectDocumentedRBACWorks shows that with the rights that docs/monitoring.md gives it Prometheus finds the manager
 // and reads its metrics.
-func manual() {
+func expectDocumentedRBACWorks() {
 	page, err := doctest.Read("docs/monitoring.md")
 	Expect(err).NotTo(HaveOccurred())
 	for _, command := range page.Commands {

@@ -158,8 +158,8 @@ func managerTemplate() corev1.PodTemplateSpec {
 	return corev1.PodTemplateSpec{}
 }
 
-// ask returns what a query has as its answer now, without what is not a number.
-func ask(g Gomega, query string) model.Vector {
+// queryPrometheus returns the current result of a query, without NaN samples.
+func queryPrometheus(g Gomega, query string) model.Vector {
 	value, _, err := server.Query(ctx, query, time.Now())
 	g.Expect(err).NotTo(HaveOccurred(), query)
 	var known model.Vector
@@ -175,7 +175,7 @@ func ask(g Gomega, query string) model.Vector {
 func scraped() {
 	Eventually(func(g Gomega) {
 		up := map[string]float64{}
-		for _, sample := range ask(g, "up") {
+		for _, sample := range queryPrometheus(g, "up") {
 			up[fmt.Sprintf("%s of %s", sample.Metric["job"], sample.Metric["instance"])] = float64(sample.Value)
 		}
 		g.Expect(up).To(Equal(map[string]float64{

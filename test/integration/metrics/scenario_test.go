@@ -45,12 +45,12 @@ const (
 	lead = 15 * time.Second
 )
 
-// fill has something of everything happen that dashboards show.
-func fill() {
+// generateActivity produces data for every dashboard panel.
+func generateActivity() {
 	GinkgoHelper()
 	By("waiting for a baseline scrape")
 	for _, known := range []string{"caap5spot_node_taint_delay_seconds_count", "aether_agent_gated_seconds_count"} {
-		Eventually(ask).WithArguments(known).ShouldNot(BeEmpty(), known)
+		Eventually(queryPrometheus).WithArguments(known).ShouldNot(BeEmpty(), known)
 	}
 
 	By("adding an unreachable Cluster, an opening window and a taint conflict")
@@ -73,11 +73,11 @@ func fill() {
 	expectations.ReportReady(ctx, workload.Client, node.pod, corev1.ConditionTrue, time.Now())
 	Eventually(taintsOf).WithArguments(served).ShouldNot(ContainElement(HavePrefix(gate.TaintKey)))
 
-	disturb()
+	exerciseCNIPlugin()
 }
 
-// disturb has the CNI plugin called, once in vain, and taken out.
-func disturb() {
+// exerciseCNIPlugin makes successful and failing CNI calls, and removes the plugin's entry.
+func exerciseCNIPlugin() {
 	GinkgoHelper()
 	By("calling the CNI plugin, and removing its entry")
 	Expect(socket.Call(ctx, node.socket, socket.Request{Command: socket.Status})).To(Succeed())

@@ -87,7 +87,7 @@ func live() {
 			}))).To(Succeed())
 	}
 	for i, m := range machines {
-		disturb()
+		exerciseCNIPlugin()
 		setAvailable(int32(i % 2))
 		Eventually(func(g Gomega) v1alpha1.Phase {
 			sm := &v1alpha1.ScheduledMachine{}

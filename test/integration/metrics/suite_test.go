@@ -68,12 +68,12 @@ var _ = BeforeSuite(func() {
 	startPrometheus()
 	startGuard()
 	startAgent()
-	fill()
+	generateActivity()
 })
 
 var _ = Describe("The metrics", Ordered, ContinueOnFailure, func() {
 	It("of the manager require authorization", access)
-	It("are readable by Prometheus with the documented RBAC permissions", manual)
+	It("are readable by Prometheus with the documented RBAC permissions", expectDocumentedRBACWorks)
 	It("are readable through the shipped PodMonitors", monitors)
 	It("are the only targets of the scrape configuration", scraped)
 	It("match the metrics reference", catalogue)

@@ -43,7 +43,7 @@ func condition(sm *v1alpha1.ScheduledMachine, conditionType string) func(Gomega)
 	return expectations.Condition(ctx, env.Client, sm, conditionType)
 }
 
-func reach(sm *v1alpha1.ScheduledMachine, phase v1alpha1.Phase) {
+func waitForPhase(sm *v1alpha1.ScheduledMachine, phase v1alpha1.Phase) {
 	GinkgoHelper()
 	expectations.WaitForPhase(ctx, env.Client, sm, phase)
 }
@@ -53,11 +53,11 @@ func machine(sm *v1alpha1.ScheduledMachine) func(Gomega) *clusterv1.Machine {
 	return expectations.Get(ctx, env.Client, &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: sm.Name}})
 }
 
-// expectRefused holds where a ScheduledMachine says which field is bad, and what to write.
-func expectRefused(sm *v1alpha1.ScheduledMachine, field, remedy string) {
+// expectInvalidSpec expects the status to name the invalid field and the remedy.
+func expectInvalidSpec(sm *v1alpha1.ScheduledMachine, field, remedy string) {
 	GinkgoHelper()
 	Eventually(condition(sm, v1alpha1.ScheduleValidCondition)).Should(Equal("False/InvalidSpec"))
-	reach(sm, v1alpha1.PhaseError)
+	waitForPhase(sm, v1alpha1.PhaseError)
 	Expect(expectations.Message(ctx, env.Client, sm, v1alpha1.ScheduleValidCondition)(Default)).To(And(ContainSubstring(field), ContainSubstring(remedy)))
 	Expect(condition(sm, v1alpha1.ScheduleActiveCondition)(Default)).To(Equal("Unknown/InvalidSpec"))
 	Expect(condition(sm, v1alpha1.ReadyCondition)(Default)).To(Equal("False/InvalidSpec"))
@@ -75,32 +75,32 @@ var _ = Describe("An invalid spec that bypassed admission", func() {
 
 	It("creates no Machine, and does not block deletion", func() {
 		sm := create("bad", secret)
-		expectRefused(sm, "spec.bootstrapSpec.apiVersion", "built-in Kubernetes kinds are not allowed")
+		expectInvalidSpec(sm, "spec.bootstrapSpec.apiVersion", "built-in Kubernetes kinds are not allowed")
 		Expect(expectations.ChildKinds(ctx, env.Client, sm)(Default)).To(BeEmpty())
 		expectations.Delete(ctx, env.Client, sm)
 	})
 
 	It("keeps a running Machine, and recovers when corrected", func() {
 		sm := create("worse")
-		reach(sm, v1alpha1.PhaseActive)
+		waitForPhase(sm, v1alpha1.PhaseActive)
 		before, good := machine(sm)(Default), sm.Spec.DeepCopy()
 
 		edit(sm, secret)
-		expectRefused(sm, "spec.bootstrapSpec.apiVersion", "built-in Kubernetes kinds are not allowed")
+		expectInvalidSpec(sm, "spec.bootstrapSpec.apiVersion", "built-in Kubernetes kinds are not allowed")
 		expectations.Reconcile(ctx, env.Client, sm)
 		Expect(machine(sm)(Default)).To(And(HaveField("UID", before.UID), HaveField("DeletionTimestamp", BeNil())))
 
 		edit(sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec = *good })
-		reach(sm, v1alpha1.PhaseActive)
+		waitForPhase(sm, v1alpha1.PhaseActive)
 		Expect(condition(sm, v1alpha1.ScheduleValidCondition)(Default)).To(Equal("True/Valid"))
 		Expect(machine(sm)(Default).UID).To(Equal(before.UID))
 	})
 
 	It("does not prevent the scheduled shutdown if only a taint is invalid", func() {
 		sm := create("reserved-taint")
-		reach(sm, v1alpha1.PhaseActive)
+		waitForPhase(sm, v1alpha1.PhaseActive)
 		edit(sm, environment.Taints("node-restriction.kubernetes.io/pool=a:NoSchedule"))
-		expectRefused(sm, "spec.nodeTaints[0].key", "reserved")
+		expectInvalidSpec(sm, "spec.nodeTaints[0].key", "reserved")
 		Expect(machine(sm)(Default).DeletionTimestamp).To(BeNil())
 
 		edit(sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule = environment.NeverOpen() })
@@ -135,7 +135,7 @@ var _ = Describe("An invalid spec that bypassed admission", func() {
 		before := machine(sm)(Default)
 
 		edit(sm, environment.Taints(), func(sm *v1alpha1.ScheduledMachine) { sm.Spec.ClusterName = "other" })
-		expectRefused(sm, "spec.clusterName", "delete this ScheduledMachine and create another for the other Cluster")
+		expectInvalidSpec(sm, "spec.clusterName", "delete this ScheduledMachine and create another for the other Cluster")
 		expectations.Reconcile(ctx, env.Client, sm)
 		Expect(machine(sm)(Default)).To(And(HaveField("UID", before.UID), HaveField("Labels", before.Labels)))
 		Expect(expectations.NodeTaints(ctx, env.Client, sm.Name)(Default)).To(Equal([]string{"workload=batch:NoSchedule"}))

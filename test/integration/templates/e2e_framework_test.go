@@ -60,12 +60,12 @@ var _ = Describe("Cluster API's end-to-end framework", func() {
 			ConfigCluster: clusterctl.ConfigClusterInput{
 				LogFolder: folder, ClusterctlConfigPath: config, KubeconfigPath: proxy.GetKubeconfigPath(),
 				InfrastructureProvider: provider + ":" + version, Namespace: namespace, ClusterName: "mine", KubernetesVersion: "v1.36.3",
-				ControlPlaneMachineCount: ptr.To[int64](1), WorkerMachineCount: ptr.To[int64](2), ClusterctlVariables: reach(workload),
+				ControlPlaneMachineCount: ptr.To[int64](1), WorkerMachineCount: ptr.To[int64](2), ClusterctlVariables: endpointVariables(workload),
 			},
 			WaitForClusterIntervals: soon, WaitForControlPlaneIntervals: soon, WaitForMachineDeployments: soon, WaitForMachinePools: soon,
 			ControlPlaneWaiters: clusterctl.ControlPlaneWaiters{
-				WaitForControlPlaneInitialized:   clusterTurns(clusterv1.ClusterControlPlaneInitializedCondition),
-				WaitForControlPlaneMachinesReady: clusterTurns(clusterv1.ClusterTopologyReconciledCondition),
+				WaitForControlPlaneInitialized:   waitForClusterCondition(clusterv1.ClusterControlPlaneInitializedCondition),
+				WaitForControlPlaneMachinesReady: waitForClusterCondition(clusterv1.ClusterTopologyReconciledCondition),
 			},
 		}, result)
 		Expect(result.MachineDeployments).To(HaveLen(2))
@@ -144,8 +144,8 @@ func repository(folder string) string {
 	return path
 }
 
-// reach are the variables of the host provider's template that lead to an API server.
-func reach(workload *controlplane.ControlPlane) map[string]string {
+// endpointVariables are the variables of the host provider's template that lead to an API server.
+func endpointVariables(workload *controlplane.ControlPlane) map[string]string {
 	GinkgoHelper()
 	kubeconfig, err := env.Management.Kubeconfig(workload.Config())
 	Expect(err).NotTo(HaveOccurred())
@@ -179,9 +179,9 @@ func expectTaints(proxy framework.ClusterProxy, cluster *clusterctl.ApplyCluster
 	}
 }
 
-// clusterTurns waits for a condition of the Cluster: the framework's own waiters are for
+// waitForClusterCondition waits for a condition of the Cluster: the framework's own waiters are for
 // control planes of kubeadm.
-func clusterTurns(condition string) func(context.Context, clusterctl.ApplyCustomClusterTemplateAndWaitInput, *clusterctl.ApplyCustomClusterTemplateAndWaitResult) {
+func waitForClusterCondition(condition string) func(context.Context, clusterctl.ApplyCustomClusterTemplateAndWaitInput, *clusterctl.ApplyCustomClusterTemplateAndWaitResult) {
 	return func(ctx context.Context, input clusterctl.ApplyCustomClusterTemplateAndWaitInput, result *clusterctl.ApplyCustomClusterTemplateAndWaitResult) {
 		Eventually(func(g Gomega) {
 			g.Expect(input.ClusterProxy.GetClient().Get(ctx, client.ObjectKeyFromObject(result.Cluster), result.Cluster)).To(Succeed())
