@@ -1,0 +1,40 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scheduledmachine
+
+import (
+	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+	"sigs.k8s.io/controller-runtime/pkg/source"
+)
+
+type stubController struct{ controller.Controller }
+
+func (stubController) Watch(source.Source) error { return nil }
+
+type stubQueue struct {
+	priorityqueue.PriorityQueue[reconcile.Request]
+}
+
+func (stubQueue) AddWithOpts(priorityqueue.AddOpts, ...reconcile.Request) {}
+
+// WithoutManager prepares a Reconciler for a test that calls Reconcile itself.
+func WithoutManager(r *Reconciler) *Reconciler {
+	r.expectations, r.childWatcher.controller, r.queue = newExpectations(), stubController{}, stubQueue{}
+	return r
+}

@@ -1,0 +1,237 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scheduledmachine_test
+
+import (
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+// The checks in this file restate the documentation. They call no code of the manager.
+
+type wish string
+
+const (
+	shouldRun     wish = "run"
+	shouldStop    wish = "stop after its grace period"
+	shouldStopNow wish = "stop at once"
+	shouldStay    wish = "stay as it is"
+)
+
+func (w *world) overrideAt(t time.Time) string {
+	if o := get[v1alpha1.ScheduleOverride](w.management); o != nil && (o.Spec.Until.IsZero() || t.Before(o.Spec.Until.Time)) {
+		return string(o.Spec.State)
+	}
+	return ""
+}
+
+// hours returns the hours of the schedule, or nil if its SharedSchedule is missing.
+func (w *world) hours() []string {
+	if shared := get[v1alpha1.SharedSchedule](w.management); shared != nil && w.sm().Spec.Schedule.Ref != nil {
+		return shared.Spec.HoursOfDay
+	}
+	return w.sm().Spec.Schedule.HoursOfDay
+}
+
+func (w *world) isInvalid() bool { return w.sm().Spec.NodeVolumeDetachTimeout == invalidTimeout }
+
+// wishAt returns what the user has asked the Machine to do.
+func (w *world) wishAt(t time.Time) wish {
+	switch sm, override := w.sm(), w.overrideAt(t); {
+	case sm == nil:
+		return shouldStay
+	case sm.Spec.KillSwitch, override == "Reclaimed":
+		return shouldStopNow
+	case w.restoring, w.isInvalid(), !ptr.Deref(sm.Spec.Schedule.Enabled, true), override == "" && w.hours() == nil:
+		return shouldStay
+	case override == "Started", override == "" && slices.Contains(w.hours(), strconv.Itoa(t.UTC().Hour())):
+		return shouldRun
+	default:
+		return shouldStop
+	}
+}
+
+func (w *world) wish() wish { return w.wishAt(time.Now()) }
+
+func (w *world) isPaused() bool {
+	cluster := get[clusterv1.Cluster](w.management)
+	return cluster != nil && ptr.Deref(cluster.Spec.Paused, false) || w.sm() != nil && metav1.HasAnnotation(w.sm().ObjectMeta, clusterv1.PausedAnnotation)
+}
+
+func (w *world) isMachinePaused() bool {
+	return w.machine() != nil && metav1.HasAnnotation(w.machine().ObjectMeta, clusterv1.PausedAnnotation)
+}
+
+func (w *world) canAct() bool { return !w.managerDown && !w.restoring && !w.isPaused() }
+
+func (w *world) isIdle() bool {
+	return w.sm().Spec.ShutdownWhenIdle && get[corev1.Pod](w.workload) == nil
+}
+
+func (w *world) trackTimes() {
+	track := func(since *time.Time, holds bool) {
+		if !holds || !w.canAct() {
+			*since = time.Time{}
+		} else if since.IsZero() {
+			*since = time.Now()
+		}
+	}
+	wanted := w.wish()
+	if wanted == shouldRun && w.canAct() {
+		w.lastWanted = time.Now()
+	}
+	track(&w.offSince, wanted == shouldStop)
+	track(&w.idleSince, wanted == shouldStop && w.isIdle() && !w.refusesPodList && !w.isMachinePaused())
+	track(&w.refusedSince, wanted == shouldStop && w.sm().Spec.ShutdownWhenIdle && w.refusesPodList && w.node() != nil && !w.isMachinePaused())
+	track(&w.missingSince, wanted == shouldRun && w.node() == nil)
+}
+
+// exceeds reports whether a state has lasted longer than a limit, plus time for a retry.
+func exceeds(since time.Time, limit time.Duration) bool {
+	return !since.IsZero() && time.Since(since) > limit+2*time.Second
+}
+
+func duration(text string) time.Duration {
+	d, err := time.ParseDuration(text)
+	utilruntime.Must(err)
+	return d
+}
+
+// violation ends a sequence that has broken a guarantee.
+type violation struct {
+	guarantee string
+	history   []string
+}
+
+func (w *world) require(holds bool, guarantee, format string, args ...any) {
+	if !holds {
+		w.log(format, args...)
+		panic(violation{guarantee, w.history})
+	}
+}
+
+// checkWrite runs before each write of the manager takes effect.
+func (w *world) checkWrite(verb, kind string) {
+	if verb == "delete" {
+		w.checkNoAccidentalRemoval(kind)
+	}
+	if verb == "delete" && kind == "Machine" {
+		w.checkWorkIsProtected()
+	}
+}
+
+// checkQuietState runs after each step, when the manager has had time to react.
+func (w *world) checkQuietState() {
+	w.checkTaintsHaveOneOwner()
+	if w.canAct() && !w.isMachinePaused() {
+		w.checkItConverges()
+		w.checkStatusIsTrue()
+		w.checkPreviewIsTrue()
+	}
+}
+
+func (w *world) checkNoAccidentalRemoval(kind string) {
+	const guarantee = "No accidental removal"
+	switch wanted := w.wish(); kind {
+	case "Machine":
+		w.require(wanted == shouldStop || wanted == shouldStopNow, guarantee, "the Machine should %s", wanted)
+		w.require(!w.isPaused(), guarantee, "the ScheduledMachine is paused")
+	case "ScheduleOverride":
+		w.require(w.overrideAt(time.Now()) == "", guarantee, "the manager deleted an override that has not expired")
+	case "ScheduledMachine", "HostMachine", "Node":
+		w.require(kind == "HostMachine" && w.node() == nil, guarantee, "the manager deleted the %s", kind)
+	}
+}
+
+func (w *world) checkWorkIsProtected() {
+	const guarantee = "Work is protected"
+	spec, m := w.sm().Spec, w.machine()
+	if w.wish() != shouldStop {
+		return // killSwitch and a reclaim are the documented exceptions.
+	}
+	waited := time.Since(w.lastWanted) + time.Second // Status stores whole seconds.
+	w.require(waited >= duration(spec.GracefulShutdownTimeout) || w.isIdle(), guarantee, "the grace period lasted only %s", waited)
+	for _, skip := range []string{clusterv1.ExcludeNodeDrainingAnnotation, clusterv1.ExcludeWaitForNodeVolumeDetachAnnotation} {
+		w.require(!metav1.HasAnnotation(m.ObjectMeta, skip), guarantee, "the Machine has the annotation %s", skip)
+	}
+	w.require(spec.MachineTemplate == nil || metav1.HasAnnotation(m.ObjectMeta, hook), guarantee, "the Machine lacks its pre-drain hook")
+	drain := time.Duration(*m.Spec.Deletion.NodeDrainTimeoutSeconds) * time.Second
+	w.require(drain == duration(spec.NodeDrainTimeout), guarantee, "the Machine has a drain timeout of %s", drain)
+}
+
+func (w *world) checkTaintsHaveOneOwner() {
+	const guarantee = "Taints have one owner"
+	node, before := w.node(), w.pausedNode
+	if w.pausedNode = nil; node == nil {
+		return
+	}
+	w.require(slices.Contains(node.Spec.Taints, adminTaint), guarantee, "the administrator's taint is gone")
+	if !w.canAct() || w.isMachinePaused() {
+		w.require(before == nil || before.UID != node.UID || reflect.DeepEqual(before.Spec.Taints, node.Spec.Taints), guarantee, "the taints changed during a pause")
+		w.pausedNode = node
+		return
+	}
+	switch spec, closed := w.sm().Spec, w.hasTaint(v1alpha1.ClosingTaint); w.wish() {
+	case shouldRun:
+		w.require(!closed && w.hasTaint(declaredTaint) == (spec.NodeTaints != nil), guarantee, "the running Node has the taints %v", node.Spec.Taints)
+	case shouldStop:
+		w.require(closed == spec.ShutdownWhenIdle, guarantee, "the stopping Node has the taints %v", node.Spec.Taints)
+	}
+}
+
+func (w *world) checkItConverges() {
+	const guarantee = "It converges"
+	overdue := w.wish() == shouldStopNow || exceeds(w.offSince, duration(w.sm().Spec.GracefulShutdownTimeout)) || exceeds(w.idleSince, 3*time.Minute)
+	w.require(w.machine() == nil || !overdue || w.rejectsDeletions, guarantee, "the Machine still exists")
+	w.require(w.machine() != nil || w.wish() != shouldRun, guarantee, "there is no Machine")
+}
+
+func (w *world) checkStatusIsTrue() {
+	const guarantee = "Status is true"
+	sm := w.sm()
+	ready, message := conditions.Get(sm, v1alpha1.ReadyCondition), conditions.GetMessage(sm, v1alpha1.MachineReadyCondition)
+	w.require(ready != nil && sm.Status.ObservedGeneration == sm.Generation, guarantee, "the status does not describe the current spec")
+	switch wanted := w.wish(); {
+	case exceeds(w.missingSince, 20*time.Minute), wanted == shouldStopNow && w.machine() != nil, w.isInvalid():
+		w.require(ready.Status == metav1.ConditionFalse, guarantee, "a problem is not reported: %v", ready)
+	case w.hours() == nil:
+		w.require(ready.Status == metav1.ConditionFalse || wanted == shouldStopNow || sm.Spec.Schedule.Enabled != nil, guarantee, "the missing SharedSchedule is not reported")
+	case wanted == shouldRun && w.node() != nil, wanted == shouldStop && w.machine() == nil:
+		w.require(ready.Status == metav1.ConditionTrue && !conditions.Has(sm, v1alpha1.StalledCondition), guarantee, "nothing is wrong, but Ready is %v", ready)
+	case exceeds(w.refusedSince, 3*time.Minute):
+		w.require(strings.Contains(message, refusal), guarantee, "the failed idle check is not reported: %s", message)
+	}
+}
+
+// checkPreviewIsTrue checks the time that `kubectl get` announces for the next transition.
+func (w *world) checkPreviewIsTrue() {
+	if next, wanted := w.sm().Status.NextChange, w.wish(); w.hours() != nil && (wanted == shouldRun || wanted == shouldStop) {
+		w.require(next != nil && w.wishAt(next.Add(-time.Second)) == wanted && w.wishAt(next.Time) != wanted, "The preview is true", "nothing changes at %v", next)
+	}
+}

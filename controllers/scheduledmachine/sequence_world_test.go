@@ -1,0 +1,254 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scheduledmachine_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/go-logr/logr"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/client-go/tools/record"
+	"k8s.io/utils/clock"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/controllers/clustercache"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/reclaim"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/nodetaints"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+var (
+	worker     = metav1.ObjectMeta{Namespace: "team", Name: "worker"}
+	clusterKey = client.ObjectKey{Namespace: "team", Name: "prod"}
+	adminTaint = corev1.Taint{Key: "example.com/admin", Effect: corev1.TaintEffectNoSchedule}
+)
+
+// world runs the scheduledmachine, nodetaints and reclaim controllers for one ScheduledMachine, and plays Cluster API.
+// It must run in a synctest bubble, in which time.Sleep advances the clock at once.
+type world struct {
+	management, workload *server
+	controllers          []*loop
+	history              []string
+
+	// These fields are the faults that steps turn on and off.
+	managerDown, rejectsDeletions, refusesPodList, hostsFail, restoring bool
+	writesUntilFailure                                                  int
+	stale                                                               map[string]client.Object
+
+	// lastWanted is when the manager could last see that the Machine should run. The other times are since when it
+	// has been able to see that the Machine should stop, and that the Node is idle, unreadable or missing.
+	lastWanted, offSince, idleSince, refusedSince, missingSince time.Time
+	// pausedNode is the Node after the previous step, if the manager was not allowed to change it.
+	pausedNode *corev1.Node
+}
+
+// loop is a controller with the state of its work queue.
+type loop struct {
+	reconcile.Reconciler
+	// minDelay slows polling down, which would otherwise take most of the test's time.
+	minDelay time.Duration
+	seen     int
+	due      time.Time
+}
+
+func newWorld(spec v1alpha1.ScheduledMachineSpec) *world {
+	w := &world{stale: map[string]client.Object{}}
+	w.management, w.workload = newServer(w.admit), newServer(w.admit)
+	embed := func(kind schema.GroupVersionKind) *v1alpha1.EmbeddedObject {
+		return &v1alpha1.EmbeddedObject{APIVersion: kind.GroupVersion().String(), Kind: kind.Kind}
+	}
+	spec.ClusterName, spec.BootstrapSpec, spec.InfrastructureSpec = clusterKey.Name, embed(providerKinds[0]), embed(providerKinds[1])
+	w.management.put(&clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: clusterKey.Namespace, Name: clusterKey.Name}})
+	w.management.put(&v1alpha1.ScheduledMachine{ObjectMeta: worker, Spec: spec})
+	w.startManager()
+	return w
+}
+
+func (w *world) sm() *v1alpha1.ScheduledMachine { return get[v1alpha1.ScheduledMachine](w.management) }
+func (w *world) machine() *clusterv1.Machine    { return get[clusterv1.Machine](w.management) }
+func (w *world) node() *corev1.Node             { return get[corev1.Node](w.workload) }
+func (w *world) version() int                   { return w.management.version + w.workload.version }
+
+func (w *world) log(format string, args ...any) {
+	w.history = append(w.history, time.Now().UTC().Format("Mon 15:04:05 ")+fmt.Sprintf(format, args...))
+}
+
+func (w *world) startManager() {
+	clear(w.stale)
+	cached, recorder, statusCache := laggingClient{w.management, w.stale}, &record.FakeRecorder{}, status.NewWriteCache()
+	keeper := &nodes.Keeper{APIReader: w.management, Recorder: recorder, StatusCache: statusCache}
+	keeper.Clusters.ClusterCache, keeper.Clusters.Controller = clustercache.NewFakeClusterCache(w.workload, clusterKey, "test-nodes"), "test"
+	keeper.Requests = func(client.ObjectKey) handler.MapFunc { return nil }
+	keeper.Source(1)
+	w.managerDown, w.controllers = false, []*loop{
+		{Reconciler: scheduledmachine.WithoutManager(&scheduledmachine.Reconciler{
+			Client: cached, Cache: syncedCache{}, APIReader: w.management, StatusCache: statusCache, Recorder: recorder, Clock: clock.RealClock{},
+		})},
+		{Reconciler: &nodetaints.Reconciler{Client: cached, Nodes: keeper, Clock: clock.RealClock{}}, minDelay: time.Minute},
+		{Reconciler: &reclaim.Reconciler{Client: cached, Nodes: keeper, Clock: clock.RealClock{}}, minDelay: time.Hour},
+	}
+}
+
+// admit injects faults into the manager's requests, and checks the writes that succeed.
+func (w *world) admit(verb, kind string) error {
+	switch {
+	case verb == "list" && w.refusesPodList, verb == "delete" && kind == "Machine" && w.rejectsDeletions:
+		return apierrors.NewForbidden(schema.GroupResource{Resource: kind}, "", errors.New(refusal))
+	case verb == "list":
+		return nil
+	}
+	if w.writesUntilFailure--; w.writesUntilFailure == 0 {
+		w.log("  the manager fails to %s the %s", verb, kind)
+		return apierrors.NewServiceUnavailable("overloaded")
+	}
+	if kind == "Machine" && verb != "update" {
+		w.log("  the manager %ss the Machine", verb)
+	}
+	w.checkWrite(verb, kind)
+	return nil
+}
+
+const refusal = "denied by policy"
+
+// run lets time pass. Controllers run only after a change or at the time that they asked for.
+func (w *world) run(d time.Duration) {
+	for end := time.Now().Add(d); ; {
+		w.settle()
+		next := end
+		for _, c := range w.controllers {
+			if !w.managerDown && c.due.After(time.Now()) && c.due.Before(next) {
+				next = c.due
+			}
+		}
+		if !time.Now().Before(end) {
+			return
+		}
+		time.Sleep(time.Until(next) - time.Nanosecond)
+		w.trackTimes()
+		time.Sleep(time.Nanosecond)
+	}
+}
+
+// settle runs the controllers and Cluster API until nothing changes.
+func (w *world) settle() {
+	for round, lagged := 0, 0; ; round++ {
+		w.require(round < 30, "It converges", "the manager keeps writing")
+		before := w.version()
+		for _, c := range w.controllers {
+			w.trackTimes()
+			if !w.managerDown && (c.seen != w.version() || !c.due.IsZero() && !c.due.After(time.Now())) {
+				w.reconcile(c)
+			}
+		}
+		w.playClusterAPI()
+		for kind, old := range w.stale {
+			if old != w.management.objects[kind] {
+				w.management.version++ // The next round sees the old object, or the event for the new one.
+				if lagged++; lagged > 1 {
+					delete(w.stale, kind)
+				}
+			}
+		}
+		if w.version() == before {
+			return
+		}
+	}
+}
+
+func (w *world) reconcile(c *loop) {
+	c.seen, c.due = w.version(), time.Time{}
+	ctx := logr.NewContext(context.Background(), logr.Discard())
+	result, err := c.Reconcile(ctx, reconcile.Request{NamespacedName: client.ObjectKey{Namespace: worker.Namespace, Name: worker.Name}})
+	switch {
+	case err != nil && strings.Contains(err.Error(), refusal) && !strings.Contains(err.Error(), "overloaded"):
+		c.due = time.Now().Truncate(time.Minute).Add(time.Minute)
+	case err != nil:
+		c.due = time.Now().Add(50 * time.Millisecond)
+	case result.RequeueAfter > 0:
+		c.due = time.Now().Add(max(result.RequeueAfter, c.minDelay))
+	}
+}
+
+// playClusterAPI gives a new Machine a Node, finds the Node of a restored Machine, and finishes deletions.
+func (w *world) playClusterAPI() {
+	switch m := w.machine(); {
+	case m == nil, w.restoring, w.isMachinePaused():
+	case m.DeletionTimestamp != nil:
+		w.management.remove("Machine", "HostConfig", "HostMachine")
+		w.workload.remove("Node", "Pod", "ConfigMap")
+	case w.node() == nil && !w.hostsFail:
+		w.workload.put(&corev1.Node{
+			ObjectMeta: metav1.ObjectMeta{Name: "node"},
+			Spec:       corev1.NodeSpec{ProviderID: "host://1", Taints: []corev1.Taint{adminTaint}},
+			Status:     corev1.NodeStatus{Conditions: []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}},
+		})
+		w.startPod()
+		fallthrough
+	case w.node() != nil && !m.Status.NodeRef.IsDefined():
+		edit(w.management, func(m *clusterv1.Machine) {
+			m.Spec.ProviderID, m.Status.NodeRef.Name, m.Status.Initialization.InfrastructureProvisioned = "host://1", "node", ptr.To(true)
+			conditions.Set(m, metav1.Condition{Type: clusterv1.MachineReadyCondition, Status: metav1.ConditionTrue, Reason: "Ready"})
+		})
+	}
+}
+
+func (w *world) startPod() {
+	if w.node() != nil && !w.hasTaint(v1alpha1.ClosingTaint) {
+		w.workload.put(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "jobs", Name: "build"}})
+	}
+}
+
+func (w *world) hasTaint(key string) bool {
+	return slices.ContainsFunc(w.node().Spec.Taints, func(t corev1.Taint) bool { return t.Key == key })
+}
+
+// restore recreates the objects in a new management cluster without status and owners, as Velero does.
+func (w *world) restore(order []string) {
+	backup := maps.Clone(w.management.objects)
+	clear(w.management.objects)
+	w.startManager()
+	for _, kind := range order {
+		if backup[kind] == nil {
+			continue
+		}
+		o := clone(backup[kind])
+		o.SetOwnerReferences(nil)
+		if field := fieldOf(o, "Status"); field.IsValid() {
+			field.SetZero()
+		}
+		w.management.put(o)
+		w.restoring = kind != order[len(order)-1]
+		w.settle()
+	}
+}
