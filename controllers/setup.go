@@ -54,7 +54,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/sharedschedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/exp/extension"
 	"github.com/5spot/cluster-api-addon-provider-5spot/exp/topology"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/feature"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
@@ -64,6 +63,7 @@ import (
 	poolstatus "github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/queue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 // Options configures the controllers. Most fields correspond to a flag of the manager.
@@ -125,8 +125,8 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 	if err != nil {
 		return fmt.Errorf("setting up the ClusterCache: %w", err)
 	}
-	clusters := func(controller string) access.Clusters {
-		return access.Clusters{ClusterCache: clusterCache, Secrets: secrets, Live: mgr.GetAPIReader(), Scheme: mgr.GetScheme(), Controller: controller}
+	clusters := func(controller string) workload.Clusters {
+		return workload.Clusters{ClusterCache: clusterCache, Secrets: secrets, Live: mgr.GetAPIReader(), Scheme: mgr.GetScheme(), Controller: controller}
 	}
 	recorder, err := newRecorder(mgr)
 	if err != nil {
@@ -220,7 +220,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 
 // setupNodeGates adds the NodeGate controller to the manager. It returns nil if NodeGates are disabled or their
 // CRD is not installed.
-func setupNodeGates(ctx context.Context, mgr ctrl.Manager, o Options, recorder record.EventRecorder, clusters access.Clusters) (*nodegate.Reconciler, error) {
+func setupNodeGates(ctx context.Context, mgr ctrl.Manager, o Options, recorder record.EventRecorder, clusters workload.Clusters) (*nodegate.Reconciler, error) {
 	if !feature.Gates.Enabled(feature.NodeGates) {
 		return nil, nil
 	}

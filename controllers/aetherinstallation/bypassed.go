@@ -30,7 +30,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 // bypassedReportDelay is how long after becoming Ready the agents may take to report all Pods that run
@@ -70,7 +70,7 @@ func (r *Reconciler) checkBypassedPods(ctx context.Context, s *scope) string {
 	if at, scheduled := report.nextCheck(readySince); scheduled && !at.After(now) {
 		if err := r.Clusters.Do(ctx, s.key, func(live client.Client) error {
 			var events []corev1.Event
-			for page, err := range access.ListPages[corev1.EventList](ctx, live, client.InNamespace(metav1.NamespaceDefault), client.MatchingFields{"reason": agent.PodsBypassedEvent}) {
+			for page, err := range workload.ListPages[corev1.EventList](ctx, live, client.InNamespace(metav1.NamespaceDefault), client.MatchingFields{"reason": agent.PodsBypassedEvent}) {
 				if err != nil {
 					return fmt.Errorf("listing Events: %w", err)
 				}

@@ -33,7 +33,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 func TestBypassedMessageSumsLatestEventPerNode(t *testing.T) {
@@ -65,7 +65,7 @@ func TestCheckBypassedPodsFindsPodsThatAgentsReportLate(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
 		live := fake.NewClientBuilder().WithIndex(&corev1.Event{}, "reason", func(o client.Object) []string { return []string{o.(*corev1.Event).Reason} }).Build()
-		r := &Reconciler{Clusters: access.Clusters{ClusterCache: fixedClient{live: live}}}
+		r := &Reconciler{Clusters: workload.Clusters{ClusterCache: fixedClient{live: live}}}
 		s := &scope{original: &v1alpha1.AetherInstallation{}, state: newClusterState()}
 		conditions.Set(s.original, metav1.Condition{Type: v1alpha1.AgentsReadyCondition, Status: metav1.ConditionTrue})
 		checkAtRequeue := func() string {

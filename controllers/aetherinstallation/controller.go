@@ -53,6 +53,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/prerequisites"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 const controllerName = "aetherinstallation"
@@ -153,7 +154,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		For(&v1alpha1.AetherInstallation{}, builder.WithPredicates(filter)).
 		// An AetherInstallation has the same name as its Cluster.
 		Watches(&clusterv1.Cluster{}, &handler.EnqueueRequestForObject{}, builder.WithPredicates(filter, index.ClusterLifecycle())).
-		Watches(&corev1.Secret{}, handler.EnqueueRequestsFromMapFunc(access.OfKubeconfig(clusterToInstallation)), builder.WithPredicates(access.KubeconfigChanged())).
+		Watches(&corev1.Secret{}, handler.EnqueueRequestsFromMapFunc(workload.OfKubeconfig(clusterToInstallation)), builder.WithPredicates(workload.KubeconfigChanged())).
 		WatchesRawSource(r.Clusters.Source(clusterToInstallation)).
 		Build(r)
 	return err

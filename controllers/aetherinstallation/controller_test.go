@@ -37,7 +37,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 // endless is a workload cluster that blocks until the context is done.
@@ -70,7 +70,7 @@ func TestReconcileReportsClusterThatExhaustsTimeout(t *testing.T) {
 				return c.SubResource(name).Patch(ctx, o, patch, options...)
 			},
 		}).Build()
-		r := &Reconciler{Client: c, Renderer: renderer, Clusters: access.Clusters{ClusterCache: endless{}, Secrets: c}}
+		r := &Reconciler{Client: c, Renderer: renderer, Clusters: workload.Clusters{ClusterCache: endless{}, Secrets: c}}
 		for range 2 { // The first reconcile only sets the Paused condition.
 			ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 			_, err := r.Reconcile(ctx, ctrl.Request{NamespacedName: key})
@@ -132,14 +132,14 @@ func TestReportOtherReleaseKeepsReportingFailures(t *testing.T) {
 				ObjectMeta: metav1.ObjectMeta{Namespace: parentKey.Namespace, Name: parentKey.Name, Labels: map[string]string{parentLabel: applySetID}},
 				Data:       map[string]string{installedNodesKey: "a"},
 			}
-			workload := fake.NewClientBuilder().WithObjects(inv.parent, testNode("a", row.taints...))
+			remote := fake.NewClientBuilder().WithObjects(inv.parent, testNode("a", row.taints...))
 			s := &scope{installation: &v1alpha1.AetherInstallation{}, state: newClusterState()}
 			if row.canary != nil {
-				workload.WithObjects(row.canary)
+				remote.WithObjects(row.canary)
 				inv.members[canaryID] = cachedObject{Object: canary}
 				s.state.diagnoses[agent.CanaryName] = diagnosis{cause: `a: plugin type="aether-cni" failed (add): full`, checkedAt: time.Now(), interval: time.Hour}
 			}
-			r := &Reconciler{Renderer: renderer, Clusters: access.Clusters{ClusterCache: reachable{live: workload.Build()}}}
+			r := &Reconciler{Renderer: renderer, Clusters: workload.Clusters{ClusterCache: reachable{live: remote.Build()}}}
 			g.Expect(r.reportOtherRelease(t.Context(), s, inv)).To(Succeed())
 			g.Expect(conditions.GetReason(s.installation, v1alpha1.AgentsReadyCondition)).To(Equal(row.reason))
 		})

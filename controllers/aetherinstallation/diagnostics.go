@@ -34,9 +34,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 const (
@@ -99,12 +99,12 @@ func (r *Reconciler) diagnose(ctx context.Context, s *scope, workload client.Obj
 
 // findCause queries the workload cluster for the reason why a workload's Pods are not Ready.
 // It returns "" if it finds none.
-func findCause(ctx context.Context, live client.Reader, workload string) (string, error) {
+func findCause(ctx context.Context, live client.Reader, workloadName string) (string, error) {
 	events, err := listWarnings(ctx, live)
 	if err != nil {
 		return "", err
 	}
-	pods, err := listWorkloadPods(ctx, live, workload)
+	pods, err := listWorkloadPods(ctx, live, workloadName)
 	if err != nil {
 		return "", err
 	}
@@ -118,8 +118,8 @@ func findCause(ctx context.Context, live client.Reader, workload string) (string
 			unreadyNodes.Insert(node.Name)
 		}
 	}
-	cause, hint := explainPods(workload, pods, events, unreadyNodes), ""
-	switch workload {
+	cause, hint := explainPods(workloadName, pods, events, unreadyNodes), ""
+	switch workloadName {
 	case agent.Name:
 		hint, err = blockedPodsHint(ctx, live, nodes)
 	case agent.GuardName:
@@ -158,7 +158,7 @@ func listWarnings(ctx context.Context, live client.Reader) (map[string]corev1.Ev
 		{client.InNamespace(agent.Namespace), client.MatchingFields{"reason": "FailedMount"}},
 	} {
 		list := &corev1.EventList{}
-		if err := live.List(ctx, list, append(options, client.Limit(access.PageSize))...); err != nil {
+		if err := live.List(ctx, list, append(options, client.Limit(workload.PageSize))...); err != nil {
 			return nil, fmt.Errorf("listing Events: %w", err)
 		}
 		for _, e := range list.Items {
@@ -179,9 +179,9 @@ func keepLatest(events map[string]corev1.Event, e corev1.Event) {
 
 // listWorkloadPods lists a workload's Pods. It stops after the page that reaches maxDiagnosedPods
 // unready ones.
-func listWorkloadPods(ctx context.Context, live client.Reader, workload string) (pods []corev1.Pod, err error) {
+func listWorkloadPods(ctx context.Context, live client.Reader, workloadName string) (pods []corev1.Pod, err error) {
 	unready := 0
-	for page, err := range access.ListPages[corev1.PodList](ctx, live, client.InNamespace(agent.Namespace), client.MatchingLabels{agent.NameLabel: workload}) {
+	for page, err := range workload.ListPages[corev1.PodList](ctx, live, client.InNamespace(agent.Namespace), client.MatchingLabels{agent.NameLabel: workloadName}) {
 		if err != nil {
 			return nil, fmt.Errorf("listing Pods: %w", err)
 		}
@@ -200,7 +200,7 @@ func listWorkloadPods(ctx context.Context, live client.Reader, workload string) 
 
 // explainPods returns the most common reason why a workload's Pods are not Ready, prefixed with one of
 // the affected Nodes.
-func explainPods(workload string, pods []corev1.Pod, events map[string]corev1.Event, unreadyNodes sets.Set[string]) string {
+func explainPods(workloadName string, pods []corev1.Pod, events map[string]corev1.Event, unreadyNodes sets.Set[string]) string {
 	var newest metav1.Time
 	unready, nodesByCause := 0, map[string][]string{}
 	for i := range pods {
@@ -218,7 +218,7 @@ func explainPods(workload string, pods []corev1.Pod, events map[string]corev1.Ev
 	}
 	for _, name := range slices.Sorted(maps.Keys(events)) {
 		// Ignore a FailedCreate Event if a Pod has been created since.
-		if e := events[name]; e.Reason == failedCreate && strings.HasPrefix(name, workload) && !e.LastTimestamp.Before(&newest) {
+		if e := events[name]; e.Reason == failedCreate && strings.HasPrefix(name, workloadName) && !e.LastTimestamp.Before(&newest) {
 			return stableMessage(fmt.Sprintf("%s %s: %s", e.InvolvedObject.Kind, name, e.Message))
 		}
 	}

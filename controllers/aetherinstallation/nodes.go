@@ -30,8 +30,8 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 const (
@@ -88,7 +88,7 @@ func (r *Reconciler) refreshNodesIfDue(ctx context.Context, s *scope, inv *inven
 		}
 		delay := time.Until(last.notBefore)
 		if !healthy {
-			delay = max(delay, access.RetryInterval)
+			delay = max(delay, workload.RetryInterval)
 		}
 		if delay > 0 {
 			s.requeueAfter(delay)
@@ -120,7 +120,7 @@ func (s *scope) refreshNodes(ctx context.Context, live client.Client, inv *inven
 // takeSnapshot lists the Nodes and agent Pods, and updates the record of Nodes that have the CNI plugin.
 func takeSnapshot(ctx context.Context, live client.Client) (*nodeSnapshot, error) {
 	snapshot := &nodeSnapshot{installed: sets.New[string]()}
-	for page, err := range access.ListPages[corev1.PodList](ctx, live, client.InNamespace(agent.Namespace), client.MatchingLabels{agent.NameLabel: agent.Name}) {
+	for page, err := range workload.ListPages[corev1.PodList](ctx, live, client.InNamespace(agent.Namespace), client.MatchingLabels{agent.NameLabel: agent.Name}) {
 		if err != nil {
 			return nil, fmt.Errorf("listing agent Pods: %w", err)
 		}
@@ -129,7 +129,7 @@ func takeSnapshot(ctx context.Context, live client.Client) (*nodeSnapshot, error
 			snapshot.pods = append(snapshot.pods, pod)
 		}
 	}
-	for page, err := range access.ListPages[corev1.NodeList](ctx, live) {
+	for page, err := range workload.ListPages[corev1.NodeList](ctx, live) {
 		if err != nil {
 			return nil, fmt.Errorf("listing Nodes: %w", err)
 		}

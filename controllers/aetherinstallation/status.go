@@ -31,8 +31,8 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 var (
@@ -96,7 +96,7 @@ func (r *Reconciler) handleError(ctx context.Context, s *scope, err error) (stat
 		return updateStatus, ctrl.Result{}, err
 	case r.Clusters.Untried(ctx, s.cluster):
 		// No connection has been attempted yet. Reporting the cluster as unreachable would let the rollout skip it.
-		return skipStatusUpdate, ctrl.Result{RequeueAfter: access.RetryInterval}, nil
+		return skipStatusUpdate, ctrl.Result{RequeueAfter: workload.RetryInterval}, nil
 	}
 	message := fmt.Sprintf("Workload cluster %s is unreachable: %s", s.installation.Spec.ClusterName, r.Clusters.WhyUnreachable(ctx, s.key))
 	if s.deleting {
@@ -106,8 +106,8 @@ func (r *Reconciler) handleError(ctx context.Context, s *scope, err error) (stat
 	switch {
 	case errors.Is(err, clustercache.ErrClusterNotConnected):
 		return updateStatus, ctrl.Result{}, nil // The ClusterCache triggers a reconcile when it connects.
-	case errors.Is(err, errUnreachable), access.TimedOut(err):
-		return updateStatus, ctrl.Result{RequeueAfter: access.RetryInterval}, nil
+	case errors.Is(err, errUnreachable), workload.TimedOut(err):
+		return updateStatus, ctrl.Result{RequeueAfter: workload.RetryInterval}, nil
 	}
 	return updateStatus, ctrl.Result{}, err
 }

@@ -28,9 +28,9 @@ import (
 	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 // blockedPodsHint names the Pending host-network Pods that the startup taint keeps off the given Nodes.
@@ -42,7 +42,7 @@ func blockedPodsHint(ctx context.Context, live client.Reader, nodes []*corev1.No
 	}
 	pods := &corev1.PodList{}
 	unscheduled := client.MatchingFields{"spec.nodeName": "", "spec.hostNetwork": "true", "status.phase": string(corev1.PodPending)}
-	if err := live.List(ctx, pods, unscheduled, client.Limit(access.PageSize)); err != nil {
+	if err := live.List(ctx, pods, unscheduled, client.Limit(workload.PageSize)); err != nil {
 		return "", fmt.Errorf("listing Pending host-network Pods: %w", err)
 	}
 	var blocked []string
@@ -70,7 +70,7 @@ func guardTolerationsHint(ctx context.Context, live client.Reader, pods []corev1
 		return "", nil
 	}
 	nodes := &corev1.NodeList{}
-	if err := live.List(ctx, nodes, client.Limit(access.PageSize)); err != nil {
+	if err := live.List(ctx, nodes, client.Limit(workload.PageSize)); err != nil {
 		return "", fmt.Errorf("listing Nodes: %w", err)
 	}
 	untolerated := sets.New[string]()

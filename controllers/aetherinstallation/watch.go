@@ -40,7 +40,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/watchcache"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/watchcache"
 )
 
 // cacheSyncTimeout limits how long a reconcile waits for the watch cache to sync.

@@ -38,7 +38,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 // cluster is a workload cluster with nothing of ours but agents, and the ClusterCache's connection to it.
@@ -100,7 +100,7 @@ func start(t *testing.T) (g *WithT, r *Reconciler, there *cluster, state *cluste
 	t.Cleanup(server.Close)
 	queue := workqueue.NewTypedRateLimitingQueue(workqueue.DefaultTypedControllerRateLimiter[reconcile.Request]())
 	t.Cleanup(queue.ShutDown)
-	r = &Reconciler{Clusters: access.Clusters{ClusterCache: there}, controller: started{ctx: t.Context(), queue: queue}}
+	r = &Reconciler{Clusters: workload.Clusters{ClusterCache: there}, controller: started{ctx: t.Context(), queue: queue}}
 	state = newClusterState()
 	return g, r, there, state, func() *watchCache {
 		there.connection.Store(&rest.Config{Host: server.URL, QPS: -1})

@@ -37,8 +37,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 // During the grace period, the Node is read from the cache to find out whether it was ever tainted.
@@ -89,7 +89,7 @@ func TestReconcileWritesNode(t *testing.T) {
 			node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "node", UID: "2"}}
 			node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}
 			var read, written bool
-			workload := fake.NewClientBuilder().WithObjects(node).WithInterceptorFuncs(interceptor.Funcs{
+			remote := fake.NewClientBuilder().WithObjects(node).WithInterceptorFuncs(interceptor.Funcs{
 				Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, options ...client.GetOption) error {
 					read = true
 					return c.Get(ctx, key, o, options...)
@@ -101,7 +101,7 @@ func TestReconcileWritesNode(t *testing.T) {
 			}).Build()
 			r := &Reconciler{Client: management, Clock: clocktesting.NewFakePassiveClock(tuesday), Nodes: &nodes.Keeper{
 				APIReader: management, Recorder: record.NewFakeRecorder(10),
-				Clusters: access.Clusters{ClusterCache: clustercache.NewFakeClusterCache(workload, client.ObjectKeyFromObject(cluster), "test-nodes"), Controller: "test"},
+				Clusters: workload.Clusters{ClusterCache: clustercache.NewFakeClusterCache(remote, client.ObjectKeyFromObject(cluster), "test-nodes"), Controller: "test"},
 				Requests: func(client.ObjectKey) handler.MapFunc { return nil },
 			}}
 			r.Nodes.Source(1)

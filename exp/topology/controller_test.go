@@ -36,8 +36,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 // The nodeTaints variable was removed, and two Machines are reconciled at the same time.
@@ -76,7 +76,7 @@ func TestReconcileRemovesUndeclaredTaintsAfterWaitingForLimiter(t *testing.T) {
 	}).Build()
 	r = &Reconciler{Client: management, Nodes: &nodes.Keeper{
 		APIReader: management, Recorder: record.NewFakeRecorder(10),
-		Clusters: access.Clusters{ClusterCache: clustercache.NewFakeClusterCache(workload, client.ObjectKeyFromObject(cluster), "test-nodes"), Controller: "test"},
+		Clusters: workload.Clusters{ClusterCache: clustercache.NewFakeClusterCache(workload, client.ObjectKeyFromObject(cluster), "test-nodes"), Controller: "test"},
 		Requests: func(client.ObjectKey) handler.MapFunc { return nil },
 	}}
 	queue := workqueue.NewTypedRateLimitingQueue(workqueue.DefaultTypedControllerRateLimiter[reconcile.Request]())

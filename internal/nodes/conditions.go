@@ -33,9 +33,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 func (d *Declaration) setCondition(conditionType string, conditionStatus metav1.ConditionStatus, reason, message string) {
@@ -166,13 +166,13 @@ func (k *Keeper) diagnoseUnsyncedCache(ctx context.Context, d *Declaration) (ctr
 	err = live.List(ctx, &corev1.NodeList{}, client.Limit(1))
 	switch {
 	case apierrors.IsForbidden(err):
-		d.markUnreachable(fmt.Sprintf("the credentials in Secret %s are not allowed to list Nodes: %v", access.SecretName(d.clusterKey()), err))
+		d.markUnreachable(fmt.Sprintf("the credentials in Secret %s are not allowed to list Nodes: %v", workload.SecretName(d.clusterKey()), err))
 	case err != nil:
 		return k.handleRequestError(ctx, d, fmt.Errorf("listing the Nodes of Cluster %s: %w", d.Cluster.Name, err))
 	case !conditions.Has(d.Object, v1alpha1.NodeTaintedCondition):
 		d.markUnreachable("waiting for the Node cache to sync")
 	}
-	return ctrl.Result{RequeueAfter: access.RetryInterval}, nil
+	return ctrl.Result{RequeueAfter: workload.RetryInterval}, nil
 }
 
 // handleRequestError reports a failed workload cluster request in the conditions and decides when to retry.
@@ -182,17 +182,17 @@ func (k *Keeper) handleRequestError(ctx context.Context, d *Declaration, err err
 	var apiStatus apierrors.APIStatus
 	switch {
 	case errors.Is(err, errManagementCluster):
-	case apierrors.IsUnauthorized(err), errors.Is(err, access.ErrKubeconfig):
+	case apierrors.IsUnauthorized(err), errors.Is(err, workload.ErrKubeconfig):
 		d.markUnreachable(k.Clusters.WhyUnreachable(ctx, d.clusterKey()))
 	case errors.Is(err, taints.ErrStale):
 		return ctrl.Result{RequeueAfter: staleRetry}, nil
 	case errors.As(err, &apiStatus):
 		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.PatchFailedReason, fmt.Sprintf("The workload cluster rejected the request: %v", err))
-	case access.TimedOut(err):
+	case workload.TimedOut(err):
 		k.limiter.recordTimeout(d.clusterKey(), time.Now())
 		d.markUnreachable(k.Clusters.WhyUnreachable(ctx, d.clusterKey()))
 		ctrl.LoggerFrom(ctx).Info("Request to the workload cluster timed out; retrying after the next successful health probe", "error", err.Error())
-		return ctrl.Result{RequeueAfter: access.RetryInterval}, nil
+		return ctrl.Result{RequeueAfter: workload.RetryInterval}, nil
 	default:
 		d.markUnreachable(k.Clusters.WhyUnreachable(ctx, d.clusterKey()))
 	}

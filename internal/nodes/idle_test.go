@@ -35,7 +35,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 func TestBlocksShutdown(t *testing.T) {
@@ -64,10 +64,10 @@ func TestBlocksShutdown(t *testing.T) {
 }
 
 // newKeeper returns a Keeper that uses the given client for the declaration's workload cluster.
-func newKeeper(workload client.Client, d *Declaration) *Keeper {
+func newKeeper(remote client.Client, d *Declaration) *Keeper {
 	return &Keeper{
-		Clusters: access.Clusters{
-			ClusterCache: clustercache.NewFakeClusterCache(workload, d.clusterKey(), "test-nodes"), Controller: "test", Secrets: fake.NewClientBuilder().Build(),
+		Clusters: workload.Clusters{
+			ClusterCache: clustercache.NewFakeClusterCache(remote, d.clusterKey(), "test-nodes"), Controller: "test", Secrets: fake.NewClientBuilder().Build(),
 		},
 		APIReader: withDrainRules(),
 		Recorder:  record.NewFakeRecorder(1),
@@ -83,7 +83,7 @@ func TestClose(t *testing.T) {
 	var pods []metav1.PartialObjectMetadata
 	var refusal error
 	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "node", UID: "1"}}
-	workload := fake.NewClientBuilder().WithObjects(node).WithInterceptorFuncs(interceptor.Funcs{
+	remote := fake.NewClientBuilder().WithObjects(node).WithInterceptorFuncs(interceptor.Funcs{
 		List: func(_ context.Context, _ client.WithWatch, list client.ObjectList, _ ...client.ListOption) error {
 			list.(*metav1.PartialObjectMetadataList).Items = pods
 			return refusal
@@ -91,14 +91,14 @@ func TestClose(t *testing.T) {
 	}).Build()
 	d := newDeclaration()
 	d.Machine.Status.NodeRef.Name = node.Name
-	k := newKeeper(workload, d)
+	k := newKeeper(remote, d)
 	checkIdle := func(after time.Duration) (again time.Duration, err error) {
 		result, err := k.Close(t.Context(), reconcile.Request{}, d, since, now.Add(after))
 		return result.RequeueAfter, err
 	}
 
 	g.Expect(checkIdle(0)).To(Equal(idlePollInterval))
-	g.Expect(workload.Get(t.Context(), client.ObjectKeyFromObject(node), node)).To(Succeed())
+	g.Expect(remote.Get(t.Context(), client.ObjectKeyFromObject(node), node)).To(Succeed())
 	g.Expect(node.Spec.Taints).To(HaveExactElements(And(HaveField("Key", v1alpha1.ClosingTaint), HaveField("Effect", corev1.TaintEffectNoSchedule))))
 
 	g.Expect(checkIdle(4 * time.Second)).To(Equal(6 * time.Second))
@@ -118,7 +118,7 @@ func TestClose(t *testing.T) {
 
 	pods = []metav1.PartialObjectMetadata{{}}
 	g.Expect(checkIdle(40 * time.Second)).To(Equal(idlePollInterval))
-	g.Expect(workload.Delete(t.Context(), node)).To(Succeed())
+	g.Expect(remote.Delete(t.Context(), node)).To(Succeed())
 	g.Expect(checkIdle(50 * time.Second)).To(BeZero())
 	g.Expect(d.Work.Pods).To(HaveValue(BeZero()), "a Node that was deleted is idle")
 }

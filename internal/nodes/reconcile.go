@@ -46,9 +46,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 const (
@@ -83,7 +83,7 @@ type Keeper struct {
 	// StatusCache is shared by the controllers that write the status of the same objects. It is optional.
 	StatusCache *status.WriteCache
 	// Clusters connects to workload clusters.
-	Clusters access.Clusters
+	Clusters workload.Clusters
 	// Recorder emits Events.
 	Recorder record.EventRecorder
 	// PendingGates returns the names of the NodeGates that may still have to taint a new Node. It is optional.
@@ -186,13 +186,13 @@ func (k *Keeper) withCluster(ctx context.Context, req reconcile.Request, d *Decl
 	// A watch ends when its cluster disconnects, so every reconcile makes sure that the Node watch exists.
 	switch err := k.watchNodes(ctx, d.clusterKey()); {
 	case errors.Is(err, clustercache.ErrClusterNotConnected) && conditions.Has(d.Object, v1alpha1.NodeTaintedCondition) && k.Clusters.Untried(ctx, d.Cluster):
-		return ctrl.Result{RequeueAfter: access.RetryInterval}, nil
+		return ctrl.Result{RequeueAfter: workload.RetryInterval}, nil
 	case errors.Is(err, clustercache.ErrClusterNotConnected):
 		d.markUnreachable(k.Clusters.WhyUnreachable(ctx, d.clusterKey()))
 		return ctrl.Result{}, nil // The ClusterCache triggers a reconcile when it connects.
 	case k.isUnreachable(ctx, d):
 		d.markUnreachable(k.Clusters.WhyUnreachable(ctx, d.clusterKey()))
-		return ctrl.Result{RequeueAfter: access.RetryInterval}, nil
+		return ctrl.Result{RequeueAfter: workload.RetryInterval}, nil
 	case err != nil:
 		return ctrl.Result{}, fmt.Errorf("watching the Nodes of Cluster %s: %w", d.Cluster.Name, err)
 	}

@@ -37,8 +37,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 // Without this behavior, every manager restart would report all clusters as unreachable.
@@ -50,7 +50,7 @@ func TestKeepPreservesStatusUntilFirstConnectionAttempt(t *testing.T) {
 		reason      string
 		result      ctrl.Result
 	}{
-		"it has not tried":                {applied, true, v1alpha1.TaintsAppliedReason, ctrl.Result{RequeueAfter: access.RetryInterval}},
+		"it has not tried":                {applied, true, v1alpha1.TaintsAppliedReason, ctrl.Result{RequeueAfter: workload.RetryInterval}},
 		"nothing was said":                {nil, true, v1alpha1.ClusterUnreachableReason, ctrl.Result{}},
 		"it will not: there is no server": {applied, false, v1alpha1.ClusterUnreachableReason, ctrl.Result{}},
 	} {
@@ -60,7 +60,7 @@ func TestKeepPreservesStatusUntilFirstConnectionAttempt(t *testing.T) {
 			d.Machine.Status.NodeRef.Name = "node"
 			d.Cluster.Status.Initialization.InfrastructureProvisioned = ptr.To(row.provisioned)
 			k := newKeeper(fake.NewClientBuilder().Build(), d)
-			k.Clusters = access.Clusters{ClusterCache: clustercache.NewFakeEmptyClusterCache(), Secrets: fake.NewClientBuilder().Build()}
+			k.Clusters = workload.Clusters{ClusterCache: clustercache.NewFakeEmptyClusterCache(), Secrets: fake.NewClientBuilder().Build()}
 			g := NewWithT(t)
 			g.Expect(k.Keep(t.Context(), reconcile.Request{}, d)).To(Equal(row.result))
 			g.Expect(conditions.GetReason(d.Object, v1alpha1.NodeTaintedCondition)).To(Equal(row.reason))

@@ -26,15 +26,15 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 // UpdateAll applies change to every Node of a cluster, and writes the Nodes that it changed. live must not read
 // from a cache. If the API server rejects a write, UpdateAll continues with the other Nodes and then returns
 // the first error.
 func UpdateAll(ctx context.Context, live client.Client, fieldManager string, change func(*corev1.Node)) (rejected error) {
-	for page, err := range access.ListPages[corev1.NodeList](ctx, live) {
+	for page, err := range workload.ListPages[corev1.NodeList](ctx, live) {
 		if err != nil {
 			return fmt.Errorf("listing Nodes: %w", err)
 		}

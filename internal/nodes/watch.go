@@ -38,8 +38,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 // nodeIdentifier returns the name of the Machine's Node, or the Machine's providerID if Cluster API has not found
@@ -141,7 +141,7 @@ func (d *Declaration) isMachineNode(node *corev1.Node) bool {
 // ofCluster maps a Cluster to reconcile requests. workers is the maximum number of concurrent reconciles.
 func (k *Keeper) Build(b *builder.Builder, r reconcile.Reconciler, ofCluster handler.MapFunc, workers int) (err error) {
 	k.controller, err = b.
-		Watches(&corev1.Secret{}, handler.EnqueueRequestsFromMapFunc(access.OfKubeconfig(ofCluster)), builder.WithPredicates(access.KubeconfigChanged())).
+		Watches(&corev1.Secret{}, handler.EnqueueRequestsFromMapFunc(workload.OfKubeconfig(ofCluster)), builder.WithPredicates(workload.KubeconfigChanged())).
 		WatchesRawSource(k.Clusters.Source(ofCluster)).
 		WatchesRawSource(k.Source(workers)).
 		Build(r)

@@ -40,10 +40,10 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/prerequisites"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 // Reader reads objects from the management cluster, and from workload clusters by using their kubeconfig Secrets.
@@ -131,7 +131,7 @@ func clusterKey(machine *clusterv1.Machine) client.ObjectKey {
 // Secret.
 func (r Reader) workloadClient(ctx context.Context, cluster client.ObjectKey) (client.Client, error) {
 	if r.snapshot == nil {
-		return access.Clusters{Secrets: r.management, Scheme: r.management.Scheme(), Controller: "kubectl-5spot"}.Connect(ctx, cluster)
+		return workload.Clusters{Secrets: r.management, Scheme: r.management.Scheme(), Controller: "kubectl-5spot"}.Connect(ctx, cluster)
 	}
 	return r.snapshot.workloads.get(cluster, func() (client.Client, error) {
 		c, err := r.Direct().workloadClient(ctx, cluster)
@@ -154,7 +154,7 @@ func wrapReadError(subject string, err error) error {
 		return fmt.Errorf("this cluster has no %s CRD: select the management cluster with --context or --kubeconfig, "+
 			"or install the provider there with `clusterctl init --addon 5spot`, or upgrade it: %w", cmp.Or(missingKind(err).Kind, "ScheduledMachine"), err)
 	}
-	if access.TimedOut(err) {
+	if workload.TimedOut(err) {
 		return fmt.Errorf("the request to the management cluster timed out: check its API server, increase --request-timeout, "+
 			"or select another cluster with --context or --kubeconfig: %w", err)
 	}

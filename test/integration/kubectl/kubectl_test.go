@@ -28,12 +28,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 )
@@ -199,7 +198,7 @@ var _ = Describe("A workload cluster that cannot be read", expectations.Thorough
 		Expect(err).NotTo(HaveOccurred())
 		sm := create("broken", "locked", v1alpha1.NodeTaintedCondition, "True/Applied", taints)
 		eventually(sm, v1alpha1.MachineReadyCondition, "True/Ready") // The taints can be applied before the Machine has a nodeRef.
-		secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: access.SecretName(client.ObjectKey{Name: "broken"})}}
+		secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: "broken-kubeconfig"}}
 		expectations.Edit(ctx, env.Client, secret, func(s *corev1.Secret) {
 			s.Data["value"] = []byte("users: [{name: a, user: {token: hunter2}}")
 		})

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package access
+package workload
 
 import (
 	"context"
@@ -33,7 +33,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 )
 
-var workload = client.ObjectKey{Namespace: "default", Name: "prod"}
+var prod = client.ObjectKey{Namespace: "default", Name: "prod"}
 
 const complete = `
 clusters: [{name: prod, cluster: {server: "https://prod.example.com"}}]
@@ -43,13 +43,13 @@ current-context: `
 
 func holding(kubeconfig string) *corev1.Secret {
 	return &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: workload.Namespace, Name: SecretName(workload), Labels: map[string]string{clusterv1.ClusterNameLabel: workload.Name}},
+		ObjectMeta: metav1.ObjectMeta{Namespace: prod.Namespace, Name: SecretName(prod), Labels: map[string]string{clusterv1.ClusterNameLabel: prod.Name}},
 		Data:       map[string][]byte{"value": []byte(kubeconfig)},
 	}
 }
 
 func configOf(secrets, live client.Reader) (*rest.Config, error) {
-	return Clusters{Secrets: secrets, Live: live}.restConfig(context.Background(), workload)
+	return Clusters{Secrets: secrets, Live: live}.restConfig(context.Background(), prod)
 }
 
 func reader(secrets ...client.Object) client.Reader {

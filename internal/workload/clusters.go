@@ -1,0 +1,214 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package workload gives controllers access to workload clusters: connections, reachability, limits and watches.
+//
+// [Clusters] connects through Cluster API's ClusterCache. [Nodes] adds a Node watch and a concurrency limit, and
+// reports how each operation ended in a [Result].
+package workload
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"net"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/clientcmd"
+	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/controllers/clustercache"
+	"sigs.k8s.io/cluster-api/util/kubeconfig"
+	"sigs.k8s.io/cluster-api/util/secret"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/version"
+)
+
+const (
+	// UnreachableAfter is how long Cluster API's health probes must fail before a workload cluster counts as
+	// unreachable. Probes run every 10 seconds, so this allows for two missed probes.
+	UnreachableAfter = 25 * time.Second
+	// RetryInterval is the requeue interval while a workload cluster is unreachable. Polling is needed because the
+	// ClusterCache sends no event if a cluster recovers without a reconnect.
+	RetryInterval = 5 * time.Second
+
+	// directClientTimeout is the request timeout of the clients that Connect creates. It matches the ClusterCache's
+	// timeout.
+	directClientTimeout = 10 * time.Second
+)
+
+// ErrKubeconfig means that a Cluster's kubeconfig Secret is missing, unreadable or invalid.
+var ErrKubeconfig = errors.New("no usable kubeconfig")
+
+// Clusters gives one controller access to the workload clusters.
+type Clusters struct {
+	clustercache.ClusterCache
+	// Secrets reads kubeconfig Secrets. As in Cluster API, a cached reader sees only Secrets with the cluster-name
+	// label.
+	Secrets client.Reader
+	// Live is an optional uncached reader. It is used to distinguish a missing Secret from one without the
+	// cluster-name label.
+	Live client.Reader
+	// Scheme contains the types that are read from and written to workload clusters.
+	Scheme *runtime.Scheme
+	// Controller is the name of the controller. It is used in the User-Agent header.
+	Controller string
+}
+
+// Do calls do with an uncached client for a workload cluster. If do returns Unauthorized, it is called once more
+// with the current credentials from the kubeconfig Secret. This avoids waiting until the ClusterCache notices
+// rotated credentials at its next health probe.
+func (c Clusters) Do(ctx context.Context, cluster client.ObjectKey, do func(client.Client) error) error {
+	live, err := c.GetUncachedClient(ctx, cluster)
+	if err != nil {
+		return fmt.Errorf("connecting to Cluster %s: %w", cluster.Name, err)
+	}
+	if err := do(live); !apierrors.IsUnauthorized(err) {
+		return err
+	}
+	if live, err = c.Connect(ctx, cluster); err != nil {
+		return err
+	}
+	return do(live)
+}
+
+// Connect creates a client from the current content of the kubeconfig Secret, without using the ClusterCache.
+func (c Clusters) Connect(ctx context.Context, cluster client.ObjectKey) (client.Client, error) {
+	cfg, err := c.restConfig(ctx, cluster)
+	if err != nil {
+		return nil, err
+	}
+	cfg.UserAgent = version.UserAgent(c.Controller)
+	cfg.Timeout = directClientTimeout
+	return client.New(cfg, client.Options{Scheme: c.Scheme})
+}
+
+// restConfig builds a client configuration from the kubeconfig Secret. Its errors never include credentials.
+func (c Clusters) restConfig(ctx context.Context, cluster client.ObjectKey) (*rest.Config, error) {
+	data, err := kubeconfig.FromSecret(ctx, c.Secrets, cluster)
+	if apierrors.IsNotFound(err) {
+		return nil, fmt.Errorf("%w: Secret %s %s", ErrKubeconfig, SecretName(cluster), c.explainMissingSecret(ctx, cluster))
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%w: reading Secret %s: %w", ErrKubeconfig, SecretName(cluster), err)
+	}
+	loaded, err := clientcmd.Load(data)
+	if err != nil || len(loaded.Contexts) == 0 {
+		return nil, fmt.Errorf("%w: the value in Secret %s is not a kubeconfig", ErrKubeconfig, SecretName(cluster))
+	}
+	if _, found := loaded.Contexts[loaded.CurrentContext]; !found {
+		return nil, fmt.Errorf("%w: the kubeconfig in Secret %s has an unknown current-context %q: set it to one of %q",
+			ErrKubeconfig, SecretName(cluster), loaded.CurrentContext, slices.Sorted(maps.Keys(loaded.Contexts)))
+	}
+	cfg, err := clientcmd.NewDefaultClientConfig(*loaded, nil).ClientConfig()
+	if err != nil && refersToFiles(loaded) {
+		return nil, fmt.Errorf("%w: the kubeconfig in Secret %s refers to certificate or token files, which the manager cannot use: "+
+			"embed certificates with `kubectl config view --flatten --minify`, and replace tokenFile with token", ErrKubeconfig, SecretName(cluster))
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%w: the kubeconfig in Secret %s is incomplete: its current context needs a user and a cluster with a server address", ErrKubeconfig, SecretName(cluster))
+	}
+	if cfg.ExecProvider != nil || cfg.AuthProvider != nil {
+		// Reject credential plugins, which would let the author of the Secret run commands in the manager.
+		return nil, fmt.Errorf("%w: Secret %s names an exec or auth provider plugin, which is not allowed: use a token or a client certificate in the kubeconfig", ErrKubeconfig, SecretName(cluster))
+	}
+	return cfg, nil
+}
+
+// refersToFiles reports whether the current context of a kubeconfig reads credentials or a CA from files.
+func refersToFiles(config *clientcmdapi.Config) bool {
+	current := config.Contexts[config.CurrentContext]
+	cluster, user := config.Clusters[current.Cluster], config.AuthInfos[current.AuthInfo]
+	return cluster != nil && cluster.CertificateAuthority != "" ||
+		user != nil && (user.ClientCertificate != "" || user.ClientKey != "" || user.TokenFile != "")
+}
+
+// explainMissingSecret explains why the kubeconfig Secret is not in the cache: it does not exist, or it lacks the
+// cluster-name label.
+func (c Clusters) explainMissingSecret(ctx context.Context, cluster client.ObjectKey) string {
+	metadata := &metav1.PartialObjectMetadata{}
+	metadata.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Secret"))
+	key := client.ObjectKey{Namespace: cluster.Namespace, Name: SecretName(cluster)}
+	if c.Live == nil || c.Live.Get(ctx, key, metadata) != nil || metadata.Labels[clusterv1.ClusterNameLabel] != "" {
+		return "does not exist"
+	}
+	return fmt.Sprintf("has no label %[1]s, which Cluster API and this provider require. To add it, run: kubectl label secret -n %[2]s %[3]s %[1]s=%[4]s",
+		clusterv1.ClusterNameLabel, key.Namespace, key.Name, cluster.Name)
+}
+
+// SecretName returns the name of a Cluster's kubeconfig Secret.
+func SecretName(cluster client.ObjectKey) string { return secret.Name(cluster.Name, secret.Kubeconfig) }
+
+// WhyUnreachable returns a message for users about an unreachable workload cluster: the problem with its
+// kubeconfig if there is one, and otherwise what to check.
+func (c Clusters) WhyUnreachable(ctx context.Context, cluster client.ObjectKey) string {
+	if _, err := c.restConfig(ctx, cluster); err != nil {
+		return err.Error()
+	}
+	return fmt.Sprintf("check that its API server is running and that Secret %s has valid credentials", SecretName(cluster))
+}
+
+// Silent reports whether a workload cluster has failed Cluster API's health probes for longer than
+// [UnreachableAfter].
+func (c Clusters) Silent(ctx context.Context, cluster client.ObjectKey, now time.Time) bool {
+	state := c.GetHealthCheckingState(ctx, cluster)
+	return state.ConsecutiveFailures > 0 && now.Sub(state.LastProbeSuccessTime) > UnreachableAfter
+}
+
+// Untried reports whether the ClusterCache has not yet tried to connect to a Cluster, either since the manager
+// started or since its credentials were rejected (for example, an expired token). Callers should keep the existing
+// status until that attempt is made.
+func (c Clusters) Untried(ctx context.Context, cluster *clusterv1.Cluster) bool {
+	if cluster == nil || !ptr.Deref(cluster.Status.Initialization.InfrastructureProvisioned, false) {
+		return false // The ClusterCache connects only after the infrastructure is provisioned.
+	}
+	key := client.ObjectKeyFromObject(cluster)
+	state := c.GetHealthCheckingState(ctx, key)
+	if state.ConsecutiveFailures != 1 || state.LastProbeSuccessTime.IsZero() {
+		return state.LastProbeTime.IsZero()
+	}
+	_, err := c.GetReader(ctx, key)
+	return err != nil // A disconnect after just one failed probe means that the credentials were rejected and no reconnect was tried yet.
+}
+
+// Answers sends a request to a workload cluster and reports whether the API server responds, even with an error.
+// last is the time of the last successful health probe.
+func (c Clusters) Answers(ctx context.Context, cluster client.ObjectKey) (reachable bool, last time.Time) {
+	const probeTimeout = 500 * time.Millisecond // The timeout is short because other reconciles wait for the result.
+	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
+	defer cancel()
+	live, err := c.GetUncachedClient(ctx, cluster)
+	if err == nil {
+		err = live.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, &corev1.Namespace{})
+	}
+	var apiStatus apierrors.APIStatus
+	return err == nil || errors.As(err, &apiStatus), c.GetHealthCheckingState(ctx, cluster).LastProbeSuccessTime
+}
+
+// TimedOut reports whether err is a context deadline or a network timeout.
+func TimedOut(err error) bool {
+	var timeout net.Error
+	return errors.Is(err, context.DeadlineExceeded) || errors.As(err, &timeout) && timeout.Timeout()
+}
