@@ -137,12 +137,13 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		return err
 	}
 	statusCache := status.NewWriteCache()
+	nodesFor := func(controller string) *workload.Nodes { return &workload.Nodes{Clusters: clusters(controller)} }
 	newKeeper := func(controller string) *nodes.Keeper {
 		return &nodes.Keeper{
 			APIReader:    mgr.GetAPIReader(),
 			StatusCache:  statusCache,
 			Recorder:     recorder,
-			Clusters:     clusters(controller),
+			Nodes:        workload.Nodes{Clusters: clusters(controller)},
 			PendingGates: gates.PendingGates,
 		}
 	}
@@ -152,7 +153,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		{"scheduledmachine", o.ScheduledMachineConcurrency, &scheduledmachine.Reconciler{
 			Client: mgr.GetClient(), Cache: mgr.GetCache(), APIReader: mgr.GetAPIReader(), StatusCache: statusCache, Recorder: recorder,
 			Clock: o.Clock, Answers: clusters("scheduledmachine").Answers, WatchFilterValue: o.WatchFilterValue,
-			DeletePredecessorNodes: newKeeper("scheduledmachine").DeletePredecessorNodes,
+			DeletePredecessorNodes: taints.Nodes.DeletePredecessorNodes,
 		}},
 		{"sharedschedule", lightConcurrency, &sharedschedule.Reconciler{
 			Client: mgr.GetClient(), Recorder: recorder, Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
@@ -163,17 +164,19 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		}},
 		{"scheduledpool", poolStatusConcurrency, &poolstatus.Reconciler{
 			Client: mgr.GetClient(), Recorder: recorder, Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
-			Nodes: newKeeper("scheduledpool"), VariableEnabled: feature.Gates.Enabled(feature.ScheduledPools),
+			Nodes: nodesFor("scheduledpool"), VariableEnabled: feature.Gates.Enabled(feature.ScheduledPools),
 		}},
 		{poolnodes.ControllerName, o.NodeTaintsConcurrency, &poolnodes.Reconciler{
-			Client: mgr.GetClient(), Nodes: newKeeper(poolnodes.ControllerName), Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
+			Client: mgr.GetClient(), APIReader: mgr.GetAPIReader(), Recorder: recorder,
+			Nodes: nodesFor(poolnodes.ControllerName), Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
 		}},
 		{scheduleoverride.ControllerName, lightConcurrency, &scheduleoverride.Reconciler{
 			Client: mgr.GetClient(), Recorder: recorder, Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
 		}},
 		{"nodetaints", o.NodeTaintsConcurrency, taints},
 		{reclaim.ControllerName, o.NodeTaintsConcurrency, &reclaim.Reconciler{
-			Client: mgr.GetClient(), Nodes: newKeeper(reclaim.ControllerName), Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
+			Status: status.Writer{Client: mgr.GetClient(), Live: mgr.GetAPIReader(), Cache: statusCache, Recorder: recorder},
+			Client: mgr.GetClient(), Nodes: nodesFor(reclaim.ControllerName), Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
 		}},
 		{"aetheraddon", o.AetherAddonConcurrency, &aetheraddon.Reconciler{
 			Client: mgr.GetClient(), APIReader: mgr.GetAPIReader(), Recorder: recorder, WatchFilterValue: o.WatchFilterValue,

@@ -26,6 +26,9 @@ const (
 	NodeGatedCondition = "NodeGated"
 	// NodeLeftBehindCondition is True if an earlier Machine appears to have left a Node that has no providerID.
 	NodeLeftBehindCondition = "NodeLeftBehind"
+	// IdleCheckFailedCondition is True if shutdownWhenIdle cannot update the Node or count its Pods. The Node then
+	// counts as busy.
+	IdleCheckFailedCondition = "IdleCheckFailed"
 )
 
 // Reasons that report a missing Node or an unwanted host.
@@ -43,6 +46,9 @@ const (
 	// NodeWithoutProviderIDReason: a Node has the name of the Machine or its host, but no providerID. Cluster API
 	// cannot delete such a Node. Delete it manually if its host no longer exists.
 	NodeWithoutProviderIDReason = "NodeWithoutProviderID"
+	// IdleCheckFailedReason: the workload cluster is unreachable, or has rejected a request that shutdownWhenIdle
+	// needs. The message contains the error.
+	IdleCheckFailedReason = "IdleCheckFailed"
 	// RequestsBlockedReason: a request to the management cluster is postponed because similar requests for other
 	// ScheduledMachines are hanging, usually in an admission webhook.
 	RequestsBlockedReason = "RequestsBlocked"

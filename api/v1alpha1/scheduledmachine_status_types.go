@@ -47,7 +47,7 @@ const (
 type ScheduledMachineStatus struct {
 	// conditions describe the state in detail. The condition types are Ready, Stalled, ScheduleActive,
 	// ScheduleValid, ObjectsValid, MachineReady, MachineUpToDate, NodeTainted, NodeHeld, NodeCordoned,
-	// NodeGated, NodeLeftBehind, ReclaimArmed, TaintOwnershipConflict and Paused.
+	// NodeGated, NodeLeftBehind, IdleCheckFailed, ReclaimArmed, TaintOwnershipConflict and Paused.
 	// +optional
 	// +listType=map
 	// +listMapKey=type

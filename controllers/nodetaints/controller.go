@@ -43,6 +43,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
@@ -80,6 +81,8 @@ type Reconciler struct {
 	// Inherited returns the taints that a Cluster declares for all its Nodes, and their validation errors. If it is
 	// nil, no taints are inherited.
 	Inherited func(*clusterv1.Cluster) ([]v1alpha1.NodeTaint, field.ErrorList)
+
+	lists shutdown.Lists
 }
 
 // SetupWithManager registers the controller with the manager.
@@ -124,12 +127,11 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	original := sm.DeepCopy()
 	d := r.newDeclaration(objects, running)
 	result, err := r.reconcileNode(ctx, req, objects, d)
-	sm.Status.NodeRef, sm.Status.AppliedNodeTaints, sm.Status.NodeWork = d.NodeRef, d.Applied, nil
+	sm.Status.NodeRef, sm.Status.AppliedNodeTaints = d.NodeRef, d.Applied
+	clearIdleCheck(sm)
 	reportCordon(sm, d)
 	reportGate(sm, d)
-	if recheck := r.reportLeftNode(ctx, sm, d); err == nil {
-		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: recheck})
-	}
+	result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: r.reportLeftNode(ctx, sm, d)})
 	return result, errors.Join(err, r.writeStatus(ctx, original, sm))
 }
 
@@ -140,7 +142,7 @@ func (r *Reconciler) writeStatus(ctx context.Context, before, after *v1alpha1.Sc
 // ownedStatus lists the ScheduledMachine status fields that this controller writes. The scheduledmachine
 // controller writes the others.
 var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
-	Conditions: append([]string{v1alpha1.NodeCordonedCondition, v1alpha1.NodeGatedCondition, v1alpha1.NodeLeftBehindCondition}, nodes.Conditions...),
+	Conditions: append([]string{v1alpha1.NodeCordonedCondition, v1alpha1.NodeGatedCondition, v1alpha1.NodeLeftBehindCondition, v1alpha1.IdleCheckFailedCondition}, nodes.Conditions...),
 	Copy: func(from, to *v1alpha1.ScheduledMachine) {
 		to.Status.NodeRef, to.Status.AppliedNodeTaints, to.Status.NodeWork = from.Status.NodeRef, from.Status.AppliedNodeTaints, from.Status.NodeWork
 	},
@@ -151,12 +153,10 @@ var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 // Cluster declares for every Node.
 func (r *Reconciler) newDeclaration(objects inputs.Objects, stage machineStage) *nodes.Declaration {
 	sm := objects.ScheduledMachine
-	tainted := conditions.Get(sm, v1alpha1.NodeTaintedCondition)
 	d := &nodes.Declaration{
 		Object: sm, Cluster: objects.Cluster, Machine: objects.Machine, Taints: sm.Spec.NodeTaints,
 		Invalid:  taints.Validate(sm.Spec.NodeTaints, field.NewPath("spec", "nodeTaints")),
 		Outdated: func(ctx context.Context) (bool, error) { return r.isCacheOutdated(ctx, objects, stage) },
-		New:      stage == running && tainted != nil && tainted.ObservedGeneration != sm.Generation,
 		NodeRef:  sm.Status.NodeRef, Applied: sm.Status.AppliedNodeTaints,
 
 		HoldUntilTainted: sm.Spec.HoldUntilTainted,
@@ -199,10 +199,12 @@ func (r *Reconciler) readObjects(ctx context.Context, sm *v1alpha1.ScheduledMach
 	return objects, nil
 }
 
-// isPausedOrDeleting reports whether the ScheduledMachine is being deleted, or it or its Cluster is paused.
+// isPausedOrDeleting reports whether the ScheduledMachine is being deleted, or it, its Cluster or its Machine
+// is paused.
 func isPausedOrDeleting(objects inputs.Objects) bool {
 	sm := objects.ScheduledMachine
-	return !sm.DeletionTimestamp.IsZero() || annotations.HasPaused(sm) || objects.Cluster != nil && annotations.IsPaused(objects.Cluster, sm)
+	return !sm.DeletionTimestamp.IsZero() || annotations.HasPaused(sm) || objects.Cluster != nil && annotations.IsPaused(objects.Cluster, sm) ||
+		objects.Machine != nil && annotations.HasPaused(objects.Machine)
 }
 
 // isCacheOutdated reads the ScheduledMachine and its Machine from the API server, and reports whether they

@@ -29,16 +29,14 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
-	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/workloadtest"
 )
 
 // During the grace period, the Node is read from the cache to find out whether it was ever tainted.
@@ -72,6 +70,9 @@ func TestReconcileWritesNode(t *testing.T) {
 		"it is paused": {func(sm *v1alpha1.ScheduledMachine, _ *clusterv1.Machine) {
 			sm.Annotations = map[string]string{clusterv1.PausedAnnotation: ""}
 		}, false, false},
+		"its Machine is paused": {func(_ *v1alpha1.ScheduledMachine, machine *clusterv1.Machine) {
+			machine.Annotations = map[string]string{clusterv1.PausedAnnotation: ""}
+		}, false, false},
 		"it is being deleted":              {func(sm *v1alpha1.ScheduledMachine, _ *clusterv1.Machine) { markDeleted(sm) }, false, false},
 		"another user deleted its Machine": {func(_ *v1alpha1.ScheduledMachine, machine *clusterv1.Machine) { markDeleted(machine) }, false, false},
 	} {
@@ -101,10 +102,8 @@ func TestReconcileWritesNode(t *testing.T) {
 			}).Build()
 			r := &Reconciler{Client: management, Clock: clocktesting.NewFakePassiveClock(tuesday), Nodes: &nodes.Keeper{
 				APIReader: management, Recorder: record.NewFakeRecorder(10),
-				Clusters: workload.Clusters{ClusterCache: clustercache.NewFakeClusterCache(remote, client.ObjectKeyFromObject(cluster), "test-nodes"), Controller: "test"},
-				Requests: func(client.ObjectKey) handler.MapFunc { return nil },
 			}}
-			r.Nodes.Source(1)
+			workloadtest.Connect(&r.Nodes.Nodes, client.ObjectKeyFromObject(cluster), remote)
 			g.Expect(r.Reconcile(t.Context(), reconcile.Request{NamespacedName: client.ObjectKeyFromObject(sm)})).Error().NotTo(HaveOccurred())
 			g.Expect(written).To(Equal(row.written))
 			g.Expect(read).To(Equal(row.read))

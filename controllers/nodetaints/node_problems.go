@@ -86,7 +86,9 @@ func (r *Reconciler) reportLeftNode(ctx context.Context, sm *v1alpha1.ScheduledM
 // emitWarnings emits the Warning Events for the conditions that this controller owns.
 func emitWarnings(before, sm *v1alpha1.ScheduledMachine, emit status.EmitFunc) {
 	nodes.EmitWarnings(before, sm, emit)
-	if c := conditions.Get(sm, v1alpha1.NodeLeftBehindCondition); c != nil {
-		emit(corev1.EventTypeWarning, c.Reason, c.Message)
+	for _, t := range []string{v1alpha1.NodeLeftBehindCondition, v1alpha1.IdleCheckFailedCondition} {
+		if c := conditions.Get(sm, t); c != nil {
+			emit(corev1.EventTypeWarning, c.Reason, c.Message)
+		}
 	}
 }

@@ -21,6 +21,7 @@ import (
 	"errors"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -29,6 +30,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 // machineStage is how far the shutdown of a Machine has progressed. It determines whether the taints of the
@@ -85,21 +89,19 @@ func (r *Reconciler) reconcileShutdown(ctx context.Context, req ctrl.Request, ob
 	conditions.Delete(sm, v1alpha1.NodeCordonedCondition) // A cordon is expected during a shutdown.
 	conditions.Delete(sm, v1alpha1.NodeGatedCondition)
 	if stage == terminating {
+		conditions.Delete(sm, v1alpha1.IdleCheckFailedCondition)
 		conditions.Delete(sm, v1alpha1.NodeHeldCondition) // Do not warn about a startup taint on a Node that will be deleted.
 		return ctrl.Result{}, r.writeStatus(ctx, original, sm)
 	}
-	taintResult, taintErr := r.applyInitialTaints(ctx, req, objects)
-	idleResult, idleErr := r.reconcileIdleShutdown(ctx, req, objects)
-	if err := errors.Join(taintErr, idleErr, r.writeStatus(ctx, original, sm)); err != nil {
-		return ctrl.Result{}, err
-	}
-	return util.LowestNonZeroResult(taintResult, idleResult), nil
+	d := r.newDeclaration(objects, inGracePeriod)
+	taintResult, taintErr := r.applyInitialTaints(ctx, req, sm, d)
+	idleResult, idleErr := r.reconcileIdleShutdown(ctx, objects, d.Closed).Requeue()
+	return util.LowestNonZeroResult(taintResult, idleResult), errors.Join(taintErr, idleErr, r.writeStatus(ctx, original, sm))
 }
 
 // applyInitialTaints taints a Node that first becomes Ready during the grace period, for example because the window
 // closed while the host was booting. A Node that was already tainted keeps its taints and its status.
-func (r *Reconciler) applyInitialTaints(ctx context.Context, req ctrl.Request, objects inputs.Objects) (ctrl.Result, error) {
-	sm, d := objects.ScheduledMachine, r.newDeclaration(objects, inGracePeriod)
+func (r *Reconciler) applyInitialTaints(ctx context.Context, req ctrl.Request, sm *v1alpha1.ScheduledMachine, d *nodes.Declaration) (ctrl.Result, error) {
 	d.Object = sm.DeepCopy()
 	result, err := r.Nodes.Keep(ctx, req, d)
 	if d.Seen || !nodes.ReportsTainted(sm) {
@@ -108,16 +110,37 @@ func (r *Reconciler) applyInitialTaints(ctx context.Context, req ctrl.Request, o
 	return result, err
 }
 
-// reconcileIdleShutdown implements shutdownWhenIdle. It taints the Node to keep new Pods off it, and reports
-// the Pods that delay the shutdown in status.nodeWork. It changes no other status field.
-func (r *Reconciler) reconcileIdleShutdown(ctx context.Context, req ctrl.Request, objects inputs.Objects) (ctrl.Result, error) {
+// reconcileIdleShutdown implements shutdownWhenIdle. It closes the Node to new Pods, or reopens it if the option
+// was turned off. It reports the remaining Pods in status.nodeWork, and a failure in IdleCheckFailed.
+func (r *Reconciler) reconcileIdleShutdown(ctx context.Context, objects inputs.Objects, closed bool) (result workload.Result) {
 	sm, now := objects.ScheduledMachine, r.Clock.Now()
-	since := idleShutdownSince(objects, now)
-	if since.IsZero() {
-		return ctrl.Result{}, nil
+	node := shutdown.Node{
+		Nodes: &r.Nodes.Nodes, APIReader: r.Nodes.APIReader, Lists: &r.lists, Recorder: r.Nodes.Recorder,
+		Object: sm, Cluster: objects.Cluster, Machine: objects.Machine, Taint: v1alpha1.ClosingTaint,
 	}
-	d := &nodes.Declaration{Object: sm.DeepCopy(), Cluster: objects.Cluster, Machine: objects.Machine, Work: sm.Status.NodeWork}
-	result, err := r.Nodes.Close(ctx, req, d, since, now)
-	sm.Status.NodeWork = d.Work
-	return result, err
+	var work shutdown.Work
+	since := idleShutdownSince(objects, now)
+	switch hasNode := objects.Machine.Status.NodeRef.IsDefined(); {
+	case hasNode && !since.IsZero():
+		work, result = node.Close(ctx, now)
+	case hasNode && closed && !sm.Spec.ShutdownWhenIdle:
+		result = node.Reopen(ctx)
+	default:
+		clearIdleCheck(sm)
+	}
+	if result.Failed() {
+		sm.Status.NodeWork = nil
+		status.Set(sm, metav1.Condition{Type: v1alpha1.IdleCheckFailedCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.IdleCheckFailedReason, Message: result.Message})
+	} else if result.Outcome == workload.Done {
+		clearIdleCheck(sm)
+	}
+	if work.Pods != nil {
+		sm.Status.NodeWork = &v1alpha1.NodeWork{ShutdownSince: metav1.NewTime(since).Rfc3339Copy(), Pods: work.Pods, Example: work.Example}
+	}
+	return result
+}
+
+func clearIdleCheck(sm *v1alpha1.ScheduledMachine) {
+	sm.Status.NodeWork = nil
+	conditions.Delete(sm, v1alpha1.IdleCheckFailedCondition)
 }

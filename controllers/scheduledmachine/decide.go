@@ -30,7 +30,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -200,7 +200,7 @@ func decideRunning(o observed) step {
 			return deleteBecause(o.message)
 		case collections.IsUnhealthyAndOwnerRemediated(o.machine):
 			return deleteBecause("a MachineHealthCheck found it unhealthy. " + o.message)
-		case o.sm.Spec.ShutdownWhenIdle && o.sm.Status.NodeRef == nil && nodes.HasNoNode(o.machine) && !deletionWouldHang(o.machine):
+		case o.sm.Spec.ShutdownWhenIdle && o.sm.Status.NodeRef == nil && capi.HasNoNode(o.machine) && !deletionWouldHang(o.machine):
 			return deleteBecause("it has no Node, so it runs no Pods. " + o.message)
 		case o.isNodeIdle():
 			return deleteBecause("its Node is idle. " + o.message)

@@ -22,6 +22,9 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/annotations"
+	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
@@ -58,7 +61,12 @@ func (o observed) describeGracePeriod() string {
 	}
 	since, _ := o.shutdownSince()
 	waitingFor := "for the Pods on the Node to be counted"
-	if work := o.currentNodeWork(); work != nil {
+	switch work, failure := o.currentNodeWork(), conditions.GetMessage(o.sm, v1alpha1.IdleCheckFailedCondition); {
+	case annotations.HasPaused(o.machine):
+		waitingFor += ". The Node is not checked while the Machine has the annotation " + clusterv1.PausedAnnotation
+	case failure != "":
+		waitingFor += ". " + failure
+	case work != nil:
 		waitingFor = "for Pod " + work.Example
 		if more := ptr.Deref(work.Pods, 1) - 1; more > 0 {
 			waitingFor += fmt.Sprintf(" and %d more", more)

@@ -34,10 +34,8 @@ import (
 	"k8s.io/utils/clock"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -46,6 +44,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/workloadtest"
 )
 
 var (
@@ -108,15 +107,14 @@ func (w *world) startManager() {
 	clear(w.stale)
 	cached, recorder, statusCache := laggingClient{w.management, w.stale}, &record.FakeRecorder{}, status.NewWriteCache()
 	keeper := &nodes.Keeper{APIReader: w.management, Recorder: recorder, StatusCache: statusCache}
-	keeper.Clusters.ClusterCache, keeper.Clusters.Controller = clustercache.NewFakeClusterCache(w.workload, clusterKey, "test-nodes"), "test"
-	keeper.Requests = func(client.ObjectKey) handler.MapFunc { return nil }
-	keeper.Source(1)
+	workloadtest.Connect(&keeper.Nodes, clusterKey, w.workload)
+	writer := status.Writer{Client: cached, Live: w.management, Cache: statusCache, Recorder: recorder}
 	w.managerDown, w.controllers = false, []*loop{
 		{Reconciler: scheduledmachine.WithoutManager(&scheduledmachine.Reconciler{
 			Client: cached, Cache: syncedCache{}, APIReader: w.management, StatusCache: statusCache, Recorder: recorder, Clock: clock.RealClock{},
 		})},
 		{Reconciler: &nodetaints.Reconciler{Client: cached, Nodes: keeper, Clock: clock.RealClock{}}, minDelay: time.Minute},
-		{Reconciler: &reclaim.Reconciler{Client: cached, Nodes: keeper, Clock: clock.RealClock{}}, minDelay: time.Hour},
+		{Reconciler: &reclaim.Reconciler{Client: cached, Nodes: &keeper.Nodes, Status: writer, Clock: clock.RealClock{}}, minDelay: time.Hour},
 	}
 }
 

@@ -41,7 +41,7 @@ var conditionSections = []section{{
 		"reason as `Ready`.",
 	id:    "Condition types of a ScheduledMachine",
 	block: "ReadyCondition",
-	add:   []string{"NodeCordonedCondition", "NodeGatedCondition", "NodeLeftBehindCondition"},
+	add:   []string{"NodeCordonedCondition", "NodeGatedCondition", "NodeLeftBehindCondition", "IdleCheckFailedCondition"},
 }, {
 	text: "### Ready\n\n" +
 		"If no Machine is scheduled, `Ready` has the reason of `ScheduleActive`. If another condition reports a problem,\n" +
@@ -90,6 +90,10 @@ var conditionSections = []section{{
 	text: "### NodeCordoned, NodeGated and NodeLeftBehind",
 	id:   "Reasons of NodeCordoned, NodeGated and NodeLeftBehind",
 	add:  []string{"NodeCordonedReason", "NodeHasStartupTaintReason", "NodeWithoutProviderIDReason"},
+}, {
+	text: "### IdleCheckFailed",
+	id:   "Reasons of IdleCheckFailed",
+	add:  []string{"IdleCheckFailedReason"},
 }, {
 	text:  "### ReclaimArmed",
 	id:    "Reasons of ReclaimArmed",

@@ -17,20 +17,15 @@ limitations under the License.
 package nodes
 
 import (
-	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -61,17 +56,38 @@ func (d *Declaration) markNoNode(message string) {
 
 const noNodeMessage = "Cluster API has not found a Node for the Machine yet"
 
+func (d *Declaration) whyNoNode() string {
+	switch {
+	case d.Machine.Status.NodeRef.IsDefined():
+		return fmt.Sprintf("Node %s does not exist", d.Machine.Status.NodeRef.Name)
+	case d.HoldUntilTainted:
+		return fmt.Sprintf("%s. If the Node exists but has no providerID, check that the cloud controller manager tolerates the taint %s",
+			noNodeMessage, v1alpha1.PendingTaint)
+	default:
+		return noNodeMessage
+	}
+}
+
+// report sets NodeTainted if an operation on the workload cluster failed, and returns when to retry.
+func (d *Declaration) report(result workload.Result) (ctrl.Result, error) {
+	switch outcome := result.Outcome; {
+	case outcome == workload.Refused:
+		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.PatchFailedReason, result.Message)
+	case outcome == workload.Unreachable, outcome == workload.NotConnected && !conditions.Has(d.Object, v1alpha1.NodeTaintedCondition):
+		d.markUnreachable(result.Message)
+	}
+	return result.Requeue()
+}
+
 // markUnreachable reports that the workload cluster is unreachable. The last observed Node and taints stay
-// in the status, but the number of Pods on the Node is cleared. A Machine without a Node keeps the reason
+// in the status. A Machine without a Node keeps the reason
 // NoNodeYet, because Cluster API cannot find a Node in an unreachable cluster.
 func (d *Declaration) markUnreachable(message string) {
-	message = fmt.Sprintf("Workload cluster %s is unreachable: %s", d.Cluster.Name, message)
 	if d.Machine != nil && !d.Machine.Status.NodeRef.IsDefined() {
 		d.markNoNode(noNodeMessage + ". " + message)
 		d.Seen = false
 		return
 	}
-	d.Work = nil
 	d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionUnknown, v1alpha1.ClusterUnreachableReason, message)
 }
 
@@ -84,7 +100,7 @@ func (d *Declaration) markInvalid() {
 func (d *Declaration) observeNode(node *corev1.Node, plan taints.Plan) {
 	d.NodeRef = nodeReference(node.Name, string(node.UID))
 	d.Applied, d.Seen, d.held = recordedTaints(node), true, taints.IsHeld(node)
-	d.Cordoned, d.StartupTaint = node.Spec.Unschedulable, findStartupTaint(node)
+	d.Cordoned, d.StartupTaint = node.Spec.Unschedulable, workload.StartupTaint(node, d.Taints)
 	taints.SortAsDeclared(d.Applied, d.Taints)
 	if conflicts := d.conflicts(plan); len(conflicts) == 0 {
 		d.setCondition(v1alpha1.TaintOwnershipConflictCondition, metav1.ConditionFalse, v1alpha1.NoConflictReason, "")
@@ -154,49 +170,6 @@ func joinConflicts(conflicts []taints.Conflict) string {
 		texts = append(texts, c.String())
 	}
 	return strings.Join(texts, "; ")
-}
-
-// diagnoseUnsyncedCache lists Nodes without the cache to find out why the Node cache has not synced, and reports
-// the cause in the conditions. When the cache syncs, its Node events trigger another reconcile.
-func (k *Keeper) diagnoseUnsyncedCache(ctx context.Context, d *Declaration) (ctrl.Result, error) {
-	live, err := k.Clusters.GetUncachedClient(ctx, d.clusterKey())
-	if err != nil {
-		return ctrl.Result{}, fmt.Errorf("connecting to Cluster %s: %w", d.Cluster.Name, err)
-	}
-	err = live.List(ctx, &corev1.NodeList{}, client.Limit(1))
-	switch {
-	case apierrors.IsForbidden(err):
-		d.markUnreachable(fmt.Sprintf("the credentials in Secret %s are not allowed to list Nodes: %v", workload.SecretName(d.clusterKey()), err))
-	case err != nil:
-		return k.handleRequestError(ctx, d, fmt.Errorf("listing the Nodes of Cluster %s: %w", d.Cluster.Name, err))
-	case !conditions.Has(d.Object, v1alpha1.NodeTaintedCondition):
-		d.markUnreachable("waiting for the Node cache to sync")
-	}
-	return ctrl.Result{RequeueAfter: workload.RetryInterval}, nil
-}
-
-// handleRequestError reports a failed workload cluster request in the conditions and decides when to retry.
-// Network errors are only logged: they contain changing addresses and times, which would cause a status write on
-// every attempt.
-func (k *Keeper) handleRequestError(ctx context.Context, d *Declaration, err error) (ctrl.Result, error) {
-	var apiStatus apierrors.APIStatus
-	switch {
-	case errors.Is(err, errManagementCluster):
-	case apierrors.IsUnauthorized(err), errors.Is(err, workload.ErrKubeconfig):
-		d.markUnreachable(k.Clusters.WhyUnreachable(ctx, d.clusterKey()))
-	case errors.Is(err, taints.ErrStale):
-		return ctrl.Result{RequeueAfter: staleRetry}, nil
-	case errors.As(err, &apiStatus):
-		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.PatchFailedReason, fmt.Sprintf("The workload cluster rejected the request: %v", err))
-	case workload.TimedOut(err):
-		k.limiter.recordTimeout(d.clusterKey(), time.Now())
-		d.markUnreachable(k.Clusters.WhyUnreachable(ctx, d.clusterKey()))
-		ctrl.LoggerFrom(ctx).Info("Request to the workload cluster timed out; retrying after the next successful health probe", "error", err.Error())
-		return ctrl.Result{RequeueAfter: workload.RetryInterval}, nil
-	default:
-		d.markUnreachable(k.Clusters.WhyUnreachable(ctx, d.clusterKey()))
-	}
-	return ctrl.Result{}, err
 }
 
 // EmitWarnings emits a Warning Event if a taint is in conflict, if the holdUntilTainted startup taint has

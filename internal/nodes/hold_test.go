@@ -124,7 +124,8 @@ func TestKeepReportsHoldWhileTheClusterFails(t *testing.T) {
 			return apierrors.NewBadRequest("denied")
 		},
 	}).Build(), d)
-	g.Expect(k.Keep(t.Context(), reconcile.Request{}, d)).Error().To(MatchError("applying taints to Node a: denied"))
+	_, err := k.Keep(t.Context(), reconcile.Request{}, d)
+	g.Expect(err).To(MatchError("applying taints to Node a: denied"))
 	g.Expect(conditions.GetMessage(d.Object, v1alpha1.NodeHeldCondition)).To(HaveSuffix("applying taints to Node a: denied"))
 
 	next := newDeclaration()

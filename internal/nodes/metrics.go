@@ -27,13 +27,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
-// nodeWrites counts the requests that changed a Node. It does not increase in the steady state.
-var nodeWrites = prometheus.NewCounterVec(prometheus.CounterOpts{
-	Namespace: "caap5spot",
-	Name:      "node_writes_total",
-	Help:      "Number of writes to Nodes. The reason label is 'added', 'updated' or 'removed' if a write made that change to taints, and 'several' if it made more than one kind of change. It is 'record' if a write changed only the annotation that lists the taints this provider owns.",
-}, []string{"reason"})
-
 // taintDelay measures how long a Node was Ready without its declared taints.
 var taintDelay = prometheus.NewHistogram(prometheus.HistogramOpts{
 	Namespace: "caap5spot",
@@ -42,12 +35,7 @@ var taintDelay = prometheus.NewHistogram(prometheus.HistogramOpts{
 	Buckets:   []float64{1, 2, 5, 10, 30, 60, 300, 3600},
 })
 
-func init() {
-	metrics.Registry.MustRegister(nodeWrites, taintDelay)
-	for _, reason := range []string{"added", "updated", "removed", "several", "record"} {
-		nodeWrites.WithLabelValues(reason) // Export each series at zero, so that rate() sees the first write.
-	}
-}
+func init() { metrics.Registry.MustRegister(taintDelay) }
 
 // observeDelay records the time from the Node becoming Ready until now. previousReason is the reason of
 // NodeTainted before the write. The delay is recorded only if the taints were waiting for the Node to join

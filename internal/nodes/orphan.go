@@ -29,6 +29,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 // DeleteLeftNode deletes a Node that still exists after its Machine was deleted. Cluster API tries to delete the
@@ -40,20 +41,20 @@ func (k *Keeper) DeleteLeftNode(ctx context.Context, req reconcile.Request, d *D
 		d.NoNode("There is no Machine")
 		return ctrl.Result{}, nil
 	}
-	return k.withCluster(ctx, req, d, k.deleteNode)
+	return d.report(k.Do(ctx, req, d.Cluster, func(ctx context.Context) error { return k.deleteNode(ctx, d) }))
 }
 
-func (k *Keeper) deleteNode(ctx context.Context, d *Declaration) (ctrl.Result, error) {
+func (k *Keeper) deleteNode(ctx context.Context, d *Declaration) error {
 	err := k.deleteOrphan(ctx, d.clusterKey(), d.Object.GetName(), d.NodeRef)
 	switch {
 	case apierrors.IsForbidden(err): // A missing permission to delete Nodes must not block the next Machine.
 		d.NoNode(fmt.Sprintf("There is no Machine. Node %s of the previous Machine could not be deleted and must be removed manually: %v", d.NodeRef.Name, err))
 	case err != nil:
-		return k.handleRequestError(ctx, d, fmt.Errorf("deleting orphaned Node %s of the previous Machine: %w", d.NodeRef.Name, err))
+		return fmt.Errorf("deleting orphaned Node %s of the previous Machine: %w", d.NodeRef.Name, err)
 	default:
 		d.NoNode("There is no Machine")
 	}
-	return ctrl.Result{}, nil
+	return nil
 }
 
 // deleteOrphan deletes a Node if it still belongs to the named Machine and that Machine no longer exists.
@@ -71,7 +72,7 @@ func (k *Keeper) deleteOrphan(ctx context.Context, cluster client.ObjectKey, mac
 		case err == nil:
 			return nil
 		case !apierrors.IsNotFound(err):
-			return fmt.Errorf("%w: %w", errManagementCluster, err)
+			return fmt.Errorf("%w: %w", workload.ErrManagementCluster, err)
 		}
 		ctrl.LoggerFrom(ctx).Info("Deleting the orphaned Node of the previous Machine", "Node", node.Name)
 		uid := types.UID(ref.UID)

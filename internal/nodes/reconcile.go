@@ -14,11 +14,10 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package nodes reconciles declared taints on the Nodes of workload clusters. The nodetaints, topologytaints
-// and poolnodes controllers share it.
+// Package nodes reconciles declared taints on the Nodes of workload clusters, and deletes leftover Nodes. The
+// nodetaints and topologytaints controllers share it.
 //
-// Nodes are watched through Cluster API's ClusterCache; only the wait for an idle Node polls. Changes are
-// planned from the cached Node and sent in a single request. If the API server reports a conflict, the Node
+// Changes are planned from the cached Node and sent in a single request. After a conflict, the Node
 // is read again without the cache. The applied-taints annotation is part of the same request, so a crash
 // cannot lose track of a taint.
 package nodes
@@ -34,16 +33,11 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	"k8s.io/client-go/tools/record"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/controller"
-	"sigs.k8s.io/controller-runtime/pkg/handler"
-	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
-	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -51,58 +45,25 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
-const (
-	// limiterRetry is the requeue delay for a reconcile that hit the per-cluster concurrency limit. Normally,
-	// each reconcile that finishes requeues one waiting reconcile. This delay is a fallback in case that chain
-	// breaks, for example because the requeued object was deleted.
-	limiterRetry = 5 * time.Second
-	// requestTimeout limits the total time of one operation on a workload cluster. cacheSyncTimeout limits the wait
-	// for the cluster's Node cache to sync.
-	requestTimeout   = 5 * time.Second
-	cacheSyncTimeout = 250 * time.Millisecond
-	// maxWriteAttempts limits how often one reconcile tries to write a Node that keeps changing. After that, the
-	// reconcile is requeued.
-	maxWriteAttempts = 5
-	// staleRetry is the requeue delay after a Node write failed because of concurrent changes.
-	staleRetry = 50 * time.Millisecond
-)
+// maxWriteAttempts limits how often one reconcile tries to write a Node that keeps changing. After that, the
+// reconcile is requeued.
+const maxWriteAttempts = 5
 
-var (
-	// errOutdated means that a Node write was skipped because it was planned from stale cached objects.
-	errOutdated = errors.New("the cached objects are out of date")
-	// errManagementCluster wraps errors from the management cluster, so that they are not reported as workload cluster
-	// failures.
-	errManagementCluster = errors.New("reading from the management cluster before changing the Node")
-)
+// errOutdated means that a Node write was skipped because it was planned from stale cached objects.
+var errOutdated = errors.New("the cached objects are out of date")
 
 // Keeper reconciles the taints of workload cluster Nodes on behalf of one controller.
 type Keeper struct {
+	workload.Nodes
 	// APIReader reads from the management cluster without the cache. It is used before writes that stale data would
 	// make unsafe.
 	APIReader client.Reader
 	// StatusCache is shared by the controllers that write the status of the same objects. It is optional.
 	StatusCache *status.WriteCache
-	// Clusters connects to workload clusters.
-	Clusters workload.Clusters
 	// Recorder emits Events.
 	Recorder record.EventRecorder
 	// PendingGates returns the names of the NodeGates that may still have to taint a new Node. It is optional.
 	PendingGates func(context.Context, *clusterv1.Cluster, *corev1.Node) ([]string, error)
-	// Requests returns a function that maps the Nodes of a Cluster to the controller's reconcile requests.
-	Requests func(cluster client.ObjectKey) handler.MapFunc
-	// NodeChanged selects the Node events that trigger a reconcile. It defaults to those that affect taints.
-	NodeChanged predicate.Predicate
-
-	controller     controller.Controller
-	limiter        *clusterLimiter
-	searchTimeouts searchTimeouts
-}
-
-// Source creates the per-cluster concurrency limiter and returns the source that requeues waiting reconciles.
-// workers is the controller's maximum number of concurrent reconciles.
-func (k *Keeper) Source(workers int) source.Source {
-	k.limiter = newClusterLimiter(workers)
-	return k.limiter.source()
 }
 
 // Conditions lists the condition types that a Keeper sets.
@@ -124,29 +85,26 @@ type Declaration struct {
 	// Outdated reports whether the cached objects that declare the taints are stale. If so, the Node is not
 	// changed, and the cache update triggers another reconcile.
 	Outdated func(context.Context) (bool, error)
-	// New is true if a spec change triggered this reconcile. The cached spec is then known to be fresh, so the
-	// first attempt to write the Node skips the check for a stale cache (see Outdated).
-	New bool
 	// HoldUntilTainted is true if the Node is expected to register with the holdUntilTainted startup taint.
 	HoldUntilTainted bool
 	// InGracePeriod is true while the Machine waits to be deleted. During that time, the declared taints are
 	// applied only to a Node that has never received them.
 	InGracePeriod bool
 	// Closing is true if the Node must accept no new Pods during the grace period. To avoid a gap in which Pods
-	// could be scheduled, the holdUntilTainted startup taint then stays until [Keeper.Close] has added its own
-	// NoSchedule taint.
+	// could be scheduled, the holdUntilTainted startup taint then stays until the Node has the closing
+	// taint.
 	Closing bool
 
 	// NodeRef is the last observed Node, and Applied lists the taints in its applied-taints annotation.
 	NodeRef *v1alpha1.NodeReference
 	Applied []v1alpha1.NodeTaint
-	// Work is set by Close to the Pods that keep the Node from being idle. It is nil if they are unknown.
-	Work *v1alpha1.NodeWork
 	// Seen is true if this reconcile reported the current state of the Node, or found that there is no Node. If it is
 	// false, the status may describe an earlier state.
 	Seen bool
 	// Cordoned is true if this reconcile saw that the Node is cordoned.
 	Cordoned bool
+	// Closed is true if this reconcile saw the closing taint of shutdownWhenIdle on the Node.
+	Closed bool
 	// StartupTaint is the key of another controller's startup taint that this reconcile saw on the Node, or "".
 	StartupTaint string
 
@@ -160,115 +118,54 @@ type Declaration struct {
 
 func (d *Declaration) clusterKey() client.ObjectKey { return client.ObjectKeyFromObject(d.Cluster) }
 
-// nodeKey returns the key of the Node in the Machine's status.nodeRef. The name is empty until Cluster API sets
-// that field.
-func (d *Declaration) nodeKey() client.ObjectKey {
-	return client.ObjectKey{Name: d.Machine.Status.NodeRef.Name}
-}
-
 // Keep applies the declared taints to the Machine's Node and reports the result in the conditions of d.Object. req
 // is the request that the controller is reconciling.
 func (k *Keeper) Keep(ctx context.Context, req reconcile.Request, d *Declaration) (ctrl.Result, error) {
-	result, err := k.withCluster(ctx, req, d, k.reconcileNode)
-	untilWarning := d.reportHold(time.Now())
-	if err != nil {
-		return result, err
+	attempted := false
+	result, err := d.report(k.Do(ctx, req, d.Cluster, func(ctx context.Context) error {
+		attempted = true
+		return k.reconcileNode(ctx, d)
+	}))
+	if attempted && len(d.Invalid) > 0 {
+		d.markInvalid()
 	}
-	if len(d.pendingGates) > 0 {
+	untilWarning := d.reportHold(time.Now())
+	if err == nil && len(d.pendingGates) > 0 {
 		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: gateRetry})
 	}
-	return util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: untilWarning}), nil
-}
-
-// withCluster runs action with a timeout, if the workload cluster is reachable and the per-cluster limiter has a
-// free slot.
-func (k *Keeper) withCluster(ctx context.Context, req reconcile.Request, d *Declaration, action func(context.Context, *Declaration) (ctrl.Result, error)) (ctrl.Result, error) {
-	// A watch ends when its cluster disconnects, so every reconcile makes sure that the Node watch exists.
-	switch err := k.watchNodes(ctx, d.clusterKey()); {
-	case errors.Is(err, clustercache.ErrClusterNotConnected) && conditions.Has(d.Object, v1alpha1.NodeTaintedCondition) && k.Clusters.Untried(ctx, d.Cluster):
-		return ctrl.Result{RequeueAfter: workload.RetryInterval}, nil
-	case errors.Is(err, clustercache.ErrClusterNotConnected):
-		d.markUnreachable(k.Clusters.WhyUnreachable(ctx, d.clusterKey()))
-		return ctrl.Result{}, nil // The ClusterCache triggers a reconcile when it connects.
-	case k.isUnreachable(ctx, d):
-		d.markUnreachable(k.Clusters.WhyUnreachable(ctx, d.clusterKey()))
-		return ctrl.Result{RequeueAfter: workload.RetryInterval}, nil
-	case err != nil:
-		return ctrl.Result{}, fmt.Errorf("watching the Nodes of Cluster %s: %w", d.Cluster.Name, err)
-	}
-	if !k.limiter.tryAcquire(d.clusterKey(), req) {
-		return ctrl.Result{RequeueAfter: limiterRetry}, nil
-	}
-	defer k.limiter.release(d.clusterKey())
-	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
-	defer cancel()
-	return action(ctx, d)
-}
-
-// isUnreachable reports whether the workload cluster is failing its health probes, or a request has timed out
-// since the last successful probe. No requests are sent to such a cluster, because each would block a worker until
-// it times out.
-func (k *Keeper) isUnreachable(ctx context.Context, d *Declaration) bool {
-	return k.Clusters.Silent(ctx, d.clusterKey(), time.Now()) ||
-		k.limiter.timedOutSince(d.clusterKey(), k.Clusters.GetHealthCheckingState(ctx, d.clusterKey()).LastProbeSuccessTime)
-}
-
-// getCachedNode returns the Machine's Node from the cache. If it returns nil, the error or the conditions give the
-// reason.
-func (k *Keeper) getCachedNode(ctx context.Context, d *Declaration) (*corev1.Node, ctrl.Result, error) {
-	cached, err := k.Clusters.GetClient(ctx, d.clusterKey())
-	if err != nil {
-		return nil, ctrl.Result{}, fmt.Errorf("connecting to Cluster %s: %w", d.Cluster.Name, err)
-	}
-	cacheCtx, cancel := context.WithTimeout(ctx, cacheSyncTimeout)
-	defer cancel()
-	node, err := d.findNode(cacheCtx, cached)
-	switch {
-	case cacheCtx.Err() != nil:
-		result, err := k.diagnoseUnsyncedCache(ctx, d)
-		return nil, result, err
-	case apierrors.IsNotFound(err):
-		d.NoNode(fmt.Sprintf("Node %s does not exist", d.nodeKey().Name))
-		return nil, ctrl.Result{}, nil
-	case err != nil:
-		return nil, ctrl.Result{}, fmt.Errorf("reading the Node of Machine %s: %w", d.Machine.Name, err)
-	case node == nil && d.HoldUntilTainted:
-		d.NoNode(fmt.Sprintf("%s. If the Node exists but has no providerID, check that the cloud controller manager tolerates the taint %s",
-			noNodeMessage, v1alpha1.PendingTaint))
-	case node == nil:
-		d.NoNode(noNodeMessage)
-	}
-	return node, ctrl.Result{}, nil
+	return util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: untilWarning}), err
 }
 
 // reconcileNode plans the taint changes from the cached Node and applies them.
-func (k *Keeper) reconcileNode(ctx context.Context, d *Declaration) (ctrl.Result, error) {
-	if len(d.Invalid) > 0 {
-		defer d.markInvalid()
+func (k *Keeper) reconcileNode(ctx context.Context, d *Declaration) error {
+	node, err := k.Find(ctx, d.Machine)
+	if err != nil {
+		return err
 	}
-	node, result, err := k.getCachedNode(ctx, d)
 	if node == nil {
-		return result, err
+		d.NoNode(d.whyNoNode())
+		return nil
 	}
+	_, d.Closed = taints.Closed(node, v1alpha1.ClosingTaint)
 	d.checkRegistration(node)
 	if err := k.checkGates(ctx, d, node); err != nil {
-		return ctrl.Result{}, err
+		return fmt.Errorf("%w: %w", workload.ErrManagementCluster, err)
 	}
 	plan := d.plan(node)
 	if d.shouldSkipWrite(node, plan) {
 		d.reportUnwritten(node, plan)
-		return ctrl.Result{}, nil
+		return nil
 	}
 	err = k.Clusters.Do(ctx, d.clusterKey(), func(live client.Client) error { return k.applyWithRetry(ctx, d, live, node, plan) })
 	if err == nil || errors.Is(err, errOutdated) {
-		return ctrl.Result{}, nil
+		return nil
 	}
 	d.observeNode(node, plan)
 	if errors.Is(err, taints.ErrNodeGone) {
 		d.NoNode(fmt.Sprintf("Node %s was deleted", node.Name))
-		return ctrl.Result{}, nil
+		return nil
 	}
-	return k.handleRequestError(ctx, d, err)
+	return err
 }
 
 // plan computes the changes to the Node's taints. While the declared taints are invalid, the plan keeps the
@@ -297,19 +194,13 @@ func (k *Keeper) applyWithRetry(ctx context.Context, d *Declaration, live client
 	}
 	// Check for a stale cached spec only once, not on every attempt. The check queries the management cluster,
 	// which delays the Node write and makes another conflict more likely.
-	checkAtAttempt := 1
-	if d.New {
-		checkAtAttempt = 2
+	switch outdated, err := d.Outdated(ctx); {
+	case err != nil:
+		return fmt.Errorf("%w: %w", workload.ErrManagementCluster, err)
+	case outdated:
+		return errOutdated
 	}
 	for attempt := 1; !d.shouldSkipWrite(node, plan); attempt++ {
-		if attempt == checkAtAttempt {
-			switch outdated, err := d.Outdated(ctx); {
-			case err != nil:
-				return fmt.Errorf("%w: %w", errManagementCluster, err)
-			case outdated:
-				return errOutdated
-			}
-		}
 		after, err := taints.Apply(ctx, live, node, d.withAetherTaint(node, plan))
 		if err == nil {
 			k.recordWrite(ctx, d, after, plan)
@@ -325,7 +216,7 @@ func (k *Keeper) applyWithRetry(ctx context.Context, d *Declaration, live client
 			return fmt.Errorf("%w: %w", taints.ErrNodeGone, err)
 		case err != nil:
 			return fmt.Errorf("reading Node %s: %w", key.Name, err)
-		case !d.isMachineNode(node):
+		case !workload.IsNodeOf(d.Machine, node):
 			return errOutdated
 		}
 		plan = d.plan(node)
@@ -337,7 +228,7 @@ func (k *Keeper) applyWithRetry(ctx context.Context, d *Declaration, live client
 // recordWrite reports a successful Node write in the log, the metrics, an Event and the conditions.
 func (k *Keeper) recordWrite(ctx context.Context, d *Declaration, node *corev1.Node, plan taints.Plan) {
 	ctrl.LoggerFrom(ctx).Info("Applied taints", "Node", node.Name, "change", plan.Summary())
-	nodeWrites.WithLabelValues(writeReason(plan)).Inc()
+	workload.NodeWrites.WithLabelValues(writeReason(plan)).Inc()
 	observeDelay(conditions.GetReason(d.Object, v1alpha1.NodeTaintedCondition), node, time.Now())
 	if len(plan.Added)+len(plan.Updated)+len(plan.Removed) > 0 {
 		k.Recorder.Eventf(d.Object, corev1.EventTypeNormal, v1alpha1.NodeTaintsAppliedEvent, "Node %s: %s", node.Name, plan.Summary())

@@ -51,7 +51,7 @@ func TestKeepPreservesStatusUntilFirstConnectionAttempt(t *testing.T) {
 		result      ctrl.Result
 	}{
 		"it has not tried":                {applied, true, v1alpha1.TaintsAppliedReason, ctrl.Result{RequeueAfter: workload.RetryInterval}},
-		"nothing was said":                {nil, true, v1alpha1.ClusterUnreachableReason, ctrl.Result{}},
+		"nothing was said":                {nil, true, v1alpha1.ClusterUnreachableReason, ctrl.Result{RequeueAfter: workload.RetryInterval}},
 		"it will not: there is no server": {applied, false, v1alpha1.ClusterUnreachableReason, ctrl.Result{}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -85,7 +85,7 @@ func TestKeeperDoesNotBlameWorkloadClusterForManagementErrors(t *testing.T) {
 			d.Object.SetName("worker") // Its Machine is gone, and left the Node.
 			g.Expect(k.DeleteLeftNode(t.Context(), reconcile.Request{}, d)).Error().To(MatchError(trouble))
 			g.Expect(conditions.Has(d.Object, v1alpha1.NodeTaintedCondition)).To(BeFalse())
-			g.Expect(k.isUnreachable(t.Context(), d)).To(BeFalse())
+			g.Expect(k.Do(t.Context(), reconcile.Request{}, d.Cluster, func(context.Context) error { return nil }).Outcome).To(Equal(workload.Done))
 		})
 	}
 }
@@ -103,4 +103,14 @@ func TestKeepWithInvalidTaintsOnlyRemovesClosingTaint(t *testing.T) {
 	g.Expect(workload.Get(t.Context(), client.ObjectKeyFromObject(node), node)).To(Succeed())
 	g.Expect(node.Spec.Taints).To(Equal([]corev1.Taint{ours, foreign}))
 	g.Expect(conditions.GetReason(d.Object, v1alpha1.NodeTaintedCondition)).To(Equal(v1alpha1.InvalidTaintsReason))
+}
+
+func TestKeepDoesNotReportADeclaredTaintAsAStartupTaint(t *testing.T) {
+	const key = "example.com/prod-not-ready"
+	for declared, want := range map[string]string{key: "", "workload": key} {
+		d, node := newDeclaration(), readyNode("a", "host://1")
+		d.Taints[0].Key, node.Spec.Taints = declared, []corev1.Taint{{Key: key, Effect: corev1.TaintEffectNoSchedule}}
+		keep(t, d, node)
+		NewWithT(t).Expect(d.StartupTaint).To(Equal(want))
+	}
 }

@@ -19,10 +19,7 @@ package nodes
 import (
 	"context"
 	"fmt"
-	"maps"
 	"slices"
-	"sync"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -31,17 +28,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 // This file searches for Nodes of earlier Machines that no status refers to. The searches are skipped if the
 // workload cluster cannot be read, because they must not keep a Machine from being created.
-
-const (
-	// searchTimeout limits how long a search waits for the Node cache of a workload cluster to sync.
-	searchTimeout = time.Second
-	// searchBackoff is how long searches in a workload cluster are skipped after one has timed out.
-	searchBackoff = time.Minute
-)
 
 // DeletePredecessorNodes deletes the Nodes that a deleted ScheduledMachine of the same name left behind, for
 // example because the workload cluster was down. Call it before the first Machine is created, which could
@@ -49,10 +40,10 @@ const (
 func (k *Keeper) DeletePredecessorNodes(ctx context.Context, sm *v1alpha1.ScheduledMachine) error {
 	cluster := client.ObjectKey{Namespace: sm.Namespace, Name: sm.Spec.ClusterName}
 	all := &corev1.NodeList{} // The items share memory with the cache and must not be modified.
-	k.search(ctx, cluster, func(ctx context.Context, cached client.Reader) error {
+	k.Search(ctx, cluster, func(ctx context.Context, cached client.Reader) error {
 		return cached.List(ctx, all, client.UnsafeDisableDeepCopy)
 	})
-	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+	ctx, cancel := context.WithTimeout(ctx, workload.RequestTimeout)
 	defer cancel()
 	for i := range all.Items {
 		node := &all.Items[i]
@@ -80,7 +71,7 @@ func isPredecessorNode(node *corev1.Node, sm *v1alpha1.ScheduledMachine) bool {
 // before the Node got a providerID, or "". Only its name links such a Node to the Machine, which is not enough
 // evidence to delete it. known is false if the workload cluster could not be read.
 func (k *Keeper) FindNodeWithoutProviderID(ctx context.Context, d *Declaration) (name string, known bool) {
-	known = k.search(ctx, d.clusterKey(), func(ctx context.Context, cached client.Reader) error {
+	known = k.Search(ctx, d.clusterKey(), func(ctx context.Context, cached client.Reader) error {
 		for _, candidate := range d.likelyNodeNames() {
 			node := &corev1.Node{}
 			switch err := cached.Get(ctx, client.ObjectKey{Name: candidate}, node); {
@@ -108,41 +99,4 @@ func (d *Declaration) likelyNodeNames() []string {
 		}
 	}
 	return slices.Compact(names)
-}
-
-// search calls read with the cache of a workload cluster, and reports whether it succeeded.
-func (k *Keeper) search(ctx context.Context, cluster client.ObjectKey, read func(context.Context, client.Reader) error) bool {
-	cached, err := k.Clusters.GetClient(ctx, cluster)
-	if err != nil || k.searchTimeouts.isRecent(cluster) {
-		return false
-	}
-	ctx, cancel := context.WithTimeout(ctx, searchTimeout)
-	defer cancel()
-	if err = read(ctx, cached); err != nil && ctx.Err() != nil {
-		k.searchTimeouts.record(cluster)
-	}
-	return err == nil
-}
-
-// searchTimeouts holds the time at which a search last timed out in each workload cluster. The zero value is
-// ready to use.
-type searchTimeouts struct {
-	mu sync.Mutex
-	at map[client.ObjectKey]time.Time
-}
-
-func (s *searchTimeouts) record(cluster client.ObjectKey) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.at == nil {
-		s.at = map[client.ObjectKey]time.Time{}
-	}
-	maps.DeleteFunc(s.at, func(_ client.ObjectKey, t time.Time) bool { return time.Since(t) >= searchBackoff })
-	s.at[cluster] = time.Now()
-}
-
-func (s *searchTimeouts) isRecent(cluster client.ObjectKey) bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return time.Since(s.at[cluster]) < searchBackoff
 }

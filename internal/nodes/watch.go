@@ -19,18 +19,13 @@ package nodes
 import (
 	"cmp"
 	"context"
-	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/controllers/clustercache"
-	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
@@ -38,8 +33,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 // nodeIdentifier returns the name of the Machine's Node, or the Machine's providerID if Cluster API has not found
@@ -100,79 +93,6 @@ func MachinesOfCluster(c client.Reader, wanted func(machine client.Object) bool)
 		}
 		return requests
 	}
-}
-
-// findNode returns the Machine's Node, or nil if there is none yet. If status.nodeRef is not set, it searches by
-// providerID. Cluster API reconciles a Machine at most once per second, so waiting for nodeRef would leave time
-// for Pods to be scheduled on the untainted Node.
-func (d *Declaration) findNode(ctx context.Context, c client.Reader) (*corev1.Node, error) {
-	if key := d.nodeKey(); key.Name != "" {
-		node := &corev1.Node{}
-		return node, c.Get(ctx, key, node)
-	}
-	if d.Machine.Spec.ProviderID == "" {
-		return nil, nil
-	}
-	// List all Nodes instead of using a providerID index. An index would make the ClusterCache cache the Nodes of
-	// every cluster, and fail to connect to clusters in which it is not allowed to list Nodes.
-	all := &corev1.NodeList{} // The items share memory with the cache and must not be modified.
-	if err := c.List(ctx, all, client.UnsafeDisableDeepCopy); err != nil {
-		return nil, err
-	}
-	matches := slices.DeleteFunc(all.Items, func(n corev1.Node) bool { return n.Spec.ProviderID != d.Machine.Spec.ProviderID })
-	if len(matches) != 1 || !d.isMachineNode(&matches[0]) { // Like Cluster API, ignore a providerID that several Nodes share.
-		return nil, nil
-	}
-	return &matches[0], nil
-}
-
-// isMachineNode reports whether a Node belongs to the Machine, by status.nodeRef or else by providerID. A reused
-// host keeps its providerID. A match by providerID is therefore ignored if the Node is older than the Machine or
-// is annotated with another Machine's name.
-func (d *Declaration) isMachineNode(node *corev1.Node) bool {
-	m, annotatedMachine := d.Machine, node.Annotations[clusterv1.MachineAnnotation]
-	if m.Status.NodeRef.IsDefined() {
-		return node.Name == m.Status.NodeRef.Name
-	}
-	return node.Spec.ProviderID == m.Spec.ProviderID && !node.CreationTimestamp.Before(&m.CreationTimestamp) && (annotatedMachine == "" || annotatedMachine == m.Name)
-}
-
-// Build adds watches for kubeconfig Secrets and workload cluster connections to b, and builds the controller.
-// ofCluster maps a Cluster to reconcile requests. workers is the maximum number of concurrent reconciles.
-func (k *Keeper) Build(b *builder.Builder, r reconcile.Reconciler, ofCluster handler.MapFunc, workers int) (err error) {
-	k.controller, err = b.
-		Watches(&corev1.Secret{}, handler.EnqueueRequestsFromMapFunc(workload.OfKubeconfig(ofCluster)), builder.WithPredicates(workload.KubeconfigChanged())).
-		WatchesRawSource(k.Clusters.Source(ofCluster)).
-		WatchesRawSource(k.Source(workers)).
-		Build(r)
-	return err
-}
-
-// watchNodes starts a watch on the Nodes of a workload cluster, unless one is already running.
-func (k *Keeper) watchNodes(ctx context.Context, cluster client.ObjectKey) error {
-	return k.Clusters.Watch(ctx, cluster, clustercache.NewWatcher(clustercache.WatcherOptions{
-		Name:         k.Clusters.Controller + "-nodes",
-		Watcher:      k.controller,
-		Kind:         &corev1.Node{},
-		EventHandler: handler.EnqueueRequestsFromMapFunc(k.Requests(cluster)),
-		Predicates:   []predicate.Predicate{cmp.Or(k.NodeChanged, nodeChanged())},
-	}))
-}
-
-// nodeChanged accepts Node updates that change the Node's identity, readiness, cordon, deletion state, taints or taint
-// ownership annotations. It filters out kubelet heartbeats.
-func nodeChanged() predicate.Predicate {
-	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
-		before, after := e.ObjectOld.(*corev1.Node), e.ObjectNew.(*corev1.Node)
-		return before.UID != after.UID ||
-			before.Spec.ProviderID != after.Spec.ProviderID ||
-			before.Spec.Unschedulable != after.Spec.Unschedulable ||
-			util.IsNodeReady(before) != util.IsNodeReady(after) ||
-			before.DeletionTimestamp.IsZero() != after.DeletionTimestamp.IsZero() ||
-			before.Annotations[v1alpha1.AppliedTaintsAnnotation] != after.Annotations[v1alpha1.AppliedTaintsAnnotation] ||
-			before.Annotations[taints.MachineTaintsAnnotation] != after.Annotations[taints.MachineTaintsAnnotation] ||
-			!equality.Semantic.DeepEqual(before.Spec.Taints, after.Spec.Taints)
-	}}
 }
 
 // OfScheduledMachine reports whether a Machine is controlled by a ScheduledMachine. If so, both have the same

@@ -36,34 +36,6 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-var machineCreated = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
-
-// newDeclaration declares one taint for a Machine that has a providerID but no nodeRef yet.
-func newDeclaration() *Declaration {
-	return &Declaration{
-		Object:  &v1alpha1.ScheduledMachine{},
-		Cluster: &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "workload"}},
-		Machine: &clusterv1.Machine{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "worker", CreationTimestamp: metav1.NewTime(machineCreated)},
-			Spec:       clusterv1.MachineSpec{ClusterName: "workload", ProviderID: "host://1"},
-		},
-		Taints:   []v1alpha1.NodeTaint{{Key: "workload", Effect: "NoSchedule"}},
-		Outdated: func(context.Context) (bool, error) { return false, nil },
-	}
-}
-
-// readyNode returns a Ready Node that was created one minute after the Machine.
-func readyNode(name, providerID string) *corev1.Node {
-	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name, UID: "1", CreationTimestamp: metav1.NewTime(machineCreated.Add(time.Minute))}}
-	node.Spec.ProviderID = providerID
-	node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}
-	return node
-}
-
-func annotateMachine(node *corev1.Node, machine string) {
-	metav1.SetMetaDataAnnotation(&node.ObjectMeta, clusterv1.MachineAnnotation, machine)
-}
-
 func TestFindNode(t *testing.T) {
 	for what, row := range map[string]struct {
 		is    func(_ *clusterv1.Machine, a, b *corev1.Node)
@@ -84,7 +56,7 @@ func TestFindNode(t *testing.T) {
 		t.Run(what, func(t *testing.T) {
 			g, d, a, b := NewWithT(t), newDeclaration(), readyNode("a", "host://1"), readyNode("b", "host://2")
 			row.is(d.Machine, a, b)
-			node, err := d.findNode(t.Context(), fake.NewClientBuilder().WithObjects(a, b).Build())
+			node, err := newKeeper(fake.NewClientBuilder().WithObjects(a, b).Build(), d).Find(t.Context(), d.Machine)
 			g.Expect(err).NotTo(HaveOccurred())
 			if row.found == "" {
 				g.Expect(node).To(BeNil())

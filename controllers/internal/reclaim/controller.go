@@ -44,6 +44,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 // ControllerName identifies the controller in logs and metrics.
@@ -63,7 +64,9 @@ type Reconciler struct {
 	// Client reads through the manager's cache.
 	Client client.Client
 	// Nodes gives access to the Nodes of workload clusters.
-	Nodes *nodes.Keeper
+	Nodes *workload.Nodes
+	// Status writes the ReclaimArmed condition and emits Events.
+	Status status.Writer
 	// Clock provides the time at which overrides are evaluated.
 	Clock clock.PassiveClock
 	// WatchFilterValue limits the controller to objects whose cluster.x-k8s.io/watch-filter label has this value. If
@@ -116,26 +119,22 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, fmt.Errorf("reading Machine %s: %w", sm.Name, err)
 	}
 	before := sm.DeepCopy()
-	result, unreachable, err := r.reconcileMachine(ctx, req, objects)
+	result := r.reconcileMachine(ctx, req, objects)
 	switch {
-	case unreachable != "":
-		status.Set(sm, armedCondition(metav1.ConditionUnknown, v1alpha1.ClusterUnreachableReason, unreachable))
-	case err != nil && !status.IsStaleWrite(err):
-		status.Set(sm, armedCondition(metav1.ConditionFalse, v1alpha1.ReclaimFailedReason, err.Error()))
+	case result.Outcome == workload.Unreachable:
+		status.Set(sm, armedCondition(metav1.ConditionUnknown, v1alpha1.ClusterUnreachableReason, result.Message))
+	case result.Err != nil && !status.IsStaleWrite(result.Err):
+		status.Set(sm, armedCondition(metav1.ConditionFalse, v1alpha1.ReclaimFailedReason, result.Err.Error()))
 	}
-	writer := status.Writer{Client: r.Client, Live: r.Nodes.APIReader, Cache: r.Nodes.StatusCache, Recorder: r.Nodes.Recorder}
-	if err := errors.Join(err, status.Write(ctx, writer, ownedStatus, before, sm)); err != nil {
-		return ctrl.Result{}, err
+	result.Err = errors.Join(result.Err, status.Write(ctx, r.Status, ownedStatus, before, sm))
+	if result.RetryAfter == 0 && conditions.Has(sm, v1alpha1.ReclaimArmedCondition) {
+		result.RetryAfter = checkInterval
 	}
-	if result.IsZero() && conditions.Has(sm, v1alpha1.ReclaimArmedCondition) {
-		result.RequeueAfter = checkInterval
-	}
-	return result, nil
+	return result.Requeue()
 }
 
-// reconcileMachine acts on a reclaim request if there is one, and otherwise configures the agent. If the workload
-// cluster is unreachable, it returns a message for users.
-func (r *Reconciler) reconcileMachine(ctx context.Context, req ctrl.Request, objects inputs.Objects) (result ctrl.Result, unreachable string, err error) {
+// reconcileMachine acts on a reclaim request if there is one, and otherwise configures the agent.
+func (r *Reconciler) reconcileMachine(ctx context.Context, req ctrl.Request, objects inputs.Objects) workload.Result {
 	sm, machine := objects.ScheduledMachine, objects.Machine
 	enabled := len(sm.Spec.KillIfCommands) > 0
 	switch {
@@ -143,29 +142,34 @@ func (r *Reconciler) reconcileMachine(ctx context.Context, req ctrl.Request, obj
 		// The request stays on the Node until the Node is deleted. Acting on it again would undo an early resume.
 		skipsDrain(machine) && !machine.DeletionTimestamp.IsZero():
 		conditions.Delete(sm, v1alpha1.ReclaimArmedCondition)
-		return result, "", nil
+		return workload.Result{}
 	case enabled && schedule.Reclaimed(objects.Override, r.Clock.Now()):
-		return result, "", r.skipDrain(ctx, machine)
+		return workload.Result{Err: r.skipDrain(ctx, machine)}
 	}
 	var requester *corev1.Node
-	result, unreachable, err = r.Nodes.Visit(ctx, req, nodes.Declaration{Object: sm, Cluster: objects.Cluster, Machine: machine},
-		func(ctx context.Context, workload client.Client, node *corev1.Node) error {
+	result := r.Nodes.Do(ctx, req, objects.Cluster, func(ctx context.Context) error {
+		node, err := r.Nodes.Find(ctx, machine)
+		if err != nil {
+			return err
+		}
+		return r.Nodes.Clusters.Do(ctx, client.ObjectKeyFromObject(objects.Cluster), func(live client.Client) error {
 			switch {
 			case node == nil:
 				conditions.Delete(sm, v1alpha1.ReclaimArmedCondition)
 			case !enabled:
-				return disarm(ctx, workload, sm, node)
+				return disarm(ctx, live, sm, node)
 			case node.Annotations[requestedAnnotation] == "true":
 				requester = node
 			case machine.DeletionTimestamp.IsZero(): // It is normal for the agent to stop while its host is deleted.
-				return arm(ctx, workload, sm, node)
+				return arm(ctx, live, sm, node)
 			}
 			return nil
 		})
+	})
 	if requester != nil {
-		err = r.reclaim(ctx, sm, machine, requester)
+		result.Err = r.reclaim(ctx, sm, machine, requester)
 	}
-	return result, unreachable, err
+	return result
 }
 
 func armedCondition(conditionStatus metav1.ConditionStatus, reason, message string) metav1.Condition {

@@ -31,6 +31,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 const (
@@ -51,7 +52,7 @@ func (r *Reconciler) reclaim(ctx context.Context, sm *v1alpha1.ScheduledMachine,
 			return fmt.Errorf("recording the reclaim request of Node %s in a ScheduleOverride: %w", node.Name, err)
 		}
 	}
-	r.Nodes.Recorder.Eventf(sm, corev1.EventTypeWarning, v1alpha1.EmergencyReclaimEvent,
+	r.Status.Recorder.Eventf(sm, corev1.EventTypeWarning, v1alpha1.EmergencyReclaimEvent,
 		"Node %s requested an emergency reclaim (%q). Deleting Machine %s without a drain", node.Name, reason, machine.Name)
 	ctrl.LoggerFrom(ctx).Info("Reclaiming the host", "Node", node.Name, "reason", reason)
 	return r.skipDrain(ctx, machine)
@@ -79,15 +80,14 @@ func skipsDrain(machine *clusterv1.Machine) bool {
 }
 
 // skipDrain makes Cluster API delete the host without draining the Node or waiting for volumes. It also ends a
-// drain that is in progress.
+// drain that is in progress. The scheduledmachine controller undoes this if the reclaim ends before the deletion.
 func (r *Reconciler) skipDrain(ctx context.Context, machine *clusterv1.Machine) error {
 	if skipsDrain(machine) {
 		return nil
 	}
 	patch := patchWithUID(machine)
-	for _, key := range []string{clusterv1.ExcludeNodeDrainingAnnotation, clusterv1.ExcludeWaitForNodeVolumeDetachAnnotation} {
-		metav1.SetMetaDataAnnotation(&machine.ObjectMeta, key, v1alpha1.EmergencyReclaimEvent)
-	}
+	shutdown.SkipDrain(&machine.ObjectMeta, v1alpha1.EmergencyReclaimEvent)
+	shutdown.SkipVolumeWait(&machine.ObjectMeta, v1alpha1.EmergencyReclaimEvent)
 	if err := r.Client.Patch(ctx, machine, patch, fieldOwner); client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("excluding Machine %s from the drain: %w", machine.Name, err)
 	}

@@ -24,6 +24,8 @@ import (
 	"errors"
 	"maps"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/tools/record"
 	"k8s.io/utils/clock"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
@@ -35,10 +37,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 // ControllerName is the name of the controller in logs and metrics.
@@ -52,12 +58,18 @@ type Reconciler struct {
 	// Client reads through the manager's cache.
 	Client client.Client
 	// Nodes reads and writes the Nodes of workload clusters.
-	Nodes *nodes.Keeper
+	Nodes *workload.Nodes
+	// APIReader reads from the management cluster without the cache.
+	APIReader client.Reader
+	// Recorder emits Events on Machines.
+	Recorder record.EventRecorder
 	// Clock provides the time at which schedules are evaluated.
 	Clock clock.PassiveClock
 	// WatchFilterValue limits the controller to Clusters whose cluster.x-k8s.io/watch-filter label has this
 	// value. If it is empty, the Machines of all Clusters are reconciled.
 	WatchFilterValue string
+
+	lists shutdown.Lists
 }
 
 // SetupWithManager registers the controller with the manager.
@@ -87,14 +99,38 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err != nil || !index.Ours(cluster, r.WatchFilterValue) || annotations.IsPaused(cluster, machine) || !cluster.DeletionTimestamp.IsZero() {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
-	state, result, err := nodes.AdvanceShutdown(ctx, r.Nodes, cluster, machine, r.Clock.Now())
-	desired := machine.ObjectMeta.DeepCopy()
+	state, result := r.advance(ctx, cluster, machine)
+	desired := &metav1.ObjectMeta{Annotations: maps.Clone(machine.Annotations)}
 	if state.SetOn(desired); !maps.Equal(desired.Annotations, machine.Annotations) {
-		_, writeErr := status.Metadata(ctx, r.Client, machine, func(m *clusterv1.Machine) { m.Annotations = desired.Annotations })
-		err = errors.Join(err, writeErr)
+		_, err := status.Metadata(ctx, r.Client, machine, func(m *clusterv1.Machine) { m.Annotations = desired.Annotations })
+		result.Err = errors.Join(result.Err, err)
 	}
-	if err != nil {
-		return ctrl.Result{}, err
+	return result.Requeue()
+}
+
+// advance performs the current stage on the Node, and returns the state to store on the Machine.
+func (r *Reconciler) advance(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) (state pool.Shutdown, result workload.Result) {
+	node := shutdown.Node{
+		Nodes: r.Nodes, APIReader: r.APIReader, Lists: &r.lists, Recorder: r.Recorder,
+		Object: machine, Cluster: cluster, Machine: machine, Taint: v1alpha1.PoolClosingTaint,
 	}
-	return result, nil
+	var work shutdown.Work
+	switch state = pool.ShutdownOf(machine); {
+	case state.Stage == pool.Reopening && capi.HasNoNode(machine):
+		state.Stage = ""
+	case !machine.Status.NodeRef.IsDefined():
+	case state.Stage == pool.Counting:
+		work, result = node.Count(ctx, r.Clock.Now())
+	case state.Stage == pool.Closing:
+		work, result = node.Close(ctx, r.Clock.Now())
+	case state.Stage == pool.Reopening:
+		if result = node.Reopen(ctx); result.Outcome == workload.Done {
+			state.Stage = ""
+		}
+	}
+	// Waiting must not clear the problem, because that write would trigger a retry without backoff.
+	if result.Outcome == workload.Done || result.Failed() {
+		state.Pods, state.Example, state.Problem = work.Pods, work.Example, result.Message
+	}
+	return state, result
 }

@@ -27,7 +27,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
@@ -106,14 +106,14 @@ func (o *observed) members() (members []member) {
 }
 
 func (m member) isIdle() bool {
-	return nodes.HasNoNode(m.machine) || m.Stage == pool.Closing && ptr.Deref(m.Pods, 1) == 0
+	return capi.HasNoNode(m.machine) || m.Stage == pool.Closing && ptr.Deref(m.Pods, 1) == 0
 }
 
 // rank orders Machines by how soon they should be removed. An earlier choice comes first, so that it is stable.
 func (m member) rank() int32 {
 	_, markedByUser := m.machine.Annotations[clusterv1.DeleteMachineAnnotation]
 	preferences := []bool{
-		m.Stage == pool.Removing, m.Stage == pool.Closing, markedByUser, nodes.HasNoNode(m.machine),
+		m.Stage == pool.Removing, m.Stage == pool.Closing, markedByUser, capi.HasNoNode(m.machine),
 		conditions.IsFalse(m.machine, clusterv1.MachineNodeReadyCondition),
 		conditions.GetReason(m.machine, clusterv1.MachineNodeReadyCondition) == clusterv1.MachineNodeReadyUnknownReason, // The kubelet does not respond.
 	}

@@ -37,12 +37,12 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 const controllerName = "scheduledpool"
@@ -64,7 +64,7 @@ type Reconciler struct {
 	// Client reads through the manager's cache.
 	Client client.Client
 	// Nodes reads the Nodes of workload clusters.
-	Nodes *nodes.Keeper
+	Nodes *workload.Nodes
 	// Recorder emits Events on ScheduledPools.
 	Recorder record.EventRecorder
 	// Clock provides the time at which schedules are evaluated.
@@ -80,7 +80,7 @@ type Reconciler struct {
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) error {
 	log := ctrl.LoggerFrom(ctx).WithValues("controller", controllerName)
 	users := handler.EnqueueRequestsFromMapFunc(index.ScheduledPoolsUsing(r.Client))
-	r.Nodes.Requests, r.Nodes.NodeChanged = r.requestsForNodesOf, nodes.SchedulabilityChanged()
+	r.Nodes.Requests, r.Nodes.NodeChanged = r.requestsForNodesOf, workload.SchedulabilityChanged()
 	watches := ctrl.NewControllerManagedBy(mgr).
 		Named(controllerName).
 		WithOptions(options).
@@ -110,7 +110,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if stop, err := status.Paused(ctx, r.Client, seen.cluster, sp); stop || err != nil {
 		return ctrl.Result{}, err
 	}
-	seen.excludeUnschedulable(ctx, r.Nodes.WhyUnschedulable)
+	seen.excludeUnschedulable(ctx, func(ctx context.Context, cluster client.ObjectKey, node string) string {
+		why, _ := r.Nodes.WhyUnschedulable(ctx, cluster, node)
+		return why
+	})
 	before := sp.DeepCopy()
 	computeStatus(seen, now)
 	result := status.Stall(sp, requeue(seen.PoolObjects, now))

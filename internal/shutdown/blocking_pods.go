@@ -14,40 +14,32 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package nodes
+package shutdown
 
 import (
 	"context"
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/apimachinery/pkg/labels"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// HasNoNode reports whether a Machine's host is known not to have joined the cluster. A missing nodeRef does not
-// prove that, because a Machine loses its status when it is moved or restored. For a Machine with a host, Cluster
-// API reports a search that found no Node only by naming the provider ID in the NodeReady condition.
-func HasNoNode(machine *clusterv1.Machine) bool {
-	return !machine.Status.NodeRef.IsDefined() &&
-		(machine.Spec.ProviderID == "" || strings.Contains(conditions.GetMessage(machine, clusterv1.MachineNodeReadyCondition), machine.Spec.ProviderID))
-}
-
-// BlockingPods returns the Pods that keep a Machine's Node from being idle, as namespace/name. These are the
+// blockingPods returns the Pods that keep a Machine's Node from being idle, as namespace/name. These are the
 // unfinished Pods that Cluster API's drain would not skip. The Machine must have a nodeRef.
 //
 // Cluster API's drain package is not used, because it reads complete Pods, their DaemonSets and all Namespaces on
 // every call. This check is repeated for hours, and only needs metadata.
-func (k *Keeper) BlockingPods(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) ([]string, error) {
-	pods, err := k.listMetadata(ctx, cluster, "PodList", client.MatchingFieldsSelector{Selector: fields.AndSelectors(
-		fields.OneTermEqualSelector("spec.nodeName", machine.Status.NodeRef.Name),
+func (n Node) blockingPods(ctx context.Context, now time.Time) ([]string, error) {
+	pods, err := n.listMetadata(ctx, "PodList", client.MatchingFieldsSelector{Selector: fields.AndSelectors(
+		fields.OneTermEqualSelector("spec.nodeName", n.Machine.Status.NodeRef.Name),
 		fields.OneTermNotEqualSelector("status.phase", string(corev1.PodSucceeded)),
 		fields.OneTermNotEqualSelector("status.phase", string(corev1.PodFailed)),
 	)})
@@ -55,30 +47,39 @@ func (k *Keeper) BlockingPods(ctx context.Context, cluster *clusterv1.Cluster, m
 	if err != nil || len(pods) == 0 {
 		return nil, err
 	}
-	rules, namespaceLabels := k.readDrainRules(ctx, cluster, machine), map[string]labels.Set{}
+	rules := n.readDrainRules(ctx, now)
+	var namespaces map[string]labels.Set
 	if rules.selectNamespaces() {
-		namespaces, err := k.listMetadata(ctx, cluster, "NamespaceList")
-		if err != nil {
+		if namespaces, err = n.readNamespaceLabels(ctx, now); err != nil {
 			return nil, fmt.Errorf("listing Namespaces to evaluate MachineDrainRules: %w", err)
-		}
-		for _, namespace := range namespaces {
-			namespaceLabels[namespace.Name] = namespace.Labels
 		}
 	}
 	var names []string
 	for _, pod := range pods {
-		if !rules.skip(pod.Labels, namespaceLabels[pod.Namespace]) {
+		// A Pod in a Namespace that is newer than the list counts until the next check.
+		if namespace, known := namespaces[pod.Namespace]; namespaces != nil && !known || !rules.skip(pod.Labels, namespace) {
 			names = append(names, pod.Namespace+"/"+pod.Name)
 		}
 	}
 	return names, nil
 }
 
+func (n Node) readNamespaceLabels(ctx context.Context, now time.Time) (map[string]labels.Set, error) {
+	return n.Lists.namespaces.get(client.ObjectKeyFromObject(n.Cluster).String(), now, func() (map[string]labels.Set, error) {
+		namespaces, err := n.listMetadata(ctx, "NamespaceList")
+		byName := map[string]labels.Set{}
+		for _, namespace := range namespaces {
+			byName[namespace.Name] = namespace.Labels
+		}
+		return byName, err
+	})
+}
+
 // listMetadata lists the metadata of core objects in a workload cluster, without a cache.
-func (k *Keeper) listMetadata(ctx context.Context, cluster *clusterv1.Cluster, listKind string, options ...client.ListOption) ([]metav1.PartialObjectMetadata, error) {
+func (n Node) listMetadata(ctx context.Context, listKind string, options ...client.ListOption) ([]metav1.PartialObjectMetadata, error) {
 	list := &metav1.PartialObjectMetadataList{}
 	list.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind(listKind))
-	err := k.Clusters.Do(ctx, client.ObjectKeyFromObject(cluster), func(live client.Client) error { return live.List(ctx, list, options...) })
+	err := n.withClient(ctx, func(live client.Client) error { return live.List(ctx, list, options...) })
 	return list.Items, err
 }
 
@@ -101,15 +102,19 @@ type drainRules []clusterv1.MachineDrainRule
 
 // readDrainRules returns the rules that select a Machine. It returns none if they cannot be read, which can only
 // delay a shutdown until the end of its grace period.
-func (k *Keeper) readDrainRules(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) drainRules {
-	list := &clusterv1.MachineDrainRuleList{}
-	if err := k.APIReader.List(ctx, list, client.InNamespace(machine.Namespace)); err != nil {
+func (n Node) readDrainRules(ctx context.Context, now time.Time) drainRules {
+	all, err := n.Lists.rules.get(n.Machine.Namespace, now, func() (drainRules, error) {
+		list := &clusterv1.MachineDrainRuleList{}
+		err := n.APIReader.List(ctx, list, client.InNamespace(n.Machine.Namespace))
+		return list.Items, err
+	})
+	if err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "Failed to list MachineDrainRules, so the Pods that they skip keep the Node from being idle")
 		return nil
 	}
-	rules := slices.DeleteFunc(list.Items, func(rule clusterv1.MachineDrainRule) bool {
+	rules := slices.DeleteFunc(slices.Clone(all), func(rule clusterv1.MachineDrainRule) bool {
 		return len(rule.Spec.Machines) > 0 && !slices.ContainsFunc(rule.Spec.Machines, func(s clusterv1.MachineDrainRuleMachineSelector) bool {
-			return selects(s.Selector, machine.Labels) && selects(s.ClusterSelector, cluster.Labels)
+			return selects(s.Selector, n.Machine.Labels) && selects(s.ClusterSelector, n.Cluster.Labels)
 		})
 	})
 	slices.SortFunc(rules, func(a, b clusterv1.MachineDrainRule) int { return strings.Compare(a.Name, b.Name) })

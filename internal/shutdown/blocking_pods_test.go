@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package nodes
+package shutdown
 
 import (
 	"context"
@@ -80,15 +80,13 @@ func TestBlockingPodsFollowsMachineDrainRules(t *testing.T) {
 		"a later rule drains":      {append(skip(""), "{metadata: {name: z}, spec: {drain: {behavior: Drain}}}"), true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			d := newDeclaration()
-			d.Machine.Labels, d.Cluster.Labels = map[string]string{"pool": "a"}, map[string]string{"env": "dev"}
-			k := newKeeper(workload, d)
-			k.APIReader = withDrainRules(row.rules...)
+			n := newNode(workload, row.rules...)
+			n.Machine.Labels, n.Cluster.Labels = map[string]string{"pool": "a"}, map[string]string{"env": "dev"}
 			want := []string{"system/backup"}
 			if !row.skipped {
 				want = append(want, "system/storage")
 			}
-			NewWithT(t).Expect(k.BlockingPods(t.Context(), d.Cluster, d.Machine)).To(ConsistOf(want))
+			NewWithT(t).Expect(n.blockingPods(t.Context(), noon)).To(ConsistOf(want))
 		})
 	}
 }

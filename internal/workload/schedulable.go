@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package nodes
+package workload
 
 import (
 	"cmp"
@@ -32,22 +32,22 @@ import (
 )
 
 // WhyUnschedulable explains why a Node is cordoned or gated, and makes sure that the controller watches the
-// Nodes of its cluster. It returns "" if the Node accepts Pods or cannot be read. Cluster API reports a missing
-// or unreachable Node on its Machine.
-func (k *Keeper) WhyUnschedulable(ctx context.Context, cluster client.ObjectKey, name string) string {
+// Nodes of its cluster. why is "" if the Node accepts Pods or does not exist, which Cluster API reports on its
+// Machine. If known is false, the Node could not be read, and the caller should keep its last result and retry.
+func (n *Nodes) WhyUnschedulable(ctx context.Context, cluster client.ObjectKey, name string) (why string, known bool) {
 	node := &corev1.Node{}
 	read := func(ctx context.Context, cached client.Reader) error {
-		return cached.Get(ctx, client.ObjectKey{Name: name}, node)
+		return client.IgnoreNotFound(cached.Get(ctx, client.ObjectKey{Name: name}, node))
 	}
-	if k.watchNodes(ctx, cluster) != nil || !k.search(ctx, cluster, read) {
-		return ""
+	if n.watchNodes(ctx, cluster) != nil || !n.Search(ctx, cluster, read) {
+		return "", false
 	}
-	return whyUnschedulable(node)
+	return whyUnschedulable(node), true
 }
 
 // whyUnschedulable ignores taints that reserve a Node for certain Pods.
 func whyUnschedulable(node *corev1.Node) string {
-	switch key := findStartupTaint(node); {
+	switch key := StartupTaint(node, nil); {
 	case node.Spec.Unschedulable:
 		return "Node " + node.Name + " is cordoned"
 	case key != "" || taints.IsHeld(node):
@@ -57,20 +57,22 @@ func whyUnschedulable(node *corev1.Node) string {
 	}
 }
 
-// findStartupTaint returns the key of a taint that keeps Pods off a Node until an agent is ready, or "". The keys of
+// StartupTaint returns the key of a taint that keeps Pods off a Node until an agent is ready, or "". The keys of
 // Aether's taint and of all NodeGate taints end in not-ready. Kubernetes' own not-ready taint only mirrors the Ready
-// condition, and a taint from nodeTaints is meant to stay.
-func findStartupTaint(node *corev1.Node) string {
+// condition, and a taint from nodeTaints is meant to stay, even if the Node registered with it.
+func StartupTaint(node *corev1.Node, declared []v1alpha1.NodeTaint) string {
+	applied, _ := taints.DecodeRecord(node.Annotations[v1alpha1.AppliedTaintsAnnotation])
+	permanent := slices.Concat(declared, applied)
 	for _, t := range node.Spec.Taints {
 		if strings.HasSuffix(t.Key, "not-ready") && t.Key != corev1.TaintNodeNotReady && t.Effect != corev1.TaintEffectPreferNoSchedule &&
-			!slices.ContainsFunc(recordedTaints(node), func(declared v1alpha1.NodeTaint) bool { return declared.Key == t.Key }) {
+			!slices.ContainsFunc(permanent, func(p v1alpha1.NodeTaint) bool { return p.Key == t.Key }) {
 			return t.Key
 		}
 	}
 	return ""
 }
 
-// SchedulabilityChanged accepts the Node events that change the result of [Keeper.WhyUnschedulable].
+// SchedulabilityChanged accepts the Node events that change the result of [Nodes.WhyUnschedulable].
 func SchedulabilityChanged() predicate.Predicate {
 	why := func(o client.Object) string { return whyUnschedulable(o.(*corev1.Node)) }
 	changed := predicate.NewPredicateFuncs(func(o client.Object) bool { return why(o) != "" })

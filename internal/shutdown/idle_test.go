@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package nodes
+package shutdown
 
 import (
 	"context"
@@ -27,15 +27,14 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/record"
 	"k8s.io/utils/ptr"
-	"sigs.k8s.io/cluster-api/controllers/clustercache"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
-	"sigs.k8s.io/controller-runtime/pkg/handler"
-	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/workloadtest"
 )
 
 func TestBlocksShutdown(t *testing.T) {
@@ -63,23 +62,16 @@ func TestBlocksShutdown(t *testing.T) {
 	}
 }
 
-// newKeeper returns a Keeper that uses the given client for the declaration's workload cluster.
-func newKeeper(remote client.Client, d *Declaration) *Keeper {
-	return &Keeper{
-		Clusters: workload.Clusters{
-			ClusterCache: clustercache.NewFakeClusterCache(remote, d.clusterKey(), "test-nodes"), Controller: "test", Secrets: fake.NewClientBuilder().Build(),
-		},
-		APIReader: withDrainRules(),
-		Recorder:  record.NewFakeRecorder(1),
-		Requests:  func(client.ObjectKey) handler.MapFunc { return nil },
-		limiter:   newClusterLimiter(1),
+func newNode(remote client.Client, rules ...string) Node {
+	machine := &clusterv1.Machine{}
+	machine.Status.NodeRef.Name = "node"
+	return Node{
+		Nodes: workloadtest.Connect(&workload.Nodes{}, client.ObjectKey{}, remote), APIReader: withDrainRules(rules...), Lists: &Lists{}, Recorder: &record.FakeRecorder{},
+		Object: machine, Cluster: &clusterv1.Cluster{}, Machine: machine, Taint: v1alpha1.ClosingTaint,
 	}
 }
 
-// TestClose runs a sequence of idle checks on one Node.
-func TestClose(t *testing.T) {
-	g, now := NewWithT(t), time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
-	since := now.Add(-time.Second)
+func TestCloseCountsPodsOnlyAfterTheTaintHasTakenEffect(t *testing.T) {
 	var pods []metav1.PartialObjectMetadata
 	var refusal error
 	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "node", UID: "1"}}
@@ -89,36 +81,46 @@ func TestClose(t *testing.T) {
 			return refusal
 		},
 	}).Build()
-	d := newDeclaration()
-	d.Machine.Status.NodeRef.Name = node.Name
-	k := newKeeper(remote, d)
-	checkIdle := func(after time.Duration) (again time.Duration, err error) {
-		result, err := k.Close(t.Context(), reconcile.Request{}, d, since, now.Add(after))
-		return result.RequeueAfter, err
+	g, n, work := NewWithT(t), newNode(remote), Work{}
+	closeAfter := func(seconds time.Duration) (result workload.Result) {
+		work, result = n.Close(t.Context(), noon.Add(seconds*time.Second))
+		return result
+	}
+	nodeTaints := func() []corev1.Taint {
+		g.Expect(remote.Get(t.Context(), client.ObjectKeyFromObject(node), node)).To(Succeed())
+		return node.Spec.Taints
 	}
 
-	g.Expect(checkIdle(0)).To(Equal(idlePollInterval))
-	g.Expect(remote.Get(t.Context(), client.ObjectKeyFromObject(node), node)).To(Succeed())
-	g.Expect(node.Spec.Taints).To(HaveExactElements(And(HaveField("Key", v1alpha1.ClosingTaint), HaveField("Effect", corev1.TaintEffectNoSchedule))))
-
-	g.Expect(checkIdle(4 * time.Second)).To(Equal(6 * time.Second))
-	g.Expect(d.Work).To(BeNil(), "a Pod may just be bound")
+	g.Expect(closeAfter(0).Requeue()).To(HaveField("RequeueAfter", idlePollInterval))
+	g.Expect(nodeTaints()).To(HaveExactElements(And(HaveField("Key", v1alpha1.ClosingTaint), HaveField("Effect", corev1.TaintEffectNoSchedule))))
+	g.Expect(closeAfter(4).RetryAfter).To(Equal(6 * time.Second))
+	g.Expect(work).To(BeZero(), "the scheduler may be binding a Pod")
 
 	pods = []metav1.PartialObjectMetadata{{ObjectMeta: metav1.ObjectMeta{Namespace: "jobs", Name: "b"}}, {ObjectMeta: metav1.ObjectMeta{Namespace: "jobs", Name: "a"}}}
-	g.Expect(checkIdle(10 * time.Second)).To(Equal(idlePollInterval))
-	g.Expect(d.Work).To(Equal(&v1alpha1.NodeWork{ShutdownSince: metav1.NewTime(since).Rfc3339Copy(), Pods: ptr.To[int32](2), Example: "jobs/a"}))
+	g.Expect(closeAfter(10).RetryAfter).To(Equal(idlePollInterval))
+	g.Expect(work).To(Equal(Work{Pods: ptr.To[int32](2), Example: "jobs/a"}))
 
 	pods, refusal = nil, apierrors.NewServiceUnavailable("overloaded")
-	g.Expect(checkIdle(20 * time.Second)).Error().To(MatchError(refusal))
-	g.Expect(d.Work).To(BeNil(), "no answer: not idle")
+	g.Expect(closeAfter(20)).To(And(HaveField("Outcome", workload.Refused), HaveField("Message", HaveSuffix("overloaded"))))
+	g.Expect(work).To(BeZero(), "a Node whose Pods are unknown is busy")
 
 	refusal = nil
-	g.Expect(checkIdle(30 * time.Second)).To(Equal(idlePollInterval))
-	g.Expect(d.Work.Pods).To(HaveValue(BeZero()))
+	closeAfter(30)
+	g.Expect(work.Pods).To(HaveValue(BeZero()))
+
+	g.Expect(n.Reopen(t.Context()).Outcome).To(Equal(workload.Done))
+	g.Expect(nodeTaints()).To(BeEmpty())
 
 	pods = []metav1.PartialObjectMetadata{{}}
-	g.Expect(checkIdle(40 * time.Second)).To(Equal(idlePollInterval))
 	g.Expect(remote.Delete(t.Context(), node)).To(Succeed())
-	g.Expect(checkIdle(50 * time.Second)).To(BeZero())
-	g.Expect(d.Work.Pods).To(HaveValue(BeZero()), "a Node that was deleted is idle")
+	g.Expect(closeAfter(40).Requeue()).To(BeZero())
+	g.Expect(work.Pods).To(HaveValue(BeZero()), "a deleted Node is idle")
+}
+
+func TestIdleChecksShareDrainRulesForOnePollInterval(t *testing.T) {
+	g, n := NewWithT(t), newNode(nil, "{metadata: {name: a}}")
+	g.Expect(n.readDrainRules(t.Context(), noon)).To(HaveLen(1))
+	n.APIReader = withDrainRules()
+	g.Expect(n.readDrainRules(t.Context(), noon.Add(idlePollInterval-time.Second))).To(HaveLen(1))
+	g.Expect(n.readDrainRules(t.Context(), noon.Add(idlePollInterval))).To(BeEmpty())
 }

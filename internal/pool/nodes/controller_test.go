@@ -1,0 +1,50 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package nodes
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/tools/record"
+	"k8s.io/utils/clock"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/controllers/clustercache"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/workloadtest"
+)
+
+func TestAdvanceKeepsTheProblemUntilTheNextAttempt(t *testing.T) {
+	g, cluster, machine := NewWithT(t), &clusterv1.Cluster{}, &clusterv1.Machine{}
+	cluster.Status.Initialization.InfrastructureProvisioned, machine.Status.NodeRef.Name = ptr.To(true), "node"
+	pool.Shutdown{Stage: pool.Closing, Problem: "rejected"}.SetOn(&machine.ObjectMeta)
+	remote := fake.NewClientBuilder().WithObjects(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "node", UID: "1"}}).Build()
+	r := &Reconciler{Nodes: workloadtest.Connect(&workload.Nodes{}, client.ObjectKey{}, remote), Recorder: &record.FakeRecorder{}, Clock: clock.RealClock{}}
+	state, _ := r.advance(t.Context(), cluster, machine)
+	g.Expect(state).To(Equal(pool.Shutdown{Stage: pool.Closing}))
+
+	r.Nodes.Clusters.ClusterCache = clustercache.NewFakeEmptyClusterCache()
+	state, _ = r.advance(t.Context(), cluster, machine)
+	g.Expect(state.Problem).To(Equal("rejected"), "the manager is still connecting")
+}

@@ -1,0 +1,142 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package workload
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/controllers/clustercache"
+	"sigs.k8s.io/cluster-api/util"
+	"sigs.k8s.io/controller-runtime/pkg/builder"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+	"sigs.k8s.io/controller-runtime/pkg/source"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+)
+
+const (
+	// RequestTimeout limits the total time of one operation on a workload cluster.
+	RequestTimeout = 5 * time.Second
+	// limiterRetry is the requeue delay for a reconcile that hit the per-cluster concurrency limit. Normally,
+	// each reconcile that finishes requeues one waiting reconcile. This delay is a fallback in case that chain
+	// breaks, for example because the requeued object was deleted.
+	limiterRetry = 5 * time.Second
+)
+
+// Nodes lets one controller watch and change the Nodes of workload clusters. An unreachable cluster cannot occupy
+// all of the controller's workers.
+type Nodes struct {
+	// Clusters connects to workload clusters.
+	Clusters Clusters
+	// Requests returns a function that maps the Nodes of a Cluster to the controller's reconcile requests.
+	Requests func(cluster client.ObjectKey) handler.MapFunc
+	// NodeChanged selects the Node events that trigger a reconcile. It defaults to those that affect taints.
+	NodeChanged predicate.Predicate
+
+	controller     controller.Controller
+	limiter        *clusterLimiter
+	searchTimeouts searchTimeouts
+}
+
+// Build adds watches for kubeconfig Secrets and workload cluster connections to b, and calls [requeue.Build].
+// ofCluster maps a Cluster to reconcile requests. workers is the maximum number of concurrent reconciles.
+func (n *Nodes) Build(b *builder.Builder, r reconcile.Reconciler, ofCluster handler.MapFunc, workers int) (err error) {
+	n.controller, err = requeue.Build(b.
+		Watches(&corev1.Secret{}, handler.EnqueueRequestsFromMapFunc(OfKubeconfig(ofCluster)), builder.WithPredicates(KubeconfigChanged())).
+		WatchesRawSource(n.Clusters.Source(ofCluster)).
+		WatchesRawSource(n.Source(workers)), r)
+	return err
+}
+
+// Source creates the per-cluster concurrency limiter and returns the source that requeues waiting reconciles.
+// workers is the controller's maximum number of concurrent reconciles.
+func (n *Nodes) Source(workers int) source.Source {
+	n.limiter = newClusterLimiter(workers)
+	return n.limiter.source()
+}
+
+// Do runs an operation with a timeout, if the cluster is reachable and the concurrency limit allows it. req is
+// the request that the controller is reconciling.
+func (n *Nodes) Do(ctx context.Context, req reconcile.Request, cluster *clusterv1.Cluster, operation func(context.Context) error) Result {
+	key := client.ObjectKeyFromObject(cluster)
+	// A watch ends when its cluster disconnects, so every operation makes sure that the Node watch exists.
+	switch err := n.watchNodes(ctx, key); {
+	case errors.Is(err, clustercache.ErrClusterNotConnected) && n.Clusters.Untried(ctx, cluster):
+		return Result{Outcome: NotConnected, Message: n.explain(ctx, key), RetryAfter: RetryInterval}
+	case errors.Is(err, clustercache.ErrClusterNotConnected):
+		return Result{Outcome: Unreachable, Message: n.explain(ctx, key)} // The ClusterCache triggers a reconcile when it connects.
+	case n.isUnreachable(ctx, key):
+		return Result{Outcome: Unreachable, Message: n.explain(ctx, key), RetryAfter: RetryInterval}
+	case err != nil:
+		return Result{Outcome: Waiting, Err: fmt.Errorf("watching the Nodes of Cluster %s: %w", key.Name, err)}
+	case !n.limiter.tryAcquire(key, req):
+		return Result{Outcome: Waiting, RetryAfter: limiterRetry}
+	}
+	defer n.limiter.release(key)
+	limited, cancel := context.WithTimeout(ctx, RequestTimeout)
+	defer cancel()
+	return n.resultOf(ctx, key, operation(limited))
+}
+
+// isUnreachable reports whether the workload cluster is failing its health probes, or a request has timed out
+// since the last successful probe. No requests are sent to such a cluster, because each would block a worker until
+// it times out.
+func (n *Nodes) isUnreachable(ctx context.Context, cluster client.ObjectKey) bool {
+	return n.Clusters.Silent(ctx, cluster, time.Now()) ||
+		n.limiter.timedOutSince(cluster, n.Clusters.GetHealthCheckingState(ctx, cluster).LastProbeSuccessTime)
+}
+
+// watchNodes starts a watch on the Nodes of a workload cluster, unless one is already running.
+func (n *Nodes) watchNodes(ctx context.Context, cluster client.ObjectKey) error {
+	return n.Clusters.Watch(ctx, cluster, clustercache.NewWatcher(clustercache.WatcherOptions{
+		Name:         n.Clusters.Controller + "-nodes",
+		Watcher:      n.controller,
+		Kind:         &corev1.Node{},
+		EventHandler: handler.EnqueueRequestsFromMapFunc(n.Requests(cluster)),
+		Predicates:   []predicate.Predicate{cmp.Or(n.NodeChanged, nodeChanged())},
+	}))
+}
+
+// nodeChanged accepts Node updates that change the Node's identity, readiness, cordon, deletion state, taints or taint
+// ownership annotations. It filters out kubelet heartbeats.
+func nodeChanged() predicate.Predicate {
+	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
+		before, after := e.ObjectOld.(*corev1.Node), e.ObjectNew.(*corev1.Node)
+		return before.UID != after.UID ||
+			before.Spec.ProviderID != after.Spec.ProviderID ||
+			before.Spec.Unschedulable != after.Spec.Unschedulable ||
+			util.IsNodeReady(before) != util.IsNodeReady(after) ||
+			before.DeletionTimestamp.IsZero() != after.DeletionTimestamp.IsZero() ||
+			before.Annotations[v1alpha1.AppliedTaintsAnnotation] != after.Annotations[v1alpha1.AppliedTaintsAnnotation] ||
+			before.Annotations[taints.MachineTaintsAnnotation] != after.Annotations[taints.MachineTaintsAnnotation] ||
+			!equality.Semantic.DeepEqual(before.Spec.Taints, after.Spec.Taints)
+	}}
+}

@@ -1,0 +1,76 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package workload_test
+
+import (
+	"context"
+	"errors"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/controllers/clustercache"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/workloadtest"
+)
+
+func connect(objects ...client.Object) *workload.Nodes {
+	return workloadtest.Connect(&workload.Nodes{}, client.ObjectKey{}, fake.NewClientBuilder().WithObjects(objects...).Build())
+}
+
+func TestDoClassifiesErrorsAndSkipsAClusterAfterATimeout(t *testing.T) {
+	for name, row := range map[string]struct {
+		err         error
+		first, next workload.Outcome
+	}{
+		"success":                      {nil, workload.Done, workload.Done},
+		"a write conflict":             {taints.ErrStale, workload.Waiting, workload.Done},
+		"a management cluster timeout": {errors.Join(workload.ErrManagementCluster, context.DeadlineExceeded), workload.Waiting, workload.Done},
+		"a rejected request":           {apierrors.NewBadRequest("denied"), workload.Refused, workload.Done},
+		"rejected credentials":         {apierrors.NewUnauthorized(""), workload.Unreachable, workload.Done},
+		"a timeout":                    {context.DeadlineExceeded, workload.Unreachable, workload.Unreachable},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g, n := NewWithT(t), connect()
+			do := func(err error) workload.Outcome {
+				return n.Do(t.Context(), reconcile.Request{}, &clusterv1.Cluster{}, func(context.Context) error { return err }).Outcome
+			}
+			g.Expect(do(row.err)).To(Equal(row.first))
+			g.Expect(do(nil)).To(Equal(row.next))
+		})
+	}
+}
+
+func TestWhyUnschedulableIsUnknownWithoutAConnection(t *testing.T) {
+	g, n := NewWithT(t), connect(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "a"}, Spec: corev1.NodeSpec{Unschedulable: true}})
+	ask := func(node string) []any {
+		why, known := n.WhyUnschedulable(t.Context(), client.ObjectKey{}, node)
+		return []any{why, known}
+	}
+	g.Expect(ask("a")).To(HaveExactElements("Node a is cordoned", true))
+	g.Expect(ask("deleted")).To(HaveExactElements("", true))
+	n.Clusters.ClusterCache = clustercache.NewFakeEmptyClusterCache()
+	g.Expect(ask("a")).To(HaveExactElements("", false))
+}

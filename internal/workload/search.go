@@ -1,0 +1,71 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package workload
+
+import (
+	"context"
+	"maps"
+	"sync"
+	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+const (
+	// searchTimeout limits how long a search waits for the Node cache of a workload cluster to sync.
+	searchTimeout = time.Second
+	// searchBackoff is how long searches in a workload cluster are skipped after one has timed out.
+	searchBackoff = time.Minute
+)
+
+// Search calls read with the cache of a workload cluster, and reports whether it succeeded. Unlike
+// [Nodes.Do], it sends no request and explains no failure.
+func (n *Nodes) Search(ctx context.Context, cluster client.ObjectKey, read func(context.Context, client.Reader) error) bool {
+	cached, err := n.Clusters.GetClient(ctx, cluster)
+	if err != nil || n.searchTimeouts.isRecent(cluster) {
+		return false
+	}
+	ctx, cancel := context.WithTimeout(ctx, searchTimeout)
+	defer cancel()
+	if err = read(ctx, cached); err != nil && ctx.Err() != nil {
+		n.searchTimeouts.record(cluster)
+	}
+	return err == nil
+}
+
+// searchTimeouts holds the time at which a search last timed out in each workload cluster. The zero value is
+// ready to use.
+type searchTimeouts struct {
+	mu sync.Mutex
+	at map[client.ObjectKey]time.Time
+}
+
+func (s *searchTimeouts) record(cluster client.ObjectKey) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.at == nil {
+		s.at = map[client.ObjectKey]time.Time{}
+	}
+	maps.DeleteFunc(s.at, func(_ client.ObjectKey, t time.Time) bool { return time.Since(t) >= searchBackoff })
+	s.at[cluster] = time.Now()
+}
+
+func (s *searchTimeouts) isRecent(cluster client.ObjectKey) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return time.Since(s.at[cluster]) < searchBackoff
+}
