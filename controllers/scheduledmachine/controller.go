@@ -44,10 +44,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/preflight"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/throttle"
 )
 
 const controllerName = "scheduledmachine"
@@ -100,12 +103,12 @@ type Reconciler struct {
 	// value. If it is empty, all objects are reconciled.
 	WatchFilterValue string
 
-	childWatcher childWatcher
+	childWatcher providers.Watcher
 	queue        queue
 	expectations expectations
-	preflight    preflight
-	throttle     deletionThrottle
-	writes       writeLimiter
+	preflight    preflight.Checker
+	deletions    throttle.Deletions
+	writes       throttle.Writes
 	// creationsInFlight is the number of reconciles that are currently creating a Machine.
 	creationsInFlight atomic.Int32
 }
@@ -117,7 +120,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	// spec.priority is implemented as the priority in the work queue.
 	options.UsePriorityQueue = ptr.To(true)
 	r.expectations = newExpectations()
-	r.writes.workers = cmp.Or(options.MaxConcurrentReconciles, mgr.GetControllerOptions().MaxConcurrentReconciles)
+	r.writes.Workers = cmp.Or(options.MaxConcurrentReconciles, mgr.GetControllerOptions().MaxConcurrentReconciles)
 
 	c, err := ctrl.NewControllerManagedBy(mgr).
 		Named(controllerName).
@@ -126,7 +129,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		Watches(&clusterv1.Machine{}, enqueueOwner(), builder.WithPredicates(r.expectations.clearOnMachineEvents())).
 		Watches(&clusterv1.Machine{}, r.warnAboutDrainTimeouts()).
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(index.ScheduledMachinesOf(r.Client)),
-			builder.WithPredicates(filter, predicate.Or[client.Object](index.ClusterLifecycle(), clusterFingerprintChanged))).
+			builder.WithPredicates(filter, predicate.Or[client.Object](index.ClusterLifecycle(), preflight.ClusterChanged))).
 		Watches(&v1alpha1.ScheduleOverride{}, handler.EnqueueRequestsFromMapFunc(overrides.MapToTarget(v1alpha1.ScheduledMachineOverrideSuffix))).
 		Watches(&v1alpha1.ScheduleOverride{}, enqueueScheduleUsers(r.Client)).
 		Watches(&v1alpha1.SharedSchedule{}, enqueueScheduleUsers(r.Client), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
@@ -138,7 +141,9 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	if err != nil {
 		return err
 	}
-	r.childWatcher.controller, r.childWatcher.cache, r.childWatcher.scheme, r.childWatcher.log = c, mgr.GetCache(), mgr.GetScheme(), log
+	r.childWatcher.Start = func(kind client.Object) error {
+		return c.Watch(source.Kind(mgr.GetCache(), kind, enqueueOwner(), predicates.ResourceIsChanged(mgr.GetScheme(), log), predicates.ResourceNotPaused(mgr.GetScheme(), log)))
+	}
 	return nil
 }
 
@@ -147,8 +152,8 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (_ ctrl.Result, reterr error) {
 	sm := &v1alpha1.ScheduledMachine{}
 	if err := r.Client.Get(ctx, req.NamespacedName, sm); err != nil || !index.Ours(sm, r.WatchFilterValue) {
-		r.preflight.forget(req.NamespacedName)
-		r.writes.forget(req.NamespacedName)
+		r.preflight.Forget(req.NamespacedName)
+		r.writes.Forget(req.NamespacedName)
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	ctx = ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx).WithValues("cluster", sm.Spec.ClusterName))
@@ -183,8 +188,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (_ ctrl.Re
 		o, next, stepErr = r.runSteps(ctx, o)
 		err = errors.Join(err, stepErr)
 	}
-	if err == nil && next.postponed.isBrief() {
-		return ctrl.Result{Priority: requeuePriority(sm), RequeueAfter: next.postponed.hangingFor}, nil
+	if err == nil && next.postponed.IsBrief() {
+		return ctrl.Result{Priority: requeuePriority(sm), RequeueAfter: next.postponed.HangingFor}, nil
 	}
 	if isDeleting(o.sm) && len(o.sm.Finalizers) == 0 {
 		return ctrl.Result{}, err // The last finalizer was removed, so there is no status to write.
@@ -195,17 +200,13 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (_ ctrl.Re
 	}
 	err = errors.Join(err, recordErr)
 	s = newStatusBuilder(o, next, err)
-	if err == nil {
-		if r.shouldDeferStatus(s) {
-			return requeueSoon, nil
-		}
-		r.runPreflight(ctx, s)
-	} else {
-		r.reportFailedCreation(s, err)
+	if err == nil && r.shouldDeferStatus(s) {
+		return requeueSoon, nil
 	}
+	r.setObjectsValid(ctx, s, err)
 	r.setMachineUpToDate(ctx, s)
 	s.deletionRemedy = r.diagnoseDeletion(ctx, o)
-	s.computeStatus(func(gk schema.GroupKind) (schema.GroupVersionKind, error) { return r.servedVersion(ctx, gk) })
+	s.computeStatus(func(gk schema.GroupKind) (schema.GroupVersionKind, error) { return r.objects().ServedVersion(ctx, gk) })
 	if err = errors.Join(err, r.writeStatus(ctx, s, o.sm), r.writeUpToDateCondition(ctx, s), r.reconcileOverride(ctx, s)); err != nil {
 		return ctrl.Result{Priority: requeuePriority(sm)}, err
 	}
@@ -238,7 +239,7 @@ func (r *Reconciler) ensureMetadata(ctx context.Context, o observed) (written bo
 		controllerutil.AddFinalizer(sm, v1alpha1.ScheduledMachineFinalizer)
 		sm.OwnerReferences = slices.DeleteFunc(sm.OwnerReferences, isLegacyOwner)
 	}); err != nil {
-		return false, asProblem(v1alpha1.CreateFailedReason, fmt.Errorf("updating the finalizers and owners of the ScheduledMachine: %w", err))
+		return false, status.AsProblem(v1alpha1.CreateFailedReason, fmt.Errorf("updating the finalizers and owners of the ScheduledMachine: %w", err))
 	}
 	return true, nil
 }
@@ -286,7 +287,7 @@ func (r *Reconciler) runSteps(ctx context.Context, o observed) (observed, step, 
 		}
 		after, postponed, err := r.runLimitedStep(ctx, o, next)
 		if postponed != nil {
-			return o, postponed.postpone(o, next), nil
+			return o, postpone(o, next, postponed), nil
 		}
 		if err != nil {
 			return o, next, err
@@ -299,7 +300,7 @@ func (r *Reconciler) runSteps(ctx context.Context, o observed) (observed, step, 
 func (r *Reconciler) runStep(ctx context.Context, o observed, next step) (observed, error) {
 	switch next.action {
 	case actionCreate:
-		if r.DeletePredecessorNodes != nil && o.machine == nil && o.sm.Status.LastScheduledTime == nil && o.children.bootstrap == nil {
+		if r.DeletePredecessorNodes != nil && o.machine == nil && o.sm.Status.LastScheduledTime == nil && o.children.Bootstrap == nil {
 			if err := r.DeletePredecessorNodes(ctx, o.sm); err != nil {
 				return o, err
 			}

@@ -64,9 +64,9 @@ func TestRunStepsKeepsMachineIfInfrastructureIsNotCachedYet(t *testing.T) {
 	g := NewWithT(t)
 	o := newObserved(schedule.On, func(o *observed) { o.version = "v1.36.4" }, running)
 	o.machine.Spec.ProviderID, o.machine.Status = "host://1", clusterv1.MachineStatus{}
-	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{o.children.infrastructure.GroupVersionKind().GroupVersion(), o.children.bootstrap.GroupVersionKind().GroupVersion()})
+	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{o.children.Infrastructure.GroupVersionKind().GroupVersion(), o.children.Bootstrap.GroupVersionKind().GroupVersion()})
 	there := []client.Object{o.machine}
-	for _, obj := range o.children.all() {
+	for _, obj := range o.children.All() {
 		obj.SetNamespace(o.sm.Namespace)
 		obj.SetOwnerReferences([]metav1.OwnerReference{ownerReference(o.sm, scheduledMachineKind)})
 		mapper.Add(obj.GroupVersionKind(), meta.RESTScopeNamespace)
@@ -74,7 +74,7 @@ func TestRunStepsKeepsMachineIfInfrastructureIsNotCachedYet(t *testing.T) {
 	}
 	c := fake.NewClientBuilder().WithScheme(newScheme()).WithRESTMapper(mapper).WithObjects(there...).Build()
 	r := &Reconciler{Client: c, APIReader: c, Recorder: record.NewFakeRecorder(1), expectations: newExpectations()}
-	o.children.infrastructure = nil
+	o.children.Infrastructure = nil
 	after, next, err := r.runSteps(t.Context(), o)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(next).To(Equal(step{}))

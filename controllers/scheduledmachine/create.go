@@ -19,7 +19,6 @@ package scheduledmachine
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"maps"
@@ -28,20 +27,19 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/controllers/external"
 	"sigs.k8s.io/cluster-api/util"
-	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/cluster-api/util/labels/format"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/preflight"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/providers"
 )
 
 // createNext creates the first missing object in this order: bootstrap object, infrastructure object,
@@ -52,13 +50,13 @@ import (
 // finish deleting an infrastructure object that had no Machine, which would block all later windows.
 func (r *Reconciler) createNext(ctx context.Context, o observed) (observed, error) {
 	switch {
-	case o.isMissing(o.sources.bootstrap):
-		return r.createChild(ctx, o, o.sources.bootstrap)
-	case o.isMissing(o.sources.infrastructure):
+	case o.isMissing(o.sources.Bootstrap):
+		return r.createChild(ctx, o, o.sources.Bootstrap)
+	case o.isMissing(o.sources.Infrastructure):
 		if err := r.checkMachineAccepted(ctx, o); err != nil {
 			return o, err
 		}
-		return r.createChild(ctx, o, o.sources.infrastructure)
+		return r.createChild(ctx, o, o.sources.Infrastructure)
 	default:
 		return r.createMachine(ctx, o)
 	}
@@ -67,19 +65,19 @@ func (r *Reconciler) createNext(ctx context.Context, o observed) (observed, erro
 // checkMachineAccepted creates the Machine in a dry run. To save a request while many windows open, it relies on a
 // successful preflight check, unless the provider is known to depend on the Machine for deletion.
 func (r *Reconciler) checkMachineAccepted(ctx context.Context, o observed) error {
-	valid := o.currentObjectsValid()
-	if o.machine != nil || valid != nil && valid.Status == metav1.ConditionTrue && !needsMachineForDeletion(o.sources.infrastructure.kind) {
+	valid := preflight.Current(o.sm)
+	if o.machine != nil || valid != nil && valid.Status == metav1.ConditionTrue && !providers.NeedsMachineForDeletion(o.sources.Infrastructure.Kind) {
 		return nil
 	}
-	err := r.createObject(ctx, o.newMachine(), client.DryRunAll)
-	if client.IgnoreAlreadyExists(err) == nil || strings.Contains(err.Error(), dryRunUnsupported) {
+	err := r.objects().Create(ctx, o.newMachine(), client.DryRunAll)
+	if client.IgnoreAlreadyExists(err) == nil || strings.Contains(err.Error(), providers.DryRunUnsupported) {
 		return nil
 	}
 	return fmt.Errorf("creating Machine %s: %w", o.sm.Name, err)
 }
 
-func (r *Reconciler) createChild(ctx context.Context, o observed, c childSource) (observed, error) {
-	if err := r.checkContract(ctx, c); err != nil {
+func (r *Reconciler) createChild(ctx context.Context, o observed, c providers.Source) (observed, error) {
+	if err := r.objects().CheckContract(ctx, c); err != nil {
 		return o, err
 	}
 	obj, template, err := r.newChild(ctx, o, c)
@@ -87,161 +85,43 @@ func (r *Reconciler) createChild(ctx context.Context, o observed, c childSource)
 		return o, err
 	}
 	if template != nil {
-		if err := r.ensureTemplateOwner(ctx, o.cluster, template); err != nil {
+		if err := r.objects().EnsureTemplateOwner(ctx, o.cluster, template); err != nil {
 			return o, err
 		}
 	}
-	switch err = r.createObject(ctx, obj); {
+	switch err = r.objects().Create(ctx, obj); {
 	case err == nil:
 		ctrl.LoggerFrom(ctx).Info("Created bootstrap or infrastructure object", "kind", obj.GetKind(), "name", obj.GetName())
 	case apierrors.IsAlreadyExists(err): // The cache is stale. Read the existing object to find out who owns it.
-		obj, err = r.getChild(ctx, c.kind, o.sm, true)
+		obj, err = r.objects().Get(ctx, c.Kind, o.sm, true)
 		// The object was deleted in the meantime, or its API version is not served yet. Return a Conflict error, so
 		// that the reconcile is retried without reporting a failure.
 		if err == nil && obj == nil {
-			err = apierrors.NewConflict(schema.GroupResource{Group: c.kind.Group, Resource: c.kind.Kind}, o.sm.Name, errors.New("the API server reported that the object already exists, but reading it returned NotFound"))
+			err = apierrors.NewConflict(schema.GroupResource{Group: c.Kind.Group, Resource: c.Kind.Kind}, o.sm.Name, errors.New("the API server reported that the object already exists, but reading it returned NotFound"))
 		}
 	default:
-		err = c.wrapCreateError(obj, err)
+		err = c.WrapCreateError(obj, err)
 	}
 	if err != nil {
 		return o, err
 	}
-	return o.withChild(c.kind, obj), nil
-}
-
-// checkContract returns an error unless the CRD of the kind has a Cluster API contract label. Without this
-// check, a user could use a ScheduledMachine to create any kind of object that the manager may create.
-func (r *Reconciler) checkContract(ctx context.Context, c childSource) error {
-	crd, err := r.getCRDMetadata(ctx, c.kind)
-	switch {
-	case apierrors.IsNotFound(err):
-		return fmt.Errorf("spec.%s refers to kind %s, but there is no CustomResourceDefinition %s: install its provider", c.specField(), c.kind, crd.Name)
-	case err != nil:
-		return err
-	}
-	for label := range crd.Labels {
-		if strings.HasPrefix(label, clusterv1.GroupVersion.Group+"/v1beta") {
-			return nil
-		}
-	}
-	return fmt.Errorf("spec.%s refers to kind %s, whose CustomResourceDefinition %s has no contract label %s/v1beta*; "+
-		"use a kind from a Cluster API provider", c.specField(), c.kind, crd.Name, clusterv1.GroupVersion.Group)
+	return o.withChild(c.Kind, obj), nil
 }
 
 // newChild builds the bootstrap or infrastructure object without creating it. If the object is cloned,
 // newChild also returns the template.
-func (r *Reconciler) newChild(ctx context.Context, o observed, c childSource) (obj, template *unstructured.Unstructured, err error) {
-	if c.embedded != nil {
-		obj, err = fromEmbedded(c.embedded)
-	} else {
-		obj, template, err = r.fromTemplate(ctx, o.sm, c)
-	}
-	if err != nil {
+func (r *Reconciler) newChild(ctx context.Context, o observed, c providers.Source) (obj, template *unstructured.Unstructured, err error) {
+	if obj, template, err = r.objects().Build(ctx, o.sm, c); err != nil {
 		return nil, nil, err
 	}
-	if c.pendingTaint {
-		if err := addPendingTaint(obj); err != nil {
-			return nil, nil, fmt.Errorf("spec.%s: cannot add the taint for holdUntilTainted to the %s: %w", c.specField(), obj.GetKind(), err)
-		}
-	}
-	obj.SetName(o.sm.Name)
-	obj.SetNamespace(o.sm.Namespace)
 	labels, _ := templateMetadata(o.sm.Spec)
 	obj.SetLabels(withManagedLabels(o.sm, labels, obj.GetLabels()))
-	annotations.AddAnnotations(obj, map[string]string{v1alpha1.SourceHashAnnotation: c.hash})
 	// This is not a controller reference, because Cluster API sets the Machine as the controller.
 	obj.SetOwnerReferences([]metav1.OwnerReference{ownerReference(o.sm, scheduledMachineKind)})
-	if secret := o.userDataSecretName(obj); secret != "" && o.machine == nil {
+	if secret := providers.UserDataSecretName(o.sm, o.sources.Bootstrap.Kind, obj); secret != "" && o.machine == nil {
 		_, err = r.checkSecretName(ctx, o, secret)
 	}
 	return obj, template, err
-}
-
-func fromEmbedded(e *v1alpha1.EmbeddedObject) (*unstructured.Unstructured, error) {
-	obj := &unstructured.Unstructured{Object: map[string]any{}}
-	if len(e.Spec.Raw) > 0 {
-		spec := map[string]any{}
-		if err := json.Unmarshal(e.Spec.Raw, &spec); err != nil {
-			return nil, fmt.Errorf("reading the embedded spec of %s: %w", e.Kind, err)
-		}
-		obj.Object["spec"] = spec
-	}
-	obj.SetAPIVersion(e.APIVersion)
-	obj.SetKind(e.Kind)
-	if e.Metadata != nil {
-		obj.SetLabels(e.Metadata.Labels)
-		obj.SetAnnotations(e.Metadata.Annotations)
-	}
-	return obj, nil
-}
-
-// fromTemplate clones a template in the same way as a MachineDeployment. It returns the clone and the
-// template.
-func (r *Reconciler) fromTemplate(ctx context.Context, sm *v1alpha1.ScheduledMachine, c childSource) (obj, template *unstructured.Unstructured, err error) {
-	template, err = external.GetObjectFromContractVersionedRef(ctx, r.APIReader, clusterv1.ContractVersionedObjectReference{
-		APIGroup: c.template.APIGroup, Kind: c.template.Kind, Name: c.template.Name,
-	}, sm.Namespace)
-	switch {
-	case apierrors.IsForbidden(err) || err != nil && isInconclusive(err):
-		return nil, nil, fmt.Errorf("reading %s %s: %w", c.template.Kind, c.template.Name, err)
-	case apierrors.IsNotFound(err):
-		return nil, nil, &problem{v1alpha1.TemplateNotFoundReason, fmt.Sprintf("spec.%s: %s %s in namespace %s does not exist; create the template or refer to a different one",
-			c.specField(), c.template.Kind, c.template.Name, sm.Namespace)}
-	case err != nil:
-		return nil, nil, &problem{v1alpha1.TemplateNotFoundReason, fmt.Sprintf("spec.%s: %s %s in namespace %s: %v; create the template or refer to a different one",
-			c.specField(), c.template.Kind, c.template.Name, sm.Namespace, err)}
-	}
-	obj, err = external.GenerateTemplate(&external.GenerateTemplateInput{
-		Template:    template,
-		TemplateRef: &corev1.ObjectReference{APIVersion: template.GetAPIVersion(), Kind: template.GetKind(), Name: template.GetName()},
-		Namespace:   sm.Namespace,
-		Name:        sm.Name,
-		ClusterName: sm.Spec.ClusterName,
-	})
-	return obj, template, err
-}
-
-// ensureTemplateOwner adds the Cluster as an owner of the template, as Cluster API does for the templates
-// of MachineDeployments. `clusterctl move` does not move a template that has no owner.
-func (r *Reconciler) ensureTemplateOwner(ctx context.Context, cluster *clusterv1.Cluster, template *unstructured.Unstructured) error {
-	owner := clusterOwner(cluster)
-	if util.HasExactOwnerRef(template.GetOwnerReferences(), owner) {
-		return nil
-	}
-	original := template.DeepCopy()
-	template.SetOwnerReferences(util.EnsureOwnerRef(template.GetOwnerReferences(), owner))
-	if err := r.Client.Patch(ctx, template, client.MergeFromWithOptions(original, client.MergeFromWithOptimisticLock{}), client.FieldOwner(v1alpha1.FieldManager)); err != nil {
-		return fmt.Errorf("adding the Cluster as an owner of %s %s: %w", template.GetKind(), template.GetName(), err)
-	}
-	return nil
-}
-
-// emptySpecError is part of the API server's error message for a CRD that rejects an empty spec.
-const emptySpecError = "spec in body should have at least 1 properties"
-
-// createObject creates an object. If the API server rejects an empty spec, it retries without the spec. An
-// empty spec is not dropped up front, because other kinds require it or need it for defaulting.
-func (r *Reconciler) createObject(ctx context.Context, o client.Object, options ...client.CreateOption) error {
-	options = append(options, client.FieldOwner(v1alpha1.FieldManager))
-	err := r.Client.Create(ctx, o, options...)
-	if meta.IsNoMatchError(err) {
-		if served, mappingErr := r.Client.RESTMapper().RESTMapping(o.GetObjectKind().GroupVersionKind().GroupKind()); mappingErr == nil {
-			return fmt.Errorf("%w: use apiVersion %s and update the fields to match", err, served.GroupVersionKind.GroupVersion())
-		}
-	}
-	child, ok := o.(*unstructured.Unstructured)
-	if !ok || !apierrors.IsInvalid(err) || !strings.Contains(err.Error(), emptySpecError) {
-		return err
-	}
-	delete(child.Object, "spec")
-	return r.Client.Create(ctx, child, options...)
-}
-
-// wrapCreateError adds the object's kind and name, and the spec field that defines it, to a creation
-// error.
-func (c childSource) wrapCreateError(obj *unstructured.Unstructured, err error) error {
-	return fmt.Errorf("creating %s %s from spec.%s: %w", obj.GetKind(), obj.GetName(), c.specField(), err)
 }
 
 func (r *Reconciler) createMachine(ctx context.Context, o observed) (observed, error) {
@@ -273,10 +153,10 @@ func (o observed) newMachine() *clusterv1.Machine {
 			Namespace:   o.sm.Namespace,
 			Name:        o.sm.Name,
 			Labels:      withManagedLabels(o.sm, labels),
-			Annotations: util.MergeMap(map[string]string{v1alpha1.SourceHashAnnotation: machineSourceHash(spec)}, annotations),
+			Annotations: util.MergeMap(map[string]string{v1alpha1.SourceHashAnnotation: providers.MachineHash(spec).String()}, annotations),
 			// The Cluster is an additional owner. When the Cluster is deleted, Cluster API then deletes the Machine as
 			// soon as the Cluster's lifecycle hooks allow it, even if this controller is not running.
-			OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(o.sm, scheduledMachineKind), clusterOwner(o.cluster)},
+			OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(o.sm, scheduledMachineKind), providers.ClusterOwner(o.cluster)},
 			// Set Cluster API's finalizer at creation, as MachineSets do. This guarantees that Cluster API cleans up
 			// after the Machine, and saves it one write.
 			Finalizers: []string{clusterv1.MachineFinalizer},
@@ -287,15 +167,15 @@ func (o observed) newMachine() *clusterv1.Machine {
 			FailureDomain:     spec.FailureDomain,
 			ReadinessGates:    readinessGates(spec),
 			MinReadySeconds:   spec.MinReadySeconds,
-			InfrastructureRef: o.contractReference(o.sources.infrastructure),
-			Bootstrap:         clusterv1.Bootstrap{ConfigRef: o.contractReference(o.sources.bootstrap)},
+			InfrastructureRef: o.contractReference(o.sources.Infrastructure),
+			Bootstrap:         clusterv1.Bootstrap{ConfigRef: o.contractReference(o.sources.Bootstrap)},
 			Deletion:          withDeletionTimeouts(clusterv1.MachineDeletionSpec{}, spec),
 		},
 	}
 }
 
-func (o observed) contractReference(c childSource) clusterv1.ContractVersionedObjectReference {
-	return clusterv1.ContractVersionedObjectReference{APIGroup: c.kind.Group, Kind: c.kind.Kind, Name: o.sm.Name}
+func (o observed) contractReference(c providers.Source) clusterv1.ContractVersionedObjectReference {
+	return clusterv1.ContractVersionedObjectReference{APIGroup: c.Kind.Group, Kind: c.Kind.Kind, Name: o.sm.Name}
 }
 
 func readinessGates(spec v1alpha1.ScheduledMachineSpec) (gates []clusterv1.MachineReadinessGate) {

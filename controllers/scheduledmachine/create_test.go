@@ -23,11 +23,6 @@ import (
 
 	. "github.com/onsi/gomega"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/apimachinery/pkg/util/validation/field"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
@@ -36,51 +31,6 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
-
-func TestCreateObjectOmitsRejectedEmptySpec(t *testing.T) {
-	spec := field.NewPath("spec")
-	for name, row := range map[string]struct {
-		refused *field.Error // of an object that has a spec
-		made    bool
-	}{
-		"as a KubeadmConfig":                           {field.Invalid(spec, map[string]any{}, "spec in body should have at least 1 properties"), true},
-		"as a DevMachine, which needs something in it": {field.Required(spec.Child("backend"), ""), false},
-	} {
-		t.Run(name, func(t *testing.T) {
-			g := NewWithT(t)
-			obj, err := fromEmbedded(&v1alpha1.EmbeddedObject{APIVersion: "example.com/v1", Kind: "Config", Spec: runtime.RawExtension{Raw: []byte(`{}`)}})
-			g.Expect(err).NotTo(HaveOccurred())
-			obj.SetName("worker")
-			c := fake.NewClientBuilder().WithInterceptorFuncs(interceptor.Funcs{
-				Create: func(_ context.Context, _ client.WithWatch, o client.Object, _ ...client.CreateOption) error {
-					if _, has := o.(*unstructured.Unstructured).Object["spec"]; has {
-						return apierrors.NewInvalid(o.GetObjectKind().GroupVersionKind().GroupKind(), o.GetName(), field.ErrorList{row.refused})
-					}
-					return nil
-				},
-			}).Build()
-			err = (&Reconciler{Client: c}).createObject(t.Context(), obj)
-			g.Expect(err == nil).To(Equal(row.made), "%v", err)
-		})
-	}
-}
-
-func TestCreateObjectSuggestsServedVersion(t *testing.T) {
-	g, kind := NewWithT(t), schema.GroupKind{Group: "infrastructure.cluster.x-k8s.io", Kind: "HostMachine"}
-	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{{Group: kind.Group, Version: "v1beta2"}})
-	mapper.Add(kind.WithVersion("v1beta2"), meta.RESTScopeNamespace)
-	mapping := interceptor.Funcs{Create: func(_ context.Context, _ client.WithWatch, o client.Object, _ ...client.CreateOption) error {
-		_, err := mapper.RESTMapping(kind, o.GetObjectKind().GroupVersionKind().Version)
-		return err
-	}}
-	r := &Reconciler{Client: fake.NewClientBuilder().WithRESTMapper(mapper).WithInterceptorFuncs(mapping).Build()}
-	obj := &unstructured.Unstructured{}
-	obj.SetGroupVersionKind(kind.WithVersion("v1beta2"))
-	g.Expect(r.createObject(t.Context(), obj)).To(Succeed())
-	obj.SetGroupVersionKind(kind.WithVersion("v1"))
-	g.Expect(r.createObject(t.Context(), obj)).To(MatchError(
-		`no matches for kind "HostMachine" in version "infrastructure.cluster.x-k8s.io/v1": use apiVersion infrastructure.cluster.x-k8s.io/v1beta2 and update the fields to match`))
-}
 
 func TestWithDeletionTimeoutsIsNeverUnlimited(t *testing.T) {
 	for value, seconds := range map[string][2]int32{"": {300, 1800}, "0s": {1, 1}, "1s": {1, 1}, "90s": {90, 90}, "24h": {86400, 86400}} {
@@ -109,7 +59,7 @@ func TestNewChildWithHoldUntilTainted(t *testing.T) {
 			g, o := NewWithT(t), newObserved(schedule.On, func(o *observed) {
 				o.sm.Spec.HoldUntilTainted, o.sm.Spec.BootstrapSpec.Kind, o.sm.Spec.BootstrapSpec.Spec.Raw = row.hold, row.kind, []byte(row.spec)
 			})
-			obj, _, err := (&Reconciler{}).newChild(t.Context(), o, o.sources.bootstrap)
+			obj, _, err := (&Reconciler{}).newChild(t.Context(), o, o.sources.Bootstrap)
 			if row.wantErr != "" {
 				g.Expect(err).To(MatchError(And(HavePrefix("spec.bootstrapSpec: "), HaveSuffix(row.wantErr))))
 				return

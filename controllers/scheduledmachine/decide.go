@@ -30,8 +30,11 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/throttle"
 )
 
 // desiredState specifies whether the Machine should exist, and why.
@@ -80,10 +83,10 @@ type step struct {
 	// deletionCause explains in the Event and the log why the Machine is being deleted.
 	deletionCause string
 	// postponed is set if the write was not sent because similar requests are hanging.
-	postponed *postponement
+	postponed *throttle.Postponement
 	// problem is a failure that the user must fix, and err is a failure that is retried with backoff. Both are
 	// reported in status.
-	problem *problem
+	problem *status.Problem
 	err     error
 }
 
@@ -200,7 +203,7 @@ func decideRunning(o observed) step {
 			return deleteBecause(o.message)
 		case collections.IsUnhealthyAndOwnerRemediated(o.machine):
 			return deleteBecause("a MachineHealthCheck found it unhealthy. " + o.message)
-		case o.sm.Spec.ShutdownWhenIdle && o.sm.Status.NodeRef == nil && capi.HasNoNode(o.machine) && !deletionWouldHang(o.machine):
+		case o.sm.Spec.ShutdownWhenIdle && o.sm.Status.NodeRef == nil && capi.HasNoNode(o.machine) && !providers.DeletionWouldHang(o.machine):
 			return deleteBecause("it has no Node, so it runs no Pods. " + o.message)
 		case o.isNodeIdle():
 			return deleteBecause("its Node is idle. " + o.message)
@@ -217,15 +220,15 @@ func decideRunning(o observed) step {
 		return step{err: o.readErr}
 	case o.nameConflict != nil:
 		return step{problem: nameTaken(o.nameConflict)}
-	case o.isMissing(o.sources.infrastructure) && o.machine.Spec.ProviderID != "":
+	case o.isMissing(o.sources.Infrastructure) && o.machine.Spec.ProviderID != "":
 		// This happens if clusterctl moved the Machine while it was being deleted, because a move does not
 		// preserve the deletion timestamp.
 		return deleteBecause("its infrastructure object no longer exists")
-	case o.isOutdatedWithoutHost() && !deletionWouldHang(o.machine):
+	case o.isOutdatedWithoutHost() && !providers.DeletionWouldHang(o.machine):
 		return deleteBecause("the spec changed before it had a host, so it will be replaced")
 	case o.terminatingChild() != nil:
 		return waitForDeletion(o.terminatingChild())
-	case slices.ContainsFunc(o.sources.all(), o.isMissing):
+	case slices.ContainsFunc(o.sources.All(), o.isMissing):
 		return step{action: actionCreate}
 	default:
 		return step{}

@@ -48,10 +48,10 @@ func TestDecide(t *testing.T) {
 		{"open: its Machine", newObserved(schedule.On, running), actionNone, ""},
 		{"open: its Machine, not as the spec has it", newObserved(schedule.On, running, shortDrainTimeout), actionUpdateMachine, ""},
 		{"open: its Machine, which an object is missing of", newObserved(schedule.On, running, func(o *observed) {
-			o.machine.Status.Initialization.InfrastructureProvisioned, o.children.bootstrap = nil, nil
+			o.machine.Status.Initialization.InfrastructureProvisioned, o.children.Bootstrap = nil, nil
 		}), actionCreate, ""},
 		{"open: its Machine, moved after its host was gone", newObserved(schedule.On, running, func(o *observed) {
-			o.machine.Status.Initialization.InfrastructureProvisioned, o.machine.Spec.ProviderID, o.children.infrastructure = nil, "host://1", nil
+			o.machine.Status.Initialization.InfrastructureProvisioned, o.machine.Spec.ProviderID, o.children.Infrastructure = nil, "host://1", nil
 		}), actionDeleteMachine, deleting},
 		{"open: its Machine, marked by a MachineHealthCheck", newObserved(schedule.On, unhealthy), actionDeleteMachine, deleting},
 		{"open: a Machine without a host", newObserved(schedule.On, provisioning, checked()), actionNone, ""},

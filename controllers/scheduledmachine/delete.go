@@ -115,7 +115,7 @@ func (r *Reconciler) deleteIfClusterGone(ctx context.Context, sm *v1alpha1.Sched
 	if err == nil || status.IsStaleWrite(err) {
 		return true, nil
 	}
-	return false, asProblem(v1alpha1.DeleteFailedReason, fmt.Errorf("deleting the ScheduledMachine after its Cluster %s was deleted: %w", sm.Spec.ClusterName, err))
+	return false, status.AsProblem(v1alpha1.DeleteFailedReason, fmt.Errorf("deleting the ScheduledMachine after its Cluster %s was deleted: %w", sm.Spec.ClusterName, err))
 }
 
 // deletionStage describes the step of a Machine's deletion that Cluster API is working on.

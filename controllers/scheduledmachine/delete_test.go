@@ -103,7 +103,7 @@ func TestDecideReportsDeletionStage(t *testing.T) {
 }
 
 func TestDecideReportsBlockingFinalizers(t *testing.T) {
-	o := newObserved(schedule.Off, withChildren, func(o *observed) { o.children.infrastructure.SetFinalizers([]string{"example.com/mine"}) })
+	o := newObserved(schedule.Off, withChildren, func(o *observed) { o.children.Infrastructure.SetFinalizers([]string{"example.com/mine"}) })
 	NewWithT(t).Expect(decide(o).message).To(Equal("Waiting for DockerMachine worker to be deleted: blocked by finalizers example.com/mine"))
 }
 

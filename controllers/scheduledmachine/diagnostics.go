@@ -81,7 +81,7 @@ func (r *Reconciler) diagnoseDeletion(ctx context.Context, o observed) string {
 	}
 	// The hints are optional, so objects that cannot be read are left out.
 	o = r.readChildren(ctx, o)
-	return finalizerHints(append(o.children.all(), o.previousKindChildren...))
+	return finalizerHints(append(o.children.All(), o.previousKindChildren...))
 }
 
 func finalizerHints(objects []*unstructured.Unstructured) string {

@@ -17,15 +17,10 @@ limitations under the License.
 package scheduledmachine
 
 import (
-	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
-	"sigs.k8s.io/controller-runtime/pkg/source"
 )
-
-type stubController struct{ controller.Controller }
-
-func (stubController) Watch(source.Source) error { return nil }
 
 type stubQueue struct {
 	priorityqueue.PriorityQueue[reconcile.Request]
@@ -35,6 +30,6 @@ func (stubQueue) AddWithOpts(priorityqueue.AddOpts, ...reconcile.Request) {}
 
 // WithoutManager prepares a Reconciler for a test that calls Reconcile itself.
 func WithoutManager(r *Reconciler) *Reconciler {
-	r.expectations, r.childWatcher.controller, r.queue = newExpectations(), stubController{}, stubQueue{}
+	r.expectations, r.childWatcher.Start, r.queue = newExpectations(), func(client.Object) error { return nil }, stubQueue{}
 	return r
 }

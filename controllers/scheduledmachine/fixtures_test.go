@@ -30,6 +30,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -64,25 +65,25 @@ func newObserved(w schedule.Wants, changes ...change) observed {
 	for _, c := range changes {
 		c(&o)
 	}
-	o.sources = childSources(o.sm.Spec)
+	o.sources = providers.Sources(o.sm.Spec)
 	return o
 }
 
 // withChildren adds bootstrap and infrastructure objects that match the spec.
 func withChildren(o *observed) {
-	for _, c := range childSources(o.sm.Spec).all() {
+	for _, c := range providers.Sources(o.sm.Spec).All() {
 		obj := &unstructured.Unstructured{}
-		obj.SetGroupVersionKind(c.kind.WithVersion("v1"))
+		obj.SetGroupVersionKind(c.Kind.WithVersion("v1"))
 		obj.SetName(o.sm.Name)
-		obj.SetAnnotations(map[string]string{v1alpha1.SourceHashAnnotation: c.hash})
-		o.children.set(c.role, obj)
+		obj.SetAnnotations(map[string]string{v1alpha1.SourceHashAnnotation: c.Hash.String()})
+		o.children.Set(c.Role, obj)
 	}
 }
 
 // running adds a provisioned Machine that matches the spec.
 func running(o *observed) {
 	withChildren(o)
-	o.sources = childSources(o.sm.Spec)
+	o.sources = providers.Sources(o.sm.Spec)
 	o.machine = o.newMachine()
 	o.machine.Status.Initialization.InfrastructureProvisioned = ptr.To(true)
 	o.machine.ManagedFields = nil
@@ -96,12 +97,16 @@ func provisioning(o *observed) {
 
 // checked sets the ObjectsValid condition to the result of a preflight check with the given errors.
 func checked(errs ...error) change {
-	return func(o *observed) { conditions.Set(o.sm, objectsValidCondition(errs)) }
+	c := newCondition(v1alpha1.ObjectsValidCondition, metav1.ConditionTrue, v1alpha1.ObjectsAcceptedReason, "")
+	if len(errs) > 0 {
+		c.Status, c.Reason = metav1.ConditionFalse, v1alpha1.CreateFailedReason
+	}
+	return func(o *observed) { conditions.Set(o.sm, c) }
 }
 
 // adoptedChildren removes the source hashes, which objects created by 5-Spot do not have.
 func adoptedChildren(o *observed) {
-	for _, obj := range o.children.all() {
+	for _, obj := range o.children.All() {
 		obj.SetAnnotations(nil)
 	}
 }
@@ -121,11 +126,11 @@ func unhealthy(o *observed) {
 }
 
 func outdatedInfrastructure(o *observed) {
-	o.children.infrastructure.SetAnnotations(map[string]string{v1alpha1.SourceHashAnnotation: "0"})
+	o.children.Infrastructure.SetAnnotations(map[string]string{v1alpha1.SourceHashAnnotation: "0"})
 }
 
 func terminatingBootstrap(o *observed) {
-	o.children.bootstrap.SetDeletionTimestamp(ptr.To(metav1.NewTime(noon)))
+	o.children.Bootstrap.SetDeletionTimestamp(ptr.To(metav1.NewTime(noon)))
 }
 
 func deleted(o *observed) {

@@ -128,13 +128,13 @@ func (r *Reconciler) recordShutdown(ctx context.Context, o observed, next step) 
 	legacy := o.hasLegacyShutdown()
 	if desired := o.withShutdownAnnotation(); desired != nil && !maps.Equal(desired.Annotations, o.machine.Annotations) {
 		machine, written := o.machine.DeepCopy(), false
-		postponed, err := r.writes.run(client.ObjectKeyFromObject(o.sm), writeClass{action: actionUpdateMachine}, func() (err error) {
+		postponed, err := r.writes.Run(client.ObjectKeyFromObject(o.sm), writeClass{action: actionUpdateMachine}, func() (err error) {
 			written, err = status.Metadata(ctx, client.WithFieldOwner(r.Client, v1alpha1.FieldManager), machine,
 				func(m *clusterv1.Machine) { m.Annotations = desired.Annotations })
 			return err
 		})
-		if postponed != nil && !postponed.isBrief() {
-			err = cmp.Or(postponed.lastErr, errors.New("updates of other Machines are hanging; check the admission webhooks for Machines"))
+		if postponed != nil && !postponed.IsBrief() {
+			err = cmp.Or(postponed.LastErr, errors.New("updates of other Machines are hanging; check the admission webhooks for Machines"))
 		}
 		if err != nil {
 			return o, false, fmt.Errorf("updating the annotation %s of Machine %s: %w", v1alpha1.ShutdownSinceAnnotation, machine.Name, err)

@@ -30,6 +30,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -44,12 +45,12 @@ type observed struct {
 	evaluation
 	desiredState
 	// sources holds the embedded specs or template references for the infrastructure and bootstrap objects.
-	sources childPair[childSource]
+	sources providers.Pair[providers.Source]
 
 	machine *clusterv1.Machine // machine is nil if the ScheduledMachine owns no Machine.
 	// children are the existing infrastructure and bootstrap objects. They are only read until the Machine is
 	// provisioned. After that, Cluster API handles a missing object.
-	children childPair[*unstructured.Unstructured]
+	children providers.Pair[*unstructured.Unstructured]
 	// previousKindChildren are bootstrap or infrastructure objects left over because the kind in the spec
 	// changed before the Machine was created.
 	previousKindChildren []*unstructured.Unstructured
@@ -59,7 +60,7 @@ type observed struct {
 	// version is the Kubernetes version to set on a Machine that does not have one yet.
 	version string
 	// versionBlocker is the reason why versionSkewPolicy Wait holds back a Machine that is due, or nil.
-	versionBlocker *problem
+	versionBlocker *status.Problem
 	// leftover is the kind and name of an object of the previous Machine that another controller has yet to
 	// delete. It is empty if there is none.
 	leftover string
@@ -119,7 +120,7 @@ func evaluateSchedule(in inputs.Objects, now time.Time) observed {
 		evaluation: evaluation{
 			now: now, realNow: time.Now(), specErrors: specErrors, active: plan.Active(now), lastTransition: state.Since, windowOpens: state.Opens, inputs: in,
 		},
-		desiredState: desiredState{state.Wants, state.Reason, state.Message}, sources: childSources(in.ScheduledMachine.Spec),
+		desiredState: desiredState{state.Wants, state.Reason, state.Message}, sources: providers.Sources(in.ScheduledMachine.Spec),
 	}
 	o.nextActivation, o.nextCleanup = plan.Edges(now)
 	return o
@@ -160,10 +161,10 @@ func (r *Reconciler) readObjects(ctx context.Context, o observed, live bool) (ob
 		o.leftover, o.readErr = r.findLeftover(ctx, o)
 	}
 	if o.want == schedule.On && (machine == nil || lacksRequiredVersion(machine)) && o.readErr == nil {
-		o.version, o.readErr = r.machineVersion(ctx, o)
+		o.version, o.readErr = r.preflight.MachineVersion(ctx, r.subject(o))
 	}
-	if o.want == schedule.On && machine == nil && o.readErr == nil && o.waitsForControlPlane() {
-		o.versionBlocker, o.readErr = r.readVersionProblem(ctx, o)
+	if o.want == schedule.On && machine == nil && o.readErr == nil && r.subject(o).WaitsForControlPlane() {
+		o.versionBlocker, o.readErr = r.preflight.VersionProblem(ctx, r.subject(o))
 	}
 	return o, nil
 }
@@ -176,7 +177,7 @@ func isProvisioned(machine *clusterv1.Machine) bool {
 // used previously. If a Machine exists, only kinds that it refers to are read.
 func (r *Reconciler) readChildren(ctx context.Context, o observed) observed {
 	for _, gk := range o.childKinds() {
-		obj, err := r.getChild(ctx, gk, o.sm, o.live)
+		obj, err := r.objects().Get(ctx, gk, o.sm, o.live)
 		if meta.IsNoMatchError(err) {
 			continue // A kind that is not served has no objects.
 		}
@@ -202,11 +203,11 @@ func (r *Reconciler) findLeftover(ctx context.Context, o observed) (string, erro
 	if orphaned, err := r.checkSecretName(ctx, o, o.bootstrapSecretName()); err != nil || orphaned {
 		return "Secret " + o.bootstrapSecretName(), err
 	}
-	claim, hasClaim := claimKind(o.sources.infrastructure.kind)
-	if !hasClaim || o.children.infrastructure != nil {
+	claim, hasClaim := providers.ClaimKind(o.sources.Infrastructure.Kind)
+	if !hasClaim || o.children.Infrastructure != nil {
 		return "", nil
 	}
-	switch obj, err := r.getChild(ctx, claim, o.sm, true); {
+	switch obj, err := r.objects().Get(ctx, claim, o.sm, true); {
 	case err != nil && !meta.IsNoMatchError(err): // Older provider versions do not serve the claim kind.
 		return "", fmt.Errorf("checking for leftover objects of the previous Machine: %w", err)
 	case obj != nil:
@@ -224,4 +225,17 @@ func Validate(sm *v1alpha1.ScheduledMachine) field.ErrorList { return inputs.Val
 // Leaving has no side effects.
 func Leaving(sm *v1alpha1.ScheduledMachine, cluster *clusterv1.Cluster, machine *clusterv1.Machine, now time.Time) bool {
 	return inputs.Objects{ScheduledMachine: sm, Cluster: cluster, Machine: machine}.Leaving(now)
+}
+
+// reader returns the API server reader if live is true, and the cached client otherwise.
+func (r *Reconciler) reader(live bool) client.Reader {
+	if live {
+		return r.APIReader
+	}
+	return r.Client
+}
+
+// objects returns the client for bootstrap and infrastructure objects.
+func (r *Reconciler) objects() providers.Client {
+	return providers.Client{Client: r.Client, APIReader: r.APIReader, Cache: r.Cache, Watcher: &r.childWatcher}
 }

@@ -100,7 +100,7 @@ func TestFindLeftover(t *testing.T) {
 	}{
 		{"nothing", newObserved(schedule.On), nil, ""},
 		{"its Secret", newObserved(schedule.On), secret, "Secret worker"},
-		{"the Secret of the present object", newObserved(schedule.On, withChildren, func(o *observed) { o.children.bootstrap.SetUID("gone") }), secret, ""},
+		{"the Secret of the present object", newObserved(schedule.On, withChildren, func(o *observed) { o.children.Bootstrap.SetUID("gone") }), secret, ""},
 		{"a Secret that nobody will delete", newObserved(schedule.On), restored, ""},
 		{"its claim", newObserved(schedule.On, metal3), claimed, "Metal3DataClaim worker"},
 		{"the claim of the present object", newObserved(schedule.On, metal3, withChildren), claimed, ""},

@@ -30,6 +30,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/providers"
 )
 
 // ownsMachine reports whether the ScheduledMachine controls the Machine with its name, or can adopt it.
@@ -99,7 +100,7 @@ func (r *Reconciler) checkSecretName(ctx context.Context, o observed, name strin
 // same Cluster.
 func (o observed) ownsSecret(secret *corev1.Secret) bool {
 	if len(secret.OwnerReferences) == 0 {
-		return hasBootstrapData(secret) && secret.Type == clusterv1.ClusterSecretType && secret.Labels[clusterv1.ClusterNameLabel] == o.sm.Spec.ClusterName
+		return providers.HasBootstrapData(secret) && secret.Type == clusterv1.ClusterSecretType && secret.Labels[clusterv1.ClusterNameLabel] == o.sm.Spec.ClusterName
 	}
 	kinds := o.childKinds()
 	return slices.ContainsFunc(secret.OwnerReferences, func(ref metav1.OwnerReference) bool {
@@ -110,7 +111,7 @@ func (o observed) ownsSecret(secret *corev1.Secret) bool {
 // isSecretOrphaned reports whether a bootstrap Secret is awaiting garbage collection, because it has
 // owners and the current bootstrap object is not one of them.
 func (o observed) isSecretOrphaned(secret *corev1.Secret) bool {
-	bootstrap := o.children.bootstrap
+	bootstrap := o.children.Bootstrap
 	return len(secret.OwnerReferences) > 0 && (bootstrap == nil || !slices.ContainsFunc(secret.OwnerReferences,
 		func(ref metav1.OwnerReference) bool { return ref.UID == bootstrap.GetUID() }))
 }
@@ -120,8 +121,4 @@ var scheduledMachineKind = v1alpha1.GroupVersion.WithKind("ScheduledMachine")
 func ownerReference(owner metav1.Object, gvk schema.GroupVersionKind) metav1.OwnerReference {
 	apiVersion, kind := gvk.ToAPIVersionAndKind()
 	return metav1.OwnerReference{APIVersion: apiVersion, Kind: kind, Name: owner.GetName(), UID: owner.GetUID()}
-}
-
-func clusterOwner(cluster *clusterv1.Cluster) metav1.OwnerReference {
-	return ownerReference(cluster, clusterv1.GroupVersion.WithKind("Cluster"))
 }

@@ -27,6 +27,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -113,7 +114,7 @@ func TestOwnsSecret(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			secret := &corev1.Secret{Type: row.kind, Data: map[string][]byte{row.key: nil}}
 			secret.OwnerReferences, secret.Labels = row.owners, map[string]string{clusterv1.ClusterNameLabel: row.cluster}
-			NewWithT(t).Expect(observed{sm: sm, sources: childSources(sm.Spec)}.ownsSecret(secret)).To(Equal(row.left))
+			NewWithT(t).Expect(observed{sm: sm, sources: providers.Sources(sm.Spec)}.ownsSecret(secret)).To(Equal(row.left))
 		})
 	}
 }

@@ -21,6 +21,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/preflight"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -67,7 +68,7 @@ func (s *statusBuilder) unschedulableCondition() *metav1.Condition {
 func (s *statusBuilder) summarizeConditions() metav1.Condition {
 	const t = v1alpha1.ReadyCondition
 	if s.problem == nil && len(s.specErrors) == 0 {
-		switch c := s.currentObjectsValid(); {
+		switch c := preflight.Current(s.sm); {
 		case c != nil && c.Status == metav1.ConditionFalse:
 			return newCondition(t, c.Status, c.Reason, c.Type+": "+c.Message)
 		case s.missingSchedule() != "":

@@ -18,6 +18,7 @@ package scheduledmachine
 
 import (
 	"errors"
+	"fmt"
 	"testing"
 	"time"
 
@@ -28,16 +29,17 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	"k8s.io/utils/ptr"
-	"sigs.k8s.io/cli-utils/pkg/kstatus/status"
+	kstatus "sigs.k8s.io/cli-utils/pkg/kstatus/status"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
 // Flux and Helm use kstatus to wait for objects. The admission suite covers a new ScheduledMachine, and
-// the tests of status.Paused cover a paused one.
+// the tests of kstatus.Paused cover a paused one.
 func TestReadyAndKstatus(t *testing.T) {
 	const starts, drains = 20 * time.Minute, 35 * time.Minute
 	realNow := time.Now()
@@ -45,7 +47,7 @@ func TestReadyAndKstatus(t *testing.T) {
 	wrong := func(is metav1.ConditionStatus, reason string, since time.Duration) func(*statusBuilder) {
 		return func(s *statusBuilder) {
 			conditions.Set(s.sm, metav1.Condition{Type: v1alpha1.StalledCondition, Status: is, Reason: reason, LastTransitionTime: ago(since)})
-			s.problem = &problem{reason, "because"}
+			s.problem = status.NewProblem(reason, "because")
 		}
 	}
 	tainted := func(is metav1.ConditionStatus, reason string) func(*statusBuilder) {
@@ -77,62 +79,62 @@ func TestReadyAndKstatus(t *testing.T) {
 		what  string
 		is    []func(*statusBuilder)
 		ready string
-		tools status.Status
+		tools kstatus.Status
 		turns time.Duration // zero: never by time alone
 	}{
-		{"its Machine is about to be made", nil, "True/Starting", status.CurrentStatus, starts},
-		{"its Machine starts", []func(*statusBuilder){made(0, metav1.ConditionFalse)}, "True/Starting", status.CurrentStatus, starts},
-		{"its Node waits for taints", []func(*statusBuilder){made(time.Minute, metav1.ConditionTrue), tainted("False", v1alpha1.NodeNotReadyReason)}, "True/Starting", status.CurrentStatus, starts - time.Minute},
-		{"its Machine does not come up", []func(*statusBuilder){made(starts, metav1.ConditionFalse)}, "False/NodeMissing", status.FailedStatus, 0},
+		{"its Machine is about to be made", nil, "True/Starting", kstatus.CurrentStatus, starts},
+		{"its Machine starts", []func(*statusBuilder){made(0, metav1.ConditionFalse)}, "True/Starting", kstatus.CurrentStatus, starts},
+		{"its Node waits for taints", []func(*statusBuilder){made(time.Minute, metav1.ConditionTrue), tainted("False", v1alpha1.NodeNotReadyReason)}, "True/Starting", kstatus.CurrentStatus, starts - time.Minute},
+		{"its Machine does not come up", []func(*statusBuilder){made(starts, metav1.ConditionFalse)}, "False/NodeMissing", kstatus.FailedStatus, 0},
 		{"its provider gave up", []func(*statusBuilder){made(0, metav1.ConditionFalse), func(s *statusBuilder) {
 			s.machine.Status.Deprecated = &clusterv1.MachineDeprecatedStatus{V1Beta1: &clusterv1.MachineV1Beta1DeprecatedStatus{FailureMessage: ptr.To("no such flavor")}}
-		}}, "False/NotReady", status.InProgressStatus, starts},
-		{"all is well", []func(*statusBuilder){made(time.Hour, metav1.ConditionTrue), tainted("True", v1alpha1.TaintsAppliedReason)}, "True/Ready", status.CurrentStatus, 0},
+		}}, "False/NotReady", kstatus.InProgressStatus, starts},
+		{"all is well", []func(*statusBuilder){made(time.Hour, metav1.ConditionTrue), tainted("True", v1alpha1.TaintsAppliedReason)}, "True/Ready", kstatus.CurrentStatus, 0},
 		{"NodeTainted describes the previous generation", []func(*statusBuilder){made(time.Hour, "True"), tainted("True", v1alpha1.TaintsAppliedReason), editSpec},
-			"Unknown/TaintsNotObserved", status.InProgressStatus, 0},
+			"Unknown/TaintsNotObserved", kstatus.InProgressStatus, 0},
 		{"NodeTainted is stale on a new Machine", []func(*statusBuilder){made(0, "True"), tainted("True", v1alpha1.TaintsAppliedReason), editSpec},
-			"Unknown/TaintsNotObserved", status.InProgressStatus, 0},
+			"Unknown/TaintsNotObserved", kstatus.InProgressStatus, 0},
 		{"NodeTainted is stale during shutdown", []func(*statusBuilder){going(0), tainted("True", v1alpha1.TaintsAppliedReason), editSpec},
-			"True/ShuttingDown", status.CurrentStatus, drains + starts},
-		{"the Node is held", []func(*statusBuilder){made(0, "False"), held(v1alpha1.WaitingForTaintsReason)}, "True/Starting", status.CurrentStatus, starts},
+			"True/ShuttingDown", kstatus.CurrentStatus, drains + starts},
+		{"the Node is held", []func(*statusBuilder){made(0, "False"), held(v1alpha1.WaitingForTaintsReason)}, "True/Starting", kstatus.CurrentStatus, starts},
 		{"the Node is held too long while starting", []func(*statusBuilder){made(0, "False"), held(v1alpha1.NodeHeldTooLongReason)},
-			"False/NodeHeldTooLong", status.InProgressStatus, starts},
+			"False/NodeHeldTooLong", kstatus.InProgressStatus, starts},
 		{"the Node is tainted but held too long", []func(*statusBuilder){made(0, "True"), tainted("True", v1alpha1.TaintsAppliedReason), held(v1alpha1.NodeHeldTooLongReason)},
-			"False/NodeHeldTooLong", status.InProgressStatus, starts},
+			"False/NodeHeldTooLong", kstatus.InProgressStatus, starts},
 		{"the Node is held because of a conflict", []func(*statusBuilder){made(0, "True"), tainted("False", v1alpha1.TaintOwnershipConflictReason), held(v1alpha1.NodeHeldTooLongReason)},
-			"False/TaintOwnershipConflict", status.InProgressStatus, time.Minute},
+			"False/TaintOwnershipConflict", kstatus.InProgressStatus, time.Minute},
 		{"a new Machine loses its Node", []func(*statusBuilder){made(0, metav1.ConditionFalse), func(s *statusBuilder) {
 			s.sm.Status.Outcome = &v1alpha1.Outcome{WantedNodes: 1}
-		}}, "False/NotReady", status.InProgressStatus, starts},
+		}}, "False/NotReady", kstatus.InProgressStatus, starts},
 		{"the Node is cordoned", []func(*statusBuilder){made(0, "True"), tainted("True", v1alpha1.TaintsAppliedReason), func(s *statusBuilder) {
 			s.setCondition(newCondition(v1alpha1.NodeCordonedCondition, metav1.ConditionTrue, v1alpha1.NodeCordonedReason, ""))
-		}}, "False/NodeCordoned", status.InProgressStatus, starts},
-		{"a taint is another's", []func(*statusBuilder){made(0, metav1.ConditionTrue), tainted("False", v1alpha1.TaintOwnershipConflictReason)}, "False/TaintOwnershipConflict", status.InProgressStatus, time.Minute},
+		}}, "False/NodeCordoned", kstatus.InProgressStatus, starts},
+		{"a taint is another's", []func(*statusBuilder){made(0, metav1.ConditionTrue), tainted("False", v1alpha1.TaintOwnershipConflictReason)}, "False/TaintOwnershipConflict", kstatus.InProgressStatus, time.Minute},
 
 		{"its grace runs", []func(*statusBuilder){closed, made(time.Hour, metav1.ConditionTrue), func(s *statusBuilder) {
 			s.next = waitFor(v1alpha1.WaitingForShutdownGraceReason, "Machine worker will be deleted later")
 			s.next.requeueAt = s.now.Add(time.Hour)
-		}}, "True/ShuttingDown", status.CurrentStatus, 0},
-		{"its Machine goes", []func(*statusBuilder){going(0)}, "True/ShuttingDown", status.CurrentStatus, drains + starts},
-		{"its Machine does not go", []func(*statusBuilder){going(drains + starts)}, "False/HostNotDeleted", status.FailedStatus, 0},
-		{"it is night", []func(*statusBuilder){closed}, "True/OutOfWindow", status.CurrentStatus, 0},
+		}}, "True/ShuttingDown", kstatus.CurrentStatus, 0},
+		{"its Machine goes", []func(*statusBuilder){going(0)}, "True/ShuttingDown", kstatus.CurrentStatus, drains + starts},
+		{"its Machine does not go", []func(*statusBuilder){going(drains + starts)}, "False/HostNotDeleted", kstatus.FailedStatus, 0},
+		{"it is night", []func(*statusBuilder){closed}, "True/OutOfWindow", kstatus.CurrentStatus, 0},
 
 		{"its spec is wrong", []func(*statusBuilder){func(s *statusBuilder) {
 			s.specErrors = field.ErrorList{field.Required(field.NewPath("spec"), "")}
 			s.want, s.reason = schedule.Keep, v1alpha1.InvalidSpecReason
-		}}, "False/InvalidSpec", status.FailedStatus, 0},
+		}}, "False/InvalidSpec", kstatus.FailedStatus, 0},
 		{"there is no Cluster yet", []func(*statusBuilder){func(s *statusBuilder) { s.want, s.reason = schedule.Keep, v1alpha1.ClusterNotFoundReason }},
-			"False/ClusterNotFound", status.InProgressStatus, time.Minute},
-		{"a template is not there yet", []func(*statusBuilder){func(s *statusBuilder) { s.problem = &problem{v1alpha1.TemplateNotFoundReason, "because"} }},
-			"False/TemplateNotFound", status.InProgressStatus, time.Minute},
-		{"a template does not come", []func(*statusBuilder){wrong("False", v1alpha1.TemplateNotFoundReason, time.Minute)}, "False/TemplateNotFound", status.FailedStatus, starts},
-		{"a name has been taken for long", []func(*statusBuilder){wrong("True", v1alpha1.NameTakenReason, time.Second)}, "False/NameTaken", status.FailedStatus, starts},
+			"False/ClusterNotFound", kstatus.InProgressStatus, time.Minute},
+		{"a template is not there yet", []func(*statusBuilder){func(s *statusBuilder) { s.problem = status.NewProblem(v1alpha1.TemplateNotFoundReason, "because") }},
+			"False/TemplateNotFound", kstatus.InProgressStatus, time.Minute},
+		{"a template does not come", []func(*statusBuilder){wrong("False", v1alpha1.TemplateNotFoundReason, time.Minute)}, "False/TemplateNotFound", kstatus.FailedStatus, starts},
+		{"a name has been taken for long", []func(*statusBuilder){wrong("True", v1alpha1.NameTakenReason, time.Second)}, "False/NameTaken", kstatus.FailedStatus, starts},
 		{"it was edited since a name was taken", []func(*statusBuilder){wrong("True", v1alpha1.NameTakenReason, time.Hour), func(s *statusBuilder) { s.sm.Generation++ }},
-			"False/NameTaken", status.InProgressStatus, time.Minute},
+			"False/NameTaken", kstatus.InProgressStatus, time.Minute},
 		{"what was wrong is mended", []func(*statusBuilder){wrong("True", v1alpha1.NameTakenReason, time.Hour), closed, func(s *statusBuilder) { s.problem = nil }},
-			"True/OutOfWindow", status.CurrentStatus, 0},
+			"True/OutOfWindow", kstatus.CurrentStatus, 0},
 		{"it is being deleted", []func(*statusBuilder){going(0), func(s *statusBuilder) { s.want, s.sm.DeletionTimestamp = schedule.Gone, ptr.To(ago(0)) }},
-			"False/Deleting", status.TerminatingStatus, drains + starts},
+			"False/Deleting", kstatus.TerminatingStatus, drains + starts},
 	} {
 		t.Run(row.what, func(t *testing.T) {
 			g := NewWithT(t)
@@ -155,16 +157,39 @@ func TestReadyAndKstatus(t *testing.T) {
 
 			s.sm.Generation++
 			if s.sm.DeletionTimestamp == nil {
-				g.Expect(kstatusOf(g, s.sm)).To(Equal(status.InProgressStatus), "an edit is waited for")
+				g.Expect(kstatusOf(g, s.sm)).To(Equal(kstatus.InProgressStatus), "an edit is waited for")
 			}
 		})
 	}
 }
 
-func kstatusOf(g Gomega, sm *v1alpha1.ScheduledMachine) status.Status {
+func kstatusOf(g Gomega, sm *v1alpha1.ScheduledMachine) kstatus.Status {
 	object, err := runtime.DefaultUnstructuredConverter.ToUnstructured(sm)
 	g.Expect(err).NotTo(HaveOccurred())
-	result, err := status.Compute(&unstructured.Unstructured{Object: object})
+	result, err := kstatus.Compute(&unstructured.Unstructured{Object: object})
 	g.Expect(err).NotTo(HaveOccurred())
 	return result.Status
+}
+
+func TestReadyUsesObjectsValidOfCurrentGeneration(t *testing.T) {
+	for _, row := range []struct {
+		objects    metav1.ConditionStatus
+		generation int64 // that it speaks of; the present one is 2
+		ready      metav1.ConditionStatus
+	}{
+		{metav1.ConditionFalse, 2, metav1.ConditionFalse},
+		{metav1.ConditionFalse, 1, metav1.ConditionTrue},
+		{metav1.ConditionUnknown, 2, metav1.ConditionTrue},
+	} {
+		t.Run(fmt.Sprintf("%s of generation %d", row.objects, row.generation), func(t *testing.T) {
+			s := &statusBuilder{observed: observed{sm: &v1alpha1.ScheduledMachine{}, cluster: &clusterv1.Cluster{}, desiredState: desiredState{want: schedule.Off, reason: v1alpha1.OutOfWindowReason}}}
+			s.sm.Generation = row.generation
+			s.setCondition(newCondition(v1alpha1.ObjectsValidCondition, row.objects, v1alpha1.TemplateNotFoundReason, "x"))
+			s.sm.Generation = 2
+			g := NewWithT(t)
+			g.Expect(s.readyCondition().Status).To(Equal(row.ready))
+			s = newStatusBuilder(s.observed, step{}, errors.New("no answer"))
+			g.Expect(conditions.Has(s.sm, v1alpha1.ObjectsValidCondition)).To(Equal(row.generation == 2), "whatever else fails")
+		})
+	}
 }

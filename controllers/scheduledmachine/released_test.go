@@ -30,6 +30,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -55,8 +56,8 @@ func TestObjectsOfARelease(t *testing.T) {
 		g.Expect(made.GetLabels()).To(Equal(withManagedLabels(s.sm, made.GetLabels())), impact)
 		hashes[made.GetKind()] = made.GetAnnotations()[v1alpha1.SourceHashAnnotation]
 	}
-	children := childSources(s.sm.Spec)
-	g.Expect(hashes).To(Equal(map[string]string{"Machine": "", "HostMachine": children.infrastructure.hash, "HostConfig": children.bootstrap.hash}), impact)
+	children := providers.Sources(s.sm.Spec)
+	g.Expect(hashes).To(Equal(map[string]string{"Machine": "", "HostMachine": children.Infrastructure.Hash.String(), "HostConfig": children.Bootstrap.Hash.String()}), impact)
 }
 
 // TestAShutdownOfARelease checks that a grace period started by a release continues after an upgrade.

@@ -27,6 +27,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
 func TestShouldDeferStatus(t *testing.T) {
@@ -43,7 +44,7 @@ func TestShouldDeferStatus(t *testing.T) {
 		{"of an older Machine", 1, func(s *statusBuilder) { s.machine.CreationTimestamp = metav1.NewTime(now.Add(-time.Minute)) }, false},
 		{"that it is to go", 1, func(s *statusBuilder) { s.want = schedule.Gone }, false},
 		{"that it waits for something", 1, func(s *statusBuilder) { s.next = waitFor("Waiting", "for the previous Machine") }, false},
-		{"what a person has to mend", 1, func(s *statusBuilder) { s.problem = &problem{"Failed", "because"} }, false},
+		{"what a person has to mend", 1, func(s *statusBuilder) { s.problem = status.NewProblem("Failed", "because") }, false},
 		{"just before an edge", 1, func(s *statusBuilder) { s.nextCleanup = now.Add(time.Second) }, false},
 		{"long before an edge", 1, func(s *statusBuilder) { s.nextCleanup = now.Add(time.Hour) }, true},
 	} {

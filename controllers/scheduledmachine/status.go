@@ -18,9 +18,7 @@ package scheduledmachine
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -34,6 +32,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/preflight"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -63,7 +63,7 @@ var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 		}
 		for _, t := range []string{v1alpha1.ScheduleValidCondition, v1alpha1.ScheduleActiveCondition, v1alpha1.MachineReadyCondition, v1alpha1.ObjectsValidCondition} {
 			c := conditions.Get(sm, t)
-			if c != nil && (c.Status == metav1.ConditionFalse && status.NeedsUserAction(c.Reason) || isPreflightWarning(c)) {
+			if c != nil && (c.Status == metav1.ConditionFalse && status.NeedsUserAction(c.Reason) || preflight.IsWarning(c)) {
 				emit(corev1.EventTypeWarning, c.Reason, c.Message)
 			}
 		}
@@ -83,7 +83,7 @@ type statusBuilder struct {
 	observed // observed.sm is a deep copy that receives the new status.
 	next     step
 	// problem is the failure to report in the MachineReady condition, if any.
-	problem *problem
+	problem *status.Problem
 	// deletionRemedy is appended to the message about an overdue deletion.
 	deletionRemedy string
 	// refreshAt is the next time at which the status changes without a watch event. preflightRetryAt is the
@@ -96,12 +96,12 @@ func newStatusBuilder(o observed, next step, err error) *statusBuilder {
 	s.sm = o.sm.DeepCopy()
 	// Remove an ObjectsValid condition from an older generation, which users could mistake for a current
 	// result.
-	if s.currentObjectsValid() == nil {
+	if preflight.Current(s.sm) == nil {
 		conditions.Delete(s.sm, v1alpha1.ObjectsValidCondition)
 	}
 	// Conflicts are retried immediately and are not reported in status.
 	if s.problem == nil && err != nil && !apierrors.IsConflict(err) {
-		s.problem = asProblem(failureReason(o, next), err)
+		s.problem = status.AsProblem(failureReason(o, next), err)
 	}
 	return s
 }
@@ -124,36 +124,14 @@ func (r *Reconciler) writeStatus(ctx context.Context, s *statusBuilder, before *
 	return status.Write(ctx, status.Writer{Client: r.Client, Live: r.APIReader, Cache: r.StatusCache, Recorder: r.Recorder}, ownedStatus, before, s.sm)
 }
 
-// problem is an error that needs user action. It has a reason for the MachineReady or ObjectsValid
-// condition, and a message that explains the fix.
-type problem struct{ reason, message string }
-
-func (p *problem) Error() string { return p.message }
-
 // nameTaken returns the problem for an unrelated object that has a name the ScheduledMachine needs.
-func nameTaken(o client.Object) *problem {
+func nameTaken(o client.Object) *status.Problem {
 	kind := o.GetObjectKind().GroupVersionKind().Kind
 	if kind == "" {
 		kind = "Machine" // The client leaves the kind empty on typed objects such as Machine.
 	}
-	return &problem{v1alpha1.NameTakenReason, fmt.Sprintf("%s %s exists and does not belong to this ScheduledMachine, so it will not be modified. "+
-		"Delete it, or give the ScheduledMachine another name", kind, o.GetName())}
-}
-
-// asProblem returns the problem that err wraps, or a new problem with the given reason. For an RBAC error,
-// the message explains how to grant the missing permission.
-func asProblem(reason string, err error) *problem {
-	var p *problem
-	switch {
-	case errors.As(err, &p):
-		return p
-	case apierrors.IsForbidden(err) && strings.Contains(err.Error(), " cannot "):
-		// Check the message to recognize RBAC errors, because quotas and webhooks also return Forbidden.
-		return &problem{reason, fmt.Sprintf("%v. To grant the manager this permission, create a ClusterRole labelled "+
-			"5spot.finos.org/aggregate-to-manager: \"true\"", err)}
-	default:
-		return &problem{reason, err.Error()}
-	}
+	return status.NewProblem(v1alpha1.NameTakenReason, fmt.Sprintf("%s %s exists and does not belong to this ScheduledMachine, so it will not be modified. "+
+		"Delete it, or give the ScheduledMachine another name", kind, o.GetName()))
 }
 
 // computeStatus sets the status fields and conditions on s.sm. It uses servedVersion to look up the API
@@ -195,31 +173,31 @@ func timeOrNil(t time.Time) *metav1.Time {
 // they exist.
 func (s *statusBuilder) setReferences(servedVersion func(schema.GroupKind) (schema.GroupVersionKind, error)) {
 	st := &s.sm.Status
-	var children childPair[*v1alpha1.ObjectReference]
+	var children providers.Pair[*v1alpha1.ObjectReference]
 	if s.machine == nil {
 		st.MachineRef, st.ProviderID = nil, ""
-		for _, c := range s.sources.all() {
-			if obj := s.children.get(c.role); obj != nil {
-				children.set(c.role, s.objectReference(obj.GroupVersionKind()))
+		for _, c := range s.sources.All() {
+			if obj := s.children.Get(c.Role); obj != nil {
+				children.Set(c.Role, s.objectReference(obj.GroupVersionKind()))
 			}
 		}
 	} else {
 		st.MachineRef = s.objectReference(clusterv1.GroupVersion.WithKind("Machine"))
 		st.LastScheduledTime = ptr.To(s.machine.CreationTimestamp)
 		st.ProviderID = s.machine.Spec.ProviderID
-		kinds := machineChildKinds(s.machine)
-		for _, c := range s.sources.all() {
+		kinds := providers.KindsOf(s.machine)
+		for _, c := range s.sources.All() {
 			// Keep the previous reference if the kind is no longer served.
-			if gvk, err := servedVersion(kinds.get(c.role)); err == nil {
-				children.set(c.role, s.objectReference(gvk))
+			if gvk, err := servedVersion(kinds.Get(c.Role)); err == nil {
+				children.Set(c.Role, s.objectReference(gvk))
 			}
 		}
 	}
-	if children.infrastructure != nil || s.isFullyShutDown() {
-		st.InfrastructureRef = children.infrastructure
+	if children.Infrastructure != nil || s.isFullyShutDown() {
+		st.InfrastructureRef = children.Infrastructure
 	}
-	if children.bootstrap != nil || s.isFullyShutDown() {
-		st.BootstrapRef = children.bootstrap
+	if children.Bootstrap != nil || s.isFullyShutDown() {
+		st.BootstrapRef = children.Bootstrap
 	}
 }
 
@@ -282,7 +260,7 @@ func (s *statusBuilder) machineReadyCondition() metav1.Condition {
 	const t = v1alpha1.MachineReadyCondition
 	switch {
 	case s.problem != nil:
-		return newCondition(t, metav1.ConditionFalse, s.problem.reason, s.problem.message)
+		return newCondition(t, metav1.ConditionFalse, s.problem.Reason, s.problem.Message)
 	case s.next.waiting:
 		return newCondition(t, metav1.ConditionFalse, s.next.reason, s.next.message+s.deletionRemedy)
 	case s.machine == nil:

@@ -17,37 +17,23 @@ limitations under the License.
 package scheduledmachine
 
 import (
-	"errors"
-	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
-
-func TestAsProblemExplainsMissingRBAC(t *testing.T) {
-	for forbidden, advised := range map[string]bool{
-		`User "system:serviceaccount:caap5spot-system:caap5spot-manager" cannot create resource "hostmachines"`: true,
-		"exceeded quota: team, requested: count/machines.cluster.x-k8s.io=1":                                    false,
-		"denied the request: no": false,
-	} {
-		err := apierrors.NewForbidden(schema.GroupResource{Resource: "machines"}, "worker", errors.New(forbidden))
-		NewWithT(t).Expect(asProblem("", err).message).To(WithTransform(func(s string) bool { return strings.Contains(s, "ClusterRole") }, Equal(advised)))
-	}
-}
 
 func TestStatusEmitsOneEventPerProblem(t *testing.T) {
 	invalid := evaluation{specErrors: field.ErrorList{field.Required(field.NewPath("spec", "schedule"), "")}}
 	// killSwitch is obeyed whatever else is wrong.
-	s := newStatusBuilder(observed{sm: &v1alpha1.ScheduledMachine{}, evaluation: invalid}, step{problem: &problem{v1alpha1.DeleteFailedReason, "A webhook keeps Machine worker"}}, nil)
+	s := newStatusBuilder(observed{sm: &v1alpha1.ScheduledMachine{}, evaluation: invalid}, step{problem: status.NewProblem(v1alpha1.DeleteFailedReason, "A webhook keeps Machine worker")}, nil)
 	s.computeStatus(nil)
 	var told []string
 	ownedStatus.Events(&v1alpha1.ScheduledMachine{}, s.sm, func(_, reason, message string) { told = append(told, reason+": "+message) })
@@ -77,7 +63,7 @@ func TestPhase(t *testing.T) {
 		{"killed, gone", desiredState{want: schedule.Gone, reason: v1alpha1.KillSwitchReason}, nil, step{}, v1alpha1.PhaseTerminated},
 		{"invalid", desiredState{want: schedule.Keep, reason: v1alpha1.InvalidSpecReason}, machine, step{}, v1alpha1.PhaseError},
 		{"no Cluster", desiredState{want: schedule.Keep, reason: v1alpha1.ClusterNotFoundReason}, nil, step{}, v1alpha1.PhaseError},
-		{"name taken", desiredState{want: schedule.On}, nil, step{problem: &problem{}}, v1alpha1.PhaseError},
+		{"name taken", desiredState{want: schedule.On}, nil, step{problem: &status.Problem{}}, v1alpha1.PhaseError},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			s := newStatusBuilder(observed{sm: &v1alpha1.ScheduledMachine{}, desiredState: row.is, machine: row.machine}, row.next, nil)

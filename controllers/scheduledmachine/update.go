@@ -33,6 +33,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/fields"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -92,7 +93,7 @@ func (o observed) desiredMachine() *clusterv1.Machine {
 		m.OwnerReferences = util.EnsureOwnerRef(m.OwnerReferences, *metav1.NewControllerRef(o.sm, scheduledMachineKind))
 	}
 	if !isForegroundDeletion(o.cluster) {
-		m.OwnerReferences = util.EnsureOwnerRef(m.OwnerReferences, clusterOwner(o.cluster))
+		m.OwnerReferences = util.EnsureOwnerRef(m.OwnerReferences, providers.ClusterOwner(o.cluster))
 	}
 	if o.want != schedule.On {
 		return m

@@ -30,6 +30,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/preflight"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -48,16 +50,16 @@ func (r *Reconciler) setMachineUpToDate(ctx context.Context, s *statusBuilder) {
 	}
 	// After a read error, keep the previous condition. MachineReady reports read errors that affect the Machine.
 	o := s.observed
-	for _, c := range o.sources.all() {
-		if o.children.get(c.role) == nil && o.machineUses(c) {
-			obj, err := r.getChild(ctx, c.kind, o.sm, false)
+	for _, c := range o.sources.All() {
+		if o.children.Get(c.Role) == nil && o.machineUses(c) {
+			obj, err := r.objects().Get(ctx, c.Kind, o.sm, false)
 			if err != nil {
 				return
 			}
-			o.children.set(c.role, obj)
+			o.children.Set(c.Role, obj)
 		}
 	}
-	if version, err := r.machineVersion(ctx, o); err == nil || !isInconclusive(err) {
+	if version, err := r.preflight.MachineVersion(ctx, r.subject(o)); err == nil || !providers.IsInconclusive(err) {
 		s.setCondition(o.machineUpToDateCondition(version))
 	}
 }
@@ -66,7 +68,7 @@ func (r *Reconciler) setMachineUpToDate(ctx context.Context, s *statusBuilder) {
 func (o observed) machineUpToDateCondition(nextVersion string) metav1.Condition {
 	const t = v1alpha1.MachineUpToDateCondition
 	changed := o.changedFields()
-	if o.followsControlPlane() && isOlder(o.machine.Spec.Version, nextVersion) {
+	if (preflight.Subject{ScheduledMachine: o.sm, Sources: o.sources}).FollowsControlPlane() && preflight.IsOlder(o.machine.Spec.Version, nextVersion) {
 		changed = append(changed, fmt.Sprintf("the control plane's version (from %s to %s)", o.machine.Spec.Version, nextVersion))
 	}
 	if len(changed) > 0 {
@@ -74,8 +76,8 @@ func (o observed) machineUpToDateCondition(nextVersion string) metav1.Condition 
 			"These fields changed after Machine %s was created: %s. The changes apply to the next Machine. To drain and replace the Machine now, run: kubectl delete machine %s --namespace %s",
 			o.machine.Name, strings.Join(changed, ", "), o.machine.Name, o.machine.Namespace))
 	}
-	for _, obj := range o.children.all() {
-		if obj != nil && sourceHash(obj) == "" {
+	for _, obj := range o.children.All() {
+		if obj != nil && !providers.HashOf(obj).IsKnown() {
 			return newCondition(t, metav1.ConditionUnknown, v1alpha1.MachineAdoptedReason, fmt.Sprintf(
 				"Machine %s was adopted, so it cannot be compared with the spec. The next Machine will be created from the current spec", o.machine.Name))
 		}
@@ -83,20 +85,12 @@ func (o observed) machineUpToDateCondition(nextVersion string) metav1.Condition 
 	return newCondition(t, metav1.ConditionTrue, v1alpha1.MachineUpToDateReason, "")
 }
 
-// sourceHash returns the hash of the spec fields that an object was created from, or an empty string if it is unknown.
-func sourceHash(obj metav1.Object) string { return obj.GetAnnotations()[v1alpha1.SourceHashAnnotation] }
-
-// machineSourceHash returns a hash of the spec fields that are only copied to a Machine when it is created.
-func machineSourceHash(spec v1alpha1.ScheduledMachineSpec) string {
-	return hashJSON([]string{spec.Version, spec.FailureDomain})
-}
-
 // changedFields returns the spec fields that have changed since the Machine was created and cannot be
 // updated in place.
 func (o observed) changedFields() []string {
 	var fields []string
 	// If the hash is unchanged, a webhook or a provider caused any difference, and the next Machine would have it too.
-	if spec := o.sm.Spec; sourceHash(o.machine) != machineSourceHash(spec) {
+	if spec := o.sm.Spec; providers.HashOf(o.machine) != providers.MachineHash(spec) {
 		// Cluster API adds a "v" prefix to the Machine's version if it is missing.
 		if spec.Version != "" && "v"+strings.TrimPrefix(spec.Version, "v") != o.machine.Spec.Version {
 			fields = append(fields, "spec.version")
@@ -105,20 +99,20 @@ func (o observed) changedFields() []string {
 			fields = append(fields, "spec.failureDomain")
 		}
 	}
-	for _, c := range o.sources.all() {
+	for _, c := range o.sources.All() {
 		if !o.machineUses(c) { // The spec now specifies a different kind.
-			fields = append(fields, "spec."+c.specField())
+			fields = append(fields, "spec."+c.SpecField())
 			continue
 		}
-		obj := o.children.get(c.role)
-		if obj == nil || sourceHash(obj) == "" {
+		obj := o.children.Get(c.Role)
+		if obj == nil || !providers.HashOf(obj).IsKnown() {
 			continue // The object is missing, which the Machine's own conditions report, or it was adopted.
 		}
-		hash, pendingTaint := strings.CutSuffix(sourceHash(obj), pendingTaintSuffix)
-		if hash != strings.TrimSuffix(c.hash, pendingTaintSuffix) {
-			fields = append(fields, "spec."+c.specField())
+		hash := providers.HashOf(obj)
+		if hash.Spec != c.Hash.Spec {
+			fields = append(fields, "spec."+c.SpecField())
 		}
-		if pendingTaint != c.pendingTaint {
+		if hash.Hold != c.Hash.Hold {
 			fields = append(fields, "spec.holdUntilTainted")
 		}
 	}
@@ -132,12 +126,12 @@ func (o observed) isOutdatedWithoutHost() bool {
 	if isProvisioned(o.machine) || o.machine.Spec.ProviderID != "" || o.machine.Status.NodeRef.IsDefined() {
 		return false
 	}
-	if valid := o.currentObjectsValid(); valid == nil || valid.Status == metav1.ConditionFalse {
+	if valid := preflight.Current(o.sm); valid == nil || valid.Status == metav1.ConditionFalse {
 		return false
 	}
 	// The hash also reveals a version or failure domain that was removed from the spec.
-	hash := sourceHash(o.machine)
-	return hash != "" && hash != machineSourceHash(o.sm.Spec) || len(o.changedFields()) > 0
+	hash := providers.HashOf(o.machine)
+	return hash.IsKnown() && hash != providers.MachineHash(o.sm.Spec) || len(o.changedFields()) > 0
 }
 
 // writeUpToDateCondition copies MachineUpToDate to the Machine's UpToDate condition. Cluster API derives the

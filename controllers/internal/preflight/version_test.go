@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package scheduledmachine
+package preflight
 
 import (
 	"testing"
@@ -26,7 +26,6 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
 // cluster returns a Cluster with the given topology version and running control plane versions.
@@ -74,7 +73,7 @@ func TestControlPlaneCacheReadsAgainAfterChangeOrExpiry(t *testing.T) {
 		g.Expect(readsAfter("v1.36.3")).To(Equal(1))
 		g.Expect(readsAfter("v1.36.3")).To(Equal(1))
 		g.Expect(readsAfter("v1.37.0")).To(Equal(2))
-		time.Sleep(controlPlaneTTL)
+		time.Sleep(ControlPlaneTTL)
 		g.Expect(readsAfter("v1.37.0")).To(Equal(3))
 	})
 }
@@ -89,10 +88,10 @@ func TestMachineVersionDefault(t *testing.T) {
 		"another provider":                    {"EKSConfig", `{}`, "v1.36", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
-			o := newObserved(schedule.On, func(o *observed) {
-				o.cluster, o.sm.Spec.BootstrapSpec.Kind, o.sm.Spec.BootstrapSpec.Spec.Raw = cluster(row.controlPlane, nil), row.kind, []byte(row.spec)
+			o := newSubject(func(o *Subject) {
+				o.Cluster, o.ScheduledMachine.Spec.BootstrapSpec.Kind, o.ScheduledMachine.Spec.BootstrapSpec.Spec.Raw = cluster(row.controlPlane, nil), row.kind, []byte(row.spec)
 			})
-			NewWithT(t).Expect((&Reconciler{}).machineVersion(t.Context(), o)).To(Equal(row.want))
+			NewWithT(t).Expect((&Checker{}).MachineVersion(t.Context(), o)).To(Equal(row.want))
 		})
 	}
 }
@@ -120,8 +119,8 @@ func TestVersionProblem(t *testing.T) {
 		"a new control plane":           {kubeadm, "", controlPlaneState{"v1.36.3", "v1.36.3", true}, "being provisioned"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			g, p := NewWithT(t), newObserved(schedule.On, func(o *observed) {
-				o.sm.Spec.BootstrapSpec.Kind, o.sm.Spec.Version, o.sm.Spec.VersionSkewPolicy = row.kind, row.version, v1alpha1.VersionSkewPolicyWait
+			g, p := NewWithT(t), newSubject(func(o *Subject) {
+				o.ScheduledMachine.Spec.BootstrapSpec.Kind, o.ScheduledMachine.Spec.Version, o.ScheduledMachine.Spec.VersionSkewPolicy = row.kind, row.version, v1alpha1.VersionSkewPolicyWait
 			}).versionProblem(row.controlPlane)
 			if row.want == "" {
 				g.Expect(p).To(BeNil())

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package scheduledmachine
+package preflight
 
 import (
 	"errors"
@@ -23,7 +23,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
 func TestPreflightReusesAcceptedResultAfterTaintEdit(t *testing.T) {
@@ -37,9 +37,9 @@ func TestPreflightReusesAcceptedResultAfterTaintEdit(t *testing.T) {
 		"the last check failed":     {errs: []error{errors.New("rejected")}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			p, o := &preflight{}, newObserved(schedule.On, checked(row.errs...))
+			p, o := &Checker{}, newSubject(checked(row.errs...))
 			p.record(o, nil)
-			sm := o.sm
+			sm := o.ScheduledMachine
 			sm.Generation++
 			sm.Spec.NodeTaints, sm.Spec.HoldUntilTainted = []v1alpha1.NodeTaint{{Key: "a", Effect: "NoSchedule"}}, row.hold
 			NewWithT(t).Expect(p.lastResult(sm) != nil).To(Equal(row.reused))
@@ -48,14 +48,14 @@ func TestPreflightReusesAcceptedResultAfterTaintEdit(t *testing.T) {
 }
 
 func TestPreflightRepeatsSuccessfulCheck(t *testing.T) {
-	g, r := NewWithT(t), &Reconciler{}
-	s := newStatusBuilder(newObserved(schedule.On, checked()), step{action: actionCreate}, nil)
-	last := r.restorePreflightResult(s)
+	g, r := NewWithT(t), &Checker{}
+	s := newSubject(checked())
+	last := r.restore(s)
 	g.Expect(last.isDue(noon, nil)).To(BeFalse(), "after a restart")
 	g.Expect(last.isDue(noon.Add(templateRecheckInterval), nil)).To(BeTrue(), "periodically")
 	g.Expect(last.isDue(noon, []error{errors.New("skew")})).To(BeTrue(), "after the Cluster changed")
 
-	r.reportFailedCreation(s, &problem{v1alpha1.TemplateNotFoundReason, "no template"})
-	g.Expect(s.currentObjectsValid().Reason).To(Equal(v1alpha1.TemplateNotFoundReason))
-	g.Expect(r.restorePreflightResult(s).isDue(noon, nil)).To(BeTrue(), "after a failed creation")
+	r.ReportFailedCreation(s, status.NewProblem(v1alpha1.TemplateNotFoundReason, "no template"))
+	g.Expect(Current(s.ScheduledMachine).Reason).To(Equal(v1alpha1.TemplateNotFoundReason))
+	g.Expect(r.restore(s).isDue(noon, nil)).To(BeTrue(), "after a failed creation")
 }

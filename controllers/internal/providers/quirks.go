@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package scheduledmachine
+package providers
 
 import (
 	"encoding/json"
@@ -23,6 +23,7 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -32,60 +33,60 @@ import (
 
 // This file contains all behavior that is specific to a bootstrap or infrastructure provider.
 
-// claimKind returns Metal3DataClaim for a Metal3Machine, and false for other infrastructure kinds. The claim
+// ClaimKind returns Metal3DataClaim for a Metal3Machine, and false for other infrastructure kinds. The claim
 // has the same name as the Metal3Machine, so the next Machine would reuse it if it were not deleted first.
-func claimKind(infrastructure schema.GroupKind) (schema.GroupKind, bool) {
+func ClaimKind(infrastructure schema.GroupKind) (schema.GroupKind, bool) {
 	if infrastructure.Kind != "Metal3Machine" {
 		return schema.GroupKind{}, false
 	}
 	return schema.GroupKind{Group: infrastructure.Group, Kind: "Metal3DataClaim"}, true
 }
 
-// needsMachineForDeletion reports whether a provider keeps its finalizer forever on an infrastructure object that
+// NeedsMachineForDeletion reports whether a provider keeps its finalizer forever on an infrastructure object that
 // never had a Machine, as k0smotron does.
-func needsMachineForDeletion(infrastructure schema.GroupKind) bool {
+func NeedsMachineForDeletion(infrastructure schema.GroupKind) bool {
 	return infrastructure.Kind == "RemoteMachine"
 }
 
-// deletionWouldHang reports whether the provider would never release a Machine that is deleted now. k0smotron keeps
+// DeletionWouldHang reports whether the provider would never release a Machine that is deleted now. k0smotron keeps
 // its finalizer on a RemoteMachine whose Machine has no bootstrap data.
-func deletionWouldHang(machine *clusterv1.Machine) bool {
-	return needsMachineForDeletion(machineChildKinds(machine).infrastructure) && machine.Spec.Bootstrap.DataSecretName == nil
+func DeletionWouldHang(machine *clusterv1.Machine) bool {
+	return NeedsMachineForDeletion(KindsOf(machine).Infrastructure) && machine.Spec.Bootstrap.DataSecretName == nil
 }
 
-// providerTemplateWarning describes a provider-specific setting that makes a template unsuitable for a
+// TemplateWarning describes a provider-specific setting that makes a template unsuitable for a
 // ScheduledMachine. It returns an empty string if there is none.
-func providerTemplateWarning(template *unstructured.Unstructured) string {
+func TemplateWarning(template *unstructured.Unstructured) string {
 	if reuse, _, _ := unstructured.NestedBool(template.Object, "spec", "nodeReuse"); reuse && template.GetKind() == "Metal3MachineTemplate" {
 		return "has nodeReuse enabled, which requires a MachineDeployment. With Metal3 provider 1.12 or earlier, deleting the Machine would never finish; use a template without nodeReuse"
 	}
 	return ""
 }
 
-// bootstrapSecretName returns the name of the Secret in which the bootstrap provider stores the bootstrap
+// BootstrapSecretName returns the name of the Secret in which the bootstrap provider stores the bootstrap
 // data. Common providers use the name of the bootstrap object, except for Talos, which adds a suffix.
-func (o observed) bootstrapSecretName() string {
-	if o.sources.bootstrap.kind.Kind == "TalosConfig" {
-		return o.sm.Name + "-bootstrap-data"
+func BootstrapSecretName(sm metav1.Object, bootstrap schema.GroupKind) string {
+	if bootstrap.Kind == "TalosConfig" {
+		return sm.GetName() + "-bootstrap-data"
 	}
-	return o.sm.Name
+	return sm.GetName()
 }
 
-// userDataSecretName returns the name of the Secret into which the KubeVirt provider copies the bootstrap
+// UserDataSecretName returns the name of the Secret into which the KubeVirt provider copies the bootstrap
 // data. It returns an empty string for other providers, and if the virtual machine runs in another cluster
 // or namespace.
-func (o observed) userDataSecretName(infrastructure *unstructured.Unstructured) string {
+func UserDataSecretName(sm metav1.Object, bootstrap schema.GroupKind, infrastructure *unstructured.Unstructured) string {
 	_, externalCluster, _ := unstructured.NestedFieldNoCopy(infrastructure.Object, "spec", "infraClusterSecretRef")
 	namespace, _, _ := unstructured.NestedString(infrastructure.Object, "spec", "virtualMachineTemplate", "metadata", "namespace")
-	if infrastructure.GetKind() != "KubevirtMachine" || externalCluster || namespace != "" && namespace != o.sm.Namespace {
+	if infrastructure.GetKind() != "KubevirtMachine" || externalCluster || namespace != "" && namespace != sm.GetNamespace() {
 		return ""
 	}
-	return o.bootstrapSecretName() + "-userdata"
+	return BootstrapSecretName(sm, bootstrap) + "-userdata"
 }
 
-// hasBootstrapData reports whether a Secret contains bootstrap data, either under the key from the Cluster
+// HasBootstrapData reports whether a Secret contains bootstrap data, either under the key from the Cluster
 // API contract or under the key that the KubeVirt provider uses for its copy.
-func hasBootstrapData(secret *corev1.Secret) bool {
+func HasBootstrapData(secret *corev1.Secret) bool {
 	_, hasValue := secret.Data["value"]
 	_, hasUserData := secret.Data["userdata"]
 	return hasValue || hasUserData
@@ -93,28 +94,28 @@ func hasBootstrapData(secret *corev1.Secret) bool {
 
 var kubeadmConfig = schema.GroupKind{Group: "bootstrap.cluster.x-k8s.io", Kind: "KubeadmConfig"}
 
-// requiresMachineVersion reports whether a bootstrap provider generates no data for a Machine without a
+// RequiresMachineVersion reports whether a bootstrap provider generates no data for a Machine without a
 // version. The Cluster API contract gives providers no way to declare this. Common providers other than
 // kubeadm have their own version field or use the latest version.
-func requiresMachineVersion(bootstrap schema.GroupKind) bool { return bootstrap == kubeadmConfig }
+func RequiresMachineVersion(bootstrap schema.GroupKind) bool { return bootstrap == kubeadmConfig }
 
-// requiresSameMinorVersion reports whether a bootstrap provider can only join a control plane of the Machine's own
+// RequiresSameMinorVersion reports whether a bootstrap provider can only join a control plane of the Machine's own
 // minor version.
-func requiresSameMinorVersion(bootstrap schema.GroupKind) bool { return bootstrap == kubeadmConfig }
+func RequiresSameMinorVersion(bootstrap schema.GroupKind) bool { return bootstrap == kubeadmConfig }
 
-// defaultsToControlPlaneVersion reports whether a Machine without spec.version gets the control plane's version.
+// DefaultsToControlPlaneVersion reports whether a Machine without spec.version gets the control plane's version.
 // k0smotron would otherwise install the latest k0s, unless the K0sWorkerConfig has a version of its own.
-func defaultsToControlPlaneVersion(bootstrap childSource) bool {
-	if bootstrap.kind.Kind != "K0sWorkerConfig" {
-		return requiresMachineVersion(bootstrap.kind)
+func DefaultsToControlPlaneVersion(bootstrap Source) bool {
+	if bootstrap.Kind.Kind != "K0sWorkerConfig" {
+		return RequiresMachineVersion(bootstrap.Kind)
 	}
 	var own struct{ Version string }
-	return bootstrap.embedded == nil || json.Unmarshal(bootstrap.embedded.Spec.Raw, &own) != nil || own.Version == ""
+	return bootstrap.Embedded == nil || json.Unmarshal(bootstrap.Embedded.Spec.Raw, &own) != nil || own.Version == ""
 }
 
-// workerVersion converts the version of a control plane to the form that its workers need. A hosted k0s control
+// WorkerVersion converts the version of a control plane to the form that its workers need. A hosted k0s control
 // plane can have an image tag as its version, in which a hyphen replaces the plus sign of the k0s release.
-func workerVersion(controlPlane string) string {
+func WorkerVersion(controlPlane string) string {
 	return strings.Replace(controlPlane, "-k0s.", "+k0s.", 1)
 }
 

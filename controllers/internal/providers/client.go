@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package scheduledmachine
+package providers
 
 import (
 	"context"
@@ -23,7 +23,6 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/go-logr/logr"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -33,29 +32,37 @@ import (
 	"k8s.io/apimachinery/pkg/version"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/contract"
-	"sigs.k8s.io/cluster-api/util/predicates"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/controller"
-	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// getChild returns the object of the given kind that has the ScheduledMachine's name, or nil if it does
+// Client reads and writes objects whose kinds are only known at run time.
+type Client struct {
+	// Client reads through Cache, and APIReader reads from the API server.
+	Client    client.Client
+	APIReader client.Reader
+	Cache     cache.Cache
+	Watcher   *Watcher
+}
+
+// Get returns the object of the given kind that has the ScheduledMachine's name, or nil if it does
 // not exist. Only metadata is read, which keeps the informer cache small.
 //
-// Unless live is true, getChild also starts watching the kind. It reads from the API server until that
+// Unless live is true, Get also starts watching the kind. It reads from the API server until that
 // watch has synced, because a cached read would block forever if the manager may not list the kind.
-func (r *Reconciler) getChild(ctx context.Context, gk schema.GroupKind, sm *v1alpha1.ScheduledMachine, live bool) (*unstructured.Unstructured, error) {
-	gvk, err := r.servedVersion(ctx, gk)
+func (r Client) Get(ctx context.Context, gk schema.GroupKind, sm *v1alpha1.ScheduledMachine, live bool) (*unstructured.Unstructured, error) {
+	gvk, err := r.ServedVersion(ctx, gk)
 	if err != nil {
 		return nil, err
 	}
 	obj := &metav1.PartialObjectMetadata{}
 	obj.SetGroupVersionKind(gvk)
+	reader := r.APIReader
 	if !live {
-		if err := r.childWatcher.watch(ctx, obj); err != nil {
+		if err := r.Watcher.watch(ctx, r.Cache, obj); err != nil {
 			return nil, err
 		}
 		// The cache retains the object that it is given, so pass a copy.
@@ -63,9 +70,11 @@ func (r *Reconciler) getChild(ctx context.Context, gk schema.GroupKind, sm *v1al
 		if err != nil {
 			return nil, fmt.Errorf("watching kind %s: %w", gk, err)
 		}
-		live = !informer.HasSynced()
+		if informer.HasSynced() {
+			reader = r.Client
+		}
 	}
-	switch err := r.reader(live).Get(ctx, client.ObjectKeyFromObject(sm), obj); {
+	switch err := reader.Get(ctx, client.ObjectKeyFromObject(sm), obj); {
 	case apierrors.IsNotFound(err):
 		return nil, nil
 	case err != nil:
@@ -75,18 +84,10 @@ func (r *Reconciler) getChild(ctx context.Context, gk schema.GroupKind, sm *v1al
 	return &unstructured.Unstructured{Object: content}, err
 }
 
-// reader returns the API server reader if live is true, and the cached client otherwise.
-func (r *Reconciler) reader(live bool) client.Reader {
-	if live {
-		return r.APIReader
-	}
-	return r.Client
-}
-
-// servedVersion returns the API version to use for a kind. It prefers the version in the contract labels
+// ServedVersion returns the API version to use for a kind. It prefers the version in the contract labels
 // of the CRD, because the RESTMapper caches the preferred version, which a provider upgrade may have
 // removed.
-func (r *Reconciler) servedVersion(ctx context.Context, gk schema.GroupKind) (schema.GroupVersionKind, error) {
+func (r Client) ServedVersion(ctx context.Context, gk schema.GroupKind) (schema.GroupVersionKind, error) {
 	mapping, err := r.Client.RESTMapper().RESTMapping(gk)
 	if err != nil {
 		return schema.GroupVersionKind{}, fmt.Errorf("looking up the API resource for kind %s: %w", gk, err)
@@ -96,19 +97,19 @@ func (r *Reconciler) servedVersion(ctx context.Context, gk schema.GroupKind) (sc
 	if mapping.Scope.Name() != meta.RESTScopeNameNamespace {
 		return schema.GroupVersionKind{}, fmt.Errorf("kind %s is cluster-scoped and cannot be created by a ScheduledMachine; use a namespaced kind", gk)
 	}
-	crd, err := r.getCRDMetadata(ctx, gk)
+	crd, err := r.CRDMetadata(ctx, gk)
 	if client.IgnoreNotFound(err) != nil {
 		return schema.GroupVersionKind{}, err
 	}
-	if labelled := contractVersion(crd.Labels); labelled != "" {
+	if labelled := ContractVersion(crd.Labels); labelled != "" {
 		return gk.WithVersion(labelled), nil
 	}
 	return mapping.GroupVersionKind, nil
 }
 
-// getCRDMetadata reads the metadata of a kind's CRD from the cache. The name of the returned object is set
+// CRDMetadata reads the metadata of a kind's CRD from the cache. The name of the returned object is set
 // even on error, so that callers can use it in messages.
-func (r *Reconciler) getCRDMetadata(ctx context.Context, gk schema.GroupKind) (*metav1.PartialObjectMetadata, error) {
+func (r Client) CRDMetadata(ctx context.Context, gk schema.GroupKind) (*metav1.PartialObjectMetadata, error) {
 	crd := &metav1.PartialObjectMetadata{}
 	crd.SetGroupVersionKind(schema.GroupVersionKind{Group: "apiextensions.k8s.io", Version: "v1", Kind: "CustomResourceDefinition"})
 	crd.Name = contract.CalculateCRDName(gk.Group, gk.Kind)
@@ -118,9 +119,9 @@ func (r *Reconciler) getCRDMetadata(ctx context.Context, gk schema.GroupKind) (*
 	return crd, nil
 }
 
-// contractVersion returns the API version that a CRD's labels list for the newest Cluster API contract.
+// ContractVersion returns the API version that a CRD's labels list for the newest Cluster API contract.
 // Cluster API uses the same version. The result is empty if the CRD has no contract label.
-func contractVersion(labels map[string]string) string {
+func ContractVersion(labels map[string]string) string {
 	for _, contract := range []string{"v1beta2", "v1beta1"} {
 		if versions := labels[clusterv1.GroupVersion.Group+"/"+contract]; versions != "" {
 			return slices.MaxFunc(strings.Split(versions, "_"), version.CompareKubeAwareVersionStrings)
@@ -129,17 +130,15 @@ func contractVersion(labels map[string]string) string {
 	return ""
 }
 
-// childWatcher starts a watch for each bootstrap and infrastructure kind on first use. Unlike Cluster
+// Watcher starts a watch for each bootstrap and infrastructure kind on first use. Unlike Cluster
 // API's ObjectTracker, it replaces the watch when a provider upgrade changes the API version.
-type childWatcher struct {
-	controller controller.Controller
-	cache      cache.Cache
-	scheme     *runtime.Scheme
-	log        logr.Logger
-	versions   sync.Map // versions maps each GroupKind to the GroupVersionKind being watched.
+type Watcher struct {
+	// Start passes the events for objects like the given one to the controller.
+	Start    func(client.Object) error
+	versions sync.Map // versions maps each GroupKind to the GroupVersionKind being watched.
 }
 
-func (w *childWatcher) watch(ctx context.Context, o *metav1.PartialObjectMetadata) error {
+func (w *Watcher) watch(ctx context.Context, informers cache.Cache, o *metav1.PartialObjectMetadata) error {
 	gvk := o.GroupVersionKind()
 	before, known := w.versions.Swap(gvk.GroupKind(), gvk)
 	if before == gvk {
@@ -148,16 +147,14 @@ func (w *childWatcher) watch(ctx context.Context, o *metav1.PartialObjectMetadat
 	if known {
 		old := &metav1.PartialObjectMetadata{}
 		old.SetGroupVersionKind(before.(schema.GroupVersionKind))
-		if err := w.cache.RemoveInformer(ctx, old); err != nil {
+		if err := informers.RemoveInformer(ctx, old); err != nil {
 			return fmt.Errorf("stopping the watch for %s: %w", before, err)
 		}
 	}
-	err := w.controller.Watch(source.Kind(w.cache, client.Object(o.DeepCopy()), enqueueOwner(),
-		predicates.ResourceIsChanged(w.scheme, w.log), predicates.ResourceNotPaused(w.scheme, w.log)))
-	if err != nil {
+	if err := w.Start(o.DeepCopy()); err != nil {
 		w.versions.Delete(gvk.GroupKind())
 		return fmt.Errorf("watching %s: %w", gvk, err)
 	}
-	w.log.Info("Started watching a bootstrap or infrastructure kind", "kind", gvk.String())
+	ctrl.LoggerFrom(ctx).Info("Started watching a bootstrap or infrastructure kind", "kind", gvk.String())
 	return nil
 }

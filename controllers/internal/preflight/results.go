@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package scheduledmachine
+package preflight
 
 import (
 	"fmt"
@@ -29,12 +29,16 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/providers"
 )
 
-// preflight holds the in-memory state of the preflight checks, which create the next Machine's objects in
+// minRepeatInterval is the shortest time between two failing dry runs of the same spec.
+const minRepeatInterval = 2 * time.Second
+
+// Checker holds the in-memory state of the preflight checks, which create the next Machine's objects in
 // a dry run. The zero value is ready to use and safe for concurrent use.
-type preflight struct {
-	// results maps the key of each ScheduledMachine to its latest *preflightResult.
+type Checker struct {
+	// results maps the key of each ScheduledMachine to its latest *checkResult.
 	results sync.Map
 	// timeouts maps a GroupKind to the time at which a dry run of that kind last timed out.
 	timeouts sync.Map
@@ -44,10 +48,10 @@ type preflight struct {
 	controlPlanes controlPlaneCache
 }
 
-// preflightResult is the latest ObjectsValid condition of a ScheduledMachine. It is kept in memory because
+// checkResult is the latest ObjectsValid condition of a ScheduledMachine. It is kept in memory because
 // the informer cache may not contain the condition yet. A reconcile would then drop the condition from
 // status, which could make Ready True by mistake and, under load, cause an endless series of status writes.
-type preflightResult struct {
+type checkResult struct {
 	condition metav1.Condition
 	uid       types.UID
 	specHash  string
@@ -58,7 +62,7 @@ type preflightResult struct {
 }
 
 // isDue reports whether the check must run again. The receiver is nil if there is no result for the current spec.
-func (r *preflightResult) isDue(now time.Time, findings []error) bool {
+func (r *checkResult) isDue(now time.Time, findings []error) bool {
 	switch {
 	case r == nil, r.findings != fmt.Sprint(findings):
 		return true
@@ -67,29 +71,29 @@ func (r *preflightResult) isDue(now time.Time, findings []error) bool {
 	default:
 		// Do not repeat a dry run that has only just failed. Writing its result to the status triggers another
 		// reconcile, which would otherwise repeat it immediately.
-		return time.Since(r.checkedAt) > expectationTTL
+		return time.Since(r.checkedAt) > minRepeatInterval
 	}
 }
 
 // record stores the current ObjectsValid condition as the result of a preflight check. The time of the next check
 // has jitter, so that ScheduledMachines that were created together are not checked together.
-func (p *preflight) record(o observed, findings []error) *preflightResult {
+func (r *Checker) record(s Subject, findings []error) *checkResult {
 	interval := recheckInterval
-	if o.sm.Spec.BootstrapRef != nil || o.sm.Spec.InfrastructureRef != nil {
+	if s.ScheduledMachine.Spec.BootstrapRef != nil || s.ScheduledMachine.Spec.InfrastructureRef != nil {
 		interval = templateRecheckInterval
 	}
-	result := &preflightResult{
-		condition: *o.currentObjectsValid(), uid: o.sm.UID, specHash: hashWithoutTaints(o.sm.Spec), findings: fmt.Sprint(findings),
-		checkedAt: time.Now(), recheckAt: o.now.Add(wait.Jitter(interval/2, 1)),
+	result := &checkResult{
+		condition: *Current(s.ScheduledMachine), uid: s.ScheduledMachine.UID, specHash: hashWithoutTaints(s.ScheduledMachine.Spec), findings: fmt.Sprint(findings),
+		checkedAt: time.Now(), recheckAt: s.Now.Add(wait.Jitter(interval/2, 1)),
 	}
-	p.results.Store(client.ObjectKeyFromObject(o.sm), result)
+	r.results.Store(client.ObjectKeyFromObject(s.ScheduledMachine), result)
 	return result
 }
 
 // lastResult returns the stored preflight result if it applies to the current spec, and nil otherwise.
-func (p *preflight) lastResult(sm *v1alpha1.ScheduledMachine) *preflightResult {
-	stored, _ := p.results.Load(client.ObjectKeyFromObject(sm))
-	last, ok := stored.(*preflightResult)
+func (r *Checker) lastResult(sm *v1alpha1.ScheduledMachine) *checkResult {
+	stored, _ := r.results.Load(client.ObjectKeyFromObject(sm))
+	last, ok := stored.(*checkResult)
 	switch {
 	case !ok || last.uid != sm.UID:
 		return nil
@@ -107,25 +111,25 @@ func (p *preflight) lastResult(sm *v1alpha1.ScheduledMachine) *preflightResult {
 // hashWithoutTaints returns a hash of all spec fields except nodeTaints.
 func hashWithoutTaints(spec v1alpha1.ScheduledMachineSpec) string {
 	spec.NodeTaints = nil
-	return hashJSON(spec)
+	return providers.HashJSON(spec)
 }
 
-// forget drops the stored result of a ScheduledMachine that this controller no longer reconciles.
-func (p *preflight) forget(key client.ObjectKey) { p.results.Delete(key) }
+// Forget drops the stored result of a ScheduledMachine that this controller no longer reconciles.
+func (r *Checker) Forget(key client.ObjectKey) { r.results.Delete(key) }
 
 // runIfBelowLimit calls check unless maxConcurrentPreflights checks are already in progress.
-func (p *preflight) runIfBelowLimit(check func()) {
-	defer p.running.Add(-1)
-	if p.running.Add(1) <= maxConcurrentPreflights {
+func (r *Checker) runIfBelowLimit(check func()) {
+	defer r.running.Add(-1)
+	if r.running.Add(1) <= maxConcurrentPreflights {
 		check()
 	}
 }
 
 // backOff suspends dry runs of a kind for timedOutKindBackoff.
-func (p *preflight) backOff(kind schema.GroupKind) { p.timeouts.Store(kind, time.Now()) }
+func (r *Checker) backOff(kind schema.GroupKind) { r.timeouts.Store(kind, time.Now()) }
 
 // isBackingOff reports whether dry runs of a kind are suspended after a recent timeout.
-func (p *preflight) isBackingOff(kind schema.GroupKind) bool {
-	timedOut, ok := p.timeouts.Load(kind)
+func (r *Checker) isBackingOff(kind schema.GroupKind) bool {
+	timedOut, ok := r.timeouts.Load(kind)
 	return ok && time.Since(timedOut.(time.Time)) <= timedOutKindBackoff
 }

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package scheduledmachine
+package preflight
 
 import (
 	"context"
@@ -30,22 +30,23 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/providers"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
 // The errors imitate those of the API server. The lifecycle suite checks them against a real one.
 func TestObjectsValidCondition(t *testing.T) {
 	hosts := schema.GroupResource{Group: "infrastructure.cluster.x-k8s.io", Resource: "hostmachines"}
 	host := schema.GroupKind{Group: hosts.Group, Kind: "HostMachine"}
-	unknown := &problem{v1alpha1.UnknownFieldReason, "unknown field"}
+	unknown := status.NewProblem(v1alpha1.UnknownFieldReason, "unknown field")
 	for name, row := range map[string]struct {
 		wrong []error
 		want  string
@@ -53,7 +54,7 @@ func TestObjectsValidCondition(t *testing.T) {
 		"nothing is wrong":                  {nil, "True/Accepted"},
 		"a field would be dropped":          {[]error{unknown}, "False/UnknownField"},
 		"and another is refused":            {[]error{unknown, apierrors.NewInvalid(host, "a", nil)}, "False/CreateFailed"},
-		"no template":                       {[]error{&problem{v1alpha1.TemplateNotFoundReason, ""}, unknown}, "False/TemplateNotFound"},
+		"no template":                       {[]error{status.NewProblem(v1alpha1.TemplateNotFoundReason, ""), unknown}, "False/TemplateNotFound"},
 		"no such kind in that version":      {[]error{fmt.Errorf("x: %w", &meta.NoKindMatchError{GroupKind: host})}, "False/CreateFailed"},
 		"a webhook or policy says no":       {[]error{apierrors.NewForbidden(hosts, "a", errors.New("denied the request: no"))}, "False/CreateFailed"},
 		"a webhook does not answer":         {[]error{apierrors.NewInternalError(errors.New("failed calling webhook"))}, "Unknown/NotChecked"},
@@ -63,8 +64,8 @@ func TestObjectsValidCondition(t *testing.T) {
 		"the API server is busy":            {[]error{apierrors.NewTooManyRequests("x", 1)}, "Unknown/NotChecked"},
 		"it does not answer":                {[]error{fmt.Errorf("x: %w", &url.Error{Op: "Post", Err: errors.New("connection refused")})}, "Unknown/NotChecked"},
 		"it does not answer in time":        {[]error{fmt.Errorf("x: %w", context.DeadlineExceeded)}, "Unknown/NotChecked"},
-		"and a template will go":            {[]error{warning{&problem{v1alpha1.TemplateWillGoReason, ""}}, unknown}, "False/UnknownField"},
-		"a warning without a dry run":       {[]error{warning{&problem{v1alpha1.VersionSkewReason, ""}}, context.DeadlineExceeded}, "Unknown/VersionSkew"},
+		"and a template will go":            {[]error{warning{status.NewProblem(v1alpha1.TemplateWillGoReason, "")}, unknown}, "False/UnknownField"},
+		"a warning without a dry run":       {[]error{warning{status.NewProblem(v1alpha1.VersionSkewReason, "")}, context.DeadlineExceeded}, "Unknown/VersionSkew"},
 		"what is known counts for the rest": {[]error{context.DeadlineExceeded, unknown}, "False/UnknownField"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -103,7 +104,8 @@ func TestObjectsValidConditionHasStableMessage(t *testing.T) {
 func TestDryRunBacksOffOnlyKindsThatTimeOut(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var asked []string
-		r := &Reconciler{Client: interceptor.NewClient(fake.NewClientBuilder().Build(), interceptor.Funcs{
+		r, s := &Checker{}, newSubject()
+		s.Objects = providers.Client{Client: interceptor.NewClient(fake.NewClientBuilder().Build(), interceptor.Funcs{
 			Create: func(ctx context.Context, _ client.WithWatch, o client.Object, _ ...client.CreateOption) error {
 				kind := o.GetObjectKind().GroupVersionKind().Kind
 				asked = append(asked, kind)
@@ -118,7 +120,7 @@ func TestDryRunBacksOffOnlyKindsThatTimeOut(t *testing.T) {
 			for _, kind := range []string{"Slow", "Hangs", "Slower"} {
 				o := &unstructured.Unstructured{}
 				o.SetGroupVersionKind(schema.GroupVersionKind{Group: "infrastructure.cluster.x-k8s.io", Version: "v1", Kind: kind})
-				if isInconclusive(r.dryRun(t.Context(), o, metav1.FieldValidationStrict)) {
+				if providers.IsInconclusive(r.dryRun(t.Context(), s, o, metav1.FieldValidationStrict)) {
 					unanswered = append(unanswered, kind)
 				}
 			}
@@ -138,14 +140,14 @@ func TestDryRunBacksOffOnlyKindsThatTimeOut(t *testing.T) {
 // When many windows open at once, the cache can lag for a long time. Each write that dropped the condition
 // would trigger another reconcile.
 func TestPreflightKeepsResultWhileCacheLags(t *testing.T) {
-	r := &Reconciler{}
-	r.preflight.running.Store(maxConcurrentPreflights) // Others are asked of.
+	r := &Checker{}
+	r.running.Store(maxConcurrentPreflights) // Others are asked of.
 	kept := func(change func(*v1alpha1.ScheduledMachine)) bool {
-		s := &statusBuilder{observed: newObserved(schedule.Off)}
-		r.preflight.record(newObserved(schedule.Off, checked(errors.New("rejected"))), nil).checkedAt = time.Time{}
-		change(s.sm)
-		r.runPreflight(t.Context(), s)
-		c := s.currentObjectsValid()
+		s := newSubject()
+		r.record(newSubject(checked(errors.New("rejected"))), nil).checkedAt = time.Time{}
+		change(s.ScheduledMachine)
+		r.Run(t.Context(), s, nil)
+		c := Current(s.ScheduledMachine)
 		return c != nil && c.Status == metav1.ConditionFalse
 	}
 	g := NewWithT(t)
@@ -162,29 +164,6 @@ func TestUnknownFields(t *testing.T) {
 	g.Expect(unknownFields(nil)).To(BeEmpty())
 }
 
-func TestReadyUsesObjectsValidOfCurrentGeneration(t *testing.T) {
-	for _, row := range []struct {
-		objects    metav1.ConditionStatus
-		generation int64 // that it speaks of; the present one is 2
-		ready      metav1.ConditionStatus
-	}{
-		{metav1.ConditionFalse, 2, metav1.ConditionFalse},
-		{metav1.ConditionFalse, 1, metav1.ConditionTrue},
-		{metav1.ConditionUnknown, 2, metav1.ConditionTrue},
-	} {
-		t.Run(fmt.Sprintf("%s of generation %d", row.objects, row.generation), func(t *testing.T) {
-			s := &statusBuilder{observed: observed{sm: &v1alpha1.ScheduledMachine{}, cluster: cluster("", nil), desiredState: desiredState{want: schedule.Off, reason: v1alpha1.OutOfWindowReason}}}
-			s.sm.Generation = row.generation
-			s.setCondition(newCondition(v1alpha1.ObjectsValidCondition, row.objects, v1alpha1.TemplateNotFoundReason, "x"))
-			s.sm.Generation = 2
-			g := NewWithT(t)
-			g.Expect(s.readyCondition().Status).To(Equal(row.ready))
-			s = newStatusBuilder(s.observed, step{}, errors.New("no answer"))
-			g.Expect(conditions.Has(s.sm, v1alpha1.ObjectsValidCondition)).To(Equal(row.generation == 2), "whatever else fails")
-		})
-	}
-}
-
 func TestOutdatedVersionWarning(t *testing.T) {
 	const group = "bootstrap.cluster.x-k8s.io/"
 	labels := map[string]string{"cluster.x-k8s.io/v1beta1": "v1beta1", "cluster.x-k8s.io/v1beta2": "v1beta2"}
@@ -195,10 +174,10 @@ func TestOutdatedVersionWarning(t *testing.T) {
 		"v1":      "",
 	} {
 		t.Run(written, func(t *testing.T) {
-			c := childSource{role: bootstrapRole, embedded: &v1alpha1.EmbeddedObject{APIVersion: group + written, Kind: "KubeadmConfig"}}
+			c := providers.Source{Role: providers.Bootstrap, Embedded: &v1alpha1.EmbeddedObject{APIVersion: group + written, Kind: "KubeadmConfig"}}
 			g := NewWithT(t)
-			g.Expect(c.outdatedVersionWarning(labels)).To(Equal(want))
-			g.Expect(c.outdatedVersionWarning(nil)).To(BeEmpty())
+			g.Expect(outdatedVersionWarning(c, labels)).To(Equal(want))
+			g.Expect(outdatedVersionWarning(c, nil)).To(BeEmpty())
 		})
 	}
 }
@@ -207,7 +186,7 @@ func TestTemplateWarnings(t *testing.T) {
 	template := func(kind string, labels, spec map[string]any) *unstructured.Unstructured {
 		return &unstructured.Unstructured{Object: map[string]any{"kind": kind, "metadata": map[string]any{"name": "t", "labels": labels}, "spec": spec}}
 	}
-	c := childSource{role: infrastructureRole, template: &v1alpha1.TemplateReference{}}
+	c := providers.Source{Role: providers.Infrastructure, Template: &v1alpha1.TemplateReference{}}
 	for _, row := range []struct {
 		what     string
 		template *unstructured.Unstructured
@@ -219,7 +198,7 @@ func TestTemplateWarnings(t *testing.T) {
 		{"one for MachineDeployments", template("Metal3MachineTemplate", nil, map[string]any{"nodeReuse": true}), "has nodeReuse"},
 	} {
 		t.Run(row.what, func(t *testing.T) {
-			g, is := NewWithT(t), objectsValidCondition(c.templateWarnings(row.template))
+			g, is := NewWithT(t), objectsValidCondition(templateWarnings(c, row.template))
 			g.Expect(string(is.Status)).To(Equal("True"))
 			g.Expect(is.Message).To(ContainSubstring(row.says))
 			g.Expect(is.Reason == v1alpha1.TemplateWillGoReason).To(Equal(row.says != ""))
@@ -228,20 +207,22 @@ func TestTemplateWarnings(t *testing.T) {
 }
 
 func TestCompareWithClusterWarnsAboutUnknownFailureDomain(t *testing.T) {
-	g, r, o := NewWithT(t), &Reconciler{}, newObserved(schedule.Off, inZone("c"))
+	g, r, o := NewWithT(t), &Checker{}, newSubject(inZone("c"))
 	g.Expect(r.compareWithCluster(t.Context(), o)).To(BeEmpty(), "the Cluster reports no failure domains")
-	o.cluster.Status.FailureDomains = []clusterv1.FailureDomain{{Name: "a"}, {Name: "b"}}
+	o.Cluster.Status.FailureDomains = []clusterv1.FailureDomain{{Name: "a"}, {Name: "b"}}
 	c := objectsValidCondition(r.compareWithCluster(t.Context(), o))
-	g.Expect(isPreflightWarning(&c)).To(BeTrue())
+	g.Expect(IsWarning(&c)).To(BeTrue())
 	g.Expect(c.Message).To(Equal("spec.failureDomain: Cluster workload has no failure domain c; use one of a, b"))
 	inZone("b")(&o)
 	g.Expect(r.compareWithCluster(t.Context(), o)).To(BeEmpty())
 }
 
 func TestDryRunBacksOffMachinesByTheirKind(t *testing.T) {
-	r := &Reconciler{Client: fake.NewClientBuilder().WithScheme(newScheme()).Build()}
-	r.preflight.backOff(clusterv1.GroupVersion.WithKind("Machine").GroupKind())
-	NewWithT(t).Expect(r.dryRun(t.Context(), newObserved(schedule.On).newMachine(), metav1.FieldValidationIgnore)).To(MatchError(context.DeadlineExceeded))
+	r, s, scheme := &Checker{}, newSubject(), runtime.NewScheme()
+	NewWithT(t).Expect(clusterv1.AddToScheme(scheme)).To(Succeed())
+	s.Objects.Client = fake.NewClientBuilder().WithScheme(scheme).Build()
+	r.backOff(clusterv1.GroupVersion.WithKind("Machine").GroupKind())
+	NewWithT(t).Expect(r.dryRun(t.Context(), s, &clusterv1.Machine{}, metav1.FieldValidationIgnore)).To(MatchError(context.DeadlineExceeded))
 }
 
 func TestPreflightRetryDelayIsShortAfterAnInconclusiveCheck(t *testing.T) {

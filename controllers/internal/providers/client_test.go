@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package scheduledmachine
+package providers
 
 import (
 	"testing"
@@ -33,7 +33,7 @@ func TestContractVersion(t *testing.T) {
 		"none, of a kind without labels": {nil, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
-			NewWithT(t).Expect(contractVersion(row.labels)).To(Equal(row.want))
+			NewWithT(t).Expect(ContractVersion(row.labels)).To(Equal(row.want))
 		})
 	}
 }

@@ -14,10 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package scheduledmachine
+package throttle
 
 import (
-	"context"
 	"strconv"
 	"testing"
 	"testing/synctest"
@@ -26,11 +25,9 @@ import (
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-func TestDeletionSlotThrottlesUnreachableCluster(t *testing.T) {
+func TestReserveThrottlesUnreachableCluster(t *testing.T) {
 	for name, row := range map[string]struct {
 		answers bool
 		silent  time.Duration
@@ -44,17 +41,15 @@ func TestDeletionSlotThrottlesUnreachableCluster(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				g, r, o := NewWithT(t), &Reconciler{}, newObserved(schedule.Off, running)
-				o.machine.Status.NodeRef.Name = "node"
+				g, deletions := NewWithT(t), &Deletions{}
 				for i, night := range []string{"first", "second", "third"} { // The cluster recovers unobserved between outages.
 					asked, began := 0, time.Now()
-					r.Answers = func(context.Context, client.ObjectKey) (bool, time.Time) {
+					probe := func() (bool, time.Time) {
 						asked++
 						return row.answers, began.Add(-row.silent)
 					}
 					turn := func(machine int) time.Duration {
-						o.machine.UID = types.UID(night + strconv.Itoa(machine))
-						return r.deletionSlot(t.Context(), o).Sub(began)
+						return deletions.Reserve(client.ObjectKey{}, types.UID(night+strconv.Itoa(machine)), probe).Sub(began)
 					}
 					var turns []time.Duration
 					for machine := range 20 {
@@ -74,7 +69,7 @@ func TestDeletionSlotThrottlesUnreachableCluster(t *testing.T) {
 
 func TestDeletionThrottleDropsIdleClusters(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		g, throttle := NewWithT(t), &deletionThrottle{}
+		g, throttle := NewWithT(t), &Deletions{}
 		idle, busy := client.ObjectKey{Name: "idle"}, client.ObjectKey{Name: "busy"}
 		throttle.forCluster(idle)
 		slots := throttle.forCluster(busy)

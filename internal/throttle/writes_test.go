@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package scheduledmachine
+package throttle
 
 import (
 	"errors"
@@ -27,19 +27,16 @@ import (
 
 	. "github.com/onsi/gomega"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
 // createConcurrently starts one creation for each worker, with the given duration and result. The returned
 // function waits for all of them and returns how many were sent.
-func createConcurrently(l *writeLimiter, duration time.Duration, result error) func() int {
+func createConcurrently(l *Writes, duration time.Duration, result error) func() int {
 	var sent atomic.Int32
 	var workers sync.WaitGroup
-	for i := range l.workers {
+	for i := range l.Workers {
 		workers.Go(func() {
-			_, _ = l.run(client.ObjectKey{Name: strconv.Itoa(i)}, writeClass{action: actionCreate}, func() error {
+			_, _ = l.Run(client.ObjectKey{Name: strconv.Itoa(i)}, "create", func() error {
 				sent.Add(1)
 				time.Sleep(duration)
 				return result
@@ -55,7 +52,7 @@ func createConcurrently(l *writeLimiter, duration time.Duration, result error) f
 
 func TestWriteLimiterPostponesNothingWhileRequestsSucceed(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		g, l := NewWithT(t), &writeLimiter{workers: 12}
+		g, l := NewWithT(t), &Writes{Workers: 12}
 		g.Expect(createConcurrently(l, hangingAfter/2, nil)()).To(Equal(12))
 		g.Expect(l.classes).To(BeEmpty())
 	})
@@ -63,26 +60,24 @@ func TestWriteLimiterPostponesNothingWhileRequestsSucceed(t *testing.T) {
 
 func TestWriteLimiterKeepsWorkersFreeWhileRequestsHang(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		g, l := NewWithT(t), &writeLimiter{workers: 12}
+		g, l := NewWithT(t), &Writes{Workers: 12}
 		timeout := errors.New("failed calling webhook")
-		try := func(name string, a action) *postponement {
-			postponed, err := l.run(client.ObjectKey{Name: name}, writeClass{action: a}, func() error { return nil })
+		try := func(name string, class Class) *Postponement {
+			postponed, err := l.Run(client.ObjectKey{Name: name}, class, func() error { return nil })
 			g.Expect(err).NotTo(HaveOccurred())
 			return postponed
 		}
 
 		sent := createConcurrently(l, 10*time.Second, timeout)
-		g.Expect(try("killed", actionDeleteMachine)).To(BeNil())
-		g.Expect(try("healthy", actionCreate).isBrief()).To(BeTrue())
+		g.Expect(try("killed", "delete")).To(BeNil())
+		g.Expect(try("healthy", "create").IsBrief()).To(BeTrue())
 		time.Sleep(reportHangingAfter)
-		g.Expect(try("healthy", actionCreate).isBrief()).To(BeFalse())
+		g.Expect(try("healthy", "create").IsBrief()).To(BeFalse())
 		g.Expect(sent()).To(Equal(9))
 
 		sent = createConcurrently(l, 10*time.Second, timeout)
-		g.Expect(try("healthy", actionCreate)).To(BeNil(), "retries leave room for first attempts")
-		retry := try("8", actionCreate).postpone(newObserved(schedule.On), step{action: actionCreate})
-		g.Expect(retry.problem).To(Equal(&problem{v1alpha1.CreateFailedReason, timeout.Error()}), "a postponed retry keeps its error")
-		g.Expect(retry.requeueAt).To(BeTemporally(">", noon))
+		g.Expect(try("healthy", "create")).To(BeNil(), "retries leave room for first attempts")
+		g.Expect(try("8", "create").LastErr).To(MatchError(timeout), "a postponed retry keeps its error")
 		g.Expect(sent()).To(Equal(6), "three retries and three first attempts")
 	})
 }

@@ -14,19 +14,15 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package scheduledmachine
+package throttle
 
 import (
-	"context"
 	"maps"
 	"sync"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
 )
 
 const (
@@ -39,45 +35,31 @@ const (
 	// deletionInterval is the delay between throttled Machine deletions. It limits the load on the API server,
 	// because each deletion causes about 40 writes, mostly by Cluster API.
 	deletionInterval = 500 * time.Millisecond
-	// probeTTL is how long the result of a reachability probe is reused for all Machines of a cluster.
-	probeTTL = 5 * time.Second
+	// ProbeTTL is how long the result of a reachability probe is reused for all Machines of a cluster.
+	ProbeTTL = 5 * time.Second
 	// throttleIdleTTL is how long the throttle keeps the state of a cluster after its last use. The state cannot
-	// expire while a Machine waits to be deleted, because that Machine is requeued every probeTTL.
+	// expire while a Machine waits to be deleted, because that Machine is requeued every ProbeTTL.
 	throttleIdleTTL = 10 * time.Minute
 )
 
-// waitForDeletionSlot returns the step for a Machine whose deletion is throttled because its cluster is
-// unreachable.
-func waitForDeletionSlot(o observed, slot time.Time) step {
-	next := waitFor(v1alpha1.MachineDeletingReason, "Machine %s will be deleted when Cluster %s becomes reachable or at %s, whichever comes first. Deletions in an unreachable cluster are throttled "+
-		"so that they do not delay other clusters. Set spec.killSwitch to delete this Machine immediately", o.machine.Name, o.machine.Spec.ClusterName,
-		timezone.Format(slot.UTC()))
-	next.requeueAt = o.now.Add(min(time.Until(slot), probeTTL))
-	return next
-}
-
-// deletionSlot returns the time at which a Machine can be deleted without delaying the Machines of other
-// clusters. The zero time means immediately. Deletion is not throttled for killSwitch, or for a Machine
-// without a Node, whose deletion does not involve the workload cluster.
-func (r *Reconciler) deletionSlot(ctx context.Context, o observed) time.Time {
-	if r.Answers == nil || o.sm.Spec.KillSwitch || !o.machine.Status.NodeRef.IsDefined() {
-		return time.Time{}
-	}
-	cluster := client.ObjectKey{Namespace: o.machine.Namespace, Name: o.machine.Spec.ClusterName}
-	return r.throttle.forCluster(cluster).reserve(o.machine.UID, func() (bool, time.Time) { return r.Answers(ctx, cluster) })
-}
-
-// deletionThrottle spreads out the deletion of Machines whose workload cluster is unreachable. Deleting a
+// Deletions spreads out the deletion of Machines whose workload cluster is unreachable. Deleting a
 // hundred of them at once would occupy all of Cluster API's workers and delay the Machines of other
 // clusters by a minute. The zero value is ready to use.
-type deletionThrottle struct {
+type Deletions struct {
 	mu       sync.Mutex
 	clusters map[client.ObjectKey]*clusterSlots
 }
 
+// Reserve returns the time at which a Machine may be deleted. While the cluster is unreachable, repeated
+// calls return the same time for the same Machine. The probe function reports whether the cluster is
+// reachable now and when it was last reached.
+func (t *Deletions) Reserve(cluster client.ObjectKey, machine types.UID, probe func() (reachable bool, lastReached time.Time)) time.Time {
+	return t.forCluster(cluster).reserve(machine, probe)
+}
+
 // forCluster returns the deletion times assigned to the Machines of a workload cluster. It also forgets
 // clusters that have not been looked up recently, so that deleted Clusters do not leak memory.
-func (t *deletionThrottle) forCluster(cluster client.ObjectKey) *clusterSlots {
+func (t *Deletions) forCluster(cluster client.ObjectKey) *clusterSlots {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	now := time.Now()
@@ -94,7 +76,7 @@ func (t *deletionThrottle) forCluster(cluster client.ObjectKey) *clusterSlots {
 
 // clusterSlots assigns deletion times to the Machines of one workload cluster.
 type clusterSlots struct {
-	// lastUsed is guarded by the mutex of the deletionThrottle.
+	// lastUsed is guarded by the mutex of the Deletions.
 	lastUsed time.Time
 
 	// mu guards the fields below. Each cluster has its own mutex because it is held during a probe.
@@ -107,14 +89,11 @@ type clusterSlots struct {
 	nextSlot time.Time
 }
 
-// reserve returns the time at which a Machine may be deleted. While the cluster is unreachable, repeated
-// calls return the same time for the same Machine. The probe function reports whether the cluster is
-// reachable now and when it was last reached.
 func (c *clusterSlots) reserve(machine types.UID, probe func() (reachable bool, lastReached time.Time)) time.Time {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	now := time.Now()
-	if now.Sub(c.probedAt) > probeTTL {
+	if now.Sub(c.probedAt) > ProbeTTL {
 		var lastReached time.Time
 		c.reachable, lastReached = probe()
 		c.probedAt = now

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package scheduledmachine
+package preflight
 
 import (
 	"cmp"
@@ -32,11 +32,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/providers"
 )
 
 const (
-	// controlPlaneTTL is how long one read of a control plane serves all ScheduledMachines of an unchanged Cluster.
-	controlPlaneTTL = 10 * time.Second
+	// ControlPlaneTTL is how long one read of a control plane serves all ScheduledMachines of an unchanged Cluster.
+	ControlPlaneTTL = 10 * time.Second
 	// controlPlaneTimeout limits the read, which can depend on the provider's conversion webhook.
 	controlPlaneTimeout = 3 * time.Second
 )
@@ -77,11 +79,11 @@ func topologyTarget(cluster *clusterv1.Cluster) string {
 // clusterFingerprint returns a hash of the Cluster fields that the preflight check depends on. Control plane objects
 // are not watched, but an upgrade also changes the versions or replica counts in the Cluster's status.
 func clusterFingerprint(cluster *clusterv1.Cluster) string {
-	return hashJSON([]any{cluster.UID, cluster.Spec.ControlPlaneRef, topologyTarget(cluster), cluster.Status.ControlPlane, cluster.Status.FailureDomains})
+	return providers.HashJSON([]any{cluster.UID, cluster.Spec.ControlPlaneRef, topologyTarget(cluster), cluster.Status.ControlPlane, cluster.Status.FailureDomains})
 }
 
-// clusterFingerprintChanged accepts the Cluster updates that can change the result of the preflight check.
-var clusterFingerprintChanged = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
+// ClusterChanged accepts the Cluster updates that can change the result of the preflight check.
+var ClusterChanged = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 	return clusterFingerprint(e.ObjectOld.(*clusterv1.Cluster)) != clusterFingerprint(e.ObjectNew.(*clusterv1.Cluster))
 }}
 
@@ -102,7 +104,7 @@ func (c *controlPlaneCache) get(cluster *clusterv1.Cluster, read func() (control
 		if !found {
 			state, err := read()
 			result = singleflight.Result{Val: state, Err: err}
-			c.results.Set(key, result, controlPlaneTTL)
+			c.results.Set(key, result, ControlPlaneTTL)
 		}
 		return result.(singleflight.Result).Val, result.(singleflight.Result).Err
 	})
@@ -111,18 +113,19 @@ func (c *controlPlaneCache) get(cluster *clusterv1.Cluster, read func() (control
 
 // readControlPlane returns the versions of a Cluster's control plane. It uses only the Cluster if the control plane
 // object does not exist, if the manager may not read it, or if it returns an error.
-func (r *Reconciler) readControlPlane(ctx context.Context, cluster *clusterv1.Cluster) (controlPlaneState, error) {
+func (r *Checker) readControlPlane(ctx context.Context, s Subject) (controlPlaneState, error) {
+	cluster := s.Cluster
 	ref, obj := cluster.Spec.ControlPlaneRef, &unstructured.Unstructured{}
 	if !ref.IsDefined() {
 		return newControlPlaneState(cluster, obj), nil
 	}
-	return r.preflight.controlPlanes.get(cluster, func() (controlPlaneState, error) {
-		gvk, err := r.servedVersion(ctx, ref.GroupKind())
+	return r.controlPlanes.get(cluster, func() (controlPlaneState, error) {
+		gvk, err := s.Objects.ServedVersion(ctx, ref.GroupKind())
 		if err == nil {
 			ctx, cancel := context.WithTimeout(ctx, controlPlaneTimeout)
 			defer cancel()
 			obj.SetGroupVersionKind(gvk)
-			err = r.APIReader.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: ref.Name}, obj)
+			err = s.Objects.APIReader.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: ref.Name}, obj)
 		}
 		state := newControlPlaneState(cluster, obj)
 		if client.IgnoreNotFound(err) == nil || apierrors.IsForbidden(err) || meta.IsNoMatchError(err) {

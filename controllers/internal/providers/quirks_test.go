@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package scheduledmachine
+package providers
 
 import (
 	"strings"
@@ -23,6 +23,7 @@ import (
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -45,10 +46,9 @@ func TestProviderSecretNames(t *testing.T) {
 	} {
 		t.Run(row.bootstrap+" on "+row.infrastructure.GetKind(), func(t *testing.T) {
 			g := NewWithT(t)
-			sm.Spec.BootstrapSpec = &v1alpha1.EmbeddedObject{APIVersion: "bootstrap.cluster.x-k8s.io/v1beta2", Kind: row.bootstrap}
-			s := observed{sm: sm, sources: childSources(sm.Spec)}
-			g.Expect(s.bootstrapSecretName()).To(Equal(row.data))
-			g.Expect(s.userDataSecretName(row.infrastructure)).To(Equal(row.userData))
+			kind := schema.GroupKind{Kind: row.bootstrap}
+			g.Expect(BootstrapSecretName(sm, kind)).To(Equal(row.data))
+			g.Expect(UserDataSecretName(sm, kind, row.infrastructure)).To(Equal(row.userData))
 		})
 	}
 }

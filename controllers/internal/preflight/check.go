@@ -1,0 +1,197 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package preflight finds out, before a window opens, whether a ScheduledMachine's next Machine can be created
+// and can join its cluster. It reports the result in the ObjectsValid condition.
+package preflight
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/version"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	ctrl "sigs.k8s.io/controller-runtime"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/providers"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+const (
+	// dryRunTimeout limits each dry-run request, so that an unresponsive webhook cannot keep a worker from
+	// handling schedule transitions. The limit is per request because the dry runs of all objects together can
+	// take longer on a busy API server.
+	dryRunTimeout = 2 * time.Second
+	// timedOutKindBackoff is how long dry runs of a kind are skipped after one of them has timed out.
+	timedOutKindBackoff = time.Minute
+	// maxConcurrentPreflights limits the number of concurrent preflight checks. Without a limit, a burst of
+	// checks would overload the API server, which makes dry runs time out and delays the creation of Machines.
+	maxConcurrentPreflights = 5
+	// minPreflightRetry and maxPreflightRetry bound the delay before a failed preflight check is retried.
+	// Within these bounds, the delay equals the time for which the check has been failing. Polling is needed
+	// because templates are not watched.
+	minPreflightRetry, maxPreflightRetry = 3 * time.Second, 10 * time.Minute
+	// recheckInterval is the longest time for which a successful check is trusted. templateRecheckInterval applies if
+	// the spec refers to a template, because templates are routinely replaced and deleted.
+	recheckInterval, templateRecheckInterval = time.Hour, 10 * time.Minute
+)
+
+// Subject is the ScheduledMachine to check.
+type Subject struct {
+	// ScheduledMachine receives the ObjectsValid condition.
+	ScheduledMachine *v1alpha1.ScheduledMachine
+	Cluster          *clusterv1.Cluster
+	Sources          providers.Pair[providers.Source]
+	Objects          providers.Client
+	// Now comes from the clock that evaluates schedules.
+	Now time.Time
+}
+
+// Builder builds the next Machine and its objects without creating them.
+type Builder interface {
+	// Child returns the bootstrap or infrastructure object, and its template if it has one.
+	Child(context.Context, providers.Source) (obj, template *unstructured.Unstructured, err error)
+	// Machine returns the Machine with the given Kubernetes version.
+	Machine(version string) *clusterv1.Machine
+	// CheckNames returns errors if unrelated objects have the name of the Machine or of its bootstrap Secret.
+	CheckNames(context.Context) []error
+	// CheckOwner returns an error if an existing bootstrap or infrastructure object has another owner.
+	CheckOwner(context.Context, providers.Source) error
+}
+
+// Run creates the next Machine and its objects in a dry run, compares the spec with the Cluster, and reports
+// the result in the ObjectsValid condition. The dry run happens after a spec change, when the result of the
+// comparison changes, and periodically. Run returns the time at which to call it again.
+func (r *Checker) Run(ctx context.Context, s Subject, next Builder) (retryAt time.Time) {
+	last := r.restore(s)
+	findings := r.compareWithCluster(ctx, s)
+	if last.isDue(s.Now, findings) {
+		retryAt = s.Now.Add(minPreflightRetry) // This applies if too many other checks are in progress.
+		r.runIfBelowLimit(func() {
+			status.Set(s.ScheduledMachine, objectsValidCondition(append(findings, r.dryRunAll(ctx, s, next)...)))
+			last, retryAt = r.record(s, findings), time.Time{}
+		})
+	}
+	c := Current(s.ScheduledMachine)
+	switch {
+	case c != nil && c.Status != metav1.ConditionTrue:
+		// LastTransitionTime is in real time, so it cannot be compared with the injected clock.
+		retryAt = s.Now.Add(preflightRetryDelay(c.Reason, time.Since(c.LastTransitionTime.Time)))
+	case retryAt.IsZero():
+		retryAt = last.recheckAt
+	}
+	if c != nil && c.Reason == v1alpha1.ObjectsAcceptedReason {
+		// Check for outdated API versions on every reconcile, because a provider upgrade can make a version outdated
+		// without a spec change.
+		c.Message = outdatedVersionWarnings(ctx, s)
+		status.Set(s.ScheduledMachine, *c)
+	}
+	return retryAt
+}
+
+// preflightRetryDelay returns the delay before the next attempt of a check that has been failing for some time. An
+// inconclusive check is retried sooner, because its cause, such as a busy API server, usually ends by itself.
+func preflightRetryDelay(reason string, failingFor time.Duration) time.Duration {
+	limit := maxPreflightRetry
+	if reason == v1alpha1.ObjectsNotCheckedReason {
+		limit = timedOutKindBackoff / 2
+	}
+	return min(max(failingFor, minPreflightRetry), limit)
+}
+
+// Restore sets ObjectsValid to the latest result for the current spec, without a new check.
+func (r *Checker) Restore(s Subject) { r.restore(s) }
+
+// restore is like Restore, and returns the result or nil.
+// After a restart, a success in the status counts as the latest result, so that not all checks are repeated at once.
+func (r *Checker) restore(s Subject) *checkResult {
+	if last := r.lastResult(s.ScheduledMachine); last != nil {
+		status.Set(s.ScheduledMachine, last.condition)
+		return last
+	}
+	if c := Current(s.ScheduledMachine); c != nil && c.Reason == v1alpha1.ObjectsAcceptedReason {
+		return r.record(s, nil)
+	}
+	return nil
+}
+
+// ReportFailedCreation replaces a successful preflight result if the real creation was rejected. The check is repeated
+// as soon as the creation succeeds or the window closes.
+func (r *Checker) ReportFailedCreation(s Subject, err error) {
+	r.restore(s)
+	if !providers.IsInconclusive(err) && conditions.IsTrue(s.ScheduledMachine, v1alpha1.ObjectsValidCondition) {
+		status.Set(s.ScheduledMachine, objectsValidCondition([]error{err}))
+		r.record(s, []error{err})
+	}
+}
+
+// compareWithCluster returns the errors and warnings about the version and the failure domain of the next Machine.
+func (r *Checker) compareWithCluster(ctx context.Context, s Subject) []error {
+	var findings []error
+	p, err := r.VersionProblem(ctx, s)
+	switch {
+	case p != nil && p.Reason == v1alpha1.VersionSkewReason && s.WaitsForControlPlane():
+		findings = append(findings, p)
+	case p != nil:
+		findings = append(findings, warning{p})
+	case err != nil:
+		ctrl.LoggerFrom(ctx).V(2).Info("Checked the version against the Cluster only", "error", err.Error())
+	}
+	domains := make([]string, len(s.Cluster.Status.FailureDomains))
+	for i, domain := range s.Cluster.Status.FailureDomains {
+		domains[i] = domain.Name
+	}
+	if name := s.ScheduledMachine.Spec.FailureDomain; name != "" && len(domains) > 0 && !slices.Contains(domains, name) {
+		findings = append(findings, warning{status.NewProblem(v1alpha1.UnknownFailureDomainReason, fmt.Sprintf(
+			"spec.failureDomain: Cluster %s has no failure domain %s; use one of %s", s.Cluster.Name, name, strings.Join(domains, ", ")))})
+	}
+	return findings
+}
+
+// outdatedVersionWarnings returns warnings for embedded objects that use an outdated but still served API
+// version.
+func outdatedVersionWarnings(ctx context.Context, s Subject) string {
+	var warnings []string
+	for _, c := range s.Sources.All() {
+		if crd, err := s.Objects.CRDMetadata(ctx, c.Kind); err == nil {
+			warnings = append(warnings, outdatedVersionWarning(c, crd.Labels))
+		}
+	}
+	return strings.Join(slices.DeleteFunc(warnings, func(text string) bool { return text == "" }), "; ")
+}
+
+// outdatedVersionWarning returns a warning if the contract labels of the CRD list a newer API version than
+// the embedded object uses. Providers eventually stop serving old versions, and Machine creation then
+// fails.
+func outdatedVersionWarning(c providers.Source, labels map[string]string) string {
+	if c.Embedded == nil {
+		return ""
+	}
+	gvk, newest := schema.FromAPIVersionAndKind(c.Embedded.APIVersion, c.Embedded.Kind), providers.ContractVersion(labels)
+	if newest == "" || version.CompareKubeAwareVersionStrings(gvk.Version, newest) >= 0 {
+		return ""
+	}
+	return fmt.Sprintf("spec.%s.apiVersion: %s is outdated, and a later release of its provider will reject it; use apiVersion %s and update the fields to match",
+		c.SpecField(), c.Embedded.APIVersion, gvk.GroupKind().WithVersion(newest).GroupVersion())
+}

@@ -1,0 +1,126 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package preflight
+
+import (
+	"context"
+	"fmt"
+
+	"k8s.io/apimachinery/pkg/util/version"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/providers"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+// maxKubeletSkew is the number of minor versions by which a kubelet may be older than the API server:
+// https://kubernetes.io/releases/version-skew-policy/#kubelet
+const maxKubeletSkew = 3
+
+// FollowsControlPlane reports whether new Machines get the version of the control plane.
+func (s Subject) FollowsControlPlane() bool {
+	return s.ScheduledMachine.Spec.Version == "" && providers.DefaultsToControlPlaneVersion(s.Sources.Bootstrap)
+}
+
+// WaitsForControlPlane reports whether a version problem prevents the creation of a Machine.
+func (s Subject) WaitsForControlPlane() bool {
+	return s.ScheduledMachine.Spec.VersionSkewPolicy == v1alpha1.VersionSkewPolicyWait
+}
+
+// MachineVersion returns the Kubernetes version for a new Machine. It is empty if the Machine needs none.
+func (r *Checker) MachineVersion(ctx context.Context, s Subject) (string, error) {
+	if !s.FollowsControlPlane() {
+		return s.ScheduledMachine.Spec.Version, nil
+	}
+	if c := s.Cluster.Status.ControlPlane; c != nil && len(c.Versions) > 0 {
+		return providers.WorkerVersion(c.Versions[0].Version), nil // This is the lowest version, so no request is needed.
+	}
+	controlPlane, err := r.readControlPlane(ctx, s)
+	switch {
+	case err != nil:
+		return "", err
+	case controlPlane.version == "" && providers.RequiresMachineVersion(s.Sources.Bootstrap.Kind):
+		return "", s.versionMissing("requires a version")
+	}
+	return providers.WorkerVersion(controlPlane.version), nil
+}
+
+func (s Subject) versionMissing(effect string) *status.Problem {
+	return status.NewProblem(v1alpha1.VersionMissingReason, fmt.Sprintf("spec.version: a %s %s, and Cluster %s reports no control plane version; "+
+		"set spec.version to the Kubernetes version of the control plane, such as v1.36.4", s.Sources.Bootstrap.Kind.Kind, effect, s.Cluster.Name))
+}
+
+// VersionProblem returns the reason why a new Machine may be unable to join, or nil. After a read error, the
+// result is based on the Cluster alone.
+func (r *Checker) VersionProblem(ctx context.Context, s Subject) (*status.Problem, error) {
+	controlPlane, err := r.readControlPlane(ctx, s)
+	return s.versionProblem(controlPlane), err
+}
+
+// versionProblem returns the reason why a new Machine may be unable to join the control plane, or nil. It follows
+// the preflight checks of a MachineSet, except that the patch version is allowed to differ. During an upgrade, a
+// version that fits either the old or the new control plane is not reported as skew.
+func (s Subject) versionProblem(controlPlane controlPlaneState) *status.Problem {
+	effect := "A new Machine is still created but may fail to join. To wait instead, set spec.versionSkewPolicy to Wait"
+	if s.WaitsForControlPlane() {
+		effect = "No Machine is created in the meantime, because spec.versionSkewPolicy is Wait"
+	}
+	upgrading := IsOlder(controlPlane.version, controlPlane.target)
+	switch rule := s.violatedSkewRule(controlPlane.version); {
+	case rule != "" && (!upgrading || s.violatedSkewRule(controlPlane.target) != ""):
+		remedy := "set spec.version to the control plane's version"
+		if providers.DefaultsToControlPlaneVersion(s.Sources.Bootstrap) {
+			remedy = "remove spec.version to follow the control plane"
+		}
+		return status.NewProblem(v1alpha1.VersionSkewReason, fmt.Sprintf("spec.version is %s, but the control plane of Cluster %s has version %s, and %s; %s. %s",
+			s.ScheduledMachine.Spec.Version, s.Cluster.Name, controlPlane.version, rule, remedy, effect))
+	case upgrading:
+		return status.NewProblem(v1alpha1.ControlPlaneNotStableReason, fmt.Sprintf("The control plane of Cluster %s is being upgraded from %s to %s. %s",
+			s.Cluster.Name, controlPlane.version, controlPlane.target, effect))
+	case controlPlane.provisioning && s.WaitsForControlPlane(): // This is normal in a new Cluster, so it needs no warning.
+		return status.NewProblem(v1alpha1.ControlPlaneNotStableReason, fmt.Sprintf("The control plane of Cluster %s is being provisioned. %s", s.Cluster.Name, effect))
+	}
+	return nil
+}
+
+// violatedSkewRule returns the rule that spec.version violates with a control plane of the given version. It returns
+// an empty string if there is none, or if either version is unknown.
+func (s Subject) violatedSkewRule(controlPlaneVersion string) string {
+	kubelet, _ := version.ParseGeneric(s.ScheduledMachine.Spec.Version)
+	server, _ := version.ParseGeneric(controlPlaneVersion)
+	switch {
+	case kubelet == nil, server == nil:
+		return ""
+	case kubelet.Major() != server.Major():
+		return "the major versions must be equal"
+	case kubelet.Minor() > server.Minor():
+		return "a kubelet must not be newer than the API server"
+	case kubelet.Minor() < server.Minor() && providers.RequiresSameMinorVersion(s.Sources.Bootstrap.Kind):
+		return "kubeadm can only join a control plane of the same minor version"
+	case kubelet.Minor()+maxKubeletSkew < server.Minor():
+		return fmt.Sprintf("a kubelet can be at most %d minor versions older than the API server", maxKubeletSkew)
+	}
+	return ""
+}
+
+// IsOlder reports whether both versions are known and the first is older. It ignores suffixes such as +k0s.0,
+// because providers do not write them the same way in spec and status.
+func IsOlder(a, b string) bool {
+	first, _ := version.ParseGeneric(a)
+	second, _ := version.ParseGeneric(b)
+	return first != nil && second != nil && first.LessThan(second)
+}

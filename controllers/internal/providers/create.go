@@ -1,0 +1,170 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package providers
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/controllers/external"
+	"sigs.k8s.io/cluster-api/util"
+	"sigs.k8s.io/cluster-api/util/annotations"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+// CheckContract returns an error unless the CRD of the kind has a Cluster API contract label. Without this
+// check, a user could use a ScheduledMachine to create any kind of object that the manager may create.
+func (r Client) CheckContract(ctx context.Context, c Source) error {
+	crd, err := r.CRDMetadata(ctx, c.Kind)
+	switch {
+	case apierrors.IsNotFound(err):
+		return fmt.Errorf("spec.%s refers to kind %s, but there is no CustomResourceDefinition %s: install its provider", c.SpecField(), c.Kind, crd.Name)
+	case err != nil:
+		return err
+	}
+	for label := range crd.Labels {
+		if strings.HasPrefix(label, clusterv1.GroupVersion.Group+"/v1beta") {
+			return nil
+		}
+	}
+	return fmt.Errorf("spec.%s refers to kind %s, whose CustomResourceDefinition %s has no contract label %s/v1beta*; "+
+		"use a kind from a Cluster API provider", c.SpecField(), c.Kind, crd.Name, clusterv1.GroupVersion.Group)
+}
+
+// Build returns the object for a source, without owners and without creating it. If the object is cloned, Build
+// also returns the template.
+func (r Client) Build(ctx context.Context, sm *v1alpha1.ScheduledMachine, c Source) (obj, template *unstructured.Unstructured, err error) {
+	if c.Embedded != nil {
+		obj, err = fromEmbedded(c.Embedded)
+	} else {
+		obj, template, err = r.fromTemplate(ctx, sm, c)
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	if c.Hash.Hold {
+		if err := addPendingTaint(obj); err != nil {
+			return nil, nil, fmt.Errorf("spec.%s: cannot add the taint for holdUntilTainted to the %s: %w", c.SpecField(), obj.GetKind(), err)
+		}
+	}
+	obj.SetName(sm.Name)
+	obj.SetNamespace(sm.Namespace)
+	annotations.AddAnnotations(obj, map[string]string{v1alpha1.SourceHashAnnotation: c.Hash.String()})
+	return obj, template, nil
+}
+
+func fromEmbedded(e *v1alpha1.EmbeddedObject) (*unstructured.Unstructured, error) {
+	obj := &unstructured.Unstructured{Object: map[string]any{}}
+	if len(e.Spec.Raw) > 0 {
+		spec := map[string]any{}
+		if err := json.Unmarshal(e.Spec.Raw, &spec); err != nil {
+			return nil, fmt.Errorf("reading the embedded spec of %s: %w", e.Kind, err)
+		}
+		obj.Object["spec"] = spec
+	}
+	obj.SetAPIVersion(e.APIVersion)
+	obj.SetKind(e.Kind)
+	if e.Metadata != nil {
+		obj.SetLabels(e.Metadata.Labels)
+		obj.SetAnnotations(e.Metadata.Annotations)
+	}
+	return obj, nil
+}
+
+// fromTemplate clones a template in the same way as a MachineDeployment. It returns the clone and the
+// template.
+func (r Client) fromTemplate(ctx context.Context, sm *v1alpha1.ScheduledMachine, c Source) (obj, template *unstructured.Unstructured, err error) {
+	template, err = external.GetObjectFromContractVersionedRef(ctx, r.APIReader, clusterv1.ContractVersionedObjectReference{
+		APIGroup: c.Template.APIGroup, Kind: c.Template.Kind, Name: c.Template.Name,
+	}, sm.Namespace)
+	switch {
+	case apierrors.IsForbidden(err) || err != nil && IsInconclusive(err):
+		return nil, nil, fmt.Errorf("reading %s %s: %w", c.Template.Kind, c.Template.Name, err)
+	case apierrors.IsNotFound(err):
+		return nil, nil, status.NewProblem(v1alpha1.TemplateNotFoundReason, fmt.Sprintf("spec.%s: %s %s in namespace %s does not exist; create the template or refer to a different one",
+			c.SpecField(), c.Template.Kind, c.Template.Name, sm.Namespace))
+	case err != nil:
+		return nil, nil, status.NewProblem(v1alpha1.TemplateNotFoundReason, fmt.Sprintf("spec.%s: %s %s in namespace %s: %v; create the template or refer to a different one",
+			c.SpecField(), c.Template.Kind, c.Template.Name, sm.Namespace, err))
+	}
+	obj, err = external.GenerateTemplate(&external.GenerateTemplateInput{
+		Template:    template,
+		TemplateRef: &corev1.ObjectReference{APIVersion: template.GetAPIVersion(), Kind: template.GetKind(), Name: template.GetName()},
+		Namespace:   sm.Namespace,
+		Name:        sm.Name,
+		ClusterName: sm.Spec.ClusterName,
+	})
+	return obj, template, err
+}
+
+// EnsureTemplateOwner adds the Cluster as an owner of the template, as Cluster API does for the templates
+// of MachineDeployments. `clusterctl move` does not move a template that has no owner.
+func (r Client) EnsureTemplateOwner(ctx context.Context, cluster *clusterv1.Cluster, template *unstructured.Unstructured) error {
+	owner := ClusterOwner(cluster)
+	if util.HasExactOwnerRef(template.GetOwnerReferences(), owner) {
+		return nil
+	}
+	original := template.DeepCopy()
+	template.SetOwnerReferences(util.EnsureOwnerRef(template.GetOwnerReferences(), owner))
+	if err := r.Client.Patch(ctx, template, client.MergeFromWithOptions(original, client.MergeFromWithOptimisticLock{}), client.FieldOwner(v1alpha1.FieldManager)); err != nil {
+		return fmt.Errorf("adding the Cluster as an owner of %s %s: %w", template.GetKind(), template.GetName(), err)
+	}
+	return nil
+}
+
+// ClusterOwner returns an owner reference to a Cluster.
+func ClusterOwner(cluster *clusterv1.Cluster) metav1.OwnerReference {
+	return metav1.OwnerReference{APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: cluster.Name, UID: cluster.UID}
+}
+
+// emptySpecError is part of the API server's error message for a CRD that rejects an empty spec.
+const emptySpecError = "spec in body should have at least 1 properties"
+
+// Create creates an object. If the API server rejects an empty spec, it retries without the spec. An
+// empty spec is not dropped up front, because other kinds require it or need it for defaulting.
+func (r Client) Create(ctx context.Context, o client.Object, options ...client.CreateOption) error {
+	options = append(options, client.FieldOwner(v1alpha1.FieldManager))
+	err := r.Client.Create(ctx, o, options...)
+	if meta.IsNoMatchError(err) {
+		if served, mappingErr := r.Client.RESTMapper().RESTMapping(o.GetObjectKind().GroupVersionKind().GroupKind()); mappingErr == nil {
+			return fmt.Errorf("%w: use apiVersion %s and update the fields to match", err, served.GroupVersionKind.GroupVersion())
+		}
+	}
+	child, ok := o.(*unstructured.Unstructured)
+	if !ok || !apierrors.IsInvalid(err) || !strings.Contains(err.Error(), emptySpecError) {
+		return err
+	}
+	delete(child.Object, "spec")
+	return r.Client.Create(ctx, child, options...)
+}
+
+// WrapCreateError adds the object's kind and name, and the spec field that defines it, to a creation
+// error.
+func (c Source) WrapCreateError(obj *unstructured.Unstructured, err error) error {
+	return fmt.Errorf("creating %s %s from spec.%s: %w", obj.GetKind(), obj.GetName(), c.SpecField(), err)
+}

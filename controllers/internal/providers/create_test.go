@@ -1,0 +1,80 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package providers
+
+import (
+	"context"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+func TestCreateOmitsRejectedEmptySpec(t *testing.T) {
+	spec := field.NewPath("spec")
+	for name, row := range map[string]struct {
+		refused *field.Error // of an object that has a spec
+		made    bool
+	}{
+		"as a KubeadmConfig":                           {field.Invalid(spec, map[string]any{}, "spec in body should have at least 1 properties"), true},
+		"as a DevMachine, which needs something in it": {field.Required(spec.Child("backend"), ""), false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			obj, err := fromEmbedded(&v1alpha1.EmbeddedObject{APIVersion: "example.com/v1", Kind: "Config", Spec: runtime.RawExtension{Raw: []byte(`{}`)}})
+			g.Expect(err).NotTo(HaveOccurred())
+			obj.SetName("worker")
+			c := fake.NewClientBuilder().WithInterceptorFuncs(interceptor.Funcs{
+				Create: func(_ context.Context, _ client.WithWatch, o client.Object, _ ...client.CreateOption) error {
+					if _, has := o.(*unstructured.Unstructured).Object["spec"]; has {
+						return apierrors.NewInvalid(o.GetObjectKind().GroupVersionKind().GroupKind(), o.GetName(), field.ErrorList{row.refused})
+					}
+					return nil
+				},
+			}).Build()
+			err = (Client{Client: c}).Create(t.Context(), obj)
+			g.Expect(err == nil).To(Equal(row.made), "%v", err)
+		})
+	}
+}
+
+func TestCreateSuggestsServedVersion(t *testing.T) {
+	g, kind := NewWithT(t), schema.GroupKind{Group: "infrastructure.cluster.x-k8s.io", Kind: "HostMachine"}
+	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{{Group: kind.Group, Version: "v1beta2"}})
+	mapper.Add(kind.WithVersion("v1beta2"), meta.RESTScopeNamespace)
+	mapping := interceptor.Funcs{Create: func(_ context.Context, _ client.WithWatch, o client.Object, _ ...client.CreateOption) error {
+		_, err := mapper.RESTMapping(kind, o.GetObjectKind().GroupVersionKind().Version)
+		return err
+	}}
+	r := Client{Client: fake.NewClientBuilder().WithRESTMapper(mapper).WithInterceptorFuncs(mapping).Build()}
+	obj := &unstructured.Unstructured{}
+	obj.SetGroupVersionKind(kind.WithVersion("v1beta2"))
+	g.Expect(r.Create(t.Context(), obj)).To(Succeed())
+	obj.SetGroupVersionKind(kind.WithVersion("v1"))
+	g.Expect(r.Create(t.Context(), obj)).To(MatchError(
+		`no matches for kind "HostMachine" in version "infrastructure.cluster.x-k8s.io/v1": use apiVersion infrastructure.cluster.x-k8s.io/v1beta2 and update the fields to match`))
+}
