@@ -29,6 +29,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -162,7 +163,7 @@ func machineEffect(sm *v1alpha1.ScheduledMachine, on bool, plan *schedule.Plan, 
 	case reason == v1alpha1.WaitingForShutdownGraceReason: // The controller's message has the deadline.
 		return []string{explain.LocalTimes(plan.Zone().String(), conditions.GetMessage(sm, v1alpha1.MachineReadyCondition)) + "."}
 	}
-	deadline := plan.When(now.Add(inputs.GracePeriod(sm)))
+	deadline := plan.When(now.Add(shutdown.ForMachine(sm.Spec).GracePeriod))
 	if sm.Spec.ShutdownWhenIdle {
 		return []string{"The Machine is deleted when its Node is idle, at the latest " + deadline + "."}
 	}

@@ -66,10 +66,11 @@ func (r *Reconciler) stageOf(objects inputs.Objects) machineStage {
 // instead of reading the status, which may lag. Otherwise, an edit that both ends the schedule window and
 // changes the taints would still change the Node.
 func (r *Reconciler) isShuttingDown(objects inputs.Objects) bool {
+	begun := shutdown.HasBegun(objects.ScheduledMachine, objects.Machine)
 	if r.Leaving != nil {
-		return objects.Going() || r.Leaving(objects.ScheduledMachine, objects.Cluster, objects.Machine)
+		return begun || r.Leaving(objects.ScheduledMachine, objects.Cluster, objects.Machine)
 	}
-	return objects.Going() || objects.Leaving(r.Clock.Now())
+	return begun || objects.Leaving(r.Clock.Now())
 }
 
 // idleShutdownSince returns the start of the grace period of a Machine that waits for its Node to become idle. It
@@ -77,7 +78,7 @@ func (r *Reconciler) isShuttingDown(objects inputs.Objects) bool {
 func idleShutdownSince(objects inputs.Objects, now time.Time) time.Time {
 	if objects.ScheduledMachine.Spec.ShutdownWhenIdle && objects.Machine.DeletionTimestamp.IsZero() {
 		if plan, _ := objects.Plan(); plan.At(now).Wants == schedule.Off {
-			return objects.ShutdownSince()
+			return shutdown.StartOf(objects.ScheduledMachine, objects.Machine).Time
 		}
 	}
 	return time.Time{}

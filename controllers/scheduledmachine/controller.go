@@ -20,14 +20,9 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
-	"slices"
-	"sync/atomic"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/client-go/tools/record"
 	"k8s.io/utils/clock"
 	"k8s.io/utils/ptr"
@@ -38,7 +33,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
-	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/source"
@@ -48,6 +42,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/throttle"
@@ -104,13 +99,11 @@ type Reconciler struct {
 	WatchFilterValue string
 
 	childWatcher providers.Watcher
-	queue        queue
 	expectations expectations
 	preflight    preflight.Checker
 	deletions    throttle.Deletions
 	writes       throttle.Writes
-	// creationsInFlight is the number of reconciles that are currently creating a Machine.
-	creationsInFlight atomic.Int32
+	progress     status.Combiner
 }
 
 // SetupWithManager registers the controller with the manager.
@@ -122,7 +115,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	r.expectations = newExpectations()
 	r.writes.Workers = cmp.Or(options.MaxConcurrentReconciles, mgr.GetControllerOptions().MaxConcurrentReconciles)
 
-	c, err := ctrl.NewControllerManagedBy(mgr).
+	c, err := requeue.Build(ctrl.NewControllerManagedBy(mgr).
 		Named(controllerName).
 		WithOptions(options).
 		Watches(&v1alpha1.ScheduledMachine{}, enqueueByPriority, builder.WithPredicates(filter)).
@@ -132,12 +125,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 			builder.WithPredicates(filter, predicate.Or[client.Object](index.ClusterLifecycle(), preflight.ClusterChanged))).
 		Watches(&v1alpha1.ScheduleOverride{}, handler.EnqueueRequestsFromMapFunc(overrides.MapToTarget(v1alpha1.ScheduledMachineOverrideSuffix))).
 		Watches(&v1alpha1.ScheduleOverride{}, enqueueScheduleUsers(r.Client)).
-		Watches(&v1alpha1.SharedSchedule{}, enqueueScheduleUsers(r.Client), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		WatchesRawSource(source.Func(func(_ context.Context, q queue) error {
-			r.queue = q
-			return nil
-		})).
-		Build(r)
+		Watches(&v1alpha1.SharedSchedule{}, enqueueScheduleUsers(r.Client), builder.WithPredicates(predicate.GenerationChangedPredicate{})), r)
 	if err != nil {
 		return err
 	}
@@ -149,170 +137,59 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 
 // Reconcile creates, updates or deletes the Machine of one ScheduledMachine to match its schedule, and
 // updates the status.
-func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (_ ctrl.Result, reterr error) {
+func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	sm := &v1alpha1.ScheduledMachine{}
 	if err := r.Client.Get(ctx, req.NamespacedName, sm); err != nil || !index.Ours(sm, r.WatchFilterValue) {
 		r.preflight.Forget(req.NamespacedName)
 		r.writes.Forget(req.NamespacedName)
+		r.progress.Forget(req.NamespacedName)
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	ctx = ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx).WithValues("cluster", sm.Spec.ClusterName))
+
 	o, err := r.observe(ctx, sm)
-	s := &statusBuilder{observed: o}
-	defer func() {
-		if reterr != nil {
-			r.requeueAfterError(req, s)
-		}
-	}()
-	// Stop before any other write if the object is paused, even if it is being deleted. During `clusterctl
-	// move`, the controller must not add a finalizer or delete a Machine in the source cluster.
-	if err != nil || o.paused {
-		return ctrl.Result{}, err
+	switch {
+	case err != nil:
+		return ctrl.Result{Priority: requeuePriority(sm), RequeueAfter: requeue.After(r.Clock.Now(), o.nextActivation, o.nextCleanup)}, err
+	case o.paused:
+		// This also applies during a deletion. `clusterctl move` must not lead to a new finalizer or a deleted Machine
+		// in the source cluster.
+		return ctrl.Result{}, nil
+	case o.awaitingCache:
+		return o.resultForStatus(cacheRetry), nil
 	}
-	if o.awaitingCache {
-		result := requeueSoon
-		// A deletion, for example by killSwitch, must not be queued behind the creation of other Machines.
-		if o.want != schedule.On {
-			result.Priority = requeuePriority(sm)
-		}
-		return result, nil
-	}
+
 	written, err := r.ensureMetadata(ctx, o)
-	if written {
+	switch {
+	case written:
 		return ctrl.Result{}, nil // The watch event for the write triggers the next reconcile.
+	case err != nil && o.want == schedule.On: // The failure blocks the creation of a Machine, but not its deletion.
+		return r.report(ctx, o, step{}, err)
 	}
-	next := step{}
-	// A failed metadata update blocks the creation of a Machine, but not its deletion.
-	if err == nil || o.want != schedule.On {
-		var stepErr error
-		o, next, stepErr = r.runSteps(ctx, o)
-		err = errors.Join(err, stepErr)
-	}
-	if err == nil && next.postponed.IsBrief() {
-		return ctrl.Result{Priority: requeuePriority(sm), RequeueAfter: next.postponed.HangingFor}, nil
-	}
-	if isDeleting(o.sm) && len(o.sm.Finalizers) == 0 {
+
+	o, last, actErr := r.act(ctx, o)
+	return r.report(ctx, o, last, errors.Join(err, actErr))
+}
+
+// report writes the status for the last step and the error of a reconcile, and returns when to reconcile again.
+func (r *Reconciler) report(ctx context.Context, o observed, last step, err error) (ctrl.Result, error) {
+	switch {
+	case isDeleting(o.sm) && len(o.sm.Finalizers) == 0:
 		return ctrl.Result{}, err // The last finalizer was removed, so there is no status to write.
+	case o.awaitingCache:
+		return o.resultForStatus(cacheRetry), err
+	case err == nil && last.postponed.IsBrief():
+		return ctrl.Result{Priority: requeuePriority(o.sm), RequeueAfter: last.postponed.HangingFor}, nil
 	}
-	o, retry, recordErr := r.recordShutdown(ctx, o, next)
-	if retry {
-		return ctrl.Result{Priority: requeuePriority(sm), RequeueAfter: requeueSoon.RequeueAfter}, nil
-	}
-	err = errors.Join(err, recordErr)
-	s = newStatusBuilder(o, next, err)
-	if err == nil && r.shouldDeferStatus(s) {
-		return requeueSoon, nil
-	}
+
+	s := newStatusBuilder(o, last, err)
 	r.setObjectsValid(ctx, s, err)
 	r.setMachineUpToDate(ctx, s)
 	s.deletionRemedy = r.diagnoseDeletion(ctx, o)
 	s.computeStatus(func(gk schema.GroupKind) (schema.GroupVersionKind, error) { return r.objects().ServedVersion(ctx, gk) })
-	if err = errors.Join(err, r.writeStatus(ctx, s, o.sm), r.writeUpToDateCondition(ctx, s), r.reconcileOverride(ctx, s)); err != nil {
-		return ctrl.Result{Priority: requeuePriority(sm)}, err
+	if delay := r.progress.Delay(o.sm, s.sm, o.realNow); delay > 0 {
+		return o.resultForStatus(delay), err
 	}
-	// The requeue time is computed last, because computeStatus can request an earlier reconcile.
-	return ctrl.Result{Priority: requeuePriority(sm), RequeueAfter: s.requeueAfter(r.Clock.Now())}, nil
-}
-
-// ensureMetadata adds the finalizer and removes the Cluster owner reference that earlier releases set, in
-// one request. The finalizer is only added once the Cluster exists, because nothing is created before
-// then.
-//
-// The Cluster must not own the ScheduledMachine, because Argo CD does not prune objects that have an owner
-// (see GetManagedLiveObjs in
-// https://github.com/argoproj/gitops-engine/blob/b89b0871b414/pkg/cache/cluster.go). Instead, this function
-// deletes the ScheduledMachine once its Cluster has been deleted. The move-hierarchy label on the CRD makes
-// `clusterctl move` include the ScheduledMachine and the objects it owns.
-func (r *Reconciler) ensureMetadata(ctx context.Context, o observed) (written bool, err error) {
-	if isDeleting(o.sm) {
-		return false, nil
-	}
-	if o.cluster == nil {
-		return r.deleteIfClusterGone(ctx, o.sm)
-	}
-	clusterRecorded := hadCluster(o.sm) // Keep the Cluster as an owner until status.clusterRef records the Cluster.
-	isLegacyOwner := func(owner metav1.OwnerReference) bool { return clusterRecorded && owner.UID == o.cluster.UID }
-	if controllerutil.ContainsFinalizer(o.sm, v1alpha1.ScheduledMachineFinalizer) && !slices.ContainsFunc(o.sm.OwnerReferences, isLegacyOwner) {
-		return false, nil
-	}
-	if _, err = status.Metadata(ctx, r.Client, o.sm.DeepCopy(), func(sm *v1alpha1.ScheduledMachine) {
-		controllerutil.AddFinalizer(sm, v1alpha1.ScheduledMachineFinalizer)
-		sm.OwnerReferences = slices.DeleteFunc(sm.OwnerReferences, isLegacyOwner)
-	}); err != nil {
-		return false, status.AsProblem(v1alpha1.CreateFailedReason, fmt.Errorf("updating the finalizers and owners of the ScheduledMachine: %w", err))
-	}
-	return true, nil
-}
-
-// hadCluster reports whether status records that the Cluster existed during the lifetime of this
-// ScheduledMachine. A status that was copied by a move or restore has a different UID and does not count.
-// Otherwise, a ScheduledMachine that is restored before its Cluster would be deleted.
-func hadCluster(sm *v1alpha1.ScheduledMachine) bool {
-	return ptr.Equal(sm.Status.ClusterRef, clusterReference(sm))
-}
-
-// clusterReference returns the value of status.clusterRef for a ScheduledMachine whose Cluster exists.
-func clusterReference(sm *v1alpha1.ScheduledMachine) *v1alpha1.ClusterReference {
-	return &v1alpha1.ClusterReference{Name: sm.Spec.ClusterName, ScheduledMachineUID: string(sm.UID)}
-}
-
-// runSteps repeatedly decides on the next step and runs it, until it has to wait or a step fails. It
-// returns the updated observed state and the last step.
-func (r *Reconciler) runSteps(ctx context.Context, o observed) (observed, step, error) {
-	if o.want == schedule.On && o.machine == nil {
-		r.creationsInFlight.Add(1)
-		defer r.creationsInFlight.Add(-1)
-	}
-	done := sets.Set[action]{}
-	for {
-		next := decide(o)
-		switch {
-		case next.action == actionNone, done.Has(next.action):
-			// Stop if an action is chosen a second time, so that a write without effect cannot cause an endless loop.
-			return o, next, next.err
-		case o.needsLiveRead(next.action) && !o.live:
-			live, err := r.readObjects(ctx, o, true)
-			if err != nil {
-				return o, next, err
-			}
-			o = live
-			continue
-		case next.action == actionDeleteMachine:
-			if slot := r.deletionSlot(ctx, o); time.Until(slot) > 0 {
-				return o, waitForDeletionSlot(o, slot), nil
-			}
-		}
-		if next.action != actionCreate { // actionCreate may repeat, because it creates a different object each time.
-			done.Insert(next.action)
-		}
-		after, postponed, err := r.runLimitedStep(ctx, o, next)
-		if postponed != nil {
-			return o, postpone(o, next, postponed), nil
-		}
-		if err != nil {
-			return o, next, err
-		}
-		o = after
-	}
-}
-
-// runStep performs the action of one step and returns the updated observed state.
-func (r *Reconciler) runStep(ctx context.Context, o observed, next step) (observed, error) {
-	switch next.action {
-	case actionCreate:
-		if r.DeletePredecessorNodes != nil && o.machine == nil && o.sm.Status.LastScheduledTime == nil && o.children.Bootstrap == nil {
-			if err := r.DeletePredecessorNodes(ctx, o.sm); err != nil {
-				return o, err
-			}
-		}
-		return r.createNext(ctx, o)
-	case actionUpdateMachine:
-		return r.updateMachine(ctx, o)
-	case actionDeleteMachine:
-		return r.deleteMachine(ctx, o, next.deletionCause)
-	case actionDeleteChildren:
-		return r.deleteChildren(ctx, o)
-	default:
-		return r.removeFinalizer(ctx, o)
-	}
+	err = errors.Join(err, r.writeStatus(ctx, s, o.sm), r.writeUpToDateCondition(ctx, s), r.reconcileOverride(ctx, s))
+	return s.result(r.Clock.Now()), err
 }

@@ -36,7 +36,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
-	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -60,7 +59,7 @@ func TestReconcileHonorsWatchFilter(t *testing.T) {
 
 // Cluster API sets providerID shortly before it marks the Machine as provisioned. An infrastructure object
 // that is missing from the cache at that point must not be treated as deleted.
-func TestRunStepsKeepsMachineIfInfrastructureIsNotCachedYet(t *testing.T) {
+func TestActKeepsMachineIfInfrastructureIsNotCachedYet(t *testing.T) {
 	g := NewWithT(t)
 	o := newObserved(schedule.On, func(o *observed) { o.version = "v1.36.4" }, running)
 	o.machine.Spec.ProviderID, o.machine.Status = "host://1", clusterv1.MachineStatus{}
@@ -75,7 +74,7 @@ func TestRunStepsKeepsMachineIfInfrastructureIsNotCachedYet(t *testing.T) {
 	c := fake.NewClientBuilder().WithScheme(newScheme()).WithRESTMapper(mapper).WithObjects(there...).Build()
 	r := &Reconciler{Client: c, APIReader: c, Recorder: record.NewFakeRecorder(1), expectations: newExpectations()}
 	o.children.Infrastructure = nil
-	after, next, err := r.runSteps(t.Context(), o)
+	after, next, err := r.act(t.Context(), o)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(next).To(Equal(step{}))
 	g.Expect(isDeleting(after.machine)).To(BeFalse())
@@ -108,8 +107,6 @@ func TestReconcileHonorsKillSwitchIfMetadataPatchIsRejected(t *testing.T) {
 		return c.Get(ctx, key, o, options...)
 	}})
 	r := &Reconciler{Client: c, APIReader: live, Recorder: events, Clock: clocktesting.NewFakePassiveClock(time.Now()), expectations: newExpectations()}
-	r.queue = priorityqueue.New[reconcile.Request]("refused")
-	defer r.queue.ShutDown()
 	request := reconcile.Request{NamespacedName: client.ObjectKeyFromObject(sm)}
 	_, err := r.Reconcile(t.Context(), request) // It writes the condition Paused.
 	g.Expect(err).NotTo(HaveOccurred())

@@ -17,13 +17,11 @@ limitations under the License.
 package scheduledmachine
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"maps"
 	"strings"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -40,6 +38,8 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/preflight"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/providers"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 // createNext creates the first missing object in this order: bootstrap object, infrastructure object,
@@ -137,7 +137,7 @@ func (r *Reconciler) createMachine(ctx context.Context, o observed) (observed, e
 	case err != nil:
 		return o, fmt.Errorf("creating Machine %s: %w", machine.Name, err)
 	}
-	o.machine, o.justCreated = machine, true
+	o.machine = machine
 	observeLateness("activation", o, r.Clock.Now())
 	r.Recorder.Eventf(o.sm, corev1.EventTypeNormal, v1alpha1.MachineCreatedEvent, "Created Machine %s: %s", machine.Name, o.message)
 	ctrl.LoggerFrom(ctx).Info("Created Machine", "Machine", machine.Name, "reason", o.reason)
@@ -148,7 +148,7 @@ func (r *Reconciler) createMachine(ctx context.Context, o observed) (observed, e
 func (o observed) newMachine() *clusterv1.Machine {
 	spec := o.sm.Spec
 	labels, annotations := templateMetadata(spec)
-	return &clusterv1.Machine{
+	machine := &clusterv1.Machine{
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace:   o.sm.Namespace,
 			Name:        o.sm.Name,
@@ -169,9 +169,11 @@ func (o observed) newMachine() *clusterv1.Machine {
 			MinReadySeconds:   spec.MinReadySeconds,
 			InfrastructureRef: o.contractReference(o.sources.Infrastructure),
 			Bootstrap:         clusterv1.Bootstrap{ConfigRef: o.contractReference(o.sources.Bootstrap)},
-			Deletion:          withDeletionTimeouts(clusterv1.MachineDeletionSpec{}, spec),
+			Deletion:          shutdown.WithTimeouts(clusterv1.MachineDeletionSpec{}, spec),
 		},
 	}
+	inputs.RecordEarlyStart(&machine.ObjectMeta, o.sm)
+	return machine
 }
 
 func (o observed) contractReference(c providers.Source) clusterv1.ContractVersionedObjectReference {
@@ -183,30 +185,6 @@ func readinessGates(spec v1alpha1.ScheduledMachineSpec) (gates []clusterv1.Machi
 		gates = append(gates, clusterv1.MachineReadinessGate{ConditionType: gate.ConditionType, Polarity: clusterv1.ConditionPolarity(gate.Polarity)})
 	}
 	return gates
-}
-
-const (
-	defaultTimeout = 5 * time.Minute
-	// defaultDetachTimeout repeats the CRD default of nodeVolumeDetachTimeout, for clusters with an older CRD.
-	defaultDetachTimeout = "30m"
-)
-
-// withDeletionTimeouts returns d with the drain and volume detach timeouts from the spec. A timeout of 0s
-// means "do not wait" in a ScheduledMachine but "wait forever" in Cluster API, so it becomes one second.
-func withDeletionTimeouts(d clusterv1.MachineDeletionSpec, spec v1alpha1.ScheduledMachineSpec) clusterv1.MachineDeletionSpec {
-	seconds := func(value string) *int32 { return ptr.To(max(int32(parseTimeout(value)/time.Second), 1)) }
-	d.NodeDrainTimeoutSeconds = seconds(spec.NodeDrainTimeout)
-	d.NodeVolumeDetachTimeoutSeconds = seconds(cmp.Or(spec.NodeVolumeDetachTimeout, defaultDetachTimeout))
-	return d
-}
-
-// parseTimeout parses a timeout from a validated spec. It returns defaultTimeout if the value is empty.
-func parseTimeout(value string) time.Duration {
-	d, err := time.ParseDuration(value)
-	if err != nil {
-		return defaultTimeout
-	}
-	return d
 }
 
 func templateMetadata(spec v1alpha1.ScheduledMachineSpec) (labels, annotations map[string]string) {

@@ -23,7 +23,6 @@ import (
 
 	. "github.com/onsi/gomega"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -31,15 +30,6 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
-
-func TestWithDeletionTimeoutsIsNeverUnlimited(t *testing.T) {
-	for value, seconds := range map[string][2]int32{"": {300, 1800}, "0s": {1, 1}, "1s": {1, 1}, "90s": {90, 90}, "24h": {86400, 86400}} {
-		spec := v1alpha1.ScheduledMachineSpec{NodeDrainTimeout: value, NodeVolumeDetachTimeout: value}
-		NewWithT(t).Expect(withDeletionTimeouts(clusterv1.MachineDeletionSpec{}, spec)).To(Equal(clusterv1.MachineDeletionSpec{
-			NodeDrainTimeoutSeconds: &seconds[0], NodeVolumeDetachTimeoutSeconds: &seconds[1],
-		}), value)
-	}
-}
 
 func TestNewChildWithHoldUntilTainted(t *testing.T) {
 	const tainted = `{"joinConfiguration": {"nodeRegistration": {"taints": [{"key": "` + v1alpha1.PendingTaint + `", "effect": "NoSchedule"}]}}}`

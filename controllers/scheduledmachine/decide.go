@@ -18,6 +18,7 @@ package scheduledmachine
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -33,6 +34,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/throttle"
 )
@@ -55,6 +57,8 @@ const (
 	actionCreate
 	// actionUpdateMachine patches the Machine in place.
 	actionUpdateMachine
+	// actionRecordShutdown stores the start or the cancellation of the grace period on the Machine.
+	actionRecordShutdown
 	// actionDeleteMachine deletes the Machine. Cluster API then drains the Node and deletes the related
 	// objects.
 	actionDeleteMachine
@@ -64,6 +68,12 @@ const (
 	// to orphan them.
 	actionRemoveFinalizer
 )
+
+// actions is a set of actions that is copied by assignment.
+type actions uint
+
+func (s actions) has(a action) bool { return s&(1<<a) != 0 }
+func (s *actions) add(a action)     { *s |= 1 << a }
 
 // needsLiveRead reports whether an action is unsafe to take based on a stale cache. For example, a healthy
 // Machine would be deleted if its infrastructure object were not in the cache yet.
@@ -110,6 +120,16 @@ func describeFinalizers(o metav1.Object) string {
 // decide returns the next step for the observed state. It is a pure function and makes all decisions about
 // creating, updating and deleting the Machine.
 func decide(o observed) step {
+	next := decideMachine(o)
+	// The shutdown is recorded last, and even if another action has failed. Its start is derived from the status that
+	// this reconcile is about to replace.
+	if (next.action == actionNone || o.attempted.has(next.action)) && o.hasUnrecordedShutdown() {
+		next.action = actionRecordShutdown
+	}
+	return next
+}
+
+func decideMachine(o observed) step {
 	var next step
 	switch {
 	case isDeleting(o.sm) && !slices.Contains(o.sm.Finalizers, v1alpha1.ScheduledMachineFinalizer):
@@ -127,10 +147,22 @@ func decide(o observed) step {
 	default:
 		next = decideRunning(o)
 	}
-	if next.action == actionNone && !equality.Semantic.DeepEqual(o.machine, o.desiredMachine()) {
+	stays := next.action == actionNone || o.failed.has(actionDeleteMachine)
+	if stays && !equality.Semantic.DeepEqual(o.machine, o.desiredMachine()) ||
+		next.action == actionDeleteMachine && o.needsUpdateBeforeDeletion() {
 		next.action = actionUpdateMachine
 	}
 	return next
+}
+
+// needsUpdateBeforeDeletion reports whether the Machine still lacks hooks or timeouts that protect its Pods. If the
+// update fails, only a scheduled shutdown waits for it.
+func (o observed) needsUpdateBeforeDeletion() bool {
+	if o.attempted.has(actionUpdateMachine) && (o.want != schedule.Off || !o.failed.has(actionUpdateMachine)) {
+		return false
+	}
+	desired := o.desiredMachine()
+	return !maps.Equal(desired.Annotations, o.machine.Annotations) || !equality.Semantic.DeepEqual(desired.Spec.Deletion, o.machine.Spec.Deletion)
 }
 
 // decideAbsent returns the next step if the ScheduledMachine has no Machine.
@@ -141,6 +173,11 @@ func decideAbsent(o observed) step {
 		return step{err: o.readErr}
 	case o.want == schedule.On && o.nameConflict != nil:
 		return step{problem: nameTaken(o.nameConflict)}
+	case o.restoreDeadline(obsolete).After(o.realNow):
+		next := waitFor(v1alpha1.WaitingForPreviousReason, "%s %s has no Machine. It is kept for %.0f minutes, in case its Machine is being restored from a backup",
+			obsolete[0].GetKind(), obsolete[0].GetName(), restoreTime.Minutes())
+		next.requeueAt = o.now.Add(o.restoreDeadline(obsolete).Sub(o.realNow))
+		return next
 	case len(obsolete) > 0:
 		next := waitForDeletion(obsolete[0])
 		if slices.ContainsFunc(obsolete, func(obj *unstructured.Unstructured) bool { return !isDeleting(obj) }) {
@@ -198,14 +235,16 @@ func decideRunning(o observed) step {
 		}
 		return waitFor(v1alpha1.MachineDeletingReason, "Waiting for Cluster API to delete Machine %s together with Cluster %s", o.machine.Name, o.cluster.Name)
 	case schedule.Off:
-		switch deadline := o.gracePeriodEnd(); {
-		case !o.now.Before(deadline):
+		since, _ := o.shutdownSince()
+		noNode := o.sm.Status.NodeRef == nil && capi.HasNoNode(o.machine) && !providers.DeletionWouldHang(o.machine)
+		switch stage, deadline := shutdown.ForMachine(o.sm.Spec).At(shutdown.Progress{Since: since, Idle: noNode || o.isNodeIdle()}, o.now); {
+		case stage == shutdown.Expired:
 			return deleteBecause(o.message)
 		case collections.IsUnhealthyAndOwnerRemediated(o.machine):
 			return deleteBecause("a MachineHealthCheck found it unhealthy. " + o.message)
-		case o.sm.Spec.ShutdownWhenIdle && o.sm.Status.NodeRef == nil && capi.HasNoNode(o.machine) && !providers.DeletionWouldHang(o.machine):
+		case stage == shutdown.Idle && noNode:
 			return deleteBecause("it has no Node, so it runs no Pods. " + o.message)
-		case o.isNodeIdle():
+		case stage == shutdown.Idle:
 			return deleteBecause("its Node is idle. " + o.message)
 		default:
 			next := waitFor(v1alpha1.WaitingForShutdownGraceReason, "Machine %s will be deleted %s", o.machine.Name, o.describeGracePeriod())

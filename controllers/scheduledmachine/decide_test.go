@@ -21,13 +21,26 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
 func inZone(name string) change { return func(o *observed) { o.sm.Spec.FailureDomain = name } }
+
+func withHook(o *observed) {
+	o.sm.Spec.MachineTemplate = &v1alpha1.MachineTemplate{Annotations: map[string]string{clusterv1.PreDrainDeleteHookAnnotationPrefix + "/backup": ""}}
+}
+
+func updateFailed(o *observed) {
+	o.attempted.add(actionUpdateMachine)
+	o.failed.add(actionUpdateMachine)
+}
+
+func justRestored(o *observed) { o.children.Infrastructure.SetCreationTimestamp(metav1.NewTime(noon)) }
 
 // The table lists each state of a ScheduledMachine with the expected action.
 func TestDecide(t *testing.T) {
@@ -71,7 +84,18 @@ func TestDecide(t *testing.T) {
 
 		{"closed: nothing", newObserved(schedule.Off), actionNone, ""},
 		{"closed: its objects", newObserved(schedule.Off, withChildren), actionDeleteChildren, waits},
-		{"closed: its Machine, in the grace", newObserved(schedule.Off, running), actionNone, shutsDown},
+		{"closed: the grace period starts", newObserved(schedule.Off, running), actionRecordShutdown, shutsDown},
+		{"closed: the grace period continues", newObserved(schedule.Off, running, shutdownRecorded), actionNone, shutsDown},
+		{"closed: a hook is added during the grace period", newObserved(schedule.Off, running, shutdownRecorded, withHook), actionUpdateMachine, shutsDown},
+		{"closed: a hook is added before the deletion", newObserved(schedule.Off, running, gracePeriodExpired, withHook), actionUpdateMachine, deleting},
+		{"closed: a missing hook blocks the deletion", newObserved(schedule.Off, running, gracePeriodExpired, withHook, updateFailed), actionRecordShutdown, deleting},
+		{"closed: a restored Machine is adopted while its deletion is rejected", newObserved(schedule.Off, running, gracePeriodExpired, func(o *observed) {
+			o.machine.OwnerReferences = nil
+			o.failed.add(actionDeleteMachine)
+		}), actionUpdateMachine, deleting},
+		{"killed: a failed update does not block the deletion", newObserved(schedule.Gone, running, shortDrainTimeout, updateFailed), actionDeleteMachine, deleting},
+		{"closed: objects were restored before their Machine", newObserved(schedule.Off, withChildren, justRestored), actionNone, waits},
+		{"closed: the Machine of restored objects never arrives", newObserved(schedule.Off, withChildren, justRestored, after(restoreTime)), actionDeleteChildren, waits},
 		{"closed: an unhealthy Machine in its grace period", newObserved(schedule.Off, unhealthy), actionDeleteMachine, deleting},
 		{"closed: its Machine, after the grace", newObserved(schedule.Off, running, gracePeriodExpired), actionDeleteMachine, deleting},
 		{"closed: its Machine, going", newObserved(schedule.Off, terminating), actionNone, deleting},
@@ -118,7 +142,7 @@ func TestRemoteMachineIsNotDeletedEarlyWithoutBootstrapData(t *testing.T) {
 	}
 	for name, o := range map[string]observed{
 		"outdated": newObserved(schedule.On, remote, provisioning, outdatedInfrastructure, checked()),
-		"idle":     newObserved(schedule.Off, remote, provisioning),
+		"idle":     newObserved(schedule.Off, remote, provisioning, shutdownRecorded),
 	} {
 		g := NewWithT(t)
 		g.Expect(decide(o).action).To(Equal(actionNone), name)

@@ -108,7 +108,7 @@ func TestDecideReportsBlockingFinalizers(t *testing.T) {
 }
 
 // The finalizer must stay even if the remaining objects are not in the cache yet.
-func TestRunStepsKeepsFinalizerWhileObjectsExist(t *testing.T) {
+func TestActKeepsFinalizerWhileObjectsExist(t *testing.T) {
 	const infrastructure, bootstrap = "infrastructure.example.com/v1", "bootstrap.example.com/v1"
 	sm := &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "worker", UID: "1"}}
 	sm.Spec.InfrastructureSpec = &v1alpha1.EmbeddedObject{APIVersion: infrastructure, Kind: "Host"}
@@ -149,7 +149,7 @@ func TestRunStepsKeepsFinalizerWhileObjectsExist(t *testing.T) {
 			}
 			known := &v1alpha1.ScheduledMachine{}
 			g.Expect(r.Client.Get(t.Context(), client.ObjectKeyFromObject(sm), known)).To(Succeed())
-			o, _, _ := r.runSteps(t.Context(), evaluateSchedule(inputs.Objects{ScheduledMachine: known}, time.Now()))
+			o, _, _ := r.act(t.Context(), evaluateSchedule(inputs.Objects{ScheduledMachine: known}, time.Now()))
 			g.Expect(len(o.sm.Finalizers) == 0).To(Equal(row.gone))
 		})
 	}

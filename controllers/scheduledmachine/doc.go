@@ -16,10 +16,12 @@ limitations under the License.
 
 // Package scheduledmachine creates and deletes the Machine of a ScheduledMachine according to its schedule.
 //
-// A reconcile reads the current state into a snapshot (observe.go). A pure function chooses the next step
-// from that snapshot (decide.go). If the step is a write, the controller performs it (create.go, update.go,
-// delete.go) and decides again. When there is nothing left to write, the controller checks the next
-// Machine's objects in a dry run (preflight.go) and updates the status (status.go).
+// A reconcile has four parts:
+//
+//  1. Observe: read the current state into a snapshot (observe.go).
+//  2. Decide: choose the next step from that snapshot, in a pure function (decide.go).
+//  3. Act: perform the step and decide again, until there is nothing left to write (act.go).
+//  4. Report: check the next Machine in a dry run (preflight.go), and write the status (status.go).
 //
 // # In-memory state
 //
@@ -43,8 +45,8 @@ limitations under the License.
 //
 //   - preflight also counts the checks in progress and tracks the kinds whose dry run recently timed out.
 //     It shares one read of a control plane between the ScheduledMachines of a Cluster for ten seconds.
-//   - deletionThrottle holds the deletion times assigned to the Machines of unreachable clusters.
-//   - writeLimiter counts the writes in progress, so that a hanging webhook cannot occupy all workers.
-//   - creationsInFlight counts the Machine creations in progress, which take precedence over status writes.
+//   - throttle.Deletions holds the deletion times assigned to the Machines of unreachable clusters.
+//   - throttle.Writes counts the writes in progress, so that a hanging webhook cannot occupy all workers.
+//   - status.Combiner holds the time at which each delayed progress report is due.
 //   - childWatcher tracks the API version in which each bootstrap and infrastructure kind is watched.
 package scheduledmachine

@@ -18,18 +18,10 @@ package scheduledmachine
 
 import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
-	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 )
-
-type stubQueue struct {
-	priorityqueue.PriorityQueue[reconcile.Request]
-}
-
-func (stubQueue) AddWithOpts(priorityqueue.AddOpts, ...reconcile.Request) {}
 
 // WithoutManager prepares a Reconciler for a test that calls Reconcile itself.
 func WithoutManager(r *Reconciler) *Reconciler {
-	r.expectations, r.childWatcher.Start, r.queue = newExpectations(), func(client.Object) error { return nil }, stubQueue{}
+	r.expectations, r.childWatcher.Start = newExpectations(), func(client.Object) error { return nil }
 	return r
 }

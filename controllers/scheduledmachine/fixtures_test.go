@@ -62,6 +62,9 @@ func newObserved(w schedule.Wants, changes ...change) observed {
 		desiredState: desiredState{want: w},
 	}
 	o.sm.Generation = 1
+	if w == schedule.Off {
+		o.sm.Status.NextCleanup = timeOrNil(o.lastTransition)
+	}
 	for _, c := range changes {
 		c(&o)
 	}
@@ -148,3 +151,14 @@ func withReadError(o *observed) { o.readErr = errors.New("no answer") }
 func gracePeriodExpired(o *observed) { o.sm.Spec.GracefulShutdownTimeout = "1m" }
 
 var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
+
+// withShutdownAnnotation returns the Machine as actionRecordShutdown would leave it, or nil if there is none.
+func (o observed) withShutdownAnnotation() *clusterv1.Machine {
+	machine := o.machine.DeepCopy()
+	if machine != nil {
+		machine.Annotations = o.shutdownAnnotations()
+	}
+	return machine
+}
+
+func shutdownRecorded(o *observed) { o.machine = o.withShutdownAnnotation() }

@@ -17,9 +17,7 @@ limitations under the License.
 package scheduledmachine
 
 import (
-	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -35,27 +33,24 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// The start of the grace period is stored in an annotation on the Machine. There it survives a manager restart and
-// `clusterctl move`, and a GitOps tool that applies the ScheduledMachine cannot overwrite it.
-
 // recordedShutdown returns the stored start of the grace period, or the zero time if there is none.
 func (o observed) recordedShutdown() time.Time {
-	return inputs.Objects{ScheduledMachine: o.sm, Machine: o.machine}.ShutdownSince()
+	return shutdown.StartOf(o.sm, o.machine).Time
 }
 
 // hasLegacyShutdown reports whether only the ScheduledMachine stores the start of the grace period.
 func (o observed) hasLegacyShutdown() bool {
-	return inputs.Objects{ScheduledMachine: o.sm, Machine: o.machine}.HasLegacyShutdown()
+	return shutdown.StartOf(o.sm, o.machine).Legacy
 }
 
 // gracePeriodEnd returns the time at which gracefulShutdownTimeout expires.
 func (o observed) gracePeriodEnd() time.Time {
 	since, _ := o.shutdownSince()
-	return since.Add(parseTimeout(o.sm.Spec.GracefulShutdownTimeout))
+	return since.Add(shutdown.ForMachine(o.sm.Spec).GracePeriod)
 }
 
 // shutdownSince returns the start of the grace period, and whether that time is already stored in the
@@ -84,18 +79,14 @@ func (o observed) shutdownSince() (since time.Time, recorded bool) {
 		// status.nextCleanup is outdated if another schedule window ended while the manager was down. Start the
 		// grace period at the end of the most recent window.
 		return slices.MaxFunc([]time.Time{announced.Time, o.lastTransition}, time.Time.Compare), false
-	case !o.lastTransition.IsZero() && o.sm.Generation == 1 && !conditions.Has(o.sm, v1alpha1.ScheduleActiveCondition):
-		// An unedited ScheduledMachine that has a Machine but no status was just moved by clusterctl. No edit can
-		// have caused the shutdown, so the grace period started when the schedule window ended.
-		return o.lastTransition, false
 	case conditions.IsFalse(o.sm, v1alpha1.ScheduleActiveCondition) && conditions.GetReason(o.sm, v1alpha1.MachineReadyCondition) == v1alpha1.DeleteFailedReason:
 		// The annotation could not be written, for example because a webhook is down. Start at the time at which the
 		// status first reported the shutdown. Otherwise each retry would restart the grace period.
 		reported := min(o.conditionAge(v1alpha1.ScheduleActiveCondition), o.conditionAge(v1alpha1.MachineReadyCondition))
 		return slices.MaxFunc([]time.Time{o.now.Add(-reported), notBefore}, time.Time.Compare), false
 	default:
-		// A spec edit or an override closed the window, so the grace period starts now. The last schedule
-		// transition may be so long ago that no grace period would remain.
+		// A spec edit or an override closed the window, or a move or restore lost the status. The grace period starts
+		// now, because the last schedule transition may be so long ago that none would remain.
 		return o.now, false
 	}
 }
@@ -105,53 +96,54 @@ func (o observed) conditionAge(conditionType string) time.Duration {
 	return max(o.realNow.Sub(conditions.Get(o.sm, conditionType).LastTransitionTime.Time), 0)
 }
 
-// withShutdownAnnotation returns the Machine with the annotation that stores the start of the grace period set or
-// removed. The annotation stays after the grace period, because status.nextCleanup already refers to the next window
-// by then. The result is nil if there is no Machine.
-func (o observed) withShutdownAnnotation() *clusterv1.Machine {
-	machine := o.machine.DeepCopy()
+// shutdownAnnotations returns the Machine's annotations with the start of the grace period set or removed. The
+// start stays after the grace period, because status.nextCleanup already refers to the next window by then.
+func (o observed) shutdownAnnotations() map[string]string {
+	desired := &metav1.ObjectMeta{Annotations: maps.Clone(o.machine.Annotations)}
 	switch {
-	case machine == nil, isDeleting(machine):
+	case isDeleting(o.machine):
 	case o.want == schedule.Off:
 		since, _ := o.shutdownSince()
-		metav1.SetMetaDataAnnotation(&machine.ObjectMeta, v1alpha1.ShutdownSinceAnnotation, since.UTC().Format(time.RFC3339Nano))
+		shutdown.Start{Time: since}.SetOn(desired)
 	case o.isScheduledToRun(), o.reason == v1alpha1.DisabledReason:
-		delete(machine.Annotations, v1alpha1.ShutdownSinceAnnotation) // The next shutdown starts a new grace period.
+		shutdown.Start{}.SetOn(desired) // The next shutdown starts a new grace period.
 	}
-	return machine
+	return desired.Annotations
 }
 
-// recordShutdown stores the start or the cancellation of the grace period on the Machine. It must run before the
-// status is written, because the start is derived from the previous status. If retry is true, a cached object was
-// stale or the write was postponed, and the status must not be written yet.
-func (r *Reconciler) recordShutdown(ctx context.Context, o observed, next step) (_ observed, retry bool, err error) {
+func (o observed) hasOutdatedShutdownAnnotation() bool {
+	return o.machine != nil && !maps.Equal(o.shutdownAnnotations(), o.machine.Annotations)
+}
+
+func (o observed) hasUnrecordedShutdown() bool {
+	return !isDeleting(o.sm) && (o.hasLegacyShutdown() || o.hasOutdatedShutdownAnnotation())
+}
+
+// recordShutdown stores the start or the cancellation of the grace period on the Machine. If a cached object was
+// stale, it sets awaitingCache, so that the status from which the start is derived stays unchanged.
+func (r *Reconciler) recordShutdown(ctx context.Context, o observed, next step) (observed, error) {
 	legacy := o.hasLegacyShutdown()
-	if desired := o.withShutdownAnnotation(); desired != nil && !maps.Equal(desired.Annotations, o.machine.Annotations) {
-		machine, written := o.machine.DeepCopy(), false
-		postponed, err := r.writes.Run(client.ObjectKeyFromObject(o.sm), writeClass{action: actionUpdateMachine}, func() (err error) {
-			written, err = status.Metadata(ctx, client.WithFieldOwner(r.Client, v1alpha1.FieldManager), machine,
-				func(m *clusterv1.Machine) { m.Annotations = desired.Annotations })
-			return err
-		})
-		if postponed != nil && !postponed.IsBrief() {
-			err = cmp.Or(postponed.LastErr, errors.New("updates of other Machines are hanging; check the admission webhooks for Machines"))
-		}
+	if o.hasOutdatedShutdownAnnotation() {
+		machine := *o.machine
+		written, err := status.Metadata(ctx, client.WithFieldOwner(r.Client, v1alpha1.FieldManager), &machine,
+			func(m *clusterv1.Machine) { m.Annotations = o.shutdownAnnotations() })
 		if err != nil {
-			return o, false, fmt.Errorf("updating the annotation %s of Machine %s: %w", v1alpha1.ShutdownSinceAnnotation, machine.Name, err)
+			return o, fmt.Errorf("updating the annotation %s of Machine %s: %w", v1alpha1.ShutdownSinceAnnotation, machine.Name, err)
 		}
-		if !written {
-			return o, true, nil
+		if o.awaitingCache = !written; o.awaitingCache {
+			return o, nil
 		}
-		o.machine = machine
+		o.machine = &machine
 		r.emitShutdownEvent(ctx, o, next)
 	}
-	// Remove the annotation of an earlier release once. One that a GitOps tool restores is ignored and left in place.
-	if legacy {
-		o.sm = o.sm.DeepCopy()
-		removed, err := status.Metadata(ctx, r.Client, o.sm, func(sm *v1alpha1.ScheduledMachine) { delete(sm.Annotations, v1alpha1.ShutdownSinceAnnotation) })
-		return o, !removed && err == nil, err
+	if !legacy {
+		return o, nil
 	}
-	return o, false, nil
+	// Remove the annotation of an earlier release once. One that a GitOps tool restores is ignored and left in place.
+	sm := *o.sm
+	removed, err := status.Metadata(ctx, r.Client, &sm, func(sm *v1alpha1.ScheduledMachine) { shutdown.Start{}.SetOn(&sm.ObjectMeta) })
+	o.sm, o.awaitingCache = &sm, !removed
+	return o, err
 }
 
 func (r *Reconciler) emitShutdownEvent(ctx context.Context, o observed, next step) {

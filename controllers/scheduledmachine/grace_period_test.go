@@ -30,6 +30,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 func TestShutdownSince(t *testing.T) {
@@ -46,14 +47,14 @@ func TestShutdownSince(t *testing.T) {
 	}{
 		{"the clock ended the window", "", edge, 7, &edge, edge, false},
 		{"several windows ended while no manager ran", "", edge, 7, ptr.To(edge.Add(-48 * time.Hour)), edge, false},
-		{"the clock ended it while nobody looked, status lost in a move, which makes a first generation", "", edge, 1, nil, edge, false},
+		{"the clock ended it while nobody looked, status lost in a move, which makes a first generation", "", edge, 1, nil, noon, false},
 		{"an edit ended it, or an override: the schedule's own edge may be long past", "", edge, 7, &later, noon, false},
 		{"an override ended, and is gone", "", edge, 7, ptr.To(noon.Add(-time.Minute)), noon.Add(-time.Minute), false},
 		{"an edit ended it before status told of anything", "", edge, 2, nil, noon, false},
 		{"the schedule has no edge in the past", "", time.Time{}, 7, &later, noon, false},
 		{"recorded", "2026-12-01T11:58:00Z", edge, 7, &later, noon.Add(-2 * time.Minute), true},
 		{"recorded in the future: the clock was set back", "2026-12-01T13:00:00Z", edge, 7, &edge, noon, false},
-		{"recorded in a grace that is long over, as a backup has it", "2026-11-30T11:58:00Z", edge, 1, nil, edge, false},
+		{"recorded in a grace that is long over, as a backup has it", "2026-11-30T11:58:00Z", edge, 1, nil, noon, false},
 		{"recorded as garbage", "yesterday", edge, 7, &edge, edge, false},
 	} {
 		t.Run(row.name, func(t *testing.T) {
@@ -118,15 +119,15 @@ func TestShutdownWithInvalidTaint(t *testing.T) {
 	g.Expect(s.nextRequeueTime()).To(BeTemporally("==", noon))
 	g.Expect(reconcileAt(0, o.machine).machine.Annotations).To(HaveKey(v1alpha1.ShutdownSinceAnnotation), "the grace period starts")
 	g.Expect(reconcileAt(time.Hour, o.machine).machine.Annotations).NotTo(HaveKey(v1alpha1.ShutdownSinceAnnotation), "the second window cancels the shutdown")
-	g.Expect(reconcileAt(3*time.Hour, o.machine).next.action).To(Equal(actionNone))
+	g.Expect(reconcileAt(3*time.Hour, o.machine).next.action).To(Equal(actionRecordShutdown))
 	g.Expect(reconcileAt(4*time.Hour, o.machine).next.action).To(Equal(actionDeleteMachine))
 	g.Expect(reconcileAt(22*time.Hour, nil).next).To(BeZero(), "no Machine is created the next morning")
 }
 
 func TestGracePeriodEndsIfMachineCannotBeAnnotated(t *testing.T) {
 	g, o := NewWithT(t), newObserved(schedule.Off, running)
-	reported := metav1.NewTime(noon.Add(-defaultTimeout))
-	o.lastTransition, o.sm.Status.Conditions = time.Time{}, []metav1.Condition{
+	reported := metav1.NewTime(noon.Add(-shutdown.DefaultTimeout))
+	o.lastTransition, o.sm.Status.NextCleanup, o.sm.Status.Conditions = time.Time{}, nil, []metav1.Condition{
 		{Type: v1alpha1.ScheduleActiveCondition, Status: metav1.ConditionFalse, LastTransitionTime: reported},
 		{Type: v1alpha1.MachineReadyCondition, Reason: v1alpha1.DeleteFailedReason, LastTransitionTime: reported},
 	}
@@ -134,7 +135,7 @@ func TestGracePeriodEndsIfMachineCannotBeAnnotated(t *testing.T) {
 }
 
 func TestPostponedDeletionContinuesWhileExceptionsAreMissing(t *testing.T) {
-	o := newObserved(schedule.Off, running)
+	o := newObserved(schedule.Off, running, gracePeriodExpired)
 	o.sm.Spec.Schedule = v1alpha1.Schedule{DaysOfWeek: []string{"mon-sun"}, HoursOfDay: []string{"9-10"}, ExceptionsFrom: []v1alpha1.ScheduleReference{{Name: "deleted"}}}
 	conditions.Set(o.sm, newCondition(v1alpha1.MachineReadyCondition, metav1.ConditionFalse, v1alpha1.RequestsBlockedReason, ""))
 	o = evaluateSchedule(inputs.Objects{ScheduledMachine: o.sm, Cluster: o.cluster, Machine: o.machine}, noon)

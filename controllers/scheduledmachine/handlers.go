@@ -19,7 +19,6 @@ package scheduledmachine
 import (
 	"context"
 	"slices"
-	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/types"
@@ -54,10 +53,6 @@ var enqueueByPriority = handler.Funcs{
 	},
 	UpdateFunc: func(_ context.Context, e event.UpdateEvent, q queue) {
 		priority := priorityOf(e.ObjectNew)
-		if onlyTaintsChanged(e.ObjectOld, e.ObjectNew) {
-			time.AfterFunc(taintEditDelay, func() { enqueueWithPriority(q, client.ObjectKeyFromObject(e.ObjectNew), priority) })
-			return
-		}
 		if onlyStatusChanged(e.ObjectOld, e.ObjectNew) {
 			priority = handler.LowPriority
 		}

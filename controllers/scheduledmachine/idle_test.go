@@ -22,6 +22,7 @@ import (
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -53,7 +54,7 @@ func TestDecideWithShutdownWhenIdle(t *testing.T) {
 		does action
 		says string
 	}{
-		{"nobody asked for it", newObserved(schedule.Off, running, found(0, since)), actionNone, "Machine worker will be deleted at 2026-12-01T12:04:00Z unless the window opens again"},
+		{"nobody asked for it", newObserved(schedule.Off, running, shutdownRecorded, found(0, since)), actionNone, "Machine worker will be deleted at 2026-12-01T12:04:00Z unless the window opens again"},
 		{"nobody has looked yet", newObserved(schedule.Off, running, asked), actionNone, waits + "for the Pods on the Node to be counted"},
 		{"a Pod works", newObserved(schedule.Off, running, asked, found(1, since)), actionNone, waits + "for Pod jobs/a"},
 		{"several do", newObserved(schedule.Off, running, asked, found(3, since)), actionNone, waits + "for Pod jobs/a and 2 more"},
@@ -62,7 +63,10 @@ func TestDecideWithShutdownWhenIdle(t *testing.T) {
 		{"there is no host", newObserved(schedule.Off, running, asked, withoutNodeRef("", "")), actionDeleteMachine, deletes},
 		{"the host has not joined", newObserved(schedule.Off, running, asked, withoutNodeRef("host://1", "Waiting for a Node with spec.providerID host://1 to exist")), actionDeleteMachine, deletes},
 		{"the status was lost in a move", newObserved(schedule.Off, running, asked, withoutNodeRef("host://1", "")), actionNone, waits + "for the Pods on the Node to be counted"},
-		{"none does, and the window is open", newObserved(schedule.On, running, asked, found(0, since)), actionNone, ""},
+		{"none does, and the window is open", newObserved(schedule.On, running, asked, found(0, since)), actionRecordShutdown, ""},
+		{"the workload cluster refuses the check", newObserved(schedule.Off, running, asked, func(o *observed) {
+			conditions.Set(o.sm, newCondition(v1alpha1.IdleCheckFailedCondition, metav1.ConditionTrue, v1alpha1.IdleCheckFailedReason, "Forbidden"))
+		}), actionNone, waits + "for the Pods on the Node to be counted. Forbidden"},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)

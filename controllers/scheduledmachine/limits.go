@@ -18,6 +18,7 @@ package scheduledmachine
 
 import (
 	"context"
+	"fmt"
 	"time"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -25,6 +26,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/providers"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/throttle"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
@@ -60,7 +62,10 @@ type writeClass struct {
 // runLimitedStep calls runStep, unless similar requests of other ScheduledMachines are hanging.
 func (r *Reconciler) runLimitedStep(ctx context.Context, o observed, next step) (after observed, postponed *throttle.Postponement, err error) {
 	class := writeClass{action: next.action}
-	if next.action == actionCreate || next.action == actionDeleteChildren {
+	switch next.action {
+	case actionRecordShutdown:
+		class.action = actionUpdateMachine
+	case actionCreate, actionDeleteChildren:
 		class.kinds.Infrastructure, class.kinds.Bootstrap = o.sources.Infrastructure.Kind, o.sources.Bootstrap.Kind
 	}
 	postponed, err = r.writes.Run(client.ObjectKeyFromObject(o.sm), class, func() (err error) {
@@ -75,11 +80,14 @@ func postpone(o observed, next step, p *throttle.Postponement) step {
 	switch {
 	case p.LastErr != nil:
 		next.problem = status.AsProblem(failureReason(o, next), p.LastErr)
-	case next.action != actionUpdateMachine: // A pending update does not change the state of the Machine.
+	case next.action == actionRecordShutdown:
+		next.problem = status.NewProblem(failureReason(o, next), fmt.Sprintf(
+			"The annotation %s cannot be updated, because updates of other Machines are hanging; check the admission webhooks for Machines", v1alpha1.ShutdownSinceAnnotation))
+	case next.action != actionUpdateMachine, next.deletionCause != "": // An update alone does not change the state of the Machine.
 		next = waitFor(v1alpha1.RequestsBlockedReason, "Waiting because similar requests for other ScheduledMachines are hanging. "+
 			"Check the admission webhooks of Cluster API and of the providers of %s and %s", o.sources.Infrastructure.Kind.Kind, o.sources.Bootstrap.Kind.Kind)
 	}
 	next.postponed = p
-	next.requeueAt = earliest(next.requeueAt, o.now.Add(p.RetryAfter()))
+	next.requeueAt = requeue.Earliest(next.requeueAt, o.now.Add(p.RetryAfter()))
 	return next
 }

@@ -68,9 +68,10 @@ type observed struct {
 	readErr error
 	// live is true if the Machine and its objects were read from the API server instead of the cache.
 	live bool
-	// justCreated is true if this reconcile created the Machine. awaitingCache is true if a previous reconcile
-	// created the Machine and the cache does not contain it yet.
-	justCreated, awaitingCache bool
+	// awaitingCache is true if the cache is known to lack a recent write, such as the creation of the Machine.
+	awaitingCache bool
+	// attempted holds the actions that this reconcile has tried, and failed those that it could not complete.
+	attempted, failed actions
 	// paused is true if reconciliation is paused. The Machine and its objects are not read in that case.
 	paused bool
 }
@@ -143,14 +144,16 @@ func (r *Reconciler) readObjects(ctx context.Context, o observed, live bool) (ob
 	case r.expectations.isPending(machine.UID):
 		machine.DeletionTimestamp = ptr.To(metav1.Now())
 	}
+	attempted, failed := o.attempted, o.failed
 	o = observed{sm: o.sm, cluster: o.cluster, evaluation: o.evaluation, desiredState: o.desiredState, sources: o.sources, machine: machine}
 	// spec.clusterName can change if its immutability is not enforced at admission. In that case, validate the
-	// spec against the existing Machine, so that the status reports the mismatch.
-	if machine != nil && machine.Spec.ClusterName != o.sm.Spec.ClusterName {
+	// spec against the existing Machine, so that the status reports the mismatch. The Machine can also hold the
+	// lead time of startEarly.
+	if machine != nil && (machine.Spec.ClusterName != o.sm.Spec.ClusterName || metav1.HasAnnotation(machine.ObjectMeta, inputs.EarlyStartAnnotation)) {
 		o.inputs.Machine = machine
 		o = evaluateSchedule(o.inputs, o.now)
 	}
-	o.nameConflict, o.live = nameConflict, live
+	o.nameConflict, o.live, o.attempted, o.failed = nameConflict, live, attempted, failed
 	if o.awaitingCache = !live && machine == nil && nameConflict == nil && r.expectations.isPending(o.sm.UID); o.awaitingCache {
 		return o, nil
 	}

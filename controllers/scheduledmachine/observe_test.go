@@ -20,6 +20,7 @@ import (
 	"context"
 	"errors"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
@@ -118,4 +119,17 @@ func TestFindLeftover(t *testing.T) {
 			g.Expect(left).To(Equal(row.says))
 		})
 	}
+}
+
+func TestMachineKeepsStartingEarlyAfterTheStatusIsLost(t *testing.T) {
+	g, o := NewWithT(t), newObserved(schedule.On, func(o *observed) {
+		o.sm.Spec.Schedule, o.sm.Spec.StartEarly = v1alpha1.Schedule{DaysOfWeek: []string{"mon-sun"}, HoursOfDay: []string{"12-17"}}, v1alpha1.StartEarlyAuto
+		o.sm.Status.LastStarts = []v1alpha1.MachineStart{{Created: metav1.NewTime(noon), Ready: metav1.NewTime(noon.Add(40 * time.Minute))}}
+		o.version = "v1.36.4"
+	}, running)
+	o.sm.Status = v1alpha1.ScheduledMachineStatus{}
+	r := WithoutManager(&Reconciler{Client: fake.NewClientBuilder().WithScheme(newScheme()).WithObjects(o.machine).Build()})
+	o, err := r.readObjects(t.Context(), evaluateSchedule(inputs.Objects{ScheduledMachine: o.sm, Cluster: o.cluster}, noon.Add(-30*time.Minute)), false)
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(o.reason).To(Equal(v1alpha1.StartingEarlyReason))
 }

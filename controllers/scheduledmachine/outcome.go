@@ -25,7 +25,9 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 // measureOutcome returns the new status.outcome. It compares the observed state with the previous status, so
@@ -91,7 +93,7 @@ func (o observed) nodeMissingSince() (since time.Time) {
 		since = conditions.GetLastTransitionTime(o.machine, clusterv1.MachineReadyCondition).Time
 	}
 	if o.hasNewMachine() && !o.machine.Status.NodeRef.IsDefined() {
-		return earliest(since, o.machine.CreationTimestamp.Time)
+		return requeue.Earliest(since, o.machine.CreationTimestamp.Time)
 	}
 	return since
 }
@@ -114,7 +116,7 @@ func (o observed) hostUnwantedSince() (since time.Time) {
 	if o.machine == nil {
 		for _, obj := range o.obsoleteChildren() {
 			if isDeleting(obj) {
-				since = earliest(since, obj.GetDeletionTimestamp().Time)
+				since = requeue.Earliest(since, obj.GetDeletionTimestamp().Time)
 			}
 		}
 		return since
@@ -123,7 +125,7 @@ func (o observed) hostUnwantedSince() (since time.Time) {
 		since = o.toRealTime(o.scheduledActionTime())
 	}
 	if isDeleting(o.machine) {
-		since = earliest(since, o.machine.DeletionTimestamp.Time)
+		since = requeue.Earliest(since, o.machine.DeletionTimestamp.Time)
 	}
 	return since
 }
@@ -132,7 +134,7 @@ func (o observed) hostUnwantedSince() (since time.Time) {
 func (o observed) deletionTimeout() time.Duration {
 	switch previous := o.previousOutcome().UnwantedHosts; {
 	case o.machine != nil && o.machine.Status.NodeRef.IsDefined():
-		timeouts := withDeletionTimeouts(clusterv1.MachineDeletionSpec{}, o.sm.Spec)
+		timeouts := shutdown.WithTimeouts(clusterv1.MachineDeletionSpec{}, o.sm.Spec)
 		return time.Duration(*timeouts.NodeDrainTimeoutSeconds+*timeouts.NodeVolumeDetachTimeoutSeconds) * time.Second
 	case o.machine == nil && previous != nil: // Objects that outlast their Machine keep its deadline.
 		return previous.Deadline.Sub(previous.Since.Time) - outcome.ProgressDeadline

@@ -32,6 +32,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
@@ -174,7 +175,7 @@ func (w *simulation) reconcile() *statusBuilder {
 // trueDeadline records what has really happened, and returns the earliest deadline, or the zero time.
 func (w *simulation) trueDeadline() (deadline time.Time) {
 	track := func(since *time.Time, holds bool) bool {
-		if *since = earliest(*since, w.now); !holds {
+		if *since = requeue.Earliest(*since, w.now); !holds {
 			*since = time.Time{}
 		}
 		return holds
@@ -190,7 +191,7 @@ func (w *simulation) trueDeadline() (deadline time.Time) {
 		if w.hasNode() {
 			allowed += documentedDeletionTimeouts
 		}
-		deadline = earliest(deadline, w.unwantedSince.Add(allowed))
+		deadline = requeue.Earliest(deadline, w.unwantedSince.Add(allowed))
 	}
 	return deadline
 }

@@ -20,10 +20,12 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -49,9 +51,25 @@ func (o observed) ownsChild(obj metav1.Object) bool {
 	if o.machine != nil && metav1.IsControlledBy(obj, o.machine) {
 		return true // The objects of a Machine that was adopted from 5-Spot have no other sign of ownership.
 	}
-	_, hasSourceHash := obj.GetAnnotations()[v1alpha1.SourceHashAnnotation]
-	return slices.ContainsFunc(obj.GetOwnerReferences(), func(ref metav1.OwnerReference) bool { return ref.UID == o.sm.UID }) ||
-		hasSourceHash && isAdoptable(o.sm, obj, o.machine)
+	return o.isOwnerOf(obj) || providers.HashOf(obj).IsKnown() && isAdoptable(o.sm, obj, o.machine)
+}
+
+func (o observed) isOwnerOf(obj metav1.Object) bool {
+	return slices.ContainsFunc(obj.GetOwnerReferences(), func(ref metav1.OwnerReference) bool { return ref.UID == o.sm.UID })
+}
+
+// restoreTime is how long a restore may take between a bootstrap or infrastructure object and its Machine.
+const restoreTime = 10 * time.Minute
+
+// restoreDeadline returns the time until which objects without a Machine must be kept, or the zero time. A new
+// object without our owner reference comes from a backup. Deleting it would stop its host without a drain.
+func (o observed) restoreDeadline(objects []*unstructured.Unstructured) (deadline time.Time) {
+	for _, obj := range objects {
+		if end := obj.GetCreationTimestamp().Add(restoreTime); !o.isOwnerOf(obj) && !isDeleting(obj) && !isDeleting(o.sm) && end.After(deadline) {
+			deadline = end
+		}
+	}
+	return deadline
 }
 
 // isAdoptable reports whether an object has this ScheduledMachine's labels, is not owned by any

@@ -71,7 +71,7 @@ func TestAShutdownOfARelease(t *testing.T) {
 			o.sm.ManagedFields, o.evaluation = nil, evaluation{now: o.sm.CreationTimestamp.Add(time.Hour)}
 			since := o.sm.Annotations[v1alpha1.ShutdownSinceAnnotation]
 			r := &Reconciler{Client: fake.NewClientBuilder().WithScheme(newScheme()).WithObjects(o.sm, o.machine).Build(), Recorder: &record.FakeRecorder{}}
-			o, _, err := r.recordShutdown(t.Context(), o, step{})
+			o, err := r.recordShutdown(t.Context(), o, step{})
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(o.machine.Annotations).To(HaveKeyWithValue(v1alpha1.ShutdownSinceAnnotation, since), impact)
 			g.Expect(o.sm.Annotations).NotTo(HaveKey(v1alpha1.ShutdownSinceAnnotation))
@@ -85,7 +85,7 @@ func TestStatusWaitsForRemovalOfLegacyShutdown(t *testing.T) {
 	o.sm.Annotations = map[string]string{v1alpha1.ShutdownSinceAnnotation: noon.Format(time.RFC3339)}
 	r := &Reconciler{Client: fake.NewClientBuilder().WithScheme(newScheme()).WithObjects(o.sm).Build()}
 	g.Expect(r.Client.Update(t.Context(), o.sm.DeepCopy())).To(Succeed())
-	_, retry, err := r.recordShutdown(t.Context(), o, step{})
+	o, err := r.recordShutdown(t.Context(), o, step{})
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(retry).To(BeTrue())
+	g.Expect(o.awaitingCache).To(BeTrue())
 }

@@ -21,43 +21,11 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	clocktesting "k8s.io/utils/clock/testing"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
-
-func TestShouldDeferStatus(t *testing.T) {
-	now := time.Now()
-	for _, row := range []struct {
-		what   string
-		making int32
-		change func(s *statusBuilder)
-		later  bool
-	}{
-		{"while others are made", 1, func(*statusBuilder) {}, true},
-		{"while none is", 0, func(*statusBuilder) {}, false},
-		{"in the reconcile that made it", 0, func(s *statusBuilder) { s.justCreated = true }, true},
-		{"of an older Machine", 1, func(s *statusBuilder) { s.machine.CreationTimestamp = metav1.NewTime(now.Add(-time.Minute)) }, false},
-		{"that it is to go", 1, func(s *statusBuilder) { s.want = schedule.Gone }, false},
-		{"that it waits for something", 1, func(s *statusBuilder) { s.next = waitFor("Waiting", "for the previous Machine") }, false},
-		{"what a person has to mend", 1, func(s *statusBuilder) { s.problem = status.NewProblem("Failed", "because") }, false},
-		{"just before an edge", 1, func(s *statusBuilder) { s.nextCleanup = now.Add(time.Second) }, false},
-		{"long before an edge", 1, func(s *statusBuilder) { s.nextCleanup = now.Add(time.Hour) }, true},
-	} {
-		t.Run(row.what, func(t *testing.T) {
-			sm := &v1alpha1.ScheduledMachine{}
-			s := newStatusBuilder(observed{sm: sm, desiredState: desiredState{want: schedule.On}, machine: &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{CreationTimestamp: metav1.NewTime(now)}}}, step{}, nil)
-			row.change(s)
-			r := &Reconciler{Clock: clocktesting.NewFakePassiveClock(now)}
-			r.creationsInFlight.Store(row.making)
-			NewWithT(t).Expect(r.shouldDeferStatus(s)).To(Equal(row.later))
-		})
-	}
-}
 
 func TestRequeueAfter(t *testing.T) {
 	for _, row := range []struct {
@@ -72,8 +40,16 @@ func TestRequeueAfter(t *testing.T) {
 		{"due this very instant is not never", evaluation{nextCleanup: noon}, time.Time{}, time.Millisecond},
 	} {
 		t.Run(row.name, func(t *testing.T) {
-			s := &statusBuilder{observed: observed{evaluation: row.at}, next: step{requeueAt: row.due}}
-			NewWithT(t).Expect(s.requeueAfter(noon)).To(Equal(row.want))
+			s := &statusBuilder{observed: observed{sm: &v1alpha1.ScheduledMachine{}, evaluation: row.at}, next: step{requeueAt: row.due}}
+			NewWithT(t).Expect(s.result(noon).RequeueAfter).To(Equal(row.want))
 		})
+	}
+}
+
+func TestDelayedStatusHasLowPriorityUnlessATransitionIsImminent(t *testing.T) {
+	for untilCleanup, want := range map[time.Duration]int{time.Hour: handler.LowPriority, time.Second: defaultPriority} {
+		o := newObserved(schedule.On, running)
+		o.nextCleanup = noon.Add(untilCleanup)
+		NewWithT(t).Expect(o.resultForStatus(time.Second).Priority).To(HaveValue(Equal(want)))
 	}
 }

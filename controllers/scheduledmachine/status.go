@@ -35,6 +35,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/preflight"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -146,7 +147,7 @@ func (s *statusBuilder) computeStatus(servedVersion func(schema.GroupKind) (sche
 	st.ObservedGeneration = s.sm.Generation
 	st.InSchedule = ptr.To(s.active)
 	st.NextActivation, st.NextCleanup = timeOrNil(s.nextActivation), timeOrNil(s.nextCleanup)
-	st.NextChange = timeOrNil(earliest(s.nextActivation, s.nextCleanup))
+	st.NextChange = timeOrNil(requeue.Earliest(s.nextActivation, s.nextCleanup))
 	s.setReferences(servedVersion)
 	if s.cluster != nil {
 		st.ClusterRef = clusterReference(s.sm)

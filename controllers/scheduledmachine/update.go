@@ -36,6 +36,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/fields"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -50,6 +52,7 @@ func (r *Reconciler) updateMachine(ctx context.Context, o observed) (observed, e
 	}
 	if err := r.Client.Patch(ctx, desired, patch, client.FieldOwner(v1alpha1.FieldManager)); err != nil {
 		if status.IsStaleWrite(err) {
+			o.failed.add(actionUpdateMachine)
 			return o, nil // The watch event for the concurrent change triggers another reconcile.
 		}
 		return o, fmt.Errorf("updating Machine %s in place: %w", desired.Name, err)
@@ -71,7 +74,7 @@ func (o observed) desiredMachine() *clusterv1.Machine {
 	labels, annotations := templateMetadata(o.sm.Spec)
 	if o.want != schedule.Keep {
 		// Timeouts are also updated on a terminating Machine, so that users can cut a stuck drain short.
-		m.Spec.Deletion = withDeletionTimeouts(m.Spec.Deletion, o.sm.Spec)
+		m.Spec.Deletion = shutdown.WithTimeouts(m.Spec.Deletion, o.sm.Spec)
 	}
 	if o.want != schedule.Keep && isDeleting(m) {
 		// Removing a deletion hook annotation from machineTemplate also unblocks a terminating Machine. No
@@ -85,6 +88,9 @@ func (o observed) desiredMachine() *clusterv1.Machine {
 	if stage := deletionStageOf(m); isDeleting(m) && !stage.wakeAt.IsZero() && !stage.wakeAt.After(o.realNow) {
 		metav1.SetMetaDataAnnotation(&m.ObjectMeta, v1alpha1.BoundPassedAnnotation, stage.reason)
 	}
+	if !isDeleting(m) && !isDeleting(o.sm) && !schedule.Reclaimed(o.inputs.Override, o.now) {
+		shutdown.UndoSkips(&m.ObjectMeta, v1alpha1.EmergencyReclaimEvent) // The reclaim ended before the deletion started.
+	}
 	if isDeleting(m) || o.want == schedule.Gone || o.cluster == nil {
 		return m
 	}
@@ -95,7 +101,7 @@ func (o observed) desiredMachine() *clusterv1.Machine {
 	if !isForegroundDeletion(o.cluster) {
 		m.OwnerReferences = util.EnsureOwnerRef(m.OwnerReferences, providers.ClusterOwner(o.cluster))
 	}
-	if o.want != schedule.On {
+	if o.want != schedule.On && o.want != schedule.Off || len(o.specErrors) > 0 {
 		return m
 	}
 	m.Labels = mergeOwned(m.Labels, withManagedLabels(o.sm, labels), ownedKeys(m, ".metadata.labels"))
@@ -127,7 +133,7 @@ func mergeOwned(current, desired map[string]string, owned []string) map[string]s
 // unless spec.machineTemplate contains them.
 func templateAnnotationKeys(machine *clusterv1.Machine) []string {
 	return slices.DeleteFunc(ownedKeys(machine, ".metadata.annotations"), func(key string) bool {
-		return key == v1alpha1.ShutdownSinceAnnotation || key == v1alpha1.SourceHashAnnotation
+		return key == v1alpha1.ShutdownSinceAnnotation || key == v1alpha1.SourceHashAnnotation || key == inputs.EarlyStartAnnotation
 	})
 }
 

@@ -28,6 +28,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 func TestMergeOwned(t *testing.T) {
@@ -86,5 +87,22 @@ func TestDesiredMachineRemovesTemplateHooks(t *testing.T) {
 		t.Run(what, func(t *testing.T) {
 			NewWithT(t).Expect(slices.Collect(maps.Keys(row.o.desiredMachine().Annotations))).To(ConsistOf(row.left))
 		})
+	}
+}
+
+func TestDesiredMachineRestoresTheDrainAfterACancelledReclaim(t *testing.T) {
+	reclaimed := func(o *observed) {
+		o.inputs.Override = &v1alpha1.ScheduleOverride{Spec: v1alpha1.ScheduleOverrideSpec{State: v1alpha1.OverrideReclaimed}}
+	}
+	for name, row := range map[string]struct {
+		o     observed
+		skips bool
+	}{
+		"the override was deleted":           {newObserved(schedule.On, running), false},
+		"the override still applies":         {newObserved(schedule.Gone, running, reclaimed), true},
+		"the Machine is already terminating": {newObserved(schedule.On, terminating), true},
+	} {
+		shutdown.SkipDrain(&row.o.machine.ObjectMeta, v1alpha1.EmergencyReclaimEvent)
+		NewWithT(t).Expect(metav1.HasAnnotation(row.o.desiredMachine().ObjectMeta, clusterv1.ExcludeNodeDrainingAnnotation)).To(Equal(row.skips), name)
 	}
 }

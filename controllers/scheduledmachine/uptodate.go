@@ -21,7 +21,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"strings"
-	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -137,7 +136,6 @@ func (o observed) isOutdatedWithoutHost() bool {
 // writeUpToDateCondition copies MachineUpToDate to the Machine's UpToDate condition. Cluster API derives the
 // Cluster's WorkerMachinesUpToDate condition and replica counts from it.
 func (r *Reconciler) writeUpToDateCondition(ctx context.Context, s *statusBuilder) error {
-	const maxDeferral, retry = 2 * time.Minute, 10 * time.Second
 	own := conditions.Get(s.sm, v1alpha1.MachineUpToDateCondition)
 	// Let Cluster API write the first status, which a concurrent write would make it repeat.
 	if own == nil || s.machine == nil || !conditions.Has(s.machine, clusterv1.MachineReadyCondition) {
@@ -150,10 +148,6 @@ func (r *Reconciler) writeUpToDateCondition(ctx context.Context, s *statusBuilde
 		desired.Reason = clusterv1.MachineNotUpToDateReason
 	}
 	if c := conditions.Get(s.machine, desired.Type); c != nil && c.Status == desired.Status && c.Message == desired.Message {
-		return nil
-	}
-	if r.creationsInFlight.Load() > 0 && s.realNow.Sub(s.machine.CreationTimestamp.Time) < maxDeferral {
-		s.scheduleRefresh(s.now.Add(retry)) // When many windows open at once, creating their Machines comes first.
 		return nil
 	}
 	// Server-side apply changes one condition without a lock, so it does not conflict with Cluster API's frequent writes.

@@ -30,7 +30,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
@@ -119,7 +119,7 @@ func (s Situation) isShuttingDown() bool {
 	if s.Pool != nil {
 		return !s.Machine.DeletionTimestamp.IsZero()
 	}
-	return inputs.Objects{ScheduledMachine: s.ScheduledMachine, Machine: s.Machine}.Going()
+	return shutdown.HasBegun(s.ScheduledMachine, s.Machine)
 }
 
 // timestampPattern matches the RFC 3339 UTC timestamps in condition messages of this provider and of Cluster API.

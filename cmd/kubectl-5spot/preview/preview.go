@@ -35,6 +35,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
 )
 
@@ -143,7 +144,7 @@ func With(objects inputs.Objects, readErr error, now time.Time, at string, weeks
 	}
 	p := &Preview{
 		Kind: "ScheduledMachine", Name: sm.Name, Cluster: sm.Spec.ClusterName, Creates: createdObjects(sm), startEarly: sm.Spec.StartEarly,
-		Grace: cmp.Or(sm.Spec.GracefulShutdownTimeout, inputs.DefaultGracePeriod), gracePeriod: inputs.GracePeriod(sm), WhenIdle: sm.Spec.ShutdownWhenIdle,
+		Grace: cmp.Or(sm.Spec.GracefulShutdownTimeout, fmt.Sprintf("%.0fm", shutdown.DefaultTimeout.Minutes())), gracePeriod: shutdown.ForMachine(sm.Spec).GracePeriod, WhenIdle: sm.Spec.ShutdownWhenIdle,
 	}
 	err := p.addCalendar(schedule.Inputs{
 		Own: sm.Spec.Schedule, Shared: objects.Shared, Namespace: sm.Namespace, Early: inputs.EarlyStart(sm.Spec.StartEarly, sm.Status.LastStarts),

@@ -20,6 +20,7 @@ import (
 	"slices"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -64,4 +65,25 @@ func validateEarly(path *field.Path, value string) field.ErrorList {
 		return nil
 	}
 	return field.ErrorList{field.Invalid(path, value, "must be auto, or a duration of at most 24h in hours, minutes and seconds, such as 10m")}
+}
+
+// EarlyStartAnnotation holds the measured lead time with which a Machine was created, such as 25m0s. A move or
+// restore loses status.lastStarts, and the default lead time could then shut down a Machine that is starting early.
+const EarlyStartAnnotation = "5spot.finos.org/early-start"
+
+// RecordEarlyStart sets [EarlyStartAnnotation] on a new Machine, if the lead time was measured.
+func RecordEarlyStart(machine *metav1.ObjectMeta, sm *v1alpha1.ScheduledMachine) {
+	if sm.Spec.StartEarly == v1alpha1.StartEarlyAuto && len(sm.Status.LastStarts) > 0 {
+		metav1.SetMetaDataAnnotation(machine, EarlyStartAnnotation, EarlyStart(sm.Spec.StartEarly, sm.Status.LastStarts).String())
+	}
+}
+
+func (o Objects) earlyStart() time.Duration {
+	sm := o.ScheduledMachine
+	if o.Machine != nil && sm.Spec.StartEarly == v1alpha1.StartEarlyAuto && len(sm.Status.LastStarts) == 0 {
+		if recorded, valid := parseDuration(o.Machine.Annotations[EarlyStartAnnotation]); valid {
+			return min(recorded, maxAutoEarlyStart)
+		}
+	}
+	return EarlyStart(sm.Spec.StartEarly, sm.Status.LastStarts)
 }

@@ -161,7 +161,7 @@ func (o Objects) Plan() (*schedule.Plan, field.ErrorList) {
 	plan, errs := schedule.NewPlan(schedule.Inputs{
 		Own: o.ScheduledMachine.Spec.Schedule, Override: o.Override, Halt: o.haltState(invalid), InvalidMachine: len(machineErrs) > 0,
 		Shared: o.Shared, SharedOverride: o.SharedOverride, Namespace: o.ScheduledMachine.Namespace,
-		Early: EarlyStart(o.ScheduledMachine.Spec.StartEarly, o.ScheduledMachine.Status.LastStarts), MissingExceptions: missingExceptionsPolicy(o.ScheduledMachine),
+		Early: o.earlyStart(), MissingExceptions: missingExceptionsPolicy(o.ScheduledMachine),
 	}, field.NewPath("spec", "schedule"))
 	return plan, slices.Concat(errs, lifecycleErrs, machineErrs)
 }

@@ -23,13 +23,13 @@ import (
 	. "github.com/onsi/gomega"
 	"github.com/onsi/gomega/gbytes"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/fields"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/rival"
@@ -92,24 +92,6 @@ var _ = Describe("Declared taints", func() {
 		By("an admin takes one off")
 		editTaints(sm, removeTaint("b=2:NoSchedule"))
 		Eventually(nodeTaints(sm)).Should(Equal([]string{"c=1:NoSchedule", "b=2:NoSchedule"}))
-	})
-
-	It("come to a Node that Cluster API has yet to find", func() {
-		sm := create(environment.Taints("w=1:NoSchedule"), func(sm *v1alpha1.ScheduledMachine) {
-			sm.Spec.InfrastructureSpec.Spec.Raw = []byte(`{"simulated":{"joinAfter":"1h"}}`)
-		})
-		Eventually(expectations.Get(ctx, env.Client, machine(sm))).Should(HaveField("Spec.ProviderID", Not(BeEmpty())))
-		expectations.Edit(ctx, env.Client, machine(sm), func(m *clusterv1.Machine) {
-			metav1.SetMetaDataAnnotation(&m.ObjectMeta, clusterv1.PausedAnnotation, "")
-		})
-		Eventually(expectations.Condition(ctx, env.Client, machine(sm), clusterv1.PausedCondition)).Should(HavePrefix("True/"))
-		recreateNode(sm)
-		Eventually(ownedTaints(sm)).Should(Equal([]string{"w=1:NoSchedule"}))
-		Expect(expectations.Get(ctx, env.Client, machine(sm))(Default).Status.NodeRef.IsDefined()).To(BeFalse())
-
-		expectations.Edit(ctx, env.Client, machine(sm), func(m *clusterv1.Machine) { delete(m.Annotations, clusterv1.PausedAnnotation) })
-		Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
-		Expect(writes(sm)).To(HaveLen(1))
 	})
 
 	It("stand beside those of kube-controller-manager, which owns the list alone; without any, its Node is left alone", func() {

@@ -14,20 +14,22 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package inputs
+package shutdown
 
 import (
-	"cmp"
-	"time"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// DefaultGracePeriod is the default of a ScheduledMachine's spec.gracefulShutdownTimeout.
-const DefaultGracePeriod = "5m"
-
-// GracePeriod returns spec.gracefulShutdownTimeout or its default. It returns zero if the value is invalid.
-func GracePeriod(sm *v1alpha1.ScheduledMachine) time.Duration {
-	d, _ := parseDuration(cmp.Or(sm.Spec.GracefulShutdownTimeout, DefaultGracePeriod))
-	return d
+func TestWithTimeoutsIsNeverUnlimited(t *testing.T) {
+	for value, seconds := range map[string][2]int32{"": {300, 1800}, "0s": {1, 1}, "1s": {1, 1}, "90s": {90, 90}, "24h": {86400, 86400}} {
+		spec := v1alpha1.ScheduledMachineSpec{NodeDrainTimeout: value, NodeVolumeDetachTimeout: value}
+		NewWithT(t).Expect(WithTimeouts(clusterv1.MachineDeletionSpec{}, spec)).To(Equal(clusterv1.MachineDeletionSpec{
+			NodeDrainTimeoutSeconds: &seconds[0], NodeVolumeDetachTimeoutSeconds: &seconds[1],
+		}), value)
+	}
 }

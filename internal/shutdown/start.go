@@ -1,0 +1,81 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package shutdown
+
+import (
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+// Start is the stored start of a ScheduledMachine's grace period. It is kept in an annotation on the Machine. There
+// it survives a manager restart and `clusterctl move`, and a GitOps tool cannot overwrite it.
+type Start struct {
+	// Time is zero if there is no Machine, or if the annotation is missing or invalid.
+	Time time.Time
+	// Legacy is true if an earlier release stored the annotation on the ScheduledMachine instead.
+	Legacy bool
+}
+
+// StartOf reads the start of the grace period. machine may be nil.
+func StartOf(sm *v1alpha1.ScheduledMachine, machine *clusterv1.Machine) Start {
+	start := Start{Legacy: hasLegacyStart(sm, machine)}
+	if machine == nil {
+		return start
+	}
+	stored := machine.Annotations
+	if start.Legacy {
+		stored = sm.Annotations
+	}
+	start.Time, _ = time.Parse(time.RFC3339Nano, stored[v1alpha1.ShutdownSinceAnnotation])
+	return start
+}
+
+// SetOn writes the annotation, or removes it if the time is zero.
+func (s Start) SetOn(o *metav1.ObjectMeta) {
+	if s.Time.IsZero() {
+		delete(o.Annotations, v1alpha1.ShutdownSinceAnnotation)
+	} else {
+		metav1.SetMetaDataAnnotation(o, v1alpha1.ShutdownSinceAnnotation, s.Time.UTC().Format(time.RFC3339Nano))
+	}
+}
+
+// hasLegacyStart reports whether an earlier release started the shutdown, and stored its start on the
+// ScheduledMachine. That annotation can also come from an exported manifest, so it only counts if the status confirms
+// the shutdown or was lost in a move.
+func hasLegacyStart(sm *v1alpha1.ScheduledMachine, machine *clusterv1.Machine) bool {
+	if !metav1.HasAnnotation(sm.ObjectMeta, v1alpha1.ShutdownSinceAnnotation) ||
+		machine != nil && metav1.HasAnnotation(machine.ObjectMeta, v1alpha1.ShutdownSinceAnnotation) {
+		return false
+	}
+	switch conditions.GetReason(sm, v1alpha1.MachineReadyCondition) {
+	case "", v1alpha1.WaitingForShutdownGraceReason, v1alpha1.MachineDeletingReason:
+		return !conditions.IsTrue(sm, v1alpha1.ScheduleActiveCondition)
+	default:
+		return false
+	}
+}
+
+// HasBegun reports whether shutdown has already begun: the Machine or its ScheduledMachine is being deleted, or the
+// grace period has started.
+func HasBegun(sm *v1alpha1.ScheduledMachine, machine *clusterv1.Machine) bool {
+	return !machine.DeletionTimestamp.IsZero() || !sm.DeletionTimestamp.IsZero() || !StartOf(sm, machine).Time.IsZero()
+}
