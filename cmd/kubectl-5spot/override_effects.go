@@ -138,7 +138,7 @@ func (t overrideTarget) keepsRunningWarning() string {
 	var gracePeriod time.Duration
 	switch o := t.Object.(type) {
 	case *v1alpha1.ScheduledMachine:
-		subject, gracePeriod = "the Machine keeps running", inputs.GracePeriod(o)
+		subject, gracePeriod = "the Machine keeps running", shutdown.ForMachine(o.Spec).GracePeriod
 	case *v1alpha1.ScheduledPool:
 		subject, gracePeriod = "each pool keeps its size", inputs.PoolObjects{ScheduledPool: o}.GracePeriod()
 	}

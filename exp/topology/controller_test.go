@@ -27,17 +27,15 @@ import (
 	"k8s.io/client-go/tools/record"
 	"k8s.io/client-go/util/workqueue"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
-	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/workloadtest"
 )
 
 // The nodeTaints variable was removed, and two Machines are reconciled at the same time.
@@ -76,9 +74,8 @@ func TestReconcileRemovesUndeclaredTaintsAfterWaitingForLimiter(t *testing.T) {
 	}).Build()
 	r = &Reconciler{Client: management, Nodes: &nodes.Keeper{
 		APIReader: management, Recorder: record.NewFakeRecorder(10),
-		Clusters: workload.Clusters{ClusterCache: clustercache.NewFakeClusterCache(workload, client.ObjectKeyFromObject(cluster), "test-nodes"), Controller: "test"},
-		Requests: func(client.ObjectKey) handler.MapFunc { return nil },
 	}}
+	workloadtest.Connect(&r.Nodes.Nodes, client.ObjectKeyFromObject(cluster), workload)
 	queue := workqueue.NewTypedRateLimitingQueue(workqueue.DefaultTypedControllerRateLimiter[reconcile.Request]())
 	defer queue.ShutDown()
 	g.Expect(r.Nodes.Source(1).Start(t.Context(), queue)).To(Succeed())

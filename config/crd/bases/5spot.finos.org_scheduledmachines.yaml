@@ -1350,7 +1350,7 @@ spec:
                 description: |-
                   conditions describe the state in detail. The condition types are Ready, Stalled, ScheduleActive,
                   ScheduleValid, ObjectsValid, MachineReady, MachineUpToDate, NodeTainted, NodeHeld, NodeCordoned,
-                  NodeGated, NodeLeftBehind, ReclaimArmed, TaintOwnershipConflict and Paused.
+                  NodeGated, NodeLeftBehind, IdleCheckFailed, ReclaimArmed, TaintOwnershipConflict and Paused.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
