@@ -31,15 +31,14 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
-	"k8s.io/client-go/rest"
 	toolscache "k8s.io/client-go/tools/cache"
 	"k8s.io/client-go/util/workqueue"
-	ctrl "sigs.k8s.io/controller-runtime"
 	ctrlcache "sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/watchcache"
 )
 
@@ -49,8 +48,7 @@ const cacheSyncTimeout = time.Second
 // watchCache caches Aether's objects in one workload cluster, for the lifetime of one ClusterCache connection.
 type watchCache struct {
 	*watchcache.Cache
-	// config identifies the connection: the ClusterCache creates a new config when it reconnects.
-	config *rest.Config
+	connection workload.Connection
 	// written is true once the controller has written to the cluster. From then on, the cache may lag
 	// behind those writes.
 	written bool
@@ -67,31 +65,26 @@ var watchedResources = func() []watchcache.Resource {
 
 // ensureWatches starts the watch cache of a workload cluster, or restarts it if the connection has changed.
 func (r *Reconciler) ensureWatches(ctx context.Context, cluster client.ObjectKey, state *clusterState) error {
-	config, err := r.Clusters.GetRESTConfig(ctx, cluster)
+	connection, err := r.Clusters.Connection(ctx, cluster)
 	if err != nil {
 		return fmt.Errorf("watching Cluster %s: %w", cluster.Name, err)
 	}
-	if state.cache != nil && state.cache.config == config {
+	if state.cache != nil && state.cache.connection == connection {
 		return nil
 	}
 	state.stopWatches()
 	// Start the watches inside a source.Func to get the controller's context. They then outlive this reconcile
 	// and stop with the controller.
 	return r.controller.Watch(source.Func(func(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
-		started, err := watchcache.Start(ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx, "Cluster", cluster)), config, watchcache.Options{
+		started, err := r.Clusters.StartWatchCache(ctx, cluster, connection, watchcache.Options{
 			Resources: watchedResources,
 			Decode:    decodeForCache,
 			OnChange:  func() { queue.Add(reconcile.Request{NamespacedName: cluster}) },
-			// A paused Cluster is not reconciled, so the cache itself must notice a closed connection.
-			ConfigValid: func(ctx context.Context) bool {
-				current, err := r.Clusters.GetRESTConfig(ctx, cluster)
-				return err == nil && current == config
-			},
 		})
 		if err != nil {
 			return fmt.Errorf("watching Cluster %s: %w", cluster.Name, err)
 		}
-		state.cache = &watchCache{Cache: started, config: config}
+		state.cache = &watchCache{Cache: started, connection: connection}
 		return nil
 	}))
 }

@@ -23,6 +23,3 @@ import (
 
 // Clusters is the type of exported fields in controllers/aetherinstallation and controllers/fleet.
 type Clusters = workload.Clusters
-
-// RetryInterval is [workload.RetryInterval].
-const RetryInterval = workload.RetryInterval

@@ -20,18 +20,16 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/client-go/rest"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 // reconcileCluster runs the gates that select a Cluster, and cleans up after those that no longer do.
@@ -72,16 +70,16 @@ func (r *Reconciler) reconcileCluster(ctx context.Context, req ctrl.Request) (ct
 			w.recordCleanup(g.UID, nil) // The other gate takes over the taints.
 		}
 	}
-	config := r.restConfig(ctx, req.NamespacedName)
-	if config == nil || len(running) == 0 {
+	id, reachable := r.Clusters.HealthyConnection(ctx, req.NamespacedName)
+	if !reachable || len(running) == 0 {
 		w.disconnect()
 	}
 	w.setGates(cluster, running)
-	if config == nil {
-		return ctrl.Result{RequeueAfter: access.RetryInterval}, nil
+	if !reachable {
+		return ctrl.Result{RequeueAfter: workload.RetryInterval}, nil
 	}
 	if len(running) > 0 {
-		err = w.ensureConnection(ctx, config)
+		err = w.ensureConnection(ctx, id)
 	}
 	for _, g := range leaving {
 		err = errors.Join(err, w.cleanUp(ctx, g))
@@ -92,16 +90,6 @@ func (r *Reconciler) reconcileCluster(ctx context.Context, req ctrl.Request) (ct
 // isPaused reports whether the Cluster or the gate is paused.
 func isPaused(cluster *clusterv1.Cluster, g selection) bool {
 	return annotations.IsPaused(cluster, cluster) || annotations.HasPaused(g)
-}
-
-// restConfig returns the configuration of the ClusterCache's connection to a Cluster, or nil if the Cluster is
-// unreachable.
-func (r *Reconciler) restConfig(ctx context.Context, cluster client.ObjectKey) *rest.Config {
-	config, err := r.Clusters.GetRESTConfig(ctx, cluster)
-	if err != nil || r.Clusters.Silent(ctx, cluster, time.Now()) {
-		return nil
-	}
-	return config
 }
 
 // workload returns the state of a Cluster, or nil if no gate lists the Cluster.

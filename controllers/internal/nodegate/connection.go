@@ -31,46 +31,43 @@ import (
 	"k8s.io/client-go/kubernetes"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	typedcorev1 "k8s.io/client-go/kubernetes/typed/core/v1"
-	"k8s.io/client-go/rest"
 	toolscache "k8s.io/client-go/tools/cache"
 	"k8s.io/client-go/tools/record"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 // connection holds the watches on a workload cluster, for the lifetime of one ClusterCache connection.
 type connection struct {
-	// config identifies the connection: the ClusterCache creates a new config when it reconnects.
-	config   *rest.Config
-	api      kubernetes.Interface
-	lifetime context.Context
-	stop     context.CancelFunc
+	id      workload.Connection
+	api     kubernetes.Interface
+	watches workload.Watches
+	stop    context.CancelFunc
 	// nodeEvents emits Events in the workload cluster.
 	nodeEvents record.EventRecorder
 	// managerPod is the manager's own Pod if it runs in this cluster.
 	managerPod *corev1.Pod
 
-	nodes, daemonSets *informer
+	nodes, daemonSets *workload.Informer
 	// csiNodes is nil unless a gate requires a CSI driver.
-	csiNodes *informer
+	csiNodes *workload.Informer
 	// pods holds one informer for each required DaemonSet.
-	pods map[types.UID]*informer
+	pods map[types.UID]*workload.Informer
 }
 
 // ensureConnection starts the watches, or restarts them if the ClusterCache has reconnected.
-func (w *gatedCluster) ensureConnection(ctx context.Context, config *rest.Config) (err error) {
+func (w *gatedCluster) ensureConnection(ctx context.Context, id workload.Connection) (err error) {
 	w.mu.Lock()
-	connected := w.conn != nil && w.conn.config == config
+	connected := w.conn != nil && w.conn.id == id
 	w.mu.Unlock()
 	if connected {
 		return nil
 	}
 	w.disconnect()
-	c := &connection{config: config, pods: map[types.UID]*informer{}}
-	watchConfig := rest.CopyConfig(config)
-	watchConfig.Timeout = 0 // A client timeout would cut watches short.
-	if c.api, err = kubernetes.NewForConfig(watchConfig); err == nil {
+	c := &connection{id: id, pods: map[types.UID]*workload.Informer{}}
+	if c.api, err = id.WatchClient(); err == nil {
 		err = w.withClient(ctx, func(live client.Client) (err error) {
 			c.managerPod, err = findManagerPod(ctx, live)
 			return err
@@ -81,19 +78,20 @@ func (w *gatedCluster) ensureConnection(ctx context.Context, config *rest.Config
 	if w.connectErr = err; err != nil {
 		return err
 	}
-	c.lifetime, c.stop = context.WithCancel(w.lifetime)
-	broadcaster := record.NewBroadcaster(record.WithContext(c.lifetime))
+	c.watches = workload.Watches{Lock: &w.mu, OnSync: w.refresh}
+	c.watches.Lifetime, c.stop = context.WithCancel(w.lifetime)
+	broadcaster := record.NewBroadcaster(record.WithContext(c.watches.Lifetime))
 	broadcaster.StartRecordingToSink(&typedcorev1.EventSinkImpl{Interface: c.api.CoreV1().Events("")})
 	c.nodeEvents = broadcaster.NewRecorder(clientgoscheme.Scheme, corev1.EventSource{Component: fieldManager})
 	w.conn = c
-	c.nodes = startInformer(w, c.api.CoreV1().Nodes(), "", trimNode, nil, func(before, after *corev1.Node) {
+	c.nodes = workload.StartInformer(c.watches, c.api.CoreV1().Nodes(), "", trimNode, nil, func(before, after *corev1.Node) {
 		if after == nil {
 			w.forgetNode(before)
 		} else {
 			w.observeNode(after)
 		}
 	})
-	c.daemonSets = startInformer(w, c.api.AppsV1().DaemonSets(""), "", trimDaemonSet, nil, func(before, after *appsv1.DaemonSet) {
+	c.daemonSets = workload.StartInformer(c.watches, c.api.AppsV1().DaemonSets(""), "", trimDaemonSet, nil, func(before, after *appsv1.DaemonSet) {
 		if before == nil || after == nil || before.UID != after.UID || before.Generation != after.Generation || !maps.Equal(before.Labels, after.Labels) {
 			w.refresh()
 		}
@@ -122,47 +120,47 @@ func (w *gatedCluster) updateWatches() {
 			required.Insert(ds.UID)
 			needCSINodes = needCSINodes || ds.csiDriver != ""
 			if c.pods[ds.UID] == nil {
-				c.pods[ds.UID] = startInformer(w, c.api.CoreV1().Pods(ds.Namespace), metav1.FormatLabelSelector(ds.Spec.Selector), trimPod, podIndexers,
+				c.pods[ds.UID] = workload.StartInformer(c.watches, c.api.CoreV1().Pods(ds.Namespace), metav1.FormatLabelSelector(ds.Spec.Selector), trimPod, podIndexers,
 					func(before, after *cachedPod) { w.enqueue(cmp.Or(after, before).node) })
 			}
 		}
 	}
 	for uid, pods := range c.pods {
 		if !required.Has(uid) {
-			pods.stop()
+			pods.Stop()
 			delete(c.pods, uid)
 		}
 	}
 	switch {
 	case needCSINodes && c.csiNodes == nil:
-		c.csiNodes = startInformer(w, c.api.StorageV1().CSINodes(), "", trimCSINode, nil,
+		c.csiNodes = workload.StartInformer(c.watches, c.api.StorageV1().CSINodes(), "", trimCSINode, nil,
 			func(before, after *storagev1.CSINode) { w.enqueue(cmp.Or(after, before).Name) })
 	case !needCSINodes && c.csiNodes != nil:
-		c.csiNodes.stop()
+		c.csiNodes.Stop()
 		c.csiNodes = nil
 	}
 }
 
 // informersOf returns the running informers that a gate reads from.
-func (c *connection) informersOf(g *runningGate) []*informer {
-	all := []*informer{c.nodes, c.daemonSets}
+func (c *connection) informersOf(g *runningGate) []*workload.Informer {
+	all := []*workload.Informer{c.nodes, c.daemonSets}
 	for _, ds := range g.daemonSets {
 		all = append(all, c.pods[ds.UID])
 		if ds.csiDriver != "" {
 			all = append(all, c.csiNodes)
 		}
 	}
-	return slices.DeleteFunc(all, func(i *informer) bool { return i == nil })
+	return slices.DeleteFunc(all, func(i *workload.Informer) bool { return i == nil })
 }
 
 func (c *connection) hasSynced(g *runningGate) bool {
-	return !slices.ContainsFunc(c.informersOf(g), func(i *informer) bool { return !i.synced })
+	return !slices.ContainsFunc(c.informersOf(g), func(i *workload.Informer) bool { return !i.Synced })
 }
 
 // listDaemonSets returns the cluster's DaemonSets, sorted by namespace and name.
 func (c *connection) listDaemonSets() []*appsv1.DaemonSet {
 	var all []*appsv1.DaemonSet
-	for _, item := range c.daemonSets.store.List() {
+	for _, item := range c.daemonSets.Store.List() {
 		all = append(all, item.(*appsv1.DaemonSet))
 	}
 	slices.SortFunc(all, func(a, b *appsv1.DaemonSet) int {
@@ -174,14 +172,14 @@ func (c *connection) listDaemonSets() []*appsv1.DaemonSet {
 // agentOn returns the state of a DaemonSet on a Node.
 func (c *connection) agentOn(node *corev1.Node, ds requiredDaemonSet) gate.Agent {
 	agent := gate.Agent{DaemonSet: ds.DaemonSet, MinReady: ds.minReady}
-	pods, _ := c.pods[ds.UID].store.(toolscache.Indexer).ByIndex(nodeIndex, node.Name) // This fails only for an unknown index.
+	pods, _ := c.pods[ds.UID].Store.(toolscache.Indexer).ByIndex(nodeIndex, node.Name) // This fails only for an unknown index.
 	for _, item := range pods {
 		if pod := item.(*cachedPod); pod.controller == ds.UID {
 			agent.Pods = append(agent.Pods, pod.summary)
 		}
 	}
 	if ds.csiDriver != "" {
-		item, _, _ := c.csiNodes.store.GetByKey(node.Name)
+		item, _, _ := c.csiNodes.Store.GetByKey(node.Name)
 		csiNode, _ := item.(*storagev1.CSINode)
 		agent.RequireCSIDriver(ds.csiDriver, csiNode)
 	}

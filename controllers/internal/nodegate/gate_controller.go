@@ -81,7 +81,7 @@ func (r *Reconciler) nextClusterList(ctx context.Context, g selection, clusters 
 			next[cluster.Name] = g.listed[cluster.Name]
 		case g.selects(cluster) && !annotations.IsPaused(cluster, cluster):
 			// Wait for a connection, so that a Cluster that never comes up cannot block the gate's deletion.
-			if _, err := r.Clusters.GetRESTConfig(ctx, key); err == nil {
+			if _, err := r.Clusters.Connection(ctx, key); err == nil {
 				next[cluster.Name] = time.Now().UTC() // Not r.Clock, because it is compared with API server timestamps.
 			}
 		}

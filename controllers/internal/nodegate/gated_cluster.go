@@ -125,11 +125,11 @@ func (w *gatedCluster) refresh() {
 	for _, g := range w.gates {
 		g.synced = false
 	}
-	if w.conn == nil || !w.conn.nodes.synced || !w.conn.daemonSets.synced {
+	if w.conn == nil || !w.conn.nodes.Synced || !w.conn.daemonSets.Synced {
 		return
 	}
 	for name, node := range w.nodes {
-		if _, exists, _ := w.conn.nodes.store.GetByKey(name); !exists {
+		if _, exists, _ := w.conn.nodes.Store.GetByKey(name); !exists {
 			w.forgetNode(node) // It was deleted between two connections.
 		}
 	}

@@ -66,7 +66,7 @@ func (r *Reconciler) reportCluster(ctx context.Context, g selection, all []selec
 	w := r.workload(key)
 	synced, syncErr := w.report(g, report)
 	unreachable := ""
-	if r.restConfig(ctx, key) == nil && !r.Clusters.Untried(ctx, cluster) {
+	if _, reachable := r.Clusters.HealthyConnection(ctx, key); !reachable && !r.Clusters.Untried(ctx, cluster) {
 		unreachable = "The Cluster is unreachable, so the taint is neither added nor removed: " + r.Clusters.WhyUnreachable(ctx, key)
 	}
 	const paused = "The NodeGate or the Cluster is paused, so the taint is neither added nor removed"
@@ -136,7 +136,7 @@ func (w *gatedCluster) snapshot(s selection, r *clusterReport) (nodes []nodeProb
 		return nodes, false, w.connectErr
 	}
 	for _, i := range w.conn.informersOf(g) {
-		err = cmp.Or(err, i.err)
+		err = cmp.Or(err, i.Err)
 	}
 	return nodes, g.synced && g.object.Generation == s.Generation, err
 }

@@ -52,8 +52,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 // ControllerName is the name of the controller that reconciles NodeGates.
@@ -70,7 +70,7 @@ type Reconciler struct {
 	// Recorder emits Events in the management cluster.
 	Recorder record.EventRecorder
 	// Clusters connects to workload clusters.
-	Clusters access.Clusters
+	Clusters workload.Clusters
 	// Clock measures grace periods and requeue delays.
 	Clock clock.PassiveClock
 	// WatchFilterValue restricts the controller to objects whose cluster.x-k8s.io/watch-filter label has this

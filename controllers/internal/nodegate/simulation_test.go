@@ -42,6 +42,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate/gatetest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/gatesequence"
 )
 
@@ -59,8 +60,8 @@ type simulation struct {
 
 	gates                 []selection
 	nodes                 map[string]*corev1.Node
-	nodeWatch, daemonSets *informer
-	pods                  map[types.UID]*informer
+	nodeWatch, daemonSets *workload.Informer
+	pods                  map[types.UID]*workload.Informer
 	aetherPods            map[string][]corev1.Pod
 	unscheduled           []corev1.Pod
 	version, writes       int
@@ -71,14 +72,14 @@ func newSimulation(t fataler) *simulation {
 	s := &simulation{
 		FakePassiveClock: clocktesting.NewFakePassiveClock(gatetest.Now), t: t, cluster: &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Name: "test"}},
 		nodes: map[string]*corev1.Node{}, nodeWatch: syncedInformer(nil), daemonSets: syncedInformer(nil),
-		pods: map[types.UID]*informer{}, aetherPods: map[string][]corev1.Pod{},
+		pods: map[types.UID]*workload.Informer{}, aetherPods: map[string][]corev1.Pod{},
 	}
 	s.RestartManager(func() {})
 	return s
 }
 
-func syncedInformer(indexers toolscache.Indexers) *informer {
-	return &informer{store: toolscache.NewIndexer(toolscache.MetaNamespaceKeyFunc, indexers), stop: func() {}, synced: true}
+func syncedInformer(indexers toolscache.Indexers) *workload.Informer {
+	return &workload.Informer{Store: toolscache.NewIndexer(toolscache.MetaNamespaceKeyFunc, indexers), Stop: func() {}, Synced: true}
 }
 
 func (s *simulation) must(err error) {
@@ -139,7 +140,7 @@ func (s *simulation) endHold(node *corev1.Node) {
 	}
 	s.EditNode(node.Name, func(n *corev1.Node) {
 		n.Spec.Taints = taints.For(n, []v1alpha1.NodeTaint{gatesequence.DeclaredTaint}).Taints
-		if ds, found, _ := s.daemonSets.store.GetByKey(gate.AetherDaemonSet.String()); found && gate.NeedsAetherTaint(ds.(*appsv1.DaemonSet), s.aetherPods[n.Name], n) {
+		if ds, found, _ := s.daemonSets.Store.GetByKey(gate.AetherDaemonSet.String()); found && gate.NeedsAetherTaint(ds.(*appsv1.DaemonSet), s.aetherPods[n.Name], n) {
 			gate.Aether.AddTaint(s.Now())(n)
 		}
 	})
@@ -158,7 +159,7 @@ func (s *simulation) Verify(_ bool, check func() error) error {
 
 func (s *simulation) CreateDaemonSet(ds *appsv1.DaemonSet) {
 	ds.UID, ds.CreationTimestamp = types.UID(ds.Name), metav1.NewTime(s.Now())
-	s.must(s.daemonSets.store.Add(trimDaemonSet(ds)))
+	s.must(s.daemonSets.Store.Add(trimDaemonSet(ds)))
 	s.pods[ds.UID] = syncedInformer(podIndexers)
 	s.syncGates()
 }
@@ -195,7 +196,7 @@ func (s *simulation) Status(g *v1alpha1.NodeGate) v1alpha1.NodeGateStatus {
 func (s *simulation) CreateNode(node *corev1.Node) {
 	node.UID, node.CreationTimestamp = types.UID(node.Name), metav1.NewTime(s.Now())
 	s.nodes[node.Name] = node
-	s.must(s.nodeWatch.store.Add(node))
+	s.must(s.nodeWatch.Store.Add(node))
 	s.EditNode(node.Name, func(*corev1.Node) {})
 }
 
@@ -219,7 +220,7 @@ func (s *simulation) Node(name string) *corev1.Node { return s.nodes[name] }
 func (s *simulation) SetPod(ds *appsv1.DaemonSet, node string, ready corev1.ConditionStatus) {
 	pod := gatetest.AgentPod(gatetest.OwnedBy(ds.UID), gatetest.CreatedAt(s.nodes[node].CreationTimestamp.Time), gatetest.WithReadiness(ready, s.Now()))
 	pod.Name, pod.Spec.NodeName = ds.Name+"-"+node, node
-	s.must(s.pods[ds.UID].store.Add(trimPod(&pod)))
+	s.must(s.pods[ds.UID].Store.Add(trimPod(&pod)))
 	if ds.Name == gate.AetherDaemonSet.Name {
 		s.aetherPods[node] = []corev1.Pod{pod}
 	} else {

@@ -14,10 +14,11 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package nodegate
+package workload
 
 import (
 	"context"
+	"sync"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -25,13 +26,24 @@ import (
 	toolscache "k8s.io/client-go/tools/cache"
 )
 
-// informer watches one kind of object in a workload cluster. The workload's lock guards synced and err.
-type informer struct {
-	store  toolscache.Store
-	stop   context.CancelFunc
-	synced bool
-	// err is the result of the last list or watch request.
-	err error
+// Watches is what the informers of one controller in one workload cluster share. Unlike those of the ClusterCache,
+// these informers can have their own selectors and can be stopped one by one.
+type Watches struct {
+	// Lifetime stops all informers when it is done.
+	Lifetime context.Context
+	// Lock is held during every callback. It also guards Synced and Err of each informer.
+	Lock sync.Locker
+	// OnSync is called when an informer has synced.
+	OnSync func()
+}
+
+// Informer watches one kind of object in a workload cluster.
+type Informer struct {
+	Store  toolscache.Store
+	Stop   context.CancelFunc
+	Synced bool
+	// Err is the result of the last list or watch request.
+	Err error
 }
 
 // resourceClient is the part of a typed client-go client that an informer uses.
@@ -40,17 +52,17 @@ type resourceClient[List runtime.Object] interface {
 	Watch(context.Context, metav1.ListOptions) (watch.Interface, error)
 }
 
-// startInformer starts an informer on the workload's connection. It caches the results of trim, which must be
-// idempotent if it returns its argument's type. onChange is called with the workload's lock held. Its first
+// StartInformer starts an informer. It caches the results of trim, which must be
+// idempotent if it returns its argument's type. onChange is called with the lock held. Its first
 // argument is nil for a new object, and its second for a deleted one. The caller must hold the lock.
-func startInformer[Object, Cached any, List runtime.Object](
-	w *gatedCluster, objects resourceClient[List], selector string, trim func(*Object) *Cached, indexers toolscache.Indexers, onChange func(before, after *Cached),
-) *informer {
-	ctx, stop := context.WithCancel(w.conn.lifetime)
-	i := &informer{stop: stop}
+func StartInformer[Object, Cached any, List runtime.Object](
+	w Watches, objects resourceClient[List], selector string, trim func(*Object) *Cached, indexers toolscache.Indexers, onChange func(before, after *Cached),
+) *Informer {
+	ctx, stop := context.WithCancel(w.Lifetime)
+	i := &Informer{Stop: stop}
 	unlessStopped := func(do func()) {
-		w.mu.Lock()
-		defer w.mu.Unlock()
+		w.Lock.Lock()
+		defer w.Lock.Unlock()
 		if ctx.Err() == nil {
 			do()
 		}
@@ -64,8 +76,8 @@ func startInformer[Object, Cached any, List runtime.Object](
 		unlessStopped(func() { onChange(before, after) })
 	}
 	var runner toolscache.Controller
-	i.store, runner = toolscache.NewInformerWithOptions(toolscache.InformerOptions{
-		ListerWatcher: listWatch(objects, selector, func(err error) { unlessStopped(func() { i.err = err }) }),
+	i.Store, runner = toolscache.NewInformerWithOptions(toolscache.InformerOptions{
+		ListerWatcher: listWatch(objects, selector, func(err error) { unlessStopped(func() { i.Err = err }) }),
 		ObjectType:    any(new(Object)).(runtime.Object),
 		Indexers:      indexers,
 		Transform: func(in any) (any, error) {
@@ -83,8 +95,8 @@ func startInformer[Object, Cached any, List runtime.Object](
 		select {
 		case <-runner.HasSyncedChecker().Done():
 			unlessStopped(func() {
-				i.synced = true
-				w.refresh()
+				i.Synced = true
+				w.OnSync()
 			})
 		case <-ctx.Done():
 		}

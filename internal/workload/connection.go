@@ -1,0 +1,64 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package workload
+
+import (
+	"context"
+	"time"
+
+	"k8s.io/client-go/kubernetes"
+	"k8s.io/client-go/rest"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/watchcache"
+)
+
+// Connection identifies one connection of the ClusterCache to a workload cluster. Values are comparable: after a
+// reconnect they differ, and a controller that runs its own watches must restart them with the new credentials.
+type Connection struct {
+	config *rest.Config // The ClusterCache creates a new config whenever it connects.
+}
+
+// Connection returns the current connection to a cluster, or an error if there is none.
+func (c Clusters) Connection(ctx context.Context, cluster client.ObjectKey) (Connection, error) {
+	config, err := c.GetRESTConfig(ctx, cluster)
+	return Connection{config}, err
+}
+
+// HealthyConnection returns the current connection to a cluster, and false if the cluster is unreachable.
+func (c Clusters) HealthyConnection(ctx context.Context, cluster client.ObjectKey) (Connection, bool) {
+	connection, err := c.Connection(ctx, cluster)
+	return connection, err == nil && !c.Silent(ctx, cluster, time.Now())
+}
+
+// WatchClient returns a client for [StartInformer]. It has no timeout, which would cut watches short.
+func (c Connection) WatchClient() (kubernetes.Interface, error) {
+	config := rest.CopyConfig(c.config)
+	config.Timeout = 0
+	return kubernetes.NewForConfig(config)
+}
+
+// StartWatchCache starts a low-memory cache that stops by itself after the connection has ended. That matters for
+// a paused Cluster, which no controller reconciles.
+func (c Clusters) StartWatchCache(ctx context.Context, cluster client.ObjectKey, connection Connection, options watchcache.Options) (*watchcache.Cache, error) {
+	options.ConfigValid = func(ctx context.Context) bool {
+		current, err := c.Connection(ctx, cluster)
+		return err == nil && current == connection
+	}
+	return watchcache.Start(ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx, "Cluster", cluster)), connection.config, options)
+}
