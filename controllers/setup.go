@@ -46,6 +46,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/aetherinstallation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/fleet"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/autoscaler"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/heldnodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/nodegate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/reclaim"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/scheduleoverride"
@@ -172,6 +173,10 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		}},
 		{scheduleoverride.ControllerName, lightConcurrency, &scheduleoverride.Reconciler{
 			Client: mgr.GetClient(), Recorder: recorder, Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
+		}},
+		{heldnodes.ControllerName, lightConcurrency, &heldnodes.Reconciler{
+			Client: mgr.GetClient(), Clusters: clusterCache, Recorder: recorder, WatchFilterValue: o.WatchFilterValue,
+			TopologyTaints: feature.Gates.Enabled(feature.TopologyTaints),
 		}},
 		{"nodetaints", o.NodeTaintsConcurrency, taints},
 		{reclaim.ControllerName, o.NodeTaintsConcurrency, &reclaim.Reconciler{
