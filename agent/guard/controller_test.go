@@ -68,7 +68,7 @@ func TestReconcileDoesNotTaintFromStaleCache(t *testing.T) {
 		want bool
 	}{
 		{"the agent is missing", []client.Object{NewNode(), &missing}, true},
-		{"the agent is back, and took the taint off", []client.Object{NewNode(), &back}, false},
+		{"the agent recovered and removed the taint", []client.Object{NewNode(), &back}, false},
 		{"another Node has the name", []client.Object{NewNode(WithUID("node-2")), &missing}, false},
 		{"the Node is gone", []client.Object{&missing}, false},
 	} {

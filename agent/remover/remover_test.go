@@ -38,9 +38,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 )
 
-// TestSinceWhenANodeIsGatedThatWasMadeAgain: as by `kubectl delete node` and a restart of the
+// TestReconcileResetsTaintAgeForARecreatedNode: as by `kubectl delete node` and a restart of the
 // kubelet, which the agent outlives.
-func TestSinceWhenANodeIsGatedThatWasMadeAgain(t *testing.T) {
+func TestReconcileResetsTaintAgeForARecreatedNode(t *testing.T) {
 	g := NewWithT(t)
 	made := func(uid types.UID, at time.Time) *corev1.Node {
 		return &corev1.Node{
@@ -58,8 +58,8 @@ func TestSinceWhenANodeIsGatedThatWasMadeAgain(t *testing.T) {
 	}
 }
 
-// TestReadsTheNodeOnlyWhereItHasChangedSinceItWasCached: Pods wait for it.
-func TestReadsTheNodeOnlyWhereItHasChangedSinceItWasCached(t *testing.T) {
+// TestReconcileReadsTheLiveNodeOnlyAfterAConflict: Pods wait for it.
+func TestReconcileReadsTheLiveNodeOnlyAfterAConflict(t *testing.T) {
 	for _, stale := range []bool{false, true} {
 		t.Run(fmt.Sprint("stale: ", stale), func(t *testing.T) {
 			g := NewWithT(t)
@@ -107,9 +107,9 @@ func servingPod() *corev1.Pod {
 	}
 }
 
-// TestWakesForTheTaintAlone: there is an agent on every node, and kubelets and others write to
+// TestStartupTaintPredicateIgnoresOtherChanges: there is an agent on every node, and kubelets and others write to
 // Nodes all the time.
-func TestWakesForTheTaintAlone(t *testing.T) {
+func TestStartupTaintPredicateIgnoresOtherChanges(t *testing.T) {
 	g := NewWithT(t)
 	free, tainted := &corev1.Node{}, &corev1.Node{Spec: corev1.NodeSpec{Taints: []corev1.Taint{{Key: gate.TaintKey, Effect: gate.TaintEffect}}}}
 	other := &corev1.Node{Spec: corev1.NodeSpec{Taints: []corev1.Taint{{Key: "other", Effect: gate.TaintEffect}}}}
@@ -119,8 +119,8 @@ func TestWakesForTheTaintAlone(t *testing.T) {
 	g.Expect(wakes.Update(event.UpdateEvent{ObjectOld: tainted, ObjectNew: tainted})).To(BeTrue())
 }
 
-// TestCountsAPodAsTheGuardDoes: else one would add the taint and the other remove it, in turn.
-func TestCountsAPodAsTheGuardDoes(t *testing.T) {
+// TestIsReadyAgentAgreesWithTheGuard: else one would add the taint and the other remove it, in turn.
+func TestIsReadyAgentAgreesWithTheGuard(t *testing.T) {
 	for name, row := range map[string]struct {
 		change func(*corev1.Pod)
 		want   bool

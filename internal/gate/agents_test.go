@@ -44,7 +44,7 @@ func requiring(requirement corev1.NodeSelectorRequirement, field bool) func(*cor
 	}
 }
 
-func TestShouldRunAgentAsTheDaemonSetControllerDecides(t *testing.T) {
+func TestShouldRunAgentMatchesTheDaemonSetController(t *testing.T) {
 	taint := func(key string, effect corev1.TaintEffect) func(*corev1.Node) {
 		return func(n *corev1.Node) { n.Spec.Taints = []corev1.Taint{{Key: key, Effect: effect}} }
 	}
@@ -60,13 +60,13 @@ func TestShouldRunAgentAsTheDaemonSetControllerDecides(t *testing.T) {
 	}{
 		{"any Node", nil, nil, true},
 		{"its selector matches", SelectingPool("a"), nil, true},
-		{"its selector does not", SelectingPool("b"), nil, false},
+		{"its selector does not match", SelectingPool("b"), nil, false},
 		{"its affinity matches", requiring(corev1.NodeSelectorRequirement{Key: "pool", Operator: corev1.NodeSelectorOpIn, Values: []string{"a"}}, false), nil, true},
-		{"its affinity does not", requiring(corev1.NodeSelectorRequirement{Key: "pool", Operator: corev1.NodeSelectorOpNotIn, Values: []string{"a"}}, false), nil, false},
+		{"its affinity does not match", requiring(corev1.NodeSelectorRequirement{Key: "pool", Operator: corev1.NodeSelectorOpNotIn, Values: []string{"a"}}, false), nil, false},
 		{"its affinity names another Node", requiring(corev1.NodeSelectorRequirement{Key: "metadata.name", Operator: corev1.NodeSelectorOpIn, Values: []string{"other"}}, true), nil, false},
-		{"its affinity cannot be read", requiring(corev1.NodeSelectorRequirement{Key: "pool", Operator: "Like"}, false), nil, false},
+		{"its affinity is invalid", requiring(corev1.NodeSelectorRequirement{Key: "pool", Operator: "Like"}, false), nil, false},
 		{"its template names the Node", func(s *corev1.PodSpec) { s.NodeName = "node" }, nil, true},
-		{"its template names another", func(s *corev1.PodSpec) { s.NodeName = "other" }, nil, false},
+		{"its template names another Node", func(s *corev1.PodSpec) { s.NodeName = "other" }, nil, false},
 		{"a control plane that it does not tolerate", nil, taint(controlPlane, corev1.TaintEffectNoSchedule), false},
 		{"a control plane that it tolerates", everything, taint(controlPlane, corev1.TaintEffectNoSchedule), true},
 		{"a NoExecute taint", nil, taint("mine", corev1.TaintEffectNoExecute), false},
@@ -74,7 +74,7 @@ func TestShouldRunAgentAsTheDaemonSetControllerDecides(t *testing.T) {
 		{"a cordoned Node", nil, taint(corev1.TaintNodeUnschedulable, corev1.TaintEffectNoSchedule), true},
 		{"a Node that cannot be reached", nil, taint(corev1.TaintNodeUnreachable, corev1.TaintEffectNoExecute), true},
 		{"a Node without a network", nil, taint(corev1.TaintNodeNetworkUnavailable, corev1.TaintEffectNoSchedule), false},
-		{"a Node without a network, for Pods on the host's", hostNetwork, taint(corev1.TaintNodeNetworkUnavailable, corev1.TaintEffectNoSchedule), true},
+		{"a Node without a network, for hostNetwork Pods", hostNetwork, taint(corev1.TaintNodeNetworkUnavailable, corev1.TaintEffectNoSchedule), true},
 		{"it does not tolerate the startup taint", tolerating(), nil, false},
 		{"it tolerates the startup taint without a value only",
 			tolerating(corev1.Toleration{Key: TaintKey, Operator: corev1.TolerationOpEqual}), nil, false},
@@ -92,7 +92,7 @@ func TestShouldRunAgentAsTheDaemonSetControllerDecides(t *testing.T) {
 			}
 			before := ds.DeepCopy()
 			g.Expect(ShouldRunAgent(ds, node)).To(Equal(row.want))
-			g.Expect(ds).To(Equal(before), "it is the cache's")
+			g.Expect(ds).To(Equal(before), "cached objects must not be modified")
 		})
 	}
 }
@@ -107,6 +107,6 @@ func TestWithoutTemporaryTaintsDropsTemporaryTaints(t *testing.T) {
 	before := node.DeepCopy()
 	lasting := WithoutTemporaryTaints(node)
 	g.Expect(lasting.Spec.Taints).To(Equal([]corev1.Taint{{Key: "mine"}, {Key: "node-role.kubernetes.io/control-plane"}}))
-	g.Expect(node).To(Equal(before), "it is the cache's")
+	g.Expect(node).To(Equal(before), "cached objects must not be modified")
 	g.Expect(WithoutTemporaryTaints(lasting)).To(BeIdenticalTo(lasting))
 }

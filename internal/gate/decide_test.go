@@ -30,7 +30,7 @@ import (
 	. "github.com/5spot/cluster-api-addon-provider-5spot/internal/gate/gatetest"
 )
 
-// calm are Nodes of which one more may be closed.
+// calm describes a cluster that is below its limit of gated Nodes.
 var calm = Counts{Nodes: 10}
 
 // startupTaint is what the guard adds.
@@ -75,23 +75,23 @@ func TestDecideUsesTheFirstMatchingRule(t *testing.T) {
 		add    Reason
 		held   bool
 	}{
-		{"the agent has been missing for a grace", func(*aetherInput) {}, PhaseMissing, ReasonAgentMissing, false},
-		{"the brake is on", func(f *aetherInput) { f.counts.GatedNodes = 2 }, PhaseLimitReached, "", true},
-		{"it has been missing for less", func(f *aetherInput) { f.state.MissingSince = Ago(DefaultGracePeriod - 1) }, PhaseMissing, "", false},
-		{"Kubernetes keeps Pods off", func(f *aetherInput) {
+		{"the agent has been missing for the grace period", func(*aetherInput) {}, PhaseMissing, ReasonAgentMissing, false},
+		{"maxClosed is reached", func(f *aetherInput) { f.counts.GatedNodes = 2 }, PhaseLimitReached, "", true},
+		{"the grace period has not passed", func(f *aetherInput) { f.state.MissingSince = Ago(DefaultGracePeriod - 1) }, PhaseMissing, "", false},
+		{"the Node is unreachable", func(f *aetherInput) {
 			f.node = NewNode(WithTaints(corev1.Taint{Key: corev1.TaintNodeUnreachable, Effect: corev1.TaintEffectNoSchedule}))
 		}, PhaseNodeNotReady, "", false},
-		{"the agent is Ready as it was before the boot, for which the Node has been closed", func(f *aetherInput) {
+		{"the Ready status predates a boot that was already gated", func(f *aetherInput) {
 			f.pods = []corev1.Pod{AgentPod(WithReadiness(corev1.ConditionTrue, long))}
 			f.state.Startup = Startup{At: Ago(time.Second), Reason: ReasonReboot, evaluated: true, staleReadyAt: long, tainted: true}
 		}, PhaseStarting, "", false},
-		{"the Node has not been closed since the boot", func(f *aetherInput) { f.state.Startup.tainted = false }, PhaseStarting, ReasonReboot, false},
-		{"the Node is older than the DaemonSet, and no agent has ever served there", func(f *aetherInput) { f.state.EverReady = false }, PhaseNeverReady, "", false},
-		{"no agent serves anywhere", func(f *aetherInput) { f.clusterOutage = true }, PhaseClusterOutage, "", false},
+		{"the Node has not been tainted since the boot", func(f *aetherInput) { f.state.Startup.tainted = false }, PhaseStarting, ReasonReboot, false},
+		{"the Node is older than the DaemonSet and never had a Ready agent", func(f *aetherInput) { f.state.EverReady = false }, PhaseNeverReady, "", false},
+		{"no agent is Ready in the cluster", func(f *aetherInput) { f.clusterOutage = true }, PhaseClusterOutage, "", false},
 		{"the agent has turned Ready since the boot", func(f *aetherInput) {
 			f.pods = []corev1.Pod{AgentPod(WithReadiness(corev1.ConditionTrue, Now))}
 		}, PhaseAgentReady, "", false},
-		{"no agent is meant for it", func(f *aetherInput) { f.daemonSet = NewDaemonSet(SelectingPool("b")) }, PhaseNotEligible, "", false},
+		{"the DaemonSet does not target the Node", func(f *aetherInput) { f.daemonSet = NewDaemonSet(SelectingPool("b")) }, PhaseNotEligible, "", false},
 	}
 	f := base()
 	for _, row := range rows {
@@ -105,7 +105,7 @@ func TestDecideUsesTheFirstMatchingRule(t *testing.T) {
 			closed.node = f.node.DeepCopy()
 			closed.node.Spec.Taints = append(closed.node.Spec.Taints, corev1.Taint{Key: TaintKey, Effect: corev1.TaintEffectNoExecute})
 			d = decide(closed)
-			g.Expect([]any{d.Phase, d.AddReason, d.RequeueAfter, d.State.HeldOpenBy}).To(Equal([]any{row.phase, Reason(""), time.Duration(0), Phase("")}), "closed already")
+			g.Expect([]any{d.Phase, d.AddReason, d.RequeueAfter, d.State.HeldOpenBy}).To(Equal([]any{row.phase, Reason(""), time.Duration(0), Phase("")}), "the Node already has the taint")
 		})
 	}
 }
@@ -117,10 +117,10 @@ func TestDecideHoldsNodeOpenForEachCause(t *testing.T) {
 		phase  Phase
 		held   bool
 	}{
-		"served":         {func(f *aetherInput) { f.state.EverReady = false }, PhaseNeverReady, true},
-		"nothing serves": {func(f *aetherInput) { f.clusterOutage = true }, PhaseClusterOutage, true},
-		"the brake":      {func(f *aetherInput) { f.counts.GatedNodes = 2 }, PhaseLimitReached, true},
-		"a lost node": {func(f *aetherInput) {
+		"no agent was ever Ready on the Node": {func(f *aetherInput) { f.state.EverReady = false }, PhaseNeverReady, true},
+		"no agent is Ready in the cluster":    {func(f *aetherInput) { f.clusterOutage = true }, PhaseClusterOutage, true},
+		"maxClosed is reached":                {func(f *aetherInput) { f.counts.GatedNodes = 2 }, PhaseLimitReached, true},
+		"the Node is not Ready": {func(f *aetherInput) {
 			f.node = NewNode(WithTaints(corev1.Taint{Key: corev1.TaintNodeNotReady, Effect: corev1.TaintEffectNoExecute}))
 		}, PhaseNodeNotReady, false},
 	} {
@@ -141,14 +141,14 @@ func TestDecideHoldsNodeOpenForEachCause(t *testing.T) {
 
 			f.state = d.State
 			f.state.EventEmitted = true
-			g.Expect(decide(f).State).To(Equal(f.state), "people are told once")
+			g.Expect(decide(f).State).To(Equal(f.state), "the Event is emitted once")
 			f.state.MissingSince = Ago(DefaultGracePeriod - 1)
-			g.Expect(decide(f).State.HeldOpenBy).To(BeEmpty(), "it may come back in time")
+			g.Expect(decide(f).State.HeldOpenBy).To(BeEmpty(), "the grace period has not passed")
 		})
 	}
 }
 
-func TestDecide(t *testing.T) {
+func TestDecideForTheGuard(t *testing.T) {
 	const second = time.Second
 	watched := NodeState{evaluated: true}
 	missingFor := func(d time.Duration) NodeState { return NodeState{evaluated: true, MissingSince: Ago(d)} }
@@ -168,9 +168,9 @@ func TestDecide(t *testing.T) {
 		{"a Ready agent: nothing", aetherInput{pods: []corev1.Pod{AgentPod(ReadyForAnHour())}}, "", 0, none},
 		{"a Ready agent and the taint: nothing",
 			aetherInput{node: NewNode(WithTaints(startupTaint)), pods: []corev1.Pod{AgentPod(ReadyForAnHour())}, state: missingFor(time.Minute)}, "", 0, none},
-		{"not Ready for 29 s: the rest of the grace",
+		{"not Ready for 29 s: waits for the rest of the grace period",
 			aetherInput{pods: []corev1.Pod{AgentPod(UnreadySince(Ago(29 * second)))}, state: missingFor(29 * second)}, "", second, Ago(29 * second)},
-		{"missed again after it was Ready: a whole grace",
+		{"failed after it was Ready: waits for a full grace period",
 			aetherInput{pods: []corev1.Pod{AgentPod(UnreadySince(Ago(0)))}, state: watched}, "", DefaultGracePeriod, Now},
 		{"not Ready for 30 s: taint",
 			aetherInput{pods: []corev1.Pod{AgentPod(UnreadySince(Ago(30 * second)))}, state: missingFor(30 * second)}, ReasonAgentMissing, 0, Ago(30 * second)},
@@ -178,22 +178,22 @@ func TestDecide(t *testing.T) {
 			aetherInput{node: NewNode(WithTaints(startupTaint)), state: missingFor(time.Minute)}, "", 0, Ago(time.Minute)},
 		{"a Node that the DaemonSet does not select: nothing",
 			aetherInput{daemonSet: NewDaemonSet(SelectingPool("b")), state: missingFor(time.Minute)}, "", 0, none},
-		{"selected since just now: a whole grace", aetherInput{state: watched}, "", DefaultGracePeriod, Now},
-		{"a Pod that no kubelet has looked at: missing",
+		{"newly targeted: waits for a full grace period", aetherInput{state: watched}, "", DefaultGracePeriod, Now},
+		{"a Pod without a status: missing",
 			aetherInput{pods: []corev1.Pod{AgentPod()}, state: missingFor(30 * second)}, ReasonAgentMissing, 0, Ago(30 * second)},
 		{"Ready, but being deleted: missing",
 			aetherInput{pods: []corev1.Pod{AgentPod(ReadyForAnHour(), DeletedAt(Ago(second)))}, state: watched}, "", DefaultGracePeriod, Now},
-		{"that, and a Ready one: not missing",
+		{"a terminating Pod and a Ready Pod: not missing",
 			aetherInput{pods: []corev1.Pod{AgentPod(ReadyForAnHour(), DeletedAt(Ago(time.Minute))), AgentPod(ReadyForAnHour())}, state: missingFor(time.Minute)}, "", 0, none},
 		{"a Ready Pod of another DaemonSet does not count",
 			aetherInput{pods: []corev1.Pod{AgentPod(ReadyForAnHour(), OwnedBy("other"))}, state: missingFor(30 * second)}, ReasonAgentMissing, 0, Ago(30 * second)},
-		{"rebooted, and the agent shown Ready from before: taint",
+		{"rebooted with an outdated Ready status: taint",
 			aetherInput{pods: []corev1.Pod{AgentPod(ReadyForAnHour())}, state: rebootedFor(0)}, ReasonReboot, 0, none},
 		{"rebooted while the agent is missing: taint without waiting",
 			aetherInput{state: rebootedFor(second)}, ReasonReboot, 0, Now},
-		{"rebooted a grace ago: the ordinary rule",
+		{"rebooted 30 s ago: the Ready status counts",
 			aetherInput{pods: []corev1.Pod{AgentPod(ReadyForAnHour())}, state: rebootedFor(DefaultGracePeriod)}, "", 0, none},
-		{"rebooted, but the DaemonSet is not meant for it: nothing",
+		{"rebooted, but not targeted by the DaemonSet: nothing",
 			aetherInput{daemonSet: NewDaemonSet(SelectingPool("b")), state: rebootedFor(0)}, "", 0, none},
 
 		// What a replica makes of a Node that it has not looked at before.
@@ -207,13 +207,13 @@ func TestDecide(t *testing.T) {
 			aetherInput{pods: []corev1.Pod{AgentPod(UnreadySince(Ago(25*second)), DeletedAt(Ago(20*second)))}}, "", 5 * second, Ago(25 * second)},
 		{"replaced 20 s ago, the new one not started",
 			aetherInput{pods: []corev1.Pod{AgentPod(CreatedAt(Ago(20 * second)))}}, "", 10 * second, Ago(20 * second)},
-		{"no Pod on an old Node: one may have served until now", aetherInput{}, "", DefaultGracePeriod, Now},
+		{"no Pod on an old Node: waits for a full grace period", aetherInput{}, "", DefaultGracePeriod, Now},
 		{"no Pod on a Node of 20 s", aetherInput{node: NewNode(JoinedAt(Ago(20 * second)))}, ReasonNewNode, 0, Ago(20 * second)},
-		{"made again 5 s ago, with a Pod from before",
+		{"recreated 5 s ago, with an older unready Pod",
 			aetherInput{node: NewNode(JoinedAt(Ago(5 * second))), pods: []corev1.Pod{AgentPod(UnreadySince(Ago(time.Minute)))}}, ReasonNewNode, 0, Ago(5 * second)},
-		{"made again 5 s ago, with a Pod that is shown Ready from before",
+		{"recreated 5 s ago, with an outdated Ready status",
 			aetherInput{node: NewNode(JoinedAt(Ago(5 * second))), pods: []corev1.Pod{AgentPod(ReadyForAnHour())}}, ReasonNewNode, 0, none},
-		{"made 20 s ago, and its agent serves",
+		{"created 20 s ago, with a Ready agent",
 			aetherInput{node: NewNode(JoinedAt(Ago(20 * second))), pods: []corev1.Pod{AgentPod(CreatedAt(Ago(10*second)), WithReadiness(corev1.ConditionTrue, Ago(second)))}}, "", 0, none},
 		{"a kubelet whose clock is ahead", aetherInput{pods: []corev1.Pod{AgentPod(UnreadySince(Now.Add(time.Hour)))}}, "", DefaultGracePeriod, Now},
 	} {
@@ -254,11 +254,11 @@ func TestDecideRemovesOwnTaintFromIneligibleNode(t *testing.T) {
 		open            bool
 		requeueAfter    time.Duration
 	}{
-		{"left out for a grace", other, ours, Ago(DefaultGracePeriod), true, 0},
-		{"left out for less", other, ours, Ago(DefaultGracePeriod - time.Second), false, time.Second},
-		{"seen to be left out just now", other, ours, time.Time{}, false, DefaultGracePeriod},
+		{"excluded for 30 s", other, ours, Ago(DefaultGracePeriod), true, 0},
+		{"excluded for 29 s", other, ours, Ago(DefaultGracePeriod - time.Second), false, time.Second},
+		{"newly excluded", other, ours, time.Time{}, false, DefaultGracePeriod},
 		{"there is no DaemonSet any more", nil, ours, Ago(DefaultGracePeriod), true, 0},
-		{"an agent is to come", NewDaemonSet(), ours, Ago(DefaultGracePeriod), false, 0},
+		{"the DaemonSet targets the Node", NewDaemonSet(), ours, Ago(DefaultGracePeriod), false, 0},
 		{"another controller added the taint", other, startupTaint, Ago(DefaultGracePeriod), false, 0},
 		{"another controller added the taint with NoExecute", other, evicting, Ago(DefaultGracePeriod), false, 0},
 	} {
@@ -269,7 +269,7 @@ func TestDecideRemovesOwnTaintFromIneligibleNode(t *testing.T) {
 			g.Expect([]any{d.Remove, d.RequeueAfter, d.AddReason}).To(Equal([]any{row.open, row.requeueAfter, Reason("")}))
 
 			f.state, f.daemonSet = d.State, NewDaemonSet()
-			g.Expect(decide(f).State.IneligibleSince).To(BeZero(), "an agent is to come again")
+			g.Expect(decide(f).State.IneligibleSince).To(BeZero(), "the DaemonSet targets the Node again")
 		})
 	}
 }

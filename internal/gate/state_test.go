@@ -35,20 +35,20 @@ func TestStoreRecordsEachStartupOnce(t *testing.T) {
 		versions []*corev1.Node
 		want     Reason
 	}{
-		{"the boot that a Node is found in", []*corev1.Node{NewNode(WithBootID("a"))}, none},
+		{"the first observed boot", []*corev1.Node{NewNode(WithBootID("a"))}, none},
 		{"the same boot", []*corev1.Node{NewNode(WithBootID("a")), NewNode(WithBootID("a"))}, none},
 		{"the first reported boot ID is not a reboot", []*corev1.Node{NewNode(), NewNode(WithBootID("a"))}, none},
-		{"another one", []*corev1.Node{NewNode(WithBootID("a")), NewNode(WithBootID("b"))}, ReasonReboot},
-		{"another one, and the taint was there all along",
+		{"a new boot ID", []*corev1.Node{NewNode(WithBootID("a")), NewNode(WithBootID("b"))}, ReasonReboot},
+		{"a new boot ID on a tainted Node",
 			[]*corev1.Node{NewNode(WithBootID("a"), WithTaints(startupTaint)), NewNode(WithBootID("b"), WithTaints(startupTaint)), NewNode(WithBootID("b"))}, none},
-		{"another one, and the taint came and went",
+		{"a new boot ID whose taint was added and removed",
 			[]*corev1.Node{NewNode(WithBootID("a")), NewNode(WithBootID("b")), NewNode(WithBootID("b"), WithTaints(startupTaint)), NewNode(WithBootID("b"))}, none},
-		{"the next one after that",
+		{"a second reboot",
 			[]*corev1.Node{NewNode(WithBootID("a")), NewNode(WithBootID("b"), WithTaints(startupTaint)), NewNode(WithBootID("b")), NewNode(WithBootID("c"))}, ReasonReboot},
 		{"another Node of that name", []*corev1.Node{NewNode(WithBootID("a")), NewNode(WithBootID("b"), WithUID("node-2"))}, ReasonNewNode},
 		{"another Node of that name, which registers with the taint",
 			[]*corev1.Node{NewNode(WithBootID("a")), NewNode(WithBootID("b"), WithUID("node-2"), WithTaints(startupTaint)), NewNode(WithBootID("b"), WithUID("node-2"))}, none},
-		{"a Node that is found and has just been made", []*corev1.Node{NewNode(WithBootID("a"), JoinedAt(Ago(time.Second)))}, ReasonNewNode},
+		{"a Node that was created just before the first list", []*corev1.Node{NewNode(WithBootID("a"), JoinedAt(Ago(time.Second)))}, ReasonNewNode},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -121,7 +121,7 @@ func TestStoreCountsWritesBeforeWatchEvents(t *testing.T) {
 	g.Expect(s.WrittenVersion).To(Equal("11"))
 
 	m.Observe(Aether, NewNode(version("12"), WithBootID("a")), Now)
-	g.Expect(count()).To(Equal(Counts{Nodes: 1}), "opened, and never shown closed")
+	g.Expect(count()).To(Equal(Counts{Nodes: 1}), "the watch missed the taint")
 	s, _ = m.Get(NewNode())
 	g.Expect(s.WrittenVersion).To(BeEmpty())
 
@@ -188,7 +188,7 @@ func TestStoreDetectsClusterOutage(t *testing.T) {
 	add("a", false)
 	add("b", false)
 	g.Expect(clusterOutage(0)).To(BeFalse())
-	g.Expect(clusterOutage(time.Hour)).To(BeFalse(), "two Nodes say little")
+	g.Expect(clusterOutage(time.Hour)).To(BeFalse(), "two Nodes are too few for an outage")
 	add("c", false)
 	g.Expect(clusterOutage(time.Hour)).To(BeFalse())
 	g.Expect(clusterOutage(time.Hour + OutageDelay - 1)).To(BeFalse())

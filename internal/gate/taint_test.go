@@ -34,11 +34,11 @@ func TestTaintedSince(t *testing.T) {
 		free  bool
 		want  time.Time
 	}{
-		{"the taint says so", corev1.Taint{Value: "true", TimeAdded: &added}, false, added.Time},
+		{"the taint has timeAdded", corev1.Taint{Value: "true", TimeAdded: &added}, false, added.Time},
 		{"the kubelet registered with it", corev1.Taint{}, false, registered},
-		{"it came unseen, with a value", corev1.Taint{Value: "true"}, false, time.Time{}},
-		{"it was seen to come, with a value", corev1.Taint{Value: "true"}, true, now},
-		{"it was seen to come, from a person who gave no value", corev1.Taint{}, true, now},
+		{"a taint with a value was added at an unknown time", corev1.Taint{Value: "true"}, false, time.Time{}},
+		{"a taint with a value was added during the watch", corev1.Taint{Value: "true"}, true, now},
+		{"a taint without a value was added during the watch", corev1.Taint{}, true, now},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			row.taint.Key, row.taint.Effect = TaintKey, TaintEffect
@@ -51,7 +51,7 @@ func TestTaintedSince(t *testing.T) {
 	}
 }
 
-func TestTaintedIsWhatKeepsPodsOffWhoeverSetIt(t *testing.T) {
+func TestTaintedMatchesOnlyEffectsThatBlockScheduling(t *testing.T) {
 	for _, row := range []struct {
 		taint corev1.Taint
 		want  bool

@@ -79,8 +79,8 @@ const pending = v1alpha1.PendingTaint + ":NoSchedule"
 
 const noSchedule = v1alpha1.TaintEffect(corev1.TaintEffectNoSchedule)
 
-// TestRules shows what each does, in order; those for taints of Cluster API have a test of their own below.
-func TestRules(t *testing.T) {
+// TestForAppliesEachOwnershipRule shows what each does, in order; those for taints of Cluster API have a test of their own below.
+func TestForAppliesEachOwnershipRule(t *testing.T) {
 	for _, row := range []struct {
 		name     string
 		declared []v1alpha1.NodeTaint
@@ -199,7 +199,7 @@ func TestRules(t *testing.T) {
 			written{Empty: true, Taints: on("w=a:NoSchedule")},
 		},
 		{
-			"HeldByOther keeps no others back",
+			"HeldByOther does not block other taints",
 			list("c=3:NoSchedule", "w=a:NoSchedule", "b=1:NoSchedule"), on("w=x:NoSchedule"), nil,
 			written{Summary: "added c=3:NoSchedule, b=1:NoSchedule", Taints: on("w=x:NoSchedule", "c=3:NoSchedule", "b=1:NoSchedule"),
 				Owned:     list("b=1:NoSchedule", "c=3:NoSchedule"),
@@ -211,7 +211,7 @@ func TestRules(t *testing.T) {
 			written{Summary: "added w=a:NoSchedule", Taints: on("w=x:NoExecute", "w=a:NoSchedule"), Owned: list("w=x:NoExecute", "w=a:NoSchedule")},
 		},
 		{
-			"nothing anywhere",
+			"no declared or existing taints",
 			nil, nil, nil,
 			written{Empty: true},
 		},
@@ -227,7 +227,7 @@ func TestRules(t *testing.T) {
 	}
 }
 
-func TestOrderAndTimeAdded(t *testing.T) {
+func TestForPreservesOrderAndTimeAdded(t *testing.T) {
 	g := NewWithT(t)
 	early, late := metav1.NewTime(time.Unix(1000, 0)), metav1.NewTime(time.Unix(2000, 0))
 	current := on("first:NoExecute", "ours=old:NoExecute", "gone=1:NoSchedule", "last=x:NoSchedule")
@@ -247,8 +247,8 @@ func TestOrderAndTimeAdded(t *testing.T) {
 	g.Expect(node).To(Equal(before), "the plan shares memory with the Node that was read")
 }
 
-// TestMachineClaims: what Cluster API's own record lists is Cluster API's.
-func TestMachineClaims(t *testing.T) {
+// TestForLeavesMachineTaintsToClusterAPI: what Cluster API's own record lists is Cluster API's.
+func TestForLeavesMachineTaintsToClusterAPI(t *testing.T) {
 	for _, tc := range []struct {
 		name       string
 		claims     string
@@ -279,7 +279,7 @@ func TestMachineClaims(t *testing.T) {
 			written{Summary: "removed w=a:NoSchedule"}, false},
 		{"a list", "a:NoSchedule,w:NoSchedule,z/y:NoExecute", nil, on("w=a:NoSchedule"), list("w=a:NoSchedule"),
 			written{Summary: "gave up ownership of w=a:NoSchedule", Taints: on("w=a:NoSchedule")}, false},
-		{"an empty list, and nonsense", "", list("w=a:NoSchedule"), nil, nil,
+		{"an empty list with invalid entries", "", list("w=a:NoSchedule"), nil, nil,
 			written{Summary: "added w=a:NoSchedule", Taints: on("w=a:NoSchedule"), Owned: list("w=a:NoSchedule")}, false},
 		{"nonsense", ",w,:,w:,", list("w=a:NoSchedule"), nil, nil,
 			written{Summary: "added w=a:NoSchedule", Taints: on("w=a:NoSchedule"), Owned: list("w=a:NoSchedule")}, false},
@@ -296,7 +296,7 @@ func TestMachineClaims(t *testing.T) {
 	}
 }
 
-func TestUnreadableRecord(t *testing.T) {
+func TestForOwnsNoTaintIfTheAnnotationIsInvalid(t *testing.T) {
 	g := NewWithT(t)
 	node := nodeWith(on("w=a:NoSchedule", "old=1:NoSchedule"), nil)
 	node.Annotations = map[string]string{v1alpha1.AppliedTaintsAnnotation: `{"not":"a list"}`}
@@ -317,7 +317,7 @@ func TestUnreadableRecord(t *testing.T) {
 	g.Expect(p.Owned).To(Equal(list("n=1:NoSchedule")))
 }
 
-func TestRefused(t *testing.T) {
+func TestForRejectsDuplicateAndReservedTaints(t *testing.T) {
 	g := NewWithT(t)
 	p := For(nodeWith(nil, nil), list("w=first:NoSchedule", "w=second:NoSchedule", "aether.io/agent-not-ready:NoSchedule", "w=other:NoExecute"))
 	g.Expect(p.Taints).To(Equal(on("w=first:NoSchedule", "w=other:NoExecute")))

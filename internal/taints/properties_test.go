@@ -97,11 +97,11 @@ func values(taints []v1alpha1.NodeTaint) map[identity]string {
 	return m
 }
 
-// TestNothingForeignIsChanged: whatever the input, a taint on the Node is changed
+// TestForNeverChangesForeignTaints: whatever the input, a taint on the Node is changed
 // or removed only if the record has it with the very value that is there, nobody
 // else claims it and its key is not reserved; all others stay as they are, in their
 // order; what is added stands at the end.
-func TestNothingForeignIsChanged(t *testing.T) {
+func TestForNeverChangesForeignTaints(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		node := genNode().Draw(t, "node")
 		desired := genTaints(8).Draw(t, "desired")
@@ -153,7 +153,7 @@ func TestNothingForeignIsChanged(t *testing.T) {
 	})
 }
 
-func TestSecondRunIsEmpty(t *testing.T) {
+func TestForIsIdempotent(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		node := genNode().Draw(t, "node")
 		desired := genTaints(8).Draw(t, "desired")
@@ -235,10 +235,10 @@ func TestPlanIsConsistent(t *testing.T) {
 	})
 }
 
-// TestLifeOfANode lets an admin and us write in turn and keeps a ledger, apart from
+// TestForKeepsOwnershipAcrossSequencesOfEdits lets an admin and us write in turn and keeps a ledger, apart from
 // the record, of who set each value. Whatever an admin set stays until an admin
 // changes it.
-func TestLifeOfANode(t *testing.T) {
+func TestForKeepsOwnershipAcrossSequencesOfEdits(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		node := nodeWith(nil, nil)
 		theirs := map[identity]string{} // what an admin set, and is there
@@ -304,8 +304,8 @@ func TestLifeOfANode(t *testing.T) {
 	})
 }
 
-// TestTotal: any strings anywhere, duplicates on the Node included.
-func TestTotal(t *testing.T) {
+// TestForAcceptsArbitraryInput: any strings anywhere, duplicates on the Node included.
+func TestForAcceptsArbitraryInput(t *testing.T) {
 	anything := rapid.Custom(func(t *rapid.T) v1alpha1.NodeTaint {
 		return v1alpha1.NodeTaint{
 			Key:    rapid.OneOf(rapid.String(), rapid.Just("a"), rapid.Just("")).Draw(t, "key"),

@@ -107,7 +107,7 @@ func TestApplySendsNothingForAnEmptyPlan(t *testing.T) {
 	g.Expect(c.requests).To(BeEmpty())
 }
 
-func TestApplyWantsANodeThatWasRead(t *testing.T) {
+func TestApplyRequiresUIDAndResourceVersion(t *testing.T) {
 	for name, spoil := range map[string]func(*corev1.Node){
 		"no uid":             func(n *corev1.Node) { n.UID = "" },
 		"no resourceVersion": func(n *corev1.Node) { n.ResourceVersion = "" },
@@ -124,7 +124,7 @@ func TestApplyWantsANodeThatWasRead(t *testing.T) {
 	}
 }
 
-func TestApplyTellsAnswersApart(t *testing.T) {
+func TestApplyClassifiesErrors(t *testing.T) {
 	nodes := schema.GroupResource{Resource: "nodes"}
 	kind := schema.GroupKind{Kind: "Node"}
 	invalid := func(path ...string) error {
@@ -160,7 +160,7 @@ func TestApplyTellsAnswersApart(t *testing.T) {
 	}
 }
 
-func TestWriteSendsWhatChangesOfTheNodeThatWasRead(t *testing.T) {
+func TestWritePatchesOnlyChangesWithPreconditions(t *testing.T) {
 	g := NewWithT(t)
 	node := nodeWith(on("w=x:NoSchedule"), nil)
 	before := node.DeepCopy()
@@ -171,7 +171,7 @@ func TestWriteSendsWhatChangesOfTheNodeThatWasRead(t *testing.T) {
 	drop := func(n *corev1.Node) { n.Spec.Taints = nil }
 	g.Expect(Write(t.Context(), c, node, "me", drop)).To(HaveField("Spec.Taints", BeEmpty()))
 	g.Expect(c.requests).To(ConsistOf(`me: {"metadata":{"resourceVersion":"1","uid":"uid-1"},"spec":{"taints":null}}`))
-	g.Expect(node).To(Equal(before), "it is the cache's")
+	g.Expect(node).To(Equal(before), "cached objects must not be modified")
 
 	c.answer = apierrors.NewNotFound(schema.GroupResource{Resource: "nodes"}, node.Name)
 	g.Expect(Write(t.Context(), c, node, "me", drop)).Error().To(MatchError(ErrNodeGone))

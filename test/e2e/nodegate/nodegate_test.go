@@ -76,7 +76,7 @@ var _ = Describe("A NodeGate for flannel", Ordered, func() {
 		Eventually(expectations.Get(ctx, env.Client, nodeGate)).Should(HaveField("Finalizers", HaveLen(1)))
 	})
 
-	It("opens the first Node of a cluster, which registers with the taint", func() {
+	It("releases the first Node of a cluster, which registers with the taint", func() {
 		Expect(workload.AddNode(ctx, "first", cluster.WithTaints(key.Taint()))).Error().NotTo(HaveOccurred())
 		Eventually(node("first")).Should(beSchedulable)
 		Eventually(events("first")).Should(HaveExactElements(ungated))

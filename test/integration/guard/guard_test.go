@@ -38,26 +38,26 @@ import (
 )
 
 var _ = Describe("A Node whose agent is missing", func() {
-	It("is tainted at the end of the grace and not before, once, and an Event says since when", func(ctx SpecContext) {
+	It("is tainted once when the grace period ends, with an Event", func(ctx SpecContext) {
 		const other, prefer = "other=1:NoSchedule", "aether.io/agent-not-ready=true:PreferNoSchedule"
 		r := lead(ctx)
 		node, pod := newNodeFor(ctx, []*replica{r}, other, prefer)
 		since := r.clock.Now()
 		r.clock.waits(grace, func() { expectations.ReportReady(ctx, admin, pod, corev1.ConditionFalse, since) })
 		r.clock.Step(grace - time.Nanosecond)
-		r.look(ctx, node.Name)
+		r.reconcile(ctx, node.Name)
 		Expect(writes(node)).To(BeEmpty())
 		r.clock.Step(time.Nanosecond)
 		Eventually(taints(ctx, node)).Should(Equal([]string{other, prefer, k}))
 
 		r.clock.Step(5 * time.Minute)
-		r.look(ctx, node.Name)
+		r.reconcile(ctx, node.Name)
 		Expect(writes(node)).To(HaveLen(1))
 		Eventually(expectations.Events(ctx, admin, node, "AgentNotReady")).Should(ConsistOf(
 			"No agent has been Ready since " + since.UTC().Format(time.RFC3339) + ": Pod " + pod.Name + " is not Ready"))
 	})
 
-	It("is left alone unless there is a DaemonSet that selects it", func(ctx SpecContext) {
+	It("starts its grace period only when a DaemonSet targets it", expectations.Thorough, func(ctx SpecContext) {
 		r := lead(ctx)
 		agents := expectations.Get(ctx, admin, &appsv1.DaemonSet{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.Name}})(Default)
 		like := func(selector map[string]string) *appsv1.DaemonSet {
@@ -75,9 +75,9 @@ var _ = Describe("A Node whose agent is missing", func() {
 		node := expectations.Node(ctx, admin)
 		expectNothing := func() {
 			GinkgoHelper()
-			r.look(ctx, node.Name)
+			r.reconcile(ctx, node.Name)
 			r.clock.Step(time.Hour)
-			r.look(ctx, node.Name)
+			r.reconcile(ctx, node.Name)
 			Expect(writes(node)).To(BeEmpty())
 		}
 		expectNothing()
@@ -89,7 +89,7 @@ var _ = Describe("A Node whose agent is missing", func() {
 		})
 	})
 
-	It("is opened where the DaemonSet comes to leave it out, also by a guard that comes later, unless somebody else has closed it", func(ctx SpecContext) {
+	It("loses only the guard's own taint when the DaemonSet excludes it, also after a restart", func(ctx SpecContext) {
 		agents := expectations.Get(ctx, admin, &appsv1.DaemonSet{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.Name}})(Default)
 		affinity := agents.Spec.Template.Spec.Affinity
 		leaveOut := func(ctx SpecContext) {
@@ -103,31 +103,31 @@ var _ = Describe("A Node whose agent is missing", func() {
 		theirs := expectations.Create(ctx, admin, expectations.NewNode("closed-by-others"), s390x, func(n *corev1.Node) {
 			n.Spec.Taints = []corev1.Taint{environment.ParseTaint(k)}
 		})
-		Eventually(taints(ctx, node)).Should(Equal([]string{k}), "one that joins without the taint is closed at once")
+		Eventually(taints(ctx, node)).Should(Equal([]string{k}), "a new Node is tainted immediately")
 
 		leaveOut(ctx)
-		r.look(ctx, node.Name)
+		r.reconcile(ctx, node.Name)
 		r.stop()
 		r = lead(ctx)
-		r.look(ctx, node.Name)
+		r.reconcile(ctx, node.Name)
 		r.clock.Step(grace - time.Nanosecond)
-		r.look(ctx, node.Name)
+		r.reconcile(ctx, node.Name)
 		Expect(taints(ctx, node)(Default)).To(Equal([]string{k}))
 		r.clock.Step(time.Nanosecond)
-		r.look(ctx, node.Name)
+		r.reconcile(ctx, node.Name)
 		Expect(taints(ctx, node)(Default)).To(BeEmpty())
 		Eventually(expectations.Events(ctx, admin, node, "AgentNotMeant")).Should(HaveLen(1))
-		r.look(ctx, theirs.Name)
+		r.reconcile(ctx, theirs.Name)
 		Expect(taints(ctx, theirs)(Default)).To(Equal([]string{k}))
 		Expect(writes(theirs)).To(BeEmpty())
 	})
 
-	It("is tainted by the next leader where the last one died in its grace, which goes on", func(ctx SpecContext) {
+	It("keeps its grace period when the leader changes", expectations.Thorough, func(ctx SpecContext) {
 		leader := startReplica(credentials(ctx), newClock(), dies)
 		Eventually(leader.elected).Should(BeClosed())
 		standby := startReplica(credentials(ctx), newClock())
 
-		By("two agents of six end, and leave no Pod that would say when")
+		By("deleting two of six agent Pods")
 		both := func(do func(*replica)) {
 			do(leader)
 			do(standby)
@@ -138,29 +138,29 @@ var _ = Describe("A Node whose agent is missing", func() {
 		node, first := newNodeFor(ctx, []*replica{leader, standby})
 		other, second := newNodeFor(ctx, []*replica{leader, standby})
 		expectations.Delete(ctx, admin, first, client.GracePeriodSeconds(0))
-		both(func(r *replica) { r.look(ctx, node.Name); r.clock.Step(15 * time.Second) })
+		both(func(r *replica) { r.reconcile(ctx, node.Name); r.clock.Step(15 * time.Second) })
 		expectations.Delete(ctx, admin, second, client.GracePeriodSeconds(0))
-		both(func(r *replica) { r.look(ctx, other.Name); r.clock.Step(5 * time.Second) })
+		both(func(r *replica) { r.reconcile(ctx, other.Name); r.clock.Step(5 * time.Second) })
 
-		By("the leader dies, and the first grace ends before anybody leads")
+		By("stopping the leader before the first grace period ends")
 		leader.stop()
 		standby.clock.Step(10 * time.Second)
-		standby.look(ctx, node.Name)
+		standby.reconcile(ctx, node.Name)
 		Expect(standby.elected).NotTo(BeClosed())
 		Expect(writes(node)).To(BeEmpty(), "a standby leaves it to a leader at first")
 
-		By("the lease ends, and the second grace goes on")
+		By("ending the lease during the second grace period")
 		expectations.Delete(ctx, admin, &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.GuardName}})
 		Eventually(taints(ctx, node)).Should(Equal([]string{k}))
 		standby.clock.Step(15*time.Second - time.Nanosecond)
-		standby.look(ctx, other.Name)
+		standby.reconcile(ctx, other.Name)
 		Expect(writes(other)).To(BeEmpty())
 		standby.clock.Step(time.Nanosecond)
 		Eventually(taints(ctx, other)).Should(Equal([]string{k}))
 		Expect(append(writes(node), writes(other)...)).To(HaveLen(2))
 	})
 
-	It("counts in the metrics once it is closed, also in those of a guard that came later and does not lead", func(ctx SpecContext) {
+	It("appears in the metrics of the leader and of a new standby once it is gated", func(ctx SpecContext) {
 		leader := lead(ctx)
 		Expect(scrape(leader)).To(Equal(map[string]float64{
 			"aether_guard_gated_nodes": 0, "aether_guard_longest_gated_seconds": 0, "aether_guard_held_open_nodes": 0,
@@ -180,7 +180,7 @@ var _ = Describe("A Node whose agent is missing", func() {
 	})
 })
 
-var _ = It("Of ten Nodes whose agents all stop at once two are closed, the others say why not, and all are open within a minute of the agents' return", func(ctx SpecContext) {
+var _ = It("The guard taints two of ten Nodes whose agents fail together, reports the others, and lets the agents remove the taints", expectations.Thorough, func(ctx SpecContext) {
 	r := lead(ctx)
 	agents := map[*corev1.Node]*corev1.Pod{}
 	for range 10 {
@@ -194,10 +194,10 @@ var _ = It("Of ten Nodes whose agents all stop at once two are closed, the other
 			expectations.ReportReady(ctx, admin, pod, ready, r.clock.Now())
 		}
 	}
-	lookAtAll := func() {
+	reconcileAll := func() {
 		GinkgoHelper()
 		for node := range agents {
-			r.look(ctx, node.Name)
+			r.reconcile(ctx, node.Name)
 		}
 	}
 	closed := func(g Gomega) (closed []*corev1.Node) {
@@ -210,10 +210,10 @@ var _ = It("Of ten Nodes whose agents all stop at once two are closed, the other
 	}
 
 	report(corev1.ConditionFalse)
-	lookAtAll()
+	reconcileAll()
 	r.clock.Step(grace)
 	Eventually(closed).Should(HaveLen(2))
-	lookAtAll()
+	reconcileAll()
 	Expect(scrape(r)).To(HaveKeyWithValue("aether_guard_held_open_nodes", 8.0))
 	for node := range agents {
 		if len(taints(ctx, node)(Default)) == 0 {
@@ -222,25 +222,25 @@ var _ = It("Of ten Nodes whose agents all stop at once two are closed, the other
 		}
 	}
 	r.clock.Step(time.Hour)
-	lookAtAll()
+	reconcileAll()
 	for _, node := range closed(Default) {
-		Expect(writes(node)).To(HaveLen(1), "its agent does not open it again")
+		Expect(writes(node)).To(HaveLen(1), "an unready agent does not remove the taint")
 	}
 	Expect(closed(Default)).To(HaveLen(2))
 
 	By("the agents are back")
 	report(corev1.ConditionTrue)
 	Eventually(closed).WithTimeout(time.Minute).Should(BeEmpty())
-	lookAtAll()
+	reconcileAll()
 	r.clock.Step(time.Hour)
-	lookAtAll()
+	reconcileAll()
 	Expect(closed(Default)).To(BeEmpty())
 	Expect(scrape(r)).To(HaveKeyWithValue("aether_guard_held_open_nodes", 0.0))
 })
 
 // The agent's Pod is shown Ready from before the reboot in all of them.
 var _ = Describe("A Node that reboots", func() {
-	It("is tainted at once, once for each boot, whoever leads", func(ctx SpecContext) {
+	It("is tainted immediately and once per boot, also if the leader changes", func(ctx SpecContext) {
 		leader := lead(ctx)
 		standby := startReplica(credentials(ctx), newClock())
 		node, _ := newNodeFor(ctx, []*replica{leader, standby})
@@ -249,16 +249,16 @@ var _ = Describe("A Node that reboots", func() {
 		Eventually(taints(ctx, node)).Should(Equal([]string{k}))
 		Eventually(expectations.Events(ctx, admin, node, "AgentNotReady")).Should(ConsistOf(HavePrefix("The Node has rebooted")))
 
-		By("the agent takes the taint off")
+		By("removing the taint as the agent does")
 		expectations.SetTaints(ctx, admin, node)
-		leader.look(ctx, node.Name)
+		leader.reconcile(ctx, node.Name)
 		Expect(writes(node)).To(HaveLen(1))
 
 		By("the standby takes over")
-		standby.look(ctx, node.Name)
+		standby.reconcile(ctx, node.Name)
 		leader.stop()
 		Eventually(standby.elected).Should(BeClosed())
-		standby.look(ctx, node.Name)
+		standby.reconcile(ctx, node.Name)
 		Expect(writes(node)).To(HaveLen(1))
 
 		By("the next boot")
@@ -267,7 +267,7 @@ var _ = Describe("A Node that reboots", func() {
 		Expect(writes(node)).To(HaveLen(2))
 	})
 
-	It("is tainted by the standby where a leader that leads does not do it for a second", func(ctx SpecContext) {
+	It("is tainted by the standby if the leader fails to write within a second", func(ctx SpecContext) {
 		var failed atomic.Bool
 		leader := leadBehind(ctx, func() fault.Action {
 			failed.Store(true)
@@ -284,11 +284,11 @@ var _ = Describe("A Node that reboots", func() {
 		Expect(standby.elected).NotTo(BeClosed())
 	})
 
-	It("is tainted in the end where every write conflicts at first, after a few attempts and a pause", func(ctx SpecContext) {
+	It("is tainted after a backoff if the first writes conflict", func(ctx SpecContext) {
 		var attempts atomic.Int32
-		var mended atomic.Bool
+		var fixed atomic.Bool
 		r := leadBehind(ctx, func() fault.Action {
-			if mended.Load() {
+			if fixed.Load() {
 				return fault.Pass
 			}
 			attempts.Add(1)
@@ -297,13 +297,13 @@ var _ = Describe("A Node that reboots", func() {
 		node, _ := newNodeFor(ctx, []*replica{r})
 		r.clock.waits(firstRetry, func() { reboot(ctx, node, "second") })
 		Expect(attempts.Load()).To(BeNumerically("~", 4, 1))
-		mended.Store(true)
+		fixed.Store(true)
 		r.clock.Step(firstRetry)
 		Eventually(taints(ctx, node)).Should(Equal([]string{k}))
 	})
 })
 
-var _ = It("A taint that somebody removes while the guard writes does not come back", func(ctx SpecContext) {
+var _ = It("The guard does not restore a taint that a user removes during its write", func(ctx SpecContext) {
 	const theirs = "other=1:NoSchedule"
 	var node *corev1.Node
 	var once sync.Once

@@ -161,14 +161,14 @@ func newNodeFor(ctx context.Context, guards []*replica, taints ...string) (*core
 	pod := expectations.AgentPod(ctx, admin, node.Name)
 	expectations.ReportReady(ctx, admin, pod, corev1.ConditionTrue, guards[0].clock.Now())
 	for _, r := range guards {
-		r.look(ctx, node.Name)
+		r.reconcile(ctx, node.Name)
 	}
 	shown(-1, func() { expectations.SetTaints(ctx, admin, node, taints...) })
 	return node, pod
 }
 
-// look has a guard decide about a Node once its cache holds what the API server does.
-func (r *replica) look(ctx context.Context, node string) {
+// reconcile has a guard decide about a Node once its cache holds what the API server does.
+func (r *replica) reconcile(ctx context.Context, node string) {
 	GinkgoHelper()
 	Eventually(func(g Gomega) {
 		g.Expect(versions(ctx, g, r.cache, node)).To(Equal(versions(ctx, g, admin, node)))

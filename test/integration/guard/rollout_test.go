@@ -39,7 +39,7 @@ import (
 )
 
 // Kubernetes' own controllers make the Pods of Aether here, replace them, and count which may be evicted.
-var _ = Describe("Of ten Nodes with the last release", Ordered, expectations.Thorough, func() {
+var _ = Describe("Ten Nodes that run the previous release of Aether", Ordered, expectations.Thorough, func() {
 	const broken = "broken"
 	var (
 		nodes []*corev1.Node
@@ -76,7 +76,7 @@ var _ = Describe("Of ten Nodes with the last release", Ordered, expectations.Tho
 		GinkgoHelper()
 		r.clock.Step(time.Hour)
 		for _, node := range nodes {
-			r.look(ctx, node.Name)
+			r.reconcile(ctx, node.Name)
 			Expect(writes(node)).To(BeEmpty())
 		}
 	}
@@ -110,8 +110,8 @@ var _ = Describe("Of ten Nodes with the last release", Ordered, expectations.Tho
 		Eventually(rolledOut(ctx)).Should(Succeed())
 	})
 
-	It("none is closed by an upgrade, nor by an update to agents that do not start", func(ctx SpecContext) {
-		By("this tree's guard leads before all agents are replaced, and knows nothing")
+	It("are not tainted by an upgrade, or by an update whose agents do not start", func(ctx SpecContext) {
+		By("electing the new guard before all agents are replaced")
 		install(ctx, "agent/manifests/"+manifests.Base)
 		r := lead(ctx)
 		Eventually(func(g Gomega) {
@@ -134,7 +134,7 @@ var _ = Describe("Of ten Nodes with the last release", Ordered, expectations.Tho
 		expectNoneClosed(ctx, r)
 	})
 
-	It("all can be drained at once, as kubectl drain and kured do it, though nothing takes the guards' place", func(ctx SpecContext) {
+	It("can all be drained together, even if no replacement guard can start", func(ctx SpecContext) {
 		install(ctx, "agent/manifests/"+manifests.Base)
 		Eventually(rolledOut(ctx)).Should(Succeed())
 		budget := &policyv1.PodDisruptionBudget{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.GuardName}}
