@@ -45,8 +45,7 @@ func managerFlags() *pflag.FlagSet {
 	return fs
 }
 
-// Users pass more of them than the package does.
-func TestFlagsAreThoseOfTheReference(t *testing.T) {
+func TestFlagsMatchReference(t *testing.T) {
 	fs := managerFlags()
 	fs.AddGoFlagSet(flag.CommandLine) // It has --kubeconfig.
 	NewWithT(t).Expect(doctest.CheckFlags("manager", fs)).To(Succeed())
@@ -54,7 +53,7 @@ func TestFlagsAreThoseOfTheReference(t *testing.T) {
 
 // A manager that does not know one of its arguments does not start, and one that listens elsewhere is
 // never Ready. And the package repeats the defaults of what its variables set.
-func TestTheManagerAndItsPackageAgree(t *testing.T) {
+func TestDeploymentMatchesManagerFlagsAndPorts(t *testing.T) {
 	g := NewWithT(t)
 	data, err := os.ReadFile("config/manager/manager.yaml")
 	g.Expect(err).NotTo(HaveOccurred())
@@ -87,7 +86,7 @@ func TestManagerAcceptsTheProfilingFlagsOfClusterAPI(t *testing.T) {
 	NewWithT(t).Expect(managerFlags().Parse([]string{"--profiler-address=localhost:6060", "--contention-profiling"})).To(Succeed())
 }
 
-func TestPublicAuthoritiesAreTrustedWhereTheSystemNamesNone(t *testing.T) {
+func TestManagerTrustsBundledCAsIfSystemHasNone(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Skip("other systems are asked, not read")
 	}

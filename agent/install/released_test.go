@@ -25,9 +25,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/conflist"
 )
 
-// TestTheEntryOfARelease: our agent chains what its installer left on the node, and we leave
-// what its agent chains.
-func TestTheEntryOfARelease(t *testing.T) {
+// During an upgrade or rollback, an agent chains the entry that another release's installer wrote.
+func TestInstallWritesReleasedEntryFormat(t *testing.T) {
 	const impact = "after an upgrade or a rollback, the agent could not restore the plugin in the CNI configuration"
 	n := newNode(t)
 	stored, err := os.ReadFile("../../hack/compatibility/released/stored/aether-cni-entry")

@@ -24,8 +24,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// TestTheRecordOfARelease: its agent's attachments are taken over, and written as it reads them.
-func TestTheRecordOfARelease(t *testing.T) {
+func TestStoreReadsAndWritesReleasedRecordFormat(t *testing.T) {
 	const stored = "../../hack/compatibility/released/stored/attachments"
 	const impact = "after an upgrade or a rollback, the agent would forget the attachments of running Pods"
 	g := NewWithT(t)

@@ -29,8 +29,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// TestObjectsOfARelease checks that objects stored by each release are decoded and re-encoded without loss.
-func TestObjectsOfARelease(t *testing.T) {
+// TestReleasedObjectsRoundTripWithoutLoss checks that objects stored by each release are decoded and re-encoded without loss.
+func TestReleasedObjectsRoundTripWithoutLoss(t *testing.T) {
 	for file, of := range map[string]struct {
 		o          client.Object
 		finalizers []string

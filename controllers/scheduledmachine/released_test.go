@@ -41,9 +41,9 @@ func stored(g Gomega, file string) []string {
 	return strings.Split(string(data), "\n---\n")
 }
 
-// TestObjectsOfARelease checks that objects created by a release are still recognized. If the hash
+// TestObjectsCreatedByAReleaseAreStillRecognized checks that objects created by a release are still recognized. If the hash
 // changed, an upgrade would recreate objects whose Machine does not exist yet.
-func TestObjectsOfARelease(t *testing.T) {
+func TestObjectsCreatedByAReleaseAreStillRecognized(t *testing.T) {
 	const impact = "after an upgrade or rollback, a ScheduledMachine would not recognize its own objects"
 	g, s := NewWithT(t), observed{sm: &v1alpha1.ScheduledMachine{}}
 	g.Expect(yaml.Unmarshal([]byte(stored(g, "scheduledmachine.yaml")[0]), s.sm)).To(Succeed())
@@ -60,8 +60,8 @@ func TestObjectsOfARelease(t *testing.T) {
 	g.Expect(hashes).To(Equal(map[string]string{"Machine": "", "HostMachine": children.Infrastructure.Hash.String(), "HostConfig": children.Bootstrap.Hash.String()}), impact)
 }
 
-// TestAShutdownOfARelease checks that a grace period started by a release continues after an upgrade.
-func TestAShutdownOfARelease(t *testing.T) {
+// TestGracePeriodStartedByAReleaseContinues checks that a grace period started by a release continues after an upgrade.
+func TestGracePeriodStartedByAReleaseContinues(t *testing.T) {
 	for _, file := range []string{"shutting-down.yaml", "38af5ea/shutting-down.yaml"} {
 		t.Run(file, func(t *testing.T) {
 			const impact = "an upgrade would restart the grace period"

@@ -78,8 +78,8 @@ func (l *Lamp) On(hours int) error
 func New(watts int) *Lamp
 `
 
-// TestBreaks changes what was released, one thing a row.
-func TestBreaks(t *testing.T) {
+// TestBreaksReportsOnlyIncompatibleChanges changes what was released, one thing a row.
+func TestBreaksReportsOnlyIncompatibleChanges(t *testing.T) {
 	others, err := compiled([]string{"time"})
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	a := &api{others: others}
@@ -210,9 +210,9 @@ func TestAPIBreaksIncludeRemovedDependencies(t *testing.T) {
 
 func TestRemoveIntendedRequiresAReason(t *testing.T) {
 	for _, row := range []struct{ name, list, left, err string }{
-		{"none is meant", "", "a was removed, b was removed", ""},
-		{"one is", "a was removed # nobody had it\n", "b was removed", ""},
-		{"all are", "b was removed # it never worked\na was removed # nobody had it\n", "", ""},
+		{"no break is intended", "", "a was removed, b was removed", ""},
+		{"one break is intended", "a was removed # nobody had it\n", "b was removed", ""},
+		{"all breaks are intended", "b was removed # it never worked\na was removed # nobody had it\n", "", ""},
 		{"no reason", "a was removed # \n", "", `"a was removed #" has no reason: write it after a #`},
 		{"no break", "c was removed # nobody had it\n", "", `"c was removed" does not match a breaking change: remove the line`},
 	} {

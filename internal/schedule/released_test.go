@@ -27,8 +27,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// TestSchedulesOfARelease: they turn on and off when they did, through a year.
-func TestSchedulesOfARelease(t *testing.T) {
+func TestReleasedSchedulesKeepTheirTransitions(t *testing.T) {
 	const stored = "../../hack/compatibility/released/stored/"
 	const impact = "after an upgrade or a rollback, Machines would start and stop at different times"
 	g := NewWithT(t)

@@ -66,7 +66,7 @@ var _ = Describe("clusterctl", Ordered, func() {
 		}
 	})
 
-	It("leaves webhooks and metrics where they can be reached", func() {
+	It("installs reachable webhook and metrics endpoints", func() {
 		refused := &clusterv1.Cluster{
 			ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "refused"},
 			Spec: clusterv1.ClusterSpec{Topology: clusterv1.Topology{
@@ -83,7 +83,7 @@ var _ = Describe("clusterctl", Ordered, func() {
 		}
 	})
 
-	It("has a provider that does the main job", func() {
+	It("installs a manager that creates Machines and taints their Nodes", func() {
 		startHosts(source)
 		addCluster()
 		declared := map[string]string{machine: taint, leaving: leavingTaint}
@@ -97,7 +97,7 @@ var _ = Describe("clusterctl", Ordered, func() {
 		Eventually(condition(source, v1alpha1.NodeTaintedCondition)).Should(Equal("True/Applied"))
 	})
 
-	It("has a provider that puts Aether of its own version into the Cluster", func() {
+	It("installs a manager that deploys its own version of Aether", func() {
 		Expect(source.Client.Create(ctx, aetherAddon())).To(Succeed())
 		Eventually(aetherState(source)).Should(Equal("True/Running"))
 		Expect(agentImage()).To(HaveSuffix(":" + first))
@@ -110,11 +110,11 @@ var _ = Describe("clusterctl", Ordered, func() {
 		Expect(clusterctl(source, "describe", "cluster", cluster)).To(MatchRegexp(`Machine %s/%s, .* Ready `, environment.Namespace, machine))
 	})
 
-	It("upgrades the provider, and nobody notices", upgrade)
+	It("upgrades the provider without disrupting Machines or Nodes", upgrade)
 
-	It("goes back to the version before, and nobody notices", goBack)
+	It("rolls the provider back without disrupting Machines or Nodes", goBack)
 
-	It("leads from nothing to a tainted Node as README.md says", func() {
+	It("produces a tainted Node with the commands in README.md", func() {
 		stop := serveMachines(target)
 		followReadme(target)
 		run(target, "kubectl", "delete", "scheduledmachine", "batch-worker")
@@ -123,11 +123,11 @@ var _ = Describe("clusterctl", Ordered, func() {
 		Eventually(func() []unstructured.Unstructured { return objects(target) }).Should(BeEmpty())
 	})
 
-	It("lets a Machine go that was drained all the while", func() {
+	It("completes a drain that began before the upgrade", func() {
 		Eventually(expectations.Get(ctx, source.Client, scheduledMachine(leaving))).Should(HaveField("Status.Phase", v1alpha1.PhaseInactive))
 	})
 
-	It("moves everything to another management cluster during an open window, unnoticed by the Node", func() {
+	It("moves all objects to another management cluster during a window, without disrupting the Node", func() {
 		startHosts(target)
 		before, nodeBefore, host, aetherBefore := objects(source), node(), providerID(source), installed()
 		seen, began := watchNodes(), time.Now()
@@ -135,7 +135,7 @@ var _ = Describe("clusterctl", Ordered, func() {
 		Expect(objects(source)).To(BeEmpty())
 		Expect(objects(target)).To(HaveLen(len(before)))
 
-		By("the other cluster goes on")
+		By("checking that the target cluster reconciles")
 		Eventually(condition(target, v1alpha1.NodeTaintedCondition)).Should(Equal("True/Applied"))
 		Expect(scheduled(target).Status.Phase).To(Equal(v1alpha1.PhaseActive))
 		Expect(owners(objects(target))).To(Equal(owners(before)))
@@ -144,7 +144,7 @@ var _ = Describe("clusterctl", Ordered, func() {
 		// It knows what is ours.
 		Eventually(seen).Should(HaveKeyWithValue(machine, []string{taint + " returned:NoSchedule", taint + " moved:NoSchedule"}))
 
-		By("nothing was made or deleted twice")
+		By("checking that nothing was created or deleted twice")
 		Eventually(agentImage).Should(HaveSuffix(":" + release.DevelopmentTag))
 		Eventually(aetherState(target)).Should(Equal("True/Running"))
 		aetherNow := installed()
@@ -169,13 +169,13 @@ var _ = Describe("clusterctl", Ordered, func() {
 		})).To(HaveLen(2), "by clusterctl")
 	})
 
-	It("has a provider that obeys a ClusterClass with the variable nodeTaints, with no gate of its own set", func() {
+	It("installs a manager that applies the nodeTaints variable with default feature gates", func() {
 		expectations.EditTopology(ctx, target.Client, shop(), expectations.Pool(pool,
 			expectations.Override(variables.NodeTaints, "[{key: team, value: a, effect: PreferNoSchedule}]")))
 		Eventually(expectations.NodeTaints(ctx, workloadClient, poolNode(target))).Should(Equal([]string{"team=a:PreferNoSchedule"}))
 	})
 
-	It("deletes the provider and nothing that is a user's", func() {
+	It("deletes the provider and keeps the user's objects", func() {
 		before := identities(objects(target))
 		Expect(try(target, "clusterctl", "delete", "--addon", "5spot", "--include-crd", "--config", configuration)).Error().To(MatchError(ContainSubstring("found existing objects")))
 		expectAuthorizationDuring(target, func() { clusterctl(target, "delete", "--addon", "5spot") })

@@ -63,7 +63,7 @@ var lingering = &corev1.Pod{
 // upgrade goes from the last release to this tree while a window is open, a Machine is drained,
 // and the new manager is killed as soon as it acts.
 func upgrade() {
-	By("a Machine that is being drained")
+	By("starting to drain a Machine")
 	Expect(workloadClient.Create(ctx, lingering)).To(Succeed())
 	pods := expectations.Get(ctx, workloadClient, lingering)
 	Eventually(pods).Should(HaveField("Status.Phase", corev1.PodRunning))
@@ -103,14 +103,14 @@ func unnoticed(version, next string, install func()) {
 	install()
 	Expect(pod(source, config.ProviderName).Spec.Containers[0].Image).To(HaveSuffix(":" + version))
 
-	By("the Cluster's turn to have that version's Aether")
+	By("waiting for the rollout of that version's Aether")
 	agents := version
 	if version == second {
 		agents = release.DevelopmentTag
 	}
 	Eventually(agentImage).Should(HaveSuffix(":" + agents))
 	Eventually(aetherState(source)).Should(Equal("True/Running"))
-	By("that version's manager goes on")
+	By("checking that the new manager applies a taint edit")
 	expectations.Edit(ctx, source.Client, scheduled(source), environment.Taints(taint, next))
 	Eventually(func() []string { return expectations.TaintsOf(node()) }).Should(Equal([]string{taint, next}))
 	Eventually(condition(source, v1alpha1.NodeTaintedCondition)).Should(Equal("True/Applied"))

@@ -34,7 +34,7 @@ func git(g Gomega, dir string, args ...string) string {
 	return strings.TrimSpace(string(out))
 }
 
-func TestSourcesComeFromTheHistory(t *testing.T) {
+func TestUnpackReadsSourcesFromGitHistory(t *testing.T) {
 	g, full, dir := NewWithT(t), t.TempDir(), t.TempDir()
 	git(g, full, "init", "--quiet")
 	commit := func(content string) string {

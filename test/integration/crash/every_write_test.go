@@ -51,12 +51,12 @@ func releasedManager(commit string) program {
 }
 
 var _ = Describe("A manager killed between any two writes of a ScheduledMachine's life", expectations.Thorough, func() {
-	It("is followed by one that goes on: nothing doubled, nothing orphaned, no Error", func() {
+	It("recovers without duplicates, orphans or the phase Error", func() {
 		killAnywhere("again", ofThisTree, ofThisTree, expectUntouched)
 	})
 })
 
-var _ = DescribeTable("A manager killed between two writes is followed by one of another release: no Machine is replaced, none is left over",
+var _ = DescribeTable("A manager of another release recovers from a crash without replacing or orphaning a Machine",
 	expectations.Thorough, killAnywhere,
 	Entry("upgrade from the first release", "migrate", releasedManager(released.FirstCommit), ofThisTree, expectRenewed),
 	Entry("upgrade from the latest release", "upgrade", releasedManager(released.Commit), ofThisTree, expectUntouched),
@@ -95,7 +95,7 @@ func killOnce(places map[*v1alpha1.ScheduledMachine]*place, first, next program,
 	manager := first()
 	prepare(places)
 	crash(manager, places)
-	By("the next one")
+	By("starting the next manager")
 	manager = next()
 	expectWhole(places)
 	for sm := range places {
@@ -138,7 +138,7 @@ func crash(manager *process.Process, places map[*v1alpha1.ScheduledMachine]*plac
 	for sm, p := range places {
 		last[sm.Name] = p.last(sm.Name)
 	}
-	By("each sees the crash")
+	By("running each ScheduledMachine up to its crash point")
 	g := setGate(last)
 	for sm, p := range places {
 		p.begin(sm)
@@ -186,7 +186,7 @@ func expectWhole(places map[*v1alpha1.ScheduledMachine]*place) {
 // removeAll expects that all goes with its ScheduledMachine.
 func removeAll(places map[*v1alpha1.ScheduledMachine]*place) {
 	GinkgoHelper()
-	By("all are deleted")
+	By("deleting all ScheduledMachines")
 	for sm, p := range places {
 		Expect(client.IgnoreNotFound(env.Client.Delete(ctx, sm))).To(Succeed())
 		if p.stage == &drain {

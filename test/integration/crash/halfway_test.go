@@ -74,7 +74,7 @@ func isTerminated(sm *v1alpha1.ScheduledMachine) func() bool {
 }
 
 var _ = Describe("A manager killed halfway through creation", func() {
-	It("leaves what the next one adopts, or removes where there is no place for it any more", func() {
+	It("adopts the partly created objects after a restart, or deletes them if they are no longer wanted", func() {
 		row, last := map[string]halfway{}, map[string]func([]string) bool{}
 		var sms []*v1alpha1.ScheduledMachine
 		for _, h := range halfways {
@@ -113,7 +113,7 @@ var _ = Describe("A manager killed halfway through creation", func() {
 		}
 		expectNoOrphans()
 
-		By("nothing comes late, when all are judged once more")
+		By("checking that another reconcile creates nothing")
 		for _, sm := range sms {
 			if get(sm) {
 				edit(sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Priority = ptr.To[int32](1) })

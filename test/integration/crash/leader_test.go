@@ -138,7 +138,7 @@ func led(name string) *v1alpha1.ScheduledMachine {
 }
 
 var _ = Describe("Two managers with leader election", func() {
-	It("act one at a time, and one that stops in peace leaves the lease to the next at once", func() {
+	It("reconcile one at a time, and release the lease on a graceful shutdown", func() {
 		leading, first, second := lead()
 		for _, c := range []*candidate{first, second} {
 			Expect(c.answers("/healthz")).To(Equal(http.StatusOK))
@@ -155,7 +155,7 @@ var _ = Describe("Two managers with leader election", func() {
 		Expect(leader()).NotTo(Equal(leading))
 	})
 
-	It("hand over without doubling anything, however the leader ends", expectations.Thorough, func() {
+	It("create no duplicates if the leader is killed or loses its lease", expectations.Thorough, func() {
 		leading, first, second := lead()
 		one := led("led-before")
 		create(one)
@@ -199,7 +199,7 @@ var _ = Describe("Two managers with leader election", func() {
 		taintedOnce(one, 2)
 		taintedOnce(two, 1)
 
-		By("a leader that slept through its lease at most speaks when it wakes, as status that the new one mends, and ends")
+		By("resuming a leader whose lease has expired, which writes at most a status and exits")
 		third := newCandidate()
 		Eventually(third.tried).Should(BeNumerically(">", 2))
 		Expect(second.Signal(syscall.SIGSTOP)).To(Succeed())

@@ -28,21 +28,21 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/fault"
 )
 
-var _ = Describe("A clean-up that the API server refuses", func() {
-	It("keeps the finalizer, says which object it is about, and ends once the refusal does", expectations.Thorough, func() {
+var _ = Describe("A deletion that the API server rejects", func() {
+	It("keeps the finalizer, names the object, and completes once it is allowed", expectations.Thorough, func() {
 		machine := environment.ScheduledMachine(clusterName, "refused-machine")
 		child := environment.ScheduledMachine(clusterName, "refused-child", func(sm *v1alpha1.ScheduledMachine) {
 			sm.Spec.InfrastructureSpec = nil
 			sm.Spec.InfrastructureRef = &v1alpha1.TemplateReference{APIGroup: "infrastructure.cluster.x-k8s.io", Kind: "HostMachineTemplate", Name: "none"}
 		})
 
-		By("a Machine, and the bootstrap object of one that cannot be made")
+		By("creating a Machine, and a bootstrap object whose Machine cannot be created")
 		startManager(toManagement)
 		create(machine, child)
 		Eventually(isActive(machine)).Should(BeTrue(), func() string { return describe(machine) })
 		Eventually(leftOf).WithArguments(child).Should(Equal([]string{hostConfigs}))
 
-		By("the deletion of both is refused")
+		By("rejecting both deletions")
 		deletions := map[string]fault.Action{
 			"machines/" + machine.Name:  fault.Fail(http.StatusUnprocessableEntity), // As an admission policy does.
 			"hostconfigs/" + child.Name: fault.Fail(http.StatusInternalServerError),
@@ -67,7 +67,7 @@ var _ = Describe("A clean-up that the API server refuses", func() {
 		Expect(leftOf(machine)).To(Equal([]string{hostConfigs, hostMachines, machines, "Node"}))
 		Expect(leftOf(child)).To(Equal([]string{hostConfigs}))
 
-		By("the refusals end")
+		By("allowing the deletions")
 		admit()
 		for _, sm := range []*v1alpha1.ScheduledMachine{machine, child} {
 			Eventually(isGone(sm)).Should(BeTrue(), func() string { return describe(sm) })

@@ -127,7 +127,7 @@ func machine(sm *v1alpha1.ScheduledMachine) types.UID {
 }
 
 var _ = Describe("A ScheduledMachine in Git", func() {
-	DescribeTable("runs, goes on after a change, and goes in order once it is taken out or renamed", func(name string, sync tool) {
+	DescribeTable("keeps its Machine after an edit, and is deleted cleanly when it is removed or renamed", func(name string, sync tool) {
 		declared := func(suffix string, changes ...func(*v1alpha1.ScheduledMachine)) *v1alpha1.ScheduledMachine {
 			return environment.ScheduledMachine(cluster, name+"-"+suffix, changes...)
 		}
@@ -165,7 +165,7 @@ var _ = Describe("A ScheduledMachine in Git", func() {
 		Entry("with Argo CD", expectations.Thorough, "argo-cd", tool(argoCD)),
 	)
 
-	It("outlives a mistake that the policy refuses, also where Flux may replace what cannot be changed", expectations.Thorough, func() {
+	It("is not recreated by Flux with force if an admission policy rejects an edit", expectations.Thorough, func() {
 		sm := environment.ScheduledMachine(cluster, "mistaken")
 		right := commit{sm}
 		Expect(flux("-force")(nil, right)).Error().NotTo(HaveOccurred())
@@ -182,7 +182,7 @@ var _ = Describe("A ScheduledMachine in Git", func() {
 })
 
 var _ = Describe("An AetherAddon in Git", func() {
-	DescribeTable("keeps Aether where it is when it is renamed, and goes once it is taken out", func(sync tool, annotations map[string]string) {
+	DescribeTable("keeps Aether installed when it is renamed, and is deleted when it is removed", func(sync tool, annotations map[string]string) {
 		declared := func(name string, policy v1alpha1.DeletionPolicy) *v1alpha1.AetherAddon {
 			return &v1alpha1.AetherAddon{
 				ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: name, Annotations: annotations},

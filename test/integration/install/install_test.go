@@ -51,7 +51,7 @@ const (
 func TestInstall(t *testing.T) { expectations.Run(t, "go install") }
 
 var _ = Describe("go install", func() {
-	It("gives programs that know their version, and install Aether of the same", func(ctx context.Context) {
+	It("builds binaries that report their version and install the same version of Aether", func(ctx context.Context) {
 		folder := installed(ctx, module, module+"/cmd/kubectl-5spot")
 		manager := filepath.Join(folder, "cluster-api-addon-provider-5spot")
 		Expect(run(ctx, nil, manager, "--version")).To(Equal("cluster-api-addon-provider-5spot version " + release + "\n"))

@@ -43,7 +43,7 @@ import (
 
 func TestMove(t *testing.T) { expectations.Run(t, "clusterctl move") }
 
-var _ = It("takes ScheduledMachines along, which have no owner, what they refer to, and what they made; no Machine is made or deleted", expectations.Thorough, func() {
+var _ = It("moves ScheduledMachines with their referenced and created objects, without creating or deleting a Machine", expectations.Thorough, func() {
 	ctx, source := start(true)
 	workload, err := source.AddWorkload(ctx, "moved", controlplane.Options{})
 	Expect(err).NotTo(HaveOccurred())

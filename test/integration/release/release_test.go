@@ -130,7 +130,7 @@ func TestClusterctlChangesNothingButVariablesLabelsAndNamespaces(t *testing.T) {
 	}
 }
 
-func TestEndToEndTestsTakeTheDocumentedConfiguration(t *testing.T) {
+func TestE2EFrameworkAcceptsDocumentedConfiguration(t *testing.T) {
 	g := NewWithT(t)
 	RegisterTestingT(t) // The framework expects by itself.
 	page, err := doctest.Read("docs/how-to/e2e-framework.md")
