@@ -29,6 +29,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 )
 
 var (
@@ -39,7 +40,7 @@ var (
 	sometime = regexp.MustCompile(`\b(Mon|Wed|2026-12-\d\d|GMT|4h10m|35h)\b`)
 )
 
-var _ = It("The recipes work as documented, with the documented Role for overrides", func() {
+var _ = It("The recipes work as documented, with the documented Role for overrides", expectations.Thorough, func() {
 	anna := logInWithOverrideRole("anna")
 	page, err := doctest.Read("docs/how-to/recipes.md")
 	Expect(err).NotTo(HaveOccurred())
