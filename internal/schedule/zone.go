@@ -127,20 +127,34 @@ func newOffsetTable(zone *time.Location, from, to int64) (table offsetTable) {
 type zoneConverter struct {
 	from, to       int64
 	source, target offsetTable
+	// constant is true if neither zone changes its offset in the range. Converting then only adds shift.
+	constant bool
+	shift    int64
 }
 
 func newZoneConverter(source, target *time.Location, from, to int64) *zoneConverter {
-	return &zoneConverter{
+	c := &zoneConverter{
 		from: from, to: to,
 		source: newOffsetTable(source, from-maxOffset, to+maxOffset),
 		target: newOffsetTable(target, from-maxOffset, to+maxOffset),
 	}
+	c.shift = c.target[0].offset - c.source[0].offset
+	c.constant = len(c.source) == 1 && len(c.target) == 1 && c.shift%secondsInMinute == 0
+	return c
 }
 
 // convert returns the local time in the target zone at the first instant at which the local time in the source
-// zone reaches or jumps past wall. The result is rounded down to a whole minute. A time outside the converter's range
-// is treated as the nearest end of that range.
+// zone reaches or jumps past wall. Both are whole minutes. A time outside the converter's range is only converted
+// approximately.
 func (c *zoneConverter) convert(wall int64) int64 {
+	if c.constant {
+		return wall + c.shift
+	}
+	return c.lookUp(wall)
+}
+
+// lookUp implements convert for a range in which an offset changes.
+func (c *zoneConverter) lookUp(wall int64) int64 {
 	wall = min(max(wall, c.from), c.to)
 	source, target := c.source, c.target
 	for wall-source[0].offset >= source[0].end {
