@@ -45,11 +45,13 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/healthz"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/policies"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/prerequisites"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/version"
@@ -212,7 +214,11 @@ func (c *config) run(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("creating the manager: %w", err)
 	}
-	if err := errors.Join(mgr.AddHealthzCheck("ping", healthz.Ping), mgr.AddReadyzCheck("ping", healthz.Ping)); err != nil {
+	apis, err := availability.For(ctx, mgr)
+	if err != nil {
+		return err
+	}
+	if err := errors.Join(mgr.AddHealthzCheck("ping", healthz.Ping), mgr.AddReadyzCheck("ping", healthz.Ping), mgr.AddReadyzCheck("cache", apis.Ready)); err != nil {
 		return err
 	}
 	if err := metrics.Registry.Register(buildInfo); err != nil {
@@ -234,7 +240,23 @@ func (c *config) run(ctx context.Context) error {
 			return err
 		}
 	}
-	return mgr.Start(ctx)
+	return start(ctx, mgr, apis.HasSynced)
+}
+
+// start runs the manager until ctx is done. controller-runtime ignores ctx while it waits for its cache. No
+// controller is running then and no Lease is held, so start does not wait for such a manager.
+func start(ctx context.Context, mgr manager.Runnable, hasSynced func() bool) error {
+	stopped := make(chan error, 1)
+	go func() { stopped <- mgr.Start(ctx) }()
+	select {
+	case err := <-stopped:
+		return err
+	case <-ctx.Done():
+	}
+	if !hasSynced() {
+		return nil
+	}
+	return <-stopped
 }
 
 // checkPrerequisites runs before the manager is created, because a missing API makes the manager's cache fail

@@ -17,7 +17,9 @@ limitations under the License.
 package main
 
 import (
+	"context"
 	"crypto/x509"
+	"errors"
 	"flag"
 	"fmt"
 	"os"
@@ -33,6 +35,7 @@ import (
 	"golang.org/x/crypto/x509roots/fallback/bundle"
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/component-base/logs"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/yaml"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
@@ -117,4 +120,16 @@ func TestManagerTrustsBundledCAsIfSystemHasNone(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "roots.pem")
 	g.Expect(os.WriteFile(file, own.Cert, 0o600)).To(Succeed())
 	g.Expect(trusted(file)).To(ContainSubstring("trusted: false"))
+}
+
+func TestStartWaitsForTheShutdownOnlyAfterTheCacheHasSynced(t *testing.T) {
+	g, failed := NewWithT(t), errors.New("the Lease was not released")
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	stuck := manager.RunnableFunc(func(context.Context) error {
+		<-t.Context().Done()
+		return failed
+	})
+	g.Expect(start(ctx, stuck, func() bool { return false })).To(Succeed())
+	g.Expect(start(ctx, manager.RunnableFunc(func(context.Context) error { return failed }), func() bool { return true })).To(MatchError(failed))
 }

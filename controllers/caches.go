@@ -30,6 +30,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/version"
 )
 
@@ -40,7 +41,7 @@ func ManagerOptions(name, namespace string, syncPeriod time.Duration) ctrl.Optio
 	scheme := NewScheme()
 	cache := setup.ManagerCacheOptions(scheme, name, namespace, syncPeriod)
 	cache.DefaultTransform = trimManagedFields
-	return ctrl.Options{Scheme: scheme, Cache: cache, Client: setup.ManagerClientOptions()}
+	return ctrl.Options{Scheme: scheme, Cache: cache, NewCache: availability.NewCache, Client: setup.ManagerClientOptions()}
 }
 
 // trimManagedFields is a cache transform that drops the managedFields entries that no controller reads. With

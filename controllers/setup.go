@@ -56,6 +56,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/exp/extension"
 	"github.com/5spot/cluster-api-addon-provider-5spot/exp/topology"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/feature"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
@@ -100,10 +101,15 @@ type Options struct {
 // before calling Setup. Call AddFlag on the result to expose them as --feature-gates.
 func FeatureGates() featuregate.MutableFeatureGate { return feature.MutableGates }
 
-// Setup adds every controller to the manager.
+// Setup adds every controller to the manager. A missing CRD or RBAC permission disables only the features that
+// need it, until it is added.
 func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 	if o.Clock == nil {
 		o.Clock = clock.RealClock{}
+	}
+	mgr, err := availability.For(ctx, mgr)
+	if err != nil {
+		return err
 	}
 	if err := index.Add(ctx, mgr); err != nil {
 		return err
@@ -226,14 +232,10 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 	return mgr.Add(collector)
 }
 
-// setupNodeGates adds the NodeGate controller to the manager. It returns nil if NodeGates are disabled or their
-// CRD is not installed.
+// setupNodeGates adds the NodeGate controller to the manager. It returns nil if NodeGates are disabled.
 func setupNodeGates(ctx context.Context, mgr ctrl.Manager, o Options, recorder record.EventRecorder, clusters workload.Clusters) (*nodegate.Reconciler, error) {
 	if !feature.Gates.Enabled(feature.NodeGates) {
 		return nil, nil
-	}
-	if installed, err := nodegate.IsInstalled(mgr); !installed {
-		return nil, err
 	}
 	gates := &nodegate.Reconciler{Client: mgr.GetClient(), Recorder: recorder, Clusters: clusters, Clock: o.Clock, WatchFilterValue: o.WatchFilterValue}
 	if err := gates.SetupWithManager(ctx, mgr, o.controllerOptions(lightConcurrency)); err != nil {

@@ -39,7 +39,7 @@ type layer struct{ name, pattern string }
 var layers = []layer{
 	{"API and basics", `api/.*|config|internal/(aether/names|capi|feature|fields|queue|requeue|timezone|version)`},
 	{"decisions", `internal/(gate|outcome|schedule|taints)`},
-	{"cluster access", `internal/(access|schedule/inputs|status|variables|workload|workload/watchcache)`},
+	{"cluster access", `internal/(access|availability|schedule/inputs|status|variables|workload|workload/watchcache)`},
 	{"other internal packages", `internal/.*`},
 	{"Aether's components", `agent(/.*)?`},
 	{"controllers", `(controllers|exp)/.*`},

@@ -31,6 +31,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 )
 
 // cacheSyncTimeout limits how long a scrape waits for the cache to sync.
@@ -108,13 +109,13 @@ func (c *Collector) Collect(metrics chan<- prometheus.Metric) {
 }
 
 // list lists the objects that match the watch filter. The items are shared with the cache and must not be
-// modified.
+// modified. The list of an unavailable kind is empty, which caap5spot_api_state reports.
 func (c *Collector) list(ctx context.Context, list client.ObjectList) error {
 	options := []client.ListOption{client.UnsafeDisableDeepCopy}
 	if c.WatchFilterValue != "" {
 		options = append(options, client.MatchingLabels{clusterv1.WatchLabel: c.WatchFilterValue})
 	}
-	if err := c.Reader.List(ctx, list, options...); err != nil {
+	if err := availability.Reader(c.Reader).List(ctx, list, options...); availability.Ignore(err) != nil {
 		return fmt.Errorf("reading a %T from the cache: %w", list, err)
 	}
 	return nil

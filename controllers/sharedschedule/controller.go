@@ -40,6 +40,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -73,6 +74,10 @@ type Reconciler struct {
 
 // SetupWithManager registers the controller with the manager.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) error {
+	mgr, err := availability.For(ctx, mgr, &r.Client)
+	if err != nil {
+		return err
+	}
 	log := ctrl.LoggerFrom(ctx).WithValues("controller", controllerName)
 	return ctrl.NewControllerManagedBy(mgr).
 		Named(controllerName).

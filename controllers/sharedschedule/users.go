@@ -29,6 +29,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
@@ -40,10 +41,10 @@ import (
 // recountDelay batches the status writes of a SharedSchedule while many of its users are created or deleted.
 const recountDelay = time.Second
 
-// countUsers returns the number of objects that refer directly to a SharedSchedule.
+// countUsers returns the number of readable objects that refer directly to a SharedSchedule.
 func (r *Reconciler) countUsers(ctx context.Context, shared client.ObjectKey) (users int32, err error) {
 	for _, list := range []client.ObjectList{&v1alpha1.ScheduledMachineList{}, &v1alpha1.ScheduledPoolList{}, &v1alpha1.SharedScheduleList{}} {
-		if err := index.TakingFrom(ctx, r.Client, shared, list); err != nil {
+		if err := index.TakingFrom(ctx, r.Client, shared, list); availability.Ignore(err) != nil {
 			return 0, err
 		}
 		users += int32(meta.LenList(list))

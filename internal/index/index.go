@@ -34,6 +34,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
@@ -48,6 +49,10 @@ const (
 
 // Add registers the indexes with the manager's cache. Call it once, before setting up any controller.
 func Add(ctx context.Context, mgr ctrl.Manager) error {
+	mgr, err := availability.For(ctx, mgr)
+	if err != nil {
+		return err
+	}
 	for _, index := range []struct {
 		object client.Object
 		name   string

@@ -28,6 +28,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
 )
 
@@ -61,7 +62,7 @@ func referringTo(ctx context.Context, c client.Reader, shared client.ObjectKey, 
 			return nil
 		})
 	}
-	if err != nil {
+	if availability.Ignore(err) != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "Failed to list the users of a SharedSchedule")
 	}
 	return objects

@@ -188,6 +188,22 @@ groups:
         If a manager is running and holds the Lease, check that Prometheus has permission to scrape it.
       runbook_url: *runbook
 
+  # Some Cluster API installations omit MachinePools on purpose.
+  - alert: FiveSpotAPIUnavailable
+    expr: |
+      max by (cluster, resource, state) (
+        caap5spot_api_state{state!="Available"}
+        unless caap5spot_api_state{resource="machinepools.cluster.x-k8s.io", state="NotInstalled"}
+      )
+    for: 5m
+    labels:
+      severity: warning
+    annotations:
+      summary: The manager cannot read {{ $labels.resource }} ({{ $labels.state }}).
+      description: >-
+        The features that need this resource are disabled. Install its CRD, or grant the manager get, list and watch on it.
+      runbook_url: *runbook
+
   - alert: FiveSpotNodeGated
     expr: max by (cluster, nodegate, cluster_name) (caap5spot_nodegate_longest_gated_seconds) > 600
     labels:

@@ -28,6 +28,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
@@ -46,7 +47,7 @@ func (r *Reconciler) reconcileCluster(ctx context.Context, req ctrl.Request) (ct
 	}
 	gates, err := r.listGates(ctx, req.Namespace)
 	if err != nil {
-		return ctrl.Result{}, err
+		return ctrl.Result{}, availability.Ignore(err)
 	}
 	owners := keyOwners(gates, cluster)
 	gates = slices.DeleteFunc(gates, func(g selection) bool { return !g.listed.has(cluster.Name) })

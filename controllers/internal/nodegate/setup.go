@@ -52,6 +52,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
@@ -85,16 +86,6 @@ type Reconciler struct {
 	mu        sync.Mutex
 	workloads map[client.ObjectKey]*gatedCluster
 	reporters map[client.ObjectKey]*reporter
-}
-
-// IsInstalled reports whether the management cluster serves the NodeGate API. A program that embeds the
-// provider's controllers may have installed only the older CRDs.
-func IsInstalled(mgr ctrl.Manager) (bool, error) {
-	_, err := mgr.GetRESTMapper().RESTMapping(v1alpha1.GroupVersion.WithKind("NodeGate").GroupKind(), v1alpha1.GroupVersion.Version)
-	if err != nil && !meta.IsNoMatchError(err) {
-		return false, fmt.Errorf("looking up the NodeGate API: %w", err)
-	}
-	return err == nil, nil
 }
 
 // SetupWithManager registers the controllers for NodeGates and for their Clusters.
@@ -133,7 +124,7 @@ func (r *Reconciler) enqueueNamespace(kind client.ObjectList) handler.EventHandl
 		if err := errors.Join(r.list(ctx, o.GetNamespace(), list), meta.EachListItem(list, func(item runtime.Object) error {
 			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(item.(client.Object))})
 			return nil
-		})); err != nil {
+		})); availability.Ignore(err) != nil {
 			ctrl.LoggerFrom(ctx).Error(err, "Failed to list the objects to reconcile", "namespace", o.GetNamespace())
 		}
 		return requests

@@ -36,6 +36,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
@@ -136,13 +137,18 @@ func (r *Reconciler) observe(ctx context.Context, req ctrl.Request, p pool.Pool)
 	}
 	now := r.Clock.Now()
 	var sources []pool.Source
+	var unreadable string
 	if r.ScheduledPools {
-		if sources, err = pool.ReadSources(ctx, r.reader(), p, now); err != nil {
+		sources, err = pool.ReadSources(ctx, r.reader(), p, now)
+		if unreadable, err = availability.Split(err); err != nil {
 			return nil, err
 		}
 	}
 	if !r.IgnoreVariable {
 		sources = pool.WithVariable(sources, cluster, p, now)
+	}
+	if unreadable != "" && (len(sources) > 0 || p.GetAnnotations()[pool.RecordAnnotation] != "") {
+		sources = append(sources, pool.Source{Problem: unreadable}) // A ScheduledPool may specify a larger size.
 	}
 	var machines []clusterv1.Machine
 	if !p.IsMachinePool() {

@@ -36,6 +36,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
@@ -43,6 +44,10 @@ import (
 // SetupWithManager registers the controller with the manager. With ScheduledPools, it registers a second one
 // for MachinePools.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) error {
+	mgr, err := availability.For(ctx, mgr, &r.Client)
+	if err != nil {
+		return err
+	}
 	if r.ScheduledPools {
 		if err := pool.AddIndexes(ctx, mgr); err != nil {
 			return err

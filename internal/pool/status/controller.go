@@ -36,6 +36,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
@@ -114,6 +115,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		why, _ := r.Nodes.WhyUnschedulable(ctx, cluster, node)
 		return why
 	})
+	seen.noMachinePools = availability.Explain(r.Client, &clusterv1.MachinePool{})
 	before := sp.DeepCopy()
 	computeStatus(seen, now)
 	result := status.Stall(sp, requeue(seen.PoolObjects, now))

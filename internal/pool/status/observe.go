@@ -37,6 +37,8 @@ type observation struct {
 	cluster *clusterv1.Cluster
 	// pools excludes pools that are being deleted, alone or with their Cluster.
 	pools []observedPool
+	// noMachinePools explains why MachinePools are unavailable. It is empty if they can be read.
+	noMachinePools string
 }
 
 // observedPool is a pool with all of its schedules, which can include other ScheduledPools.

@@ -138,6 +138,8 @@ func explainNoPools(seen observation) (reason, message string) {
 		return v1alpha1.ClusterDeletingReason, fmt.Sprintf("Cluster %s is being deleted", spec.ClusterName)
 	case spec.MachineDeployment != "":
 		return v1alpha1.PoolNotFoundReason, fmt.Sprintf(missingPool, spec.ClusterName, "MachineDeployment", spec.MachineDeployment, "spec.machineDeployment")
+	case spec.MachinePool != "" && seen.noMachinePools != "":
+		return v1alpha1.PoolNotFoundReason, seen.noMachinePools
 	case spec.MachinePool != "":
 		return v1alpha1.PoolNotFoundReason, fmt.Sprintf(missingPool, spec.ClusterName, "MachinePool", spec.MachinePool, "spec.machinePool")
 	default:

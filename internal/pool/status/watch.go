@@ -28,6 +28,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
@@ -42,7 +43,7 @@ func enqueueBatched(find func(context.Context, client.Object) ([]*v1alpha1.Sched
 	enqueue := func(ctx context.Context, q queue, changed ...client.Object) {
 		for _, o := range changed {
 			affected, err := find(ctx, o)
-			if err != nil {
+			if availability.Ignore(err) != nil {
 				ctrl.LoggerFrom(ctx).Error(err, "Failed to find the ScheduledPools of a changed object", "object", client.ObjectKeyFromObject(o))
 			}
 			for _, sp := range affected {
@@ -66,7 +67,7 @@ func (r *Reconciler) requestsForCluster(ctx context.Context, cluster client.Obje
 func (r *Reconciler) requestsForNodesOf(cluster client.ObjectKey) handler.MapFunc {
 	return func(ctx context.Context, _ client.Object) (requests []reconcile.Request) {
 		list := &v1alpha1.ScheduledPoolList{}
-		if err := r.Client.List(ctx, list, client.InNamespace(cluster.Namespace), client.UnsafeDisableDeepCopy); err != nil {
+		if err := r.Client.List(ctx, list, client.InNamespace(cluster.Namespace), client.UnsafeDisableDeepCopy); availability.Ignore(err) != nil {
 			ctrl.LoggerFrom(ctx).Error(err, "Failed to list the ScheduledPools of a Cluster", "Cluster", cluster)
 		}
 		for i := range list.Items {

@@ -28,6 +28,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -40,6 +41,8 @@ type PoolObjects struct {
 	Shared schedule.Shared
 	// SharedOverride is the ScheduleOverride of the SharedSchedule in spec.schedule.ref, or nil if there is none.
 	SharedOverride *v1alpha1.ScheduleOverride
+	// unreadable explains why overrides or SharedSchedules may be missing from these objects. It is usually empty.
+	unreadable string
 }
 
 // ReadPool fetches the SharedSchedules and ScheduleOverrides of a ScheduledPool.
@@ -47,6 +50,7 @@ func ReadPool(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool) 
 	o := PoolObjects{ScheduledPool: sp, Shared: schedule.Shared{}}
 	var err error
 	o.Override, o.SharedOverride, err = readSchedule(ctx, c, sp, o.Shared)
+	o.unreadable, err = availability.Split(err)
 	return o, err
 }
 
@@ -57,7 +61,7 @@ func (o PoolObjects) Plan() (*schedule.Plan, field.ErrorList) {
 	sp := o.ScheduledPool
 	in := schedule.Inputs{
 		Own: sp.Spec.Schedule, Namespace: sp.Namespace, Override: o.Override, Shared: o.Shared, SharedOverride: o.SharedOverride,
-		Early: EarlyStart(sp.Spec.StartEarly, sp.Status.LastStarts),
+		Early: EarlyStart(sp.Spec.StartEarly, sp.Status.LastStarts), Halt: unreadableState(o.unreadable),
 	}
 	specErrs := validatePool(sp.Spec)
 	if len(specErrs) > 0 {

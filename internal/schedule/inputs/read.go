@@ -31,6 +31,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -47,6 +48,8 @@ type Objects struct {
 	Shared schedule.Shared
 	// SharedOverride is the ScheduleOverride of the SharedSchedule in spec.schedule.ref, or nil if there is none.
 	SharedOverride *v1alpha1.ScheduleOverride
+	// unreadable explains why overrides or SharedSchedules may be missing from these objects. It is usually empty.
+	unreadable string
 }
 
 // Read fetches the Cluster, SharedSchedules and ScheduleOverrides of a ScheduledMachine. It leaves the Machine
@@ -58,6 +61,7 @@ func Read(ctx context.Context, c client.Reader, sm *v1alpha1.ScheduledMachine) (
 		return o, err
 	}
 	o.Override, o.SharedOverride, err = readSchedule(ctx, c, sm, o.Shared)
+	o.unreadable, err = availability.Split(err)
 	return o, err
 }
 
@@ -183,8 +187,18 @@ func (o Objects) haltState(invalid bool) *schedule.State {
 		return &schedule.State{Reason: v1alpha1.ClusterNotFoundReason, Message: fmt.Sprintf("There is no Cluster %s in namespace %s: create it, "+
 			"or recreate this ScheduledMachine for another Cluster, because spec.clusterName cannot be changed", spec.ClusterName, o.ScheduledMachine.Namespace)}
 	default:
+		return unreadableState(o.unreadable)
+	}
+}
+
+// unreadableState suspends a schedule whose inputs cannot be read, because one of them may keep a Machine running.
+// It returns nil if there is no problem.
+func unreadableState(problem string) *schedule.State {
+	if problem == "" {
 		return nil
 	}
+	message := problem + ". Until then, the schedule creates and deletes no Machine"
+	return &schedule.State{Reason: v1alpha1.ScheduleNotFoundReason, Message: message, Missing: message}
 }
 
 // Leaving reports whether the Machine should be deleted, either immediately or after its grace period.

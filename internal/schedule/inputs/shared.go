@@ -26,6 +26,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -36,6 +37,8 @@ type SharedObjects struct {
 	Others schedule.Shared
 	// Override is the ScheduleOverride of the SharedSchedule, or nil if there is none.
 	Override *v1alpha1.ScheduleOverride
+	// unreadable explains why overrides or SharedSchedules may be missing from these objects. It is usually empty.
+	unreadable string
 }
 
 // ReadSharedSchedule fetches the ScheduleOverride of s and the SharedSchedules that s references.
@@ -45,6 +48,7 @@ func ReadSharedSchedule(ctx context.Context, c client.Reader, s *v1alpha1.Shared
 	if err == nil {
 		o.Override, err = ReadOverride(ctx, c, s)
 	}
+	o.unreadable, err = availability.Split(err)
 	return o, err
 }
 
@@ -53,7 +57,7 @@ func ReadSharedSchedule(ctx context.Context, c client.Reader, s *v1alpha1.Shared
 // ScheduleOverride.
 func (o SharedObjects) Plan() (*schedule.Plan, field.ErrorList) {
 	return schedule.NewPlan(schedule.Inputs{
-		Own: o.SharedSchedule.Spec, Namespace: o.SharedSchedule.Namespace, Shared: o.Others, Override: o.Override,
+		Own: o.SharedSchedule.Spec, Namespace: o.SharedSchedule.Namespace, Shared: o.Others, Override: o.Override, Halt: unreadableState(o.unreadable),
 	}, field.NewPath("spec"))
 }
 

@@ -1,0 +1,74 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package embedding_test
+
+import (
+	"os"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/images/released"
+)
+
+func startProgram(name, commit string) {
+	GinkgoHelper()
+	installCRDs(commit)
+	self, err := os.Executable()
+	Expect(err).NotTo(HaveOccurred())
+	untilSpecEnds(env.StartManagerBinary(ctx, self, grant(name, commit), "--program="+name))
+}
+
+// expectVariableToScale creates a Cluster whose schedule variable raises a pool from the default of one replica.
+func expectVariableToScale(name string) {
+	GinkgoHelper()
+	cluster, err := env.RegisterTopology(ctx, name, className, workload.Config(), environment.Workers("spot", 0, expectations.WithoutReplicas,
+		expectations.Override(variables.Schedule, `{daysOfWeek: [mon-sun], hoursOfDay: ["0-23"], replicas: {inside: 2, outside: 0}}`)))
+	Expect(err).NotTo(HaveOccurred())
+	Eventually(expectations.MachineDeployment(ctx, env.Client, cluster, "spot")).Should(HaveField("Spec.Replicas", HaveValue(BeEquivalentTo(2))))
+}
+
+var _ = Describe("A program with the CRDs and RBAC of its release", func() {
+	DescribeTable("creates, taints and deletes a Machine", func(version, commit string) {
+		startProgram(version, commit)
+		sm := expectTaintedMachine("of-" + commit[:7])
+		expectations.ExpectNoWrites(2*time.Second, func() []controlplane.AuditEvent {
+			return expectations.Writes(env.Management, expectations.User(version), "scheduledmachines", client.ObjectKeyFromObject(sm))
+		})
+		expectations.Edit(ctx, env.Client, sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule = environment.NeverOpen() })
+		expectations.WaitForPhase(ctx, env.Client, sm, v1alpha1.PhaseInactive)
+		expectations.Delete(ctx, env.Client, sm)
+	},
+		Entry("v0.1.0", "v0.1.0", released.FirstCommit),
+		Entry("v0.1.1", "v0.1.1", released.SecondCommit),
+		Entry("v0.1.2", "v0.1.2", released.Commit),
+	)
+
+	It("runs single reconcilers", func() {
+		startProgram("v0.1.0-single", released.FirstCommit)
+		sm := expectations.Create(ctx, env.Client, environment.ScheduledMachine(clusterName, "single"))
+		Eventually(expectations.ChildKinds(ctx, env.Client, sm)).Should(ContainElement("Machine"))
+		expectVariableToScale("single")
+	})
+})
