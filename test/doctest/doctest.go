@@ -48,6 +48,7 @@ type Command struct {
 
 var (
 	manifest = regexp.MustCompile("(?s)```yaml\n# (\\S+\\.yaml)\n(.*?)```")
+	prompt   = regexp.MustCompile(`(?m)^ *\$ `)
 	console  = regexp.MustCompile("(?s)```console\n(.*?)```")
 )
 
@@ -71,16 +72,34 @@ func Read(name string) (*Page, error) {
 
 // ReadSection parses only the part of a page that is under the given second-level heading.
 func ReadSection(name, heading string) (*Page, error) {
-	text, err := readFile(name)
+	section, err := sectionText(name, heading)
 	if err != nil {
 		return nil, err
 	}
+	return parse(name, section), nil
+}
+
+func sectionText(name, heading string) (string, error) {
+	text, err := readFile(name)
+	if err != nil {
+		return "", err
+	}
 	_, section, found := strings.Cut(string(text), "\n## "+heading+"\n")
 	if !found {
-		return nil, fmt.Errorf("%s has no section %q", name, heading)
+		return "", fmt.Errorf("%s has no section %q", name, heading)
 	}
 	section, _, _ = strings.Cut(section, "\n## ")
-	return parse(name, section), nil
+	return section, nil
+}
+
+// Scripts returns each console block under a second-level heading as a shell script, including the blocks of
+// numbered steps. The blocks must not show any output.
+func Scripts(name, heading string) (scripts []string, err error) {
+	section, err := sectionText(name, heading)
+	for _, block := range console.FindAllStringSubmatch(section, -1) {
+		scripts = append(scripts, prompt.ReplaceAllString(block[1], ""))
+	}
+	return scripts, err
 }
 
 func parse(name, text string) *Page {

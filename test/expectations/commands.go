@@ -17,10 +17,18 @@ limitations under the License.
 package expectations
 
 import (
+	"context"
+	"os"
+	"os/exec"
+	"path/filepath"
 	"regexp"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/apt"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
 )
 
 var readOnlyCommand = regexp.MustCompile(`^kubectl (--kubeconfig \S+ )?(get|describe|5spot explain|5spot nodes)\b`)
@@ -38,5 +46,27 @@ func ExpectCommandOutput(command, pattern string, run func() (string, error)) {
 		Eventually(check).Should(Succeed())
 	} else {
 		check(Default)
+	}
+}
+
+// Shell returns a function that runs a script from the documentation as an administrator of a cluster, and expects
+// it to succeed. All scripts run in dir, with kubectl and jq on the PATH.
+func Shell(ctx context.Context, cp *controlplane.ControlPlane, dir string) func(script string) {
+	GinkgoHelper()
+	bin, err := binaries.Ensure(ctx, GinkgoWriter, binaries.Kubectl)
+	Expect(err).NotTo(HaveOccurred())
+	if _, err := exec.LookPath("jq"); err != nil {
+		Expect(apt.Get(ctx, "", "install", "--yes", "jq")).To(Succeed())
+	}
+	kubeconfig, err := cp.WriteKubeconfig("shell.kubeconfig", cp.Config())
+	Expect(err).NotTo(HaveOccurred())
+	return func(script string) {
+		GinkgoHelper()
+		cmd := exec.CommandContext(ctx, "bash", "-e", "-o", "pipefail", "-c", script)
+		cmd.Dir, cmd.Env = dir, append(os.Environ(), "KUBECONFIG="+kubeconfig, "KUBECACHEDIR="+dir,
+			"PATH="+filepath.Dir(bin.Path(binaries.Kubectl))+string(os.PathListSeparator)+os.Getenv("PATH"))
+		out, err := cmd.CombinedOutput()
+		GinkgoWriter.Printf("$ %s\n%s", script, out)
+		Expect(err).NotTo(HaveOccurred(), "$ %s\n%s", script, out)
 	}
 }

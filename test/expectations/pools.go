@@ -20,7 +20,9 @@ import (
 	"context"
 	"fmt"
 
+	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -42,4 +44,29 @@ func PoolSize(ctx context.Context, c client.Client, o client.Object) func(Gomega
 // AutoscalerBounds returns the annotations that let the cluster-autoscaler scale a pool.
 func AutoscalerBounds(lower, upper int) map[string]string {
 	return map[string]string{clusterv1.AutoscalerMinSizeAnnotation: fmt.Sprint(lower), clusterv1.AutoscalerMaxSizeAnnotation: fmt.Sprint(upper)}
+}
+
+// MachineUIDs returns a function that reads the UIDs of a MachineDeployment's Machines, by Node name. It fails while
+// a Machine has no Node or is being deleted.
+func MachineUIDs(ctx context.Context, c client.Client, md *clusterv1.MachineDeployment) func(Gomega) map[string]types.UID {
+	return func(g Gomega) map[string]types.UID {
+		list, uids := &clusterv1.MachineList{}, map[string]types.UID{}
+		g.Expect(c.List(ctx, list, client.InNamespace(md.Namespace), client.MatchingLabels{clusterv1.MachineDeploymentNameLabel: md.Name})).To(Succeed())
+		for _, m := range list.Items {
+			g.Expect(m.DeletionTimestamp).To(BeNil(), "Machine %s is being deleted", m.Name)
+			g.Expect(m.Status.NodeRef.Name).NotTo(BeEmpty(), "Machine %s has no Node", m.Name)
+			uids[m.Status.NodeRef.Name] = m.UID
+		}
+		return uids
+	}
+}
+
+// WaitForMachines waits until a MachineDeployment has exactly count running Machines, and returns their [MachineUIDs].
+func WaitForMachines(ctx context.Context, c client.Client, md *clusterv1.MachineDeployment, count int) (uids map[string]types.UID) {
+	GinkgoHelper()
+	Eventually(func(g Gomega) map[string]types.UID {
+		uids = MachineUIDs(ctx, c, md)(g)
+		return uids
+	}).Should(HaveLen(count), "Machines of %s", md.Name)
+	return uids
 }

@@ -1,0 +1,65 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package operations_test runs the commands of the documented procedures against running Machines.
+package operations_test
+
+import (
+	"context"
+	"testing"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
+	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
+)
+
+const clusterName, templates = "shop", "workers"
+
+var (
+	ctx context.Context
+	env *environment.Environment
+	// run runs a shell script in dir.
+	run func(script string)
+	dir string
+)
+
+func TestOperations(t *testing.T) { expectations.Run(t, "Documented procedures") }
+
+// Each spec has its own management cluster, because the commands act on all namespaces.
+var _ = BeforeEach(func() {
+	ctx, env = expectations.Start(environment.Options{})
+	Expect(env.AddWorkload(ctx, clusterName, controlplane.Options{})).Error().NotTo(HaveOccurred())
+	Expect(env.AddMachineTemplates(ctx, templates, infrav1.HostMachineSpec{})).To(Succeed())
+	dir = GinkgoT().TempDir()
+	run = expectations.Shell(ctx, env.Management, dir)
+})
+
+// scripts returns the console blocks of a section of the documentation.
+func scripts(page, heading string) []string {
+	GinkgoHelper()
+	found, err := doctest.Scripts("docs/"+page, heading)
+	Expect(err).NotTo(HaveOccurred())
+	return found
+}
+
+func condition[T expectations.Conditioned](o T, conditionType string) func(Gomega) string {
+	return expectations.Condition(ctx, env.Client, o, conditionType)
+}
