@@ -101,7 +101,7 @@ TEST_PACKAGES := $(sort $(patsubst %/,%,$(dir $(shell find . \( -path ./bin -o -
 # Suites on real nodes, which need root.
 E2E_PACKAGES := $(filter ./test/e2e% ./test/harness/nodes,$(TEST_PACKAGES))
 # Tests that `make test` leaves out. They are slow, need Prometheus or a browser, or test our tooling.
-EXTRA_PACKAGES := $(addprefix ./test/integration/,crash outage noadmission scale kubeadm templates metrics release install move gitops migration embedding operations) \
+EXTRA_PACKAGES := $(addprefix ./test/integration/,crash outage noadmission scale kubeadm templates metrics release install move gitops migration embedding operations crash/pools) \
 	$(filter-out $(E2E_PACKAGES),$(filter ./hack/% ./test/harness/% ./test/infrastructure% ./test/alerts ./test/calendar,$(TEST_PACKAGES)))
 # Suites on real API servers.
 INTEGRATION_PACKAGES := $(filter-out $(EXTRA_PACKAGES),$(filter ./test/integration/%,$(TEST_PACKAGES)))

@@ -43,6 +43,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
+	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
 )
 
 const cluster = "gitops"
@@ -57,12 +58,13 @@ func TestGitOps(t *testing.T) { expectations.Run(t, "GitOps") }
 
 var _ = BeforeSuite(func() {
 	// Argo CD leaves it to the garbage collector to delete what hangs on an object.
-	ctx, env = expectations.Start(environment.Options{Shared: true, ControllerManager: true, CoreUnlimited: true})
+	ctx, env = expectations.Start(environment.Options{Shared: true, ControllerManager: true})
 	workload, err := env.AddWorkload(ctx, cluster, controlplane.Options{})
 	Expect(err).NotTo(HaveOccurred())
 	stop, err := environment.SimulateRollouts(ctx, workload.Client, 1)
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(stop)
+	Expect(env.AddMachineTemplates(ctx, cluster, infrav1.HostMachineSpec{})).To(Succeed())
 	expectations.StartManager(env, environment.ManagerOptions{})
 	kubeconfig, err = env.Management.WriteKubeconfig("gitops.kubeconfig", env.Management.Config())
 	Expect(err).NotTo(HaveOccurred())

@@ -17,11 +17,14 @@ limitations under the License.
 package gitops_test
 
 import (
+	"maps"
 	"os/exec"
+	"slices"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
@@ -33,12 +36,18 @@ import (
 )
 
 var _ = Describe("A scheduled MachineDeployment in Git", expectations.Thorough, func() {
-	// declared returns the manifest of a pool with two replicas. Its templates are missing, so it gets no Machines.
+	// declared returns the manifest of a pool with two replicas.
 	declared := func(name string) *clusterv1.MachineDeployment {
-		md := environment.MachineDeployment(cluster, name, "missing", 2)
+		md := environment.MachineDeployment(cluster, name, cluster, 2)
 		md.Spec.Selector.MatchLabels = map[string]string{clusterv1.ClusterNameLabel: cluster, clusterv1.MachineDeploymentNameLabel: name}
 		md.Spec.Template.Labels = md.Spec.Selector.MatchLabels
 		return md
+	}
+	// original holds the Machines that the pool had before it was scheduled.
+	var original []types.UID
+	expectOriginalAmong := func(md *clusterv1.MachineDeployment, count int) {
+		GinkgoHelper()
+		Expect(expectations.WaitForMachines(ctx, env.Client, md, count)).To(ContainElements(original))
 	}
 	// start syncs a new pool, and then schedules three replicas for it.
 	start := func(name string, sync tool) (live *clusterv1.MachineDeployment, sp *v1alpha1.ScheduledPool) {
@@ -46,6 +55,7 @@ var _ = Describe("A scheduled MachineDeployment in Git", expectations.Thorough, 
 		Expect(sync(nil, commit{declared(name)})).Error().NotTo(HaveOccurred())
 		live = expectations.Get(ctx, env.Client, declared(name))(Default)
 		DeferCleanup(func() { expectations.Delete(ctx, env.Client, live) })
+		original = slices.Collect(maps.Values(expectations.WaitForMachines(ctx, env.Client, live, 2)))
 		return live, expectations.Create(ctx, env.Client, environment.ScheduledPool(cluster, name, func(sp *v1alpha1.ScheduledPool) {
 			sp.Spec.Inside.Replicas = ptr.To[int32](3)
 		}))
@@ -66,6 +76,7 @@ var _ = Describe("A scheduled MachineDeployment in Git", expectations.Thorough, 
 		Eventually(expectations.Events(ctx, env.Client, live, pool.ScaledEvent)).Should(ConsistOf(HavePrefix("Scaled from 2 to 3")))
 		Expect(flux()(nil, commit{manifest})).To(ContainSubstring("unchanged"))
 		Expect(size(Default)).To(Equal("3"))
+		expectOriginalAmong(live, 3)
 	})
 
 	It("keeps the size that Argo CD applies on the server side until the manifest hands it over", func() {
@@ -80,16 +91,18 @@ var _ = Describe("A scheduled MachineDeployment in Git", expectations.Thorough, 
 		manifest.Spec.Replicas, manifest.Annotations = nil, map[string]string{v1alpha1.ReplicasOwnerAnnotation: v1alpha1.ReplicasOwnerSchedule}
 		Expect(serverSide(nil, commit{manifest})).Error().NotTo(HaveOccurred())
 		Eventually(expectations.Events(ctx, env.Client, live, pool.ScaledEvent)).Should(ConsistOf(HavePrefix("Scaled from 2 to 3")))
+		expectOriginalAmong(live, 3)
 	})
 
 	It("warns about the client-side apply of Argo CD, and does not fight it", func() {
 		live, _ := start("client-side-pool", argoCD)
 		size, risk := expectations.PoolSize(ctx, env.Client, live), expectations.Message(ctx, env.Client, live, pool.ScheduleAtRiskCondition)
-		Eventually(size).Should(Equal("3"))
+		expectOriginalAmong(live, 3)
 		manifest := declared(live.Name)
 		Expect(argoCD(nil, commit{manifest})).Error().NotTo(HaveOccurred())
 		Eventually(risk).Should(MatchRegexp("argocd-controller will reset .* remove spec.replicas .*set-last-applied"))
 		Expect(size(Default)).To(Equal("2"))
+		remaining := expectations.WaitForMachines(ctx, env.Client, live, 2)
 
 		manifest.Spec.Replicas = nil
 		bin, err := binaries.Ensure(ctx, GinkgoWriter, binaries.Kubectl)
@@ -99,5 +112,6 @@ var _ = Describe("A scheduled MachineDeployment in Git", expectations.Thorough, 
 		Expect(argoCD(nil, commit{manifest})).Error().NotTo(HaveOccurred())
 		Expect(size(Default)).To(Equal("2"), "not Cluster API's default")
 		Eventually(risk).Should(BeEmpty())
+		Expect(expectations.WaitForMachines(ctx, env.Client, live, 2)).To(Equal(remaining))
 	})
 })

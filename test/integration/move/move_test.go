@@ -29,6 +29,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	clusterctlv1 "sigs.k8s.io/cluster-api/cmd/clusterctl/api/v1alpha3"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -39,6 +40,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
+	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
 )
 
 func TestMove(t *testing.T) { expectations.Run(t, "clusterctl move") }
@@ -63,14 +65,31 @@ var _ = It("moves ScheduledMachines with their referenced and created objects, w
 	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "running"}}
 	Expect(workload.Client.Get(ctx, client.ObjectKeyFromObject(node), node)).To(Succeed())
 	uid := node.UID
-	// The templates of this pool are missing, so it gets no Machines.
-	hibernated := expectations.Create(ctx, source.Client, environment.MachineDeployment("moved", "hibernated", "missing", 3), func(md *clusterv1.MachineDeployment) {
+	Expect(source.AddMachineTemplates(ctx, "workers", infrav1.HostMachineSpec{})).To(Succeed())
+	// Without the larger of its two schedules, this pool would lose a Machine.
+	awake := expectations.Create(ctx, source.Client, environment.MachineDeployment("moved", "awake", "workers", 2))
+	peak := expectations.Create(ctx, source.Client, environment.ScheduledPool("moved", awake.Name))
+	expectations.Create(ctx, source.Client, environment.ScheduledPool("moved", awake.Name), func(sp *v1alpha1.ScheduledPool) {
+		sp.Name, sp.Spec.Inside.Replicas = "a-base", new(int32(1))
+	})
+	// A move gives each Machine a new UID, so its name and the UID of its Node identify it.
+	hosts := func(env *environment.Environment) map[string]types.UID {
+		uids := expectations.WaitForMachines(ctx, env.Client, awake, 2)
+		for name := range uids {
+			uids[name] = expectations.Get(ctx, workload.Client, expectations.NewNode(name))(Default).UID
+		}
+		return uids
+	}
+	hibernated := expectations.Create(ctx, source.Client, environment.MachineDeployment("moved", "hibernated", "workers", 3), func(md *clusterv1.MachineDeployment) {
 		md.Annotations = expectations.AutoscalerBounds(1, 5)
 	})
+	expectations.WaitForMachines(ctx, source.Client, hibernated, 3)
 	hibernation := expectations.Create(ctx, source.Client, environment.ScheduledPool("moved", hibernated.Name, func(sp *v1alpha1.ScheduledPool) {
 		sp.Spec.Schedule, sp.Spec.Inside = closed.Spec.Schedule, nil
 	}))
 	Eventually(expectations.PoolSize(ctx, source.Client, hibernated)).Should(Equal("0 in 0-0"))
+	expectations.WaitForMachines(ctx, source.Client, hibernated, 0)
+	hostsBefore := hosts(source)
 
 	nodeGate := expectations.Create(ctx, source.Client, environment.NodeGate(expectations.Create(ctx, workload.Client, environment.DaemonSet("cni"))))
 	Eventually(expectations.Condition(ctx, source.Client, nodeGate, v1alpha1.ReadyCondition)).ShouldNot(BeEmpty())
@@ -94,6 +113,11 @@ var _ = It("moves ScheduledMachines with their referenced and created objects, w
 			ContainElement(HaveField("Verb", "delete")))
 	}
 
+	Eventually(expectations.Condition(ctx, target.Client, peak, v1alpha1.ScheduleActiveCondition)).Should(Equal("True/InWindow"))
+	Eventually(expectations.Condition(ctx, target.Client, awake, pool.ReplicasScheduledCondition)).Should(Equal("True/InWindow"))
+	Expect(awake.Generation).To(BeEquivalentTo(1), "the move did not scale it")
+	Expect(hosts(target)).To(Equal(hostsBefore))
+
 	By("waking the pool that hibernated during the move")
 	Eventually(expectations.Condition(ctx, target.Client, hibernated, pool.ReplicasScheduledCondition)).Should(Equal("True/OutOfWindow"))
 	Expect(hibernated.Generation).To(BeEquivalentTo(1), "the move did not scale it")
@@ -115,7 +139,7 @@ var _ = It("moves ScheduledMachines with their referenced and created objects, w
 // start starts a management cluster that clusterctl takes for one of its own.
 func start(shared bool) (context.Context, *environment.Environment) {
 	GinkgoHelper()
-	ctx, env := expectations.Start(environment.Options{Shared: shared, ControllerManager: true, CoreUnlimited: true})
+	ctx, env := expectations.Start(environment.Options{Shared: shared, ControllerManager: true})
 	all := &apiextensionsv1.CustomResourceDefinitionList{}
 	Expect(env.Client.List(ctx, all)).To(Succeed())
 	for i := range all.Items {
