@@ -236,7 +236,7 @@ func (c *config) run(ctx context.Context) error {
 		return err
 	}
 	if c.retainPolicies {
-		if err := mgr.Add(policies.Retainer{Reader: mgr.GetAPIReader(), Writer: mgr.GetClient()}); err != nil {
+		if err := mgr.Add(policies.Retainer{Reader: mgr.GetAPIReader(), Writer: mgr.GetClient(), Recorder: mgr.GetEventRecorderFor("5spot")}); err != nil {
 			return err
 		}
 	}

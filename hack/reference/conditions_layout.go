@@ -217,6 +217,11 @@ var conditionSections = []section{{
 	id:    "Reasons of Events on an ExtensionConfig",
 	block: "extension.RefusedEvent",
 }, {
+	text: "## ValidatingAdmissionPolicy\n\n" +
+		"The manager emits this Event in the namespace `default`.",
+	id:    "Reasons of Events on a ValidatingAdmissionPolicy",
+	block: "policies.NotRetainedEvent",
+}, {
 	text: "## Node\n\n" +
 		"Aether emits these Events for Nodes in the workload cluster.",
 }, {

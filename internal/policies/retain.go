@@ -30,14 +30,18 @@ import (
 	"strings"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus"
 	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
+	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/client-go/tools/record"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/config"
@@ -49,7 +53,24 @@ const (
 	// resyncInterval is how often the copies are reapplied; so few objects do not justify a watch.
 	// retryInterval applies after a failure, for example while the installer is still creating the policies.
 	resyncInterval, retryInterval = 10 * time.Minute, 5 * time.Second
+	// warnAfter is how long a failure must last before it is reported in an Event.
+	warnAfter = time.Minute
 )
+
+// Reasons of Events on a ValidatingAdmissionPolicy.
+const (
+	// NotRetainedEvent: the manager has failed for a minute to copy the policy, so its permission checks may be
+	// missing during the next upgrade. The message contains the error.
+	NotRetainedEvent = "PolicyNotRetained"
+)
+
+var unretained = prometheus.NewGauge(prometheus.GaugeOpts{
+	Namespace: "caap5spot",
+	Name:      "unretained_policies",
+	Help:      "Number of authorization policies that the manager failed to copy in its last attempt. The copies check permissions during upgrades.",
+})
+
+func init() { metrics.Registry.MustRegister(unretained) }
 
 // pair is an admission policy with the binding of the same name.
 type pair struct {
@@ -117,21 +138,22 @@ type Retainer struct {
 	Reader client.Reader
 	// Writer writes to the management cluster.
 	Writer client.Writer
+	// Recorder emits Events on the policies.
+	Recorder record.EventRecorder
 }
 
 // Start keeps the copies up to date until ctx is done.
 func (r Retainer) Start(ctx context.Context) error {
 	pairs, retryDelay := authorizationPolicies(), retryInterval
+	var failingFor time.Duration
 	for {
-		var err error
-		for _, p := range pairs {
-			err = errors.Join(err, r.retain(ctx, p))
-		}
+		err := r.retainAll(ctx, pairs, failingFor >= warnAfter)
 		delay := resyncInterval
 		if err == nil {
-			retryDelay = retryInterval
+			retryDelay, failingFor = retryInterval, 0
 		} else if ctx.Err() == nil {
 			delay, retryDelay = retryDelay, min(2*retryDelay, resyncInterval)
+			failingFor += delay
 			ctrl.LoggerFrom(ctx).Error(err, "Could not retain the authorization policies, will try again", "after", delay)
 		}
 		select {
@@ -140,6 +162,23 @@ func (r Retainer) Start(ctx context.Context) error {
 		case <-time.After(delay):
 		}
 	}
+}
+
+// retainAll copies each policy and counts the failures. If warn is true, it also emits an Event for each failure.
+func (r Retainer) retainAll(ctx context.Context, pairs []pair, warn bool) error {
+	var errs []error
+	for _, p := range pairs {
+		err := r.retain(ctx, p)
+		if err == nil {
+			continue
+		}
+		if errs = append(errs, err); warn {
+			r.Recorder.Eventf(p.policy, corev1.EventTypeWarning, NotRetainedEvent, "Could not copy the policy, so permissions may not be checked during an upgrade: "+
+				"reinstall the provider's policies and RBAC, or apply authorization-policies.yaml before you upgrade. %v", err)
+		}
+	}
+	unretained.Set(float64(len(errs)))
+	return errors.Join(errs...)
 }
 
 // retain copies the installed version of a policy, so that the copy includes an administrator's changes. If the

@@ -204,6 +204,18 @@ groups:
         The features that need this resource are disabled. Install its CRD, or grant the manager get, list and watch on it.
       runbook_url: *runbook
 
+  - alert: FiveSpotPoliciesNotRetained
+    expr: max by (cluster) (caap5spot_unretained_policies) > 0
+    for: 15m
+    labels:
+      severity: warning
+    annotations:
+      summary: The manager cannot copy {{ $value }} of its authorization policies.
+      description: >-
+        Permissions may not be checked during the next upgrade. Run
+        `kubectl -n default get events --field-selector reason=PolicyNotRetained` for the cause.
+      runbook_url: *runbook
+
   - alert: FiveSpotNodeGated
     expr: max by (cluster, nodegate, cluster_name) (caap5spot_nodegate_longest_gated_seconds) > 600
     labels:

@@ -16,3 +16,16 @@ tests:
     exp_samples:
     - {labels: 'ALERTS{alertname="FiveSpotAPIUnavailable", alertstate="firing", severity="warning", resource="nodegates.5spot.finos.org", state="Forbidden"}', value: 1}
   - {expr: *firing, eval_time: 12m}
+
+- name: policies cannot be copied for 20 minutes
+  interval: 1m
+  input_series:
+  - *leader
+  - {series: caap5spot_unretained_policies, values: '2x20 0x10'}
+  promql_expr_test:
+  - {expr: *firing, eval_time: 14m}
+  - expr: *firing
+    eval_time: 16m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="FiveSpotPoliciesNotRetained", alertstate="firing", severity="warning"}', value: 1}
+  - {expr: *firing, eval_time: 22m}
