@@ -18,12 +18,12 @@ package scaling
 
 import (
 	"context"
-	"fmt"
 
 	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -52,18 +52,12 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		if err := pool.AddIndexes(ctx, mgr); err != nil {
 			return err
 		}
-		b, err := r.newBuilder(mgr, &clusterv1.MachinePool{}, &clusterv1.MachinePoolList{})
-		if err != nil {
-			return err
-		}
+		b := r.newBuilder(mgr, &clusterv1.MachinePool{}, &clusterv1.MachinePoolList{})
 		if err := b.Named("machinepools").WithOptions(options).Complete(reconcile.Func(r.reconcileMachinePool)); err != nil {
 			return err
 		}
 	}
-	b, err := r.newBuilder(mgr, &clusterv1.MachineDeployment{}, &clusterv1.MachineDeploymentList{})
-	if err != nil {
-		return err
-	}
+	b := r.newBuilder(mgr, &clusterv1.MachineDeployment{}, &clusterv1.MachineDeploymentList{})
 	return b.Named("pools").WithOptions(options).
 		Watches(&clusterv1.Machine{}, handler.EnqueueRequestsFromMapFunc(deploymentOf), builder.WithPredicates(predicate.NewPredicateFuncs(isShuttingDown))).
 		Watches(&clusterv1.MachineSet{}, handler.EnqueueRequestsFromMapFunc(deploymentOf), builder.WithPredicates(scalingUpChanged())).
@@ -71,23 +65,38 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 }
 
 // newBuilder returns a controller builder with the watches that both kinds of pools need.
-func (r *Reconciler) newBuilder(mgr ctrl.Manager, object client.Object, list client.ObjectList) (*builder.Builder, error) {
+func (r *Reconciler) newBuilder(mgr ctrl.Manager, object client.Object, list client.ObjectList) *builder.Builder {
 	kind := pool.Of(object).Kind()
-	ofCluster, err := util.ClusterToTypedObjectsMapper(r.Client, list, mgr.GetScheme())
-	if err != nil {
-		return nil, fmt.Errorf("mapping Clusters to %ss: %w", kind, err)
-	}
 	b := ctrl.NewControllerManagedBy(mgr).
 		For(object).
-		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(ofCluster), builder.WithPredicates(topologyChanged()))
+		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(r.poolsIn(list)), builder.WithPredicates(topologyChanged()))
 	if !r.ScheduledPools {
-		return b, nil
+		return b
 	}
 	ofSchedule := handler.EnqueueRequestsFromMapFunc(r.poolsUsing(kind))
 	return b.
 		Watches(&v1alpha1.ScheduledPool{}, handler.EnqueueRequestsFromMapFunc(r.poolsOf(kind)), builder.WithPredicates(scheduledPoolChanged())).
 		Watches(&v1alpha1.SharedSchedule{}, ofSchedule, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Watches(&v1alpha1.ScheduleOverride{}, ofSchedule), nil
+		Watches(&v1alpha1.ScheduleOverride{}, ofSchedule)
+}
+
+// poolsIn maps a Cluster to its pools of one kind. Unlike Cluster API's mapper, it works without the kind's CRD.
+func (r *Reconciler) poolsIn(emptyList client.ObjectList) handler.MapFunc {
+	return func(ctx context.Context, cluster client.Object) (requests []reconcile.Request) {
+		list := emptyList.DeepCopyObject().(client.ObjectList)
+		err := r.Client.List(ctx, list, client.InNamespace(cluster.GetNamespace()),
+			client.MatchingLabels{clusterv1.ClusterNameLabel: cluster.GetName()}, client.UnsafeDisableDeepCopy)
+		if err == nil {
+			err = meta.EachListItem(list, func(p runtime.Object) error {
+				requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(p.(client.Object))})
+				return nil
+			})
+		}
+		if availability.Ignore(err) != nil {
+			ctrl.LoggerFrom(ctx).Error(err, "Failed to list the pools of a Cluster", "Cluster", client.ObjectKeyFromObject(cluster))
+		}
+		return requests
+	}
 }
 
 // poolsOf maps a ScheduledPool to the pools of one kind that it can affect.
