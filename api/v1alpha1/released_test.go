@@ -48,6 +48,11 @@ func TestReleasedObjectsRoundTripWithoutLoss(t *testing.T) {
 		"38af5ea/holidays":           {&v1alpha1.SharedSchedule{}, nil},
 		"38af5ea/override":           {&v1alpha1.ScheduleOverride{}, nil},
 		"38af5ea/shared-override":    {&v1alpha1.ScheduleOverride{}, nil},
+
+		"c888d9c1/scheduledmachine":         {&v1alpha1.ScheduledMachine{}, []string{v1alpha1.ScheduledMachineFinalizer}},
+		"c888d9c1/hibernated-scheduledpool": {&v1alpha1.ScheduledPool{}, nil},
+		"c888d9c1/closing-scheduledpool":    {&v1alpha1.ScheduledPool{}, nil},
+		"c888d9c1/nodegate":                 {&v1alpha1.NodeGate{}, []string{v1alpha1.NodeGateFinalizer}},
 	} {
 		t.Run(file, func(t *testing.T) {
 			const impact = "an upgrade or rollback would lose part of this object"

@@ -34,8 +34,9 @@ import (
 const clusterName, templates = "shop", "workers"
 
 var (
-	ctx context.Context
-	env *environment.Environment
+	ctx      context.Context
+	env      *environment.Environment
+	workload *environment.Workload
 	// run runs a shell script in dir.
 	run func(script string)
 	dir string
@@ -46,7 +47,9 @@ func TestOperations(t *testing.T) { expectations.Run(t, "Documented procedures")
 // Each spec has its own management cluster, because the commands act on all namespaces.
 var _ = BeforeEach(func() {
 	ctx, env = expectations.Start(environment.Options{})
-	Expect(env.AddWorkload(ctx, clusterName, controlplane.Options{})).Error().NotTo(HaveOccurred())
+	var err error
+	workload, err = env.AddWorkload(ctx, clusterName, controlplane.Options{ExtraArgs: []string{"--disable-admission-plugins=PodSecurity,ServiceAccount"}})
+	Expect(err).NotTo(HaveOccurred())
 	Expect(env.AddMachineTemplates(ctx, templates, infrav1.HostMachineSpec{})).To(Succeed())
 	dir = GinkgoT().TempDir()
 	run = expectations.Shell(ctx, env.Management, dir)

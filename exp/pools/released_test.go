@@ -1,0 +1,132 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package pools_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/client-go/tools/record"
+	clocktesting "k8s.io/utils/clock/testing"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/yaml"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/exp/pools"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+)
+
+// The stored pools have a daily window from 08:00 to 12:36 UTC, which has just closed.
+var (
+	closed     = time.Date(2026, time.December, 28, 12, 36, 0, 0, time.UTC)
+	nextWindow = time.Date(2026, time.December, 29, 8, 0, 0, 0, time.UTC)
+)
+
+// storedPool is a pool that a release wrote, in a fake management cluster.
+type storedPool struct {
+	client.Client
+	t        *testing.T
+	pool     *clusterv1.MachineDeployment
+	schedule *v1alpha1.ScheduledPool
+}
+
+func readStored[T client.Object](t *testing.T, name string, o T) T {
+	data, err := os.ReadFile("../../hack/compatibility/released/stored/c888d9c1/" + name + ".yaml")
+	NewWithT(t).Expect(errors.Join(err, yaml.UnmarshalStrict(data, o))).To(Succeed())
+	return o
+}
+
+// indexingManager registers the indexes of a controller with a fake client.
+type indexingManager struct {
+	ctrl.Manager
+	builder *fake.ClientBuilder
+}
+
+func (m indexingManager) GetFieldIndexer() client.FieldIndexer { return m }
+
+func (m indexingManager) IndexField(_ context.Context, o client.Object, name string, values client.IndexerFunc) error {
+	m.builder.WithIndex(o, name, values)
+	return nil
+}
+
+func loadPool(t *testing.T, name string, machines ...client.Object) storedPool {
+	g, scheme := NewWithT(t), runtime.NewScheme()
+	g.Expect(errors.Join(v1alpha1.AddToScheme(scheme), clusterv1.AddToScheme(scheme))).To(Succeed())
+	s := storedPool{t: t, pool: readStored(t, name+"-pool", &clusterv1.MachineDeployment{}), schedule: readStored(t, name+"-scheduledpool", &v1alpha1.ScheduledPool{})}
+	b := fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(s.pool).WithReturnManagedFields().
+		WithObjects(readStored(t, "cluster", &clusterv1.Cluster{}), s.pool, s.schedule).WithObjects(machines...)
+	g.Expect(pool.AddIndexes(t.Context(), indexingManager{builder: b})).To(Succeed())
+	s.Client = b.Build()
+	return s
+}
+
+// sizeAt reconciles the pool at a time, and returns its replicas and bounds.
+func (s storedPool) sizeAt(now time.Time) string {
+	g, key := NewWithT(s.t), client.ObjectKeyFromObject(s.pool)
+	r := &pools.Reconciler{Client: s.Client, Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(now), ScheduledPools: true}
+	for range 5 { // Each write would trigger another reconcile.
+		g.Expect(r.Reconcile(s.t.Context(), ctrl.Request{NamespacedName: key})).Error().NotTo(HaveOccurred())
+	}
+	g.Expect(s.Get(s.t.Context(), key, s.pool)).To(Succeed())
+	size := fmt.Sprint(*s.pool.Spec.Replicas)
+	if upper, found := s.pool.Annotations[clusterv1.AutoscalerMaxSizeAnnotation]; found {
+		size += fmt.Sprintf(" in %s-%s", s.pool.Annotations[clusterv1.AutoscalerMinSizeAnnotation], upper)
+	}
+	return size
+}
+
+func TestReconcilerWakesAHibernatedPoolOfARelease(t *testing.T) {
+	g, s := NewWithT(t), loadPool(t, "hibernated")
+	stored := maps.Clone(s.pool.Annotations)
+	g.Expect(s.sizeAt(closed.Add(time.Hour))).To(Equal("0 in 0-0"))
+	for _, key := range []string{"5spot.finos.org/saved-replicas", "5spot.finos.org/saved-bounds", "5spot.finos.org/scheduled-replicas"} {
+		g.Expect(s.pool.Annotations).To(HaveKeyWithValue(key, stored[key]), "a rollback needs this annotation")
+	}
+	g.Expect(s.sizeAt(nextWindow)).To(HavePrefix("3 in 1-"))
+	g.Expect(s.sizeAt(nextWindow.Add(time.Hour))).To(Equal("3 in 1-5"))
+}
+
+func TestReconcilerRestoresAnUnscheduledPoolOfARelease(t *testing.T) {
+	g, s := NewWithT(t), loadPool(t, "hibernated")
+	g.Expect(s.Delete(t.Context(), s.schedule)).To(Succeed())
+	s.sizeAt(closed.Add(time.Hour))
+	g.Expect(s.sizeAt(closed.Add(2 * time.Hour))).To(Equal("3 in 1-5"))
+	g.Expect(s.pool.Annotations).NotTo(HaveKey(HavePrefix("5spot.finos.org/")))
+}
+
+func TestReconcilerContinuesTheGracePeriodOfARelease(t *testing.T) {
+	machines := []client.Object{readStored(t, "closing-machine-1", &clusterv1.Machine{}), readStored(t, "closing-machine-2", &clusterv1.Machine{})}
+	g, s := NewWithT(t), loadPool(t, "closing", machines...)
+	g.Expect(s.sizeAt(closed.Add(time.Hour - time.Second))).To(Equal("2"))
+	for _, stored := range machines {
+		current := &clusterv1.Machine{}
+		g.Expect(s.Get(t.Context(), client.ObjectKeyFromObject(stored), current)).To(Succeed())
+		g.Expect(current.Annotations).To(Equal(stored.GetAnnotations()), "the Node stays closed and waits for its Pod")
+	}
+	g.Expect(s.sizeAt(closed.Add(time.Hour))).To(Equal("0"))
+	g.Expect(s.sizeAt(nextWindow)).To(Equal("2"))
+}
