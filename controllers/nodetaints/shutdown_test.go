@@ -39,18 +39,18 @@ func onSundays() *v1alpha1.ScheduledMachine {
 	}
 }
 
-func TestIdleShutdownSince(t *testing.T) {
+func TestIdleCheckRunsOnlyDuringTheGracePeriod(t *testing.T) {
 	since := time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC) // A Tuesday.
 	for name, row := range map[string]struct {
 		is     func(inputs.Objects)
 		closes bool
 	}{
-		"its grace runs":        {func(inputs.Objects) {}, true},
-		"nobody asked for it":   {func(objects inputs.Objects) { objects.ScheduledMachine.Spec.ShutdownWhenIdle = false }, false},
-		"the grace is to begin": {func(objects inputs.Objects) { objects.Machine.Annotations = nil }, false},
-		"the window is open":    {func(objects inputs.Objects) { objects.ScheduledMachine.Spec.Schedule.DaysOfWeek = []string{"tue"} }, false},
-		"killSwitch":            {func(objects inputs.Objects) { objects.ScheduledMachine.Spec.KillSwitch = true }, false},
-		"the Machine is going":  {func(objects inputs.Objects) { objects.Machine.DeletionTimestamp = &metav1.Time{Time: since} }, false},
+		"the grace period is running":          {func(inputs.Objects) {}, true},
+		"shutdownWhenIdle is false":            {func(objects inputs.Objects) { objects.ScheduledMachine.Spec.ShutdownWhenIdle = false }, false},
+		"the grace period is not recorded yet": {func(objects inputs.Objects) { objects.Machine.Annotations = nil }, false},
+		"the window is open":                   {func(objects inputs.Objects) { objects.ScheduledMachine.Spec.Schedule.DaysOfWeek = []string{"tue"} }, false},
+		"killSwitch":                           {func(objects inputs.Objects) { objects.ScheduledMachine.Spec.KillSwitch = true }, false},
+		"the Machine is terminating":           {func(objects inputs.Objects) { objects.Machine.DeletionTimestamp = &metav1.Time{Time: since} }, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			sm := onSundays()

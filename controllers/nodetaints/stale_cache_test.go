@@ -45,20 +45,20 @@ func TestIsCacheOutdated(t *testing.T) {
 		happened func(*v1alpha1.ScheduledMachine, *clusterv1.Machine)
 		want     bool
 	}{
-		"nothing":                       {func(*v1alpha1.ScheduledMachine, *clusterv1.Machine) {}, false},
-		"a label, which is no new spec": {func(sm *v1alpha1.ScheduledMachine, _ *clusterv1.Machine) { sm.Labels = map[string]string{"a": "b"} }, false},
-		"an edit of the spec":           {func(sm *v1alpha1.ScheduledMachine, _ *clusterv1.Machine) { sm.Generation++ }, true},
-		"made again under its name":     {func(sm *v1alpha1.ScheduledMachine, _ *clusterv1.Machine) { sm.UID = "2" }, true},
+		"nothing changed":                    {func(*v1alpha1.ScheduledMachine, *clusterv1.Machine) {}, false},
+		"only a label changed":               {func(sm *v1alpha1.ScheduledMachine, _ *clusterv1.Machine) { sm.Labels = map[string]string{"a": "b"} }, false},
+		"an edit of the spec":                {func(sm *v1alpha1.ScheduledMachine, _ *clusterv1.Machine) { sm.Generation++ }, true},
+		"the ScheduledMachine was recreated": {func(sm *v1alpha1.ScheduledMachine, _ *clusterv1.Machine) { sm.UID = "2" }, true},
 		"paused": {func(sm *v1alpha1.ScheduledMachine, _ *clusterv1.Machine) {
 			sm.Annotations = map[string]string{clusterv1.PausedAnnotation: ""}
 		}, true},
-		"its grace began": {func(_ *v1alpha1.ScheduledMachine, m *clusterv1.Machine) {
+		"the grace period started": {func(_ *v1alpha1.ScheduledMachine, m *clusterv1.Machine) {
 			m.Annotations = map[string]string{v1alpha1.ShutdownSinceAnnotation: "2026-01-01T00:00:00Z"}
 		}, true},
-		"the Machine is another":            {func(_ *v1alpha1.ScheduledMachine, m *clusterv1.Machine) { m.UID = "2" }, true},
-		"the Machine is gone":               {func(_ *v1alpha1.ScheduledMachine, m *clusterv1.Machine) { m.Name = "other" }, true},
-		"the ScheduledMachine is gone":      {func(sm *v1alpha1.ScheduledMachine, _ *clusterv1.Machine) { sm.Name = "other" }, true},
-		"the schedule wants it gone by now": {func(sm *v1alpha1.ScheduledMachine, _ *clusterv1.Machine) { sm.Spec.KillSwitch = true }, true},
+		"the Machine was recreated":    {func(_ *v1alpha1.ScheduledMachine, m *clusterv1.Machine) { m.UID = "2" }, true},
+		"the Machine is gone":          {func(_ *v1alpha1.ScheduledMachine, m *clusterv1.Machine) { m.Name = "other" }, true},
+		"the ScheduledMachine is gone": {func(sm *v1alpha1.ScheduledMachine, _ *clusterv1.Machine) { sm.Name = "other" }, true},
+		"killSwitch was set":           {func(sm *v1alpha1.ScheduledMachine, _ *clusterv1.Machine) { sm.Spec.KillSwitch = true }, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			sm, machine := cached.ScheduledMachine.DeepCopy(), cached.Machine.DeepCopy()

@@ -43,7 +43,7 @@ func updateFailed(o *observed) {
 func justRestored(o *observed) { o.children.Infrastructure.SetCreationTimestamp(metav1.NewTime(noon)) }
 
 // The table lists each state of a ScheduledMachine with the expected action.
-func TestDecide(t *testing.T) {
+func TestDecideChoosesTheActionForEachState(t *testing.T) {
 	const waits, deleting, shutsDown = v1alpha1.WaitingForPreviousReason, v1alpha1.MachineDeletingReason, v1alpha1.WaitingForShutdownGraceReason
 	for _, row := range []struct {
 		there  string
@@ -51,16 +51,16 @@ func TestDecide(t *testing.T) {
 		do     action
 		reason string // of the wait
 	}{
-		{"open: nothing", newObserved(schedule.On), actionCreate, ""},
-		{"open: its objects, as the spec has them", newObserved(schedule.On, withChildren), actionCreate, ""},
-		{"open: an object of another spec", newObserved(schedule.On, withChildren, outdatedInfrastructure), actionDeleteChildren, waits},
-		{"open: an object that is going", newObserved(schedule.On, withChildren, terminatingBootstrap), actionNone, waits},
-		{"open: what the last Machine left", newObserved(schedule.On, func(o *observed) { o.leftover = "Secret worker" }), actionNone, waits},
-		{"open: a stranger of the name", newObserved(schedule.On, withNameConflict), actionNone, ""},
-		{"open: it cannot be told", newObserved(schedule.On, withReadError), actionNone, ""},
-		{"open: its Machine", newObserved(schedule.On, running), actionNone, ""},
-		{"open: its Machine, not as the spec has it", newObserved(schedule.On, running, shortDrainTimeout), actionUpdateMachine, ""},
-		{"open: its Machine, which an object is missing of", newObserved(schedule.On, running, func(o *observed) {
+		{"open: no objects exist", newObserved(schedule.On), actionCreate, ""},
+		{"open: up-to-date objects without a Machine", newObserved(schedule.On, withChildren), actionCreate, ""},
+		{"open: an outdated infrastructure object", newObserved(schedule.On, withChildren, outdatedInfrastructure), actionDeleteChildren, waits},
+		{"open: a terminating bootstrap object", newObserved(schedule.On, withChildren, terminatingBootstrap), actionNone, waits},
+		{"open: a leftover Secret", newObserved(schedule.On, func(o *observed) { o.leftover = "Secret worker" }), actionNone, waits},
+		{"open: a name conflict", newObserved(schedule.On, withNameConflict), actionNone, ""},
+		{"open: a read error", newObserved(schedule.On, withReadError), actionNone, ""},
+		{"open: an up-to-date Machine", newObserved(schedule.On, running), actionNone, ""},
+		{"open: a Machine with an outdated timeout", newObserved(schedule.On, running, shortDrainTimeout), actionUpdateMachine, ""},
+		{"open: a new Machine without its bootstrap object", newObserved(schedule.On, running, func(o *observed) {
 			o.machine.Status.Initialization.InfrastructureProvisioned, o.children.Bootstrap = nil, nil
 		}), actionCreate, ""},
 		{"open: its Machine, moved after its host was gone", newObserved(schedule.On, running, func(o *observed) {
@@ -79,11 +79,11 @@ func TestDecide(t *testing.T) {
 		{"open: no host, and a webhook changed the failure domain", newObserved(schedule.On, inZone("a"), provisioning, checked(), func(o *observed) {
 			o.machine.Spec.FailureDomain = "b"
 		}), actionNone, ""},
-		{"open: the last Machine, going", newObserved(schedule.On, terminating), actionNone, deleting},
-		{"open: the last Machine, going, with another bound", newObserved(schedule.On, terminating, shortDrainTimeout), actionUpdateMachine, deleting},
+		{"open: a terminating Machine", newObserved(schedule.On, terminating), actionNone, deleting},
+		{"open: a terminating Machine with an outdated timeout", newObserved(schedule.On, terminating, shortDrainTimeout), actionUpdateMachine, deleting},
 
-		{"closed: nothing", newObserved(schedule.Off), actionNone, ""},
-		{"closed: its objects", newObserved(schedule.Off, withChildren), actionDeleteChildren, waits},
+		{"closed: no objects exist", newObserved(schedule.Off), actionNone, ""},
+		{"closed: objects without a Machine", newObserved(schedule.Off, withChildren), actionDeleteChildren, waits},
 		{"closed: the grace period starts", newObserved(schedule.Off, running), actionRecordShutdown, shutsDown},
 		{"closed: the grace period continues", newObserved(schedule.Off, running, shutdownRecorded), actionNone, shutsDown},
 		{"closed: a hook is added during the grace period", newObserved(schedule.Off, running, shutdownRecorded, withHook), actionUpdateMachine, shutsDown},
@@ -97,13 +97,13 @@ func TestDecide(t *testing.T) {
 		{"closed: objects were restored before their Machine", newObserved(schedule.Off, withChildren, justRestored), actionNone, waits},
 		{"closed: the Machine of restored objects never arrives", newObserved(schedule.Off, withChildren, justRestored, after(restoreTime)), actionDeleteChildren, waits},
 		{"closed: an unhealthy Machine in its grace period", newObserved(schedule.Off, unhealthy), actionDeleteMachine, deleting},
-		{"closed: its Machine, after the grace", newObserved(schedule.Off, running, gracePeriodExpired), actionDeleteMachine, deleting},
-		{"closed: its Machine, going", newObserved(schedule.Off, terminating), actionNone, deleting},
-		{"closed: a stranger of the name", newObserved(schedule.Off, withNameConflict), actionNone, ""},
+		{"closed: the grace period has expired", newObserved(schedule.Off, running, gracePeriodExpired), actionDeleteMachine, deleting},
+		{"closed: a terminating Machine", newObserved(schedule.Off, terminating), actionNone, deleting},
+		{"closed: a name conflict", newObserved(schedule.Off, withNameConflict), actionNone, ""},
 
 		{"killed: its Machine", newObserved(schedule.Gone, running), actionDeleteMachine, deleting},
-		{"killed: nothing", newObserved(schedule.Gone), actionNone, ""},
-		{"deleted: nothing", newObserved(schedule.Gone, deleted), actionRemoveFinalizer, ""},
+		{"killed: no objects exist", newObserved(schedule.Gone), actionNone, ""},
+		{"deleted: no objects exist", newObserved(schedule.Gone, deleted), actionRemoveFinalizer, ""},
 		{"deleted: its Machine", newObserved(schedule.Gone, deleted, running), actionDeleteMachine, deleting},
 		{"deleted with --cascade=orphan: its Machine", newObserved(schedule.Gone, deleted, running, func(o *observed) {
 			o.sm.Finalizers = append(o.sm.Finalizers, "orphan")
@@ -111,8 +111,8 @@ func TestDecide(t *testing.T) {
 		{"deleted, with only another finalizer left: its orphaned Machine", newObserved(schedule.Gone, deleted, running, func(o *observed) {
 			o.sm.Finalizers = []string{"example.com/backup"}
 		}), actionNone, ""},
-		{"deleted: it cannot be told", newObserved(schedule.Gone, deleted, withReadError), actionNone, ""},
-		{"deleted: a stranger of the name", newObserved(schedule.Gone, deleted, withNameConflict), actionRemoveFinalizer, ""},
+		{"deleted: a read error", newObserved(schedule.Gone, deleted, withReadError), actionNone, ""},
+		{"deleted: a name conflict", newObserved(schedule.Gone, deleted, withNameConflict), actionRemoveFinalizer, ""},
 
 		{"its Cluster is being deleted: its Machine", newObserved(schedule.WithCluster, running), actionNone, deleting},
 		{"its Cluster is being deleted: its Machine, which the Cluster does not own", newObserved(schedule.WithCluster, running, func(o *observed) {
@@ -122,7 +122,7 @@ func TestDecide(t *testing.T) {
 		{"its Cluster is being deleted: its objects", newObserved(schedule.WithCluster, withChildren), actionDeleteChildren, waits},
 
 		{"disabled or invalid: its Machine", newObserved(schedule.Keep, running), actionNone, ""},
-		{"disabled or invalid: its Machine, not as the spec has it", newObserved(schedule.Keep, running, shortDrainTimeout), actionNone, ""},
+		{"disabled or invalid: a Machine with an outdated timeout", newObserved(schedule.Keep, running, shortDrainTimeout), actionNone, ""},
 		{"disabled or invalid: its objects", newObserved(schedule.Keep, withChildren), actionNone, ""},
 	} {
 		t.Run(row.there, func(t *testing.T) {

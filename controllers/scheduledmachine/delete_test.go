@@ -135,10 +135,10 @@ func TestActKeepsFinalizerWhileObjectsExist(t *testing.T) {
 		left []client.Object
 		gone bool
 	}{
-		"nothing":                      {nil, true},
-		"its Machine":                  {[]client.Object{owned(&clusterv1.Machine{}, sm)}, false},
-		"its infrastructure":           {[]client.Object{owned(newHost(), sm)}, false},
-		"those of an earlier namesake": {[]client.Object{owned(&clusterv1.Machine{}, earlier), owned(newHost(), earlier)}, true},
+		"no objects remain":  {nil, true},
+		"its Machine":        {[]client.Object{owned(&clusterv1.Machine{}, sm)}, false},
+		"its infrastructure": {[]client.Object{owned(newHost(), sm)}, false},
+		"the objects of an earlier ScheduledMachine with this name": {[]client.Object{owned(&clusterv1.Machine{}, earlier), owned(newHost(), earlier)}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -162,11 +162,11 @@ func TestDeleteIfClusterGone(t *testing.T) {
 		another bool // Cluster of that name, which the cache does not show yet.
 		goes    bool
 	}{
-		"it had it":                             {&v1alpha1.ClusterReference{Name: "prod", ScheduledMachineUID: "1"}, false, true},
-		"it never had one":                      {nil, false, false},
-		"its status was restored with it":       {&v1alpha1.ClusterReference{Name: "prod", ScheduledMachineUID: "0"}, false, false},
-		"its spec was edited to name this one":  {&v1alpha1.ClusterReference{Name: "test", ScheduledMachineUID: "1"}, false, false},
-		"there is another of that name already": {&v1alpha1.ClusterReference{Name: "prod", ScheduledMachineUID: "1"}, true, false},
+		"the Cluster was deleted":         {&v1alpha1.ClusterReference{Name: "prod", ScheduledMachineUID: "1"}, false, true},
+		"the Cluster never existed":       {nil, false, false},
+		"its status was restored with it": {&v1alpha1.ClusterReference{Name: "prod", ScheduledMachineUID: "0"}, false, false},
+		"clusterName was changed":         {&v1alpha1.ClusterReference{Name: "test", ScheduledMachineUID: "1"}, false, false},
+		"the Cluster was recreated":       {&v1alpha1.ClusterReference{Name: "prod", ScheduledMachineUID: "1"}, true, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)

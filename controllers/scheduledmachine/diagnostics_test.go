@@ -46,24 +46,24 @@ func TestMachineReadyDiagnostics(t *testing.T) {
 		message string
 		next    time.Time
 	}{
-		"nothing": {func(*clusterv1.Machine) {}, ready, time.Time{}},
-		"a final failure, as providers of the v1beta1 contract tell it": {func(m *clusterv1.Machine) {
+		"no known cause": {func(*clusterv1.Machine) {}, ready, time.Time{}},
+		"a v1beta1 failureMessage": {func(m *clusterv1.Machine) {
 			m.Status.Deprecated = &clusterv1.MachineDeprecatedStatus{V1Beta1: &clusterv1.MachineV1Beta1DeprecatedStatus{FailureMessage: ptr.To(failure)}}
 		}, ready + "\n* " + failure, time.Time{}},
-		"that the bootstrap provider is at work": {silent(time.Minute), ready, now.Add(time.Minute)},
-		"that it does not come to an end": {silent(2 * time.Minute), ready +
+		"bootstrap data is pending": {silent(time.Minute), ready, now.Add(time.Minute)},
+		"bootstrap data is overdue": {silent(2 * time.Minute), ready +
 			"\n* There is no bootstrap data after 2 minutes: check the status of KubeadmConfig worker, and search the bootstrap provider's logs for its name", time.Time{}},
-		"that it came to an end": {func(m *clusterv1.Machine) {
+		"bootstrap data exists": {func(m *clusterv1.Machine) {
 			silent(time.Hour)(m)
 			m.Status.Initialization.BootstrapDataSecretCreated = ptr.To(true)
 		}, ready, time.Time{}},
-		"that its host was deleted": {func(m *clusterv1.Machine) {
+		"the host was deleted": {func(m *clusterv1.Machine) {
 			m.Status.Initialization.InfrastructureProvisioned = ptr.To(true)
 			conditions.Set(m, metav1.Condition{Type: clusterv1.MachineInfrastructureReadyCondition, Status: metav1.ConditionFalse, Reason: clusterv1.MachineInfrastructureDeletedReason})
 		}, ready + "\n* The bootstrap or infrastructure object was deleted and cannot be recreated", time.Time{}},
-		"that its Node is silent":             {unreachableNode(time.Minute, now), ready, now.Add(4 * time.Minute)},
-		"that its Node is lost, and for good": {unreachableNode(5*time.Minute, now), ready + "\n* The Node is lost, and no MachineHealthCheck covers", time.Time{}},
-		"that somebody looks after its Node": {func(m *clusterv1.Machine) {
+		"the Node has just become unreachable":          {unreachableNode(time.Minute, now), ready, now.Add(4 * time.Minute)},
+		"the Node is lost without a MachineHealthCheck": {unreachableNode(5*time.Minute, now), ready + "\n* The Node is lost, and no MachineHealthCheck covers", time.Time{}},
+		"a MachineHealthCheck covers the lost Node": {func(m *clusterv1.Machine) {
 			unreachableNode(time.Hour, now)(m)
 			conditions.Set(m, metav1.Condition{Type: clusterv1.MachineHealthCheckSucceededCondition, Status: metav1.ConditionTrue})
 		}, ready, time.Time{}},

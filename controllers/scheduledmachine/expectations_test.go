@@ -38,12 +38,12 @@ func TestExpectationsAreClearedByMachineEvents(t *testing.T) {
 		happens          func(u expectations)
 		making, deleting bool
 	}{
-		{"nothing", func(expectations) {}, true, true},
-		{"it is there", func(u expectations) { u.clearOnMachineEvents().Create(event.CreateEvent{Object: machine}) }, false, true},
-		{"it changed", func(u expectations) {
+		{"no event", func(expectations) {}, true, true},
+		{"a create event", func(u expectations) { u.clearOnMachineEvents().Create(event.CreateEvent{Object: machine}) }, false, true},
+		{"an update event", func(u expectations) {
 			u.clearOnMachineEvents().Update(event.UpdateEvent{ObjectOld: machine, ObjectNew: machine})
 		}, false, true},
-		{"it is gone", func(u expectations) { u.clearOnMachineEvents().Delete(event.DeleteEvent{Object: machine}) }, false, false},
+		{"a delete event", func(u expectations) { u.clearOnMachineEvents().Delete(event.DeleteEvent{Object: machine}) }, false, false},
 	} {
 		t.Run(row.what, func(t *testing.T) {
 			g := NewWithT(t)

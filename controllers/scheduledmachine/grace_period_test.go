@@ -33,7 +33,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
-func TestShutdownSince(t *testing.T) {
+func TestGracePeriodStartsAtTheTransitionOrTheEdit(t *testing.T) {
 	edge, later := noon.Add(-time.Hour), noon.Add(time.Hour)
 	for _, row := range []struct {
 		name       string
@@ -47,15 +47,15 @@ func TestShutdownSince(t *testing.T) {
 	}{
 		{"the clock ended the window", "", edge, 7, &edge, edge, false},
 		{"several windows ended while no manager ran", "", edge, 7, ptr.To(edge.Add(-48 * time.Hour)), edge, false},
-		{"the clock ended it while nobody looked, status lost in a move, which makes a first generation", "", edge, 1, nil, noon, false},
-		{"an edit ended it, or an override: the schedule's own edge may be long past", "", edge, 7, &later, noon, false},
-		{"an override ended, and is gone", "", edge, 7, ptr.To(noon.Add(-time.Minute)), noon.Add(-time.Minute), false},
-		{"an edit ended it before status told of anything", "", edge, 2, nil, noon, false},
-		{"the schedule has no edge in the past", "", time.Time{}, 7, &later, noon, false},
+		{"a move lost the status", "", edge, 1, nil, noon, false},
+		{"an edit or override closed the window", "", edge, 7, &later, noon, false},
+		{"an override expired and was deleted", "", edge, 7, ptr.To(noon.Add(-time.Minute)), noon.Add(-time.Minute), false},
+		{"an edit closed the window before the first status", "", edge, 2, nil, noon, false},
+		{"the schedule has no past transition", "", time.Time{}, 7, &later, noon, false},
 		{"recorded", "2026-12-01T11:58:00Z", edge, 7, &later, noon.Add(-2 * time.Minute), true},
 		{"recorded in the future: the clock was set back", "2026-12-01T13:00:00Z", edge, 7, &edge, noon, false},
-		{"recorded in a grace that is long over, as a backup has it", "2026-11-30T11:58:00Z", edge, 1, nil, noon, false},
-		{"recorded as garbage", "yesterday", edge, 7, &edge, edge, false},
+		{"recorded in an earlier shutdown and restored from a backup", "2026-11-30T11:58:00Z", edge, 1, nil, noon, false},
+		{"the annotation is invalid", "yesterday", edge, 7, &edge, edge, false},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -95,7 +95,7 @@ func TestShutdownSinceIgnoresTimesBeforeMissedWindow(t *testing.T) {
 	}
 }
 
-func TestShutdownWithInvalidTaint(t *testing.T) {
+func TestMachineShutsDownOnScheduleDespiteAnInvalidTaint(t *testing.T) {
 	g, o := NewWithT(t), newObserved(schedule.On, running)
 	sm := o.sm
 	sm.Spec.Schedule = v1alpha1.Schedule{DaysOfWeek: []string{"mon-sun"}, HoursOfDay: []string{"9-11", "13"}}

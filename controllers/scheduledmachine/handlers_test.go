@@ -42,10 +42,10 @@ func TestOnlyStatusChanged(t *testing.T) {
 		change func(*v1alpha1.ScheduledMachine)
 		behind bool
 	}{
-		{"an echo of a status write", set(v1alpha1.ReadyCondition, metav1.ConditionTrue, v1alpha1.MachineReadyReason), true},
+		{"a status update", set(v1alpha1.ReadyCondition, metav1.ConditionTrue, v1alpha1.MachineReadyReason), true},
 		{"an edit", func(sm *v1alpha1.ScheduledMachine) { sm.Generation++ }, false},
 		{"an annotation", func(sm *v1alpha1.ScheduledMachine) { sm.Annotations = map[string]string{"a": "b"} }, false},
-		{"it is paused no more", set(clusterv1.PausedCondition, metav1.ConditionFalse, clusterv1.NotPausedReason), false},
+		{"the end of a pause", set(clusterv1.PausedCondition, metav1.ConditionFalse, clusterv1.NotPausedReason), false},
 	} {
 		t.Run(row.what, func(t *testing.T) {
 			before := &v1alpha1.ScheduledMachine{}

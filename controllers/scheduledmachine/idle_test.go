@@ -54,16 +54,16 @@ func TestDecideWithShutdownWhenIdle(t *testing.T) {
 		does action
 		says string
 	}{
-		{"nobody asked for it", newObserved(schedule.Off, running, shutdownRecorded, found(0, since)), actionNone, "Machine worker will be deleted at 2026-12-01T12:04:00Z unless the window opens again"},
-		{"nobody has looked yet", newObserved(schedule.Off, running, asked), actionNone, waits + "for the Pods on the Node to be counted"},
-		{"a Pod works", newObserved(schedule.Off, running, asked, found(1, since)), actionNone, waits + "for Pod jobs/a"},
-		{"several do", newObserved(schedule.Off, running, asked, found(3, since)), actionNone, waits + "for Pod jobs/a and 2 more"},
-		{"none did in an earlier shutdown", newObserved(schedule.Off, running, asked, found(0, since.Add(-24*time.Hour))), actionNone, waits + "for the Pods on the Node to be counted"},
-		{"none does", newObserved(schedule.Off, running, asked, found(0, since)), actionDeleteMachine, deletes},
+		{"shutdownWhenIdle is false", newObserved(schedule.Off, running, shutdownRecorded, found(0, since)), actionNone, "Machine worker will be deleted at 2026-12-01T12:04:00Z unless the window opens again"},
+		{"the Pods are not counted yet", newObserved(schedule.Off, running, asked), actionNone, waits + "for the Pods on the Node to be counted"},
+		{"one Pod runs", newObserved(schedule.Off, running, asked, found(1, since)), actionNone, waits + "for Pod jobs/a"},
+		{"several Pods run", newObserved(schedule.Off, running, asked, found(3, since)), actionNone, waits + "for Pod jobs/a and 2 more"},
+		{"the count is from an earlier shutdown", newObserved(schedule.Off, running, asked, found(0, since.Add(-24*time.Hour))), actionNone, waits + "for the Pods on the Node to be counted"},
+		{"the Node is idle", newObserved(schedule.Off, running, asked, found(0, since)), actionDeleteMachine, deletes},
 		{"there is no host", newObserved(schedule.Off, running, asked, withoutNodeRef("", "")), actionDeleteMachine, deletes},
 		{"the host has not joined", newObserved(schedule.Off, running, asked, withoutNodeRef("host://1", "Waiting for a Node with spec.providerID host://1 to exist")), actionDeleteMachine, deletes},
 		{"the status was lost in a move", newObserved(schedule.Off, running, asked, withoutNodeRef("host://1", "")), actionNone, waits + "for the Pods on the Node to be counted"},
-		{"none does, and the window is open", newObserved(schedule.On, running, asked, found(0, since)), actionRecordShutdown, ""},
+		{"the Node is idle in an open window", newObserved(schedule.On, running, asked, found(0, since)), actionRecordShutdown, ""},
 		{"the workload cluster refuses the check", newObserved(schedule.Off, running, asked, func(o *observed) {
 			conditions.Set(o.sm, newCondition(v1alpha1.IdleCheckFailedCondition, metav1.ConditionTrue, v1alpha1.IdleCheckFailedReason, "Forbidden"))
 		}), actionNone, waits + "for the Pods on the Node to be counted. Forbidden"},

@@ -50,7 +50,7 @@ func TestLatenessIncludesChildCreation(t *testing.T) {
 }
 
 // Lateness is only measured for transitions that the status predicted.
-func TestScheduledActionTime(t *testing.T) {
+func TestLatenessIsMeasuredOnlyForAnnouncedTransitions(t *testing.T) {
 	edge, never := noon.Add(-time.Hour), time.Time{}
 	for _, row := range []struct {
 		name      string
@@ -59,7 +59,7 @@ func TestScheduledActionTime(t *testing.T) {
 		due       time.Time
 	}{
 		{"the window opened", schedule.On, edge, edge},
-		{"several did while no manager ran", schedule.On, edge.Add(-24 * time.Hour), edge},
+		{"several windows opened while the manager was down", schedule.On, edge.Add(-24 * time.Hour), edge},
 		{"an override ended, or the Machine was deleted, within the window", schedule.On, edge.Add(24 * time.Hour), never},
 		{"it was created within its window", schedule.On, never, never},
 		{"the window closed", schedule.Off, edge, edge.Add(time.Minute)},

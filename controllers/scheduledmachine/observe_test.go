@@ -74,7 +74,7 @@ func TestReadObjectsReturnsStableError(t *testing.T) {
 }
 
 // The Talos provider would reuse a leftover Secret for the next Machine, and Metal3 a leftover claim.
-func TestFindLeftover(t *testing.T) {
+func TestFindLeftoverNamesObjectsOfThePreviousMachine(t *testing.T) {
 	const infrastructure = "infrastructure.cluster.x-k8s.io"
 	named := metav1.ObjectMeta{Namespace: "team", Name: "worker"}
 	claim := schema.GroupVersionKind{Group: infrastructure, Version: "v1beta1", Kind: "Metal3DataClaim"}
@@ -99,13 +99,13 @@ func TestFindLeftover(t *testing.T) {
 		left client.Object
 		says string
 	}{
-		{"nothing", newObserved(schedule.On), nil, ""},
+		{"no leftover", newObserved(schedule.On), nil, ""},
 		{"its Secret", newObserved(schedule.On), secret, "Secret worker"},
 		{"the Secret of the present object", newObserved(schedule.On, withChildren, func(o *observed) { o.children.Bootstrap.SetUID("gone") }), secret, ""},
-		{"a Secret that nobody will delete", newObserved(schedule.On), restored, ""},
+		{"a restored Secret without owners", newObserved(schedule.On), restored, ""},
 		{"its claim", newObserved(schedule.On, metal3), claimed, "Metal3DataClaim worker"},
 		{"the claim of the present object", newObserved(schedule.On, metal3, withChildren), claimed, ""},
-		{"a claim that its provider does not know", newObserved(schedule.On), claimed, ""},
+		{"a claim of another provider", newObserved(schedule.On), claimed, ""},
 	} {
 		t.Run(row.what, func(t *testing.T) {
 			g := NewWithT(t)

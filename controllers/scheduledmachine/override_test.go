@@ -46,11 +46,11 @@ func TestReconcileOverrideDeletesExpiredOverride(t *testing.T) {
 		meanwhile     func(*v1alpha1.ScheduleOverride)
 		there, itsOwn bool
 	}{
-		{"it has", noon, false, nil, false, false},
-		{"it has, and says since when the grace counts", noon, true, nil, true, true},
-		{"it has, and was changed meanwhile", noon, false, changed, true, false},
-		{"it has not", noon.Add(time.Second), false, nil, true, true},
-		{"it has not, and was changed meanwhile", noon.Add(time.Second), false, changed, true, false},
+		{"expired", noon, false, nil, false, false},
+		{"expired during a shutdown", noon, true, nil, true, true},
+		{"expired but edited concurrently", noon, false, changed, true, false},
+		{"in effect", noon.Add(time.Second), false, nil, true, true},
+		{"in effect and edited concurrently", noon.Add(time.Second), false, changed, true, false},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -67,7 +67,7 @@ func TestReconcileOverrideDeletesExpiredOverride(t *testing.T) {
 				g.Expect(r.Client.Update(t.Context(), now)).To(Succeed())
 			}
 			g.Expect(r.reconcileOverride(t.Context(), s)).To(Succeed())
-			g.Expect(s.refreshAt.IsZero()).To(Equal(row.end.Equal(noon)), "its end may be no edge")
+			g.Expect(s.refreshAt.IsZero()).To(Equal(row.end.Equal(noon)), "the expiry need not be a transition")
 			err := r.Client.Get(t.Context(), client.ObjectKeyFromObject(now), now)
 			g.Expect(client.IgnoreNotFound(err)).To(Succeed())
 			g.Expect(err == nil).To(Equal(row.there))
@@ -96,5 +96,5 @@ func TestReconcileOverrideRequeuesAtSharedOverrideExpiry(t *testing.T) {
 	g, s, end := NewWithT(t), newStatusBuilder(newObserved(schedule.On), step{}, nil), noon.Add(time.Second)
 	s.inputs.SharedOverride = overrideUntil(end)
 	g.Expect((&Reconciler{}).reconcileOverride(t.Context(), s)).To(Succeed())
-	g.Expect(s.refreshAt).To(BeTemporally("==", end), "it may be no edge")
+	g.Expect(s.refreshAt).To(BeTemporally("==", end), "the expiry need not be a transition")
 }

@@ -48,14 +48,14 @@ func TestOwnershipWithoutOwnerReferences(t *testing.T) {
 		// whether it is ours as a Machine, and as the child of a Machine with the UID 2
 		machine, child bool
 	}{
-		"nobody has it":                     {labelled("prod", "worker"), nil, true, true},
-		"the Cluster adopted it":            {labelled("prod", "worker"), owners{owner("cluster.x-k8s.io", "Cluster", "3", false)}, true, true},
-		"our Machine has it":                {labelled("prod", "worker"), owners{owner("cluster.x-k8s.io", "Machine", "2", true)}, false, true},
-		"another controller has it":         {labelled("prod", "worker"), owners{owner("cluster.x-k8s.io", "MachineSet", "4", true)}, false, false},
-		"an earlier ScheduledMachine's":     {labelled("prod", "worker"), owners{owner("5spot.finos.org", "ScheduledMachine", "0", false)}, false, false},
-		"of another ScheduledMachine":       {labelled("prod", "other"), nil, false, false},
-		"of a namesake for another Cluster": {labelled("test", "worker"), nil, false, false},
-		"it merely bears the name":          {nil, nil, false, false},
+		"no owner":                              {labelled("prod", "worker"), nil, true, true},
+		"the Cluster adopted it":                {labelled("prod", "worker"), owners{owner("cluster.x-k8s.io", "Cluster", "3", false)}, true, true},
+		"controlled by the Machine":             {labelled("prod", "worker"), owners{owner("cluster.x-k8s.io", "Machine", "2", true)}, false, true},
+		"controlled by a MachineSet":            {labelled("prod", "worker"), owners{owner("cluster.x-k8s.io", "MachineSet", "4", true)}, false, false},
+		"owned by an earlier ScheduledMachine":  {labelled("prod", "worker"), owners{owner("5spot.finos.org", "ScheduledMachine", "0", false)}, false, false},
+		"labelled for another ScheduledMachine": {labelled("prod", "other"), nil, false, false},
+		"labelled for another Cluster":          {labelled("test", "worker"), nil, false, false},
+		"no labels":                             {nil, nil, false, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -66,7 +66,7 @@ func TestOwnershipWithoutOwnerReferences(t *testing.T) {
 
 			o := observed{sm: sm, machine: &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{UID: "2"}}}
 			child := &metav1.ObjectMeta{Name: "worker", Labels: row.labels, OwnerReferences: row.owners}
-			g.Expect(o.ownsChild(child)).To(Equal(name == "our Machine has it"), "without a source hash, only the Machine proves ownership")
+			g.Expect(o.ownsChild(child)).To(Equal(name == "controlled by the Machine"), "without a source hash, only the Machine proves ownership")
 			child.Annotations = map[string]string{v1alpha1.SourceHashAnnotation: "0"}
 			g.Expect(o.ownsChild(child)).To(Equal(row.child))
 		})
@@ -102,14 +102,14 @@ func TestOwnsSecret(t *testing.T) {
 		key     string
 		left    bool
 	}{
-		"of the last bootstrap object":            {owner("KubeadmConfig", "worker"), clusterv1.ClusterSecretType, "prod", "value", true},
-		"of the last, before the kind was edited": {owner("TalosConfig", "worker"), corev1.SecretTypeOpaque, "prod", "value", true},
-		"of another bootstrap object":             {owner("KubeadmConfig", "other"), clusterv1.ClusterSecretType, "prod", "value", false},
-		"of another kind":                         {owner("KubeadmControlPlane", "worker"), clusterv1.ClusterSecretType, "prod", "value", false},
-		"restored without owners":                 {nil, clusterv1.ClusterSecretType, "prod", "value", true},
-		"restored for another Cluster":            {nil, clusterv1.ClusterSecretType, "test", "value", false},
-		"a certificate that a person wrote":       {nil, clusterv1.ClusterSecretType, "prod", "tls.crt", false},
-		"anything else that a person wrote":       {nil, corev1.SecretTypeOpaque, "prod", "value", false},
+		"owned by the previous bootstrap object":           {owner("KubeadmConfig", "worker"), clusterv1.ClusterSecretType, "prod", "value", true},
+		"owned by a bootstrap object of the previous kind": {owner("TalosConfig", "worker"), corev1.SecretTypeOpaque, "prod", "value", true},
+		"owned by another bootstrap object":                {owner("KubeadmConfig", "other"), clusterv1.ClusterSecretType, "prod", "value", false},
+		"owned by another kind":                            {owner("KubeadmControlPlane", "worker"), clusterv1.ClusterSecretType, "prod", "value", false},
+		"restored without owners":                          {nil, clusterv1.ClusterSecretType, "prod", "value", true},
+		"restored for another Cluster":                     {nil, clusterv1.ClusterSecretType, "test", "value", false},
+		"a user's certificate":                             {nil, clusterv1.ClusterSecretType, "prod", "tls.crt", false},
+		"a user's opaque Secret":                           {nil, corev1.SecretTypeOpaque, "prod", "value", false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			secret := &corev1.Secret{Type: row.kind, Data: map[string][]byte{row.key: nil}}

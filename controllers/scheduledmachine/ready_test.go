@@ -82,14 +82,14 @@ func TestReadyAndKstatus(t *testing.T) {
 		tools kstatus.Status
 		turns time.Duration // zero: never by time alone
 	}{
-		{"its Machine is about to be made", nil, "True/Starting", kstatus.CurrentStatus, starts},
+		{"the Machine is about to be created", nil, "True/Starting", kstatus.CurrentStatus, starts},
 		{"its Machine starts", []func(*statusBuilder){made(0, metav1.ConditionFalse)}, "True/Starting", kstatus.CurrentStatus, starts},
 		{"its Node waits for taints", []func(*statusBuilder){made(time.Minute, metav1.ConditionTrue), tainted("False", v1alpha1.NodeNotReadyReason)}, "True/Starting", kstatus.CurrentStatus, starts - time.Minute},
 		{"its Machine does not come up", []func(*statusBuilder){made(starts, metav1.ConditionFalse)}, "False/NodeMissing", kstatus.FailedStatus, 0},
-		{"its provider gave up", []func(*statusBuilder){made(0, metav1.ConditionFalse), func(s *statusBuilder) {
+		{"the provider reports a terminal failure", []func(*statusBuilder){made(0, metav1.ConditionFalse), func(s *statusBuilder) {
 			s.machine.Status.Deprecated = &clusterv1.MachineDeprecatedStatus{V1Beta1: &clusterv1.MachineV1Beta1DeprecatedStatus{FailureMessage: ptr.To("no such flavor")}}
 		}}, "False/NotReady", kstatus.InProgressStatus, starts},
-		{"all is well", []func(*statusBuilder){made(time.Hour, metav1.ConditionTrue), tainted("True", v1alpha1.TaintsAppliedReason)}, "True/Ready", kstatus.CurrentStatus, 0},
+		{"the Machine is Ready and its Node is tainted", []func(*statusBuilder){made(time.Hour, metav1.ConditionTrue), tainted("True", v1alpha1.TaintsAppliedReason)}, "True/Ready", kstatus.CurrentStatus, 0},
 		{"NodeTainted describes the previous generation", []func(*statusBuilder){made(time.Hour, "True"), tainted("True", v1alpha1.TaintsAppliedReason), editSpec},
 			"Unknown/TaintsNotObserved", kstatus.InProgressStatus, 0},
 		{"NodeTainted is stale on a new Machine", []func(*statusBuilder){made(0, "True"), tainted("True", v1alpha1.TaintsAppliedReason), editSpec},
@@ -109,29 +109,29 @@ func TestReadyAndKstatus(t *testing.T) {
 		{"the Node is cordoned", []func(*statusBuilder){made(0, "True"), tainted("True", v1alpha1.TaintsAppliedReason), func(s *statusBuilder) {
 			s.setCondition(newCondition(v1alpha1.NodeCordonedCondition, metav1.ConditionTrue, v1alpha1.NodeCordonedReason, ""))
 		}}, "False/NodeCordoned", kstatus.InProgressStatus, starts},
-		{"a taint is another's", []func(*statusBuilder){made(0, metav1.ConditionTrue), tainted("False", v1alpha1.TaintOwnershipConflictReason)}, "False/TaintOwnershipConflict", kstatus.InProgressStatus, time.Minute},
+		{"a taint is in conflict", []func(*statusBuilder){made(0, metav1.ConditionTrue), tainted("False", v1alpha1.TaintOwnershipConflictReason)}, "False/TaintOwnershipConflict", kstatus.InProgressStatus, time.Minute},
 
-		{"its grace runs", []func(*statusBuilder){closed, made(time.Hour, metav1.ConditionTrue), func(s *statusBuilder) {
+		{"the grace period is running", []func(*statusBuilder){closed, made(time.Hour, metav1.ConditionTrue), func(s *statusBuilder) {
 			s.next = waitFor(v1alpha1.WaitingForShutdownGraceReason, "Machine worker will be deleted later")
 			s.next.requeueAt = s.now.Add(time.Hour)
 		}}, "True/ShuttingDown", kstatus.CurrentStatus, 0},
-		{"its Machine goes", []func(*statusBuilder){going(0)}, "True/ShuttingDown", kstatus.CurrentStatus, drains + starts},
-		{"its Machine does not go", []func(*statusBuilder){going(drains + starts)}, "False/HostNotDeleted", kstatus.FailedStatus, 0},
-		{"it is night", []func(*statusBuilder){closed}, "True/OutOfWindow", kstatus.CurrentStatus, 0},
+		{"the Machine is terminating", []func(*statusBuilder){going(0)}, "True/ShuttingDown", kstatus.CurrentStatus, drains + starts},
+		{"the deletion is overdue", []func(*statusBuilder){going(drains + starts)}, "False/HostNotDeleted", kstatus.FailedStatus, 0},
+		{"the window is closed", []func(*statusBuilder){closed}, "True/OutOfWindow", kstatus.CurrentStatus, 0},
 
-		{"its spec is wrong", []func(*statusBuilder){func(s *statusBuilder) {
+		{"the spec is invalid", []func(*statusBuilder){func(s *statusBuilder) {
 			s.specErrors = field.ErrorList{field.Required(field.NewPath("spec"), "")}
 			s.want, s.reason = schedule.Keep, v1alpha1.InvalidSpecReason
 		}}, "False/InvalidSpec", kstatus.FailedStatus, 0},
 		{"there is no Cluster yet", []func(*statusBuilder){func(s *statusBuilder) { s.want, s.reason = schedule.Keep, v1alpha1.ClusterNotFoundReason }},
 			"False/ClusterNotFound", kstatus.InProgressStatus, time.Minute},
-		{"a template is not there yet", []func(*statusBuilder){func(s *statusBuilder) { s.problem = status.NewProblem(v1alpha1.TemplateNotFoundReason, "because") }},
+		{"a template is missing", []func(*statusBuilder){func(s *statusBuilder) { s.problem = status.NewProblem(v1alpha1.TemplateNotFoundReason, "because") }},
 			"False/TemplateNotFound", kstatus.InProgressStatus, time.Minute},
-		{"a template does not come", []func(*statusBuilder){wrong("False", v1alpha1.TemplateNotFoundReason, time.Minute)}, "False/TemplateNotFound", kstatus.FailedStatus, starts},
-		{"a name has been taken for long", []func(*statusBuilder){wrong("True", v1alpha1.NameTakenReason, time.Second)}, "False/NameTaken", kstatus.FailedStatus, starts},
-		{"it was edited since a name was taken", []func(*statusBuilder){wrong("True", v1alpha1.NameTakenReason, time.Hour), func(s *statusBuilder) { s.sm.Generation++ }},
+		{"a template has been missing for a minute", []func(*statusBuilder){wrong("False", v1alpha1.TemplateNotFoundReason, time.Minute)}, "False/TemplateNotFound", kstatus.FailedStatus, starts},
+		{"a name conflict is stalled", []func(*statusBuilder){wrong("True", v1alpha1.NameTakenReason, time.Second)}, "False/NameTaken", kstatus.FailedStatus, starts},
+		{"the spec was edited during a name conflict", []func(*statusBuilder){wrong("True", v1alpha1.NameTakenReason, time.Hour), func(s *statusBuilder) { s.sm.Generation++ }},
 			"False/NameTaken", kstatus.InProgressStatus, time.Minute},
-		{"what was wrong is mended", []func(*statusBuilder){wrong("True", v1alpha1.NameTakenReason, time.Hour), closed, func(s *statusBuilder) { s.problem = nil }},
+		{"the problem was fixed", []func(*statusBuilder){wrong("True", v1alpha1.NameTakenReason, time.Hour), closed, func(s *statusBuilder) { s.problem = nil }},
 			"True/OutOfWindow", kstatus.CurrentStatus, 0},
 		{"it is being deleted", []func(*statusBuilder){going(0), func(s *statusBuilder) { s.want, s.sm.DeletionTimestamp = schedule.Gone, ptr.To(ago(0)) }},
 			"False/Deleting", kstatus.TerminatingStatus, drains + starts},

@@ -27,17 +27,17 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-func TestRequeueAfter(t *testing.T) {
+func TestResultRequeuesAtTheEarliestDeadline(t *testing.T) {
 	for _, row := range []struct {
 		name string
 		at   evaluation
 		due  time.Time // of the step
 		want time.Duration
 	}{
-		{"nothing is ever due", evaluation{}, time.Time{}, 0},
-		{"the nearer edge", evaluation{nextActivation: noon.Add(time.Hour), nextCleanup: noon.Add(time.Minute)}, time.Time{}, time.Minute},
-		{"the end of the grace", evaluation{nextActivation: noon.Add(time.Hour)}, noon.Add(time.Second), time.Second},
-		{"due this very instant is not never", evaluation{nextCleanup: noon}, time.Time{}, time.Millisecond},
+		{"no deadline", evaluation{}, time.Time{}, 0},
+		{"the earlier transition", evaluation{nextActivation: noon.Add(time.Hour), nextCleanup: noon.Add(time.Minute)}, time.Time{}, time.Minute},
+		{"the end of the grace period", evaluation{nextActivation: noon.Add(time.Hour)}, noon.Add(time.Second), time.Second},
+		{"a deadline that is due now", evaluation{nextCleanup: noon}, time.Time{}, time.Millisecond},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			s := &statusBuilder{observed: observed{sm: &v1alpha1.ScheduledMachine{}, evaluation: row.at}, next: step{requeueAt: row.due}}

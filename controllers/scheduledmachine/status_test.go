@@ -40,7 +40,7 @@ func TestStatusEmitsOneEventPerProblem(t *testing.T) {
 	NewWithT(t).Expect(told).To(Equal([]string{"InvalidSpec: spec.schedule: Required value", "DeleteFailed: A webhook keeps Machine worker"}))
 }
 
-func TestPhase(t *testing.T) {
+func TestPhaseFollowsTheScheduleAndTheMachine(t *testing.T) {
 	machine := &clusterv1.Machine{}
 	going := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{DeletionTimestamp: ptr.To(metav1.NewTime(noon))}}
 	waits := step{waiting: true}
@@ -51,16 +51,16 @@ func TestPhase(t *testing.T) {
 		next    step
 		want    v1alpha1.Phase
 	}{
-		{"window open, nothing made yet", desiredState{want: schedule.On}, nil, step{}, v1alpha1.PhasePending},
+		{"window open, no Machine", desiredState{want: schedule.On}, nil, step{}, v1alpha1.PhasePending},
 		{"window open, the previous Machine still drains", desiredState{want: schedule.On}, going, waits, v1alpha1.PhasePending},
-		{"window open, Machine there", desiredState{want: schedule.On}, machine, step{}, v1alpha1.PhaseActive},
-		{"grace runs", desiredState{want: schedule.Off}, machine, waits, v1alpha1.PhaseShuttingDown},
+		{"window open, Machine exists", desiredState{want: schedule.On}, machine, step{}, v1alpha1.PhaseActive},
+		{"in the grace period", desiredState{want: schedule.Off}, machine, waits, v1alpha1.PhaseShuttingDown},
 		{"Machine draining", desiredState{want: schedule.Off}, going, step{}, v1alpha1.PhaseShuttingDown},
-		{"one of its objects is still going", desiredState{want: schedule.Off}, nil, waits, v1alpha1.PhaseShuttingDown},
-		{"window closed, nothing there", desiredState{want: schedule.Off}, nil, step{}, v1alpha1.PhaseInactive},
+		{"a provider object is terminating", desiredState{want: schedule.Off}, nil, waits, v1alpha1.PhaseShuttingDown},
+		{"window closed, no Machine", desiredState{want: schedule.Off}, nil, step{}, v1alpha1.PhaseInactive},
 		{"disabled", desiredState{want: schedule.Keep, reason: v1alpha1.DisabledReason}, machine, step{}, v1alpha1.PhaseDisabled},
-		{"killed, still going", desiredState{want: schedule.Gone, reason: v1alpha1.KillSwitchReason}, going, step{}, v1alpha1.PhaseTerminated},
-		{"killed, gone", desiredState{want: schedule.Gone, reason: v1alpha1.KillSwitchReason}, nil, step{}, v1alpha1.PhaseTerminated},
+		{"killSwitch, Machine terminating", desiredState{want: schedule.Gone, reason: v1alpha1.KillSwitchReason}, going, step{}, v1alpha1.PhaseTerminated},
+		{"killSwitch, no Machine", desiredState{want: schedule.Gone, reason: v1alpha1.KillSwitchReason}, nil, step{}, v1alpha1.PhaseTerminated},
 		{"invalid", desiredState{want: schedule.Keep, reason: v1alpha1.InvalidSpecReason}, machine, step{}, v1alpha1.PhaseError},
 		{"no Cluster", desiredState{want: schedule.Keep, reason: v1alpha1.ClusterNotFoundReason}, nil, step{}, v1alpha1.PhaseError},
 		{"name taken", desiredState{want: schedule.On}, nil, step{problem: &status.Problem{}}, v1alpha1.PhaseError},

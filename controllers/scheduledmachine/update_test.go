@@ -37,11 +37,11 @@ func TestMergeOwned(t *testing.T) {
 		current, desired, want map[string]string
 		owned                  []string
 	}{
-		{"nothing at all", nil, nil, nil, nil},
+		{"no keys", nil, nil, nil, nil},
 		{"first label", nil, map[string]string{"a": "1"}, map[string]string{"a": "1"}, nil},
-		{"others' stay", map[string]string{"theirs": "x"}, map[string]string{"a": "1"}, map[string]string{"theirs": "x", "a": "1"}, nil},
-		{"ours and no more declared goes", map[string]string{"a": "1", "theirs": "x"}, nil, map[string]string{"theirs": "x"}, []string{"a"}},
-		{"ours and declared stays", map[string]string{"a": "1"}, map[string]string{"a": "2"}, map[string]string{"a": "2"}, []string{"a"}},
+		{"keeps the keys of other users", map[string]string{"theirs": "x"}, map[string]string{"a": "1"}, map[string]string{"theirs": "x", "a": "1"}, nil},
+		{"removes an owned key that is no longer declared", map[string]string{"a": "1", "theirs": "x"}, nil, map[string]string{"theirs": "x"}, []string{"a"}},
+		{"updates an owned key", map[string]string{"a": "1"}, map[string]string{"a": "2"}, map[string]string{"a": "2"}, []string{"a"}},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			NewWithT(t).Expect(mergeOwned(row.current, row.desired, row.owned)).To(Equal(row.want))
@@ -49,7 +49,7 @@ func TestMergeOwned(t *testing.T) {
 	}
 }
 
-func TestOwnedKeys(t *testing.T) {
+func TestOwnedKeysListsOnlyKeysOfThisFieldManager(t *testing.T) {
 	entry := func(manager, fields string) metav1.ManagedFieldsEntry {
 		return metav1.ManagedFieldsEntry{Manager: manager, FieldsV1: &metav1.FieldsV1{Raw: []byte(fields)}}
 	}
@@ -79,10 +79,10 @@ func TestDesiredMachineRemovesTemplateHooks(t *testing.T) {
 		o    observed
 		left []string
 	}{
-		"stays while it is there":           {newObserved(schedule.Off, held, template(map[string]string{hook: ""})), []string{hook, theirs, v1alpha1.BoundPassedAnnotation}},
-		"goes with it":                      {newObserved(schedule.Off, held, template(nil)), []string{theirs, v1alpha1.BoundPassedAnnotation}},
-		"is not put back":                   {newObserved(schedule.Off, terminating, template(map[string]string{hook: ""})), []string{v1alpha1.SourceHashAnnotation}},
-		"stays where nothing is to be done": {newObserved(schedule.Keep, held), []string{hook, theirs, v1alpha1.BoundPassedAnnotation}},
+		"keeps a hook that is in the template":          {newObserved(schedule.Off, held, template(map[string]string{hook: ""})), []string{hook, theirs, v1alpha1.BoundPassedAnnotation}},
+		"removes a hook that left the template":         {newObserved(schedule.Off, held, template(nil)), []string{theirs, v1alpha1.BoundPassedAnnotation}},
+		"does not restore a finished hook":              {newObserved(schedule.Off, terminating, template(map[string]string{hook: ""})), []string{v1alpha1.SourceHashAnnotation}},
+		"keeps the hook while the schedule is disabled": {newObserved(schedule.Keep, held), []string{hook, theirs, v1alpha1.BoundPassedAnnotation}},
 	} {
 		t.Run(what, func(t *testing.T) {
 			NewWithT(t).Expect(slices.Collect(maps.Keys(row.o.desiredMachine().Annotations))).To(ConsistOf(row.left))

@@ -37,10 +37,10 @@ func TestSetMachineUpToDate(t *testing.T) {
 		{"its version was written without a v", newObserved(schedule.On, running, func(o *observed) {
 			o.sm.Spec.Version, o.machine.Spec.Version = "1.36.4", "v1.36.4"
 		}), "True/UpToDate"},
-		{"all was edited", newObserved(schedule.On, running, version, outdatedInfrastructure), "False/NextMachine"},
+		{"the version and the infrastructure were edited", newObserved(schedule.On, running, version, outdatedInfrastructure), "False/NextMachine"},
 		{"it was adopted", newObserved(schedule.On, running, adoptedChildren), "Unknown/Adopted"},
-		{"it is going", newObserved(schedule.Off, terminating, version), "/"},
-		{"there is none", newObserved(schedule.Off, version), "/"},
+		{"the Machine is terminating", newObserved(schedule.Off, terminating, version), "/"},
+		{"there is no Machine", newObserved(schedule.Off, version), "/"},
 	} {
 		t.Run(row.what, func(t *testing.T) {
 			g, s := NewWithT(t), newStatusBuilder(row.o, step{}, nil)

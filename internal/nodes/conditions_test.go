@@ -31,7 +31,7 @@ import (
 )
 
 // Every case declares w=1:NoSchedule. The nodetaints integration suite covers the other status fields.
-func TestReportNode(t *testing.T) {
+func TestReportNodeSetsNodeTaintedAndConflictConditions(t *testing.T) {
 	const applied = `{"key":"w","value":"1","effect":"NoSchedule"}`
 	for what, row := range map[string]struct {
 		value, record     string // on the Node
@@ -40,10 +40,10 @@ func TestReportNode(t *testing.T) {
 		says              string
 		mirrored          int
 	}{
-		"all is well":                              {"1", "[" + applied + "]", "True", "True/Applied", "False/NoConflict", "", 1},
-		"its record cannot be read":                {"1", "not JSON", "True", "True/Applied", "False/NoConflict", "5spot.finos.org/applied-taints", 0},
-		"its record has what cannot be applied":    {"1", fmt.Sprintf(`[%s,{"key":"x","value":%q,"effect":"NoSchedule"}]`, applied, strings.Repeat("x", 64)), "True", "True/Applied", "False/NoConflict", "", 1},
-		"a taint was changed, and it is not Ready": {"2", "[" + applied + "]", "False", "False/NodeNotReady", "True/TaintOwnershipConflict", "is not Ready", 1},
+		"the taint is applied":                          {"1", "[" + applied + "]", "True", "True/Applied", "False/NoConflict", "", 1},
+		"the ownership annotation is invalid":           {"1", "not JSON", "True", "True/Applied", "False/NoConflict", "5spot.finos.org/applied-taints", 0},
+		"the ownership annotation has an invalid entry": {"1", fmt.Sprintf(`[%s,{"key":"x","value":%q,"effect":"NoSchedule"}]`, applied, strings.Repeat("x", 64)), "True", "True/Applied", "False/NoConflict", "", 1},
+		"a taint was changed, and it is not Ready":      {"2", "[" + applied + "]", "False", "False/NodeNotReady", "True/TaintOwnershipConflict", "is not Ready", 1},
 	} {
 		t.Run(what, func(t *testing.T) {
 			g, sm := NewWithT(t), &v1alpha1.ScheduledMachine{}

@@ -50,9 +50,9 @@ func TestKeepPreservesStatusUntilFirstConnectionAttempt(t *testing.T) {
 		reason      string
 		result      ctrl.Result
 	}{
-		"it has not tried":                {applied, true, v1alpha1.TaintsAppliedReason, ctrl.Result{RequeueAfter: workload.RetryInterval}},
-		"nothing was said":                {nil, true, v1alpha1.ClusterUnreachableReason, ctrl.Result{RequeueAfter: workload.RetryInterval}},
-		"it will not: there is no server": {applied, false, v1alpha1.ClusterUnreachableReason, ctrl.Result{}},
+		"no connection was attempted yet": {applied, true, v1alpha1.TaintsAppliedReason, ctrl.Result{RequeueAfter: workload.RetryInterval}},
+		"there is no earlier status":      {nil, true, v1alpha1.ClusterUnreachableReason, ctrl.Result{RequeueAfter: workload.RetryInterval}},
+		"the Cluster is not provisioned":  {applied, false, v1alpha1.ClusterUnreachableReason, ctrl.Result{}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := newDeclaration()
@@ -64,13 +64,13 @@ func TestKeepPreservesStatusUntilFirstConnectionAttempt(t *testing.T) {
 			g := NewWithT(t)
 			g.Expect(k.Keep(t.Context(), reconcile.Request{}, d)).To(Equal(row.result))
 			g.Expect(conditions.GetReason(d.Object, v1alpha1.NodeTaintedCondition)).To(Equal(row.reason))
-			g.Expect(d.Seen).To(BeFalse(), "who takes what was said for what was seen forgets taints that are there")
+			g.Expect(d.Seen).To(BeFalse(), "the Node was not read")
 		})
 	}
 }
 
 func TestKeeperDoesNotBlameWorkloadClusterForManagementErrors(t *testing.T) {
-	for what, trouble := range map[string]error{"no answer": context.DeadlineExceeded, "a refusal": apierrors.NewServiceUnavailable("busy")} {
+	for what, trouble := range map[string]error{"a timeout": context.DeadlineExceeded, "a refusal": apierrors.NewServiceUnavailable("busy")} {
 		t.Run(what, func(t *testing.T) {
 			g, d, node := NewWithT(t), newDeclaration(), readyNode("a", "host://1")
 			annotateMachine(node, "worker")

@@ -41,17 +41,17 @@ func TestFindNode(t *testing.T) {
 		is    func(_ *clusterv1.Machine, a, b *corev1.Node)
 		found string
 	}{
-		"by the providerID":                   {func(*clusterv1.Machine, *corev1.Node, *corev1.Node) {}, "a"},
-		"by its name, once Cluster API found": {func(m *clusterv1.Machine, _, _ *corev1.Node) { m.Status.NodeRef.Name = "b" }, "b"},
-		"Cluster API is about to name it":     {func(_ *clusterv1.Machine, a, _ *corev1.Node) { annotateMachine(a, "worker") }, "a"},
-		"another Machine's":                   {func(_ *clusterv1.Machine, a, _ *corev1.Node) { annotateMachine(a, "other") }, ""},
-		"the last Machine's, on a host that stays": {func(_ *clusterv1.Machine, a, _ *corev1.Node) {
+		"by the providerID":              {func(*clusterv1.Machine, *corev1.Node, *corev1.Node) {}, "a"},
+		"by status.nodeRef":              {func(m *clusterv1.Machine, _, _ *corev1.Node) { m.Status.NodeRef.Name = "b" }, "b"},
+		"annotated with this Machine":    {func(_ *clusterv1.Machine, a, _ *corev1.Node) { annotateMachine(a, "worker") }, "a"},
+		"annotated with another Machine": {func(_ *clusterv1.Machine, a, _ *corev1.Node) { annotateMachine(a, "other") }, ""},
+		"older than the Machine": {func(_ *clusterv1.Machine, a, _ *corev1.Node) {
 			annotateMachine(a, "worker")
 			a.CreationTimestamp.Time = machineCreated.Add(-time.Hour)
 		}, ""},
-		"two of one providerID":       {func(_ *clusterv1.Machine, _, b *corev1.Node) { b.Spec.ProviderID = "host://1" }, ""},
-		"none of that providerID":     {func(_ *clusterv1.Machine, a, _ *corev1.Node) { a.Spec.ProviderID = "host://3" }, ""},
-		"nobody has a providerID yet": {func(m *clusterv1.Machine, a, _ *corev1.Node) { m.Spec.ProviderID, a.Spec.ProviderID = "", "" }, ""},
+		"two Nodes share the providerID": {func(_ *clusterv1.Machine, _, b *corev1.Node) { b.Spec.ProviderID = "host://1" }, ""},
+		"no Node has the providerID":     {func(_ *clusterv1.Machine, a, _ *corev1.Node) { a.Spec.ProviderID = "host://3" }, ""},
+		"the providerID is not set yet":  {func(m *clusterv1.Machine, a, _ *corev1.Node) { m.Spec.ProviderID, a.Spec.ProviderID = "", "" }, ""},
 	} {
 		t.Run(what, func(t *testing.T) {
 			g, d, a, b := NewWithT(t), newDeclaration(), readyNode("a", "host://1"), readyNode("b", "host://2")
@@ -92,7 +92,7 @@ func TestMachinesOf(t *testing.T) {
 	g.Expect(brings("b", "")).To(BeEmpty())
 }
 
-func TestMachineChanged(t *testing.T) {
+func TestMachineChangedAcceptsOnlyUpdatesThatAffectTheNode(t *testing.T) {
 	for what, row := range map[string]struct {
 		change func(*clusterv1.Machine)
 		passes bool

@@ -37,7 +37,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/workloadtest"
 )
 
-func TestBlocksShutdown(t *testing.T) {
+func TestOnlyWorkloadPodsBlockAnIdleShutdown(t *testing.T) {
 	owned := func(kind string) metav1.ObjectMeta {
 		return metav1.ObjectMeta{OwnerReferences: []metav1.OwnerReference{{Kind: kind, Controller: ptr.To(true)}}}
 	}
@@ -48,13 +48,13 @@ func TestBlocksShutdown(t *testing.T) {
 		pod            metav1.ObjectMeta
 		blocksShutdown bool
 	}{
-		"nobody's":           {metav1.ObjectMeta{}, true},
-		"a Job's":            {owned("Job"), true},
-		"a DaemonSet's":      {owned("DaemonSet"), false},
-		"a static one":       {metav1.ObjectMeta{Annotations: map[string]string{"kubernetes.io/config.mirror": "x"}}, false},
-		"drains pass it by":  {labelled("skip"), false},
-		"drains wait for it": {labelled("wait-completed"), true},
-		"it was told to go":  {metav1.ObjectMeta{DeletionTimestamp: &metav1.Time{}}, true},
+		"a Pod without an owner":         {metav1.ObjectMeta{}, true},
+		"a Job Pod":                      {owned("Job"), true},
+		"a DaemonSet Pod":                {owned("DaemonSet"), false},
+		"a static Pod":                   {metav1.ObjectMeta{Annotations: map[string]string{"kubernetes.io/config.mirror": "x"}}, false},
+		"a Pod that the drain skips":     {labelled("skip"), false},
+		"a Pod that the drain waits for": {labelled("wait-completed"), true},
+		"a terminating Pod":              {metav1.ObjectMeta{DeletionTimestamp: &metav1.Time{}}, true},
 	} {
 		if blocksShutdown(&row.pod) != row.blocksShutdown {
 			t.Errorf("%s: got %t", name, !row.blocksShutdown)

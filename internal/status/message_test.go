@@ -22,14 +22,14 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-func TestShorten(t *testing.T) {
+func TestShortenTruncatesAtACharacterBoundary(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(Shorten("as it is", 8)).To(Equal("as it is"))
 	g.Expect(Shorten("too long", 3)).To(Equal("too …"))
 	g.Expect(Shorten("Zürich", 2)).To(Equal("Z …"), "no half of a letter")
 }
 
-func TestMessageStaysTheSame(t *testing.T) {
+func TestMessageOmitsTextThatChangesBetweenRetries(t *testing.T) {
 	for said, message := range map[string]string{
 		"x509: certificate has expired or is not yet valid: current time 2026-12-01T09:12:44Z is after 2026-11-30T00:00:00Z": "x509: certificate has expired or is not yet valid: is after 2026-11-30T00:00:00Z",
 		"read tcp 10.0.0.1:43210->10.96.0.5:443: connection reset by peer":                                                   "read tcp 10.96.0.5:443: connection reset by peer",

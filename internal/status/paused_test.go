@@ -32,16 +32,16 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-func TestNobodyWaitsForWhatIsPaused(t *testing.T) {
+func TestPausedKeepsObservedGenerationCurrent(t *testing.T) {
 	for _, row := range []struct {
 		what     string
 		ready    metav1.ConditionStatus
 		observed int64
 		tools    kstatus.Status
 	}{
-		{"edited since", metav1.ConditionTrue, 2, kstatus.CurrentStatus},
+		{"edited during the pause", metav1.ConditionTrue, 2, kstatus.CurrentStatus},
 		{"edited, which may be the remedy", metav1.ConditionFalse, 2, kstatus.InProgressStatus},
-		{"never looked at: it is not done", "", -1, kstatus.InProgressStatus},
+		{"paused since its creation", "", -1, kstatus.InProgressStatus},
 	} {
 		t.Run(row.what, func(t *testing.T) {
 			g := NewWithT(t)

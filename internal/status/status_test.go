@@ -82,7 +82,7 @@ func meanwhile(t *testing.T, c client.Client, read *v1alpha1.ScheduledMachine) {
 	}
 }
 
-func TestOneRequestForAllAndNoneForNothing(t *testing.T) {
+func TestWriteSendsOneRequestOnlyIfOwnedFieldsChanged(t *testing.T) {
 	g := NewWithT(t)
 	c, writes, read := setUp(t)
 	sm := tainted(read)
@@ -98,7 +98,7 @@ func TestOneRequestForAllAndNoneForNothing(t *testing.T) {
 }
 
 // kubectl wait goes by the generation that a condition speaks of.
-func TestWhatNobodyJudgedAnewSpeaksOfTheSpecOfBefore(t *testing.T) {
+func TestWriteKeepsObservedGenerationOfUnchangedConditions(t *testing.T) {
 	g := NewWithT(t)
 	c, _, read := setUp(t)
 	w := Writer{Client: c, Recorder: record.NewFakeRecorder(2)}
@@ -114,7 +114,7 @@ func TestWhatNobodyJudgedAnewSpeaksOfTheSpecOfBefore(t *testing.T) {
 	g.Expect(conditions.Get(sm, v1alpha1.NodeTaintedCondition).ObservedGeneration).To(BeEquivalentTo(1))
 }
 
-func TestAWriteThatOthersCameBeforeKeepsTheirs(t *testing.T) {
+func TestWritePreservesConcurrentChanges(t *testing.T) {
 	g := NewWithT(t)
 	c, _, read := setUp(t)
 	meanwhile(t, c, read)
@@ -129,7 +129,7 @@ func TestAWriteThatOthersCameBeforeKeepsTheirs(t *testing.T) {
 	}
 }
 
-func TestNothingIsRefusedForWhatTheCacheDoesNotShowYet(t *testing.T) {
+func TestWriteCacheAvoidsConflictsWithOwnWrites(t *testing.T) {
 	g := NewWithT(t)
 	c, writes, read := setUp(t)
 	w := Writer{Client: c, Live: c, Cache: NewWriteCache(), Recorder: record.NewFakeRecorder(2)}
@@ -152,7 +152,7 @@ func TestNothingIsRefusedForWhatTheCacheDoesNotShowYet(t *testing.T) {
 	g.Expect(conditions.IsTrue(sm, v1alpha1.MachineReadyCondition)).To(BeTrue())
 }
 
-func TestWhatWasJudgedByAnotherSpecOrObjectIsNotWritten(t *testing.T) {
+func TestWriteDropsStatusOfAnEditedOrRecreatedObject(t *testing.T) {
 	g := NewWithT(t)
 	c, _, read := setUp(t)
 	w := Writer{Client: c, Live: c}
@@ -173,14 +173,14 @@ func TestWhatWasJudgedByAnotherSpecOrObjectIsNotWritten(t *testing.T) {
 }
 
 // A reconcile that follows another at once reads what was there before it.
-func TestOfSeveralThatFindOutTheSameOneTells(t *testing.T) {
+func TestWriteEmitsOneEventForRepeatedChanges(t *testing.T) {
 	for _, row := range []struct {
 		what, by string
 		told     int
 	}{
-		{"each for the first time", "", 1},
-		{"though another controller had said it", v1alpha1.MachineReadyCondition, 1},
-		{"unless this one had", v1alpha1.NodeTaintedCondition, 0},
+		{"a new message", "", 1},
+		{"a message that another controller has reported", v1alpha1.MachineReadyCondition, 1},
+		{"a message that this controller has reported", v1alpha1.NodeTaintedCondition, 0},
 	} {
 		t.Run(row.what, func(t *testing.T) {
 			g := NewWithT(t)
@@ -200,7 +200,7 @@ func TestOfSeveralThatFindOutTheSameOneTells(t *testing.T) {
 	}
 }
 
-func TestMetadataIsWrittenUnlessSomebodyWasQuicker(t *testing.T) {
+func TestMetadataIsNotWrittenAfterAConflict(t *testing.T) {
 	g := NewWithT(t)
 	c, _, read := setUp(t)
 	stale := read.DeepCopy()

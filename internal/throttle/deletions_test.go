@@ -34,10 +34,10 @@ func TestReserveThrottlesUnreachableCluster(t *testing.T) {
 		// sixth is when the first one goes that has to wait, and last when the twentieth does.
 		sixth, last time.Duration
 	}{
-		"it answers":                         {true, 0, 0, 0},
-		"it answers again, before its probe": {true, time.Minute, 0, 0},
-		"it has just gone silent":            {false, 10 * time.Second, 80 * time.Second, 80*time.Second + 14*deletionInterval},
-		"Cluster API has given it up":        {false, 2 * time.Minute, 0, 14 * deletionInterval},
+		"the cluster is reachable":                       {true, 0, 0, 0},
+		"the cluster has recovered since the last probe": {true, time.Minute, 0, 0},
+		"the cluster has just become unreachable":        {false, 10 * time.Second, 80 * time.Second, 80*time.Second + 14*deletionInterval},
+		"Cluster API has disconnected":                   {false, 2 * time.Minute, 0, 14 * deletionInterval},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {

@@ -97,7 +97,7 @@ func (r reached) GetReader(context.Context, client.ObjectKey) (client.Reader, er
 	return nil, clustercache.ErrClusterNotConnected
 }
 
-func TestUntried(t *testing.T) {
+func TestUntriedIsTrueUntilAConnectionIsAttempted(t *testing.T) {
 	cluster, now := &clusterv1.Cluster{}, time.Now()
 	cluster.Status.Initialization.InfrastructureProvisioned = ptr.To(true)
 	for what, row := range map[string]struct {
@@ -110,8 +110,8 @@ func TestUntried(t *testing.T) {
 		"it was never reached":              {failures: 1, tried: now},
 		"its credentials were refused":      {failures: 1, tried: now, succeeded: now, untried: true},
 		"the new ones were refused as well": {failures: 2, tried: now, succeeded: now},
-		"it left a probe unanswered":        {failures: 1, tried: now, succeeded: now, connected: true},
-		"it answers":                        {tried: now, succeeded: now, connected: true},
+		"one probe failed":                  {failures: 1, tried: now, succeeded: now, connected: true},
+		"it is reachable":                   {tried: now, succeeded: now, connected: true},
 	} {
 		c := Clusters{ClusterCache: reached{state: clustercache.HealthCheckingState{
 			LastProbeTime: row.tried, LastProbeSuccessTime: row.succeeded, ConsecutiveFailures: row.failures,

@@ -51,22 +51,22 @@ func TestObjectsValidCondition(t *testing.T) {
 		wrong []error
 		want  string
 	}{
-		"nothing is wrong":                  {nil, "True/Accepted"},
-		"a field would be dropped":          {[]error{unknown}, "False/UnknownField"},
-		"and another is refused":            {[]error{unknown, apierrors.NewInvalid(host, "a", nil)}, "False/CreateFailed"},
-		"no template":                       {[]error{status.NewProblem(v1alpha1.TemplateNotFoundReason, ""), unknown}, "False/TemplateNotFound"},
-		"no such kind in that version":      {[]error{fmt.Errorf("x: %w", &meta.NoKindMatchError{GroupKind: host})}, "False/CreateFailed"},
-		"a webhook or policy says no":       {[]error{apierrors.NewForbidden(hosts, "a", errors.New("denied the request: no"))}, "False/CreateFailed"},
-		"a webhook does not answer":         {[]error{apierrors.NewInternalError(errors.New("failed calling webhook"))}, "Unknown/NotChecked"},
-		"one that has side effects":         {[]error{apierrors.NewBadRequest("admission webhook \"x\" does not support dry run")}, "Unknown/NotChecked"},
-		"the quota is not counted yet":      {[]error{apierrors.NewForbidden(hosts, "a", errors.New("status unknown for quota: x"))}, "Unknown/NotChecked"},
-		"the quota is used up now":          {[]error{apierrors.NewForbidden(hosts, "a", errors.New("exceeded quota: x"))}, "Unknown/NotChecked"},
-		"the API server is busy":            {[]error{apierrors.NewTooManyRequests("x", 1)}, "Unknown/NotChecked"},
-		"it does not answer":                {[]error{fmt.Errorf("x: %w", &url.Error{Op: "Post", Err: errors.New("connection refused")})}, "Unknown/NotChecked"},
-		"it does not answer in time":        {[]error{fmt.Errorf("x: %w", context.DeadlineExceeded)}, "Unknown/NotChecked"},
-		"and a template will go":            {[]error{warning{status.NewProblem(v1alpha1.TemplateWillGoReason, "")}, unknown}, "False/UnknownField"},
-		"a warning without a dry run":       {[]error{warning{status.NewProblem(v1alpha1.VersionSkewReason, "")}, context.DeadlineExceeded}, "Unknown/VersionSkew"},
-		"what is known counts for the rest": {[]error{context.DeadlineExceeded, unknown}, "False/UnknownField"},
+		"nothing is wrong":                        {nil, "True/Accepted"},
+		"a field would be dropped":                {[]error{unknown}, "False/UnknownField"},
+		"an unknown field and an invalid value":   {[]error{unknown, apierrors.NewInvalid(host, "a", nil)}, "False/CreateFailed"},
+		"no template":                             {[]error{status.NewProblem(v1alpha1.TemplateNotFoundReason, ""), unknown}, "False/TemplateNotFound"},
+		"no such kind in that version":            {[]error{fmt.Errorf("x: %w", &meta.NoKindMatchError{GroupKind: host})}, "False/CreateFailed"},
+		"a webhook or policy rejects the object":  {[]error{apierrors.NewForbidden(hosts, "a", errors.New("denied the request: no"))}, "False/CreateFailed"},
+		"a webhook is unreachable":                {[]error{apierrors.NewInternalError(errors.New("failed calling webhook"))}, "Unknown/NotChecked"},
+		"a webhook does not support dry runs":     {[]error{apierrors.NewBadRequest("admission webhook \"x\" does not support dry run")}, "Unknown/NotChecked"},
+		"the quota is not counted yet":            {[]error{apierrors.NewForbidden(hosts, "a", errors.New("status unknown for quota: x"))}, "Unknown/NotChecked"},
+		"the quota is used up now":                {[]error{apierrors.NewForbidden(hosts, "a", errors.New("exceeded quota: x"))}, "Unknown/NotChecked"},
+		"the API server is busy":                  {[]error{apierrors.NewTooManyRequests("x", 1)}, "Unknown/NotChecked"},
+		"the API server is unreachable":           {[]error{fmt.Errorf("x: %w", &url.Error{Op: "Post", Err: errors.New("connection refused")})}, "Unknown/NotChecked"},
+		"the request times out":                   {[]error{fmt.Errorf("x: %w", context.DeadlineExceeded)}, "Unknown/NotChecked"},
+		"an unknown field and a template warning": {[]error{warning{status.NewProblem(v1alpha1.TemplateWillGoReason, "")}, unknown}, "False/UnknownField"},
+		"a warning without a dry run":             {[]error{warning{status.NewProblem(v1alpha1.VersionSkewReason, "")}, context.DeadlineExceeded}, "Unknown/VersionSkew"},
+		"an unknown field and a timeout":          {[]error{context.DeadlineExceeded, unknown}, "False/UnknownField"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := objectsValidCondition(row.wrong)
@@ -193,9 +193,9 @@ func TestTemplateWarnings(t *testing.T) {
 		says     string // in True/TemplateWillGo; empty: True/Accepted
 	}{
 		{"none", nil, ""},
-		{"a template of one's own", template("DockerMachineTemplate", nil, nil), ""},
-		{"that of a pool", template("DockerMachineTemplate", map[string]any{"topology.cluster.x-k8s.io/owned": ""}, nil), "spec.infrastructureRef: DockerMachineTemplate t belongs to a pool"},
-		{"one for MachineDeployments", template("Metal3MachineTemplate", nil, map[string]any{"nodeReuse": true}), "has nodeReuse"},
+		{"a user's template", template("DockerMachineTemplate", nil, nil), ""},
+		{"a template of a ClusterClass pool", template("DockerMachineTemplate", map[string]any{"topology.cluster.x-k8s.io/owned": ""}, nil), "spec.infrastructureRef: DockerMachineTemplate t belongs to a pool"},
+		{"a Metal3 template with nodeReuse", template("Metal3MachineTemplate", nil, map[string]any{"nodeReuse": true}), "has nodeReuse"},
 	} {
 		t.Run(row.what, func(t *testing.T) {
 			g, is := NewWithT(t), objectsValidCondition(templateWarnings(c, row.template))

@@ -28,9 +28,9 @@ func TestContractVersion(t *testing.T) {
 		labels map[string]string
 		want   string
 	}{
-		"the newest contract's":          {map[string]string{old: "v1beta1", recent: "v1beta2"}, "v1beta2"},
-		"the newest of a contract's":     {map[string]string{old: "v1beta2_v1_v1alpha3"}, "v1"},
-		"none, of a kind without labels": {nil, ""},
+		"prefers the newest contract":              {map[string]string{old: "v1beta1", recent: "v1beta2"}, "v1beta2"},
+		"prefers the newest version of a contract": {map[string]string{old: "v1beta2_v1_v1alpha3"}, "v1"},
+		"is empty without contract labels":         {nil, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			NewWithT(t).Expect(ContractVersion(row.labels)).To(Equal(row.want))

@@ -40,8 +40,8 @@ func TestCreateOmitsRejectedEmptySpec(t *testing.T) {
 		refused *field.Error // of an object that has a spec
 		made    bool
 	}{
-		"as a KubeadmConfig":                           {field.Invalid(spec, map[string]any{}, "spec in body should have at least 1 properties"), true},
-		"as a DevMachine, which needs something in it": {field.Required(spec.Child("backend"), ""), false},
+		"the kind rejects an empty spec": {field.Invalid(spec, map[string]any{}, "spec in body should have at least 1 properties"), true},
+		"the kind requires a field":      {field.Required(spec.Child("backend"), ""), false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)

@@ -27,7 +27,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-func TestAgentCondition(t *testing.T) {
+func TestReclaimArmedFollowsTheReadinessOfTheAgent(t *testing.T) {
 	created := metav1.Date(2026, 1, 5, 9, 0, 0, 0, time.UTC)
 	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "desk", CreationTimestamp: created}}
 	ready := corev1.Pod{Status: corev1.PodStatus{Conditions: []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}}}}

@@ -38,19 +38,19 @@ func register(name string) *clusterv1.Cluster {
 	return c
 }
 
-var _ = Describe("What is missing", func() {
-	It("is a Cluster: an Error that ends when it appears", func() {
+var _ = Describe("A ScheduledMachine without a Cluster", func() {
+	It("reports Error until the Cluster exists", func() {
 		sm := create("clusterless", inCluster("late"))
-		reach(sm, v1alpha1.PhaseError)
+		waitForPhase(sm, v1alpha1.PhaseError)
 		Expect(condition(sm, v1alpha1.ScheduleActiveCondition)(Default)).To(Equal("False/ClusterNotFound"))
 		why := message(sm, v1alpha1.ScheduleActiveCondition)(Default)
 		Expect(why).To(HavePrefix("There is no Cluster late in namespace " + environment.Namespace + ": create it, or "))
 		Eventually(events(sm, v1alpha1.ClusterNotFoundReason)).Should(ConsistOf(why))
-		Expect(made(sm)(Default)).To(BeEmpty())
+		Expect(existingKinds(sm)(Default)).To(BeEmpty())
 
-		By("one that is deleted waits for none")
+		By("deleting another one, which does not wait for the Cluster")
 		astray := create("astray", inCluster("late"))
-		reach(astray, v1alpha1.PhaseError)
+		waitForPhase(astray, v1alpha1.PhaseError)
 		expectations.Delete(ctx, env.Client, astray)
 
 		register("late")
@@ -58,8 +58,8 @@ var _ = Describe("What is missing", func() {
 	})
 })
 
-var _ = Describe("Paused", func() {
-	It("nothing is done, deletion included, until it is no more", func() {
+var _ = Describe("A paused ScheduledMachine", func() {
+	It("creates and deletes nothing until its Cluster is unpaused", func() {
 		c := register("paused-cluster")
 		pause := func(yes bool) {
 			GinkgoHelper()
@@ -72,29 +72,29 @@ var _ = Describe("Paused", func() {
 		pause(true)
 		Eventually(condition(sm, v1alpha1.PausedCondition)).Should(Equal("True/Paused"))
 		edit(sm, schedule(environment.NeverOpen()))
-		expectRest(sm)
+		expectNoMoreWrites(sm)
 		Expect(sm.Status.Phase).To(Equal(v1alpha1.PhaseActive))
 		Expect(machine(sm)(Default).Annotations).NotTo(HaveKey(v1alpha1.ShutdownSinceAnnotation))
 		pause(false)
-		reach(sm, v1alpha1.PhaseShuttingDown)
+		waitForPhase(sm, v1alpha1.PhaseShuttingDown)
 
 		By("killSwitch and deletion wait")
 		pause(true)
 		Eventually(condition(sm, v1alpha1.PausedCondition)).Should(Equal("True/Paused"))
 		edit(sm, killed(true))
 		Expect(env.Client.Delete(ctx, sm)).To(Succeed())
-		expectRest(sm)
+		expectNoMoreWrites(sm)
 		Expect(machine(sm)(Default).DeletionTimestamp).To(BeNil())
 
 		pause(false)
 		Eventually(expectations.Gone(ctx, env.Client, sm)).Should(BeTrue())
-		Expect(made(sm)(Default)).To(BeEmpty())
+		Expect(existingKinds(sm)(Default)).To(BeEmpty())
 	})
 
-	It("from its creation: not even a finalizer is written until then", func() {
+	It("gets no finalizer until it is unpaused", func() {
 		sm := create("paused-born", paused(true), schedule(environment.NeverOpen()))
 		Eventually(condition(sm, v1alpha1.PausedCondition)).Should(Equal("True/Paused"))
-		expectRest(sm)
+		expectNoMoreWrites(sm)
 		Expect(writes(sm, "scheduledmachines")).To(HaveLen(1))
 		Expect(sm.Finalizers).To(BeEmpty())
 		edit(sm, paused(false))
@@ -102,27 +102,27 @@ var _ = Describe("Paused", func() {
 	})
 })
 
-var _ = Describe("A Cluster that is deleted", func() {
-	It("takes their Machines along while no manager of ours acts", func() {
+var _ = Describe("Deleting a Cluster", func() {
+	It("deletes the Machine of a paused ScheduledMachine", func() {
 		alone := register("alone")
 		sm := createReady("alone", inCluster("alone"))
 		edit(sm, paused(true))
 		Eventually(condition(sm, v1alpha1.PausedCondition)).Should(HavePrefix("True/"))
 		Expect(env.Client.Delete(ctx, alone)).To(Succeed())
 		Eventually(expectations.Gone(ctx, env.Client, alone)).WithTimeout(time.Minute).Should(BeTrue())
-		Expect(made(sm)(Default)).To(BeEmpty())
+		Expect(existingKinds(sm)(Default)).To(BeEmpty())
 		edit(sm, paused(false))
 		Eventually(expectations.Gone(ctx, env.Client, sm)).Should(BeTrue())
 	})
 
-	It("takes its ScheduledMachines along without being their owner, which would keep Argo CD from pruning them", func() {
+	It("deletes its ScheduledMachines although it does not own them", func() {
 		mortal := register("mortal")
 		sm := create("mortal", inCluster("mortal"), schedule(environment.NeverOpen()), func(sm *v1alpha1.ScheduledMachine) {
 			// As earlier versions had it.
 			sm.OwnerReferences = []metav1.OwnerReference{{APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: mortal.Name, UID: mortal.UID}}
 		})
 		Eventually(expectations.Get(ctx, env.Client, sm)).Should(WithTransform(owners, BeEmpty()))
-		expectRest(sm)
+		expectNoMoreWrites(sm)
 		Expect(env.Client.Delete(ctx, mortal)).To(Succeed())
 		Eventually(expectations.Gone(ctx, env.Client, sm)).Should(BeTrue())
 	})

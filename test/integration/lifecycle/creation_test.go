@@ -50,7 +50,7 @@ func fromTemplates(name string) change {
 }
 
 var _ = Describe("A ScheduledMachine in its window", func() {
-	It("makes infrastructure, bootstrap and Machine from its embedded specs, under its own name", func() {
+	It("creates the infrastructure object, bootstrap object and Machine from embedded specs", func() {
 		sm := createReady("embedded", func(sm *v1alpha1.ScheduledMachine) {
 			sm.Spec.NodeDrainTimeout = "1m30s"
 			sm.Spec.InfrastructureSpec.Spec.Raw = []byte(`{"simulated":{"nodeName":"embedded-node"}}`)
@@ -103,7 +103,7 @@ var _ = Describe("A ScheduledMachine in its window", func() {
 		Eventually(events(sm, v1alpha1.MachineCreatedEvent)).Should(HaveLen(1))
 	})
 
-	It("clones its templates as MachineDeployments do, and puts the Cluster among their owners", func() {
+	It("clones its templates and adds the Cluster to their owners", func() {
 		host := &infrav1.HostMachineTemplate{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "workers"}}
 		host.Spec.Template.ObjectMeta = clusterv1.ObjectMeta{Labels: map[string]string{"rack": "8"}, Annotations: map[string]string{"example.com/note": "t"}}
 		host.Spec.Template.Spec.Simulated.NodeName = "cloned-node"
@@ -135,13 +135,13 @@ var _ = Describe("A ScheduledMachine in its window", func() {
 		Expect(owners(expectations.Get(ctx, env.Client, config)(Default))).To(Equal([]string{"Cluster/" + cluster}))
 	})
 
-	It("makes its Machine again when somebody else deletes it", func() {
-		sm := createReady("again", slowToGo)
+	It("recreates a Machine that another user deleted", func() {
+		sm := createReady("again", withPreDrainHook)
 		first, firstHost, seen := machine(sm)(Default), host(sm)(Default), phases(sm)
 		Expect(env.Client.Delete(ctx, first)).To(Succeed())
-		reach(sm, v1alpha1.PhasePending)
+		waitForPhase(sm, v1alpha1.PhasePending)
 		Expect(message(sm, v1alpha1.MachineReadyCondition)(Default)).To(ContainSubstring("Waiting for the previous Machine again to be deleted"))
-		expectRest(sm)
+		expectNoMoreWrites(sm)
 		Expect(machine(sm)(Default).UID).To(Equal(first.UID))
 
 		release(sm)
@@ -151,7 +151,7 @@ var _ = Describe("A ScheduledMachine in its window", func() {
 		Expect(seen()).To(Equal([]v1alpha1.Phase{"Active", "Pending", "Active"}))
 	})
 
-	It("keeps its Machine as its spec says, in place where that can be, and leaves what others wrote", func() {
+	It("updates its Machine in place and preserves the metadata of other users", func() {
 		sm := createReady("inplace", func(sm *v1alpha1.ScheduledMachine) {
 			both := map[string]string{"changes": "old", "goes": "x"}
 			sm.Spec.MachineTemplate = &v1alpha1.MachineTemplate{Labels: both, Annotations: both}
@@ -172,15 +172,15 @@ var _ = Describe("A ScheduledMachine in its window", func() {
 		wanted := And(HaveKeyWithValue("changes", "new"), HaveKeyWithValue("comes", "x"), HaveKeyWithValue("theirs", "kept"), Not(HaveKey("goes")))
 		Eventually(machine(sm)).Should(And(HaveField("Labels", wanted), HaveField("Annotations", wanted),
 			HaveField("Spec.Deletion.NodeDrainTimeoutSeconds", HaveValue(BeEquivalentTo(77)))))
-		expectRest(sm)
+		expectNoMoreWrites(sm)
 		Expect(machine(sm)(Default)).To(And(HaveField("UID", before.UID), HaveField("Spec.Version", "v1.36.3")))
 		Expect(host(sm)(Default).Spec.Simulated.NodeName).NotTo(Equal("another"))
 
-		By("somebody takes one of ours off, it comes back")
+		By("restoring a label that another user removed")
 		expectations.Edit(ctx, env.Client, machine(sm)(Default), func(m *clusterv1.Machine) { delete(m.Labels, "comes") })
 		Eventually(machine(sm)).Should(HaveField("Labels", wanted))
 
-		By("the next Machine has what waited for it")
+		By("applying the remaining edits to the next Machine")
 		expectations.Delete(ctx, env.Client, machine(sm)(Default))
 		Eventually(machine(sm)).Should(HaveField("Spec.Version", "v1.36.4"))
 		Expect(host(sm)(Default).Spec.Simulated.NodeName).To(Equal("another"))
@@ -188,34 +188,34 @@ var _ = Describe("A ScheduledMachine in its window", func() {
 })
 
 var _ = Describe("Ready", func() {
-	It("says whether the world is as the schedule asks now, or on its way there", func() {
+	It("stays True during a normal startup and shutdown", func() {
 		sm := create("telling", grace("1h"), environment.Taints("workload=batch:NoSchedule"), func(sm *v1alpha1.ScheduledMachine) {
 			sm.Spec.InfrastructureSpec.Spec.Raw = []byte(`{"simulated":{"readyAfter":"1h"}}`)
 		})
 		isReady := condition(sm, v1alpha1.ReadyCondition)
 
-		By("in the window: it starts until the Machine is Ready and its Node has the taints")
+		By("reporting Starting until the Machine is Ready and its Node is tainted")
 		Eventually(condition(sm, v1alpha1.NodeTaintedCondition)).Should(Equal("False/NodeNotReady"))
 		Eventually(isReady).Should(Equal("True/Starting"))
 		Expect(message(sm, v1alpha1.ReadyCondition)(Default)).To(HavePrefix("MachineReady: "))
 		Expect(env.Backend.SetReady(client.ObjectKeyFromObject(workload.Cluster), "telling", true)).To(Succeed())
 		Eventually(isReady).Should(Equal("True/Ready"))
 
-		By("in the grace: a planned end is no failure")
+		By("reporting ShuttingDown during the grace period")
 		edit(sm, schedule(environment.NeverOpen()))
 		Eventually(isReady).Should(Equal("True/ShuttingDown"))
 		Expect(message(sm, v1alpha1.ReadyCondition)(Default)).To(ContainSubstring("unless the window opens again"))
 		Eventually(events(sm, v1alpha1.ShutdownStartedEvent)).Should(ConsistOf(MatchRegexp(`^Inactive .*[^.]; Machine telling will be deleted at `)))
 
-		By("killSwitch takes all along without grace")
+		By("skipping the grace period with killSwitch")
 		edit(sm, killed(true))
-		reach(sm, v1alpha1.PhaseTerminated)
-		Eventually(made(sm)).Should(BeEmpty())
+		waitForPhase(sm, v1alpha1.PhaseTerminated)
+		Eventually(existingKinds(sm)).Should(BeEmpty())
 		Eventually(isReady).Should(Equal("True/KillSwitch"))
-		expectRest(sm)
+		expectNoMoreWrites(sm)
 		Expect(message(sm, v1alpha1.ScheduleActiveCondition)(Default)).To(ContainSubstring("set it to false to resume the schedule"))
 
-		By("false again, the schedule decides: outside the window, nothing there is as it should be")
+		By("following the schedule after killSwitch is unset")
 		edit(sm, killed(false))
 		Eventually(isReady).Should(Equal("True/OutOfWindow"))
 		edit(sm, enabled(false))
@@ -225,7 +225,7 @@ var _ = Describe("Ready", func() {
 })
 
 var _ = Describe("kubectl", func() {
-	It("tells the story at a glance: short name, columns, category", func() {
+	It("lists ScheduledMachines by short name and category, with their printer columns", func() {
 		programs, err := binaries.Ensure(ctx, GinkgoWriter, binaries.Kubectl)
 		Expect(err).NotTo(HaveOccurred())
 		kubeconfig, err := env.Management.WriteKubeconfig("kubectl.kubeconfig", env.Management.Config())

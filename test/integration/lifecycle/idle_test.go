@@ -44,7 +44,7 @@ func createPod(name, node string) *corev1.Pod {
 	return expectations.Create(ctx, workload.Client, expectations.NewPod(name, node))
 }
 
-var _ = Describe("A Machine that goes once its Node is idle", func() {
+var _ = Describe("shutdownWhenIdle", func() {
 	const closing = v1alpha1.ClosingTaint + ":NoSchedule"
 
 	BeforeEach(createServiceAccount)
@@ -63,7 +63,7 @@ var _ = Describe("A Machine that goes once its Node is idle", func() {
 		}
 	}
 
-	It("waits for each Pod that works there, also for one that just came, and no longer", func() {
+	It("deletes the Machine after its last Pod ends, including a Pod that was just bound", func() {
 		end := now.TransitionTime()
 		sm := createReady("idle", windows(minutes(end, -30), end), whenIdle)
 		batch, late := createPod("batch", sm.Name), createPod("late", "")
@@ -75,19 +75,19 @@ var _ = Describe("A Machine that goes once its Node is idle", func() {
 		Eventually(waits(sm)).Should(HaveSuffix("is waiting for Pod default/batch and 1 more"))
 		Expect(condition(sm, v1alpha1.ReadyCondition)(Default)).To(Equal("True/ShuttingDown"))
 
-		By("one ends")
+		By("completing one Pod")
 		before := client.MergeFrom(batch.DeepCopy())
 		batch.Status.Phase = corev1.PodSucceeded
 		Expect(workload.Client.Status().Patch(ctx, batch, before)).To(Succeed())
 		Eventually(waits(sm)).Should(HaveSuffix("is waiting for Pod default/late"))
 		Expect(writes(sm, "machines", "delete")).To(BeEmpty())
 
-		By("the other is deleted")
+		By("deleting the other Pod")
 		expectations.Delete(ctx, workload.Client, late)
 		Eventually(waits(sm)).Should(ContainSubstring("Cluster API"))
 		Expect(now.Now()).To(BeTemporally("<", end.Add(2*time.Hour)))
 		Eventually(events(sm, v1alpha1.MachineDeletedEvent)).Should(ConsistOf(ContainSubstring("its Node is idle")))
-		reach(sm, v1alpha1.PhaseInactive)
+		waitForPhase(sm, v1alpha1.PhaseInactive)
 	})
 
 	It("does not wait for a Pod that a MachineDrainRule skips", func() {
@@ -113,7 +113,7 @@ var _ = Describe("A Machine that goes once its Node is idle", func() {
 		Eventually(events(sm, v1alpha1.MachineDeletedEvent)).Should(ConsistOf(ContainSubstring("it has no Node")))
 	})
 
-	It("goes after its grace where a Pod never ends; its Node takes Pods again as long as somebody works late", func() {
+	It("reopens the Node during an override, and deletes a busy Machine after the grace period", func() {
 		end := now.TransitionTime()
 		until := minutes(end, 60)
 		sm := createReady("busy", windows(minutes(end, -30), end), whenIdle)
@@ -128,7 +128,7 @@ var _ = Describe("A Machine that goes once its Node is idle", func() {
 		now.Jump(until)
 		Eventually(nodeTaints(sm)).Should(Equal([]string{closing}))
 		now.Jump(until.Add(2 * time.Hour))
-		reach(sm, v1alpha1.PhaseInactive)
+		waitForPhase(sm, v1alpha1.PhaseInactive)
 		expectOnce(sm, "delete", "machines", until.Add(2*time.Hour))
 		Eventually(expectations.Gone(ctx, env.Client, override)).Should(BeTrue())
 	})

@@ -42,7 +42,7 @@ var _ = Describe("The outcome of a ScheduledMachine", func() {
 		sm := create("outcome-never-joins", neverJoins)
 		Eventually(machine(sm)).Should(HaveField("Spec.ProviderID", Not(BeEmpty())))
 		Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("True/Starting"))
-		expectRest(sm)
+		expectNoMoreWrites(sm)
 		expectations.MakeOverdue(ctx, env.Client, sm, v1alpha1.NodeMissingReason)
 		Expect(condition(sm, v1alpha1.StalledCondition)(Default)).To(Equal("True/NodeMissing"))
 		Eventually(events(sm, v1alpha1.NodeMissingReason)).Should(ContainElement(ContainSubstring("kind: MachineHealthCheck")))
@@ -64,7 +64,7 @@ var _ = Describe("The outcome of a ScheduledMachine", func() {
 		Eventually(events(sm, v1alpha1.HostNotDeletedReason)).ShouldNot(BeEmpty())
 
 		edit(sm, schedule(environment.AlwaysOpen()), hostSpec(`{}`))
-		reach(sm, v1alpha1.PhasePending)
+		waitForPhase(sm, v1alpha1.PhasePending)
 		const patch = `{"metadata":{"finalizers":null}}`
 		Expect(condition(sm, v1alpha1.StalledCondition)(Default)).To(Equal("True/HostNotDeleted"))
 		Expect(message(sm, v1alpha1.StalledCondition)(Default)).To(And(
@@ -95,13 +95,13 @@ var _ = Describe("The outcome of a ScheduledMachine", func() {
 		expectations.Edit(ctx, workload.Client, node, func(n *corev1.Node) { n.Spec.Unschedulable = false })
 		Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 
-		reach(create("outcome-recreated"), v1alpha1.PhaseActive)
+		waitForPhase(create("outcome-recreated"), v1alpha1.PhaseActive)
 		Expect(expectations.Gone(ctx, workload.Client, left)(Default)).To(BeTrue())
 	})
 
 	It("reports a Node that registered but had no providerID when its Machine was deleted", func() {
 		sm := create("outcome-no-provider-id", neverJoins)
-		reach(sm, v1alpha1.PhaseActive)
+		waitForPhase(sm, v1alpha1.PhaseActive)
 		node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: sm.Name}}
 		Expect(workload.Client.Create(ctx, node)).To(Succeed())
 		edit(sm, killed(true))
@@ -148,7 +148,7 @@ var _ = Describe("The outcome of a ScheduledMachine", func() {
 
 		Expect(stop()).To(Succeed())
 		for _, sm := range blocked {
-			reach(sm, v1alpha1.PhaseActive)
+			waitForPhase(sm, v1alpha1.PhaseActive)
 		}
 		for _, sm := range blocked {
 			edit(sm, killed(true))

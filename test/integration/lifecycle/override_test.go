@@ -28,48 +28,48 @@ import (
 )
 
 var _ = Describe("An override", func() {
-	It("keeps the Machine over an edge, also where the manifest is applied anew, and ends by itself", func() {
+	It("keeps the Machine past the end of its window, survives a GitOps sync, and expires", func() {
 		opened := now.TransitionTime()
 		closes, until := minutes(opened, 10), minutes(opened, 15)
 		declared := environment.ScheduledMachine(cluster, "overridden", windows(opened, closes), grace("1m"))
 		now.Jump(opened)
 		sm := create(declared.Name, windows(opened, closes), grace("1m"))
-		reach(sm, v1alpha1.PhaseActive)
+		waitForPhase(sm, v1alpha1.PhaseActive)
 		uid := machine(sm)(Default).UID
 		override := expectations.Create(ctx, env.Client, environment.Override(sm, v1alpha1.OverrideStarted, until))
 		Eventually(condition(sm, v1alpha1.ScheduleActiveCondition)).Should(Equal("True/OverriddenOn"))
-		expectEdges(sm, opened.Add(24*time.Hour), until)
+		expectTransitions(sm, opened.Add(24*time.Hour), until)
 		Eventually(expectations.Get(ctx, env.Client, override)).Should(WithTransform(owners, ConsistOf("ScheduledMachine/overridden")))
 
-		By("Git has the last word on the manifest")
+		By("applying the manifest again")
 		apply(declared, "ScheduledMachine")
 
 		By("the window closes")
 		now.Jump(closes)
-		expectRest(sm)
+		expectNoMoreWrites(sm)
 		Expect(condition(sm, v1alpha1.ScheduleActiveCondition)(Default)).To(Equal("True/OverriddenOn"))
 		Expect(machine(sm)(Default)).To(And(HaveField("UID", uid), HaveField("DeletionTimestamp", BeNil())))
 
-		By("the override ends while no manager runs: the grace counts from there")
+		By("starting the grace period at the expiry, although the manager was down")
 		restart(func() { now.Jump(until.Add(time.Second)) })
-		reach(sm, v1alpha1.PhaseShuttingDown)
+		waitForPhase(sm, v1alpha1.PhaseShuttingDown)
 		Expect(machine(sm)(Default).Annotations).To(HaveKeyWithValue(v1alpha1.ShutdownSinceAnnotation, until.UTC().Format(time.RFC3339Nano)))
 		now.Jump(until.Add(time.Minute))
-		reach(sm, v1alpha1.PhaseInactive)
+		waitForPhase(sm, v1alpha1.PhaseInactive)
 		expectOnce(sm, "delete", "machines", until.Add(time.Minute))
 		Eventually(expectations.Gone(ctx, env.Client, override)).Should(BeTrue())
 		Eventually(events(sm, v1alpha1.OverriddenEvent)).Should(HaveLen(1))
 	})
 
-	It("that is taken back lets the schedule decide at once", func() {
+	It("returns control to the schedule when it is deleted", func() {
 		sm := create("resumed", grace("1h"))
-		reach(sm, v1alpha1.PhaseActive)
+		waitForPhase(sm, v1alpha1.PhaseActive)
 		uid := machine(sm)(Default).UID
 		override := expectations.Create(ctx, env.Client, environment.Override(sm, v1alpha1.OverrideStopped, minutes(now.TransitionTime(), 30)))
-		reach(sm, v1alpha1.PhaseShuttingDown)
+		waitForPhase(sm, v1alpha1.PhaseShuttingDown)
 		Expect(condition(sm, v1alpha1.ScheduleActiveCondition)(Default)).To(Equal("False/OverriddenOff"))
 		expectations.Delete(ctx, env.Client, override)
-		reach(sm, v1alpha1.PhaseActive)
+		waitForPhase(sm, v1alpha1.PhaseActive)
 		Expect(machine(sm)(Default).UID).To(Equal(uid))
 	})
 })

@@ -41,7 +41,7 @@ var _ = Describe("The preflight check", func() {
 		Eventually(condition(sm, v1alpha1.ObjectsValidCondition)).Should(Equal("True/Accepted"))
 		Expect(owners(expectations.Get(ctx, env.Client, template)(Default))).To(Equal([]string{"Cluster/" + cluster}))
 
-		expectRest(sm)
+		expectNoMoreWrites(sm)
 		expectations.Delete(ctx, env.Client, template)
 		now.Jump(minutes(now.Now(), 10))
 		Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("False/TemplateNotFound"))
@@ -69,7 +69,7 @@ var _ = Describe("The preflight check", func() {
 			now.Jump(now.Now().Add(time.Second))
 			return condition(waits, v1alpha1.MachineReadyCondition)(g)
 		}).Should(Equal("False/ControlPlaneNotStable"))
-		Expect(made(waits)(Default)).To(BeEmpty())
+		Expect(existingKinds(waits)(Default)).To(BeEmpty())
 
 		By("finishing the upgrade")
 		expectations.Edit(ctx, env.Client, controlPlane, func(cp *hostcontrolplanev1.HostControlPlane) { cp.Annotations = nil })

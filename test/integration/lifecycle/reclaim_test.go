@@ -104,11 +104,11 @@ var _ = Describe("Emergency reclaim", func() {
 		others := []*clusterv1.Machine{machine(neighbor)(Default), machine(unarmed)(Default)}
 		request(unarmed, "process-match: java")
 		request(sm, "process-match: java")
-		Eventually(made(sm)).Should(BeEmpty())
+		Eventually(existingKinds(sm)).Should(BeEmpty())
 		Eventually(events(sm, v1alpha1.EmergencyReclaimEvent)).Should(ContainElement(ContainSubstring("process-match: java")))
 		now.Jump(now.Now().Add(48 * time.Hour))
-		expectRest(sm)
-		reach(sm, v1alpha1.PhaseTerminated)
+		expectNoMoreWrites(sm)
+		waitForPhase(sm, v1alpha1.PhaseTerminated)
 		Expect(message(sm, v1alpha1.ScheduleActiveCondition)(Default)).To(ContainSubstring("kubectl 5spot resume reclaimed"))
 		for _, other := range others {
 			Expect(expectations.Get(ctx, env.Client, other.DeepCopy())(Default)).To(And(HaveField("UID", other.UID), HaveField("DeletionTimestamp", BeNil())))
@@ -137,7 +137,7 @@ var _ = Describe("Emergency reclaim", func() {
 		override := expectations.Create(ctx, env.Client, environment.Override(waiting, v1alpha1.OverrideStopped, minutes(now.Now(), 120)))
 		edit(draining, schedule(environment.NeverOpen()))
 		edit(switched, killed(true))
-		reach(waiting, v1alpha1.PhaseShuttingDown)
+		waitForPhase(waiting, v1alpha1.PhaseShuttingDown)
 		for _, sm := range all[1:] {
 			Eventually(message(sm, v1alpha1.MachineReadyCondition)).Should(ContainSubstring("disruption budget"))
 		}
@@ -148,7 +148,7 @@ var _ = Describe("Emergency reclaim", func() {
 			sm.Spec.NodeDrainTimeout, sm.Spec.NodeVolumeDetachTimeout = "0s", "0s"
 		})
 		for _, sm := range all {
-			Eventually(made(sm)).Should(BeEmpty())
+			Eventually(existingKinds(sm)).Should(BeEmpty())
 		}
 		Expect(expectations.Get(ctx, env.Client, override)(Default).Spec).To(And(HaveField("State", v1alpha1.OverrideReclaimed), HaveField("Until", BeZero())))
 	})

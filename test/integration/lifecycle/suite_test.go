@@ -97,7 +97,7 @@ func paused(yes bool) change {
 // for it before it drains.
 const hook = clusterv1.PreDrainDeleteHookAnnotationPrefix + "/test"
 
-func slowToGo(sm *v1alpha1.ScheduledMachine) {
+func withPreDrainHook(sm *v1alpha1.ScheduledMachine) {
 	sm.Spec.MachineTemplate = &v1alpha1.MachineTemplate{Annotations: map[string]string{hook: "test"}}
 }
 
@@ -127,7 +127,7 @@ func edit(sm *v1alpha1.ScheduledMachine, changes ...change) {
 	expectations.Edit(ctx, env.Client, sm, changes...)
 }
 
-func reach(sm *v1alpha1.ScheduledMachine, phase v1alpha1.Phase) {
+func waitForPhase(sm *v1alpha1.ScheduledMachine, phase v1alpha1.Phase) {
 	GinkgoHelper()
 	expectations.WaitForPhase(ctx, env.Client, sm, phase)
 }
@@ -144,12 +144,12 @@ func events(sm *v1alpha1.ScheduledMachine, reason string) func(Gomega) []string 
 	return expectations.Events(ctx, env.Client, sm, reason)
 }
 
-func made(sm *v1alpha1.ScheduledMachine) func(Gomega) []string {
+func existingKinds(sm *v1alpha1.ScheduledMachine) func(Gomega) []string {
 	return expectations.ChildKinds(ctx, env.Client, sm)
 }
 
-// expectRest waits until nothing is written any more to a ScheduledMachine.
-func expectRest(sm *v1alpha1.ScheduledMachine) {
+// expectNoMoreWrites waits until nothing is written any more to a ScheduledMachine.
+func expectNoMoreWrites(sm *v1alpha1.ScheduledMachine) {
 	GinkgoHelper()
 	Eventually(expectations.UnchangedByReconcile(ctx, env.Client, sm)).Should(BeTrue())
 }

@@ -29,8 +29,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/fault"
 )
 
-var _ = Describe("A write that the workload cluster refuses", func() {
-	It("is PatchFailed with the reason, and is made once it is allowed", func() {
+var _ = Describe("A Node write that the workload cluster rejects", func() {
+	It("is reported as PatchFailed and retried until it succeeds", func() {
 		sm := createTainted([]string{"w=1:NoSchedule"})
 		var attempts atomic.Int32
 		lift := proxy.OnRequest(onPatch(sm.Name, func() fault.Action {
@@ -45,7 +45,7 @@ var _ = Describe("A write that the workload cluster refuses", func() {
 		Expect(condition(sm, v1alpha1.TaintOwnershipConflictCondition)(Default)).To(Equal("False/NoConflict"))
 		Expect(ownedTaints(sm)(Default)).To(Equal([]string{"w=1:NoSchedule"}))
 
-		By("it is tried again, and status says the same without being written again")
+		By("retrying without further status writes")
 		version, tried := sm.ResourceVersion, attempts.Load()
 		Eventually(attempts.Load).Should(BeNumerically(">", tried+1))
 		Expect(expectations.Get(ctx, env.Client, sm)(Default).ResourceVersion).To(Equal(version))
@@ -56,8 +56,8 @@ var _ = Describe("A write that the workload cluster refuses", func() {
 	})
 })
 
-var _ = Describe("Status that somebody wiped or falsified", func() {
-	It("is mended from the Node, without a write to the Node", func() {
+var _ = Describe("A cleared or incorrect status", func() {
+	It("is rebuilt without writing the Node", func() {
 		sm := createTainted([]string{"w=1:NoSchedule"})
 		for _, status := range []v1alpha1.ScheduledMachineStatus{{}, {AppliedNodeTaints: environment.ParseTaints("false:NoSchedule")}} {
 			Eventually(func() error {

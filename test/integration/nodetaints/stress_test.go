@@ -34,7 +34,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/rival"
 )
 
-var _ = It("A second writer, while declared taints change, loses nothing and gets nothing back", func() {
+var _ = It("Concurrent taint edits neither lose nor restore the taints of another writer", func() {
 	rounds := *rival.Rounds
 	sm := createTainted([]string{"always=start:NoSchedule"})
 	start := node(sm)(Default)

@@ -35,7 +35,7 @@ import (
 )
 
 var _ = Describe("Declared taints", func() {
-	It("are on the Node, recorded and mirrored, after one write and one Event; then nothing is written", func() {
+	It("are applied with one write and one Event, and heartbeats cause no further writes", func() {
 		sm := createTainted([]string{"workload=batch:NoSchedule", "dedicated=ml:NoExecute"}, func(sm *v1alpha1.ScheduledMachine) {
 			sm.Spec.InfrastructureSpec.Spec.Raw = []byte(`{"simulated":{"heartbeatInterval":"200ms"}}`)
 		})
@@ -64,7 +64,7 @@ var _ = Describe("Declared taints", func() {
 		Expect(events(sm, v1alpha1.NodeTaintsAppliedEvent)(Default)).To(HaveLen(1))
 	})
 
-	It("wait for a Node that is Ready, and are kept on it by its own events", func() {
+	It("are applied only while the Node is Ready, and are restored after drift", func() {
 		sm := create(environment.Taints("a=1:NoSchedule", "b=1:NoSchedule"), func(sm *v1alpha1.ScheduledMachine) {
 			sm.Spec.InfrastructureSpec.Spec.Raw = []byte(`{"simulated":{"joinAfter":"2s","readyAfter":"1h"}}`)
 		})
@@ -74,26 +74,26 @@ var _ = Describe("Declared taints", func() {
 		setReady(sm, true)
 		Eventually(nodeTaints(sm)).Should(Equal([]string{"a=1:NoSchedule", "b=1:NoSchedule"}))
 
-		By("not Ready again, and edited: no write, and status says so")
+		By("editing the taints while the Node is not Ready")
 		setReady(sm, false)
 		Eventually(condition(sm, v1alpha1.NodeTaintedCondition)).Should(Equal("False/NodeNotReady"))
 		edit(sm, environment.Taints("b=2:NoSchedule", "c=1:NoSchedule"))
 		Eventually(condition(sm, v1alpha1.NodeTaintedCondition)).Should(Equal("False/NodeNotReady"))
 		Expect(writes(sm)).To(HaveLen(1))
 
-		By("Ready: added, changed and taken off in one write and one Event")
+		By("adding, updating and removing taints in one write")
 		setReady(sm, true)
 		Eventually(nodeTaints(sm)).Should(Equal([]string{"b=2:NoSchedule", "c=1:NoSchedule"}))
 		Eventually(events(sm, v1alpha1.NodeTaintsAppliedEvent)).Should(HaveExactElements(
 			HaveSuffix("added a=1:NoSchedule, b=1:NoSchedule"), HaveSuffix("added c=1:NoSchedule; updated b=2:NoSchedule; removed a=1:NoSchedule")))
 		Expect(writes(sm)).To(HaveLen(2))
 
-		By("an admin takes one off")
+		By("restoring a taint that an administrator removed")
 		editTaints(sm, removeTaint("b=2:NoSchedule"))
 		Eventually(nodeTaints(sm)).Should(Equal([]string{"c=1:NoSchedule", "b=2:NoSchedule"}))
 	})
 
-	It("stand beside those of kube-controller-manager, which owns the list alone; without any, its Node is left alone", func() {
+	It("are updated although kube-controller-manager is the field manager of spec.taints", func() {
 		sm := createTainted(nil)
 		editTaints(sm, setTaint("admin=1:NoSchedule"))
 		expectations.Reconcile(ctx, env.Client, sm)
@@ -143,7 +143,7 @@ var _ = Describe("A taint that another user changed", func() {
 		Expect(nodeTaints(sm)(Default)).To(Equal([]string{"w=admin:NoSchedule"}))
 	})
 
-	It("is Cluster API's where the Machine's own spec.taints have it, and ours once it lets go", expectations.Thorough, func() {
+	It("belongs to Cluster API while the Machine's spec.taints lists it", expectations.Thorough, func() {
 		sm := createTainted([]string{"w=batch:NoSchedule", "d=1:NoSchedule"})
 		declare := func(list ...clusterv1.MachineTaint) {
 			expectations.Edit(ctx, env.Client, machine(sm), func(m *clusterv1.Machine) { m.Spec.Taints = list })

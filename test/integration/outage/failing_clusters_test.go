@@ -50,7 +50,7 @@ const (
 
 // All that can be wrong with a workload cluster, at once, so that each kind of
 // trouble also shows that it does not spread.
-var _ = Describe("Workload clusters in trouble", Ordered, ContinueOnFailure, func() {
+var _ = Describe("With failing workload clusters, the manager", Ordered, ContinueOnFailure, func() {
 	var (
 		healthy                                []*v1alpha1.ScheduledMachine
 		down, downQuiet, hanging, hangingQuiet []*v1alpha1.ScheduledMachine
@@ -105,7 +105,7 @@ var _ = Describe("Workload clusters in trouble", Ordered, ContinueOnFailure, fun
 		})
 	})
 
-	It("do not delay others", func() {
+	It("taints the Nodes of a healthy cluster without delay", func() {
 		const changes = 15
 		for i := range changes {
 			value := fmt.Sprint("v", i)
@@ -118,21 +118,21 @@ var _ = Describe("Workload clusters in trouble", Ordered, ContinueOnFailure, fun
 		Expect(lags(healthy[0].Name, changes)).To(HaveEach(BeNumerically("<", givenUp)))
 	})
 
-	It("apply with a rotated kubeconfig at the next call", func() {
+	It("uses a rotated kubeconfig for the next request", func() {
 		// rotated[0] was changed when the old token had just been refused for the first time.
 		Expect(applied(well, "after", rotated[0])()).To(BeTrue())
 		Expect(lags(rotated[0].Name, 1)).To(HaveEach(BeNumerically("<", givenUp)))
 		Eventually(tainted(rotated...)).Should(ConsistOf(applies))
 	})
 
-	It("say so when they are down or hang", func() {
+	It("reports ClusterUnreachable for an API server that is down or hangs", func() {
 		for _, sms := range [][]*v1alpha1.ScheduledMachine{down, downQuiet, hanging, hangingQuiet} {
 			Eventually(tainted(sms...)).Should(ConsistOf(unreachable), "%s", sms[0].Name)
 		}
 		Expect(message(downQuiet[0])(Default)).To(ContainSubstring("Workload cluster dead"))
 	})
 
-	It("say what is wrong with the credentials", func() {
+	It("reports missing permissions and invalid kubeconfigs", func() {
 		Eventually(tainted(blind...)).Should(ConsistOf(unreachable))
 		Eventually(message(blind[0])).Should(And(ContainSubstring("blind-kubeconfig"), ContainSubstring("are not allowed to list Nodes")))
 		Eventually(tainted(powerless...)).Should(ConsistOf("False/PatchFailed"))
@@ -145,14 +145,14 @@ var _ = Describe("Workload clusters in trouble", Ordered, ContinueOnFailure, fun
 		Eventually(message(broken[0])).WithTimeout(10 * time.Second).Should(ContainSubstring("names an exec or auth provider plugin"))
 	})
 
-	It("keep no Machine beyond its bounds", func() {
+	It("deletes a Machine after its timeouts", func() {
 		machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: ending.Namespace, Name: ending.Name}}
 		// Two bounds of a second, each with up to 35 s until Cluster API looks, and its try to delete the Node.
 		Eventually(expectations.Gone(ctx, env.Client, machine)).WithTimeout(2 * time.Minute).Should(BeTrue())
 		Eventually(message(ending)).Should(ContainSubstring("Workload cluster dead"))
 	})
 
-	It("write no status while nothing changes", func() {
+	It("writes no status while nothing changes", func() {
 		for _, sms := range [][]*v1alpha1.ScheduledMachine{healthy, down, downQuiet, hanging, hangingQuiet, rotated, blind, powerless, broken, {ending}} {
 			for _, sm := range sms { // What a busy API server had no time for is asked again, and the answer written.
 				Eventually(expectations.Condition(ctx, env.Client, sm, v1alpha1.ObjectsValidCondition)).WithTimeout(2*time.Minute).
@@ -164,7 +164,7 @@ var _ = Describe("Workload clusters in trouble", Ordered, ContinueOnFailure, fun
 		})
 	})
 
-	It("apply what was pending once they are well again, without a restart", func() {
+	It("applies pending taints after the recovery, without a restart", func() {
 		Eventually(time.Since).WithArguments(began).WithTimeout(2 * time.Minute).Should(BeNumerically(">=", time.Minute))
 		Expect(dead.StartAPIServer(ctx)).To(Succeed())
 		resume(hung)
@@ -187,7 +187,7 @@ var _ = Describe("Workload clusters in trouble", Ordered, ContinueOnFailure, fun
 		Expect(manager.Done()).NotTo(BeClosed(), "the manager should run on")
 	})
 
-	It("give Pods to the next Machine, though the last one's Node was left", func() {
+	It("replaces the Node that a deleted Machine left behind", func() {
 		expectations.Edit(ctx, env.Client, ending, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule = environment.AlwaysOpen() })
 		Eventually(tainted(ending)).WithTimeout(time.Minute).Should(ConsistOf(applies))
 		n, err := node(dead, ending.Name)
@@ -196,7 +196,7 @@ var _ = Describe("Workload clusters in trouble", Ordered, ContinueOnFailure, fun
 		Expect(n.CreationTimestamp.Time).To(BeTemporally(">", began))
 	})
 
-	It("leave no credential in the manager's log", func() {
+	It("logs no credentials", func() {
 		text := managerLog()
 		Expect(strings.Count(text, "\n")).To(BeNumerically(">", 100), "the log of a talkative manager")
 		Expect(len(secrets)).To(BeNumerically(">", 12))

@@ -49,7 +49,7 @@ func recreateNode(sm *v1alpha1.ScheduledMachine) {
 	Expect(env.Backend.RecreateNode(ctx, client.ObjectKeyFromObject(workload.Cluster), sm.Name)).To(Succeed())
 }
 
-var _ = Describe("While our patch is on its way", func() {
+var _ = Describe("While a Node patch is in flight", func() {
 	var (
 		sm      *v1alpha1.ScheduledMachine
 		release func()
@@ -71,7 +71,7 @@ var _ = Describe("While our patch is on its way", func() {
 		first = node(sm)(Default).UID
 	})
 
-	It("a Node that is deleted is not brought back as a ghost", func() {
+	It("a deleted Node is not recreated", func() {
 		n := node(sm)(Default)
 		Expect(workload.Client.Delete(ctx, n)).To(Succeed())
 		release()
@@ -81,14 +81,14 @@ var _ = Describe("While our patch is on its way", func() {
 		Expect(expectations.Gone(ctx, workload.Client, n)(Default)).To(BeTrue())
 		Expect(writes(sm)).To(BeEmpty())
 
-		By("a Node that comes later under that name is tainted afresh")
+		By("tainting a new Node of the same name")
 		recreateNode(sm)
 		setReady(sm, true)
 		Eventually(ownedTaints(sm)).Should(Equal([]string{"w=1:NoSchedule"}))
 		Expect(node(sm)(Default).UID).NotTo(Equal(first))
 	})
 
-	It("an admin's taint that lands before it is kept", func() {
+	It("a taint that an administrator adds is kept", func() {
 		editTaints(sm, setTaint("admin=1:NoSchedule"))
 		release()
 		Eventually(nodeTaints(sm)).Should(Equal([]string{"admin=1:NoSchedule", "w=1:NoSchedule"}))
@@ -107,8 +107,8 @@ var _ = Describe("While our patch is on its way", func() {
 	})
 })
 
-var _ = Describe("A patch whose answer is lost", func() {
-	It("is found done: nothing is written twice, and status says what is there", func() {
+var _ = Describe("A Node patch whose response is lost", func() {
+	It("is not repeated, and is reported as Applied", func() {
 		sm := create(readyOnRequest, environment.Taints("w=1:NoSchedule"))
 		Eventually(condition(sm, v1alpha1.NodeTaintedCondition)).Should(Equal("False/NodeNotReady"))
 		var dropped sync.Once

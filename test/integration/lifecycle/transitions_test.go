@@ -62,7 +62,7 @@ func expectOnce(sm *v1alpha1.ScheduledMachine, verb, resource string, due time.T
 	Expect(at).To(HaveLen(1), "%s %s", verb, resource)
 }
 
-func expectEdges(sm *v1alpha1.ScheduledMachine, activation, cleanup time.Time) {
+func expectTransitions(sm *v1alpha1.ScheduledMachine, activation, cleanup time.Time) {
 	GinkgoHelper()
 	at := func(t time.Time) any {
 		return HaveValue(WithTransform(func(t metav1.Time) time.Time { return t.Time }, BeTemporally("==", t)))
@@ -94,36 +94,36 @@ func phases(sm *v1alpha1.ScheduledMachine) func() []v1alpha1.Phase {
 	}
 }
 
-var _ = Describe("The edges of a schedule", func() {
-	It("are acted upon when they come: Inactive, Active, ShuttingDown, Inactive, Active", func() {
+var _ = Describe("Schedule transitions", func() {
+	It("create and delete the Machine on time", func() {
 		first := now.TransitionTime()
 		end, second := minutes(first, 1), minutes(first, 2)
 		last := minutes(second, 30)
 		sm := create("edges", windows(first, end, second, last), grace("3s"))
 		seen := phases(sm)
-		reach(sm, v1alpha1.PhaseInactive)
-		expectEdges(sm, first, end)
-		Expect(made(sm)(Default)).To(BeEmpty())
+		waitForPhase(sm, v1alpha1.PhaseInactive)
+		expectTransitions(sm, first, end)
+		Expect(existingKinds(sm)(Default)).To(BeEmpty())
 
 		By("the window opens")
 		now.Jump(first)
-		reach(sm, v1alpha1.PhaseActive)
+		waitForPhase(sm, v1alpha1.PhaseActive)
 		expectOnce(sm, "create", "machines", first)
-		expectEdges(sm, second, end)
+		expectTransitions(sm, second, end)
 		Expect(condition(sm, v1alpha1.ScheduleActiveCondition)(Default)).To(Equal("True/InWindow"))
 
-		By("the window closes: the grace runs")
+		By("starting the grace period when the window closes")
 		now.Jump(end)
-		reach(sm, v1alpha1.PhaseShuttingDown)
+		waitForPhase(sm, v1alpha1.PhaseShuttingDown)
 		Expect(machine(sm)(Default).Annotations).To(HaveKeyWithValue(v1alpha1.ShutdownSinceAnnotation, end.UTC().Format(time.RFC3339Nano)))
 		Expect(writes(sm, "machines", "delete")).To(BeEmpty())
-		expectEdges(sm, second, last)
+		expectTransitions(sm, second, last)
 
-		By("the grace is over")
+		By("ending the grace period")
 		now.Jump(end.Add(3 * time.Second))
-		reach(sm, v1alpha1.PhaseInactive)
+		waitForPhase(sm, v1alpha1.PhaseInactive)
 		expectOnce(sm, "delete", "machines", end.Add(3*time.Second))
-		Expect(made(sm)(Default)).To(BeEmpty())
+		Expect(existingKinds(sm)(Default)).To(BeEmpty())
 		Expect(sm.Status).To(And(HaveField("MachineRef", BeNil()), HaveField("InfrastructureRef", BeNil()), HaveField("BootstrapRef", BeNil())))
 		Eventually(expectations.Get(ctx, env.Client, sm)).Should(HaveField("Status.NodeRef", BeNil()), "or the next Machine waits for the Node to be gone")
 		secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: sm.Name}}
@@ -131,7 +131,7 @@ var _ = Describe("The edges of a schedule", func() {
 
 		By("the next window opens")
 		now.Jump(second)
-		reach(sm, v1alpha1.PhaseActive)
+		waitForPhase(sm, v1alpha1.PhaseActive)
 		expectOnce(sm, "create", "machines", second)
 		Expect(seen()).To(Equal([]v1alpha1.Phase{"Inactive", "Active", "ShuttingDown", "Inactive", "Active"}))
 		for reason, n := range map[string]int{
@@ -141,33 +141,33 @@ var _ = Describe("The edges of a schedule", func() {
 		}
 	})
 
-	It("leave the Machine as it is where the window opens again within the grace", func() {
+	It("keep the Machine if the window reopens during the grace period", func() {
 		end := now.TransitionTime()
 		again := minutes(end, 2)
 		sm := create("reopened", windows(minutes(end, -30), end, again, minutes(again, 30)), grace("10m"))
-		reach(sm, v1alpha1.PhaseActive)
+		waitForPhase(sm, v1alpha1.PhaseActive)
 		uid := machine(sm)(Default).UID
 		now.Jump(end)
-		reach(sm, v1alpha1.PhaseShuttingDown)
+		waitForPhase(sm, v1alpha1.PhaseShuttingDown)
 		Expect(message(sm, v1alpha1.MachineReadyCondition)(Default)).To(ContainSubstring(end.Add(10 * time.Minute).UTC().Format(time.RFC3339)))
 
 		now.Jump(again)
-		reach(sm, v1alpha1.PhaseActive)
+		waitForPhase(sm, v1alpha1.PhaseActive)
 		Expect(machine(sm)(Default).Annotations).NotTo(HaveKey(v1alpha1.ShutdownSinceAnnotation))
 		Eventually(events(sm, v1alpha1.ShutdownCancelledEvent)).Should(HaveLen(1))
 
-		By("the end of the grace that ran means nothing any more")
+		By("ignoring the deadline of the cancelled shutdown")
 		now.Jump(end.Add(10 * time.Minute))
-		expectRest(sm)
+		expectNoMoreWrites(sm)
 		Expect(machine(sm)(Default)).To(And(HaveField("UID", uid), HaveField("DeletionTimestamp", BeNil())))
 	})
 
-	It("are met where what was to be done before fails for long", func() {
+	It("are not delayed by the backoff after failed reconciles", func() {
 		failures := expectations.Metric("controller_runtime_reconcile_errors_total", "scheduledmachine")
 		end := now.TransitionTime()
 		before := failures(Default)
 		sm := create("failing", windows(minutes(end, -30), end), fromTemplates("none"))
-		reach(sm, v1alpha1.PhaseError)
+		waitForPhase(sm, v1alpha1.PhaseError)
 		why := message(sm, v1alpha1.MachineReadyCondition)(Default)
 		Expect(why).To(HavePrefix("spec.bootstrapRef: HostConfigTemplate none in namespace " + environment.Namespace + " does not exist; create the template or refer to a different one"))
 		Eventually(events(sm, v1alpha1.TemplateNotFoundReason)).Should(ConsistOf(why))
@@ -177,7 +177,7 @@ var _ = Describe("The edges of a schedule", func() {
 			return failures(g)
 		}).Should(BeNumerically(">=", before+9))
 		now.Jump(end.Add(-3 * time.Second))
-		Eventually(failures).Should(BeNumerically(">=", before+10), "the next is due after the edge")
+		Eventually(failures).Should(BeNumerically(">=", before+10), "the next retry is due after the transition")
 		now.Jump(end)
 		Eventually(expectations.Get(ctx, env.Client, sm)).WithTimeout(20 * time.Second).Should(expectations.HavePhase(v1alpha1.PhaseInactive))
 	})

@@ -41,8 +41,8 @@ func hostSpec(text string) change {
 	return func(sm *v1alpha1.ScheduledMachine) { sm.Spec.InfrastructureSpec.Spec.Raw = []byte(text) }
 }
 
-var _ = Describe("What the next Machine is made of", func() {
-	DescribeTable("is checked while the window is closed: told at once, by field", func(name, reason string, wrong change, told ...string) {
+var _ = Describe("ObjectsValid", func() {
+	DescribeTable("names the invalid field while the window is closed", func(name, reason string, wrong change, told ...string) {
 		sm := create(name, schedule(environment.NeverOpen()), wrong)
 		Eventually(condition(sm, v1alpha1.ObjectsValidCondition)).Should(Equal("False/" + reason))
 		why := message(sm, v1alpha1.ObjectsValidCondition)(Default)
@@ -51,21 +51,21 @@ var _ = Describe("What the next Machine is made of", func() {
 		}
 		Expect(condition(sm, v1alpha1.ReadyCondition)(Default)).To(Equal("False/" + reason))
 		Eventually(events(sm, reason)).Should(ConsistOf(why))
-		expectRest(sm)
-		Expect(made(sm)(Default)).To(BeEmpty())
+		expectNoMoreWrites(sm)
+		Expect(existingKinds(sm)(Default)).To(BeEmpty())
 	},
 		Entry("a misspelt field", "misspelt", v1alpha1.UnknownFieldReason,
 			hostSpec(`{"simulatd":{"nodeName":"x"}}`), `spec.infrastructureSpec: unknown field "spec.simulatd"`),
-		Entry("a value that its kind refuses, beside one", "refused", v1alpha1.CreateFailedReason,
+		Entry("an invalid value and a misspelt field", "refused", v1alpha1.CreateFailedReason,
 			hostSpec(`{"simulatd":{},"backend":"unheard-of"}`), "spec.simulatd", "from spec.infrastructureSpec", "spec.backend", "unheard-of"),
-		Entry("a template and a kind that are not there", "absent", v1alpha1.CreateFailedReason,
+		Entry("a missing template and an unknown kind", "absent", v1alpha1.CreateFailedReason,
 			func(sm *v1alpha1.ScheduledMachine) {
 				sm.Spec.BootstrapSpec, sm.Spec.BootstrapRef = nil, &v1alpha1.TemplateReference{APIGroup: bootstrapGroup, Kind: "HostConfigTemplate", Name: "absent"}
 				sm.Spec.InfrastructureSpec.Kind = "HostMachin"
 			}, "spec.infrastructureSpec refers to kind HostMachin", "install its provider", "spec.bootstrapRef: HostConfigTemplate absent", "create the template or refer to a different one"),
 	)
 
-	It("is checked until it is right, and adds no dry run to the creation of the Machine", func() {
+	It("becomes True when the template appears, and adds no dry run to the creation of the Machine", func() {
 		sm := create("later", schedule(environment.NeverOpen()), func(sm *v1alpha1.ScheduledMachine) {
 			sm.Spec.BootstrapSpec, sm.Spec.BootstrapRef = nil, &v1alpha1.TemplateReference{APIGroup: bootstrapGroup, Kind: "HostConfigTemplate", Name: "later"}
 		})
@@ -83,15 +83,15 @@ var _ = Describe("What the next Machine is made of", func() {
 		edge := now.TransitionTime()
 		edit(sm, schedule(environment.Window(edge, minutes(edge, 60))))
 		Eventually(condition(sm, v1alpha1.ObjectsValidCondition)).Should(Equal("True/Accepted"))
-		expectRest(sm)
+		expectNoMoreWrites(sm)
 		before := dryRunsBefore(time.Now())
 		Expect(before).NotTo(BeZero())
 		now.Jump(edge)
 		Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
-		Expect(dryRunsBefore(writes(sm, "machines", "create")[0].Received)).To(Equal(before), "nothing stands between an edge and its Machine")
+		Expect(dryRunsBefore(writes(sm, "machines", "create")[0].Received)).To(Equal(before), "no dry run delays the Machine")
 	})
 
-	It("loses a field that is misspelt, and no Machine: that is told while it runs", func() {
+	It("reports an unknown field without blocking the Machine", func() {
 		sm := create("misspelt-open", hostSpec(`{"simulatd":{},"backend":"unheard-of"}`))
 		Eventually(condition(sm, v1alpha1.MachineReadyCondition)).Should(Equal("False/CreateFailed"), "a value that its kind refuses")
 		Expect(message(sm, v1alpha1.MachineReadyCondition)(Default)).To(And(ContainSubstring("spec.infrastructureSpec"), ContainSubstring("spec.backend")))
@@ -103,7 +103,7 @@ var _ = Describe("What the next Machine is made of", func() {
 		Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 	})
 
-	It("is not blamed for a quota that is used up, and has its Machine once there is room", func() {
+	It("is Unknown while a quota is exhausted, and the Machine is created afterwards", func() {
 		full := expectations.Quota(ctx, env.Client, environment.Namespace, "full", corev1.ResourceList{
 			"count/hostmachines." + infrastructureGroup: resource.MustParse("0"),
 		})
@@ -119,7 +119,7 @@ var _ = Describe("What the next Machine is made of", func() {
 		Eventually(condition(now, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 	})
 
-	It("is not blamed for a provider's webhook that is down", func() {
+	It("is Unknown while a provider's webhook is down", func() {
 		gone, err := net.Listen("tcp", "127.0.0.1:0")
 		Expect(err).NotTo(HaveOccurred())
 		DeferCleanup(gone.Close)

@@ -55,8 +55,8 @@ func rackMachines(group, served string) *apiextensionsv1.CustomResourceDefinitio
 	return crd
 }
 
-// letManager gives the manager a kind that it does not know, as our users do.
-func letManager(resource, group string) {
+// grantManagerAccess gives the manager a kind that it does not know, as our users do.
+func grantManagerAccess(resource, group string) {
 	GinkgoHelper()
 	expectations.Create(ctx, env.Client, &rbacv1.ClusterRole{
 		ObjectMeta: metav1.ObjectMeta{Name: resource + "." + group, Labels: map[string]string{"5spot.finos.org/aggregate-to-manager": "true"}},
@@ -73,9 +73,9 @@ func letManager(resource, group string) {
 	}).Should(BeTrue())
 }
 
-var _ = It("A provider's upgrade that ends a version reaches a manager that runs on", func() {
+var _ = It("A running manager follows a provider upgrade that removes an API version", func() {
 	group := environment.Namespace + ".example.com"
-	letManager("rackmachines", group)
+	grantManagerAccess("rackmachines", group)
 	rack := func(version string) change {
 		return func(sm *v1alpha1.ScheduledMachine) {
 			sm.Spec.InfrastructureSpec = environment.Embedded(group+"/"+version, "RackMachine", `{}`)
@@ -83,7 +83,7 @@ var _ = It("A provider's upgrade that ends a version reaches a manager that runs
 	}
 	before := create("upgrade-before", rack("v1alpha1"))
 
-	By("the provider comes late, and first without its contract label")
+	By("installing the provider late, at first without its contract label")
 	crd := rackMachines(group, "v1alpha1")
 	contract := crd.Labels
 	crd.Labels = nil
@@ -106,7 +106,7 @@ var _ = It("A provider's upgrade that ends a version reaches a manager that runs
 		return owners(rackMachine)
 	}).Should(ContainElement("Machine/" + before.Name + "*"))
 
-	By("its upgrade")
+	By("upgrading the provider")
 	after := rackMachines(group, "v1beta1")
 	expectations.Edit(ctx, env.Client, crd, func(crd *apiextensionsv1.CustomResourceDefinition) {
 		crd.Labels, crd.Spec.Versions = after.Labels, after.Spec.Versions
@@ -130,7 +130,7 @@ var _ = It("A provider's upgrade that ends a version reaches a manager that runs
 					metav1.SetMetaDataAnnotation(&m.ObjectMeta, "example.com/looked", time.Now().String())
 				})
 			g.Expect(client.IgnoreNotFound(err)).To(Succeed())
-			return made(sm)(g)
+			return existingKinds(sm)(g)
 		}).Should(BeEmpty())
 	}
 })

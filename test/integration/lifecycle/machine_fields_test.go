@@ -33,8 +33,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 )
 
-var _ = Describe("The owner of a Machine", func() {
-	It("sets its failure domain, readiness fields and UpToDate condition", func() {
+var _ = Describe("A ScheduledMachine", func() {
+	It("sets the failure domain, readiness fields and UpToDate condition of its Machine", func() {
 		c := register("machine-fields")
 		workersUpToDate := func(g Gomega) string {
 			// Cluster API does not reconcile a Cluster when only a worker Machine changes.
@@ -61,12 +61,12 @@ var _ = Describe("The owner of a Machine", func() {
 		By("not writing the Machine or its status again")
 		Eventually(func() int {
 			before := expectations.Writes(env.Management, expectations.ByManager, "machines", client.ObjectKeyFromObject(sm))
-			expectRest(sm)
+			expectNoMoreWrites(sm)
 			return len(expectations.Writes(env.Management, expectations.ByManager, "machines", client.ObjectKeyFromObject(sm))) - len(before)
 		}).Should(BeZero())
 	})
 
-	It("replaces it after an edit if it never had a host", func() {
+	It("replaces a Machine without a host after an edit", func() {
 		sm := create("no-host", hostSpec(`{"backend":"kubelet"}`)) // This suite has no such backend.
 		Eventually(condition(sm, v1alpha1.MachineReadyCondition)).Should(Equal("False/NotReady"))
 		edit(sm, hostSpec(`{}`))
@@ -77,9 +77,9 @@ var _ = Describe("The owner of a Machine", func() {
 	It("creates no infrastructure while the bootstrap object is rejected", func() {
 		sm := create("bootstrap-rejected", func(sm *v1alpha1.ScheduledMachine) { sm.Spec.BootstrapSpec.Spec.Raw = []byte(`{"nodeLabels":"text"}`) })
 		Eventually(condition(sm, v1alpha1.MachineReadyCondition)).Should(Equal("False/CreateFailed"))
-		Expect(made(sm)(Default)).To(BeEmpty())
+		Expect(existingKinds(sm)(Default)).To(BeEmpty())
 		edit(sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.BootstrapSpec.Spec.Raw = []byte(`{}`) })
-		reach(sm, v1alpha1.PhaseActive)
+		waitForPhase(sm, v1alpha1.PhaseActive)
 	})
 
 	It("keeps the grace period although each sync applies an exported shutdown-since annotation", func() {
@@ -94,20 +94,20 @@ var _ = Describe("The owner of a Machine", func() {
 
 		now.Jump(minutes(now.Now(), 5))
 		edit(sm, exported)
-		expectRest(sm)
+		expectNoMoreWrites(sm)
 		Expect(message(sm, v1alpha1.MachineReadyCondition)(Default)).To(Equal(deadline))
 		now.Jump(minutes(now.Now(), 5))
-		reach(sm, v1alpha1.PhaseInactive)
+		waitForPhase(sm, v1alpha1.PhaseInactive)
 	})
 
-	It("leaves it running after --cascade=orphan, even if the garbage collector acts first", func() {
+	It("leaves its Machine running after --cascade=orphan, even if the garbage collector acts first", func() {
 		sm := createReady("orphaned")
 		uid := machine(sm)(Default).UID
 		edit(sm, paused(true))
 		Eventually(condition(sm, v1alpha1.PausedCondition)).Should(HavePrefix("True/"))
 		Expect(env.Client.Delete(ctx, sm, client.PropagationPolicy(metav1.DeletePropagationOrphan))).To(Succeed())
 		collected(machine(sm)).Should(WithTransform(owners, Equal([]string{"Cluster/" + cluster})))
-		expectRest(sm)
+		expectNoMoreWrites(sm)
 		Expect(sm.Finalizers).To(ContainElement(metav1.FinalizerOrphanDependents))
 		edit(sm, paused(false))
 		collected(expectations.Gone(ctx, env.Client, sm)).Should(BeTrue())

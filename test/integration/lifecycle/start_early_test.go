@@ -25,30 +25,30 @@ import (
 )
 
 var _ = Describe("A Machine that starts early", func() {
-	It("is Ready when its window opens, and the next one is due as early as this one took", func() {
+	It("is Ready when its window opens, and sets the lead time of the next start", func() {
 		opens := now.TransitionTime()
 		closes, again := minutes(opens, 10), minutes(opens, 40)
 		early := minutes(opens, -10)
 		sm := create("early", windows(opens, closes, again, minutes(again, 10)), func(sm *v1alpha1.ScheduledMachine) { sm.Spec.StartEarly = "auto" })
-		reach(sm, v1alpha1.PhaseInactive)
-		expectEdges(sm, early, closes)
+		waitForPhase(sm, v1alpha1.PhaseInactive)
+		expectTransitions(sm, early, closes)
 
-		By("ten minutes before the window, while no start has told how long it takes")
+		By("starting ten minutes early before the first measurement")
 		now.Jump(early)
 		Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 		expectOnce(sm, "create", "machines", early)
 		Expect(condition(sm, v1alpha1.ScheduleActiveCondition)(Default)).To(Equal("True/StartingEarly"))
 		Expect(message(sm, v1alpha1.ScheduleActiveCondition)(Default)).To(ContainSubstring("started 10m early"))
-		expectRest(sm)
-		Expect(sm.Status.LastStarts).To(BeEmpty(), "a minute would be enough, and this start has begun ten before")
+		expectNoMoreWrites(sm)
+		Expect(sm.Status.LastStarts).To(BeEmpty(), "recording the start now would end the early start")
 		uid := machine(sm)(Default).UID
 
 		By("the window opens")
 		now.Jump(opens)
 		Eventually(condition(sm, v1alpha1.ScheduleActiveCondition)).Should(Equal("True/InWindow"))
 		Eventually(expectations.Get(ctx, env.Client, sm)).Should(HaveField("Status.LastStarts", HaveLen(1)))
-		expectRest(sm)
-		expectEdges(sm, minutes(again, -1), closes)
+		expectNoMoreWrites(sm)
+		expectTransitions(sm, minutes(again, -1), closes)
 		Expect(machine(sm)(Default).UID).To(Equal(uid))
 	})
 })

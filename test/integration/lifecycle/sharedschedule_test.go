@@ -58,7 +58,7 @@ func users(shared *v1alpha1.SharedSchedule) func(Gomega) *int32 {
 }
 
 var _ = Describe("A SharedSchedule", func() {
-	It("decides about all that refer to it, and an edit has each tell of it once", func() {
+	It("updates the status of each of its users once per edit", func() {
 		opens, later := now.TransitionTime(), minutes(now.TransitionTime(), 60)
 		holidays := expectations.Create(ctx, env.Client, sharedSchedule("holidays", environment.NeverOpen()))
 		hours := environment.Window(opens, minutes(opens, 10))
@@ -78,8 +78,8 @@ var _ = Describe("A SharedSchedule", func() {
 		for _, sm := range all {
 			Eventually(condition(sm, v1alpha1.NodeTaintedCondition)).ShouldNot(BeEmpty())
 			Eventually(condition(sm, v1alpha1.ScheduleActiveCondition)).Should(Equal("False/OutOfWindow"))
-			Eventually(condition(sm, v1alpha1.ObjectsValidCondition)).Should(Equal("True/Accepted"), "of so many at once not all are asked of by then")
-			expectEdges(sm, opens, minutes(opens, 10))
+			Eventually(condition(sm, v1alpha1.ObjectsValidCondition)).Should(Equal("True/Accepted"), "preflight checks are limited, so some run later")
+			expectTransitions(sm, opens, minutes(opens, 10))
 		}
 		Eventually(expectations.Condition(ctx, env.Client, office, v1alpha1.ReadyCondition)).Should(Equal("True/OutOfWindow"))
 		Expect(office.Status.Active).To(HaveValue(BeFalse()))
@@ -96,7 +96,7 @@ var _ = Describe("A SharedSchedule", func() {
 			Eventually(activation(sm)).Should(BeTemporally("==", later))
 		}
 
-		By("a holiday comes into the list that it takes from")
+		By("adding a holiday to the imported exceptions")
 		day := later.UTC().Format(time.DateOnly)
 		expectations.Edit(ctx, env.Client, holidays, func(s *v1alpha1.SharedSchedule) {
 			s.Spec.Exceptions = []v1alpha1.Exception{{From: day, To: day, Active: new(false)}}
@@ -113,7 +113,7 @@ var _ = Describe("A SharedSchedule", func() {
 		}).Should(HaveLen(2), "one for each edit")
 	})
 
-	It("counts its users of every kind as they come and go", func() {
+	It("counts the ScheduledMachines, ScheduledPools and SharedSchedules that use it", func() {
 		counted := expectations.Create(ctx, env.Client, sharedSchedule("counted", v1alpha1.Schedule{OnDemand: true}))
 		Eventually(users(counted)).Should(HaveValue(BeZero()))
 		imports := v1alpha1.Schedule{ExceptionsFrom: []v1alpha1.ScheduleReference{{Name: counted.Name}, {Name: counted.Name}}}
@@ -133,77 +133,77 @@ var _ = Describe("A SharedSchedule", func() {
 		monthly := environment.Window(opens, minutes(opens, 10))
 		monthly.Windows[0].Days, monthly.Windows[0].Repeat = nil, &v1alpha1.Recurrence{DaysOfMonth: []int32{int32(opens.UTC().Day())}}
 		sm := create("monthly", refersTo(expectations.Create(ctx, env.Client, sharedSchedule("monthly", monthly))), grace("0s"))
-		reach(sm, v1alpha1.PhaseInactive)
+		waitForPhase(sm, v1alpha1.PhaseInactive)
 		now.Jump(opens)
-		reach(sm, v1alpha1.PhaseActive)
+		waitForPhase(sm, v1alpha1.PhaseActive)
 		now.Jump(minutes(opens, 10))
-		reach(sm, v1alpha1.PhaseInactive)
+		waitForPhase(sm, v1alpha1.PhaseInactive)
 		Expect(sm.Status.NextActivation.Time).To(BeTemporally(">=", opens.UTC().AddDate(0, 0, 28)))
 	})
 
-	It("that closes a window by an edit leaves the grace from then; that is gone leaves what runs", func() {
+	It("starts the grace period at an edit, and keeps the Machine when it is deleted", func() {
 		opened := now.TransitionTime()
 		declared := sharedSchedule("edited", environment.Window(opened, minutes(opened, 600)))
 		office := expectations.Create(ctx, env.Client, declared.DeepCopy())
 		sm := create("edited", refersTo(office), grace("1h"))
 		now.Jump(minutes(opened, 30))
-		reach(sm, v1alpha1.PhaseActive)
+		waitForPhase(sm, v1alpha1.PhaseActive)
 		uid := machine(sm)(Default).UID
 		Eventually(expectations.Condition(ctx, env.Client, office, v1alpha1.ReadyCondition)).Should(Equal("True/InWindow"))
 
-		By("Git has the last word on both manifests")
+		By("applying both manifests again")
 		apply(declared, "SharedSchedule")
 		apply(environment.ScheduledMachine(cluster, sm.Name, refersTo(office), grace("1h")), "ScheduledMachine")
-		expectRest(sm)
+		expectNoMoreWrites(sm)
 		Expect(sm.Status.Phase).To(Equal(v1alpha1.PhaseActive))
 		Expect(expectations.Get(ctx, env.Client, office)(Default).Status.Active).To(HaveValue(BeTrue()))
 
 		By("the window is closed by an edit, long after it opened")
 		edited := now.Now()
 		expectations.Edit(ctx, env.Client, office, func(s *v1alpha1.SharedSchedule) { s.Spec = environment.NeverOpen() })
-		reach(sm, v1alpha1.PhaseShuttingDown)
+		waitForPhase(sm, v1alpha1.PhaseShuttingDown)
 		since, err := time.Parse(time.RFC3339Nano, machine(sm)(Default).Annotations[v1alpha1.ShutdownSinceAnnotation])
 		Expect(err).NotTo(HaveOccurred())
 		Expect(since).To(BeTemporally(">=", edited.Truncate(time.Second)))
 		expectations.Edit(ctx, env.Client, office, func(s *v1alpha1.SharedSchedule) { s.Spec = declared.Spec })
-		reach(sm, v1alpha1.PhaseActive)
+		waitForPhase(sm, v1alpha1.PhaseActive)
 
-		By("it is gone")
+		By("deleting the SharedSchedule")
 		expectations.Delete(ctx, env.Client, office)
-		reach(sm, v1alpha1.PhaseError)
+		waitForPhase(sm, v1alpha1.PhaseError)
 		Expect(condition(sm, v1alpha1.ScheduleActiveCondition)(Default)).To(Equal("False/ScheduleNotFound"))
 		Eventually(events(sm, v1alpha1.ScheduleNotFoundReason)).Should(ConsistOf(HavePrefix("There is no SharedSchedule edited in namespace " + environment.Namespace)))
 		now.Jump(minutes(opened, 700))
-		expectRest(sm)
+		expectNoMoreWrites(sm)
 		Expect(machine(sm)(Default)).To(And(HaveField("UID", uid), HaveField("DeletionTimestamp", BeNil())))
 
-		By("it is back, and its window has closed")
+		By("recreating it after its window has closed")
 		expectations.Create(ctx, env.Client, declared.DeepCopy())
-		reach(sm, v1alpha1.PhaseShuttingDown)
+		waitForPhase(sm, v1alpha1.PhaseShuttingDown)
 	})
 
-	It("is overridden for all but those that have an override of their own, until that ends", func() {
+	It("applies its override to the users that have none of their own", func() {
 		opened := now.TransitionTime()
 		until := minutes(opened, 30)
 		office := expectations.Create(ctx, env.Client, sharedSchedule("stopped", environment.Window(opened, minutes(opened, 600))))
 		follows, started := create("follows", refersTo(office), grace("1h")), create("started", refersTo(office), grace("1h"))
 		now.Jump(opened)
-		reach(follows, v1alpha1.PhaseActive)
+		waitForPhase(follows, v1alpha1.PhaseActive)
 		expectations.Create(ctx, env.Client, environment.Override(started, v1alpha1.OverrideStarted, minutes(until, 30)))
 		Eventually(condition(started, v1alpha1.ScheduleActiveCondition)).Should(Equal("True/OverriddenOn"))
 
 		override := environment.Override(started, v1alpha1.OverrideStopped, until)
 		override.Name = office.Name + v1alpha1.SharedScheduleOverrideSuffix
 		expectations.Create(ctx, env.Client, override)
-		reach(follows, v1alpha1.PhaseShuttingDown)
+		waitForPhase(follows, v1alpha1.PhaseShuttingDown)
 		Expect(message(follows, v1alpha1.ScheduleActiveCondition)(Default)).To(HaveSuffix("stopped by anna (SharedSchedule stopped)."))
 		Eventually(expectations.Condition(ctx, env.Client, office, v1alpha1.ReadyCondition)).Should(Equal("True/OverriddenOff"))
 		Eventually(expectations.Get(ctx, env.Client, override)).Should(WithTransform(owners, ConsistOf("SharedSchedule/stopped")))
-		expectRest(started)
+		expectNoMoreWrites(started)
 		Expect(condition(started, v1alpha1.ScheduleActiveCondition)(Default)).To(Equal("True/OverriddenOn"))
 
 		now.Jump(until)
-		reach(follows, v1alpha1.PhaseActive)
+		waitForPhase(follows, v1alpha1.PhaseActive)
 		Eventually(condition(follows, v1alpha1.ScheduleActiveCondition)).Should(Equal("True/InWindow"))
 		Eventually(expectations.Condition(ctx, env.Client, office, v1alpha1.ReadyCondition)).Should(Equal("True/InWindow"))
 	})
