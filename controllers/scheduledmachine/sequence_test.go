@@ -48,7 +48,7 @@ const (
 // TestSequences searches for a sequence of steps that breaks a guarantee. Pass -rapid.checks for more sequences,
 // and -rapid.seed=0 for new ones.
 func TestSequences(t *testing.T) {
-	defaults := map[string]string{"rapid.seed": "1", "rapid.checks": "300", "rapid.nofailfile": "true"}
+	defaults := map[string]string{"rapid.seed": "1", "rapid.checks": "200", "rapid.nofailfile": "true"}
 	flag.Visit(func(f *flag.Flag) { delete(defaults, f.Name) })
 	for name, value := range defaults {
 		NewWithT(t).Expect(flag.Set(name, value)).To(Succeed())

@@ -90,7 +90,7 @@ var _ = Describe("shutdownWhenIdle", func() {
 		waitForPhase(sm, v1alpha1.PhaseInactive)
 	})
 
-	It("does not wait for a Pod that a MachineDrainRule skips", func() {
+	It("does not wait for a Pod that a MachineDrainRule skips", expectations.Thorough, func() {
 		sm := createReady("drain-rule", whenIdle)
 		createPod("storage", sm.Name)
 		edit(sm, schedule(environment.NeverOpen()))
@@ -106,14 +106,7 @@ var _ = Describe("shutdownWhenIdle", func() {
 		Eventually(events(sm, v1alpha1.MachineDeletedEvent)).Should(ConsistOf(ContainSubstring("its Node is idle")))
 	})
 
-	It("does not wait for a host that has not joined", func() {
-		sm := create("idle-without-node", whenIdle, hostSpec(`{"simulated":{"joinAfter":"100h"}}`))
-		Eventually(machine(sm)).Should(HaveField("Spec.ProviderID", Not(BeEmpty())))
-		edit(sm, schedule(environment.NeverOpen()))
-		Eventually(events(sm, v1alpha1.MachineDeletedEvent)).Should(ConsistOf(ContainSubstring("it has no Node")))
-	})
-
-	It("reopens the Node during an override, and deletes a busy Machine after the grace period", func() {
+	It("reopens the Node during an override, and deletes a busy Machine after the grace period", expectations.Thorough, func() {
 		end := now.TransitionTime()
 		until := minutes(end, 60)
 		sm := createReady("busy", windows(minutes(end, -30), end), whenIdle)

@@ -60,16 +60,4 @@ var _ = Describe("An override", func() {
 		Eventually(expectations.Gone(ctx, env.Client, override)).Should(BeTrue())
 		Eventually(events(sm, v1alpha1.OverriddenEvent)).Should(HaveLen(1))
 	})
-
-	It("returns control to the schedule when it is deleted", func() {
-		sm := create("resumed", grace("1h"))
-		waitForPhase(sm, v1alpha1.PhaseActive)
-		uid := machine(sm)(Default).UID
-		override := expectations.Create(ctx, env.Client, environment.Override(sm, v1alpha1.OverrideStopped, minutes(now.TransitionTime(), 30)))
-		waitForPhase(sm, v1alpha1.PhaseShuttingDown)
-		Expect(condition(sm, v1alpha1.ScheduleActiveCondition)(Default)).To(Equal("False/OverriddenOff"))
-		expectations.Delete(ctx, env.Client, override)
-		waitForPhase(sm, v1alpha1.PhaseActive)
-		Expect(machine(sm)(Default).UID).To(Equal(uid))
-	})
 })

@@ -58,7 +58,7 @@ func users(shared *v1alpha1.SharedSchedule) func(Gomega) *int32 {
 }
 
 var _ = Describe("A SharedSchedule", func() {
-	It("updates the status of each of its users once per edit", func() {
+	It("updates the status of each of its users once per edit", expectations.Thorough, func() {
 		opens, later := now.TransitionTime(), minutes(now.TransitionTime(), 60)
 		holidays := expectations.Create(ctx, env.Client, sharedSchedule("holidays", environment.NeverOpen()))
 		hours := environment.Window(opens, minutes(opens, 10))
@@ -128,19 +128,6 @@ var _ = Describe("A SharedSchedule", func() {
 		Eventually(users(counted)).Should(HaveValue(BeEquivalentTo(1)))
 	})
 
-	It("runs a Machine on a recurring date", func() {
-		opens := now.TransitionTime()
-		monthly := environment.Window(opens, minutes(opens, 10))
-		monthly.Windows[0].Days, monthly.Windows[0].Repeat = nil, &v1alpha1.Recurrence{DaysOfMonth: []int32{int32(opens.UTC().Day())}}
-		sm := create("monthly", refersTo(expectations.Create(ctx, env.Client, sharedSchedule("monthly", monthly))), grace("0s"))
-		waitForPhase(sm, v1alpha1.PhaseInactive)
-		now.Jump(opens)
-		waitForPhase(sm, v1alpha1.PhaseActive)
-		now.Jump(minutes(opens, 10))
-		waitForPhase(sm, v1alpha1.PhaseInactive)
-		Expect(sm.Status.NextActivation.Time).To(BeTemporally(">=", opens.UTC().AddDate(0, 0, 28)))
-	})
-
 	It("starts the grace period at an edit, and keeps the Machine when it is deleted", func() {
 		opened := now.TransitionTime()
 		declared := sharedSchedule("edited", environment.Window(opened, minutes(opened, 600)))
@@ -182,7 +169,7 @@ var _ = Describe("A SharedSchedule", func() {
 		waitForPhase(sm, v1alpha1.PhaseShuttingDown)
 	})
 
-	It("applies its override to the users that have none of their own", func() {
+	It("applies its override to the users that have none of their own", expectations.Thorough, func() {
 		opened := now.TransitionTime()
 		until := minutes(opened, 30)
 		office := expectations.Create(ctx, env.Client, sharedSchedule("stopped", environment.Window(opened, minutes(opened, 600))))

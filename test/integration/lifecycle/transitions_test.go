@@ -141,7 +141,7 @@ var _ = Describe("Schedule transitions", func() {
 		}
 	})
 
-	It("keep the Machine if the window reopens during the grace period", func() {
+	It("keep the Machine if the window reopens during the grace period", expectations.Thorough, func() {
 		end := now.TransitionTime()
 		again := minutes(end, 2)
 		sm := create("reopened", windows(minutes(end, -30), end, again, minutes(again, 30)), grace("10m"))

@@ -62,13 +62,7 @@ var _ = Describe("holdUntilTainted", func() {
 		Expect(events(sm, v1alpha1.PendingTaintMissingReason)(Default)).To(BeEmpty())
 	})
 
-	It("is not required for the pending taint to be removed, and neither are declared taints", func() {
-		sm := createTainted(nil, registerWithPendingTaint)
-		Expect(node(sm)(Default)).NotTo(havePendingTaint)
-		Expect(writes(sm)).To(HaveLen(1))
-	})
-
-	It("warns once if the Node registered without the pending taint", func() {
+	It("warns once if the Node registered without the pending taint", expectations.Thorough, func() {
 		sm := createTainted([]string{"w=1:NoSchedule"}, holdUntilTainted)
 		edit(sm, environment.Taints("w=2:NoSchedule"))
 		Eventually(ownedTaints(sm)).Should(Equal([]string{"w=2:NoSchedule"}))

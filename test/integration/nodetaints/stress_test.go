@@ -31,10 +31,11 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/rival"
 )
 
-var _ = It("Concurrent taint edits neither lose nor restore the taints of another writer", func() {
+var _ = It("Concurrent taint edits neither lose nor restore the taints of another writer", expectations.Thorough, func() {
 	rounds := *rival.Rounds
 	sm := createTainted([]string{"always=start:NoSchedule"})
 	start := node(sm)(Default)

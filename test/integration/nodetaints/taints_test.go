@@ -93,7 +93,7 @@ var _ = Describe("Declared taints", func() {
 		Eventually(nodeTaints(sm)).Should(Equal([]string{"c=1:NoSchedule", "b=2:NoSchedule"}))
 	})
 
-	It("are updated although kube-controller-manager is the field manager of spec.taints", func() {
+	It("are updated although kube-controller-manager is the field manager of spec.taints", expectations.Thorough, func() {
 		sm := createTainted(nil)
 		editTaints(sm, setTaint("admin=1:NoSchedule"))
 		expectations.Reconcile(ctx, env.Client, sm)
