@@ -32,7 +32,6 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 )
