@@ -43,7 +43,10 @@ func Set(o conditions.Setter, c metav1.Condition) {
 // message that changed each time would cause a status write, which would trigger the next attempt
 // immediately.
 func Message(text string) string {
-	return Shorten(volatileText.ReplaceAllString(text, ""), maxMessageBytes)
+	if strings.Contains(text, "->") || strings.Contains(text, "current time") { // The pattern is slow on long texts.
+		text = volatileText.ReplaceAllString(text, "")
+	}
+	return Shorten(text, maxMessageBytes)
 }
 
 // Shorten truncates a message to limit bytes. It appends an ellipsis if it removed anything.
