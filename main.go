@@ -31,8 +31,6 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/spf13/pflag"
-	// Embed the public root CAs. The image has no CA bundle, and some hosted API servers use publicly signed
-	// certificates.
 	_ "golang.org/x/crypto/x509roots/fallback"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/leaderelection/resourcelock"
@@ -53,6 +51,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/policies"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/prerequisites"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/version"
 )
@@ -108,6 +107,8 @@ func (c *config) addFlags(fs *pflag.FlagSet) {
 	fs.DurationVar(&c.leaderRenewDeadline, "leader-elect-renew-deadline", 10*time.Second, "How long the leader keeps trying to renew its Lease before it gives up leadership.")
 	fs.DurationVar(&c.leaderRetryPeriod, "leader-elect-retry-period", 2*time.Second, "Interval between attempts to acquire or renew the leader election Lease.")
 	fs.StringVar(&c.leaderNamespace, "leader-elect-namespace", "", "Namespace of the leader election Lease. Defaults to the namespace of the manager's Pod.")
+	c.controllers.PoolSettlingTime = fs.Duration("pool-settling-time", pool.DefaultSettlingTime,
+		"How long the schedules of a pool must be unchanged before their creation, edit or removal shrinks it. With 0s, it shrinks at once.")
 	fs.StringVar(&c.namespace, "namespace", "", "Reconcile only objects in this namespace. Defaults to all namespaces.")
 	fs.StringVar(&c.controllers.WatchFilterValue, "watch-filter", "", "Reconcile only objects whose cluster.x-k8s.io/watch-filter label has this value. Defaults to all objects.")
 	fs.DurationVar(&c.syncPeriod, "sync-period", 10*time.Minute, "Interval at which every object is reconciled, even if it has not changed.")

@@ -32,6 +32,7 @@ import (
 	"k8s.io/client-go/util/workqueue"
 	"k8s.io/component-base/featuregate"
 	"k8s.io/utils/clock"
+	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	runtimev1 "sigs.k8s.io/cluster-api/api/runtime/v1beta2"
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
@@ -60,6 +61,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/feature"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	poolnodes "github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaling"
 	poolstatus "github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/status"
@@ -84,6 +86,9 @@ type Options struct {
 	// AetherImageRegistry is the registry of the Aether images that an AetherAddon does not override. It defaults
 	// to manifests.Source.
 	AetherImageRegistry string
+	// PoolSettlingTime is how long the schedules of a pool must be unchanged before an edit shrinks it. It defaults
+	// to one minute. With zero, the pool shrinks at once.
+	PoolSettlingTime *time.Duration
 	// Extension configures the server of the runtime extension.
 	Extension extension.Options
 	// Clock provides the time at which schedules are evaluated. It defaults to the real clock. If it also
@@ -104,6 +109,9 @@ func FeatureGates() featuregate.MutableFeatureGate { return feature.MutableGates
 // Setup adds every controller to the manager. A missing CRD or RBAC permission disables only the features that
 // need it, until it is added.
 func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
+	if settling := ptr.Deref(o.PoolSettlingTime, 0); settling < 0 {
+		return fmt.Errorf("--pool-settling-time is %s: use a positive duration such as 1m, or 0s to shrink pools at once", settling)
+	}
 	if o.Clock == nil {
 		o.Clock = clock.RealClock{}
 	}
@@ -168,6 +176,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		{"pools", lightConcurrency, &scaling.Reconciler{
 			Client: mgr.GetClient(), Recorder: recorder, Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
 			ScheduledPools: true, IgnoreVariable: !feature.Gates.Enabled(feature.ScheduledPools),
+			SettlingTime: ptr.Deref(o.PoolSettlingTime, pool.DefaultSettlingTime),
 		}},
 		{"scheduledpool", poolStatusConcurrency, &poolstatus.Reconciler{
 			Client: mgr.GetClient(), Recorder: recorder, Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,

@@ -34,8 +34,15 @@ const (
 	// PoolScalingDownReason: surplus Machines are in their grace period or are being deleted. Ready is True.
 	PoolScalingDownReason = "ScalingDown"
 	// PoolScaledByOthersReason: a user or another controller scaled a pool below its scheduled size. The pool
-	// keeps that size until the next schedule transition. Ready is False, but no Warning is emitted.
+	// keeps that size until the next schedule transition. Ready is False, and after 20 minutes the reason changes
+	// to NodeMissing.
 	PoolScaledByOthersReason = "ScaledByOthers"
+	// PoolAboveSizeReason: a user or another controller scaled a pool above its scheduled size. The pool keeps
+	// that size until the next schedule transition. Ready is True.
+	PoolAboveSizeReason = "AboveScheduledSize"
+	// PoolSettlingReason: the schedules of a pool have changed, and its new size waits for the settling time. The
+	// message gives the size, the time and the cause. Ready is True.
+	PoolSettlingReason = "Settling"
 	// PoolScalingBlockedReason: Cluster API cannot create the missing Machines, for example because a preflight
 	// check fails. The message contains Cluster API's explanation.
 	PoolScalingBlockedReason = "ScalingBlocked"

@@ -16,15 +16,14 @@ limitations under the License.
 
 package v1alpha1
 
-import (
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-)
+import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 // ScheduledPoolSpec defines which pools are scaled, when, and to which sizes.
 // +kubebuilder:validation:XValidation:rule=`(has(self.machineDeployment) ? 1 : 0) + (has(self.machinePool) ? 1 : 0) + (has(self.selector) ? 1 : 0) == 1`,message=`set exactly one of machineDeployment, machinePool and selector`,fieldPath=.machineDeployment
 // +kubebuilder:validation:XValidation:rule=`has(self.clusterName) || has(self.selector) && (has(self.selector.matchLabels) && size(self.selector.matchLabels) > 0 || has(self.selector.matchExpressions) && size(self.selector.matchExpressions) > 0)`,message=`set clusterName to the Cluster of the pool; it can be omitted only with a selector that is not empty`,fieldPath=.clusterName
 // +kubebuilder:validation:XValidation:rule=`has(self.nodeDrainTimeout) || has(self.machinePool) || !has(self.outside) || (has(self.outside.replicas) ? self.outside.replicas > 0 : !has(self.outside.max) || self.outside.max > 0)`,message=`nodeDrainTimeout is required if outside is 0, because a PodDisruptionBudget can block the drain of the last Node: set a duration such as 10m, or 0s to wait forever`,fieldPath=.nodeDrainTimeout
 // +kubebuilder:validation:XValidation:rule=`!has(self.shutdownWhenIdle) || !self.shutdownWhenIdle || has(self.gracefulShutdownTimeout) && self.gracefulShutdownTimeout.matches('[1-9]')`,message=`shutdownWhenIdle needs a grace period: set gracefulShutdownTimeout to the longest time to wait for running Pods, such as 1h`,fieldPath=.gracefulShutdownTimeout
+// +kubebuilder:validation:XValidation:rule=`has(self.outside) || has(self.inside)`,message=`set outside, inside, or both`,fieldPath=.outside
 type ScheduledPoolSpec struct {
 	// clusterName is the name of the Cluster, in the same namespace, that the pools belong to. It can be
 	// omitted only with a selector that is not empty. That selector then matches pools of all Clusters in the
@@ -65,8 +64,9 @@ type ScheduledPoolSpec struct {
 	// +optional
 	Inside *PoolSize `json:"inside,omitempty"`
 
-	// outside is the size of each pool while the schedule is inactive.
-	// +required
+	// outside is the size of each pool while the schedule is inactive. If it is omitted, the schedule only raises
+	// each pool to the size in inside while it is active. At least one of inside and outside must be set.
+	// +optional
 	Outside PoolSize `json:"outside,omitzero"`
 
 	// nodeDrainTimeout limits how long Cluster API drains the Node of a Machine that the schedule removes. It
@@ -149,6 +149,12 @@ type ScheduledPoolStatus struct {
 	// pools is the number of MachineDeployments and MachinePools that match.
 	// +optional
 	Pools *int32 `json:"pools,omitempty"`
+
+	// lastMatchedCluster is the Cluster of the first pool that matches or last matched. If that Cluster has been
+	// deleted, a ScheduledPool without pools is not reported as stalled.
+	// +optional
+	// +kubebuilder:validation:MaxLength=63
+	LastMatchedCluster string `json:"lastMatchedCluster,omitempty"`
 
 	// desiredReplicas is the sum of spec.replicas of these pools.
 	// +optional

@@ -58,7 +58,8 @@ func (p plugin) stopCommand() *cobra.Command {
 			"deleted after its grace period.\n\n" +
 			"Without --until or --for, the override lasts until the current window closes, or the next window if none is open.\n" +
 			"If the Machine runs only because of `kubectl 5spot start`, that override is removed instead. If the Machine is\n" +
-			"already shutting down, or is already stopped for at least that long, nothing changes.\n\n" + targetsHelp,
+			"already shutting down, or is already stopped for at least that long, nothing changes. If a pool is off but was\n" +
+			"scaled up by hand, it returns to its scheduled size, and no window is skipped.\n\n" + targetsHelp,
 		Example: `  # Skip the current or next window
   kubectl 5spot stop nightly
 

@@ -26,6 +26,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
 )
@@ -36,6 +37,9 @@ const (
 	longDefaultOverride = 3 * 24 * time.Hour
 	longOverride        = 31 * 24 * time.Hour
 )
+
+// excessStop is the default length of a stop for a pool that is off, but larger than scheduled.
+const excessStop = time.Hour
 
 var errEndRequired = errors.New("specify an end time, such as --until 22:00 or --for 2h")
 
@@ -143,7 +147,7 @@ func (o *overrideOptions) checkEffective(target overrideTarget, now time.Time) e
 }
 
 // decideStopWithoutEnd skips the current or next window, unless the user more likely means something else: to end an
-// earlier start, or to stop a Machine that is already stopping.
+// earlier start, to remove Machines that were added by hand, or to stop a Machine that is already stopping.
 func (o *overrideOptions) decideStopWithoutEnd(target overrideTarget, now time.Time) (overrideChange, error) {
 	current, plan := target.planWith(target.override), target.planWith(nil)
 	state, on := current.At(now), current.Active(now)
@@ -152,6 +156,14 @@ func (o *overrideOptions) decideStopWithoutEnd(target overrideTarget, now time.T
 		return overrideChange{}, fmt.Errorf("the override has no default end time while a SharedSchedule is missing: %w. %s", errEndRequired, state.Missing)
 	case on && !plan.Active(now):
 		return decideResume(target, now)
+	case !on && target.hasExcess(now):
+		end := requeue.Earliest(now.Add(excessStop), state.Until)
+		if target.hasOwnOverride(now) {
+			end = target.override.Spec.Until.Time
+		}
+		change := o.replaceOverride(target, now, end, longOverride)
+		change.details = []string{"This removes the Machines above the scheduled size, and skips no further window."}
+		return change, nil
 	case plan.At(now).Reason == v1alpha1.OverriddenOffReason:
 		plan = target.compile(nil, nil) // Do not skip the first window after a stop of the SharedSchedule.
 	}

@@ -28,7 +28,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -86,7 +85,7 @@ func (t overrideTarget) effectsOfPlan(plan *schedule.Plan, now time.Time) (e ove
 		return e
 	}
 	on := state.Wants == schedule.On
-	e.goals = []goal{{ref: t.ref, on: on}}
+	e.goals = []goal{{ref: t.ref, on: on, overridden: schedule.Overridden(state.Reason)}}
 	if on && plan.StopsOnlyByOverride() {
 		e.warnings = append(e.warnings, t.keepsRunningWarning())
 	}
@@ -140,7 +139,7 @@ func (t overrideTarget) keepsRunningWarning() string {
 	case *v1alpha1.ScheduledMachine:
 		subject, gracePeriod = "the Machine keeps running", shutdown.ForMachine(o.Spec).GracePeriod
 	case *v1alpha1.ScheduledPool:
-		subject, gracePeriod = "each pool keeps its size", inputs.PoolObjects{ScheduledPool: o}.GracePeriod()
+		subject, gracePeriod = "each pool keeps its size", shutdown.ForPool(o.Spec).GracePeriod
 	}
 	return fmt.Sprintf("%s after the override expires, as long as the SharedSchedule is missing. To stop it, run `kubectl 5spot stop %s/%s -n %s --for %dh`",
 		subject, shortNames[t.ref.kind], t.ref.name, t.ref.namespace, int(gracePeriod.Round(time.Hour).Hours())+1)
@@ -174,7 +173,7 @@ func poolEffect(pool *v1alpha1.ScheduledPool, on bool) []string {
 	switch {
 	case on:
 		return []string{"The scheduled size of each pool is " + preview.FormatSize(pool.Spec.Inside) + "."}
-	case inputs.PoolObjects{ScheduledPool: pool}.GracePeriod() > 0:
+	case shutdown.ForPool(pool.Spec).GracePeriod > 0:
 		return []string{fmt.Sprintf("The scheduled size of each pool is %s. Surplus Machines have a grace period of %s.", preview.FormatSize(&pool.Spec.Outside), pool.Spec.GracefulShutdownTimeout)}
 	}
 	return []string{"The scheduled size of each pool is " + preview.FormatSize(&pool.Spec.Outside) + "."}

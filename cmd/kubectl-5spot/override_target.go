@@ -86,6 +86,15 @@ func (t overrideTarget) isShuttingDown(now time.Time) bool {
 	return slices.ContainsFunc(t.members, func(m overrideTarget) bool { return !m.hasOwnOverride(now) && m.isShuttingDown(now) })
 }
 
+// hasExcess reports whether a pool has Machines above its scheduled size that are not being removed yet.
+func (t overrideTarget) hasExcess(now time.Time) bool {
+	if sp, ok := t.Object.(*v1alpha1.ScheduledPool); ok {
+		reason := conditions.GetReason(sp, v1alpha1.ReadyCondition)
+		return reason == v1alpha1.PoolAboveSizeReason || reason == v1alpha1.PoolSettlingReason
+	}
+	return slices.ContainsFunc(t.members, func(m overrideTarget) bool { return !m.hasOwnOverride(now) && m.hasExcess(now) })
+}
+
 func machineTarget(objects inputs.Objects) overrideTarget {
 	sm := objects.ScheduledMachine
 	return overrideTarget{

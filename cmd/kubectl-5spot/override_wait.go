@@ -34,6 +34,8 @@ import (
 type goal struct {
 	ref objectRef
 	on  bool
+	// overridden is true if an override causes the state.
+	overridden bool
 }
 
 // reached reports whether the status of a ScheduledMachine or ScheduledPool shows the goal. Ready alone is not enough,
@@ -45,7 +47,12 @@ func (g goal) reached(o conditions.Getter) bool {
 	sm, isMachine := o.(*v1alpha1.ScheduledMachine)
 	switch {
 	case !isMachine:
-		return conditions.GetReason(o, v1alpha1.ReadyCondition) == v1alpha1.PoolAtSizeReason
+		// A stop also applies to a pool that was already off. Only a stop removes Machines that a user has added.
+		stops, reason := g.overridden && !g.on, conditions.GetReason(o, v1alpha1.ReadyCondition)
+		if stops && conditions.GetReason(o, v1alpha1.ScheduleActiveCondition) != v1alpha1.OverriddenOffReason {
+			return false
+		}
+		return reason == v1alpha1.PoolAtSizeReason || reason == v1alpha1.PoolAboveSizeReason && !stops
 	case g.on && conditions.GetReason(sm, v1alpha1.ReadyCondition) == v1alpha1.ScheduleNotFoundReason:
 		// An override starts the Machine even if a SharedSchedule is missing, but Ready stays False.
 		return outcome.ReadyNodes(sm.Status.Outcome) > 0 && conditions.IsTrue(sm, v1alpha1.NodeTaintedCondition)

@@ -131,12 +131,20 @@ func (p plugin) previewFiles(cmd *cobra.Command, run *previewRun, files []string
 	run.shared = m.shared
 	found, err := m.find(s, *p.Namespace != "")
 	errs := []error{err}
+	var objects []client.Object
 	for _, manifest := range found {
 		object, err := m.decode(manifest)
-		if err == nil {
-			err = run.add(cmd.Context(), object)
+		if err != nil {
+			errs = append(errs, err)
+			continue
 		}
-		errs = append(errs, err)
+		if sp, ok := object.(*v1alpha1.ScheduledPool); ok {
+			run.unapplied = append(run.unapplied, sp)
+		}
+		objects = append(objects, object)
+	}
+	for _, object := range objects {
+		errs = append(errs, run.add(cmd.Context(), object))
 	}
 	return errors.Join(errs...)
 }
@@ -151,6 +159,8 @@ type previewRun struct {
 	clusterErr error
 	// shared holds the SharedSchedules that have been read. Those from files take precedence over those in the cluster.
 	shared schedule.Shared
+	// unapplied holds the ScheduledPools from files.
+	unapplied []*v1alpha1.ScheduledPool
 
 	results []*preview.Preview
 }
@@ -174,12 +184,7 @@ func (r *previewRun) add(ctx context.Context, object client.Object) (err error) 
 	case *v1alpha1.ScheduledMachine:
 		result, err = r.previewMachine(ctx, o)
 	case *v1alpha1.ScheduledPool:
-		objects := inputs.PoolObjects{ScheduledPool: o, Shared: r.shared}
-		readErr := r.read(func() (err error) {
-			objects, err = r.management.PoolInputs(ctx, o, r.shared)
-			return err
-		})
-		result, err = preview.Pool(objects, readErr, time.Now(), r.at, r.weeks)
+		result, err = r.previewPool(ctx, o)
 	case *v1alpha1.SharedSchedule:
 		objects, key := inputs.SharedObjects{SharedSchedule: o, Others: r.shared}, client.ObjectKeyFromObject(o)
 		r.shared[key] = o
@@ -217,5 +222,24 @@ func (r *previewRun) previewMachine(ctx context.Context, sm *v1alpha1.ScheduledM
 	if currentErr != nil {
 		result.Unseen = fmt.Sprintf("current cluster state: %v", currentErr)
 	}
+	return result, nil
+}
+
+func (r *previewRun) previewPool(ctx context.Context, sp *v1alpha1.ScheduledPool) (*preview.Preview, error) {
+	objects := inputs.PoolObjects{ScheduledPool: sp, Shared: r.shared}
+	readErr := r.read(func() (err error) {
+		objects, err = r.management.PoolInputs(ctx, sp, r.shared)
+		return err
+	})
+	result, err := preview.Pool(objects, readErr, time.Now(), r.at, r.weeks)
+	if err != nil {
+		return nil, err
+	}
+	var changes []preview.PoolChange
+	readErr = r.read(func() (err error) {
+		changes, err = r.management.PoolChanges(ctx, sp, r.unapplied, r.shared, time.Now())
+		return err
+	})
+	result.SeePools(changes, readErr)
 	return result, nil
 }

@@ -32,6 +32,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
 // cacheSyncTimeout limits how long a scrape waits for the cache to sync.
@@ -58,7 +59,7 @@ func (c *Collector) Describe(descs chan<- *prometheus.Desc) {
 	for _, desc := range []*prometheus.Desc{
 		scheduledMachines, nextTransition, upcomingTransitions, taintConflicts, longestConflict, longestHold, clusters, installations, longestUnready,
 		expiringSchedules,
-		overdueSeconds, pausedObjects, scheduledPools, poolReplicas,
+		overdueSeconds, pausedObjects, scheduledPools, poolReplicas, poolExcess,
 	} {
 		descs <- desc
 	}
@@ -91,7 +92,10 @@ func (c *Collector) Collect(metrics chan<- prometheus.Metric) {
 		{clusterList, func() []prometheus.Metric { return c.clusterMetrics(ctx, clusterList.Items, now) }},
 		{installed, func() []prometheus.Metric { return installationMetrics(installed.Items, now) }},
 		{deployments, func() []prometheus.Metric { return nil }}, // These are counted together with the MachinePools.
-		{machinePools, func() []prometheus.Metric { return poolReplicaMetrics(deployments.Items, machinePools.Items) }},
+		{machinePools, func() []prometheus.Metric {
+			all := poolsWithSchedules(deployments.Items, machinePools.Items)
+			return append(poolReplicaMetrics(all), poolExcessMetrics(ctx, &pool.Evaluator{Reader: c.Reader, Now: now}, all)...)
+		}},
 		{shared, func() []prometheus.Metric { return sharedScheduleMetrics(shared.Items) }},
 	} {
 		if err := c.list(ctx, source.list); err != nil {

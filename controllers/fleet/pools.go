@@ -17,9 +17,14 @@ limitations under the License.
 package fleet
 
 import (
+	"context"
+	"slices"
+
 	"github.com/prometheus/client_golang/prometheus"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
@@ -31,6 +36,9 @@ var (
 		"Number of ScheduledPools by state: Ready, NotReady, Paused, or NotApplied if the schedule is not being applied to the pools.", []string{"state"}, nil)
 	poolReplicas = prometheus.NewDesc("caap5spot_pool_replicas",
 		"Number of desired and ready replicas in all MachineDeployments and MachinePools that have a schedule.", []string{"state"}, nil)
+	poolExcess = prometheus.NewDesc("caap5spot_pool_excess_replicas",
+		"Number of replicas by which a user or another controller has scaled a pool above its scheduled size. Other pools have no series.",
+		[]string{"kind", "object_namespace", "name", "cluster_name"}, nil)
 )
 
 // Values of the state label of caap5spot_scheduledpools.
@@ -52,6 +60,8 @@ func scheduledPoolState(sp *v1alpha1.ScheduledPool) string {
 		return poolReady
 	case reason == v1alpha1.NodeMissingReason, reason == v1alpha1.HostNotDeletedReason: // These have their own alerts.
 		return poolNotReady
+	case sp.Status.LastMatchedCluster != "" && !conditions.Has(sp, v1alpha1.StalledCondition) && status.NeedsUserAction(reason): // Its Clusters were deleted.
+		return poolNotReady
 	case conditions.IsUnknown(sp, v1alpha1.ReadyCondition), status.NeedsUserAction(reason):
 		return poolNotApplied
 	default:
@@ -59,20 +69,36 @@ func scheduledPoolState(sp *v1alpha1.ScheduledPool) string {
 	}
 }
 
-// poolReplicaMetrics reads the pools instead of the status of ScheduledPools, so that a pool with several
-// schedules is counted once.
-func poolReplicaMetrics(deployments []clusterv1.MachineDeployment, machinePools []clusterv1.MachinePool) []prometheus.Metric {
-	var desired, ready float64
-	add := func(p pool.Pool) {
-		if conditions.Has(p, pool.ReplicasScheduledCondition) {
-			desired, ready = desired+float64(p.Replicas()), ready+float64(p.ReadyReplicas())
-		}
-	}
+// poolsWithSchedules returns the pools that have a schedule. Metrics read these instead of the status of
+// ScheduledPools, so that a pool with several schedules is counted once.
+func poolsWithSchedules(deployments []clusterv1.MachineDeployment, machinePools []clusterv1.MachinePool) (all []pool.Pool) {
 	for i := range deployments {
-		add(pool.Of(&deployments[i]))
+		all = append(all, pool.Of(&deployments[i]))
 	}
 	for i := range machinePools {
-		add(pool.Of(&machinePools[i]))
+		all = append(all, pool.Of(&machinePools[i]))
+	}
+	return slices.DeleteFunc(all, func(p pool.Pool) bool { return !conditions.Has(p, pool.ReplicasScheduledCondition) })
+}
+
+func poolReplicaMetrics(all []pool.Pool) []prometheus.Metric {
+	var desired, ready float64
+	for _, p := range all {
+		desired, ready = desired+float64(p.Replicas()), ready+float64(p.ReadyReplicas())
 	}
 	return []prometheus.Metric{gauge(poolReplicas, desired, "desired"), gauge(poolReplicas, ready, "ready")}
+}
+
+func poolExcessMetrics(ctx context.Context, evaluator *pool.Evaluator, all []pool.Pool) (metrics []prometheus.Metric) {
+	for _, p := range all {
+		if applied := p.State().Applied; applied.Mode != pool.Sized || p.Replicas() <= applied.Size.Max {
+			continue
+		}
+		if d, err := evaluator.Decide(ctx, p); err != nil {
+			ctrl.Log.WithName("fleet").Error(err, "Failed to read the schedules of a pool; its excess is omitted from this scrape", p.Kind(), client.ObjectKeyFromObject(p))
+		} else if d.Excess() > 0 {
+			metrics = append(metrics, gauge(poolExcess, float64(d.Excess()), p.Kind(), p.GetNamespace(), p.GetName(), p.ClusterName()))
+		}
+	}
+	return metrics
 }

@@ -46,3 +46,7 @@ func IsScaleUpBlocked(message string) bool { return strings.Contains(message, "i
 func HasFailedPreflightCheck(message string) bool {
 	return strings.Contains(message, "preflight check failed")
 }
+
+// WouldBlockScaleUp reports whether the message of a ScalingUp condition names a missing template of a pool that
+// needs no new Machine yet.
+func WouldBlockScaleUp(message string) bool { return strings.Contains(message, "would be blocked") }

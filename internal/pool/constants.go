@@ -19,7 +19,7 @@ package pool
 // Condition types of a MachineDeployment or MachinePool that has a schedule.
 const (
 	// ReplicasScheduledCondition reports whether a schedule controls the size of the pool. If it is True, it
-	// has the reason GracePeriod or a reason of the ScheduleActive condition of a ScheduledMachine.
+	// has the reason Settling, GracePeriod or a reason of the ScheduleActive condition of a ScheduledMachine.
 	ReplicasScheduledCondition = "ReplicasScheduled"
 	// ScheduleAtRiskCondition is True if the configuration of the pool can keep a schedule transition from
 	// having its effect. The message lists all such problems. Otherwise the condition is absent.
@@ -28,6 +28,9 @@ const (
 
 // Reasons of ReplicasScheduled.
 const (
+	// SettlingReason: the schedules have changed, and the new size waits for the settling time. The message
+	// gives the size, the time and the cause, and is also emitted as an Event.
+	SettlingReason = "Settling"
 	// GracePeriodReason: the pool is larger than its scheduled size, and gracefulShutdownTimeout has not
 	// expired yet.
 	GracePeriodReason = "GracePeriod"
@@ -60,9 +63,17 @@ const (
 	// AutoscalerConflictReason: the schedule variable sets the replicas of a pool that the cluster-autoscaler
 	// also scales.
 	AutoscalerConflictReason = "AutoscalerConflict"
-	// ScaleFromZeroReason: the window opens with zero replicas, and the pool has no capacity annotations for
-	// the cluster-autoscaler.
+	// ScaleFromZeroReason: the window opens with zero replicas, and neither the pool nor its infrastructure
+	// template has capacity data for the cluster-autoscaler.
 	ScaleFromZeroReason = "ScaleFromZero"
+	// NoSizeToRestoreReason: the saved size of a hibernating pool is zero, missing or invalid, so its window has no Nodes.
+	NoSizeToRestoreReason = "NoSizeToRestore"
+	// HibernationSupersededReason: a schedule without inside has no effect, because another one has both sizes.
+	HibernationSupersededReason = "HibernationSuperseded"
+	// PoolTemplateMissingReason: a template of the pool does not exist, so Cluster API cannot create Machines.
+	PoolTemplateMissingReason = "PoolTemplateMissing"
+	// ManagerOnPoolReason: the manager runs on a Node of a pool that is scaled to zero.
+	ManagerOnPoolReason = "ManagerOnPool"
 )
 
 // Reasons of other Events on a MachineDeployment or MachinePool.
@@ -72,6 +83,12 @@ const (
 	// RolloutInterruptedEvent: the pool was scaled to zero during a rollout, so all Machines of the next window
 	// will use the new template.
 	RolloutInterruptedEvent = "RolloutInterrupted"
+	// LeftEmptyEvent: the pool lost its last schedule while it had no replicas, so nothing will scale it up.
+	LeftEmptyEvent = "LeftEmpty"
+	// AboveMaximumEvent: the pool got its own autoscaler bounds back, and keeps replicas above their maximum.
+	AboveMaximumEvent = "AboveMaximum"
+	// VolumeDetachTimedOutEvent: a Machine that the schedule removed is deleted although volumes are still attached.
+	VolumeDetachTimedOutEvent = "VolumeDetachTimedOut"
 )
 
 // Annotations in which the manager keeps the state of a pool. They are written in the same request as the
@@ -80,15 +97,21 @@ const (
 	// RecordAnnotation holds the last scheduled size that was applied and the time of its transition, such as
 	// "2-20 since 2026-12-17T08:00:00Z".
 	RecordAnnotation = "5spot.finos.org/scheduled-replicas"
-	// SavedReplicasAnnotation holds the replicas to which a hibernated pool returns.
+	// SavedReplicasAnnotation holds the replicas to which a hibernated or raised pool returns.
 	SavedReplicasAnnotation = "5spot.finos.org/saved-replicas"
 	// SavedBoundsAnnotation holds the autoscaler bounds from before a schedule changed them, such as
 	// {"min":"1","max":"4"}. It is {} if there were none.
 	SavedBoundsAnnotation = "5spot.finos.org/saved-bounds"
-	// GracePeriodAnnotation is present during the grace period. It holds a [Record] of the replicas that the
-	// manager last wrote and the start of the period.
+	// GracePeriodAnnotation is present during the grace period. It holds a [GracePeriod].
 	GracePeriodAnnotation = "5spot.finos.org/grace-period"
-	// ScaleDownAnnotation identifies the Machines to which nodeDrainTimeout applies. It holds a [Record] of
-	// how many Machines remain after the last scale-down, and the creation time of the newest one before it.
+	// ScaleDownAnnotation identifies the Machines to which nodeDrainTimeout applies. It holds a [ScaleDown].
 	ScaleDownAnnotation = "5spot.finos.org/scale-down"
+	// SchedulesAnnotation describes the schedules that the manager last saw, and when they will have settled.
+	SchedulesAnnotation = "5spot.finos.org/schedules"
+	// OpeningAnnotation is present while the autoscaler maximum is held for starting Nodes.
+	OpeningAnnotation = "5spot.finos.org/opening"
 )
+
+// RequestedAnnotation holds the time at which a user repeated a ScheduleOverride without changing its spec. The
+// size is then applied again.
+const RequestedAnnotation = "5spot.finos.org/requested"

@@ -176,7 +176,7 @@ func Schedules(ctx context.Context, c client.Reader, p Pool) ([]*v1alpha1.Schedu
 			}
 		}
 	}
-	if len(matching) == 0 && p.GetAnnotations()[RecordAnnotation] != "" {
+	if len(matching) == 0 && p.WasScheduled() {
 		matching = invalid
 	}
 	slices.SortFunc(matching, func(a, b *v1alpha1.ScheduledPool) int { return strings.Compare(a.Name, b.Name) })

@@ -20,12 +20,15 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 // OfMember reads the pool of a Machine or MachineSet. It returns false if there is none.
@@ -50,21 +53,27 @@ type Progress struct {
 	Blocked   bool
 	// Unschedulable describes the first Node that [Progress.ExcludeUnschedulable] excluded.
 	Unschedulable string
-	// Surplus is the number of hosts that are being deleted or should be, and Removal describes their state.
+	// UnreadNodes is true if [Progress.ExcludeUnschedulable] could not read all Nodes.
+	UnreadNodes bool
+	// Surplus is the number of hosts that the schedule has removed or that exceed the replicas, and Removal describes their state.
 	Surplus int32
 	Removal string
-	// DeletingSince is the time at which the deletion of the first terminating Machine began, if there is one.
+	// DeletingSince is the time at which the deletion of the first surplus Machine began, if there is one.
 	DeletingSince time.Time
+	// DeletionTimeout is how long the drain of such a Machine and the wait for its volumes may take.
+	DeletionTimeout time.Duration
 
 	// nodeNames holds the names of the Ready Nodes. For a MachinePool without Machines, it holds all Node names.
 	nodeNames []string
 }
 
 // ExcludeUnschedulable stops counting the Nodes for which why returns a reason, such as a cordon.
-func (progress *Progress) ExcludeUnschedulable(why func(node string) string) {
+func (progress *Progress) ExcludeUnschedulable(why func(node string) (reason string, known bool)) {
 	schedulable := int32(len(progress.nodeNames))
 	for _, name := range progress.nodeNames {
-		if reason := why(name); reason != "" {
+		if reason, known := why(name); !known {
+			progress.UnreadNodes = true
+		} else if reason != "" {
 			schedulable--
 			progress.Unschedulable = cmp.Or(progress.Unschedulable, reason)
 		}
@@ -78,16 +87,21 @@ func (p Pool) ReadProgress(ctx context.Context, c client.Reader) (Progress, erro
 	if err != nil {
 		return Progress{}, err
 	}
-	progress := Progress{Surplus: p.surplus(machines)}
+	removed, policy := p.removedMachines(machines)
+	progress := Progress{Surplus: p.surplus(machines, int32(len(removed)))}
 	var deleting, stillClosed string
+	for i := range removed {
+		m := &removed[i]
+		progress.DeletionTimeout = max(progress.DeletionTimeout, ptr.Deref(policy.DrainTimeout, 0)+policy.VolumeTimeout(m))
+		if progress.DeletingSince.IsZero() || m.DeletionTimestamp.Time.Before(progress.DeletingSince) {
+			progress.DeletingSince, deleting = m.DeletionTimestamp.Time, describeDeletion(m)
+		}
+	}
 	for i := range machines {
-		switch m, shutdown := &machines[i], ShutdownOf(&machines[i]); {
+		switch m, closing := &machines[i], ShutdownOf(&machines[i]); {
 		case !m.DeletionTimestamp.IsZero():
-			if progress.DeletingSince.IsZero() || m.DeletionTimestamp.Time.Before(progress.DeletingSince) {
-				progress.DeletingSince, deleting = m.DeletionTimestamp.Time, describeDeletion(m)
-			}
-		case shutdown.Stage == Reopening && shutdown.Problem != "":
-			stillClosed = cmp.Or(stillClosed, fmt.Sprintf("the closing taint cannot be removed from the Node of Machine %s: %s", m.Name, shutdown.Problem))
+		case closing.Stage == Reopening && closing.Problem != "":
+			stillClosed = cmp.Or(stillClosed, fmt.Sprintf("the closing taint cannot be removed from the Node of Machine %s: %s", m.Name, closing.Problem))
 		case conditions.IsTrue(m, clusterv1.MachineReadyCondition):
 			progress.ReadyNodes++
 			progress.nodeNames = append(progress.nodeNames, m.Status.NodeRef.Name)
@@ -100,7 +114,7 @@ func (p Pool) ReadProgress(ctx context.Context, c client.Reader) (Progress, erro
 		}
 	}
 	if progress.Surplus > 0 {
-		progress.Removal = cmp.Or(BlockedDrain(machines), deleting, fmt.Sprintf("scaling down from %d to %d", p.Replicas()+progress.Surplus, p.Replicas()))
+		progress.Removal = cmp.Or(BlockedDrain(removed), deleting, BlockedDrain(machines), fmt.Sprintf("scaling down from %d to %d", p.Replicas()+progress.Surplus, p.Replicas()))
 	}
 	if progress.ReadyNodes < p.Replicas() {
 		progress.Shortfall, progress.Blocked, err = Shortfall(ctx, c, p, machines)
@@ -109,18 +123,32 @@ func (p Pool) ReadProgress(ctx context.Context, c client.Reader) (Progress, erro
 	return progress, err
 }
 
-// surplus returns the number of hosts that are being deleted or exceed spec.replicas. It does not count the
-// additional Machines that a rollout creates.
-func (p Pool) surplus(machines []clusterv1.Machine) int32 {
-	hosts := int32(len(machines))
-	terminating := hosts - CountRemaining(machines)
+// removedMachines returns the terminating Machines that the schedule does not want, and the policy for them. A
+// Machine that a rollout or remediation replaces may wait for a disruption budget as long as it takes.
+func (p Pool) removedMachines(machines []clusterv1.Machine) (removed []clusterv1.Machine, policy shutdown.Policy) {
+	if CountRemaining(machines) == int32(len(machines)) {
+		return nil, policy
+	}
+	state := p.State()
+	scaledAway, wantsNone := state.ScaledAway(machines), state.Replicas == 0 && state.Applied.Mode == Sized && state.Applied.Size.Max == 0
+	for i := range machines {
+		if m := &machines[i]; !m.DeletionTimestamp.IsZero() && (wantsNone || slices.Contains(scaledAway, m)) {
+			removed = append(removed, *m)
+		}
+	}
+	return removed, state.Policy()
+}
+
+// surplus adds the hosts that exceed spec.replicas to the removed ones. It does not count the additional Machines
+// that a rollout creates.
+func (p Pool) surplus(machines []clusterv1.Machine, removed int32) int32 {
 	if p.Replicas() > 0 && conditions.IsTrue(p, clusterv1.RollingOutCondition) {
-		return terminating
+		return removed
 	}
 	if mp, ok := p.Object.(*clusterv1.MachinePool); ok {
-		hosts = max(hosts, ptr.Deref(mp.Status.Replicas, 0))
+		return max(removed, max(int32(len(machines)), ptr.Deref(mp.Status.Replicas, 0))-p.Replicas())
 	}
-	return max(terminating, hosts-p.Replicas())
+	return removed + max(CountRemaining(machines)-p.Replicas(), 0)
 }
 
 func describeDeletion(m *clusterv1.Machine) string {

@@ -19,8 +19,6 @@ limitations under the License.
 package pool
 
 import (
-	"strconv"
-
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -91,22 +89,13 @@ func (p Pool) ReadyReplicas() int32 {
 
 // Size returns the pool's autoscaler bounds, or its replicas if it has no valid bounds.
 func (p Pool) Size() Size {
-	if bounds, valid := BoundsOf(p.GetAnnotations()); valid {
-		return bounds
+	return State{Replicas: p.Replicas(), Bounds: BoundsOf(p.GetAnnotations())}.Size()
+}
+
+// MachineSpec returns the template for the pool's Machines. It must not be modified.
+func (p Pool) MachineSpec() *clusterv1.MachineSpec {
+	if mp, ok := p.Object.(*clusterv1.MachinePool); ok {
+		return &mp.Spec.Template.Spec
 	}
-	return Exactly(p.Replicas())
-}
-
-// BoundsOf reads the autoscaler bounds from a pool's annotations. It returns false if they are missing or
-// invalid.
-func BoundsOf(annotations map[string]string) (Size, bool) {
-	lower, validMin := ParseReplicas(annotations[clusterv1.AutoscalerMinSizeAnnotation])
-	upper, validMax := ParseReplicas(annotations[clusterv1.AutoscalerMaxSizeAnnotation])
-	return Size{Min: lower, Max: upper, Bounds: true}, validMin && validMax && lower <= upper
-}
-
-// ParseReplicas parses a number of replicas. It returns false if the text is not a non-negative int32.
-func ParseReplicas(text string) (int32, bool) {
-	n, err := strconv.ParseUint(text, 10, 31)
-	return int32(n), err == nil
+	return &p.Object.(*clusterv1.MachineDeployment).Spec.Template.Spec
 }

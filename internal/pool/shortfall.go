@@ -26,6 +26,8 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
 )
 
 // Shortfall explains why a pool has fewer Ready Nodes than replicas, using Cluster API's conditions. The
@@ -73,12 +75,12 @@ func blockedScaleUp(ctx context.Context, c client.Reader, p Pool) (string, error
 	for i := range sets.Items {
 		messages = append(messages, conditions.GetMessage(&sets.Items[i], clusterv1.ScalingUpCondition))
 	}
-	messages = slices.DeleteFunc(messages, func(message string) bool { return !strings.Contains(message, "is blocked") })
+	messages = slices.DeleteFunc(messages, func(message string) bool { return !capi.IsScaleUpBlocked(message) })
 	if len(messages) == 0 {
 		return "", nil
 	}
 	message := singleLine(slices.Min(messages)) // The order of the list is random.
-	if strings.Contains(message, "preflight check failed") {
+	if capi.HasFailedPreflightCheck(message) {
 		message += ". Fix the cause, or list the check in the pool's annotation " + clusterv1.MachineSetSkipPreflightChecksAnnotation
 	}
 	return message, nil
@@ -88,8 +90,7 @@ func blockedScaleUp(ctx context.Context, c client.Reader, p Pool) (string, error
 // or "" if there is no such Machine.
 func BlockedDrain(machines []clusterv1.Machine) string {
 	for i := range machines {
-		message := conditions.GetMessage(&machines[i], clusterv1.MachineDeletingCondition)
-		if strings.Contains(message, "cannot evict") || strings.Contains(message, "failed to evict") {
+		if capi.IsDrainBlocked(&machines[i]) {
 			return describeMachine(&machines[i], clusterv1.MachineDeletingCondition)
 		}
 	}

@@ -18,8 +18,8 @@ package pool
 
 import (
 	"fmt"
+	"strconv"
 	"strings"
-	"time"
 
 	"k8s.io/utils/ptr"
 
@@ -60,28 +60,20 @@ func (s Size) String() string {
 	return fmt.Sprint(s.Min)
 }
 
-// Record is the value of an annotation that holds a size and an optional time, such as "10 since
-// 2026-12-17T08:00:00Z".
-type Record struct {
-	Size  string
-	Since time.Time
+// Covers reports whether neither bound is lower than that of the other size.
+func (s Size) Covers(other Size) bool { return s.Min >= other.Min && s.Max >= other.Max }
+
+// parseSize parses the result of [Size.String].
+func parseSize(text string) (Size, bool) {
+	if lower, upper, found := strings.Cut(text, "-"); found {
+		return Bounds{Min: lower, Max: upper}.Size()
+	}
+	replicas, valid := parseReplicas(text)
+	return Exactly(replicas), valid
 }
 
-const recordSeparator = " since "
-
-// ParseRecord parses a record. If the text has no valid time, all of it becomes the size.
-func ParseRecord(text string) Record {
-	size, rest, _ := strings.Cut(text, recordSeparator)
-	since, err := time.Parse(time.RFC3339, rest)
-	if record := (Record{Size: size, Since: since}); err == nil && record.String() == text {
-		return record
-	}
-	return Record{Size: text}
-}
-
-func (r Record) String() string {
-	if r.Since.IsZero() {
-		return r.Size
-	}
-	return r.Size + recordSeparator + r.Since.UTC().Format(time.RFC3339)
+// parseReplicas parses a number of replicas. It returns false if the text is not a non-negative int32.
+func parseReplicas(text string) (int32, bool) {
+	n, err := strconv.ParseUint(text, 10, 31)
+	return int32(n), err == nil
 }

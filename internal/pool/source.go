@@ -19,9 +19,13 @@ package pool
 import (
 	"context"
 	"fmt"
+	"hash/fnv"
 	"slices"
+	"strconv"
+	"strings"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -31,6 +35,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
@@ -45,11 +50,16 @@ type Source struct {
 	// Inside is nil if the pool hibernates.
 	Inside  *Size
 	Outside Size
+	// OnlyRaises is true if the schedule has no outside size.
+	OnlyRaises bool
+	shutdown.Policy
 
-	GracePeriod      time.Duration
-	ShutdownWhenIdle bool
-	// DrainTimeout is nil if the schedule does not specify it. Zero means that a drain never times out.
-	DrainTimeout *time.Duration
+	// Revision changes whenever the schedule, or a SharedSchedule that it uses, is edited or recreated.
+	Revision string
+	// Overrides identifies the unexpired ScheduleOverrides by their content, which survives a restore.
+	Overrides []string
+	// LearnsLeadTime is true if startEarly is auto and no start has been measured.
+	LearnsLeadTime bool
 }
 
 // String names the schedule for messages.
@@ -63,47 +73,94 @@ func (s Source) String() string {
 // IsDisabled reports whether the schedule is disabled and therefore does not specify a size.
 func (s Source) IsDisabled() bool { return s.State.Reason == v1alpha1.DisabledReason }
 
-// size returns the size that the schedule specifies now. It must not be called while a hibernating pool is
-// awake.
+// counts reports whether the schedule is valid and enabled.
+func (s Source) counts() bool { return !s.IsDisabled() && s.Problem == "" }
+
+func (s Source) isActive() bool { return s.State.Wants == schedule.On }
+
+// usesOwnSize reports whether the schedule omits a size, for which the pool's own size stands in.
+func (s Source) usesOwnSize() bool { return s.Inside == nil || s.OnlyRaises }
+
+// size returns the size that the schedule specifies now. An omitted size is zero.
 func (s Source) size() Size {
-	if s.State.Wants == schedule.On {
-		return *s.Inside
+	if s.isActive() {
+		return ptr.Deref(s.Inside, Size{})
 	}
 	return s.Outside
 }
 
-// ReadSources evaluates the ScheduledPools that match a pool and are not being deleted.
-func ReadSources(ctx context.Context, c client.Reader, p Pool, now time.Time) ([]Source, error) {
-	matching, err := Schedules(ctx, c, p)
+// Evaluator evaluates the ScheduledPools of several pools at one time, each of them once.
+type Evaluator struct {
+	Reader client.Reader
+	Now    time.Time
+
+	known map[client.ObjectKey]Source
+}
+
+// Add evaluates objects that the caller has read and compiled.
+func (e *Evaluator) Add(objects inputs.PoolObjects, plan *schedule.Plan, errs field.ErrorList) Source {
+	if e.known == nil {
+		e.known = map[client.ObjectKey]Source{}
+	}
+	s := sourceOf(objects, plan.At(e.Now), errs, e.Now)
+	e.known[client.ObjectKeyFromObject(objects.ScheduledPool)] = s
+	return s
+}
+
+// Sources evaluates the ScheduledPools that match a pool and are not being deleted.
+func (e *Evaluator) Sources(ctx context.Context, p Pool) (sources []Source, err error) {
+	matching, err := Schedules(ctx, e.Reader, p)
 	if err != nil {
 		return nil, err
 	}
-	var sources []Source
 	for _, sp := range matching {
 		if !sp.DeletionTimestamp.IsZero() {
 			continue
 		}
-		objects, err := inputs.ReadPool(ctx, c, sp)
-		if err != nil {
-			return nil, err
+		s, found := e.known[client.ObjectKeyFromObject(sp)]
+		if !found {
+			objects, err := inputs.ReadPool(ctx, e.Reader, sp)
+			if err != nil {
+				return nil, err
+			}
+			plan, errs := objects.Plan()
+			s = e.Add(objects, plan, errs)
 		}
-		sources = append(sources, sourceOf(objects, now))
+		sources = append(sources, s)
 	}
 	return sources, nil
 }
 
-func sourceOf(objects inputs.PoolObjects, now time.Time) Source {
+// Decide returns the decision for a pool, for callers that do not know the manager's feature gates. The variable
+// counts if the manager has recorded it on the pool.
+func (e *Evaluator) Decide(ctx context.Context, p Pool) (Decision, error) {
+	sources, err := e.Sources(ctx, p)
+	in := p.Input(sources, e.Now)
+	if _, found := findSchedule(in.State.seen.Schedules, ""); found && err == nil {
+		var cluster *clusterv1.Cluster
+		if cluster, err = inputs.ReadCluster(ctx, e.Reader, p.GetNamespace(), p.ClusterName()); cluster != nil {
+			in.Sources = WithVariable(sources, cluster, p, e.Now)
+		}
+	}
+	return Decide(in), err
+}
+
+func sourceOf(objects inputs.PoolObjects, state schedule.State, errs field.ErrorList, now time.Time) Source {
 	sp := objects.ScheduledPool
-	plan, errs := objects.Plan()
 	s := Source{
-		Name: sp.Name, State: plan.At(now), Paused: annotations.HasPaused(sp), Outside: SizeOf(sp.Spec.Outside),
-		GracePeriod: objects.GracePeriod(), ShutdownWhenIdle: sp.Spec.ShutdownWhenIdle,
+		Name: sp.Name, State: state, Paused: annotations.HasPaused(sp), Policy: shutdown.ForPool(sp.Spec), Revision: revisionOf(objects),
+		OnlyRaises: sp.Spec.Outside == v1alpha1.PoolSize{}, LearnsLeadTime: sp.Spec.StartEarly == v1alpha1.StartEarlyAuto && len(sp.Status.LastStarts) == 0,
 	}
 	if sp.Spec.Inside != nil {
 		s.Inside = ptr.To(SizeOf(*sp.Spec.Inside))
 	}
-	if sp.Spec.NodeDrainTimeout != "" {
-		s.DrainTimeout = ptr.To(objects.DrainTimeout())
+	if !s.OnlyRaises {
+		s.Outside = SizeOf(sp.Spec.Outside)
+	}
+	for _, o := range []*v1alpha1.ScheduleOverride{objects.Override, objects.SharedOverride} {
+		if o != nil && o.Spec.Until.After(now) {
+			s.Overrides = append(s.Overrides, string(o.Spec.State)+"/"+shortHash(fmt.Sprint(o.Name, o.Spec.Until.Unix(), o.Annotations[RequestedAnnotation])))
+		}
 	}
 	switch {
 	case s.IsDisabled():
@@ -131,7 +188,7 @@ func WithVariable(sources []Source, cluster *clusterv1.Cluster, p Pool, now time
 	}
 	root := field.NewPath("variable " + variables.Schedule + " of " + ref.String())
 	plan, errs := schedule.NewPlan(schedule.Inputs{Own: spec.Schedule}, root)
-	s := Source{State: plan.At(now)}
+	s := Source{State: plan.At(now), Revision: shortHash(encodeJSON(spec))}
 	switch errs = slices.Concat(errs, spec.Validate(root)); {
 	case s.IsDisabled():
 	case len(errs) > 0:
@@ -140,4 +197,28 @@ func WithVariable(sources []Source, cluster *clusterv1.Cluster, p Pool, now time
 		s.Inside, s.Outside = ptr.To(Exactly(*spec.Replicas.Inside)), Exactly(*spec.Replicas.Outside)
 	}
 	return append(sources, s)
+}
+
+func isStart(override string) bool {
+	return strings.HasPrefix(override, string(v1alpha1.OverrideStarted))
+}
+
+func revisionOf(objects inputs.PoolObjects) string {
+	version := func(o metav1.Object) string {
+		return string(o.GetUID()) + "/" + strconv.FormatInt(o.GetGeneration(), 10)
+	}
+	versions := []string{version(objects.ScheduledPool)}
+	for _, shared := range objects.Shared {
+		if shared != nil {
+			versions = append(versions, version(shared))
+		}
+	}
+	slices.Sort(versions)
+	return shortHash(strings.Join(versions, " "))
+}
+
+func shortHash(text string) string {
+	hash := fnv.New64a()
+	hash.Write([]byte(text))
+	return strconv.FormatUint(hash.Sum64(), 36)
 }

@@ -21,97 +21,106 @@ import (
 	"slices"
 	"time"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-// Target is the combined result of all schedules of a pool.
+// Target is the combination of a pool's valid and enabled schedules.
 type Target struct {
 	// Sources are the schedules that contribute to the result. If there are none, the other fields are zero.
 	Sources []Source
+	// Superseded holds the hibernation schedules that have no effect, because another schedule has both sizes.
+	Superseded []Source
 	// Deciding is the schedule that specifies the largest size.
 	Deciding Source
-	// Size is the scheduled size, unless Awake is true.
+	// Size is the largest minimum and the largest maximum that the schedules specify now.
 	Size Size
 	// Outside is the size while all schedules are inactive.
 	Outside Size
-	// Hibernates is true if no schedule has an inside size. Awake is true if one of them is also active, so that
-	// the pool should have its previous size.
-	Hibernates, Awake bool
-	// Since and Until are the previous and the next transition of any schedule. Each is zero if there is none.
+	// Own is true if the pool should have its own size, or Size if that is larger.
+	Own bool
+	// Hibernates is true if a schedule without an inside size contributes.
+	Hibernates bool
+	// Active is true if any of the Sources is active.
+	Active bool
+	// Raise combines the active schedules without an outside size.
+	Raise Size
+	// Since is the previous transition that overrides manual scaling. Until is the next transition of any
+	// schedule. Each is zero if there is none.
 	Since, Until time.Time
+
+	precedence precedence
 }
 
-// Combine computes the target from the valid and enabled schedules. The largest minimum and the largest
-// maximum win. Schedules without an inside size count only if no other schedule has one.
-func Combine(sources []Source) Target {
-	sources = slices.DeleteFunc(slices.Clone(sources), func(s Source) bool { return s.IsDisabled() || s.Problem != "" })
-	if len(sources) == 0 {
-		return Target{}
-	}
-	t := Target{Hibernates: !slices.ContainsFunc(sources, func(s Source) bool { return s.Inside != nil })}
-	t.Sources = slices.DeleteFunc(sources, func(s Source) bool { return s.Inside == nil && !t.Hibernates })
-	for _, s := range t.Sources {
-		t.Outside = Largest(t.Outside, s.Outside)
-		if t.Hibernates && s.State.Wants == schedule.On {
-			t.Awake, t.Deciding = true, s
-		} else {
-			t.Size = Largest(t.Size, s.size())
+// precedence ranks the forms of schedules. The highest one among a pool's schedules sets its size. The values are
+// stored on the pool.
+type precedence int
+
+const (
+	onlyRaising precedence = iota
+	hibernating
+	bothSizes
+)
+
+// combine computes the target. Its result does not depend on the order of the schedules.
+func combine(sources []Source) (t Target) {
+	explicit := slices.ContainsFunc(sources, func(s Source) bool { return s.counts() && !s.usesOwnSize() })
+	awake := false
+	for _, s := range sources {
+		switch {
+		case !s.counts():
+		case s.Inside == nil && explicit:
+			t.Superseded = append(t.Superseded, s)
+		default:
+			t.Sources, t.Active, t.Until = append(t.Sources, s), t.Active || s.isActive(), requeue.Earliest(t.Until, s.State.Until)
+			t.Hibernates, awake = t.Hibernates || s.Inside == nil, awake || s.Inside == nil && s.isActive()
+			if s.OnlyRaises {
+				t.Raise = Largest(t.Raise, s.size())
+			} else if s.State.Since.After(t.Since) {
+				t.Since = s.State.Since
+			}
+			t.Size, t.Outside = Largest(t.Size, s.size()), Largest(t.Outside, s.Outside)
 		}
-		if s.State.Since.After(t.Since) {
-			t.Since = s.State.Since
-		}
-		if until := s.State.Until; !until.IsZero() && (t.Until.IsZero() || until.Before(t.Until)) {
-			t.Until = until
-		}
 	}
-	if !t.Awake {
-		t.Deciding = slices.MaxFunc(t.Sources, func(a, b Source) int {
-			return cmp.Or(cmp.Compare(a.size().Max, b.size().Max), cmp.Compare(a.size().Min, b.size().Min))
-		})
+	if len(t.Sources) == 0 {
+		return t
 	}
+	if explicit {
+		t.precedence = bothSizes
+	} else if t.Hibernates {
+		t.precedence = hibernating
+	}
+	if t.Own = awake || t.precedence == onlyRaising; t.Own {
+		t.Size = t.Raise
+	}
+	weight := func(s Source) Size {
+		if !s.isActive() && (t.Own || s.OnlyRaises) {
+			return Exactly(-1)
+		}
+		return s.size()
+	}
+	t.Deciding = slices.MaxFunc(t.Sources, func(a, b Source) int {
+		return cmp.Or(cmp.Compare(weight(a).Max, weight(b).Max), cmp.Compare(weight(a).Min, weight(b).Min))
+	})
 	return t
 }
 
-// Record returns the value of [RecordAnnotation] for the target.
-func (t Target) Record() Record {
-	if t.Awake {
-		return Record{Size: "awake", Since: t.Since}
+// afterTransition returns the sizes that apply at t.Until.
+func (t Target) afterTransition() Target {
+	sources := slices.Clone(t.Sources)
+	for i, s := range sources {
+		switch {
+		case !s.State.Until.Equal(t.Until):
+		case s.isActive():
+			sources[i].State.Wants = schedule.Off
+		default:
+			sources[i].State.Wants = schedule.On
+		}
 	}
-	return Record{Size: t.Size.String(), Since: t.Since}
-}
-
-// IsApplied reports whether the manager has acted on the target: it has scaled the pool or started the grace
-// period. An override or an edit can move the previous transition into the past, which is no new transition.
-func (t Target) IsApplied(p Pool) bool {
-	applied := ParseRecord(p.GetAnnotations()[RecordAnnotation])
-	return applied.Size == t.Record().Size && !t.Since.After(applied.Since)
+	return combine(sources)
 }
 
 // HasScheduledPool reports whether a ScheduledPool contributes to the target, as opposed to the variable alone.
 func (t Target) HasScheduledPool() bool {
 	return slices.ContainsFunc(t.Sources, func(s Source) bool { return s.Name != "" })
-}
-
-// GracePeriod returns the longest grace period of the schedules, and whether every schedule with that period
-// sets shutdownWhenIdle.
-func (t Target) GracePeriod() (period time.Duration, shutdownWhenIdle bool) {
-	for _, s := range t.Sources {
-		period = max(period, s.GracePeriod)
-	}
-	return period, period > 0 && !slices.ContainsFunc(t.Sources, func(s Source) bool { return s.GracePeriod == period && !s.ShutdownWhenIdle })
-}
-
-// DrainTimeout returns the longest drain timeout of the schedules, and whether any of them specifies one. Zero
-// means that a drain never times out.
-func (t Target) DrainTimeout() (timeout time.Duration, specified bool) {
-	for _, s := range t.Sources {
-		switch {
-		case s.DrainTimeout == nil:
-		case *s.DrainTimeout == 0:
-			return 0, true
-		default:
-			timeout = max(timeout, *s.DrainTimeout)
-		}
-	}
-	return timeout, timeout > 0
 }

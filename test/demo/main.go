@@ -34,6 +34,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
@@ -142,7 +143,9 @@ func run(ctx context.Context, t *timeline, backend infrav1.BackendType, exit boo
 	t.printf("starting the provider's manager with the RBAC permissions of its ServiceAccount")
 	managerExited := make(chan error, 1)
 	clock := &environment.Clock{}
-	if _, err := e.StartManager(environment.ManagerOptions{Clock: clock, OnUnexpectedExit: func(err error) { managerExited <- err }}); err != nil {
+	if _, err := e.StartManager(environment.ManagerOptions{
+		Clock: clock, PoolSettlingTime: pool.DefaultSettlingTime, OnUnexpectedExit: func(err error) { managerExited <- err },
+	}); err != nil {
 		return err
 	}
 	kubectl := bin.Path(binaries.Kubectl)

@@ -42,6 +42,8 @@ type ManagerOptions struct {
 	// Clock is used to evaluate schedules and, if it can create timers, for requeue delays. It defaults to the
 	// real clock.
 	Clock clock.PassiveClock
+	// PoolSettlingTime defaults to zero, so that tests need not wait after they edit a schedule.
+	PoolSettlingTime time.Duration
 	// OnUnexpectedExit, if set, is called with the error when the manager exits unexpectedly.
 	OnUnexpectedExit func(error)
 }
@@ -83,6 +85,7 @@ func (e *Environment) StartManager(options ManagerOptions) (stop func() error, e
 		ClusterCacheConcurrency:       10,
 		ClusterCacheClientQPS:         1000,
 		ClusterCacheClientBurst:       2000,
+		PoolSettlingTime:              &options.PoolSettlingTime,
 		SkipNameValidation:            true,
 	}); err != nil {
 		cancel()
@@ -127,13 +130,14 @@ var managerBinary = sync.OnceValues(func() (string, error) {
 })
 
 // StartManagerProcess runs this provider's manager as a separate process. cfg configures its access to the
-// management cluster, for example through a proxy, and defaults to ManagerConfig.
+// management cluster, for example through a proxy, and defaults to ManagerConfig. Pools have no settling time
+// unless args sets one.
 func (e *Environment) StartManagerProcess(ctx context.Context, cfg *rest.Config, args ...string) (*process.Process, error) {
 	path, err := managerBinary()
 	if err != nil {
 		return nil, err
 	}
-	return e.StartManagerBinary(ctx, path, cfg, args...)
+	return e.StartManagerBinary(ctx, path, cfg, append([]string{"--pool-settling-time=0s"}, args...)...)
 }
 
 // StartManagerBinary is like StartManagerProcess, but runs the manager binary at path.

@@ -52,7 +52,11 @@ func ScheduledPool(sp *v1alpha1.ScheduledPool) Answer {
 	if sp.Spec.Inside != nil {
 		inside = "size " + pool.SizeOf(*sp.Spec.Inside).String()
 	}
-	a.addReason(fmt.Sprintf("Each pool should have %s inside the schedule and size %s outside it.", inside, pool.SizeOf(sp.Spec.Outside)))
+	if sp.Spec.Outside == (v1alpha1.PoolSize{}) {
+		a.addReason(fmt.Sprintf("Each pool should have at least %s inside the schedule.", inside))
+	} else {
+		a.addReason(fmt.Sprintf("Each pool should have %s inside the schedule and size %s outside it.", inside, pool.SizeOf(sp.Spec.Outside)))
+	}
 	return a
 }
 
@@ -64,8 +68,8 @@ func PoolSize(p pool.Pool, progress pool.Progress, earlier Answer) Answer {
 		conditions.GetMessage(p, pool.ReplicasScheduledCondition), conditions.GetMessage(p, pool.ScheduleAtRiskCondition),
 		progress.Shortfall, progress.Removal,
 	}
-	if saved := p.GetAnnotations()[pool.SavedReplicasAnnotation]; saved != "" {
-		facts = append(facts, "The pool is hibernating, and its replicas will return to "+saved)
+	if state := p.State(); state.Saved.Replicas != nil && state.InvalidSavedSize() == "" {
+		facts = append(facts, fmt.Sprint("When no schedule sets the size of the pool, its replicas will return to ", *state.Saved.Replicas))
 	}
 	for _, fact := range facts {
 		if fact != "" && !strings.Contains(strings.Join(earlier.Because, "\n"), fact) {

@@ -33,6 +33,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -104,14 +105,14 @@ func (r Reader) readOverrides(ctx context.Context, target client.Object, known s
 
 // PoolInputs reads the SharedSchedules and ScheduleOverrides of a ScheduledPool, except for the SharedSchedules in the
 // "known" map. After an error, the result holds the objects that could be read.
-func (r Reader) PoolInputs(ctx context.Context, pool *v1alpha1.ScheduledPool, known schedule.Shared) (inputs.PoolObjects, error) {
-	objects := inputs.PoolObjects{ScheduledPool: pool, Shared: known}
+func (r Reader) PoolInputs(ctx context.Context, sp *v1alpha1.ScheduledPool, known schedule.Shared) (inputs.PoolObjects, error) {
+	objects := inputs.PoolObjects{ScheduledPool: sp, Shared: known}
 	var overridesErr error
-	err := inputs.ReadShared(ctx, r.management, pool.Spec.Schedule, pool.Namespace, known)
+	err := inputs.ReadShared(ctx, r.management, sp.Spec.Schedule, sp.Namespace, known)
 	if !isConnectionError(err) {
-		objects.Override, objects.SharedOverride, overridesErr = r.readOverrides(ctx, pool, known)
+		objects.Override, objects.SharedOverride, overridesErr = r.readOverrides(ctx, sp, known)
 	}
-	return objects, wrapInputsError("ScheduledPool "+pool.Name, cmp.Or(err, overridesErr))
+	return objects, wrapInputsError("ScheduledPool "+sp.Name, cmp.Or(err, overridesErr))
 }
 
 // DryRun returns a Reader whose writes the API server checks but does not store.
@@ -141,6 +142,10 @@ func (r Reader) Override(ctx context.Context, target client.Object, spec v1alpha
 		_, err := controllerutil.CreateOrUpdate(ctx, r.management, override, func() error {
 			if schedule.Reclaimed(override, time.Now()) {
 				return errors.New("the host was just reclaimed: run `kubectl 5spot explain` for details")
+			}
+			_, isMachine := target.(*v1alpha1.ScheduledMachine)
+			if !isMachine && override.Spec.State == spec.State && override.Spec.Until.Equal(&spec.Until) {
+				metav1.SetMetaDataAnnotation(&override.ObjectMeta, pool.RequestedAnnotation, time.Now().UTC().Format(time.RFC3339))
 			}
 			override.Spec = desired.Spec
 			return controllerutil.SetOwnerReference(target, override, r.management.Scheme())

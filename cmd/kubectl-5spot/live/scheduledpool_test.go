@@ -18,7 +18,10 @@ package live
 
 import (
 	"context"
+	"errors"
+	"fmt"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -30,6 +33,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
@@ -59,7 +63,7 @@ func TestExplainPoolNamesThePodThatBlocksADrain(t *testing.T) {
 		},
 	}, {
 		Says:    "MachineDeployment office of Cluster dev has 0 of 0 Nodes Ready.",
-		Because: []string{"Machine office: Pod default/db: cannot evict pod.", "The pool is hibernating, and its replicas will return to 3."},
+		Because: []string{"Machine office: Pod default/db: cannot evict pod.", "When no schedule sets the size of the pool, its replicas will return to 3."},
 	}}))
 }
 
@@ -81,4 +85,25 @@ func TestListScheduledPoolMachinesListsEachKindOnce(t *testing.T) {
 	r := Reader{management: objects.Build()}
 	g.Expect(r.listScheduledPoolMachines(t.Context(), "")).To(ConsistOf(HaveField("Machine.Namespace", "a"), HaveField("Machine.Namespace", "b")))
 	g.Expect(lists).To(Equal(4))
+}
+
+func TestPoolChangesCombinesManifestsWithTheSchedulesInTheCluster(t *testing.T) {
+	g, scheme := NewWithT(t), runtime.NewScheme()
+	g.Expect(errors.Join(clusterv1.AddToScheme(scheme), v1alpha1.AddToScheme(scheme))).To(Succeed())
+	scheduled := func(name, tier string, replicas int32) *v1alpha1.ScheduledPool {
+		return &v1alpha1.ScheduledPool{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: name}, Spec: v1alpha1.ScheduledPoolSpec{
+			Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"tier": tier}},
+			Schedule: v1alpha1.Schedule{OnDemand: true}, Outside: v1alpha1.PoolSize{Replicas: &replicas},
+		}}
+	}
+	r := Reader{management: fake.NewClientBuilder().WithScheme(scheme).WithObjects(scheduled("base", "dev", 2), scheduled("office", "dev", 5), &clusterv1.MachineDeployment{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "workers", Labels: map[string]string{"tier": "dev"}},
+		Spec:       clusterv1.MachineDeploymentSpec{ClusterName: "dev", Replicas: new(int32(5))},
+	}).Build()}
+	see := func(sp *v1alpha1.ScheduledPool) (p preview.Preview) {
+		p.SeePools(r.PoolChanges(t.Context(), sp, []*v1alpha1.ScheduledPool{sp}, nil, time.Now()))
+		return p
+	}
+	g.Expect(fmt.Sprint(see(scheduled("office", "dev", 0)).Pools)).To(Equal("[MachineDeployment workers of Cluster dev changes from 5 to 2 (ScheduledPool base sets the size)]"))
+	g.Expect(see(scheduled("new", "dve", 0)).Notes).To(ConsistOf(HavePrefix("No pool matches")))
 }

@@ -26,6 +26,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 // PoolSizes describes how a ScheduledPool scales each of its pools.
@@ -36,10 +37,10 @@ type PoolSizes struct {
 	Inside  *v1alpha1.PoolSize `json:"inside,omitempty"`
 	Outside v1alpha1.PoolSize  `json:"outside"`
 	// MachineHours is the running time of all Machines of one pool within the calendar. UnscheduledMachineHours is
-	// that time if the pool always had the size in Inside. Both are nil if Inside is.
+	// that time if the pool always had the size in Inside. Both are nil if a size is omitted.
 	MachineHours            *HourRange `json:"machineHours,omitempty"`
 	UnscheduledMachineHours *HourRange `json:"unscheduledMachineHours,omitempty"`
-	// SavedMachineHours is the difference between these two times. It is nil if Inside is.
+	// SavedMachineHours is the difference between these two times. It is nil if a size is omitted.
 	SavedMachineHours *HourRange `json:"savedMachineHours,omitempty"`
 	// SavedHoursPerMachine is the time saved for each Machine that hibernation removes. It is nil if Inside is set.
 	SavedHoursPerMachine *HourRange `json:"savedHoursPerMachine,omitempty"`
@@ -68,7 +69,7 @@ func Pool(objects inputs.PoolObjects, readErr error, now time.Time, at string, w
 	}
 	p := &Preview{
 		Kind: "ScheduledPool", Name: sp.Name, Cluster: spec.ClusterName,
-		Grace: spec.GracefulShutdownTimeout, gracePeriod: objects.GracePeriod(), WhenIdle: spec.ShutdownWhenIdle && spec.MachinePool == "",
+		Grace: spec.GracefulShutdownTimeout, gracePeriod: shutdown.ForPool(spec).GracePeriod, WhenIdle: spec.ShutdownWhenIdle && spec.MachinePool == "",
 		Pool: &PoolSizes{Target: poolTarget(spec), Inside: spec.Inside, Outside: spec.Outside},
 	}
 	err := p.addCalendar(schedule.Inputs{
@@ -78,10 +79,11 @@ func Pool(objects inputs.PoolObjects, readErr error, now time.Time, at string, w
 	if err != nil {
 		return nil, err
 	}
-	if spec.Inside != nil {
-		p.addMachineHours()
-	} else {
+	switch {
+	case spec.Inside == nil:
 		p.addHibernationSavings()
+	case spec.Outside != v1alpha1.PoolSize{}:
+		p.addMachineHours()
 	}
 	return p, nil
 }
@@ -131,6 +133,8 @@ func FormatSize(size *v1alpha1.PoolSize) string {
 		return "the size that it had before the scale-down"
 	}
 	switch s := pool.SizeOf(*size); {
+	case *size == v1alpha1.PoolSize{}:
+		return "the size that it has without this schedule"
 	case s.Min != s.Max:
 		return fmt.Sprintf("%d to %d Machines", s.Min, s.Max)
 	case s.Min == 1:
@@ -145,6 +149,9 @@ func (s *PoolSizes) Lines() []string {
 	lines := []string{"On: " + FormatSize(s.Inside), "Off: " + FormatSize(&s.Outside)}
 	if s.Inside == nil {
 		return append(lines, fmt.Sprintf("Machine-hours saved: %s for each Machine that is removed", s.SavedHoursPerMachine))
+	}
+	if s.MachineHours == nil {
+		return lines
 	}
 	return append(lines,
 		fmt.Sprintf("Machine-hours: %s, compared with %s if always on", s.MachineHours, s.UnscheduledMachineHours),

@@ -92,6 +92,8 @@ type Preview struct {
 	Totals       Totals `json:"totals"`
 	// Pool is set only for a ScheduledPool.
 	Pool *PoolSizes `json:"pool,omitempty"`
+	// Pools lists the pools that a ScheduledPool matches, if the cluster could be read.
+	Pools []PoolChange `json:"pools,omitempty"`
 
 	declared explain.Declaration
 	// planInputs holds the inputs from which the calendar is computed.

@@ -105,6 +105,12 @@ func (p *Preview) Text(w io.Writer, color bool) {
 	if p.Pool != nil {
 		fmt.Fprintf(w, "\nSize of %s\n  %s\n", p.Pool.Target, strings.Join(p.Pool.Lines(), "\n  "))
 	}
+	if len(p.Pools) > 0 {
+		fmt.Fprintln(w, "\nEffect on the pools now")
+		for _, change := range p.Pools {
+			fmt.Fprintf(w, "  %s\n", change)
+		}
+	}
 	if len(p.Creates) > 0 {
 		fmt.Fprintln(w, "\nObjects created for each window")
 		for _, o := range p.Creates {

@@ -166,8 +166,9 @@ spec:
                   rule: self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$')
                     && self != '' && duration(self) <= duration('24h')
               outside:
-                description: outside is the size of each pool while the schedule is
-                  inactive.
+                description: |-
+                  outside is the size of each pool while the schedule is inactive. If it is omitted, the schedule only raises
+                  each pool to the size in inside while it is active. At least one of inside and outside must be set.
                 properties:
                   max:
                     description: max is the upper bound for the cluster-autoscaler.
@@ -937,7 +938,6 @@ spec:
                   rule: self == 'auto' || self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$')
                     && self != '' && duration(self) <= duration('24h')
             required:
-            - outside
             - schedule
             type: object
             x-kubernetes-validations:
@@ -963,6 +963,9 @@ spec:
                 to the longest time to wait for running Pods, such as 1h'
               rule: '!has(self.shutdownWhenIdle) || !self.shutdownWhenIdle || has(self.gracefulShutdownTimeout)
                 && self.gracefulShutdownTimeout.matches(''[1-9]'')'
+            - fieldPath: .outside
+              message: set outside, inside, or both
+              rule: has(self.outside) || has(self.inside)
           status:
             default:
               observedGeneration: -1
@@ -1053,6 +1056,12 @@ spec:
                   inSchedule reports whether the schedule is active now. It is absent if the schedule is not evaluated,
                   for example because it is disabled or invalid.
                 type: boolean
+              lastMatchedCluster:
+                description: |-
+                  lastMatchedCluster is the Cluster of the first pool that matches or last matched. If that Cluster has been
+                  deleted, a ScheduledPool without pools is not reported as stalled.
+                maxLength: 63
+                type: string
               lastStarts:
                 description: |-
                   lastStarts records when each of the last five scheduled scale-ups began and when all Nodes were Ready,

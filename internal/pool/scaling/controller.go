@@ -18,15 +18,15 @@ limitations under the License.
 // variable "schedule". It is the only writer of a pool's size, however many schedules the pool has.
 //
 // The controller writes the size only when its decision changes: on the first reconcile, at a schedule
-// transition, when an edit changes the current result, and during a grace period. In between, users and the
+// transition, when an edit has settled, and during a grace period. In between, users and the
 // cluster-autoscaler can scale the pool freely. An annotation on the pool records the last decision.
 package scaling
 
 import (
 	"context"
 	"errors"
+	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/record"
 	"k8s.io/utils/clock"
 	"k8s.io/utils/ptr"
@@ -39,6 +39,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 )
 
 // Read a Cluster's schedule variable and topology replicas, and check whether it is paused or being deleted.
@@ -72,6 +73,11 @@ type Reconciler struct {
 	ScheduledPools bool
 	// IgnoreVariable makes the controller treat the schedule variable as unset.
 	IgnoreVariable bool
+	// SettlingTime is how long the schedules of a pool must be unchanged before an edit shrinks it. With zero, it
+	// shrinks at once.
+	SettlingTime time.Duration
+
+	lookups *lookups
 }
 
 // reader returns the reader for the functions of package pool.
@@ -99,26 +105,21 @@ func (r *Reconciler) reconcilePool(ctx context.Context, req ctrl.Request, p pool
 	if o == nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
-	d := decide(o)
+	d := decide(o, time.Now())
 	var result ctrl.Result
-	writesPool := d.claim || !d.equal(o.current)
+	writesPool := d.claim || !o.pool.Has(d.State)
 	if writesPool {
 		err = r.writePool(ctx, o, d)
 	} else {
 		result, err = r.updateMachines(ctx, o, d)
 	}
-	if err != nil {
-		return ctrl.Result{}, errors.Join(err, r.writeConditions(ctx, o, replicasScheduled(metav1.ConditionFalse, pool.ScaleFailedReason, err.Error())))
+	if err != nil || !writesPool {
+		again, reportErr := r.report(ctx, o, d, err)
+		result, err = util.LowestNonZeroResult(result, again), errors.Join(err, reportErr)
 	}
-	if !writesPool {
-		condition, err := r.withOutcome(ctx, o, d.condition)
-		if err = errors.Join(err, r.writeConditions(ctx, o, condition)); err != nil {
-			return ctrl.Result{}, err
-		}
-	}
-	result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: requeueAfter(r.Clock.Now(), o.target.Until, d.graceEnd)})
+	result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: requeue.After(r.Clock.Now(), d.Until())})
 	result.Priority = ptr.To(0) // A transition must not inherit the low priority of the initial list or a resync.
-	return result, nil
+	return result, err
 }
 
 // observe reads the requested pool into p, and everything that its size depends on. It returns nil if the pool
@@ -139,7 +140,7 @@ func (r *Reconciler) observe(ctx context.Context, req ctrl.Request, p pool.Pool)
 	var sources []pool.Source
 	var unreadable string
 	if r.ScheduledPools {
-		sources, err = pool.ReadSources(ctx, r.reader(), p, now)
+		sources, err = (&pool.Evaluator{Reader: r.reader(), Now: now}).Sources(ctx, p)
 		if unreadable, err = availability.Split(err); err != nil {
 			return nil, err
 		}
@@ -147,7 +148,7 @@ func (r *Reconciler) observe(ctx context.Context, req ctrl.Request, p pool.Pool)
 	if !r.IgnoreVariable {
 		sources = pool.WithVariable(sources, cluster, p, now)
 	}
-	if unreadable != "" && (len(sources) > 0 || p.GetAnnotations()[pool.RecordAnnotation] != "") {
+	if unreadable != "" && (len(sources) > 0 || p.WasScheduled()) {
 		sources = append(sources, pool.Source{Problem: unreadable}) // A ScheduledPool may specify a larger size.
 	}
 	var machines []clusterv1.Machine
@@ -156,5 +157,7 @@ func (r *Reconciler) observe(ctx context.Context, req ctrl.Request, p pool.Pool)
 			return nil, err
 		}
 	}
-	return newObserved(cluster, p, machines, sources, now), nil
+	in := p.Input(sources, now)
+	in.SettlingTime = r.SettlingTime
+	return newObserved(cluster, p, machines, in), nil
 }

@@ -20,11 +20,13 @@ import (
 	"context"
 	"errors"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/tools/record"
 	"k8s.io/utils/clock"
+	clocktesting "k8s.io/utils/clock/testing"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -40,15 +42,9 @@ const alwaysFive = `{"windows":[{"days":["mon-sun"],"start":"00:00","end":"00:00
 
 // reconcileWithBrokenWebhook reconciles a pool that should be scaled, while every attempt to scale it fails.
 func reconcileWithBrokenWebhook(t *testing.T, r Reconciler) (*clusterv1.MachineDeployment, error) {
-	g, f, scheme := NewWithT(t), newFixture(1), runtime.NewScheme()
-	g.Expect(clusterv1.AddToScheme(scheme)).To(Succeed())
+	g, f := NewWithT(t), newFixture(1)
 	f.inTopology(alwaysFive)
-	r.Clock = clock.RealClock{}
-	r.Client = fake.NewClientBuilder().WithScheme(scheme).WithObjects(f.md, f.cluster).WithStatusSubresource(f.md).WithInterceptorFuncs(interceptor.Funcs{
-		Apply: func(context.Context, client.WithWatch, runtime.ApplyConfiguration, ...client.ApplyOption) error {
-			return errors.New("the webhook is down")
-		},
-	}).Build()
+	r.Clock, r.Client = clock.RealClock{}, clientWithBrokenWebhook(g, f)
 	_, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.md)})
 	g.Expect(r.Client.Get(t.Context(), client.ObjectKeyFromObject(f.md), f.md)).To(Succeed())
 	return f.md, err
@@ -70,4 +66,27 @@ func TestReconcileHonorsTheWatchFilterAndTheFeatureGate(t *testing.T) {
 	for _, r := range []Reconciler{{WatchFilterValue: "other"}, {IgnoreVariable: true}} {
 		NewWithT(t).Expect(reconcileWithBrokenWebhook(t, r)).To(HaveField("Status.Conditions", BeEmpty()))
 	}
+}
+
+func TestReconcileRequeuesAtTheTransitionAfterAFailedWrite(t *testing.T) {
+	g, f := NewWithT(t), newFixture(1)
+	f.inTopology(`{` + officeHours + `,"replicas":{"inside":5,"outside":0}}`)
+	r := Reconciler{Client: clientWithBrokenWebhook(g, f), Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(noon)}
+	result, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.md)})
+	g.Expect(err).To(HaveOccurred())
+	g.Expect(result.RequeueAfter).To(Equal(6 * time.Hour))
+}
+
+func clientWithBrokenWebhook(g Gomega, f *fixture) client.Client {
+	return newClientBuilder(g).WithObjects(f.md, f.cluster).WithStatusSubresource(f.md).WithInterceptorFuncs(interceptor.Funcs{
+		Apply: func(context.Context, client.WithWatch, runtime.ApplyConfiguration, ...client.ApplyOption) error {
+			return errors.New("the webhook is down")
+		},
+	}).Build()
+}
+
+func newClientBuilder(g Gomega) *fake.ClientBuilder {
+	scheme := runtime.NewScheme()
+	g.Expect(clusterv1.AddToScheme(scheme)).To(Succeed())
+	return fake.NewClientBuilder().WithScheme(scheme)
 }

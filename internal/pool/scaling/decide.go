@@ -18,15 +18,12 @@ package scaling
 
 import (
 	"cmp"
-	"fmt"
-	"slices"
-	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
@@ -37,178 +34,131 @@ type observed struct {
 	// machines is empty for a MachinePool.
 	machines []clusterv1.Machine
 	sources  []pool.Source
-	now      time.Time
 
-	// The remaining fields are derived from the ones above.
-	target   pool.Target
-	current  state
-	topology *topologyEntry
-	owners   owners
+	// The remaining fields are derived from the ones above. scheduled is the decision without regard to other
+	// owners of the size and to idle Machines, and target is its Target.
+	current   pool.State
+	scheduled pool.Decision
+	target    pool.Target
+	topology  *topologyEntry
+	owners    owners
 }
 
-func newObserved(cluster *clusterv1.Cluster, p pool.Pool, machines []clusterv1.Machine, sources []pool.Source, now time.Time) *observed {
-	o := &observed{
-		cluster: cluster, pool: p, machines: machines, sources: sources, now: now,
-		target: pool.Combine(sources), current: stateOf(p), topology: topologyOf(cluster, p),
-	}
-	if len(sources) > 0 || o.wasScheduled() { // Most pools have no schedule, and parsing managedFields is slow.
+func newObserved(cluster *clusterv1.Cluster, p pool.Pool, machines []clusterv1.Machine, in pool.Input) *observed {
+	o := &observed{cluster: cluster, pool: p, machines: machines, sources: in.Sources, current: in.State, topology: topologyOf(cluster, p)}
+	if len(in.Sources) > 0 || p.WasScheduled() { // Most pools have no schedule, and parsing managedFields is slow.
 		o.owners = ownersOf(p)
 	}
+	in.Reset, in.ChoosesMachines = o.wasResetToDefault(), !p.IsMachinePool()
+	o.scheduled = pool.Decide(in)
+	o.target = o.scheduled.Target
 	return o
 }
 
-func (o *observed) wasScheduled() bool { return slices.ContainsFunc(ownKeys, o.current.has) }
-
 // decision is the desired state of a pool and its Machines.
 type decision struct {
-	state
+	pool.Decision
 	// claim forces a write even if no value changes, to become a field manager of the size.
 	claim bool
-	// release gives up the ownership of all fields.
-	release bool
 	// cause explains a change of size in the Event.
 	cause string
 	// shutdowns has an entry for each Machine that takes part in shutdownWhenIdle, by name.
 	shutdowns map[string]pool.Shutdown
 	// condition is the desired ReplicasScheduled condition, or nil to remove it.
 	condition *metav1.Condition
-	// graceEnd is the end of the current grace period, or zero if there is none.
-	graceEnd time.Time
 }
 
-// decide computes the desired state of a pool. It has no side effects.
-func decide(o *observed) decision {
-	for _, source := range o.sources {
-		switch {
-		case source.Paused:
-			return o.notScaling(pool.SchedulePausedReason, fmt.Sprintf("%s has the annotation %s", source, clusterv1.PausedAnnotation))
-		case source.Problem != "":
-			return o.notScaling(pool.InvalidScheduleReason, source.Problem)
+// decide completes the result of [pool.Decide]: it yields to other owners of the size, and chooses the Machines
+// to remove. It has no side effects. realNow is compared with the timestamps of Machines.
+func decide(o *observed, realNow time.Time) decision {
+	d := decision{Decision: o.scheduled, shutdowns: o.pendingRemovals()}
+	if d.Waiting && d.GracePeriod != nil { // The grace period may continue when the schedules have settled.
+		for _, m := range o.members() {
+			d.shutdowns[m.machine.Name] = m.Shutdown
 		}
-	}
-	if len(o.target.Sources) == 0 {
-		return o.release()
 	}
 	var boundsPin *pin
 	if o.target.HasScheduledPool() { // The variable never sets bounds.
 		boundsPin = o.boundsPin()
 	}
-	if replicasPin := o.replicasPin(); replicasPin != nil || boundsPin != nil {
-		return o.leaveToOwner(replicasPin, boundsPin)
+	switch replicasPin := o.replicasPin(); {
+	case d.Obstacle != nil:
+		d.condition, d.cause = notScaling(d.Obstacle.Reason, d.Obstacle.Message), d.Obstacle.Message
+	case len(o.target.Sources) == 0:
+		o.release(&d, replicasPin)
+	case replicasPin != nil || boundsPin != nil:
+		o.leaveToOwner(&d, replicasPin, boundsPin)
+	default:
+		o.followSchedule(&d)
+		d.ScaleDown = o.current.TrackScaleDown(d.Replicas, o.machines, realNow)
 	}
-	return o.followSchedule()
-}
-
-// unchanged returns a decision that does not write the pool.
-func (o *observed) unchanged() decision {
-	return decision{state: stateOf(o.pool), shutdowns: o.pendingRemovals()}
-}
-
-// notScaling returns a decision that keeps the size and sets ReplicasScheduled to False.
-func (o *observed) notScaling(reason, message string) decision {
-	d := o.unchanged()
-	d.condition = replicasScheduled(metav1.ConditionFalse, reason, "Not scaling on schedule: "+message)
 	return d
+}
+
+func (d *decision) isPaused() bool {
+	return d.Obstacle != nil && d.Obstacle.Reason == pool.SchedulePausedReason
+}
+
+func notScaling(reason, message string) *metav1.Condition {
+	return replicasScheduled(metav1.ConditionFalse, reason, "Not scaling on schedule: "+message)
 }
 
 func replicasScheduled(status metav1.ConditionStatus, reason, message string) *metav1.Condition {
 	return &metav1.Condition{Type: pool.ReplicasScheduledCondition, Status: status, Reason: reason, Message: message}
 }
 
-// release returns the decision for a pool without an enabled schedule. It restores the saved size and forgets
-// the last transition, so that the pool is scaled as soon as it has a schedule again.
-func (o *observed) release() decision {
-	d := o.unchanged()
-	if len(o.sources) > 0 {
-		d = o.notScaling(v1alpha1.DisabledReason, "enabled is false in "+o.sources[0].String())
+// release completes the decision for a pool without an enabled schedule.
+func (o *observed) release(d *decision, replicasPin *pin) {
+	d.cause = "the pool no longer has an enabled schedule"
+	if announcement := d.Announcement(); announcement != "" {
+		d.condition = replicasScheduled(metav1.ConditionTrue, pool.SettlingReason, announcement)
+	} else if len(o.sources) > 0 {
+		d.condition = notScaling(v1alpha1.DisabledReason, "enabled is false in "+o.sources[0].String())
 	}
-	if !o.wasScheduled() {
-		return d
+	if replicasPin != nil {
+		d.Replicas = o.current.Replicas
 	}
 	if o.boundsPin() != nil {
-		d.remove(pool.SavedBoundsAnnotation)
+		d.Bounds = o.current.Bounds
 	}
-	if err := d.restore(); err != nil {
-		return o.notScaling(pool.ScaleFailedReason, err.Error())
-	}
-	if o.replicasPin() != nil {
-		d.replicas = o.current.replicas
-	}
-	d.remove(ownKeys...)
-	d.release, d.cause = true, "the pool no longer has an enabled schedule"
-	return d
 }
 
-const pinnedSuffix = " pinned"
-
-// leaveToOwner returns a decision that keeps the size that another controller sets, and co-owns it. Without a
-// second owner, removing replicas from a manifest would delete the field, and Cluster API's webhook would
-// default it to 1.
-func (o *observed) leaveToOwner(replicasPin, boundsPin *pin) decision {
-	d, first := o.unchanged(), cmp.Or(replicasPin, boundsPin)
+// leaveToOwner keeps the size that another controller sets, and co-owns it. Without a second owner, removing
+// replicas from a manifest would delete the field, and Cluster API's webhook would default it to 1.
+func (o *observed) leaveToOwner(d *decision, replicasPin, boundsPin *pin) {
+	first := cmp.Or(replicasPin, boundsPin)
+	d.State, d.shutdowns, d.cause = o.current, o.pendingRemovals(), "another controller sets the size"
 	d.condition = replicasScheduled(metav1.ConditionFalse, pool.ReplicasPinnedReason, "Not scaling on schedule "+first.message)
 	if first.temporary {
 		d.condition.Status = metav1.ConditionUnknown
 	}
 	if first.noWrite {
-		return d
+		return
 	}
 	d.claim = replicasPin != nil && o.owners.ofReplicas().areOthers() ||
 		boundsPin != nil && (o.owners.ofAnnotations(minSizeKey).areOthers() || o.owners.ofAnnotations(maxSizeKey).areOthers())
-	if d.claim || !strings.HasSuffix(d.annotations[pool.RecordAnnotation], pinnedSuffix) {
-		d.annotations[pool.RecordAnnotation] = fmt.Sprint(d.replicas, pinnedSuffix)
-		d.remove(pool.GracePeriodAnnotation)
+	if d.claim || d.Applied.Mode != pool.Pinned {
+		d.State = o.current.Pin()
 	}
-	return d
 }
 
-// followSchedule returns the decision for a pool whose size the schedule controls. It changes the size at a
-// transition and during the grace period. At other times, others may scale the pool.
-func (o *observed) followSchedule() decision {
-	d, target := o.unchanged(), o.target
-	d.cause = target.Deciding.State.Message
-	d.condition = replicasScheduled(metav1.ConditionTrue, target.Deciding.State.Reason, describeTarget(target)+". "+d.cause)
-	// A pool can lose its last ScheduledPool without a transition, if the variable has the same size.
-	mustRestoreBounds := !target.HasScheduledPool() && d.has(pool.SavedBoundsAnnotation)
-	switch {
-	case !target.IsApplied(o.pool):
-		d.annotations[pool.RecordAnnotation] = target.Record().String()
-		d.remove(pool.GracePeriodAnnotation)
-	case d.has(pool.GracePeriodAnnotation), mustRestoreBounds:
-	case o.wasResetToDefault():
-		d.claim = true
+// followSchedule completes the decision for a pool whose size the schedule controls.
+func (o *observed) followSchedule(d *decision) {
+	d.cause, d.claim = o.target.Deciding.State.Message, o.hasUnownedReplicas()
+	d.condition = replicasScheduled(metav1.ConditionTrue, o.target.Deciding.State.Reason, o.describeTarget()+". "+d.cause)
+	switch announcement, hold := d.Announcement(), d.DescribeOpeningHold(); {
+	case announcement != "":
+		d.condition.Reason, d.condition.Message = pool.SettlingReason, announcement
+	case hold != "":
+		d.condition.Message = o.describeTarget() + ". " + hold
+	case d.Waiting, d.Due:
+	case d.GracePeriod != nil:
+		o.continueGracePeriod(d)
 	default:
 		if message := o.describeRevert(); message != "" {
 			d.condition = replicasScheduled(metav1.ConditionFalse, pool.ReplicasPinnedReason, message)
 		}
-		d.claim = o.hasUnownedReplicas()
-		return d
 	}
-
-	var err error
-	switch {
-	case target.Awake:
-		err = d.restore()
-	case target.Hibernates:
-		d.saveReplicas()
-	case mustRestoreBounds:
-		err = d.restoreBounds()
-	}
-	if err != nil {
-		return o.notScaling(pool.ScaleFailedReason, err.Error())
-	}
-	if !slices.ContainsFunc(o.sources, func(s pool.Source) bool { return s.Inside == nil }) {
-		d.remove(pool.SavedReplicasAnnotation) // No schedule hibernates the pool any more, so the size would become outdated.
-	}
-	if !target.Awake && !o.waitForGracePeriod(&d) {
-		d.remove(pool.GracePeriodAnnotation)
-		d.replicas = target.Size.Clamp(d.replicas)
-		if target.Size.Bounds || target.HasScheduledPool() && d.hasBounds() {
-			d.setBounds(target.Size)
-		}
-	}
-	o.trackScaleDown(&d.state)
-	return d
 }
 
 // hasUnownedReplicas reports whether spec.replicas has no field manager on a pool whose default size is 1.
@@ -217,32 +167,25 @@ func (o *observed) followSchedule() decision {
 //
 // A pool without any managedFields does not count: the API server drops them from objects near the size limit.
 func (o *observed) hasUnownedReplicas() bool {
-	return len(o.owners) > 0 && len(o.owners.ofReplicas()) == 0 && !o.current.hasBounds()
+	return len(o.owners) > 0 && len(o.owners.ofReplicas()) == 0 && !o.current.Bounds.Exist()
 }
 
 // wasResetToDefault reports whether the last owner of replicas stopped applying the field, so that Cluster
 // API's webhook defaulted it to 1.
 func (o *observed) wasResetToDefault() bool {
-	return o.current.replicas == 1 && o.hasUnownedReplicas() && o.owners.othersAppliedLast()
+	return o.current.Replicas == 1 && o.hasUnownedReplicas() && o.owners.othersAppliedLast()
 }
 
-func describeTarget(target pool.Target) string {
-	text := "Scheduled replicas: " + target.Size.String()
-	if target.Awake {
+func (o *observed) describeTarget() string {
+	text := "Scheduled replicas: " + o.scheduled.Wanted.String()
+	switch {
+	case o.scheduled.IsAwake && o.target.Hibernates:
 		text = "Not hibernating"
+	case o.scheduled.IsAwake:
+		text = "The pool keeps its own size"
 	}
-	if target.HasScheduledPool() {
-		text += " (" + target.Deciding.String() + ")"
+	if o.target.HasScheduledPool() {
+		text += " (" + o.target.Deciding.String() + ")"
 	}
 	return text
-}
-
-// requeueAfter returns the delay until the earliest time that is not zero, or zero if there is no such time.
-func requeueAfter(now time.Time, times ...time.Time) time.Duration {
-	times = slices.DeleteFunc(times, time.Time.IsZero)
-	if len(times) == 0 {
-		return 0
-	}
-	// Return at least one millisecond, because zero disables the requeue.
-	return max(slices.MinFunc(times, time.Time.Compare).Sub(now), time.Millisecond)
 }

@@ -114,10 +114,10 @@ func TestDecideFollowsTheVariable(t *testing.T) {
 			f.inTopology(row.variable).Replicas = row.pinned
 			f.md.Annotations[pool.RecordAnnotation], f.now = row.before, row.now
 
-			d := decide(f.observe())
+			d := decide(f.observe(), f.now)
 
-			g.Expect(d.annotations[pool.RecordAnnotation]).To(Equal(row.record))
-			g.Expect(d.replicas).To(Equal(row.replicas))
+			g.Expect(d.Annotations()[pool.RecordAnnotation]).To(Equal(row.record))
+			g.Expect(d.Replicas).To(Equal(row.replicas))
 			g.Expect(f.observe().target.Until).To(BeTemporally("==", row.next))
 			if row.reason == "" {
 				g.Expect(d.condition).To(BeNil())
@@ -175,21 +175,14 @@ func TestDecideDependsOnTheOwnersOfReplicas(t *testing.T) {
 				f.own(owner, replicasField)
 			}
 
-			d := decide(f.observe())
+			d := decide(f.observe(), f.now)
 
-			g.Expect(d.replicas).To(Equal(cmp.Or(row.scaledTo, row.replicas)))
-			g.Expect(d.annotations[pool.RecordAnnotation]).To(Equal(row.record))
+			g.Expect(d.Replicas).To(Equal(cmp.Or(row.scaledTo, row.replicas)))
+			g.Expect(d.Annotations()[pool.RecordAnnotation]).To(Equal(row.record))
 			g.Expect(d.condition.Message).To(ContainSubstring(row.message))
 			g.Expect(d.claim).To(Equal(row.claim))
 		})
 	}
-}
-
-func TestRequeueAfterWaitsForTheNextTransition(t *testing.T) {
-	g := NewWithT(t)
-	g.Expect(requeueAfter(noon, time.Time{})).To(BeZero(), "there is none")
-	g.Expect(requeueAfter(noon, noon.Add(2*time.Hour), noon.Add(time.Hour))).To(Equal(time.Hour))
-	g.Expect(requeueAfter(noon, noon)).To(BeNumerically(">", 0), "zero would mean never")
 }
 
 func TestDecideWritesAndRestoresBounds(t *testing.T) {
@@ -319,9 +312,21 @@ func TestDecideDoesNotRestoreASizeThatAnotherOwnerHasSet(t *testing.T) {
 func TestDecideNeverWritesAnExternallyManagedMachinePool(t *testing.T) {
 	g, mp := NewWithT(t), &clusterv1.MachinePool{Spec: clusterv1.MachinePoolSpec{Replicas: ptr.To[int32](2)}}
 	mp.Annotations = map[string]string{clusterv1.ReplicasManagedByAnnotation: "external-autoscaler"}
-	o := newObserved(&clusterv1.Cluster{}, pool.Of(mp), nil, []pool.Source{closed(nil, pool.Exactly(0))}, noon)
-	d := decide(o)
-	g.Expect(d.state).To(Equal(o.current))
+	o := newObserved(&clusterv1.Cluster{}, pool.Of(mp), nil, pool.Of(mp).Input([]pool.Source{closed(nil, pool.Exactly(0))}, noon))
+	d := decide(o, noon)
+	g.Expect(d.State).To(Equal(o.current))
 	g.Expect(d.claim).To(BeFalse())
 	g.Expect(d.condition.Message).To(ContainSubstring(clusterv1.ReplicasManagedByAnnotation))
+}
+
+func TestDecideSavesTheSizeThatAnotherOwnerLeaves(t *testing.T) {
+	f := newFixture(3, closed(nil, pool.Exactly(0)))
+	f.settle()
+	*f.md.Spec.Replicas = 7
+	f.own("flux", replicasField)
+	f.settle()
+	f.md.ManagedFields = nil
+	NewWithT(t).Expect(f.settle()).To(Equal("0"))
+	f.transition(schedule.On)
+	NewWithT(t).Expect(f.settle()).To(Equal("7"))
 }

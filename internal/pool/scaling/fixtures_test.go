@@ -55,7 +55,7 @@ func newFixture(replicas int32, sources ...pool.Source) *fixture {
 
 // closed returns a ScheduledPool whose window closed at noon. It hibernates if inside is nil.
 func closed(inside *pool.Size, outside pool.Size) pool.Source {
-	return pool.Source{Name: "hours", Inside: inside, Outside: outside, State: schedule.State{Wants: schedule.Off, Reason: "OutOfWindow", Since: noon}}
+	return pool.Source{Name: "hours", Inside: inside, Outside: outside, State: schedule.State{Wants: schedule.Off, Reason: "OutOfWindow", Since: noon, Until: noon.Add(time.Minute)}}
 }
 
 func bounds(lower, upper int32) pool.Size { return pool.Size{Min: lower, Max: upper, Bounds: true} }
@@ -63,7 +63,7 @@ func bounds(lower, upper int32) pool.Size { return pool.Size{Min: lower, Max: up
 // transition switches the first schedule a minute later.
 func (f *fixture) transition(to schedule.Wants) {
 	f.now = f.now.Add(time.Minute)
-	f.sources[0].State.Wants, f.sources[0].State.Since = to, f.now
+	f.sources[0].State.Wants, f.sources[0].State.Since, f.sources[0].State.Until = to, f.now, f.now.Add(time.Minute)
 }
 
 // inTopology adds the pool to the Cluster's topology, with the schedule variable unless that is empty.
@@ -114,22 +114,24 @@ func (f *fixture) withMachines(names ...string) *fixture {
 
 func (f *fixture) observe() *observed {
 	p := pool.Of(f.md)
-	return newObserved(f.cluster, p, f.machines, pool.WithVariable(f.sources, f.cluster, p, f.now), f.now)
+	return newObserved(f.cluster, p, f.machines, p.Input(pool.WithVariable(f.sources, f.cluster, p, f.now), f.now))
 }
 
 // step stores one decision as the controller does: on the pool if that changes, and otherwise on the Machines.
 func (f *fixture) step() decision {
 	o := f.observe()
-	d := decide(o)
-	if d.equal(o.current) {
+	d := decide(o, f.now)
+	if o.pool.Has(d.State) {
 		for _, m := range o.members() {
 			setShutdown(&m.machine.ObjectMeta, d.shutdowns[m.machine.Name])
 		}
 		return d
 	}
-	maps.DeleteFunc(f.md.Annotations, func(key, _ string) bool { return o.current.has(key) })
-	maps.Copy(f.md.Annotations, d.annotations)
-	*f.md.Spec.Replicas = d.replicas
+	for key := range o.current.Annotations() {
+		delete(f.md.Annotations, key)
+	}
+	maps.Copy(f.md.Annotations, d.Annotations())
+	*f.md.Spec.Replicas, f.md.Status.ReadyReplicas = d.Replicas, &d.Replicas
 	return d
 }
 

@@ -25,68 +25,42 @@ import (
 
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
-// waitForGracePeriod starts or continues the grace period of a pool that is too large. It returns false if the
-// scheduled size should be written now.
-//
-// The period starts when the controller sees the transition. An edit of the schedule can move the transition
-// itself so far into the past that no time would remain.
-func (o *observed) waitForGracePeriod(d *decision) bool {
-	period, whenIdle := o.target.GracePeriod()
-	if period == 0 || d.replicas <= o.target.Size.Max {
-		return false
-	}
-	grace := pool.ParseRecord(d.annotations[pool.GracePeriodAnnotation])
-	lastWritten, valid := pool.ParseReplicas(grace.Size)
-	if !valid || grace.Since.IsZero() || grace.Since.After(o.now) { // Setting the clock back must not extend the period.
-		d.hold(d.replicas, o.now)
-		return true
-	}
-	end := grace.Since.Add(period)
-	expired := !o.now.Before(end)
-	if !expired {
-		d.graceEnd = end
-	}
+// continueGracePeriod reports the grace period. With shutdownWhenIdle, it removes the idle Machines, and ends an
+// expired period once the surplus Machines are marked for deletion.
+func (o *observed) continueGracePeriod(d *decision) {
+	policy, grace, expired := d.Policy(), *d.GracePeriod, d.GraceEnd().IsZero()
 	d.condition.Reason = pool.GracePeriodReason
-	d.condition.Message = fmt.Sprintf("%s. The grace period ends at %s", describeTarget(o.target), end.UTC().Format(time.RFC3339))
-	if !whenIdle || o.pool.IsMachinePool() {
-		return !expired
+	d.condition.Message = fmt.Sprintf("%s. The grace period ends at %s", o.describeTarget(), grace.Start.Add(policy.GracePeriod).UTC().Format(time.RFC3339))
+	if !policy.WhenIdle || o.pool.IsMachinePool() {
+		return
 	}
 
 	var obstacle string
 	switch {
 	case conditions.IsTrue(o.pool, clusterv1.RollingOutCondition):
 		obstacle = "Idle Machines are kept during the rollout, because Cluster API might delete a busy one instead"
-	case d.replicas > lastWritten:
+	case d.Replicas > grace.Replicas:
 		obstacle = "Idle Machines are kept, because a user or another controller scaled the pool up"
 	}
-	idle := o.planIdleShutdown(grace.Since.UTC().Format(time.RFC3339), expired, obstacle == "")
+	idle := o.planIdleShutdown(grace.Start.UTC().Format(time.RFC3339), expired, obstacle == "")
 	d.shutdowns = idle.shutdowns
 	if detail := cmp.Or(obstacle, idle.waitingFor); detail != "" {
 		d.condition.Message += ". " + detail
 	}
-	if expired {
-		return idle.marking
-	}
-	if obstacle == "" && !idle.marking && idle.unmarked < d.replicas {
+	switch {
+	case idle.marking:
+	case expired:
+		d.EndGracePeriod()
+	case obstacle == "" && idle.unmarked < d.Replicas:
 		d.cause = "the surplus Machines are idle"
-		d.hold(max(idle.unmarked, o.target.Size.Max), grace.Since)
-	}
-	return d.replicas > o.target.Size.Max
-}
-
-// hold sets the replicas during the grace period. It sets both bounds to the same number, because the
-// autoscaler would otherwise replace the Nodes that accept no new Pods.
-func (s *state) hold(replicas int32, since time.Time) {
-	s.replicas = replicas
-	s.annotations[pool.GracePeriodAnnotation] = pool.Record{Size: fmt.Sprint(replicas), Since: since}.String()
-	if s.hasBounds() {
-		s.setBounds(pool.Exactly(replicas))
+		d.ShrinkInGracePeriod(idle.unmarked)
 	}
 }
 
@@ -142,14 +116,19 @@ type idleShutdown struct {
 func (o *observed) planIdleShutdown(since string, expired, removeIdle bool) idleShutdown {
 	members := o.members()
 	for i := range members {
-		if m := &members[i]; m.Since != since {
+		switch m := &members[i]; {
+		case annotations.HasPaused(m.machine):
+			m.Pods, m.Problem = nil, "the Machine is paused"
+		case m.Since != since:
 			m.Shutdown = pool.Shutdown{Stage: m.Stage}
 		}
 	}
 	slices.SortStableFunc(members, func(a, b member) int { return cmp.Compare(a.rank(), b.rank()) })
-	surplus := len(members) - int(o.target.Size.Max)
-	// The Pods must be counted if they decide which Machines stay.
-	counting := !expired && surplus > 0 && surplus < len(members) && members[surplus-1].rank() >= 0 && members[len(members)-1].rank() == uncounted
+	surplus := len(members) - int(o.scheduled.Limit())
+	// The Pods must be counted if they decide which Machines stay. A Machine that cannot be counted is taken for
+	// the busiest, so it delays the choice only if no other one has been counted.
+	counting := !expired && surplus > 0 && surplus < len(members) && members[surplus-1].rank() >= 0 &&
+		(members[0].rank() == uncounted || slices.ContainsFunc(members, func(m member) bool { return m.rank() == uncounted && m.Problem == "" }))
 
 	plan := idleShutdown{shutdowns: map[string]pool.Shutdown{}, unmarked: int32(len(members))}
 	for i, m := range members {
@@ -158,6 +137,9 @@ func (o *observed) planIdleShutdown(since string, expired, removeIdle bool) idle
 		case counting && m.rank() >= 0:
 			stage = pool.Counting
 		case i >= surplus:
+			if m.Problem != "" {
+				plan.waitingFor = cmp.Or(plan.waitingFor, m.describeWait())
+			}
 			continue
 		case m.Stage == pool.Removing, expired, removeIdle && m.isIdle():
 			stage = pool.Removing
@@ -188,7 +170,7 @@ func (m member) describeWait() string {
 func (o *observed) pendingRemovals() map[string]pool.Shutdown {
 	members, shutdowns := o.members(), map[string]pool.Shutdown{}
 	for _, m := range members {
-		if m.Stage == pool.Removing && len(shutdowns) < len(members)-int(o.current.replicas) {
+		if m.Stage == pool.Removing && len(shutdowns) < len(members)-int(o.current.Replicas) {
 			shutdowns[m.machine.Name] = m.Shutdown
 		}
 	}

@@ -34,7 +34,7 @@ import (
 // one hour.
 func closingPool(outside int32) *fixture {
 	source := closed(nil, pool.Exactly(outside))
-	source.GracePeriod, source.ShutdownWhenIdle = time.Hour, true
+	source.GracePeriod, source.WhenIdle = time.Hour, true
 	return newFixture(3, source).withMachines("a", "b", "c")
 }
 
@@ -49,12 +49,12 @@ func (f *fixture) countPods(counts ...int32) {
 
 func TestGracePeriodHoldsTheSizeUntilItsEnd(t *testing.T) {
 	g, f := NewWithT(t), closingPool(0).withBounds("1", "5")
-	f.sources[0].ShutdownWhenIdle = false
+	f.sources[0].WhenIdle = false
 	f.now = noon.Add(5 * time.Hour)
 	g.Expect(f.settle()).To(Equal("3 in 3-3"), "the period starts when the transition is seen")
 	f.now = noon
 	f.settle()
-	g.Expect(f.step().graceEnd).To(BeTemporally("==", noon.Add(time.Hour)), "after the clock was set back")
+	g.Expect(f.step().GraceEnd()).To(BeTemporally("==", noon.Add(time.Hour)), "after the clock was set back")
 	f.now = noon.Add(time.Hour - time.Second)
 	g.Expect(f.settle()).To(Equal("3 in 3-3"))
 	f.now = noon.Add(time.Hour)
@@ -143,5 +143,20 @@ func TestIdleShutdownIsCancelledWithoutRemovingTheMarksOfUsers(t *testing.T) {
 		g.Expect(f.settle()).To(Equal("3 a:Reopening b:Reopening c:Reopening"), name)
 		g.Expect(f.machines[0].Annotations).To(HaveKey(clusterv1.DeleteMachineAnnotation), name)
 		g.Expect(f.machines[1].Annotations).NotTo(HaveKey(clusterv1.DeleteMachineAnnotation), name)
+	}
+}
+
+func TestIdleShutdownTreatsAMachineThatCannotBeCountedAsBusy(t *testing.T) {
+	for problem, cause := range map[string]func(*metav1.ObjectMeta){
+		"the Machine is paused": func(m *metav1.ObjectMeta) { m.Annotations[clusterv1.PausedAnnotation] = "" },
+		"forbidden":             pool.Shutdown{Stage: pool.Counting, Since: noon.Format(time.RFC3339), Problem: "forbidden"}.SetOn,
+	} {
+		g, f := NewWithT(t), closingPool(1)
+		f.settle()
+		cause(&f.machines[2].ObjectMeta)
+		f.countPods(0, 0)
+		g.Expect(f.step().condition.Message).To(HaveSuffix("The Node of Machine c cannot be checked: " + problem))
+		f.countPods(0, 0)
+		g.Expect(f.settle()).To(Equal("1 a:Removing b:Removing c:Reopening"))
 	}
 }

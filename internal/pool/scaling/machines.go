@@ -31,6 +31,8 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -38,10 +40,14 @@ import (
 // Machine triggers a reconcile.
 const staleRetry = time.Second
 
-// updateMachines writes the stages of shutdownWhenIdle to the pool's Machines, and ends overdue drains.
+// updateMachines writes the stages of shutdownWhenIdle to the pool's Machines, and ends overdue drains and waits
+// for volumes.
 func (r *Reconciler) updateMachines(ctx context.Context, o *observed, d decision) (ctrl.Result, error) {
-	now := time.Now()
-	overdue, retries := o.overdueDrains(now)
+	if d.isPaused() {
+		return ctrl.Result{}, nil
+	}
+	now := time.Now() // Cluster API records the steps of a deletion in real time.
+	var retries []time.Time
 	var errs []error
 	annotate := func(m *clusterv1.Machine, change func(*metav1.ObjectMeta)) (written bool) {
 		desired := metav1.ObjectMeta{Annotations: maps.Clone(m.Annotations)}
@@ -59,13 +65,20 @@ func (r *Reconciler) updateMachines(ctx context.Context, o *observed, d decision
 	for _, m := range o.members() {
 		annotate(m.machine, func(meta *metav1.ObjectMeta) { setShutdown(meta, d.shutdowns[m.machine.Name]) })
 	}
-	for _, m := range overdue {
-		if annotate(m, skipDrain) {
+	for _, m := range o.current.ScaledAway(o.machines) {
+		stage, deadline := d.Policy().At(shutdown.Progress{Machine: m}, now)
+		retries = append(retries, deadline)
+		switch detail := conditions.GetMessage(m, clusterv1.MachineDeletingCondition); {
+		case stage == shutdown.DrainOverdue && annotate(m, func(meta *metav1.ObjectMeta) { shutdown.SkipDrain(meta, FieldManager) }):
 			r.Recorder.Eventf(o.pool.Object, corev1.EventTypeWarning, v1alpha1.DrainTimedOutEvent,
-				"nodeDrainTimeout expired, so Machine %s is deleted with its remaining Pods. %s", m.Name, conditions.GetMessage(m, clusterv1.MachineDeletingCondition))
+				"nodeDrainTimeout expired, so Machine %s is deleted with its remaining Pods. %s", m.Name, detail)
+		case stage == shutdown.VolumesOverdue && annotate(m, func(meta *metav1.ObjectMeta) { shutdown.SkipVolumeWait(meta, FieldManager) }):
+			r.Recorder.Eventf(o.pool.Object, corev1.EventTypeWarning, pool.VolumeDetachTimedOutEvent,
+				"Machine %s is deleted although its volumes did not detach within %s. To wait longer, set deletion.nodeVolumeDetachTimeoutSeconds for the pool. %s",
+				m.Name, d.Policy().VolumeTimeout(m), detail)
 		}
 	}
-	return ctrl.Result{RequeueAfter: requeueAfter(now, retries...)}, errors.Join(errs...)
+	return ctrl.Result{RequeueAfter: requeue.After(now, retries...)}, errors.Join(errs...)
 }
 
 // setShutdown moves a Machine to another stage, which discards its Pod count. Without a stage, a Machine that
@@ -83,15 +96,5 @@ func setShutdown(machine *metav1.ObjectMeta, desired pool.Shutdown) {
 		metav1.SetMetaDataAnnotation(machine, clusterv1.DeleteMachineAnnotation, FieldManager)
 	case desired.Stage != pool.Removing && markedBy == FieldManager:
 		delete(machine.Annotations, clusterv1.DeleteMachineAnnotation)
-	}
-}
-
-// skipDrain makes Cluster API continue a Machine's deletion. A timeout in the Machine's spec would not work,
-// because the MachineSet reverts it.
-func skipDrain(machine *metav1.ObjectMeta) {
-	for _, key := range []string{clusterv1.ExcludeNodeDrainingAnnotation, clusterv1.ExcludeWaitForNodeVolumeDetachAnnotation} {
-		if !metav1.HasAnnotation(*machine, key) {
-			metav1.SetMetaDataAnnotation(machine, key, FieldManager)
-		}
 	}
 }

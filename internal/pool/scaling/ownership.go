@@ -41,6 +41,8 @@ const (
 	topologyManager = "capi-topology"
 )
 
+const minSizeKey, maxSizeKey = clusterv1.AutoscalerMinSizeAnnotation, clusterv1.AutoscalerMaxSizeAnnotation
+
 // owner is a parsed entry of a pool's managedFields.
 type owner struct {
 	metav1.ManagedFieldsEntry
@@ -175,7 +177,7 @@ func (o *observed) replicasPin() *pin {
 
 // boundsPin returns nil if the schedule may set the autoscaler bounds.
 func (o *observed) boundsPin() *pin {
-	owners, entry := o.owners.ofAnnotations(boundKeys...), o.topology
+	owners, entry := o.owners.ofAnnotations(pool.BoundKeys...), o.topology
 	if entry == nil || !owners.has(topologyManager) {
 		return o.applierPin(owners)
 	}
@@ -198,7 +200,7 @@ func (o *observed) applierPin(ofField owners) *pin {
 	if len(tools) == 0 || o.isHandedOver() {
 		return nil
 	}
-	hasBounds := o.target.HasScheduledPool() && len(tools.ofAnnotations(boundKeys...)) > 0
+	hasBounds := o.target.HasScheduledPool() && len(tools.ofAnnotations(pool.BoundKeys...)) > 0
 	return &pin{message: fmt.Sprintf("because field manager %s applies the size of the pool: in the manifest of %s, remove %s, and add the annotation %s: %s",
 		tools, o.pool, describeFields(len(tools.ofReplicas()) > 0, hasBounds), v1alpha1.ReplicasOwnerAnnotation, v1alpha1.ReplicasOwnerSchedule)}
 }
@@ -207,7 +209,7 @@ func (o *observed) applierPin(ofField owners) *pin {
 // returns "". Only the sole owner of a field has changed it. A tool that ignores the field applies its current
 // value, and so shares it with the last writer.
 func (o *observed) describeRevert() string {
-	if o.target.Awake {
+	if o.scheduled.IsAwake {
 		return ""
 	}
 	var tools owners
@@ -219,10 +221,10 @@ func (o *observed) describeRevert() string {
 		return true
 	}
 	revertedBound := func(key string, scheduled int32) bool {
-		return o.target.HasScheduledPool() && reverted(o.owners.ofAnnotations(key), o.current.annotations[key] != fmt.Sprint(scheduled))
+		return o.target.HasScheduledPool() && reverted(o.owners.ofAnnotations(key), o.pool.GetAnnotations()[key] != fmt.Sprint(scheduled))
 	}
-	size := o.target.Size
-	lines := describeFields(reverted(o.owners.ofReplicas(), size.Clamp(o.current.replicas) != o.current.replicas),
+	size := o.scheduled.Wanted
+	lines := describeFields(reverted(o.owners.ofReplicas(), size.Clamp(o.current.Replicas) != o.current.Replicas),
 		revertedBound(minSizeKey, size.Min) || revertedBound(maxSizeKey, size.Max))
 	if lines == "" {
 		return ""

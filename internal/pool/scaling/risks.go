@@ -18,6 +18,7 @@ package scaling
 
 import (
 	"cmp"
+	"context"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -26,7 +27,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
@@ -35,17 +38,21 @@ const capacityPrefix = "capacity.cluster-autoscaler.kubernetes.io/"
 
 // riskCondition returns the ScheduleAtRisk condition, or nil if there is nothing to warn about. The first
 // problem determines the reason.
-func (o *observed) riskCondition() *metav1.Condition {
+func (o *observed) riskCondition(ctx context.Context, l *lookups) *metav1.Condition {
 	if len(o.target.Sources) == 0 {
 		return nil
 	}
 	var c *metav1.Condition
 	for _, risk := range []struct{ reason, message string }{
+		{pool.ManagerOnPoolReason, o.managerRisk(ctx, l)},
+		{pool.HibernationSupersededReason, o.supersededRisk()},
+		{pool.NoSizeToRestoreReason, o.savedSizeRisk()},
+		{pool.PoolTemplateMissingReason, o.templateRisk()},
 		{pool.ClientSideApplyReason, o.clientSideApplyRisk()},
 		{pool.PoolVersionSkewReason, o.versionSkewRisk()},
 		{pool.AutoscalerConflictReason, o.autoscalerRisk()},
 		{pool.NoDrainTimeoutReason, o.drainRisk()},
-		{pool.ScaleFromZeroReason, o.scaleFromZeroRisk()},
+		{pool.ScaleFromZeroReason, o.scaleFromZeroRisk(ctx, l)},
 	} {
 		switch {
 		case risk.message == "":
@@ -66,7 +73,7 @@ func (o *observed) clientSideApplyRisk() string {
 	if json.Unmarshal([]byte(o.pool.GetAnnotations()[corev1.LastAppliedConfigAnnotation]), &applied) != nil || o.isHandedOver() {
 		return ""
 	}
-	_, hasBounds := pool.BoundsOf(applied.Metadata.Annotations)
+	_, hasBounds := pool.BoundsOf(applied.Metadata.Annotations).Size()
 	lines := describeFields(applied.Spec.Replicas != nil, hasBounds && o.target.HasScheduledPool())
 	if lines == "" {
 		return ""
@@ -95,7 +102,7 @@ func (o *observed) versionSkewRisk() string {
 }
 
 func (o *observed) autoscalerRisk() string {
-	if o.target.HasScheduledPool() || !o.current.hasBounds() {
+	if o.target.HasScheduledPool() || !o.current.Bounds.Exist() {
 		return ""
 	}
 	return "The cluster-autoscaler can undo the scheduled replicas, because the schedule variable does not change its bounds: " +
@@ -104,25 +111,85 @@ func (o *observed) autoscalerRisk() string {
 
 func (o *observed) drainRisk() string {
 	md, ok := o.pool.Object.(*clusterv1.MachineDeployment)
-	_, specified := o.target.DrainTimeout()
-	if !ok || o.topology == nil || specified || o.target.Outside.Max > 0 || md.Spec.Template.Spec.Deletion.NodeDrainTimeoutSeconds != nil {
+	if !ok || o.topology == nil || o.scheduled.Policy().DrainTimeout != nil || !o.closesCompletely() || md.Spec.Template.Spec.Deletion.NodeDrainTimeoutSeconds != nil {
 		return ""
 	}
 	return fmt.Sprintf("The pool is scaled to 0 without a drain timeout, so a PodDisruptionBudget can keep a terminating Machine until the next window, "+
 		"where it takes the place of a new one: set %s.deletion.nodeDrainTimeoutSeconds in Cluster %s", o.topology.path(), o.cluster.Name)
 }
 
-func (o *observed) scaleFromZeroRisk() string {
+// closesCompletely reports whether the pool has no replicas while all its schedules are inactive.
+func (o *observed) closesCompletely() bool {
+	return o.target.Outside.Max == 0 && slices.ContainsFunc(o.target.Sources, func(s pool.Source) bool { return !s.OnlyRaises })
+}
+
+func (o *observed) managerRisk(ctx context.Context, l *lookups) string {
+	if !o.closesCompletely() {
+		return ""
+	}
+	node := l.managerNode(ctx)
+	found := slices.ContainsFunc(o.machines, func(m clusterv1.Machine) bool { return m.Status.NodeRef.Name == node })
+	if mp, ok := o.pool.Object.(*clusterv1.MachinePool); ok {
+		found = slices.ContainsFunc(mp.Status.NodeRefs, func(ref corev1.ObjectReference) bool { return ref.Name == node })
+	}
+	if node == "" || !found {
+		return ""
+	}
+	return fmt.Sprintf("The manager runs on Node %s of this pool, which is scaled to 0. If it cannot move, nothing scales the pool up again: "+
+		"run the manager and Cluster API on other Nodes, or set outside to at least 1", node)
+}
+
+func (o *observed) supersededRisk() string {
+	if len(o.target.Superseded) == 0 {
+		return ""
+	}
+	explicit := o.target.Sources[slices.IndexFunc(o.target.Sources, func(s pool.Source) bool { return !s.OnlyRaises })]
+	remedy := "to only raise the pool during its window, remove spec.outside from " + explicit.String()
+	if explicit.Name == "" {
+		remedy = "remove the variable"
+	}
+	return fmt.Sprintf("%s does not wake or hibernate the pool, because %s sets its size at all times: %s", o.target.Superseded[0], explicit, remedy)
+}
+
+func (o *observed) savedSizeRisk() string {
+	switch own, invalid := o.scheduled.Own, o.current.InvalidSavedSize(); {
+	case !o.target.Hibernates:
+		return ""
+	case invalid != "":
+		return "The pool cannot wake, because the " + invalid
+	case own.Replicas > 0 || own.Size().Max > 0:
+		return ""
+	}
+	return "The pool has no size to return to, so its windows have no Nodes: scale it up, set spec.inside, or exclude it from the schedule"
+}
+
+func (o *observed) templateRisk() string {
+	if message := conditions.GetMessage(o.pool, clusterv1.ScalingUpCondition); capi.WouldBlockScaleUp(message) {
+		return message + ": create the template, or correct the reference in the pool"
+	}
+	return ""
+}
+
+// needsCapacity reports whether only the autoscaler creates the first Node of a window, and the pool has no
+// capacity annotations for it.
+func (o *observed) needsCapacity() bool {
 	inside := o.target.Outside
 	for _, source := range o.target.Sources {
-		if source.Inside != nil {
+		switch own := o.scheduled.Own; {
+		case source.Inside == nil:
+			inside = pool.Largest(inside, pool.Size{Min: own.Replicas, Max: own.Size().Max})
+		case !source.OnlyRaises:
 			inside = pool.Largest(inside, *source.Inside)
 		}
 	}
-	annotations := o.pool.GetAnnotations()
-	if inside.Min > 0 || inside.Max == 0 || o.target.Hibernates || annotations[capacityPrefix+"cpu"] != "" && annotations[capacityPrefix+"memory"] != "" {
+	all := o.pool.GetAnnotations()
+	return inside.Min == 0 && inside.Max > 0 && (all[capacityPrefix+"cpu"] == "" || all[capacityPrefix+"memory"] == "")
+}
+
+func (o *observed) scaleFromZeroRisk(ctx context.Context, l *lookups) string {
+	if !o.needsCapacity() || l.reportsCapacity(ctx, o.pool) {
 		return ""
 	}
-	return fmt.Sprintf("With inside.min 0, only the cluster-autoscaler creates the first Node, so it must not run on this pool. It also needs the capacity of a Node: "+
-		"unless the infrastructure template reports status.capacity, add the annotations %[1]scpu and %[1]smemory", capacityPrefix)
+	return fmt.Sprintf("The window opens with 0 replicas, so the cluster-autoscaler creates the first Node and must not run on this pool. "+
+		"It also needs the capacity of a Node: add the annotations %[1]scpu and %[1]smemory", capacityPrefix)
 }

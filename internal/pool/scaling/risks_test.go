@@ -21,10 +21,19 @@ import (
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/cache"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
 func TestRiskConditionWarnsUntilTheRemedyIsApplied(t *testing.T) {
@@ -57,6 +66,30 @@ func TestRiskConditionWarnsUntilTheRemedyIsApplied(t *testing.T) {
 			"set spec.topology.workers.machineDeployments[workers].deletion.nodeDrainTimeoutSeconds in Cluster office",
 			func(f *fixture) { f.md.Spec.Template.Spec.Deletion.NodeDrainTimeoutSeconds = ptr.To[int32](60) },
 		},
+		pool.HibernationSupersededReason: {
+			func(f *fixture) {
+				f.cluster.Spec.Topology.Variables, f.sources = nil, []pool.Source{closed(nil, pool.Exactly(0)), closed(ptr.To(pool.Exactly(6)), pool.Exactly(0))}
+				f.sources[1].Name = "month-end"
+			},
+			"remove spec.outside from ScheduledPool month-end",
+			func(f *fixture) { f.sources[1].OnlyRaises = true },
+		},
+		pool.NoSizeToRestoreReason: {
+			func(f *fixture) {
+				f.cluster.Spec.Topology.Variables, f.sources = nil, []pool.Source{closed(nil, pool.Exactly(0))}
+				f.settle()
+				delete(f.md.Annotations, pool.SavedReplicasAnnotation)
+			},
+			"no size to return to",
+			func(f *fixture) { *f.md.Spec.Replicas = 2 },
+		},
+		pool.PoolTemplateMissingReason: {
+			func(f *fixture) {
+				conditions.Set(f.md, metav1.Condition{Type: clusterv1.ScalingUpCondition, Message: "Scaling up would be blocked because HostMachineTemplate does not exist"})
+			},
+			"create the template",
+			func(f *fixture) { f.md.Status.Conditions = nil },
+		},
 		pool.ScaleFromZeroReason: {
 			func(f *fixture) {
 				f.cluster.Spec.Topology.Variables, f.sources = nil, []pool.Source{closed(ptr.To(bounds(0, 4)), pool.Exactly(0))}
@@ -72,9 +105,39 @@ func TestRiskConditionWarnsUntilTheRemedyIsApplied(t *testing.T) {
 			f.inTopology(alwaysFive)
 			f.md.Spec.Template.Spec.Deletion.NodeDrainTimeoutSeconds = ptr.To[int32](600)
 			row.cause(f)
-			g.Expect(f.observe().riskCondition()).To(And(HaveField("Reason", reason), HaveField("Message", ContainSubstring(row.message))))
+			g.Expect(f.observe().riskCondition(t.Context(), nil)).To(And(HaveField("Reason", reason), HaveField("Message", ContainSubstring(row.message))))
 			row.remedy(f)
-			g.Expect(f.observe().riskCondition()).To(BeNil())
+			g.Expect(f.observe().riskCondition(t.Context(), nil)).To(BeNil())
 		})
 	}
+}
+
+var templateKind = schema.GroupVersionKind{Group: "infrastructure.cluster.x-k8s.io", Version: "v1", Kind: "HostMachineTemplate"}
+
+func lookupsOf(o client.Object) *lookups {
+	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{templateKind.GroupVersion()})
+	mapper.Add(templateKind, meta.RESTScopeNamespace)
+	return &lookups{live: fake.NewClientBuilder().WithObjects(o).Build(), mapper: mapper, results: cache.NewExpiring()}
+}
+
+func TestRiskConditionWarnsAboutAnEmptyHibernatingPoolUnlessItsTemplateReportsCapacity(t *testing.T) {
+	g, f := NewWithT(t), newFixture(0, closed(nil, pool.Exactly(0))).withBounds("0", "5")
+	f.md.Spec.Template.Spec.InfrastructureRef = clusterv1.ContractVersionedObjectReference{APIGroup: templateKind.Group, Kind: templateKind.Kind, Name: "large"}
+	template := &unstructured.Unstructured{}
+	template.SetGroupVersionKind(templateKind)
+	template.SetName("large")
+	f.settle()
+	g.Expect(f.observe().riskCondition(t.Context(), lookupsOf(template))).To(HaveField("Reason", pool.ScaleFromZeroReason))
+	template.Object["status"] = map[string]any{"capacity": map[string]any{"cpu": "4", "memory": "8Gi"}}
+	g.Expect(f.observe().riskCondition(t.Context(), lookupsOf(template))).To(BeNil())
+}
+
+func TestRiskConditionWarnsBeforeTheManagerRemovesItsOwnNode(t *testing.T) {
+	t.Setenv("POD_NAMESPACE", "system")
+	t.Setenv("POD_NAME", "manager")
+	g, f := NewWithT(t), newFixture(1, closed(nil, pool.Exactly(0))).withMachines("a")
+	l := lookupsOf(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "system", Name: "manager"}, Spec: corev1.PodSpec{NodeName: "b"}})
+	f.transition(schedule.On)
+	g.Expect(f.observe().riskCondition(t.Context(), l)).To(BeNil())
+	g.Expect(f.withMachines("b").observe().riskCondition(t.Context(), l)).To(HaveField("Reason", pool.ManagerOnPoolReason))
 }

@@ -18,21 +18,35 @@ package scaling
 
 import (
 	"context"
+	"errors"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
+	ctrl "sigs.k8s.io/controller-runtime"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
+// report writes the conditions of the pool. writeErr is the error from writing the pool or its Machines.
+func (r *Reconciler) report(ctx context.Context, o *observed, d decision, writeErr error) (result ctrl.Result, err error) {
+	if writeErr != nil {
+		d.condition = replicasScheduled(metav1.ConditionFalse, pool.ScaleFailedReason, writeErr.Error())
+	}
+	if o.needsCapacity() { // Templates are not watched.
+		result.RequeueAfter = lookupInterval
+	}
+	scheduled, err := r.withOutcome(ctx, o, d.condition)
+	return result, errors.Join(err, r.writeConditions(ctx, o, scheduled, o.riskCondition(ctx, r.lookups)))
+}
+
 // withOutcome turns a True ReplicasScheduled condition False if Cluster API cannot reach the size that the
 // variable set. A ScheduledPool has its own status for this.
 func (r *Reconciler) withOutcome(ctx context.Context, o *observed, c *metav1.Condition) (*metav1.Condition, error) {
-	if c == nil || c.Status != metav1.ConditionTrue || o.target.HasScheduledPool() {
+	if c == nil || c.Status != metav1.ConditionTrue || c.Reason == pool.SettlingReason || o.target.HasScheduledPool() {
 		return c, nil
 	}
 	message, blocked, err := pool.Shortfall(ctx, r.reader(), o.pool, o.machines)
@@ -41,15 +55,15 @@ func (r *Reconciler) withOutcome(ctx context.Context, o *observed, c *metav1.Con
 		blocked = message != ""
 	}
 	if blocked {
-		c = replicasScheduled(metav1.ConditionFalse, pool.ScalingBlockedReason, describeTarget(o.target)+". "+message)
+		c = replicasScheduled(metav1.ConditionFalse, pool.ScalingBlockedReason, o.describeTarget()+". "+message)
 	}
 	return c, err
 }
 
-// writeConditions sets ReplicasScheduled and ScheduleAtRisk. It removes ReplicasScheduled if scheduled is nil.
-func (r *Reconciler) writeConditions(ctx context.Context, o *observed, scheduled *metav1.Condition) error {
+// writeConditions sets ReplicasScheduled and ScheduleAtRisk. It removes a condition that is nil.
+func (r *Reconciler) writeConditions(ctx context.Context, o *observed, scheduled, risk *metav1.Condition) error {
 	updated := o.pool.DeepCopyObject().(status.Object)
-	for conditionType, c := range map[string]*metav1.Condition{pool.ReplicasScheduledCondition: scheduled, pool.ScheduleAtRiskCondition: o.riskCondition()} {
+	for conditionType, c := range map[string]*metav1.Condition{pool.ReplicasScheduledCondition: scheduled, pool.ScheduleAtRiskCondition: risk} {
 		if c == nil {
 			conditions.Delete(updated, conditionType)
 		} else {
@@ -72,6 +86,9 @@ func ownedStatus[T status.Object]() status.OwnedFields[T] {
 			c := conditions.Get(p, pool.ReplicasScheduledCondition)
 			if c != nil && c.Status == metav1.ConditionFalse && c.Reason != v1alpha1.DisabledReason && c.Reason != pool.SchedulePausedReason {
 				emit(corev1.EventTypeWarning, c.Reason, c.Message)
+			}
+			if c != nil && c.Reason == pool.SettlingReason {
+				emit(corev1.EventTypeNormal, c.Reason, c.Message)
 			}
 			if risk := conditions.Get(p, pool.ScheduleAtRiskCondition); risk != nil {
 				emit(corev1.EventTypeWarning, risk.Reason, risk.Message)

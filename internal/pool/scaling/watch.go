@@ -23,6 +23,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/util/cache"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -39,6 +40,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 )
 
 // SetupWithManager registers the controller with the manager. With ScheduledPools, it registers a second one
@@ -48,20 +50,21 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	if err != nil {
 		return err
 	}
+	r.lookups = &lookups{live: mgr.GetAPIReader(), mapper: mgr.GetRESTMapper(), results: cache.NewExpiring()}
 	if r.ScheduledPools {
 		if err := pool.AddIndexes(ctx, mgr); err != nil {
 			return err
 		}
 		b := r.newBuilder(mgr, &clusterv1.MachinePool{}, &clusterv1.MachinePoolList{})
-		if err := b.Named("machinepools").WithOptions(options).Complete(reconcile.Func(r.reconcileMachinePool)); err != nil {
+		if _, err := requeue.Build(b.Named("machinepools").WithOptions(options), reconcile.Func(r.reconcileMachinePool)); err != nil {
 			return err
 		}
 	}
 	b := r.newBuilder(mgr, &clusterv1.MachineDeployment{}, &clusterv1.MachineDeploymentList{})
-	return b.Named("pools").WithOptions(options).
+	_, err = requeue.Build(b.Named("pools").WithOptions(options).
 		Watches(&clusterv1.Machine{}, handler.EnqueueRequestsFromMapFunc(deploymentOf), builder.WithPredicates(predicate.NewPredicateFuncs(isShuttingDown))).
-		Watches(&clusterv1.MachineSet{}, handler.EnqueueRequestsFromMapFunc(deploymentOf), builder.WithPredicates(scalingUpChanged())).
-		Complete(r)
+		Watches(&clusterv1.MachineSet{}, handler.EnqueueRequestsFromMapFunc(deploymentOf), builder.WithPredicates(scalingUpChanged())), r)
+	return err
 }
 
 // newBuilder returns a controller builder with the watches that both kinds of pools need.

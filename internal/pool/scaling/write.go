@@ -19,7 +19,6 @@ package scaling
 import (
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -38,7 +37,7 @@ import (
 // the competing write triggers another reconcile.
 func (r *Reconciler) writePool(ctx context.Context, o *observed, d decision) error {
 	var err error
-	if d.release || !o.canApply(d) {
+	if d.Released || !o.canApply(d) {
 		err = r.patch(ctx, o, d)
 	} else {
 		err = r.apply(ctx, o, d)
@@ -47,9 +46,9 @@ func (r *Reconciler) writePool(ctx context.Context, o *observed, d decision) err
 	case status.IsStaleWrite(err):
 		return nil
 	case err != nil:
-		return fmt.Errorf("scaling the %s to %d replicas: %w", o.pool.Kind(), d.replicas, err)
+		return fmt.Errorf("scaling the %s to %d replicas: %w", o.pool.Kind(), d.Replicas, err)
 	}
-	ctrl.LoggerFrom(ctx).Info("Updated the pool", "before", o.current.replicas, "now", d.replicas, "annotations", d.annotations)
+	ctrl.LoggerFrom(ctx).Info("Updated the pool", "before", o.current.Replicas, "now", d.Replicas, "annotations", d.Annotations())
 	r.emitScalingEvents(o, d)
 	return nil
 }
@@ -57,8 +56,9 @@ func (r *Reconciler) writePool(ctx context.Context, o *observed, d decision) err
 // canApply reports whether server-side apply would remove the annotations that the decision drops. It keeps
 // those that have another owner, for example after a restore from a backup.
 func (o *observed) canApply(d decision) bool {
-	for key := range o.current.annotations {
-		if owners := o.owners.ofAnnotations(key); !d.has(key) && (len(owners) != 1 || !owners.has(FieldManager) || !owners[0].isApplier()) {
+	desired := d.Annotations()
+	for key := range o.current.Annotations() {
+		if owners := o.owners.ofAnnotations(key); desired[key] == "" && (len(owners) != 1 || !owners.has(FieldManager) || !owners[0].isApplier()) {
 			return false
 		}
 	}
@@ -70,14 +70,14 @@ func (o *observed) canApply(d decision) bool {
 // happened after the transition. The UID prevents the request from recreating a deleted pool. The request
 // always has replicas, which Cluster API would otherwise default to 1.
 func (r *Reconciler) apply(ctx context.Context, o *observed, d decision) error {
-	annotations := maps.Clone(d.annotations)
-	for _, key := range boundKeys {
+	annotations := d.Annotations()
+	for _, key := range pool.BoundKeys {
 		// The variable must not co-own the user's bounds, or the user could no longer remove them.
-		if !o.target.HasScheduledPool() && annotations[key] == o.current.annotations[key] && !o.owners.ofAnnotations(key).has(FieldManager) {
+		if !o.target.HasScheduledPool() && annotations[key] == o.pool.GetAnnotations()[key] && !o.owners.ofAnnotations(key).has(FieldManager) {
 			delete(annotations, key)
 		}
 	}
-	request := newRequest(o.pool, d.replicas)
+	request := newRequest(o.pool, d.Replicas)
 	request.SetAnnotations(annotations)
 	return r.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(request), client.ForceOwnership, client.FieldOwner(FieldManager))
 }
@@ -87,17 +87,17 @@ func (r *Reconciler) apply(ctx context.Context, o *observed, d decision) error {
 func (r *Reconciler) patch(ctx context.Context, o *observed, d decision) error {
 	// A nil value removes only that annotation.
 	annotations := map[string]any{}
-	for key := range o.current.annotations {
+	for key := range o.current.Annotations() {
 		annotations[key] = nil
 	}
-	for key, value := range d.annotations {
+	for key, value := range d.Annotations() {
 		annotations[key] = value
 	}
-	request := newRequest(o.pool, d.replicas)
+	request := newRequest(o.pool, d.Replicas)
 	if err := unstructured.SetNestedMap(request.Object, annotations, "metadata", "annotations"); err != nil {
 		return err
 	}
-	if !d.release {
+	if !d.Released {
 		return r.Client.Patch(ctx, request, client.Merge, client.FieldOwner(FieldManager))
 	}
 	request.SetManagedFields(slices.DeleteFunc(slices.Clone(o.pool.GetManagedFields()), func(e metav1.ManagedFieldsEntry) bool { return e.Manager == FieldManager }))
@@ -116,15 +116,23 @@ func newRequest(p pool.Pool, replicas int32) *unstructured.Unstructured {
 }
 
 func (r *Reconciler) emitScalingEvents(o *observed, d decision) {
-	before, _ := pool.BoundsOf(o.current.annotations)
-	after, hasBounds := pool.BoundsOf(d.annotations)
+	before, _ := o.current.Bounds.Size()
+	after, hasBounds := d.Bounds.Size()
 	switch object := o.pool.Object; {
-	case d.replicas != o.current.replicas:
-		r.Recorder.Eventf(object, corev1.EventTypeNormal, pool.ScaledEvent, "Scaled from %d to %d: %s", o.current.replicas, d.replicas, d.cause)
+	case d.Replicas != o.current.Replicas:
+		r.Recorder.Eventf(object, corev1.EventTypeNormal, pool.ScaledEvent, "Scaled from %d to %d: %s", o.current.Replicas, d.Replicas, d.cause)
 	case hasBounds && before != after:
 		r.Recorder.Eventf(object, corev1.EventTypeNormal, pool.ScaledEvent, "Set the autoscaler bounds to %s: %s", after, d.cause)
 	}
-	if d.replicas == 0 && o.current.replicas > 0 && conditions.IsTrue(o.pool, clusterv1.RollingOutCondition) {
+	if d.Released && d.Size().Max == 0 && d.Replicas == 0 && o.current.Applied.Mode == pool.Sized {
+		r.Recorder.Event(o.pool.Object, corev1.EventTypeWarning, pool.LeftEmptyEvent,
+			"The pool has 0 replicas and no enabled schedule, so nothing will scale it up: set its replicas, or give it a schedule")
+	}
+	if hasBounds && before != after && d.Replicas > after.Max && d.Saved.Bounds == nil {
+		r.Recorder.Eventf(o.pool.Object, corev1.EventTypeWarning, pool.AboveMaximumEvent,
+			"The pool keeps %d replicas, which exceeds its restored autoscaler bounds of %s: scale it down, or raise the maximum", d.Replicas, after)
+	}
+	if d.Replicas == 0 && o.current.Replicas > 0 && conditions.IsTrue(o.pool, clusterv1.RollingOutCondition) {
 		r.Recorder.Event(o.pool.Object, corev1.EventTypeWarning, pool.RolloutInterruptedEvent,
 			"Scaled to 0 during a rollout, so all Machines of the next window will use the new template. If the rollout was stuck, fix or revert the template before then")
 	}

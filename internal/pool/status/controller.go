@@ -21,12 +21,10 @@ package status
 import (
 	"context"
 	"errors"
-	"time"
 
 	"k8s.io/client-go/tools/record"
 	"k8s.io/utils/clock"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/predicates"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
@@ -38,10 +36,8 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
@@ -66,6 +62,8 @@ type Reconciler struct {
 	Client client.Client
 	// Nodes reads the Nodes of workload clusters.
 	Nodes *workload.Nodes
+	// WhyUnschedulable reads one Node. SetupWithManager sets it to read through Nodes.
+	WhyUnschedulable WhyUnschedulableFunc
 	// Recorder emits Events on ScheduledPools.
 	Recorder record.EventRecorder
 	// Clock provides the time at which schedules are evaluated.
@@ -82,6 +80,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	log := ctrl.LoggerFrom(ctx).WithValues("controller", controllerName)
 	users := handler.EnqueueRequestsFromMapFunc(index.ScheduledPoolsUsing(r.Client))
 	r.Nodes.Requests, r.Nodes.NodeChanged = r.requestsForNodesOf, workload.SchedulabilityChanged()
+	r.WhyUnschedulable = r.Nodes.WhyUnschedulable
 	watches := ctrl.NewControllerManagedBy(mgr).
 		Named(controllerName).
 		WithOptions(options).
@@ -111,37 +110,13 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if stop, err := status.Paused(ctx, r.Client, seen.cluster, sp); stop || err != nil {
 		return ctrl.Result{}, err
 	}
-	seen.excludeUnschedulable(ctx, func(ctx context.Context, cluster client.ObjectKey, node string) string {
-		why, _ := r.Nodes.WhyUnschedulable(ctx, cluster, node)
-		return why
-	})
+	seen.excludeUnschedulable(ctx, r.WhyUnschedulable)
 	seen.noMachinePools = availability.Explain(r.Client, &clusterv1.MachinePool{})
 	before := sp.DeepCopy()
-	computeStatus(seen, now)
-	result := status.Stall(sp, requeue(seen.PoolObjects, now))
+	result := computeStatus(seen, now)
 	err = status.Write(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, ownedStatus, before, sp)
 	if o := seen.Override; o != nil {
 		err = errors.Join(err, overrides.Reconcile(ctx, r.Client, o, sp, !o.Spec.Until.After(now)))
 	}
-	if err != nil {
-		return ctrl.Result{}, err
-	}
-	return result, nil
-}
-
-// requeue returns a result that requeues at the next transition, deadline, start of a window after an early
-// start, or end of an override.
-func requeue(objects inputs.PoolObjects, now time.Time) (result ctrl.Result) {
-	plan, _ := objects.Plan()
-	state := plan.At(now)
-	times := []time.Time{state.Until, state.Opens, outcome.NextDeadline(objects.ScheduledPool.Status.Outcome)}
-	for _, o := range []*v1alpha1.ScheduleOverride{objects.Override, objects.SharedOverride} {
-		if o != nil {
-			times = append(times, o.Spec.Until.Time)
-		}
-	}
-	for _, t := range times {
-		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: max(t.Sub(now), 0)})
-	}
-	return result
+	return result, err
 }

@@ -24,6 +24,7 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/utils/ptr"
@@ -51,7 +52,12 @@ type fixture struct {
 	md       *clusterv1.MachineDeployment
 	machines []*clusterv1.Machine
 	others   []client.Object
-	warnings []string
+	// unschedulable and disconnected apply to all Nodes.
+	unschedulable string
+	disconnected  bool
+
+	warnings     []string
+	requeueAfter time.Duration
 }
 
 func named(name string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: "team", Name: name} }
@@ -75,7 +81,7 @@ func newFixture(t *testing.T) *fixture {
 // apply changes the MachineDeployment as the pool controller does at a transition.
 func (f *fixture) apply(size string, replicas int32) {
 	f.md.Spec.Replicas = &replicas
-	f.md.Annotations = map[string]string{pool.RecordAnnotation: pool.Record{Size: size, Since: f.now}.String()}
+	f.md.Annotations = map[string]string{pool.RecordAnnotation: size + " since " + f.now.Format(time.RFC3339)}
 }
 
 func (f *fixture) setReadyMachines(n int32) {
@@ -109,8 +115,15 @@ func (f *fixture) update() string {
 	seen, err := observe(context.Background(), objects.Build(), f.sp, false, f.now)
 	f.g.Expect(err).NotTo(HaveOccurred())
 	before := f.sp.DeepCopy()
-	computeStatus(seen, f.now)
-	emitEvents(before, f.sp, func(_, reason, _ string) { f.warnings = append(f.warnings, reason) })
+	seen.excludeUnschedulable(context.Background(), func(context.Context, client.ObjectKey, string) (string, bool) {
+		return f.unschedulable, !f.disconnected
+	})
+	f.requeueAfter = computeStatus(seen, f.now).RequeueAfter
+	emitEvents(before, f.sp, func(eventType, reason, _ string) {
+		if eventType == corev1.EventTypeWarning {
+			f.warnings = append(f.warnings, reason)
+		}
+	})
 	ready := conditions.Get(f.sp, v1alpha1.ReadyCondition)
 	return fmt.Sprintf("%s/%s: %s", ready.Status, ready.Reason, ready.Message)
 }

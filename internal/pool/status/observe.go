@@ -18,21 +18,31 @@ package status
 
 import (
 	"context"
-	"slices"
+	"fmt"
 	"time"
 
+	"k8s.io/apimachinery/pkg/util/validation/field"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
 // observation holds everything from which the status of a ScheduledPool is computed.
 type observation struct {
 	inputs.PoolObjects
+	// plan and errs are the result of compiling these objects, and state is the plan's current state.
+	plan  *schedule.Plan
+	errs  field.ErrorList
+	state schedule.State
+	// lastCluster is the value for status.lastMatchedCluster. clustersDeleted is true if no pool matches because
+	// that Cluster was deleted.
+	lastCluster     string
+	clustersDeleted bool
 	// cluster is nil if spec.clusterName is empty or that Cluster does not exist.
 	cluster *clusterv1.Cluster
 	// pools excludes pools that are being deleted, alone or with their Cluster.
@@ -45,15 +55,17 @@ type observation struct {
 type observedPool struct {
 	pool.Pool
 	pool.Progress
-	paused  bool
-	sources []pool.Source
-	target  pool.Target
+	paused   bool
+	decision pool.Decision
 }
 
 func observe(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool, variableEnabled bool, now time.Time) (seen observation, err error) {
 	if seen.PoolObjects, err = inputs.ReadPool(ctx, c, sp); err != nil {
 		return seen, err
 	}
+	evaluator := pool.Evaluator{Reader: c, Now: now}
+	seen.plan, seen.errs = seen.Plan()
+	seen.state = evaluator.Add(seen.PoolObjects, seen.plan, seen.errs).State
 	if sp.Spec.ClusterName != "" {
 		if seen.cluster, err = inputs.ReadCluster(ctx, c, sp.Namespace, sp.Spec.ClusterName); err != nil {
 			return seen, err
@@ -75,53 +87,86 @@ func observe(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool, v
 		if observed.Progress, err = p.ReadProgress(ctx, c); err != nil {
 			return seen, err
 		}
-		if observed.sources, err = pool.ReadSources(ctx, c, p, now); err != nil {
+		sources, err := evaluator.Sources(ctx, p)
+		if err != nil {
 			return seen, err
 		}
 		if variableEnabled {
-			observed.sources = pool.WithVariable(observed.sources, cluster, p, now)
+			sources = pool.WithVariable(sources, cluster, p, now)
 		}
-		observed.target = pool.Combine(observed.sources)
+		observed.decision = pool.Decide(p.Input(sources, now))
 		seen.pools = append(seen.pools, observed)
 	}
-	return seen, nil
+	err = seen.readLastCluster(ctx, c)
+	return seen, err
 }
 
-// excludeUnschedulable stops counting the Nodes that are Ready but accept no Pods.
-func (o observation) excludeUnschedulable(ctx context.Context, why func(ctx context.Context, cluster client.ObjectKey, node string) string) {
+// readLastCluster tells a ScheduledPool that has outlived its Clusters from one that matches nothing by mistake.
+func (o *observation) readLastCluster(ctx context.Context, c client.Reader) error {
+	switch sp, last := o.ScheduledPool, o.ScheduledPool.Status.LastMatchedCluster; {
+	case len(o.pools) > 0:
+		o.lastCluster = o.pools[0].ClusterName()
+	case last != "" && (last == sp.Spec.ClusterName || sp.Status.ObservedGeneration == sp.Generation):
+		cluster, err := inputs.ReadCluster(ctx, c, sp.Namespace, last)
+		o.lastCluster, o.clustersDeleted = last, cluster == nil || !cluster.DeletionTimestamp.IsZero()
+		return err
+	}
+	return nil
+}
+
+// WhyUnschedulableFunc explains why a Node accepts no Pods. known is false if the Node cannot be read.
+type WhyUnschedulableFunc func(ctx context.Context, cluster client.ObjectKey, node string) (reason string, known bool)
+
+// excludeUnschedulable stops counting the Nodes that are Ready but accept no Pods. Nodes that were missing stay
+// missing until they can be read.
+func (o observation) excludeUnschedulable(ctx context.Context, why WhyUnschedulableFunc) {
+	var unexplained int32
+	if previous := o.ScheduledPool.Status.Outcome; hasMissingNodes(previous) {
+		unexplained = previous.MissingNodes.Count
+	}
 	for i := range o.pools {
 		p := &o.pools[i]
 		cluster := client.ObjectKey{Namespace: p.GetNamespace(), Name: p.ClusterName()}
-		p.ExcludeUnschedulable(func(node string) string { return why(ctx, cluster, node) })
+		p.ExcludeUnschedulable(func(node string) (string, bool) { return why(ctx, cluster, node) })
+		unexplained -= max(p.wantedNodes()-p.ReadyNodes, 0)
+	}
+	for i := range o.pools {
+		p := &o.pools[i]
+		if counted := min(p.ReadyNodes, p.wantedNodes()); p.UnreadNodes && unexplained > 0 && counted > 0 {
+			p.ReadyNodes, unexplained = max(counted-unexplained, 0), unexplained-counted
+			p.Unschedulable = fmt.Sprintf("the Nodes of Cluster %s cannot be read, so it is not known whether they accept Pods now", p.ClusterName())
+		}
 	}
 }
 
-// isPending reports whether the pool has not been given its current scheduled size.
-func (p observedPool) isPending() bool {
-	return len(p.target.Sources) > 0 && !p.target.IsApplied(p.Pool)
+// obstacle returns the message of the obstacle that keeps the pool from being scaled, if it has the given reason.
+func (p observedPool) obstacle(reason string) string {
+	if o := p.decision.Obstacle; o != nil && o.Reason == reason {
+		return o.Message
+	}
+	return ""
 }
 
 // isPaused reports whether the pool, its Cluster or one of its ScheduledPools is paused.
-func (p observedPool) isPaused() bool {
-	return p.paused || slices.ContainsFunc(p.sources, func(s pool.Source) bool { return s.Paused })
-}
+func (p observedPool) isPaused() bool { return p.paused || p.obstacle(pool.SchedulePausedReason) != "" }
 
-// scheduledSize returns the size that the schedules specify now, or the pool's own size if they specify none.
-func (p observedPool) scheduledSize() pool.Size {
-	if len(p.target.Sources) == 0 || p.target.Awake {
-		return p.Size()
-	}
-	return p.target.Size
+// isEmptyWhileAwake reports whether a hibernating pool has no size during its window.
+func (p observedPool) isEmptyWhileAwake() bool {
+	d := &p.decision
+	return d.IsAwake && d.Target.Hibernates && d.Limit() == 0
 }
 
 // wantedNodes returns the number of Nodes without which the pool is not Ready. This is the scheduled minimum, so
 // that Ready does not change whenever the autoscaler adds a Node. If the minimum is zero, the first Node that the
-// autoscaler requests also counts. Nodes that a user has scaled away do not.
+// autoscaler requests also counts.
 func (p observedPool) wantedNodes() int32 {
-	size := p.scheduledSize()
-	wanted := min(p.Replicas(), size.Clamp(1))
-	if p.isPending() && !p.isPaused() {
-		return max(wanted, size.Min)
+	d := &p.decision
+	wanted := max(d.Wanted.Min, min(p.Replicas(), d.Wanted.Max, 1))
+	switch {
+	case p.isEmptyWhileAwake():
+		return 1
+	case d.Waiting && d.Target.Own:
+		return min(wanted, d.Replicas)
 	}
 	return wanted
 }

@@ -19,17 +19,14 @@ package status
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/validation/field"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -60,15 +57,18 @@ var schedulingChecks = []poolCheck{
 var progressChecks = []poolCheck{
 	{metav1.ConditionFalse, v1alpha1.PoolScalingBlockedReason, describeBlockedScaleUp},
 	{metav1.ConditionUnknown, v1alpha1.PoolScalingPendingReason, describePending},
-	{metav1.ConditionFalse, v1alpha1.PoolScalingUpReason, describeMissingNodes},
 	{metav1.ConditionFalse, v1alpha1.PoolSchedulePausedReason, describePause},
 	{metav1.ConditionFalse, v1alpha1.PoolScaledByOthersReason, describeManualScaleDown},
+	{metav1.ConditionFalse, v1alpha1.PoolScalingUpReason, describeMissingNodes},
+	{metav1.ConditionTrue, v1alpha1.PoolSettlingReason, func(p observedPool) string { return p.decision.Announcement() }},
 	{metav1.ConditionTrue, v1alpha1.PoolScalingDownReason, describeScaleDown},
+	{metav1.ConditionTrue, v1alpha1.PoolAboveSizeReason, describeExcess},
 	{metav1.ConditionTrue, v1alpha1.PoolScalingUpReason, func(p observedPool) string { return p.Shortfall }},
 }
 
 // readyCondition returns the Ready condition. The other status fields must be up to date.
-func readyCondition(seen observation, state schedule.State, errs field.ErrorList) metav1.Condition {
+func readyCondition(seen observation) metav1.Condition {
+	state, errs := seen.state, seen.errs
 	switch {
 	case len(errs) > 0:
 		return notReady(v1alpha1.InvalidSpecReason, errs.ToAggregate().Error()+". The pools keep their current size")
@@ -89,10 +89,6 @@ func readyCondition(seen observation, state schedule.State, errs field.ErrorList
 			describe = func(p observedPool) string { return p.Removal }
 		}
 		return notReady(overdue.Reason, overdue.Message+". "+describePools(seen.pools, describe))
-	}
-	// One empty pool among others can be intended.
-	if !slices.ContainsFunc(seen.pools, func(p observedPool) bool { return describeEmptyWhileAwake(p) == "" }) {
-		return notReady(v1alpha1.PoolScaledByOthersReason, describePools(seen.pools, describeEmptyWhileAwake))
 	}
 	if ready, found := firstMatch(seen.pools, progressChecks); found {
 		return ready
@@ -159,10 +155,8 @@ func messageWithReason(is metav1.ConditionStatus, reason string) func(observedPo
 }
 
 func describeInvalidSchedule(p observedPool) string {
-	for _, s := range p.sources {
-		if s.Problem != "" {
-			return "the pool keeps its size because another of its schedules cannot be evaluated. " + s.Problem
-		}
+	if problem := p.obstacle(pool.InvalidScheduleReason); problem != "" {
+		return "the pool keeps its size because another of its schedules cannot be evaluated. " + problem
 	}
 	return ""
 }
@@ -175,7 +169,7 @@ func describeBlockedScaleUp(p observedPool) string {
 }
 
 func describePending(p observedPool) string {
-	if !p.isPending() || p.isPaused() {
+	if !p.decision.Due || p.isPaused() {
 		return ""
 	}
 	return "waiting for the manager to apply the scheduled size"
@@ -185,33 +179,45 @@ func describeMissingNodes(p observedPool) string {
 	if p.ReadyNodes >= p.wantedNodes() {
 		return ""
 	}
-	return cmp.Or(p.Shortfall, p.Unschedulable, describePending(p))
+	cause := cmp.Or(describePause(p), describeManualScaleDown(p), p.Shortfall, p.Unschedulable, describePending(p))
+	if hold := p.decision.DescribeOpeningHold(); hold != "" && !p.decision.Due {
+		cause += ". " + hold
+	}
+	return cause
 }
 
 func describePause(p observedPool) string {
-	if !p.isPending() || !p.isPaused() {
+	if !p.decision.Due || !p.isPaused() {
 		return ""
 	}
 	return "the scheduled size is not applied because the pool, its Cluster or another of its ScheduledPools is paused"
 }
 
 func describeManualScaleDown(p observedPool) string {
-	if p.Replicas() >= p.scheduledSize().Min {
+	switch {
+	case p.decision.Due || p.decision.Replicas >= p.wantedNodes():
 		return ""
+	case p.isEmptyWhileAwake():
+		return "the pool has 0 replicas while the schedule is active, and hibernation only restores the previous size. Scale the pool up, or set spec.inside"
 	}
 	return fmt.Sprintf("a user or another controller set the replicas to %d, below the scheduled size of %s. Scale the pool up, or wait for the next schedule transition",
-		p.Replicas(), p.scheduledSize())
+		p.Replicas(), p.decision.Wanted)
 }
 
-func describeEmptyWhileAwake(p observedPool) string {
-	if !p.target.Awake || p.isPending() || p.Replicas() > 0 || p.Size().Max > 0 {
+func describeExcess(p observedPool) string {
+	if p.decision.Excess() == 0 {
 		return ""
 	}
-	return "the pool has 0 replicas while the schedule is active, and hibernation only restores the previous size. Scale the pool up, or set spec.inside"
+	remedy := "Scale the pool down"
+	if !p.decision.Target.Active {
+		remedy = "Run `kubectl 5spot stop`"
+	}
+	return fmt.Sprintf("a user or another controller set the replicas to %d, above the scheduled size of %s. %s if the Machines are no longer needed",
+		p.Replicas(), p.decision.Wanted, remedy)
 }
 
 func describeScaleDown(p observedPool) string {
-	if p.GetAnnotations()[pool.GracePeriodAnnotation] == "" {
+	if p.decision.GracePeriod == nil && p.decision.Replicas >= p.Replicas() {
 		return p.Removal
 	}
 	return cmp.Or(messageWithReason(metav1.ConditionTrue, pool.GracePeriodReason)(p), "the grace period has started")

@@ -24,19 +24,21 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/cluster-api/util/conditions"
+	ctrl "sigs.k8s.io/controller-runtime"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// computeStatus stores the status for the given time in the observed ScheduledPool.
-func computeStatus(seen observation, now time.Time) {
-	plan, errs := seen.Plan()
-	state, sp := plan.At(now), seen.ScheduledPool
+// computeStatus stores the status for the given time in the observed ScheduledPool. The result requeues at the
+// next time at which the status can change without an event.
+func computeStatus(seen observation, now time.Time) ctrl.Result {
+	state, sp := &seen.state, seen.ScheduledPool
 	before := sp.Status
 	var desired, ready int32
 	for _, p := range seen.pools {
@@ -44,19 +46,39 @@ func computeStatus(seen observation, now time.Time) {
 	}
 	sp.Status = v1alpha1.ScheduledPoolStatus{
 		Conditions: before.Conditions, LastStarts: before.LastStarts, ObservedGeneration: sp.Generation,
-		Pools: new(int32(len(seen.pools))), DesiredReplicas: &desired, ReadyNodes: &ready,
+		Pools: new(int32(len(seen.pools))), DesiredReplicas: &desired, ReadyNodes: &ready, LastMatchedCluster: seen.lastCluster,
 	}
 	if state.Reason == v1alpha1.DisabledReason {
 		state.Message = "The schedule is disabled, so this ScheduledPool does not control the size of any pool"
 	} else {
 		sp.Status.Outcome = measure(before.Outcome, seen.pools, now)
 	}
-	setScheduleStatus(sp, plan, state, now)
-	status.Set(sp, readyCondition(seen, state, errs))
+	setScheduleStatus(sp, seen.plan, *state, now)
+	status.Set(sp, readyCondition(seen))
 	setRiskCondition(sp, seen.pools)
 	if sp.Spec.StartEarly == v1alpha1.StartEarlyAuto {
 		recordStart(before, sp, now)
 	}
+	result := ctrl.Result{RequeueAfter: requeue.After(now, seen.nextChange(now))}
+	if seen.clustersDeleted && len(seen.errs) == 0 {
+		conditions.Delete(sp, v1alpha1.StalledCondition)
+		return result
+	}
+	return status.Stall(sp, result)
+}
+
+// nextChange returns the next transition, deadline, start of a window after an early start, or end of an override.
+func (o observation) nextChange(now time.Time) time.Time {
+	times := []time.Time{o.state.Until, o.state.Opens, outcome.NextDeadline(o.ScheduledPool.Status.Outcome)}
+	for _, override := range []*v1alpha1.ScheduleOverride{o.Override, o.SharedOverride} {
+		if override != nil {
+			times = append(times, override.Spec.Until.Time)
+		}
+	}
+	for i := range o.pools {
+		times = append(times, o.pools[i].decision.Until())
+	}
+	return requeue.Next(now, times...)
 }
 
 // setScheduleStatus sets the ScheduleActive condition and the fields that describe the schedule.
@@ -79,16 +101,12 @@ func measure(previous *v1alpha1.Outcome, all []observedPool, now time.Time) *v1a
 	var total outcome.Observation
 	oldestDeletion := now
 	for _, p := range all {
-		if p.paused { // Cluster API neither creates nor deletes its Machines.
-			continue
-		}
 		total.WantedNodes += p.wantedNodes()
 		total.ReadyNodes += min(p.ReadyNodes, p.wantedNodes())
-		if p.Surplus == 0 {
+		if p.Surplus == 0 || p.paused { // Cluster API does not delete the Machines of a paused pool.
 			continue
 		}
-		timeout, _ := p.target.DrainTimeout()
-		total.UnwantedHosts, total.DeletionTimeout = total.UnwantedHosts+p.Surplus, max(total.DeletionTimeout, timeout)
+		total.UnwantedHosts, total.DeletionTimeout = total.UnwantedHosts+p.Surplus, max(total.DeletionTimeout, p.DeletionTimeout)
 		if p.DeletingSince.Before(oldestDeletion) {
 			oldestDeletion = p.DeletingSince
 		}
@@ -148,16 +166,22 @@ var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledPool]{
 	Events: emitEvents,
 }
 
-// emitEvents emits an Event when an override takes effect, and a Warning when a problem begins. Cluster API's
+// emitEvents emits an Event for an override, an announced size or an excess, and a Warning when a problem begins. Cluster API's
 // messages change often, so a new message alone is not a new problem.
 func emitEvents(before, sp *v1alpha1.ScheduledPool, emit status.EmitFunc) {
 	if active := conditions.Get(sp, v1alpha1.ScheduleActiveCondition); schedule.Overridden(active.Reason) {
 		emit(corev1.EventTypeNormal, v1alpha1.OverriddenEvent, active.Message)
 	}
 	ready := conditions.Get(sp, v1alpha1.ReadyCondition)
-	isProblem := status.NeedsUserAction(ready.Reason) || ready.Reason == v1alpha1.PoolScalingBlockedReason
+	isProblem := conditions.Has(sp, v1alpha1.StalledCondition) || ready.Reason == v1alpha1.PoolScalingBlockedReason
 	if isProblem && ready.Reason != conditions.GetReason(before, v1alpha1.ReadyCondition) {
 		emit(corev1.EventTypeWarning, ready.Reason, ready.Message)
+	}
+	if ready.Reason == v1alpha1.PoolSettlingReason || ready.Reason == v1alpha1.PoolAboveSizeReason {
+		emit(corev1.EventTypeNormal, ready.Reason, ready.Message)
+	}
+	if risk := conditions.Get(sp, pool.ScheduleAtRiskCondition); risk != nil && risk.Reason != conditions.GetReason(before, risk.Type) {
+		emit(corev1.EventTypeWarning, risk.Reason, risk.Message)
 	}
 	for _, overdue := range outcome.Warnings(before.Status.Outcome, sp.Status.Outcome) {
 		if overdue.Reason != ready.Reason {

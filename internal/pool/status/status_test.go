@@ -29,7 +29,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 func TestReadyCondition(t *testing.T) {
@@ -55,6 +55,14 @@ func TestReadyCondition(t *testing.T) {
 			f.now, f.md.Annotations[clusterv1.PausedAnnotation] = evening, ""
 		}, "False/SchedulePaused", false},
 		{"a user scaled the pool to zero", func(f *fixture) { f.apply("2", 0) }, "False/ScaledByOthers", false},
+		{"a user scaled the pool up at night", func(f *fixture) { f.now = evening; f.apply("0", 2) }, "True/AboveScheduledSize: .*to 2, above the scheduled size of 0. Run `kubectl 5spot stop`", false},
+		{"one of two hibernating pools is empty", func(f *fixture) {
+			f.sp.Spec.MachineDeployment, f.sp.Spec.Selector, f.sp.Spec.Inside = "", &metav1.LabelSelector{}, nil
+			f.apply("awake", 2)
+			empty := f.md.DeepCopy()
+			empty.Name, *empty.Spec.Replicas = "empty", 0
+			f.others = append(f.others, empty)
+		}, "False/ScaledByOthers: MachineDeployment empty: the pool has 0 replicas", false},
 		{"the grace period has started", func(f *fixture) {
 			f.now = evening
 			f.apply("0", 2)
@@ -85,7 +93,7 @@ func TestReadyCondition(t *testing.T) {
 			mp.Spec.ClusterName, mp.Spec.Replicas, mp.Status.ReadyReplicas = f.cluster.Name, ptr.To[int32](2), ptr.To[int32](2)
 			f.others = append(f.others, mp)
 		}, "False/ScalingUp: MachinePool office: 0 of 2", false},
-		{"the size is invalid", func(f *fixture) { f.sp.Spec.Outside.Replicas = nil }, "False/InvalidSpec: spec.outside: .*keep their current size", true},
+		{"the size is invalid", func(f *fixture) { f.sp.Spec.Inside, f.sp.Spec.Outside.Replicas = nil, nil }, "False/InvalidSpec: spec.outside: .*keep their current size", true},
 		{"the selector is invalid", func(f *fixture) {
 			f.sp.Spec.MachineDeployment, f.sp.Spec.Selector = "", &metav1.LabelSelector{MatchLabels: map[string]string{"env": "a b"}}
 		}, "False/InvalidSpec: spec.selector.matchLabels", true},
@@ -111,6 +119,7 @@ func TestStatusReportsABlockedDrainAfterItsDeadline(t *testing.T) {
 	f := newFixture(t)
 	f.now = evening
 	f.apply("0", 0)
+	f.md.Annotations[pool.SchedulesAnnotation] = `{"schedules":[{"name":"office","drainTimeout":"10m"}]}`
 	f.blockDrain(f.machines[0])
 	f.g.Expect(f.update()).To(MatchRegexp("^True/ScalingDown: .*default/db"))
 
@@ -119,8 +128,8 @@ func TestStatusReportsABlockedDrainAfterItsDeadline(t *testing.T) {
 	f.blockDrain(f.machines[0])
 	f.g.Expect(f.update()).To(HavePrefix("True/ScalingDown"))
 
-	wait := requeue(inputs.PoolObjects{ScheduledPool: f.sp}, f.now).RequeueAfter
-	f.g.Expect(wait).To(Equal(10*time.Minute + outcome.ProgressDeadline))
+	wait := f.requeueAfter
+	f.g.Expect(wait).To(Equal(10*time.Minute + shutdown.DefaultVolumeTimeout + outcome.ProgressDeadline))
 	f.now = f.now.Add(wait)
 	f.g.Expect(f.update()).To(MatchRegexp("^False/HostNotDeleted: .*office-1: Pod default/db: cannot evict"))
 	f.g.Expect(f.warnings).To(ConsistOf(v1alpha1.HostNotDeletedReason))
@@ -157,5 +166,60 @@ func TestRecordStartLearnsTheLeadTimeWhenTheWindowCloses(t *testing.T) {
 		f.update()
 		f.update() // The status write triggers this reconcile.
 		f.g.Expect(f.sp.Status.NextActivation.Time).To(Equal(morning.Add(24*time.Hour-lead)), "%d Nodes at night", readyAtNight)
+	}
+}
+
+func TestStatusWarnsAboutAWindowWithoutNodes(t *testing.T) {
+	for cause, change := range map[string]func(*fixture){
+		"hibernation only restores": func(f *fixture) { f.sp.Spec.Inside = nil; f.apply("awake", 0) },
+		"is paused":                 func(f *fixture) { f.apply("0", 0); f.md.Annotations[clusterv1.PausedAnnotation] = "" },
+		"set the replicas to 0":     func(f *fixture) { f.apply("2", 0) },
+	} {
+		f := newFixture(t)
+		f.setReadyMachines(0)
+		change(f)
+		f.update()
+		f.now = f.now.Add(outcome.ProgressDeadline)
+		f.g.Expect(f.update()).To(MatchRegexp("^False/NodeMissing: .*" + cause))
+		f.g.Expect(f.warnings).To(ConsistOf(v1alpha1.NodeMissingReason))
+	}
+}
+
+func TestStatusIgnoresABlockedDrainOfARollout(t *testing.T) {
+	f := newFixture(t)
+	f.setReadyMachines(3)
+	f.blockDrain(f.machines[0])
+	f.update()
+	f.now = f.now.Add(5 * time.Hour)
+	f.g.Expect(f.update()).To(HavePrefix("True/AtDesiredSize"))
+}
+
+func TestStatusKeepsMissingNodesWhileTheyCannotBeRead(t *testing.T) {
+	f := newFixture(t)
+	f.unschedulable = "the Node is cordoned"
+	f.update()
+	f.now = f.now.Add(30 * time.Minute)
+	f.update()
+	before := f.sp.Status.Outcome.DeepCopy()
+	f.unschedulable, f.disconnected = "", true
+	f.g.Expect(f.update()).To(MatchRegexp("^False/NodeMissing: .*cannot be read"))
+	f.g.Expect(f.sp.Status.Outcome).To(Equal(before))
+	f.disconnected = false
+	f.g.Expect(f.update()).To(HavePrefix("True/AtDesiredSize"))
+}
+
+func TestStatusIsStalledWithoutPoolsUnlessTheirClusterWasDeleted(t *testing.T) {
+	for reason, clusterName := range map[string]string{v1alpha1.ClusterNotFoundReason: "fleet", v1alpha1.PoolNotFoundReason: ""} {
+		f := newFixture(t)
+		f.md.Labels = map[string]string{"tier": "dev"}
+		f.sp.Spec.ClusterName, f.sp.Spec.MachineDeployment, f.sp.Spec.Selector = clusterName, "", &metav1.LabelSelector{MatchLabels: f.md.Labels}
+		f.update()
+		f.md.Labels = nil
+		f.update()
+		f.g.Expect(conditions.Has(f.sp, v1alpha1.StalledCondition)).To(BeTrue())
+		f.cluster.Name, f.warnings = "other", nil
+		f.g.Expect(f.update()).To(HavePrefix("False/" + reason))
+		f.g.Expect(conditions.Has(f.sp, v1alpha1.StalledCondition)).To(BeFalse())
+		f.g.Expect(f.warnings).To(BeEmpty())
 	}
 }

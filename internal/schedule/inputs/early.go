@@ -27,8 +27,12 @@ import (
 )
 
 // If spec.startEarly is auto, measured startup times determine how early a Machine is created.
-// defaultAutoEarlyStart applies until the first measurement, and maxAutoEarlyStart is the upper limit.
-const defaultAutoEarlyStart, maxAutoEarlyStart = 10 * time.Minute, time.Hour
+const (
+	// defaultAutoEarlyStart applies until the first measurement.
+	defaultAutoEarlyStart = 10 * time.Minute
+	// MaxAutoEarlyStart is the upper limit.
+	MaxAutoEarlyStart = time.Hour
+)
 
 // EarlyStart returns how long before each window the Machine should be created. If startEarly is auto, it uses the
 // second-longest startup time in history (or the only one), rounded up to a minute. The longest is ignored so that
@@ -47,7 +51,7 @@ func EarlyStart(startEarly string, history []v1alpha1.MachineStart) time.Duratio
 	}
 	slices.Sort(durations)
 	estimate := durations[max(len(durations)-2, 0)] + time.Minute - 1
-	return min(max(estimate.Truncate(time.Minute), time.Minute), maxAutoEarlyStart)
+	return min(max(estimate.Truncate(time.Minute), time.Minute), MaxAutoEarlyStart)
 }
 
 // maxStartHistory is the maximum number of entries in status.lastStarts.
@@ -82,7 +86,7 @@ func (o Objects) earlyStart() time.Duration {
 	sm := o.ScheduledMachine
 	if o.Machine != nil && sm.Spec.StartEarly == v1alpha1.StartEarlyAuto && len(sm.Status.LastStarts) == 0 {
 		if recorded, valid := parseDuration(o.Machine.Annotations[EarlyStartAnnotation]); valid {
-			return min(recorded, maxAutoEarlyStart)
+			return min(recorded, MaxAutoEarlyStart)
 		}
 	}
 	return EarlyStart(sm.Spec.StartEarly, sm.Status.LastStarts)

@@ -20,7 +20,6 @@ import (
 	"context"
 	"slices"
 	"strings"
-	"time"
 
 	metav1validation "k8s.io/apimachinery/pkg/apis/meta/v1/validation"
 	"k8s.io/apimachinery/pkg/util/validation/field"
@@ -71,26 +70,17 @@ func (o PoolObjects) Plan() (*schedule.Plan, field.ErrorList) {
 	return plan, slices.Concat(errs, specErrs)
 }
 
-// GracePeriod returns spec.gracefulShutdownTimeout, or zero if it is unset or invalid.
-func (o PoolObjects) GracePeriod() time.Duration {
-	d, _ := parseDuration(o.ScheduledPool.Spec.GracefulShutdownTimeout)
-	return d
-}
-
-// DrainTimeout returns spec.nodeDrainTimeout. Zero means that the drain never times out.
-func (o PoolObjects) DrainTimeout() time.Duration {
-	d, _ := parseDuration(o.ScheduledPool.Spec.NodeDrainTimeout)
-	return d
-}
-
 // validatePool repeats the admission checks on which the choice of pools and sizes depends, in case the
 // installed CRD is outdated. It also checks the syntax of the selector, which the CRD cannot.
 func validatePool(spec v1alpha1.ScheduledPoolSpec) field.ErrorList {
-	root := field.NewPath("spec")
+	root, outside := field.NewPath("spec"), &spec.Outside
+	if spec.Inside != nil && spec.Outside == (v1alpha1.PoolSize{}) {
+		outside = nil
+	}
 	return slices.Concat(
 		validatePoolTarget(root, spec),
 		validatePoolSize(root.Child("inside"), spec.Inside),
-		validatePoolSize(root.Child("outside"), &spec.Outside),
+		validatePoolSize(root.Child("outside"), outside),
 		validateDuration(root.Child("gracefulShutdownTimeout"), spec.GracefulShutdownTimeout),
 		validateDuration(root.Child("nodeDrainTimeout"), spec.NodeDrainTimeout),
 		validateEarly(root.Child("startEarly"), spec.StartEarly),

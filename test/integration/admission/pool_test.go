@@ -70,11 +70,11 @@ func poolRules() []rule {
 	}, {
 		name: "scaling to zero needs a drain timeout",
 		accepts: []string{
-			"{outside: {replicas: 0}, nodeDrainTimeout: 0s}", "{outside: {replicas: null, min: 0, max: 1}}",
+			"{outside: null, inside: {replicas: 3}}", "{outside: {replicas: 0}, nodeDrainTimeout: 0s}", "{outside: {replicas: null, min: 0, max: 1}}",
 			"{outside: {replicas: 0}, machineDeployment: null, machinePool: office}",
 		},
 		refuses: []refusal{
-			{"{outside: null}", []string{"spec.outside: Required value"}},
+			{"{inside: null, outside: null}", []string{"spec.outside", "set outside, inside, or both"}},
 			{"{outside: {replicas: 0}}", needsTimeout},
 			{"{outside: {replicas: null, min: 0, max: 0}}", needsTimeout},
 			{"{nodeDrainTimeout: 25h}", []string{"spec.nodeDrainTimeout", durationRemedy}},

@@ -108,6 +108,14 @@ var _ = Describe("Overrides", func() {
 		Expect(says("5spot", "explain", machine)).To(ContainSubstring("The Machine belongs to MachineDeployment requested of Cluster my-cluster.\n  Scheduled replicas: 1"))
 		says("5spot", "stop", "sp/requested", "--wait", "--timeout", "2m")
 		Expect(says("get", "sp", "requested", "-o", "jsonpath={.status.readyNodes}")).To(Equal("0"))
+
+		By("removing a Machine that was added by hand, also while the pool is already stopped")
+		for range 2 {
+			says("scale", "machinedeployment", "-l", clusterv1.ClusterTopologyMachineDeploymentNameLabel+"=requested", "--replicas=1")
+			Eventually(func() string { return says("5spot", "explain", "sp/requested") }).Should(ContainSubstring("above the scheduled size of 0"))
+			says("5spot", "stop", "sp/requested", "--wait", "--timeout", "2m")
+			Expect(says("get", "sp", "requested", "-o", "jsonpath={.status.desiredReplicas}")).To(Equal("0"))
+		}
 	})
 
 	It("are reported and expire if their target does not exist", func() {

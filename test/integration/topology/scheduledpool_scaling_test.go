@@ -79,7 +79,11 @@ var _ = Describe("Scaling by a ScheduledPool", func() {
 
 		for _, row := range rows {
 			Expect(row.history()).To(Equal(row.expected), row.pool.GetName())
-			Expect(specWrites(row.pool)).To(HaveLen(5), "%s: the first reconcile and four transitions", row.pool.GetName())
+			writes := 5 // The first reconcile and four transitions.
+			if row.inside.Max != nil {
+				writes += 2 // The maximum rises when the first Node is Ready.
+			}
+			Expect(specWrites(row.pool)).To(HaveLen(writes), row.pool.GetName())
 		}
 	})
 
@@ -88,6 +92,7 @@ var _ = Describe("Scaling by a ScheduledPool", func() {
 		md := addDeployment("lower-minimum", 0)
 		addSchedule(md.Name, opening, closing, sizes(between(3, 4), between(0, 4)))
 		busy, autoscaler := waitForNodes(md, 3)[0], &fakeAutoscaler{pool: md, pods: 1}
+		Eventually(size(md)).Should(Equal("3 in 3-4"))
 		autoscaler.run(Default)
 		Expect(size(md)(Default)).To(Equal("3 in 3-4"))
 

@@ -1,0 +1,70 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package pool
+
+import (
+	"slices"
+	"time"
+
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+)
+
+// nodeDrainTimeout applies only to Machines that the schedule removed, so that rollouts and remediation still
+// honor PodDisruptionBudgets. Cluster API chooses these Machines and does not record why it deletes one. The
+// manager therefore notes which Machines existed at the scale-down, and how many of them remain. The others
+// are the ones that are deleted first.
+
+// creationLag is how long Cluster API may still create Machines for the replicas from before a scale-down.
+const creationLag = 5 * time.Second
+
+// TrackScaleDown returns the record to store when the manager sets the replicas. now must be the real time.
+func (s State) TrackScaleDown(replicas int32, machines []clusterv1.Machine, now time.Time) *ScaleDown {
+	draining := len(s.ScaledAway(machines))
+	switch {
+	case replicas == s.Replicas && (s.ScaleDown == nil || replicas <= s.ScaleDown.Remaining || draining > 0):
+		return s.ScaleDown
+	case len(machines) == 0, replicas >= s.Replicas && draining == 0:
+		return nil
+	case replicas == 0: // This also removes Machines that are too new to be in the cache.
+		return &ScaleDown{CreatedUntil: now.Truncate(time.Second)}
+	case replicas > s.Replicas: // A Machine from the last window is still draining, and takes the place of a new one.
+		replicas = int32(len(machines) - draining)
+	}
+	newest := slices.MaxFunc(machines, func(a, b clusterv1.Machine) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
+	return &ScaleDown{Remaining: replicas, CreatedUntil: newest.CreationTimestamp.Time}
+}
+
+// ScaledAway returns the terminating Machines that the last scheduled scale-down removed.
+func (s State) ScaledAway(machines []clusterv1.Machine) []*clusterv1.Machine {
+	if s.ScaleDown == nil {
+		return nil
+	}
+	var terminating []*clusterv1.Machine
+	surplus, createdUntil := -int(s.ScaleDown.Remaining), s.ScaleDown.CreatedUntil
+	if surplus == 0 && s.Replicas == 0 {
+		createdUntil = createdUntil.Add(creationLag)
+	}
+	for i := range machines {
+		if m := &machines[i]; !m.CreationTimestamp.After(createdUntil) {
+			if surplus++; !m.DeletionTimestamp.IsZero() {
+				terminating = append(terminating, m)
+			}
+		}
+	}
+	slices.SortStableFunc(terminating, func(a, b *clusterv1.Machine) int { return a.DeletionTimestamp.Compare(b.DeletionTimestamp.Time) })
+	return terminating[:min(max(surplus, 0), len(terminating))]
+}

@@ -1,0 +1,91 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scaling
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/cache"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+)
+
+// lookupInterval is how long the result of a lookup is reused.
+const lookupInterval = 5 * time.Minute
+
+// lookups reads the facts for warnings that the manager may not watch. A failed read counts as a negative
+// answer until the next lookup. A nil value gives only negative answers.
+type lookups struct {
+	live    client.Reader
+	mapper  meta.RESTMapper
+	results *cache.Expiring
+}
+
+func lookUp[T any](ctx context.Context, l *lookups, subject string, read func() (T, error)) (result T) {
+	if l == nil {
+		return result
+	}
+	if cached, found := l.results.Get(subject); found {
+		return cached.(T)
+	}
+	result, err := read()
+	if err != nil {
+		ctrl.LoggerFrom(ctx).Info("Could not read "+subject+", so the pool's warnings may be inaccurate", "error", err.Error())
+	}
+	l.results.Set(subject, result, lookupInterval)
+	return result
+}
+
+// reportsCapacity reports whether the pool's infrastructure template describes a Node to the cluster-autoscaler.
+func (l *lookups) reportsCapacity(ctx context.Context, p pool.Pool) bool {
+	ref := p.MachineSpec().InfrastructureRef
+	key := client.ObjectKey{Namespace: p.GetNamespace(), Name: ref.Name}
+	return lookUp(ctx, l, fmt.Sprint(ref.Kind, " ", key), func() (bool, error) {
+		mapping, err := l.mapper.RESTMapping(ref.GroupKind())
+		if err != nil {
+			return false, err
+		}
+		template := &unstructured.Unstructured{}
+		template.SetGroupVersionKind(mapping.GroupVersionKind)
+		if err := l.live.Get(ctx, key, template); err != nil {
+			return false, err
+		}
+		capacity, _, err := unstructured.NestedMap(template.Object, "status", "capacity")
+		return capacity["cpu"] != nil && capacity["memory"] != nil, err
+	})
+}
+
+// managerNode returns the name of the Node on which the manager runs, or "" if it does not run in a Pod. The
+// manager's Deployment sets the environment variables.
+func (l *lookups) managerNode(ctx context.Context) string {
+	return lookUp(ctx, l, "the manager's Pod", func() (string, error) {
+		pod, key := &corev1.Pod{}, client.ObjectKey{Namespace: os.Getenv("POD_NAMESPACE"), Name: os.Getenv("POD_NAME")}
+		if key.Name == "" {
+			return "", nil
+		}
+		err := l.live.Get(ctx, key, pod)
+		return pod.Spec.NodeName, err
+	})
+}

@@ -1,0 +1,112 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scaling
+
+import (
+	"errors"
+	"maps"
+	"slices"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/tools/record"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+)
+
+// setDeleting puts a Machine into a step of its deletion that began some time ago.
+func setDeleting(m *clusterv1.Machine, reason string, ago time.Duration) {
+	since := metav1.NewTime(time.Now().Add(-ago))
+	m.DeletionTimestamp, m.Finalizers = &since, []string{clusterv1.MachineFinalizer}
+	m.Status.Deletion = &clusterv1.MachineDeletionStatus{NodeDrainStartTime: since}
+	if reason == clusterv1.MachineDeletingWaitingForVolumeDetachReason {
+		m.Status.Deletion = &clusterv1.MachineDeletionStatus{NodeDrainStartTime: metav1.NewTime(since.Add(-time.Hour)), WaitForNodeVolumeDetachStartTime: since}
+	}
+	conditions.Set(m, metav1.Condition{Type: clusterv1.MachineDeletingCondition, Status: metav1.ConditionTrue, Reason: reason})
+}
+
+func TestUpdateMachinesSkipsOnlyTheOverdueStep(t *testing.T) {
+	const drain, volumes = clusterv1.MachineDeletingDrainingNodeReason, clusterv1.MachineDeletingWaitingForVolumeDetachReason
+	for name, row := range map[string]struct {
+		step          string
+		ago           time.Duration
+		volumeSeconds *int32
+		skips         []string
+	}{
+		"a drain within its timeout continues":          {drain, 9 * time.Minute, nil, nil},
+		"an overdue drain ends, and volumes still wait": {drain, 11 * time.Minute, nil, []string{clusterv1.ExcludeNodeDrainingAnnotation}},
+		"volumes get 30 minutes by default":             {volumes, 29 * time.Minute, nil, nil},
+		"an overdue wait for volumes ends":              {volumes, 31 * time.Minute, nil, []string{clusterv1.ExcludeWaitForNodeVolumeDetachAnnotation}},
+		"volumes get the timeout of the pool":           {volumes, 59 * time.Minute, ptr.To[int32](3600), nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g, f := NewWithT(t), newFixture(1, closed(nil, pool.Exactly(0))).withMachines("a")
+			m := &f.machines[0]
+			f.sources[0].DrainTimeout, m.Spec.Deletion.NodeVolumeDetachTimeoutSeconds = ptr.To(10*time.Minute), row.volumeSeconds
+			f.settle()
+			setDeleting(m, row.step, row.ago)
+			events := record.NewFakeRecorder(2)
+			r := Reconciler{Client: newClientBuilder(g).WithObjects(m).Build(), Recorder: events}
+
+			result, err := r.updateMachines(t.Context(), f.observe(), f.step())
+
+			g.Expect(errors.Join(err, r.Client.Get(t.Context(), client.ObjectKeyFromObject(m), m))).To(Succeed())
+			g.Expect(slices.Collect(maps.Keys(m.Annotations))).To(Equal(row.skips))
+			g.Expect(events.Events).To(HaveLen(len(row.skips)))
+			g.Expect(result.RequeueAfter > 0).To(Equal(row.skips == nil))
+		})
+	}
+}
+
+func (f *fixture) scaledAway() []*clusterv1.Machine {
+	return f.observe().current.ScaledAway(f.machines)
+}
+
+func TestScaledAwayExcludesTheMachinesOfARollout(t *testing.T) {
+	g, f := NewWithT(t), newFixture(2, closed(ptr.To(pool.Exactly(2)), pool.Exactly(1))).withMachines("kept", "surplus")
+	onlySurplus := HaveExactElements(HaveField("Name", "surplus"))
+	f.settle()
+	setDeleting(&f.machines[1], clusterv1.MachineDeletingDrainingNodeReason, time.Minute)
+
+	f.now = noon.Add(time.Minute)
+	setDeleting(&f.withMachines("replacement").machines[0], clusterv1.MachineDeletingDrainingNodeReason, 0)
+	g.Expect(f.scaledAway()).To(onlySurplus, "a rollout replaces the other Machine")
+
+	f.transition(schedule.On)
+	f.settle()
+	g.Expect(f.scaledAway()).To(onlySurplus, "the window opens during the drain")
+
+	f.machines = []clusterv1.Machine{f.machines[0], f.machines[2]}
+	g.Expect(f.scaledAway()).To(BeEmpty(), "only the rollout remains")
+}
+
+func TestScaledAwayExcludesAMachineThatWasCreatedLongAfterAScaleDownToZero(t *testing.T) {
+	for later, count := range map[time.Duration]int{time.Second: 1, 3 * time.Hour: 0} {
+		f := newFixture(1, closed(nil, pool.Exactly(0))).withMachines("old")
+		f.settle()
+		f.now, f.machines = noon.Add(later), nil
+		setDeleting(&f.withMachines("new").machines[0], clusterv1.MachineDeletingDrainingNodeReason, 0)
+		NewWithT(t).Expect(f.scaledAway()).To(HaveLen(count))
+	}
+}

@@ -1,0 +1,150 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package pool
+
+import (
+	"encoding/json"
+	"fmt"
+	"strings"
+	"time"
+
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+)
+
+// Earlier releases read these formats after a rollback, so they must not change.
+const sinceSeparator, awakeText, pinnedSuffix = " since ", "awake", " pinned"
+
+// parse sets the field that an annotation holds. An invalid value never causes a scale-down without a grace
+// period, and never ends a drain.
+func (s *State) parse(key, text string) {
+	switch key {
+	case RecordAnnotation:
+		s.Applied = parseApplied(text)
+	case SavedReplicasAnnotation:
+		s.Saved.Replicas = invalidReplicas
+		if replicas, valid := parseReplicas(text); valid {
+			s.Saved.Replicas = &replicas
+		}
+	case SavedBoundsAnnotation:
+		if s.Saved.Bounds = (&Bounds{}); json.Unmarshal([]byte(text), s.Saved.Bounds) != nil {
+			s.Saved.Bounds = invalidBounds
+		}
+	case GracePeriodAnnotation:
+		s.GracePeriod = &GracePeriod{}
+		if replicas, start, valid := parseCountSince(text); valid {
+			s.GracePeriod = &GracePeriod{Replicas: replicas, Start: start}
+		}
+	case ScaleDownAnnotation:
+		if remaining, until, valid := parseCountSince(text); valid {
+			s.ScaleDown = &ScaleDown{Remaining: remaining, CreatedUntil: until}
+		}
+	case SchedulesAnnotation:
+		s.seen = decodeOrZero[seen](text)
+	case OpeningAnnotation:
+		s.opening = decodeOrZero[opening](text)
+	}
+}
+
+// encode returns the value of an annotation, or "" if it should be absent.
+func (s *State) encode(key string) string {
+	switch {
+	case key == clusterv1.AutoscalerMinSizeAnnotation:
+		return s.Bounds.Min
+	case key == clusterv1.AutoscalerMaxSizeAnnotation:
+		return s.Bounds.Max
+	case key == RecordAnnotation:
+		return s.Applied.String()
+	case key == SavedReplicasAnnotation && s.Saved.Replicas != nil:
+		return fmt.Sprint(*s.Saved.Replicas)
+	case key == SavedBoundsAnnotation && s.Saved.Bounds != nil:
+		return encodeJSON(s.Saved.Bounds)
+	case key == GracePeriodAnnotation && s.GracePeriod != nil:
+		return withSince(fmt.Sprint(s.GracePeriod.Replicas), s.GracePeriod.Start)
+	case key == ScaleDownAnnotation && s.ScaleDown != nil:
+		return withSince(fmt.Sprint(s.ScaleDown.Remaining), s.ScaleDown.CreatedUntil)
+	case key == SchedulesAnnotation && s.seen.exists():
+		return encodeJSON(s.seen)
+	case key == OpeningAnnotation && !s.opening.Until.IsZero():
+		return encodeJSON(s.opening)
+	}
+	return ""
+}
+
+// String formats the value as "3 pinned", "awake" or "2-20 since 2026-12-17T08:00:00Z".
+func (a Applied) String() string {
+	switch a.Mode {
+	case Sized:
+		return withSince(a.Size.String(), a.Since)
+	case Awake:
+		return withSince(awakeText, a.Since)
+	case Pinned:
+		return a.Size.String() + pinnedSuffix
+	}
+	return ""
+}
+
+func parseApplied(text string) Applied {
+	if replicas, pinned := strings.CutSuffix(text, pinnedSuffix); pinned {
+		size, _ := parseSize(replicas)
+		return Applied{Mode: Pinned, Size: size}
+	}
+	text, since := cutSince(text)
+	if text == awakeText {
+		return Applied{Mode: Awake, Since: since}
+	}
+	if size, valid := parseSize(text); valid {
+		return Applied{Mode: Sized, Size: size, Since: since}
+	}
+	return Applied{}
+}
+
+func parseCountSince(text string) (count int32, since time.Time, valid bool) {
+	text, since = cutSince(text)
+	count, valid = parseReplicas(text)
+	return count, since, valid
+}
+
+// cutSince splits off the time of a text such as "10 since 2026-12-17T08:00:00Z". It returns the whole text if
+// that has no valid time.
+func cutSince(text string) (string, time.Time) {
+	value, rest, _ := strings.Cut(text, sinceSeparator)
+	if since, err := time.Parse(time.RFC3339, rest); err == nil && withSince(value, since) == text {
+		return value, since
+	}
+	return text, time.Time{}
+}
+
+func withSince(value string, since time.Time) string {
+	if since.IsZero() {
+		return value
+	}
+	return value + sinceSeparator + since.UTC().Format(time.RFC3339)
+}
+
+func decodeOrZero[T any](text string) (value T) {
+	if json.Unmarshal([]byte(text), &value) != nil {
+		return *new(T)
+	}
+	return value
+}
+
+func encodeJSON(value any) string {
+	text, err := json.Marshal(value)
+	utilruntime.Must(err) // Strings, numbers and metav1 times can always be encoded.
+	return string(text)
+}

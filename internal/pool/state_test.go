@@ -1,0 +1,78 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package pool
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+var storedTexts = []string{
+	"", "3", "03", "-1", "3 pinned", "awake", "2-20 since 2026-12-17T08:00:00Z", "3 since 2026-12-17T08:00:00Z", "1 since noon",
+	"{}", `{"min":"1","max":"4"}`, `{"max": "many"}`, `{"stage":"Closing","pods":0}`, `{"schedules":[{"name":"a"}]}`, "null",
+}
+
+func FuzzStateKeepsTheTextOfUnchangedAnnotations(f *testing.F) {
+	for _, text := range storedTexts {
+		f.Add(text)
+	}
+	f.Fuzz(func(t *testing.T, text string) {
+		for _, key := range stateKeys {
+			p := officePool()
+			if p.GetAnnotations()[key] = text; key == SchedulesAnnotation {
+				p.SetAnnotations(p.State().Annotations())
+			}
+			NewWithT(t).Expect(p.State().Annotations()).To(Equal(p.GetAnnotations()))
+		}
+	})
+}
+
+func FuzzShutdownOfNeverForgetsATaint(f *testing.F) {
+	for _, text := range storedTexts {
+		f.Add(text)
+	}
+	f.Fuzz(func(t *testing.T, text string) {
+		g, machine := NewWithT(t), &metav1.ObjectMeta{Annotations: map[string]string{ShutdownAnnotation: text}}
+		state := ShutdownOf(machine)
+		g.Expect(state.Stage).NotTo(BeEmpty())
+		state.SetOn(machine)
+		g.Expect(ShutdownOf(machine)).To(Equal(state))
+	})
+}
+
+func TestStateReadsAndWritesTheReleasedFormats(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	for range 1000 {
+		g, p, n, at := NewWithT(t), officePool(), random.Int32N(1<<30), time.Unix(random.Int64N(1<<33), 0).UTC()
+		since := " since " + at.Format(time.RFC3339)
+		p.SetAnnotations(map[string]string{
+			RecordAnnotation: fmt.Sprint("0-", n, since), SavedReplicasAnnotation: fmt.Sprint(n), SavedBoundsAnnotation: `{"min":"1","max":"4"}`,
+			GracePeriodAnnotation: fmt.Sprint(n, since), ScaleDownAnnotation: fmt.Sprint(n, since),
+		})
+		state := State{
+			Applied: Applied{Sized, Size{Max: n, Bounds: true}, at}, Saved: Saved{&n, &Bounds{"1", "4"}},
+			GracePeriod: &GracePeriod{n, at}, ScaleDown: &ScaleDown{n, at},
+		}
+		g.Expect(p.State()).To(Equal(state))
+		g.Expect(state.Annotations()).To(Equal(p.GetAnnotations()))
+	}
+}
