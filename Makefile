@@ -101,7 +101,7 @@ TEST_PACKAGES := $(sort $(patsubst %/,%,$(dir $(shell find . \( -path ./bin -o -
 # Suites on real nodes, which need root.
 E2E_PACKAGES := $(filter ./test/e2e% ./test/harness/nodes,$(TEST_PACKAGES))
 # Tests that `make test` leaves out. They are slow, need Prometheus or a browser, or test our tooling.
-EXTRA_PACKAGES := $(addprefix ./test/integration/,crash outage noadmission scale kubeadm templates metrics release install move gitops migration embedding operations crash/pools) \
+EXTRA_PACKAGES := $(addprefix ./test/integration/,crash outage noadmission scale kubeadm templates metrics release install move gitops migration embedding sequences operations crash/pools) \
 	$(filter-out $(E2E_PACKAGES),$(filter ./hack/% ./test/harness/% ./test/infrastructure% ./test/alerts ./test/calendar,$(TEST_PACKAGES)))
 # Suites on real API servers.
 INTEGRATION_PACKAGES := $(filter-out $(EXTRA_PACKAGES),$(filter ./test/integration/%,$(TEST_PACKAGES)))
@@ -166,6 +166,16 @@ SCHEDULES ?= 100000
 .PHONY: test-schedules
 test-schedules: ## Compare random schedules with a reference implementation. SCHEDULES=1000000 sets the number
 	nice -n 19 $(GO_TEST) -count=1 -v -timeout 0 -run '^TestRandomSchedulesMatchOracle$$' ./internal/schedule -rapid.checks=$(SCHEDULES) $(GOTEST_ARGS)
+
+SEQUENCES ?= 100000
+REAL_SEQUENCES ?= 20
+
+.PHONY: test-sequences
+test-sequences: runner ## Search for violations of the guarantees with new seeds. SEQUENCES=1000 REAL_SEQUENCES=5 set the numbers
+	$(GO_TEST) -count=1 -v -timeout 0 -run '^TestSequences' ./test/sequences ./controllers/scheduledmachine ./controllers/internal/nodegate \
+		-rapid.checks=$(SEQUENCES) -rapid.seed=$$(date +%s)000000 $(GOTEST_ARGS)
+	$(GO_TEST) -count=1 -v -timeout 0 ./test/integration/sequences -sequences=$(REAL_SEQUENCES) -seed=$$RANDOM
+	$(GO_TEST) -count=1 -v -timeout 0 ./test/integration/nodegate -ginkgo.focus=Sequences
 
 REPEAT ?= 1
 

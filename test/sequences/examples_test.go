@@ -1,0 +1,206 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package sequences
+
+import (
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+)
+
+// The schedules of the examples. Every sequence starts at noon.
+var (
+	byDay, inTheEvening = allHours[0], allHours[1]
+
+	hibernation = spec{hours: byDay, outside: exactly(0)}
+	gone        = spec{}
+)
+
+func sized(h hours, inside Size) spec { return spec{hours: h, inside: inside, outside: exactly(0)} }
+
+func (s spec) withGracePeriod() spec {
+	s.grace, s.whenIdle = true, true
+	return s
+}
+
+// settled returns a pool that has had its schedules for an hour.
+func settled(replicas int32, bounds Size, schedules ...spec) *Sequence {
+	s := newSequence(replicas, bounds)
+	for slot, one := range schedules {
+		s.apply(write{slot, one})
+	}
+	s.waitUntil("13:00:00")
+	return s
+}
+
+func (s *Sequence) waitUntil(timeOfDay string) {
+	t, err := time.Parse(time.DateTime, s.setup().Now.Format("2006-01-02 ")+timeOfDay)
+	utilruntime.Must(err)
+	s.wait((t.Sub(s.setup().Now) + 24*time.Hour) % (24 * time.Hour))
+}
+
+// expectSizes waits for another hour, checks the guarantees, and compares all changes of the pool's size.
+func expectSizes(t *testing.T, s *Sequence, want ...string) (warnings []string) {
+	t.Helper()
+	s.wait(time.Hour)
+	trace := verify(t, t, s)
+	var changes []string
+	for i, m := range trace[1:] {
+		if warnings = append(warnings, m.Warnings...); m.size() != trace[i].size() {
+			changes = append(changes, m.Now.Format("15:04:05 ")+m.size())
+		}
+	}
+	NewWithT(t).Expect(changes).To(Equal(want), trace.String())
+	return warnings
+}
+
+func TestPoolKeepsItsMachinesIfTheInactiveScheduleArrivesFirst(t *testing.T) {
+	expectSizes(t, settled(3, Size{}, sized(inTheEvening, exactly(6)), sized(byDay, exactly(3))))
+}
+
+func TestPoolKeepsItsMachinesWhileItsSchedulesChange(t *testing.T) {
+	large, small := sized(byDay, exactly(3)), sized(byDay, exactly(1))
+	disabled := func(s spec) spec { s.disabled = true; return s }
+	for name, change := range map[string]func(*Sequence){
+		"both are deleted":          func(s *Sequence) { s.apply(write{0, gone}, write{1, gone}) },
+		"both are disabled":         func(s *Sequence) { s.apply(write{0, disabled(large)}, write{1, disabled(small)}) },
+		"both are restored":         (*Sequence).restore,
+		"the larger one is renamed": func(s *Sequence) { s.apply(write{0, gone}, write{2, large}) },
+		"the smaller one is stopped during the rename": func(s *Sequence) {
+			s.apply(write{0, gone})
+			s.override(1, false, time.Hour)
+			s.apply(write{2, large})
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := settled(3, Size{}, large, small)
+			change(s)
+			expectSizes(t, s)
+		})
+	}
+}
+
+func TestPoolKeepsItsMachinesIfTheNextShiftIsRenamedAtTheTransition(t *testing.T) {
+	late := sized(inTheEvening, exactly(3))
+	s := settled(3, Size{}, sized(byDay, exactly(3)), late)
+	s.waitUntil("17:59:58")
+	s.apply(write{1, gone}, write{2, late})
+	expectSizes(t, s)
+}
+
+func TestDeletedScheduleShrinksThePoolAfterTheSettlingTimeAndItsGracePeriod(t *testing.T) {
+	s := settled(4, Size{}, sized(byDay, exactly(4)).withGracePeriod(), sized(byDay, exactly(1)))
+	s.apply(write{0, gone})
+	s.toggleManager()
+	s.toggleManager()
+	s.waitUntil("18:00:00")
+	expectSizes(t, s, "13:31:00 1", "18:00:00 0")
+}
+
+func TestGrowthOverridesAndTransitionsDoNotWaitForTheSettlingTime(t *testing.T) {
+	s := settled(1, Size{})
+	s.apply(write{0, sized(byDay, exactly(3))})
+	s.override(0, false, time.Hour)
+	s.waitUntil("17:59:50")
+	s.apply(write{0, sized(byDay, exactly(4))})
+	expectSizes(t, s, "13:00:00 3", "13:00:03 0", "14:00:03 3", "17:59:50 4", "18:00:00 0")
+}
+
+func TestHibernatedPoolStaysAtZeroWhileItsScheduleIsRenamed(t *testing.T) {
+	s := settled(2, Size{}, hibernation)
+	s.waitUntil("23:00:00")
+	s.apply(write{0, gone}, write{1, hibernation})
+	s.waitUntil("08:00:00")
+	expectSizes(t, s, "18:00:00 0", "08:00:00 2")
+}
+
+func TestOwnSizeReturnsWhenASupersedingScheduleIsDeleted(t *testing.T) {
+	s := settled(3, Size{}, hibernation, sized(inTheEvening, exactly(6)))
+	s.apply(write{1, gone})
+	NewWithT(t).Expect(expectSizes(t, s, "12:01:03 0", "13:01:00 3")).To(ContainElement(pool.HibernationSupersededReason))
+}
+
+func TestScheduleWithoutOutsideOnlyRaisesThePool(t *testing.T) {
+	s := settled(3, Size{}, hibernation, spec{hours: hours{15, 16}, inside: exactly(6)}, spec{hours: hours{20, 21}, inside: exactly(2)})
+	s.waitUntil("08:00:00")
+	NewWithT(t).Expect(expectSizes(t, s, "15:00:00 6", "16:00:00 3", "18:00:00 0", "20:00:00 2", "21:00:00 0", "08:00:00 3")).To(BeEmpty())
+}
+
+func TestWakingKeepsTheReplicasAndTheMaximumThatAUserRaisedAtNight(t *testing.T) {
+	s := settled(1, between(1, 2), hibernation)
+	s.waitUntil("23:00:00")
+	s.do("raise the maximum").maximum = exactly(9)
+	s.scale(3)
+	s.waitUntil("08:00:00")
+	expectSizes(t, s, "18:00:00 0 in 0-0", "23:00:00 0 in 0-9", "23:00:00 3 in 0-9", "08:00:00 3 in 1-9")
+}
+
+func TestDeletingTheLastScheduleRestoresTheBoundsAndKeepsTheReplicas(t *testing.T) {
+	s := settled(1, between(1, 2), sized(byDay, between(3, 6)))
+	s.apply(write{0, gone})
+	NewWithT(t).Expect(expectSizes(t, s, "12:00:00 3 in 3-6", "13:01:00 3 in 1-2")).To(ConsistOf(pool.AboveMaximumEvent))
+}
+
+func TestDeletingTheLastScheduleAtNightWarnsThatThePoolStaysEmpty(t *testing.T) {
+	s := settled(1, Size{}, sized(inTheEvening, exactly(1)))
+	s.apply(write{0, gone})
+	NewWithT(t).Expect(expectSizes(t, s, "12:01:00 0")).To(ConsistOf(pool.LeftEmptyEvent))
+}
+
+func TestStopRemovesMachinesThatWereAddedAtNightButARestoreDoesNot(t *testing.T) {
+	s := settled(3, Size{}, sized(byDay, exactly(3)))
+	s.waitUntil("20:00:00")
+	s.scale(2)
+	s.wait(time.Hour)
+	s.override(0, false, 2*time.Hour)
+	s.scale(1)
+	s.restore()
+	s.waitUntil("08:00:00")
+	expectSizes(t, s, "18:00:00 0", "20:00:00 2", "21:00:00 0", "21:00:00 1", "08:00:00 3")
+}
+
+func TestMaximumIsHeldUntilTheFirstNodesAreReadyOrTheDeadlinePasses(t *testing.T) {
+	for boot, end := range map[time.Duration]string{5 * time.Minute: "18:05:00", time.Hour: "18:20:00"} {
+		s := settled(0, Size{}, sized(inTheEvening, between(2, 5)))
+		s.do("keep hosts from booting").noBoots = true
+		s.wait(5*time.Hour + boot)
+		s.do("let hosts boot").noBoots = false
+		expectSizes(t, s, "18:00:00 2 in 2-2", end+" 2 in 2-5")
+	}
+}
+
+func TestPauseKeepsNodesClosedDuringTheGracePeriod(t *testing.T) {
+	s := settled(3, Size{}, hibernation.withGracePeriod())
+	s.waitUntil("18:05:00")
+	s.togglePause(0)
+	s.wait(time.Hour)
+	trace := verify(t, t, s)
+	NewWithT(t).Expect(trace[len(trace)-1].ClosedNodes).To(BeEquivalentTo(3))
+}
+
+func TestGracePeriodStartsAgainAfterAMissingSharedScheduleReopenedTheNodes(t *testing.T) {
+	s := settled(3, Size{}, spec{shared: true, outside: exactly(0)}.withGracePeriod())
+	s.waitUntil("18:05:00")
+	s.do("delete the SharedSchedule").sharedHours = hours{}
+	s.wait(time.Hour)
+	s.do("apply the SharedSchedule").sharedHours = byDay
+	expectSizes(t, s, "19:35:00 0")
+}

@@ -1,0 +1,180 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package sequences
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+)
+
+// check finds a violation of one guarantee in docs/guarantees.md. It returns "" if there is none.
+type check struct {
+	guarantee string
+	find      func(*history) string
+}
+
+// stepChecks run after every action and timer. atRestChecks run when nothing has happened for restTime.
+var (
+	stepChecks = []check{
+		{"no accidental removal", noAccidentalRemoval},
+		{"work is protected", workIsProtected},
+		{"sizes are not lost", noOutdatedSize},
+		{"it converges", transitionsDoNotWait},
+	}
+	atRestChecks = []check{
+		{"sizes are not lost", sizesAreNotLost},
+		{"it converges", itConverges},
+		{"status is true", statusIsTrue},
+		{"the preview is true", previewIsTrue},
+	}
+)
+
+// allows reports whether a wish lets the manager shrink the pool to the given replicas.
+func (h *history) allows(w wish, replicas int32) bool {
+	return w.scheduled && replicas >= w.size.Max && (!w.own || h.raised && replicas >= h.ownMin)
+}
+
+func noAccidentalRemoval(h *history) string {
+	from, to := h.startingReplicas(), h.now.Replicas
+	lost := len(slices.DeleteFunc(h.removed(), func(m machine) bool { return m.outdated || h.now.event == rollOut }))
+	wasIntended := slices.ContainsFunc(h.intended, func(s Setup) bool {
+		s.Now = h.now.Now
+		return h.allows(s.wish(), to)
+	})
+	switch {
+	case lost > max(len(h.before.running())-int(min(from, to)), 0):
+		return "a Machine was replaced"
+	case to >= from:
+		return ""
+	case h.wish.frozen:
+		return "the pool shrank while a schedule was paused or could not be evaluated"
+	case !h.wish.scheduled:
+		return "the pool shrank without a schedule"
+	case h.wish.own && !h.allows(h.wish, to):
+		return "the pool shrank when it returned to its own size"
+	case !h.allows(h.wish, to):
+		return "the pool shrank below its scheduled size"
+	case !h.hasCause:
+		return "the pool shrank without a transition, an override or an edit"
+	case !h.isSettled() && !wasIntended && !h.overridden:
+		return "the pool shrank before its schedules had settled"
+	}
+	return ""
+}
+
+func workIsProtected(h *history) string {
+	if h.now.isPaused() && h.before.ClosedNodes != h.now.ClosedNodes {
+		return "a pause changed which Nodes accept Pods"
+	}
+	shrank := h.now.Replicas < h.startingReplicas()
+	for _, m := range h.before.machines {
+		gone := !slices.ContainsFunc(h.now.machines, func(other machine) bool { return other.uid == m.uid })
+		since, bySchedule := h.removedAt[m.uid]
+		if m.terminating && gone && h.now.drainsBlocked && (!bySchedule && !shrank || h.now.Now.Sub(since) < drainTimeout) {
+			return "a drain was ended early, or for a Machine that the schedule did not remove"
+		}
+	}
+	enabled := h.now.enabled()
+	hasGrace := slices.Contains(h.hadGrace[:], true) || slices.ContainsFunc(enabled[:], func(s spec) bool { return s.grace })
+	wasBusy := h.now.Busy && h.now.event != finishPod && h.before.ReadyNodes >= h.startingReplicas() && slices.ContainsFunc(h.removed(), func(m machine) bool { return !m.idle })
+	if shrank && wasBusy && hasGrace && !h.now.scale.Set && h.now.Now.Sub(h.tooLargeSince) < gracePeriod {
+		return "a busy Machine was removed before the end of its grace period"
+	}
+	return ""
+}
+
+func noOutdatedSize(h *history) string {
+	if h.now.Replicas > max(h.ownMax, h.wish.size.Min, h.ownBounds.Min) {
+		return "the pool grew to a size that is neither scheduled nor its own"
+	}
+	return ""
+}
+
+func transitionsDoNotWait(h *history) string {
+	enabled := h.now.enabled()
+	hasGrace := slices.ContainsFunc(enabled[:], func(s spec) bool { return s.grace }) || h.now.Scheduled == pool.GracePeriodReason
+	switch {
+	case h.wish.frozen || h.scaledByHand:
+	case !h.wish.explicit && slices.ContainsFunc(h.intended, func(s Setup) bool { return s.wish().explicit }):
+	case h.now.Replicas < h.wish.size.Min:
+		return "growth waits"
+	case !h.wish.own && !h.raised && !hasGrace && h.now.Replicas > h.wish.size.Max && h.now.Now.Sub(h.runningSince) >= SettlingTime:
+		return "a scale-down waits although the schedules have settled"
+	}
+	return ""
+}
+
+func sizesAreNotLost(h *history) string {
+	switch {
+	case !h.wish.own:
+	case h.now.Replicas < h.ownMin:
+		return fmt.Sprintf("the pool has not returned to its own size of %d", h.ownMin)
+	case h.ownBounds.Set && h.now.Bounds.Max < h.ownBounds.Max:
+		return "the pool has not returned to its own bounds of " + h.ownBounds.String()
+	}
+	return ""
+}
+
+func itConverges(h *history) string {
+	size := h.wish.size
+	switch {
+	case h.now.ClosedNodes > 0:
+		return "a Node stays closed"
+	case h.wish.own || h.scaledByHand:
+	case h.now.Replicas < size.Min, h.now.Replicas > size.Max && !h.wish.raised:
+		return "the pool does not have its scheduled size of " + size.String()
+	case size.Bounds && h.now.Bounds != size && !h.wish.raised:
+		return "the pool does not have its scheduled bounds of " + size.String()
+	}
+	return ""
+}
+
+func statusIsTrue(h *history) string {
+	enabled := h.now.enabled()
+	stuck := slices.ContainsFunc(h.now.machines, func(m machine) bool {
+		_, bySchedule := h.removedAt[m.uid]
+		return m.terminating && (bySchedule || h.now.Replicas == 0)
+	})
+	for slot, ready := range h.now.Ready {
+		hibernationIsActive := h.wish.own && h.wish.active[slot] && !enabled[slot].inside.Set
+		tooFew := h.now.ReadyNodes < h.wish.size.Min || hibernationIsActive && h.now.ReadyNodes == 0 && !h.now.Bounds.Set
+		healthy := h.now.ReadyNodes == h.now.Replicas && h.now.Replicas >= h.now.Bounds.Min && (h.now.Replicas > 0 || !h.wish.own)
+		switch {
+		case enabled[slot].hours == hours{}, stuck && ready == "False/"+v1alpha1.HostNotDeletedReason:
+		case tooFew:
+			if ready != "False/"+v1alpha1.NodeMissingReason || !h.warned {
+				return "Nodes are missing without a Warning, and Ready is " + ready
+			}
+		case !h.wish.own && h.now.Replicas > h.wish.size.Max && ready == "True/"+v1alpha1.PoolAtSizeReason:
+			return "the pool is larger than scheduled, but Ready is " + ready
+		case healthy && !h.wish.raised && !strings.HasPrefix(ready, "True/"):
+			return "the pool has its Nodes, but Ready is " + ready
+		}
+	}
+	return ""
+}
+
+func previewIsTrue(h *history) string {
+	if h.predicted != "" && h.predicted != h.now.size() {
+		return "the pool does not have the predicted size of " + h.predicted
+	}
+	return ""
+}

@@ -1,0 +1,201 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package sequences
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+// restTime is the time after which the pool must have reached its size, and status must report any problem.
+const restTime = SettlingTime + gracePeriod + 21*time.Minute
+
+// history is what a user who watches the pool knows at one moment.
+type history struct {
+	before, now Moment
+	wish        wish
+
+	// edited is the time of the last change to the schedules, and disturbed of any action or transition.
+	edited, disturbed time.Time
+	// runningSince is the time since which the manager could act on the current schedules.
+	runningSince time.Time
+	// intended holds the setups that users left unchanged for the settling time, and that the pool may still follow.
+	intended []Setup
+	// overridden is true if an override changed since the schedules last settled.
+	overridden bool
+	// hasCause is true from a transition, override or edit until the pool is at rest.
+	hasCause bool
+	// predicted is the result of a preview after which nothing else has happened.
+	predicted string
+	// warned is true if a Warning has reported missing Nodes.
+	warned bool
+	// scaledByHand is true from manual scaling until a transition changes the scheduled size.
+	scaledByHand bool
+
+	// The pool's own size is between ownMin and ownMax. raised is true if a schedule without outside may have
+	// added Machines to it.
+	ownMin, ownMax int32
+	ownBounds      Size
+	raised         bool
+
+	// tooLargeSince is the time since which the pool has had more replicas than its schedules want. hadGrace
+	// marks the schedules that have had a grace period ever since, even if they were removed.
+	tooLargeSince time.Time
+	hadGrace      [slots]bool
+	// removedAt holds the time at which the schedule removed each Machine.
+	removedAt map[types.UID]time.Time
+}
+
+// Check returns the first violation of a guarantee, with the steps that led to it.
+func (trace Trace) Check() error {
+	first := trace[0]
+	h := &history{now: first, wish: first.wish(), removedAt: map[types.UID]time.Time{}}
+	for i := 1; i < len(trace); i++ {
+		next := trace[i]
+		atRest := !h.wish.frozen && next.Now.Sub(h.disturbed) >= restTime
+		if atRest {
+			if err := h.check(atRestChecks); err != nil {
+				return fmt.Errorf("%w until %s, after these steps:\n%s", err, next.Now.Format("Mon 15:04:05"), trace[:i])
+			}
+			h.rest()
+		}
+		h.advance(next, atRest)
+		if err := h.check(stepChecks); err != nil {
+			return fmt.Errorf("%w, after these steps:\n%s", err, trace[:i+1])
+		}
+		h.noteResult()
+	}
+	return nil
+}
+
+func (h *history) check(checks []check) error {
+	for _, c := range checks {
+		if violation := c.find(h); violation != "" {
+			return fmt.Errorf("%s: %s", c.guarantee, violation)
+		}
+	}
+	return nil
+}
+
+// rest forgets the changes that have had their effect.
+func (h *history) rest() {
+	h.hasCause = false
+	if h.wish.own && !h.wish.raised {
+		h.ownMin, h.ownMax, h.ownBounds, h.raised = h.now.Replicas, h.now.Replicas, h.now.Bounds, false
+	}
+}
+
+// advance records an action, but not yet its result.
+func (h *history) advance(next Moment, wasAtRest bool) {
+	previous := h.wish
+	h.before, h.now, h.wish = h.now, next, next.wish()
+	if !previous.frozen && next.Now.Sub(h.runningSince) >= SettlingTime {
+		h.intended, h.overridden = nil, false
+	}
+	settled := h.isSettled()
+	if settled && previous.scheduled && !previous.usesOwn {
+		h.ownMin = 0 // Schedules with both sizes have replaced the pool's own size.
+	}
+	edited := next.enabled() != h.before.enabled()
+	if edited {
+		if h.edited = next.Now; settled {
+			h.intended = append(h.intended, h.before.Setup)
+		}
+	}
+	if edited || previous.frozen {
+		h.runningSince = next.Now
+	}
+	overridden := !edited && next.overrides != h.before.overrides
+	transition := h.wish.active != previous.active || next.Text == "" && h.wish.frozen != previous.frozen
+	h.overridden, h.hasCause = h.overridden || overridden, h.hasCause || edited || overridden || transition
+	if next.Text != "" || transition {
+		h.disturbed, h.predicted = next.Now, next.predicted
+	}
+	h.raised = h.raised || h.wish.raised
+	switch {
+	case next.scale.Set:
+		if h.scaledByHand, h.ownMax = true, max(h.ownMax, next.scale.Min); h.wish.own || !wasAtRest {
+			h.ownMin = min(h.ownMin, next.scale.Min)
+		}
+	case next.maximum.Set:
+		h.scaledByHand = true
+	case wasAtRest && !edited && !h.wish.frozen && !h.wish.raised && !h.wish.own && (previous.own && !previous.raised || !previous.own && h.wish.size != previous.size):
+		h.scaledByHand = false
+	}
+	h.trackGracePeriod()
+}
+
+func (h *history) isSettled() bool { return h.now.Now.Sub(h.edited) >= SettlingTime }
+
+func (h *history) trackGracePeriod() {
+	tooLarge := h.startingReplicas() > h.wish.size.Max && (!h.wish.own || h.raised)
+	switch {
+	case tooLarge && h.tooLargeSince.IsZero():
+		h.tooLargeSince = h.now.Now
+		for slot, s := range h.before.enabled() {
+			h.hadGrace[slot] = s.grace && !h.before.wish().frozen && !h.wish.own
+		}
+	case !tooLarge && len(h.intended) == 0 && !h.wish.frozen && !h.now.scale.Set:
+		h.tooLargeSince = time.Time{}
+	}
+	for slot, s := range h.now.enabled() {
+		h.hadGrace[slot] = h.hadGrace[slot] && (s.grace || !s.exists() && !h.scaledByHand)
+	}
+}
+
+// startingReplicas returns the replicas before the manager reacted to the action.
+func (h *history) startingReplicas() int32 {
+	if h.now.scale.Set {
+		return h.now.scale.Min
+	}
+	return h.before.Replicas
+}
+
+// removed returns the Machines whose deletion began with the action.
+func (h *history) removed() (removed []machine) {
+	running := h.now.running()
+	for _, m := range h.before.machines {
+		if !m.terminating && !slices.Contains(running, m.uid) {
+			removed = append(removed, m)
+		}
+	}
+	return removed
+}
+
+func (h *history) noteResult() {
+	h.warned = h.warned || slices.Contains(h.now.Warnings, v1alpha1.NodeMissingReason)
+	h.ownMax = max(h.ownMax, h.now.Replicas, h.now.Bounds.Min)
+	if h.now.Replicas < h.startingReplicas() {
+		// A Machine that was already draining is also beyond the scheduled size.
+		for _, m := range h.now.machines {
+			if _, found := h.removedAt[m.uid]; m.terminating && !found {
+				h.removedAt[m.uid] = time.Time{}
+			}
+		}
+		for _, m := range h.removed() {
+			h.removedAt[m.uid] = h.now.Now
+		}
+		if h.now.Replicas <= h.wish.size.Max {
+			h.tooLargeSince = time.Time{}
+		}
+	}
+}

@@ -1,0 +1,191 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package sequences
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/go-logr/logr"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/tools/record"
+	"k8s.io/utils/clock"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaling"
+	poolstatus "github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/status"
+)
+
+// modelName is the name of the model's Cluster and pool.
+const modelName = "workers"
+
+// model runs the production controllers that scale a pool and report its status, one reconcile at a time.
+type model struct {
+	*store
+	user             User
+	scaler, reporter reconcile.Reconciler
+	events           *record.FakeRecorder
+	setup            Setup
+	// timers holds the times at which reconciles are due, by object name.
+	timers map[string]time.Time
+	// closedAt holds the time at which each Node got the closing taint.
+	closedAt map[string]time.Time
+	// statusDue is true if a change has not been reported yet. That waits while statusLags is true.
+	statusDue, statusLags bool
+	trace                 Trace
+}
+
+// Run runs a sequence on the model. It returns an error if a controller fails or never stops writing.
+func (s *Sequence) Run(t *testing.T) (trace Trace, err error) {
+	synctest.Test(t, func(t *testing.T) {
+		ctx, m := ctrl.LoggerInto(t.Context(), logr.Discard()), newModel(s)
+		for i, a := range s.Actions {
+			for due := m.nextTimer(a.Now); err == nil && due.Before(a.Now); due = m.nextTimer(a.Now) {
+				timer := Action{Setup: m.setup}
+				timer.Now = due
+				err = m.perform(ctx, timer)
+			}
+			m.statusLags = s.lazyStatus && i+1 < len(s.Actions) && s.Actions[i+1].Now.Sub(a.Now) < time.Minute
+			if err == nil {
+				err = m.perform(ctx, a)
+			}
+		}
+		trace = m.trace
+	})
+	return trace, err
+}
+
+func newModel(s *Sequence) *model {
+	m := &model{store: &store{}, events: record.NewFakeRecorder(100), timers: map[string]time.Time{}, closedAt: map[string]time.Time{}}
+	m.user = User{Client: m.store, Namespace: metav1.NamespaceDefault, Cluster: modelName, Pool: modelName}
+	cluster, md := &clusterv1.Cluster{ObjectMeta: m.user.named(modelName)}, &clusterv1.MachineDeployment{ObjectMeta: m.user.named(modelName)}
+	cluster.Spec.Topology.Workers.MachineDeployments = []clusterv1.MachineDeploymentTopology{{Name: modelName}}
+	md.Labels = map[string]string{clusterv1.ClusterTopologyOwnedLabel: "", clusterv1.ClusterTopologyMachineDeploymentNameLabel: modelName}
+	md.Annotations, md.Spec.ClusterName, md.Spec.Replicas = s.Bounds.Annotations(), modelName, new(s.Replicas)
+	m.put(cluster)
+	m.put(md)
+	m.restartManager()
+	return m
+}
+
+func (m *model) restartManager() {
+	clear(m.timers)
+	m.scaler = &scaling.Reconciler{Client: m.store, Recorder: m.events, Clock: clock.RealClock{}, ScheduledPools: true, SettlingTime: SettlingTime}
+	m.reporter = &poolstatus.Reconciler{
+		Client: m.store, Recorder: m.events, Clock: clock.RealClock{}, VariableEnabled: true,
+		WhyUnschedulable: func(context.Context, client.ObjectKey, string) (string, bool) { return "", true },
+	}
+}
+
+// nextTimer returns the earliest timer, or limit if none is due before then.
+func (m *model) nextTimer(limit time.Time) time.Time {
+	for _, due := range m.timers {
+		if due.Before(limit) && due.After(m.setup.Now) {
+			limit = due
+		}
+	}
+	return limit
+}
+
+// perform advances the clock of the synctest bubble, performs an action, and records the result.
+func (m *model) perform(ctx context.Context, a Action) error {
+	<-time.After(time.Until(a.Now))
+	err := m.user.Perform(ctx, m.setup, a)
+	if m.setup = a.Setup; a.ManagerDown {
+		m.restartManager()
+	}
+	m.inject(a.event)
+	if a.event == readStale && !a.ManagerDown {
+		m.stale = m.previous
+		err = errors.Join(err, m.reconcile(ctx, m.scaler, modelName, true))
+	}
+	err = errors.Join(err, m.converge(ctx, a.Text != ""))
+	seen, readErr := m.user.Observe(ctx)
+	for len(m.events.Events) > 0 {
+		if words := strings.SplitN(<-m.events.Events, " ", 3); words[0] == corev1.EventTypeWarning {
+			seen.Warnings = append(seen.Warnings, words[1])
+		}
+	}
+	moment := Moment{Action: a, Snapshot: seen, Annotations: m.pool().Annotations}
+	if a.event == predict && err == nil {
+		moment.predicted, err = m.predictSize(ctx)
+	}
+	m.trace = append(m.trace, moment)
+	return errors.Join(err, readErr)
+}
+
+// converge runs the controllers until none of them writes. As in a real manager, a controller runs only after a
+// change or when its timer is due.
+func (m *model) converge(ctx context.Context, changed bool) error {
+	delete(m.timers, nodeTimer)
+	for range 40 {
+		before, objects := m.version, len(m.objects)
+		if err := m.reconcile(ctx, m.scaler, modelName, changed); err != nil {
+			return err
+		}
+		for version := 0; version != m.version; m.runClusterAPI() {
+			version = m.version
+		}
+		if m.statusDue, changed = m.statusDue || changed, m.version != before; changed {
+			continue
+		}
+		if m.statusLags {
+			return nil
+		}
+		for _, sp := range all[*v1alpha1.ScheduledPool](m.store) {
+			if err := m.reconcile(ctx, m.reporter, sp.Name, m.statusDue); err != nil {
+				return err
+			}
+		}
+		if m.statusDue, changed = m.version != before, len(m.objects) != objects; !m.statusDue {
+			return nil
+		}
+	}
+	return errors.New("the manager does not stop writing")
+}
+
+func (m *model) reconcile(ctx context.Context, r reconcile.Reconciler, name string, triggered bool) error {
+	if due, found := m.timers[name]; m.setup.ManagerDown || !triggered && (!found || due.After(m.setup.Now)) {
+		return nil
+	}
+	result, err := r.Reconcile(ctx, ctrl.Request{NamespacedName: client.ObjectKey{Namespace: m.user.Namespace, Name: name}})
+	if errors.Is(err, errInjected) {
+		return m.reconcile(ctx, r, name, true)
+	}
+	if delete(m.timers, name); result.RequeueAfter > 0 {
+		m.timers[name] = m.setup.Now.Add(result.RequeueAfter)
+	}
+	return err
+}
+
+// predictSize computes the resulting size in the same way as the kubectl plugin.
+func (m *model) predictSize(ctx context.Context) (string, error) {
+	d, err := (&pool.Evaluator{Reader: m.store, Now: m.setup.Now}).Decide(ctx, pool.Of(m.pool()))
+	result := d.Result()
+	bounds, valid := result.Bounds.Size()
+	return Summary{Replicas: result.Replicas, Bounds: Size{Min: bounds.Min, Max: bounds.Max, Set: valid, Bounds: true}}.size(), err
+}

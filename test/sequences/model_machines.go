@@ -1,0 +1,159 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package sequences
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+)
+
+// A Node's Pods are first counted idleDelay after it is closed. nodeTimer names the timer for that.
+const idleDelay, nodeTimer = 10 * time.Second, "nodes"
+
+func (m *model) machines() []*clusterv1.Machine { return all[*clusterv1.Machine](m.store) }
+
+func (m *model) edit(stored *clusterv1.Machine, change func(*clusterv1.Machine)) {
+	updated := stored.DeepCopy()
+	change(updated)
+	m.put(updated)
+}
+
+// inject causes an event that only the model supports.
+func (m *model) inject(e event) {
+	m.failNext = m.failNext || e == failWrite
+	for _, stored := range m.machines() {
+		switch {
+		case e == rollOut:
+			m.edit(stored, func(o *clusterv1.Machine) { o.Annotations[outdatedAnnotation] = "true" })
+		case e == finishPod && stored.Annotations[idleAnnotation] == "":
+			m.edit(stored, func(o *clusterv1.Machine) { o.Annotations[idleAnnotation] = "true" })
+			return
+		}
+	}
+}
+
+// runClusterAPI takes one step toward the pool's replicas. Hosts boot and drains end at once, unless the setup
+// blocks them. A terminating Machine counts as a replica, unless a rollout replaces it.
+func (m *model) runClusterAPI() {
+	if m.setup.clusterPaused {
+		return
+	}
+	for _, stored := range m.machines() {
+		m.advance(stored)
+	}
+	var running []*clusterv1.Machine
+	var current, ready int32
+	rollingOut, md := metav1.ConditionFalse, m.pool()
+	for _, o := range m.machines() {
+		if o.Annotations[outdatedAnnotation] == "" {
+			current++
+		} else {
+			rollingOut = metav1.ConditionTrue
+		}
+		if o.DeletionTimestamp == nil {
+			running = append(running, o)
+			if o.Status.NodeRef.IsDefined() {
+				ready++
+			}
+		}
+	}
+	for ; current < *md.Spec.Replicas; current++ {
+		o := &clusterv1.Machine{ObjectMeta: m.user.named(fmt.Sprintf("machine-%04d", m.version))}
+		o.Annotations = map[string]string{}
+		m.put(o)
+	}
+	slices.Reverse(running)
+	slices.SortStableFunc(running, func(a, b *clusterv1.Machine) int { return deletionPriority(b) - deletionPriority(a) })
+	for _, o := range running[:max(len(running)-int(*md.Spec.Replicas), 0)] {
+		m.edit(o, startDrain)
+	}
+	if ptr.Deref(md.Status.ReadyReplicas, 0) != ready || conditions.IsTrue(md, clusterv1.RollingOutCondition) != (rollingOut == metav1.ConditionTrue) {
+		md = md.DeepCopy()
+		md.Status.ReadyReplicas = &ready
+		conditions.Set(md, metav1.Condition{Type: clusterv1.RollingOutCondition, Status: rollingOut})
+		m.put(md)
+	}
+}
+
+func deletionPriority(o *clusterv1.Machine) int {
+	switch {
+	case o.Annotations[outdatedAnnotation] != "":
+		return 2
+	case o.Annotations[clusterv1.DeleteMachineAnnotation] != "":
+		return 1
+	}
+	return 0
+}
+
+func startDrain(o *clusterv1.Machine) {
+	o.DeletionTimestamp, o.Status.Deletion = new(metav1.Now()), &clusterv1.MachineDeletionStatus{NodeDrainStartTime: metav1.Now()}
+	conditions.Set(o, metav1.Condition{Type: clusterv1.MachineDeletingCondition, Status: metav1.ConditionTrue, Reason: clusterv1.MachineDeletingDrainingNodeReason})
+}
+
+// advance boots a Machine, finishes its deletion, or performs a stage of shutdownWhenIdle on its Node.
+func (m *model) advance(o *clusterv1.Machine) {
+	hasNode := o.Status.NodeRef.IsDefined()
+	switch {
+	case o.DeletionTimestamp != nil:
+		if !hasNode || !m.setup.drainsBlocked || o.Annotations[clusterv1.ExcludeNodeDrainingAnnotation] != "" {
+			m.remove(o)
+		}
+	case !hasNode && !m.setup.noBoots:
+		m.edit(o, func(o *clusterv1.Machine) {
+			o.Status.NodeRef.Name = o.Name
+			conditions.Set(o, metav1.Condition{Type: clusterv1.MachineReadyCondition, Status: metav1.ConditionTrue})
+		})
+	case !m.setup.ManagerDown:
+		m.advanceShutdown(o)
+	}
+}
+
+func (m *model) advanceShutdown(o *clusterv1.Machine) {
+	state, pods := pool.ShutdownOf(o), int32(0)
+	if m.setup.Busy && o.Annotations[idleAnnotation] == "" {
+		pods = 1
+	}
+	switch state.Stage {
+	case pool.Reopening:
+		delete(m.closedAt, o.Name)
+		state = pool.Shutdown{}
+	case pool.Closing:
+		m.closedAt[o.Name] = cmp.Or(m.closedAt[o.Name], m.setup.Now)
+		if due := m.closedAt[o.Name].Add(idleDelay); m.setup.Now.Before(due) {
+			if other, found := m.timers[nodeTimer]; !found || due.Before(other) {
+				m.timers[nodeTimer] = due
+			}
+			return
+		}
+	case pool.Counting:
+	default:
+		return
+	}
+	if !ptr.Equal(state.Pods, &pods) {
+		state.Pods = &pods
+		m.edit(o, func(o *clusterv1.Machine) { state.SetOn(&o.ObjectMeta) })
+	}
+}

@@ -1,0 +1,62 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package sequences
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+	"pgregory.net/rapid"
+)
+
+func TestSequencesOfWritesHaveTheSameResultInAnyOrder(t *testing.T) {
+	rapid.Check(t, func(rt *rapid.T) {
+		g := generator{newSequence(rapid.Int32Range(1, 3).Draw(rt, "replicas"), anyBounds.Draw(rt, "bounds")), true}
+		g.changeSchedules(rt)
+		g.wait(rapid.SampledFrom([]time.Duration{time.Hour, 7 * time.Hour, 12 * time.Hour}).Draw(rt, "wait"))
+		if sometimes.Draw(rt, "scale") {
+			g.scale(5)
+		}
+		batch := g.batch(rt)
+		first, firstTrace := resultOf(t, rt, *g.Sequence, batch)
+		// A hibernation schedule can grow the pool before the schedule that supersedes it arrives.
+		if !g.setup().wish().explicit && firstTrace[len(firstTrace)-1].wish().explicit && slices.ContainsFunc(batch, func(w write) bool { return w.spec.exists() && !w.spec.inside.Set }) {
+			return
+		}
+		slices.Reverse(batch)
+		if second, secondTrace := resultOf(t, rt, *g.Sequence, batch); first != second {
+			rt.Fatalf("order does not matter: the result is %s after:\n%s\nbut %s after:\n%s", first, firstTrace, second, secondTrace)
+		}
+	})
+}
+
+// resultOf applies a batch, and describes the size of the pool and which of its Machines survive.
+func resultOf(t *testing.T, report rapid.TB, s Sequence, batch []write) (string, Trace) {
+	const marker = "apply one file"
+	s.Actions, s.lazyStatus = slices.Clone(s.Actions), true
+	s.do(marker)
+	s.apply(batch...)
+	s.do("preview the pool").event = predict
+	s.wait(restTime)
+	trace := verify(t, report, &s)
+	before, after := trace[slices.IndexFunc(trace, func(m Moment) bool { return m.Text == marker })], trace[len(trace)-1]
+	survivors := slices.DeleteFunc(before.running(), func(uid types.UID) bool { return !slices.Contains(after.running(), uid) })
+	return fmt.Sprintf("size %s with the Machines %s", after.size(), survivors), trace
+}

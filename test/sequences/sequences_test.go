@@ -1,0 +1,49 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package sequences
+
+import (
+	"flag"
+	"testing"
+
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+	"pgregory.net/rapid"
+)
+
+func TestMain(m *testing.M) {
+	for name, value := range map[string]string{"rapid.seed": "1", "rapid.checks": "1000", "rapid.steps": "5", "rapid.nofailfile": "true"} {
+		utilruntime.Must(flag.Set(name, value))
+	}
+	m.Run()
+}
+
+// verify runs a sequence on the model and checks the guarantees.
+func verify(t *testing.T, report rapid.TB, s *Sequence) Trace {
+	report.Helper()
+	trace, err := s.Run(t)
+	if err != nil {
+		report.Fatalf("%v, after these steps:\n%s", err, trace)
+	}
+	if err := trace.Check(); err != nil {
+		report.Fatal(err)
+	}
+	return trace
+}
+
+func TestSequences(t *testing.T) {
+	rapid.Check(t, func(rt *rapid.T) { verify(t, rt, generate(rt, true).Sequence) })
+}

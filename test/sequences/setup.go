@@ -1,0 +1,196 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package sequences searches for sequences of user actions that break a guarantee of scheduled pools. See
+// docs/guarantees.md. It generates the actions, runs the pool controllers against an in-memory model of the API
+// server and Cluster API, and checks the result. test/integration/sequences replays sequences on real servers.
+package sequences
+
+import (
+	"fmt"
+	"slices"
+	"time"
+)
+
+// The timing of all sequences.
+const (
+	SettlingTime = time.Minute
+	gracePeriod  = 30 * time.Minute
+	drainTimeout = 10 * time.Minute
+)
+
+// Start is the time at which every sequence begins.
+var Start = time.Date(2000, 1, 3, 12, 0, 0, 0, time.UTC)
+
+// Size is a number of replicas or a pair of autoscaler bounds. The zero value is an omitted size.
+type Size struct {
+	Min, Max    int32
+	Set, Bounds bool
+}
+
+func exactly(n int32) Size { return Size{Min: n, Max: n, Set: true} }
+
+func between(lower, upper int32) Size { return Size{Min: lower, Max: upper, Set: true, Bounds: true} }
+
+func (s Size) orLarger(other Size) Size {
+	return Size{Min: max(s.Min, other.Min), Max: max(s.Max, other.Max), Set: s.Set || other.Set, Bounds: s.Bounds || other.Bounds}
+}
+
+func (s Size) String() string {
+	switch {
+	case !s.Set:
+		return "none"
+	case s.Bounds:
+		return fmt.Sprintf("%d-%d", s.Min, s.Max)
+	}
+	return fmt.Sprint(s.Min)
+}
+
+// hours is a daily window. The zero value stands for a SharedSchedule that does not exist.
+type hours struct{ from, to int }
+
+func (h hours) String() string { return fmt.Sprintf("%02d:00 to %02d:00", h.from, h.to) }
+
+// spec describes one schedule of the pool. The zero value means that the schedule does not exist.
+type spec struct {
+	hours           hours
+	inside, outside Size
+	// shared replaces hours with a reference to the SharedSchedule.
+	shared, grace, whenIdle, disabled bool
+}
+
+func (s spec) exists() bool { return s != spec{} }
+
+func (s spec) String() string {
+	text := s.hours.String()
+	if s.shared {
+		text = "the hours of the SharedSchedule"
+	}
+	text += fmt.Sprintf(", inside %s, outside %s", s.inside, s.outside)
+	for i, set := range []bool{s.grace, s.whenIdle, s.disabled} {
+		if set {
+			text += []string{", with a grace period", " and shutdownWhenIdle", ", disabled"}[i]
+		}
+	}
+	return text
+}
+
+// A pool has up to three ScheduledPools. The last slot holds the ClusterClass variable.
+const variableSlot, slots = 3, 4
+
+var slotNames = [slots]string{"ScheduledPool a", "ScheduledPool b", "ScheduledPool c", "the schedule variable"}
+
+type override struct {
+	started bool
+	until   time.Time
+}
+
+// Setup holds everything that users and their environment control.
+type Setup struct {
+	Now time.Time
+	// Busy is true if every Node runs a Pod.
+	Busy, ManagerDown bool
+
+	schedules                             [slots]spec
+	overrides                             [slots]override
+	paused                                [slots]bool
+	sharedHours                           hours
+	clusterPaused, drainsBlocked, noBoots bool
+}
+
+// enabled returns the enabled schedules, with the hours of the SharedSchedule filled in.
+func (s Setup) enabled() (all [slots]spec) {
+	for i, one := range s.schedules {
+		if one.shared {
+			one.hours = s.sharedHours
+		}
+		if !one.disabled {
+			all[i] = one
+		}
+	}
+	return all
+}
+
+func (s Setup) isOverridden(slot int) bool { return s.Now.Before(s.overrides[slot].until) }
+
+func (s Setup) isPaused() bool { return s.clusterPaused || slices.Contains(s.paused[:], true) }
+
+// nextTransition returns the next time at which a window opens or closes, or an override expires. If there is
+// none, it returns the same time tomorrow.
+func (s Setup) nextTransition() time.Time {
+	const day = 24 * time.Hour
+	next, midnight := s.Now.Add(day), s.Now.Truncate(day)
+	for i, one := range s.enabled() {
+		opens, closes := midnight.Add(time.Duration(one.hours.from)*time.Hour), midnight.Add(time.Duration(one.hours.to)*time.Hour)
+		for _, t := range []time.Time{opens, closes, opens.Add(day), s.overrides[i].until} {
+			if one.exists() && t.After(s.Now) && t.Before(next) {
+				next = t
+			}
+		}
+	}
+	return next
+}
+
+// wish is what the documentation promises for a setup. It is computed without the code under test.
+type wish struct {
+	// scheduled is false if no schedule is enabled. frozen is true if the manager must not or cannot scale.
+	scheduled, frozen bool
+	// own is true if the pool should have its own size, or size if that is larger.
+	own  bool
+	size Size
+	// usesOwn is true if a schedule omits a size, and raised is true if one without outside is active.
+	usesOwn, raised bool
+	// explicit is true if a schedule has both sizes.
+	explicit bool
+	active   [slots]bool
+}
+
+func (s Setup) wish() wish {
+	w := wish{frozen: s.isPaused() || s.ManagerDown}
+	var explicit, asleep Size
+	awake := false
+	for i, one := range s.enabled() {
+		if !one.exists() {
+			continue
+		}
+		on := one.hours.from <= s.Now.Hour() && s.Now.Hour() < one.hours.to
+		if s.isOverridden(i) {
+			on = s.overrides[i].started
+		} else if one.hours == (hours{}) {
+			w.frozen = true
+		}
+		w.scheduled, w.active[i], w.usesOwn = true, on, w.usesOwn || !one.inside.Set || !one.outside.Set
+		switch {
+		case !one.inside.Set:
+			asleep, awake = asleep.orLarger(one.outside), awake || on
+		case !on:
+			explicit = explicit.orLarger(one.outside)
+		case one.outside.Set:
+			explicit = explicit.orLarger(one.inside)
+		default:
+			w.size, w.raised = w.size.orLarger(one.inside), true
+		}
+	}
+	switch {
+	case explicit.Set:
+		w.size, w.explicit = w.size.orLarger(explicit), true
+	case asleep.Set && !awake:
+		w.size = w.size.orLarger(asleep)
+	default:
+		w.own = true
+	}
+	return w
+}

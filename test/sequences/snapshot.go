@@ -1,0 +1,141 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package sequences
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+)
+
+// Snapshot is what a user sees of the pool after the controllers have finished their work.
+type Snapshot struct {
+	Summary
+	machines []machine
+	// Warnings holds the reasons of recent Warning Events. The caller of [User.Observe] sets it.
+	Warnings []string
+}
+
+// Summary is the part of a snapshot on which the model and real servers must agree.
+type Summary struct {
+	Replicas, Hosts, ReadyNodes, ClosedNodes int32
+	Bounds                                   Size
+	// Scheduled is the reason of the pool's ReplicasScheduled condition.
+	Scheduled string
+	// Ready holds the Ready condition of each ScheduledPool, such as True/AtDesiredSize, or the word Paused.
+	Ready [variableSlot]string
+}
+
+func (s Summary) size() string {
+	if s.Bounds.Set {
+		return fmt.Sprintf("%d in %s", s.Replicas, s.Bounds)
+	}
+	return fmt.Sprint(s.Replicas)
+}
+
+type machine struct {
+	uid                         types.UID
+	terminating, outdated, idle bool
+}
+
+// The model marks Machines with these annotations.
+const idleAnnotation, outdatedAnnotation = "model/idle", "model/outdated"
+
+// running returns the Machines that are not terminating.
+func (s Snapshot) running() (uids []types.UID) {
+	for _, m := range s.machines {
+		if !m.terminating {
+			uids = append(uids, m.uid)
+		}
+	}
+	return uids
+}
+
+// Observe reads the pool, its Machines and its ScheduledPools.
+func (u User) Observe(ctx context.Context) (s Snapshot, err error) {
+	md, machines := &clusterv1.MachineDeployment{ObjectMeta: u.named(u.Pool)}, &clusterv1.MachineList{}
+	if err := errors.Join(u.Client.Get(ctx, client.ObjectKeyFromObject(md), md, client.UnsafeDisableDeepCopy),
+		u.Client.List(ctx, machines, client.InNamespace(u.Namespace), client.MatchingLabels{clusterv1.MachineDeploymentNameLabel: u.Pool})); err != nil {
+		return s, err
+	}
+	s.Replicas, s.Hosts, s.Scheduled = *md.Spec.Replicas, int32(len(machines.Items)), conditions.GetReason(md, pool.ReplicasScheduledCondition)
+	if lower, found := md.Annotations[clusterv1.AutoscalerMinSizeAnnotation]; found {
+		s.Bounds = between(0, 0)
+		if _, err := fmt.Sscan(lower+" "+md.Annotations[clusterv1.AutoscalerMaxSizeAnnotation], &s.Bounds.Min, &s.Bounds.Max); err != nil {
+			return s, fmt.Errorf("parsing the autoscaler bounds: %w", err)
+		}
+	}
+	for i := range machines.Items {
+		m := &machines.Items[i]
+		has := func(key string) bool { return metav1.HasAnnotation(m.ObjectMeta, key) }
+		s.machines = append(s.machines, machine{m.UID, m.DeletionTimestamp != nil, has(outdatedAnnotation), has(idleAnnotation)})
+		if m.DeletionTimestamp == nil && conditions.IsTrue(m, clusterv1.MachineReadyCondition) {
+			s.ReadyNodes++
+		}
+		if m.DeletionTimestamp == nil && has(pool.ShutdownAnnotation) {
+			s.ClosedNodes++
+		}
+	}
+	for slot := range s.Ready {
+		sp := u.scheduledPool(slot)
+		if err := u.Client.Get(ctx, client.ObjectKeyFromObject(sp), sp, client.UnsafeDisableDeepCopy); client.IgnoreNotFound(err) != nil {
+			return s, err
+		}
+		if conditions.IsTrue(sp, v1alpha1.PausedCondition) {
+			s.Ready[slot] = v1alpha1.PausedCondition
+		} else if c := conditions.Get(sp, v1alpha1.ReadyCondition); c != nil && c.ObservedGeneration == sp.Generation {
+			s.Ready[slot] = string(c.Status) + "/" + c.Reason
+		}
+	}
+	return s, nil
+}
+
+// Moment is an action and its result.
+type Moment struct {
+	Action
+	Snapshot
+	// Annotations are those of the pool in the model.
+	Annotations map[string]string
+	// predicted is the size that the kubectl plugin predicts, if the action asks for it.
+	predicted string
+}
+
+// Trace is the record of a sequence. It has a moment for each action and for each timer of the manager.
+type Trace []Moment
+
+// String lists the actions, and the times at which the pool or its status changed.
+func (trace Trace) String() string {
+	var text strings.Builder
+	for i, m := range trace {
+		if m.Text != "" || i == len(trace)-1 || m.Summary != trace[i-1].Summary {
+			fmt.Fprintf(&text, "  %s  %s => size %s, %d Ready, %d closed %s\n",
+				m.Now.Format("Mon 15:04:05"), cmp.Or(m.Text, "wait"), m.size(), m.ReadyNodes, m.ClosedNodes, strings.Fields(strings.Join(m.Ready[:], " ")))
+		}
+	}
+	return text.String()
+}

@@ -1,0 +1,217 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package sequences
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+// store is the model's API server. It implements only the requests that the pool controllers and User send.
+// controller-runtime's fake client encodes every object as JSON, which is too slow for thousands of sequences.
+//
+// Stored objects are replaced and never modified, so lists can share them.
+type store struct {
+	client.Client
+	objects []client.Object
+	// version counts the writes.
+	version int
+	// failNext makes the next patch fail. If stale is set, the next read of the pool returns it.
+	failNext        bool
+	stale, previous client.Object
+}
+
+var (
+	errInjected = errors.New("the API server is unavailable")
+	errNotFound = apierrors.NewNotFound(schema.GroupResource{}, "")
+	errConflict = apierrors.NewConflict(schema.GroupResource{}, "", errors.New("the object has been modified"))
+
+	modelScheme = sync.OnceValue(func() *runtime.Scheme {
+		scheme := runtime.NewScheme()
+		utilruntime.Must(errors.Join(clusterv1.AddToScheme(scheme), v1alpha1.AddToScheme(scheme)))
+		return scheme
+	})
+)
+
+func (*store) Scheme() *runtime.Scheme { return modelScheme() }
+
+func (s *store) find(like client.Object, name string) int {
+	return slices.IndexFunc(s.objects, func(o client.Object) bool { return reflect.TypeOf(o) == reflect.TypeOf(like) && o.GetName() == name })
+}
+
+// all returns the objects of a kind, oldest first.
+func all[T client.Object](s *store) (found []T) {
+	for _, o := range s.objects {
+		if o, ok := o.(T); ok {
+			found = append(found, o)
+		}
+	}
+	return found
+}
+
+func items[T any](objects []*T) []T {
+	values := make([]T, len(objects))
+	for i, o := range objects {
+		values[i] = *o
+	}
+	return values
+}
+
+func (s *store) pool() *clusterv1.MachineDeployment { return all[*clusterv1.MachineDeployment](s)[0] }
+
+func (s *store) Get(_ context.Context, key client.ObjectKey, into client.Object, options ...client.GetOption) error {
+	i := s.find(into, key.Name)
+	if i < 0 {
+		return errNotFound
+	}
+	var found runtime.Object = s.objects[i]
+	if reflect.TypeOf(s.stale) == reflect.TypeOf(into) {
+		found, s.stale = s.stale, nil
+	}
+	if !slices.Contains(options, client.GetOption(client.UnsafeDisableDeepCopy)) {
+		found = found.DeepCopyObject()
+	}
+	reflect.ValueOf(into).Elem().Set(reflect.ValueOf(found).Elem())
+	return nil
+}
+
+func (s *store) List(_ context.Context, list client.ObjectList, options ...client.ListOption) error {
+	for _, option := range options {
+		indexKeys, _ := option.(client.MatchingFields)
+		for _, key := range indexKeys {
+			if !strings.HasSuffix(key, modelName) { // All objects belong to the one pool.
+				return nil
+			}
+		}
+	}
+	switch list := list.(type) {
+	case *clusterv1.MachineList:
+		list.Items = items(all[*clusterv1.Machine](s))
+	case *clusterv1.MachineDeploymentList:
+		list.Items = items(all[*clusterv1.MachineDeployment](s))
+	case *v1alpha1.ScheduledPoolList:
+		list.Items = items(all[*v1alpha1.ScheduledPool](s))
+	}
+	return nil
+}
+
+// put stores an object that the caller no longer uses.
+func (s *store) put(o client.Object) {
+	s.version++
+	o.SetResourceVersion(strconv.Itoa(s.version))
+	i := s.find(o, o.GetName())
+	if i < 0 {
+		o.SetUID(types.UID(o.GetResourceVersion()))
+		o.SetCreationTimestamp(metav1.Now())
+		s.objects = append(s.objects, o)
+		return
+	}
+	if md, ok := o.(*clusterv1.MachineDeployment); ok && !maps.Equal(md.Annotations, s.objects[i].GetAnnotations()) {
+		s.previous = s.objects[i]
+	}
+	s.objects[i] = o
+}
+
+func (s *store) remove(o client.Object) {
+	if i := s.find(o, o.GetName()); i >= 0 {
+		s.objects, s.version = slices.Delete(s.objects, i, i+1), s.version+1
+	}
+}
+
+func (s *store) Create(_ context.Context, o client.Object, _ ...client.CreateOption) error {
+	o.SetGeneration(1)
+	s.put(o)
+	return nil
+}
+
+func (s *store) Update(_ context.Context, o client.Object, _ ...client.UpdateOption) error {
+	specOf := func(o client.Object) any { return reflect.ValueOf(o).Elem().FieldByName("Spec").Interface() }
+	if !reflect.DeepEqual(specOf(o), specOf(s.objects[s.find(o, o.GetName())])) {
+		o.SetGeneration(o.GetGeneration() + 1)
+	}
+	s.put(o)
+	return nil
+}
+
+func (s *store) Delete(_ context.Context, o client.Object, _ ...client.DeleteOption) error {
+	s.remove(o)
+	return nil
+}
+
+// Patch stores the whole object, which is equivalent to a patch with an optimistic lock.
+func (s *store) Patch(_ context.Context, o client.Object, _ client.Patch, _ ...client.PatchOption) error {
+	if partial, ok := o.(runtime.Unstructured); ok {
+		o = s.mergeIntoPool(partial.UnstructuredContent())
+	}
+	switch i := s.find(o, o.GetName()); {
+	case s.failNext:
+		s.failNext = false
+		return errInjected
+	case i < 0:
+		return errNotFound
+	case s.objects[i].GetResourceVersion() != o.GetResourceVersion():
+		return errConflict
+	}
+	s.put(o.DeepCopyObject().(client.Object))
+	return nil
+}
+
+// Apply merges, because the model has no managedFields. The controller then removes annotations with a patch.
+func (s *store) Apply(ctx context.Context, o runtime.ApplyConfiguration, _ ...client.ApplyOption) error {
+	return s.Patch(ctx, o.(client.Object), client.Merge)
+}
+
+func (s *store) mergeIntoPool(content map[string]any) client.Object {
+	md, metadata := s.pool().DeepCopy(), content["metadata"].(map[string]any)
+	md.ResourceVersion, *md.Spec.Replicas = metadata["resourceVersion"].(string), int32(content["spec"].(map[string]any)["replicas"].(int64))
+	for key, value := range metadata["annotations"].(map[string]any) {
+		if text, isSet := value.(string); isSet {
+			md.Annotations[key] = text
+		} else {
+			delete(md.Annotations, key)
+		}
+	}
+	return md
+}
+
+func (s *store) Status() client.SubResourceWriter { return statusWriter{store: s} }
+
+type statusWriter struct {
+	client.SubResourceWriter
+	store *store
+}
+
+func (w statusWriter) Patch(ctx context.Context, o client.Object, patch client.Patch, _ ...client.SubResourcePatchOption) error {
+	return w.store.Patch(ctx, o, patch)
+}
