@@ -31,6 +31,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/workloadtest"
@@ -66,11 +67,20 @@ func TestDoClassifiesErrorsAndSkipsAClusterAfterATimeout(t *testing.T) {
 func TestWhyUnschedulableIsUnknownWithoutAConnection(t *testing.T) {
 	g, n := NewWithT(t), connect(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "a"}, Spec: corev1.NodeSpec{Unschedulable: true}})
 	ask := func(node string) []any {
-		why, known := n.WhyUnschedulable(t.Context(), client.ObjectKey{}, node)
+		why, known := n.WhyUnschedulable(t.Context(), client.ObjectKey{}, node, nil)
 		return []any{why, known}
 	}
 	g.Expect(ask("a")).To(HaveExactElements("Node a is cordoned", true))
 	g.Expect(ask("deleted")).To(HaveExactElements("", true))
 	n.Clusters.ClusterCache = clustercache.NewFakeEmptyClusterCache()
 	g.Expect(ask("a")).To(HaveExactElements("", false))
+}
+
+func TestWhyUnschedulableIgnoresDeclaredTaints(t *testing.T) {
+	const key = "example.com/prod-not-ready"
+	n := connect(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "a"}, Spec: corev1.NodeSpec{Taints: []corev1.Taint{{Key: key, Effect: "NoSchedule"}}}})
+	for declared, want := range map[string]string{key: "", "other": "Node a has the taint " + key} {
+		why, _ := n.WhyUnschedulable(t.Context(), client.ObjectKey{}, "a", []v1alpha1.NodeTaint{{Key: declared}})
+		NewWithT(t).Expect(why).To(Equal(want))
+	}
 }

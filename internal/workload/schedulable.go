@@ -23,6 +23,7 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
@@ -34,7 +35,7 @@ import (
 // WhyUnschedulable explains why a Node is cordoned or gated, and makes sure that the controller watches the
 // Nodes of its cluster. why is "" if the Node accepts Pods or does not exist, which Cluster API reports on its
 // Machine. If known is false, the Node could not be read, and the caller should keep its last result and retry.
-func (n *Nodes) WhyUnschedulable(ctx context.Context, cluster client.ObjectKey, name string) (why string, known bool) {
+func (n *Nodes) WhyUnschedulable(ctx context.Context, cluster client.ObjectKey, name string, declared []v1alpha1.NodeTaint) (why string, known bool) {
 	node := &corev1.Node{}
 	read := func(ctx context.Context, cached client.Reader) error {
 		return client.IgnoreNotFound(cached.Get(ctx, client.ObjectKey{Name: name}, node))
@@ -42,12 +43,12 @@ func (n *Nodes) WhyUnschedulable(ctx context.Context, cluster client.ObjectKey, 
 	if n.watchNodes(ctx, cluster) != nil || !n.Search(ctx, cluster, read) {
 		return "", false
 	}
-	return whyUnschedulable(node), true
+	return whyUnschedulable(node, declared), true
 }
 
 // whyUnschedulable ignores taints that reserve a Node for certain Pods.
-func whyUnschedulable(node *corev1.Node) string {
-	switch key := StartupTaint(node, nil); {
+func whyUnschedulable(node *corev1.Node, declared []v1alpha1.NodeTaint) string {
+	switch key := StartupTaint(node, declared); {
 	case node.Spec.Unschedulable:
 		return "Node " + node.Name + " is cordoned"
 	case key != "" || taints.IsHeld(node):
@@ -72,10 +73,14 @@ func StartupTaint(node *corev1.Node, declared []v1alpha1.NodeTaint) string {
 	return ""
 }
 
-// SchedulabilityChanged accepts the Node events that change the result of [Nodes.WhyUnschedulable].
+// SchedulabilityChanged accepts the Node events that can change the result of [Nodes.WhyUnschedulable].
 func SchedulabilityChanged() predicate.Predicate {
-	why := func(o client.Object) string { return whyUnschedulable(o.(*corev1.Node)) }
+	why := func(o client.Object) string { return whyUnschedulable(o.(*corev1.Node), nil) }
 	changed := predicate.NewPredicateFuncs(func(o client.Object) bool { return why(o) != "" })
-	changed.UpdateFunc = func(e event.UpdateEvent) bool { return why(e.ObjectOld) != why(e.ObjectNew) }
+	changed.UpdateFunc = func(e event.UpdateEvent) bool {
+		// The reason may name a declared taint, which hides changes to a real startup taint.
+		before, after := e.ObjectOld.(*corev1.Node), e.ObjectNew.(*corev1.Node)
+		return why(before) != why(after) || why(after) != "" && !equality.Semantic.DeepEqual(before.Spec.Taints, after.Spec.Taints)
+	}
 	return changed
 }

@@ -97,7 +97,7 @@ func (m *model) restartManager() {
 	m.scaler = &scaling.Reconciler{Client: m.store, Recorder: m.events, Clock: clock.RealClock{}, ScheduledPools: true, SettlingTime: SettlingTime}
 	m.reporter = &poolstatus.Reconciler{
 		Client: m.store, Recorder: m.events, Clock: clock.RealClock{}, VariableEnabled: true,
-		WhyUnschedulable: func(context.Context, client.ObjectKey, string) (string, bool) { return "", true },
+		WhyUnschedulable: func(context.Context, client.ObjectKey, string, []v1alpha1.NodeTaint) (string, bool) { return "", true },
 	}
 }
 

@@ -115,7 +115,7 @@ func (f *fixture) update() string {
 	seen, err := observe(context.Background(), objects.Build(), f.sp, false, f.now)
 	f.g.Expect(err).NotTo(HaveOccurred())
 	before := f.sp.DeepCopy()
-	seen.excludeUnschedulable(context.Background(), func(context.Context, client.ObjectKey, string) (string, bool) {
+	seen.excludeUnschedulable(context.Background(), func(context.Context, client.ObjectKey, string, []v1alpha1.NodeTaint) (string, bool) {
 		return f.unschedulable, !f.disconnected
 	})
 	f.requeueAfter = computeStatus(seen, f.now).RequeueAfter

@@ -30,6 +30,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
 // observation holds everything from which the status of a ScheduledPool is computed.
@@ -57,6 +58,8 @@ type observedPool struct {
 	pool.Progress
 	paused   bool
 	decision pool.Decision
+	// taints are those that the nodeTaints variable declares for the pool.
+	taints []v1alpha1.NodeTaint
 }
 
 func observe(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool, variableEnabled bool, now time.Time) (seen observation, err error) {
@@ -84,6 +87,9 @@ func observe(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool, v
 			continue
 		}
 		observed := observedPool{Pool: p, paused: annotations.IsPaused(cluster, p)}
+		if ref, found := variables.PoolOf(p.Object); found {
+			observed.taints, _, _ = variables.NodeTaintsOf(cluster, ref) // The pool's Machines report an invalid variable.
+		}
 		if observed.Progress, err = p.ReadProgress(ctx, c); err != nil {
 			return seen, err
 		}
@@ -115,7 +121,7 @@ func (o *observation) readLastCluster(ctx context.Context, c client.Reader) erro
 }
 
 // WhyUnschedulableFunc explains why a Node accepts no Pods. known is false if the Node cannot be read.
-type WhyUnschedulableFunc func(ctx context.Context, cluster client.ObjectKey, node string) (reason string, known bool)
+type WhyUnschedulableFunc func(ctx context.Context, cluster client.ObjectKey, node string, declared []v1alpha1.NodeTaint) (reason string, known bool)
 
 // excludeUnschedulable stops counting the Nodes that are Ready but accept no Pods. Nodes that were missing stay
 // missing until they can be read.
@@ -127,7 +133,7 @@ func (o observation) excludeUnschedulable(ctx context.Context, why WhyUnschedula
 	for i := range o.pools {
 		p := &o.pools[i]
 		cluster := client.ObjectKey{Namespace: p.GetNamespace(), Name: p.ClusterName()}
-		p.ExcludeUnschedulable(func(node string) (string, bool) { return why(ctx, cluster, node) })
+		p.ExcludeUnschedulable(func(node string) (string, bool) { return why(ctx, cluster, node, p.taints) })
 		unexplained -= max(p.wantedNodes()-p.ReadyNodes, 0)
 	}
 	for i := range o.pools {
