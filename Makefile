@@ -109,7 +109,7 @@ INTEGRATION_PACKAGES := $(filter-out $(EXTRA_PACKAGES),$(filter ./test/integrati
 UNIT_PACKAGES := $(filter-out $(E2E_PACKAGES) $(EXTRA_PACKAGES) $(INTEGRATION_PACKAGES),$(TEST_PACKAGES))
 
 # Packages whose goroutines share memory. They also run with the race detector.
-RACE_PACKAGES := $(addprefix ./agent/,conflist guard remover server socket) ./controllers/... ./internal/queue ./internal/pool/status ./internal/nodes ./test/integration/nodetaints
+RACE_PACKAGES := $(addprefix ./agent/,conflist guard remover server socket) ./controllers/... ./internal/queue ./internal/pool/status ./internal/availability ./internal/nodes ./test/integration/nodetaints
 # Suites that have specs with the label thorough. test-race already runs all specs of its suites.
 THOROUGH_PACKAGES = $(filter $(patsubst %/,./%,$(dir $(shell grep -lr expectations.Thorough test/integration))),\
 	$(filter-out $(RACE_PACKAGES),$(INTEGRATION_PACKAGES)))

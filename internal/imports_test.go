@@ -35,12 +35,13 @@ const modulePrefix = "github.com/5spot/cluster-api-addon-provider-5spot/"
 type layer struct{ name, pattern string }
 
 // layers is ordered from bottom to top. A package belongs to the first layer that matches it, and may import only
-// that layer and those below it.
+// that layer and those below it. docs/development/code-layout.md has the diagram.
 var layers = []layer{
-	{"API and basics", `api/.*|config|internal/(aether/names|capi|feature|fields|queue|requeue|timezone|version)`},
-	{"decisions", `internal/(gate|outcome|schedule|taints)`},
-	{"cluster access", `internal/(access|availability|schedule/inputs|status|variables|workload|workload/watchcache)`},
-	{"other internal packages", `internal/.*`},
+	{"API and basics", `api/.*|config|internal/(aether/names|capi|criconfig|feature|fields|queue|requeue|throttle|timezone|version)`},
+	{"rules", `internal/(gate(/.*)?|outcome|schedule|taints|variables)`},
+	{"cluster access", `internal/(access|availability|overrides|policies|prerequisites|schedule/inputs|status|workload(/.*)?)`},
+	{"shared features", `internal/(aether|index|nodes|pool|shutdown)`},
+	{"pool controllers", `internal/pool/(nodes|scaling|status)`},
 	{"Aether's components", `agent(/.*)?`},
 	{"controllers", `(controllers|exp)/.*`},
 	{"controller setup", `controllers`},
