@@ -185,6 +185,7 @@ func (d *Decision) apply(n news) {
 	}
 	if onlyRaises {
 		d.grow(d.Wanted)
+		d.seen.Settling.Due = d.isSettling() // That schedule may be removed yet.
 	} else {
 		d.resize()
 	}

@@ -28,7 +28,7 @@ import (
 // Comparing it with the current schedules tells an edit from a transition or an override, even after a restart.
 type seen struct {
 	Schedules []seenSchedule `json:"schedules,omitempty"`
-	Overrides []string       `json:"overrides,omitempty"`
+	Overrides []seenOverride `json:"overrides,omitempty"`
 	// Next and Precedence describe the settled schedules.
 	Precedence precedence     `json:"precedence,omitempty"`
 	Next       nextTransition `json:"next,omitzero"`
@@ -47,6 +47,14 @@ type seenSchedule struct {
 	Name     string `json:"name,omitempty"`
 	Revision string `json:"revision,omitempty"`
 	storedPolicy
+}
+
+// seenOverride identifies a ScheduleOverride by its content, which survives a restore.
+type seenOverride struct {
+	ID      string `json:"id"`
+	Started bool   `json:"started,omitempty"`
+	// Until is a Unix time.
+	Until int64 `json:"until"`
 }
 
 type nextTransition struct {

@@ -48,11 +48,8 @@ type news struct {
 // readNews compares the schedules with the stored ones, and stores the current ones.
 func (d *Decision) readNews() (n news) {
 	known, next, t := d.seen.exists(), d.seen.Next, d.Target
-	if known {
-		n.transition = !next.At.IsZero() && !t.Since.Before(next.At.Time)
-	} else { // An earlier release wrote the pool.
-		n.transition = t.Since.After(d.Applied.Since)
-	}
+	// An edit can move the previous transition, which is no new one. Earlier releases do not store the next one.
+	n.transition = t.Since.After(d.Applied.Since) && (!known || !next.At.IsZero() && !t.Since.Before(next.At.Time))
 	edited := false
 	if known || d.isDue(n) || len(t.Sources) == 0 {
 		edited = d.readEdits()
@@ -125,28 +122,30 @@ func (d *Decision) settlingEnd() time.Time {
 	return end
 }
 
-// readOverrides reports which overrides have appeared or gone. The stops of a schedule that is being renamed stay
-// known, so that they do not count as new afterwards.
+// readOverrides reports which overrides users have created or removed. An expiry is a transition of the clock. The
+// stops of a schedule that is being renamed stay known, so that they do not count as new afterwards.
 func (d *Decision) readOverrides() (started, stopped, resumed bool) {
-	var current []string
+	var current []seenOverride
 	for _, s := range d.Target.Sources {
-		for _, id := range s.Overrides {
-			if current = append(current, id); !slices.Contains(d.seen.Overrides, id) {
-				started, stopped = started || isStart(id) && s.isActive(), stopped || !isStart(id) && !s.isActive()
+		for _, o := range s.overrides {
+			if !slices.Contains(current, o) {
+				current = append(current, o)
+			}
+			if !slices.Contains(d.seen.Overrides, o) {
+				started, stopped = started || o.Started && s.isActive(), stopped || !o.Started && !s.isActive()
 			}
 		}
 	}
-	for _, id := range d.seen.Overrides {
+	for _, o := range d.seen.Overrides {
 		switch {
-		case slices.Contains(current, id):
-		case isStart(id):
+		case slices.Contains(current, o), o.Until <= d.in.Now.Unix():
+		case o.Started:
 			resumed = true
 		case d.isSettling():
-			current = append(current, id)
+			current = append(current, o)
 		}
 	}
-	slices.Sort(current)
-	d.seen.Overrides = slices.Compact(current)
+	d.seen.Overrides = current
 	return started, stopped, resumed
 }
 

@@ -56,8 +56,8 @@ type Source struct {
 
 	// Revision changes whenever the schedule, or a SharedSchedule that it uses, is edited or recreated.
 	Revision string
-	// Overrides identifies the unexpired ScheduleOverrides by their content, which survives a restore.
-	Overrides []string
+	// overrides holds the unexpired ScheduleOverrides.
+	overrides []seenOverride
 	// LearnsLeadTime is true if startEarly is auto and no start has been measured.
 	LearnsLeadTime bool
 }
@@ -159,7 +159,9 @@ func sourceOf(objects inputs.PoolObjects, state schedule.State, errs field.Error
 	}
 	for _, o := range []*v1alpha1.ScheduleOverride{objects.Override, objects.SharedOverride} {
 		if o != nil && o.Spec.Until.After(now) {
-			s.Overrides = append(s.Overrides, string(o.Spec.State)+"/"+shortHash(fmt.Sprint(o.Name, o.Spec.Until.Unix(), o.Annotations[RequestedAnnotation])))
+			s.overrides = append(s.overrides, seenOverride{
+				ID: shortHash(o.Name + o.Annotations[RequestedAnnotation]), Started: o.Spec.State == v1alpha1.OverrideStarted, Until: o.Spec.Until.Unix(),
+			})
 		}
 	}
 	switch {
@@ -197,10 +199,6 @@ func WithVariable(sources []Source, cluster *clusterv1.Cluster, p Pool, now time
 		s.Inside, s.Outside = ptr.To(Exactly(*spec.Replicas.Inside)), Exactly(*spec.Replicas.Outside)
 	}
 	return append(sources, s)
-}
-
-func isStart(override string) bool {
-	return strings.HasPrefix(override, string(v1alpha1.OverrideStarted))
 }
 
 func revisionOf(objects inputs.PoolObjects) string {

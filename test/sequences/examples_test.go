@@ -204,3 +204,11 @@ func TestGracePeriodStartsAgainAfterAMissingSharedScheduleReopenedTheNodes(t *te
 	s.do("apply the SharedSchedule").sharedHours = byDay
 	expectSizes(t, s, "19:35:00 0")
 }
+
+func TestExpiryOfAStartDoesNotApplyAnUnsettledEdit(t *testing.T) {
+	s := settled(3, Size{}, sized(byDay, exactly(3)))
+	s.override(0, true, time.Hour)
+	s.waitUntil("13:59:58")
+	s.apply(write{0, sized(inTheEvening, exactly(3))}, write{1, sized(byDay, exactly(3))})
+	expectSizes(t, s)
+}

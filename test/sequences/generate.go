@@ -121,7 +121,19 @@ func (g generator) changeSize(t *rapid.T) {
 	if sometimes.Draw(t, "autoscaler") {
 		g.do("raise the autoscaler's maximum to 9, if there is one").maximum = exactly(9)
 	}
+	g.waitForNextTimestamp()
 	g.scale(n)
+}
+
+// waitForNextTimestamp precedes the steps that delete Machines. The manager tells these from the Machines that it
+// removed by the time of their deletion, which has whole seconds.
+func (g generator) waitForNextTimestamp() {
+	for g.setup().drainsBlocked {
+		transition := g.setup().nextTransition()
+		if g.wait(time.Second); !g.setup().Now.Equal(transition) {
+			return
+		}
+	}
 }
 
 func (g generator) advanceClock(t *rapid.T) {
@@ -192,7 +204,7 @@ func (g generator) disturb(t *rapid.T) {
 	if g.forModel {
 		steps = append(steps,
 			func() { g.do("finish the Pod on one Node").event = finishPod },
-			func() { g.do("start a rollout").event = rollOut },
+			func() { g.waitForNextTimestamp(); g.do("start a rollout").event = rollOut },
 			func() { g.do("fail the manager's next write").event = failWrite },
 			func() { g.do("serve the manager a stale pool").event = readStale },
 			func() {

@@ -22,6 +22,7 @@ import (
 	"testing"
 	"time"
 
+	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/types"
 	"pgregory.net/rapid"
 )
@@ -59,4 +60,14 @@ func resultOf(t *testing.T, report rapid.TB, s Sequence, batch []write) (string,
 	before, after := trace[slices.IndexFunc(trace, func(m Moment) bool { return m.Text == marker })], trace[len(trace)-1]
 	survivors := slices.DeleteFunc(before.running(), func(uid types.UID) bool { return !slices.Contains(after.running(), uid) })
 	return fmt.Sprintf("size %s with the Machines %s", after.size(), survivors), trace
+}
+
+func TestManualScalingIsOverriddenInAnyOrderIfARaisingScheduleIsReplaced(t *testing.T) {
+	s := settled(1, Size{}, sized(byDay, between(0, 3)), spec{hours: byDay, inside: between(0, 3)})
+	s.scale(5)
+	create, remove := write{2, sized(byDay, exactly(3))}, write{1, gone}
+	for _, batch := range [][]write{{create, remove}, {remove, create}} {
+		result, _ := resultOf(t, t, *s, batch)
+		NewWithT(t).Expect(result).To(HavePrefix("size 3 in 3-3 "))
+	}
 }
