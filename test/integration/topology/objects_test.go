@@ -57,6 +57,8 @@ func addPool(name string, changes ...poolChange) *clusterv1.MachineDeployment {
 	expectations.EditTopology(ctx, env.Client, cluster, environment.Workers(name, 0, append([]poolChange{expectations.WithoutReplicas}, changes...)...))
 	var md *clusterv1.MachineDeployment
 	Eventually(func(g Gomega) { md = expectations.MachineDeployment(ctx, env.Client, cluster, name)(g) }).Should(Succeed())
+	// Otherwise, the pool would create and delete Machines whenever a later spec advances the clock.
+	DeferCleanup(editPool, name, expectations.Override(variables.Schedule, ""))
 	return md
 }
 

@@ -94,7 +94,7 @@ var _ = Describe("The schedule variable", expectations.Thorough, func() {
 	It("scales nothing after an upgrade from v0.1.1, and warns about the autoscaler", func() {
 		previous, err := released.Manager(ctx, GinkgoWriter, released.SecondCommit)
 		Expect(err).NotTo(HaveOccurred())
-		var md *clusterv1.MachineDeployment
+		var md, before *clusterv1.MachineDeployment
 		restart(func() {
 			now.Reset() // A manager in its own process uses the real time.
 			manager, err := env.StartManagerBinary(ctx, previous, nil, "--feature-gates=ScheduledPools=true,TopologyTaints=false")
@@ -107,10 +107,12 @@ var _ = Describe("The schedule variable", expectations.Thorough, func() {
 			becomes(md, outOfWindow)
 			scale(md, 1, autoscalerManager)
 			becomes(md, outOfWindow)
+			before = expectations.Get(ctx, env.Client, md)(Default).DeepCopy()
 		})
 
 		Eventually(expectations.Events(ctx, env.Client, md, pool.AutoscalerConflictReason)).Should(HaveLen(1))
 		Expect(size(md)(Default)).To(Equal("1 in 0-4"))
-		Expect(specWrites(md)).NotTo(ContainElement(HaveField("UserAgent", ContainSubstring(environment.ManagerAgent))))
+		Expect(md.Generation).To(Equal(before.Generation))
+		Expect(md.Annotations).To(HaveKeyWithValue(pool.RecordAnnotation, before.Annotations[pool.RecordAnnotation]))
 	})
 })

@@ -33,7 +33,7 @@ import (
 )
 
 var _ = Describe("Scaling by a ScheduledPool", func() {
-	It("writes both kinds of pools once per transition, with replicas and with bounds, and never oscillates", func() {
+	It("writes both kinds of pools once per transition, with replicas and with bounds, and never oscillates", expectations.Thorough, func() {
 		installInstanceGroups()
 		opening, closing := window()
 		fixed, autoscaled := []int32{0, 3, 0, 3, 0}, []int32{0, 1, 3, 0, 1, 3, 0}
@@ -102,7 +102,7 @@ var _ = Describe("Scaling by a ScheduledPool", func() {
 		Expect(poolNodes(md)(Default)).To(ConsistOf(busy))
 	})
 
-	It("applies the largest size of several schedules, including the variable", func() {
+	It("applies the largest size of several schedules, including the variable", expectations.Thorough, func() {
 		opening, closing := openWindow()
 		md := addPool("levels", scheduled(opening, closing.Add(time.Hour), 1, 0))
 		addSchedule("levels", opening, closing)

@@ -24,9 +24,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
@@ -61,7 +59,7 @@ var _ = Describe("The status of a ScheduledPool", func() {
 			ObjectMeta: metav1.ObjectMeta{Namespace: sp.Namespace, Name: name}, Spec: environment.Window(opens, opens.Add(2*time.Hour)),
 		})
 		Eventually(ready).Should(Equal("False/" + v1alpha1.PoolNotFoundReason))
-		expectations.Create(ctx, env.Client, environment.MachineDeployment(workload.Cluster.Name, name, "class", 0))
+		md := expectations.Create(ctx, env.Client, environment.MachineDeployment(workload.Cluster.Name, name, "class", 0))
 		expectNodes(0, v1alpha1.OutOfWindowReason)
 
 		now.Jump(starts)
@@ -89,10 +87,9 @@ var _ = Describe("The status of a ScheduledPool", func() {
 		expectNodes(1, v1alpha1.OverriddenOnReason)
 
 		By("not counting a Node that is cordoned or gated")
-		machines := &clusterv1.MachineList{}
-		Expect(env.Client.List(ctx, machines, client.InNamespace(sp.Namespace), client.MatchingLabels{clusterv1.MachineDeploymentNameLabel: name})).To(Succeed())
+		node := waitForNodes(md, 1)[0]
 		setNode := func(cordoned bool, taint string) {
-			expectations.Edit(ctx, workload.Client, expectations.NewNode(machines.Items[0].Status.NodeRef.Name), func(n *corev1.Node) {
+			expectations.Edit(ctx, workload.Client, expectations.NewNode(node), func(n *corev1.Node) {
 				n.Spec.Unschedulable, n.Spec.Taints = cordoned, []corev1.Taint{environment.ParseTaint(taint)}
 			})
 		}
@@ -106,7 +103,7 @@ var _ = Describe("The status of a ScheduledPool", func() {
 		expectNodes(1, v1alpha1.OverriddenOnReason)
 	})
 
-	It("is stalled with Cluster API's reason if the Nodes do not join", func() {
+	It("is stalled with Cluster API's reason if the Nodes do not join", expectations.Thorough, func() {
 		const name = "status-never-joins"
 		Expect(env.AddMachineTemplates(ctx, name, infrav1.HostMachineSpec{Simulated: infrav1.SimulatedMachine{JoinAfter: &metav1.Duration{Duration: time.Hour}}})).To(Succeed())
 		expectations.Create(ctx, env.Client, environment.MachineDeployment(workload.Cluster.Name, name, name, 0))
