@@ -126,7 +126,7 @@ func (p Pool) ReadProgress(ctx context.Context, c client.Reader) (Progress, erro
 // removedMachines returns the terminating Machines that the schedule does not want, and the policy for them. A
 // Machine that a rollout or remediation replaces may wait for a disruption budget as long as it takes.
 func (p Pool) removedMachines(machines []clusterv1.Machine) (removed []clusterv1.Machine, policy shutdown.Policy) {
-	if CountRemaining(machines) == int32(len(machines)) {
+	if countRemaining(machines) == int32(len(machines)) {
 		return nil, policy
 	}
 	state := p.State()
@@ -145,10 +145,10 @@ func (p Pool) surplus(machines []clusterv1.Machine, removed int32) int32 {
 	if p.Replicas() > 0 && conditions.IsTrue(p, clusterv1.RollingOutCondition) {
 		return removed
 	}
-	if mp, ok := p.Object.(*clusterv1.MachinePool); ok {
-		return max(removed, max(int32(len(machines)), ptr.Deref(mp.Status.Replicas, 0))-p.Replicas())
+	if mp, ok := p.Object.(*clusterv1.MachinePool); ok && len(machines) == 0 {
+		return max(ptr.Deref(mp.Status.Replicas, 0)-p.Replicas(), 0)
 	}
-	return removed + max(CountRemaining(machines)-p.Replicas(), 0)
+	return removed + max(countRemaining(machines)-p.Replicas(), 0)
 }
 
 func describeDeletion(m *clusterv1.Machine) string {

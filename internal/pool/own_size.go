@@ -59,6 +59,13 @@ func (s State) ownBounds() Bounds {
 	return boundsFor(Largest(saved, current))
 }
 
+// AdoptBounds raises the saved bounds to the current ones, which another owner has set.
+func (s *State) AdoptBounds() {
+	if s.Saved.Bounds != nil && s.Saved.Bounds != invalidBounds {
+		s.Saved.Bounds = new(State{Bounds: s.Bounds, Saved: s.Saved, Applied: Applied{Mode: Sized}}.ownBounds())
+	}
+}
+
 // InvalidSavedSize explains why the saved size cannot be restored, or returns "".
 func (s State) InvalidSavedSize() string {
 	const invalid = "annotation %s has the invalid value %q: set it to %s, or remove it"

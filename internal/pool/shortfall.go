@@ -41,7 +41,7 @@ func Shortfall(ctx context.Context, c client.Reader, p Pool, machines []clusterv
 	if err != nil {
 		return "", false, err
 	}
-	if drain := BlockedDrain(machines); obstacle == "" && drain != "" && CountRemaining(machines) < p.Replicas() {
+	if drain := BlockedDrain(machines); obstacle == "" && drain != "" && countRemaining(machines) < p.Replicas() {
 		obstacle = "a terminating Machine still counts as a replica. " + drain
 	}
 	message = fmt.Sprintf("%d of %d Nodes are Ready", p.ReadyReplicas(), p.Replicas())
@@ -51,8 +51,8 @@ func Shortfall(ctx context.Context, c client.Reader, p Pool, machines []clusterv
 	return message, obstacle != "", nil
 }
 
-// CountRemaining returns the number of Machines that are not terminating.
-func CountRemaining(machines []clusterv1.Machine) (count int32) {
+// countRemaining returns the number of Machines that are not terminating.
+func countRemaining(machines []clusterv1.Machine) (count int32) {
 	for i := range machines {
 		if machines[i].DeletionTimestamp.IsZero() {
 			count++

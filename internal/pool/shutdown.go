@@ -20,7 +20,6 @@ import (
 	"encoding/json"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 )
 
 // ShutdownAnnotation holds the [Shutdown] of a Machine as JSON.
@@ -72,7 +71,5 @@ func (s Shutdown) SetOn(machine *metav1.ObjectMeta) {
 		delete(machine.Annotations, ShutdownAnnotation)
 		return
 	}
-	text, err := json.Marshal(s)
-	utilruntime.Must(err) // Strings and numbers can always be encoded.
-	metav1.SetMetaDataAnnotation(machine, ShutdownAnnotation, string(text))
+	metav1.SetMetaDataAnnotation(machine, ShutdownAnnotation, encodeJSON(s))
 }

@@ -94,7 +94,7 @@ func workIsProtected(h *history) string {
 	}
 	enabled := h.now.enabled()
 	hasGrace := slices.Contains(h.hadGrace[:], true) || slices.ContainsFunc(enabled[:], func(s spec) bool { return s.grace })
-	wasBusy := h.now.Busy && h.now.event != finishPod && h.before.ReadyNodes >= h.startingReplicas() && slices.ContainsFunc(h.removed(), func(m machine) bool { return !m.idle })
+	wasBusy := h.now.Busy && h.now.event != finishPod && h.now.event != rollOut && h.before.ReadyNodes >= h.startingReplicas() && slices.ContainsFunc(h.removed(), func(m machine) bool { return !m.idle })
 	if shrank && wasBusy && hasGrace && !h.now.scale.Set && h.now.Now.Sub(h.tooLargeSince) < gracePeriod {
 		return "a busy Machine was removed before the end of its grace period"
 	}

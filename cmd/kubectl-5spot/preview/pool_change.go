@@ -45,7 +45,7 @@ func NewPoolChange(p pool.Pool, d pool.Decision) PoolChange {
 	switch period := result.Policy().GracePeriod; {
 	case d.Obstacle != nil:
 		message = fmt.Sprintf("stays at %s: %s", current.Describe(), d.Obstacle.Message)
-	case conditions.GetReason(p, pool.ReplicasScheduledCondition) == pool.ReplicasPinnedReason:
+	case current.Applied.Mode == pool.Pinned:
 		result, message = current, fmt.Sprintf("stays at %s. %s", current.Describe(), conditions.GetMessage(p, pool.ReplicasScheduledCondition))
 	case current.Describe() == result.Describe():
 		message = "stays at " + current.Describe()

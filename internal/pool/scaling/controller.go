@@ -151,11 +151,9 @@ func (r *Reconciler) observe(ctx context.Context, req ctrl.Request, p pool.Pool)
 	if unreadable != "" && (len(sources) > 0 || p.WasScheduled()) {
 		sources = append(sources, pool.Source{Problem: unreadable}) // A ScheduledPool may specify a larger size.
 	}
-	var machines []clusterv1.Machine
-	if !p.IsMachinePool() {
-		if machines, err = p.Machines(ctx, r.reader()); err != nil {
-			return nil, err
-		}
+	machines, err := p.Machines(ctx, r.reader())
+	if err != nil {
+		return nil, err
 	}
 	in := p.Input(sources, now)
 	in.SettlingTime = r.SettlingTime

@@ -29,9 +29,8 @@ import (
 
 // observed holds all inputs of a decision. The Machines are shared with the cache.
 type observed struct {
-	cluster *clusterv1.Cluster
-	pool    pool.Pool
-	// machines is empty for a MachinePool.
+	cluster  *clusterv1.Cluster
+	pool     pool.Pool
 	machines []clusterv1.Machine
 	sources  []pool.Source
 
@@ -139,6 +138,9 @@ func (o *observed) leaveToOwner(d *decision, replicasPin, boundsPin *pin) {
 		boundsPin != nil && (o.owners.ofAnnotations(minSizeKey).areOthers() || o.owners.ofAnnotations(maxSizeKey).areOthers())
 	if d.claim || d.Applied.Mode != pool.Pinned {
 		d.State = o.current.Pin()
+	}
+	if boundsPin != nil {
+		d.AdoptBounds()
 	}
 }
 

@@ -293,6 +293,7 @@ func TestDecideNamesAToolThatRevertsTheSizeAfterTheHandover(t *testing.T) {
 		*f.withBounds("1", "5").md.Spec.Replicas = 3
 		g.Expect(f.settle()).To(Equal("3 in 1-5"), "the size is not written again")
 		g.Expect(f.step().condition).To(And(HaveField("Reason", pool.ReplicasPinnedReason), HaveField("Message", MatchRegexp("flux overwrote .* remove "+lines))))
+		g.Expect(f.observe().wouldHideRevert(f.step())).To(BeTrue())
 
 		f.own("kubectl", fields)
 		g.Expect(f.step().condition.Status).To(Equal(metav1.ConditionTrue), "the tool only repeats what a user set")
@@ -320,13 +321,14 @@ func TestDecideNeverWritesAnExternallyManagedMachinePool(t *testing.T) {
 }
 
 func TestDecideSavesTheSizeThatAnotherOwnerLeaves(t *testing.T) {
-	f := newFixture(3, closed(nil, pool.Exactly(0)))
+	f := newFixture(3, closed(nil, pool.Exactly(0))).withBounds("1", "4")
 	f.settle()
-	*f.md.Spec.Replicas = 7
+	*f.withBounds("2", "20").md.Spec.Replicas = 7
 	f.own("flux", replicasField)
+	f.own("flux", boundsFields)
 	f.settle()
 	f.md.ManagedFields = nil
-	NewWithT(t).Expect(f.settle()).To(Equal("0"))
+	NewWithT(t).Expect(f.settle()).To(Equal("0 in 0-0"))
 	f.transition(schedule.On)
-	NewWithT(t).Expect(f.settle()).To(Equal("7"))
+	NewWithT(t).Expect(f.settle()).To(Equal("7 in 2-20"))
 }

@@ -43,7 +43,7 @@ const staleRetry = time.Second
 // updateMachines writes the stages of shutdownWhenIdle to the pool's Machines, and ends overdue drains and waits
 // for volumes.
 func (r *Reconciler) updateMachines(ctx context.Context, o *observed, d decision) (ctrl.Result, error) {
-	if d.isPaused() {
+	if d.isPaused() || o.pool.IsMachinePool() {
 		return ctrl.Result{}, nil
 	}
 	now := time.Now() // Cluster API records the steps of a deletion in real time.
@@ -66,7 +66,7 @@ func (r *Reconciler) updateMachines(ctx context.Context, o *observed, d decision
 		annotate(m.machine, func(meta *metav1.ObjectMeta) { setShutdown(meta, d.shutdowns[m.machine.Name]) })
 	}
 	for _, m := range o.current.ScaledAway(o.machines) {
-		stage, deadline := d.Policy().At(shutdown.Progress{Machine: m}, now)
+		stage, deadline := o.scheduled.Policy().At(shutdown.Progress{Machine: m}, now)
 		retries = append(retries, deadline)
 		switch detail := conditions.GetMessage(m, clusterv1.MachineDeletingCondition); {
 		case stage == shutdown.DrainOverdue && annotate(m, func(meta *metav1.ObjectMeta) { shutdown.SkipDrain(meta, FieldManager) }):
@@ -75,7 +75,7 @@ func (r *Reconciler) updateMachines(ctx context.Context, o *observed, d decision
 		case stage == shutdown.VolumesOverdue && annotate(m, func(meta *metav1.ObjectMeta) { shutdown.SkipVolumeWait(meta, FieldManager) }):
 			r.Recorder.Eventf(o.pool.Object, corev1.EventTypeWarning, pool.VolumeDetachTimedOutEvent,
 				"Machine %s is deleted although its volumes did not detach within %s. To wait longer, set deletion.nodeVolumeDetachTimeoutSeconds for the pool. %s",
-				m.Name, d.Policy().VolumeTimeout(m), detail)
+				m.Name, o.scheduled.Policy().VolumeTimeout(m), detail)
 		}
 	}
 	return ctrl.Result{RequeueAfter: requeue.After(now, retries...)}, errors.Join(errs...)

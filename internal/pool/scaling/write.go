@@ -37,7 +37,7 @@ import (
 // the competing write triggers another reconcile.
 func (r *Reconciler) writePool(ctx context.Context, o *observed, d decision) error {
 	var err error
-	if d.Released || !o.canApply(d) {
+	if d.Released || !o.canApply(d) || o.wouldHideRevert(d) {
 		err = r.patch(ctx, o, d)
 	} else {
 		err = r.apply(ctx, o, d)
@@ -58,11 +58,18 @@ func (r *Reconciler) writePool(ctx context.Context, o *observed, d decision) err
 func (o *observed) canApply(d decision) bool {
 	desired := d.Annotations()
 	for key := range o.current.Annotations() {
-		if owners := o.owners.ofAnnotations(key); desired[key] == "" && (len(owners) != 1 || !owners.has(FieldManager) || !owners[0].isApplier()) {
+		_, stays := desired[key]
+		if owners := o.owners.ofAnnotations(key); !stays && (len(owners) != 1 || !owners.has(FieldManager) || !owners[0].isApplier()) {
 			return false
 		}
 	}
 	return true
+}
+
+// wouldHideRevert reports whether server-side apply would co-own a size that a tool has reverted, after which the
+// revert could no longer be detected.
+func (o *observed) wouldHideRevert(d decision) bool {
+	return !d.claim && d.Replicas == o.current.Replicas && d.Bounds == o.current.Bounds && o.isHandedOver() && o.describeRevert() != ""
 }
 
 // apply writes the decision with server-side apply. It forces ownership, because at a transition the schedule

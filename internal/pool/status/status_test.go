@@ -187,7 +187,12 @@ func TestStatusWarnsAboutAWindowWithoutNodes(t *testing.T) {
 
 func TestStatusIgnoresABlockedDrainOfARollout(t *testing.T) {
 	f := newFixture(t)
+	f.sp.Spec.MachineDeployment, f.sp.Spec.Selector = "", &metav1.LabelSelector{}
+	f.others = append(f.others, &clusterv1.MachinePool{ObjectMeta: f.md.ObjectMeta, Spec: clusterv1.MachinePoolSpec{ClusterName: "fleet", Replicas: f.md.Spec.Replicas}})
 	f.setReadyMachines(3)
+	for _, m := range f.machines { // Both kinds of pools see these Machines.
+		m.Labels[clusterv1.MachinePoolNameLabel] = f.md.Name
+	}
 	f.blockDrain(f.machines[0])
 	f.update()
 	f.now = f.now.Add(5 * time.Hour)
