@@ -21,7 +21,9 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 )
 
@@ -96,7 +98,21 @@ var _ = It("A NodeGate requires permission to patch Clusters, and its taint key 
 	stored := changed(validNodeGate, "{}")
 	stored.SetName("stored")
 	expectations.Create(ctx, user(ctx, "gates-and-clusters", writeGates, may("patch", "cluster.x-k8s.io", "clusters")), stored)
-	Expect(dryRunPatch(ctx, limited, stored, `{"spec":{"dryRun":true}}`)).To(forbidden)
+	controller := user(ctx, "gates-and-status", writeGates, may("patch", "5spot.finos.org", "nodegates/status"))
+	for patch, byController := range map[string]OmegaMatcher{
+		`{"spec":{"dryRun":true}}`:                                                                 HaveOccurred(),
+		`{"metadata":{"annotations":{"cluster.x-k8s.io/paused":""}}}`:                              HaveOccurred(),
+		`{"metadata":{"labels":{"cluster.x-k8s.io/watch-filter":"other"}}}`:                        HaveOccurred(),
+		`{"metadata":{"ownerReferences":[{"apiVersion":"v1","kind":"Pod","name":"a","uid":"a"}]}}`: HaveOccurred(),
+		`{"metadata":{"annotations":{"` + v1alpha1.NodeGateClustersAnnotation + `":"a"}}}`:         Succeed(),
+		`{"metadata":{"finalizers":["` + v1alpha1.NodeGateFinalizer + `"]}}`:                       Succeed(),
+	} {
+		Expect(dryRunPatch(ctx, limited, stored, patch)).To(forbidden, patch)
+		Expect(dryRunPatch(ctx, controller, stored, patch)).To(byController, patch)
+	}
+	Expect(limited.Delete(ctx, stored, client.DryRunAll)).To(forbidden)
+	namespaceController := user(ctx, "deletes-clusters", writeGates, may("delete", "cluster.x-k8s.io", "clusters"))
+	Expect(namespaceController.DeleteAllOf(ctx, stored, client.InNamespace("default"), client.DryRunAll)).To(Succeed())
 	Expect(dryRunPatch(ctx, limited, stored, `{"metadata":{"labels":{"a":"b"}}}`)).To(Succeed())
 	Expect(dryRunPatch(ctx, admin, stored, `{"spec":{"taint":{"key":"a.io/not-ready"}}}`)).To(MatchError(ContainSubstring("is immutable")))
 })
