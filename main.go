@@ -76,8 +76,6 @@ var buildInfo = prometheus.NewGaugeFunc(prometheus.GaugeOpts{
 // +kubebuilder:rbac:groups=authorization.k8s.io,resources=subjectaccessreviews,verbs=create
 // Read the authorization policies in order to copy them.
 // +kubebuilder:rbac:groups=admissionregistration.k8s.io,resources=validatingadmissionpolicies;validatingadmissionpolicybindings,resourceNames=caap5spot-system-scheduledmachine-authorization;caap5spot-system-sharedschedule-authorization;caap5spot-system-scheduleoverride-validation;caap5spot-system-scheduledpool-authorization;caap5spot-system-nodegate-authorization,verbs=get
-// Keep copies of the authorization policies that outlast `clusterctl upgrade` and `clusterctl delete`. Changing an object's owner requires delete.
-// +kubebuilder:rbac:groups=admissionregistration.k8s.io,resources=validatingadmissionpolicies;validatingadmissionpolicybindings,resourceNames=caap5spot-system-scheduledmachine-authorization-retained;caap5spot-system-sharedschedule-authorization-retained;caap5spot-system-scheduleoverride-validation-retained;caap5spot-system-scheduledpool-authorization-retained;caap5spot-system-nodegate-authorization-retained,verbs=create;patch;delete
 
 type config struct {
 	version             bool

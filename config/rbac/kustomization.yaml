@@ -7,6 +7,7 @@ resources:
 - leader_election_role_binding.yaml
 - role.yaml
 - role_binding.yaml
+- policy_role.yaml
 - provider_role.yaml
 - aggregated_role.yaml
 - aggregated_role_binding.yaml

@@ -101,21 +101,6 @@ rules:
 - apiGroups:
   - admissionregistration.k8s.io
   resourceNames:
-  - caap5spot-system-nodegate-authorization-retained
-  - caap5spot-system-scheduledmachine-authorization-retained
-  - caap5spot-system-scheduledpool-authorization-retained
-  - caap5spot-system-scheduleoverride-validation-retained
-  - caap5spot-system-sharedschedule-authorization-retained
-  resources:
-  - validatingadmissionpolicies
-  - validatingadmissionpolicybindings
-  verbs:
-  - create
-  - delete
-  - patch
-- apiGroups:
-  - admissionregistration.k8s.io
-  resourceNames:
   - caap5spot-system-extension-owner
   resources:
   - validatingwebhookconfigurations

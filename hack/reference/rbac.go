@@ -49,6 +49,7 @@ these permissions and the Roles that users need.
 	}
 	for _, part := range []struct{ title, file string }{
 		{"Manager: provider kinds", "config/rbac/provider_role.yaml"},
+		{"Manager: retained policies", "config/rbac/policy_role.yaml"},
 		{"Manager: its own namespace", "config/rbac/leader_election_role.yaml"},
 		{"Aether guard, in workload clusters", "agent/manifests/base/guard_rbac.yaml"},
 		{"Aether agent, in workload clusters", "agent/manifests/base/agent_rbac.yaml"},

@@ -55,6 +55,7 @@ func machineCreationsAndDeletions() []controlplane.AuditEvent {
 }
 
 var _ = It("A restore keeps every Machine, pause and saved size, even if it is interrupted", func() {
+	start(environment.Options{})
 	combined, paused, hibernated := addPool("combined"), addPool("paused"), addPool("hibernated")
 	base, peak := addSchedule("base", combined, 1), addSchedule("peak", combined, 2)
 	suspended := addSchedule("suspended", paused, 1, func(sp *v1alpha1.ScheduledPool) { sp.Annotations = map[string]string{clusterv1.PausedAnnotation: ""} })

@@ -44,16 +44,17 @@ var (
 
 func TestOperations(t *testing.T) { expectations.Run(t, "Documented procedures") }
 
-// Each spec has its own management cluster, because the commands act on all namespaces.
-var _ = BeforeEach(func() {
-	ctx, env = expectations.Start(environment.Options{})
+// start gives a spec its own management cluster, because the commands act on all namespaces.
+func start(options environment.Options) {
+	GinkgoHelper()
+	ctx, env = expectations.Start(options)
 	var err error
 	workload, err = env.AddWorkload(ctx, clusterName, controlplane.Options{ExtraArgs: []string{"--disable-admission-plugins=PodSecurity,ServiceAccount"}})
 	Expect(err).NotTo(HaveOccurred())
 	Expect(env.AddMachineTemplates(ctx, templates, infrav1.HostMachineSpec{})).To(Succeed())
 	dir = GinkgoT().TempDir()
 	run = expectations.Shell(ctx, env.Management, dir)
-})
+}
 
 // scripts returns the console blocks of a section of the documentation.
 func scripts(page, heading string) []string {

@@ -41,6 +41,7 @@ func createStored[T client.Object](c client.Client, name string, o T) T {
 }
 
 var _ = It("After an upgrade, a stored NodeGate holds its Node until the agent is ready", func() {
+	start(environment.Options{})
 	daemonSet := expectations.Create(ctx, workload.Client, environment.DaemonSet("cni"))
 	node := createStored(workload.Client, "gated-node", &corev1.Node{})
 	expectations.Edit(ctx, workload.Client, node, func(n *corev1.Node) { n.Spec.Taints = n.Spec.Taints[:1] }) // The API server adds not-ready.
