@@ -26,6 +26,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -73,7 +74,8 @@ func TestReadmeInstallsOnClusterWithAnotherCoreVersion(t *testing.T) {
 
 	cmd := exec.CommandContext(ctx, bin.Path(binaries.Clusterctl), strings.Fields(install.Commands[1].Line)[1:]...)
 	cmd.Dir = checkout
-	cmd.Env = append(startFakeGitHub(t, core), "KUBECONFIG="+kubeconfig, "HOME="+t.TempDir())
+	cmd.Env = append(startFakeGitHub(t, core), "KUBECONFIG="+kubeconfig, "HOME="+t.TempDir(),
+		"PATH="+filepath.Dir(cmd.Path)+string(os.PathListSeparator)+os.Getenv("PATH"))
 	out, err := cmd.CombinedOutput()
 	g.Expect(err).NotTo(HaveOccurred(), string(out))
 
@@ -86,6 +88,38 @@ func TestReadmeInstallsOnClusterWithAnotherCoreVersion(t *testing.T) {
 		And(HaveField("ProviderName", "cluster-api"), HaveField("Version", installedCoreVersion)),
 		And(HaveField("ProviderName", "5spot"), HaveField("Version", release.NextVersion)),
 	))
+
+	expectUpgradeNeedsTheDocumentedConfiguration(g, root, func(script string) (string, error) {
+		shell := exec.CommandContext(ctx, "bash", "-ec", script)
+		shell.Dir, shell.Env = cmd.Dir, cmd.Env
+		out, err := shell.CombinedOutput()
+		return string(out), err
+	})
+}
+
+// expectUpgradeNeedsTheDocumentedConfiguration checks that `clusterctl upgrade plan` fails as the troubleshooting
+// page says, until the user has followed the installation page.
+func expectUpgradeNeedsTheDocumentedConfiguration(g Gomega, root string, run func(script string) (string, error)) {
+	const plan = "\nCLUSTERCTL_DISABLE_VERSIONCHECK=true clusterctl upgrade plan"
+	expectFailure := func(script, message string) {
+		out, err := run(script + plan)
+		g.Expect(err).To(HaveOccurred(), out)
+		g.Expect(out).To(ContainSubstring(message))
+		g.Expect(os.ReadFile(filepath.Join(root, "docs/troubleshooting.md"))).To(ContainSubstring(message))
+	}
+	expectFailure("", "failed to get configuration for the AddonProvider with name 5spot")
+
+	page, err := os.ReadFile(filepath.Join(root, "docs/installation.md"))
+	g.Expect(err).NotTo(HaveOccurred())
+	entry := regexp.MustCompile("(?m)^providers:\n[^`]*").Find(page)
+	expectFailure(fmt.Sprintf("mkdir -p ~/.config/cluster-api; echo '%s' > ~/.config/cluster-api/clusterctl.yaml", entry), "failed to list release directories")
+
+	copyFiles, err := doctest.Scripts("docs/installation.md", "Add the provider to your clusterctl configuration")
+	g.Expect(err).NotTo(HaveOccurred())
+	out, err := run(copyFiles[0] + "rm -r bin" + plan)
+	g.Expect(err).NotTo(HaveOccurred(), out)
+	g.Expect(out).To(MatchRegexp("addon-5spot .* %s", release.NextVersion))
+	g.Expect(os.ReadFile(filepath.Join(root, "docs/operations/upgrade.md"))).NotTo(ContainSubstring("--config"), "the flag hides the user's other providers")
 }
 
 // startManagementCluster starts an API server whose clusterctl inventory lists Cluster API at installedCoreVersion.
