@@ -62,7 +62,7 @@ func Shell(ctx context.Context, cp *controlplane.ControlPlane, dir string) func(
 	Expect(err).NotTo(HaveOccurred())
 	return func(script string) {
 		GinkgoHelper()
-		cmd := exec.CommandContext(ctx, "bash", "-e", "-o", "pipefail", "-c", script)
+		cmd := exec.CommandContext(ctx, "timeout", "3m", "bash", "-e", "-o", "pipefail", "-c", script)
 		cmd.Dir, cmd.Env = dir, append(os.Environ(), "KUBECONFIG="+kubeconfig, "KUBECACHEDIR="+dir,
 			"PATH="+filepath.Dir(bin.Path(binaries.Kubectl))+string(os.PathListSeparator)+os.Getenv("PATH"))
 		out, err := cmd.CombinedOutput()

@@ -25,6 +25,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/config"
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/policies"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
@@ -39,6 +41,8 @@ func install(releaseDir string) {
 	root, err := binaries.Repository()
 	Expect(err).NotTo(HaveOccurred())
 	Expect(release.Write(filepath.Join(dir, releaseDir), release.Options{Root: root, Version: release.NextVersion, Registry: "registry.example.com/team", Tag: "build-1"})).To(Succeed())
+	// Keep the issuer from replacing the CA of Cluster API's webhooks.
+	run("kubectl annotate crds,mutatingwebhookconfigurations,validatingwebhookconfigurations --all cert-manager.io/inject-ca-from-")
 	stopIssuer, err := issuer.Start(ctx, env.Management.Config())
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(stopIssuer)
@@ -59,5 +63,24 @@ var _ = It("The manager loses write access to admission policies, and the retain
 		Eventually(func() error {
 			return asManager.Patch(ctx, retained, client.RawPatch(types.MergePatchType, []byte("{}")), client.DryRunAll)
 		}).Should(Satisfy(apierrors.IsForbidden))
+	}
+})
+
+var _ = It("The removal with kubectl finishes while a ScheduledMachine has a Machine", func() {
+	start(environment.Options{ControllerManager: true})
+	install("bin/release")
+	stopManager := expectations.StartManager(env, environment.ManagerOptions{})
+	sm := environment.ScheduledMachine(clusterName, "removed")
+	Expect(env.Client.Create(ctx, sm)).To(Succeed())
+	Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
+
+	steps := scripts("how-to/other-installers.md", "kubectl")
+	Expect(steps).To(HaveLen(3))
+	run(steps[1])
+	Expect(stopManager()).To(Succeed())
+	run(steps[2])
+	Expect(expectations.ChildKinds(ctx, env.Client, sm)(Default)).To(BeEmpty())
+	for _, crd := range config.CRDs() {
+		Expect(expectations.Gone(ctx, env.Client, crd)(Default)).To(BeTrue(), crd.Name)
 	}
 })
