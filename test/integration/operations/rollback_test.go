@@ -1,0 +1,60 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package operations_test
+
+import (
+	"path/filepath"
+	"strings"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/config"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/crds"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/images/released"
+)
+
+var _ = It("A restore brings back the fields that a rollback erased", func() {
+	start(environment.Options{})
+	sm := environment.ScheduledMachine(clusterName, "workstation")
+	Expect(yaml.UnmarshalStrict([]byte(`{schedule: {whenDisabled: Stop}, killIfCommands: [blender], failureDomain: rack-1,
+  minReadySeconds: 30, readinessGates: [{conditionType: NodeTainted}], versionSkewPolicy: Wait}`), &sm.Spec)).To(Succeed())
+	original := expectations.Create(ctx, env.Client, sm).DeepCopy().Spec
+	run(scripts("operations/backup.md", "Export manifests with kubectl")[0])
+
+	sources := filepath.Join(dir, "earlier")
+	Expect(released.Unpack(ctx, released.SecondCommit, sources)).To(Succeed())
+	Expect(crds.InstallFiles(ctx, env.Management.Config(), filepath.Join(sources, "config", "crd", "bases"))).To(Succeed())
+	read := expectations.Get(ctx, env.Client, sm)
+	Eventually(read).Should(HaveField("Spec.KillIfCommands", BeEmpty()))
+	run("kubectl label scheduledmachine workstation written=true") // Any write stores the pruned object.
+
+	Expect(crds.Install(ctx, env.Management.Config(), config.CRDs()...)).To(Succeed())
+	Eventually(func() error {
+		probe := &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: "probe"}, Spec: *original.DeepCopy()}
+		return env.Client.Create(ctx, probe, client.DryRunAll, client.FieldValidation(metav1.FieldValidationStrict))
+	}).Should(Succeed(), "the API server uses the new schema")
+	Expect(read(Default).Spec).NotTo(Equal(original))
+	run(strings.Join(scripts("operations/backup.md", "Restore"), "\n"))
+	Expect(read(Default).Spec).To(Equal(original))
+})
