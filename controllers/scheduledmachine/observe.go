@@ -21,12 +21,14 @@ import (
 	"fmt"
 	"time"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -211,6 +213,8 @@ func (r *Reconciler) findLeftover(ctx context.Context, o observed) (string, erro
 		return "", nil
 	}
 	switch obj, err := r.objects().Get(ctx, claim, o.sm, true); {
+	case apierrors.IsForbidden(err): // The role of the first release lacks this permission.
+		ctrl.LoggerFrom(ctx).Error(err, "Not waiting for the claim of the previous Machine: grant the manager get on its kind", "kind", claim.Kind)
 	case err != nil && !meta.IsNoMatchError(err): // Older provider versions do not serve the claim kind.
 		return "", fmt.Errorf("checking for leftover objects of the previous Machine: %w", err)
 	case obj != nil:

@@ -24,6 +24,7 @@ import (
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -119,6 +120,17 @@ func TestFindLeftoverNamesObjectsOfThePreviousMachine(t *testing.T) {
 			g.Expect(left).To(Equal(row.says))
 		})
 	}
+	t.Run("a claim that the manager may not read", func(t *testing.T) {
+		c := fake.NewClientBuilder().WithScheme(newScheme()).WithRESTMapper(mapper).WithObjects(claimed).WithInterceptorFuncs(interceptor.Funcs{
+			Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, options ...client.GetOption) error {
+				if o.GetObjectKind().GroupVersionKind() == claim {
+					return apierrors.NewForbidden(schema.GroupResource{}, key.Name, nil)
+				}
+				return c.Get(ctx, key, o, options...)
+			},
+		}).Build()
+		NewWithT(t).Expect((&Reconciler{Client: c, APIReader: c}).findLeftover(t.Context(), newObserved(schedule.On, metal3))).To(BeEmpty())
+	})
 }
 
 func TestMachineKeepsStartingEarlyAfterTheStatusIsLost(t *testing.T) {
