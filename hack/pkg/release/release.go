@@ -22,6 +22,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 
 	utilversion "k8s.io/apimachinery/pkg/util/version"
 	clusterctlv1 "sigs.k8s.io/cluster-api/cmd/clusterctl/api/v1alpha3"
@@ -113,8 +114,8 @@ func replaceDir(dir string, files map[string][]byte) error {
 	return nil
 }
 
-// readMetadata returns metadata.yaml. It fails if the file has no release series for the version, because
-// clusterctl could not install such a release.
+// readMetadata returns metadata.yaml without later release series. It fails if the file has no series for the
+// version, because clusterctl could not install such a release.
 func readMetadata(o Options) ([]byte, error) {
 	released, err := utilversion.ParseSemantic(o.Version)
 	if err != nil {
@@ -132,5 +133,9 @@ func readMetadata(o Options) ([]byte, error) {
 		return nil, fmt.Errorf("%s has no release series for %s: add major %d, minor %d, and its Cluster API contract",
 			metadataFile, o.Version, released.Major(), released.Minor())
 	}
-	return data, nil
+	// clusterctl resolves "latest" within the newest series, and fails if that series has no release yet.
+	known.ReleaseSeries = slices.DeleteFunc(known.ReleaseSeries, func(series clusterctlv1.ReleaseSeries) bool {
+		return utilversion.MajorMinor(uint(series.Major), uint(series.Minor)).GreaterThan(utilversion.MajorMinor(released.Major(), released.Minor()))
+	})
+	return yaml.Marshal(known)
 }
