@@ -22,10 +22,12 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether/names"
 )
 
 // AetherDaemonSet is the DaemonSet of Aether's agent in a workload cluster.
-var AetherDaemonSet = types.NamespacedName{Namespace: "aether-system", Name: "aether-agent"}
+var AetherDaemonSet = types.NamespacedName{Namespace: names.Namespace, Name: names.Agent}
 
 // NeedsAetherTaint reports whether a new Node must wait for Aether's agent. pods are the Pods on the Node. A Pod
 // that is older than the Node may have an outdated Ready status.

@@ -70,7 +70,7 @@ func (in Input) trackWait(s *NodeState, agents []Agent) {
 	case recent && s.sources > in.State.sources && (in.State.evaluated || !s.EverReady) && !in.hasNewRequirement(*s):
 		w.finished = false // A label that arrives soon after the start is a part of the start.
 	}
-	if unknown && (recent || !s.GatedSince.IsZero()) {
+	if unknown && !s.GatedSince.IsZero() {
 		w.since = maxTime(s.Startup.At, s.GatedSince)
 	}
 	w.runClock(in.Now, IsUnreachable(in.Node))

@@ -62,7 +62,7 @@ var benchmarks = []benchmark{
 	{"ready", "Join Nodes while Pods are pending", 5, "Nodes with and without holdUntilTainted", true, joinWithPendingPods},
 	{"starts", "Start Pods with and without Aether's CNI plugin", 50, "Pods of each kind", true, startPods},
 	{"reboots", "Reboot Nodes that run Aether", 10, "reboots of each of two Nodes", true, rebootNodes},
-	{"gate-reboots", "Reboot a Node that runs flannel", 10, "reboots in each of three setups", true, rebootGatedNode},
+	{"gate-reboots", "Reboot a Node that runs flannel", 10, "reboots in each of two setups", true, rebootGatedNode},
 	{"gates", "Run five NodeGates in a large cluster", 5000, "Nodes", false, scaleGates},
 	{"guard", "Reconcile Nodes with Aether's guard", 5000, "Nodes", false, guardDecisions},
 	{"nodes", "Measure Aether's memory in a large cluster", 5000, "Nodes", true, aetherMemory},

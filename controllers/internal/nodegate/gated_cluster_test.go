@@ -264,3 +264,12 @@ func TestGateRemembersADeadlineThatPassedDuringADryRun(t *testing.T) {
 	s.RestartManager(func() {})
 	s.Expect(s.ready()).To(HavePrefix("False/NoReadyPods"))
 }
+
+func TestGateGivesAFullDeadlineToAnUntaintedNodeThatItSeesLate(t *testing.T) {
+	s := newScenario(t)
+	s.RestartManager(func() {
+		s.CreateNode(gatetest.NewNode(s.condition(corev1.NodeReady, "True")))
+		s.SetTime(s.Now().Add(4 * time.Minute))
+	})
+	s.Expect(s.gatedAfter(9 * time.Minute)).To(HaveLen(1))
+}

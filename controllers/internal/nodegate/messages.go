@@ -85,7 +85,7 @@ func unprotectedMessage(in gate.Input, d gate.Decision) string {
 		remedy = fmt.Sprintf("The taint kept these Pods from being scheduled: %s. If the agent depends on one of them, "+
 			"add the toleration {key: %s, operator: Exists} to its Pod template", status.Shorten(pods, maxCauseBytes), in.Key)
 	}
-	return fmt.Sprintf("The Node is no longer gated because %s. %s. %s", whyNoTaint(in, d), cause, remedy)
+	return fmt.Sprintf("The Node is not gated because %s. %s. %s", whyNoTaint(in, d), cause, remedy)
 }
 
 // whyNoTaint explains why a Node should not have the taint.
