@@ -150,6 +150,9 @@ func (d *Decision) record() Applied {
 
 func (d *Decision) isDue(n news) bool {
 	wanted := d.record()
+	if d.Target.Own && !d.IsAwake && !d.seen.Own { // The saved replicas can differ although the bounds are the same.
+		return true
+	}
 	return n.transition || d.seen.Settling.Due || d.seen.Settling.Transition || d.Applied.Mode != wanted.Mode || d.Applied.Size != wanted.Size
 }
 
@@ -178,7 +181,7 @@ func (d *Decision) apply(n news) {
 	onlyRaises := d.Target.Raise.Max >= max(d.Wanted.Max, 1) && !d.Target.Own && !n.transition && !d.seen.Settling.Transition && d.GracePeriod == nil &&
 		d.Applied.Mode == Sized && d.Wanted.Covers(d.Applied.Size) && d.Replicas > d.Wanted.Max
 	d.saveOwnSize()
-	d.Applied, d.GracePeriod, d.Due = d.record(), nil, true
+	d.Applied, d.GracePeriod, d.Due, d.seen.Own = d.record(), nil, true, d.Target.Own
 	d.seen.Settling.Due, d.seen.Settling.Transition, d.seen.RaisedTo = false, false, max(d.seen.RaisedTo, d.Target.Raise.Max)
 	if !d.in.Now.Before(d.seen.Next.At.Time) {
 		d.seen.Next = nextTransition{}

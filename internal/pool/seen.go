@@ -36,6 +36,8 @@ type seen struct {
 	Settling settling `json:"settling,omitzero"`
 	// Removed is the policy of deleted and disabled schedules. It applies to the scale-down that their removal causes.
 	Removed storedPolicy `json:"removed,omitzero"`
+	// Own is true if the applied size includes the pool's own size.
+	Own bool `json:"own,omitempty"`
 	// RaisedTo is the size up to which the replicas come from a schedule without an outside size.
 	RaisedTo int32 `json:"raisedTo,omitempty"`
 }

@@ -212,3 +212,10 @@ func TestExpiryOfAStartDoesNotApplyAnUnsettledEdit(t *testing.T) {
 	s.apply(write{0, sized(inTheEvening, exactly(3))}, write{1, sized(byDay, exactly(3))})
 	expectSizes(t, s)
 }
+
+func TestOwnReplicasReturnWithinTheUnchangedBoundsOfARaisingSchedule(t *testing.T) {
+	s := settled(3, between(0, 4), spec{hours: byDay, inside: between(2, 5)}, sized(byDay, exactly(1)))
+	s.waitUntil("09:00:00")
+	s.apply(write{1, gone})
+	expectSizes(t, s, "12:00:00 3 in 2-5", "18:00:00 0 in 0-0", "08:00:00 2 in 2-5", "09:01:00 3 in 2-5")
+}
