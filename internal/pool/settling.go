@@ -239,6 +239,6 @@ func (d Decision) Announcement() string {
 	if period := result.Policy().GracePeriod; period > 0 && result.Replicas < d.Replicas {
 		when = fmt.Sprintf("after a grace period of %s that starts %s", period, when)
 	}
-	return fmt.Sprintf("The size changes from %s to %s %s, because %s. Another change to the schedules restarts the wait",
+	return fmt.Sprintf("The size changes from %s to %s %s, because %s. To prevent this, revert the change before then",
 		current.Describe(), result.Describe(), when, d.seen.Settling.Cause)
 }

@@ -55,6 +55,9 @@ func NewPoolChange(p pool.Pool, d pool.Decision) PoolChange {
 	if len(d.Target.Sources)+len(d.Target.Superseded) > 1 && d.Obstacle == nil {
 		message += fmt.Sprintf(" (%s sets the size)", d.Target.Deciding)
 	}
+	for _, s := range d.Target.Superseded {
+		message += fmt.Sprintf(". %s has no effect while another schedule has both inside and outside", s)
+	}
 	return PoolChange{Kind: p.Kind(), Name: p.GetName(), Cluster: p.ClusterName(), Current: sizeOf(current), Resulting: sizeOf(result), Message: message}
 }
 

@@ -82,13 +82,15 @@ func (r *Reconciler) writeConditions(ctx context.Context, o *observed, scheduled
 func ownedStatus[T status.Object]() status.OwnedFields[T] {
 	return status.OwnedFields[T]{
 		Conditions: []string{pool.ReplicasScheduledCondition, pool.ScheduleAtRiskCondition},
-		Events: func(_, p T, emit status.EmitFunc) {
+		Events: func(before, p T, emit status.EmitFunc) {
 			c := conditions.Get(p, pool.ReplicasScheduledCondition)
 			if c != nil && c.Status == metav1.ConditionFalse && c.Reason != v1alpha1.DisabledReason && c.Reason != pool.SchedulePausedReason {
 				emit(corev1.EventTypeWarning, c.Reason, c.Message)
 			}
 			if c != nil && c.Reason == pool.SettlingReason {
 				emit(corev1.EventTypeNormal, c.Reason, c.Message)
+			} else if conditions.GetReason(before, pool.ReplicasScheduledCondition) == pool.SettlingReason {
+				emit(corev1.EventTypeNormal, pool.SettlingReason, "The announced change is no longer waiting. The size is "+pool.Of(p).State().Describe())
 			}
 			if risk := conditions.Get(p, pool.ScheduleAtRiskCondition); risk != nil {
 				emit(corev1.EventTypeWarning, risk.Reason, risk.Message)

@@ -209,8 +209,8 @@ func describeExcess(p observedPool) string {
 		return ""
 	}
 	remedy := "Scale the pool down"
-	if !p.decision.Target.Active {
-		remedy = "Run `kubectl 5spot stop`"
+	if t := p.decision.Target; !t.Active && t.Deciding.Name != "" {
+		remedy = fmt.Sprintf("Run `kubectl 5spot stop sp/%s -n %s`", t.Deciding.Name, p.GetNamespace())
 	}
 	return fmt.Sprintf("a user or another controller set the replicas to %d, above the scheduled size of %s. %s if the Machines are no longer needed",
 		p.Replicas(), p.decision.Wanted, remedy)
