@@ -98,7 +98,7 @@ func (o observed) desiredMachine() *clusterv1.Machine {
 		// Adopt the Machine. Other controllers find its ScheduledMachine through the controller reference.
 		m.OwnerReferences = util.EnsureOwnerRef(m.OwnerReferences, *metav1.NewControllerRef(o.sm, scheduledMachineKind))
 	}
-	if !isForegroundDeletion(o.cluster) {
+	if due := o.want == schedule.Off && !o.now.Before(o.gracePeriodEnd()); !due && !isForegroundDeletion(o.cluster) {
 		m.OwnerReferences = util.EnsureOwnerRef(m.OwnerReferences, providers.ClusterOwner(o.cluster))
 	}
 	if o.want != schedule.On && o.want != schedule.Off || len(o.specErrors) > 0 {
