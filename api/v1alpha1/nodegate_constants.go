@@ -25,7 +25,7 @@ const (
 	// list is an annotation because `clusterctl move` and backups do not preserve the status.
 	NodeGateClustersAnnotation = "5spot.finos.org/gated-clusters"
 
-	// NodeGateRecordAnnotationPrefix, followed by a hash of the taint key, is the Node annotation in which a
+	// NodeGateRecordAnnotationPrefix and a hash of the taint key form the Node annotation in which a
 	// NodeGate records the Node's boot ID and how long the Node has waited. The manager reads it after a restart.
 	NodeGateRecordAnnotationPrefix = "5spot.finos.org/gate-"
 

@@ -52,6 +52,9 @@ var alertCases = map[string]struct{ metric, healthy, failing, labels string }{
 	"AetherTaintConflict":        {`aether_agent_taints_removed_total{}`, "1x60 3x10", "0+1x70", `severity="warning", instance="node"`},
 	"FiveSpotPoolScheduleNotApplied": {`caap5spot_scheduledpools{state="NotApplied"}`, "0x70", "1x70",
 		`severity="warning"`},
+	"FiveSpotPoliciesNotRetained": {`caap5spot_unretained_policies{}`, "0x70", "1x70", `severity="warning"`},
+	"FiveSpotAPIUnavailable": {`caap5spot_api_state{resource="nodegates",state="Forbidden"}`, "1 stale", "1x70",
+		`severity="warning", resource="nodegates", state="Forbidden"`},
 	"AetherPluginFailing": {`aether_agent_cni_failures_total{command="ADD",cause="Timeout"}`, "0x70", "0+1x70",
 		`severity="warning", instance="node", command="ADD", cause="Timeout"`},
 }

@@ -26,6 +26,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
 )
@@ -47,6 +48,9 @@ func documentedSteps(heading string, node *corev1.Node) (steps []func()) {
 		steps = append(steps, func() {
 			GinkgoHelper()
 			command := exec.CommandContext(ctx, bin.Path(binaries.Kubectl), strings.Fields(names.Replace(documented.Line))[1:]...)
+			if !strings.Contains(documented.Line, "WORKLOAD_KUBECONFIG") {
+				command.Args = append(command.Args, "--namespace", environment.Namespace)
+			}
 			command.Env = []string{"KUBECONFIG=" + managementConfig, "HOME=" + GinkgoT().TempDir()}
 			out, err := command.CombinedOutput()
 			Expect(err).NotTo(HaveOccurred(), "%s\n%s", documented.Line, out)

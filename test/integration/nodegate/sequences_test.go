@@ -117,6 +117,7 @@ func (s *servers) CreateDaemonSet(ds *appsv1.DaemonSet) {
 
 func (s *servers) ApplyGate(g *v1alpha1.NodeGate) {
 	if g.UID == "" {
+		g.Namespace = environment.Namespace
 		Expect(env.Client.Create(ctx, g)).To(Succeed())
 		DeferCleanup(s.DeleteGate, g)
 	}
