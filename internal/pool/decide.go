@@ -150,7 +150,7 @@ func (d *Decision) record() Applied {
 
 func (d *Decision) isDue(n news) bool {
 	wanted := d.record()
-	if d.Target.Own && !d.IsAwake && !d.seen.Own { // The saved replicas can differ although the bounds are the same.
+	if !d.IsAwake && d.Target.Own != d.seen.Own { // The replicas can differ although the bounds are the same.
 		return true
 	}
 	return n.transition || d.seen.Settling.Due || d.seen.Settling.Transition || d.Applied.Mode != wanted.Mode || d.Applied.Size != wanted.Size
@@ -178,7 +178,7 @@ func (d *Decision) release() {
 // apply starts to give the pool its wanted size.
 func (d *Decision) apply(n news) {
 	// A schedule without an outside size does not override manual scaling when it becomes active.
-	onlyRaises := d.Target.Raise.Max >= max(d.Wanted.Max, 1) && !d.Target.Own && !n.transition && !d.seen.Settling.Transition && d.GracePeriod == nil &&
+	onlyRaises := d.Target.Raise.Max >= max(d.Wanted.Max, 1) && !d.Target.Own && !d.seen.Own && !n.transition && !d.seen.Settling.Transition && d.GracePeriod == nil &&
 		d.Applied.Mode == Sized && d.Wanted.Covers(d.Applied.Size) && d.Replicas > d.Wanted.Max
 	d.saveOwnSize()
 	d.Applied, d.GracePeriod, d.Due, d.seen.Own = d.record(), nil, true, d.Target.Own

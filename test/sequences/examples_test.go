@@ -219,3 +219,9 @@ func TestOwnReplicasReturnWithinTheUnchangedBoundsOfARaisingSchedule(t *testing.
 	s.apply(write{1, gone})
 	expectSizes(t, s, "12:00:00 3 in 2-5", "18:00:00 0 in 0-0", "08:00:00 2 in 2-5", "09:01:00 3 in 2-5")
 }
+
+func TestScheduleWithBothSizesReplacesOwnReplicasAboveTheBoundsOfARaisedPool(t *testing.T) {
+	s := settled(4, between(1, 3), spec{hours: byDay, inside: exactly(3)})
+	s.apply(write{1, sized(byDay, exactly(3))})
+	expectSizes(t, s, "12:00:00 4 in 3-3", "13:01:00 3 in 3-3")
+}
