@@ -109,7 +109,7 @@ INTEGRATION_PACKAGES := $(filter-out $(EXTRA_PACKAGES),$(filter ./test/integrati
 UNIT_PACKAGES := $(filter-out $(E2E_PACKAGES) $(EXTRA_PACKAGES) $(INTEGRATION_PACKAGES),$(TEST_PACKAGES))
 
 # Packages whose goroutines share memory. They also run with the race detector.
-RACE_PACKAGES := $(addprefix ./agent/,conflist guard remover server socket) ./controllers/... ./internal/queue ./internal/pool/status ./internal/availability ./internal/nodes ./test/integration/nodetaints
+RACE_PACKAGES := $(addprefix ./agent/,conflist guard remover server socket) ./controllers/... ./internal/queue ./internal/pool/status ./internal/availability ./internal/workload ./internal/throttle ./internal/nodes ./test/integration/nodetaints
 # Suites that have specs with the label thorough. test-race already runs all specs of its suites.
 THOROUGH_PACKAGES = $(filter $(patsubst %/,./%,$(dir $(shell grep -lr expectations.Thorough test/integration))),\
 	$(filter-out $(RACE_PACKAGES),$(INTEGRATION_PACKAGES)))
@@ -155,9 +155,10 @@ test-specs: runner ## Run the specs with the label thorough, which `make test` l
 test-others: runner binaries ## Run the slow suites and the tests of the tooling, which `make test` leaves out
 	@$(RUN_SUITES) $(call slowest-first,$(EXTRA_PACKAGES))
 
+# The sequence tests run one reconcile at a time, so the race detector would only slow them down.
 .PHONY: test-race
 test-race: runner ## Test concurrent code with the race detector (needs a C compiler)
-	env $(BUILD_ENV) CGO_ENABLED=1 $(GO_TEST) -exec 'env -u GOGC' -race -trimpath=false -p 2 -timeout 30m \
+	env $(BUILD_ENV) CGO_ENABLED=1 $(GO_TEST) -exec 'env -u GOGC' -race -skip '^TestSequences$$' -trimpath=false -p 2 -timeout 30m \
 		$(LINK_CACHE_FLAG) $(GOTEST_ARGS) $(RACE_PACKAGES)
 
 # The default takes about two minutes of CPU time. nice keeps it from slowing down parallel suites.
