@@ -29,6 +29,7 @@ import (
 	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
 // ShouldRunAgent reports whether the DaemonSet controller would run a Pod of ds on the Node if the Node had
@@ -45,7 +46,7 @@ func (k Key) WaitsFor(a Agent, node *corev1.Node) bool {
 		return true
 	}
 	return runsOn(a.DaemonSet, node, slices.DeleteFunc(slices.Clone(node.Spec.Taints), func(t corev1.Taint) bool {
-		return t.Key != string(k) && (isTemporary(t) || t.Key == TaintKey)
+		return t.Key != string(k) && (isTemporary(node, t) || t.Key == TaintKey)
 	}))
 }
 
@@ -66,7 +67,7 @@ func (k Key) Blocks(pod *corev1.Pod, node *corev1.Node) bool {
 // lastingTaints returns the taints that reserve a Node for certain Pods.
 func lastingTaints(node *corev1.Node) []corev1.Taint {
 	return slices.DeleteFunc(slices.Clone(node.Spec.Taints), func(t corev1.Taint) bool {
-		return isTemporary(t) || t.Key == TaintKey || !blocksScheduling(&t)
+		return isTemporary(node, t) || t.Key == TaintKey || !blocksScheduling(&t)
 	})
 }
 
@@ -113,16 +114,32 @@ func toleratesAll(tolerations []corev1.Toleration, taints []corev1.Taint) bool {
 // only delay the agent Pod, so they are ignored when deciding whether the Node should run an agent. The
 // argument is not modified.
 func WithoutTemporaryTaints(node *corev1.Node) *corev1.Node {
-	if !slices.ContainsFunc(node.Spec.Taints, isTemporary) {
+	temporary := func(t corev1.Taint) bool { return isTemporary(node, t) }
+	if !slices.ContainsFunc(node.Spec.Taints, temporary) {
 		return node
 	}
 	lasting := *node
-	lasting.Spec.Taints = slices.DeleteFunc(slices.Clone(node.Spec.Taints), isTemporary)
+	lasting.Spec.Taints = slices.DeleteFunc(slices.Clone(node.Spec.Taints), temporary)
 	return &lasting
 }
 
-func isTemporary(t corev1.Taint) bool {
-	return strings.HasPrefix(t.Key, "node.kubernetes.io/") || t.Key != TaintKey && strings.HasSuffix(t.Key, KeySuffix) ||
+// DeclaredAnnotations returns the annotations that a cache must keep to tell a Node's declared taints from those of
+// gates. It returns nil for most Nodes.
+func DeclaredAnnotations(node *corev1.Node) map[string]string {
+	if owned := node.Annotations[v1alpha1.AppliedTaintsAnnotation]; strings.Contains(owned, KeySuffix) {
+		return map[string]string{v1alpha1.AppliedTaintsAnnotation: owned}
+	}
+	return nil
+}
+
+// isDeclared reports whether a taint that looks like a gate's comes from nodeTaints, and so is meant to stay.
+func isDeclared(node *corev1.Node, key string) bool {
+	owned, _ := taints.DecodeRecord(DeclaredAnnotations(node)[v1alpha1.AppliedTaintsAnnotation])
+	return slices.ContainsFunc(owned, func(t v1alpha1.NodeTaint) bool { return t.Key == key })
+}
+
+func isTemporary(node *corev1.Node, t corev1.Taint) bool {
+	return strings.HasPrefix(t.Key, "node.kubernetes.io/") || t.Key != TaintKey && strings.HasSuffix(t.Key, KeySuffix) && !isDeclared(node, t.Key) ||
 		t.Key == "node.cloudprovider.kubernetes.io/uninitialized" || t.Key == "node.cluster.x-k8s.io/uninitialized" ||
 		t.Key == v1alpha1.PendingTaint || t.Key == v1alpha1.ClosingTaint || t.Key == v1alpha1.PoolClosingTaint
 }

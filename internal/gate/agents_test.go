@@ -110,3 +110,10 @@ func TestWithoutTemporaryTaintsDropsTemporaryTaints(t *testing.T) {
 	g.Expect(node).To(Equal(before), "cached objects must not be modified")
 	g.Expect(WithoutTemporaryTaints(lasting)).To(BeIdenticalTo(lasting))
 }
+
+func TestWithoutTemporaryTaintsKeepsADeclaredTaintThatLooksLikeAGate(t *testing.T) {
+	declared, gated := Key("example.com/prod-not-ready").Taint(), Key("example.com/cni-not-ready").Taint()
+	node := &corev1.Node{Spec: corev1.NodeSpec{Taints: []corev1.Taint{declared, gated}}}
+	node.Annotations = map[string]string{v1alpha1.AppliedTaintsAnnotation: `[{"key":"example.com/prod-not-ready","value":"","effect":"NoSchedule"}]`}
+	NewWithT(t).Expect(WithoutTemporaryTaints(node).Spec.Taints).To(ConsistOf(declared))
+}

@@ -28,6 +28,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
@@ -43,9 +44,12 @@ const gateRetry = time.Second
 func (k *Keeper) checkGates(ctx context.Context, d *Declaration, node *corev1.Node) (err error) {
 	if k.PendingGates != nil && taints.IsHeld(node) && util.IsNodeReady(node) {
 		d.pendingGates, err = k.PendingGates(ctx, d.Cluster, node)
+		d.gatesProblem, err = availability.Split(err)
 	}
 	return err
 }
+
+func (d *Declaration) waitsForGates() bool { return len(d.pendingGates) > 0 || d.gatesProblem != "" }
 
 // isReportedNode reports whether the status already refers to this Node, as opposed to an earlier Node of the same name.
 func (d *Declaration) isReportedNode(node *corev1.Node) bool {
@@ -104,6 +108,9 @@ func (d *Declaration) holdCause() string {
 	case v1alpha1.TaintsAppliedReason:
 		if d.Closing {
 			return "The Machine is shutting down, and its Node accepts no new Pods"
+		}
+		if d.gatesProblem != "" {
+			return "It also stays because " + d.gatesProblem
 		}
 		if len(d.pendingGates) > 0 {
 			return fmt.Sprintf("It also stays until NodeGate %s has tainted the Node or is satisfied. Check the status of the NodeGate", strings.Join(d.pendingGates, ", "))

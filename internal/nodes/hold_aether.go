@@ -27,6 +27,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
@@ -62,6 +63,7 @@ func (d *Declaration) readAether(ctx context.Context, live client.Reader, node *
 func (d *Declaration) withAetherTaint(node *corev1.Node, plan taints.Plan) taints.Plan {
 	after := *node
 	after.Spec.Taints = slices.Clone(plan.Taints)
+	after.Annotations = map[string]string{v1alpha1.AppliedTaintsAnnotation: taints.EncodeRecord(plan.Owned)}
 	if d.aether != nil && !taints.IsHeld(&after) && gate.NeedsAetherTaint(&d.aether.daemonSet, d.aether.pods.Items, &after) {
 		gate.Aether.AddTaint(time.Now())(&after)
 		plan.Taints = after.Spec.Taints

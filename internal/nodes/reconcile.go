@@ -112,6 +112,8 @@ type Declaration struct {
 	held bool
 	// pendingGates names the NodeGates for which that taint must stay.
 	pendingGates []string
+	// gatesProblem explains why NodeGates cannot be read. The taint then stays too.
+	gatesProblem string
 	// aether is set before a held Node is written, if its cluster has Aether.
 	aether *aetherAgent
 }
@@ -130,7 +132,7 @@ func (k *Keeper) Keep(ctx context.Context, req reconcile.Request, d *Declaration
 		d.markInvalid()
 	}
 	untilWarning := d.reportHold(time.Now())
-	if err == nil && len(d.pendingGates) > 0 {
+	if err == nil && d.waitsForGates() {
 		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: gateRetry})
 	}
 	return util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: untilWarning}), err
@@ -177,7 +179,7 @@ func (d *Declaration) plan(node *corev1.Node) taints.Plan {
 		desired = recordedTaints(node)
 	}
 	_, closed := taints.Closed(node, v1alpha1.ClosingTaint)
-	return taints.ForWithOptions(node, desired, taints.Options{KeepPending: invalid || len(d.pendingGates) > 0 || d.Closing && !closed, KeepClosing: d.InGracePeriod})
+	return taints.ForWithOptions(node, desired, taints.Options{KeepPending: invalid || d.waitsForGates() || d.Closing && !closed, KeepClosing: d.InGracePeriod})
 }
 
 // shouldSkipWrite reports whether the Node must not, or need not, be written. A Node is not tainted before it is

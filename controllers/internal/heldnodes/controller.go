@@ -104,7 +104,9 @@ func (r *Reconciler) readOwners(ctx context.Context, cluster *clusterv1.Cluster)
 			if err := r.Client.Get(ctx, client.ObjectKeyFromObject(machine), sm); client.IgnoreNotFound(err) != nil {
 				return nil, false, fmt.Errorf("reading ScheduledMachine %s: %w", machine.Name, err)
 			}
-			owners[machine.Spec.ProviderID], usesHold = sm, usesHold || sm.Spec.HoldUntilTainted
+			if usesHold = usesHold || sm.Spec.HoldUntilTainted; !annotations.HasPaused(machine) {
+				owners[machine.Spec.ProviderID] = sm
+			}
 		}
 	}
 	return owners, usesHold, nil

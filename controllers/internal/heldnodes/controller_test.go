@@ -64,6 +64,7 @@ func TestReconcileWarnsAboutHeldNodesThatNoConditionReports(t *testing.T) {
 		"the Node has just registered":   {func(o *objects) { o.node.Spec.ProviderID, o.node.CreationTimestamp = "", metav1.Now() }, ""},
 		"the Node has no Machine":        {func(o *objects) { o.node.Spec.ProviderID = "host://b" }, "from its bootstrap configuration"},
 		"the ScheduledMachine is paused": {func(o *objects) { o.sm.Annotations = map[string]string{clusterv1.PausedAnnotation: ""} }, "End the pause"},
+		"the Machine is paused":          {func(o *objects) { o.machine.Annotations = map[string]string{clusterv1.PausedAnnotation: ""} }, "End the pause"},
 		"a pool uses the hold without TopologyTaints": {func(o *objects) {
 			o.machine.Labels[clusterv1.ClusterTopologyOwnedLabel], o.machine.Labels[clusterv1.ClusterTopologyMachineDeploymentNameLabel] = "", "pool"
 			o.cluster.Spec.Topology.Variables = []clusterv1.ClusterVariable{{Name: variables.HoldUntilTainted, Value: apiextensionsv1.JSON{Raw: []byte("true")}}}
