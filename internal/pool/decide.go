@@ -96,8 +96,8 @@ func Decide(in Input) Decision {
 		d.Due = len(d.Target.Sources) > 0 && d.isDue(n)
 		d.State = in.State.suspend(d.Obstacle.Reason)
 		return d
-	case len(d.Target.Sources) == 0 && (d.Applied.Mode == Pinned || d.Applied.Mode == 0 && d.Saved == Saved{}):
-		d.release() // No schedule has set the size, so there is nothing to wait for.
+	case len(d.Target.Sources) == 0 && (d.Applied.Mode == Pinned || d.Applied.Mode == 0 && d.Saved == Saved{} && !in.State.seen.exists()):
+		d.release() // No schedule controls the size, so there is nothing to wait for.
 	case d.isSettling():
 		d.whileSettling(n)
 	default:

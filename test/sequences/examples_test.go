@@ -225,3 +225,9 @@ func TestScheduleWithBothSizesReplacesOwnReplicasAboveTheBoundsOfARaisedPool(t *
 	s.apply(write{1, sized(byDay, exactly(3))})
 	expectSizes(t, s, "12:00:00 4 in 3-3", "13:01:00 3 in 3-3")
 }
+
+func TestScheduleThatIsReplacedBeforeItSettlesStillGivesItsGracePeriod(t *testing.T) {
+	s := newSequence(2, Size{})
+	s.apply(write{0, sized(byDay, between(0, 3)).withGracePeriod()}, write{0, gone}, write{1, sized(byDay, exactly(1))})
+	expectSizes(t, s, "12:31:06 1")
+}
