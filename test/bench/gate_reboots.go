@@ -24,6 +24,7 @@ import (
 	"slices"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
@@ -68,6 +69,18 @@ func rebootGatedNode(ctx context.Context, n int) (_ []row, err error) {
 	}
 	g, err := flannelExample()
 	if err != nil {
+		return nil, err
+	}
+	lastBoot, settled := time.Now(), 10*time.Second
+	// A gate does not protect an older Node until its agent has been ready there, which includes minReadySeconds.
+	if err := until(ctx, 100*time.Millisecond, "flannel has been Ready for 10 seconds", func(ctx context.Context) (bool, error) {
+		pods := &corev1.PodList{}
+		err := c.Client.List(ctx, pods, client.InNamespace(cluster.FlannelDaemonSet().Namespace))
+		return time.Since(lastBoot) > settled && !slices.ContainsFunc(pods.Items, func(pod corev1.Pod) bool {
+			ready := gate.Readiness(&pod)
+			return ready.Status != corev1.ConditionTrue || time.Since(ready.LastTransitionTime.Time) < settled
+		}), err
+	}); err != nil {
 		return nil, err
 	}
 	if err := createGates(ctx, env, 2, g); err != nil {
