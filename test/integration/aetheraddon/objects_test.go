@@ -103,7 +103,7 @@ func conditionText(addon *v1alpha1.AetherAddon, conditionType string) func(Gomeg
 	}
 }
 
-// isRolledOut tells whether all Clusters are up to date, and Aether runs in them.
+// isRolledOut reports whether all Clusters are up to date and run Aether.
 func isRolledOut(addon *v1alpha1.AetherAddon) func(Gomega) bool {
 	return func(g Gomega) bool {
 		is := expectations.Get(ctx, admin, addon)(g)

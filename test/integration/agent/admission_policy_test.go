@@ -71,8 +71,7 @@ func withUnboundToken(ctx context.Context, account string) client.Client {
 	}))
 }
 
-// dryRunPatch asks the API server whether it would let somebody change a Node so, and changes
-// nothing.
+// dryRunPatch sends a change to a Node as a dry run, and returns the error from admission.
 func dryRunPatch(ctx context.Context, c client.Client, node *corev1.Node, change func(*corev1.Node)) error {
 	before := expectations.Get(ctx, admin, node)(Default)
 	after := before.DeepCopy()

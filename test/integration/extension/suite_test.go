@@ -104,9 +104,9 @@ func variablesDiscovered(class *clusterv1.ClusterClass) func(Gomega) {
 	}
 }
 
-// reconcileClass has Cluster API ask for the variables of a class anew, and waits for its answer. After each
-// start of a manager it does so by itself, and the class says nothing of that until it is done: what it was
-// about to do while it looked the first time is over when it has looked a second time.
+// reconcileClass makes Cluster API discover the variables of a ClusterClass again, and waits for the result.
+// Cluster API also does this after each start of a manager, without reporting that it is in progress. That
+// work has finished once it has reconciled the ClusterClass twice.
 func reconcileClass(class *clusterv1.ClusterClass) {
 	GinkgoHelper()
 	for range 2 {
