@@ -49,6 +49,9 @@ const (
 	// ClosingTaint is the key of the taint that keeps new Pods off a Node while shutdownWhenIdle waits for the
 	// Node to become idle. This provider manages the taint regardless of who set it.
 	ClosingTaint = "5spot.finos.org/closing"
+	// NoticeTaintPrefix starts the key of each taint of shutdownNotice. The duration follows in its shortest form
+	// in hours, minutes and seconds, such as 2h or 1h30m.
+	NoticeTaintPrefix = "status-taint.cluster-autoscaler.kubernetes.io/5spot-closes-within-"
 
 	// PendingTaint is the key of the taint that keeps Pods off a new Node until its declared taints are
 	// applied. The manager removes it from every Node whose taints it manages, regardless of who set it.

@@ -166,6 +166,17 @@ type ScheduledMachineSpec struct {
 	// +optional
 	ShutdownWhenIdle bool `json:"shutdownWhenIdle,omitempty"`
 
+	// shutdownNotice keeps long jobs off a Node that is about to be removed. Each entry is a duration of at most
+	// 24h, such as 2h. That long before the grace period ends, the Node gets a taint such as
+	// status-taint.cluster-autoscaler.kubernetes.io/5spot-closes-within-2h:NoSchedule, which shorter jobs can
+	// tolerate. By default, there is no notice.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=4
+	// +kubebuilder:validation:items:MaxLength=32
+	// +kubebuilder:validation:items:XValidation:rule=`self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$') && self.matches('[1-9]') && duration(self) <= duration('24h')`,message=`must be a duration from 1s to 24h in hours, minutes and seconds, such as 15m or 2h`
+	ShutdownNotice []string `json:"shutdownNotice,omitempty"`
+
 	// versionSkewPolicy specifies what happens if a Machine is due while the control plane does not support its
 	// version, or while the control plane is being upgraded. Warn reports the problem and creates the Machine.
 	// Wait creates no Machine until the problem is resolved, as a MachineSet does. Defaults to Warn.

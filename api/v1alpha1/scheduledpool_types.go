@@ -100,6 +100,31 @@ type ScheduledPoolSpec struct {
 	// no effect on MachinePools. Defaults to false.
 	// +optional
 	ShutdownWhenIdle bool `json:"shutdownWhenIdle,omitempty"`
+
+	// shutdownNotice keeps long jobs off the Nodes that a scale-down is about to remove. Each entry is a duration
+	// of at most 24h, such as 2h. That long before the grace period ends, these Nodes get a taint such as
+	// status-taint.cluster-autoscaler.kubernetes.io/5spot-closes-within-2h:NoSchedule, which shorter jobs can
+	// tolerate. The cluster-autoscaler cannot replace them meanwhile. By default, there is no notice.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=4
+	// +kubebuilder:validation:items:MaxLength=32
+	// +kubebuilder:validation:items:XValidation:rule=`self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$') && self.matches('[1-9]') && duration(self) <= duration('24h')`,message=`must be a duration from 1s to 24h in hours, minutes and seconds, such as 15m or 2h`
+	ShutdownNotice []string `json:"shutdownNotice,omitempty"`
+
+	// nodeTaints are the taints to apply to the Nodes of each pool, both inside and outside the schedule. A change
+	// replaces no Machine. The taints of all ScheduledPools that match a pool, and of its ClusterClass variable,
+	// are merged. Taints set by other users or controllers are never modified.
+	// +optional
+	// +listType=map
+	// +listMapKey=key
+	// +listMapKey=effect
+	// +kubebuilder:validation:MaxItems=50
+	// +kubebuilder:validation:XValidation:rule=`self.all(t, !has(t.key) || !has(t.effect) || self.exists_one(u, has(u.key) && has(u.effect) && u.key == t.key && u.effect == t.effect))`,message=`a Node has at most one taint for each key and effect: remove the duplicate entry or change its effect`
+	// +kubebuilder:validation:items:XValidation:rule=`!has(self.key) || self.key.matches(r'^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && self.key.indexOf('/') <= 253`,message=`must be a qualified name, such as workload or example.com/workload: an optional DNS name of at most 253 characters and a slash, then at most 63 letters, digits, '-', '_' or '.', beginning and ending with a letter or digit`,fieldPath=.key
+	// +kubebuilder:validation:items:XValidation:rule=`!has(self.key) || !self.key.matches(r'^(5spot\.finos\.org|aether\.io|node\.cluster\.x-k8s\.io|([^/]*\.)?(kubernetes\.io|k8s\.io))/')`,messageExpression=`self.key.startsWith("node-role.kubernetes.io/") ? "node roles are set with labels: add the role to spec.template.metadata.labels of the pool and use a different key for the taint. In a Cluster topology, add the role to metadata.labels of the MachineDeployment, MachinePool or control plane instead" : "this prefix is reserved (5spot.finos.org, kubernetes.io and k8s.io with their subdomains, aether.io, node.cluster.x-k8s.io): use a key without a prefix, or with a domain of your own, such as example.com/workload"`,fieldPath=.key
+	// +kubebuilder:validation:items:XValidation:rule=`!has(self.value) || self.value.matches(r'^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')`,message=`must be empty or a valid label value, such as batch: at most 63 letters, digits, '-', '_' or '.', beginning and ending with a letter or digit`,fieldPath=.value
+	NodeTaints []NodeTaint `json:"nodeTaints,omitempty"`
 }
 
 // PoolSize is either a number of replicas or the bounds within which the cluster-autoscaler scales a pool.

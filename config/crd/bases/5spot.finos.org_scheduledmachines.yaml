@@ -1204,6 +1204,23 @@ spec:
                     the timezone field'
                   rule: '!has(self.ref) || !has(self.timezone) || self.timezone ==
                     ''UTC'''
+              shutdownNotice:
+                description: |-
+                  shutdownNotice keeps long jobs off a Node that is about to be removed. Each entry is a duration of at most
+                  24h, such as 2h. That long before the grace period ends, the Node gets a taint such as
+                  status-taint.cluster-autoscaler.kubernetes.io/5spot-closes-within-2h:NoSchedule, which shorter jobs can
+                  tolerate. By default, there is no notice.
+                items:
+                  maxLength: 32
+                  type: string
+                  x-kubernetes-validations:
+                  - message: must be a duration from 1s to 24h in hours, minutes and
+                      seconds, such as 15m or 2h
+                    rule: self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$')
+                      && self.matches('[1-9]') && duration(self) <= duration('24h')
+                maxItems: 4
+                type: array
+                x-kubernetes-list-type: atomic
               shutdownWhenIdle:
                 description: |-
                   shutdownWhenIdle ends the grace period early, as soon as no workload Pods are running on the Node. If

@@ -165,6 +165,74 @@ spec:
                     seconds, such as 30s, 5m or 1h30m
                   rule: self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$')
                     && self != '' && duration(self) <= duration('24h')
+              nodeTaints:
+                description: |-
+                  nodeTaints are the taints to apply to the Nodes of each pool, both inside and outside the schedule. A change
+                  replaces no Machine. The taints of all ScheduledPools that match a pool, and of its ClusterClass variable,
+                  are merged. Taints set by other users or controllers are never modified.
+                items:
+                  description: NodeTaint is a taint, identified by key and effect.
+                  properties:
+                    effect:
+                      description: |-
+                        effect is NoSchedule, PreferNoSchedule or NoExecute. NoExecute also evicts every Pod on the Node that
+                        does not tolerate the taint, including DaemonSet Pods.
+                      enum:
+                      - NoSchedule
+                      - PreferNoSchedule
+                      - NoExecute
+                      type: string
+                    key:
+                      description: |-
+                        key is the taint key. It consists of an optional DNS prefix and a slash, followed by a name of at most
+                        63 characters. The prefixes used by Kubernetes, Cluster API, Aether and 5-Spot are reserved.
+                      maxLength: 317
+                      minLength: 1
+                      type: string
+                    value:
+                      description: value is the taint value. It must be a valid label
+                        value of at most 63 characters.
+                      maxLength: 63
+                      nullable: true
+                      type: string
+                  required:
+                  - effect
+                  - key
+                  type: object
+                  x-kubernetes-validations:
+                  - fieldPath: .key
+                    message: 'must be a qualified name, such as workload or example.com/workload:
+                      an optional DNS name of at most 253 characters and a slash,
+                      then at most 63 letters, digits, ''-'', ''_'' or ''.'', beginning
+                      and ending with a letter or digit'
+                    rule: '!has(self.key) || self.key.matches(r''^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'')
+                      && self.key.indexOf(''/'') <= 253'
+                  - fieldPath: .key
+                    messageExpression: 'self.key.startsWith("node-role.kubernetes.io/")
+                      ? "node roles are set with labels: add the role to spec.template.metadata.labels
+                      of the pool and use a different key for the taint. In a Cluster
+                      topology, add the role to metadata.labels of the MachineDeployment,
+                      MachinePool or control plane instead" : "this prefix is reserved
+                      (5spot.finos.org, kubernetes.io and k8s.io with their subdomains,
+                      aether.io, node.cluster.x-k8s.io): use a key without a prefix,
+                      or with a domain of your own, such as example.com/workload"'
+                    rule: '!has(self.key) || !self.key.matches(r''^(5spot\.finos\.org|aether\.io|node\.cluster\.x-k8s\.io|([^/]*\.)?(kubernetes\.io|k8s\.io))/'')'
+                  - fieldPath: .value
+                    message: 'must be empty or a valid label value, such as batch:
+                      at most 63 letters, digits, ''-'', ''_'' or ''.'', beginning
+                      and ending with a letter or digit'
+                    rule: '!has(self.value) || self.value.matches(r''^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'')'
+                maxItems: 50
+                type: array
+                x-kubernetes-list-map-keys:
+                - key
+                - effect
+                x-kubernetes-list-type: map
+                x-kubernetes-validations:
+                - message: 'a Node has at most one taint for each key and effect:
+                    remove the duplicate entry or change its effect'
+                  rule: self.all(t, !has(t.key) || !has(t.effect) || self.exists_one(u,
+                    has(u.key) && has(u.effect) && u.key == t.key && u.effect == t.effect))
               outside:
                 description: |-
                   outside is the size of each pool while the schedule is inactive. If it is omitted, the schedule only raises
@@ -918,6 +986,23 @@ spec:
                     e.operator in [''In'', ''NotIn''] ? has(e.values) && size(e.values)
                     > 0 : e.operator in [''Exists'', ''DoesNotExist''] && (!has(e.values)
                     || size(e.values) == 0))'
+              shutdownNotice:
+                description: |-
+                  shutdownNotice keeps long jobs off the Nodes that a scale-down is about to remove. Each entry is a duration
+                  of at most 24h, such as 2h. That long before the grace period ends, these Nodes get a taint such as
+                  status-taint.cluster-autoscaler.kubernetes.io/5spot-closes-within-2h:NoSchedule, which shorter jobs can
+                  tolerate. The cluster-autoscaler cannot replace them meanwhile. By default, there is no notice.
+                items:
+                  maxLength: 32
+                  type: string
+                  x-kubernetes-validations:
+                  - message: must be a duration from 1s to 24h in hours, minutes and
+                      seconds, such as 15m or 2h
+                    rule: self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$')
+                      && self.matches('[1-9]') && duration(self) <= duration('24h')
+                maxItems: 4
+                type: array
+                x-kubernetes-list-type: atomic
               shutdownWhenIdle:
                 description: |-
                   shutdownWhenIdle removes each surplus Machine during the grace period, as soon as no workload Pods are

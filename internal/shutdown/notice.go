@@ -1,0 +1,117 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package shutdown
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+)
+
+// MaxTransitions limits how far a search for the next drain follows a schedule that changes very often.
+const MaxTransitions = 64
+
+// Notice is one entry of shutdownNotice: how long before its drain a Node gets a taint.
+type Notice time.Duration
+
+// String formats the duration without its zero parts, such as 2h or 1h30m.
+func (n Notice) String() string {
+	return strings.NewReplacer("h0m0s", "h", "h0m", "h", "m0s", "m").Replace(time.Duration(n).String())
+}
+
+// Key returns the key of the taint. Its effect is NoSchedule.
+func (n Notice) Key() string { return v1alpha1.NoticeTaintPrefix + n.String() }
+
+// Start returns the time from which a Node has the taint.
+func (n Notice) Start(drain time.Time) time.Time { return drain.Add(-time.Duration(n)) }
+
+// Notices holds distinct notices, longest first.
+type Notices []Notice
+
+// ParseNotices converts the field shutdownNotice. It ignores entries that the API server would reject.
+func ParseNotices(entries []string) (all Notices) {
+	for _, entry := range entries {
+		if d := durationOr(entry, 0); d > 0 && d <= 24*time.Hour && d%time.Second == 0 {
+			all = all.Union(Notices{Notice(d)})
+		}
+	}
+	return all
+}
+
+// Union returns the notices of both lists.
+func (all Notices) Union(other Notices) Notices {
+	union := slices.Concat(all, other)
+	slices.SortFunc(union, func(a, b Notice) int { return cmp.Compare(b, a) })
+	return slices.Compact(union)
+}
+
+// At returns the keys of the taints that a Node should have now, and the time at which it gets the next one. A
+// zero time stands for no drain, and for no further taint.
+func (all Notices) At(drain, now time.Time) (keys []string, next time.Time) {
+	if drain.IsZero() {
+		return nil, time.Time{}
+	}
+	for _, n := range all {
+		if now.Before(n.Start(drain)) {
+			return keys, n.Start(drain)
+		}
+		keys = append(keys, n.Key())
+	}
+	return keys, time.Time{}
+}
+
+// NextDrain returns the time at which a Machine that exists now is drained at the latest, or zero if no drain is
+// planned. A window that opens during the grace period keeps the Machine. since is the start of a running grace
+// period, or zero.
+func (p Policy) NextDrain(plan *schedule.Plan, since, now time.Time) time.Time {
+	for i := 0; i < MaxTransitions && !now.IsZero(); i++ {
+		state := plan.At(now)
+		if drain := cmp.Or(since, now).Add(p.GracePeriod); state.Wants == schedule.Off && (state.Until.IsZero() || state.Until.After(drain)) {
+			return drain
+		}
+		since, now = time.Time{}, state.Until
+	}
+	return time.Time{}
+}
+
+// WholeWindowWarning returns a warning if a Node would have a taint from the start of the current window, or of one
+// in the next week. Otherwise it returns "".
+func (all Notices) WholeWindowWarning(p Policy, plan *schedule.Plan, now time.Time) string {
+	if len(all) == 0 {
+		return ""
+	}
+	opens, found := plan.Next(now)
+	if plan.Active(now) {
+		opens, found = plan.Previous(now)
+	}
+	for i := 0; i < MaxTransitions && found && opens.Before(now.AddDate(0, 0, 7)); i++ {
+		drain := p.NextDrain(plan, time.Time{}, opens)
+		if drain.IsZero() {
+			break
+		}
+		if !all[0].Start(drain).After(cmp.Or(plan.At(opens).Opens, opens)) {
+			return fmt.Sprintf("shutdownNotice %s covers a whole window, in which only Pods that tolerate %s can start: shorten the notice, or lengthen the window", all[0], all[0].Key())
+		}
+		opens, found = plan.Next(drain)
+	}
+	return ""
+}
