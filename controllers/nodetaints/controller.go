@@ -125,19 +125,22 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, nil
 	}
 	ctx = ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx).WithValues("cluster", sm.Spec.ClusterName))
+	notices, nextNotice := r.noticesOf(objects)
 	if stage := r.stageOf(objects); stage != running {
-		return r.reconcileShutdown(ctx, req, objects, stage)
+		result, err := r.reconcileShutdown(ctx, req, objects, stage, notices)
+		return r.requeueAt(result, nextNotice), err
 	}
 
 	original := sm.DeepCopy()
-	d := r.newDeclaration(objects, running)
+	d := r.newDeclaration(objects, running, notices)
 	result, err := r.reconcileNode(ctx, req, objects, d)
 	sm.Status.NodeRef, sm.Status.AppliedNodeTaints = d.NodeRef, d.Applied
 	clearIdleCheck(sm)
 	reportCordon(sm, d)
 	reportGate(sm, d)
 	result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: r.reportLeftNode(ctx, sm, d)})
-	return result, errors.Join(err, r.writeStatus(ctx, original, sm))
+	err = errors.Join(err, r.writeStatus(ctx, original, sm))
+	return r.requeueAt(result, nextNotice), err
 }
 
 func (r *Reconciler) writeStatus(ctx context.Context, before, after *v1alpha1.ScheduledMachine) error {
@@ -156,7 +159,7 @@ var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 
 // newDeclaration builds the desired state of the Node from the ScheduledMachine's taints and the taints that its
 // Cluster declares for every Node.
-func (r *Reconciler) newDeclaration(objects inputs.Objects, stage machineStage) *nodes.Declaration {
+func (r *Reconciler) newDeclaration(objects inputs.Objects, stage machineStage, notices []string) *nodes.Declaration {
 	sm := objects.ScheduledMachine
 	d := &nodes.Declaration{
 		Object: sm, Cluster: objects.Cluster, Machine: objects.Machine, Taints: sm.Spec.NodeTaints,
@@ -164,6 +167,7 @@ func (r *Reconciler) newDeclaration(objects inputs.Objects, stage machineStage) 
 		Outdated: func(ctx context.Context) (bool, error) { return r.isCacheOutdated(ctx, objects, stage) },
 		NodeRef:  sm.Status.NodeRef, Applied: sm.Status.AppliedNodeTaints,
 
+		Notices:          notices,
 		HoldUntilTainted: sm.Spec.HoldUntilTainted,
 		InGracePeriod:    stage == inGracePeriod,
 		Closing:          stage == inGracePeriod && sm.Spec.ShutdownWhenIdle,

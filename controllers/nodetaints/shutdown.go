@@ -28,6 +28,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
@@ -84,8 +85,27 @@ func idleShutdownSince(objects inputs.Objects, now time.Time) time.Time {
 	return time.Time{}
 }
 
+// noticesOf returns the keys of the shutdownNotice taints that the Node should have, and when the next one is due.
+func (r *Reconciler) noticesOf(objects inputs.Objects) (keys []string, next time.Time) {
+	sm := objects.ScheduledMachine
+	if len(sm.Spec.ShutdownNotice) == 0 || objects.Machine == nil {
+		return nil, time.Time{}
+	}
+	plan, _ := objects.Plan()
+	now := r.Clock.Now()
+	drain := shutdown.ForMachine(sm.Spec).NextDrain(plan, shutdown.StartOf(sm, objects.Machine).Time, now)
+	return shutdown.ParseNotices(sm.Spec.ShutdownNotice).At(drain, now)
+}
+
+func (r *Reconciler) requeueAt(result ctrl.Result, at time.Time) ctrl.Result {
+	if at.IsZero() {
+		return result
+	}
+	return util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: requeue.After(r.Clock.Now(), at)})
+}
+
 // reconcileShutdown reconciles the Node of a Machine that is shutting down, and writes the status.
-func (r *Reconciler) reconcileShutdown(ctx context.Context, req ctrl.Request, objects inputs.Objects, stage machineStage) (ctrl.Result, error) {
+func (r *Reconciler) reconcileShutdown(ctx context.Context, req ctrl.Request, objects inputs.Objects, stage machineStage, notices []string) (ctrl.Result, error) {
 	sm, original := objects.ScheduledMachine, objects.ScheduledMachine.DeepCopy()
 	conditions.Delete(sm, v1alpha1.NodeCordonedCondition) // A cordon is expected during a shutdown.
 	conditions.Delete(sm, v1alpha1.NodeGatedCondition)
@@ -94,9 +114,9 @@ func (r *Reconciler) reconcileShutdown(ctx context.Context, req ctrl.Request, ob
 		conditions.Delete(sm, v1alpha1.NodeHeldCondition) // Do not warn about a startup taint on a Node that will be deleted.
 		return ctrl.Result{}, r.writeStatus(ctx, original, sm)
 	}
-	d := r.newDeclaration(objects, inGracePeriod)
+	d := r.newDeclaration(objects, inGracePeriod, notices)
 	taintResult, taintErr := r.applyInitialTaints(ctx, req, sm, d)
-	idleResult, idleErr := r.reconcileIdleShutdown(ctx, objects, d.Closed).Requeue()
+	idleResult, idleErr := r.reconcileShutdownTaints(ctx, objects, d).Requeue()
 	return util.LowestNonZeroResult(taintResult, idleResult), errors.Join(taintErr, idleErr, r.writeStatus(ctx, original, sm))
 }
 
@@ -111,21 +131,23 @@ func (r *Reconciler) applyInitialTaints(ctx context.Context, req ctrl.Request, s
 	return result, err
 }
 
-// reconcileIdleShutdown implements shutdownWhenIdle. It closes the Node to new Pods, or reopens it if the option
+// reconcileShutdownTaints sets the notices, and closes the Node to new Pods, or reopens it if shutdownWhenIdle
 // was turned off. It reports the remaining Pods in status.nodeWork, and a failure in IdleCheckFailed.
-func (r *Reconciler) reconcileIdleShutdown(ctx context.Context, objects inputs.Objects, closed bool) (result workload.Result) {
+func (r *Reconciler) reconcileShutdownTaints(ctx context.Context, objects inputs.Objects, d *nodes.Declaration) (result workload.Result) {
 	sm, now := objects.ScheduledMachine, r.Clock.Now()
 	node := shutdown.Node{
 		Nodes: &r.Nodes.Nodes, APIReader: r.Nodes.APIReader, Lists: &r.lists, Recorder: r.Nodes.Recorder,
-		Object: sm, Cluster: objects.Cluster, Machine: objects.Machine, Taint: v1alpha1.ClosingTaint,
+		Object: sm, Cluster: objects.Cluster, Machine: objects.Machine, Taint: v1alpha1.ClosingTaint, Notices: d.Notices,
 	}
 	var work shutdown.Work
 	since := idleShutdownSince(objects, now)
 	switch hasNode := objects.Machine.Status.NodeRef.IsDefined(); {
 	case hasNode && !since.IsZero():
 		work, result = node.Close(ctx, now)
-	case hasNode && closed && !sm.Spec.ShutdownWhenIdle:
+	case hasNode && d.Closed && !sm.Spec.ShutdownWhenIdle:
 		result = node.Reopen(ctx)
+	case hasNode && (len(d.Notices) > 0 || d.Notified):
+		result = node.Notify(ctx)
 	default:
 		clearIdleCheck(sm)
 	}

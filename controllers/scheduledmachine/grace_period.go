@@ -107,6 +107,8 @@ func (o observed) shutdownAnnotations() map[string]string {
 		shutdown.Start{Time: since}.SetOn(desired)
 	case o.isScheduledToRun(), o.reason == v1alpha1.DisabledReason:
 		shutdown.Start{}.SetOn(desired) // The next shutdown starts a new grace period.
+	case o.want == schedule.Keep && o.sm.Spec.ShutdownWhenIdle:
+		shutdown.Start{}.SetOn(desired) // No deletion is planned, so the Node must accept Pods again.
 	}
 	return desired.Annotations
 }

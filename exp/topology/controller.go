@@ -43,6 +43,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
@@ -94,8 +95,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err := r.Client.Get(ctx, client.ObjectKey{Namespace: machine.Namespace, Name: machine.Spec.ClusterName}, cluster); err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
-	pool, _ := variables.PoolOf(machine) // A Machine outside any pool gets the Cluster-wide taints.
-	list, declared, invalid := declaredTaints(cluster, pool)
+	notices := pool.ShutdownOf(machine).Notices
+	ref, _ := variables.PoolOf(machine) // A Machine outside any pool gets the Cluster-wide taints.
+	list, declared, invalid := declaredTaints(cluster, ref)
 	hasCondition := conditions.Has(machine, v1alpha1.NodeTaintedCondition)
 	if !cluster.Spec.Topology.IsDefined() || !isEligibleMachine(machine) || isPausedOrDeleting(cluster, machine) || !declared && !hasCondition {
 		return ctrl.Result{}, nil
@@ -106,7 +108,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if nodes.OfScheduledMachine(machine) {
 		return ctrl.Result{}, errors.Join(r.mirrorConditions(ctx, machine, declared), r.writeStatus(ctx, before, machine))
 	}
-	expectHold := expectsHold(cluster, pool, machine)
+	expectHold := expectsHold(cluster, ref, machine)
 	if !hasCondition {
 		// Set NodeTainted on the Machine before applying any taint to its Node. A Machine without the condition is
 		// then known to have no taints to clean up, even after a crash.
@@ -119,7 +121,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		before = machine.DeepCopy()
 	}
 	d := &nodes.Declaration{
-		Object: machine, Cluster: cluster, Machine: machine, Taints: list, Invalid: invalid, HoldUntilTainted: expectHold,
+		Object: machine, Cluster: cluster, Machine: machine, Taints: list, Invalid: invalid, HoldUntilTainted: expectHold, Notices: notices,
 		Outdated: func(ctx context.Context) (bool, error) { return r.isCacheOutdated(ctx, cluster, machine) },
 	}
 	result, err := r.Nodes.Keep(ctx, req, d)

@@ -24,7 +24,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
 // taintDelay measures how long a Node was Ready without its declared taints.
@@ -49,20 +48,4 @@ func observeDelay(previousReason string, node *corev1.Node, now time.Time) {
 			taintDelay.Observe(max(0, now.Sub(c.LastTransitionTime.Time).Seconds())) // Clock skew can make the delay negative.
 		}
 	}
-}
-
-// writeReason returns the reason label of the Node write metric: the kind of taint change, "several" for
-// more than one kind, or "record" if only the applied-taints annotation changed.
-func writeReason(plan taints.Plan) string {
-	reason := "record"
-	for change, list := range map[string][]v1alpha1.NodeTaint{"added": plan.Added, "updated": plan.Updated, "removed": plan.Removed} {
-		switch {
-		case len(list) == 0:
-		case reason != "record":
-			return "several"
-		default:
-			reason = change
-		}
-	}
-	return reason
 }

@@ -26,6 +26,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -94,6 +95,8 @@ type Declaration struct {
 	// could be scheduled, the holdUntilTainted startup taint then stays until the Node has the closing
 	// taint.
 	Closing bool
+	// Notices holds the keys of the shutdownNotice taints, so that a new Node gets them with its first taints.
+	Notices []string
 
 	// NodeRef is the last observed Node, and Applied lists the taints in its applied-taints annotation.
 	NodeRef *v1alpha1.NodeReference
@@ -105,6 +108,8 @@ type Declaration struct {
 	Cordoned bool
 	// Closed is true if this reconcile saw the closing taint of shutdownWhenIdle on the Node.
 	Closed bool
+	// Notified is true if this reconcile saw a taint of shutdownNotice on the Node.
+	Notified bool
 	// StartupTaint is the key of another controller's startup taint that this reconcile saw on the Node, or "".
 	StartupTaint string
 
@@ -149,6 +154,7 @@ func (k *Keeper) reconcileNode(ctx context.Context, d *Declaration) error {
 		return nil
 	}
 	_, d.Closed = taints.Closed(node, v1alpha1.ClosingTaint)
+	d.Notified = slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool { return taints.IsNotice(t.Key) })
 	d.checkRegistration(node)
 	if err := k.checkGates(ctx, d, node); err != nil {
 		return fmt.Errorf("%w: %w", workload.ErrManagementCluster, err)
@@ -179,7 +185,9 @@ func (d *Declaration) plan(node *corev1.Node) taints.Plan {
 		desired = recordedTaints(node)
 	}
 	_, closed := taints.Closed(node, v1alpha1.ClosingTaint)
-	return taints.ForWithOptions(node, desired, taints.Options{KeepPending: invalid || d.waitsForGates() || d.Closing && !closed, KeepClosing: d.InGracePeriod})
+	plan := taints.ForWithOptions(node, desired, taints.Options{KeepPending: invalid || d.waitsForGates() || d.Closing && !closed, KeepClosing: d.InGracePeriod})
+	plan.Include(taints.Notify(d.Notices))
+	return plan
 }
 
 // shouldSkipWrite reports whether the Node must not, or need not, be written. A Node is not tainted before it is
@@ -230,7 +238,7 @@ func (k *Keeper) applyWithRetry(ctx context.Context, d *Declaration, live client
 // recordWrite reports a successful Node write in the log, the metrics, an Event and the conditions.
 func (k *Keeper) recordWrite(ctx context.Context, d *Declaration, node *corev1.Node, plan taints.Plan) {
 	ctrl.LoggerFrom(ctx).Info("Applied taints", "Node", node.Name, "change", plan.Summary())
-	workload.NodeWrites.WithLabelValues(writeReason(plan)).Inc()
+	workload.NodeWrites.WithLabelValues(plan.WriteReason()).Inc()
 	observeDelay(conditions.GetReason(d.Object, v1alpha1.NodeTaintedCondition), node, time.Now())
 	if len(plan.Added)+len(plan.Updated)+len(plan.Removed) > 0 {
 		k.Recorder.Eventf(d.Object, corev1.EventTypeNormal, v1alpha1.NodeTaintsAppliedEvent, "Node %s: %s", node.Name, plan.Summary())

@@ -74,6 +74,10 @@ const (
 	PoolTemplateMissingReason = "PoolTemplateMissing"
 	// ManagerOnPoolReason: the manager runs on a Node of a pool that is scaled to zero.
 	ManagerOnPoolReason = "ManagerOnPool"
+	// NoticeIncompleteReason: a Node may be removed without the taints of shutdownNotice.
+	NoticeIncompleteReason = "NoticeIncomplete"
+	// NoticeTooLongReason: shutdownNotice covers a whole window.
+	NoticeTooLongReason = "NoticeTooLong"
 )
 
 // Reasons of other Events on a MachineDeployment or MachinePool.
@@ -110,6 +114,8 @@ const (
 	SchedulesAnnotation = "5spot.finos.org/schedules"
 	// OpeningAnnotation is present while the autoscaler maximum is held for starting Nodes.
 	OpeningAnnotation = "5spot.finos.org/opening"
+	// NoticeAnnotation is present while the autoscaler maximum is held for a shutdown notice.
+	NoticeAnnotation = "5spot.finos.org/notice"
 )
 
 // RequestedAnnotation holds the time at which a user repeated a ScheduleOverride without changing its spec. The

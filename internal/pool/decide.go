@@ -76,14 +76,29 @@ type Decision struct {
 	Waiting bool
 	// Released is true if the pool has no enabled schedule, and State has no stored state left.
 	Released bool
+	// Removals holds the coming scale-downs whose shutdown notice has begun, earliest first. It is empty while the
+	// schedules settle.
+	Removals []Removal
 
-	in Input
+	in         Input
+	nextNotice time.Time
 }
 
 // Decide computes what a pool should be from all its schedules. It has no side effects. The controller that
 // scales pools stores the result. Status, metrics and the kubectl plugin compare the pool with it.
 func Decide(in Input) Decision {
-	d := Decision{State: in.State.withoutOpeningHold(), Target: combine(in.Sources), in: in}
+	d := decideSize(in)
+	if d.Obstacle == nil {
+		d.Removals = d.findRemovals(d.Replicas)
+		d.holdWhileOpening()
+		d.holdDuringNotice()
+	}
+	return d
+}
+
+// decideSize is the part of [Decide] that does not look ahead or hold the autoscaler maximum.
+func decideSize(in Input) Decision {
+	d := Decision{State: in.State.withoutHold(), Target: combine(in.Sources), in: in}
 	d.Own, d.Wanted = d.ownSize(), d.Target.Size
 	if d.Target.Own || len(d.Target.Sources) == 0 {
 		if d.Wanted, d.IsAwake = d.Own.Size(), d.Own.Size().Covers(d.Wanted); !d.IsAwake {
@@ -98,12 +113,11 @@ func Decide(in Input) Decision {
 		return d
 	case len(d.Target.Sources) == 0 && (d.Applied.Mode == Pinned || d.Applied.Mode == 0 && d.Saved == Saved{} && !in.State.seen.exists()):
 		d.release() // No schedule controls the size, so there is nothing to wait for.
-	case d.isSettling():
+	case d.IsSettling():
 		d.whileSettling(n)
 	default:
 		d.settle(n)
 	}
-	d.holdWhileOpening()
 	return d
 }
 
@@ -137,7 +151,7 @@ func (s State) suspend(reason string) State {
 			s.seen.Schedules[i].Revision = ""
 		}
 	}
-	return s.withoutOpeningHold()
+	return s.withoutHold()
 }
 
 // record returns the value of Applied for the wanted size.
@@ -188,7 +202,7 @@ func (d *Decision) apply(n news) {
 	}
 	if onlyRaises {
 		d.grow(d.Wanted)
-		d.seen.Settling.Due = d.isSettling() // That schedule may be removed yet.
+		d.seen.Settling.Due = d.IsSettling() // That schedule may be removed yet.
 	} else {
 		d.resize()
 	}
@@ -270,7 +284,7 @@ func (d Decision) GraceEnd() time.Time {
 
 // Until returns the next time at which the decision changes on its own, or zero if there is none.
 func (d Decision) Until() time.Time {
-	times := []time.Time{d.GraceEnd(), d.seen.Settling.Until.Time, d.opening.Until.Time}
+	times := []time.Time{d.GraceEnd(), d.seen.Settling.Until.Time, d.hold.Until.Time, d.nextNotice}
 	for _, s := range d.in.Sources {
 		times = append(times, s.State.Until)
 	}
@@ -282,7 +296,7 @@ func (d Decision) Result() State {
 	if d.Obstacle != nil || d.Released {
 		return d.State
 	}
-	d.State = d.withoutOpeningHold()
+	d.State = d.withoutHold()
 	d.settle(news{})
 	d.EndGracePeriod()
 	d.forgetUnusedSize()

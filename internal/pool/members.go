@@ -101,7 +101,7 @@ func (p Pool) ReadProgress(ctx context.Context, c client.Reader) (Progress, erro
 		switch m, closing := &machines[i], ShutdownOf(&machines[i]); {
 		case !m.DeletionTimestamp.IsZero():
 		case closing.Stage == Reopening && closing.Problem != "":
-			stillClosed = cmp.Or(stillClosed, fmt.Sprintf("the closing taint cannot be removed from the Node of Machine %s: %s", m.Name, closing.Problem))
+			stillClosed = cmp.Or(stillClosed, fmt.Sprintf("the shutdown taints cannot be removed from the Node of Machine %s: %s", m.Name, closing.Problem))
 		case conditions.IsTrue(m, clusterv1.MachineReadyCondition):
 			progress.ReadyNodes++
 			progress.nodeNames = append(progress.nodeNames, m.Status.NodeRef.Name)

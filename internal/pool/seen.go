@@ -70,8 +70,8 @@ type settling struct {
 	Until metav1.Time `json:"until"`
 	// Cause describes the last change.
 	Cause string `json:"cause,omitempty"`
-	// Schedules is the number of schedules before the first change.
-	Schedules int `json:"schedules,omitempty"`
+	// Changed names the schedules that were added, edited or removed.
+	Changed []string `json:"changed,omitempty"`
 	// Due is true if the scheduled size must be applied at the end, even if it equals the applied size.
 	Due bool `json:"due,omitempty"`
 	// Transition is true if that size must also override manual scaling.

@@ -61,8 +61,12 @@ func (d *Decision) readNews() (n news) {
 	// Windows last at least a minute, so the settled schedules specify the stored size for that long.
 	late := d.in.Now.Sub(next.At.Time)
 	expected := late >= 0 && late < time.Minute && t.Own == next.Own && t.Size.Covers(Size{Min: next.Min, Max: next.Max})
-	// An override must not remove the Machines of another schedule that is being renamed.
-	complete := !edited && len(d.seen.Schedules) >= d.seen.Settling.Schedules
+	// An override must not apply the unsettled change of another schedule.
+	complete := !edited && !slices.ContainsFunc(d.seen.Settling.Changed, func(name string) bool {
+		return !slices.ContainsFunc(t.Sources, func(s Source) bool {
+			return s.Name == name && (len(t.Sources) == 1 || s.State.Reason == v1alpha1.OverriddenOffReason)
+		})
+	})
 	n.urgent = len(t.Sources) > 0 && (expected || (stopped || resumed) && complete)
 	return n
 }
@@ -72,18 +76,24 @@ func (d *Decision) readEdits() (edited bool) {
 	current, s := d.Target.schedules(), &d.seen
 	var cause string
 	var removed storedPolicy
+	note := func(name, change string) {
+		if cause = (Source{Name: name}).String() + change; !slices.Contains(s.Settling.Changed, name) {
+			s.Settling.Changed = append(slices.Clip(s.Settling.Changed), name)
+		}
+	}
 	for i, one := range current {
 		stored, found := findSchedule(s.Schedules, one.Name)
 		current[i].storedPolicy = one.orLonger(stored.storedPolicy) // A shorter timeout must settle too.
 		if !found {
-			cause = Source{Name: one.Name}.String() + " now applies"
+			note(one.Name, " now applies")
 		} else if stored.Revision != one.Revision {
-			cause = Source{Name: one.Name}.String() + " changed"
+			note(one.Name, " changed")
 		}
 	}
 	for _, stored := range s.Schedules {
 		if _, found := findSchedule(current, stored.Name); !found {
-			cause, removed = Source{Name: stored.Name}.String()+" no longer applies", removed.orLonger(stored.storedPolicy)
+			note(stored.Name, " no longer applies")
+			removed = removed.orLonger(stored.storedPolicy)
 		}
 	}
 	if !s.exists() && len(current) == 0 {
@@ -97,7 +107,6 @@ func (d *Decision) readEdits() (edited bool) {
 		return false
 	}
 	if !s.Settling.inProgress() {
-		s.Settling.Schedules = len(s.Schedules)
 		d.forgetRemovedPolicy()
 	}
 	s.Schedules, s.Removed, s.Settling.Until, s.Settling.Cause = current, s.Removed.orLonger(removed), metav1.NewTime(end), cause
@@ -141,7 +150,7 @@ func (d *Decision) readOverrides() (started, stopped, resumed bool) {
 		case slices.Contains(current, o), o.Until <= d.in.Now.Unix():
 		case o.Started:
 			resumed = true
-		case d.isSettling():
+		case d.IsSettling():
 			current = append(current, o)
 		}
 	}
@@ -149,7 +158,8 @@ func (d *Decision) readOverrides() (started, stopped, resumed bool) {
 	return started, stopped, resumed
 }
 
-func (d *Decision) isSettling() bool { return d.in.Now.Before(d.seen.Settling.Until.Time) }
+// IsSettling reports whether the schedules were changed less than the settling time ago.
+func (d Decision) IsSettling() bool { return d.in.Now.Before(d.seen.Settling.Until.Time) }
 
 // whileSettling follows the schedules as far as that lowers nothing.
 func (d *Decision) whileSettling(n news) {
@@ -228,10 +238,10 @@ func (d *Decision) forgetRemovedPolicy() {
 
 // Announcement describes the change that waits for the schedules to settle, or returns "" if there is none.
 func (d Decision) Announcement() string {
-	if d.Obstacle != nil || !d.isSettling() || d.GracePeriod != nil && !d.Waiting {
+	if d.Obstacle != nil || !d.IsSettling() || d.GracePeriod != nil && !d.Waiting {
 		return ""
 	}
-	current, result := d.withoutOpeningHold(), d.Result()
+	current, result := d.withoutHold(), d.Result()
 	if current.Describe() == result.Describe() {
 		return ""
 	}

@@ -18,34 +18,44 @@ package pool
 
 import (
 	"encoding/json"
+	"slices"
+	"strings"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
 // ShutdownAnnotation holds the [Shutdown] of a Machine as JSON.
 const ShutdownAnnotation = "5spot.finos.org/pool-shutdown"
 
-// Stage is a step of shutdownWhenIdle for one Machine of a pool.
+// Stage is a step of shutdownNotice or shutdownWhenIdle for one Machine of a pool.
 type Stage string
 
 const (
 	// Counting means that the Pods on the Node are counted, to find the least busy Nodes of the pool.
 	Counting Stage = "Counting"
+	// Notified means that the Node has only the taints of shutdownNotice.
+	Notified Stage = "Notified"
 	// Closing means that the Node is tainted against new Pods, and its remaining Pods are counted.
 	Closing Stage = "Closing"
 	// Removing means that the Machine is marked for deletion at the next scale-down.
 	Removing Stage = "Removing"
-	// Reopening means that the Machine stays. First the taint is removed, and then the annotation.
+	// Reopening means that the Machine stays. First the taints are removed, and then the annotation.
 	Reopening Stage = "Reopening"
 )
 
-// Shutdown is the state of shutdownWhenIdle for one Machine. The controller that scales pools sets Stage and
-// Since. The controller that accesses Nodes sets the other fields, so that an unreachable workload cluster
+// Shutdown is the progress of one Machine toward its removal. The controller that scales pools sets Stage, Since, Drain and
+// Notices. The controller that accesses Nodes sets the other fields, so that an unreachable workload cluster
 // cannot delay the scaling of other pools. The zero value means that the Machine is not being shut down.
 type Shutdown struct {
 	Stage Stage `json:"stage"`
 	// Since is the start of the pool's grace period, in RFC 3339 format. Counts of another period are ignored.
 	Since string `json:"since,omitempty"`
+	// Notices holds the keys of the Node's shutdownNotice taints, and Drain is the time that they announce.
+	Notices []string  `json:"notices,omitempty"`
+	Drain   time.Time `json:"drain,omitzero"`
 	// Pods is the number of Pods that keep the Node from being idle. It is nil if the number is unknown.
 	Pods *int32 `json:"pods,omitempty"`
 	// Example names one of these Pods.
@@ -59,7 +69,8 @@ type Shutdown struct {
 func ShutdownOf(machine metav1.Object) Shutdown {
 	var s Shutdown
 	text, found := machine.GetAnnotations()[ShutdownAnnotation]
-	if found && (json.Unmarshal([]byte(text), &s) != nil || s.Stage == "") {
+	if found && (json.Unmarshal([]byte(text), &s) != nil || s.Stage == "" ||
+		slices.ContainsFunc(s.Notices, func(key string) bool { return !strings.HasPrefix(key, v1alpha1.NoticeTaintPrefix) })) {
 		return Shutdown{Stage: Reopening}
 	}
 	return s

@@ -53,6 +53,7 @@ type Source struct {
 	// OnlyRaises is true if the schedule has no outside size.
 	OnlyRaises bool
 	shutdown.Policy
+	Notices shutdown.Notices
 
 	// Revision changes whenever the schedule, or a SharedSchedule that it uses, is edited or recreated.
 	Revision string
@@ -60,6 +61,8 @@ type Source struct {
 	overrides []seenOverride
 	// LearnsLeadTime is true if startEarly is auto and no start has been measured.
 	LearnsLeadTime bool
+
+	plan *schedule.Plan
 }
 
 // String names the schedule for messages.
@@ -102,7 +105,7 @@ func (e *Evaluator) Add(objects inputs.PoolObjects, plan *schedule.Plan, errs fi
 	if e.known == nil {
 		e.known = map[client.ObjectKey]Source{}
 	}
-	s := sourceOf(objects, plan.At(e.Now), errs, e.Now)
+	s := sourceOf(objects, plan, errs, e.Now)
 	e.known[client.ObjectKeyFromObject(objects.ScheduledPool)] = s
 	return s
 }
@@ -145,10 +148,11 @@ func (e *Evaluator) Decide(ctx context.Context, p Pool) (Decision, error) {
 	return Decide(in), err
 }
 
-func sourceOf(objects inputs.PoolObjects, state schedule.State, errs field.ErrorList, now time.Time) Source {
+func sourceOf(objects inputs.PoolObjects, plan *schedule.Plan, errs field.ErrorList, now time.Time) Source {
 	sp := objects.ScheduledPool
 	s := Source{
-		Name: sp.Name, State: state, Paused: annotations.HasPaused(sp), Policy: shutdown.ForPool(sp.Spec), Revision: revisionOf(objects),
+		Name: sp.Name, plan: plan, Paused: annotations.HasPaused(sp), Revision: revisionOf(objects),
+		Policy: shutdown.ForPool(sp.Spec), Notices: shutdown.ParseNotices(sp.Spec.ShutdownNotice),
 		OnlyRaises: sp.Spec.Outside == v1alpha1.PoolSize{}, LearnsLeadTime: sp.Spec.StartEarly == v1alpha1.StartEarlyAuto && len(sp.Status.LastStarts) == 0,
 	}
 	if sp.Spec.Inside != nil {
@@ -164,11 +168,15 @@ func sourceOf(objects inputs.PoolObjects, state schedule.State, errs field.Error
 			})
 		}
 	}
-	switch {
-	case s.IsDisabled():
-	case len(errs) > 0:
+	if s = s.at(now); len(errs) > 0 && !s.IsDisabled() {
 		s.Problem = fmt.Sprintf("%s: %v", s, errs.ToAggregate())
-	case s.State.Wants == schedule.Keep:
+	}
+	return s
+}
+
+// at evaluates the schedule for another time.
+func (s Source) at(t time.Time) Source {
+	if s.State = s.plan.At(t); s.State.Wants == schedule.Keep && !s.IsDisabled() {
 		s.Problem = fmt.Sprintf("%s: %s", s, s.State.Message)
 	}
 	return s
@@ -190,7 +198,7 @@ func WithVariable(sources []Source, cluster *clusterv1.Cluster, p Pool, now time
 	}
 	root := field.NewPath("variable " + variables.Schedule + " of " + ref.String())
 	plan, errs := schedule.NewPlan(schedule.Inputs{Own: spec.Schedule}, root)
-	s := Source{State: plan.At(now), Revision: shortHash(encodeJSON(spec))}
+	s := Source{State: plan.At(now), plan: plan, Revision: shortHash(encodeJSON(spec))}
 	switch errs = slices.Concat(errs, spec.Validate(root)); {
 	case s.IsDisabled():
 	case len(errs) > 0:

@@ -29,7 +29,7 @@ import (
 var (
 	BoundKeys = []string{clusterv1.AutoscalerMinSizeAnnotation, clusterv1.AutoscalerMaxSizeAnnotation}
 	ownKeys   = []string{
-		RecordAnnotation, SavedReplicasAnnotation, SavedBoundsAnnotation, GracePeriodAnnotation, ScaleDownAnnotation, SchedulesAnnotation, OpeningAnnotation,
+		RecordAnnotation, SavedReplicasAnnotation, SavedBoundsAnnotation, GracePeriodAnnotation, ScaleDownAnnotation, SchedulesAnnotation, OpeningAnnotation, NoticeAnnotation,
 	}
 	stateKeys = slices.Concat(BoundKeys, ownKeys)
 )
@@ -45,8 +45,8 @@ type State struct {
 	GracePeriod *GracePeriod
 	ScaleDown   *ScaleDown
 
-	seen    seen
-	opening opening
+	seen seen
+	hold hold
 	// verbatim holds the annotations whose text differs from the encoding of their value, such as invalid ones.
 	verbatim map[string]verbatim
 }
@@ -193,7 +193,7 @@ func (s State) Describe() string {
 // Pin returns the state for a pool whose size another controller sets. When the pin ends, the schedules settle
 // as if they were new.
 func (s State) Pin() State {
-	s = s.withoutOpeningHold()
+	s = s.withoutHold()
 	s.Applied, s.GracePeriod, s.seen = Applied{Mode: Pinned, Size: Exactly(s.Replicas)}, nil, seen{}
 	return s
 }

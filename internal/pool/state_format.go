@@ -55,8 +55,9 @@ func (s *State) parse(key, text string) {
 		}
 	case SchedulesAnnotation:
 		s.seen = decodeOrZero[seen](text)
-	case OpeningAnnotation:
-		s.opening = decodeOrZero[opening](text)
+	case OpeningAnnotation, NoticeAnnotation:
+		s.hold = decodeOrZero[hold](text)
+		s.hold.annotation = key
 	}
 }
 
@@ -79,8 +80,8 @@ func (s *State) encode(key string) string {
 		return withSince(fmt.Sprint(s.ScaleDown.Remaining), s.ScaleDown.CreatedUntil)
 	case key == SchedulesAnnotation && s.seen.exists():
 		return encodeJSON(s.seen)
-	case key == OpeningAnnotation && !s.opening.Until.IsZero():
-		return encodeJSON(s.opening)
+	case key == s.hold.annotation && !s.hold.Until.IsZero():
+		return encodeJSON(s.hold)
 	}
 	return ""
 }

@@ -27,6 +27,7 @@ import (
 	"k8s.io/client-go/tools/record"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -41,7 +42,7 @@ import (
 // a Pod.
 const idlePollInterval = 10 * time.Second
 
-// Node performs the steps of shutdownWhenIdle on the Node of one Machine. The Machine must have a nodeRef. All
+// Node performs the steps of shutdownNotice and shutdownWhenIdle on the Node of one Machine. The Machine must have a nodeRef. All
 // times come from the clock that evaluates schedules.
 type Node struct {
 	Nodes *workload.Nodes
@@ -56,6 +57,8 @@ type Node struct {
 	Machine *clusterv1.Machine
 	// Taint is the key of the closing taint. Pools use a key that the cluster-autoscaler knows.
 	Taint string
+	// Notices holds the keys of the shutdownNotice taints. Each step that changes the Node also sets these.
+	Notices []string
 }
 
 // Work describes the Pods that keep a Node from being idle.
@@ -78,9 +81,9 @@ func (n Node) Close(ctx context.Context, now time.Time) (work Work, result workl
 			work.Pods = ptr.To[int32](0) // A deleted Node has no Pods.
 			return 0, nil
 		}
-		switch added, closed := taints.Closed(node, n.Taint); {
-		case !closed:
-			err = n.writeTaint(ctx, node, "added", taints.Close(n.Taint, now))
+		added, closed := taints.Closed(node, n.Taint)
+		switch err = n.writeTaints(ctx, node, taints.Close(n.Taint, now)); {
+		case !closed, err != nil:
 		case now.Sub(added) < idlePollInterval:
 			return idlePollInterval - now.Sub(added), nil
 		default:
@@ -108,10 +111,21 @@ func (n Node) Reopen(ctx context.Context) workload.Result {
 		err := n.withClient(ctx, func(live client.Client) error {
 			return live.Get(ctx, client.ObjectKey{Name: n.Machine.Status.NodeRef.Name}, node)
 		})
-		if _, closed := taints.Closed(node, n.Taint); err != nil || !closed {
+		if err != nil {
 			return 0, client.IgnoreNotFound(err)
 		}
-		return 0, n.writeTaint(ctx, node, "removed", taints.Reopen(n.Taint))
+		return 0, n.writeTaints(ctx, node, taints.Reopen(n.Taint))
+	})
+}
+
+// Notify changes only the taints of shutdownNotice.
+func (n Node) Notify(ctx context.Context) workload.Result {
+	return n.do(ctx, func(ctx context.Context) (time.Duration, error) {
+		node, err := n.Nodes.Find(ctx, n.Machine)
+		if node == nil {
+			return 0, err
+		}
+		return 0, n.writeTaints(ctx, node, func(*corev1.Node) {})
 	})
 }
 
@@ -144,9 +158,18 @@ func (n Node) count(ctx context.Context, now time.Time) (Work, error) {
 	return work, nil
 }
 
-func (n Node) writeTaint(ctx context.Context, node *corev1.Node, verb string, change func(*corev1.Node)) error {
+// writeTaints applies a change and the notices in one request, if the Node needs them. A Node gets no notice before
+// it is Ready, because the Pods that make it Ready may not tolerate one.
+func (n Node) writeTaints(ctx context.Context, node *corev1.Node, change func(*corev1.Node)) error {
+	plan := taints.Plan{Taints: node.Spec.Taints}
+	if plan.Include(change); len(n.Notices) == 0 || util.IsNodeReady(node) {
+		plan.Include(taints.Notify(n.Notices))
+	}
+	if plan.Empty() {
+		return nil
+	}
 	err := n.withClient(ctx, func(live client.Client) error {
-		_, err := taints.Write(ctx, live, node, v1alpha1.NodeFieldManager, change)
+		_, err := taints.Write(ctx, live, node, v1alpha1.NodeFieldManager, func(node *corev1.Node) { node.Spec.Taints = plan.Taints })
 		return err
 	})
 	switch {
@@ -155,8 +178,8 @@ func (n Node) writeTaint(ctx context.Context, node *corev1.Node, verb string, ch
 	case err != nil:
 		return err
 	}
-	ctrl.LoggerFrom(ctx).Info("Changed the taint that keeps new Pods off a Node during its shutdown", "Node", node.Name, "change", verb)
-	workload.NodeWrites.WithLabelValues(verb).Inc()
-	n.Recorder.Eventf(n.Object, corev1.EventTypeNormal, v1alpha1.NodeTaintsAppliedEvent, "Node %s: %s %s:%s", node.Name, verb, n.Taint, corev1.TaintEffectNoSchedule)
+	ctrl.LoggerFrom(ctx).Info("Changed the taints that keep new Pods off a Node during its shutdown", "Node", node.Name, "change", plan.Summary())
+	workload.NodeWrites.WithLabelValues(plan.WriteReason()).Inc()
+	n.Recorder.Eventf(n.Object, corev1.EventTypeNormal, v1alpha1.NodeTaintsAppliedEvent, "Node %s: %s", node.Name, plan.Summary())
 	return nil
 }

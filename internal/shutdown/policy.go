@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package shutdown defines how a scheduled Machine is removed, for ScheduledMachines and for pools: the grace
-// period, the wait for an idle Node, the drain and the wait for volumes.
+// Package shutdown defines how a scheduled Machine is removed, for ScheduledMachines and for pools: the notice,
+// the grace period, the wait for an idle Node, the drain and the wait for volumes.
 //
 // Each kind stores the progress and chooses the Machines itself. They also enforce timeouts differently. A
 // ScheduledMachine writes them to its Machine. A pool skips the overdue step, because a MachineSet would revert

@@ -28,9 +28,12 @@ import (
 // (shutdownWhenIdle). Its key is v1alpha1.ClosingTaint or v1alpha1.PoolClosingTaint. If the shutdown is
 // cancelled, a [Plan] removes the former and [Reopen] removes the latter.
 
-// Close returns a function for [Write] that adds a closing taint to a Node. The taint's timeAdded is set to now.
+// Close returns a function for [Write] that adds a closing taint to a Node that lacks it. The taint's timeAdded is set to now.
 func Close(key string, now time.Time) func(*corev1.Node) {
 	return func(node *corev1.Node) {
+		if _, closed := Closed(node, key); closed {
+			return
+		}
 		node.Spec.Taints = append(node.Spec.Taints, corev1.Taint{Key: key, Effect: corev1.TaintEffectNoSchedule, TimeAdded: &metav1.Time{Time: now}})
 	}
 }

@@ -232,3 +232,19 @@ func (p Plan) Summary() string {
 	}
 	return strings.Join(parts, "; ")
 }
+
+// WriteReason returns the reason label of the Node write metric: the kind of taint change, "several" for
+// more than one kind, or "record" if only the applied-taints annotation changed.
+func (p Plan) WriteReason() string {
+	reason := "record"
+	for change, list := range map[string][]v1alpha1.NodeTaint{"added": p.Added, "updated": p.Updated, "removed": p.Removed} {
+		switch {
+		case len(list) == 0:
+		case reason != "record":
+			return "several"
+		default:
+			reason = change
+		}
+	}
+	return reason
+}

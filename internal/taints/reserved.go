@@ -30,6 +30,9 @@ func reservedOwner(key string) Owner {
 	if !found {
 		return ""
 	}
+	if IsNotice(key) {
+		return Ours
+	}
 	switch prefix {
 	case "5spot.finos.org":
 		return Ours

@@ -84,6 +84,11 @@ func TestPoolKeepsItsMachinesWhileItsSchedulesChange(t *testing.T) {
 		"both are disabled":         func(s *Sequence) { s.apply(write{0, disabled(large)}, write{1, disabled(small)}) },
 		"both are restored":         (*Sequence).restore,
 		"the larger one is renamed": func(s *Sequence) { s.apply(write{0, gone}, write{2, large}) },
+		"the smaller one is stopped before a mistake is reverted": func(s *Sequence) {
+			s.apply(write{0, small})
+			s.override(1, false, time.Hour)
+			s.apply(write{0, large})
+		},
 		"the smaller one is stopped during the rename": func(s *Sequence) {
 			s.apply(write{0, gone})
 			s.override(1, false, time.Hour)

@@ -77,6 +77,7 @@ func (g generator) spec(t *rapid.T, slot int) spec {
 	}
 	s.grace = rapid.Bool().Draw(t, "grace period")
 	s.whenIdle = s.grace && rapid.Bool().Draw(t, "when idle")
+	s.notice = sometimes.Draw(t, "notice")
 	return s
 }
 
@@ -138,7 +139,7 @@ func (g generator) waitForNextTimestamp() {
 
 func (g generator) advanceClock(t *rapid.T) {
 	if rapid.Bool().Draw(t, "to a transition") {
-		offset := rapid.SampledFrom([]time.Duration{time.Hour, 0, -2 * time.Second}).Draw(t, "offset")
+		offset := rapid.SampledFrom([]time.Duration{time.Hour, 0, -2 * time.Second, -time.Hour}).Draw(t, "offset")
 		g.wait(g.setup().nextTransition().Sub(g.setup().Now) + offset)
 	} else {
 		g.wait(anyWait.Draw(t, "wait"))

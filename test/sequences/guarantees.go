@@ -36,12 +36,14 @@ var (
 	stepChecks = []check{
 		{"no accidental removal", noAccidentalRemoval},
 		{"work is protected", workIsProtected},
+		{"work is protected", removedNodesHadNotice},
 		{"sizes are not lost", noOutdatedSize},
 		{"it converges", transitionsDoNotWait},
 	}
 	atRestChecks = []check{
 		{"sizes are not lost", sizesAreNotLost},
 		{"it converges", itConverges},
+		{"taints have one owner", noticesHaveACause},
 		{"status is true", statusIsTrue},
 		{"the preview is true", previewIsTrue},
 	}
@@ -56,7 +58,13 @@ func noAccidentalRemoval(h *history) string {
 	from, to := h.startingReplicas(), h.now.Replicas
 	lost := len(slices.DeleteFunc(h.removed(), func(m machine) bool { return m.outdated || h.now.event == rollOut }))
 	wasIntended := slices.ContainsFunc(h.intended, func(s Setup) bool {
-		s.Now = h.now.Now
+		s.Now, s.overrides = h.now.Now, h.now.overrides
+		for slot, overridden := range h.overridden { // An override applies the edits of its own schedule.
+			if overridden {
+				s.schedules[slot] = h.now.enabled()[slot]
+				s.schedules[slot].shared = false
+			}
+		}
 		return h.allows(s.wish(), to)
 	})
 	switch {
@@ -74,14 +82,14 @@ func noAccidentalRemoval(h *history) string {
 		return "the pool shrank below its scheduled size"
 	case !h.hasCause:
 		return "the pool shrank without a transition, an override or an edit"
-	case !h.isSettled() && !wasIntended && !h.overridden:
+	case !h.isSettled() && !wasIntended:
 		return "the pool shrank before its schedules had settled"
 	}
 	return ""
 }
 
 func workIsProtected(h *history) string {
-	if h.now.isPaused() && h.before.ClosedNodes != h.now.ClosedNodes {
+	if h.now.isPaused() && (h.before.ClosedNodes != h.now.ClosedNodes || h.before.NotifiedNodes != h.now.NotifiedNodes) {
 		return "a pause changed which Nodes accept Pods"
 	}
 	shrank := h.now.Replicas < h.startingReplicas()
@@ -127,7 +135,7 @@ func sizesAreNotLost(h *history) string {
 	case !h.wish.own:
 	case h.now.Replicas < h.ownMin:
 		return fmt.Sprintf("the pool has not returned to its own size of %d", h.ownMin)
-	case h.ownBounds.Set && h.now.Bounds.Max < h.ownBounds.Max:
+	case h.ownBounds.Set && !h.mayHoldMaximum() && h.now.Bounds.Max < h.ownBounds.Max:
 		return "the pool has not returned to its own bounds of " + h.ownBounds.String()
 	}
 	return ""
@@ -141,7 +149,7 @@ func itConverges(h *history) string {
 	case h.wish.own || h.scaledByHand:
 	case h.now.Replicas < size.Min, h.now.Replicas > size.Max && !h.wish.raised:
 		return "the pool does not have its scheduled size of " + size.String()
-	case size.Bounds && h.now.Bounds != size && !h.wish.raised:
+	case size.Bounds && h.now.Bounds != size && !h.mayHoldMaximum() && !h.wish.raised:
 		return "the pool does not have its scheduled bounds of " + size.String()
 	}
 	return ""
@@ -173,7 +181,7 @@ func statusIsTrue(h *history) string {
 }
 
 func previewIsTrue(h *history) string {
-	if h.predicted != "" && h.predicted != h.now.size() {
+	if h.predicted != "" && h.predicted != h.now.size() && !h.mayHoldMaximum() {
 		return "the pool does not have the predicted size of " + h.predicted
 	}
 	return ""

@@ -40,8 +40,8 @@ type history struct {
 	runningSince time.Time
 	// intended holds the setups that users left unchanged for the settling time, and that the pool may still follow.
 	intended []Setup
-	// overridden is true if an override changed since the schedules last settled.
-	overridden bool
+	// overridden marks the schedules whose override changed since the schedules last settled.
+	overridden [slots]bool
 	// hasCause is true from a transition, override or edit until the pool is at rest.
 	hasCause bool
 	// predicted is the result of a preview after which nothing else has happened.
@@ -63,12 +63,16 @@ type history struct {
 	hadGrace      [slots]bool
 	// removedAt holds the time at which the schedule removed each Machine.
 	removedAt map[types.UID]time.Time
+
+	// acted is the time of the last action, and openUntil the last time at which each Machine had no notice.
+	acted     time.Time
+	openUntil map[types.UID]time.Time
 }
 
 // Check returns the first violation of a guarantee, with the steps that led to it.
 func (trace Trace) Check() error {
 	first := trace[0]
-	h := &history{now: first, wish: first.wish(), removedAt: map[types.UID]time.Time{}}
+	h := &history{now: first, wish: first.wish(), removedAt: map[types.UID]time.Time{}, openUntil: map[types.UID]time.Time{}}
 	for i := 1; i < len(trace); i++ {
 		next := trace[i]
 		atRest := !h.wish.frozen && next.Now.Sub(h.disturbed) >= restTime
@@ -100,7 +104,9 @@ func (h *history) check(checks []check) error {
 func (h *history) rest() {
 	h.hasCause = false
 	if h.wish.own && !h.wish.raised {
-		h.ownMin, h.ownMax, h.ownBounds, h.raised = h.now.Replicas, h.now.Replicas, h.now.Bounds, false
+		if h.ownMin, h.ownMax, h.raised = h.now.Replicas, h.now.Replicas, false; !h.mayHoldMaximum() {
+			h.ownBounds = h.now.Bounds
+		}
 	}
 }
 
@@ -109,7 +115,7 @@ func (h *history) advance(next Moment, wasAtRest bool) {
 	previous := h.wish
 	h.before, h.now, h.wish = h.now, next, next.wish()
 	if !previous.frozen && next.Now.Sub(h.runningSince) >= SettlingTime {
-		h.intended, h.overridden = nil, false
+		h.intended, h.overridden = nil, [slots]bool{}
 	}
 	settled := h.isSettled()
 	if settled && previous.scheduled && !previous.usesOwn {
@@ -126,7 +132,10 @@ func (h *history) advance(next Moment, wasAtRest bool) {
 	}
 	overridden := !edited && next.overrides != h.before.overrides
 	transition := h.wish.active != previous.active || next.Text == "" && h.wish.frozen != previous.frozen
-	h.overridden, h.hasCause = h.overridden || overridden, h.hasCause || edited || overridden || transition
+	for slot := range slots {
+		h.overridden[slot] = h.overridden[slot] || overridden && next.overrides[slot] != h.before.overrides[slot]
+	}
+	h.hasCause = h.hasCause || edited || overridden || transition
 	if next.Text != "" || transition {
 		h.disturbed, h.predicted = next.Now, next.predicted
 	}
@@ -142,6 +151,7 @@ func (h *history) advance(next Moment, wasAtRest bool) {
 		h.scaledByHand = false
 	}
 	h.trackGracePeriod()
+	h.trackNotices()
 }
 
 func (h *history) isSettled() bool { return h.now.Now.Sub(h.edited) >= SettlingTime }

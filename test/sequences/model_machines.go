@@ -148,6 +148,9 @@ func (m *model) advanceShutdown(o *clusterv1.Machine) {
 			}
 			return
 		}
+	case pool.Notified:
+		delete(m.closedAt, o.Name)
+		return
 	case pool.Counting:
 	default:
 		return

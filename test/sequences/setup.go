@@ -29,6 +29,7 @@ import (
 const (
 	SettlingTime = time.Minute
 	gracePeriod  = 30 * time.Minute
+	notice       = 2 * time.Hour
 	drainTimeout = 10 * time.Minute
 )
 
@@ -69,7 +70,7 @@ type spec struct {
 	hours           hours
 	inside, outside Size
 	// shared replaces hours with a reference to the SharedSchedule.
-	shared, grace, whenIdle, disabled bool
+	shared, grace, whenIdle, notice, disabled bool
 }
 
 func (s spec) exists() bool { return s != spec{} }
@@ -80,9 +81,9 @@ func (s spec) String() string {
 		text = "the hours of the SharedSchedule"
 	}
 	text += fmt.Sprintf(", inside %s, outside %s", s.inside, s.outside)
-	for i, set := range []bool{s.grace, s.whenIdle, s.disabled} {
+	for i, set := range []bool{s.grace, s.whenIdle, s.notice, s.disabled} {
 		if set {
-			text += []string{", with a grace period", " and shutdownWhenIdle", ", disabled"}[i]
+			text += []string{", with a grace period", " and shutdownWhenIdle", ", with a notice", ", disabled"}[i]
 		}
 	}
 	return text

@@ -43,8 +43,8 @@ type Snapshot struct {
 
 // Summary is the part of a snapshot on which the model and real servers must agree.
 type Summary struct {
-	Replicas, Hosts, ReadyNodes, ClosedNodes int32
-	Bounds                                   Size
+	Replicas, Hosts, ReadyNodes, ClosedNodes, NotifiedNodes int32
+	Bounds                                                  Size
 	// Scheduled is the reason of the pool's ReplicasScheduled condition.
 	Scheduled string
 	// Ready holds the Ready condition of each ScheduledPool, such as True/AtDesiredSize, or the word Paused.
@@ -59,8 +59,8 @@ func (s Summary) size() string {
 }
 
 type machine struct {
-	uid                         types.UID
-	terminating, outdated, idle bool
+	uid                                   types.UID
+	terminating, outdated, idle, notified bool
 }
 
 // The model marks Machines with these annotations.
@@ -93,11 +93,15 @@ func (u User) Observe(ctx context.Context) (s Snapshot, err error) {
 	for i := range machines.Items {
 		m := &machines.Items[i]
 		has := func(key string) bool { return metav1.HasAnnotation(m.ObjectMeta, key) }
-		s.machines = append(s.machines, machine{m.UID, m.DeletionTimestamp != nil, has(outdatedAnnotation), has(idleAnnotation)})
+		progress := pool.ShutdownOf(m)
+		s.machines = append(s.machines, machine{m.UID, m.DeletionTimestamp != nil, has(outdatedAnnotation), has(idleAnnotation), len(progress.Notices) > 0})
 		if m.DeletionTimestamp == nil && conditions.IsTrue(m, clusterv1.MachineReadyCondition) {
 			s.ReadyNodes++
 		}
-		if m.DeletionTimestamp == nil && has(pool.ShutdownAnnotation) {
+		if m.DeletionTimestamp == nil && len(progress.Notices) > 0 {
+			s.NotifiedNodes++
+		}
+		if m.DeletionTimestamp == nil && has(pool.ShutdownAnnotation) && progress.Stage != pool.Notified {
 			s.ClosedNodes++
 		}
 	}
@@ -133,8 +137,8 @@ func (trace Trace) String() string {
 	var text strings.Builder
 	for i, m := range trace {
 		if m.Text != "" || i == len(trace)-1 || m.Summary != trace[i-1].Summary {
-			fmt.Fprintf(&text, "  %s  %s => size %s, %d Ready, %d closed %s\n",
-				m.Now.Format("Mon 15:04:05"), cmp.Or(m.Text, "wait"), m.size(), m.ReadyNodes, m.ClosedNodes, strings.Fields(strings.Join(m.Ready[:], " ")))
+			fmt.Fprintf(&text, "  %s  %s => size %s, %d Ready, %d notified, %d closed %s\n",
+				m.Now.Format("Mon 15:04:05"), cmp.Or(m.Text, "wait"), m.size(), m.ReadyNodes, m.NotifiedNodes, m.ClosedNodes, strings.Fields(strings.Join(m.Ready[:], " ")))
 		}
 	}
 	return text.String()

@@ -114,6 +114,9 @@ func (u User) writeSchedule(ctx context.Context, setup Setup, slot int) error {
 		if s.inside.Set {
 			sp.Spec.Inside = new(s.inside.poolSize())
 		}
+		if s.notice {
+			sp.Spec.ShutdownNotice = []string{notice.String()}
+		}
 		if s.grace {
 			sp.Spec.GracefulShutdownTimeout = gracePeriod.String()
 		}

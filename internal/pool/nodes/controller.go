@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package nodes performs the steps of a ScheduledPool's shutdownWhenIdle that need the workload cluster: it
-// counts the Pods on a Node, and adds and removes the closing taint. The controller that scales pools requests
+// Package nodes performs the steps of a ScheduledPool's shutdown that need the workload cluster: it
+// counts the Pods on a Node, and adds and removes the notice and closing taints. The controller that scales pools requests
 // each step, and reads the result, through an annotation on the Machine.
 package nodes
 
@@ -110,17 +110,20 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 
 // advance performs the current stage on the Node, and returns the state to store on the Machine.
 func (r *Reconciler) advance(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) (state pool.Shutdown, result workload.Result) {
+	state = pool.ShutdownOf(machine)
 	node := shutdown.Node{
 		Nodes: r.Nodes, APIReader: r.APIReader, Lists: &r.lists, Recorder: r.Recorder,
-		Object: machine, Cluster: cluster, Machine: machine, Taint: v1alpha1.PoolClosingTaint,
+		Object: machine, Cluster: cluster, Machine: machine, Taint: v1alpha1.PoolClosingTaint, Notices: state.Notices,
 	}
 	var work shutdown.Work
-	switch state = pool.ShutdownOf(machine); {
+	switch {
 	case state.Stage == pool.Reopening && capi.HasNoNode(machine):
 		state.Stage = ""
 	case !machine.Status.NodeRef.IsDefined():
 	case state.Stage == pool.Counting:
 		work, result = node.Count(ctx, r.Clock.Now())
+	case state.Stage == pool.Notified:
+		result = node.Reopen(ctx)
 	case state.Stage == pool.Closing:
 		work, result = node.Close(ctx, r.Clock.Now())
 	case state.Stage == pool.Reopening:

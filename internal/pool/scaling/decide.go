@@ -61,7 +61,7 @@ type decision struct {
 	claim bool
 	// cause explains a change of size in the Event.
 	cause string
-	// shutdowns has an entry for each Machine that takes part in shutdownWhenIdle, by name.
+	// shutdowns has an entry for each Machine that takes part in shutdownNotice or shutdownWhenIdle, by name.
 	shutdowns map[string]pool.Shutdown
 	// condition is the desired ReplicasScheduled condition, or nil to remove it.
 	condition *metav1.Condition
@@ -85,10 +85,12 @@ func decide(o *observed, realNow time.Time) decision {
 		d.condition, d.cause = notScaling(d.Obstacle.Reason, d.Obstacle.Message), d.Obstacle.Message
 	case len(o.target.Sources) == 0:
 		o.release(&d, replicasPin)
+		o.planNotices(&d)
 	case replicasPin != nil || boundsPin != nil:
 		o.leaveToOwner(&d, replicasPin, boundsPin)
 	default:
 		o.followSchedule(&d)
+		o.planNotices(&d)
 		d.ScaleDown = o.current.TrackScaleDown(d.Replicas, o.machines, realNow)
 	}
 	return d
@@ -159,6 +161,8 @@ func (o *observed) followSchedule(d *decision) {
 	default:
 		if message := o.describeRevert(); message != "" {
 			d.condition = replicasScheduled(metav1.ConditionFalse, pool.ReplicasPinnedReason, message)
+		} else if notice := d.DescribeNotice(); notice != "" {
+			d.condition.Message = o.describeTarget() + ". " + notice
 		}
 	}
 }

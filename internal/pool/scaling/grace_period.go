@@ -73,7 +73,11 @@ type member struct {
 func (o *observed) members() (members []member) {
 	for i := range o.machines {
 		if m := &o.machines[i]; m.DeletionTimestamp.IsZero() {
-			members = append(members, member{m, pool.ShutdownOf(m)})
+			state := pool.ShutdownOf(m)
+			if annotations.HasPaused(m) {
+				state.Pods, state.Problem = nil, "the Machine is paused"
+			}
+			members = append(members, member{m, state})
 		}
 	}
 	return members
@@ -87,7 +91,7 @@ func (m member) isIdle() bool {
 func (m member) rank() int32 {
 	_, markedByUser := m.machine.Annotations[clusterv1.DeleteMachineAnnotation]
 	preferences := []bool{
-		m.Stage == pool.Removing, m.Stage == pool.Closing, markedByUser, capi.HasNoNode(m.machine),
+		m.Stage == pool.Removing, m.Stage == pool.Closing, markedByUser, len(m.Notices) > 0, capi.HasNoNode(m.machine),
 		conditions.IsFalse(m.machine, clusterv1.MachineNodeReadyCondition),
 		conditions.GetReason(m.machine, clusterv1.MachineNodeReadyCondition) == clusterv1.MachineNodeReadyUnknownReason, // The kubelet does not respond.
 	}
@@ -99,6 +103,17 @@ func (m member) rank() int32 {
 
 // uncounted is the rank of a Machine whose Pods have not been counted.
 const uncounted = math.MaxInt32
+
+func sortByRank(members []member) {
+	slices.SortStableFunc(members, func(a, b member) int { return cmp.Or(cmp.Compare(a.rank(), b.rank()), a.Drain.Compare(b.Drain)) })
+}
+
+// needsCounting reports whether Pods that have not been counted decide which of the sorted Machines stay. A Machine
+// that cannot be counted is taken for the busiest, so it delays the choice only if no other one has been counted.
+func needsCounting(members []member, surplus int) bool {
+	return surplus > 0 && surplus < len(members) && members[surplus-1].rank() >= 0 &&
+		(members[0].rank() == uncounted || slices.ContainsFunc(members, func(m member) bool { return m.rank() == uncounted && m.Problem == "" }))
+}
 
 // idleShutdown is the next step of shutdownWhenIdle.
 type idleShutdown struct {
@@ -116,19 +131,13 @@ type idleShutdown struct {
 func (o *observed) planIdleShutdown(since string, expired, removeIdle bool) idleShutdown {
 	members := o.members()
 	for i := range members {
-		switch m := &members[i]; {
-		case annotations.HasPaused(m.machine):
-			m.Pods, m.Problem = nil, "the Machine is paused"
-		case m.Since != since:
-			m.Shutdown = pool.Shutdown{Stage: m.Stage}
+		if m := &members[i]; m.Since != since && !annotations.HasPaused(m.machine) {
+			m.Pods, m.Problem = nil, ""
 		}
 	}
-	slices.SortStableFunc(members, func(a, b member) int { return cmp.Compare(a.rank(), b.rank()) })
+	sortByRank(members)
 	surplus := len(members) - int(o.scheduled.Limit())
-	// The Pods must be counted if they decide which Machines stay. A Machine that cannot be counted is taken for
-	// the busiest, so it delays the choice only if no other one has been counted.
-	counting := !expired && surplus > 0 && surplus < len(members) && members[surplus-1].rank() >= 0 &&
-		(members[0].rank() == uncounted || slices.ContainsFunc(members, func(m member) bool { return m.rank() == uncounted && m.Problem == "" }))
+	counting := !expired && needsCounting(members, surplus)
 
 	plan := idleShutdown{shutdowns: map[string]pool.Shutdown{}, unmarked: int32(len(members))}
 	for i, m := range members {
@@ -146,7 +155,11 @@ func (o *observed) planIdleShutdown(since string, expired, removeIdle bool) idle
 			plan.unmarked--
 			plan.marking = plan.marking || m.Stage != pool.Removing
 		}
-		plan.shutdowns[m.machine.Name] = pool.Shutdown{Stage: stage, Since: since}
+		next := pool.Shutdown{Stage: stage, Since: since}
+		if stage == pool.Removing { // The Node keeps its taints until the drain.
+			next.Drain, next.Notices = m.Drain, m.Notices
+		}
+		plan.shutdowns[m.machine.Name] = next
 		plan.waitingFor = cmp.Or(plan.waitingFor, m.describeWait())
 	}
 	return plan

@@ -21,6 +21,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -40,10 +41,10 @@ import (
 // Machine triggers a reconcile.
 const staleRetry = time.Second
 
-// updateMachines writes the stages of shutdownWhenIdle to the pool's Machines, and ends overdue drains and waits
+// updateMachines writes the stages of a shutdown to the pool's Machines, and ends overdue drains and waits
 // for volumes.
 func (r *Reconciler) updateMachines(ctx context.Context, o *observed, d decision) (ctrl.Result, error) {
-	if d.isPaused() || o.pool.IsMachinePool() {
+	if d.isPaused() {
 		return ctrl.Result{}, nil
 	}
 	now := time.Now() // Cluster API records the steps of a deletion in real time.
@@ -65,7 +66,11 @@ func (r *Reconciler) updateMachines(ctx context.Context, o *observed, d decision
 	for _, m := range o.members() {
 		annotate(m.machine, func(meta *metav1.ObjectMeta) { setShutdown(meta, d.shutdowns[m.machine.Name]) })
 	}
-	for _, m := range o.current.ScaledAway(o.machines) {
+	var draining []*clusterv1.Machine
+	if !o.pool.IsMachinePool() {
+		draining = o.current.ScaledAway(o.machines)
+	}
+	for _, m := range draining {
 		stage, deadline := o.scheduled.Policy().At(shutdown.Progress{Machine: m}, now)
 		retries = append(retries, deadline)
 		switch detail := conditions.GetMessage(m, clusterv1.MachineDeletingCondition); {
@@ -88,7 +93,7 @@ func setShutdown(machine *metav1.ObjectMeta, desired pool.Shutdown) {
 	if desired.Stage == "" && current.Stage != "" {
 		desired.Stage = pool.Reopening
 	}
-	if desired.Stage != current.Stage || desired.Since != current.Since {
+	if desired.Stage != current.Stage || desired.Since != current.Since || !desired.Drain.Equal(current.Drain) || !slices.Equal(desired.Notices, current.Notices) {
 		desired.SetOn(machine)
 	}
 	switch markedBy, marked := machine.Annotations[clusterv1.DeleteMachineAnnotation]; {

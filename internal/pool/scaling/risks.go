@@ -52,6 +52,8 @@ func (o *observed) riskCondition(ctx context.Context, l *lookups) *metav1.Condit
 		{pool.PoolVersionSkewReason, o.versionSkewRisk()},
 		{pool.AutoscalerConflictReason, o.autoscalerRisk()},
 		{pool.NoDrainTimeoutReason, o.drainRisk()},
+		{pool.NoticeIncompleteReason, o.noticeRisk()},
+		{pool.NoticeTooLongReason, o.scheduled.WholeWindowWarning()},
 		{pool.ScaleFromZeroReason, o.scaleFromZeroRisk(ctx, l)},
 	} {
 		switch {

@@ -55,15 +55,16 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		if err := pool.AddIndexes(ctx, mgr); err != nil {
 			return err
 		}
-		b := r.newBuilder(mgr, &clusterv1.MachinePool{}, &clusterv1.MachinePoolList{})
+		b := r.newBuilder(mgr, &clusterv1.MachinePool{}, &clusterv1.MachinePoolList{}).
+			Watches(&clusterv1.Machine{}, poolInLabel(clusterv1.MachinePoolNameLabel), builder.WithPredicates(predicate.AnnotationChangedPredicate{}))
 		if _, err := requeue.Build(b.Named("machinepools").WithOptions(options), reconcile.Func(r.reconcileMachinePool)); err != nil {
 			return err
 		}
 	}
 	b := r.newBuilder(mgr, &clusterv1.MachineDeployment{}, &clusterv1.MachineDeploymentList{})
 	_, err = requeue.Build(b.Named("pools").WithOptions(options).
-		Watches(&clusterv1.Machine{}, handler.EnqueueRequestsFromMapFunc(deploymentOf), builder.WithPredicates(predicate.NewPredicateFuncs(isShuttingDown))).
-		Watches(&clusterv1.MachineSet{}, handler.EnqueueRequestsFromMapFunc(deploymentOf), builder.WithPredicates(scalingUpChanged())), r)
+		Watches(&clusterv1.Machine{}, poolInLabel(clusterv1.MachineDeploymentNameLabel), builder.WithPredicates(predicate.NewPredicateFuncs(isShuttingDown))).
+		Watches(&clusterv1.MachineSet{}, poolInLabel(clusterv1.MachineDeploymentNameLabel), builder.WithPredicates(scalingUpChanged())), r)
 	return err
 }
 
@@ -131,13 +132,15 @@ func (r *Reconciler) poolsUsing(kind string) handler.MapFunc {
 	}
 }
 
-// deploymentOf maps a Machine or MachineSet to its MachineDeployment.
-func deploymentOf(_ context.Context, o client.Object) []reconcile.Request {
-	name := o.GetLabels()[clusterv1.MachineDeploymentNameLabel]
-	if name == "" {
-		return nil
-	}
-	return []reconcile.Request{{NamespacedName: client.ObjectKey{Namespace: o.GetNamespace(), Name: name}}}
+// poolInLabel maps a Machine or MachineSet to the pool that one of its labels names.
+func poolInLabel(label string) handler.EventHandler {
+	return handler.EnqueueRequestsFromMapFunc(func(_ context.Context, o client.Object) []reconcile.Request {
+		name := o.GetLabels()[label]
+		if name == "" {
+			return nil
+		}
+		return []reconcile.Request{{NamespacedName: client.ObjectKey{Namespace: o.GetNamespace(), Name: name}}}
+	})
 }
 
 func isShuttingDown(machine client.Object) bool {

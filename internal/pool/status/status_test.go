@@ -72,7 +72,7 @@ func TestReadyCondition(t *testing.T) {
 		{"hibernation has no size to restore", func(f *fixture) { f.sp.Spec.Inside = nil; f.apply("awake", 0) }, "False/ScaledByOthers: .*set spec.inside", false},
 		{"a closing taint cannot be removed", func(f *fixture) {
 			pool.Shutdown{Stage: pool.Reopening, Problem: "rejected"}.SetOn(&f.machines[0].ObjectMeta)
-		}, "False/ScalingUp: .*closing taint .* office-0: rejected", false},
+		}, "False/ScalingUp: .*shutdown taints .* office-0: rejected", false},
 		{"a preflight check fails", func(f *fixture) {
 			f.setReadyMachines(0)
 			setCondition(f.md, clusterv1.ScalingUpCondition, metav1.ConditionTrue, "ScalingUp", "Scaling up is blocked because: preflight check failed")

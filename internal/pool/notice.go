@@ -1,0 +1,99 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package pool
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
+)
+
+// Removal is a coming scale-down whose shutdown notice has begun.
+type Removal struct {
+	// Drain is the end of its grace period, and Remaining the number of replicas afterwards.
+	Drain     time.Time
+	Remaining int32
+	// Notices holds the keys of the taints that its Nodes should have now.
+	Notices []string
+}
+
+// Notices returns the shutdown notices of all schedules.
+func (t Target) Notices() (all shutdown.Notices) {
+	for _, s := range slices.Concat(t.Sources, t.Superseded) {
+		all = all.Union(s.Notices)
+	}
+	return all
+}
+
+// findRemovals returns the removals for a pool with the given replicas, earliest first, and notes when the next taint
+// is due. It repeats the decision for future times, so that the notice and the scale-down cannot disagree.
+func (d *Decision) findRemovals(replicas int32) (removals []Removal) {
+	notices := d.Target.Notices()
+	if len(notices) == 0 || d.IsSettling() {
+		return nil
+	}
+	in, nextDecision := Input{State: d.State, Sources: slices.Clone(d.in.Sources), Now: d.in.Now}, cmp.Or(d.Until(), d.in.Now)
+	in.State.Replicas = replicas
+	for i := 0; i < shutdown.MaxTransitions && replicas > 0 && !in.Now.IsZero() && !notices[0].Start(in.Now).After(nextDecision); i++ {
+		for j, s := range in.Sources {
+			if s.State.Until.Equal(in.Now) {
+				in.Sources[j] = s.at(in.Now)
+			}
+		}
+		then := decideSize(in)
+		if then.Replicas < replicas {
+			keys, next := notices.At(in.Now, d.in.Now)
+			if replicas, d.nextNotice = then.Replicas, requeue.Earliest(d.nextNotice, next); len(keys) > 0 {
+				removals = append(removals, Removal{Drain: in.Now, Remaining: replicas, Notices: keys})
+			}
+		}
+		in.State, in.Now = then.State, then.Until()
+	}
+	return removals
+}
+
+// DescribeNotice describes the shutdown notice that has begun, or returns "".
+func (d Decision) DescribeNotice() string {
+	var parts []string
+	replicas := d.Replicas
+	for _, r := range d.Removals {
+		parts = append(parts, fmt.Sprintf("the pool shrinks from %d to %d at %s", replicas, r.Remaining, r.Drain.UTC().Format(time.RFC3339)))
+		replicas = r.Remaining
+	}
+	if d.isHeld() && !d.isOpening() {
+		parts = append(parts, fmt.Sprintf("the autoscaler maximum is held at %d instead of %d", d.hold.HeldAt, d.hold.Max))
+	}
+	if len(parts) == 0 {
+		return ""
+	}
+	return "The shutdown notice has begun: " + strings.Join(parts, ", and ")
+}
+
+// WholeWindowWarning returns a warning if the notice of a schedule covers one of its own windows, or "".
+func (d Decision) WholeWindowWarning() string {
+	for _, s := range d.Target.Sources {
+		if warning := s.Notices.WholeWindowWarning(d.Policy(), s.plan, d.in.Now); warning != "" {
+			return s.String() + ": " + warning
+		}
+	}
+	return ""
+}

@@ -1,0 +1,78 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package sequences
+
+import "slices"
+
+func (s Setup) hasNotice() bool {
+	enabled := s.enabled()
+	return slices.ContainsFunc(enabled[:], func(one spec) bool { return one.notice })
+}
+
+// fewestReplicasSoon returns the lowest limit that a transition within the notice sets. It returns false if no
+// notice can have begun.
+func (s Setup) fewestReplicasSoon() (fewest int32, found bool) {
+	for end := s.Now.Add(notice); s.hasNotice() && !s.nextTransition().After(end); {
+		s.Now = s.nextTransition()
+		if limit := s.wish().size.Max; !found || limit < fewest {
+			fewest, found = limit, true
+		}
+	}
+	return fewest, found
+}
+
+func (h *history) mayHoldMaximum() bool {
+	fewest, found := h.now.fewestReplicasSoon()
+	return found && h.now.Bounds.Set && h.now.Bounds.Max >= min(fewest, h.wish.size.Max)
+}
+
+func (h *history) trackNotices() {
+	if h.now.Text != "" {
+		h.acted = h.now.Now
+	}
+	for _, m := range h.before.machines {
+		if !m.notified {
+			h.openUntil[m.uid] = h.now.Now
+		}
+	}
+}
+
+func removedNodesHadNotice(h *history) string {
+	if h.now.Replicas >= h.startingReplicas() || !h.now.hasNotice() || h.now.Now.Sub(h.acted) < notice+SettlingTime {
+		return ""
+	}
+	for _, m := range h.removed() {
+		if m.idle || !h.now.Busy || h.now.noBoots { // shutdownWhenIdle may remove it early.
+			continue
+		}
+		if h.now.Now.Sub(h.openUntil[m.uid]) < notice {
+			return "a Node was removed without its whole notice"
+		}
+	}
+	return ""
+}
+
+func noticesHaveACause(h *history) string {
+	switch fewest, found := h.now.fewestReplicasSoon(); {
+	case h.now.NotifiedNodes == 0:
+	case !found || h.now.NotifiedNodes > h.now.Replicas-fewest:
+		return "a Node that stays has a notice"
+	case h.now.Bounds.Max > max(h.now.Replicas, h.now.Bounds.Min) && !h.scaledByHand:
+		return "the autoscaler can replace the Nodes that have a notice"
+	}
+	return ""
+}

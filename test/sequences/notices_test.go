@@ -1,0 +1,75 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package sequences
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+)
+
+func (s spec) withNotice() spec {
+	s.notice = true
+	return s
+}
+
+// expectNotices checks the guarantees, and compares all changes of the pool's size and its notified Nodes.
+func expectNotices(t *testing.T, s *Sequence, want ...string) {
+	t.Helper()
+	s.waitUntil("23:00:00")
+	trace := verify(t, t, s)
+	var changes []string
+	for i, m := range trace[1:] {
+		if m.size() != trace[i].size() || m.NotifiedNodes != trace[i].NotifiedNodes {
+			changes = append(changes, fmt.Sprintf("%s %d of %s", m.Now.Format("15:04"), m.NotifiedNodes, m.size()))
+		}
+	}
+	NewWithT(t).Expect(changes).To(Equal(want), trace.String())
+}
+
+func TestNoticeFollowsEachStepOfOverlappingSchedules(t *testing.T) {
+	s := settled(5, Size{}, sized(byDay, exactly(5)).withNotice(), spec{hours: hours{8, 19}, inside: exactly(3), outside: exactly(1)})
+	expectNotices(t, s, "16:00 2 of 5", "17:00 4 of 5", "18:00 2 of 3", "19:00 0 of 1")
+}
+
+func TestNoticeCountsFromTheEndOfTheGracePeriodAndSkipsAChangeOfShift(t *testing.T) {
+	s := settled(2, Size{}, sized(byDay, exactly(2)).withNotice().withGracePeriod(), sized(inTheEvening, exactly(2)))
+	expectNotices(t, s, "20:30 2 of 2", "22:30 0 of 0")
+}
+
+func TestNoticeSurvivesARenameAndEndsWithAnExtension(t *testing.T) {
+	s := settled(2, between(1, 4), hibernation.withNotice())
+	s.waitUntil("16:30:00")
+	s.apply(write{0, gone}, write{1, hibernation.withNotice()})
+	s.waitUntil("17:00:00")
+	s.override(1, true, 4*time.Hour)
+	s.waitUntil("08:00:00")
+	expectNotices(t, s, "16:00 2 of 2 in 1-2", "17:00 0 of 2 in 1-4", "19:00 2 of 2 in 1-2", "21:00 0 of 0 in 0-0",
+		"08:00 0 of 2 in 1-4", "16:00 2 of 2 in 1-2", "18:00 0 of 0 in 0-0")
+}
+
+func TestNoticeLowersTheMaximumWithThePoolUntilAUserRaisesIt(t *testing.T) {
+	s := settled(3, between(0, 5), sized(byDay, between(0, 5)).withNotice())
+	s.waitUntil("16:30:00")
+	s.scale(0)
+	s.waitUntil("17:00:00")
+	s.do("raise the maximum").maximum = exactly(9)
+	s.scale(2)
+	expectNotices(t, s, "16:00 3 of 3 in 0-3", "16:30 0 of 0 in 0-1", "17:00 0 of 0 in 0-9", "17:00 2 of 2 in 0-9", "18:00 0 of 0 in 0-0")
+}
