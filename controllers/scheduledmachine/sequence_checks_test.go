@@ -153,6 +153,7 @@ func (w *world) checkQuietState() {
 		w.checkItConverges()
 		w.checkStatusIsTrue()
 		w.checkPreviewIsTrue()
+		w.checkNotice()
 	}
 }
 
@@ -202,6 +203,35 @@ func (w *world) checkTaintsHaveOneOwner() {
 		w.require(!closed && w.hasTaint(declaredTaint) == (spec.NodeTaints != nil), guarantee, "the running Node has the taints %v", node.Spec.Taints)
 	case shouldStop:
 		w.require(closed == spec.ShutdownWhenIdle, guarantee, "the stopping Node has the taints %v", node.Spec.Taints)
+	case shouldStay:
+		w.require(!closed, guarantee, "the Node stays closed although no deletion is planned")
+	}
+}
+
+const notice = "45m"
+
+// checkNotice compares the notice of a running Node with the end of its grace period. It allows for a minute of delay.
+func (w *world) checkNotice() {
+	if w.node() == nil || w.wish() == shouldStopNow {
+		return
+	}
+	spec, notified := w.sm().Spec, w.hasTaint(v1alpha1.NoticeTaintPrefix+notice)
+	isDrainedWithin := func(limit time.Duration) bool {
+		lastWanted := time.Now()
+		for t := lastWanted.Truncate(time.Minute).Add(time.Minute); time.Until(t) <= limit; t = t.Add(time.Minute) {
+			if w.wishAt(t) != shouldStop {
+				lastWanted = t
+			} else if t.Sub(lastWanted.Truncate(time.Minute)) > duration(spec.GracefulShutdownTimeout) {
+				return true
+			}
+		}
+		return false
+	}
+	switch {
+	case spec.ShutdownNotice == nil, w.wish() != shouldStop && !isDrainedWithin(duration(notice)):
+		w.require(!notified, "Taints have one owner", "the Node has a notice, but no drain is due")
+	case isDrainedWithin(duration(notice) - time.Minute):
+		w.require(notified, "Work is protected", "the Node has no notice")
 	}
 }
 

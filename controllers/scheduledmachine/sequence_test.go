@@ -154,6 +154,7 @@ func (w *world) editSteps() map[string]func(*rapid.T) {
 		"schedule.enabled":        func(_ *rapid.T, s *spec) any { return toggle(&s.Schedule.Enabled, ptr.To(false)) },
 		"nodeVolumeDetachTimeout": func(_ *rapid.T, s *spec) any { return toggle(&s.NodeVolumeDetachTimeout, invalidTimeout) },
 		"shutdownWhenIdle":        func(_ *rapid.T, s *spec) any { return toggle(&s.ShutdownWhenIdle, true) },
+		"shutdownNotice":          func(_ *rapid.T, s *spec) any { return toggle(&s.ShutdownNotice, []string{notice}) },
 		"killSwitch":              func(_ *rapid.T, s *spec) any { return toggle(&s.KillSwitch, true) },
 		"killIfCommands":          func(_ *rapid.T, s *spec) any { return toggle(&s.KillIfCommands, []string{"game"}) },
 		"nodeTaints": func(_ *rapid.T, s *spec) any {

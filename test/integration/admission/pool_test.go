@@ -89,7 +89,7 @@ func poolRules() []rule {
 		},
 	}, sizeRule("inside"), sizeRule("outside")}
 	for _, r := range rules {
-		if strings.HasPrefix(r.accepts[0], "{schedule: ") || strings.HasPrefix(r.accepts[0], "{startEarly: ") {
+		if strings.HasPrefix(r.accepts[0], "{schedule: ") || strings.HasPrefix(r.accepts[0], "{startEarly: ") || strings.HasPrefix(r.accepts[0], "{shutdownNotice: ") {
 			all = append(all, r)
 		}
 	}

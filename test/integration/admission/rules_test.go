@@ -258,6 +258,16 @@ var rules = []rule{
 	durations("nodeDrainTimeout"),
 	durations("nodeVolumeDetachTimeout"),
 	{
+		name:    "shutdownNotice has at most four durations from 1s to 24h",
+		accepts: []string{"{shutdownNotice: [2h, 15m]}", "{shutdownNotice: [24h, 1h30m, 90m, 1s]}"},
+		refuses: []refusal{
+			{"{shutdownNotice: [2h, 0s]}", []string{"spec.shutdownNotice[1]", "from 1s to 24h"}},
+			{"{shutdownNotice: [25h]}", []string{"spec.shutdownNotice[0]", "from 1s to 24h"}},
+			{"{shutdownNotice: [1d]}", []string{"spec.shutdownNotice[0]", "from 1s to 24h"}},
+			{"{shutdownNotice: [1m, 2m, 3m, 4m, 5m]}", []string{"spec.shutdownNotice", "at most 4 items"}},
+		},
+	},
+	{
 		name:    "startEarly is auto or a duration of at most 24h",
 		accepts: []string{"{startEarly: auto}", "{startEarly: 10m}", "{startEarly: 24h}"},
 		refuses: []refusal{

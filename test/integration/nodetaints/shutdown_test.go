@@ -17,6 +17,8 @@ limitations under the License.
 package nodetaints_test
 
 import (
+	"time"
+
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -73,6 +75,17 @@ var _ = Describe("A Node that first becomes Ready during the grace period", func
 		edit(sm, environment.Taints("w=1:NoExecute"))
 		expectations.Reconcile(ctx, env.Client, sm)
 		Expect(nodeTaints(sm)(Default)).To(Equal([]string{"w=1:NoSchedule"}))
+		Expect(writes(sm)).To(HaveLen(1))
+	})
+})
+
+var _ = Describe("A Node that joins during a shutdown notice", func() {
+	It("gets the notice with its first taints", func() {
+		sm := createTainted([]string{"w=1:NoSchedule"}, func(sm *v1alpha1.ScheduledMachine) {
+			sm.Spec.Schedule, sm.Spec.ShutdownNotice = environment.Window(time.Now().Add(-4*time.Hour), time.Now().Add(time.Hour)), []string{"2h", "15m"}
+		})
+		Expect(nodeTaints(sm)(Default)).To(ConsistOf("w=1:NoSchedule", v1alpha1.NoticeTaintPrefix+"2h:NoSchedule"))
+		Expect(ownedTaints(sm)(Default)).To(ConsistOf("w=1:NoSchedule"))
 		Expect(writes(sm)).To(HaveLen(1))
 	})
 })

@@ -21,6 +21,7 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
@@ -64,6 +65,34 @@ var _ = Describe("Scale-down by a ScheduledPool", func() {
 		becomes(md, outOfWindow)
 		Expect(taintsOf(busy)(Default)).To(BeEmpty())
 		Eventually(pool.Of(md).Machines).WithArguments(ctx, env.Client).Should(HaveEach(HaveField("Annotations", Not(HaveKey(pool.ShutdownAnnotation)))))
+	})
+
+	It("gives notice to the least busy Node, withdraws it for an extension, and removes that Node", func() {
+		const notice = v1alpha1.NoticeTaintPrefix + "10m"
+		opening, closing := openWindow()
+		md := addDeployment("notice", 2)
+		sp := addSchedule(md.Name, opening, closing, sizes(between(1, 4), between(0, 1)), func(sp *v1alpha1.ScheduledPool) { sp.Spec.ShutdownNotice = []string{"600s"} })
+		nodes := waitForNodes(md, 2)
+		expectations.Create(ctx, workload.Client, podOn(nodes[0]))
+		Eventually(expectations.Get(ctx, env.Client, sp)).Should(HaveField("Status.ReadyNodes", HaveValue(BeEquivalentTo(2))))
+
+		now.Jump(closing.Add(-10 * time.Minute))
+		Eventually(taintsOf(nodes[1])).Should(ConsistOf(notice))
+		Expect(taintsOf(nodes[0])(Default)).To(BeEmpty())
+		Expect(size(md)(Default)).To(Equal("2 in 1-2"))
+
+		By("restoring a notice that someone removed")
+		expectations.Edit(ctx, workload.Client, expectations.NewNode(nodes[1]), func(node *corev1.Node) { node.Spec.Taints = nil })
+		Eventually(taintsOf(nodes[1])).Should(ConsistOf(notice))
+
+		expectations.Create(ctx, env.Client, environment.Override(sp, v1alpha1.OverrideStarted, closing.Add(time.Hour)))
+		Eventually(taintsOf(nodes...)).Should(BeEmpty())
+		Expect(size(md)(Default)).To(Equal("2 in 1-4"))
+
+		now.Jump(closing.Add(50 * time.Minute))
+		Eventually(taintsOf(nodes[1])).Should(ConsistOf(notice))
+		now.Jump(closing.Add(time.Hour))
+		Eventually(poolNodes(md)).Should(ConsistOf(nodes[0]))
 	})
 
 	It("keeps the autoscaler from replacing closed Nodes, reopens them, and lets it scale up in the next window", expectations.Thorough, func() {

@@ -1,0 +1,78 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scaling
+
+import (
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
+)
+
+// withRemovals returns the fixture's state as if the given scale-downs were coming, one hour apart.
+func (f *fixture) withRemovals(p client.Object, remaining ...int32) *observed {
+	o := f.observe()
+	o.pool, o.target.Sources[0].Notices = pool.Of(p), shutdown.ParseNotices([]string{"3h"})
+	for i, n := range remaining {
+		o.scheduled.Removals = append(o.scheduled.Removals, pool.Removal{Drain: noon.Add(time.Duration(i+1) * time.Hour), Remaining: n, Notices: []string{v1alpha1.NoticeTaintPrefix + "3h"}})
+	}
+	return o
+}
+
+func openPool(machines ...string) *fixture {
+	f := newFixture(int32(len(machines)), closed(nil, pool.Exactly(0))).withMachines(machines...)
+	f.transition(schedule.On)
+	f.settle()
+	return f
+}
+
+func TestNewMachineTakesTheVacantPlaceAmongTheNotifiedMachines(t *testing.T) {
+	f := openPool("early", "late", "new")
+	o := f.withRemovals(f.md, 1, 0)
+	for i, r := range o.scheduled.Removals {
+		pool.Shutdown{Stage: pool.Notified, Drain: r.Drain, Notices: r.Notices}.SetOn(&f.machines[i].ObjectMeta)
+	}
+	got := decide(o, f.now).shutdowns
+	NewWithT(t).Expect([]int{got["early"].Drain.Hour(), got["new"].Drain.Hour(), got["late"].Drain.Hour()}).To(Equal([]int{13, 13, 14}))
+}
+
+func TestMachinePoolIsNotifiedOnlyBeforeItReachesZero(t *testing.T) {
+	g, f := NewWithT(t), openPool("a", "b")
+	toZero, toOne := f.withRemovals(&clusterv1.MachinePool{}, 0), f.withRemovals(&clusterv1.MachinePool{}, 1)
+	g.Expect(decide(toZero, f.now).shutdowns).To(HaveLen(2))
+	g.Expect(toZero.noticeRisk()).To(BeEmpty())
+	g.Expect(decide(toOne, f.now).shutdowns).To(BeEmpty())
+	g.Expect(toOne.noticeRisk()).To(ContainSubstring("only to a scale-down to 0"))
+}
+
+func TestNoticeRiskReportsAFailedWriteAndARollout(t *testing.T) {
+	g, f := NewWithT(t), openPool("a", "b")
+	o := f.withRemovals(f.md, 1)
+	pool.Shutdown{Stage: pool.Notified, Notices: o.scheduled.Removals[0].Notices, Problem: "rejected"}.SetOn(&f.machines[1].ObjectMeta)
+	g.Expect(o.noticeRisk()).To(MatchRegexp("Machine b .*: rejected"))
+	conditions.Set(f.md, metav1.Condition{Type: clusterv1.RollingOutCondition, Status: metav1.ConditionTrue})
+	g.Expect(o.noticeRisk()).To(HavePrefix("During the rollout"))
+}
