@@ -18,6 +18,7 @@ package e2e_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -99,7 +100,7 @@ func (s *jobStream) advance(to time.Time) {
 	now.Jump(to)
 }
 
-// evicted returns the Jobs whose Pods the drain evicted.
+// evicted returns the unfinished Jobs whose Pods the drain evicted. It also evicts completed Pods.
 func (s *jobStream) evicted(g Gomega) (names []string) {
 	evictions, err := workload.Audit(func(e controlplane.AuditEvent) bool {
 		return e.Subresource == "eviction" && strings.HasPrefix(e.Name, s.node)
@@ -108,5 +109,5 @@ func (s *jobStream) evicted(g Gomega) (names []string) {
 	for _, e := range evictions {
 		names = append(names, e.Name[len(s.node)+1:strings.LastIndex(e.Name, "-")])
 	}
-	return names
+	return slices.DeleteFunc(names, func(name string) bool { return slices.Contains(s.finished, name) })
 }

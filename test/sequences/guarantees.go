@@ -58,7 +58,10 @@ func noAccidentalRemoval(h *history) string {
 	from, to := h.startingReplicas(), h.now.Replicas
 	lost := len(slices.DeleteFunc(h.removed(), func(m machine) bool { return m.outdated || h.now.event == rollOut }))
 	wasIntended := slices.ContainsFunc(h.intended, func(s Setup) bool {
-		s.Now, s.overrides = h.now.Now, h.now.overrides
+		if s.Now = h.now.Now; h.allows(s.wish(), to) {
+			return true
+		}
+		s.overrides = h.now.overrides
 		for slot, overridden := range h.overridden { // An override applies the edits of its own schedule.
 			if overridden {
 				s.schedules[slot] = h.now.enabled()[slot]

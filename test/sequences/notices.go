@@ -41,7 +41,7 @@ func (h *history) mayHoldMaximum() bool {
 }
 
 func (h *history) trackNotices() {
-	if h.now.Text != "" {
+	if h.now.Text != "" || h.now.Replicas > h.before.Replicas { // In the model, new Machines look like the others at once.
 		h.acted = h.now.Now
 	}
 	for _, m := range h.before.machines {

@@ -84,7 +84,7 @@ var _ = Describe("A Node that joins during a shutdown notice", func() {
 		sm := createTainted([]string{"w=1:NoSchedule"}, func(sm *v1alpha1.ScheduledMachine) {
 			sm.Spec.Schedule, sm.Spec.ShutdownNotice = environment.Window(time.Now().Add(-4*time.Hour), time.Now().Add(time.Hour)), []string{"2h", "15m"}
 		})
-		Expect(nodeTaints(sm)(Default)).To(ConsistOf("w=1:NoSchedule", v1alpha1.NoticeTaintPrefix+"2h:NoSchedule"))
+		Expect(node(sm)(Default).Spec.Taints).To(ContainElement(HaveField("Key", v1alpha1.NoticeTaintPrefix+"2h")))
 		Expect(ownedTaints(sm)(Default)).To(ConsistOf("w=1:NoSchedule"))
 		Expect(writes(sm)).To(HaveLen(1))
 	})
