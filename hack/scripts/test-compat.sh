@@ -7,7 +7,7 @@
 set -euo pipefail
 
 kubernetes=1.31.4
-cluster_api=${CLUSTER_API_VERSION:-v1.12.11}
+cluster_api=${CLUSTER_API_VERSION:-v1.12.1}
 go=${GO:-go}
 dir="$PWD/bin/_compat/kubernetes-$kubernetes"
 export KUBEBUILDER_ASSETS="$dir/$cluster_api/assets" CLUSTER_API_MODULE="$dir/$cluster_api/module"
