@@ -15,6 +15,7 @@ ARGS ?=
 GOTEST_ARGS ?=
 # The targets demo and cluster download released server binaries. SERVERS=build builds them from
 # source instead, and SERVERS=https://mirror.example.com/servers downloads them from a mirror.
+# If the download fails, or with SERVERS=conda, the demo takes them from conda-forge with micromamba.
 
 # All targets except test-race compile with the same settings, so they share Go's build cache.
 export CGO_ENABLED := 0
@@ -115,7 +116,7 @@ THOROUGH_PACKAGES = $(filter $(patsubst %/,./%,$(dir $(shell grep -lr expectatio
 	$(filter-out $(RACE_PACKAGES),$(INTEGRATION_PACKAGES)))
 
 # slowest-first PACKAGES reorders packages, because a run ends sooner if the slowest suites start first.
-SLOWEST := $(addprefix ./test/integration/,nodetaints lifecycle installation crash) $(addprefix ./test/e2e/,clusterctl aether kubeadm)
+SLOWEST := $(addprefix ./test/integration/,nodetaints lifecycle installation crash) $(addprefix ./test/e2e/,clusterctl providers aether kubeadm)
 slowest-first = $(filter $(1),$(SLOWEST)) $(filter-out $(SLOWEST),$(1))
 
 # The number of packages that are tested in parallel. Suites mostly wait, so it may exceed the number of CPUs.
@@ -128,7 +129,7 @@ RUN_SUITES = env $(BUILD_ENV) $(BIN)/run -vet=off -p $(LANES) -timeout 45m $(LIN
 SUBMAKE = $(MAKE) --no-print-directory -j 3 -o runner -o binaries
 
 .PHONY: test
-test: runner ## Run the unit tests and the main suites on real control planes (a few minutes)
+test: runner ## Run the unit tests and the main suites on real control planes
 	@SPECS='!thorough' $(RUN_SUITES) $(call slowest-first,$(INTEGRATION_PACKAGES)) $(UNIT_PACKAGES)
 
 .PHONY: test-all

@@ -114,6 +114,10 @@ func run(ctx context.Context, t *timeline, backend infrav1.BackendType, exit boo
 	required := []binaries.Name{binaries.Etcd, binaries.KubeAPIServer, binaries.KubeControllerManager, binaries.CAPICore, binaries.Kubectl}
 	if realNodes {
 		required = append(required, binaries.KubeScheduler, binaries.Kubelet, binaries.KubeProxy)
+	} else if versions, err := binaries.UseConda(os.Getenv("SERVERS")); err != nil {
+		return err
+	} else if versions != "" {
+		t.printf("using %s", versions)
 	}
 	bin, err := binaries.Ensure(ctx, t.out, required...)
 	if err != nil {

@@ -38,7 +38,12 @@ type ClusterAPI struct {
 
 // FindClusterAPI returns the Cluster API module that is required by the go.mod in the given directory.
 func FindClusterAPI(ctx context.Context, module string) (ClusterAPI, error) {
-	version, dir, err := FindModule(ctx, module, "sigs.k8s.io/cluster-api")
+	return Core.Find(ctx, module)
+}
+
+// Find is like FindClusterAPI, for the module that contains the provider.
+func (p Provider) Find(ctx context.Context, module string) (ClusterAPI, error) {
+	version, dir, err := FindModule(ctx, module, "sigs.k8s.io/cluster-api"+p.submodule)
 	return ClusterAPI{Dir: dir, Version: version}, err
 }
 
@@ -93,6 +98,7 @@ type Provider struct {
 	components string
 	config     string
 	image      string
+	submodule  string
 }
 
 // Core is the core provider.
@@ -100,6 +106,12 @@ var Core = upstream[0]
 
 // KubeadmBootstrap is the kubeadm bootstrap provider.
 var KubeadmBootstrap = upstream[1]
+
+// KubeadmControlPlane is the kubeadm control plane provider.
+var KubeadmControlPlane = upstream[2]
+
+// Dev is the infrastructure provider for development, which has an in-memory backend.
+var Dev = Provider{submodule: "/test", config: "infrastructure/docker/config/default"}
 
 // upstream lists the providers that `clusterctl init` installs by default, starting with the core provider.
 var upstream = []Provider{{

@@ -26,6 +26,7 @@ limitations under the License.
 package binaries
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -54,13 +55,15 @@ const (
 	Kubeadm               Name = "kubeadm"
 	CAPICore              Name = "capi-core"
 	CAPIKubeadm           Name = "capi-kubeadm-bootstrap"
+	CAPIControlPlane      Name = "capi-kubeadm-control-plane"
+	CAPIDev               Name = "capi-dev"
 	Clusterctl            Name = "clusterctl"
 )
 
 // All returns the names of all binaries that hack/binaries pins.
 func All() []Name {
 	return []Name{
-		Etcd, KubeAPIServer, KubeControllerManager, KubeScheduler, Kubectl, Kubelet, KubeProxy, Kubeadm, CAPICore, CAPIKubeadm, Clusterctl,
+		Etcd, KubeAPIServer, KubeControllerManager, KubeScheduler, Kubectl, Kubelet, KubeProxy, Kubeadm, CAPICore, CAPIKubeadm, CAPIControlPlane, CAPIDev, Clusterctl,
 	}
 }
 
@@ -139,6 +142,14 @@ func prepare(ctx context.Context, out io.Writer, servers string, step func(step,
 	}
 	steps := min(len(ours), 1) + min(len(others), 1)
 	dir.own.step, dir.pinned.step = step(1, steps), step(steps, steps)
+	var conda string
+	if slices.Contains(names, Demo) && !slices.Contains(names, Kubelet) {
+		conda = dir.pinned.condaDir(servers)
+		dir.pinned.assets = cmp.Or(conda, dir.pinned.assets)
+	}
+	if servers == Conda {
+		fetchFromConda(ctx, out, conda)
+	}
 	group, ctx := errgroup.WithContext(ctx)
 	compiled := make(chan struct{})
 	group.Go(func() error {
@@ -147,6 +158,9 @@ func prepare(ctx context.Context, out io.Writer, servers string, step func(step,
 	})
 	dir.pinned.beforeBuild = func(ctx context.Context, staging string, missing []Name) error {
 		released.fetch(ctx, out, staging, dir.pinned.target, missing)
+		if servers != Conda && len(dir.pinned.missing(condaBinaries)) > 0 {
+			fetchFromConda(ctx, out, conda)
+		}
 		<-compiled
 		return ctx.Err()
 	}

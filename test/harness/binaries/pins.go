@@ -98,6 +98,7 @@ func pinned(root string) (source, error) {
 	key := fmt.Sprintf("kubernetes-%s-etcd-%s-capi-%s-%s-%s", kubernetes, etcd, capi, runtime.GOOS, runtime.GOARCH)
 	programs := map[Name]string{
 		Etcd: moduleEtcd, CAPICore: moduleCAPI + "/core", CAPIKubeadm: moduleCAPI + "/bootstrap/kubeadm", Clusterctl: moduleCAPI + "/cmd/clusterctl",
+		CAPIControlPlane: moduleCAPI + "/controlplane/kubeadm", CAPIDev: moduleCAPI + "/test/infrastructure/docker",
 	}
 	for _, name := range []Name{KubeAPIServer, KubeControllerManager, KubeScheduler, Kubectl, Kubelet, KubeProxy, Kubeadm} {
 		programs[name] = moduleKubernetes + "/cmd/" + string(name)

@@ -60,16 +60,16 @@ type file struct {
 const sumsFile = "hack/binaries/SHA256SUMS"
 
 // releasesOf returns the downloads for a value of servers: the upstream sites if it is empty, a mirror if it is a
-// URL, and none if it is Build.
+// URL, and none if it is Build or Conda.
 func releasesOf(root, servers string) (releases, error) {
-	if servers == Build {
+	if servers == Build || servers == Conda {
 		return releases{}, nil
 	}
 	kubernetes, etcd := "https://dl.k8s.io/release/", "https://github.com/etcd-io/etcd/releases/download/"
 	if servers != "" {
 		mirror, err := url.Parse(servers)
 		if err != nil || mirror.Host == "" || (mirror.Scheme != "http" && mirror.Scheme != "https") {
-			return releases{}, fmt.Errorf("invalid SERVERS value %q: use %s, or the URL of a mirror such as https://mirror.example.com/servers", servers, Build)
+			return releases{}, fmt.Errorf("invalid SERVERS value %q: use %s, %s, or the URL of a mirror such as https://mirror.example.com/servers", servers, Build, Conda)
 		}
 		kubernetes = strings.TrimSuffix(servers, "/") + "/"
 		etcd = kubernetes
@@ -157,11 +157,11 @@ func (r releases) fetch(ctx context.Context, out io.Writer, staging, target stri
 			left = append(left, name)
 			reason = errors.Join(reason, err)
 		default:
-			printLine(out, "building %s from source because its download failed: %v", name, err)
+			printLine(out, "cannot download %s: %v", name, err)
 		}
 	}
 	if len(left) > 0 {
-		printLine(out, "cannot download released binaries (%s): building %s from source, which takes up to 8 minutes",
+		printLine(out, "cannot download released binaries (%s): building %s from source takes up to 8 minutes",
 			strings.ReplaceAll(reason.Error(), "\n", "; "), join(left))
 	}
 }

@@ -99,8 +99,8 @@ func TestFetchDownloadsReleasedBinaries(t *testing.T) {
 	g.Expect(got).To(Equal(map[Name]string{Etcd: "an etcd", Kubectl: "a kubectl"}))
 	g.Expect(output).To(MatchRegexp(`^fetched etcd in \d+ s
 fetched kubectl in \d+ s
-building kubelet from source because its download failed: checksum mismatch for http://\S+/kubelet: SHA-256 is [0-9a-f]{64}, expected [0-9a-f]{64} from hack/binaries/SHA256SUMS
-building kube-proxy from source because its download failed: http://\S+/kube-proxy returned 404 Not Found
+cannot download kubelet: checksum mismatch for http://\S+/kubelet: SHA-256 is [0-9a-f]{64}, expected [0-9a-f]{64} from hack/binaries/SHA256SUMS
+cannot download kube-proxy: http://\S+/kube-proxy returned 404 Not Found
 $`))
 }
 
@@ -112,7 +112,7 @@ func TestFetchReportsAnUnreachableHostOnce(t *testing.T) {
 		Etcd: {address: closed.URL + "/etcd"}, Kubectl: {address: closed.URL + "/kubectl"},
 	}}, Etcd, Kubectl)
 	g.Expect(got).To(BeEmpty())
-	g.Expect(output).To(MatchRegexp(`^cannot download released binaries \(127\.0\.0\.1:\d+: .*connection refused\): building etcd, kubectl from source, which takes up to 8 minutes\n$`))
+	g.Expect(output).To(MatchRegexp(`^cannot download released binaries \(127\.0\.0\.1:\d+: .*connection refused\): building etcd, kubectl from source takes up to 8 minutes\n$`))
 }
 
 func TestFetchAbortsAStalledDownload(t *testing.T) {
@@ -125,7 +125,7 @@ func TestFetchAbortsAStalledDownload(t *testing.T) {
 	t.Cleanup(server.Close)
 	got, output := fetched(t, releases{stall: 200 * time.Millisecond, files: map[Name]file{Kubectl: {address: server.URL + "/kubectl"}}}, Kubectl)
 	g.Expect(got).To(BeEmpty())
-	g.Expect(output).To(MatchRegexp(`^building kubectl from source because its download failed: fetching http://\S+/kubectl: no data received for 200ms\n$`))
+	g.Expect(output).To(MatchRegexp(`^cannot download kubectl: fetching http://\S+/kubectl: no data received for 200ms\n$`))
 }
 
 func TestChecksumsMatchThePinnedVersions(t *testing.T) {
@@ -165,6 +165,6 @@ func TestReleasesOfSelectsDownloadURLs(t *testing.T) {
 	}
 	for _, wrong := range []string{"released", "ftp://mirror", "http://"} {
 		_, err = releasesOf(root, wrong)
-		g.Expect(err).To(MatchError(ContainSubstring("use build, or the URL of a mirror")), wrong)
+		g.Expect(err).To(MatchError(ContainSubstring("use build, conda, or the URL of a mirror")), wrong)
 	}
 }

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package capi runs Cluster API's real core manager and, optionally, its kubeadm bootstrap provider against a test
+// Package capi runs Cluster API's real core manager and, optionally, its other providers against a test
 // control plane.
 //
 // Each manager runs as a local process instead of a Deployment. The harness issues its webhook certificate, and
@@ -89,6 +89,8 @@ type program struct {
 	// components returns the manager's CRDs and webhook configurations. The result is cached.
 	components func() (*components, error)
 	args       []string
+	// env, if set, returns environment variables for the given work directory.
+	env func(dir string) []string
 	// checkWebhooks returns nil once the manager's webhooks admit an object.
 	checkWebhooks func(context.Context, client.Client) error
 }
@@ -288,6 +290,9 @@ func (m *Manager) run(ctx context.Context, bin binaries.Dir, kubeconfig string, 
 	}
 	if options.Proxy != "" { // Go bypasses the proxy for loopback addresses.
 		m.spec.Env = []string{"HTTPS_PROXY=" + options.Proxy, "NO_PROXY=", "no_proxy="}
+	}
+	if m.program.env != nil {
+		m.spec.Env = append(m.spec.Env, m.program.env(m.work.Path())...)
 	}
 	return m.Restart(ctx)
 }

@@ -28,6 +28,7 @@ import (
 	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/ptr"
@@ -80,7 +81,7 @@ func render(provider release.Provider) (*components, error) {
 	if err != nil {
 		return nil, err
 	}
-	module, err := release.FindClusterAPI(context.Background(), cmp.Or(os.Getenv(moduleVariable), pins))
+	module, err := provider.Find(context.Background(), cmp.Or(os.Getenv(moduleVariable), pins))
 	if err != nil {
 		return nil, err
 	}
@@ -205,6 +206,15 @@ func admitCluster(ctx context.Context, api client.Client) error {
 		return fmt.Errorf("dry run of a v1beta2 Cluster: %w", err)
 	}
 	return nil
+}
+
+// admit returns a check that creates an object with the given JSON spec in dry-run mode.
+func admit(apiVersion, kind, spec string) func(context.Context, client.Client) error {
+	return func(ctx context.Context, api client.Client) error {
+		return api.Create(ctx, &unstructured.Unstructured{Object: map[string]any{
+			"apiVersion": apiVersion, "kind": kind, "metadata": map[string]any{"namespace": metav1.NamespaceDefault, "name": probe}, "spec": json.RawMessage(spec),
+		}}, client.DryRunAll)
+	}
 }
 
 // probe is the name of the objects in dry-run requests.

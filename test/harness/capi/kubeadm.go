@@ -20,30 +20,19 @@ import (
 	"context"
 	"sync"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
 )
 
 var kubeadm = program{
-	binary: binaries.CAPIKubeadm, checkWebhooks: admitKubeadmConfig,
-	components: sync.OnceValues(func() (*components, error) { return render(release.KubeadmBootstrap) }),
+	binary:        binaries.CAPIKubeadm,
+	checkWebhooks: admit("bootstrap.cluster.x-k8s.io/v1beta1", "KubeadmConfig", "{}"), // This version also needs the conversion webhook.
+	components:    sync.OnceValues(func() (*components, error) { return render(release.KubeadmBootstrap) }),
 }
 
 // StartKubeadm is like Start, but runs the kubeadm bootstrap provider. The core manager must already be running,
 // and each Cluster needs a <cluster>-ca Secret.
 func StartKubeadm(ctx context.Context, cp *controlplane.ControlPlane, options Options) (*Manager, error) {
 	return kubeadm.start(ctx, cp, options)
-}
-
-// admitKubeadmConfig creates a v1beta1 KubeadmConfig in dry-run mode to check the admission and conversion
-// webhooks.
-func admitKubeadmConfig(ctx context.Context, api client.Client) error {
-	return api.Create(ctx, &unstructured.Unstructured{Object: map[string]any{
-		"apiVersion": "bootstrap.cluster.x-k8s.io/v1beta1", "kind": "KubeadmConfig",
-		"metadata": map[string]any{"namespace": "default", "name": probe}, "spec": map[string]any{},
-	}}, client.DryRunAll)
 }

@@ -1,0 +1,117 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package binaries
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"time"
+)
+
+// Conda is the value of Prepare's servers argument with which the demo prefers conda-forge to all other sources.
+const Conda = "conda"
+
+// conda-forge does not have the versions that the tests pin, so only the demo with simulated Nodes uses it.
+const (
+	condaKubernetes, condaEtcd = "1.34.3", "3.4.16"
+	condaVersions              = "Kubernetes " + condaKubernetes + " and etcd " + condaEtcd + " from conda-forge"
+)
+
+var condaBinaries = []Name{Etcd, KubeAPIServer, KubeControllerManager, Kubectl}
+
+// condaDir returns the directory for the binaries from conda-forge, or "" if the demo should not use them.
+func (s source) condaDir(servers string) string {
+	if s.assets != "" || servers == Build || servers != Conda && len(s.missing(condaBinaries)) == 0 {
+		return ""
+	}
+	return filepath.Join(filepath.Dir(s.target), "conda-kubernetes-"+condaKubernetes+"-etcd-"+condaEtcd)
+}
+
+// UseConda makes this process use the binaries that Prepare has taken from conda-forge. It returns their versions,
+// or "" if there are none.
+func UseConda(servers string) (versions string, err error) {
+	root, err := Repository()
+	if err != nil {
+		return "", err
+	}
+	from, err := pinned(root)
+	dir := from.condaDir(servers)
+	if err != nil || !isInstalled(dir) {
+		return "", err
+	}
+	return condaVersions, os.Setenv(assetsVariable, dir)
+}
+
+func isInstalled(dir string) bool { return dir != "" && executable(filepath.Join(dir, string(Etcd))) }
+
+// fetchFromConda creates dir with all binaries, or prints why it cannot.
+func fetchFromConda(ctx context.Context, out io.Writer, dir string) {
+	if dir == "" || isInstalled(dir) {
+		return
+	}
+	if _, err := exec.LookPath("micromamba"); err != nil {
+		printLine(out, "micromamba is not on the PATH, so the servers cannot be taken from conda-forge")
+		return
+	}
+	printLine(out, "fetching %s", condaVersions)
+	if err := runMicromamba(ctx, out, dir); err != nil {
+		printLine(out, "cannot use conda-forge: %v", err)
+	}
+}
+
+func runMicromamba(ctx context.Context, out io.Writer, dir string) error {
+	ctx, cancel := context.WithTimeout(ctx, 5*time.Minute)
+	defer cancel()
+	work, err := os.MkdirTemp(filepath.Dir(dir), ".conda-")
+	if err != nil {
+		return err
+	}
+	defer func() { _ = os.RemoveAll(work) }()
+	prefix, staging, started := filepath.Join(work, "env"), filepath.Join(work, "bin"), time.Now()
+	ended := make(chan error)
+	go func() {
+		output, err := exec.CommandContext(ctx, "micromamba", "create", "--yes", "--quiet", "--root-prefix", filepath.Join(work, "root"), "--prefix", prefix,
+			"--override-channels", "--channel", "conda-forge", "kubernetes-server="+condaKubernetes, "kubernetes-client="+condaKubernetes, "etcd="+condaEtcd).CombinedOutput()
+		if err != nil {
+			err = fmt.Errorf("micromamba: %w: %s", err, bytes.TrimSpace(output))
+		}
+		ended <- err
+	}()
+	for running := true; running; {
+		select {
+		case err = <-ended:
+			running = false
+		case <-time.After(progressInterval):
+			printLine(out, "fetching from conda-forge: %s", seconds(started))
+		}
+	}
+	if err = cmp.Or(err, os.Mkdir(staging, 0o755)); err != nil {
+		return err
+	}
+	for _, name := range condaBinaries {
+		if err := os.Rename(filepath.Join(prefix, "bin", string(name)), filepath.Join(staging, string(name))); err != nil {
+			return err
+		}
+	}
+	return os.Rename(staging, dir)
+}
