@@ -102,6 +102,15 @@ spec:
         secret:
           secretName: caap5spot-webhook-service-cert
           optional: true
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - weight: 100
+            podAffinityTerm:
+              topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels:
+                  control-plane: controller-manager
       tolerations:
       - key: node-role.kubernetes.io/control-plane
         effect: NoSchedule

@@ -11,6 +11,7 @@ rules:
   resourceNames:
   - caap5spot-system-nodegate-authorization-retained
   - caap5spot-system-scheduledmachine-authorization-retained
+  - caap5spot-system-scheduledmachine-orphaning-retained
   - caap5spot-system-scheduledpool-authorization-retained
   - caap5spot-system-scheduleoverride-validation-retained
   - caap5spot-system-sharedschedule-authorization-retained

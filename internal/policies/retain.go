@@ -78,7 +78,8 @@ type pair struct {
 	binding *admissionregistrationv1.ValidatingAdmissionPolicyBinding
 }
 
-// authorizationPolicies returns the policies of this build that check the user's permissions.
+// authorizationPolicies returns the policies of this build that check the user's permissions, and the one without
+// which `kubectl delete --cascade=orphan` could lose a Machine.
 func authorizationPolicies() []pair {
 	objects := config.AdmissionPolicy()
 	bindings := map[string]*admissionregistrationv1.ValidatingAdmissionPolicyBinding{}
@@ -89,7 +90,7 @@ func authorizationPolicies() []pair {
 	}
 	var pairs []pair
 	for _, object := range objects {
-		if policy, ok := object.(*admissionregistrationv1.ValidatingAdmissionPolicy); ok && usesAuthorizer(policy.Spec) {
+		if policy, ok := object.(*admissionregistrationv1.ValidatingAdmissionPolicy); ok && (usesAuthorizer(policy.Spec) || strings.HasSuffix(policy.Name, "-orphaning")) {
 			pairs = append(pairs, pair{policy, bindings[policy.Name]})
 		}
 	}
