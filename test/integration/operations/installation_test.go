@@ -35,17 +35,23 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/issuer"
 )
 
+// startIssuer stands in for cert-manager.
+func startIssuer() {
+	GinkgoHelper()
+	// Keep the issuer from replacing the CA of Cluster API's webhooks.
+	run("kubectl annotate crds,mutatingwebhookconfigurations,validatingwebhookconfigurations --all cert-manager.io/inject-ca-from-")
+	stopIssuer, err := issuer.Start(ctx, env.Management.Config())
+	Expect(err).NotTo(HaveOccurred())
+	DeferCleanup(stopIssuer)
+}
+
 // install writes the release files to a directory, and applies them. No Node runs the manager's Deployment.
 func install(releaseDir string) {
 	GinkgoHelper()
 	root, err := binaries.Repository()
 	Expect(err).NotTo(HaveOccurred())
 	Expect(release.Write(filepath.Join(dir, releaseDir), release.Options{Root: root, Version: release.NextVersion, Registry: "registry.example.com/team", Tag: "build-1"})).To(Succeed())
-	// Keep the issuer from replacing the CA of Cluster API's webhooks.
-	run("kubectl annotate crds,mutatingwebhookconfigurations,validatingwebhookconfigurations --all cert-manager.io/inject-ca-from-")
-	stopIssuer, err := issuer.Start(ctx, env.Management.Config())
-	Expect(err).NotTo(HaveOccurred())
-	DeferCleanup(stopIssuer)
+	startIssuer()
 	run("kubectl apply --server-side --force-conflicts -f " + filepath.Join(releaseDir, release.InstallFile))
 }
 
@@ -69,7 +75,7 @@ var _ = It("The manager loses write access to admission policies, and the retain
 var _ = It("The removal with kubectl finishes while a ScheduledMachine has a Machine", func() {
 	start(environment.Options{ControllerManager: true})
 	install("bin/release")
-	stopManager := expectations.StartManager(env, environment.ManagerOptions{})
+	stop := expectations.StartManager(env, environment.ManagerOptions{})
 	sm := environment.ScheduledMachine(clusterName, "removed")
 	Expect(env.Client.Create(ctx, sm)).To(Succeed())
 	Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
@@ -77,7 +83,7 @@ var _ = It("The removal with kubectl finishes while a ScheduledMachine has a Mac
 	steps := scripts("how-to/other-installers.md", "kubectl")
 	Expect(steps).To(HaveLen(3))
 	run(steps[1])
-	Expect(stopManager()).To(Succeed())
+	Expect(stop()).To(Succeed())
 	run(steps[2])
 	Expect(expectations.ChildKinds(ctx, env.Client, sm)(Default)).To(BeEmpty())
 	for _, crd := range config.CRDs() {

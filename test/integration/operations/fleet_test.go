@@ -1,0 +1,124 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package operations_test
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
+)
+
+// fleet holds the objects that every procedure must preserve.
+type fleet struct {
+	// desk runs only because of its override.
+	desk     *v1alpha1.ScheduledMachine
+	override *v1alpha1.ScheduleOverride
+	// awake would shrink without peak, and paused without the pause of suspended.
+	awake, paused, hibernated     *clusterv1.MachineDeployment
+	base, peak, suspended, nights *v1alpha1.ScheduledPool
+	gate                          *v1alpha1.NodeGate
+}
+
+// create creates an object that lasts as long as its cluster.
+func create[T client.Object](c client.Client, o T) T {
+	GinkgoHelper()
+	Expect(c.Create(ctx, o)).To(Succeed())
+	return o
+}
+
+func createFleet() *fleet {
+	GinkgoHelper()
+	addPool := func(name string) *clusterv1.MachineDeployment {
+		return create(env.Client, environment.MachineDeployment(clusterName, name, templates, 2))
+	}
+	addSchedule := func(name string, md *clusterv1.MachineDeployment, replicas int32, changes ...func(*v1alpha1.ScheduledPool)) *v1alpha1.ScheduledPool {
+		expectations.WaitForMachines(ctx, env.Client, md, 2)
+		sized := func(sp *v1alpha1.ScheduledPool) {
+			sp.Spec.MachineDeployment, sp.Spec.Inside.Replicas = md.Name, &replicas
+		}
+		return create(env.Client, environment.ScheduledPool(clusterName, name, slices.Insert(changes, 0, sized)...))
+	}
+	f := &fleet{awake: addPool("awake"), paused: addPool("paused"), hibernated: addPool("hibernated")}
+	f.desk = create(env.Client, environment.ScheduledMachine(clusterName, "desk", environment.Taints("team=a:NoSchedule"), func(sm *v1alpha1.ScheduledMachine) {
+		sm.Spec.Schedule = environment.NeverOpen()
+	}))
+	f.override = create(env.Client, environment.Override(f.desk, v1alpha1.OverrideStarted, time.Now().Add(time.Hour)))
+	f.peak, f.base = addSchedule("peak", f.awake, 2), addSchedule("base", f.awake, 1)
+	f.suspended = addSchedule("suspended", f.paused, 1, func(sp *v1alpha1.ScheduledPool) { sp.Annotations = map[string]string{clusterv1.PausedAnnotation: ""} })
+	f.nights = addSchedule("nights", f.hibernated, 0, func(sp *v1alpha1.ScheduledPool) { sp.Spec.Schedule, sp.Spec.Inside = environment.NeverOpen(), nil })
+	Eventually(condition(f.desk, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
+	expectations.WaitForMachines(ctx, env.Client, f.hibernated, 0)
+
+	daemonSet := create(workload.Client, environment.DaemonSet("cni"))
+	for _, node := range nodes() {
+		expectations.ReportReady(ctx, workload.Client, create(workload.Client, environment.DaemonPod(daemonSet, node.Name)), corev1.ConditionTrue, time.Now())
+	}
+	f.gate = create(env.Client, environment.NodeGate(daemonSet))
+	Eventually(condition(f.gate, v1alpha1.ReadyCondition)).ShouldNot(BeEmpty())
+	Eventually(expectations.NodeTaints(ctx, workload.Client, create(workload.Client, expectations.NewNode("gated")).Name)).Should(HaveLen(1))
+	return f
+}
+
+func nodes() []corev1.Node {
+	GinkgoHelper()
+	list := &corev1.NodeList{}
+	Expect(workload.Client.List(ctx, list)).To(Succeed())
+	return list.Items
+}
+
+// describe waits until the running manager has reported on each object. It then lists the hosts, their taints and the
+// sizes of the pools. A move changes the UIDs of Machines, so the UID of its Node identifies a host.
+func (f *fleet) describe() (lines []string) {
+	GinkgoHelper()
+	for _, o := range []client.Object{f.desk, f.peak, f.nights, f.gate, f.awake, f.paused, f.hibernated} {
+		Expect(env.Client.Status().Patch(ctx, o, client.RawPatch(types.MergePatchType, []byte(`{"status": {"conditions": null, "observedGeneration": 1}}`)))).To(Succeed())
+	}
+	restartManager()
+	Eventually(condition(f.desk, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
+	Eventually(condition(f.peak, v1alpha1.ReadyCondition)).Should(Equal("True/" + v1alpha1.PoolAtSizeReason))
+	Eventually(condition(f.nights, v1alpha1.ReadyCondition)).Should(Equal("True/" + v1alpha1.PoolAtSizeReason))
+	Eventually(condition(f.gate, v1alpha1.ReadyCondition)).Should(MatchRegexp("^(True|False)/"))
+	Eventually(expectations.Get(ctx, env.Client, f.gate)).Should(HaveField("Status.GatedNodes", HaveValue(BeEquivalentTo(1))))
+	for _, md := range []*clusterv1.MachineDeployment{f.awake, f.paused, f.hibernated} {
+		Eventually(condition(md, pool.ReplicasScheduledCondition)).ShouldNot(BeEmpty())
+		lines = append(lines, fmt.Sprintf("%s: %d replicas, saved %q", md.Name, *md.Spec.Replicas, md.Annotations[pool.SavedReplicasAnnotation]))
+	}
+	for _, node := range nodes() {
+		lines = append(lines, fmt.Sprint(node.Name, " ", node.UID, expectations.TaintsOf(&node)))
+	}
+	return lines
+}
+
+// machineCreationsAndDeletions also finds Machines that existed only for a moment.
+func machineCreationsAndDeletions() []controlplane.AuditEvent {
+	return expectations.Writes(env.Management, func(e controlplane.AuditEvent) bool { return e.Code == http.StatusCreated || e.Verb == "delete" },
+		"machines", client.ObjectKey{Namespace: environment.Namespace})
+}

@@ -1,0 +1,137 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package operations_test
+
+import (
+"strings"
+
+metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+. "github.com/onsi/gomega"
+. "github.com/onsi/ginkgo/v2"
+"sigs.k8s.io/controller-runtime/pkg/client"
+clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
+infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
+"github.com/5spot/cluster-api-addon-provider-5spot/config"
+"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
+"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
+)
+
+
+const upgradePage, backupPage = "operations/upgrade.md", "operations/backup.md"
+
+var _ = Describe("A fleet that the last release created", Ordered, func() {
+	var (
+		f      *fleet
+		target *environment.Environment
+		before []string
+		writes int
+	)
+	expectUnchanged := func() {
+		GinkgoHelper()
+		Expect(f.describe()).To(Equal(before))
+		Expect(machineCreationsAndDeletions()).To(HaveLen(writes))
+	}
+	changeVersion := func(section, version string) {
+		GinkgoHelper()
+		stopManager() // clusterctl scales the Deployment to zero first.
+		follow(scripts(upgradePage, section)...)
+		Expect(installedVersion()).To(Equal(version))
+		expectUnchanged()
+	}
+
+	BeforeAll(func() {
+		_, target = expectations.Start(environment.Options{ControllerManager: true})
+		start(environment.Options{ControllerManager: true})
+		publish()
+		initialize(earlier)
+		restartManager()
+		f = createFleet()
+		before, writes = f.describe(), len(machineCreationsAndDeletions())
+		Expect(before).To(ContainElement(`hibernated: 0 replicas, saved "2"`))
+	})
+
+	It("is unchanged by an upgrade", func() { changeVersion("Upgrade", later) })
+	It("is unchanged by a rollback", func() { changeVersion("Rollback", earlier) })
+	It("is unchanged by a second upgrade", func() { changeVersion("Upgrade", later) })
+
+	It("is unchanged by a restore, even if that is interrupted", func() {
+		pausedCluster := expectations.Create(ctx, env.Client, &clusterv1.Cluster{
+			ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespacePublic, Name: "maintenance"},
+			Spec: clusterv1.ClusterSpec{Paused: new(true), InfrastructureRef: clusterv1.ContractVersionedObjectReference{
+				APIGroup: infrav1.GroupVersion.Group, Kind: "HostCluster", Name: "maintenance",
+			}},
+		})
+		follow(scripts(backupPage, "Export manifests with kubectl")...)
+		steps := scripts(backupPage, "Restore")
+
+		By("losing all objects of the provider")
+		stopManager()
+		machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: f.desk.Namespace, Name: f.desk.Name}}
+		expectations.Edit(ctx, env.Client, machine, func(m *clusterv1.Machine) { m.OwnerReferences = nil })
+		for _, o := range []client.Object{f.base, f.peak, f.suspended, f.nights, f.override, f.desk, f.gate} {
+			expectations.Edit(ctx, env.Client, o, func(o client.Object) { o.SetFinalizers(nil) })
+			expectations.Delete(ctx, env.Client, o)
+		}
+		follow(steps[0])
+		restartManager()
+
+		By("restoring only the objects that would remove Machines on their own")
+		run(`jq '.items |= map(select(.metadata.name | IN("base", "desk")))' 5spot-backup.json | kubectl apply -f -`)
+		Eventually(condition(f.base, v1alpha1.PausedCondition)).Should(HavePrefix("True/"))
+		Eventually(condition(f.desk, v1alpha1.PausedCondition)).Should(HavePrefix("True/"))
+
+		By("starting the procedure again")
+		follow(steps...)
+		expectUnchanged()
+		Expect(metav1.IsControlledBy(expectations.Get(ctx, env.Client, machine)(Default), f.desk)).To(BeTrue())
+		Expect(expectations.Get(ctx, env.Client, pausedCluster)(Default).Spec.Paused).To(HaveValue(BeTrue()))
+	})
+
+	It("is unchanged by a move", func() {
+		onSource, onTarget, sourceManager := run, expectations.Shell(ctx, target.Management, dir), manager
+		env, run, manager = target, onTarget, nil
+		initialize(later)
+		restartManager()
+		run(`cp "$KUBECONFIG" target.kubeconfig`)
+		run = onSource
+		follow(scripts(backupPage, "Move to another management cluster")...)
+		Expect(sourceManager.Stop()).To(Succeed())
+		run, writes = onTarget, 5 // clusterctl creates each Machine once.
+		expectUnchanged()
+	})
+
+	It("keeps its pools after an uninstall, without a finalizer or taint that nobody would remove", func() {
+		steps := scripts(upgradePage, "Uninstall")
+		follow(steps[:len(steps)-1]...)
+		stopManager()
+		follow(steps[len(steps)-1])
+		for _, crd := range config.CRDs() {
+			Eventually(expectations.Gone(ctx, env.Client, crd)).Should(BeTrue(), crd.Name)
+		}
+		for _, md := range []*clusterv1.MachineDeployment{f.awake, f.paused, f.hibernated} {
+			expectations.WaitForMachines(ctx, env.Client, md, 2)
+		}
+		for _, node := range nodes() {
+			Expect(expectations.TaintsOf(&node)).To(BeEmpty(), node.Name)
+		}
+		run(`kubectl get clusters,machinedeployments,machinesets,machines,hostmachines,hostconfigs,secrets -A -o json |
+			jq -e '[.items[].metadata | .finalizers[]?, (.annotations // {} | keys[]) | select(contains("5spot"))] | debug | length == 0'`)
+	})
+})
