@@ -46,9 +46,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/aetheraddon"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/aetherinstallation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/fleet"
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/autoscaler"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/heldnodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/nodegate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/pooltaints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/reclaim"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/scheduleoverride"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/nodetaints"
@@ -213,7 +213,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		taints.Inherited = topology.Inherited
 		all = append(all, namedController{topology.ControllerName, o.NodeTaintsConcurrency, &topology.Reconciler{
 			Client: mgr.GetClient(), Nodes: newKeeper(topology.ControllerName), WatchFilterValue: o.WatchFilterValue,
-		}}, namedController{autoscaler.ControllerName, lightConcurrency, &autoscaler.Reconciler{
+		}}, namedController{pooltaints.ControllerName, lightConcurrency, &pooltaints.Reconciler{
 			Client: mgr.GetClient(), Recorder: recorder, WatchFilterValue: o.WatchFilterValue,
 		}})
 	}

@@ -20,7 +20,7 @@ limitations under the License.
 // A pool with zero replicas has no Node from which the autoscaler could learn its taints. Without the
 // annotation, the autoscaler scales such a pool up for Pods that do not tolerate them. The annotation is set
 // on the pool's own metadata, not on its Machine template, so it does not cause a rollout.
-package autoscaler
+package pooltaints
 
 import (
 	"context"
