@@ -208,14 +208,17 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		{"aetherinstallation", o.AetherInstallationConcurrency, &aetherinstallation.Reconciler{
 			Client: mgr.GetClient(), Recorder: recorder, Clusters: clusters("aetherinstallation"), Renderer: renderer, WatchFilterValue: o.WatchFilterValue,
 		}},
+		{topology.ControllerName, o.NodeTaintsConcurrency, &topology.Reconciler{
+			Client: mgr.GetClient(), Nodes: newKeeper(topology.ControllerName), WatchFilterValue: o.WatchFilterValue,
+			ScheduledPools: true, IgnoreVariable: !feature.Gates.Enabled(feature.TopologyTaints),
+		}},
+		{pooltaints.ControllerName, lightConcurrency, &pooltaints.Reconciler{
+			Client: mgr.GetClient(), Recorder: recorder, Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
+			SettlingTime: ptr.Deref(o.PoolSettlingTime, pool.DefaultSettlingTime), IgnoreVariable: !feature.Gates.Enabled(feature.TopologyTaints),
+		}},
 	}
 	if feature.Gates.Enabled(feature.TopologyTaints) {
 		taints.Inherited = topology.Inherited
-		all = append(all, namedController{topology.ControllerName, o.NodeTaintsConcurrency, &topology.Reconciler{
-			Client: mgr.GetClient(), Nodes: newKeeper(topology.ControllerName), WatchFilterValue: o.WatchFilterValue,
-		}}, namedController{pooltaints.ControllerName, lightConcurrency, &pooltaints.Reconciler{
-			Client: mgr.GetClient(), Recorder: recorder, WatchFilterValue: o.WatchFilterValue,
-		}})
 	}
 	for _, c := range all {
 		if err := c.SetupWithManager(ctx, mgr, o.controllerOptions(c.concurrency)); err != nil {

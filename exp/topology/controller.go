@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package topology applies the taints in the ClusterClass variable nodeTaints to the Nodes of a Cluster's
+// Package topology applies the taints of ScheduledPools and of the ClusterClass variable nodeTaints to the Nodes of a Cluster's
 // MachineDeployments, MachinePools and control plane. Nodes are updated in place, so changing a taint replaces no
 // Machine.
 //
@@ -65,20 +65,28 @@ type Reconciler struct {
 	// WatchFilterValue limits the controller to objects whose cluster.x-k8s.io/watch-filter label has this value. If
 	// it is empty, all objects are reconciled.
 	WatchFilterValue string
+	// ScheduledPools makes the controller apply the taints of ScheduledPools too. It requires the indexes and the other
+	// controllers that controllers.Setup adds.
+	ScheduledPools bool
+	// IgnoreVariable leaves the Nodes alone for which only the variable declares taints.
+	IgnoreVariable bool
 }
 
 // SetupWithManager registers the controller with the manager.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) error {
 	filter := predicates.ResourceHasFilterLabel(mgr.GetScheme(), ctrl.LoggerFrom(ctx).WithValues("controller", ControllerName), r.WatchFilterValue)
-	r.Nodes.Requests = nodes.MachinesOf(r.Client, func(machine *clusterv1.Machine) bool {
-		_, found := variables.PoolOf(machine)
-		return found
-	})
+	r.Nodes.Requests = nodes.MachinesOf(r.Client, isInPool)
 	ofCluster := nodes.MachinesOfCluster(r.Client, isEligibleMachine)
-	return r.Nodes.Build(ctrl.NewControllerManagedBy(mgr).
+	b := ctrl.NewControllerManagedBy(mgr)
+	if r.ScheduledPools {
+		for _, kind := range []client.Object{&clusterv1.MachineDeployment{}, &clusterv1.MachinePool{}} {
+			b = b.Watches(kind, handler.EnqueueRequestsFromMapFunc(r.machinesOf), builder.WithPredicates(poolTaintsChanged()))
+		}
+	}
+	return r.Nodes.Build(b.
 		Named(ControllerName).
 		WithOptions(options).
-		For(&clusterv1.Machine{}, builder.WithPredicates(filter, predicate.NewPredicateFuncs(isEligibleMachine), nodes.MachineChanged())).
+		For(&clusterv1.Machine{}, builder.WithPredicates(predicate.NewPredicateFuncs(isEligibleMachine), nodes.MachineChanged())).
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(ofCluster), builder.WithPredicates(filter, predicate.GenerationChangedPredicate{})).
 		// A ScheduledMachine has the same name as its Machine, so its key can be enqueued directly.
 		Watches(&v1alpha1.ScheduledMachine{}, &handler.EnqueueRequestForObject{}, builder.WithPredicates(filter)),
@@ -89,17 +97,27 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 // in the Machine's conditions.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	machine, cluster := &clusterv1.Machine{}, &clusterv1.Cluster{}
-	if err := r.Client.Get(ctx, req.NamespacedName, machine); err != nil || !index.Ours(machine, r.WatchFilterValue) {
+	if err := r.Client.Get(ctx, req.NamespacedName, machine); err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
+	}
+	ofPool, err := r.readPoolTaints(ctx, machine)
+	hasPool := ofPool.pool.Object != nil
+	if err != nil || !index.Ours(machine, r.WatchFilterValue) && (!hasPool || !index.Ours(ofPool.pool, r.WatchFilterValue)) {
+		return ctrl.Result{}, err
 	}
 	if err := r.Client.Get(ctx, client.ObjectKey{Namespace: machine.Namespace, Name: machine.Spec.ClusterName}, cluster); err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
-	notices := pool.ShutdownOf(machine).Notices
-	ref, _ := variables.PoolOf(machine) // A Machine outside any pool gets the Cluster-wide taints.
+	ref, inTopology := variables.PoolOf(machine) // The Machine of a ScheduledMachine gets the Cluster-wide taints.
 	list, declared, invalid := declaredTaints(cluster, ref)
+	if inTopology = cluster.Spec.Topology.IsDefined() && (inTopology || nodes.OfScheduledMachine(machine)); !inTopology {
+		list, declared, invalid = nil, false, nil
+	}
 	hasCondition := conditions.Has(machine, v1alpha1.NodeTaintedCondition)
-	if !cluster.Spec.Topology.IsDefined() || !isEligibleMachine(machine) || isPausedOrDeleting(cluster, machine) || !declared && !hasCondition {
+	switch declared = declared || ofPool.Taints != nil; {
+	case isPausedOrDeleting(cluster, machine), !declared && !hasCondition,
+		!hasPool && (!inTopology || r.ScheduledPools && hadPoolTaints(machine)), // A missing pool removes no taints.
+		r.IgnoreVariable && inTopology && ofPool.Taints == nil && !hadPoolTaints(machine):
 		return ctrl.Result{}, nil
 	}
 	ctx = ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx).WithValues("cluster", cluster.Name))
@@ -108,7 +126,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if nodes.OfScheduledMachine(machine) {
 		return ctrl.Result{}, errors.Join(r.mirrorConditions(ctx, machine, declared), r.writeStatus(ctx, before, machine))
 	}
-	expectHold := expectsHold(cluster, ref, machine)
+	expectHold := inTopology && expectsHold(cluster, ref, machine)
 	if !hasCondition {
 		// Set NodeTainted on the Machine before applying any taint to its Node. A Machine without the condition is
 		// then known to have no taints to clean up, even after a crash.
@@ -121,9 +139,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		before = machine.DeepCopy()
 	}
 	d := &nodes.Declaration{
-		Object: machine, Cluster: cluster, Machine: machine, Taints: list, Invalid: invalid, HoldUntilTainted: expectHold, Notices: notices,
+		Object: machine, Cluster: cluster, Machine: machine, Taints: list, Invalid: invalid, HoldUntilTainted: expectHold, Notices: pool.ShutdownOf(machine).Notices,
 		Outdated: func(ctx context.Context) (bool, error) { return r.isCacheOutdated(ctx, cluster, machine) },
 	}
+	ofPool.addTo(d)
 	result, err := r.Nodes.Keep(ctx, req, d)
 	if !declared && err == nil && d.Seen && isCleanedUp(d) {
 		removeConditions(machine)

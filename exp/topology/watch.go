@@ -17,20 +17,45 @@ limitations under the License.
 package topology
 
 import (
+	"context"
+
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
-// isEligibleMachine reports whether a Cluster's topology can declare taints for a Machine. That is the case if the
-// Machine belongs to a pool of the topology or to a ScheduledMachine.
+// isEligibleMachine reports whether taints can be declared for a Machine.
 func isEligibleMachine(o client.Object) bool {
 	machine, ok := o.(*clusterv1.Machine)
-	if !ok {
-		return false
+	return ok && (isInPool(machine) || nodes.OfScheduledMachine(machine))
+}
+
+func isInPool(machine *clusterv1.Machine) bool {
+	_, inTopology := variables.PoolOf(machine)
+	return inTopology || machine.Labels[clusterv1.MachineDeploymentNameLabel] != "" || machine.Labels[clusterv1.MachinePoolNameLabel] != ""
+}
+
+func (r *Reconciler) machinesOf(ctx context.Context, o client.Object) (requests []reconcile.Request) {
+	machines, err := pool.Of(o).Machines(ctx, pool.Indexed(r.Client))
+	if err != nil {
+		ctrl.LoggerFrom(ctx).Error(err, "Failed to list the Machines of a pool")
 	}
-	_, found := variables.PoolOf(machine)
-	return found || nodes.OfScheduledMachine(machine)
+	for i := range machines {
+		requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&machines[i])})
+	}
+	return requests
+}
+
+func poolTaintsChanged() predicate.Predicate {
+	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
+		return e.ObjectOld.GetAnnotations()[pool.TaintsAnnotation] != e.ObjectNew.GetAnnotations()[pool.TaintsAnnotation] ||
+			e.ObjectOld.GetLabels()[clusterv1.WatchLabel] != e.ObjectNew.GetLabels()[clusterv1.WatchLabel]
+	}}
 }

@@ -141,7 +141,7 @@ func isDeclared(node *corev1.Node, key string) bool {
 func isTemporary(node *corev1.Node, t corev1.Taint) bool {
 	return strings.HasPrefix(t.Key, "node.kubernetes.io/") || t.Key != TaintKey && strings.HasSuffix(t.Key, KeySuffix) && !isDeclared(node, t.Key) ||
 		t.Key == "node.cloudprovider.kubernetes.io/uninitialized" || t.Key == "node.cluster.x-k8s.io/uninitialized" ||
-		t.Key == v1alpha1.PendingTaint || t.Key == v1alpha1.ClosingTaint || t.Key == v1alpha1.PoolClosingTaint
+		t.Key == v1alpha1.PendingTaint || t.Key == v1alpha1.ClosingTaint || t.Key == v1alpha1.PoolClosingTaint || taints.IsNotice(t.Key)
 }
 
 func blocksScheduling(t *corev1.Taint) bool {

@@ -137,7 +137,7 @@ func (d *Declaration) reportNode(node *corev1.Node, plan taints.Plan) {
 		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.NodeNotReadyReason,
 			fmt.Sprintf("Node %s is not Ready; the declared taints will be applied when it becomes Ready", node.Name))
 	case plan.Complete() && len(d.Clashes) == 0:
-		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionTrue, v1alpha1.TaintsAppliedReason, annotationProblem(node))
+		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionTrue, v1alpha1.TaintsAppliedReason, strings.Trim(d.AppliedMessage+". "+annotationProblem(node), ". "))
 	default:
 		message := joinConflicts(d.conflicts(plan))
 		if !plan.Complete() {

@@ -83,6 +83,8 @@ type Declaration struct {
 	Invalid field.ErrorList
 	// Clashes lists the taints that the ScheduledMachine and its Cluster declare with different values.
 	Clashes []taints.Conflict
+	// AppliedMessage starts the message of NodeTainted if that is True.
+	AppliedMessage string
 	// Outdated reports whether the cached objects that declare the taints are stale. If so, the Node is not
 	// changed, and the cache update triggers another reconcile.
 	Outdated func(context.Context) (bool, error)

@@ -155,8 +155,8 @@ func Candidates(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool
 
 // Schedules returns the ScheduledPools that match a pool, sorted by name.
 //
-// If none matches a pool that has been scheduled, it returns those with an invalid selector. One of them may
-// have matched before, and a mistake in its selector must not end the pool's hibernation.
+// It includes those with an invalid selector that may have matched before, because such a mistake must not change
+// the pool's size or taints.
 func Schedules(ctx context.Context, c client.Reader, p Pool) ([]*v1alpha1.ScheduledPool, error) {
 	scopes := p.scopes()
 	if _, indexed := c.(indexedReader); !indexed {
@@ -176,9 +176,13 @@ func Schedules(ctx context.Context, c client.Reader, p Pool) ([]*v1alpha1.Schedu
 			}
 		}
 	}
-	if len(matching) == 0 && p.WasScheduled() {
-		matching = invalid
+	if len(matching) > 0 || !p.WasScheduled() && p.GetAnnotations()[TaintsAnnotation] == "" {
+		invalid = slices.DeleteFunc(invalid, func(sp *v1alpha1.ScheduledPool) bool {
+			_, matchedBefore := findSchedule(p.State().seen.Schedules, sp.Name)
+			return !matchedBefore
+		})
 	}
+	matching = append(matching, invalid...)
 	slices.SortFunc(matching, func(a, b *v1alpha1.ScheduledPool) int { return strings.Compare(a.Name, b.Name) })
 	return matching, nil
 }

@@ -38,8 +38,8 @@ const (
 	// controller changed its value. It is reported only once, because the provider then stops tracking the
 	// taint.
 	ChangedUndeclared ConflictReason = "ChangedUndeclared"
-	// DeclaredTwice means that a ScheduledMachine and its Cluster declare different values for the same taint. The
-	// ScheduledMachine's value takes precedence.
+	// DeclaredTwice means that a ScheduledMachine or ScheduledPool and its Cluster declare different values for the
+	// same taint. The object's value takes precedence.
 	DeclaredTwice ConflictReason = "DeclaredTwice"
 )
 
@@ -51,7 +51,7 @@ type Conflict struct {
 	// Declared is the desired value of the taint. It is unused if the taint is no longer declared.
 	Declared string
 	// Present is the taint's value on the Node. It is unused if Reason is ClaimedByMachine. If Reason is
-	// DeclaredTwice, it is the ScheduledMachine's value.
+	// DeclaredTwice, it is the object's value.
 	Present string
 	// Applied is the value that the provider last applied. It is used if Reason is ChangedByOther or
 	// ChangedUndeclared.
@@ -92,7 +92,7 @@ func (c Conflict) String() string {
 		return fmt.Sprintf("Taint %s with the value %q cannot be added, because Cluster API manages it through the Machine's own spec.taints (Node annotation %s)",
 			name, c.Declared, MachineTaintsAnnotation)
 	case DeclaredTwice:
-		return fmt.Sprintf("Taint %s has the value %q in the ScheduledMachine but %q in the Cluster's nodeTaints variable, so the ScheduledMachine's value is used",
+		return fmt.Sprintf("Taint %s has the value %q in spec.nodeTaints but %q in the Cluster's nodeTaints variable, so the first value is used",
 			name, c.Present, c.Declared)
 	default:
 		return fmt.Sprintf("Taint %s should have the value %q, but another user or controller set it to %q", name, c.Declared, c.Present)

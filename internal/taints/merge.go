@@ -27,7 +27,7 @@ import (
 func Merge(own, inherited []v1alpha1.NodeTaint) (all []v1alpha1.NodeTaint, clashes []Conflict) {
 	all = slices.Clone(own)
 	for _, taint := range inherited {
-		switch i := slices.IndexFunc(own, func(t v1alpha1.NodeTaint) bool { return identityOf(t) == identityOf(taint) }); {
+		switch i := Index(own, taint); {
 		case i < 0:
 			all = append(all, taint)
 		case own[i].Value != taint.Value:
@@ -35,4 +35,9 @@ func Merge(own, inherited []v1alpha1.NodeTaint) (all []v1alpha1.NodeTaint, clash
 		}
 	}
 	return all, clashes
+}
+
+// Index returns the position of the taint with the same key and effect, or -1.
+func Index(list []v1alpha1.NodeTaint, taint v1alpha1.NodeTaint) int {
+	return slices.IndexFunc(list, func(t v1alpha1.NodeTaint) bool { return identityOf(t) == identityOf(taint) })
 }

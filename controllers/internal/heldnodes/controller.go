@@ -97,6 +97,7 @@ func (r *Reconciler) readOwners(ctx context.Context, cluster *clusterv1.Cluster)
 	for i := range machines.Items {
 		machine := &machines.Items[i]
 		owners[machine.Spec.ProviderID] = machine
+		usesHold = usesHold || conditions.GetReason(machine, v1alpha1.NodeTaintedCondition) == v1alpha1.NoNodeYetReason // Its template may have the taint.
 		if pool, found := variables.PoolOf(machine); found {
 			usesHold = usesHold || variables.HoldsUntilTainted(cluster, pool)
 		} else if nodes.OfScheduledMachine(machine) {
@@ -156,11 +157,11 @@ func (r *Reconciler) remedy(cluster *clusterv1.Cluster, node *corev1.Node, owner
 		return "the Node has no providerID. Check that the cloud controller manager tolerates the taint"
 	case owner != nil && annotations.IsPaused(cluster, owner):
 		return "the Cluster, the ScheduledMachine or the Machine is paused. End the pause, or remove the taint with kubectl taint"
-	case isMachine && !r.TopologyTaints:
+	case isMachine && !r.TopologyTaints && !conditions.IsTrue(owner, v1alpha1.NodeHeldCondition):
 		return "the feature gate TopologyTaints is off. Turn it on, or set the variable holdUntilTainted to false"
 	case owner != nil && conditions.IsTrue(owner, v1alpha1.NodeHeldCondition) && index.Ours(owner, r.WatchFilterValue):
 		return ""
 	default:
-		return "no ScheduledMachine or ClusterClass variable that this manager watches covers the Node. Remove the taint from the Node and from its bootstrap configuration"
+		return "no ScheduledMachine, ScheduledPool or ClusterClass variable that this manager watches covers the Node. Remove the taint from the Node and from its bootstrap configuration"
 	}
 }

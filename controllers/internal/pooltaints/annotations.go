@@ -20,8 +20,12 @@ import (
 	"maps"
 	"strings"
 
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
 const (
@@ -59,4 +63,21 @@ func formatTaints(list []v1alpha1.NodeTaint) string {
 		formatted[i] = taints.Format(taint)
 	}
 	return strings.Join(formatted, ",")
+}
+
+// withAutoscalerTaints returns the annotations with the taints of the variable and of the ScheduledPools.
+func withAutoscalerTaints(all map[string]string, cluster *clusterv1.Cluster, p pool.Pool, template *clusterv1.MachineTemplateSpec, scheduled []v1alpha1.NodeTaint) map[string]string {
+	ref, inTopology := variables.PoolOf(p.Object)
+	if !inTopology {
+		return desiredAnnotations(all, scheduled)
+	}
+	// Cluster API copies annotations from the Cluster's topology and the ClusterClass to both the pool and its
+	// Machine template. If the template has the annotation, the topology controller would revert any change.
+	_, setByTopology := template.Annotations[taintsAnnotation]
+	declared, _, err := variables.NodeTaintsOf(cluster, ref)
+	if setByTopology || err != nil || len(taints.Validate(declared, nil)) > 0 { // With invalid taints, the Nodes do not change either.
+		return all
+	}
+	merged, _ := taints.Merge(scheduled, declared)
+	return desiredAnnotations(all, merged)
 }

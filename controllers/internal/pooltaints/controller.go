@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package autoscaler publishes the taints of the nodeTaints topology variable to the cluster-autoscaler, as
-// an annotation on each MachineDeployment and MachinePool.
+// Package pooltaints stores the merged taints of ScheduledPools on each MachineDeployment and MachinePool. It also
+// publishes them, with those of the nodeTaints variable, in an annotation for the cluster-autoscaler.
 //
 // A pool with zero replicas has no Node from which the autoscaler could learn its taints. Without the
 // annotation, the autoscaler scales such a pool up for Pods that do not tolerate them. The annotation is set
@@ -27,12 +27,16 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/record"
+	"k8s.io/utils/clock"
+	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/annotations"
-	"sigs.k8s.io/cluster-api/util/predicates"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -41,9 +45,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
@@ -52,7 +58,7 @@ const ControllerName = "autoscalertaints"
 
 // Reasons of Events on a MachineDeployment or MachinePool.
 const (
-	// AutoscalerTaintsFailedEvent: the annotation that tells the cluster-autoscaler about the pool's taints
+	// AutoscalerTaintsFailedEvent: the annotations that hold the pool's taints for its Nodes and the cluster-autoscaler
 	// could not be updated. The message contains the error. The update is retried.
 	AutoscalerTaintsFailedEvent = "AutoscalerTaintsFailed"
 )
@@ -64,7 +70,7 @@ const (
 // Emit a Warning if a pool cannot be annotated.
 // +kubebuilder:rbac:groups="",resources=events,verbs=create;patch
 
-// Reconciler maintains the cluster-autoscaler's taints annotation on the pools of a Cluster.
+// Reconciler maintains the annotations that hold the taints of a pool.
 type Reconciler struct {
 	// Client reads through the manager's cache.
 	Client client.Client
@@ -73,88 +79,90 @@ type Reconciler struct {
 	// WatchFilterValue limits the controller to Clusters whose cluster.x-k8s.io/watch-filter label has this
 	// value. If it is empty, all Clusters are reconciled.
 	WatchFilterValue string
+	// Clock measures the SettlingTime, which delays the removal of a ScheduledPool's taints.
+	Clock        clock.PassiveClock
+	SettlingTime time.Duration
+	// IgnoreVariable leaves the pools alone for which only the variable declares taints.
+	IgnoreVariable bool
 }
 
-// SetupWithManager registers the controller with the manager.
-func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) error {
-	log := ctrl.LoggerFrom(ctx).WithValues("controller", ControllerName)
-	// Do not filter out status updates of MachineDeployments and MachinePools. If such an update makes this
-	// controller's patch fail with a conflict, its watch event must trigger the retry.
-	topologyOwned := builder.WithPredicates(predicates.ResourceIsTopologyOwned(mgr.GetScheme(), log))
+// SetupWithManager registers the controller with the manager, whose cache must have the indexes of [pool.AddIndexes].
+func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
+	changed := builder.WithPredicates(predicate.Or[client.Object](
+		predicate.GenerationChangedPredicate{}, predicate.LabelChangedPredicate{}, predicate.AnnotationChangedPredicate{}))
 	return ctrl.NewControllerManagedBy(mgr).
 		Named(ControllerName).
 		WithOptions(options).
-		For(&clusterv1.Cluster{}, builder.WithPredicates(predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, predicate.LabelChangedPredicate{}))).
-		Watches(&clusterv1.MachineDeployment{}, handler.EnqueueRequestsFromMapFunc(poolToCluster), topologyOwned).
-		Watches(&clusterv1.MachinePool{}, handler.EnqueueRequestsFromMapFunc(poolToCluster), topologyOwned).
+		Watches(&clusterv1.MachineDeployment{}, &handler.EnqueueRequestForObject{}, changed).
+		Watches(&clusterv1.MachinePool{}, &handler.EnqueueRequestForObject{}, changed).
+		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(r.poolsOf), changed).
+		Watches(&v1alpha1.ScheduledPool{}, handler.EnqueueRequestsFromMapFunc(r.poolsOf), changed).
 		Complete(r)
 }
 
-func poolToCluster(_ context.Context, pool client.Object) []ctrl.Request {
-	return []ctrl.Request{{NamespacedName: client.ObjectKey{Namespace: pool.GetNamespace(), Name: pool.GetLabels()[clusterv1.ClusterNameLabel]}}}
+// poolsOf maps a ScheduledPool or a Cluster to the pools that it can affect.
+func (r *Reconciler) poolsOf(ctx context.Context, o client.Object) (requests []ctrl.Request) {
+	sp, ok := o.(*v1alpha1.ScheduledPool)
+	if !ok {
+		sp = &v1alpha1.ScheduledPool{ObjectMeta: metav1.ObjectMeta{Namespace: o.GetNamespace()}, Spec: v1alpha1.ScheduledPoolSpec{ClusterName: o.GetName()}}
+	}
+	candidates, err := pool.Candidates(ctx, pool.Indexed(r.Client), sp)
+	if availability.Ignore(err) != nil {
+		ctrl.LoggerFrom(ctx).Error(err, "Failed to list the pools of a changed object", "object", client.ObjectKeyFromObject(o))
+	}
+	for _, p := range candidates {
+		requests = append(requests, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(p)})
+	}
+	return requests
 }
 
-// Reconcile updates the annotation on every MachineDeployment and MachinePool in a Cluster's topology.
+// Reconcile updates the MachineDeployment and the MachinePool of one name.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
-	cluster := &clusterv1.Cluster{}
-	if err := r.Client.Get(ctx, req.NamespacedName, cluster); err != nil {
-		return ctrl.Result{}, client.IgnoreNotFound(err)
-	}
-	if !cluster.Spec.Topology.IsDefined() || !cluster.DeletionTimestamp.IsZero() || !index.Ours(cluster, r.WatchFilterValue) {
-		return ctrl.Result{}, nil
-	}
-	deployments, pools := &clusterv1.MachineDeploymentList{}, &clusterv1.MachinePoolList{}
-	for _, list := range []client.ObjectList{deployments, pools} {
-		err := r.Client.List(ctx, list, client.InNamespace(cluster.Namespace),
-			client.MatchingLabels{clusterv1.ClusterNameLabel: cluster.Name}, client.UnsafeDisableDeepCopy)
-		if err != nil {
-			return ctrl.Result{}, fmt.Errorf("listing the pools of Cluster %s: %w", cluster.Name, err)
-		}
-	}
-	var errs []error
-	for i := range deployments.Items {
-		md := &deployments.Items[i]
-		errs = append(errs, r.annotatePool(ctx, cluster, md, &md.Spec.Template))
-	}
-	for i := range pools.Items {
-		mp := &pools.Items[i]
-		errs = append(errs, r.annotatePool(ctx, cluster, mp, &mp.Spec.Template))
-	}
-	return ctrl.Result{}, errors.Join(errs...)
+	md, mp := &clusterv1.MachineDeployment{}, &clusterv1.MachinePool{}
+	first, firstErr := r.reconcilePool(ctx, req, pool.Of(md), &md.Spec.Template)
+	second, secondErr := r.reconcilePool(ctx, req, pool.Of(mp), &mp.Spec.Template)
+	return ctrl.Result{RequeueAfter: requeue.After(r.Clock.Now(), first, second)}, errors.Join(firstErr, secondErr)
 }
 
-// annotatePool patches the pool if its annotations are out of date. It does not modify its arguments, which
-// are shared with the cache.
-func (r *Reconciler) annotatePool(ctx context.Context, cluster *clusterv1.Cluster, pool client.Object, template *clusterv1.MachineTemplateSpec) error {
-	ref, inTopology := variables.PoolOf(pool)
-	// Cluster API copies annotations from the Cluster's topology and the ClusterClass to both the pool and its
-	// Machine template. If the template has the annotation, the topology controller would revert any change.
-	_, setByTopology := template.Annotations[taintsAnnotation]
-	if !inTopology || setByTopology || annotations.IsPaused(cluster, pool) || !pool.GetDeletionTimestamp().IsZero() {
-		return nil
+// staleRetry is the requeue delay after a conflict, because a status update triggers no reconcile.
+const staleRetry = 100 * time.Millisecond
+
+// reconcilePool reads a pool into p and template, updates its annotations, and returns when to do so again.
+func (r *Reconciler) reconcilePool(ctx context.Context, req ctrl.Request, p pool.Pool, template *clusterv1.MachineTemplateSpec) (next time.Time, err error) {
+	if err := r.Client.Get(ctx, req.NamespacedName, p.Object); err != nil || !p.GetDeletionTimestamp().IsZero() {
+		return next, availability.Ignore(client.IgnoreNotFound(err))
 	}
-	declared, _, err := variables.NodeTaintsOf(cluster, ref)
-	if err != nil || len(taints.Validate(declared, nil)) > 0 {
-		// The declared taints are invalid, so the Nodes keep their previous taints. Leave the annotation unchanged
-		// to match. The NodeTainted condition of the Machines reports the error.
-		return nil
+	cluster, err := util.GetClusterByName(ctx, r.Client, p.GetNamespace(), p.ClusterName())
+	if err != nil || !index.Ours(cluster, r.WatchFilterValue) || !cluster.DeletionTimestamp.IsZero() || annotations.IsPaused(cluster, p) {
+		return next, client.IgnoreNotFound(err)
 	}
-	desired := desiredAnnotations(pool.GetAnnotations(), declared)
-	if maps.Equal(desired, pool.GetAnnotations()) {
-		return nil
+	stored, _ := p.Taints()
+	scheduled, desired := stored, map[string]string{}
+	maps.Copy(desired, p.GetAnnotations())
+	if schedules, err := pool.Schedules(ctx, pool.Indexed(r.Client), p); err == nil {
+		scheduled = p.DecideTaints(schedules, r.Clock.Now(), r.SettlingTime).Taints
+		scheduled.SetOn(desired)
+		next = ptr.Deref(scheduled, pool.Taints{}).Until
+	} else if availability.Ignore(err) != nil {
+		return next, err
 	}
-	updated := pool.DeepCopyObject().(client.Object)
-	updated.SetAnnotations(desired)
+	if _, inTopology := variables.PoolOf(p.Object); stored != nil || scheduled != nil || inTopology && !r.IgnoreVariable {
+		desired = withAutoscalerTaints(desired, cluster, p, template, scheduled.All())
+	}
+	if maps.Equal(desired, p.GetAnnotations()) {
+		return next, nil
+	}
 	// Use an optimistic lock, so that the patch cannot overwrite an annotation that a user has just set.
-	patch := client.MergeFromWithOptions(pool, client.MergeFromWithOptimisticLock{})
-	switch err := r.Client.Patch(ctx, updated, patch, client.FieldOwner(v1alpha1.FieldManager)); {
+	patch := client.MergeFromWithOptions(p.DeepCopyObject().(client.Object), client.MergeFromWithOptimisticLock{})
+	p.SetAnnotations(desired)
+	switch err := r.Client.Patch(ctx, p.Object, patch, client.FieldOwner(v1alpha1.FieldManager)); {
 	case status.IsStaleWrite(err):
-		return nil
+		return r.Clock.Now().Add(staleRetry), nil
 	case err != nil:
-		r.Recorder.Eventf(pool, corev1.EventTypeWarning, AutoscalerTaintsFailedEvent,
-			"Could not update annotation %s, so the cluster-autoscaler may assume the wrong taints for new Nodes: %v", taintsAnnotation, err)
-		return fmt.Errorf("updating annotation %s of %s %s: %w", taintsAnnotation, ref.Kind, pool.GetName(), err)
+		r.Recorder.Eventf(p.Object, corev1.EventTypeWarning, AutoscalerTaintsFailedEvent,
+			"Could not update the pool's annotations, so its Nodes and the cluster-autoscaler may use the wrong taints: %v", err)
+		return time.Time{}, fmt.Errorf("storing the taints of %s: %w", p, err)
 	}
-	ctrl.LoggerFrom(ctx).Info("Updated the pool's annotations for the cluster-autoscaler", ref.Kind, pool.GetName(), "taints", desired[taintsAnnotation])
-	return nil
+	ctrl.LoggerFrom(ctx).Info("Stored the taints of a pool", p.Kind(), p.GetName(), "taints", desired[taintsAnnotation])
+	return next, nil
 }

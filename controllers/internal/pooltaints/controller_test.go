@@ -20,16 +20,20 @@ import (
 	"context"
 	"errors"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/tools/record"
+	"k8s.io/utils/clock"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
@@ -37,16 +41,18 @@ const oldTaint, newTaint = "old:NoSchedule", "new:NoSchedule"
 
 // fixture is a Cluster that declares newTaint, and a MachinePool that is still annotated with oldTaint.
 type fixture struct {
-	cluster   clusterv1.Cluster
-	pool      clusterv1.MachinePool
-	filter    string
+	cluster clusterv1.Cluster
+	pool    clusterv1.MachinePool
+	filter  string
+	// listErr is the result of listing ScheduledPools, of which there are none.
+	listErr   error
 	intercept interceptor.Funcs
 	events    *record.FakeRecorder
 }
 
 func newFixture() *fixture {
 	f := &fixture{events: record.NewFakeRecorder(1)}
-	f.cluster.Name = "fleet"
+	f.cluster.Name, f.pool.Spec.ClusterName = "fleet", "fleet"
 	f.cluster.Spec.Topology.Variables = []clusterv1.ClusterVariable{{Name: variables.NodeTaints}}
 	f.declare(`[{"key":"new","effect":"NoSchedule"}]`)
 	f.pool.ObjectMeta = metav1.ObjectMeta{
@@ -67,9 +73,12 @@ func (f *fixture) declare(value string) {
 func (f *fixture) reconcile(t *testing.T) (string, error) {
 	g, scheme := NewWithT(t), runtime.NewScheme()
 	g.Expect(clusterv1.AddToScheme(scheme)).To(Succeed())
+	f.intercept.List = func(context.Context, client.WithWatch, client.ObjectList, ...client.ListOption) error {
+		return f.listErr
+	}
 	c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(&f.cluster, &f.pool).WithInterceptorFuncs(f.intercept).Build()
-	r := &Reconciler{Client: c, Recorder: f.events, WatchFilterValue: f.filter}
-	_, err := r.Reconcile(t.Context(), poolToCluster(t.Context(), &f.pool)[0])
+	r := &Reconciler{Client: c, Recorder: f.events, WatchFilterValue: f.filter, Clock: clock.RealClock{}, SettlingTime: time.Minute}
+	_, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(&f.pool)})
 	g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(&f.pool), &f.pool)).To(Succeed())
 	return f.pool.Annotations[taintsAnnotation], err
 }
@@ -115,4 +124,14 @@ func TestReconcileReportsAFailedPatch(t *testing.T) {
 	_, err := f.reconcile(t)
 	g.Expect(err).To(MatchError(failure))
 	g.Expect(f.events.Events).To(Receive(And(HavePrefix("Warning "+AutoscalerTaintsFailedEvent), HaveSuffix(failure.Error()))))
+}
+
+func TestReconcileKeepsTheTaintsOfADeletedOrUnreadableScheduledPool(t *testing.T) {
+	for listErr, want := range map[error]string{nil: oldTaint + "," + newTaint, errors.New("forbidden"): oldTaint} {
+		f := newFixture()
+		f.listErr, f.pool.Annotations[pool.TaintsAnnotation] = listErr, `{"taints":[{"key":"old","effect":"NoSchedule"}]}`
+		got, _ := f.reconcile(t)
+		NewWithT(t).Expect(got).To(Equal(want))
+		NewWithT(t).Expect(pool.Of(&f.pool).Taints()).To(HaveField("List", HaveLen(1)))
+	}
 }

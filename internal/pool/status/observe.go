@@ -58,8 +58,9 @@ type observedPool struct {
 	pool.Progress
 	paused   bool
 	decision pool.Decision
-	// taints are those that the nodeTaints variable declares for the pool.
-	taints []v1alpha1.NodeTaint
+	// taints are those that are declared for the pool. tainted has a message for each reason of NodeTainted that applies.
+	taints  []v1alpha1.NodeTaint
+	tainted map[string]string
 }
 
 func observe(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool, variableEnabled bool, now time.Time) (seen observation, err error) {
@@ -92,6 +93,11 @@ func observe(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool, v
 		}
 		if observed.Progress, err = p.ReadProgress(ctx, c); err != nil {
 			return seen, err
+		}
+		if len(sp.Spec.NodeTaints) > 0 {
+			if err := observed.observeTaints(ctx, c, now); err != nil {
+				return seen, err
+			}
 		}
 		sources, err := evaluator.Sources(ctx, p)
 		if err != nil {

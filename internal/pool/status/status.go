@@ -54,7 +54,7 @@ func computeStatus(seen observation, now time.Time) ctrl.Result {
 		sp.Status.Outcome = measure(before.Outcome, seen.pools, now)
 	}
 	setScheduleStatus(sp, seen.plan, *state, now)
-	status.Set(sp, readyCondition(seen))
+	status.Set(sp, setTaintConditions(seen, readyCondition(seen)))
 	setRiskCondition(sp, seen.pools)
 	if sp.Spec.StartEarly == v1alpha1.StartEarlyAuto {
 		recordStart(before, sp, now)

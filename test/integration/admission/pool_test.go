@@ -19,6 +19,7 @@ package admission
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -89,7 +90,7 @@ func poolRules() []rule {
 		},
 	}, sizeRule("inside"), sizeRule("outside")}
 	for _, r := range rules {
-		if strings.HasPrefix(r.accepts[0], "{schedule: ") || strings.HasPrefix(r.accepts[0], "{startEarly: ") || strings.HasPrefix(r.accepts[0], "{shutdownNotice: ") {
+		if name, _, _ := strings.Cut(r.accepts[0][1:], ":"); slices.Contains([]string{"schedule", "startEarly", "shutdownNotice", "nodeTaints"}, name) {
 			all = append(all, r)
 		}
 	}

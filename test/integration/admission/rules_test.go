@@ -408,7 +408,7 @@ var rules = []rule{
 			{taint("5spot.finos.org/a"), []string{"spec.nodeTaints[0].key", taintRemedy}},
 			{taint("kubernetes.io/a"), []string{"spec.nodeTaints[0].key", taintRemedy}},
 			{taint("node.kubernetes.io/not-ready"), []string{"spec.nodeTaints[0].key", taintRemedy}},
-			{taint("node-role.kubernetes.io/control-plane"), []string{"spec.nodeTaints[0].key", "node roles are set with labels: add the role to spec.machineTemplate.labels"}},
+			{taint("node-role.kubernetes.io/control-plane"), []string{"spec.nodeTaints[0].key", "node roles are set with labels: add the role to spec."}},
 			{taint("a.b.kubernetes.io/a"), []string{"spec.nodeTaints[0].key", taintRemedy}},
 			{taint("k8s.io/a"), []string{"spec.nodeTaints[0].key", taintRemedy}},
 			{taint("storage.k8s.io/a"), []string{"spec.nodeTaints[0].key", taintRemedy}},

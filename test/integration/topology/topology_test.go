@@ -150,7 +150,7 @@ var _ = Describe("The nodeTaints variable", func() {
 
 		expectations.Edit(ctx, env.Client, sm, environment.Taints("team=mine:NoSchedule"))
 		Eventually(expectations.NodeTaints(ctx, workload.Client, sm.Name)).Should(ConsistOf("team=mine:NoSchedule"))
-		clash := Equal(`Taint team:NoSchedule has the value "mine" in the ScheduledMachine but "b" in the Cluster's nodeTaints variable, so the ScheduledMachine's value is used`)
+		clash := Equal(`Taint team:NoSchedule has the value "mine" in spec.nodeTaints but "b" in the Cluster's nodeTaints variable, so the first value is used`)
 		Eventually(expectations.Message(ctx, env.Client, sm, v1alpha1.TaintOwnershipConflictCondition)).Should(clash)
 		Eventually(expectations.Message(ctx, env.Client, its, v1alpha1.TaintOwnershipConflictCondition)).Should(clash)
 	})

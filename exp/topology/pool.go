@@ -1,0 +1,73 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package topology
+
+import (
+	"context"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/validation/field"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+)
+
+// poolTaints holds what ScheduledPools have stored on the pool of a Machine.
+type poolTaints struct {
+	// Taints is nil if they declare nothing.
+	*pool.Taints
+	invalid error
+	// pool has no object if the Machine has no pool, or if that does not exist.
+	pool pool.Pool
+}
+
+func (r *Reconciler) readPoolTaints(ctx context.Context, machine *clusterv1.Machine) (t poolTaints, err error) {
+	if !r.ScheduledPools || nodes.OfScheduledMachine(machine) {
+		return t, nil
+	}
+	p, found, err := pool.OfMember(ctx, r.Client, machine)
+	if found {
+		t.pool = p
+		t.Taints, t.invalid = p.Taints()
+	}
+	return t, availability.Ignore(err)
+}
+
+// addTo merges the taints with those of the variable, over which they take precedence.
+func (t poolTaints) addTo(d *nodes.Declaration) {
+	path := field.NewPath("annotation " + pool.TaintsAnnotation)
+	if t.invalid != nil {
+		d.Invalid = append(d.Invalid, field.Invalid(path, field.OmitValueType{}, t.invalid.Error()))
+	}
+	for _, taint := range t.All() { // The merged list may be longer than the limit for one object.
+		d.Invalid = append(d.Invalid, taints.Validate([]v1alpha1.NodeTaint{taint}, path)...)
+	}
+	if t.Taints != nil {
+		d.Taints, d.Clashes = taints.Merge(t.List, d.Taints)
+		d.AppliedMessage = t.Applied()
+	}
+}
+
+// hadPoolTaints reports whether the Machine's Node last got taints from ScheduledPools.
+func hadPoolTaints(machine *clusterv1.Machine) bool {
+	return strings.HasPrefix(conditions.GetMessage(machine, v1alpha1.NodeTaintedCondition), pool.AppliedPrefix)
+}

@@ -1,0 +1,114 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package status
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+)
+
+// observeTaints finds out whether the Nodes have the taints of the pool's ScheduledPools.
+func (p *observedPool) observeTaints(ctx context.Context, c client.Reader, now time.Time) error {
+	schedules, err := pool.Schedules(ctx, c, p.Pool)
+	machines, machinesErr := p.Machines(ctx, c)
+	stored, _ := p.Taints()
+	d := p.DecideTaints(schedules, now, 0)
+	_, clashes := taints.Merge(d.All(), p.taints)
+	p.taints = slices.Concat(p.taints, stored.All())
+	p.tainted = map[string]string{v1alpha1.TaintOwnershipConflictReason: d.Conflict}
+	note := func(reason, message string) { p.tainted[reason] = cmp.Or(p.tainted[reason], message) }
+
+	for _, clash := range clashes {
+		note(v1alpha1.TaintOwnershipConflictReason, clash.String())
+	}
+	if mp, ok := p.Object.(*clusterv1.MachinePool); ok && len(machines) == 0 && len(mp.Status.NodeRefs) > 0 {
+		note(v1alpha1.InvalidTaintsReason, "its Nodes are not tainted, because it has no Machines: enable MachinePool Machines in the provider, or move nodeTaints to its bootstrap configuration")
+	}
+	if slices.ContainsFunc(d.All(), func(t v1alpha1.NodeTaint) bool { return !slices.Contains(stored.All(), t) }) {
+		note(v1alpha1.TaintsNotObservedReason, "waiting for the manager to store the taints on the pool. If this lasts, check the pool's Events, pause and watch-filter label")
+	} else if stored != nil && !stored.Until.IsZero() {
+		note(v1alpha1.PoolSettlingReason, "the taints that are no longer declared will be removed at "+stored.Until.Format(time.RFC3339))
+	}
+	applied := stored.Applied()
+	for i := range machines {
+		m := &machines[i]
+		switch c := conditions.Get(m, v1alpha1.NodeTaintedCondition); {
+		case !m.DeletionTimestamp.IsZero(), !m.Status.NodeRef.IsDefined():
+		case c == nil, c.Status == metav1.ConditionTrue && !strings.HasPrefix(c.Message, applied):
+			note(v1alpha1.TaintsNotObservedReason, "waiting for the manager to update the taints of the Nodes")
+		case c.Status != metav1.ConditionTrue:
+			note(c.Reason, "Machine "+m.Name+": "+c.Message)
+		}
+	}
+	return errors.Join(err, machinesErr)
+}
+
+func taintCheck(is metav1.ConditionStatus, reason string) poolCheck {
+	return poolCheck{is, reason, func(p observedPool) string { return p.tainted[reason] }}
+}
+
+// taintChecks are in order of precedence. A Node that is not Ready yet is no problem of its taints.
+var taintChecks = []poolCheck{
+	taintCheck(metav1.ConditionFalse, v1alpha1.TaintOwnershipConflictReason),
+	taintCheck(metav1.ConditionFalse, v1alpha1.InvalidTaintsReason),
+	taintCheck(metav1.ConditionFalse, v1alpha1.PatchFailedReason),
+	taintCheck(metav1.ConditionUnknown, v1alpha1.ClusterUnreachableReason),
+	taintCheck(metav1.ConditionUnknown, v1alpha1.TaintsNotObservedReason),
+	taintCheck(metav1.ConditionTrue, v1alpha1.PoolSettlingReason),
+}
+
+// setTaintConditions sets NodeTainted and TaintOwnershipConflict, and returns the Ready condition with their problem.
+func setTaintConditions(seen observation, ready metav1.Condition) metav1.Condition {
+	sp := seen.ScheduledPool
+	if len(sp.Spec.NodeTaints) == 0 {
+		conditions.Delete(sp, v1alpha1.NodeTaintedCondition)
+		conditions.Delete(sp, v1alpha1.TaintOwnershipConflictCondition)
+		return ready
+	}
+	tainted, found := firstMatch(seen.pools, taintChecks)
+	if errs := taints.Validate(sp.Spec.NodeTaints, field.NewPath("spec", "nodeTaints")); len(errs) > 0 {
+		tainted = notReady(v1alpha1.InvalidTaintsReason, errs.ToAggregate().Error())
+	} else if !found {
+		tainted = newReady(metav1.ConditionTrue, v1alpha1.TaintsAppliedReason, "")
+	}
+	// A NodeTainted readiness gate or the pending taint makes Nodes late, so a failure takes the place of that symptom.
+	if ready.Status == metav1.ConditionTrue && tainted.Status != metav1.ConditionTrue || ready.Reason == v1alpha1.PoolScalingUpReason && tainted.Status == metav1.ConditionFalse {
+		ready = tainted
+	}
+	conflict := metav1.Condition{Type: v1alpha1.TaintOwnershipConflictCondition, Status: metav1.ConditionFalse, Reason: v1alpha1.NoConflictReason}
+	if tainted.Type = v1alpha1.NodeTaintedCondition; tainted.Reason == v1alpha1.TaintOwnershipConflictReason {
+		conflict.Status, conflict.Reason, conflict.Message = metav1.ConditionTrue, tainted.Reason, tainted.Message
+	}
+	status.Set(sp, tainted)
+	status.Set(sp, conflict)
+	return ready
+}
