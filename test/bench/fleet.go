@@ -28,6 +28,13 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/process"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/images/released"
+)
+
+// These options of the command line apply to all benchmarks.
+var (
+	managerCommit string
+	managerFlags  []string
 )
 
 // startFleet starts a management cluster, and the manager as a separate process with its default flags and RBAC
@@ -39,6 +46,11 @@ func startFleet(ctx context.Context, options environment.Options) (*environment.
 // startFleetWith is like startFleet, but passes flags to the manager. If binary is not empty, it runs that manager
 // instead of the current one.
 func startFleetWith(ctx context.Context, options environment.Options, binary string, flags ...string) (_ *environment.Environment, manager *process.Process, err error) {
+	if flags = append(flags, managerFlags...); binary == "" && managerCommit != "" {
+		if binary, err = released.Manager(ctx, os.Stderr, managerCommit); err != nil {
+			return nil, nil, err
+		}
+	}
 	options.ControllerManager, options.Out = true, os.Stderr
 	options.Step = func(what string) { setActivity("starting %s", what) }
 	env, err := environment.Start(ctx, options)
@@ -76,7 +88,7 @@ func machinesOf(ctx context.Context, env *environment.Environment, cluster strin
 	return list.Items, err
 }
 
-// untilRunning waits until n Machines of a Cluster are in the Running phase.
+// untilRunning waits until a Cluster has n Machines, all in the Running phase.
 func untilRunning(ctx context.Context, env *environment.Environment, cluster string, n int, every time.Duration) error {
 	return until(ctx, every, "all Machines are running", func(ctx context.Context) (bool, error) {
 		all, err := machinesOf(ctx, env, cluster)
@@ -87,6 +99,6 @@ func untilRunning(ctx context.Context, env *environment.Environment, cluster str
 			}
 		}
 		setActivity("%d of %d Machines are running", run, n)
-		return run == n, err
+		return run == n && len(all) == n, err
 	})
 }

@@ -53,6 +53,8 @@ type row struct{ measurement, result, sample string }
 var benchmarks = []benchmark{
 	{"schedule", "Compute the next schedule transition", 1_000_000, "calls per schedule", false, nextTransition},
 	{"windows", "Open many windows at the same time, compared with the latest release", 500, "windows", false, openWindows},
+	{"machine-cost", "Count the requests and CPU time of a window of ScheduledMachines", 200, "Machines", false, asScheduledMachines.measure},
+	{"pool-cost", "Count the requests and CPU time of a window of one pool", 200, "Machines", false, asOnePool.measure},
 	{"webhook", "Set killSwitch while a webhook hangs for 5 objects per worker", 60, "workers", false, killWhileWebhookHangs},
 	{"shared", "Edit a SharedSchedule", 1000, "ScheduledMachines that use it", false, editSharedSchedule},
 	{"pools", "Scale pools at one transition, compared with a plain client", 100, "pools", false, scalePools},
@@ -64,6 +66,7 @@ var benchmarks = []benchmark{
 	{"reboots", "Reboot Nodes that run Aether", 10, "reboots of each of two Nodes", true, rebootNodes},
 	{"gate-reboots", "Reboot a Node that runs flannel", 10, "reboots in each of two setups", true, rebootGatedNode},
 	{"gates", "Run five NodeGates in a large cluster", 5000, "Nodes", false, scaleGates},
+	{"gate-clusters", "Run a NodeGate in many Clusters", 200, "Clusters", false, gateClusters},
 	{"guard", "Reconcile Nodes with Aether's guard", 5000, "Nodes", false, guardDecisions},
 	{"nodes", "Measure Aether's memory in a large cluster", 5000, "Nodes", true, aetherMemory},
 	{"open", "Measure the manager's memory with many open windows", 1000, "windows", false, managerMemory},
@@ -77,6 +80,8 @@ func main() {
 	// Use a separate flag set, because a library registers a flag in the global one.
 	flags := pflag.NewFlagSet("bench", pflag.ExitOnError)
 	flags.SortFlags = false
+	flags.StringVar(&managerCommit, "manager-commit", "", "Measure the manager of this Git commit instead of the current one")
+	flags.StringArrayVar(&managerFlags, "manager-flag", nil, "Pass a flag to the manager, such as --profiler-address=localhost:6060")
 	var names []string
 	for i := range benchmarks {
 		b := &benchmarks[i]
