@@ -191,7 +191,13 @@ const (
 	// VersionMissingReason: the bootstrap provider needs a Kubernetes version, but spec.version is not set and
 	// the Cluster reports no control plane version to use as the default.
 	VersionMissingReason = "VersionMissing"
-	// WaitingForPreviousReason: objects of the previous Machine are still being deleted.
+	// SSHKeyNotFoundReason: the Secret with which the infrastructure provider logs in to the host does not exist.
+	SSHKeyNotFoundReason = "SSHKeyNotFound"
+	// DeletionDeferredReason: the Machine never got a host, and its provider could not finish deleting it. It is
+	// kept, so that it does not block later windows.
+	DeletionDeferredReason = "DeletionDeferred"
+	// WaitingForPreviousReason: objects of the previous Machine are still being deleted, or the host at a fixed
+	// address is in use or was reclaimed.
 	WaitingForPreviousReason = "WaitingForPreviousMachine"
 	// WaitingForShutdownGraceReason: the window has closed, and gracefulShutdownTimeout has not expired yet.
 	// Ready stays True with this reason until the Machine has been deleted or its deletion is overdue.
@@ -199,7 +205,7 @@ const (
 )
 
 // Reasons of ObjectsValid on a ScheduledMachine. If the next Machine could not be created, the reason is
-// NameTaken, CreateFailed, TemplateNotFound or VersionMissing, as described for MachineReady.
+// NameTaken, CreateFailed, TemplateNotFound, SSHKeyNotFound or VersionMissing, as described for MachineReady.
 const (
 	// ObjectsAcceptedReason: the management cluster accepted all objects in a dry run.
 	ObjectsAcceptedReason = "Accepted"
@@ -221,6 +227,13 @@ const (
 	// UnknownFailureDomainReason: spec.failureDomain is not one of the Cluster's failure domains. This is a
 	// warning, and the Machine is still created.
 	UnknownFailureDomainReason = "UnknownFailureDomain"
+	// ReclaimedHostReusedReason: killIfCommands is set, but the provider offers a reclaimed host to other Machines.
+	// This is a warning.
+	ReclaimedHostReusedReason = "ReclaimedHostReused"
+	// NoHostCleanupReason: the provider leaves the kubelet running when the Machine is deleted. This is a warning.
+	NoHostCleanupReason = "NoHostCleanup"
+	// MachineNoticeTooLongReason: shutdownNotice covers a whole window. This is a warning.
+	MachineNoticeTooLongReason = "NoticeTooLong"
 )
 
 // Reasons of MachineUpToDate on a ScheduledMachine.

@@ -33,8 +33,8 @@ const (
 
 // Reasons that report a missing Node or an unwanted host.
 const (
-	// NodeMissingReason: the schedule has required a Ready, schedulable Node for more than 20 minutes, and the
-	// Node is still missing. The message gives the cause.
+	// NodeMissingReason: a Ready, schedulable Node is still missing at its deadline, which is normally 20 minutes
+	// after the schedule first required it. The message gives the cause.
 	NodeMissingReason = "NodeMissing"
 	// HostNotDeletedReason: a host that should be deleted still exists 20 minutes after its drain and volume
 	// detach timeouts. The message describes what blocks the deletion.

@@ -92,6 +92,7 @@ rules:
 # version of a Machine.
 - apiGroups: [controlplane.cluster.x-k8s.io]
   resources:
+  - awsmanagedcontrolplanes
   - k0scontrolplanes
   - k0smotroncontrolplanes
   - kamajicontrolplanes

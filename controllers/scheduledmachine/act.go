@@ -81,7 +81,7 @@ func (r *Reconciler) runStep(ctx context.Context, o observed, next step) (observ
 				return o, err
 			}
 		}
-		return r.createNext(ctx, o)
+		return r.createIfHostIsFree(ctx, o)
 	case actionUpdateMachine:
 		return r.updateMachine(ctx, o)
 	case actionRecordShutdown:

@@ -31,7 +31,6 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
@@ -191,7 +190,7 @@ func decideAbsent(o observed) step {
 	case o.versionBlocker != nil:
 		return o.waitForVersion()
 	case o.want == schedule.On:
-		return step{action: actionCreate}
+		return o.createOrWaitForHost()
 	case !o.sm.DeletionTimestamp.IsZero():
 		return step{action: actionRemoveFinalizer}
 	default:
@@ -222,7 +221,7 @@ func decideRunning(o observed) step {
 	deleteBecause := func(cause string) step {
 		next := decideDeleting(o)
 		next.action, next.deletionCause = actionDeleteMachine, cause
-		return next
+		return o.deferIfEndless(next)
 	}
 	switch o.want {
 	case schedule.Keep:
@@ -236,7 +235,7 @@ func decideRunning(o observed) step {
 		return waitFor(v1alpha1.MachineDeletingReason, "Waiting for Cluster API to delete Machine %s together with Cluster %s", o.machine.Name, o.cluster.Name)
 	case schedule.Off:
 		since, _ := o.shutdownSince()
-		noNode := o.sm.Status.NodeRef == nil && capi.HasNoNode(o.machine) && !providers.DeletionWouldHang(o.machine)
+		noNode := o.sm.Status.NodeRef == nil && capi.HasNoNode(o.machine)
 		switch stage, deadline := shutdown.ForMachine(o.sm.Spec).At(shutdown.Progress{Since: since, Idle: noNode || o.isNodeIdle()}, o.now); {
 		case stage == shutdown.Expired:
 			return deleteBecause(o.message)
@@ -263,12 +262,12 @@ func decideRunning(o observed) step {
 		// This happens if clusterctl moved the Machine while it was being deleted, because a move does not
 		// preserve the deletion timestamp.
 		return deleteBecause("its infrastructure object no longer exists")
-	case o.isOutdatedWithoutHost() && !providers.DeletionWouldHang(o.machine):
+	case o.isOutdatedWithoutHost():
 		return deleteBecause("the spec changed before it had a host, so it will be replaced")
 	case o.terminatingChild() != nil:
 		return waitForDeletion(o.terminatingChild())
 	case slices.ContainsFunc(o.sources.All(), o.isMissing):
-		return step{action: actionCreate}
+		return o.createOrWaitForHost()
 	default:
 		return step{}
 	}

@@ -22,7 +22,6 @@ import (
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -133,20 +132,5 @@ func TestDecideChoosesTheActionForEachState(t *testing.T) {
 			g.Expect(next.problem != nil).To(Equal(row.o.want == schedule.On && row.o.nameConflict != nil))
 			g.Expect(next.err != nil).To(Equal(row.o.readErr != nil))
 		})
-	}
-}
-
-func TestRemoteMachineIsNotDeletedEarlyWithoutBootstrapData(t *testing.T) {
-	remote := func(o *observed) {
-		o.sm.Spec.InfrastructureRef.Kind, o.sm.Spec.ShutdownWhenIdle = "RemoteMachineTemplate", true
-	}
-	for name, o := range map[string]observed{
-		"outdated": newObserved(schedule.On, remote, provisioning, outdatedInfrastructure, checked()),
-		"idle":     newObserved(schedule.Off, remote, provisioning, shutdownRecorded),
-	} {
-		g := NewWithT(t)
-		g.Expect(decide(o).action).To(Equal(actionNone), name)
-		o.machine.Spec.Bootstrap.DataSecretName = ptr.To("worker")
-		g.Expect(decide(o).action).To(Equal(actionDeleteMachine), name)
 	}
 }

@@ -57,7 +57,7 @@ func (r *Reconciler) deleteMachine(ctx context.Context, o observed, cause string
 		return o, fmt.Errorf("deleting Machine %s: %w", machine.Name, err)
 	}
 	if err == nil {
-		if o.want == schedule.Off {
+		if o.want == schedule.Off && !o.wasDeletionDeferred() {
 			observeLateness("cleanup", o, r.Clock.Now())
 		}
 		r.Recorder.Eventf(o.sm, corev1.EventTypeNormal, v1alpha1.MachineDeletedEvent, "Deleting Machine %s: %s", machine.Name, cause)

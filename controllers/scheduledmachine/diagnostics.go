@@ -40,7 +40,7 @@ const bootstrapHintDelay = 2 * time.Minute
 // Ready, in Cluster API's bullet format. Some hints appear only after a delay, so it also requests a
 // reconcile for that time.
 func (s *statusBuilder) withDiagnostics(message string) string {
-	lines := []string{message}
+	lines := []string{message + s.obstacleHint()}
 	if failure := terminalFailure(s.machine); failure != "" {
 		lines = append(lines, "* "+failure)
 	}
@@ -71,8 +71,11 @@ func (s *statusBuilder) withDiagnostics(message string) string {
 }
 
 // diagnoseDeletion returns a hint for each bootstrap or infrastructure object whose finalizers block an overdue
-// deletion. For example, k0smotron never releases a RemoteMachine that is deleted before its bootstrap data exists.
+// deletion. A known obstacle is reported at once.
 func (r *Reconciler) diagnoseDeletion(ctx context.Context, o observed) string {
+	if o.obstacle != nil && isDeleting(o.machine) {
+		return o.obstacleHint()
+	}
 	if overdue := outcome.Overdue(o.measureOutcome()); overdue == nil || overdue.Reason != v1alpha1.HostNotDeletedReason {
 		return ""
 	}

@@ -66,6 +66,12 @@ type observed struct {
 	// leftover is the kind and name of an object of the previous Machine that another controller has yet to
 	// delete. It is empty if there is none.
 	leftover string
+	// hostBusy explains why the fixed host is not free. It is only set by an attempt to create an object.
+	hostBusy string
+	// obstacle keeps the provider from provisioning and deleting the Machine, and obstacleErr is the error of that
+	// check. They are only set if the Machine never had a host or is terminating.
+	obstacle    *providers.Obstacle
+	obstacleErr error
 	// readErr is the error that left this snapshot incomplete, if any.
 	readErr error
 	// live is true if the Machine and its objects were read from the API server instead of the cache.
@@ -158,6 +164,9 @@ func (r *Reconciler) readObjects(ctx context.Context, o observed, live bool) (ob
 	o.nameConflict, o.live, o.attempted, o.failed = nameConflict, live, attempted, failed
 	if o.awaitingCache = !live && machine == nil && nameConflict == nil && r.expectations.isPending(o.sm.UID); o.awaitingCache {
 		return o, nil
+	}
+	if machine != nil && (neverHadHost(machine) || isDeleting(machine)) {
+		o.obstacle, o.obstacleErr = r.objects().FindObstacle(ctx, machine)
 	}
 	if o.want != schedule.Keep && (machine == nil || o.want == schedule.On && !isProvisioned(machine)) {
 		o = r.readChildren(ctx, o)

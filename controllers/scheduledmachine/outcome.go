@@ -121,7 +121,7 @@ func (o observed) hostUnwantedSince() (since time.Time) {
 		}
 		return since
 	}
-	if o.want == schedule.Off {
+	if o.want == schedule.Off && !o.wasDeletionDeferred() {
 		since = o.toRealTime(o.scheduledActionTime())
 	}
 	if isDeleting(o.machine) {

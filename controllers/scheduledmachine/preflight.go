@@ -25,6 +25,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/preflight"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/providers"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 func (r *Reconciler) subject(o observed) preflight.Subject {
@@ -41,8 +42,18 @@ func (r *Reconciler) setObjectsValid(ctx context.Context, s *statusBuilder, err 
 		s.cluster == nil, isDeleting(s.cluster), isDeleting(s.sm): // There will be no next Machine.
 		r.preflight.Restore(subject)
 	default:
+		subject.NoticeWarning = s.noticeWarning()
 		s.preflightRetryAt = r.preflight.Run(ctx, subject, nextMachine{r, s.observed})
 	}
+}
+
+// noticeWarning returns a warning if a shutdown notice covers a whole window.
+func (o observed) noticeWarning() string {
+	if len(o.sm.Spec.ShutdownNotice) == 0 {
+		return ""
+	}
+	plan, _ := o.inputs.Plan()
+	return shutdown.ParseNotices(o.sm.Spec.ShutdownNotice).WholeWindowWarning(shutdown.ForMachine(o.sm.Spec), plan, o.now)
 }
 
 // nextMachine implements [preflight.Builder] with the code that creates the real objects.

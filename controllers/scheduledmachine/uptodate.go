@@ -122,7 +122,7 @@ func (o observed) changedFields() []string {
 // has changed, usually to correct that failure. The Machine is kept until the preflight check has run for the new
 // spec, and if that check fails.
 func (o observed) isOutdatedWithoutHost() bool {
-	if isProvisioned(o.machine) || o.machine.Spec.ProviderID != "" || o.machine.Status.NodeRef.IsDefined() {
+	if !neverHadHost(o.machine) {
 		return false
 	}
 	if valid := preflight.Current(o.sm); valid == nil || valid.Status == metav1.ConditionFalse {

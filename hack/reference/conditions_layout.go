@@ -62,7 +62,7 @@ var conditionSections = []section{{
 	text:  "### ObjectsValid",
 	id:    "Reasons of ObjectsValid",
 	block: "ObjectsAcceptedReason",
-	add:   []string{"NameTakenReason", "CreateFailedReason", "TemplateNotFoundReason", "VersionMissingReason"},
+	add:   []string{"NameTakenReason", "CreateFailedReason", "TemplateNotFoundReason", "SSHKeyNotFoundReason", "VersionMissingReason"},
 }, {
 	text: "### MachineReady\n\n" +
 		"If none of these reasons applies, the condition mirrors the Machine's `Ready` condition, including its reason.",

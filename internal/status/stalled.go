@@ -47,6 +47,7 @@ var stallAfter = map[string]time.Duration{
 	v1alpha1.ClusterNotFoundReason:        transientErrorDelay,
 	v1alpha1.ScheduleNotFoundReason:       transientErrorDelay,
 	v1alpha1.TemplateNotFoundReason:       transientErrorDelay,
+	v1alpha1.SSHKeyNotFoundReason:         transientErrorDelay,
 	v1alpha1.VersionMissingReason:         transientErrorDelay,
 	v1alpha1.VersionSkewReason:            transientErrorDelay,
 	v1alpha1.UnknownFieldReason:           transientErrorDelay, // A provider upgrade in progress may add the field.

@@ -1244,7 +1244,7 @@ spec:
               version:
                 description: |-
                   version is the Kubernetes version of the Machine, such as v1.36.4. A change applies to the next Machine.
-                  With a KubeadmConfig or a K0sWorkerConfig, it defaults to the version of the Cluster's control plane.
+                  With the kubeadm, k0s, RKE2 and EKS bootstrap providers, it defaults to the control plane's version.
                 maxLength: 256
                 minLength: 1
                 type: string

@@ -66,6 +66,8 @@ type Subject struct {
 	Objects          providers.Client
 	// Now comes from the clock that evaluates schedules.
 	Now time.Time
+	// NoticeWarning describes a problem with spec.shutdownNotice, or is empty.
+	NoticeWarning string
 }
 
 // Builder builds the next Machine and its objects without creating them.
@@ -86,6 +88,9 @@ type Builder interface {
 func (r *Checker) Run(ctx context.Context, s Subject, next Builder) (retryAt time.Time) {
 	last := r.restore(s)
 	findings := r.compareWithCluster(ctx, s)
+	if s.NoticeWarning != "" {
+		findings = append(findings, warning{status.NewProblem(v1alpha1.MachineNoticeTooLongReason, s.NoticeWarning)})
+	}
 	if last.isDue(s.Now, findings) {
 		retryAt = s.Now.Add(minPreflightRetry) // This applies if too many other checks are in progress.
 		r.runIfBelowLimit(func() {

@@ -39,7 +39,7 @@ func (r *Checker) dryRunAll(ctx context.Context, s Subject, next Builder) []erro
 	errs := next.CheckNames(ctx)
 	nextVersion, err := r.MachineVersion(ctx, s)
 	if err == nil && nextVersion == "" && s.FollowsControlPlane() {
-		err = warning{s.versionMissing("without a version installs the latest release")}
+		err = warning{s.versionMissing()}
 	}
 	errs = append(errs, err)
 	allAccepted := true
@@ -68,6 +68,9 @@ func (r *Checker) dryRunChild(ctx context.Context, s Subject, next Builder, c pr
 		return false, []error{err}
 	}
 	errs := templateWarnings(c, template)
+	for _, p := range providers.HostWarnings(s.ScheduledMachine.Spec, obj) {
+		errs = append(errs, warning{p})
+	}
 	// Add the owner now, because the Cluster may be moved before the first window opens.
 	if template != nil {
 		errs = append(errs, s.Objects.EnsureTemplateOwner(ctx, s.Cluster, template))

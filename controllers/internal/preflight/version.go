@@ -54,14 +54,14 @@ func (r *Checker) MachineVersion(ctx context.Context, s Subject) (string, error)
 	case err != nil:
 		return "", err
 	case controlPlane.version == "" && providers.RequiresMachineVersion(s.Sources.Bootstrap.Kind):
-		return "", s.versionMissing("requires a version")
+		return "", s.versionMissing()
 	}
 	return providers.WorkerVersion(controlPlane.version), nil
 }
 
-func (s Subject) versionMissing(effect string) *status.Problem {
-	return status.NewProblem(v1alpha1.VersionMissingReason, fmt.Sprintf("spec.version: a %s %s, and Cluster %s reports no control plane version; "+
-		"set spec.version to the Kubernetes version of the control plane, such as v1.36.4", s.Sources.Bootstrap.Kind.Kind, effect, s.Cluster.Name))
+func (s Subject) versionMissing() *status.Problem {
+	return status.NewProblem(v1alpha1.VersionMissingReason, fmt.Sprintf("spec.version: the %s %s, and Cluster %s reports no control plane version; "+
+		"set spec.version to the Kubernetes version of the control plane, such as v1.36.4", s.Sources.Bootstrap.Kind.Kind, providers.MissingVersionEffect(s.Sources.Bootstrap.Kind), s.Cluster.Name))
 }
 
 // VersionProblem returns the reason why a new Machine may be unable to join, or nil. After a read error, the

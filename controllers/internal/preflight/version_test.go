@@ -80,12 +80,16 @@ func TestControlPlaneCacheReadsAgainAfterChangeOrExpiry(t *testing.T) {
 
 func TestMachineVersionDefault(t *testing.T) {
 	for name, row := range map[string]struct{ kind, spec, controlPlane, want string }{
-		"kubeadm":                             {"KubeadmConfig", `{}`, "v1.36.3", "v1.36.3"},
-		"k0s":                                 {"K0sWorkerConfig", `{}`, "v1.36.3+k0s.1", "v1.36.3+k0s.1"},
-		"k0s with a hosted control plane":     {"K0sWorkerConfig", `{}`, "v1.36.3-k0s.1", "v1.36.3+k0s.1"},
-		"k0s with its own version":            {"K0sWorkerConfig", `{"version": "v1.35.0+k0s.0"}`, "v1.36.3", ""},
-		"k0s without a control plane version": {"K0sWorkerConfig", `{}`, "", ""},
-		"another provider":                    {"EKSConfig", `{}`, "v1.36", ""},
+		"kubeadm":                              {"KubeadmConfig", `{}`, "v1.36.3", "v1.36.3"},
+		"k0s":                                  {"K0sWorkerConfig", `{}`, "v1.36.3+k0s.1", "v1.36.3+k0s.1"},
+		"k0s with a hosted control plane":      {"K0sWorkerConfig", `{}`, "v1.36.3-k0s.1", "v1.36.3+k0s.1"},
+		"k0s with its own version":             {"K0sWorkerConfig", `{"version": "v1.35.0+k0s.0"}`, "v1.36.3", ""},
+		"k0s without a control plane version":  {"K0sWorkerConfig", `{}`, "", ""},
+		"another provider":                     {"TalosConfig", `{}`, "v1.36.3", ""},
+		"RKE2":                                 {"RKE2Config", `{}`, "v1.36.3+rke2r1", "v1.36.3+rke2r1"},
+		"RKE2 without a control plane version": {"RKE2Config", `{}`, "", ""},
+		"EKS":                                  {"EKSConfig", `{}`, "1.31", "v1.31.0"},
+		"EKS with nodeadm":                     {"NodeadmConfig", `{}`, "v1.31", "v1.31.0"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			o := newSubject(func(o *Subject) {

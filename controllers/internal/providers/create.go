@@ -75,7 +75,10 @@ func (r Client) Build(ctx context.Context, sm *v1alpha1.ScheduledMachine, c Sour
 	obj.SetName(sm.Name)
 	obj.SetNamespace(sm.Namespace)
 	annotations.AddAnnotations(obj, map[string]string{v1alpha1.SourceHashAnnotation: c.Hash.String()})
-	return obj, template, nil
+	if host := c.FixedHost(); host != "" {
+		obj.SetLabels(util.MergeMap(map[string]string{hostLabel: HashJSON(host)}, obj.GetLabels()))
+	}
+	return obj, template, r.checkSSHKey(ctx, c, obj)
 }
 
 func fromEmbedded(e *v1alpha1.EmbeddedObject) (*unstructured.Unstructured, error) {

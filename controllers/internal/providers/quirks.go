@@ -19,6 +19,7 @@ package providers
 import (
 	"encoding/json"
 	"errors"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -26,12 +27,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// This file contains all behavior that is specific to a bootstrap or infrastructure provider.
+// This file and quirks_hosts.go contain all behavior that is specific to a bootstrap or infrastructure provider.
 
 // ClaimKind returns Metal3DataClaim for a Metal3Machine, and false for other infrastructure kinds. The claim
 // has the same name as the Metal3Machine, so the next Machine would reuse it if it were not deleted first.
@@ -40,18 +40,6 @@ func ClaimKind(infrastructure schema.GroupKind) (schema.GroupKind, bool) {
 		return schema.GroupKind{}, false
 	}
 	return schema.GroupKind{Group: infrastructure.Group, Kind: "Metal3DataClaim"}, true
-}
-
-// NeedsMachineForDeletion reports whether a provider keeps its finalizer forever on an infrastructure object that
-// never had a Machine, as k0smotron does.
-func NeedsMachineForDeletion(infrastructure schema.GroupKind) bool {
-	return infrastructure.Kind == "RemoteMachine"
-}
-
-// DeletionWouldHang reports whether the provider would never release a Machine that is deleted now. k0smotron keeps
-// its finalizer on a RemoteMachine whose Machine has no bootstrap data.
-func DeletionWouldHang(machine *clusterv1.Machine) bool {
-	return NeedsMachineForDeletion(KindsOf(machine).Infrastructure) && machine.Spec.Bootstrap.DataSecretName == nil
 }
 
 // TemplateWarning describes a provider-specific setting that makes a template unsuitable for a
@@ -94,29 +82,47 @@ func HasBootstrapData(secret *corev1.Secret) bool {
 
 var kubeadmConfig = schema.GroupKind{Group: "bootstrap.cluster.x-k8s.io", Kind: "KubeadmConfig"}
 
-// RequiresMachineVersion reports whether a bootstrap provider generates no data for a Machine without a
-// version. The Cluster API contract gives providers no way to declare this. Common providers other than
-// kubeadm have their own version field or use the latest version.
+// RequiresMachineVersion reports whether no release of a bootstrap provider generates data for a Machine without a
+// version. The Cluster API contract gives providers no way to declare this.
 func RequiresMachineVersion(bootstrap schema.GroupKind) bool { return bootstrap == kubeadmConfig }
 
 // RequiresSameMinorVersion reports whether a bootstrap provider can only join a control plane of the Machine's own
 // minor version.
 func RequiresSameMinorVersion(bootstrap schema.GroupKind) bool { return bootstrap == kubeadmConfig }
 
-// DefaultsToControlPlaneVersion reports whether a Machine without spec.version gets the control plane's version.
-// k0smotron would otherwise install the latest k0s, unless the K0sWorkerConfig has a version of its own.
+// MissingVersionEffect describes what a bootstrap object does if its Machine has no version. It returns an empty
+// string if the kind is not known to need one.
+func MissingVersionEffect(bootstrap schema.GroupKind) string {
+	switch {
+	case RequiresMachineVersion(bootstrap):
+		return "requires a version"
+	case bootstrap.Kind == k0sWorkerConfig:
+		return "without a version installs the latest release"
+	case bootstrap.Kind == "RKE2Config":
+		return "without a version may get no bootstrap data"
+	case bootstrap.Kind == "EKSConfig", bootstrap.Kind == "NodeadmConfig":
+		return "without a version works only if the AWSMachine sets ami.id"
+	}
+	return ""
+}
+
+// DefaultsToControlPlaneVersion reports whether a Machine without spec.version gets the control plane's version. A
+// K0sWorkerConfig can have a version of its own instead.
 func DefaultsToControlPlaneVersion(bootstrap Source) bool {
-	if bootstrap.Kind.Kind != "K0sWorkerConfig" {
-		return RequiresMachineVersion(bootstrap.Kind)
+	if bootstrap.Kind.Kind != k0sWorkerConfig {
+		return MissingVersionEffect(bootstrap.Kind) != ""
 	}
 	var own struct{ Version string }
 	return bootstrap.Embedded == nil || json.Unmarshal(bootstrap.Embedded.Spec.Raw, &own) != nil || own.Version == ""
 }
 
+// withoutPatch matches a version such as 1.31, which EKS reports and a Machine rejects.
+var withoutPatch = regexp.MustCompile(`^v?(\d+\.\d+)$`)
+
 // WorkerVersion converts the version of a control plane to the form that its workers need. A hosted k0s control
 // plane can have an image tag as its version, in which a hyphen replaces the plus sign of the k0s release.
 func WorkerVersion(controlPlane string) string {
-	return strings.Replace(controlPlane, "-k0s.", "+k0s.", 1)
+	return strings.Replace(withoutPatch.ReplaceAllString(controlPlane, "v${1}.0"), "-k0s.", "+k0s.", 1)
 }
 
 // supportsPendingTaint reports whether addPendingTaint can modify bootstrap objects of this kind.

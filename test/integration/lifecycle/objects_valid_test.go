@@ -150,3 +150,10 @@ var _ = Describe("ObjectsValid", func() {
 		}).Should(Succeed())
 	})
 })
+
+var _ = It("ObjectsValid warns about a shutdown notice that covers a whole window", func() {
+	sm := create("long-notice", schedule(v1alpha1.Schedule{DaysOfWeek: []string{"mon-sun"}, HoursOfDay: []string{"9"}}), func(sm *v1alpha1.ScheduledMachine) {
+		sm.Spec.ShutdownNotice = append(sm.Spec.ShutdownNotice, "2h")
+	})
+	Eventually(condition(sm, v1alpha1.ObjectsValidCondition)).Should(Equal("True/NoticeTooLong"))
+})

@@ -1,0 +1,74 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package providers
+
+import (
+	"context"
+	"fmt"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+// hostLabel holds a hash of an infrastructure object's fixed address. It lets the API server leave out the objects
+// of other hosts, which matters when a thousand windows open at once.
+const hostLabel = "5spot.finos.org/host"
+
+// FixedHost returns the address of the existing host that an embedded spec names, or "". Templates cannot name one.
+func (c Source) FixedHost() string {
+	if c.Embedded == nil {
+		return ""
+	}
+	obj, err := fromEmbedded(c.Embedded)
+	if err != nil || picksAnyFreeHost(obj) {
+		return ""
+	}
+	return hostAddress(obj)
+}
+
+// HostUsers reads from the API server all infrastructure objects that use the source's fixed host. If the manager
+// may not list all namespaces, it searches only the given one.
+func (r Client) HostUsers(ctx context.Context, c Source, namespace string) (users []*unstructured.Unstructured, err error) {
+	gvk, err := r.ServedVersion(ctx, c.Kind)
+	if meta.IsNoMatchError(err) {
+		return nil, nil
+	} else if err != nil {
+		return nil, err
+	}
+	host := c.FixedHost()
+	// Objects from a pool, from an earlier release or of other Machines have no label.
+	for _, selector := range []string{hostLabel + "=" + HashJSON(host), "!" + hostLabel} {
+		list := &unstructured.UnstructuredList{}
+		list.SetGroupVersionKind(gvk.GroupVersion().WithKind(gvk.Kind + "List"))
+		options := &client.ListOptions{Raw: &metav1.ListOptions{LabelSelector: selector}}
+		if err = r.APIReader.List(ctx, list, options); apierrors.IsForbidden(err) {
+			err = r.APIReader.List(ctx, list, options, client.InNamespace(namespace))
+		}
+		if err != nil {
+			return nil, fmt.Errorf("checking whether host %s is in use: %w", host, err)
+		}
+		for i := range list.Items {
+			if hostAddress(&list.Items[i]) == host {
+				users = append(users, &list.Items[i])
+			}
+		}
+	}
+	return users, nil
+}
