@@ -19,6 +19,7 @@ package scheduledmachine
 import (
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -135,7 +136,14 @@ func (o observed) deletionTimeout() time.Duration {
 	switch previous := o.previousOutcome().UnwantedHosts; {
 	case o.machine != nil && o.machine.Status.NodeRef.IsDefined():
 		timeouts := shutdown.WithTimeouts(clusterv1.MachineDeletionSpec{}, o.sm.Spec)
-		return time.Duration(*timeouts.NodeDrainTimeoutSeconds+*timeouts.NodeVolumeDetachTimeoutSeconds) * time.Second
+		var seconds int32
+		if !metav1.HasAnnotation(o.machine.ObjectMeta, clusterv1.ExcludeNodeDrainingAnnotation) {
+			seconds += *timeouts.NodeDrainTimeoutSeconds
+		}
+		if !metav1.HasAnnotation(o.machine.ObjectMeta, clusterv1.ExcludeWaitForNodeVolumeDetachAnnotation) {
+			seconds += *timeouts.NodeVolumeDetachTimeoutSeconds
+		}
+		return time.Duration(seconds) * time.Second
 	case o.machine == nil && previous != nil: // Objects that outlast their Machine keep its deadline.
 		return previous.Deadline.Sub(previous.Since.Time) - outcome.ProgressDeadline
 	default:

@@ -137,39 +137,62 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 func (r *Reconciler) reconcileMachine(ctx context.Context, req ctrl.Request, objects inputs.Objects) workload.Result {
 	sm, machine := objects.ScheduledMachine, objects.Machine
 	enabled := len(sm.Spec.KillIfCommands) > 0
+	cordon := func(ctx context.Context, live client.Client, node *corev1.Node) error {
+		return setCordon(ctx, live, node, true)
+	}
 	switch {
-	case !metav1.IsControlledBy(machine, sm), machine.Spec.ClusterName != sm.Spec.ClusterName, !machine.Status.NodeRef.IsDefined(),
-		// The request stays on the Node until the Node is deleted. Acting on it again would undo an early resume.
-		skipsDrain(machine) && !machine.DeletionTimestamp.IsZero():
+	case !metav1.IsControlledBy(machine, sm), machine.Spec.ClusterName != sm.Spec.ClusterName, !machine.Status.NodeRef.IsDefined():
 		conditions.Delete(sm, v1alpha1.ReclaimArmedCondition)
 		return workload.Result{}
+	case skipsDrain(machine) && !machine.DeletionTimestamp.IsZero():
+		// The request stays on the Node until the Node is deleted. Acting on it again would undo an early resume.
+		conditions.Delete(sm, v1alpha1.ReclaimArmedCondition)
+		return r.onNode(ctx, req, objects, cordon)
 	case enabled && schedule.Reclaimed(objects.Override, r.Clock.Now()):
-		return workload.Result{Err: r.skipDrain(ctx, machine)}
+		err := r.skipDrain(ctx, machine)
+		result := r.onNode(ctx, req, objects, cordon)
+		result.Err = errors.Join(err, result.Err)
+		return result
 	}
 	var requester *corev1.Node
-	result := r.Nodes.Do(ctx, req, objects.Cluster, func(ctx context.Context) error {
-		node, err := r.Nodes.Find(ctx, machine)
-		if err != nil {
-			return err
-		}
-		return r.Nodes.Clusters.Do(ctx, client.ObjectKeyFromObject(objects.Cluster), func(live client.Client) error {
-			switch {
-			case node == nil:
-				conditions.Delete(sm, v1alpha1.ReclaimArmedCondition)
-			case !enabled:
-				return disarm(ctx, live, sm, node)
-			case node.Annotations[requestedAnnotation] == "true":
-				requester = node
-			case machine.DeletionTimestamp.IsZero(): // It is normal for the agent to stop while its host is deleted.
-				return arm(ctx, live, sm, node)
-			}
+	result := r.onNode(ctx, req, objects, func(ctx context.Context, live client.Client, node *corev1.Node) error {
+		if enabled && node.Annotations[requestedAnnotation] == "true" {
+			requester = node
 			return nil
-		})
+		}
+		running := machine.DeletionTimestamp.IsZero()
+		if running {
+			if err := setCordon(ctx, live, node, false); err != nil {
+				return err
+			}
+		}
+		switch {
+		case !enabled:
+			return disarm(ctx, live, sm, node)
+		case running: // It is normal for the agent to stop while its host is deleted.
+			return arm(ctx, live, sm, node)
+		}
+		return nil
 	})
 	if requester != nil {
 		result.Err = r.reclaim(ctx, sm, machine, requester)
 	}
 	return result
+}
+
+// onNode calls operation with the Machine's Node. If there is no Node, it removes the ReclaimArmed condition instead.
+func (r *Reconciler) onNode(ctx context.Context, req ctrl.Request, objects inputs.Objects, operation func(context.Context, client.Client, *corev1.Node) error) workload.Result {
+	return r.Nodes.Do(ctx, req, objects.Cluster, func(ctx context.Context) error {
+		node, err := r.Nodes.Find(ctx, objects.Machine)
+		if err != nil {
+			return err
+		}
+		if node == nil {
+			conditions.Delete(objects.ScheduledMachine, v1alpha1.ReclaimArmedCondition)
+			return nil
+		}
+		return r.Nodes.Clusters.Do(ctx, client.ObjectKeyFromObject(objects.Cluster), func(live client.Client) error { return operation(ctx, live, node) })
+	})
 }
 
 func armedCondition(conditionStatus metav1.ConditionStatus, reason, message string) metav1.Condition {

@@ -127,6 +127,16 @@ var _ = Describe("Emergency reclaim", func() {
 		Expect(nodeOf(sm)(Default).Labels).NotTo(HaveKey(agentLabel))
 	})
 
+	It("cordons the Node, and allows no time for the steps that it skips", func() {
+		sm := createReady("reclaim-slow", killIf("java"), withPreDrainHook)
+		request(sm, "process-match: java")
+		Eventually(nodeOf(sm)).Should(HaveField("Spec.Unschedulable", true))
+		Eventually(func(g Gomega) time.Duration {
+			g.Expect(expectations.Get(ctx, env.Client, sm)(g).Status.Outcome).To(HaveField("UnwantedHosts", Not(BeNil())))
+			return sm.Status.Outcome.UnwantedHosts.Deadline.Sub(sm.Status.Outcome.UnwantedHosts.Since.Time)
+		}).Should(Equal(20 * time.Minute))
+	})
+
 	It("ends a grace period and a blocked drain, as timeouts of 0s do for killSwitch", expectations.Thorough, func() {
 		waiting, draining := createReady("reclaim-in-grace", killIf("java"), grace("1h")), createReady("reclaim-in-drain", killIf("java"))
 		switched := createReady("kill-switch-in-drain")
