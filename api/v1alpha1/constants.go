@@ -160,7 +160,7 @@ const (
 	// MachineReadyReason: the Machine is Ready, and its Node has the declared taints.
 	MachineReadyReason = "Ready"
 	// MachineStartingReason: the Machine is starting, and the message describes the current step. Ready stays
-	// True with this reason for at most 20 minutes after the window opens, and not after a Node was lost or a
+	// True with this reason until the deadline in status.outcome, but not after a Node was lost or a
 	// Machine was replaced.
 	MachineStartingReason = "Starting"
 	// TaintsNotObservedReason: the spec has changed, and the Node's taints have not been compared with the

@@ -60,12 +60,12 @@ func (s *statusBuilder) withDiagnostics(message string) string {
 		lines = append(lines, "* The host has not joined the cluster: check the infrastructure provider's logs and the host's bootstrap logs")
 		if !conditions.Has(s.machine, clusterv1.MachineHealthCheckSucceededCondition) {
 			lines = append(lines, "* Without a MachineHealthCheck, the Machine will not be replaced automatically. Delete the Machine to replace it. "+
-				"To replace such Machines automatically, apply this manifest: "+healthCheckManifest(s.machine))
+				"To replace such Machines automatically, apply this manifest: "+healthCheckManifest(s.machine, s.earlyStart()))
 		}
 	}
 	if s.hasPassed(nodeLost) {
 		lines = append(lines, fmt.Sprintf("* The Node is lost, and no MachineHealthCheck covers this Machine, so it will not be replaced automatically. Delete the Machine to replace it. "+
-			"To replace lost Nodes automatically, apply this manifest: %s", healthCheckManifest(s.machine)))
+			"To replace lost Nodes automatically, apply this manifest: %s", healthCheckManifest(s.machine, s.earlyStart())))
 	}
 	return strings.Join(lines, "\n")
 }
@@ -126,12 +126,13 @@ func (s *statusBuilder) nodeLostAt() time.Time {
 }
 
 // healthCheckManifest returns a MachineHealthCheck, as one line of YAML, that covers all scheduled
-// Machines in the given Machine's Cluster.
-func healthCheckManifest(machine *clusterv1.Machine) string {
+// Machines in the given Machine's Cluster. Its startup timeout allows for a host that needs the whole early start.
+func healthCheckManifest(machine *clusterv1.Machine, earlyStart time.Duration) string {
 	const unhealthy = `{type: Ready, status: "%s", timeoutSeconds: 300}`
 	return fmt.Sprintf(`{apiVersion: %s, kind: MachineHealthCheck, metadata: {name: %s-scheduled, namespace: %s}, spec: {clusterName: %s, `+
-		`selector: {matchExpressions: [{key: %s, operator: Exists}]}, checks: {nodeStartupTimeoutSeconds: 1200, unhealthyNodeConditions: [`+unhealthy+`, `+unhealthy+`]}}}`,
-		clusterv1.GroupVersion, machine.Spec.ClusterName, machine.Namespace, machine.Spec.ClusterName, v1alpha1.ScheduledMachineLabel, "Unknown", "False")
+		`selector: {matchExpressions: [{key: %s, operator: Exists}]}, checks: {nodeStartupTimeoutSeconds: %.0f, unhealthyNodeConditions: [`+unhealthy+`, `+unhealthy+`]}}}`,
+		clusterv1.GroupVersion, machine.Spec.ClusterName, machine.Namespace, machine.Spec.ClusterName, v1alpha1.ScheduledMachineLabel,
+		(outcome.ProgressDeadline + earlyStart).Seconds(), "Unknown", "False")
 }
 
 // bootstrapOverdueAt returns the time at which missing bootstrap data is considered overdue, or the zero

@@ -99,7 +99,7 @@ func TestHealthCheckManifestIsValid(t *testing.T) {
 	g, check := NewWithT(t), &clusterv1.MachineHealthCheck{}
 	machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Labels: map[string]string{v1alpha1.ScheduledMachineLabel: "worker"}}}
 	machine.Spec.ClusterName = "prod"
-	g.Expect(yaml.UnmarshalStrict([]byte(healthCheckManifest(machine)), check)).To(Succeed())
+	g.Expect(yaml.UnmarshalStrict([]byte(healthCheckManifest(machine, 0)), check)).To(Succeed())
 	g.Expect(check.Spec.Checks.UnhealthyNodeConditions).To(HaveLen(2))
 	selector, err := metav1.LabelSelectorAsSelector(&check.Spec.Selector)
 	g.Expect(err).NotTo(HaveOccurred())

@@ -250,3 +250,21 @@ func TestGatedNodeMakesReadyFalseOnlyAtTheDeadline(t *testing.T) {
 	g.Expect(conditions.Get(w.reconcile().sm, v1alpha1.ReadyCondition)).To(And(
 		HaveField("Reason", v1alpha1.NodeMissingReason), HaveField("Message", HaveSuffix("NodeGated: the taint"))))
 }
+
+func TestReadyAllowsAHostItsWholeEarlyStart(t *testing.T) {
+	g, w := NewWithT(t), newSimulation()
+	w.sm.Spec.StartEarly, w.neverJoins = "45m", true
+	for w.now = noon.Add(-45 * time.Minute); w.now.Before(noon); w.advance() {
+		g.Expect(conditions.GetReason(w.reconcile().sm, v1alpha1.ReadyCondition)).To(Equal(v1alpha1.MachineStartingReason), "at %s", w.now)
+	}
+	g.Expect(conditions.Get(w.reconcile().sm, v1alpha1.ReadyCondition)).To(And(
+		HaveField("Reason", v1alpha1.NodeMissingReason), HaveField("Message", ContainSubstring("nodeStartupTimeoutSeconds: 3900"))))
+}
+
+func TestReadyReportsAMissingNodeBeforeAShortWindowEnds(t *testing.T) {
+	g, w := NewWithT(t), newSimulation()
+	w.sm.Spec.Schedule = v1alpha1.Schedule{Windows: []v1alpha1.Window{{Days: []string{"mon-sun"}, Start: "12:00", End: "12:15"}}}
+	w.now = w.reconcile().nextRequeueTime()
+	g.Expect(w.now).To(BeTemporally("==", noon.Add(14*time.Minute)))
+	g.Expect(conditions.GetReason(w.reconcile().sm, v1alpha1.ReadyCondition)).To(Equal(v1alpha1.NodeMissingReason))
+}

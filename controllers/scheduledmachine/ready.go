@@ -113,6 +113,6 @@ func (s *statusBuilder) isInNormalTransition() bool {
 		return true
 	default:
 		// A Machine from an earlier window is not starting, even if its window has only just reopened.
-		return starting && !isDeleting(s.machine) && s.realNow.Sub(s.machine.CreationTimestamp.Time) < outcome.ProgressDeadline
+		return starting && !isDeleting(s.machine) && s.realNow.Sub(s.machine.CreationTimestamp.Time) < max(outcome.ProgressDeadline, s.earlyStart())
 	}
 }

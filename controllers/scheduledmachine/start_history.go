@@ -78,3 +78,8 @@ func (s *statusBuilder) recordStart() {
 	}
 	st.LastStarts = inputs.AppendStart(st.LastStarts, start)
 }
+
+// earlyStart returns how long before its window the Machine is created.
+func (o observed) earlyStart() time.Duration {
+	return inputs.EarlyStart(o.sm.Spec.StartEarly, o.sm.Status.LastStarts)
+}

@@ -41,6 +41,8 @@ type Observation struct {
 	// WantedNodes is the number of Nodes that the schedule requires. ReadyNodes is the number of Nodes that are
 	// Ready and schedulable.
 	WantedNodes, ReadyNodes int32
+	// Window adjusts the deadline of missing Nodes to an early start or a short window.
+	Window Window
 	// UnwantedHosts is the number of hosts that should be deleted and have no grace period left.
 	UnwantedHosts int32
 	// MissingSince and UnwantedSince date a deviation that has not been measured before, for example because it
@@ -60,10 +62,14 @@ func Measure(previous *v1alpha1.Outcome, seen Observation, now time.Time) *v1alp
 		return nil
 	}
 	before := ptr.Deref(previous, v1alpha1.Outcome{})
+	if before.MissingNodes != nil && before.MissingNodes.Overdue {
+		seen.Window.Opens = time.Time{} // The next early start does not excuse a failure that was already reported.
+	}
+	deletionDeadline := func(since time.Time) time.Time { return since.Add(seen.DeletionTimeout + ProgressDeadline) }
 	o := &v1alpha1.Outcome{
 		WantedNodes:   seen.WantedNodes,
-		MissingNodes:  track(before.MissingNodes, seen.WantedNodes-seen.ReadyNodes, seen.MissingSince, ProgressDeadline, now),
-		UnwantedHosts: track(before.UnwantedHosts, seen.UnwantedHosts, seen.UnwantedSince, seen.DeletionTimeout+ProgressDeadline, now),
+		MissingNodes:  track(before.MissingNodes, seen.WantedNodes-seen.ReadyNodes, seen.MissingSince, seen.Window.deadline, now),
+		UnwantedHosts: track(before.UnwantedHosts, seen.UnwantedHosts, seen.UnwantedSince, deletionDeadline, now),
 	}
 	if o.MissingNodes != nil {
 		o.NodeLost = before.NodeLost || seen.ReadyNodes < ReadyNodes(previous)
@@ -73,7 +79,7 @@ func Measure(previous *v1alpha1.Outcome, seen Observation, now time.Time) *v1alp
 }
 
 // track starts, continues or ends a deviation.
-func track(previous *v1alpha1.Deviation, count int32, since time.Time, allowed time.Duration, now time.Time) *v1alpha1.Deviation {
+func track(previous *v1alpha1.Deviation, count int32, since time.Time, deadlineOf func(since time.Time) time.Time, now time.Time) *v1alpha1.Deviation {
 	if count <= 0 {
 		return nil
 	}
@@ -85,7 +91,7 @@ func track(previous *v1alpha1.Deviation, count int32, since time.Time, allowed t
 	}
 	// The API stores whole seconds. A more precise time would cause a status write in every reconcile.
 	since = since.UTC().Truncate(time.Second)
-	deadline := since.Add(allowed).Truncate(time.Second)
+	deadline := deadlineOf(since).Truncate(time.Second)
 	return &v1alpha1.Deviation{Count: count, Since: metav1.NewTime(since), Deadline: metav1.NewTime(deadline), Overdue: !now.Before(deadline)}
 }
 

@@ -69,3 +69,23 @@ func TestMeasureTracksDeviationsAndWarnsOnce(t *testing.T) {
 	}
 	g.Expect(o).To(BeNil())
 }
+
+func TestMeasureFitsTheDeadlineToTheWindow(t *testing.T) {
+	at := func(minute int) time.Time { return start.Add(time.Duration(minute) * time.Minute) }
+	for name, row := range map[string]struct {
+		window   Window
+		deadline int
+	}{
+		"a long early start":        {Window{Start: start, Opens: at(45), End: at(50)}, 45},
+		"a short early start":       {Window{Start: start, Opens: at(5), End: at(60)}, 20},
+		"a short window":            {Window{Start: start, End: at(15)}, 14},
+		"a window of 20 minutes":    {Window{Start: start, End: at(20)}, 19},
+		"the end of a short window": {Window{Start: at(-10), End: at(1)}, 1},
+		"the end of a long window":  {Window{Start: at(-60), End: at(5)}, 20},
+		"a window without an end":   {Window{Start: start}, 20},
+	} {
+		NewWithT(t).Expect(NextDeadline(Measure(nil, Observation{WantedNodes: 1, Window: row.window}, start))).To(Equal(at(row.deadline)), name)
+	}
+	overdue := Measure(nil, Observation{WantedNodes: 1, MissingSince: start}, at(30))
+	NewWithT(t).Expect(Overdue(Measure(overdue, Observation{WantedNodes: 1, Window: Window{Opens: at(60)}}, at(31)))).NotTo(BeNil())
+}

@@ -98,7 +98,7 @@ func setScheduleStatus(sp *v1alpha1.ScheduledPool, plan *schedule.Plan, state sc
 // measure returns the outcome over all pools. Spare Nodes of one pool do not make up for those that another
 // one lacks.
 func measure(previous *v1alpha1.Outcome, all []observedPool, now time.Time) *v1alpha1.Outcome {
-	var total outcome.Observation
+	total := outcome.Observation{Window: windowOfMissingNodes(all)}
 	oldestDeletion := now
 	for _, p := range all {
 		total.WantedNodes += p.wantedNodes()

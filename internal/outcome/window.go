@@ -1,0 +1,40 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package outcome
+
+import "time"
+
+// reportTime is how long an overdue Node must be visible, so that Prometheus scrapes it.
+const reportTime = time.Minute
+
+// Window is the period in which Nodes are wanted. A time is zero if it is unknown.
+type Window struct {
+	// Start includes an early start.
+	Start, End time.Time
+	// Opens is the end of an early start that is in progress.
+	Opens time.Time
+}
+
+// deadline returns the time at which a Node that has been missing since the given time is overdue.
+func (w Window) deadline(since time.Time) time.Time {
+	allowed := ProgressDeadline
+	if !w.Start.IsZero() && !w.End.IsZero() && w.End.Sub(w.Start) < ProgressDeadline+reportTime {
+		// The usual deadline would never be reached.
+		allowed = min(max(w.End.Sub(since)-reportTime, reportTime), allowed)
+	}
+	return since.Add(max(allowed, w.Opens.Sub(since)))
+}

@@ -1,0 +1,58 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package status
+
+import (
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+func TestStatusReportsMissingNodesAtTheDeadlineOfTheirWindow(t *testing.T) {
+	for name, row := range map[string]struct {
+		change   func(*fixture)
+		deadline time.Duration
+	}{
+		"an early start":                  {func(*fixture) {}, 45 * time.Minute},
+		"the outside size is missing too": {func(f *fixture) { *f.sp.Spec.Outside.Replicas = 1 }, 20 * time.Minute},
+		"another schedule is open": {func(f *fixture) {
+			other := f.sp.DeepCopy()
+			other.Name, other.Spec.StartEarly, other.Spec.Schedule.HoursOfDay = "dawn", "", []string{"5-9"}
+			f.others = append(f.others, other)
+		}, 20 * time.Minute},
+		"a short window": {func(f *fixture) {
+			f.sp.Spec.StartEarly, f.sp.Spec.Schedule = "", v1alpha1.Schedule{Windows: []v1alpha1.Window{{Days: []string{"mon-sun"}, Start: "07:15", End: "07:30"}}}
+		}, 14 * time.Minute},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newFixture(t)
+			f.now, f.sp.Spec.StartEarly = morning.Add(-45*time.Minute), "45m"
+			row.change(f)
+			f.apply("2", 2)
+			f.setReadyMachines(0)
+			f.update()
+			f.now = f.now.Add(row.deadline - time.Second)
+			f.g.Expect(f.update()).To(HavePrefix("False/ScalingUp"))
+			f.now = f.now.Add(time.Second)
+			f.g.Expect(f.update()).To(HavePrefix("False/NodeMissing"))
+			f.g.Expect(f.warnings).To(ConsistOf(v1alpha1.NodeMissingReason))
+		})
+	}
+}
