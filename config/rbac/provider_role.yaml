@@ -101,3 +101,10 @@ rules:
   - rke2controlplanes
   - taloscontrolplanes
   verbs: [get]
+# Read the size limits and lifecycle hooks of a MachinePool, to warn if they conflict with its schedule.
+- apiGroups: [infrastructure.cluster.x-k8s.io]
+  resources:
+  - awsmachinepools
+  - awsmanagedmachinepools
+  - azuremanagedmachinepools
+  verbs: [get]

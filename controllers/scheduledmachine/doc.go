@@ -41,12 +41,13 @@ limitations under the License.
 // Cluster API's util/controller package also handles cache lag. It is not used because its builder comes
 // with a feature-gated limit of one reconcile per second for each object.
 //
-// The remaining state limits load or tracks watches:
+// The remaining state limits load, orders writes or tracks watches:
 //
 //   - preflight also counts the checks in progress and tracks the kinds whose dry run recently timed out.
 //     It shares one read of a control plane between the ScheduledMachines of a Cluster for ten seconds.
 //   - throttle.Deletions holds the deletion times assigned to the Machines of unreachable clusters.
 //   - throttle.Writes counts the writes in progress, so that a hanging webhook cannot occupy all workers.
 //   - status.Combiner holds the time at which each delayed progress report is due.
+//   - hostLocks keeps two workers from claiming the same fixed host.
 //   - childWatcher tracks the API version in which each bootstrap and infrastructure kind is watched.
 package scheduledmachine

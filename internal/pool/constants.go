@@ -72,6 +72,11 @@ const (
 	HibernationSupersededReason = "HibernationSuperseded"
 	// PoolTemplateMissingReason: a template of the pool does not exist, so Cluster API cannot create Machines.
 	PoolTemplateMissingReason = "PoolTemplateMissing"
+	// ProviderLimitReason: a scheduled size is outside the limits of a MachinePool's infrastructure object.
+	ProviderLimitReason = "ProviderLimit"
+	// ProviderSkipsDrainReason: nodeDrainTimeout or shutdownWhenIdle is set, but the provider of the MachinePool
+	// terminates instances without a drain.
+	ProviderSkipsDrainReason = "ProviderSkipsDrain"
 	// ManagerOnPoolReason: the manager runs on a Node of a pool that is scaled to zero.
 	ManagerOnPoolReason = "ManagerOnPool"
 	// NoticeIncompleteReason: a Node may be removed without the taints of shutdownNotice.

@@ -33,7 +33,7 @@ type Pool struct{ status.Object }
 // Of wraps a pointer to a MachineDeployment or MachinePool.
 func Of(o client.Object) Pool { return Pool{o.(status.Object)} }
 
-// IsMachinePool reports whether the pool is a MachinePool, whose provider chooses and drains the instances.
+// IsMachinePool reports whether the pool is a MachinePool, whose provider chooses the instances.
 func (p Pool) IsMachinePool() bool {
 	_, is := p.Object.(*clusterv1.MachinePool)
 	return is
@@ -72,7 +72,8 @@ func (p Pool) Replicas() int32 {
 	return ptr.Deref(p.Object.(*clusterv1.MachineDeployment).Spec.Replicas, 0)
 }
 
-// ReadyReplicas returns the number of replicas that have a Ready Node.
+// ReadyReplicas returns the number of replicas that have a Ready Node. Cluster API stops updating a MachinePool's
+// count once all its Nodes have been Ready. [Progress.ExcludeUnschedulable] corrects that.
 func (p Pool) ReadyReplicas() int32 {
 	mp, ok := p.Object.(*clusterv1.MachinePool)
 	if !ok {

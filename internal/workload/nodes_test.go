@@ -64,21 +64,23 @@ func TestDoClassifiesErrorsAndSkipsAClusterAfterATimeout(t *testing.T) {
 	}
 }
 
+var ready = corev1.NodeStatus{Conditions: []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}}
+
 func TestWhyUnschedulableIsUnknownWithoutAConnection(t *testing.T) {
-	g, n := NewWithT(t), connect(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "a"}, Spec: corev1.NodeSpec{Unschedulable: true}})
+	g, n := NewWithT(t), connect(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "a"}, Status: ready, Spec: corev1.NodeSpec{Unschedulable: true}})
 	ask := func(node string) []any {
 		why, known := n.WhyUnschedulable(t.Context(), client.ObjectKey{}, node, nil)
 		return []any{why, known}
 	}
 	g.Expect(ask("a")).To(HaveExactElements("Node a is cordoned", true))
-	g.Expect(ask("deleted")).To(HaveExactElements("", true))
+	g.Expect(ask("deleted")).To(HaveExactElements("Node deleted does not exist", true))
 	n.Clusters.ClusterCache = clustercache.NewFakeEmptyClusterCache()
 	g.Expect(ask("a")).To(HaveExactElements("", false))
 }
 
 func TestWhyUnschedulableIgnoresDeclaredTaints(t *testing.T) {
 	const key = "example.com/prod-not-ready"
-	n := connect(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "a"}, Spec: corev1.NodeSpec{Taints: []corev1.Taint{{Key: key, Effect: "NoSchedule"}}}})
+	n := connect(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "a"}, Status: ready, Spec: corev1.NodeSpec{Taints: []corev1.Taint{{Key: key, Effect: "NoSchedule"}}}})
 	for declared, want := range map[string]string{key: "", "other": "Node a has the taint " + key} {
 		why, _ := n.WhyUnschedulable(t.Context(), client.ObjectKey{}, "a", []v1alpha1.NodeTaint{{Key: declared}})
 		NewWithT(t).Expect(why).To(Equal(want))

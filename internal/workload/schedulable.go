@@ -24,6 +24,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
+	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
@@ -32,9 +33,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
-// WhyUnschedulable explains why a Node is cordoned or gated, and makes sure that the controller watches the
-// Nodes of its cluster. why is "" if the Node accepts Pods or does not exist, which Cluster API reports on its
-// Machine. If known is false, the Node could not be read, and the caller should keep its last result and retry.
+// WhyUnschedulable explains why a Node is not usable, and makes sure that the controller watches the
+// Nodes of its cluster. why is "" if the Node accepts Pods. If known is false, the Node could not be read,
+// and the caller should keep its last result and retry.
 func (n *Nodes) WhyUnschedulable(ctx context.Context, cluster client.ObjectKey, name string, declared []v1alpha1.NodeTaint) (why string, known bool) {
 	node := &corev1.Node{}
 	read := func(ctx context.Context, cached client.Reader) error {
@@ -43,12 +44,17 @@ func (n *Nodes) WhyUnschedulable(ctx context.Context, cluster client.ObjectKey, 
 	if n.watchNodes(ctx, cluster) != nil || !n.Search(ctx, cluster, read) {
 		return "", false
 	}
+	if node.Name == "" {
+		return "Node " + name + " does not exist", true
+	}
 	return whyUnschedulable(node, declared), true
 }
 
 // whyUnschedulable ignores taints that reserve a Node for certain Pods.
 func whyUnschedulable(node *corev1.Node, declared []v1alpha1.NodeTaint) string {
 	switch key := StartupTaint(node, declared); {
+	case !util.IsNodeReady(node):
+		return "Node " + node.Name + " is not Ready"
 	case node.Spec.Unschedulable:
 		return "Node " + node.Name + " is cordoned"
 	case key != "" || taints.IsHeld(node):
@@ -76,11 +82,9 @@ func StartupTaint(node *corev1.Node, declared []v1alpha1.NodeTaint) string {
 // SchedulabilityChanged accepts the Node events that can change the result of [Nodes.WhyUnschedulable].
 func SchedulabilityChanged() predicate.Predicate {
 	why := func(o client.Object) string { return whyUnschedulable(o.(*corev1.Node), nil) }
-	changed := predicate.NewPredicateFuncs(func(o client.Object) bool { return why(o) != "" })
-	changed.UpdateFunc = func(e event.UpdateEvent) bool {
+	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		// The reason may name a declared taint, which hides changes to a real startup taint.
 		before, after := e.ObjectOld.(*corev1.Node), e.ObjectNew.(*corev1.Node)
 		return why(before) != why(after) || why(after) != "" && !equality.Semantic.DeepEqual(before.Spec.Taints, after.Spec.Taints)
-	}
-	return changed
+	}}
 }

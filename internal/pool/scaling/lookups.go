@@ -58,23 +58,30 @@ func lookUp[T any](ctx context.Context, l *lookups, subject string, read func() 
 	return result
 }
 
-// reportsCapacity reports whether the pool's infrastructure template describes a Node to the cluster-autoscaler.
-func (l *lookups) reportsCapacity(ctx context.Context, p pool.Pool) bool {
+// infrastructure returns the content of a MachineDeployment's infrastructure template or of a MachinePool's
+// infrastructure object, or nil. It must not be modified.
+func (l *lookups) infrastructure(ctx context.Context, p pool.Pool) map[string]any {
 	ref := p.MachineSpec().InfrastructureRef
 	key := client.ObjectKey{Namespace: p.GetNamespace(), Name: ref.Name}
-	return lookUp(ctx, l, fmt.Sprint(ref.Kind, " ", key), func() (bool, error) {
+	return lookUp(ctx, l, fmt.Sprint(ref.Kind, " ", key), func() (map[string]any, error) {
 		mapping, err := l.mapper.RESTMapping(ref.GroupKind())
 		if err != nil {
-			return false, err
+			return nil, err
 		}
-		template := &unstructured.Unstructured{}
-		template.SetGroupVersionKind(mapping.GroupVersionKind)
-		if err := l.live.Get(ctx, key, template); err != nil {
-			return false, err
+		obj := &unstructured.Unstructured{}
+		obj.SetGroupVersionKind(mapping.GroupVersionKind)
+		if err := l.live.Get(ctx, key, obj); err != nil {
+			return nil, err
 		}
-		capacity, _, err := unstructured.NestedMap(template.Object, "status", "capacity")
-		return capacity["cpu"] != nil && capacity["memory"] != nil, err
+		obj.SetManagedFields(nil)
+		return obj.Object, nil
 	})
+}
+
+// reportsCapacity reports whether the pool's infrastructure template describes a Node to the cluster-autoscaler.
+func (l *lookups) reportsCapacity(ctx context.Context, p pool.Pool) bool {
+	capacity, _, _ := unstructured.NestedMap(l.infrastructure(ctx, p), "status", "capacity")
+	return capacity["cpu"] != nil && capacity["memory"] != nil
 }
 
 // managerNode returns the name of the Node on which the manager runs, or "" if it does not run in a Pod. The

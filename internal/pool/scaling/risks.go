@@ -42,12 +42,18 @@ func (o *observed) riskCondition(ctx context.Context, l *lookups) *metav1.Condit
 	if len(o.target.Sources) == 0 {
 		return nil
 	}
+	var infrastructure map[string]any
+	if o.pool.IsMachinePool() {
+		infrastructure = l.infrastructure(ctx, o.pool)
+	}
 	var c *metav1.Condition
 	for _, risk := range []struct{ reason, message string }{
 		{pool.ManagerOnPoolReason, o.managerRisk(ctx, l)},
 		{pool.HibernationSupersededReason, o.supersededRisk()},
 		{pool.NoSizeToRestoreReason, o.savedSizeRisk()},
 		{pool.PoolTemplateMissingReason, o.templateRisk()},
+		{pool.ProviderLimitReason, o.providerLimitRisk(infrastructure)},
+		{pool.ProviderSkipsDrainReason, o.providerDrainRisk(infrastructure)},
 		{pool.ClientSideApplyReason, o.clientSideApplyRisk()},
 		{pool.PoolVersionSkewReason, o.versionSkewRisk()},
 		{pool.AutoscalerConflictReason, o.autoscalerRisk()},

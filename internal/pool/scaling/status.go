@@ -36,7 +36,7 @@ func (r *Reconciler) report(ctx context.Context, o *observed, d decision, writeE
 	if writeErr != nil {
 		d.condition = replicasScheduled(metav1.ConditionFalse, pool.ScaleFailedReason, writeErr.Error())
 	}
-	if o.needsCapacity() { // Templates are not watched.
+	if o.needsCapacity() || o.pool.IsMachinePool() && len(o.target.Sources) > 0 { // The objects of providers are not watched.
 		result.RequeueAfter = lookupInterval
 	}
 	scheduled, err := r.withOutcome(ctx, o, d.condition)

@@ -129,7 +129,7 @@ func (o *observation) readLastCluster(ctx context.Context, c client.Reader) erro
 // WhyUnschedulableFunc explains why a Node accepts no Pods. known is false if the Node cannot be read.
 type WhyUnschedulableFunc func(ctx context.Context, cluster client.ObjectKey, node string, declared []v1alpha1.NodeTaint) (reason string, known bool)
 
-// excludeUnschedulable stops counting the Nodes that are Ready but accept no Pods. Nodes that were missing stay
+// excludeUnschedulable stops counting the Nodes that accept no Pods. Nodes that were missing stay
 // missing until they can be read.
 func (o observation) excludeUnschedulable(ctx context.Context, why WhyUnschedulableFunc) {
 	var unexplained int32
@@ -140,6 +140,9 @@ func (o observation) excludeUnschedulable(ctx context.Context, why WhyUnschedula
 		p := &o.pools[i]
 		cluster := client.ObjectKey{Namespace: p.GetNamespace(), Name: p.ClusterName()}
 		p.ExcludeUnschedulable(func(node string) (string, bool) { return why(ctx, cluster, node, p.taints) })
+		if p.Unschedulable != "" {
+			p.Unschedulable = fmt.Sprintf("%d of %d Nodes are Ready and schedulable: %s", p.ReadyNodes, p.Replicas(), p.Unschedulable)
+		}
 		unexplained -= max(p.wantedNodes()-p.ReadyNodes, 0)
 	}
 	for i := range o.pools {

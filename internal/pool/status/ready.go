@@ -88,7 +88,7 @@ func readyCondition(seen observation) metav1.Condition {
 		if overdue.Reason == v1alpha1.HostNotDeletedReason {
 			describe = func(p observedPool) string { return p.Removal }
 		}
-		return notReady(overdue.Reason, overdue.Message+". "+describePools(seen.pools, describe))
+		return notReady(overdue.Reason, overdue.Message+". "+describePools(seen.pools, func(p observedPool) string { return p.WithProviderHint(describe(p)) }))
 	}
 	if ready, found := firstMatch(seen.pools, progressChecks); found {
 		return ready

@@ -43,7 +43,7 @@ func installKind(group, kind string) {
 	crd := rackMachines(group, "v1beta1")
 	crd.Spec.Names = apiextensionsv1.CustomResourceDefinitionNames{Kind: kind, Plural: strings.ToLower(kind) + "s"}
 	crd.Name, crd.Spec.Versions = crd.Spec.Names.Plural+"."+group, crd.Spec.Versions[1:]
-	Expect(client.IgnoreAlreadyExists(crds.Install(ctx, env.Management.Config(), crd))).To(Succeed())
+	Expect(crds.Install(ctx, env.Management.Config(), crd)).To(Succeed())
 }
 
 // These specs make the writes of k0smotron's internal/controller/infrastructure/remote_machine_controller.go. It

@@ -36,16 +36,17 @@ import (
 
 // This file is a minimal infrastructure provider for MachinePools. Like many real ones, it creates no Machines.
 
-const instanceGroupKind = "InstanceGroup"
+// instanceGroupKind is a kind that the manager may read with its default permissions.
+const instanceGroupKind = "AzureManagedMachinePool"
 
 func installInstanceGroups() {
 	GinkgoHelper()
 	group, version := infrav1.GroupVersion.Group, infrav1.GroupVersion.Version
 	Expect(crds.Install(ctx, env.Management.Config(), &apiextensionsv1.CustomResourceDefinition{
-		ObjectMeta: metav1.ObjectMeta{Name: "instancegroups." + group, Labels: map[string]string{clusterv1.GroupVersion.String(): version}},
+		ObjectMeta: metav1.ObjectMeta{Name: "azuremanagedmachinepools." + group, Labels: map[string]string{clusterv1.GroupVersion.String(): version}},
 		Spec: apiextensionsv1.CustomResourceDefinitionSpec{
 			Group: group, Scope: apiextensionsv1.NamespaceScoped,
-			Names: apiextensionsv1.CustomResourceDefinitionNames{Kind: instanceGroupKind, Plural: "instancegroups"},
+			Names: apiextensionsv1.CustomResourceDefinitionNames{Kind: instanceGroupKind, Plural: "azuremanagedmachinepools"},
 			Versions: []apiextensionsv1.CustomResourceDefinitionVersion{{
 				Name: version, Served: true, Storage: true,
 				Schema: &apiextensionsv1.CustomResourceValidation{OpenAPIV3Schema: &apiextensionsv1.JSONSchemaProps{Type: "object", XPreserveUnknownFields: ptr.To(true)}},

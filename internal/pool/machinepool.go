@@ -1,0 +1,29 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package pool
+
+import "fmt"
+
+// WithProviderHint adds where to look to the description of a MachinePool that does not reach its size. Its provider
+// may reject a size without reporting that to Cluster API.
+func (p Pool) WithProviderHint(description string) string {
+	if !p.IsMachinePool() || description == "" {
+		return description
+	}
+	ref := p.MachineSpec().InfrastructureRef
+	return fmt.Sprintf("%s. Check the status of %s %s, and that its size limits allow %d replicas", description, ref.Kind, ref.Name, p.Replicas())
+}

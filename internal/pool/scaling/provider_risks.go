@@ -1,0 +1,81 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scaling
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+)
+
+// This file contains what is known about the providers of MachinePools. The fields of the AWS provider are in its
+// exp/api/v1beta2/awsmachinepool_types.go and awsmanagedmachinepool_types.go.
+
+// scheduledSizes returns the sizes that the pool's schedules specify.
+func (o *observed) scheduledSizes() (sizes []pool.Size) {
+	for _, source := range o.target.Sources {
+		if !source.OnlyRaises {
+			sizes = append(sizes, o.target.Outside)
+		}
+		if source.Inside != nil {
+			sizes = append(sizes, pool.Largest(*source.Inside, o.target.Outside))
+		}
+	}
+	return sizes
+}
+
+// providerLimitRisk compares the scheduled sizes with the limits of the infrastructure object. The Cluster API
+// contract defines none, so it reads the usual field names in any kind.
+func (o *observed) providerLimitRisk(infrastructure map[string]any) string {
+	ref := o.pool.MachineSpec().InfrastructureRef
+	if mode, _, _ := unstructured.NestedString(infrastructure, "spec", "mode"); mode == "System" && o.closesCompletely() {
+		return fmt.Sprintf("spec.mode of %s %s is System, and such a pool cannot be scaled to 0: exclude it from the schedule, or set outside to at least 1", ref.Kind, ref.Name)
+	}
+	for _, field := range []string{"spec.minSize", "spec.maxSize", "spec.scaling.minSize", "spec.scaling.maxSize"} {
+		limit, found, _ := unstructured.NestedInt64(infrastructure, strings.Split(field, ".")...)
+		isMinimum := strings.HasSuffix(field, "minSize")
+		for _, size := range o.scheduledSizes() {
+			if found && (isMinimum && int64(size.Min) < limit || !isMinimum && int64(size.Max) > limit) {
+				return fmt.Sprintf("%s of %s %s is %d, which does not allow the scheduled size of %s: change that field or the schedule", field, ref.Kind, ref.Name, limit, size)
+			}
+		}
+	}
+	return ""
+}
+
+// providerDrainRisk warns if the schedule asks to protect Pods, but the provider terminates instances without a drain.
+func (o *observed) providerDrainRisk(infrastructure map[string]any) string {
+	ref := o.pool.MachineSpec().InfrastructureRef
+	if ref.Kind != "AWSMachinePool" {
+		return ""
+	}
+	hooks, _, _ := unstructured.NestedSlice(infrastructure, "spec", "lifecycleHooks")
+	hasHook := slices.ContainsFunc(hooks, func(item any) bool {
+		hook, _ := item.(map[string]any)
+		return hook["lifecycleTransition"] == "autoscaling:EC2_INSTANCE_TERMINATING"
+	})
+	// A selector can require nodeDrainTimeout, so the hook must be enough to end that warning.
+	if !slices.ContainsFunc(o.target.Sources, func(s pool.Source) bool { return s.WhenIdle || s.DrainTimeout != nil && !hasHook }) {
+		return ""
+	}
+	return fmt.Sprintf("AWS terminates the instances of AWSMachinePool %s without a drain, regardless of nodeDrainTimeout and shutdownWhenIdle: "+
+		"add a termination hook to its spec.lifecycleHooks, run a termination handler, and do not set shutdownWhenIdle", ref.Name)
+}

@@ -1,0 +1,56 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scaling
+
+import (
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/util/yaml"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
+)
+
+func TestProviderRisks(t *testing.T) {
+	const aws, hook = "AWSMachinePool", `{lifecycleHooks: [{lifecycleTransition: "autoscaling:EC2_INSTANCE_TERMINATING"}]}`
+	none, drain, idle := shutdown.Policy{}, shutdown.Policy{DrainTimeout: new(time.Minute)}, shutdown.Policy{WhenIdle: true}
+	for name, row := range map[string]struct {
+		kind, spec string
+		policy     shutdown.Policy
+		want       string
+	}{
+		"within the limits":           {aws, `{minSize: 0, maxSize: 4}`, none, "^$"},
+		"below the minimum":           {aws, `{minSize: 1, maxSize: 4}`, none, "^spec.minSize .* is 1, .* size of 0"},
+		"above the maximum":           {aws, `{minSize: 0, maxSize: 3}`, none, "^spec.maxSize .* is 3"},
+		"a managed node group":        {"AWSManagedMachinePool", `{scaling: {minSize: 1}}`, none, "^spec.scaling.minSize"},
+		"an AKS system pool":          {"AzureManagedMachinePool", `{mode: System}`, none, "^spec.mode"},
+		"an AKS user pool":            {"AzureManagedMachinePool", `{mode: User}`, drain, "^$"},
+		"a drain timeout":             {aws, `null`, drain, "without a drain"},
+		"a drain timeout with a hook": {aws, hook, drain, "^$"},
+		"an idle wait with a hook":    {aws, hook, idle, "without a drain"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g, f := NewWithT(t), newFixture(1, closed(new(bounds(1, 4)), pool.Exactly(0)))
+			f.md.Spec.Template.Spec.InfrastructureRef.Kind, f.sources[0].Policy = row.kind, row.policy
+			var infrastructure map[string]any
+			g.Expect(yaml.Unmarshal([]byte("spec: "+row.spec), &infrastructure)).To(Succeed())
+			g.Expect(f.observe().providerLimitRisk(infrastructure) + f.observe().providerDrainRisk(infrastructure)).To(MatchRegexp(row.want))
+		})
+	}
+}
