@@ -90,3 +90,12 @@ func TestMachineUpToDateFollowsControlPlaneVersion(t *testing.T) {
 	g.Expect(o.machineUpToDateCondition("v1.37.0")).To(And(HaveField("Reason", v1alpha1.NextMachineReason),
 		HaveField("Message", ContainSubstring("the control plane's version (from v1.36.3 to v1.37.0)"))))
 }
+
+func TestMachineWithoutVersionIsKeptIfTheNextOneGetsADefault(t *testing.T) {
+	for _, kind := range []string{"RKE2Config", "EKSConfig", "NodeadmConfig"} {
+		g, o := NewWithT(t), newObserved(schedule.On, func(o *observed) { o.sm.Spec.BootstrapSpec.Kind = kind }, running, checked())
+		o.version = "v1.31.0"
+		g.Expect(decide(o)).To(Equal(step{}), kind)
+		g.Expect(o.machineUpToDateCondition(o.version).Status).To(BeEquivalentTo("True"), kind)
+	}
+}
