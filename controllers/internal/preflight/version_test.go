@@ -17,6 +17,7 @@ limitations under the License.
 package preflight
 
 import (
+	"context"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -24,6 +25,7 @@ import (
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
@@ -97,6 +99,21 @@ func TestMachineVersionDefault(t *testing.T) {
 			})
 			NewWithT(t).Expect((&Checker{}).MachineVersion(t.Context(), o)).To(Equal(row.want))
 		})
+	}
+}
+
+// freeNames is a Builder for a management cluster without provider CRDs, in which no object is built.
+type freeNames struct{ Builder }
+
+func (freeNames) CheckNames(context.Context) []error { return nil }
+
+func TestDryRunAllWarnsIfTheDefaultVersionIsUnknown(t *testing.T) {
+	for _, kind := range []string{"K0sWorkerConfig", "RKE2Config", "EKSConfig", "NodeadmConfig"} {
+		s := newSubject(func(s *Subject) {
+			s.ScheduledMachine.Spec.BootstrapSpec.Kind, s.Objects.Client = kind, fake.NewFakeClient()
+		})
+		NewWithT(t).Expect((&Checker{}).dryRunAll(t.Context(), s, freeNames{})).To(ContainElement(
+			And(BeAssignableToTypeOf(warning{}), MatchError(ContainSubstring(kind+" without a version")))))
 	}
 }
 
