@@ -32,7 +32,7 @@ var (
 	gatedNodes = prometheus.NewDesc("aether_guard_gated_nodes",
 		"Number of Nodes that have the startup taint.", nil, nil)
 	longestGated = prometheus.NewDesc("aether_guard_longest_gated_seconds",
-		"Age in seconds of the oldest startup taint on any Node, or 0 if no Node has the taint.", nil, nil)
+		"Age in seconds of the oldest startup taint on any Node, or 0 if no Node has the taint. A Node counts only since it was last unreachable.", nil, nil)
 	heldOpenNodes = prometheus.NewDesc("aether_guard_held_open_nodes",
 		"Number of Nodes that have no Ready agent but were not tainted, by reason: MaxClosed (the maxClosed limit is reached), "+
 			"NothingServes (no Node has a Ready agent) or NeverServed (the Node has never had a Ready agent).", []string{"reason"}, nil)
@@ -61,14 +61,9 @@ func (r *Reconciler) Collect(metrics chan<- prometheus.Metric) {
 	if !r.store.Initialized.Load() {
 		return
 	}
-	nodes, first, held := r.store.GatedStats()
-	longest := 0.0
-	if nodes > 0 {
-		// Clock skew can put the taint's timestamp in the future.
-		longest = max(0, r.Clock.Since(first).Seconds())
-	}
+	nodes, longest, held := r.store.GatedStats(r.Clock.Now())
 	metrics <- prometheus.MustNewConstMetric(gatedNodes, prometheus.GaugeValue, float64(nodes))
-	metrics <- prometheus.MustNewConstMetric(longestGated, prometheus.GaugeValue, longest)
+	metrics <- prometheus.MustNewConstMetric(longestGated, prometheus.GaugeValue, longest.Seconds())
 	for _, label := range []gate.Phase{gate.PhaseLimitReached, gate.PhaseClusterOutage, gate.PhaseNeverReady} {
 		metrics <- prometheus.MustNewConstMetric(heldOpenNodes, prometheus.GaugeValue, float64(held[label]), string(label))
 	}

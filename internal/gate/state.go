@@ -38,6 +38,9 @@ type NodeState struct {
 	GatedSince time.Time
 	// nodeNotReady is true if the Node has the not-ready or unreachable taint.
 	nodeNotReady bool
+	// off is true while the Node is unreachable, and onSince is when that last ended.
+	off     bool
+	onSince time.Time
 	// WrittenVersion is the Node's resourceVersion after this replica added the taint. It is cleared
 	// when the watch delivers that version or a later one.
 	WrittenVersion string
@@ -153,6 +156,10 @@ func (store *Store) Observe(key Key, node *corev1.Node, now time.Time) {
 	if !outdated {
 		s.WrittenVersion = ""
 	}
+	if s.off {
+		s.onSince = now
+	}
+	s.off = IsUnreachable(node)
 	s.nodeNotReady, s.placement = HasNotReadyTaint(node), placementOf(node)
 	switch {
 	case key.Tainted(node):
@@ -248,9 +255,18 @@ func (store *Store) Get(node *corev1.Node) (NodeState, bool) {
 	return s, found && s.UID == node.UID
 }
 
-// GatedStats returns the number of Nodes with the startup taint and the time of the oldest such taint. The
+// GatedFor returns how long the startup taint has kept Pods off a running Node. A host that is off waits for no
+// agent, so the time starts again when it returns.
+func (s NodeState) GatedFor(now time.Time) time.Duration {
+	if s.off || s.GatedSince.IsZero() {
+		return 0
+	}
+	return max(now.Sub(maxTime(s.GatedSince, s.onSince)), 0) // Clock skew can put the taint's timestamp in the future.
+}
+
+// GatedStats returns the number of Nodes with the startup taint and their longest [NodeState.GatedFor]. The
 // map counts, by reason, the Nodes that stay untainted although their agent is missing.
-func (store *Store) GatedStats() (nodes int, first time.Time, held map[Phase]int) {
+func (store *Store) GatedStats(now time.Time) (nodes int, longest time.Duration, held map[Phase]int) {
 	store.mu.Lock()
 	defer store.mu.Unlock()
 	held = map[Phase]int{}
@@ -259,11 +275,9 @@ func (store *Store) GatedStats() (nodes int, first time.Time, held map[Phase]int
 			held[s.HeldOpenBy]++
 			continue
 		}
-		if nodes++; nodes == 1 || s.GatedSince.Before(first) {
-			first = s.GatedSince
-		}
+		nodes, longest = nodes+1, max(longest, s.GatedFor(now))
 	}
-	return nodes, first, held
+	return nodes, longest, held
 }
 
 // CompareAndSwap replaces a Node's state if it still equals before. If a watch event changed the state

@@ -71,13 +71,13 @@ func TestStoreTracksTaintAge(t *testing.T) {
 	g := NewWithT(t)
 	var m Store
 	gated := func() []any {
-		nodes, first, _ := m.GatedStats()
-		return []any{nodes, first}
+		nodes, longest, _ := m.GatedStats(Now)
+		return []any{nodes, Ago(longest)}
 	}
 	named := func(name string) func(*corev1.Node) {
 		return func(n *corev1.Node) { n.Name, n.UID = name, types.UID(name) }
 	}
-	g.Expect(gated()).To(Equal([]any{0, time.Time{}}))
+	g.Expect(gated()).To(Equal([]any{0, Now}))
 
 	unknown := NewNode(named("unknown"), WithTaints(startupTaint))
 	m.Observe(Aether, unknown, Ago(time.Minute))
@@ -221,4 +221,17 @@ func TestNodeChangedIgnoresHeartbeats(t *testing.T) {
 			NewWithT(t).Expect(NodeChanged(NewNode(WithBootID("a")), NewNode(WithBootID("a"), row.change))).To(Equal(row.want))
 		})
 	}
+}
+
+func TestStoreDoesNotCountTheTimeInWhichAGatedHostIsOff(t *testing.T) {
+	g := NewWithT(t)
+	var m Store
+	m.Observe(Aether, NewNode(WithTaints(startupTaint, corev1.Taint{Key: corev1.TaintNodeUnreachable})), Ago(12*time.Hour))
+	_, longest, _ := m.GatedStats(Ago(time.Hour))
+	g.Expect(longest).To(BeZero())
+
+	m.Observe(Aether, NewNode(WithTaints(startupTaint)), Ago(time.Minute))
+	m.Observe(Aether, NewNode(WithTaints(startupTaint)), Now)
+	_, longest, _ = m.GatedStats(Now)
+	g.Expect(longest).To(Equal(time.Minute))
 }

@@ -42,7 +42,7 @@ var (
 	}, []string{gateLabel, clusterLabel, "state"})
 	longestGated = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Namespace: "caap5spot", Name: "nodegate_longest_gated_seconds",
-		Help: "Age of the oldest taint of a NodeGate in a Cluster. The value is 0 if no Node has the taint, and in a dry run.",
+		Help: "Age of the oldest taint of a NodeGate in a Cluster. The value is 0 if no Node has the taint, and in a dry run. A Node counts only since it was last unreachable.",
 	}, []string{gateLabel, clusterLabel})
 	gateReady = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Namespace: "caap5spot", Name: "nodegate_ready",

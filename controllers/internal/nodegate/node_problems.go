@@ -41,7 +41,7 @@ func (w *gatedCluster) countNodes(g *runningGate, r *clusterReport) (problems []
 		switch state, _ := g.store.Get(node); {
 		case !state.GatedSince.IsZero():
 			r.gated++
-			r.longestGated = max(r.longestGated, w.clock.Since(state.GatedSince))
+			r.longestGated = max(r.longestGated, state.GatedFor(w.clock.Now()))
 			if p.reason = v1alpha1.GateNodeGatedReason; !g.synced {
 				p.message = "The Node had the taint when it was last read"
 			}
