@@ -22,19 +22,10 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/lateness"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
 )
-
-// edgeLateness measures how late the controller acts on a schedule. For "activation", it is the time from
-// the start of the window to the Machine's creation. For "cleanup", it is the time from the end of the
-// grace period to the deletion request.
-var edgeLateness = prometheus.NewHistogramVec(prometheus.HistogramOpts{
-	Namespace: "caap5spot",
-	Name:      "edge_lateness_seconds",
-	Help:      "How many seconds late Machines are created or deleted. If the edge label is 'activation', this is the time from the scheduled start to the creation. If it is 'cleanup', this is the time from the end of the grace period to the deletion.",
-	Buckets:   []float64{0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60, 300, 3600},
-}, []string{"edge"})
 
 // timeZoneRules is an info metric with the version of the time zone database used to evaluate schedules.
 var timeZoneRules = prometheus.NewGaugeVec(prometheus.GaugeOpts{
@@ -44,20 +35,15 @@ var timeZoneRules = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 }, []string{"version"})
 
 func init() {
-	metrics.Registry.MustRegister(edgeLateness, timeZoneRules)
+	metrics.Registry.MustRegister(timeZoneRules)
 	timeZoneRules.WithLabelValues(timezone.Version()).Set(1)
-	// Initialize the activation and cleanup series to zero, so that Prometheus sees the first observation as an
-	// increase.
-	for _, edge := range []string{"activation", "cleanup"} {
-		edgeLateness.WithLabelValues(edge)
-	}
 }
 
 // observeLateness records how late a Machine was created or deleted. It only records actions triggered by
 // a schedule transition, not those triggered by a spec edit, an override or a manual deletion.
 func observeLateness(edge string, o observed, now time.Time) {
 	if due := o.scheduledActionTime(); !due.IsZero() {
-		edgeLateness.WithLabelValues(edge).Observe(max(now.Sub(due).Seconds(), 0))
+		lateness.Observe(edge, due, now)
 	}
 }
 

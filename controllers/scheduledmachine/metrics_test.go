@@ -27,6 +27,7 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/lateness"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -41,7 +42,7 @@ func TestLatenessIncludesChildCreation(t *testing.T) {
 	}
 	seconds := func() float64 {
 		is := &dto.Metric{}
-		g.Expect(edgeLateness.WithLabelValues("activation").(prometheus.Metric).Write(is)).To(Succeed())
+		g.Expect(lateness.Seconds.WithLabelValues("activation").(prometheus.Metric).Write(is)).To(Succeed())
 		return is.GetHistogram().GetSampleSum()
 	}
 	before := seconds()

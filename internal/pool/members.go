@@ -46,6 +46,8 @@ func OfMember(ctx context.Context, c client.Reader, member client.Object) (Pool,
 
 // Progress describes how far Cluster API has brought a pool toward its spec.replicas.
 type Progress struct {
+	// Hosts includes starting and terminating hosts.
+	Hosts int32
 	// ReadyNodes excludes the Nodes of terminating Machines, and those whose closing taint cannot be removed.
 	ReadyNodes int32
 	// Shortfall explains why Nodes are missing. Blocked is true if Cluster API cannot create their Machines.
@@ -88,7 +90,7 @@ func (p Pool) ReadProgress(ctx context.Context, c client.Reader) (Progress, erro
 		return Progress{}, err
 	}
 	removed, policy := p.removedMachines(machines)
-	progress := Progress{Surplus: p.surplus(machines, int32(len(removed)))}
+	progress := Progress{Hosts: int32(len(machines)), Surplus: p.surplus(machines, int32(len(removed)))}
 	var deleting, stillClosed string
 	for i := range removed {
 		m := &removed[i]
@@ -109,6 +111,7 @@ func (p Pool) ReadProgress(ctx context.Context, c client.Reader) (Progress, erro
 	}
 	if mp, ok := p.Object.(*clusterv1.MachinePool); ok && len(machines) == 0 {
 		progress.ReadyNodes = p.ReadyReplicas()
+		progress.Hosts = ptr.Deref(mp.Status.Replicas, 0)
 		for _, node := range mp.Status.NodeRefs {
 			progress.nodeNames = append(progress.nodeNames, node.Name)
 		}

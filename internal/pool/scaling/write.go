@@ -29,6 +29,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/lateness"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -50,6 +51,9 @@ func (r *Reconciler) writePool(ctx context.Context, o *observed, d decision) err
 	}
 	ctrl.LoggerFrom(ctx).Info("Updated the pool", "before", o.current.Replicas, "now", d.Replicas, "annotations", d.Annotations())
 	r.emitScalingEvents(o, d)
+	if edge, due := d.PendingEdge(), d.DueSince(); edge != "" && !due.IsZero() && d.Obstacle == nil {
+		lateness.Observe(edge, due, r.Clock.Now())
+	}
 	return nil
 }
 

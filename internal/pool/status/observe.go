@@ -143,11 +143,11 @@ func (o observation) excludeUnschedulable(ctx context.Context, why WhyUnschedula
 		if p.Unschedulable != "" {
 			p.Unschedulable = fmt.Sprintf("%d of %d Nodes are Ready and schedulable: %s", p.ReadyNodes, p.Replicas(), p.Unschedulable)
 		}
-		unexplained -= max(p.wantedNodes()-p.ReadyNodes, 0)
+		unexplained -= max(p.decision.WantedNodes()-p.ReadyNodes, 0)
 	}
 	for i := range o.pools {
 		p := &o.pools[i]
-		if counted := min(p.ReadyNodes, p.wantedNodes()); p.UnreadNodes && unexplained > 0 && counted > 0 {
+		if counted := min(p.ReadyNodes, p.decision.WantedNodes()); p.UnreadNodes && unexplained > 0 && counted > 0 {
 			p.ReadyNodes, unexplained = max(counted-unexplained, 0), unexplained-counted
 			p.Unschedulable = fmt.Sprintf("the Nodes of Cluster %s cannot be read, so it is not known whether they accept Pods now", p.ClusterName())
 		}
@@ -164,24 +164,3 @@ func (p observedPool) obstacle(reason string) string {
 
 // isPaused reports whether the pool, its Cluster or one of its ScheduledPools is paused.
 func (p observedPool) isPaused() bool { return p.paused || p.obstacle(pool.SchedulePausedReason) != "" }
-
-// isEmptyWhileAwake reports whether a hibernating pool has no size during its window.
-func (p observedPool) isEmptyWhileAwake() bool {
-	d := &p.decision
-	return d.IsAwake && d.Target.Hibernates && d.Limit() == 0
-}
-
-// wantedNodes returns the number of Nodes without which the pool is not Ready. This is the scheduled minimum, so
-// that Ready does not change whenever the autoscaler adds a Node. If the minimum is zero, the first Node that the
-// autoscaler requests also counts.
-func (p observedPool) wantedNodes() int32 {
-	d := &p.decision
-	wanted := max(d.Wanted.Min, min(p.Replicas(), d.Wanted.Max, 1))
-	switch {
-	case p.isEmptyWhileAwake():
-		return 1
-	case d.Waiting && d.Target.Own:
-		return min(wanted, d.Replicas)
-	}
-	return wanted
-}

@@ -176,7 +176,7 @@ func describePending(p observedPool) string {
 }
 
 func describeMissingNodes(p observedPool) string {
-	if p.ReadyNodes >= p.wantedNodes() {
+	if p.ReadyNodes >= p.decision.WantedNodes() {
 		return ""
 	}
 	cause := cmp.Or(describePause(p), describeManualScaleDown(p), p.Shortfall, p.Unschedulable, describePending(p))
@@ -195,9 +195,9 @@ func describePause(p observedPool) string {
 
 func describeManualScaleDown(p observedPool) string {
 	switch {
-	case p.decision.Due || p.decision.Replicas >= p.wantedNodes():
+	case p.decision.Due || p.decision.Replicas >= p.decision.WantedNodes():
 		return ""
-	case p.isEmptyWhileAwake():
+	case p.decision.IsEmptyWhileAwake():
 		return "the pool has 0 replicas while the schedule is active, and hibernation only restores the previous size. Scale the pool up, or set spec.inside"
 	}
 	return fmt.Sprintf("a user or another controller set the replicas to %d, below the scheduled size of %s. Scale the pool up, or wait for the next schedule transition",

@@ -101,8 +101,8 @@ func measure(previous *v1alpha1.Outcome, all []observedPool, now time.Time) *v1a
 	total := outcome.Observation{Window: windowOfMissingNodes(all)}
 	oldestDeletion := now
 	for _, p := range all {
-		total.WantedNodes += p.wantedNodes()
-		total.ReadyNodes += min(p.ReadyNodes, p.wantedNodes())
+		total.WantedNodes += p.decision.WantedNodes()
+		total.ReadyNodes += min(p.ReadyNodes, p.decision.WantedNodes())
 		if p.Surplus == 0 || p.paused { // Cluster API does not delete the Machines of a paused pool.
 			continue
 		}

@@ -29,7 +29,7 @@ import (
 func windowOfMissingNodes(all []observedPool) (w outcome.Window) {
 	early := true
 	for _, p := range all {
-		if p.ReadyNodes >= p.wantedNodes() {
+		if p.ReadyNodes >= p.decision.WantedNodes() {
 			continue
 		}
 		target := &p.decision.Target
