@@ -97,6 +97,8 @@ type Options struct {
 	// Metrics is the registry for metrics that aggregate over all objects. If it is nil, those metrics are not
 	// collected.
 	Metrics prometheus.Registerer
+	// MetricsOmitObjectNames sums the metrics of machine time by kind and Cluster.
+	MetricsOmitObjectNames bool
 	// SkipNameValidation allows duplicate controller names, so that tests can run several managers in one
 	// process.
 	SkipNameValidation bool
@@ -164,6 +166,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 	}
 	renderer := aether.NewRenderer(manifests.Files, manifests.ReleaseFor, cmp.Or(o.AetherImageRegistry, manifests.Source), manifests.Version)
 	taints := &nodetaints.Reconciler{Client: mgr.GetClient(), Nodes: newKeeper("nodetaints"), Clock: o.Clock, WatchFilterValue: o.WatchFilterValue}
+	poolNodes := nodesFor("scheduledpool")
 	all := []namedController{
 		{"scheduledmachine", o.ScheduledMachineConcurrency, &scheduledmachine.Reconciler{
 			Client: mgr.GetClient(), Cache: mgr.GetCache(), APIReader: mgr.GetAPIReader(), StatusCache: statusCache, Recorder: recorder,
@@ -180,7 +183,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		}},
 		{"scheduledpool", poolStatusConcurrency, &poolstatus.Reconciler{
 			Client: mgr.GetClient(), Recorder: recorder, Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
-			Nodes: nodesFor("scheduledpool"), VariableEnabled: feature.Gates.Enabled(feature.ScheduledPools),
+			Nodes: poolNodes, VariableEnabled: feature.Gates.Enabled(feature.ScheduledPools),
 		}},
 		{poolnodes.ControllerName, o.NodeTaintsConcurrency, &poolnodes.Reconciler{
 			Client: mgr.GetClient(), APIReader: mgr.GetAPIReader(), Recorder: recorder,
@@ -233,7 +236,10 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		return nil
 	}
 	collector := &fleet.Collector{
-		Reader:           mgr.GetCache(),
+		Reader:           pool.Indexed(mgr.GetCache()),
+		Nodes:            poolNodes,
+		Clock:            o.Clock,
+		OmitObjectNames:  o.MetricsOmitObjectNames,
 		Elected:          mgr.Elected(),
 		Clusters:         clusters("fleet"),
 		WatchFilterValue: o.WatchFilterValue,

@@ -41,6 +41,7 @@ spec:
         - --aetheraddon-concurrency=${CAAP5SPOT_AETHERADDON_CONCURRENCY:=10}
         - --aetherinstallation-concurrency=${CAAP5SPOT_AETHERINSTALLATION_CONCURRENCY:=20}
         - --clustercache-concurrency=${CAAP5SPOT_CLUSTERCACHE_CONCURRENCY:=100}
+        - --metrics-omit-object-names=${CAAP5SPOT_METRICS_OMIT_OBJECT_NAMES:=false}
         - --pool-settling-time=${CAAP5SPOT_POOL_SETTLING_TIME:=1m0s}
         # clusterctl requires a value for a variable without a default, so the default is the no-op
         # AllAlpha=false.

@@ -21,30 +21,64 @@ import (
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
+	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 )
 
 var clusters = prometheus.NewDesc("caap5spot_clusters",
 	"Number of workload clusters by connection state: up, down or pending. Pending means that the cluster is not provisioned or has not been probed yet.", []string{"connection"}, nil)
 
-func (c *Collector) clusterMetrics(ctx context.Context, all []clusterv1.Cluster, now time.Time) []prometheus.Metric {
-	counts := map[string]int{}
-	for i := range all {
-		// Skip Clusters that are being deleted, because their API server is expected to become unreachable.
-		if all[i].DeletionTimestamp.IsZero() {
-			counts[c.connectionState(ctx, client.ObjectKeyFromObject(&all[i]), now)]++
+// Values of the connection label.
+const connectionUp, connectionDown, connectionPending = "up", "down", "pending"
+
+// cluster is the state of a Cluster. The zero value describes one that does not exist.
+type cluster struct {
+	object *clusterv1.Cluster
+	// connection is empty if the Cluster does not match the watch filter or is being deleted, because the manager
+	// then expects no connection.
+	connection string
+}
+
+func (c cluster) isPaused() bool { return c.object != nil && ptr.Deref(c.object.Spec.Paused, false) }
+
+func (c cluster) isDeleting() bool { return c.object != nil && !c.object.DeletionTimestamp.IsZero() }
+
+// isUnreachable relies on Cluster API until the manager's first probe, so that a restart does not end an outage.
+func (c cluster) isUnreachable() bool {
+	return c.connection == connectionDown || c.connection == connectionPending &&
+		ptr.Deref(c.object.Status.Initialization.ControlPlaneInitialized, false) && conditions.IsFalse(c.object, clusterv1.ClusterRemoteConnectionProbeCondition)
+}
+
+func (c *Collector) probe(ctx context.Context, all []clusterv1.Cluster, now time.Time) map[client.ObjectKey]cluster {
+	states := make(map[client.ObjectKey]cluster, len(all))
+	for key, object := range byName(all) {
+		state := cluster{object: object}
+		if !state.isDeleting() && index.Ours(object, c.WatchFilterValue) {
+			state.connection = c.connectionState(ctx, key, now)
 		}
+		states[key] = state
 	}
-	return gaugesByState(clusters, counts, []string{"up", "down", "pending"})
+	return states
+}
+
+func clusterMetrics(all map[client.ObjectKey]cluster) []prometheus.Metric {
+	counts := map[string]int{}
+	for _, c := range all {
+		counts[c.connection]++
+	}
+	return gaugesByState(clusters, counts, []string{connectionUp, connectionDown, connectionPending})
 }
 
 func (c *Collector) connectionState(ctx context.Context, cluster client.ObjectKey, now time.Time) string {
 	if c.Clusters.GetHealthCheckingState(ctx, cluster).LastProbeTime.IsZero() {
-		return "pending"
+		return connectionPending
 	}
 	if _, err := c.Clusters.GetClient(ctx, cluster); err != nil || c.Clusters.Silent(ctx, cluster, now) {
-		return "down"
+		return connectionDown
 	}
-	return "up"
+	return connectionUp
 }

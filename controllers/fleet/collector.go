@@ -14,31 +14,42 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package fleet exports metrics that aggregate over all of the provider's objects. Gauges are computed from
-// the manager's cache at scrape time, so they need no bookkeeping, and the number of series does not grow
-// with the number of healthy objects. Only the uptime of Machines and Nodes is accumulated in the background.
+// Package fleet exports the metrics that cover all of the provider's objects: counts, machine time and problems.
+// The leader samples the manager's cache at a fixed interval, and a scrape returns the latest sample.
 package fleet
 
 import (
 	"context"
-	"fmt"
+	"slices"
+	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/utils/clock"
+	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
-// cacheSyncTimeout limits how long a scrape waits for the cache to sync.
-const cacheSyncTimeout = 5 * time.Second
+const (
+	// sampleInterval is how often the fleet is sampled. Sampling continues while Prometheus is down.
+	sampleInterval = 10 * time.Second
+	// maxGap is the longest time that one sample covers. The state of the fleet during a longer gap is unknown.
+	maxGap = 30 * time.Second
+)
 
-// Collector is a Prometheus collector that counts the objects reconciled by the manager.
+// NodeReader reads the Nodes of workload clusters.
+type NodeReader interface {
+	// WhyUnschedulable explains why a Node accepts no Pods. known is false if the Node cannot be read.
+	WhyUnschedulable(ctx context.Context, cluster client.ObjectKey, node string, declared []v1alpha1.NodeTaint) (why string, known bool)
+}
+
+// Collector is a Prometheus collector that measures the objects reconciled by the manager.
 type Collector struct {
 	// Reader reads the manager's cache.
 	Reader client.Reader
@@ -50,6 +61,23 @@ type Collector struct {
 	// WatchFilterValue limits the metrics to objects with this watch filter label. It must match the value that
 	// the controllers use.
 	WatchFilterValue string
+	// Nodes finds the Nodes of pools that accept no Pods. If it is nil, Cluster API's count of Ready Nodes applies.
+	Nodes NodeReader
+	// Clock provides the time of a sample. It defaults to the real clock.
+	Clock clock.PassiveClock
+	// OmitObjectNames sums machine time by kind and Cluster, which bounds the number of series.
+	OmitObjectNames bool
+
+	sampling sync.Mutex
+	latest   atomic.Pointer[sample]
+}
+
+// sample is the state of the fleet at one time. It is not modified after it has been stored.
+type sample struct {
+	at      time.Time
+	gauges  []prometheus.Metric
+	ledger  ledger
+	demands demands
 }
 
 var _ prometheus.Collector = &Collector{}
@@ -58,8 +86,8 @@ var _ prometheus.Collector = &Collector{}
 func (c *Collector) Describe(descs chan<- *prometheus.Desc) {
 	for _, desc := range []*prometheus.Desc{
 		scheduledMachines, nextTransition, upcomingTransitions, taintConflicts, longestConflict, longestHold, clusters, installations, longestUnready,
-		expiringSchedules,
-		overdueSeconds, pausedObjects, scheduledPools, poolReplicas, poolExcess,
+		expiringSchedules, overdueSeconds, pausedObjects, scheduledPools, poolReplicas, poolExcess,
+		objectMachines, objectSeconds, observedSeconds, objectProblem, objectStalled, filteredObjects,
 	} {
 		descs <- desc
 	}
@@ -67,62 +95,68 @@ func (c *Collector) Describe(descs chan<- *prometheus.Desc) {
 	wantedNodeSeconds.Describe(descs)
 }
 
-// Collect implements prometheus.Collector. It omits metrics whose objects cannot be listed, because reporting
-// an error would fail the whole scrape.
+// Collect implements prometheus.Collector. It takes a sample if there is no recent one. If that fails, it exports
+// nothing, because reporting an error would fail the whole scrape.
 func (c *Collector) Collect(metrics chan<- prometheus.Metric) {
 	select {
 	case <-c.Elected:
 	default:
 		return
 	}
-	machineSeconds.Collect(metrics)
-	wantedNodeSeconds.Collect(metrics)
-	ctx, cancel := context.WithTimeout(context.Background(), cacheSyncTimeout)
-	defer cancel()
-	now := time.Now()
-	scheduled, clusterList, installed := &v1alpha1.ScheduledMachineList{}, &clusterv1.ClusterList{}, &v1alpha1.AetherInstallationList{}
-	machines, deployments, machinePools := &clusterv1.MachineList{}, &clusterv1.MachineDeploymentList{}, &clusterv1.MachinePoolList{}
-	shared := &v1alpha1.SharedScheduleList{}
-	for _, source := range []struct {
-		list      client.ObjectList
-		toMetrics func() []prometheus.Metric
-	}{
-		{scheduled, func() []prometheus.Metric { return scheduledMachineMetrics(scheduled.Items, now) }},
-		{machines, func() []prometheus.Metric { return holdMetrics(scheduled.Items, machines.Items, now) }},
-		{clusterList, func() []prometheus.Metric { return c.clusterMetrics(ctx, clusterList.Items, now) }},
-		{installed, func() []prometheus.Metric { return installationMetrics(installed.Items, now) }},
-		{deployments, func() []prometheus.Metric { return nil }}, // These are counted together with the MachinePools.
-		{machinePools, func() []prometheus.Metric {
-			all := poolsWithSchedules(deployments.Items, machinePools.Items)
-			return append(poolReplicaMetrics(all), poolExcessMetrics(ctx, &pool.Evaluator{Reader: c.Reader, Now: now}, all)...)
-		}},
-		{shared, func() []prometheus.Metric { return sharedScheduleMetrics(shared.Items) }},
-	} {
-		if err := c.list(ctx, source.list); err != nil {
-			ctrl.Log.WithName("fleet").Error(err, "Failed to list objects; their metrics are omitted from this scrape")
-			continue
-		}
-		for _, metric := range source.toMetrics() {
-			metrics <- metric
+	s := c.latest.Load()
+	if s == nil || c.now().Sub(s.at) >= maxGap {
+		if s = c.takeSample(context.Background()); s == nil {
+			return
 		}
 	}
-	pools := c.listPools(ctx)
-	for _, metric := range append(outcomeMetrics(scheduledObjects(scheduled.Items, pools), now), scheduledPoolMetrics(pools)...) {
+	machineSeconds.Collect(metrics)
+	wantedNodeSeconds.Collect(metrics)
+	s.ledger.collect(metrics)
+	for _, metric := range s.gauges {
 		metrics <- metric
 	}
 }
 
-// list lists the objects that match the watch filter. The items are shared with the cache and must not be
-// modified. The list of an unavailable kind is empty, which caap5spot_api_state reports.
-func (c *Collector) list(ctx context.Context, list client.ObjectList) error {
-	options := []client.ListOption{client.UnsafeDisableDeepCopy}
-	if c.WatchFilterValue != "" {
-		options = append(options, client.MatchingLabels{clusterv1.WatchLabel: c.WatchFilterValue})
-	}
-	if err := availability.Reader(c.Reader).List(ctx, list, options...); availability.Ignore(err) != nil {
-		return fmt.Errorf("reading a %T from the cache: %w", list, err)
-	}
+// Start samples the fleet while the manager is the leader. It reads the current state instead of tracking
+// transitions, because one missed transition would make a stopped Machine count as running, or the reverse.
+func (c *Collector) Start(ctx context.Context) error {
+	wait.NonSlidingUntilWithContext(ctx, func(ctx context.Context) { c.takeSample(ctx) }, sampleInterval)
 	return nil
+}
+
+func (c *Collector) now() time.Time {
+	if c.Clock == nil {
+		return time.Now()
+	}
+	return c.Clock.Now()
+}
+
+// takeSample measures the fleet, and adds the time since the previous sample to the counters. It returns nil if the
+// cache cannot be read.
+func (c *Collector) takeSample(ctx context.Context) *sample {
+	c.sampling.Lock()
+	defer c.sampling.Unlock()
+	s, err := c.read(ctx)
+	if err != nil {
+		ctrl.Log.WithName("fleet").Error(err, "Failed to sample the fleet")
+		return nil
+	}
+	previous := ptr.Deref(c.latest.Load(), sample{})
+	elapsed := s.now.Sub(previous.at)
+	if elapsed < 0 || elapsed > maxGap || s.incomplete {
+		elapsed = 0
+	}
+	usages, demands := c.measure(ctx, s, previous.demands)
+	scheduled := scheduledObjects(s.scheduledMachines, s.scheduledPools)
+	addUptime(s.scheduledMachines, elapsed)
+	addWantedNodeTime(scheduled, elapsed)
+	next := &sample{at: s.now, demands: demands, ledger: previous.ledger.after(elapsed, usages, c.OmitObjectNames), gauges: slices.Concat(
+		scheduledMachineMetrics(s.scheduledMachines, usages, s.now), holdMetrics(s.scheduledMachines, s.machines, s.now), outcomeMetrics(scheduled, s.now),
+		scheduledPoolMetrics(s.scheduledPools), poolReplicaMetrics(usages), sharedScheduleMetrics(s.sharedSchedules),
+		installationMetrics(s.installations, s.now), clusterMetrics(s.clusters), s.filterMetrics(), pausedMetrics(s, usages), problemMetrics(s, usages),
+	)}
+	c.latest.Store(next)
+	return next
 }
 
 // gaugesByState returns one gauge for each state, including states with a count of zero.

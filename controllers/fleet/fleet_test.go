@@ -77,7 +77,7 @@ func TestScheduledMachineMetrics(t *testing.T) {
 		scheduled(v1alpha1.PhaseInactive, in(2*time.Hour), in(5*time.Hour), condition(conflict, metav1.ConditionFalse, "", time.Hour)),
 		scheduled(v1alpha1.PhaseInactive, in(time.Minute), nil, condition(v1alpha1.PausedCondition, metav1.ConditionTrue, "", 0)),
 		scheduled(v1alpha1.PhaseDisabled, in(time.Minute), nil), scheduled(v1alpha1.PhaseTerminated, in(time.Minute), nil),
-	}, now))).To(Equal(map[string]float64{
+	}, nil, now))).To(Equal(map[string]float64{
 		"scheduledmachines phase=Pending": 1, "scheduledmachines phase=Active": 2, "scheduledmachines phase=Inactive": 2,
 		"scheduledmachines phase=Disabled": 1, "scheduledmachines phase=Terminated": 1,
 		"taint_conflicts": 2, "longest_taint_conflict_seconds": 1200,

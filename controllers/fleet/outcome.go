@@ -17,15 +17,12 @@ limitations under the License.
 package fleet
 
 import (
-	"context"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/cluster-api/util/conditions"
-	ctrl "sigs.k8s.io/controller-runtime"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
@@ -38,16 +35,12 @@ var (
 	overdueSeconds = prometheus.NewDesc("caap5spot_overdue_seconds",
 		"How long a ScheduledMachine or ScheduledPool has deviated from its schedule, by reason: NodeMissing, HostNotDeleted or Paused. A series exists only after the deadline has passed.",
 		[]string{"kind", "object_namespace", "name", "reason"}, nil)
-	pausedObjects = prometheus.NewDesc("caap5spot_paused_objects",
-		"Number of ScheduledMachines and ScheduledPools that are paused, or whose Cluster is paused.", []string{"kind"}, nil)
 	wantedNodeSeconds = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Namespace: "caap5spot",
 		Name:      "wanted_node_seconds_total",
 		Help:      "Total scheduled time in which a Node was Ready and schedulable (ready) or was not (missing). Early starts and paused objects are not counted.",
 	}, []string{"kind", "state"})
 )
-
-const machineKind, poolKind = "ScheduledMachine", "ScheduledPool"
 
 var scheduledKinds = []string{machineKind, poolKind}
 
@@ -77,27 +70,13 @@ func scheduledObjects(machines []v1alpha1.ScheduledMachine, pools []v1alpha1.Sch
 	return all
 }
 
-// listPools returns the ScheduledPools, or none if they cannot be listed. A program that embeds the controllers
-// may run without their CRD.
-func (c *Collector) listPools(ctx context.Context) []v1alpha1.ScheduledPool {
-	ctx, cancel := context.WithTimeout(ctx, cacheSyncTimeout)
-	defer cancel()
-	list := &v1alpha1.ScheduledPoolList{}
-	if err := c.list(ctx, list); err != nil && !meta.IsNoMatchError(err) {
-		ctrl.Log.WithName("fleet").Error(err, "Failed to list ScheduledPools; they are omitted from the metrics")
-	}
-	return list.Items
-}
-
 func outcomeMetrics(all []scheduledObject, now time.Time) []prometheus.Metric {
 	var metrics []prometheus.Metric
-	paused := map[string]int{}
 	for _, o := range all {
 		report := func(reason string, d time.Duration) {
 			metrics = append(metrics, gauge(overdueSeconds, max(d, 0).Seconds(), o.kind, o.GetNamespace(), o.GetName(), reason))
 		}
 		if conditions.IsTrue(o, v1alpha1.PausedCondition) {
-			paused[o.kind]++
 			if d := o.delayByPause(now); d >= outcome.ProgressDeadline {
 				report(v1alpha1.PausedCondition, d)
 			}
@@ -109,7 +88,7 @@ func outcomeMetrics(all []scheduledObject, now time.Time) []prometheus.Metric {
 			}
 		}
 	}
-	return append(metrics, gaugesByState(pausedObjects, paused, scheduledKinds)...)
+	return metrics
 }
 
 // delayByPause returns how long a pause has delayed a start or a stop. The result is not positive if nothing is due.

@@ -61,7 +61,6 @@ func TestOutcomeMetricsNameOnlyOverdueObjects(t *testing.T) {
 		"overdue_seconds kind=ScheduledMachine name=late object_namespace=team reason=Paused":          3600,
 		"overdue_seconds kind=ScheduledMachine name=killed object_namespace=team reason=Paused":        7200,
 		"overdue_seconds kind=ScheduledPool name=office object_namespace=team reason=NodeMissing":      3600,
-		"paused_objects kind=ScheduledMachine":                                                         3,
 	}))
 }
 

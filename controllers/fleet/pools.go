@@ -17,14 +17,10 @@ limitations under the License.
 package fleet
 
 import (
-	"context"
 	"slices"
 
 	"github.com/prometheus/client_golang/prometheus"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
-	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
@@ -44,6 +40,11 @@ var (
 // Values of the state label of caap5spot_scheduledpools.
 const poolReady, poolNotReady, poolPaused, poolNotApplied = "Ready", "NotReady", "Paused", "NotApplied"
 
+// nodeReasons are the reasons of Ready that need user action although the pools are scaled on schedule.
+var nodeReasons = []string{
+	v1alpha1.NodeMissingReason, v1alpha1.HostNotDeletedReason, v1alpha1.TaintOwnershipConflictReason, v1alpha1.InvalidTaintsReason, v1alpha1.PatchFailedReason,
+}
+
 func scheduledPoolMetrics(all []v1alpha1.ScheduledPool) []prometheus.Metric {
 	counts := map[string]int{}
 	for i := range all {
@@ -58,7 +59,7 @@ func scheduledPoolState(sp *v1alpha1.ScheduledPool) string {
 		return poolPaused
 	case conditions.IsTrue(sp, v1alpha1.ReadyCondition):
 		return poolReady
-	case reason == v1alpha1.NodeMissingReason, reason == v1alpha1.HostNotDeletedReason: // These have their own alerts.
+	case slices.Contains(nodeReasons, reason):
 		return poolNotReady
 	case sp.Status.LastMatchedCluster != "" && !conditions.Has(sp, v1alpha1.StalledCondition) && status.NeedsUserAction(reason): // Its Clusters were deleted.
 		return poolNotReady
@@ -69,36 +70,17 @@ func scheduledPoolState(sp *v1alpha1.ScheduledPool) string {
 	}
 }
 
-// poolsWithSchedules returns the pools that have a schedule. Metrics read these instead of the status of
-// ScheduledPools, so that a pool with several schedules is counted once.
-func poolsWithSchedules(deployments []clusterv1.MachineDeployment, machinePools []clusterv1.MachinePool) (all []pool.Pool) {
-	for i := range deployments {
-		all = append(all, pool.Of(&deployments[i]))
-	}
-	for i := range machinePools {
-		all = append(all, pool.Of(&machinePools[i]))
-	}
-	return slices.DeleteFunc(all, func(p pool.Pool) bool { return !conditions.Has(p, pool.ReplicasScheduledCondition) })
-}
-
-func poolReplicaMetrics(all []pool.Pool) []prometheus.Metric {
+// poolReplicaMetrics reads the pools instead of the status of ScheduledPools, so that a pool with several schedules
+// is counted once.
+func poolReplicaMetrics(all []*usage) (metrics []prometheus.Metric) {
 	var desired, ready float64
-	for _, p := range all {
-		desired, ready = desired+float64(p.Replicas()), ready+float64(p.ReadyReplicas())
-	}
-	return []prometheus.Metric{gauge(poolReplicas, desired, "desired"), gauge(poolReplicas, ready, "ready")}
-}
-
-func poolExcessMetrics(ctx context.Context, evaluator *pool.Evaluator, all []pool.Pool) (metrics []prometheus.Metric) {
-	for _, p := range all {
-		if applied := p.State().Applied; applied.Mode != pool.Sized || p.Replicas() <= applied.Size.Max {
-			continue
+	for _, u := range all {
+		if p, ok := u.object.(pool.Pool); ok {
+			desired, ready = desired+float64(p.Replicas()), ready+float64(u.ready)
 		}
-		if d, err := evaluator.Decide(ctx, p); err != nil {
-			ctrl.Log.WithName("fleet").Error(err, "Failed to read the schedules of a pool; its excess is omitted from this scrape", p.Kind(), client.ObjectKeyFromObject(p))
-		} else if d.Excess() > 0 {
-			metrics = append(metrics, gauge(poolExcess, float64(d.Excess()), p.Kind(), p.GetNamespace(), p.GetName(), p.ClusterName()))
+		if u.excess > 0 {
+			metrics = append(metrics, gauge(poolExcess, float64(u.excess), u.labels()...))
 		}
 	}
-	return metrics
+	return append(metrics, gauge(poolReplicas, desired, "desired"), gauge(poolReplicas, ready, "ready"))
 }

@@ -23,9 +23,11 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/lateness"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -35,7 +37,7 @@ var (
 	nextTransition = prometheus.NewDesc("caap5spot_next_edge_timestamp_seconds",
 		"Unix time at which the next schedule becomes active (edge label 'activation') or inactive (edge label 'cleanup'). Absent if no transition is planned. A time in the past means that the transition is overdue.", []string{"edge"}, nil)
 	upcomingTransitions = prometheus.NewDesc("caap5spot_upcoming_edges",
-		"Number of ScheduledMachines whose schedule is about to become active (edge label 'activation') or inactive (edge label 'cleanup'). The 'within' label specifies how far ahead the count looks.", []string{"edge", "within"}, nil)
+		"Number of ScheduledMachines and pools whose schedule is about to become active (edge label 'activation') or inactive (edge label 'cleanup'). The 'within' label specifies how far ahead the count looks.", []string{"edge", "within"}, nil)
 	taintConflicts = prometheus.NewDesc("caap5spot_taint_conflicts",
 		"Number of ScheduledMachines with a taint conflict: another user or controller set a declared taint to a different value on the Node.", nil, nil)
 	longestConflict = prometheus.NewDesc("caap5spot_longest_taint_conflict_seconds",
@@ -53,7 +55,7 @@ var horizons = []struct {
 	time.Duration
 }{{"1h", time.Hour}, {"24h", 24 * time.Hour}}
 
-func scheduledMachineMetrics(all []v1alpha1.ScheduledMachine, now time.Time) []prometheus.Metric {
+func scheduledMachineMetrics(all []v1alpha1.ScheduledMachine, usages []*usage, now time.Time) []prometheus.Metric {
 	inPhase := map[v1alpha1.Phase]int{}
 	conflicts, longest := 0, time.Duration(0)
 	var activations, cleanups []time.Time
@@ -64,22 +66,30 @@ func scheduledMachineMetrics(all []v1alpha1.ScheduledMachine, now time.Time) []p
 			conflicts++
 			longest = max(longest, now.Sub(c.LastTransitionTime.Time))
 		}
-		if !schedule.IsScheduleReason(conditions.GetReason(sm, v1alpha1.ScheduleActiveCondition)) || conditions.IsTrue(sm, v1alpha1.PausedCondition) {
-			continue // A schedule that is not in effect, for example while paused, starts and stops no Machine.
-		}
-		if at := sm.Status.NextActivation; at != nil {
-			activations = append(activations, at.Time)
-		}
-		if at := sm.Status.NextCleanup; at != nil {
-			cleanups = append(cleanups, at.Time)
+		activation, cleanup := announcedEdges(sm)
+		activations, cleanups = append(activations, activation), append(cleanups, cleanup)
+	}
+	for _, u := range usages {
+		if u.isPool() && !u.suspended && u.pausedBy == nil {
+			activations, cleanups = append(activations, u.activation), append(cleanups, u.cleanup)
 		}
 	}
 	metrics := append(gaugesByState(scheduledMachines, inPhase, phases), gauge(taintConflicts, float64(conflicts)), gauge(longestConflict, longest.Seconds()))
-	metrics = append(metrics, transitionMetrics("activation", activations, now)...)
-	return append(metrics, transitionMetrics("cleanup", cleanups, now)...)
+	metrics = append(metrics, transitionMetrics(lateness.Activation, activations, now)...)
+	return append(metrics, transitionMetrics(lateness.Cleanup, cleanups, now)...)
+}
+
+// announcedEdges returns the next transitions in the status. They are zero if the schedule is not in effect, for
+// example while it is paused.
+func announcedEdges(sm *v1alpha1.ScheduledMachine) (activation, cleanup time.Time) {
+	if !schedule.IsScheduleReason(conditions.GetReason(sm, v1alpha1.ScheduleActiveCondition)) || conditions.IsTrue(sm, v1alpha1.PausedCondition) {
+		return activation, cleanup
+	}
+	return ptr.Deref(sm.Status.NextActivation, metav1.Time{}).Time, ptr.Deref(sm.Status.NextCleanup, metav1.Time{}).Time
 }
 
 func transitionMetrics(edge string, all []time.Time, now time.Time) []prometheus.Metric {
+	all = slices.DeleteFunc(all, time.Time.IsZero)
 	slices.SortFunc(all, time.Time.Compare)
 	var metrics []prometheus.Metric
 	if len(all) > 0 {

@@ -27,6 +27,8 @@ import (
 var expiringSchedules = prometheus.NewDesc("caap5spot_expiring_sharedschedules",
 	"Number of SharedSchedules in use whose exceptions, such as holidays, run out within 30 days (ExceptionsRunningOut) or have run out (ExceptionsExpired).", []string{"reason"}, nil)
 
+var expiryReasons = []string{v1alpha1.ExceptionsRunningOutReason, v1alpha1.ExceptionsExpiredReason}
+
 // sharedScheduleMetrics counts the lists of exceptions that need later dates. It ignores lists without users.
 func sharedScheduleMetrics(all []v1alpha1.SharedSchedule) []prometheus.Metric {
 	counts := map[string]int{}
@@ -35,5 +37,5 @@ func sharedScheduleMetrics(all []v1alpha1.SharedSchedule) []prometheus.Metric {
 			counts[conditions.GetReason(&all[i], v1alpha1.ExceptionsCurrentCondition)]++
 		}
 	}
-	return gaugesByState(expiringSchedules, counts, []string{v1alpha1.ExceptionsRunningOutReason, v1alpha1.ExceptionsExpiredReason})
+	return gaugesByState(expiringSchedules, counts, expiryReasons)
 }

@@ -17,12 +17,9 @@ limitations under the License.
 package fleet
 
 import (
-	"context"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
-	"k8s.io/apimachinery/pkg/util/wait"
-	ctrl "sigs.k8s.io/controller-runtime"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
@@ -35,30 +32,6 @@ var machineSeconds = prometheus.NewCounterVec(prometheus.CounterOpts{
 	Name:      "machine_seconds_total",
 	Help:      "Total time that ScheduledMachines have spent with a Machine (on) and without a Machine (off).",
 }, []string{"state"})
-
-// sampleInterval is how often Machine uptime is sampled. If it were sampled only at scrape time, a Machine
-// that started at the end of a Prometheus outage would count as running for the whole outage.
-const sampleInterval = 5 * time.Second
-
-// Start accumulates Machine uptime while the manager is the leader. It samples the current state instead of
-// tracking transitions, because one missed transition would make a stopped Machine count as running, or the
-// reverse.
-func (c *Collector) Start(ctx context.Context) error {
-	addUptime(nil, 0) // Export the "on" and "off" series at zero, so that Prometheus sees the first increase.
-	last := time.Now()
-	wait.NonSlidingUntilWithContext(ctx, func(ctx context.Context) {
-		list := &v1alpha1.ScheduledMachineList{}
-		if err := c.list(ctx, list); err != nil {
-			ctrl.Log.WithName("fleet").Error(err, "Failed to sample Machine uptime; the next sample will cover this interval")
-			return
-		}
-		now := time.Now()
-		addUptime(list.Items, now.Sub(last))
-		addWantedNodeTime(scheduledObjects(list.Items, c.listPools(ctx)), now.Sub(last))
-		last = now
-	}, sampleInterval)
-	return nil
-}
 
 func addUptime(all []v1alpha1.ScheduledMachine, elapsed time.Duration) {
 	on := 0

@@ -59,6 +59,7 @@ var benchmarks = []benchmark{
 	{"shared", "Edit a SharedSchedule", 1000, "ScheduledMachines that use it", false, editSharedSchedule},
 	{"pools", "Scale pools at one transition, compared with a plain client", 100, "pools", false, scalePools},
 	{"manypools", "Scale many pools at one transition, compared with a plain client", 1000, "pools", false, scalePools},
+	{"metrics", "Sample and scrape the metrics of a large fleet", 5000, "ScheduledMachines and pools", false, scrapeMetrics},
 	{"silent", "Close the windows of an unreachable cluster", 100, "windows", false, unreachableCluster},
 	{"taints", "Edit taints, compared with Cluster API", 60, "edits of each kind", false, editTaints},
 	{"ready", "Join Nodes while Pods are pending", 5, "Nodes with and without holdUntilTainted", true, joinWithPendingPods},

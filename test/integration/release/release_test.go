@@ -164,6 +164,7 @@ func TestVariablesSetFlags(t *testing.T) {
 		"CAAP5SPOT_AETHERADDON_CONCURRENCY":        "11",
 		"CAAP5SPOT_AETHERINSTALLATION_CONCURRENCY": "22",
 		"CAAP5SPOT_CLUSTERCACHE_CONCURRENCY":       "101",
+		"CAAP5SPOT_METRICS_OMIT_OBJECT_NAMES":      "true",
 		"CAAP5SPOT_POOL_SETTLING_TIME":             "3m",
 		"CAAP5SPOT_FEATURE_GATES":                  "AllAlpha=true,AllBeta=true",
 	} {
@@ -172,7 +173,7 @@ func TestVariablesSetFlags(t *testing.T) {
 	deployment := typed(g, r.generate(t))["Deployment/caap5spot-controller-manager"].(*appsv1.Deployment)
 	g.Expect(deployment.Spec.Template.Spec.Containers[0].Args).To(ConsistOf(
 		"--leader-elect", "--retain-authorization-policies", "--v=5", "--diagnostics-address=:9999", "--insecure-diagnostics=true",
-		"--scheduledmachine-concurrency=41", "--nodetaints-concurrency=21", "--aetheraddon-concurrency=11", "--aetherinstallation-concurrency=22", "--clustercache-concurrency=101", "--pool-settling-time=3m",
+		"--scheduledmachine-concurrency=41", "--nodetaints-concurrency=21", "--aetheraddon-concurrency=11", "--aetherinstallation-concurrency=22", "--clustercache-concurrency=101", "--metrics-omit-object-names=true", "--pool-settling-time=3m",
 		"--feature-gates=AllAlpha=true,AllBeta=true"))
 }
 

@@ -1,0 +1,104 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package fleet_test
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/fleetmodel"
+)
+
+func stall(o status.Object, reason string) {
+	fleetmodel.SetCondition(o, v1alpha1.ReadyCondition, false, reason)
+	fleetmodel.SetCondition(o, v1alpha1.StalledCondition, true, reason)
+}
+
+func TestCollectorReportsOneProblemForEachStalledObject(t *testing.T) {
+	o := newOffice(t)
+	others := []status.Object{
+		&v1alpha1.SharedSchedule{ObjectMeta: fleetmodel.Named("hours"), Status: v1alpha1.SharedScheduleStatus{ObservedGeneration: 1}},
+		&v1alpha1.NodeGate{ObjectMeta: fleetmodel.Named("cni"), Status: v1alpha1.NodeGateStatus{ObservedGeneration: 1}},
+		&v1alpha1.AetherAddon{ObjectMeta: fleetmodel.Named("all"), Status: v1alpha1.AetherAddonStatus{ObservedGeneration: 1}},
+		&v1alpha1.AetherInstallation{ObjectMeta: fleetmodel.Named("dev"), Status: v1alpha1.AetherInstallationStatus{ObservedGeneration: 1}},
+	}
+	for _, object := range others {
+		o.Apply(object)
+	}
+	for _, reason := range status.UserActionReasons() {
+		var want []any
+		for _, object := range append(others, o.desk.Object, o.workers.Schedule) {
+			stall(object, reason)
+			want = append(want, HaveSuffix("/"+object.GetName()))
+		}
+		series := o.scrape()
+		o.g.Expect(sum(series, "object_stalled")).To(BeEquivalentTo(len(want)), reason)
+		o.g.Expect(problemsIn(series)).To(ConsistOf(want...), reason)
+	}
+}
+
+func TestCollectorReportsTaintAndReclaimProblemsOnce(t *testing.T) {
+	o := newOffice(t)
+	o.runUntil("09:00")
+	fleetmodel.SetCondition(o.desk.Object, v1alpha1.ReclaimArmedCondition, false, v1alpha1.ReclaimAgentNotReadyReason)
+	fleetmodel.SetCondition(o.workers.Running[0], v1alpha1.TaintOwnershipConflictCondition, true, "")
+	fleetmodel.SetCondition(o.workers.Running[1], v1alpha1.NodeHeldCondition, true, "")
+	o.g.Expect(problemsIn(o.scrape())).To(ConsistOf("ReclaimNotArmed ScheduledMachine dev/desk", "TaintConflict Machine dev/host", "NodeHeld Machine dev/host"))
+
+	for _, object := range []status.Object{o.desk.Object, o.workers.Schedule} {
+		fleetmodel.SetCondition(object, v1alpha1.TaintOwnershipConflictCondition, true, "")
+		stall(object, v1alpha1.TaintOwnershipConflictReason)
+	}
+	o.g.Expect(problemsIn(o.scrape())).To(ConsistOf(
+		"ReclaimNotArmed ScheduledMachine dev/desk", "TaintConflict ScheduledMachine dev/desk", "TaintConflict ScheduledPool dev/workers", "NodeHeld Machine dev/host"))
+}
+
+func TestCollectorReportsASharedScheduleInsteadOfItsUsers(t *testing.T) {
+	o, hours := newOffice(t), &v1alpha1.SharedSchedule{ObjectMeta: fleetmodel.Named("hours"), Spec: fleetmodel.OfficeHours()}
+	hours.Status.ObservedGeneration, hours.Status.Users = 1, new(int32(2))
+	fleetmodel.SetCondition(hours, v1alpha1.ExceptionsCurrentCondition, false, v1alpha1.ExceptionsExpiredReason)
+	o.Apply(hours)
+	o.g.Expect(problemsIn(o.scrape())).To(ConsistOf("HolidaysRunningOut SharedSchedule /hours"))
+
+	hours.Spec.Timezone = "Nowhere"
+	stall(hours, v1alpha1.InvalidSpecReason)
+	o.setSchedules(v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: "hours"}})
+	o.g.Expect(o.Reconcile()).To(Succeed())
+	o.g.Expect(problemsIn(o.scrape())).To(ConsistOf("Stalled SharedSchedule /hours"))
+}
+
+func TestCollectorReportsAPausedGateOnlyIfANodeWaits(t *testing.T) {
+	o, gate := newOffice(t), &v1alpha1.NodeGate{ObjectMeta: fleetmodel.Named("cni")}
+	gate.Status.Problems = []v1alpha1.NodeGateProblem{{Cluster: "dev", Reason: v1alpha1.GatePausedReason}}
+	o.pause(gate)
+	o.g.Expect(problemsIn(o.scrape())).To(BeEmpty())
+	gate.Status.Problems = append(gate.Status.Problems, v1alpha1.NodeGateProblem{Cluster: "dev", Node: "a", Reason: v1alpha1.GateNodeGatedReason})
+	o.g.Expect(problemsIn(o.scrape())).To(ConsistOf("PausedTooLong NodeGate dev/cni"))
+}
+
+func TestCollectorIgnoresAetherInAClusterWithoutNodes(t *testing.T) {
+	o, installation := newOffice(t), &v1alpha1.AetherInstallation{ObjectMeta: fleetmodel.Named("dev")}
+	installation.Status.ObservedGeneration, installation.Status.Agents.Desired = 1, new(int32)
+	fleetmodel.SetCondition(installation, v1alpha1.ReadyCondition, false, v1alpha1.StartingReason)
+	o.Apply(installation)
+	o.g.Expect(problemsIn(o.scrape())).To(BeEmpty())
+	*installation.Status.Agents.Desired = 1
+	o.g.Expect(problemsIn(o.scrape())).To(ConsistOf("InstallationStuck AetherInstallation dev/dev"))
+}

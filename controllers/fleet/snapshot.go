@@ -1,0 +1,177 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package fleet
+
+import (
+	"context"
+	"fmt"
+	"hash/maphash"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/annotations"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/feature"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+)
+
+// cacheSyncTimeout limits how long a sample waits for the cache to sync.
+const cacheSyncTimeout = 5 * time.Second
+
+var filteredObjects = prometheus.NewDesc("caap5spot_watch_filter_objects",
+	"Number of ScheduledMachines, ScheduledPools, SharedSchedules, NodeGates and AetherAddons that --watch-filter has included or excluded.", []string{"state"}, nil)
+
+// snapshot holds the objects of one sample. They are shared with the cache and must not be modified. The slices hold
+// only objects that match the watch filter. The maps resolve references, so they hold all objects.
+type snapshot struct {
+	now               time.Time
+	scheduledMachines []v1alpha1.ScheduledMachine
+	scheduledPools    []v1alpha1.ScheduledPool
+	sharedSchedules   []v1alpha1.SharedSchedule
+	gates             []v1alpha1.NodeGate
+	addons            []v1alpha1.AetherAddon
+	installations     []v1alpha1.AetherInstallation
+	machines          []clusterv1.Machine
+	pools             []pool.Pool
+
+	clusters            map[client.ObjectKey]cluster
+	sharedByName        map[client.ObjectKey]*v1alpha1.SharedSchedule
+	scheduledPoolByName map[client.ObjectKey]*v1alpha1.ScheduledPool
+	machineByOwner      map[types.UID]*clusterv1.Machine
+
+	filter string
+	// total counts the objects of the kinds that users create, before the filter.
+	total int
+	// revision changes with the objects that a schedule can depend on.
+	revision uint64
+	// incomplete is true if Machines or Clusters are unavailable, so that machine time cannot be measured.
+	incomplete bool
+}
+
+// read lists each kind once. An unavailable kind has no objects, which caap5spot_api_state reports.
+func (c *Collector) read(ctx context.Context) (*snapshot, error) {
+	ctx, cancel := context.WithTimeout(ctx, cacheSyncTimeout)
+	defer cancel()
+	var (
+		scheduled    v1alpha1.ScheduledMachineList
+		schedules    v1alpha1.ScheduledPoolList
+		shared       v1alpha1.SharedScheduleList
+		overrides    v1alpha1.ScheduleOverrideList
+		gates        v1alpha1.NodeGateList
+		addons       v1alpha1.AetherAddonList
+		installed    v1alpha1.AetherInstallationList
+		clusterList  clusterv1.ClusterList
+		machines     clusterv1.MachineList
+		deployments  clusterv1.MachineDeploymentList
+		machinePools clusterv1.MachinePoolList
+	)
+	lists := []client.ObjectList{&scheduled, &schedules, &shared, &overrides, &addons, &installed, &clusterList, &machines, &deployments, &machinePools}
+	if feature.Gates.Enabled(feature.NodeGates) {
+		lists = append(lists, &gates)
+	}
+	s := &snapshot{filter: c.WatchFilterValue}
+	for _, list := range lists {
+		err := availability.Reader(c.Reader).List(ctx, list, client.UnsafeDisableDeepCopy)
+		if availability.Ignore(err) != nil && !meta.IsNoMatchError(err) {
+			return nil, fmt.Errorf("reading a %T from the cache: %w", list, err)
+		}
+		s.incomplete = s.incomplete || err != nil && (list == &machines || list == &clusterList)
+	}
+	s.now = c.now()
+	s.total = len(scheduled.Items) + len(schedules.Items) + len(shared.Items) + len(gates.Items) + len(addons.Items)
+	s.revision = revisionOf(schedules.Items) + revisionOf(shared.Items) + revisionOf(overrides.Items) + revisionOf(clusterList.Items)
+	s.clusters, s.machineByOwner = c.probe(ctx, clusterList.Items, s.now), byOwner(machines.Items)
+	s.sharedByName, s.scheduledPoolByName = byName(shared.Items), byName(schedules.Items)
+	s.scheduledMachines, s.scheduledPools, s.sharedSchedules = watched(scheduled.Items, s.filter), watched(schedules.Items, s.filter), watched(shared.Items, s.filter)
+	s.gates, s.addons, s.installations = watched(gates.Items, s.filter), watched(addons.Items, s.filter), watched(installed.Items, s.filter)
+	s.machines = watched(machines.Items, s.filter)
+	s.pools = append(asPools(watched(deployments.Items, s.filter)), asPools(watched(machinePools.Items, s.filter))...)
+	return s, nil
+}
+
+func (s *snapshot) filterMetrics() []prometheus.Metric {
+	included := len(s.scheduledMachines) + len(s.scheduledPools) + len(s.sharedSchedules) + len(s.gates) + len(s.addons)
+	return []prometheus.Metric{gauge(filteredObjects, float64(included), "included"), gauge(filteredObjects, float64(s.total-included), "excluded")}
+}
+
+// pointerTo is the pointer type of a list item.
+type pointerTo[T any] interface {
+	*T
+	client.Object
+}
+
+func watched[T any, P pointerTo[T]](all []T, filter string) (matching []T) {
+	if filter == "" {
+		return all
+	}
+	for i := range all {
+		if index.Ours(P(&all[i]), filter) {
+			matching = append(matching, all[i])
+		}
+	}
+	return matching
+}
+
+func byName[T any, P pointerTo[T]](all []T) map[client.ObjectKey]*T {
+	found := make(map[client.ObjectKey]*T, len(all))
+	for i := range all {
+		found[client.ObjectKeyFromObject(P(&all[i]))] = &all[i]
+	}
+	return found
+}
+
+func byOwner(all []clusterv1.Machine) map[types.UID]*clusterv1.Machine {
+	found := map[types.UID]*clusterv1.Machine{}
+	for i := range all {
+		if owner := metav1.GetControllerOfNoCopy(&all[i]); owner != nil && owner.Kind == machineKind {
+			found[owner.UID] = &all[i]
+		}
+	}
+	return found
+}
+
+func asPools[T any, P pointerTo[T]](all []T) []pool.Pool {
+	pools := make([]pool.Pool, len(all))
+	for i := range all {
+		pools[i] = pool.Of(P(&all[i]))
+	}
+	return pools
+}
+
+var revisionSeed = maphash.MakeSeed()
+
+// revisionOf returns a hash that ignores the order and the status of the objects.
+func revisionOf[T any, P pointerTo[T]](all []T) (sum uint64) {
+	type version struct {
+		uid        types.UID
+		generation int64
+		paused     bool
+	}
+	for i := range all {
+		o := P(&all[i])
+		sum += maphash.Comparable(revisionSeed, version{o.GetUID(), o.GetGeneration(), annotations.HasPaused(o)})
+	}
+	return sum
+}

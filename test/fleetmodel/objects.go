@@ -1,0 +1,163 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package fleetmodel
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/annotations"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+// OfficeHours returns the schedule of all objects: 08:00 to 18:00 on weekdays. They start 15 minutes early and have
+// a grace period of 10 minutes, so a host exists from 07:45 to 18:15.
+func OfficeHours() v1alpha1.Schedule {
+	return v1alpha1.Schedule{Windows: []v1alpha1.Window{{Days: []string{"mon-fri"}, Start: "08:00", End: "18:00"}}}
+}
+
+// Named returns the metadata of an object in the namespace "team".
+func Named(name string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: "team", Name: name} }
+
+// AddCluster adds a reachable Cluster.
+func (m *Model) AddCluster(name string) *clusterv1.Cluster {
+	cluster := &clusterv1.Cluster{ObjectMeta: Named(name)}
+	m.Apply(cluster)
+	return cluster
+}
+
+// Machine is a ScheduledMachine with its host.
+type Machine struct {
+	Hosts
+	Object *v1alpha1.ScheduledMachine
+}
+
+// AddMachine adds a ScheduledMachine.
+func (m *Model) AddMachine(cluster *clusterv1.Cluster, name string) *Machine {
+	embedded := func(group, kind string) *v1alpha1.EmbeddedObject {
+		return &v1alpha1.EmbeddedObject{APIVersion: group + ".cluster.x-k8s.io/v1beta2", Kind: kind, Spec: runtime.RawExtension{Raw: []byte("{}")}}
+	}
+	sm := &v1alpha1.ScheduledMachine{ObjectMeta: Named(name), Spec: v1alpha1.ScheduledMachineSpec{
+		ClusterName: cluster.Name, Schedule: OfficeHours(), StartEarly: "15m", GracefulShutdownTimeout: "10m", NodeDrainTimeout: "10m",
+		BootstrapSpec: embedded("bootstrap", "HostConfig"), InfrastructureSpec: embedded("infrastructure", "HostMachine"),
+	}}
+	m.Apply(sm)
+	machine := &Machine{Hosts{cluster: cluster, template: Named("")}, sm}
+	machine.template.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(sm, v1alpha1.GroupVersion.WithKind("ScheduledMachine"))}
+	m.reconcilers = append(m.reconcilers, func() error { return m.reconcileMachine(sm, &machine.Hosts) })
+	return machine
+}
+
+func (m *Model) reconcileMachine(sm *v1alpha1.ScheduledMachine, h *Hosts) error {
+	objects, err := inputs.Read(m.ctx, m.cache, sm)
+	if err != nil || h.Frozen || annotations.IsPaused(h.cluster, sm) {
+		return err
+	}
+	plan, _ := objects.Plan()
+	now, st := m.Clock.Now(), &sm.Status
+	state, replicas, failure := plan.At(now), int32(len(h.Running)), ""
+	var seen outcome.Observation
+	switch {
+	case state.Wants == schedule.On:
+		if replicas, seen.WantedNodes, st.LastScheduledTime = 1, 1, new(metav1.NewTime(state.Since)); h.CreateFails {
+			failure = v1alpha1.TemplateNotFoundReason
+		}
+	case status.NeedsUserAction(state.Reason):
+		failure = state.Reason
+	case state.Wants.Leaving() && now.Sub(state.Since) >= shutdown.ForMachine(sm.Spec).GracePeriod:
+		replicas = 0
+	}
+	seen.ReadyNodes = m.scale(h, replicas)
+	seen.UnwantedHosts = int32(len(h.Draining))
+	st.Outcome, st.ObservedGeneration, st.Phase = outcome.Measure(st.Outcome, seen, now), sm.Generation, ""
+	if failure != "" {
+		st.Phase = v1alpha1.PhaseError
+	}
+	activation, cleanup := plan.Edges(now)
+	st.NextActivation, st.NextCleanup = new(metav1.NewTime(activation)), new(metav1.NewTime(cleanup))
+	SetCondition(sm, v1alpha1.ScheduleActiveCondition, state.Wants == schedule.On, state.Reason)
+	setReady(sm, failure, st.Outcome)
+	return nil
+}
+
+// Pool is a MachineDeployment with its hosts and a ScheduledPool of the same name.
+type Pool struct {
+	Hosts
+	Deployment *clusterv1.MachineDeployment
+	Schedule   *v1alpha1.ScheduledPool
+	// Surge is the number of additional Machines of a rollout.
+	Surge int32
+}
+
+// AddPool adds a pool that is empty outside its windows.
+func (m *Model) AddPool(cluster *clusterv1.Cluster, name string, inside int32) *Pool {
+	p := &Pool{
+		Hosts:      Hosts{cluster: cluster, template: Named("")},
+		Deployment: &clusterv1.MachineDeployment{ObjectMeta: Named(name), Spec: clusterv1.MachineDeploymentSpec{ClusterName: cluster.Name, Replicas: new(int32)}},
+		Schedule: &v1alpha1.ScheduledPool{ObjectMeta: Named(name), Spec: v1alpha1.ScheduledPoolSpec{
+			ClusterName: cluster.Name, MachineDeployment: name, Schedule: OfficeHours(), StartEarly: "15m", GracefulShutdownTimeout: "10m",
+			Inside: &v1alpha1.PoolSize{Replicas: &inside}, Outside: v1alpha1.PoolSize{Replicas: new(int32)},
+		}},
+	}
+	p.template.Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: name}
+	m.Apply(p.Deployment)
+	m.Apply(p.Schedule)
+	m.reconcilers = append(m.reconcilers, func() error { return m.reconcilePool(p) })
+	return p
+}
+
+// ScaleByHand sets the replicas of a pool.
+func (m *Model) ScaleByHand(p *Pool, replicas int32) {
+	p.Deployment.Spec.Replicas = &replicas
+	m.Apply(p.Deployment)
+}
+
+func (m *Model) reconcilePool(p *Pool) error {
+	md, sp, now := p.Deployment, p.Schedule, m.Clock.Now()
+	if !p.cluster.DeletionTimestamp.IsZero() {
+		m.scale(&p.Hosts, 0)
+		m.Delete(md)
+		sp.Status.Outcome, sp.Status.Conditions, sp.Status.LastMatchedCluster = nil, nil, p.cluster.Name
+		SetCondition(sp, v1alpha1.ReadyCondition, false, v1alpha1.ClusterNotFoundReason)
+		return nil
+	}
+	sources, err := (&pool.Evaluator{Reader: pool.Indexed(m.cache), Now: now}).Sources(m.ctx, pool.Of(md))
+	if err != nil || p.Frozen {
+		return err
+	}
+	d := pool.Decide(pool.Of(md).Input(pool.WithVariable(sources, p.cluster, pool.Of(md), now), now))
+	if !annotations.IsPaused(p.cluster, md) && !pool.Of(md).Has(d.State) {
+		md.Spec.Replicas, md.Annotations = &d.Replicas, d.Annotations()
+		m.write(md)
+	}
+	SetCondition(md, clusterv1.RollingOutCondition, p.Surge > 0, "")
+	ready, failure := m.scale(&p.Hosts, *md.Spec.Replicas+p.Surge), ""
+	if d.Obstacle != nil {
+		failure = d.Obstacle.Reason
+	}
+	md.Status.ReadyReplicas, sp.Status.ObservedGeneration = &ready, sp.Generation
+	sp.Status.Outcome = outcome.Measure(sp.Status.Outcome, outcome.Observation{WantedNodes: d.WantedNodes(), ReadyNodes: ready, UnwantedHosts: int32(len(p.Draining))}, now)
+	setReady(sp, failure, sp.Status.Outcome)
+	return nil
+}
