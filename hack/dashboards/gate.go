@@ -22,7 +22,7 @@ import (
 
 // nodeGateDashboard shows how many Nodes have Aether's startup taint, for how long, and why.
 func nodeGateDashboard() *dashboard.DashboardBuilder {
-	return newDashboard("5spot-node-gate", "5-Spot / Node gate", "Nodes that Aether gates with a startup taint until their agent can set up Pod networking.", "aether_guard_gated_nodes").
+	return newDashboard("5spot-node-gate", "5-Spot / Node gate", "Nodes that Aether gates with a startup taint until their agent can set up Pod networking.", "Cluster", "aether_guard_gated_nodes").
 		WithRow(dashboard.NewRowBuilder("Current state")).
 		WithPanel(statPanel("Gated Nodes", "Number of Nodes with the taint aether.io/agent-not-ready.",
 			`sum(`+deduplicated(`aether_guard_gated_nodes{cluster=~"$cluster"}`)+`)`, "").Thresholds(threshold(1, "orange"))).

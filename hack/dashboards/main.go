@@ -35,7 +35,7 @@ func main() {
 }
 
 func run(dir string) error {
-	for name, builder := range map[string]*dashboard.DashboardBuilder{"fleet": withNodeGatePanels(fleetDashboard()), "node-gate": nodeGateDashboard()} {
+	for name, builder := range map[string]*dashboard.DashboardBuilder{"fleet": fleetDashboard(), "node-gate": nodeGateDashboard()} {
 		built, err := builder.Build()
 		if err != nil {
 			return fmt.Errorf("building the dashboard %s: %w", name, err)

@@ -25,11 +25,11 @@ import (
 func withNodeGatePanels(fleet *dashboard.DashboardBuilder) *dashboard.DashboardBuilder {
 	return fleet.WithRow(dashboard.NewRowBuilder("NodeGates")).
 		WithPanel(timeSeriesPanel("Nodes waiting for a NodeGate", "Number of Nodes on which a gate's DaemonSets are not ready, by gate and state.",
-			`sum by (nodegate, state) (`+deduplicated(`caap5spot_nodegate_nodes{cluster=~"$cluster", state!="ready"}`, "nodegate", "cluster_name", "state")+`)`,
+			`sum by (nodegate, state) (`+deduplicated(`caap5spot_nodegate_nodes{cluster=~"$cluster", nodegate=~"$namespace/.*", cluster_name=~"$workload", state!="ready"}`, "nodegate", "cluster_name", "state")+`)`,
 			"{{nodegate}} {{state}}").Span(third)).
 		WithPanel(timeSeriesPanel("Oldest NodeGate taint", "Age of the oldest taint of each gate.",
-			`max by (nodegate) (caap5spot_nodegate_longest_gated_seconds{cluster=~"$cluster"})`, "{{nodegate}}").Unit("s").Span(third)).
-		WithPanel(timeSeriesPanel("NodeGate taints added", "Taints added in the last hour, by gate and reason.",
-			`sum by (nodegate, reason) (`+deduplicated(`increase(caap5spot_nodegate_taints_added_total{cluster=~"$cluster"}[1h])`, "pod", "nodegate", "reason")+`)`,
+			`max by (nodegate) (caap5spot_nodegate_longest_gated_seconds{cluster=~"$cluster", nodegate=~"$namespace/.*", cluster_name=~"$workload"})`, "{{nodegate}}").Unit("s").Span(third)).
+		WithPanel(timeSeriesPanel("NodeGate taints added", "Taints added in the last hour, by gate and reason, in all Clusters of the gate.",
+			`sum by (nodegate, reason) (`+deduplicated(`increase(caap5spot_nodegate_taints_added_total{cluster=~"$cluster", nodegate=~"$namespace/.*"}[1h])`, "pod", "nodegate", "reason")+`)`,
 			"{{nodegate}} {{reason}}").Span(third))
 }

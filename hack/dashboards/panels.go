@@ -45,20 +45,25 @@ const (
 var datasource = common.DataSourceRef{Type: cog.ToPtr("prometheus"), Uid: cog.ToPtr("$datasource")}
 
 // newDashboard returns a dashboard without panels. Its cluster variable lists the values of the metric's
-// cluster label. The default, All, also matches series without that label.
-func newDashboard(uid, title, description, metric string) *dashboard.DashboardBuilder {
+// cluster label.
+func newDashboard(uid, title, description, clusterTitle, metric string) *dashboard.DashboardBuilder {
 	return dashboard.NewDashboardBuilder(title).Uid(uid).Description(description).
 		Tags([]string{"5spot", "cluster-api"}).Timezone("browser").Time("now-6h", "now").Refresh("1m").
 		WithVariable(dashboard.NewDatasourceVariableBuilder("datasource").Label("Prometheus").Type("prometheus")).
-		WithVariable(dashboard.NewQueryVariableBuilder("cluster").Label("Cluster").Datasource(datasource).
-			Query(dashboard.StringOrMap{String: cog.ToPtr(fmt.Sprintf("label_values(%s, cluster)", metric))}).
-			Refresh(dashboard.VariableRefreshOnDashboardLoad).Sort(dashboard.VariableSortAlphabeticalAsc).
-			Multi(true).IncludeAll(true).AllValue(".*").
-			Current(dashboard.VariableOption{
-				Selected: cog.ToPtr(true),
-				Text:     dashboard.StringOrArrayOfString{String: cog.ToPtr("All")},
-				Value:    dashboard.StringOrArrayOfString{String: cog.ToPtr("$__all")},
-			}))
+		WithVariable(filterVariable("cluster", clusterTitle, metric, "cluster"))
+}
+
+// filterVariable lists the values of a label. The default, All, also matches series without that label.
+func filterVariable(name, title, metric, label string) *dashboard.QueryVariableBuilder {
+	return dashboard.NewQueryVariableBuilder(name).Label(title).Datasource(datasource).
+		Query(dashboard.StringOrMap{String: cog.ToPtr(fmt.Sprintf("label_values(%s, %s)", metric, label))}).
+		Refresh(dashboard.VariableRefreshOnDashboardLoad).Sort(dashboard.VariableSortAlphabeticalAsc).
+		Multi(true).IncludeAll(true).AllValue(".*").
+		Current(dashboard.VariableOption{
+			Selected: cog.ToPtr(true),
+			Text:     dashboard.StringOrArrayOfString{String: cog.ToPtr("All")},
+			Value:    dashboard.StringOrArrayOfString{String: cog.ToPtr("$__all")},
+		})
 }
 
 func query(expr, legend string) *prometheus.DataqueryBuilder {
@@ -109,7 +114,7 @@ func tablePanel(title, description, expr, value string, labels ...string) *table
 	for i, label := range labels {
 		include[label], order[label] = true, i
 	}
-	rename := map[string]string{}
+	rename := map[string]string{"object_namespace": "namespace", "cluster_name": "Cluster", "customresource_kind": "kind", "cluster": "management cluster"}
 	if value != "" {
 		include["Value"], order["Value"], rename["Value"] = true, len(labels), value
 	}

@@ -22,7 +22,7 @@ import (
 
 // withPoolPanels adds a row about ScheduledPools and their pools to the fleet dashboard.
 func withPoolPanels(fleet *dashboard.DashboardBuilder) *dashboard.DashboardBuilder {
-	return fleet.WithRow(dashboard.NewRowBuilder("Pools")).
+	return fleet.WithRow(dashboard.NewRowBuilder("Pools" + unfiltered)).
 		WithPanel(timeSeriesPanel("ScheduledPools", "Number of ScheduledPools by state. NotApplied means that the schedule is not being applied to the pools.",
 			`sum by (state) (`+deduplicated(`caap5spot_scheduledpools{cluster=~"$cluster"}`, "state")+`)`, "{{state}}")).
 		WithPanel(timeSeriesPanel("Replicas in scheduled pools", "Desired and ready replicas of all MachineDeployments and MachinePools that have a schedule.",

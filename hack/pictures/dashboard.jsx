@@ -16,7 +16,7 @@ const theme = createTheme({ colors: { mode: 'light' } });
 const replaceVariables = (text) => text; // Whoever calls draw has done so.
 
 // The server registers these, and has more of them.
-standardFieldConfigEditorRegistry.setInit(() => ['unit', 'min', 'thresholds', 'color', 'custom'].map((id) => (
+standardFieldConfigEditorRegistry.setInit(() => ['unit', 'decimals', 'min', 'thresholds', 'color', 'custom'].map((id) => (
   { id, path: id, name: id, process: (value) => value, shouldApply: () => true })));
 standardTransformersRegistry.setInit(() => [
   { id: 'organize', name: 'organize', transformation: () => Promise.resolve(standardTransformers.organizeFieldsTransformer) }]);
@@ -76,6 +76,12 @@ const place = ({ x, y, w, h }, column) => ({ left: x * column, top: y * row, wid
 // hides tells whether there is more in an element than it shows.
 const hides = (element) => getComputedStyle(element).overflow !== 'visible'
   && (element.scrollWidth > element.clientWidth || element.scrollHeight > element.clientHeight);
+
+// crop omits the row with the given title, and everything below it.
+window.crop = (dashboard, title) => {
+  const end = dashboard.panels.findIndex((panel) => panel.title === title);
+  return end < 0 ? dashboard : { ...dashboard, panels: dashboard.panels.slice(0, end) };
+};
 
 // draw resolves to the titles of the panels that have no data, or do not show all of it.
 window.draw = async (dashboard, prometheus, range, note) => {

@@ -31,135 +31,292 @@ groups:
       description: >-
         {{ $value | humanize }} schedule transitions were late in the last 15 minutes. Either no manager was
         running, or the first attempts to create or delete the Machine failed. Check the manager's log.
-      runbook_url: &runbook https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/monitoring.md#alerts
+      runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md#a-transition-is-late
+
+  # While no leader is scraped, the last known problems stay, so that a restart neither resolves nor delays an alert.
+  - record: caap5spot:object_problem:max
+    expr: |
+      max by (cluster, kind, object_namespace, name, cluster_name, problem, reason) (
+        caap5spot_object_problem
+        or last_over_time(caap5spot_object_problem[5m]) unless on (cluster) caap5spot_observed_seconds_total
+      )
+
+  - alert: FiveSpotClusterUnreachable
+    expr: max without (problem, reason) (caap5spot:object_problem:max{problem="ClusterUnreachable"})
+    for: 10m
+    labels:
+      severity: warning
+    annotations:
+      summary: "{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is unreachable."
+      description: >-
+        Taints and Aether are not reconciled, and Machines can start and stop late. Alerts about the Nodes of this
+        Cluster are suppressed. Check its API server and its kubeconfig Secret.
+      runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md#a-cluster-is-unreachable
+
+  # The symptoms of an outage stay suppressed for 5 minutes after its alert, so that the Nodes can recover.
+  - record: caap5spot:unreachable_clusters:alerting
+    expr: |
+      max by (cluster, object_namespace, cluster_name) (
+        last_over_time(ALERTS{alertname="FiveSpotClusterUnreachable", alertstate="firing"}[5m])
+      )
 
   - alert: FiveSpotEdgeMissed
-    expr: time() - min by (cluster, edge) (caap5spot_next_edge_timestamp_seconds) > 300
+    expr: |
+      max without (problem, reason) (
+        label_join(caap5spot:object_problem:max{problem="EdgeMissed"}, "edge", "", "reason")
+      )
+    for: 5m
     labels:
       severity: critical
     annotations:
-      summary: A schedule transition ({{ $labels.edge }}) is overdue by {{ $value | humanizeDuration }}.
+      summary: "{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} has missed a schedule transition ({{ $labels.edge }})."
       description: >-
-        The manager is the leader but has not processed the transition. Check its log and the
-        workqueue_depth metric to find what is blocking it.
-      runbook_url: *runbook
+        The manager is the leader but has not processed the transition. Check its log and the workqueue_depth metric to
+        find what is blocking it.
+      runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md#a-transition-is-late
+
+  - alert: FiveSpotNotReconciled
+    expr: max without (problem, reason) (caap5spot:object_problem:max{problem="NotReconciled"})
+    for: 10m
+    labels:
+      severity: warning
+    annotations:
+      summary: "The status of {{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} does not reflect its spec."
+      description: >-
+        The manager has not processed the last change, or cannot write the status. Check its log.
+      runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md#an-object-has-no-status
 
   - alert: FiveSpotMachineMissing
-    expr: max by (cluster) (caap5spot_scheduledmachines{phase="Error"}) > 0
+    expr: max without (problem, reason) (caap5spot:object_problem:max{problem="MachineMissing"})
     for: 5m
     labels:
       severity: warning
     annotations:
-      summary: "{{ $value }} ScheduledMachines are in phase Error and need user action."
+      summary: "{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is in phase Error and needs user action."
       description: >-
-        Machines cannot be created or deleted. Run `kubectl get scheduledmachines -A` to find the
-        ScheduledMachines in phase Error, and `kubectl 5spot explain NAME` to see the cause.
-      runbook_url: *runbook
+        Its Machine cannot be created or deleted.
+        Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
+      runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md#no-machine-is-created
 
-  # The next three alerts need no `for`, because the manager exports the metric only after a deadline.
-  # last_over_time keeps them firing while the manager restarts.
+  # The next two rules need no `for`, because the manager reports these problems only after a deadline.
   - alert: FiveSpotNodeMissing
-    expr: max by (cluster, kind, object_namespace, name) (last_over_time(caap5spot_overdue_seconds{reason="NodeMissing"}[2m]))
+    expr: |
+      max without (problem, reason) (caap5spot:object_problem:max{problem="NodeMissing", kind!="MachineDeployment"})
+      unless on (cluster, object_namespace, cluster_name) caap5spot:unreachable_clusters:alerting
     labels:
       severity: warning
     annotations:
-      summary: "{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} has been missing a Ready, schedulable Node for {{ $value | humanizeDuration }}."
+      summary: "{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is missing a Ready, schedulable Node."
       description: >-
         A host was not created, did not join the cluster or was lost, or its Node accepts no Pods.
         Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
       runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md#a-node-is-missing
 
   - alert: FiveSpotHostNotDeleted
-    expr: max by (cluster, kind, object_namespace, name) (last_over_time(caap5spot_overdue_seconds{reason="HostNotDeleted"}[2m]))
+    expr: |
+      max without (problem, reason) (caap5spot:object_problem:max{problem="HostNotDeleted"})
+      unless on (cluster, object_namespace, cluster_name) caap5spot:unreachable_clusters:alerting
     labels:
       severity: warning
     annotations:
-      summary: "{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} has been unable to delete a host for {{ $value | humanizeDuration }}."
+      summary: "{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} cannot delete a host."
       description: >-
         The host may still incur costs, and can keep the next window from getting a Node.
         Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
       runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md#a-host-is-past-its-deletion-deadline
 
-  - alert: FiveSpotPausedTooLong
-    expr: max by (cluster, kind, object_namespace, name) (last_over_time(caap5spot_overdue_seconds{reason="Paused"}[2m]))
+  # A pool that only the ClusterClass variable schedules has no status with a deadline.
+  - alert: FiveSpotNodeMissing
+    expr: |
+      max without (problem, reason) (caap5spot:object_problem:max{problem="NodeMissing", kind="MachineDeployment"})
+      unless on (cluster, object_namespace, cluster_name) caap5spot:unreachable_clusters:alerting
+    for: 20m
     labels:
       severity: warning
     annotations:
-      summary: "{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is paused, which has delayed a start or a stop for {{ $value | humanizeDuration }}."
+      summary: "{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is missing a Ready, schedulable Node."
       description: >-
-        Neither the schedule nor killSwitch takes effect while the object or its Cluster is paused.
+        A host was not created, did not join the cluster or was lost, or its Node accepts no Pods.
         Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
+      runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md#a-node-is-missing
+
+  - alert: FiveSpotPoolLeftOn
+    expr: max without (problem, reason) (caap5spot:object_problem:max{problem="PoolLeftOn"})
+    for: 1h
+    labels:
+      severity: warning
+    annotations:
+      summary: "{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} has been above its scheduled size for an hour."
+      description: >-
+        A user or another controller scaled the pool up. The additional hosts run until the next schedule transition.
+        Scale the pool down if they are no longer needed.
+      runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md#a-pool-was-left-on
+
+  - alert: FiveSpotPausedTooLong
+    expr: |
+      max without (problem, reason) (caap5spot:object_problem:max{problem="PausedTooLong"})
+      unless on (cluster, object_namespace, cluster_name) caap5spot:unreachable_clusters:alerting
+    for: 20m
+    labels:
+      severity: warning
+    annotations:
+      summary: "{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is paused, which delays a start or a stop."
+      description: >-
+        Neither the schedule nor killSwitch takes effect during a pause.
       runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md#a-pause-delays-the-schedule
 
   - alert: FiveSpotPoolScheduleNotApplied
-    expr: max by (cluster) (caap5spot_scheduledpools{state="NotApplied"}) > 0
+    expr: max without (problem, reason) (caap5spot:object_problem:max{problem="PoolScheduleNotApplied"})
     for: 10m
     labels:
       severity: warning
     annotations:
-      summary: "{{ $value }} ScheduledPools are not scaling their pools."
+      summary: "The schedule of {{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is not being applied."
       description: >-
-        The pools keep their current size at schedule transitions. Run `kubectl get scheduledpools -A -o wide` to
-        find the ScheduledPools that are not Ready, and the cause.
+        The pools keep their current size at schedule transitions.
+        Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
       runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/api/scheduledpool.md#troubleshooting
 
-  - alert: FiveSpotTaintConflict
-    expr: max by (cluster) (caap5spot_longest_taint_conflict_seconds) > 900
+  - alert: FiveSpotScheduleMissing
+    expr: max without (problem, reason) (caap5spot:object_problem:max{problem="ScheduleMissing"})
+    for: 5m
     labels:
       severity: warning
     annotations:
-      summary: A taint conflict has been unresolved for {{ $value | humanizeDuration }}.
+      summary: "{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is in use but does not exist."
       description: >-
-        Another user or controller set a Node's taint to a different value than the ScheduledMachine declares.
-        The manager does not overwrite it. The TaintOwnershipConflict condition shows the taint and both values.
-      runbook_url: *runbook
-
-  - alert: FiveSpotNodeHeld
-    expr: max by (cluster) (caap5spot_longest_node_hold_seconds) > 600
-    labels:
-      severity: warning
-    annotations:
-      summary: A new Node has been waiting for its declared taints for {{ $value | humanizeDuration }}.
-      description: >-
-        The Node still has the taint startup-taint.cluster-autoscaler.kubernetes.io/5spot-pending, which keeps
-        Pods off it. The NodeHeld condition of its ScheduledMachine or Machine shows the cause and the remedy.
-      runbook_url: *runbook
-
-  - alert: FiveSpotClusterUnreachable
-    expr: max by (cluster) (caap5spot_clusters{connection="down"}) > 0
-    for: 10m
-    labels:
-      severity: warning
-    annotations:
-      summary: "{{ $value }} workload clusters are unreachable."
-      description: >-
-        Taints and Aether are not reconciled in these clusters, and Machine deletions are delayed. A
-        ScheduledMachine whose previous Node could not be deleted gets no new Machine until the cluster is
-        reachable. The NodeTainted condition of their ScheduledMachines shows the cause.
-      runbook_url: *runbook
+        The objects that refer to it start no Machines. Create it, or correct their references.
+      runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/api/schedules.md#changing-or-deleting-a-sharedschedule
 
   - alert: FiveSpotHolidaysRunningOut
-    expr: max by (cluster, reason) (caap5spot_expiring_sharedschedules) > 0
+    expr: max without (problem) (caap5spot:object_problem:max{problem="HolidaysRunningOut"})
     for: 15m
     labels:
       severity: warning
     annotations:
-      summary: A holiday list needs later dates ({{ $labels.reason }}).
+      summary: "{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} needs later dates ({{ $labels.reason }})."
       description: >-
-        The exceptions of {{ $value }} SharedSchedules run out within 30 days or have run out. Later holidays are
-        treated as working days. Check the COVERS UNTIL column of `kubectl get sharedschedules -A`.
-      runbook_url: *runbook
+        Its exceptions run out within 30 days or have run out. Later holidays are treated as working days.
+      runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/api/schedules.md#when-a-holiday-list-runs-out
 
-  - alert: FiveSpotInstallationStuck
-    expr: max by (cluster) (caap5spot_aether_longest_unready_seconds) > 1800
+  - alert: FiveSpotTaintConflict
+    expr: |
+      max without (problem, reason) (caap5spot:object_problem:max{problem="TaintConflict"})
+      unless on (cluster, object_namespace, cluster_name) caap5spot:unreachable_clusters:alerting
+    for: 15m
     labels:
       severity: warning
     annotations:
-      summary: Aether has not been Ready in a workload cluster for {{ $value | humanizeDuration }}.
+      summary: "{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} has a taint conflict."
       description: >-
-        Run `kubectl get aetherinstallations -A -o wide` to find the cluster and the cause. A failed update also
-        blocks the rollout to other Clusters; check it with `kubectl get aetheraddons -A -o wide`.
-      runbook_url: *runbook
+        A taint on a Node has a different value than the declared one. The manager does not overwrite it.
+        Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
+      runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/api/node-taints.md#resolve-a-conflict
+
+  - alert: FiveSpotNodeHeld
+    expr: |
+      max without (problem, reason) (caap5spot:object_problem:max{problem="NodeHeld"})
+      unless on (cluster, object_namespace, cluster_name) caap5spot:unreachable_clusters:alerting
+    for: 10m
+    labels:
+      severity: warning
+    annotations:
+      summary: "The Node of {{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is waiting for its declared taints."
+      description: >-
+        The Node still has the taint startup-taint.cluster-autoscaler.kubernetes.io/5spot-pending, which keeps Pods off
+        it.
+        Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
+      runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md#a-node-keeps-the-pending-taint
+
+  - alert: FiveSpotReclaimNotArmed
+    expr: |
+      max without (problem, reason) (caap5spot:object_problem:max{problem="ReclaimNotArmed"})
+      unless on (cluster, object_namespace, cluster_name) caap5spot:unreachable_clusters:alerting
+    for: 10m
+    labels:
+      severity: warning
+    annotations:
+      summary: "The host of {{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} cannot be reclaimed."
+      description: >-
+        The processes in spec.killIfCommands do not stop the Machine. Usually the reclaim agent is not running on its
+        Node.
+        Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
+      runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/how-to/emergency-reclaim.md
+
+  - alert: FiveSpotNodeGated
+    expr: |
+      label_replace(
+        max by (cluster, nodegate, cluster_name) (caap5spot_nodegate_longest_gated_seconds) > 600,
+        "object_namespace", "$1", "nodegate", "(.*)/.*"
+      )
+      unless on (cluster, nodegate, cluster_name) label_join(
+        caap5spot:object_problem:max{problem="PausedTooLong", kind="NodeGate"}, "nodegate", "/", "object_namespace", "name"
+      )
+      unless on (cluster, object_namespace, cluster_name) caap5spot:object_problem:max{problem="PausedTooLong", kind="Cluster"}
+      unless on (cluster, object_namespace, cluster_name) caap5spot:unreachable_clusters:alerting
+    labels:
+      severity: warning
+    annotations:
+      summary: "NodeGate {{ $labels.nodegate }} has kept Pods off a Node of Cluster {{ $labels.cluster_name }} for {{ $value | humanizeDuration }}."
+      description: >-
+        Run `kubectl -n {{ $labels.object_namespace }} describe nodegates`. The problems in the status name the Node,
+        the Pod that it waits for, and the cause.
+      runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/api/nodegate.md#troubleshooting
+
+  - alert: FiveSpotNodeGateNotReady
+    expr: |
+      max without (problem, reason) (
+        label_join(caap5spot:object_problem:max{problem="NodeGateNotReady"}, "nodegate", "/", "object_namespace", "name")
+      )
+      unless on (cluster, object_namespace, cluster_name) caap5spot:unreachable_clusters:alerting
+    for: 15m
+    labels:
+      severity: warning
+    annotations:
+      summary: "{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is not Ready."
+      description: >-
+        Pods may be scheduled on Nodes whose DaemonSets are not ready.
+        Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
+      runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/api/nodegate.md#troubleshooting
+
+  - alert: FiveSpotInstallationStuck
+    expr: |
+      max without (problem, reason) (caap5spot:object_problem:max{problem="InstallationStuck"})
+      unless on (cluster, object_namespace, cluster_name) caap5spot:unreachable_clusters:alerting
+    for: 30m
+    labels:
+      severity: warning
+    annotations:
+      summary: "{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is not Ready."
+      description: >-
+        A failed update of Aether also blocks the rollout to other Clusters.
+        Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
+      runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/api/aetheraddon.md#status
+
+  - alert: FiveSpotStalled
+    expr: max without (problem) (caap5spot:object_problem:max{problem="Stalled"})
+    for: 5m
+    labels:
+      severity: warning
+    annotations:
+      summary: "{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} needs user action ({{ $labels.reason }})."
+      description: >-
+        The manager cannot solve the problem by retrying.
+        Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
+      runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/reference/conditions.md
+
+  - alert: FiveSpotAllObjectsFiltered
+    expr: |
+      max by (cluster) (caap5spot_watch_filter_objects{state="excluded"}) > 0
+      unless max by (cluster) (caap5spot_watch_filter_objects{state="included"}) > 0
+    for: 10m
+    labels:
+      severity: warning
+    annotations:
+      summary: "The manager's watch filter excludes all {{ $value }} objects."
+      description: >-
+        Nothing is reconciled. Correct --watch-filter, or add the label cluster.x-k8s.io/watch-filter to the objects.
+      runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md#an-object-has-no-status
 
   # 1 for each management cluster that has a leader, 0 if all replicas are on standby. A manager without
   # leader election is detected by its caap5spot_scheduledmachines metric.
@@ -186,7 +343,7 @@ groups:
       description: >-
         Machines are not being created or deleted on schedule. Run `kubectl -n caap5spot-system get pods,leases`.
         If a manager is running and holds the Lease, check that Prometheus has permission to scrape it.
-      runbook_url: *runbook
+      runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/monitoring.md#alerts
 
   # Some Cluster API installations omit MachinePools on purpose.
   - alert: FiveSpotAPIUnavailable
@@ -202,7 +359,7 @@ groups:
       summary: The manager cannot read {{ $labels.resource }} ({{ $labels.state }}).
       description: >-
         The features that need this resource are disabled. Install its CRD, or grant the manager get, list and watch on it.
-      runbook_url: *runbook
+      runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/operations/configuration.md#missing-crds-and-permissions
 
   - alert: FiveSpotPoliciesNotRetained
     expr: max by (cluster) (caap5spot_unretained_policies) > 0
@@ -214,25 +371,4 @@ groups:
       description: >-
         Permissions may not be checked during the next upgrade. Run
         `kubectl -n default get events --field-selector reason=PolicyNotRetained` for the cause.
-      runbook_url: *runbook
-
-  - alert: FiveSpotNodeGated
-    expr: max by (cluster, nodegate, cluster_name) (caap5spot_nodegate_longest_gated_seconds) > 600
-    labels:
-      severity: warning
-    annotations:
-      summary: NodeGate {{ $labels.nodegate }} has kept Pods off a Node of Cluster {{ $labels.cluster_name }} for {{ $value | humanizeDuration }}.
-      description: >-
-        Run `kubectl describe nodegates -A`. The problems in the status name the Node, the Pod that it waits for, and the cause.
-      runbook_url: *runbook
-
-  - alert: FiveSpotNodeGateNotReady
-    expr: max by (cluster, nodegate) (caap5spot_nodegate_ready) == 0
-    for: 15m
-    labels:
-      severity: warning
-    annotations:
-      summary: NodeGate {{ $labels.nodegate }} is not Ready.
-      description: >-
-        Pods may be scheduled on Nodes whose DaemonSets are not ready. Run `kubectl get nodegates -A -o wide` for the cause.
-      runbook_url: *runbook
+      runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/security.md#authorization-during-upgrades

@@ -88,3 +88,48 @@ spec:
       each: {type: Gauge, gauge: {path: [status, agents], valueFrom: [ready]}}
     - {name: status_condition, help: *condition, each: *conditions}
     - {name: status_condition_last_transition_time, help: *transition, each: *transitions}
+
+  - groupVersionKind: {group: 5spot.finos.org, version: v1alpha1, kind: ScheduledPool}
+    metricNamePrefix: caap5spot_scheduledpool
+    errorLogV: 4
+    labelsFromPath: *object
+    metrics:
+    - name: info
+      help: Always 1. The label holds the ScheduledPool's Cluster, if it names one.
+      each: {type: Info, info: {labelsFromPath: {cluster_name: [spec, clusterName]}}}
+    - name: status_next_change
+      help: Unix time of the next schedule transition.
+      each: {type: Gauge, gauge: {path: [status], valueFrom: [nextChange]}}
+    - {name: status_condition, help: *condition, each: *conditions}
+    - {name: status_condition_last_transition_time, help: *transition, each: *transitions}
+
+  - groupVersionKind: {group: 5spot.finos.org, version: v1alpha1, kind: SharedSchedule}
+    metricNamePrefix: caap5spot_sharedschedule
+    errorLogV: 4
+    labelsFromPath: *object
+    metrics:
+    - name: status_users
+      help: Number of objects that use the SharedSchedule.
+      each: {type: Gauge, gauge: {path: [status], valueFrom: [users]}}
+    - {name: status_condition, help: *condition, each: *conditions}
+    - {name: status_condition_last_transition_time, help: *transition, each: *transitions}
+
+  - groupVersionKind: {group: 5spot.finos.org, version: v1alpha1, kind: ScheduleOverride}
+    metricNamePrefix: caap5spot_scheduleoverride
+    errorLogV: 4
+    labelsFromPath: *object
+    metrics:
+    - name: info
+      help: Always 1. The label holds the state that the ScheduleOverride requests.
+      each: {type: Info, info: {labelsFromPath: {state: [spec, state]}}}
+    - name: spec_until
+      help: Unix time at which the ScheduleOverride expires.
+      each: {type: Gauge, gauge: {path: [spec], valueFrom: [until]}}
+
+  - groupVersionKind: {group: 5spot.finos.org, version: v1alpha1, kind: NodeGate}
+    metricNamePrefix: caap5spot_nodegate
+    errorLogV: 4
+    labelsFromPath: *object
+    metrics:
+    - {name: status_condition, help: *condition, each: *conditions}
+    - {name: status_condition_last_transition_time, help: *transition, each: *transitions}

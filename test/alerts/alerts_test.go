@@ -25,6 +25,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -86,5 +87,20 @@ func TestAlertsAndDashboardsUseOnlyDocumentedMetrics(t *testing.T) {
 		for _, path := range paths {
 			g.Expect(known).To(ContainElements(metricNamesIn(g, path)), path)
 		}
+	}
+}
+
+func TestEachAlertIsDocumentedAndLinksToAnExistingSection(t *testing.T) {
+	g := NewWithT(t)
+	const path = "../../templates/alerts/5spot.yaml"
+	for _, alert := range alertsIn(g, path) {
+		g.Expect(os.ReadFile("../../docs/monitoring.md")).To(ContainSubstring("| `" + alert + "` |"))
+	}
+	rules, err := os.ReadFile(path)
+	g.Expect(err).NotTo(HaveOccurred())
+	links := regexp.MustCompile(`runbook_url: \S+/blob/main/(\S+\.md)#?(\S*)`).FindAllStringSubmatch(string(rules), -1)
+	g.Expect(links).To(HaveLen(bytes.Count(rules, []byte("- alert:"))))
+	for _, link := range links {
+		g.Expect(os.ReadFile("../../"+link[1])).To(MatchRegexp(`(?im)^#+ `+strings.ReplaceAll(link[2], "-", ".")), link[0])
 	}
 }

@@ -20,6 +20,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -29,34 +30,51 @@ import (
 
 // alertCases gives, for each alert, its metric, healthy and failing values, and the labels other than cluster
 // that the alert should have.
-var alertCases = map[string]struct{ metric, healthy, failing, labels string }{
-	"FiveSpotEdgeLate":           {`caap5spot_edge_lateness_seconds_count{edge="cleanup"}`, "0x70", "0x60 1x10", `severity="warning", edge="cleanup"`},
-	"FiveSpotEdgeMissed":         {`caap5spot_next_edge_timestamp_seconds{edge="activation"}`, "86400x70", "60x70", `severity="critical", edge="activation"`},
-	"FiveSpotMachineMissing":     {`caap5spot_scheduledmachines{phase="Error"}`, "0x70", "1x70", `severity="warning"`},
-	"FiveSpotNodeMissing":        {`caap5spot_overdue_seconds{name="m",reason="NodeMissing"}`, "1200 stale", "1200x70", `severity="warning", name="m"`},
-	"FiveSpotHostNotDeleted":     {`caap5spot_overdue_seconds{name="m",reason="HostNotDeleted"}`, "1200 stale", "1200x70", `severity="warning", name="m"`},
-	"FiveSpotPausedTooLong":      {`caap5spot_overdue_seconds{name="m",reason="Paused"}`, "1200 stale", "1200x70", `severity="warning", name="m"`},
-	"FiveSpotHolidaysRunningOut": {`caap5spot_expiring_sharedschedules{reason="ExceptionsRunningOut"}`, "0x70", "1x70", `severity="warning", reason="ExceptionsRunningOut"`},
-	"FiveSpotTaintConflict":      {`caap5spot_longest_taint_conflict_seconds{}`, "0x70", "1000x70", `severity="warning"`},
-	"FiveSpotNodeHeld":           {`caap5spot_longest_node_hold_seconds{}`, "0x70", "700x70", `severity="warning"`},
-	"FiveSpotNodeGated":          {`caap5spot_nodegate_longest_gated_seconds{nodegate="g",cluster_name="w"}`, "60x70", "700x70", `severity="warning", nodegate="g", cluster_name="w"`},
-	"FiveSpotNodeGateNotReady":   {`caap5spot_nodegate_ready{nodegate="g"}`, "1x59 0x10", "0x70", `severity="warning", nodegate="g"`},
-	"FiveSpotClusterUnreachable": {`caap5spot_clusters{connection="down"}`, "0x70", "1x70", `severity="warning"`},
-	"FiveSpotInstallationStuck":  {`caap5spot_aether_longest_unready_seconds{}`, "0x70", "2000x70", `severity="warning"`},
-	"FiveSpotWithoutLeader":      {`leader_election_master_status{name="controller-leader-election-caap5spot"}`, "1x70", "0x70", `severity="critical"`},
-	"AetherNodeGated":            {`aether_guard_longest_gated_seconds{}`, "0x70", "700x70", `severity="warning"`},
-	"AetherNodesHeldOpen":        {`aether_guard_held_open_nodes{reason="MaxClosed"}`, "0x70", "3x70", `severity="critical", reason="MaxClosed"`},
-	"AetherGuardMissing":         {`aether_guard_gated_nodes{}`, "0x70", "0x10 stale", `severity="critical"`},
-	"AetherAgentUnchained":       {`aether_agent_chained{}`, "1x70", "0x70", `severity="warning", instance="node"`},
-	"AetherPluginTakenOut":       {`aether_agent_conflist_reasserts_total{}`, "0x70", "0+1x70", `severity="warning", instance="node"`},
-	"AetherTaintConflict":        {`aether_agent_taints_removed_total{}`, "1x60 3x10", "0+1x70", `severity="warning", instance="node"`},
-	"FiveSpotPoolScheduleNotApplied": {`caap5spot_scheduledpools{state="NotApplied"}`, "0x70", "1x70",
-		`severity="warning"`},
+var alertCases = map[string]alertCase{
+	"FiveSpotClusterUnreachable":     problemCase("ClusterUnreachable", 10, `severity="warning"`),
+	"FiveSpotEdgeMissed":             problemCase("EdgeMissed", 5, `severity="critical", edge="r"`),
+	"FiveSpotNotReconciled":          problemCase("NotReconciled", 10, `severity="warning"`),
+	"FiveSpotMachineMissing":         problemCase("MachineMissing", 5, `severity="warning"`),
+	"FiveSpotNodeMissing":            problemCase("NodeMissing", 0, `severity="warning"`),
+	"FiveSpotHostNotDeleted":         problemCase("HostNotDeleted", 0, `severity="warning"`),
+	"FiveSpotPoolLeftOn":             problemCase("PoolLeftOn", 60, `severity="warning"`),
+	"FiveSpotPausedTooLong":          problemCase("PausedTooLong", 20, `severity="warning"`),
+	"FiveSpotPoolScheduleNotApplied": problemCase("PoolScheduleNotApplied", 10, `severity="warning"`),
+	"FiveSpotScheduleMissing":        problemCase("ScheduleMissing", 5, `severity="warning"`),
+	"FiveSpotHolidaysRunningOut":     problemCase("HolidaysRunningOut", 15, `severity="warning", reason="r"`),
+	"FiveSpotTaintConflict":          problemCase("TaintConflict", 15, `severity="warning"`),
+	"FiveSpotNodeHeld":               problemCase("NodeHeld", 10, `severity="warning"`),
+	"FiveSpotReclaimNotArmed":        problemCase("ReclaimNotArmed", 10, `severity="warning"`),
+	"FiveSpotNodeGateNotReady":       problemCase("NodeGateNotReady", 15, `severity="warning", nodegate="team/m"`),
+	"FiveSpotInstallationStuck":      problemCase("InstallationStuck", 30, `severity="warning"`),
+	"FiveSpotStalled":                problemCase("Stalled", 5, `severity="warning", reason="r"`),
+
+	"FiveSpotAllObjectsFiltered":  {`caap5spot_watch_filter_objects{state="excluded"}`, "0x70", "3x70", `severity="warning"`},
+	"FiveSpotEdgeLate":            {`caap5spot_edge_lateness_seconds_count{edge="cleanup"}`, "0x70", "0x60 1x10", `severity="warning", edge="cleanup"`},
+	"FiveSpotNodeGated":           {`caap5spot_nodegate_longest_gated_seconds{nodegate="team/g",cluster_name="w"}`, "60x70", "700x70", `severity="warning", nodegate="team/g", object_namespace="team", cluster_name="w"`},
+	"FiveSpotWithoutLeader":       {`leader_election_master_status{name="controller-leader-election-caap5spot"}`, "1x70", "0x70", `severity="critical"`},
+	"AetherNodeGated":             {`aether_guard_longest_gated_seconds{}`, "0x70", "700x70", `severity="warning"`},
+	"AetherNodesHeldOpen":         {`aether_guard_held_open_nodes{reason="MaxClosed"}`, "0x70", "3x70", `severity="critical", reason="MaxClosed"`},
+	"AetherGuardMissing":          {`aether_guard_gated_nodes{}`, "0x70", "0x10 stale", `severity="critical"`},
+	"AetherAgentUnchained":        {`aether_agent_chained{}`, "1x70", "0x70", `severity="warning", instance="node"`},
+	"AetherPluginTakenOut":        {`aether_agent_conflist_reasserts_total{}`, "0x70", "0+1x70", `severity="warning", instance="node"`},
+	"AetherTaintConflict":         {`aether_agent_taints_removed_total{}`, "1x60 3x10", "0+1x70", `severity="warning", instance="node"`},
 	"FiveSpotPoliciesNotRetained": {`caap5spot_unretained_policies{}`, "0x70", "1x70", `severity="warning"`},
 	"FiveSpotAPIUnavailable": {`caap5spot_api_state{resource="nodegates",state="Forbidden"}`, "1 stale", "1x70",
 		`severity="warning", resource="nodegates", state="Forbidden"`},
 	"AetherPluginFailing": {`aether_agent_cni_failures_total{command="ADD",cause="Timeout"}`, "0x70", "0+1x70",
 		`severity="warning", instance="node", command="ADD", cause="Timeout"`},
+}
+
+type alertCase struct{ metric, healthy, failing, labels string }
+
+// problemCase returns a problem that has lasted exactly the given minutes at minute 65, or one minute less.
+func problemCase(problem string, minutes int, labels string) alertCase {
+	const object = `kind="k", object_namespace="team", name="m", cluster_name="w"`
+	return alertCase{
+		fmt.Sprintf(`caap5spot_object_problem{%s, problem=%q, reason="r"}`, object, problem),
+		fmt.Sprintf("_x%d 1x70", 66-minutes), fmt.Sprintf("_x%d 1x70", 65-minutes), object + ", " + labels,
+	}
 }
 
 // Each failure occurs in a cluster named after its alert, and two jobs scrape every target.
@@ -90,7 +108,7 @@ func alertsIn(g Gomega, path string) (names []string) {
 	g.Expect(yaml.Unmarshal(data, &given)).To(Succeed())
 	for _, group := range given.Groups {
 		for _, rule := range group.Rules {
-			if rule.Alert != "" {
+			if rule.Alert != "" && !slices.Contains(names, rule.Alert) {
 				names = append(names, rule.Alert)
 			}
 		}

@@ -22,24 +22,39 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/drone/envsubst/v2"
 	. "github.com/onsi/gomega"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/dashboards"
 )
 
 // expectedSamples holds each panel's expected result for the series of twoClusters, in promtool's format. The
 // key of a panel's second query ends with its letter.
 var expectedSamples = map[string][]sample{
+	"Wanted Nodes that are Ready": {{"{}", 0.75}},
+	"Hosts left on":               {{"{}", 2}},
+	"Machine-hours saved":         {{"{}", 2}},
+	"Money saved":                 {{"{}", 0.2}},
+	"Problems":                    {{`{cluster="a", name="m", problem="NodeMissing"}`, 1}, {`{cluster="b", name="m", problem="NodeMissing"}`, 1}},
+	"Machine-hours":               {{`{account="saved"}`, 2}, {`{account="wasted"}`, 2}},
+	"Unmeasured time":             {{"{}", 0.25}},
+	"Hosts":                       {{`{state="wanted"}`, 8}, {`{state="ready"}`, 6}},
+	"Savings, by Cluster":         {{`{cluster="a", cluster_name="w"}`, 1}, {`{cluster="b", cluster_name="w"}`, 1}},
+	"Machine-hours, by name": {
+		{`{cluster="a", cluster_name="w", account="saved"}`, 1}, {`{cluster="b", cluster_name="w", account="saved"}`, 1},
+		{`{cluster="a", name="m", account="wasted"}`, 1}, {`{cluster="b", name="m", account="wasted"}`, 1},
+	},
+	"Next transitions, by name": {
+		{`{cluster="a", namespace="team", name="m"}`, 7.2e6}, {`{cluster="b", namespace="team", name="m"}`, 7.2e6},
+		{`{cluster="a", namespace="team", name="p"}`, 7.2e6}, {`{cluster="b", namespace="team", name="p"}`, 7.2e6},
+	},
+
 	"ScheduledMachines":                 {{`{phase="Active"}`, 6}},
-	"Taint conflicts":                   {{"{}", 2}},
-	"Unreachable clusters":              {{"{}", 2}},
-	"Machine hours on and off":          {{`{state="on"}`, 2}},
 	"Next transition":                   {{`{edge="activation"}`, 7.2e6}},
 	"Upcoming transitions":              {{`{edge="activation", within="1h"}`, 4}},
-	"Next transitions, by name":         {{`{cluster="a", namespace="team", name="m"}`, 7.2e6}, {`{cluster="b", namespace="team", name="m"}`, 7.2e6}},
 	"ScheduledMachines over time":       {{`{phase="Active"}`, 6}},
-	"Taint conflicts, by name":          {{`{cluster="a", namespace="team", name="m"}`, 1}, {`{cluster="b", namespace="team", name="m"}`, 1}},
-	"Unreachable clusters, by name":     {{`{cluster="a", cluster_namespace="team", cluster_name="w"}`, 0}, {`{cluster="b", cluster_namespace="team", cluster_name="w"}`, 0}},
 	"Aether in workload clusters":       {{`{state="Running"}`, 8}},
 	"Reconcile errors":                  {{`{controller="scheduledmachine"}`, 2}},
 	"Transition delay":                  {{`{edge="activation"}`, 0.99}},
@@ -52,7 +67,6 @@ var expectedSamples = map[string][]sample{
 
 	"Scheduled time with a Ready Node": {{"{}", 0.75}},
 	"Paused":                           {{"{}", 2}},
-	"Overdue, by name":                 {{`{cluster="a", name="m", reason="NodeMissing"}`, 1500}, {`{cluster="b", name="m", reason="NodeMissing"}`, 1500}},
 
 	"Gated Nodes":                       {{"{}", 2}},
 	"Longest time gated":                {{"{}", 30}},
@@ -91,10 +105,20 @@ func TestDashboardsCountEachTargetOnce(t *testing.T) {
 }
 
 // panelQueries returns the queries of all dashboards, with all clusters selected.
-func panelQueries(g Gomega) []query {
+func panelQueries(g Gomega) (queries []query) {
+	for title, expr := range panelExpressions(g) {
+		g.Expect(expectedSamples).To(HaveKey(title))
+		queries = append(queries, query{dashboards.Substitute(expr, time.Hour), "65m", expectedSamples[title]})
+	}
+	g.Expect(queries).To(HaveLen(len(expectedSamples)))
+	return queries
+}
+
+// panelExpressions returns the expressions of all dashboards, with the keys of expectedSamples.
+func panelExpressions(g Gomega) map[string]string {
 	paths, err := filepath.Glob("../../templates/dashboards/*.json")
 	g.Expect(err).NotTo(HaveOccurred())
-	var queries []query
+	all := map[string]string{}
 	for _, path := range paths {
 		data, err := os.ReadFile(path)
 		g.Expect(err).NotTo(HaveOccurred())
@@ -107,15 +131,11 @@ func panelQueries(g Gomega) []query {
 		g.Expect(json.Unmarshal(data, &dashboard)).To(Succeed())
 		for _, panel := range dashboard.Panels {
 			for _, target := range panel.Targets {
-				title := strings.TrimSuffix(panel.Title+" "+target.RefID, " A")
-				g.Expect(expectedSamples).To(HaveKey(title))
-				expr := strings.NewReplacer("$cluster", ".*", "$__rate_interval", "5m", "$__range", "1h").Replace(target.Expr)
-				queries = append(queries, query{expr, "65m", expectedSamples[title]})
+				all[strings.TrimSuffix(panel.Title+" "+target.RefID, " A")] = target.Expr
 			}
 		}
 	}
-	g.Expect(queries).To(HaveLen(len(expectedSamples)))
-	return queries
+	return all
 }
 
 // Flux substitutes ${...} expressions in every manifest that it applies.

@@ -77,20 +77,22 @@ func twoClusters() fleet {
 // managers adds a leader, a standby replica and Cluster API's own manager.
 func (f *fleet) managers(cluster string) {
 	leader := podTargets(cluster, "leads", "caap5spot-manager", "capi-providers")
-	f.export(leader, "1"+always, `caap5spot_time_zone_rules_info{version="2026a"}`, `leader_election_master_status{name="controller-leader-election-caap5spot"}`,
-		`caap5spot_taint_conflicts{}`, `caap5spot_clusters{connection="down"}`)
-	f.export(leader, "0"+always, `capi_cluster_cache_connection_up{cluster_namespace="team",cluster_name="w"}`)
+	f.export(leader, "1"+always, `caap5spot_time_zone_rules_info{version="2026a"}`, `leader_election_master_status{name="controller-leader-election-caap5spot"}`)
 	f.export(leader, "2"+always, `caap5spot_upcoming_edges{edge="activation",within="1h"}`)
 	f.export(leader, "3"+always, `caap5spot_scheduledmachines{phase="Active"}`, `caap5spot_scheduledpools{state="Ready"}`, `caap5spot_pool_replicas{state="ready"}`)
 	f.export(leader, "4"+always, `caap5spot_aether_installations{state="Running"}`)
 	f.export(leader, "3"+always, `caap5spot_nodegate_nodes{nodegate="team/cni",cluster_name="w",state="gated"}`, `caap5spot_nodegate_longest_gated_seconds{nodegate="team/cni"}`)
 	f.export(leader, perSecond, `caap5spot_nodegate_taints_added_total{nodegate="team/cni",reason="Reboot"}`)
 	f.export(leader, "7200"+always, `caap5spot_next_edge_timestamp_seconds{edge="activation"}`)
-	f.export(leader, perSecond, `controller_runtime_reconcile_errors_total{controller="scheduledmachine"}`, `caap5spot_node_writes_total{reason="added"}`, `caap5spot_machine_seconds_total{state="on"}`,
+	f.export(leader, perSecond, `controller_runtime_reconcile_errors_total{controller="scheduledmachine"}`, `caap5spot_node_writes_total{reason="added"}`,
 		`caap5spot_edge_lateness_seconds_bucket{edge="activation",le="1"}`, `caap5spot_edge_lateness_seconds_bucket{edge="activation",le="+Inf"}`,
 		`caap5spot_node_taint_delay_seconds_bucket{le="1"}`, `caap5spot_node_taint_delay_seconds_bucket{le="+Inf"}`)
 	f.export(leader, "1"+always, `caap5spot_paused_objects{kind="ScheduledMachine"}`)
-	f.export(leader, "1500"+always, `caap5spot_overdue_seconds{name="m",reason="NodeMissing"}`)
+	f.export(leader, "1"+always, `caap5spot_object_problem{name="m",problem="NodeMissing"}`)
+	f.export(leader, "4"+always, `caap5spot_object_machines{name="m",state="wanted"}`)
+	f.export(leader, "3"+always, `caap5spot_object_machines{name="m",state="ready"}`)
+	f.export(leader, perSecond, `caap5spot_object_machine_seconds_total{cluster_name="w",account="saved"}`, `caap5spot_object_machine_seconds_total{name="m",account="wasted"}`)
+	f.export(leader, "0+45x70", `caap5spot_observed_seconds_total{}`)
 	f.export(leader, "0+180x70", `caap5spot_wanted_node_seconds_total{kind="ScheduledMachine",state="ready"}`)
 	f.export(leader, perSecond, `caap5spot_wanted_node_seconds_total{kind="ScheduledMachine",state="missing"}`)
 
@@ -99,14 +101,14 @@ func (f *fleet) managers(cluster string) {
 	f.export(standby, "0"+always, `leader_election_master_status{name="controller-leader-election-caap5spot"}`)
 
 	other := podTargets(cluster, "capi-controller-manager", "capi-providers")
-	f.export(other, "0"+always, `capi_cluster_cache_connection_up{cluster_namespace="team",cluster_name="other"}`)
 	f.export(other, perSecond, `controller_runtime_reconcile_errors_total{controller="machine"}`)
 }
 
 func (f *fleet) objects(cluster string) {
 	state := podTargets(cluster, "kube-state-metrics", "kube-state-metrics", "kubernetes-service-endpoints")
 	f.export(state, "7200"+always, `caap5spot_scheduledmachine_status_next_change{namespace="team",name="m"}`)
-	f.export(state, "1"+always, `caap5spot_scheduledmachine_status_condition{namespace="team",name="m",type="TaintOwnershipConflict",status="True"}`)
+	f.export(state, "7200"+always, `caap5spot_scheduledpool_status_next_change{namespace="team",name="p"}`)
+	f.export(state, "1"+always, `caap5spot_scheduledmachine_info{namespace="team",name="m"}`, `caap5spot_scheduledpool_info{namespace="team",name="p"}`)
 }
 
 // aether adds an agent and two guards. One guard is the leader, and both count gated Nodes.

@@ -65,3 +65,23 @@ func resources(g Gomega, configuration []byte) []any {
 	g.Expect(yaml.Unmarshal(configuration, &read)).To(Succeed())
 	return read.Spec.Resources
 }
+
+func TestKubeStateMetricsConfigAndItsDocumentedRBACCoverEveryKind(t *testing.T) {
+	g := NewWithT(t)
+	read := func(path string) []byte {
+		data, err := os.ReadFile(path)
+		g.Expect(err).NotTo(HaveOccurred())
+		return data
+	}
+	configured, page := resources(g, read("../../templates/metrics/kube-state-metrics.yaml")), string(read("../../docs/monitoring.md"))
+	paths, err := filepath.Glob("../../config/crd/bases/*.yaml")
+	g.Expect(paths, err).To(HaveLen(len(configured)))
+	for _, path := range paths {
+		var crd struct {
+			Spec struct{ Names struct{ Kind, Plural string } }
+		}
+		g.Expect(yaml.Unmarshal(read(path), &crd)).To(Succeed())
+		g.Expect(configured).To(ContainElement(HaveKeyWithValue("groupVersionKind", HaveKeyWithValue("kind", crd.Spec.Names.Kind))))
+		g.Expect(page).To(And(MatchRegexp(`--resource=\S*`+crd.Spec.Names.Plural), MatchRegexp(`resources: \[.*`+crd.Spec.Names.Plural)))
+	}
+}

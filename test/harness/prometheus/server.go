@@ -21,6 +21,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os/exec"
 	"time"
 
 	"github.com/prometheus/client_golang/api"
@@ -42,8 +43,8 @@ type Server struct {
 }
 
 // Start starts Prometheus with the configuration and waits until it serves queries. It runs until Stop is called
-// or ctx is done.
-func Start(ctx context.Context, out io.Writer, configuration []byte) (_ *Server, err error) {
+// or ctx is done. It first imports the history, which consists of paths of files in the OpenMetrics format.
+func Start(ctx context.Context, out io.Writer, configuration []byte, history ...string) (_ *Server, err error) {
 	s := &Server{}
 	defer func() {
 		if err != nil {
@@ -67,6 +68,12 @@ func Start(ctx context.Context, out io.Writer, configuration []byte) (_ *Server,
 	file, err := work.WriteFile("prometheus.yaml", configuration)
 	if err != nil {
 		return nil, err
+	}
+	for _, path := range history {
+		backfill := exec.CommandContext(ctx, programs.Promtool, "tsdb", "create-blocks-from", "--max-block-duration=200h", "openmetrics", path, work.Path("data"))
+		if output, err := backfill.CombinedOutput(); err != nil {
+			return nil, fmt.Errorf("importing %s: %w: %s", path, err, output)
+		}
 	}
 	server, err := process.Start(ctx, process.Spec{
 		Name: "prometheus", Path: programs.Prometheus, LogDir: work.Path(),

@@ -19,7 +19,6 @@ package metrics_test
 import (
 	"os"
 	"path/filepath"
-	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -27,12 +26,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
-	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 )
 
@@ -77,19 +74,14 @@ func alerts() {
 		}, func() {
 			Expect(env.Client.Delete(ctx, environment.ScheduledMachine("nowhere", "lost"))).To(Succeed())
 		}},
-		{"FiveSpotTaintConflict", func() {
-			backdate(&v1alpha1.ScheduledMachine{}, held, v1alpha1.TaintOwnershipConflictCondition, metav1.ConditionTrue, 16*time.Minute)
-		}, func() { setValue(held, "1") }},
+		{"FiveSpotTaintConflict", func() {}, func() { setValue(held, "1") }},
 		{"FiveSpotNodeGateNotReady", func() {}, func() { // Its DaemonSet has never existed.
 			Expect(env.Client.Delete(ctx, environment.NodeGate(environment.DaemonSet("missing")))).To(Succeed())
 		}},
 		{"FiveSpotClusterUnreachable", func() {}, func() { // It has been so all the time.
 			Expect(env.Client.Delete(ctx, &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: gone}})).To(Succeed())
 		}},
-		{"FiveSpotInstallationStuck", func() {
-			setAvailable(0)
-			backdate(&v1alpha1.AetherInstallation{}, "one", v1alpha1.ReadyCondition, metav1.ConditionFalse, 31*time.Minute)
-		}, func() { setAvailable(1) }},
+		{"FiveSpotInstallationStuck", func() { setAvailable(0) }, func() { setAvailable(1) }},
 		{"FiveSpotWithoutLeader", func() { Expect(manager.Stop()).To(Succeed()) }, startManager},
 		{"AetherNodeGated", func() {}, func() { // So has this.
 			Expect(workload.Client.Delete(ctx, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: gated}})).To(Succeed())
@@ -112,28 +104,6 @@ func firing(g Gomega) []string {
 		names = append(names, string(sample.Metric["alertname"]))
 	}
 	return names
-}
-
-// backdate waits for a condition to have a status, and makes that older than it is.
-func backdate[T interface {
-	client.Object
-	conditions.Getter
-	conditions.Setter
-}](o T, name, conditionType string, is metav1.ConditionStatus, age time.Duration) {
-	GinkgoHelper()
-	Eventually(func(g Gomega) {
-		g.Expect(env.Client.Get(ctx, client.ObjectKey{Namespace: environment.Namespace, Name: name}, o)).To(Succeed())
-		before := client.MergeFromWithOptions(o.DeepCopyObject().(T), client.MergeFromWithOptimisticLock{})
-		all := o.GetConditions()
-		for i := range all {
-			if all[i].Type == conditionType {
-				g.Expect(all[i].Status).To(Equal(is))
-				all[i].LastTransitionTime = metav1.NewTime(time.Now().Add(-age))
-			}
-		}
-		o.SetConditions(all)
-		g.Expect(env.Client.Status().Patch(ctx, o, before)).To(Succeed())
-	}).Should(Succeed())
 }
 
 // setAvailable says on how many nodes Aether's agent is available, of one.

@@ -70,7 +70,9 @@ func startKubeStateMetrics() {
 	read := []string{"get", "list", "watch"}
 	grant(user, rbacv1.Subject{APIGroup: rbacv1.GroupName, Kind: rbacv1.UserKind, Name: user},
 		rbacv1.PolicyRule{APIGroups: []string{"apiextensions.k8s.io"}, Resources: []string{"customresourcedefinitions"}, Verbs: read},
-		rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupVersion.Group}, Resources: []string{"scheduledmachines", "aetheraddons", "aetherinstallations"}, Verbs: read})
+		rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupVersion.Group}, Resources: []string{
+			"scheduledmachines", "scheduledpools", "sharedschedules", "scheduleoverrides", "nodegates", "aetheraddons", "aetherinstallations",
+		}, Verbs: read})
 	path, err := binaries.EnsureKubeStateMetrics(ctx, GinkgoWriter)
 	Expect(err).NotTo(HaveOccurred())
 	cfg, err := env.Management.ConfigFor(user)

@@ -20,18 +20,16 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
-	"strings"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/dashboards"
 )
 
-// variables are what Grafana puts in place of these, where a person chooses nothing.
-var variables = strings.NewReplacer("$__rate_interval", "15s", "$__range", "5m", "$cluster", ".*")
-
-// dashboards asks each query of each panel.
-func dashboards() {
+// queryAllPanels checks that each query of each panel returns data.
+func queryAllPanels() {
 	paths, err := filepath.Glob(template("dashboards", "*.json"))
 	Expect(err).NotTo(HaveOccurred())
 	Expect(paths).To(HaveLen(2))
@@ -48,7 +46,7 @@ func dashboards() {
 		Expect(json.Unmarshal(data, &dashboard)).To(Succeed())
 		for _, panel := range dashboard.Panels {
 			for _, target := range panel.Targets {
-				unanswered[variables.Replace(target.Expr)] = panel.Title
+				unanswered[dashboards.Substitute(target.Expr, 5*time.Minute)] = panel.Title
 			}
 		}
 	}

@@ -79,7 +79,7 @@ func outcomeAlerts() {
 	expectations.MakeOverdue(ctx, env.Client, replaced, v1alpha1.NodeMissingReason)
 
 	Eventually(func(g Gomega) (fired []string) {
-		for _, sample := range queryPrometheus(g, fmt.Sprintf(`count_over_time(ALERTS{kind="ScheduledMachine", object_namespace=%q}[1h])`, environment.Namespace)) {
+		for _, sample := range queryPrometheus(g, fmt.Sprintf(`count_over_time(ALERTS{alertname=~"FiveSpot(NodeMissing|HostNotDeleted|MachineMissing|Stalled)", kind="ScheduledMachine", object_namespace=%q}[1h])`, environment.Namespace)) {
 			fired = append(fired, string(sample.Metric["alertname"]+" "+sample.Metric["name"]))
 		}
 		return fired

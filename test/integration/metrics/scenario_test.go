@@ -65,6 +65,7 @@ func generateActivity() {
 	setValue(held, "other")
 	Expect(env.Client.Create(ctx, environment.NodeGate(environment.DaemonSet("missing")))).To(Succeed())
 	addHostsThatNeverJoin()
+	addPoolThatIsLeftOn()
 
 	By("adding a long-gated Node, and releasing another")
 	addNode(gated, corev1.Taint{

@@ -17,52 +17,24 @@ limitations under the License.
 package metrics_test
 
 import (
-	"fmt"
-	"net/http"
-	"net/http/httptest"
-	"os"
-	"path/filepath"
 	"time"
 
-	"github.com/chromedp/chromedp"
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/dashboards"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/chromium"
 )
 
-// pictures draws the dashboards into a folder, with the page that `make pictures` builds of
-// hack/pictures. Each panel has to have data, and to show all of it.
-func pictures(folder string) {
+// pictures draws Aether's dashboard into a directory. test/alerts draws the Fleet dashboard, which needs a week of data.
+func pictures(dir string) {
 	live()
-
-	page := httptest.NewServer(http.FileServer(http.Dir(filepath.Join(filepath.Dir(template()), "bin", "_pictures", "page"))))
-	DeferCleanup(page.Close)
-	tab, stop, err := chromium.Start(ctx, GinkgoWriter)
-	Expect(err).NotTo(HaveOccurred())
-	DeferCleanup(stop)
-	for _, name := range []string{"fleet", "node-gate"} {
-		data, err := os.ReadFile(template("dashboards", name+".json"))
-		Expect(err).NotTo(HaveOccurred())
-		Expect(chromedp.Do(tab, chromedp.EmulateViewport(1200, 4000, chromedp.EmulateScale(1.5)), chromedp.Navigate(page.URL))).To(Succeed())
-		now := time.Now()
-		incomplete, err := chromedp.Run(tab, chromedp.Evaluate[[]string](fmt.Sprintf(
-			"draw(%s, %q, {from: %d, to: %d, step: 1}, 'templates/dashboards/%s.json in a test, drawn with Grafana\u2019s components')",
-			variables.Replace(string(data)), server.URL, now.Add(-270*time.Second).Unix(), now.Unix(), name), chromedp.EvalAwaitPromise))
-		Expect(err).NotTo(HaveOccurred())
-		// The viewport starts tall, because tables are only painted inside it. Now fit it to the content.
-		height, err := chromedp.Run(tab, chromedp.Evaluate[int64]("document.querySelector('main').offsetHeight"))
-		Expect(err).NotTo(HaveOccurred())
-		Expect(chromedp.Do(tab, chromedp.EmulateViewport(1200, height, chromedp.EmulateScale(1.5)))).To(Succeed())
-		picture, err := chromedp.Run(tab, chromedp.FullScreenshot(100))
-		Expect(err).NotTo(HaveOccurred())
-		Expect(os.WriteFile(filepath.Join(folder, "dashboard-"+name+".png"), picture, 0o644)).To(Succeed())
-		Expect(incomplete).To(BeEmpty(), "panels of %s", name)
-	}
+	now := time.Now()
+	picture := dashboards.Picture{Name: "node-gate", Prometheus: server.URL, From: now.Add(-270 * time.Second), To: now, Step: time.Second}
+	Expect(picture.Draw(ctx, GinkgoWriter, dir)).To(Succeed())
 }
 
 // live gives the dashboards something to show: minute by minute a Machine for the night goes, or

@@ -77,10 +77,11 @@ var _ = Describe("The metrics", Ordered, ContinueOnFailure, func() {
 	It("are readable through the shipped PodMonitors", monitors)
 	It("are the only targets of the scrape configuration", scraped)
 	It("match the metrics reference", catalogue)
-	It("return data for every dashboard query", dashboards)
+	It("return data for every dashboard query", queryAllPanels)
 	if folder := os.Getenv("PICTURES"); folder != "" {
 		It("are rendered on the dashboards", func() { pictures(folder) })
 	}
 	It("fire alerts that name the objects with a missing Node or an undeleted host", outcomeAlerts)
+	It("count the waste of a pool that was left on", poolLeftOn)
 	It("fire and resolve alerts", alerts)
 })

@@ -1,0 +1,81 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package main
+
+import (
+	"strings"
+
+	"github.com/grafana/grafana-foundation-sdk/go/dashboard"
+)
+
+// selected matches the series that the variables of the fleet dashboard select.
+const selected = `cluster=~"$cluster", object_namespace=~"$namespace", cluster_name=~"$workload"`
+
+// objectLabels identify an object within a management cluster.
+const objectLabels = "object_namespace, cluster_name, kind, name"
+
+// machineHours returns the hours in the given accounts during the selected range, summed by the labels.
+func machineHours(accounts, labels string) string {
+	increase := `increase(caap5spot_object_machine_seconds_total{` + selected + `, account=~"` + accounts + `"}[$__range])`
+	return `sum by (` + labels + `) (` + deduplicated(increase, "pod", objectLabels, "account") + `) / 3600`
+}
+
+func hosts(states string) string {
+	return deduplicated(`caap5spot_object_machines{`+selected+`, state=~"`+states+`"}`, objectLabels, "state")
+}
+
+// withOverviewPanels adds the rows that show whether everything is up, what was left on, and what was saved.
+func withOverviewPanels(fleet *dashboard.DashboardBuilder) *dashboard.DashboardBuilder {
+	wastedNow := deduplicated(`rate(caap5spot_object_machine_seconds_total{`+selected+`, account="wasted"}[5m])`, "pod", objectLabels)
+	return fleet.WithRow(dashboard.NewRowBuilder("Overview")).
+		WithPanel(statPanel("Wanted Nodes that are Ready", "Share of the Nodes that the schedules want now and that accept Pods. It is 100% if no Node is wanted.",
+			`1 - sum(clamp_min(`+hosts("wanted")+` - ignoring (state) `+hosts("ready")+`, 0)) / clamp_min(sum(`+hosts("wanted")+`), 1)`, "").Unit("percentunit").
+			Thresholds(dashboard.NewThresholdsConfigBuilder().Mode(dashboard.ThresholdsModeAbsolute).Steps([]dashboard.Threshold{{Color: "orange"}, {Value: new(1.0), Color: "green"}}))).
+		WithPanel(statPanel("Hosts left on", "Hosts above their scheduled number in the last 5 minutes. Rollouts, grace periods and timely drains are not counted.",
+			`round(sum(`+wastedNow+`))`, "").Thresholds(threshold(1, "orange"))).
+		WithPanel(statPanel("Machine-hours saved", "Hours in the selected range for which a schedule kept hosts off. Failures, pauses and gaps in the data save nothing.",
+			machineHours("saved", ""), "").Decimals(0)).
+		WithPanel(statPanel("Money saved", "The saved machine-hours times the price at the top of the dashboard, in the currency of that price.",
+			machineHours("saved", "")+" * $price", "").Decimals(2)).
+		WithPanel(tablePanel("Problems", "Current problems. Each raises the alert of the same name if it lasts.",
+			deduplicated(`caap5spot_object_problem{`+selected+`}`, objectLabels, "problem", "reason"), "", "problem", "kind", "object_namespace", "name", "cluster_name", "reason").
+			NoValue("None reported").Height(low).Span(full)).
+		WithRow(dashboard.NewRowBuilder("Machine time")).
+		WithPanel(statPanel("Machine-hours", "Used: a host existed. Saved: a schedule kept it off. Missed: a wanted Node was not Ready. Wasted: the part of the used hours above the scheduled size.",
+			machineHours(".*", "account"), "{{account}}").Decimals(0).Span(full - quarter)).
+		WithPanel(statPanel("Unmeasured time", "Share of the selected range in which no manager measured the fleet. It is in none of the accounts.",
+			`clamp_min(1 - min(sum by (cluster) (`+deduplicated(`increase(caap5spot_observed_seconds_total{cluster=~"$cluster"}[$__range])`, "pod")+`)) / $__range_s, 0)`, "").
+			Unit("percentunit").Decimals(1)).
+		WithPanel(timeSeriesPanel("Hosts", "The baseline is the number of hosts that would run without schedules.", `sum by (state) (`+hosts(".*")+`)`, "{{state}}")).
+		WithPanel(tablePanel("Savings, by Cluster", "Machine-hours saved in the selected range.",
+			`sort_desc(round(`+machineHours("saved", "cluster, object_namespace, cluster_name")+`))`, "hours", "object_namespace", "cluster_name"))
+}
+
+// withObjectPanels adds the tables that name objects.
+func withObjectPanels(fleet *dashboard.DashboardBuilder) *dashboard.DashboardBuilder {
+	nextChange := func(kind string) string {
+		prefix := "caap5spot_" + strings.ToLower(kind)
+		return deduplicated(prefix+`_status_next_change{cluster=~"$cluster", namespace=~"$namespace"} and on (cluster, namespace, name) `+prefix+`_info{cluster_name=~"$workload"}`,
+			"customresource_kind", "namespace", "name")
+	}
+	return fleet.WithRow(dashboard.NewRowBuilder("Objects")).
+		WithPanel(tablePanel("Machine-hours, by name", "The 20 largest entries of each account in the selected range.",
+			`topk by (account) (20, `+machineHours(".*", "cluster, account, "+objectLabels)+` > 0)`, "hours", "account", "kind", "object_namespace", "name", "cluster_name").Decimals(1).Span(full)).
+		WithPanel(tablePanel("Next transitions, by name", "Requires kube-state-metrics, configured with templates/metrics/kube-state-metrics.yaml.",
+			`1000 * bottomk(20, (`+nextChange("ScheduledMachine")+` or `+nextChange("ScheduledPool")+`) > time())`, "next change", "customresource_kind", "namespace", "name").
+			OverrideByName("next change", []dashboard.DynamicConfigValue{{Id: "unit", Value: "dateTimeFromNow"}}).Span(full))
+}

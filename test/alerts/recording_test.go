@@ -1,0 +1,112 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package alerts_test
+
+import (
+	"fmt"
+	"maps"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/fleetmodel"
+)
+
+const day = 24 * time.Hour
+
+// recording holds the scrapes of the real collector, taken while a model of a fleet runs.
+type recording struct {
+	*fleetmodel.Model
+	t        *testing.T
+	g        Gomega
+	start    time.Time
+	interval time.Duration
+	scrapes  []map[string]float64
+}
+
+// record starts a recording at a time after Monday 00:00.
+func record(t *testing.T, start, interval time.Duration) *recording {
+	m, err := fleetmodel.New(t.Context())
+	g := NewWithT(t)
+	g.Expect(err).NotTo(HaveOccurred())
+	m.Clock.SetTime(fleetmodel.Monday.Add(start))
+	return &recording{Model: m, t: t, g: g, start: m.Clock.Now(), interval: interval}
+}
+
+// runUntil runs the fleet until a time after the start of the recording.
+func (r *recording) runUntil(end time.Duration) {
+	for r.Clock.Since(r.start) < end {
+		r.g.Expect(r.Reconcile()).To(Succeed())
+		scraped, err := r.Collect().Series()
+		r.g.Expect(err).NotTo(HaveOccurred())
+		r.scrapes = append(r.scrapes, scraped)
+		next := r.Clock.Now().Add(r.interval)
+		for next.Sub(r.Clock.Now()) > 30*time.Second {
+			r.Sample()
+		}
+		r.Clock.SetTime(next)
+	}
+}
+
+func (r *recording) seriesNames() []string {
+	names := sets.New[string]()
+	for _, scraped := range r.scrapes {
+		names.Insert(slices.Collect(maps.Keys(scraped))...)
+	}
+	return sets.List(names)
+}
+
+// expect has promtool evaluate the shipped rules and the queries on the recording.
+func (r *recording) expect(queries ...query) {
+	r.t.Helper()
+	var input []series
+	for _, name := range r.seriesNames() {
+		values := slices.Repeat([]string{"stale"}, len(r.scrapes))
+		for i, scraped := range r.scrapes {
+			if value, found := scraped[name]; found {
+				values[i] = strconv.FormatFloat(value, 'f', -1, 64)
+			}
+		}
+		input = append(input, series{name, strings.Join(values, " ")})
+	}
+	rules, err := filepath.Abs("../../templates/alerts/5spot.yaml")
+	r.g.Expect(err).NotTo(HaveOccurred())
+	promtool(r.g, r.t, "test", "rules", writeYAML(r.g, r.t, map[string]any{
+		"rule_files": []string{rules}, "evaluation_interval": r.interval.String(),
+		"tests": []any{map[string]any{"interval": r.interval.String(), "input_series": input, "promql_expr_test": queries}},
+	}))
+}
+
+// firedUntil lists all alerts that may and must have fired, each as its name followed by that of its object.
+func firedUntil(end string, alerts ...string) query {
+	q := query{Expr: `count by (alertname, name) (count_over_time(ALERTS{alertstate="firing"}[` + end + `]))`, EvalTime: end}
+	for _, alert := range alerts {
+		name, object, found := strings.Cut(alert, " ")
+		labels := fmt.Sprintf("alertname=%q", name)
+		if found {
+			labels += fmt.Sprintf(", name=%q", object)
+		}
+		q.Expected = append(q.Expected, sample{"{" + labels + "}", 1})
+	}
+	return q
+}
