@@ -19,6 +19,7 @@ package fleet
 import (
 	"context"
 	"math"
+	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -141,5 +142,7 @@ func poolDemand(ctx context.Context, evaluator *pool.Evaluator, s *snapshot, p p
 	if ref, found := variables.PoolOf(p.Object); found {
 		d.taints, _, _ = variables.NodeTaintsOf(owner.object, ref) // The pool's Machines report an invalid variable.
 	}
+	stored, _ := p.Taints() // An invalid annotation declares no taints.
+	d.taints = slices.Concat(d.taints, stored.All())
 	return d, nil
 }

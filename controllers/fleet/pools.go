@@ -40,9 +40,10 @@ var (
 // Values of the state label of caap5spot_scheduledpools.
 const poolReady, poolNotReady, poolPaused, poolNotApplied = "Ready", "NotReady", "Paused", "NotApplied"
 
-// nodeReasons are the reasons of Ready that need user action although the pools are scaled on schedule.
+// nodeReasons are the reasons of Ready that concern the Nodes. The pools are still scaled on schedule.
 var nodeReasons = []string{
-	v1alpha1.NodeMissingReason, v1alpha1.HostNotDeletedReason, v1alpha1.TaintOwnershipConflictReason, v1alpha1.InvalidTaintsReason, v1alpha1.PatchFailedReason,
+	v1alpha1.NodeMissingReason, v1alpha1.HostNotDeletedReason, v1alpha1.ClusterUnreachableReason,
+	v1alpha1.TaintOwnershipConflictReason, v1alpha1.InvalidTaintsReason, v1alpha1.PatchFailedReason,
 }
 
 func scheduledPoolMetrics(all []v1alpha1.ScheduledPool) []prometheus.Metric {

@@ -33,10 +33,10 @@ func TestScheduledPoolMetricsSeparateUnappliedSchedulesFromMissingNodes(t *testi
 	NewWithT(t).Expect(read(t, scheduledPoolMetrics([]v1alpha1.ScheduledPool{
 		{}, scheduled(metav1.ConditionUnknown, v1alpha1.PoolScalingPendingReason), scheduled(metav1.ConditionFalse, pool.ReplicasPinnedReason),
 		scheduled(metav1.ConditionFalse, v1alpha1.PoolScalingUpReason), scheduled(metav1.ConditionFalse, v1alpha1.NodeMissingReason),
-		scheduled(metav1.ConditionTrue, v1alpha1.PoolAtSizeReason),
+		scheduled(metav1.ConditionTrue, v1alpha1.PoolAtSizeReason), scheduled(metav1.ConditionUnknown, v1alpha1.ClusterUnreachableReason),
 		scheduled(metav1.ConditionFalse, v1alpha1.PoolNotFoundReason, condition(v1alpha1.PausedCondition, metav1.ConditionTrue, "", 0)),
 	}))).To(Equal(map[string]float64{
-		"scheduledpools state=NotApplied": 3, "scheduledpools state=NotReady": 2, "scheduledpools state=Ready": 1, "scheduledpools state=Paused": 1,
+		"scheduledpools state=NotApplied": 3, "scheduledpools state=NotReady": 3, "scheduledpools state=Ready": 1, "scheduledpools state=Paused": 1,
 	}))
 }
 
