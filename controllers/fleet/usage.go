@@ -151,10 +151,11 @@ func (s *snapshot) machineUsage(sm *v1alpha1.ScheduledMachine, d *demand) *usage
 	machine, reported := s.machineByOwner[sm.UID], ptr.Deref(sm.Status.Outcome, v1alpha1.Outcome{})
 	var existing, ready int32
 	var excused bool
+	neverHadHost := conditions.GetReason(sm, v1alpha1.MachineReadyCondition) == v1alpha1.DeletionDeferredReason
 	switch {
 	case machine == nil && reported.UnwantedHosts != nil: // The infrastructure object has outlasted its Machine.
 		existing, excused = 1, !reported.UnwantedHosts.Overdue
-	case machine == nil:
+	case machine == nil, neverHadHost:
 	case !machine.DeletionTimestamp.IsZero():
 		policy := shutdown.ForMachine(sm.Spec)
 		existing, excused = 1, !s.isDeletionOverdue(machine.DeletionTimestamp.Time, *policy.DrainTimeout+policy.VolumeTimeout(machine))
@@ -166,6 +167,7 @@ func (s *snapshot) machineUsage(sm *v1alpha1.ScheduledMachine, d *demand) *usage
 		}
 	}
 	u := s.newUsage(subjectOf(machineKind, sm, sm.Spec.ClusterName), sm, d, existing, ready)
+	u.failing = u.failing || neverHadHost
 	if !excused {
 		u.wasted = max(existing-d.limit, 0)
 	}

@@ -114,6 +114,13 @@ var situations = map[string]struct {
 		until: "20:00", used: 4, wasted: 4,
 		problems: []string{"HostNotDeleted ScheduledMachine dev/desk", "HostNotDeleted ScheduledPool dev/workers"},
 	},
+	"deferred deletion of a Machine without a host": {
+		at: "18:05", change: func(o *office) {
+			o.desk.Frozen = true
+			fleetmodel.SetCondition(o.desk.Object, v1alpha1.MachineReadyCondition, false, v1alpha1.DeletionDeferredReason)
+		},
+		until: "20:00", saved: 3,
+	},
 	"scale-up at night": {
 		at: "19:00", change: func(o *office) { o.ScaleByHand(o.workers, 3) },
 		until: "20:00", used: 3, saved: 1, wasted: 3,
