@@ -210,7 +210,7 @@ var conditionSections = []section{{
 		"The manager also emits `ScaledBySchedule` and `AutoscalerTaintsFailed` for MachinePools.",
 	id:    "Reasons of ReplicasScheduled and of Events on a MachineDeployment",
 	block: "pool.ScaledEvent",
-	add:   []string{"DrainTimedOutEvent", "autoscaler.AutoscalerTaintsFailedEvent"},
+	add:   []string{"DrainTimedOutEvent", "pooltaints.AutoscalerTaintsFailedEvent"},
 }, {
 	text: "## ExtensionConfig\n\n" +
 		"The manager emits these Events for the ExtensionConfig `5spot`.",
