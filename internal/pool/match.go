@@ -35,9 +35,9 @@ import (
 
 // The lists in this file share memory with the reader's cache, so their items must not be modified.
 
-// indexName is the name of the cache index of ScheduledPools and pools by scope, and of Machines and
+// IndexName is the name of the cache index of ScheduledPools and pools by scope, and of Machines and
 // MachineSets by pool.
-const indexName = "5spot.pool"
+const IndexName = "5spot.pool"
 
 // scopeOf returns a key for the pools that a ScheduledPool can match: one named pool or, with a selector, the
 // pools of a Cluster or of the namespace.
@@ -74,14 +74,15 @@ func AddIndexes(ctx context.Context, mgr manager.Manager) error {
 	for _, o := range []client.Object{
 		&v1alpha1.ScheduledPool{}, &clusterv1.MachineDeployment{}, &clusterv1.MachinePool{}, &clusterv1.MachineSet{}, &clusterv1.Machine{},
 	} {
-		if err := mgr.GetFieldIndexer().IndexField(ctx, o, indexName, indexKeys); err != nil {
+		if err := mgr.GetFieldIndexer().IndexField(ctx, o, IndexName, IndexKeys); err != nil {
 			return fmt.Errorf("indexing %T by pool: %w", o, err)
 		}
 	}
 	return nil
 }
 
-func indexKeys(o client.Object) (keys []string) {
+// IndexKeys returns the keys of an object in the index [IndexName].
+func IndexKeys(o client.Object) (keys []string) {
 	switch o := o.(type) {
 	case *v1alpha1.ScheduledPool:
 		return []string{scopeOf(o)}
@@ -105,7 +106,7 @@ func Indexed(c client.Reader) client.Reader { return indexedReader{c} }
 // listByKey lists at least the objects of a namespace that have the index key.
 func listByKey(ctx context.Context, c client.Reader, list client.ObjectList, namespace, key string, options ...client.ListOption) error {
 	if _, indexed := c.(indexedReader); indexed {
-		options = append(options, client.MatchingFields{indexName: key})
+		options = append(options, client.MatchingFields{IndexName: key})
 	}
 	return c.List(ctx, list, append(options, client.InNamespace(namespace), client.UnsafeDisableDeepCopy)...)
 }
