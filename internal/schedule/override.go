@@ -18,6 +18,7 @@ package schedule
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -52,6 +53,16 @@ func newOverrides(in Inputs, shared string) (overrides []override) {
 	add(in.Override, "")
 	add(in.SharedOverride, shared)
 	return overrides
+}
+
+// WithOverridesSince returns a copy of the plan with another value of [Inputs.Since].
+func (p *Plan) WithOverridesSince(t time.Time) *Plan {
+	changed := *p
+	changed.overrides = slices.Clone(p.overrides)
+	for i := range changed.overrides {
+		changed.overrides[i].from = t.Unix()
+	}
+	return &changed
 }
 
 // overrideEnd returns the Unix time at which an override expires. Only a reclaim can last forever.

@@ -1,0 +1,107 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package pool
+
+import (
+	"slices"
+	"time"
+
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/annotations"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+)
+
+// Time returns the time for which the decision was computed.
+func (d Decision) Time() time.Time { return d.in.Now }
+
+// Next returns the decision at [Decision.Until] for a pool that has the state of d. It returns false if there is no
+// such time. The result omits shutdown notices and holds on the autoscaler maximum.
+func (d Decision) Next() (Decision, bool) {
+	in := Input{State: d.State, Sources: slices.Clone(d.in.Sources), Now: d.Until()}
+	if in.Now.IsZero() {
+		return d, false
+	}
+	for i, s := range in.Sources {
+		if s.State.Until.Equal(in.Now) {
+			in.Sources[i] = s.at(in.Now)
+		}
+	}
+	return decideSize(in), true
+}
+
+// AlwaysOn returns the size that the pool would have if all its schedules were active.
+func (d Decision) AlwaysOn() Size {
+	sources := slices.Clone(d.Target.Sources)
+	for i := range sources {
+		sources[i].State.Wants = schedule.On
+	}
+	return decideSize(Input{State: d.Own, Sources: sources, Now: d.in.Now}).Wanted
+}
+
+// Load is an assumption about the work on a pool.
+type Load int
+
+const (
+	// Idle is like AtMinimum, but shutdownWhenIdle also ends each grace period at once.
+	Idle Load = iota
+	// AtMinimum means that the autoscaler keeps the pool at its minimum.
+	AtMinimum
+	// AtMaximum means that the autoscaler keeps the pool at its maximum.
+	AtMaximum
+)
+
+// MachineHours returns the running time of the pool's Machines between two times, if only its schedules and the
+// autoscaler scale it.
+func (d Decision) MachineHours(from, to time.Time, load Load) (hours float64) {
+	// A grace period can reach into the range. The one that this artificial start causes must not.
+	in := Input{State: d.Own, Sources: slices.Concat(d.Target.Sources, d.Target.Superseded), Now: from.Add(-inputs.MaxTimeout)}
+	for i, s := range in.Sources {
+		s.plan, s.Paused = s.plan.WithOverridesSince(d.in.Now), false
+		in.Sources[i] = s.at(in.Now)
+	}
+	for then, more := decideSize(in), true; more && from.Before(to); then, more = then.Next() {
+		if load == Idle && then.Policy().WhenIdle {
+			then.EndGracePeriod()
+		}
+		size := then.Size()
+		if then.Replicas = size.Min; load == AtMaximum {
+			then.Replicas = size.Max
+		}
+		if end := requeue.Earliest(then.Until(), to); end.After(from) {
+			hours, from = hours+float64(then.Replicas)*end.Sub(from).Hours(), end
+		}
+	}
+	return hours
+}
+
+// ObstacleOf explains why the manager does not apply the decision to a pool, or returns nil. In addition to
+// [Decision.Obstacle], it covers the checks of the controller that scales pools. cluster may be nil.
+func (d Decision) ObstacleOf(p Pool, cluster *clusterv1.Cluster) *Obstacle {
+	switch {
+	case annotations.HasPaused(p):
+		return &Obstacle{SchedulePausedReason, p.String() + " is paused"}
+	case cluster != nil && annotations.IsPaused(cluster, p):
+		return &Obstacle{SchedulePausedReason, "Cluster " + cluster.Name + " is paused"}
+	case d.Obstacle == nil && d.in.State.Applied.Mode == Pinned:
+		return &Obstacle{ReplicasPinnedReason, conditions.GetMessage(p, ReplicasScheduledCondition)}
+	}
+	return d.Obstacle
+}
