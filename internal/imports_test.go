@@ -37,10 +37,10 @@ type layer struct{ name, pattern string }
 // layers is ordered from bottom to top. A package belongs to the first layer that matches it, and may import only
 // that layer and those below it. docs/development/code-layout.md has the diagram.
 var layers = []layer{
-	{"API and basics", `api/.*|config|internal/(aether/names|capi|criconfig|feature|fields|lateness|queue|requeue|throttle|timezone|version)`},
+	{"API and basics", `api/.*|config|internal/(aether/names|capi|criconfig|feature|fields|lateness|queue|requeue|throttle|timezone|version|webpage)`},
 	{"rules", `internal/(gate(/.*)?|outcome|schedule|taints|variables)`},
 	{"cluster access", `internal/(access|availability|overrides|policies|prerequisites|schedule/inputs|status|workload(/.*)?)`},
-	{"shared features", `internal/(aether|index|nodes|pool|shutdown)`},
+	{"shared features", `internal/(aether|index|nodes|overview|pool|shutdown)`},
 	{"pool controllers", `internal/pool/(nodes|scaling|status)`},
 	{"Aether's components", `agent(/.*)?`},
 	{"controllers", `(controllers|exp)/.*`},

@@ -1,0 +1,132 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package overview
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/fleetfixture"
+)
+
+// office is a healthy fleet on Monday at 12:00 UTC. Its windows last from 07:00 to 17:00 UTC.
+type office struct {
+	fleetfixture.Fleet
+	options Options
+	cluster *clusterv1.Cluster
+	sm      *v1alpha1.ScheduledMachine
+	md      *clusterv1.MachineDeployment
+	sp      *v1alpha1.ScheduledPool
+}
+
+// reconcile stores the manager's decision on the pool.
+func (f *office) reconcile(t *testing.T, settlingTime time.Duration) {
+	sources, err := (&pool.Evaluator{Reader: f.Client(), Now: f.Now}).Sources(t.Context(), pool.Of(f.md))
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	d := pool.Decide(pool.Input{State: pool.Of(f.md).State(), Sources: sources, Now: f.Now, SettlingTime: settlingTime})
+	f.md.Annotations, f.md.Spec.Replicas = d.Annotations(), &d.Replicas
+}
+
+func TestReport(t *testing.T) {
+	const isFalse = metav1.ConditionFalse
+	for _, row := range []struct {
+		name    string
+		edit    func(*office)
+		healthy bool
+		want    string // A regular expression for the text, with single spaces.
+	}{
+		{"a healthy fleet", func(*office) {}, true, `^CLUSTER .*\ndev md/workers OK 3 3 0 at Mon 17:00 -\ndev sm/batch OK 1 1 0 at Mon 17:00 -\n\n` +
+			`.* 4 of 4 wanted Nodes are Ready. Objects: 2 OK.\nNext 7 days: 200 machine-hours scheduled, 472 saved`},
+		{"a pool with two schedules counts once", func(f *office) { f.Schedule(f.md, "base", environment.AlwaysOpen(), 2) }, true,
+			`(?s)md/workers OK 3 3 2 at Mon 17:00.* 436 machine-hours scheduled, 236 saved`},
+		{"hibernation", func(f *office) { f.sp.Spec.Inside = nil }, true, `200 machine-hours scheduled, 472 saved`},
+		{"a pool without a schedule", func(f *office) { f.Deployment("dev", "other", 5) }, true, `Objects: 2 OK`},
+		{"an override", func(f *office) { f.Start(f.sp, 10*time.Hour).Spec.By = "anna\x1b\tb" }, true, `OK 3 3 0 at Mon 22:00 started by anna b until Mon 22:00\n`},
+		{"a change after the week", func(f *office) { f.Start(f.sp, 202*time.Hour) }, true, `OK 3 3 0 at 2026-12-29 22:00 `},
+		{"an edit that settles", func(f *office) {
+			f.sp.Spec.Inside.Replicas, f.sp.Generation, f.sp.Status.ObservedGeneration = new(int32(1)), 2, 2
+			f.reconcile(t, time.Minute)
+		}, true, `md/workers Settling 3 3 1 at Mon 12:01 \(edit\)`},
+		{"a pool left on saves nothing that night", func(f *office) {
+			f.Now, f.options.Selector, f.sp.Labels = f.Now.Add(9*time.Hour), labels.Set{"a": "b"}.AsSelector(), labels.Set{"a": "b"}
+			f.reconcile(t, 0)
+			f.md.Spec.Replicas = new(int32(3))
+		}, false, `(?s)stop sp/office.*Problem: AboveScheduledSize 0 3 .* 180 machine-hours scheduled, 324 saved`},
+		{"a paused Cluster", func(f *office) { f.cluster.Spec.Paused = new(true) }, true, `(?s)Cluster dev is paused.*Warning: SchedulePaused 3 3 - .* 0 saved`},
+		{"a normal scale-up", func(f *office) { f.sp.Status.Conditions = f.Ready(isFalse, v1alpha1.PoolScalingUpReason, "") }, true, `md/workers ScalingUp`},
+		{"a count that Cluster API has not updated", func(f *office) { f.sp.Status.ReadyNodes, f.md.Status.ReadyReplicas = new(int32(3)), nil }, true, `md/workers OK 3 3`},
+		{"a lost Node", func(f *office) {
+			f.sp.Status.Conditions, f.sp.Status.ReadyNodes = f.Ready(isFalse, v1alpha1.PoolScalingUpReason, ""), new(int32(2))
+			f.sp.Status.Outcome = &v1alpha1.Outcome{NodeLost: true}
+		}, false, `md/workers Problem: ScalingUp 3 2`},
+		{"one failed pool of a selector", func(f *office) {
+			f.Deployment("dev", "workers-2", 3)
+			f.sp.Spec.MachineDeployment, f.sp.Spec.Selector, f.sp.Status.Pools = "", &metav1.LabelSelector{}, new(int32(2))
+			f.sp.Status.Conditions = f.Ready(isFalse, v1alpha1.PoolScalingBlockedReason, "MachineDeployment workers-2: no template")
+		}, false, `md/workers-2 Problem: ScalingBlocked .*\ndev md/workers OK`},
+		{"a ScheduledPool without a pool", func(f *office) {
+			f.sp.Spec.MachineDeployment, f.sp.Status.Pools, f.sp.Status.Conditions = "other", nil, f.Ready(isFalse, v1alpha1.PoolNotFoundReason, "")
+		}, false, `dev sp/office Problem: PoolNotFound - -`},
+		{"a next start that will fail", func(f *office) {
+			conditions.Set(f.sm, metav1.Condition{Type: v1alpha1.ObjectsValidCondition, Status: isFalse, Reason: v1alpha1.TemplateNotFoundReason})
+		}, false, `OVERRIDE\ndev sm/batch Problem: TemplateNotFound`},
+		{"no status", func(f *office) { f.sm.Status.Conditions = nil }, false, `sm/batch: The object has no status yet`},
+		{"an unprocessed edit", func(f *office) { f.sp.Generation++ }, false, `md/workers Unknown: StatusOutOfDate`},
+		{"a missed transition", func(f *office) { f.sp.Status.NextChange.Time = f.Now.Add(-time.Hour) }, false, `should have changed at Mon 2026-12-21 11:00 UTC`},
+		{"an unprocessed override", func(f *office) { f.Start(f.sm, time.Hour).Spec.State = v1alpha1.OverrideStopped }, false, `sm/batch Unknown: StatusOutOfDate 0 1`},
+		{"a gate that fails in one Cluster", func(f *office) {
+			cni := f.Gate("cni")
+			cni.Status.Conditions = f.Ready(isFalse, v1alpha1.GateNotToleratedReason, "")
+			cni.Status.Problems = []v1alpha1.NodeGateProblem{{Cluster: f.Cluster("prod").Name, Reason: v1alpha1.GateNotToleratedReason}}
+		}, false, `(?s)OVERRIDE\nprod nodegate/cni Problem: NotTolerated.*dev nodegate/cni OK`},
+		{"Aether that never becomes Ready", func(f *office) {
+			f.Aether("dev").Status.Conditions = f.Ready(isFalse, "Starting", "")
+			f.Now = f.Now.Add(time.Hour)
+		}, false, `dev aetherinstallation/dev Problem: Starting`},
+		{"the name of a Cluster", func(f *office) { f.options.Cluster = f.Aether("prod").Name }, true, `OVERRIDE\nprod aether.*\n\n`},
+		{"the label of a Cluster", func(f *office) {
+			f.options.Selector = labels.SelectorFromSet(f.Cluster(f.Aether("prod").Name).Labels)
+		}, true, `OVERRIDE\nprod aether.*\n\n`},
+	} {
+		t.Run(row.name, func(t *testing.T) {
+			g, hours := NewWithT(t), fleetfixture.Weekdays("08:00", "18:00")
+			f := &office{Fleet: fleetfixture.Fleet{Now: time.Date(2026, 12, 21, 12, 0, 0, 0, time.UTC)}}
+			f.cluster, f.sm, f.md = f.Cluster("dev"), f.Machine("dev", "batch", hours, true), f.Deployment("dev", "workers", 3)
+			f.sp = f.Schedule(f.md, "office", hours, 3)
+			f.reconcile(t, 0)
+			row.edit(f)
+			f.options.Now = f.Now
+			report, err := Read(t.Context(), f.Client(), f.options)
+			g.Expect(err).NotTo(HaveOccurred())
+			var out strings.Builder
+			g.Expect(report.Text(&out, false, false)).To(Succeed())
+			g.Expect(regexp.MustCompile(" +").ReplaceAllString(out.String(), " ")).To(MatchRegexp(row.want))
+			g.Expect(report.Healthy).To(Equal(row.healthy))
+		})
+	}
+}

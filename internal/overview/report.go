@@ -1,0 +1,163 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package overview builds the output of `kubectl 5spot status`. It takes health from the status of each object, and
+// computes sizes and times with the same functions as the manager.
+package overview
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+)
+
+// Report describes the fleet at one time. All its times are in the zone of At.
+type Report struct {
+	At time.Time `json:"at"`
+	// Healthy is false if a kind could not be listed, or an item has the health Problem or Unknown.
+	Healthy bool `json:"healthy"`
+	// Forbidden names the kinds that the user may not list.
+	Forbidden []string `json:"forbidden,omitempty"`
+	Totals    Totals   `json:"totals"`
+	// Items is grouped by Cluster. The least healthy Clusters, and their least healthy items, come first.
+	Items []Item `json:"items"`
+}
+
+// Totals sums the ScheduledMachines and pools.
+type Totals struct {
+	WantedNodes int32 `json:"wantedNodes"`
+	// ReadyNodes counts only wanted Nodes, so that the surplus of one pool does not hide the shortfall of another.
+	ReadyNodes int32 `json:"readyNodes"`
+	// MachineHours is the plan for the next seven days, at the autoscaler minimum and without grace periods.
+	// SavedMachineHours is its difference from schedules that are always active.
+	MachineHours      float64 `json:"machineHours"`
+	SavedMachineHours float64 `json:"savedMachineHours"`
+}
+
+// Item is one object in one Cluster. Cluster is empty for an object that belongs to none, such as a SharedSchedule.
+type Item struct {
+	Namespace string `json:"namespace"`
+	Cluster   string `json:"cluster,omitempty"`
+	Kind      string `json:"kind"`
+	Name      string `json:"name"`
+	Finding
+	// Nodes is nil for kinds that do not create Machines.
+	Nodes      *Nodes  `json:"nodes,omitempty"`
+	NextChange *Change `json:"nextChange,omitempty"`
+	// Schedules names the ScheduledPools of a pool, or the SharedSchedule of a ScheduledMachine, as TYPE/NAME.
+	Schedules []string                        `json:"schedules,omitempty"`
+	Overrides []v1alpha1.ScheduleOverrideSpec `json:"overrides,omitempty"`
+
+	// week holds the current size and each later one. It is empty if the schedule could not be read.
+	week []step
+	// alwaysOn is the number of Nodes if the schedules were always active.
+	alwaysOn int32
+}
+
+// Nodes compares the scheduled Nodes with the Ready ones. Max exceeds Wanted if the autoscaler may add Nodes.
+type Nodes struct {
+	Wanted int32 `json:"wanted"`
+	Max    int32 `json:"max"`
+	Ready  int32 `json:"ready"`
+}
+
+// Change is a coming change of size.
+type Change struct {
+	At time.Time `json:"at"`
+	// To is a size such as "3" or "2-20". For a SharedSchedule, it is "on" or "off".
+	To string `json:"to"`
+	// Edit is true if the cause is an edit that waits for the settling time.
+	Edit bool `json:"edit,omitempty"`
+}
+
+// step is a size that lasts until the next step.
+type step struct {
+	from     time.Time
+	min, max int32
+}
+
+const week = 7 * 24 * time.Hour
+
+// addStep records the size from a time on, and the first change.
+func (i *Item) addStep(s step, edit bool) {
+	if n := len(i.week); n > 0 {
+		if last := i.week[n-1]; last.min == s.min && last.max == s.max {
+			return
+		}
+		now := i.week[0].from
+		if i.NextChange == nil {
+			i.NextChange = &Change{At: s.from.In(now.Location()), To: formatSize(s.min, s.max), Edit: edit}
+		}
+		if s.from.Sub(now) >= week {
+			return
+		}
+	}
+	i.week = append(i.week, s)
+}
+
+func (i *Item) addOverride(now time.Time, candidates ...*v1alpha1.ScheduleOverride) {
+	first := slices.IndexFunc(candidates, func(o *v1alpha1.ScheduleOverride) bool {
+		return o != nil && o.Spec.Until.After(now) || schedule.Reclaimed(o, now)
+	})
+	if first < 0 {
+		return
+	}
+	spec := candidates[first].Spec
+	if spec.Until.Time = spec.Until.In(now.Location()); !slices.Contains(i.Overrides, spec) {
+		i.Overrides = append(i.Overrides, spec)
+	}
+}
+
+func (i Item) clusterKey() client.ObjectKey {
+	return client.ObjectKey{Namespace: i.Namespace, Name: i.Cluster}
+}
+
+// summarize sorts the items and computes the totals.
+func (r *Report) summarize() {
+	worst := map[client.ObjectKey]Health{}
+	r.Healthy = len(r.Forbidden) == 0
+	for _, item := range r.Items {
+		if item.NeedsAttention() {
+			worst[item.clusterKey()] = max(worst[item.clusterKey()], item.Health)
+		}
+		r.Healthy = r.Healthy && item.Health < Unknown
+		r.Totals.add(item, r.At.Add(week))
+	}
+	r.Totals.MachineHours, r.Totals.SavedMachineHours = math.Round(r.Totals.MachineHours), math.Round(r.Totals.SavedMachineHours)
+	slices.SortFunc(r.Items, func(a, b Item) int {
+		const last = "~" // Sorts after every name.
+		return cmp.Or(cmp.Compare(worst[b.clusterKey()], worst[a.clusterKey()]), cmp.Compare(a.Namespace, b.Namespace),
+			cmp.Compare(cmp.Or(a.Cluster, last), cmp.Or(b.Cluster, last)), cmp.Compare(b.Health, a.Health), cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Name, b.Name))
+	})
+}
+
+func (t *Totals) add(item Item, end time.Time) {
+	if n := item.Nodes; n != nil {
+		t.WantedNodes, t.ReadyNodes = t.WantedNodes+n.Wanted, t.ReadyNodes+min(n.Ready, n.Wanted)
+	}
+	for _, s := range slices.Backward(item.week) {
+		hours := end.Sub(s.from).Hours()
+		t.MachineHours += float64(s.min) * hours
+		t.SavedMachineHours += float64(max(item.alwaysOn-s.min, 0)) * hours
+		end = s.from
+	}
+}

@@ -1,0 +1,103 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package overview
+
+import (
+	"context"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/cluster-api/util/annotations"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+)
+
+func (b *builder) addMachine(ctx context.Context, sm *v1alpha1.ScheduledMachine) {
+	item, st := newItem("ScheduledMachine", sm, sm.Spec.ClusterName), &sm.Status
+	wanted := ptr.Deref(st.Outcome, v1alpha1.Outcome{}).WantedNodes
+	item.Nodes = &Nodes{Wanted: wanted, Max: wanted, Ready: outcome.ReadyNodes(st.Outcome)}
+	inGracePeriod := st.NodeRef != nil && conditions.GetReason(sm, v1alpha1.MachineReadyCondition) == v1alpha1.WaitingForShutdownGraceReason
+	if wanted == 0 && (inGracePeriod || conditions.IsTrue(sm, v1alpha1.MachineReadyCondition)) {
+		item.Nodes.Ready = 1
+	}
+	if ref := sm.Spec.Schedule.Ref; ref != nil {
+		item.Schedules = []string{"sharedschedule/" + ref.Name}
+	}
+	seen := reported{
+		conditions: st.Conditions, generation: sm.Generation, observedGeneration: st.ObservedGeneration,
+		nextChange: ptr.Deref(st.NextChange, metav1.Time{}).Time, outcome: st.Outcome,
+	}
+	if objects, err := inputs.Read(ctx, b.reader, sm); err != nil {
+		item.raise(unreadable(err))
+	} else {
+		item.addOverride(b.Now, objects.Override, objects.SharedOverride)
+		seen.missedChange = contradicts(b.forecastMachine(&item, objects), st.InSchedule)
+	}
+	item.raise(seen.judge(b.Now))
+	b.add(item, sm.Labels)
+}
+
+// forecastMachine adds the coming week of a ScheduledMachine to the item, and returns the current state.
+func (b *builder) forecastMachine(item *Item, objects inputs.Objects) schedule.State {
+	plan, _ := objects.Plan() // The status reports an invalid spec.
+	sm, current := objects.ScheduledMachine, plan.At(b.Now)
+	var machines int32
+	if sm.Status.MachineRef != nil {
+		machines = 1
+	}
+	if objects.Cluster != nil && annotations.IsPaused(objects.Cluster, sm) {
+		item.addStep(step{b.Now, machines, machines}, false)
+		return current
+	}
+	for at, state := b.Now, current; ; at, state = state.Until, plan.At(state.Until) {
+		switch state.Wants {
+		case schedule.Keep:
+		case schedule.On:
+			machines = 1
+		default:
+			machines = 0
+		}
+		if item.addStep(step{at, machines, machines}, false); !state.Until.After(at) || at.Sub(b.Now) >= week {
+			break
+		}
+	}
+	if schedule.IsScheduleReason(current.Reason) {
+		item.Nodes.Wanted, item.Nodes.Max, item.alwaysOn = item.week[0].min, item.week[0].max, 1
+	}
+	return current
+}
+
+func (b *builder) addSharedSchedule(ctx context.Context, shared *v1alpha1.SharedSchedule) {
+	item, st := newItem("SharedSchedule", shared, ""), &shared.Status
+	next := st.NextTransitionTime.Time
+	item.Finding = reported{conditions: st.Conditions, generation: shared.Generation, observedGeneration: st.ObservedGeneration, nextChange: next}.judge(b.Now)
+	override, err := inputs.ReadOverride(ctx, b.reader, shared)
+	if err != nil {
+		item.raise(unreadable(err))
+	}
+	if item.addOverride(b.Now, override); next.After(b.Now) {
+		item.NextChange = &Change{At: next.In(b.Now.Location()), To: "on"}
+		if ptr.Deref(st.Active, false) {
+			item.NextChange.To = "off"
+		}
+	}
+	b.add(item, shared.Labels)
+}

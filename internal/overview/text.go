@@ -1,0 +1,178 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package overview
+
+import (
+	"bufio"
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"text/tabwriter"
+	"time"
+	"unicode"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+)
+
+var shortNames = map[string]string{"ScheduledMachine": "sm", "ScheduledPool": "sp", "MachineDeployment": "md", "MachinePool": "mp"}
+
+// Ref returns the object as an argument for kubectl, such as md/workers.
+func (i Item) Ref() string { return cmp.Or(shortNames[i.Kind], strings.ToLower(i.Kind)) + "/" + i.Name }
+
+// Place names the item's Cluster, or its namespace if it has none.
+func (i Item) Place() string {
+	if i.Cluster == "" {
+		return "Namespace " + i.Namespace
+	}
+	return "Cluster " + i.clusterKey().String()
+}
+
+// State returns the health, and the reason unless it adds nothing.
+func (f Finding) State() string {
+	switch {
+	case f.NeedsAttention(), f.Health == OK && slices.Contains(suspendedReasons, f.Reason):
+		return f.Health.String() + ": " + f.Reason
+	case f.Health == Progressing:
+		return f.Reason
+	}
+	return f.Health.String()
+}
+
+// suspendedReasons explain why a healthy object has no effect.
+var suspendedReasons = []string{v1alpha1.DisabledReason, v1alpha1.StoppedWhileDisabledReason, v1alpha1.KillSwitchReason, v1alpha1.GateDryRunReason}
+
+// Size formats the wanted Nodes, such as "3" or "2-20".
+func (n Nodes) Size() string { return formatSize(n.Wanted, n.Max) }
+
+func formatSize(lower, upper int32) string {
+	return pool.Size{Min: lower, Max: upper, Bounds: lower != upper}.String()
+}
+
+// when formats a time, with its date if the weekday would be ambiguous.
+func (r *Report) when(t time.Time) string {
+	if t.Sub(r.At) >= week-24*time.Hour {
+		return t.Format("2006-01-02 15:04")
+	}
+	return t.Format("Mon 15:04")
+}
+
+// DescribeChange formats the next change of an item, or returns "".
+func (r *Report) DescribeChange(i Item) string {
+	if i.NextChange == nil {
+		return ""
+	}
+	text := i.NextChange.To + " at " + r.when(i.NextChange.At)
+	if i.NextChange.Edit {
+		text += " (edit)"
+	}
+	return text
+}
+
+// DescribeOverrides says who has overridden the schedules of an item, and until when.
+func (r *Report) DescribeOverrides(i Item, withReason bool) string {
+	var all []string
+	for _, o := range i.Overrides {
+		text := strings.ToLower(string(o.State)) + " by " + o.By
+		if !o.Until.IsZero() {
+			text += " until " + r.when(o.Until.Time)
+		}
+		if withReason && o.Reason != "" {
+			text += " (" + o.Reason + ")"
+		}
+		all = append(all, text)
+	}
+	return strings.Join(all, ", ")
+}
+
+// Attention returns a line about the kinds that could not be listed, and one for each item that needs attention.
+func (r *Report) Attention() (lines []string) {
+	if len(r.Forbidden) > 0 {
+		lines = append(lines, "You may not list "+strings.Join(r.Forbidden, "s, ")+"s, so this report is incomplete. Ask for that RBAC permission.")
+	}
+	for _, i := range r.Items {
+		if i.NeedsAttention() {
+			lines = append(lines, fmt.Sprintf("%s, %s: %s", i.Place(), i.Ref(), cmp.Or(i.Message, i.Reason)))
+		}
+	}
+	return lines
+}
+
+// Summary returns one line about the present and one about the coming week.
+func (r *Report) Summary() []string {
+	var counts [Problem + 1]int
+	for _, i := range r.Items {
+		counts[i.Health]++
+	}
+	var parts []string
+	for health, n := range slices.Backward(counts[:]) {
+		if n > 0 {
+			parts = append(parts, fmt.Sprint(n, " ", Health(health)))
+		}
+	}
+	if len(r.Forbidden) > 0 {
+		parts = append(parts, "some not listed")
+	}
+	t := r.Totals
+	return []string{
+		fmt.Sprintf("%s: %d of %d wanted Nodes are Ready. Objects: %s.", r.At.Format("Mon 2006-01-02 15:04 MST"), t.ReadyNodes, t.WantedNodes, cmp.Or(strings.Join(parts, ", "), "none")),
+		fmt.Sprintf("Next 7 days: %.0f machine-hours scheduled, %.0f saved compared with always on.", t.MachineHours, t.SavedMachineHours),
+	}
+}
+
+// Text writes the problems, a table and the summary. wide adds the schedules and the message of each item.
+func (r *Report) Text(w io.Writer, withNamespace, wide bool) error {
+	out := bufio.NewWriter(w)
+	if lines := r.Attention(); len(lines) > 0 {
+		fmt.Fprintln(out, "Needs attention")
+		for _, line := range lines {
+			fmt.Fprintln(out, "  "+singleLine(line))
+		}
+		fmt.Fprintln(out)
+	}
+	table := tabwriter.NewWriter(out, 0, 0, 3, ' ', 0)
+	printRow := func(cells ...string) {
+		if !wide {
+			cells = cells[:len(cells)-2]
+		}
+		if !withNamespace {
+			cells = cells[1:]
+		}
+		for i := range cells {
+			cells[i] = cmp.Or(singleLine(cells[i]), "-")
+		}
+		fmt.Fprintln(table, strings.Join(cells, "\t"))
+	}
+	printRow("NAMESPACE", "CLUSTER", "NAME", "STATUS", "WANTED", "READY", "NEXT CHANGE", "OVERRIDE", "SCHEDULES", "MESSAGE")
+	for _, i := range r.Items {
+		var wanted, ready string
+		if i.Nodes != nil {
+			wanted, ready = i.Nodes.Size(), fmt.Sprint(i.Nodes.Ready)
+		}
+		printRow(i.Namespace, i.Cluster, i.Ref(), i.State(), wanted, ready, r.DescribeChange(i), r.DescribeOverrides(i, wide), strings.Join(i.Schedules, ","), i.Message)
+	}
+	err := table.Flush()
+	fmt.Fprintf(out, "\n%s\n", strings.Join(r.Summary(), "\n"))
+	return cmp.Or(err, out.Flush())
+}
+
+// singleLine replaces the characters that would break the table or that a terminal would interpret.
+func singleLine(text string) string {
+	return strings.Join(strings.FieldsFunc(text, unicode.IsControl), " ")
+}
