@@ -35,17 +35,23 @@ import (
 
 // The kinds that commands accept in TYPE/NAME arguments, and their kubectl short names.
 var (
-	scheduledMachineKind = v1alpha1.GroupVersion.WithKind("ScheduledMachine")
-	scheduledPoolKind    = v1alpha1.GroupVersion.WithKind("ScheduledPool")
-	sharedScheduleKind   = v1alpha1.GroupVersion.WithKind("SharedSchedule")
-	machineKind          = clusterv1.GroupVersion.WithKind("Machine")
-	nodeKind             = corev1.SchemeGroupVersion.WithKind("Node")
+	scheduledMachineKind  = v1alpha1.GroupVersion.WithKind("ScheduledMachine")
+	scheduledPoolKind     = v1alpha1.GroupVersion.WithKind("ScheduledPool")
+	sharedScheduleKind    = v1alpha1.GroupVersion.WithKind("SharedSchedule")
+	machineKind           = clusterv1.GroupVersion.WithKind("Machine")
+	nodeKind              = corev1.SchemeGroupVersion.WithKind("Node")
+	machineDeploymentKind = clusterv1.GroupVersion.WithKind("MachineDeployment")
+	machinePoolKind       = clusterv1.GroupVersion.WithKind("MachinePool")
+	nodeGateKind          = v1alpha1.GroupVersion.WithKind("NodeGate")
 
 	// scheduleKinds are the kinds that have a schedule.
 	scheduleKinds = []schema.GroupVersionKind{scheduledMachineKind, scheduledPoolKind, sharedScheduleKind}
-	allKinds      = slices.Concat(scheduleKinds, []schema.GroupVersionKind{machineKind, nodeKind})
+	allKinds      = slices.Concat(scheduleKinds, []schema.GroupVersionKind{machineKind, nodeKind, machineDeploymentKind, machinePoolKind, nodeGateKind})
 
-	shortNames = map[schema.GroupVersionKind]string{scheduledMachineKind: "sm", scheduledPoolKind: "sp", sharedScheduleKind: "sharedschedule", machineKind: "ma", nodeKind: "no"}
+	shortNames = map[schema.GroupVersionKind]string{
+		scheduledMachineKind: "sm", scheduledPoolKind: "sp", sharedScheduleKind: "sharedschedule", machineKind: "ma", nodeKind: "no",
+		machineDeploymentKind: "md", machinePoolKind: "mp", nodeGateKind: "nodegate",
+	}
 )
 
 // objectRef identifies an object given on the command line. Its kind is empty if the user gave only a name.

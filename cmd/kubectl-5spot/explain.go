@@ -31,6 +31,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
 )
@@ -41,7 +42,8 @@ func (p plugin) explainCommand() *cobra.Command {
 		Short: "Explain why a Machine does or does not exist, and the state of its Node's taints",
 		Long: "Explain why a Machine does or does not exist, and the state of its Node's taints.\n\n" +
 			"NAME is a ScheduledMachine, or a Machine or Node that `kubectl 5spot nodes` lists.\n" +
-			"Use TYPE/NAME, as in kubectl, to select the kind, or to explain a ScheduledPool (sp) or a SharedSchedule.",
+			"Use TYPE/NAME, as in kubectl, to select the kind, or to explain a ScheduledPool (sp), a SharedSchedule,\n" +
+			"a MachineDeployment (md), a MachinePool (mp) or a NodeGate.",
 		Example: `  # Find out why no Machine was created, or why a taint is missing
   kubectl 5spot explain batch-worker
 
@@ -130,6 +132,13 @@ func explainObject(ctx context.Context, management live.Reader, ref objectRef) (
 		answers, err = explainSharedSchedule(ctx, management, ref)
 	case scheduledPoolKind:
 		answers, err = explainScheduledPool(ctx, management, ref)
+	case machineDeploymentKind, machinePoolKind:
+		answers, err = explainPool(ctx, management, ref)
+	case nodeGateKind:
+		var o client.Object
+		if o, err = management.Get(ctx, ref.kind, ref.key()); err == nil {
+			answers = []explain.Answer{explain.NodeGate(o.(*v1alpha1.NodeGate))}
+		}
 	default:
 		return explainMachines(ctx, management, ref)
 	}
@@ -159,7 +168,7 @@ func explainMachines(ctx context.Context, management live.Reader, ref objectRef)
 			continue
 		}
 		ref := refTo(scheduledMachineKind, s.ScheduledMachine)
-		all = append(all, newExplanation(ref, append(answers, readExceptionWarnings(ctx, management, ref)...)))
+		all = append(all, newExplanation(ref, append(answers, explainNoticeAndExceptions(ctx, management, ref)...)))
 	}
 	return all, nil
 }

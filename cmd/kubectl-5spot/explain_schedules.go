@@ -28,6 +28,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 func explainScheduledPool(ctx context.Context, management live.Reader, ref objectRef) ([]explain.Answer, error) {
@@ -39,7 +40,20 @@ func explainScheduledPool(ctx context.Context, management live.Reader, ref objec
 	if err != nil {
 		return nil, err
 	}
-	return append(answers, readExceptionWarnings(ctx, management, ref)...), nil
+	return append(answers, explainNoticeAndExceptions(ctx, management, ref)...), nil
+}
+
+// explainPool describes a MachineDeployment or MachinePool, and then each of its ScheduledPools.
+func explainPool(ctx context.Context, management live.Reader, ref objectRef) ([]explain.Answer, error) {
+	o, err := management.Get(ctx, ref.kind, ref.key())
+	if err != nil {
+		return nil, err
+	}
+	answers, schedules, err := management.ExplainSchedulesOf(ctx, o)
+	for _, sp := range schedules {
+		answers = append(answers, explainNoticeAndExceptions(ctx, management, refTo(scheduledPoolKind, sp))...)
+	}
+	return answers, err
 }
 
 // explainSharedSchedule describes the state of a SharedSchedule and lists the objects that use it.
@@ -78,14 +92,34 @@ func explainSharedSchedule(ctx context.Context, management live.Reader, ref obje
 	return append([]explain.Answer{current, users}, exceptionWarnings(plan)...), nil
 }
 
-// readExceptionWarnings returns the warnings for a ScheduledMachine or ScheduledPool. It returns none if the user
-// cannot read all parts of the schedule, because the rest of the explanation does not depend on them.
-func readExceptionWarnings(ctx context.Context, management live.Reader, ref objectRef) []explain.Answer {
+// explainNoticeAndExceptions returns the last sections for a ScheduledMachine or ScheduledPool. It returns none if the
+// user cannot read all parts of the schedule, because the rest of the explanation does not depend on them.
+func explainNoticeAndExceptions(ctx context.Context, management live.Reader, ref objectRef) []explain.Answer {
 	target, err := findTarget(ctx, management, ref)
 	if err != nil {
 		return nil
 	}
-	return exceptionWarnings(target.compile(nil, nil))
+	plan := target.compile(nil, nil)
+	return append(explainNotice(target, plan), exceptionWarnings(plan)...)
+}
+
+func explainNotice(target overrideTarget, plan *schedule.Plan) []explain.Answer {
+	var entries []string
+	var policy shutdown.Policy
+	switch o := target.Object.(type) {
+	case *v1alpha1.ScheduledMachine:
+		entries, policy = o.Spec.ShutdownNotice, shutdown.ForMachine(o.Spec)
+	case *v1alpha1.ScheduledPool:
+		entries, policy = o.Spec.ShutdownNotice, shutdown.ForPool(o.Spec)
+	}
+	if len(entries) == 0 {
+		return nil
+	}
+	a := explain.Answer{Says: target.ref.describe(target.ref.namespace) + " has a shutdown notice.", Because: explain.Notices(entries)}
+	if warning := shutdown.ParseNotices(entries).WholeWindowWarning(policy, plan, time.Now()); warning != "" {
+		a.Because = append(a.Because, warning+".")
+	}
+	return []explain.Answer{a}
 }
 
 // exceptionWarnings returns a section about likely mistakes in the exceptions, if there are any.

@@ -46,7 +46,9 @@ func main() {
 	root.SetArgs(commandArgs(os.Args))
 	// Keep the default signal handling so that Ctrl-C exits immediately. There is nothing to clean up, and some
 	// blocking calls ignore context cancellation.
-	if err := root.Execute(); err != nil {
+	if err := root.Execute(); errors.Is(err, errUnhealthy) {
+		os.Exit(exitUnhealthy) // The output has the details.
+	} else if err != nil {
 		fmt.Fprintln(os.Stderr, "error:", withoutControlCharacters(err.Error()))
 		os.Exit(1)
 	}
@@ -78,7 +80,7 @@ func newCommand() *cobra.Command {
 		Short:       "Preview, troubleshoot, start and stop ScheduledMachines and ScheduledPools",
 		Long: "Preview when ScheduledMachines and ScheduledPools run, explain the state of their Machines and taints,\nand start or stop them temporarily.\n\n" +
 			"The plugin uses your own RBAC permissions. Select the management cluster with the same flags as in kubectl.",
-		Example: "  kubectl 5spot preview -f machine.yaml\n  kubectl 5spot explain batch-worker\n  kubectl 5spot nodes --all-namespaces\n" +
+		Example: "  kubectl 5spot status --all-namespaces\n  kubectl 5spot preview -f machine.yaml\n  kubectl 5spot explain batch-worker\n  kubectl 5spot nodes --all-namespaces\n" +
 			"  kubectl 5spot start batch-worker --until 22:00",
 		Version:           version.Get().Version,
 		CompletionOptions: cobra.CompletionOptions{DisableDefaultCmd: true},
@@ -94,7 +96,7 @@ func newCommand() *cobra.Command {
 		return fmt.Errorf("%w: see `%s --help`", err, cmd.CommandPath())
 	})
 	root.AddCommand(p.previewCommand(), p.explainCommand(), p.nodesCommand(), p.startCommand(), p.stopCommand(), p.resumeCommand(), p.holidaysCommand())
-	root.AddCommand(p.convertCommand(), versionCommand())
+	root.AddCommand(p.statusCommand(), p.convertCommand(), versionCommand())
 	for _, cmd := range root.Commands() { // On the root command, -v is short for --version.
 		addVerbosityFlag(cmd)
 	}

@@ -142,6 +142,8 @@ func (o *overrideOptions) checkEffective(target overrideTarget, now time.Time) e
 		return fmt.Errorf("the override would have no effect: %s", result.Message)
 	case target.paused:
 		return fmt.Errorf("the %s or its Cluster is paused, so an override would have no effect: unpause it first", target.ref.kind.Kind)
+	case len(target.pools) > 0 && len(target.pausedPools()) == len(target.pools):
+		return fmt.Errorf("an override would have no effect until you unpause a pool. %s", strings.Join(target.pausedPools(), ". "))
 	}
 	return nil
 }

@@ -85,7 +85,7 @@ func (t overrideTarget) effectsOfPlan(plan *schedule.Plan, now time.Time) (e ove
 		return e
 	}
 	on := state.Wants == schedule.On
-	e.goals = []goal{{ref: t.ref, on: on, overridden: schedule.Overridden(state.Reason)}}
+	e.goals = []goal{{ref: t.ref, on: on, overridden: schedule.Overridden(state.Reason), replicaLimit: t.replicaLimit()}}
 	if on && plan.StopsOnlyByOverride() {
 		e.warnings = append(e.warnings, t.keepsRunningWarning())
 	}
@@ -97,7 +97,7 @@ func (t overrideTarget) effectsOfPlan(plan *schedule.Plan, now time.Time) (e ove
 	case *v1alpha1.ScheduledMachine:
 		e.details = machineEffect(o, on, plan, now)
 	case *v1alpha1.ScheduledPool:
-		e.details = poolEffect(o, on)
+		e.addPools(t, state)
 	}
 	return e
 }
@@ -169,6 +169,7 @@ func machineEffect(sm *v1alpha1.ScheduledMachine, on bool, plan *schedule.Plan, 
 	return []string{"The Machine is deleted when its grace period ends, " + deadline + "."}
 }
 
+// poolEffect describes the size in the spec, for pools that could not be read.
 func poolEffect(pool *v1alpha1.ScheduledPool, on bool) []string {
 	switch {
 	case on:

@@ -25,9 +25,11 @@ import (
 	"github.com/spf13/cobra"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/cli-runtime/pkg/printers"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
 // The values of --dry-run, as in kubectl.
@@ -50,6 +52,10 @@ type overrideRun struct {
 	// overrides collects the objects for -o, and goals collects the states that --wait waits for.
 	overrides []*v1alpha1.ScheduleOverride
 	goals     []goal
+
+	// before is a snapshot from which pools are read, and pending holds the overrides that have changed since.
+	before  *live.Reader
+	pending live.Pending
 }
 
 // messages returns the writer for text that is meant for people. With -o, standard output is reserved for objects.
@@ -68,6 +74,10 @@ func (r *overrideRun) apply(management live.Reader, ref objectRef) error {
 	}
 	target.bySelector = r.selection.selector != nil
 	now := time.Now().Truncate(time.Second) // ScheduleOverrides store whole seconds.
+	if r.before == nil {
+		r.before, r.pending.Overrides = new(management.Snapshot(r.selection.allNamespaces)), map[client.ObjectKey]*v1alpha1.ScheduleOverride{}
+	}
+	target.readPools(r.cmd.Context(), *r.before, r.pending, now)
 	change, err := r.decide(target, now)
 	var override *v1alpha1.ScheduleOverride
 	if err == nil {
@@ -77,6 +87,11 @@ func (r *overrideRun) apply(management live.Reader, ref objectRef) error {
 	if err != nil {
 		return fmt.Errorf("%s: %w", label, err)
 	}
+	key := inputs.OverrideKey(target.Object)
+	if r.pending.Overrides[key] = override; change.override == nil {
+		r.pending.Overrides[key] = nil
+	}
+	target.readPools(r.cmd.Context(), *r.before, r.pending, now)
 	effects := target.effectsOf(change, now)
 	r.goals = append(r.goals, effects.goals...)
 

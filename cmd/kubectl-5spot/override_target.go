@@ -35,6 +35,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
@@ -51,6 +52,9 @@ type overrideTarget struct {
 	paused                   bool
 	// compile returns the object's schedule as if it had the given overrides.
 	compile func(own, shared *v1alpha1.ScheduleOverride) *schedule.Plan
+	// pools holds the pools of a ScheduledPool after [overrideTarget.readPools], unless poolsErr is set.
+	pools    []preview.PoolChange
+	poolsErr error
 
 	// The remaining fields are set for a SharedSchedule. members reference it in ref, and importers only in
 	// exceptionsFrom. If membersErr is set, these lists may be incomplete.

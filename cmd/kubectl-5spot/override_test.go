@@ -30,6 +30,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
@@ -275,6 +277,32 @@ func TestGoalIsReachedWhileASharedScheduleIsMissing(t *testing.T) {
 	g.Expect(started.reached(sm)).To(BeFalse())
 	sm.Status.Outcome.MissingNodes = nil
 	g.Expect(started.reached(sm)).To(BeTrue())
+}
+
+func TestGoalOfAPoolComparesSizesWhileASharedScheduleIsMissing(t *testing.T) {
+	g, stopped := NewWithT(t), goal{overridden: true, replicaLimit: 1}
+	sp := &v1alpha1.ScheduledPool{Status: v1alpha1.ScheduledPoolStatus{Pools: new(int32(1)), DesiredReplicas: new(int32(3)), Conditions: []metav1.Condition{
+		{Type: v1alpha1.ReadyCondition, Status: metav1.ConditionFalse, Reason: v1alpha1.ScheduleNotFoundReason},
+		{Type: v1alpha1.ScheduleActiveCondition, Status: metav1.ConditionFalse, Reason: v1alpha1.OverriddenOffReason},
+	}}}
+	g.Expect(stopped.reached(sp)).To(BeFalse(), "in the grace period")
+	sp.Status.DesiredReplicas, sp.Status.Outcome = new(int32(1)), &v1alpha1.Outcome{UnwantedHosts: &v1alpha1.Deviation{Count: 2}}
+	g.Expect(stopped.reached(sp)).To(BeFalse(), "during the drain")
+	sp.Status.Outcome = nil
+	g.Expect(stopped.reached(sp)).To(BeTrue())
+}
+
+func TestStopNamesEachPausedPool(t *testing.T) {
+	target := poolTarget(inputs.PoolObjects{ScheduledPool: &v1alpha1.ScheduledPool{Spec: v1alpha1.ScheduledPoolSpec{
+		ClusterName: "c", Selector: &metav1.LabelSelector{}, Schedule: officeHours().Spec, Outside: v1alpha1.PoolSize{Replicas: new(int32)},
+	}}})
+	for _, name := range []string{"paused", "running"} {
+		cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: clusterv1.ClusterSpec{Paused: new(name == "paused")}}
+		md := &clusterv1.MachineDeployment{ObjectMeta: cluster.ObjectMeta}
+		target.pools = append(target.pools, preview.NewPoolChange(pool.Of(md), cluster, pool.Decision{}))
+	}
+	NewWithT(t).Expect(decided((&overrideOptions{state: v1alpha1.OverrideStopped, duration: time.Hour}).decide, target, monday(12, 0))).To(
+		MatchRegexp(`\nMachineDeployment running .*\nWarning: MachineDeployment paused .*: Cluster paused is paused$`))
 }
 
 func TestWaitForGoalsReportsEachGoalAfterTimeout(t *testing.T) {

@@ -17,6 +17,7 @@ limitations under the License.
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -24,9 +25,11 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
 )
 
@@ -36,6 +39,8 @@ type goal struct {
 	on  bool
 	// overridden is true if an override causes the state.
 	overridden bool
+	// replicaLimit is the largest total of replicas that the pools of a ScheduledPool may have in the state.
+	replicaLimit int32
 }
 
 // reached reports whether the status of a ScheduledMachine or ScheduledPool shows the goal. Ready alone is not enough,
@@ -51,6 +56,10 @@ func (g goal) reached(o conditions.Getter) bool {
 		stops, reason := g.overridden && !g.on, conditions.GetReason(o, v1alpha1.ReadyCondition)
 		if stops && conditions.GetReason(o, v1alpha1.ScheduleActiveCondition) != v1alpha1.OverriddenOffReason {
 			return false
+		}
+		if reason == v1alpha1.ScheduleNotFoundReason { // An override scales the pools, but Ready stays False.
+			st := o.(*v1alpha1.ScheduledPool).Status
+			return ptr.Deref(st.Pools, 0) > 0 && len(outcome.Findings(st.Outcome)) == 0 && (g.on || ptr.Deref(st.DesiredReplicas, 0) <= g.replicaLimit)
 		}
 		return reason == v1alpha1.PoolAtSizeReason || reason == v1alpha1.PoolAboveSizeReason && !stops
 	case g.on && conditions.GetReason(sm, v1alpha1.ReadyCondition) == v1alpha1.ScheduleNotFoundReason:
@@ -84,7 +93,7 @@ func (p plugin) waitForGoals(ctx context.Context, w io.Writer, goals []goal, tim
 	defer cancel()
 	var errs []error
 	for _, g := range goals {
-		var progress string
+		var progress, size string
 		// Read with ctx, so that each goal is checked at least once, even after the deadline.
 		err := wait.PollUntilContextCancel(deadline, time.Second, true, func(context.Context) (bool, error) {
 			o, err := management.Get(ctx, g.ref.kind, g.ref.key())
@@ -96,11 +105,14 @@ func (p plugin) waitForGoals(ctx context.Context, w io.Writer, goals []goal, tim
 				return false, err
 			}
 			progress = conditions.GetMessage(o.(conditions.Getter), v1alpha1.ReadyCondition)
+			if sp, ok := o.(*v1alpha1.ScheduledPool); ok {
+				size = ": " + preview.FormatSize(&v1alpha1.PoolSize{Replicas: cmp.Or(sp.Status.DesiredReplicas, new(int32))})
+			}
 			return g.reached(o.(conditions.Getter)), nil
 		})
 		switch {
 		case err == nil:
-			fmt.Fprintln(w, g.describeResult())
+			fmt.Fprintln(w, g.describeResult()+size)
 		case wait.Interrupted(err):
 			errs = append(errs, fmt.Errorf("timed out after %s waiting until %s; the change remains in effect. Last status: %s", timeout, g.describeResult(), progress))
 		default:

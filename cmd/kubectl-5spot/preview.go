@@ -29,6 +29,8 @@ import (
 	"golang.org/x/term"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -90,7 +92,7 @@ func (p plugin) previewCommand() *cobra.Command {
 func printPreviews(w io.Writer, results []*preview.Preview, html bool) error {
 	switch {
 	case html && len(results) > 1:
-		return fmt.Errorf("-o html shows one object, but %d are selected: specify the name of one, such as %s", len(results), results[0].Name)
+		return fmt.Errorf("-o html shows one object, but %d are selected: specify the name of one, such as %s, or use `kubectl 5spot status -o html`", len(results), results[0].Name)
 	case html && len(results) == 1:
 		return results[0].HTML(w)
 	}
@@ -99,6 +101,9 @@ func printPreviews(w io.Writer, results []*preview.Preview, html bool) error {
 			fmt.Fprintln(w)
 		}
 		result.Text(w, useColor(w))
+	}
+	if total := preview.Total(results); total != "" {
+		fmt.Fprintf(w, "\n%s\n", total)
 	}
 	return nil
 }
@@ -110,7 +115,7 @@ func useColor(w io.Writer) bool {
 }
 
 func (p plugin) previewLive(cmd *cobra.Command, run *previewRun, s selection) error {
-	run.shared = schedule.Shared{}
+	run.shared, s.readOnly = schedule.Shared{}, true
 	return p.forEachSelected(cmd, s, func(management live.Reader, ref objectRef) error {
 		object, err := management.Get(cmd.Context(), cmp.Or(ref.kind, scheduledMachineKind), ref.key())
 		if err != nil {
@@ -129,22 +134,24 @@ func (p plugin) previewFiles(cmd *cobra.Command, run *previewRun, files []string
 		return err
 	}
 	run.shared = m.shared
+	// A ScheduledPool that is not selected still affects the pools. Only a selected one reports its errors.
+	all := m.matching(selection{selector: labels.Everything(), kinds: []schema.GroupVersionKind{scheduledPoolKind}})
+	for _, manifest := range all {
+		if object, err := m.decode(manifest); err == nil {
+			run.unapplied = append(run.unapplied, object.(*v1alpha1.ScheduledPool))
+		}
+	}
+	if len(run.unapplied) > 1 {
+		run.management = run.management.Snapshot(false)
+	}
 	found, err := m.find(s, *p.Namespace != "")
 	errs := []error{err}
-	var objects []client.Object
 	for _, manifest := range found {
 		object, err := m.decode(manifest)
-		if err != nil {
-			errs = append(errs, err)
-			continue
+		if err == nil {
+			err = run.add(cmd.Context(), object)
 		}
-		if sp, ok := object.(*v1alpha1.ScheduledPool); ok {
-			run.unapplied = append(run.unapplied, sp)
-		}
-		objects = append(objects, object)
-	}
-	for _, object := range objects {
-		errs = append(errs, run.add(cmd.Context(), object))
+		errs = append(errs, err)
 	}
 	return errors.Join(errs...)
 }
@@ -231,15 +238,23 @@ func (r *previewRun) previewPool(ctx context.Context, sp *v1alpha1.ScheduledPool
 		objects, err = r.management.PoolInputs(ctx, sp, r.shared)
 		return err
 	})
+	if r.clusterErr == nil && sp.Spec.StartEarly == v1alpha1.StartEarlyAuto { // A manifest lacks the measured startup times.
+		if stored, err := r.management.Get(ctx, scheduledPoolKind, client.ObjectKeyFromObject(sp)); err == nil {
+			sp.Status = stored.(*v1alpha1.ScheduledPool).Status
+		}
+	}
 	result, err := preview.Pool(objects, readErr, time.Now(), r.at, r.weeks)
 	if err != nil {
 		return nil, err
 	}
 	var changes []preview.PoolChange
 	readErr = r.read(func() (err error) {
-		changes, err = r.management.PoolChanges(ctx, sp, r.unapplied, r.shared, time.Now())
+		changes, err = r.management.PoolChanges(ctx, sp, live.Pending{ScheduledPools: r.unapplied, Shared: r.shared}, time.Now())
 		return err
 	})
-	result.SeePools(changes, readErr)
+	if readErr != nil {
+		result.SeeManifests(objects, r.unapplied)
+	}
+	result.SeePools(changes, readErr, func() []string { return r.management.PoolNames(ctx, sp.Namespace, sp.Spec.ClusterName) })
 	return result, nil
 }

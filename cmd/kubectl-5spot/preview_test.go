@@ -17,6 +17,7 @@ limitations under the License.
 package main
 
 import (
+	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -70,4 +71,13 @@ spec: {windows: [{days: [mon-fri], start: "22:00", end: "06:00"}], exceptionsFro
 func TestPreviewWarnsAboutMisspelledKind(t *testing.T) {
 	misspelled := written(t, "apiVersion: 5spot.finos.org/v1alpha1\nkind: Sharedschedule\nmetadata: {name: a}")
 	NewWithT(t).Expect(run(t, "preview", "-f", manifest(t), "-f", misspelled)).To(ContainSubstring(`this provider has no kind "Sharedschedule"`))
+}
+
+func TestPreviewCombinesTheScheduledPoolsOfAFile(t *testing.T) {
+	g := NewWithT(t)
+	out, err := run(t, "preview", "-f", "../../examples/scheduledpool.yaml", "--at", "2026-12-21", "--weeks", "1")
+	g.Expect(err).NotTo(HaveOccurred())
+	// 3 Machines run for 120 h, and 7 more for 50 h 50 min. Grace periods add up to 5 * 7 + 3 hours.
+	g.Expect(strings.Count(out, "Machine-hours: 716 to 754, compared with 1680")).To(Equal(2), out)
+	g.Expect(out).To(HaveSuffix("Total machine-hours: 716 to 754, compared with 1680 if always on. Saved: 926 to 964\n"))
 }

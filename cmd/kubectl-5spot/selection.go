@@ -133,7 +133,7 @@ func (s selection) resolve(ctx context.Context, management live.Reader, namespac
 
 // listRefs lists the objects of one kind. Machines and Nodes are limited to those that `kubectl 5spot nodes` shows.
 func listRefs(ctx context.Context, management live.Reader, kind schema.GroupVersionKind, namespace string, selector labels.Selector) (refs []objectRef, err error) {
-	if slices.Contains(scheduleKinds, kind) {
+	if kind != machineKind && kind != nodeKind {
 		objects, err := management.List(ctx, kind, namespace, selector)
 		for _, o := range objects {
 			refs = append(refs, refTo(kind, o))

@@ -19,6 +19,7 @@ package explain
 import (
 	"fmt"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -56,4 +57,22 @@ func InZone(zone string, answers ...Answer) []Answer {
 		}
 	}
 	return converted
+}
+
+// explainReady describes a Ready condition, which may be nil. current is true if it describes the latest spec.
+func explainReady(subject string, ready *metav1.Condition, current bool) Answer {
+	if ready == nil {
+		return Answer{Says: subject + " has no status yet.", Because: []string{"Check that the manager is running and that it watches this namespace."}}
+	}
+	a := Answer{Says: subject + " is Ready."}
+	if ready.Status != metav1.ConditionTrue {
+		a.Says = fmt.Sprintf("%s is not Ready (%s).", subject, ready.Reason)
+	}
+	if !current {
+		a.addReason("The manager has not processed the latest change to the spec yet.")
+	}
+	if ready.Message != "" {
+		a.addReason(withPeriod(ready.Message))
+	}
+	return a
 }

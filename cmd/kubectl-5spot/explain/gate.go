@@ -21,6 +21,8 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
@@ -108,4 +110,23 @@ func (a *Answer) addGateStatus(g *v1alpha1.NodeGate, cluster, node string) {
 			a.addReason(fmt.Sprintf("The controller reports %s: %s", p.Reason, withPeriod(p.Message)))
 		}
 	}
+}
+
+// NodeGate explains the status of a NodeGate in all its Clusters.
+func NodeGate(g *v1alpha1.NodeGate) Answer {
+	st, ready := g.Status, conditions.Get(g, v1alpha1.ReadyCondition)
+	a := explainReady("NodeGate "+g.Name, ready, st.ObservedGeneration == g.Generation)
+	if ready == nil {
+		return a
+	}
+	a.addReason(fmt.Sprintf("Clusters: %d. Nodes: %d, of which %d are gated and %d are unprotected.",
+		ptr.Deref(st.Clusters, 0), ptr.Deref(st.Nodes, 0), ptr.Deref(st.GatedNodes, 0), ptr.Deref(st.UnprotectedNodes, 0)))
+	for _, p := range st.Problems {
+		place := "Cluster " + p.Cluster
+		if p.Node != "" {
+			place = "Node " + p.Node + " of " + place
+		}
+		a.addReason(fmt.Sprintf("%s (%s): %s", place, p.Reason, withPeriod(p.Message)))
+	}
+	return a
 }

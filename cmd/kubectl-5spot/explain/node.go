@@ -85,7 +85,7 @@ func explainNodeTaints(s Situation) Answer {
 		a.addReason("The Machine is shutting down, so the declared taints are no longer updated.")
 	}
 	switch {
-	case tainted == nil && s.Pool != nil && len(declared.Taints) > 0:
+	case tainted == nil && s.Pool != nil && len(s.Pool.Taints) > 0:
 		a.addReason(featureGateHint(variables.NodeTaints, feature.TopologyTaints))
 	case tainted != nil && tainted.Status == metav1.ConditionUnknown: // The plugin could read the Node, but the controller may be unable to.
 		a.addReason(describeCondition(tainted))

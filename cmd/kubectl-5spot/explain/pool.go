@@ -17,7 +17,9 @@ limitations under the License.
 package explain
 
 import (
+	"cmp"
 	"fmt"
+	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/component-base/featuregate"
@@ -26,14 +28,18 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/feature"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
-// Pool is a group of Machines in a Cluster's topology for which the nodeTaints or schedule variable is set.
+// Pool is a group of Machines that has a ScheduledPool, or for which the nodeTaints or schedule variable is set.
 type Pool struct {
 	variables.Pool
 	// Taints is the value of the ClusterClass variable nodeTaints.
 	Taints []v1alpha1.NodeTaint
+	// ScheduledTaints holds the merged nodeTaints of the ScheduledPools named in TaintedBy.
+	ScheduledTaints []v1alpha1.NodeTaint
+	TaintedBy       []string
 	// Scheduled is true if the ClusterClass variable named schedule controls the number of replicas.
 	Scheduled bool
 	// Timezone is the time zone in the ClusterClass variable named schedule. It is empty if none is set.
@@ -62,6 +68,19 @@ func PoolOf(cluster *clusterv1.Cluster, machine *clusterv1.Machine) *Pool {
 		pool.Timezone = schedule.Timezone
 	}
 	return pool
+}
+
+// declaration merges the taints of the ScheduledPools and the variable, as the manager does.
+func (p *Pool) declaration() Declaration {
+	var places []string
+	for _, name := range p.TaintedBy {
+		places = append(places, specNodeTaintsPath+" of ScheduledPool "+name)
+	}
+	if len(p.Taints) > 0 || len(places) == 0 && p.Replicas == nil {
+		places = append(places, fmt.Sprintf("variable %s of %s", variables.NodeTaints, p))
+	}
+	merged, _ := taints.Merge(p.ScheduledTaints, p.Taints) // The Machine's conditions report different values.
+	return Declaration{Taints: merged, In: cmp.Or(strings.Join(places, " or "), fmt.Sprintf("the nodeTaints of %s", p))}
 }
 
 // explainPoolMachine completes the explain output for a Machine of a Cluster's topology. It adds the

@@ -20,11 +20,11 @@ import (
 	"fmt"
 	"strings"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
 // ScheduledPool explains the state of a ScheduledPool's schedule, and whether its pools follow it.
@@ -35,16 +35,9 @@ func ScheduledPool(sp *v1alpha1.ScheduledPool) Answer {
 	case conditions.IsTrue(sp, v1alpha1.PausedCondition):
 		return Answer{Says: subject + " is paused, so its pools keep their size.", Because: []string{withPeriod(conditions.GetMessage(sp, v1alpha1.PausedCondition))}}
 	case ready == nil || active == nil:
-		return Answer{Says: subject + " has no status yet.", Because: []string{"Check that the manager is running and that it watches this namespace."}}
+		return explainReady(subject, nil, false)
 	}
-	a := Answer{Says: subject + " is Ready."}
-	if ready.Status != metav1.ConditionTrue {
-		a.Says = fmt.Sprintf("%s is not Ready (%s).", subject, ready.Reason)
-	}
-	if sp.Status.ObservedGeneration != sp.Generation {
-		a.addReason("The manager has not processed the latest change to the spec yet.")
-	}
-	a.addReason(withPeriod(ready.Message))
+	a := explainReady(subject, ready, sp.Status.ObservedGeneration == sp.Generation)
 	if !strings.Contains(ready.Message, active.Message) {
 		a.addReason(withPeriod(active.Message))
 	}
@@ -56,6 +49,12 @@ func ScheduledPool(sp *v1alpha1.ScheduledPool) Answer {
 		a.addReason(fmt.Sprintf("Each pool should have at least %s inside the schedule.", inside))
 	} else {
 		a.addReason(fmt.Sprintf("Each pool should have %s inside the schedule and size %s outside it.", inside, pool.SizeOf(sp.Spec.Outside)))
+	}
+	for _, taint := range sp.Spec.NodeTaints {
+		a.addReason("Each Node should have the taint " + taints.Format(taint) + ".")
+	}
+	if c := conditions.Get(sp, v1alpha1.NodeTaintedCondition); c != nil && c.Message != ready.Message {
+		a.addReason(describeCondition(c))
 	}
 	return a
 }

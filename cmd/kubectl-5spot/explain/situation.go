@@ -20,9 +20,6 @@ package explain
 
 import (
 	"cmp"
-	"fmt"
-	"regexp"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -32,7 +29,6 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
 // Situation is a snapshot of the objects related to one ScheduledMachine, or to one Machine of a Cluster's
@@ -88,7 +84,7 @@ const specNodeTaintsPath = "spec.nodeTaints"
 // Declared returns the taints that the Node should have.
 func (s Situation) Declared() Declaration {
 	if s.Pool != nil {
-		d := Declaration{Taints: s.Pool.Taints, In: fmt.Sprintf("variable %s of %s", variables.NodeTaints, s.Pool)}
+		d := s.Pool.declaration()
 		if s.Machine != nil {
 			d.cluster, d.namespace = s.Machine.Spec.ClusterName, s.Machine.Namespace
 		}
@@ -122,9 +118,6 @@ func (s Situation) isShuttingDown() bool {
 	return shutdown.HasBegun(s.ScheduledMachine, s.Machine)
 }
 
-// timestampPattern matches the RFC 3339 UTC timestamps in condition messages of this provider and of Cluster API.
-var timestampPattern = regexp.MustCompile(`\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ`)
-
 // ByItsClock converts the UTC timestamps in text to the time zone of the schedule. Messages about the schedule
 // already use that zone, and output that mixes two time zones is easy to misread.
 func (s Situation) ByItsClock(text string) string { return LocalTimes(s.timezone(), text) }
@@ -135,13 +128,7 @@ func LocalTimes(zoneName, text string) string {
 	if err != nil {
 		return text // The controller reports an invalid time zone in a condition.
 	}
-	return timestampPattern.ReplaceAllStringFunc(text, func(utc string) string {
-		t, err := time.Parse(time.RFC3339, utc)
-		if err != nil {
-			return utc
-		}
-		return timezone.Format(t.In(zone))
-	})
+	return timezone.ConvertTimestamps(text, zone)
 }
 
 func (s Situation) timezone() string {

@@ -23,6 +23,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
@@ -87,11 +88,24 @@ func describeTaints(node *corev1.Node, declared Declaration, frozen bool) []Tain
 			result = append(result, Taint{Text: text + "."})
 		}
 	}
+	for _, taint := range node.Spec.Taints {
+		if taints.IsNotice(taint.Key) {
+			result = append(result, Taint{Text: taint.ToString() + " announces the drain of the Node (shutdownNotice): 5-Spot removes the taint if the drain is postponed."})
+		}
+	}
 	if taints.IsHeld(node) {
 		result = append(result, Taint{Text: fmt.Sprintf(
 			"The Node is held: %s keeps new Pods off it until the Node is Ready and has all declared taints.", v1alpha1.PendingTaint)})
 	}
 	return result
+}
+
+// Notices describes each entry of shutdownNotice.
+func Notices(entries []string) (lines []string) {
+	for _, n := range shutdown.ParseNotices(entries) {
+		lines = append(lines, fmt.Sprintf("%s before its drain, a Node gets %s:NoSchedule.", n, n.Key()))
+	}
+	return lines
 }
 
 // conflictRemedy returns instructions for resolving a taint ownership conflict.

@@ -27,6 +27,9 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
 // Get reads one object from the management cluster. If the object does not exist, the error explains how to find it.
@@ -74,4 +77,13 @@ func listObjects(ctx context.Context, c client.Client, kind schema.GroupVersionK
 		return nil
 	})
 	return objects, err
+}
+
+// Overview reads the state of the fleet. It lists each kind once.
+func (r Reader) Overview(ctx context.Context, options overview.Options) (*overview.Report, error) {
+	report, err := overview.Read(ctx, pool.Indexed(r.Snapshot(options.Namespace == "").management), options)
+	if err != nil {
+		return nil, wrapReadError("the fleet", err)
+	}
+	return report, nil
 }

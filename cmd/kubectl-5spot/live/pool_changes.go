@@ -17,68 +17,111 @@ limitations under the License.
 package live
 
 import (
+	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"time"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
+// Pending holds objects that replace those of the same name in the cluster.
+type Pending struct {
+	ScheduledPools []*v1alpha1.ScheduledPool
+	Shared         schedule.Shared
+	// Overrides has a nil value for a removed ScheduleOverride.
+	Overrides map[client.ObjectKey]*v1alpha1.ScheduleOverride
+}
+
 // PoolChanges returns the current and the resulting size of each pool that a ScheduledPool matches, under all the
-// schedules of that pool. The unapplied ScheduledPools and the known SharedSchedules replace the objects of the same
-// name in the cluster.
-func (r Reader) PoolChanges(ctx context.Context, sp *v1alpha1.ScheduledPool, unapplied []*v1alpha1.ScheduledPool, known schedule.Shared, now time.Time) ([]preview.PoolChange, error) {
-	matching, err := pool.List(ctx, r.management, sp)
+// schedules of that pool.
+func (r Reader) PoolChanges(ctx context.Context, sp *v1alpha1.ScheduledPool, pending Pending, now time.Time) ([]preview.PoolChange, error) {
+	c := pool.Indexed(afterApply{r.Snapshot(false).management, pending})
+	matching, err := pool.List(ctx, c, sp)
 	if err != nil {
 		return nil, wrapReadError("the pools of ScheduledPool "+sp.Name, err)
 	}
-	evaluator := pool.Evaluator{Reader: afterApply{r.Snapshot(false).management, unapplied, known}, Now: now}
+	evaluator := pool.Evaluator{Reader: c, Now: now}
 	changes := make([]preview.PoolChange, len(matching))
 	for i, p := range matching {
 		d, err := evaluator.Decide(ctx, p)
-		if err != nil {
+		cluster, clusterErr := inputs.ReadCluster(ctx, c, p.GetNamespace(), p.ClusterName())
+		if err = cmp.Or(err, clusterErr); err != nil {
 			return nil, wrapReadError("the schedules of "+p.String(), err)
 		}
-		changes[i] = preview.NewPoolChange(p, d)
+		changes[i] = preview.NewPoolChange(p, cluster, d)
 	}
 	return changes, nil
 }
 
-// afterApply reads the cluster as if some manifests had been applied.
+// PoolNames describes the pools of a namespace that the user may list, starting with those of the given Cluster.
+func (r Reader) PoolNames(ctx context.Context, namespace, cluster string) []string {
+	r.warnings = nil
+	pools, _ := r.listPools(ctx, namespace) // The names are only a hint.
+	var first, others []string
+	for _, p := range pools {
+		name := fmt.Sprintf("%s %s of Cluster %s", p.Kind(), cmp.Or(p.TopologyName(), p.GetName()), p.ClusterName())
+		if p.ClusterName() == cluster {
+			first = append(first, name)
+		} else {
+			others = append(others, name)
+		}
+	}
+	return append(first, others...)
+}
+
+// afterApply reads the cluster as if the pending objects had been applied.
 type afterApply struct {
 	client.Reader
-	pools  []*v1alpha1.ScheduledPool
-	shared schedule.Shared
+	Pending
 }
 
 // Get implements [client.Reader].
 func (c afterApply) Get(ctx context.Context, key client.ObjectKey, o client.Object, options ...client.GetOption) error {
-	if into, ok := o.(*v1alpha1.SharedSchedule); ok && c.shared[key] != nil {
-		c.shared[key].DeepCopyInto(into)
-		return nil
+	switch into := o.(type) {
+	case *v1alpha1.SharedSchedule:
+		if shared := c.Shared[key]; shared != nil {
+			shared.DeepCopyInto(into)
+			return nil
+		}
+	case *v1alpha1.ScheduleOverride:
+		if override, found := c.Overrides[key]; override != nil {
+			override.DeepCopyInto(into)
+			return nil
+		} else if found {
+			return apierrors.NewNotFound(v1alpha1.GroupVersion.WithResource("scheduleoverrides").GroupResource(), key.Name)
+		}
 	}
 	return c.Reader.Get(ctx, key, o, options...)
 }
 
-// List implements [client.Reader].
+// List implements [client.Reader] for requests that use the index of [pool.Indexed].
 func (c afterApply) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
 	pools, ok := list.(*v1alpha1.ScheduledPoolList)
 	if err := c.Reader.List(ctx, list, options...); err != nil || !ok {
 		return err
 	}
-	for _, sp := range c.pools {
-		i := slices.IndexFunc(pools.Items, func(stored v1alpha1.ScheduledPool) bool {
-			return stored.Namespace == sp.Namespace && stored.Name == sp.Name
+	scope, _ := poolIndexKey((&client.ListOptions{}).ApplyOptions(options))
+	for _, sp := range c.ScheduledPools {
+		key := client.ObjectKeyFromObject(sp)
+		pools.Items = slices.DeleteFunc(pools.Items, func(stored v1alpha1.ScheduledPool) bool {
+			return stored.Namespace == key.Namespace && stored.Name == key.Name
 		})
-		if i < 0 {
-			pools.Items = append(pools.Items, *sp)
-		} else {
-			pools.Items[i].Spec = sp.Spec
+		if slices.Contains(pool.IndexKeys(sp), scope) {
+			applied := *sp
+			if err := c.Get(ctx, key, &applied); client.IgnoreNotFound(err) != nil {
+				return err
+			}
+			applied.Spec = sp.Spec
+			pools.Items = append(pools.Items, applied)
 		}
 	}
 	return nil

@@ -50,6 +50,7 @@ func (r Reader) addScheduledPoolMachines(ctx context.Context, namespace string, 
 		key := client.ObjectKeyFromObject(s.Machine)
 		if p := known[key]; p != nil { // A ClusterClass variable also applies to the Machine.
 			p.Replicas, p.Timezone = s.Pool.Replicas, cmp.Or(p.Timezone, s.Pool.Timezone)
+			p.ScheduledTaints, p.TaintedBy = s.Pool.ScheduledTaints, s.Pool.TaintedBy
 			continue
 		}
 		situations = append(situations, s)
@@ -80,6 +81,13 @@ func (r Reader) listScheduledPoolMachines(ctx context.Context, namespace string)
 		described := &explain.Pool{
 			Pool:     variables.Pool{Kind: p.Kind(), Name: cmp.Or(p.TopologyName(), p.GetName())},
 			Timezone: zoneOf(&list.Items[first]), Replicas: conditions.Get(p, pool.ReplicasScheduledCondition),
+		}
+		stored, _ := p.Taints() // The manager replaces an invalid annotation.
+		described.ScheduledTaints = stored.All()
+		for i := range list.Items {
+			if sp := &list.Items[i]; len(sp.Spec.NodeTaints) > 0 && pool.Matches(sp, p) {
+				described.TaintedBy = append(described.TaintedBy, sp.Name)
+			}
 		}
 		label, name := p.MemberLabel()
 		for i := range machines.Items {

@@ -112,3 +112,26 @@ func (r Reader) explainPoolSizes(ctx context.Context, sp *v1alpha1.ScheduledPool
 	}
 	return answers, nil
 }
+
+// ExplainSchedulesOf describes a MachineDeployment or MachinePool and its ScheduledPools, which it also returns.
+func (r Reader) ExplainSchedulesOf(ctx context.Context, o client.Object) ([]explain.Answer, []*v1alpha1.ScheduledPool, error) {
+	p := pool.Of(o)
+	schedules, err := pool.Schedules(ctx, r.management, p)
+	if err != nil {
+		return nil, nil, wrapReadError("the schedules of "+p.String(), err)
+	}
+	progress, err := p.ReadProgress(ctx, r.management)
+	if apierrors.IsForbidden(err) {
+		progress = pool.Progress{ReadyNodes: p.ReadyReplicas(), Shortfall: "Its Machines cannot be shown: " + err.Error()}
+	} else if err != nil {
+		return nil, nil, wrapReadError("the Machines of "+p.String(), err)
+	}
+	answers, zone := []explain.Answer{explain.PoolSize(p, progress, explain.Answer{})}, ""
+	for _, sp := range schedules {
+		answers, zone = append(answers, explain.ScheduledPool(sp)), cmp.Or(zone, r.sharedTimezone(ctx, sp), sp.Spec.Schedule.Timezone)
+	}
+	if len(schedules) == 0 {
+		answers = append(answers, explain.Answer{Says: "No ScheduledPool matches it."})
+	}
+	return explain.InZone(zone, answers...), schedules, nil
+}

@@ -35,6 +35,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
 func TestExplainPoolNamesThePodThatBlocksADrain(t *testing.T) {
@@ -100,10 +101,14 @@ func TestPoolChangesCombinesManifestsWithTheSchedulesInTheCluster(t *testing.T) 
 		ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "workers", Labels: map[string]string{"tier": "dev"}},
 		Spec:       clusterv1.MachineDeploymentSpec{ClusterName: "dev", Replicas: new(int32(5))},
 	}).Build()}
-	see := func(sp *v1alpha1.ScheduledPool) (p preview.Preview) {
-		p.SeePools(r.PoolChanges(t.Context(), sp, []*v1alpha1.ScheduledPool{sp}, nil, time.Now()))
+	see := func(sp *v1alpha1.ScheduledPool) *preview.Preview {
+		p, err := preview.Pool(inputs.PoolObjects{ScheduledPool: sp}, nil, time.Now(), "", 1)
+		g.Expect(err).NotTo(HaveOccurred())
+		changes, err := r.PoolChanges(t.Context(), sp, Pending{ScheduledPools: []*v1alpha1.ScheduledPool{sp}}, time.Now())
+		p.SeePools(changes, err, func() []string { return r.PoolNames(t.Context(), "team", "") })
 		return p
 	}
 	g.Expect(fmt.Sprint(see(scheduled("office", "dev", 0)).Pools)).To(Equal("[MachineDeployment workers of Cluster dev changes from 5 to 2 (ScheduledPool base sets the size)]"))
-	g.Expect(see(scheduled("new", "dve", 0)).Notes).To(ConsistOf(HavePrefix("No pool matches")))
+	g.Expect(see(scheduled("new", "dve", 0)).Notes).To(ContainElement(MatchRegexp("^No pool matches.* has MachineDeployment workers of Cluster dev.$")))
+	g.Expect(see(scheduled("new", "dve", 0)).Pool.Lines()).NotTo(ContainElement(ContainSubstring("saved")))
 }

@@ -28,9 +28,11 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
 // Snapshot returns a Reader for a command that reads many objects. It lists each kind once, in each namespace or
@@ -75,6 +77,12 @@ type listingClient struct {
 	// allNamespaces selects one list for the cluster instead of one for each namespace.
 	allNamespaces bool
 	lists         memo[listKey, listedObjects]
+	gets          memo[getKey, client.Object]
+}
+
+type getKey struct {
+	kind   schema.GroupVersionKind
+	object client.ObjectKey
 }
 
 type listKey struct {
@@ -85,6 +93,7 @@ type listKey struct {
 type listedObjects struct {
 	ordered []client.Object
 	byKey   map[client.ObjectKey]client.Object
+	byPool  map[string][]client.Object
 }
 
 // Get implements [client.Reader]. It never lists Secrets, so that only the required credentials are read.
@@ -94,24 +103,30 @@ func (c *listingClient) Get(ctx context.Context, key client.ObjectKey, o client.
 		return c.Client.Get(ctx, key, o, options...)
 	}
 	listed, err := c.listIncluding(ctx, kind, key.Namespace)
+	found := listed.byKey[key]
+	if apierrors.IsForbidden(err) {
+		found, err = c.gets.get(getKey{kind, key}, func() (client.Object, error) {
+			single := o.DeepCopyObject().(client.Object)
+			return single, c.Client.Get(ctx, key, single, options...)
+		})
+	}
 	switch {
-	case apierrors.IsForbidden(err):
-		return c.Client.Get(ctx, key, o, options...)
 	case err != nil:
 		return err
-	case listed.byKey[key] == nil:
+	case found == nil:
 		resource, _ := meta.UnsafeGuessKindToResource(kind)
 		return apierrors.NewNotFound(resource.GroupResource(), key.Name)
 	}
-	reflect.ValueOf(o).Elem().Set(reflect.ValueOf(listed.byKey[key].DeepCopyObject()).Elem())
+	reflect.ValueOf(o).Elem().Set(reflect.ValueOf(found.DeepCopyObject()).Elem())
 	return nil
 }
 
-// List implements [client.Reader].
+// List implements [client.Reader]. It supports the index of [pool.Indexed].
 func (c *listingClient) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
 	want := (&client.ListOptions{}).ApplyOptions(options)
+	key, indexed := poolIndexKey(want)
 	kind, err := c.GroupVersionKindFor(list)
-	if err != nil || want.FieldSelector != nil || !c.isTyped(kind, list) {
+	if err != nil || want.FieldSelector != nil && !indexed || !c.isTyped(kind, list) {
 		return c.Client.List(ctx, list, options...)
 	}
 	kind.Kind = strings.TrimSuffix(kind.Kind, "List")
@@ -119,13 +134,29 @@ func (c *listingClient) List(ctx context.Context, list client.ObjectList, option
 	if err != nil {
 		return err
 	}
+	candidates := listed.ordered
+	if indexed {
+		candidates = listed.byPool[key]
+	}
 	var items []runtime.Object
-	for _, o := range listed.ordered {
-		if (want.Namespace == "" || want.Namespace == o.GetNamespace()) && (want.LabelSelector == nil || want.LabelSelector.Matches(labels.Set(o.GetLabels()))) {
+	for _, o := range candidates {
+		switch {
+		case want.Namespace != "" && want.Namespace != o.GetNamespace(), want.LabelSelector != nil && !want.LabelSelector.Matches(labels.Set(o.GetLabels())):
+		case ptr.Deref(want.UnsafeDisableDeepCopy, false):
+			items = append(items, o)
+		default:
 			items = append(items, o.DeepCopyObject())
 		}
 	}
 	return meta.SetList(list, items)
+}
+
+// poolIndexKey returns the key by which a request selects objects from the index of [pool.Indexed].
+func poolIndexKey(options *client.ListOptions) (key string, found bool) {
+	if options.FieldSelector == nil {
+		return "", false
+	}
+	return options.FieldSelector.RequiresExactMatch(pool.IndexName)
 }
 
 // isTyped reports whether an object has the Go type of its kind, as opposed to being unstructured or only metadata.
@@ -146,9 +177,12 @@ func (c *listingClient) listIncluding(ctx context.Context, kind schema.GroupVers
 func (c *listingClient) listOnce(ctx context.Context, kind schema.GroupVersionKind, namespace string) (listedObjects, error) {
 	return c.lists.get(listKey{kind, namespace}, func() (listedObjects, error) {
 		objects, err := listObjects(ctx, c.Client, kind, client.InNamespace(namespace))
-		listed := listedObjects{ordered: objects, byKey: make(map[client.ObjectKey]client.Object, len(objects))}
+		listed := listedObjects{ordered: objects, byKey: make(map[client.ObjectKey]client.Object, len(objects)), byPool: map[string][]client.Object{}}
 		for _, o := range objects {
 			listed.byKey[client.ObjectKeyFromObject(o)] = o
+			for _, key := range pool.IndexKeys(o) {
+				listed.byPool[key] = append(listed.byPool[key], o)
+			}
 		}
 		return listed, err
 	})

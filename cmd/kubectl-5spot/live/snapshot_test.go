@@ -21,7 +21,9 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
@@ -36,6 +38,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview"
 )
 
 // countingClient returns a fake client, and the number of its requests by the Go type that they read, such as Machine
@@ -44,7 +47,10 @@ func countingClient(g Gomega, objects []client.Object, forbidden ...string) (cli
 	scheme, requests := runtime.NewScheme(), map[string]int{}
 	kinds := runtime.NewSchemeBuilder(clientgoscheme.AddToScheme, clusterv1.AddToScheme, v1alpha1.AddToScheme)
 	g.Expect(kinds.AddToScheme(scheme)).To(Succeed())
+	var mutex sync.Mutex
 	count := func(o runtime.Object) string {
+		mutex.Lock()
+		defer mutex.Unlock()
 		_, name, _ := strings.Cut(fmt.Sprintf("%T", o), ".")
 		requests[name]++
 		return name
@@ -96,6 +102,18 @@ func TestSnapshotListsEachKindOnce(t *testing.T) {
 
 	g.Expect(c.Delete(t.Context(), objects[0])).To(Succeed())
 	g.Expect(r.Direct().Inputs(t.Context(), keys[0])).To(BeZero())
+}
+
+func TestOverviewListsEachKindOnce(t *testing.T) {
+	g := NewWithT(t)
+	keys, objects := scheduledFleet()
+	for _, key := range keys {
+		named := metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name}
+		objects = append(objects, &clusterv1.MachineDeployment{ObjectMeta: named}, &v1alpha1.ScheduledPool{ObjectMeta: named, Spec: v1alpha1.ScheduledPoolSpec{MachineDeployment: key.Name}})
+	}
+	c, requests := countingClient(g, objects)
+	g.Expect(Reader{management: c}.Overview(t.Context(), overview.Options{Now: time.Now()})).To(HaveField("Items", HaveLen(3*len(keys))))
+	g.Expect(requests).To(And(HaveLen(10), HaveEach(1)))
 }
 
 func TestSnapshotGetsObjectsThatTheUserMayNotList(t *testing.T) {

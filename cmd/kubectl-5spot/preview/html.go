@@ -18,14 +18,15 @@ package preview
 
 import (
 	_ "embed"
-	"html/template"
 	"io"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/webpage"
 )
 
 //go:embed page.html
 var page string
 
-var pageTemplate = template.Must(template.New("page").Parse(page))
+var pageTemplate = webpage.MustParse(page)
 
 // HTML writes the preview as a self-contained HTML page.
 func (p *Preview) HTML(w io.Writer) error { return pageTemplate.Execute(w, p) }

@@ -18,11 +18,14 @@ package preview
 
 import (
 	"fmt"
+	"strings"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
@@ -36,14 +39,19 @@ type PoolSizes struct {
 	// Inside is nil if each pool returns to its previous size.
 	Inside  *v1alpha1.PoolSize `json:"inside,omitempty"`
 	Outside v1alpha1.PoolSize  `json:"outside"`
-	// MachineHours is the running time of all Machines of one pool within the calendar. UnscheduledMachineHours is
-	// that time if the pool always had the size in Inside. Both are nil if a size is omitted.
+	// MachineHours is the running time of all Machines of one pool within the calendar, under all its schedules. For
+	// several pools, it is the average. UnscheduledMachineHours is that time if the schedules were always active.
+	// Both are nil if no pool matches, or if they depend on the size of a pool that could not be read.
 	MachineHours            *HourRange `json:"machineHours,omitempty"`
 	UnscheduledMachineHours *HourRange `json:"unscheduledMachineHours,omitempty"`
-	// SavedMachineHours is the difference between these two times. It is nil if a size is omitted.
+	// SavedMachineHours is the difference between these two times.
 	SavedMachineHours *HourRange `json:"savedMachineHours,omitempty"`
-	// SavedHoursPerMachine is the time saved for each Machine that hibernation removes. It is nil if Inside is set.
+	// SavedHoursPerMachine is the time saved for each Machine that hibernation removes. It is nil if Inside is set,
+	// or if other schedules apply.
 	SavedHoursPerMachine *HourRange `json:"savedHoursPerMachine,omitempty"`
+
+	// basis is a pointer, so that PoolSizes stays comparable.
+	basis *hoursBasis
 }
 
 // HourRange is a number of hours that depends on the cluster-autoscaler, or on when Nodes become idle.
@@ -79,12 +87,12 @@ func Pool(objects inputs.PoolObjects, readErr error, now time.Time, at string, w
 	if err != nil {
 		return nil, err
 	}
-	switch {
-	case spec.Inside == nil:
+	if spec.Inside == nil {
 		p.addHibernationSavings()
-	case spec.Outside != v1alpha1.PoolSize{}:
-		p.addMachineHours()
 	}
+	p.SeeManifests(objects, nil)
+	p.addNotice(spec.ShutdownNotice, shutdown.ForPool(spec))
+	p.Taints = explain.Taints(&corev1.Node{}, explain.Declaration{Taints: spec.NodeTaints})
 	return p, nil
 }
 
@@ -98,24 +106,6 @@ func poolTarget(spec v1alpha1.ScheduledPoolSpec) string {
 		return "each pool of the Cluster"
 	}
 	return "each pool with the labels " + metav1.FormatLabelSelector(spec.Selector)
-}
-
-func (p *Preview) addMachineHours() {
-	active, grace, off := p.durations()
-	hours := func(whileActive, inGrace, whileOff int32) float64 {
-		return roundHours(float64(whileActive)*active.Hours() + float64(inGrace)*grace.Hours() + float64(whileOff)*off.Hours())
-	}
-	inside, outside := pool.SizeOf(*p.Pool.Inside), pool.SizeOf(p.Pool.Outside)
-	graceMin := outside.Min
-	if inside.Min > outside.Max && !p.WhenIdle { // Only a pool that must shrink has a grace period.
-		graceMin = inside.Min
-	}
-	p.Pool.MachineHours = &HourRange{Min: hours(inside.Min, graceMin, outside.Min), Max: hours(inside.Max, max(inside.Max, outside.Max), outside.Max)}
-	p.Pool.UnscheduledMachineHours = &HourRange{Min: hours(inside.Min, inside.Min, inside.Min), Max: hours(inside.Max, inside.Max, inside.Max)}
-	// Compare equal loads: an idle pool stays at its minimum with or without the schedule, and a busy one at its maximum.
-	idle := roundHours(p.Pool.UnscheduledMachineHours.Min - p.Pool.MachineHours.Min)
-	busy := roundHours(p.Pool.UnscheduledMachineHours.Max - p.Pool.MachineHours.Max)
-	p.Pool.SavedMachineHours = &HourRange{Min: min(idle, busy), Max: max(idle, busy)}
 }
 
 func (p *Preview) addHibernationSavings() {
@@ -147,13 +137,21 @@ func FormatSize(size *v1alpha1.PoolSize) string {
 // Lines returns the sizes and machine-hours as lines of text.
 func (s *PoolSizes) Lines() []string {
 	lines := []string{"On: " + FormatSize(s.Inside), "Off: " + FormatSize(&s.Outside)}
-	if s.Inside == nil {
+	basis := s.hoursBasis()
+	if len(basis.schedules) > 1 {
+		lines = append(lines, "The machine-hours result from "+strings.Join(basis.schedules, " and ")+" together")
+	}
+	subject := "Machine-hours"
+	if len(basis.pools) > 1 {
+		subject = "Average machine-hours"
+	}
+	switch {
+	case s.MachineHours != nil:
+		return append(lines,
+			fmt.Sprintf("%s: %s, compared with %s if always on", subject, s.MachineHours, s.UnscheduledMachineHours),
+			fmt.Sprintf("%s saved: %s", subject, s.SavedMachineHours))
+	case s.SavedHoursPerMachine != nil:
 		return append(lines, fmt.Sprintf("Machine-hours saved: %s for each Machine that is removed", s.SavedHoursPerMachine))
 	}
-	if s.MachineHours == nil {
-		return lines
-	}
-	return append(lines,
-		fmt.Sprintf("Machine-hours: %s, compared with %s if always on", s.MachineHours, s.UnscheduledMachineHours),
-		fmt.Sprintf("Machine-hours saved: %s", s.SavedMachineHours))
+	return lines
 }

@@ -20,10 +20,13 @@ import (
 	"cmp"
 	"fmt"
 
-	"sigs.k8s.io/cluster-api/util/conditions"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
 // PoolChange describes what the schedules of one pool do to it now.
@@ -36,17 +39,21 @@ type PoolChange struct {
 	Resulting v1alpha1.PoolSize `json:"resulting"`
 	// Message describes the change and its cause.
 	Message string `json:"message"`
+	// Paused is true if the pool, its Cluster or one of its ScheduledPools is paused.
+	Paused bool `json:"paused,omitempty"`
+	Hours
+
+	decision pool.Decision
 }
 
-// NewPoolChange describes the manager's decision for a pool.
-func NewPoolChange(p pool.Pool, d pool.Decision) PoolChange {
+// NewPoolChange describes the manager's decision for a pool. cluster may be nil.
+func NewPoolChange(p pool.Pool, cluster *clusterv1.Cluster, d pool.Decision) PoolChange {
+	d.Obstacle = d.ObstacleOf(p, cluster)
 	current, result := p.State(), d.Result()
 	message := fmt.Sprintf("changes from %s to %s", current.Describe(), result.Describe())
 	switch period := result.Policy().GracePeriod; {
 	case d.Obstacle != nil:
-		message = fmt.Sprintf("stays at %s: %s", current.Describe(), d.Obstacle.Message)
-	case current.Applied.Mode == pool.Pinned:
-		result, message = current, fmt.Sprintf("stays at %s. %s", current.Describe(), conditions.GetMessage(p, pool.ReplicasScheduledCondition))
+		result, message = current, fmt.Sprintf("stays at %s: %s", current.Describe(), d.Obstacle.Message)
 	case current.Describe() == result.Describe():
 		message = "stays at " + current.Describe()
 	case result.Replicas < current.Replicas && period > 0:
@@ -58,7 +65,20 @@ func NewPoolChange(p pool.Pool, d pool.Decision) PoolChange {
 	for _, s := range d.Target.Superseded {
 		message += fmt.Sprintf(". %s has no effect while another schedule has both inside and outside", s)
 	}
-	return PoolChange{Kind: p.Kind(), Name: p.GetName(), Cluster: p.ClusterName(), Current: sizeOf(current), Resulting: sizeOf(result), Message: message}
+	return PoolChange{
+		Kind: p.Kind(), Name: p.GetName(), Cluster: p.ClusterName(), Current: sizeOf(current), Resulting: sizeOf(result), Message: message,
+		Paused: d.Obstacle != nil && d.Obstacle.Reason == pool.SchedulePausedReason, decision: d,
+	}
+}
+
+// KeptOnBy returns the names of the active ScheduledPools that keep the pool above its size outside all schedules.
+func (c PoolChange) KeptOnBy() (names []string) {
+	for _, s := range c.decision.Target.Sources {
+		if c.decision.Obstacle == nil && s.Name != "" && s.State.Wants == schedule.On && !c.decision.Target.Outside.Covers(ptr.Deref(s.Inside, c.decision.Own.Size())) {
+			names = append(names, s.Name)
+		}
+	}
+	return names
 }
 
 func sizeOf(state pool.State) v1alpha1.PoolSize {
@@ -69,13 +89,20 @@ func sizeOf(state pool.State) v1alpha1.PoolSize {
 	return size
 }
 
-// SeePools adds the pools that the ScheduledPool matches in the cluster. err is the error from reading them.
-func (p *Preview) SeePools(changes []PoolChange, err error) {
+// SeePools adds the pools that the ScheduledPool matches in the cluster. err is the error from reading them. existing
+// returns the names of all pools, and is called if none matches.
+func (p *Preview) SeePools(changes []PoolChange, err error, existing func() []string) {
 	switch p.Pools = changes; {
 	case err != nil:
 		p.Unseen = cmp.Or(p.Unseen, err.Error())
 	case len(changes) == 0:
-		p.Notes = append(p.Notes, fmt.Sprintf("No pool matches, so nothing is scaled. Compare the spec with `kubectl get machinedeployments,machinepools -n %s --show-labels`.", p.Namespace))
+		p.Notes = append(p.Notes, fmt.Sprintf("No pool matches, so nothing is scaled or saved. Namespace %s has %s.", p.Namespace, cmp.Or(status.JoinTruncated(existing()), "no pools")))
+		p.Pool.setHours(nil)
+	default:
+		for i := range changes {
+			changes[i].Hours = p.hoursOf(changes[i])
+		}
+		p.Pool.setHours(changes)
 	}
 }
 

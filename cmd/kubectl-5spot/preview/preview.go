@@ -43,7 +43,7 @@ import (
 const MaxWeeks = 53
 
 // Preview describes what a ScheduledMachine or ScheduledPool will do, or when a SharedSchedule is active. Only a
-// ScheduledMachine has Creates and Taints. All times are in the time zone of the schedule.
+// ScheduledMachine has Creates. All times are in the time zone of the schedule.
 type Preview struct {
 	Namespace string `json:"namespace"`
 	Name      string `json:"name"`
@@ -94,6 +94,8 @@ type Preview struct {
 	Pool *PoolSizes `json:"pool,omitempty"`
 	// Pools lists the pools that a ScheduledPool matches, if the cluster could be read.
 	Pools []PoolChange `json:"pools,omitempty"`
+	// Notices describes each taint of shutdownNotice.
+	Notices []string `json:"shutdownNotices,omitempty"`
 
 	declared explain.Declaration
 	// planInputs holds the inputs from which the calendar is computed.
@@ -156,7 +158,19 @@ func With(objects inputs.Objects, readErr error, now time.Time, at string, weeks
 	}
 	p.declared = explain.Situation{ScheduledMachine: sm}.Declared()
 	p.Taints = explain.Taints(&corev1.Node{}, p.declared)
+	if sm.Spec.HoldUntilTainted {
+		p.Taints = append(p.Taints, explain.Taint{Text: v1alpha1.PendingTaint + ":NoSchedule keeps Pods off the Node until it has all declared taints (holdUntilTainted)."})
+	}
+	p.addNotice(sm.Spec.ShutdownNotice, shutdown.ForMachine(sm.Spec))
 	return p, nil
+}
+
+func (p *Preview) addNotice(entries []string, policy shutdown.Policy) {
+	p.Notices = explain.Notices(entries)
+	plan, _ := schedule.NewPlan(p.planInputs, nil) // The schedule has already been validated.
+	if warning := shutdown.ParseNotices(entries).WholeWindowWarning(policy, plan, p.At); warning != "" {
+		p.Notes = append(p.Notes, warning+".")
+	}
 }
 
 // addCalendar completes the preview with the calendar of the schedule in planInputs. actualPlan describes what
@@ -292,6 +306,9 @@ func (p *Preview) InUTC() bool { return p.Timezone == "UTC" }
 
 // TaintsTitle returns the heading of the taints section, which names the Node if one exists.
 func (p *Preview) TaintsTitle() string {
+	if p.Pool != nil {
+		return "Taints of each Node"
+	}
 	if p.Node == "" {
 		return "Taints of each new Node"
 	}

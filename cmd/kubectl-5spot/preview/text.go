@@ -128,6 +128,9 @@ func (p *Preview) Text(w io.Writer, color bool) {
 		}
 		fmt.Fprintf(w, "  %s\n", colorize(taint.Text, code))
 	}
+	if len(p.Notices) > 0 {
+		fmt.Fprintf(w, "\nShutdown notice\n  %s\n", strings.Join(p.Notices, "\n  "))
+	}
 	if p.Unseen != "" {
 		fmt.Fprintf(w, "\nNot checked\n  %s\n", p.Unseen)
 	}

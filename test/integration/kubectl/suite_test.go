@@ -33,6 +33,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/feature"
@@ -155,13 +156,15 @@ func eventually(sm *v1alpha1.ScheduledMachine, conditionType, is string) {
 	Eventually(expectations.Condition(ctx, env.Client, sm, conditionType)).Should(Equal(is))
 }
 
-// save writes a ScheduledMachine to a file, and returns its name.
-func save(sm *v1alpha1.ScheduledMachine) string {
+// save writes an object to a file, and returns its name.
+func save(o client.Object) string {
 	GinkgoHelper()
-	sm.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind("ScheduledMachine"))
-	data, err := json.Marshal(sm)
+	kind, err := env.Client.GroupVersionKindFor(o)
 	Expect(err).NotTo(HaveOccurred())
-	file := filepath.Join(GinkgoT().TempDir(), "scheduledmachine.json")
+	o.GetObjectKind().SetGroupVersionKind(kind)
+	data, err := json.Marshal(o)
+	Expect(err).NotTo(HaveOccurred())
+	file := filepath.Join(GinkgoT().TempDir(), "manifest.json")
 	Expect(os.WriteFile(file, data, 0o600)).To(Succeed())
 	return file
 }

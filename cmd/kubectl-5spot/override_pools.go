@@ -1,0 +1,88 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package main
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	"k8s.io/utils/ptr"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+)
+
+// readPools predicts the size of each pool of a ScheduledPool, or of the ScheduledPools that use a SharedSchedule.
+func (t *overrideTarget) readPools(ctx context.Context, management live.Reader, pending live.Pending, now time.Time) {
+	if sp, ok := t.Object.(*v1alpha1.ScheduledPool); ok {
+		t.pools, t.poolsErr = management.PoolChanges(ctx, sp, pending, now)
+	}
+	for i := range t.members {
+		t.members[i].readPools(ctx, management, pending, now)
+	}
+}
+
+// pausedPools describes each pool that a pause keeps from being scaled.
+func (t overrideTarget) pausedPools() (paused []string) {
+	for _, c := range t.pools {
+		if c.Paused {
+			paused = append(paused, c.String())
+		}
+	}
+	return paused
+}
+
+// replicaLimit returns the largest total of replicas that the pools may have after the change.
+func (t overrideTarget) replicaLimit() (limit int32) {
+	if sp, ok := t.Object.(*v1alpha1.ScheduledPool); ok && t.poolsErr != nil {
+		return pool.SizeOf(sp.Spec.Outside).Max * ptr.Deref(sp.Status.Pools, 0)
+	}
+	for _, c := range t.pools {
+		limit += max(*c.Resulting.Replicas, ptr.Deref(c.Resulting.Max, 0))
+	}
+	return limit
+}
+
+// addPools describes the resulting size of each pool, and warns about pools that do not follow the command.
+func (e *overrideEffects) addPools(t overrideTarget, state schedule.State) {
+	if len(t.pools) == 0 {
+		e.details = poolEffect(t.Object.(*v1alpha1.ScheduledPool), state.Wants == schedule.On)
+	}
+	if t.poolsErr != nil {
+		e.details = append(e.details, fmt.Sprintf("Another schedule or a pause may result in another size: %v.", t.poolsErr))
+	}
+	e.warnings = append(e.warnings, t.pausedPools()...)
+	for _, c := range t.pools {
+		if !c.Paused {
+			e.details = append(e.details, c.String()+".")
+		}
+		if others := c.KeptOnBy(); len(others) > 0 && state.Wants == schedule.Off {
+			end := "--for 1h"
+			if !state.Until.IsZero() {
+				end = "--until " + state.Until.UTC().Format(time.RFC3339)
+			}
+			names := "sp/" + strings.Join(others, " sp/")
+			e.warnings = append(e.warnings, fmt.Sprintf("%s %s keeps %s because of %s. To stop that too, run `kubectl 5spot stop %s -n %s %s`",
+				c.Kind, c.Name, preview.FormatSize(&c.Resulting), names, names, t.ref.namespace, end))
+		}
+	}
+}

@@ -1,0 +1,159 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package preview
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+)
+
+// Hours is the running time of a pool's Machines within the calendar, under all its schedules.
+type Hours struct {
+	Used HourRange `json:"machineHours"`
+	// AlwaysOn is the running time if all schedules were always active, and Saved is the difference.
+	AlwaysOn HourRange `json:"unscheduledMachineHours"`
+	Saved    HourRange `json:"savedMachineHours"`
+}
+
+// newHours compares equal loads: an idle pool stays at its minimum with or without its schedules, and a busy one at
+// its maximum.
+func newHours(used, alwaysOn HourRange) Hours {
+	round := func(a, b float64) HourRange { return HourRange{Min: roundHours(min(a, b)), Max: roundHours(max(a, b))} }
+	return Hours{Used: round(used.Min, used.Max), AlwaysOn: round(alwaysOn.Min, alwaysOn.Max), Saved: round(alwaysOn.Min-used.Min, alwaysOn.Max-used.Max)}
+}
+
+func sumHours(all []Hours, divisor float64) Hours {
+	var used, alwaysOn HourRange
+	for _, h := range all {
+		used.Min, used.Max = used.Min+h.Used.Min/divisor, used.Max+h.Used.Max/divisor
+		alwaysOn.Min, alwaysOn.Max = alwaysOn.Min+h.AlwaysOn.Min/divisor, alwaysOn.Max+h.AlwaysOn.Max/divisor
+	}
+	return newHours(used, alwaysOn)
+}
+
+func (p *Preview) constantHours(size pool.Size) HourRange {
+	length := p.To.Sub(p.From).Hours()
+	return HourRange{Min: float64(size.Min) * length, Max: float64(size.Max) * length}
+}
+
+func (p *Preview) hoursOf(c PoolChange) Hours {
+	d := c.decision
+	if d.Obstacle != nil {
+		kept := p.constantHours(pool.SizeOf(c.Current))
+		return newHours(kept, kept)
+	}
+	idle := pool.Idle
+	if c.Kind == machinePoolKind { // shutdownWhenIdle has no effect on it.
+		idle = pool.AtMinimum
+	}
+	return newHours(HourRange{Min: d.MachineHours(p.From, p.To, idle), Max: d.MachineHours(p.From, p.To, pool.AtMaximum)}, p.constantHours(d.AlwaysOn()))
+}
+
+const machinePoolKind = "MachinePool"
+
+// SeeManifests computes the machine-hours without a cluster. It includes those of the other ScheduledPools that name
+// their pools in the same way. It has no effect if the result depends on the pool's own size.
+func (p *Preview) SeeManifests(objects inputs.PoolObjects, others []*v1alpha1.ScheduledPool) {
+	sp, evaluator := objects.ScheduledPool, pool.Evaluator{Now: p.planInputs.Since}
+	plan, _ := schedule.NewPlan(p.planInputs, nil) // The schedule has already been validated.
+	sources := []pool.Source{evaluator.Add(objects, plan, nil)}
+	for _, other := range others {
+		if other.Namespace == sp.Namespace && other.Name != sp.Name && other.Spec.ClusterName == sp.Spec.ClusterName && poolTarget(other.Spec) == p.Pool.Target {
+			objects := inputs.PoolObjects{ScheduledPool: other, Shared: objects.Shared}
+			plan, errs := objects.Plan()
+			sources = append(sources, evaluator.Add(objects, plan, errs))
+		}
+	}
+	c := PoolChange{decision: pool.Decide(pool.Input{Sources: sources, Now: evaluator.Now})}
+	if t := c.decision.Target; t.Own || t.Hibernates {
+		return
+	}
+	c.decision.Obstacle = nil // Like the calendar, the result shows the schedule as if it were in effect.
+	if sp.Spec.MachinePool != "" {
+		c.Kind = machinePoolKind
+	}
+	c.Hours = p.hoursOf(c)
+	p.Pool.setHours([]PoolChange{c})
+}
+
+// hoursBasis holds the pools and the names of the schedules from which machine-hours result.
+type hoursBasis struct {
+	pools     []PoolChange
+	schedules []string
+}
+
+func (s *PoolSizes) hoursBasis() hoursBasis {
+	if s == nil || s.basis == nil {
+		return hoursBasis{}
+	}
+	return *s.basis
+}
+
+// setHours sets the machine-hours to the average of the pools.
+func (s *PoolSizes) setHours(pools []PoolChange) {
+	basis := &hoursBasis{pools: pools}
+	s.basis = basis
+	if len(pools) == 0 {
+		s.MachineHours, s.UnscheduledMachineHours, s.SavedMachineHours, s.SavedHoursPerMachine = nil, nil, nil, nil
+		return
+	}
+	var all []Hours
+	for _, c := range pools {
+		all = append(all, c.Hours)
+		for _, source := range slices.Concat(c.decision.Target.Sources, c.decision.Target.Superseded) {
+			basis.schedules = append(basis.schedules, source.String())
+		}
+	}
+	average := sumHours(all, float64(len(all)))
+	s.MachineHours, s.UnscheduledMachineHours, s.SavedMachineHours = &average.Used, &average.AlwaysOn, &average.Saved
+	if basis.schedules = slices.Compact(slices.Sorted(slices.Values(basis.schedules))); len(basis.schedules) > 1 {
+		s.SavedHoursPerMachine = nil
+	}
+}
+
+// Total returns a line with the machine-hours of all previews, which counts each pool once. It returns "" if they
+// have fewer than two results.
+func Total(previews []*Preview) string {
+	var all []Hours
+	results, counted := 0, map[[4]string]bool{}
+	for _, p := range previews {
+		if len(p.Creates) > 0 {
+			used := HourRange{Min: p.Totals.OnHours, Max: p.Totals.OnHours}
+			if p.WhenIdle {
+				used.Min -= p.Totals.GraceHours
+			}
+			all, results = append(all, newHours(used, p.constantHours(pool.Exactly(1)))), results+1
+		}
+		for _, c := range p.Pool.hoursBasis().pools {
+			results++
+			if key := [4]string{p.Namespace, cmp.Or(c.Cluster, p.Cluster), c.Kind, cmp.Or(c.Name, p.Pool.Target)}; !counted[key] {
+				all, counted[key] = append(all, c.Hours), true
+			}
+		}
+	}
+	if results < 2 {
+		return ""
+	}
+	total := sumHours(all, 1)
+	return fmt.Sprintf("Total machine-hours: %s, compared with %s if always on. Saved: %s", total.Used, total.AlwaysOn, total.Saved)
+}
