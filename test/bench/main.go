@@ -60,6 +60,7 @@ var benchmarks = []benchmark{
 	{"pools", "Scale pools at one transition, compared with a plain client", 100, "pools", false, scalePools},
 	{"manypools", "Scale many pools at one transition, compared with a plain client", 1000, "pools", false, scalePools},
 	{"metrics", "Sample and scrape the metrics of a large fleet", 5000, "ScheduledMachines and pools", false, scrapeMetrics},
+	{"status", "Run kubectl 5spot status, compared with kubectl get", 5000, "objects", false, fleetStatus},
 	{"silent", "Close the windows of an unreachable cluster", 100, "windows", false, unreachableCluster},
 	{"taints", "Edit taints, compared with Cluster API", 60, "edits of each kind", false, editTaints},
 	{"ready", "Join Nodes while Pods are pending", 5, "Nodes with and without holdUntilTainted", true, joinWithPendingPods},
