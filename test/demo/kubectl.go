@@ -76,10 +76,12 @@ func (s *scenario) printNextSteps() {
 
 export KUBECONFIG=%[1]s WORKLOAD=%[2]s PATH=%[3]s:$PATH
 
-          kubectl get clusters,machines,scheduledmachines
+          kubectl 5spot status
+          kubectl get clusters,machinedeployments,machines
           kubectl describe scheduledmachine %[4]s
           kubectl 5spot explain %[4]s
 
-          Continue with docs/quick-start.md. Press Ctrl-C to stop the demo.
+          Continue with docs/quick-start.md to turn the pool "workers" off at night.
+          Press Ctrl-C to stop the demo.
 `, s.management, s.cluster, s.path, name)
 }

@@ -16,7 +16,7 @@ limitations under the License.
 
 // Command demo shows the lifecycle of a ScheduledMachine on real control planes. A Machine is created and its
 // Node is tainted, an administrator's taints are preserved, an override extends the schedule, and the Machine
-// is deleted. A ScheduledPool then scales a MachineDeployment up and down.
+// is deleted. A ScheduledPool then scales a MachineDeployment up and down, and the plugin shows the status.
 //
 // The demo verifies each step, and exits with an error that names the step if one fails.
 package main

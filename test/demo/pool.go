@@ -61,17 +61,26 @@ func (s *scenario) growPool(ctx context.Context) error {
 	return s.showKubectl(ctx, s.management, "5spot", "explain", "scheduledpool/"+name)
 }
 
-// shrinkPool closes the window. It then deletes the ScheduledPool, whose window lies in the future in real time.
+// shrinkPool closes the window.
 func (s *scenario) shrinkPool(ctx context.Context) error {
 	s.clock.Jump(s.poolWindowEnd)
 	s.printf("advancing the manager's clock to %s, the end of the window", s.poolWindowEnd.Format("15:04"))
 	if err := s.showPoolAtSize(ctx, 0); err != nil {
 		return err
 	}
-	if err := s.showKubectl(ctx, s.management, "delete", "scheduledpool", name); err != nil {
+	return s.resetClock(ctx)
+}
+
+// showFleet starts the pool again, adds a pool without a schedule for the quick start, and prints the status.
+func (s *scenario) showFleet(ctx context.Context) error {
+	if err := s.showKubectl(ctx, s.management, "5spot", "start", "sp/"+name, "--for", "3h", "--wait", "--timeout", "5m"); err != nil {
 		return err
 	}
-	return s.resetClock(ctx)
+	if err := s.env.Client.Create(ctx, environment.MachineDeployment("workload-1", "workers", name, 1)); err != nil {
+		return fmt.Errorf("creating the MachineDeployment for the quick start: %w", err)
+	}
+	s.printf("MachineDeployment workers created without a schedule; the quick start adds one")
+	return s.showKubectl(ctx, s.management, "5spot", "status", "--exit-code")
 }
 
 // showPoolAtSize waits until the ScheduledPool and the workload cluster agree on the number of Nodes, and prints

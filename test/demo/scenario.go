@@ -83,6 +83,7 @@ func (s *scenario) run(ctx context.Context) error {
 		{"The override expires: the Machine is deleted", s.expireOverride},
 		{"A window opens: a pool grows", s.growPool},
 		{"The window closes: the pool shrinks", s.shrinkPool},
+		{"The status of the fleet", s.showFleet},
 	} {
 		s.heading(step.title)
 		if err := step.run(ctx); err != nil {

@@ -21,12 +21,18 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
+	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
 )
 
 var _ = It("The quick start's commands produce the documented output", expectations.Thorough, func() {
 	_, err := env.Register(ctx, "workload-1", workload.Config())
 	Expect(err).NotTo(HaveOccurred())
+	// The demo leaves this pool behind.
+	Expect(env.AddMachineTemplates(ctx, "workers", infrav1.HostMachineSpec{})).To(Succeed())
+	workers := expectations.Create(ctx, env.Client, environment.MachineDeployment("workload-1", "workers", "workers", 1))
+	DeferCleanup(func() { expectations.Delete(ctx, env.Client, workers) })
 	page, err := doctest.Read("docs/quick-start.md")
 	Expect(err).NotTo(HaveOccurred())
 	Expect(page.Commands[0].Line).To(Equal("make demo"), "which is a test of its own")
