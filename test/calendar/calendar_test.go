@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package calendar_test opens the output of `kubectl 5spot preview -o html` in a browser and tests its rendering,
+// Package calendar_test opens the output of `kubectl 5spot preview` and `status` in a browser and tests its rendering,
 // screen reader support and keyboard navigation.
 package calendar_test
 
@@ -25,6 +25,7 @@ import (
 	"image"
 	"image/color"
 	"image/png"
+	"io"
 	"math"
 	"os"
 	"path/filepath"
@@ -38,10 +39,12 @@ import (
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/yaml"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/chromium"
 )
@@ -67,7 +70,7 @@ func shown(t *testing.T) *preview.Preview {
 }
 
 // open shows the page in a browser of its own.
-func open(t *testing.T, p *preview.Preview) context.Context {
+func open(t *testing.T, p interface{ HTML(io.Writer) error }) context.Context {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "calendar.html")
 	var page bytes.Buffer
@@ -105,14 +108,7 @@ func TestPreviewPageInBrowser(t *testing.T) {
 	for _, scheme := range []string{"light", "dark"} {
 		t.Run("draws the scheduled hours, "+scheme, func(t *testing.T) {
 			g := NewWithT(t)
-			_, err := chromedp.Call(tab, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{
-				Features: []*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: scheme}},
-			})
-			g.Expect(err).NotTo(HaveOccurred())
-			drawn := screenshot(t, tab, "calendar-"+scheme+".png")
-
-			page := drawn.At(2, 2)
-			g.Expect(luminance(page) > 0.5).To(Equal(scheme == "light"))
+			drawn := screenshot(t, tab, scheme, "")
 			legend := map[preview.Hour]color.Color{}
 			for _, hour := range []preview.Hour{preview.On, preview.Off} {
 				legend[hour] = at(drawn, ask[[][]float64](t, tab, centres("document.querySelectorAll('.key."+string(hour)+"')"))[0])
@@ -126,11 +122,6 @@ func TestPreviewPageInBrowser(t *testing.T) {
 						g.Expect(at(drawn, cells[hour])).To(Equal(expected), "%s, %d o'clock", day.Name(), hour)
 					}
 				}
-			}
-			for _, text := range ask[[][]float64](t, tab, `[...new Set([...document.querySelectorAll('body, h1, p, a, th, td, li, caption')]
-				.map(e => getComputedStyle(e).color))].map(c => c.match(/[0-9]+/g).map(Number))`) {
-				ink := color.RGBA{R: uint8(text[0]), G: uint8(text[1]), B: uint8(text[2]), A: 255}
-				g.Expect(contrast(ink, page)).To(BeNumerically(">=", 4.5), "%v can be read", ink)
 			}
 		})
 	}
@@ -175,22 +166,56 @@ func TestPreviewPageInBrowser(t *testing.T) {
 	})
 }
 
-// screenshot draws the page, and keeps that where the environment names a folder in
-// ARTIFACTS.
-func screenshot(t *testing.T, tab context.Context, name string) image.Image {
+// fromReadme decodes a manifest of the README.
+func fromReadme[T any](t *testing.T, name string) *T {
 	t.Helper()
+	readme, err := doctest.Read("README.md")
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	o := new(T)
+	NewWithT(t).Expect(yaml.UnmarshalStrict([]byte(readme.Manifests[name]), o)).To(Succeed())
+	return o
+}
+
+func TestPreviewPageOfTheReadme(t *testing.T) {
+	g := NewWithT(t)
+	p, err := preview.New(fromReadme[v1alpha1.ScheduledMachine](t, "batch-worker.yaml"), time.Now(), "2026-10-22T10:00", 1)
+	g.Expect(err).NotTo(HaveOccurred())
+	tab := open(t, p)
+	g.Expect(ask[string](t, tab, "document.body.innerText")).To(MatchRegexp(`(?s)09:00-18:00.*DevMachine.*5m after.*workload=batch.*holdUntilTainted`))
+	g.Expect(ask[int](t, tab, "document.querySelectorAll('.warn').length")).To(BeZero())
+	for _, scheme := range []string{"light", "dark"} {
+		screenshot(t, tab, scheme, "calendar")
+	}
+}
+
+// screenshot draws the page in a color scheme, and checks the contrast of its text. If the picture has a name, it is
+// saved in the directory that the environment variable ARTIFACTS specifies.
+func screenshot(t *testing.T, tab context.Context, scheme, name string) image.Image {
+	t.Helper()
+	g := NewWithT(t)
+	_, err := chromedp.Call(tab, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{
+		Features: []*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: scheme}},
+	})
+	g.Expect(err).NotTo(HaveOccurred())
 	data, err := chromedp.Run(tab, chromedp.FullScreenshot(100))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if folder := os.Getenv("ARTIFACTS"); folder != "" {
-		if err := os.WriteFile(filepath.Join(folder, name), data, 0o600); err != nil {
+	if folder := os.Getenv("ARTIFACTS"); folder != "" && name != "" {
+		if err := os.WriteFile(filepath.Join(folder, name+"-"+scheme+".png"), data, 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
 	drawn, err := png.Decode(bytes.NewReader(data))
 	if err != nil {
 		t.Fatal(err)
+	}
+	page := drawn.At(2, 2)
+	g.Expect(luminance(page) > 0.5).To(Equal(scheme == "light"))
+	for _, text := range ask[[][]float64](t, tab, `[...new Set([...document.querySelectorAll('body, h1, p, a, th, td, li, caption')]
+				.map(e => getComputedStyle(e).color))].map(c => c.match(/[0-9]+/g).map(Number))`) {
+		ink := color.RGBA{R: uint8(text[0]), G: uint8(text[1]), B: uint8(text[2]), A: 255}
+		g.Expect(contrast(ink, page)).To(BeNumerically(">=", 4.5), "%v can be read", ink)
 	}
 	return drawn
 }

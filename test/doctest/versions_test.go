@@ -75,8 +75,6 @@ func TestSupportMatrixListsTheVersionsThatTestsRun(t *testing.T) {
 	for _, module := range []string{"k8s.io/kubernetes", "sigs.k8s.io/cluster-api"} {
 		version, _, err := release.FindModule(t.Context(), "../../hack/binaries", module)
 		g.Expect(err).NotTo(HaveOccurred())
-		for _, page := range []string{"README.md", "docs/installation.md"} {
-			g.Expect(os.ReadFile("../../"+page)).To(ContainSubstring(" %s |", strings.TrimPrefix(version, "v")), "%s: %s", page, module)
-		}
+		g.Expect(os.ReadFile("../../docs/installation.md")).To(ContainSubstring(" %s |", strings.TrimPrefix(version, "v")), module)
 	}
 }

@@ -1,0 +1,85 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package calendar_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/chromedp/chromedp"
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/fleetfixture"
+)
+
+// fleetReport returns the fleet in the README's picture, on a Tuesday at 10:00. It includes the README's manifests.
+func fleetReport(t *testing.T, overrideReason string) *overview.Report {
+	berlin, err := timezone.Load("Europe/Berlin")
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	f := &fleetfixture.Fleet{Now: time.Date(2026, 10, 13, 10, 0, 0, 0, berlin)}
+
+	office, worker := fromReadme[v1alpha1.ScheduledPool](t, "office-pool.yaml"), fromReadme[v1alpha1.ScheduledMachine](t, "batch-worker.yaml")
+	cluster := f.Cluster(office.Spec.ClusterName).Name
+	f.Schedule(f.Deployment(cluster, office.Spec.MachineDeployment, 10), office.Name, office.Spec.Schedule, 10).Spec = office.Spec
+	f.Machine(cluster, worker.Name, worker.Spec.Schedule, true)
+	f.Schedule(f.Deployment(cluster, "gpu-nights", 0), "gpu-nights", fleetfixture.Weekdays("22:00", "05:00"), 4)
+
+	f.Gate("cni").Spec.ClusterSelector.MatchLabels = f.Cluster("ci").Labels
+	runners := f.Schedule(f.Deployment("ci", "runners", 9), "runners", fleetfixture.Weekdays("07:00", "20:00"), 0)
+	runners.Spec.Inside, runners.Spec.Outside.Replicas = &v1alpha1.PoolSize{Min: new(int32(6)), Max: new(int32(12))}, new(int32(2))
+	f.Start(f.Schedule(f.Deployment("ci", "staging", 3), "staging", fleetfixture.Weekdays("09:00", "17:00"), 3), 13*time.Hour).Spec.Reason = overrideReason
+	failed := f.Machine("ci", "arm-builder", fleetfixture.Weekdays("09:00", "17:00"), true)
+	failed.Status.Outcome = outcome.Measure(nil, outcome.Observation{WantedNodes: 1, MissingSince: f.Now.Add(-time.Hour)}, f.Now)
+	failed.Status.Conditions = f.Ready(metav1.ConditionFalse, v1alpha1.NodeMissingReason, outcome.Overdue(failed.Status.Outcome).Message)
+
+	report, err := overview.Read(t.Context(), f.Client(), overview.Options{Now: f.Now})
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	return report
+}
+
+func TestFleetPageDrawsTheTotalOverTime(t *testing.T) {
+	g, tab := NewWithT(t), open(t, fleetReport(t, ""))
+	g.Expect(chromedp.Do(tab, chromedp.EmulateViewport(1240, 500))).To(Succeed())
+	for _, scheme := range []string{"light", "dark"} {
+		drawn := screenshot(t, tab, scheme, "fleet")
+		on := at(drawn, ask[[][]float64](t, tab, centres("document.querySelectorAll('.key.min')"))[0])
+		box := ask[map[string]float64](t, tab, "document.querySelector('#total svg').getBoundingClientRect().toJSON()")
+		const peak = 27
+		// The keys are hours from now: Tuesday noon, the override at 21:00, the night, and Sunday noon.
+		for hours, nodes := range map[float64]float64{2: 21, 11: 5, 17: 6, 122: 2} {
+			x := box["x"] + box["width"]*hours/168
+			g.Expect(at(drawn, []float64{x, box["bottom"] - box["height"]*(nodes-0.6)/peak})).To(Equal(on), "after %v hours", hours)
+			g.Expect(at(drawn, []float64{x, box["bottom"] - box["height"]*(nodes+0.6)/peak})).NotTo(Equal(on), "after %v hours", hours)
+		}
+	}
+	g.Expect(ask[[]string](t, tab, "[...document.querySelectorAll('.item [role=img] title')].map(e => e.textContent)")).To(
+		And(HaveLen(6), ContainElement(HavePrefix("Nodes: 6-12 from Tue 10:00, 2 from Tue 20:00, "))))
+}
+
+func TestFleetPageShowsUserTextAsTextOnAPhone(t *testing.T) {
+	const reason = `</div><img src="missing.png"><b>"release" & more</b>`
+	g, tab := NewWithT(t), open(t, fleetReport(t, reason))
+	g.Expect(chromedp.Do(tab, chromedp.EmulateViewport(360, 740))).To(Succeed())
+	g.Expect(ask[string](t, tab, "document.querySelector('.override').textContent")).To(ContainSubstring(reason))
+	g.Expect(ask[int](t, tab, "document.querySelectorAll('img, b').length + performance.getEntriesByType('resource').length")).To(BeZero())
+	g.Expect(ask[int](t, tab, "document.documentElement.scrollWidth")).To(BeNumerically("<=", 360))
+}
