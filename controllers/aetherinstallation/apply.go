@@ -162,6 +162,9 @@ func deleteObjects(ctx context.Context, live client.Client, objects map[string]c
 		if !o.GetDeletionTimestamp().IsZero() {
 			continue
 		}
+		if cached, ok := o.(cachedObject); ok {
+			o = cached.DeepCopyObject().(client.Object)
+		}
 		uid := o.GetUID()
 		if err := live.Delete(ctx, o, client.Preconditions{UID: &uid}); client.IgnoreNotFound(err) != nil {
 			return "", fmt.Errorf("deleting %s: %w", last, err)

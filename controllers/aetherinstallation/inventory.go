@@ -19,6 +19,7 @@ package aetherinstallation
 import (
 	"context"
 	"fmt"
+	"maps"
 	"strings"
 	"time"
 
@@ -109,6 +110,16 @@ func readInventory(ctx context.Context, live client.Client, includeObsoleteKinds
 		}
 	}
 	return inv, nil
+}
+
+// confirm reads the ApplySet parent, and reports whether a cached inventory has exactly the objects that it records.
+// The cache then has all of this controller's writes and no drift, so the kinds need not be listed.
+func (inv *inventory) confirm(ctx context.Context, live client.Client) (_ bool, err error) {
+	if inv.parent, err = getParent(ctx, live); inv.parent == nil || err != nil {
+		return false, err
+	}
+	return len(inv.obsoleteKinds(live.RESTMapper())) == 0 &&
+		maps.EqualFunc(parseParent(inv.parent).digests, inv.members, func(digest string, o client.Object) bool { return digest == appliedDigest(o) }), nil
 }
 
 // obsoleteKinds returns the kinds that the ApplySet parent lists but the current manifests do not contain.

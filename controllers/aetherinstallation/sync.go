@@ -90,8 +90,14 @@ func (r *Reconciler) syncObjects(ctx context.Context, s *scope, rendered []*unst
 	}
 	cacheEmpty := cacheErr == nil && inv.parent == nil && len(inv.members) == 0
 	err = r.Clusters.Do(ctx, s.key, func(live client.Client) (err error) {
-		// The cache may lag behind this controller's writes. Trust it only before the first installation.
-		if !cacheEmpty || s.state.cache.written {
+		// The cache may lag behind this controller's writes. Before the first installation, there are none.
+		current := cacheEmpty && !s.state.cache.written
+		if !current && cacheErr == nil && !s.deleting {
+			if current, err = inv.confirm(ctx, live); err != nil {
+				return err
+			}
+		}
+		if !current {
 			if inv, err = readInventory(ctx, live, true); err != nil {
 				return err
 			}
