@@ -165,13 +165,13 @@ func main() {
 
 // tuneGCPercent periodically adjusts the garbage collection target, so that the heap grows by about 32 MiB
 // between collections. The live heap consists mostly of caches, which grow with the number of clusters; the
-// headroom does not need to grow with them. The target stays between 20% and 50%. The lower bound limits CPU
+// headroom does not need to grow with them. The target stays between 20% and 200%. The lower bound limits CPU
 // use, because collections take longer on a large heap.
 func tuneGCPercent() {
 	liveHeap := []runtimemetrics.Sample{{Name: "/gc/heap/live:bytes"}}
 	for {
 		runtimemetrics.Read(liveHeap)
-		debug.SetGCPercent(int(max(20, min(50, 100*(32<<20)/max(1, liveHeap[0].Value.Uint64())))))
+		debug.SetGCPercent(int(max(20, min(200, 100*(32<<20)/max(1, liveHeap[0].Value.Uint64())))))
 		time.Sleep(5 * time.Second)
 	}
 }

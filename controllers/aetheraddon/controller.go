@@ -83,12 +83,15 @@ type Reconciler struct {
 	// HandoverTime is how long a deleted AetherAddon waits before it starts to uninstall Aether. The delay
 	// lets a replacement AetherAddon take over its Clusters.
 	HandoverTime time.Duration
+
+	progress status.Combiner
 }
 
 // Reconcile advances the rollout of one AetherAddon and updates its status.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	addon := &v1alpha1.AetherAddon{}
 	if err := r.Client.Get(ctx, req.NamespacedName, addon); err != nil || !index.Ours(addon, r.WatchFilterValue) {
+		r.progress.Forget(req.NamespacedName)
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	if _, moved := addon.Annotations[clusterctlv1.DeleteForMoveAnnotation]; moved {
@@ -122,7 +125,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		result.RequeueAfter = max(time.Until(f.handoverDeadline), time.Millisecond)
 	}
 	result = status.Stall(addon, result)
-	return result, errors.Join(writeErr, status.Write(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, ownedStatus, original, addon))
+	result, statusErr := status.WriteCombined(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, &r.progress, ownedStatus, original, addon, result)
+	return result, errors.Join(writeErr, statusErr)
 }
 
 // renderer returns r.Renderer, or a new default Renderer if none is set.

@@ -85,6 +85,8 @@ type Reconciler struct {
 	controller controller.Controller
 	// states maps the key of each AetherInstallation to its *clusterState.
 	states sync.Map
+
+	progress status.Combiner
 }
 
 // clusterState is the in-memory state for one workload cluster. All of it is rebuilt after a restart.
@@ -168,6 +170,7 @@ func clusterToInstallation(_ context.Context, cluster client.Object) []reconcile
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	installation := &v1alpha1.AetherInstallation{}
 	if err := r.Client.Get(ctx, req.NamespacedName, installation); err != nil {
+		r.progress.Forget(req.NamespacedName)
 		if state, ok := r.states.LoadAndDelete(req.NamespacedName); ok {
 			state.(*clusterState).stopWatches()
 		}
@@ -200,7 +203,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	}
 	s.summarizeStatus()
 	result = status.Stall(installation, result)
-	return result, errors.Join(err, status.Write(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, ownedStatus, s.original, installation))
+	result, statusErr := status.WriteCombined(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, &r.progress, ownedStatus, s.original, installation, result)
+	return result, errors.Join(err, statusErr)
 }
 
 // statusWriteBudget is the part of the reconcile timeout that is reserved for writing the status.

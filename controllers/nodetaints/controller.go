@@ -21,6 +21,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
 	"golang.org/x/sync/errgroup"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -84,6 +85,8 @@ type Reconciler struct {
 	Inherited func(*clusterv1.Cluster) ([]v1alpha1.NodeTaint, field.ErrorList)
 
 	lists shutdown.Lists
+
+	progress status.Combiner
 }
 
 // SetupWithManager registers the controller with the manager.
@@ -114,6 +117,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	sm := &v1alpha1.ScheduledMachine{}
 	if err := r.Client.Get(ctx, req.NamespacedName, sm); err != nil || !index.Ours(sm, r.WatchFilterValue) {
+		r.progress.Forget(req.NamespacedName)
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	objects, err := r.readObjects(ctx, sm)
@@ -139,7 +143,11 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	reportCordon(sm, d)
 	reportGate(sm, d)
 	result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: r.reportLeftNode(ctx, sm, d)})
-	err = errors.Join(err, r.writeStatus(ctx, original, sm))
+	if delay := r.progress.Delay(original, sm, time.Now()); delay > 0 {
+		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: delay})
+	} else {
+		err = errors.Join(err, r.writeStatus(ctx, original, sm))
+	}
 	return r.requeueAt(result, nextNotice), err
 }
 

@@ -135,7 +135,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		return err
 	}
 	r.childWatcher.Start = func(kind client.Object) error {
-		return c.Watch(source.Kind(mgr.GetCache(), kind, enqueueOwner(), predicates.ResourceIsChanged(mgr.GetScheme(), log), predicates.ResourceNotPaused(mgr.GetScheme(), log)))
+		return c.Watch(source.Kind(mgr.GetCache(), kind, enqueueOwner(), metadataChanged(), predicates.ResourceNotPaused(mgr.GetScheme(), log)))
 	}
 	return nil
 }
@@ -193,7 +193,7 @@ func (r *Reconciler) report(ctx context.Context, o observed, last step, err erro
 	s.deletionRemedy = r.diagnoseDeletion(ctx, o)
 	s.computeStatus(func(gk schema.GroupKind) (schema.GroupVersionKind, error) { return r.objects().ServedVersion(ctx, gk) })
 	if delay := r.progress.Delay(o.sm, s.sm, o.realNow); delay > 0 {
-		return o.resultForStatus(delay), err
+		return o.resultForStatus(requeue.After(o.now, o.now.Add(delay), requeue.Next(o.now, s.nextRequeueTime()))), err
 	}
 	err = errors.Join(err, r.writeStatus(ctx, s, o.sm), r.writeUpToDateCondition(ctx, s), r.reconcileOverride(ctx, s))
 	return s.result(r.Clock.Now()), err

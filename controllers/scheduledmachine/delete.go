@@ -42,7 +42,7 @@ import (
 // bootstrap and infrastructure objects.
 func (r *Reconciler) deleteMachine(ctx context.Context, o observed, cause string) (observed, error) {
 	machine := o.machine.DeepCopy()
-	r.expectations.expect(machine.UID)
+	r.expectations.expectDeletion(machine.UID)
 	// The UID precondition prevents the deletion of a different Machine that has taken the same name.
 	preconditions := client.Preconditions{UID: ptr.To(machine.UID)}
 	// If the Machine has no controller, make sure that no other controller has adopted it since it was read.

@@ -21,7 +21,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	toolscache "k8s.io/client-go/tools/cache"
+	"k8s.io/apimachinery/pkg/util/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
@@ -33,24 +33,24 @@ import (
 //
 // Watch events for the Machine clear the entry. An entry must be added before the request is sent, because
 // the event can arrive before the response.
-type expectations struct{ toolscache.Store }
+type expectations struct{ *cache.Expiring }
 
 // expectationTTL expires expectations whose watch event never arrives, for example because the Machine was
 // created and deleted while the watch was down. If the cache lags for longer, the request is repeated,
 // which is harmless.
 const expectationTTL = 2 * time.Second
 
-func newExpectations() expectations {
-	key := func(uid any) (string, error) { return string(uid.(types.UID)), nil }
-	return expectations{toolscache.NewTTLStore(key, expectationTTL)}
-}
+func newExpectations() expectations { return expectations{cache.NewExpiring()} }
 
-func (e expectations) expect(uid types.UID) { _ = e.Add(uid) } // Add cannot fail, because the key function returns no error.
+func (e expectations) expect(uid types.UID) { e.Set(uid, nil, expectationTTL) }
 
-func (e expectations) forget(uid types.UID) { _ = e.Delete(uid) }
+// expectDeletion can last longer, because a deleted Machine never returns. The cache lags most while many windows close.
+func (e expectations) expectDeletion(uid types.UID) { e.Set(uid, nil, time.Minute) }
+
+func (e expectations) forget(uid types.UID) { e.Delete(uid) }
 
 func (e expectations) isPending(uid types.UID) bool {
-	_, exists, _ := e.GetByKey(string(uid))
+	_, exists := e.Get(uid)
 	return exists
 }
 

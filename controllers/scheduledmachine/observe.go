@@ -149,7 +149,7 @@ func (r *Reconciler) readObjects(ctx context.Context, o observed, live bool) (ob
 		machine = nil
 	case !ownsMachine(o.sm, machine):
 		machine, nameConflict = nil, machine
-	case r.expectations.isPending(machine.UID):
+	case !isDeleting(machine) && r.expectations.isPending(machine.UID):
 		machine.DeletionTimestamp = ptr.To(metav1.Now())
 	}
 	attempted, failed := o.attempted, o.failed

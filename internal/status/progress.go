@@ -17,37 +17,49 @@ limitations under the License.
 package status
 
 import (
+	"context"
 	"slices"
 	"sync"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/conditions"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// progressDelay is how long a status that only reports progress waits for further changes.
-const progressDelay = 500 * time.Millisecond
+const (
+	// progressDelay is how long a status that only reports progress waits for further changes.
+	progressDelay = 3 * time.Second
+	// startDelay applies to the first status of a starting or edited ScheduledMachine. When many windows open, it lets their
+	// Machines be created first.
+	startDelay = 500 * time.Millisecond
+)
 
 // progressReasons are the reasons of Ready that are normal, and that another status is about to replace.
-var progressReasons = []string{v1alpha1.MachineStartingReason, v1alpha1.TaintsNotObservedReason}
+var progressReasons = []string{
+	v1alpha1.MachineStartingReason, v1alpha1.WaitingForShutdownGraceReason, v1alpha1.TaintsNotObservedReason,
+	v1alpha1.PoolScalingUpReason, v1alpha1.PoolScalingDownReason, v1alpha1.RollingOutReason, v1alpha1.ClustersNotReadyReason,
+}
 
 // Combiner combines status writes that only report progress. A status write costs the API server as much as
 // creating a Machine, and a starting Machine changes many times. Results and problems are never delayed. The zero
 // value is ready to use.
 type Combiner struct {
-	due sync.Map // due maps an object's key to the time at which its pending status must be written.
+	since sync.Map // since maps an object's key to the time since which its status has been pending.
 }
 
 // Delay returns zero if a status should be written now. Otherwise the caller should discard the status, and
-// compute it again after the delay, with a low priority.
+// compute it again after the delay.
 func (c *Combiner) Delay(before, updated Object, now time.Time) time.Duration {
 	key := client.ObjectKeyFromObject(updated)
-	if slices.Contains(progressReasons, conditions.GetReason(updated, v1alpha1.ReadyCondition)) && !equality.Semantic.DeepEqual(before, updated) {
-		due, _ := c.due.LoadOrStore(key, now.Add(progressDelay))
-		if delay := due.(time.Time).Sub(now); delay > 0 {
+	if limit := longestDelay(before, updated); limit > 0 && !equality.Semantic.DeepEqual(before, updated) {
+		since, _ := c.since.LoadOrStore(key, now)
+		if delay := since.(time.Time).Add(limit).Sub(now); delay > 0 {
 			return delay
 		}
 	}
@@ -56,4 +68,37 @@ func (c *Combiner) Delay(before, updated Object, now time.Time) time.Duration {
 }
 
 // Forget drops the state of an object that is no longer reconciled.
-func (c *Combiner) Forget(key client.ObjectKey) { c.due.Delete(key) }
+func (c *Combiner) Forget(key client.ObjectKey) { c.since.Delete(key) }
+
+// longestDelay returns progressDelay if Ready keeps a reason of progress, the phase stays, and no other condition
+// reports a new result or problem.
+func longestDelay(before, updated Object) time.Duration {
+	reason := conditions.GetReason(updated, v1alpha1.ReadyCondition)
+	sm, isMachine := updated.(*v1alpha1.ScheduledMachine)
+	switch {
+	case !slices.Contains(progressReasons, reason):
+		return 0
+	case slices.EqualFunc(before.GetConditions(), updated.GetConditions(), haveSameResult) &&
+		(!isMachine || sm.Status.Phase == before.(*v1alpha1.ScheduledMachine).Status.Phase):
+		return progressDelay
+	case isMachine && reason != v1alpha1.WaitingForShutdownGraceReason && reason != conditions.GetReason(before, v1alpha1.ReadyCondition):
+		return startDelay
+	}
+	return 0
+}
+
+func haveSameResult(a, b metav1.Condition) bool {
+	isPending := func(c metav1.Condition) bool {
+		return c.Type != v1alpha1.ReadyCondition && c.Status != metav1.ConditionTrue && !NeedsUserAction(c.Reason)
+	}
+	return a.Type == b.Type && a.ObservedGeneration == b.ObservedGeneration && (a.Status == b.Status && a.Reason == b.Reason || isPending(a) && isPending(b)) &&
+		(a.Type != v1alpha1.ScheduleActiveCondition || a.Message == b.Message) // The message has the next transition.
+}
+
+// WriteCombined is like [Write], but postpones a status that only reports progress. It adds that delay to the result.
+func WriteCombined[S any, T object[S]](ctx context.Context, w Writer, c *Combiner, owned OwnedFields[T], before, updated T, result ctrl.Result) (ctrl.Result, error) {
+	if delay := c.Delay(before, updated, time.Now()); delay > 0 {
+		return util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: delay}), nil
+	}
+	return result, Write(ctx, w, owned, before, updated)
+}

@@ -18,6 +18,7 @@ package scaling
 
 import (
 	"context"
+	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -41,6 +42,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 // SetupWithManager registers the controller with the manager. With ScheduledPools, it registers a second one
@@ -63,7 +65,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	}
 	b := r.newBuilder(mgr, &clusterv1.MachineDeployment{}, &clusterv1.MachineDeploymentList{})
 	_, err = requeue.Build(b.Named("pools").WithOptions(options).
-		Watches(&clusterv1.Machine{}, poolInLabel(clusterv1.MachineDeploymentNameLabel), builder.WithPredicates(predicate.NewPredicateFuncs(isShuttingDown))).
+		Watches(&clusterv1.Machine{}, poolInLabel(clusterv1.MachineDeploymentNameLabel), builder.WithPredicates(predicate.NewPredicateFuncs(isShuttingDown), shutdownChanged())).
 		Watches(&clusterv1.MachineSet{}, poolInLabel(clusterv1.MachineDeploymentNameLabel), builder.WithPredicates(scalingUpChanged())), r)
 	return err
 }
@@ -169,6 +171,15 @@ func scheduledPoolChanged() predicate.Predicate {
 		return before.Generation != after.Generation || annotations.HasPaused(before) != annotations.HasPaused(after) ||
 			!equality.Semantic.DeepEqual(before.Status.LastStarts, after.Status.LastStarts)
 	})
+}
+
+// shutdownChanged ignores most updates of a terminating Machine, because each reconcile reads all Machines of the pool.
+// Only the drain and the wait for volumes have deadlines. The pool's status reports when a Machine is gone.
+func shutdownChanged() predicate.Predicate {
+	return predicate.And(predicate.Predicate(predicate.Funcs{DeleteFunc: func(event.DeleteEvent) bool { return false }}), updated(func(_, after *clusterv1.Machine) bool {
+		stage, _ := shutdown.Policy{}.At(shutdown.Progress{Machine: after}, time.Time{})
+		return stage != shutdown.Terminating
+	}))
 }
 
 func scalingUpChanged() predicate.Predicate {

@@ -73,6 +73,8 @@ type Reconciler struct {
 	WatchFilterValue string
 	// VariableEnabled is true if the ClusterClass variable named schedule also affects the size of pools.
 	VariableEnabled bool
+
+	progress status.Combiner
 }
 
 // SetupWithManager registers the controller with the manager.
@@ -100,6 +102,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	sp := &v1alpha1.ScheduledPool{}
 	if err := r.Client.Get(ctx, req.NamespacedName, sp); err != nil || !index.Ours(sp, r.WatchFilterValue) || !sp.DeletionTimestamp.IsZero() {
+		r.progress.Forget(req.NamespacedName)
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	now := r.Clock.Now()
@@ -114,7 +117,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	seen.noMachinePools = availability.Explain(r.Client, &clusterv1.MachinePool{})
 	before := sp.DeepCopy()
 	result := computeStatus(seen, now)
-	err = status.Write(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, ownedStatus, before, sp)
+	result, err = status.WriteCombined(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, &r.progress, ownedStatus, before, sp, result)
 	if o := seen.Override; o != nil {
 		err = errors.Join(err, overrides.Reconcile(ctx, r.Client, o, sp, !o.Spec.Until.After(now)))
 	}
