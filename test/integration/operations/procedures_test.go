@@ -17,22 +17,18 @@ limitations under the License.
 package operations_test
 
 import (
-"strings"
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
-metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-. "github.com/onsi/gomega"
-. "github.com/onsi/ginkgo/v2"
-"sigs.k8s.io/controller-runtime/pkg/client"
-clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-
-"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
-infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
-"github.com/5spot/cluster-api-addon-provider-5spot/config"
-"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
-"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/config"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
+	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
 )
-
 
 const upgradePage, backupPage = "operations/upgrade.md", "operations/backup.md"
 
