@@ -68,7 +68,7 @@ type Reconciler struct {
 	// ScheduledPools makes the controller apply the taints of ScheduledPools too. It requires the indexes and the other
 	// controllers that controllers.Setup adds.
 	ScheduledPools bool
-	// IgnoreVariable leaves the Nodes alone for which only the variable declares taints.
+	// IgnoreVariable makes the controller add no taints from the variable. It keeps those that it applied earlier.
 	IgnoreVariable bool
 }
 
@@ -113,11 +113,15 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if inTopology = cluster.Spec.Topology.IsDefined() && (inTopology || nodes.OfScheduledMachine(machine)); !inTopology {
 		list, declared, invalid = nil, false, nil
 	}
+	var retained []v1alpha1.NodeTaint
+	if r.IgnoreVariable {
+		retained, list, declared, invalid = list, nil, false, nil
+	}
 	hasCondition := conditions.Has(machine, v1alpha1.NodeTaintedCondition)
 	switch declared = declared || ofPool.Taints != nil; {
 	case isPausedOrDeleting(cluster, machine), !declared && !hasCondition,
 		!hasPool && (!inTopology || r.ScheduledPools && hadPoolTaints(machine)), // A missing pool removes no taints.
-		r.IgnoreVariable && inTopology && ofPool.Taints == nil && !hadPoolTaints(machine):
+		r.IgnoreVariable && !hasPool:
 		return ctrl.Result{}, nil
 	}
 	ctx = ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx).WithValues("cluster", cluster.Name))
@@ -139,7 +143,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		before = machine.DeepCopy()
 	}
 	d := &nodes.Declaration{
-		Object: machine, Cluster: cluster, Machine: machine, Taints: list, Invalid: invalid, HoldUntilTainted: expectHold, Notices: pool.ShutdownOf(machine).Notices,
+		Object: machine, Cluster: cluster, Machine: machine, Taints: list, Retained: retained, Invalid: invalid, HoldUntilTainted: expectHold, Notices: pool.ShutdownOf(machine).Notices,
 		Outdated: func(ctx context.Context) (bool, error) { return r.isCacheOutdated(ctx, cluster, machine) },
 	}
 	ofPool.addTo(d)

@@ -81,6 +81,8 @@ type Declaration struct {
 	// the taints that were applied earlier.
 	Taints  []v1alpha1.NodeTaint
 	Invalid field.ErrorList
+	// Retained taints stay if they were applied earlier, but are not added.
+	Retained []v1alpha1.NodeTaint
 	// Clashes lists the taints that the ScheduledMachine and its Cluster declare with different values.
 	Clashes []taints.Conflict
 	// AppliedMessage starts the message of NodeTainted if that is True.
@@ -185,6 +187,8 @@ func (d *Declaration) plan(node *corev1.Node) taints.Plan {
 	desired, invalid := d.Taints, len(d.Invalid) > 0
 	if invalid {
 		desired = recordedTaints(node)
+	} else if len(d.Retained) > 0 {
+		desired, _ = taints.Merge(desired, slices.DeleteFunc(recordedTaints(node), func(t v1alpha1.NodeTaint) bool { return taints.Index(d.Retained, t) < 0 }))
 	}
 	_, closed := taints.Closed(node, v1alpha1.ClosingTaint)
 	plan := taints.ForWithOptions(node, desired, taints.Options{KeepPending: invalid || d.waitsForGates() || d.Closing && !closed, KeepClosing: d.InGracePeriod})

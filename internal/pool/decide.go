@@ -109,7 +109,7 @@ func decideSize(in Input) Decision {
 	switch d.Obstacle = d.findObstacle(); {
 	case d.Obstacle != nil:
 		d.Due = len(d.Target.Sources) > 0 && d.isDue(n)
-		d.State = in.State.suspend(d.Obstacle.Reason)
+		d.State = in.State.suspend(d.Obstacle.Reason, in.Now)
 		return d
 	case len(d.Target.Sources) == 0 && (d.Applied.Mode == Pinned || d.Applied.Mode == 0 && d.Saved == Saved{} && !in.State.seen.exists()):
 		d.release() // No schedule controls the size, so there is nothing to wait for.
@@ -138,7 +138,7 @@ func (d *Decision) findObstacle() *Obstacle {
 
 // suspend returns the state of a pool that cannot follow its schedules. A pause changes nothing. After any other
 // obstacle, the grace period starts again, because the Nodes accept Pods meanwhile. So does the settling time.
-func (s State) suspend(reason string) State {
+func (s State) suspend(reason string, now time.Time) State {
 	if reason == SchedulePausedReason {
 		return s
 	}
@@ -150,6 +150,9 @@ func (s State) suspend(reason string) State {
 		for i := range s.seen.Schedules {
 			s.seen.Schedules[i].Revision = ""
 		}
+	}
+	if s.hasNoticeHold(now) { // The drain keeps its time if the obstacle ends before then.
+		return s
 	}
 	return s.withoutHold()
 }

@@ -54,6 +54,10 @@ func (s State) isHeld() bool {
 
 func (s State) isOpening() bool { return s.isHeld() && s.hold.annotation == OpeningAnnotation }
 
+func (s State) hasNoticeHold(now time.Time) bool {
+	return s.hold.annotation == NoticeAnnotation && now.Before(s.hold.Until.Time)
+}
+
 // withoutHold returns the state as it is after the hold.
 func (s State) withoutHold() State {
 	if s.isHeld() {
@@ -90,10 +94,10 @@ func (d *Decision) holdWhileOpening() {
 // jobs would otherwise wait for the next window.
 func (d *Decision) holdDuringNotice() {
 	size, before := d.Size(), d.in.State
-	if size.Max <= d.Replicas || d.Released {
+	if !size.Bounds || d.Released || d.isOpening() {
 		return
 	}
-	continues := before.hold.annotation == NoticeAnnotation && d.in.Now.Before(before.hold.Until.Time)
+	continues := before.hasNoticeHold(d.in.Now)
 	removals := slices.Concat(d.Removals, d.findRemovals(size.Max))
 	if continues && d.IsSettling() {
 		removals = []Removal{{Drain: before.hold.Until.Time, Remaining: before.hold.HeldAt}}

@@ -177,10 +177,11 @@ func Schedules(ctx context.Context, c client.Reader, p Pool) ([]*v1alpha1.Schedu
 			}
 		}
 	}
-	if len(matching) > 0 || !p.WasScheduled() && p.GetAnnotations()[TaintsAnnotation] == "" {
+	if len(matching) > 0 || !p.WasScheduled() {
 		invalid = slices.DeleteFunc(invalid, func(sp *v1alpha1.ScheduledPool) bool {
 			_, matchedBefore := findSchedule(p.State().seen.Schedules, sp.Name)
-			return !matchedBefore
+			stored, _ := p.Taints()
+			return !matchedBefore && (stored == nil || !slices.Contains(stored.From, sp.Name))
 		})
 	}
 	matching = append(matching, invalid...)

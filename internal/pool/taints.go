@@ -40,6 +40,8 @@ type Taints struct {
 	// List also has the removed taints that wait for the settling time. It is empty for a pool that has only a
 	// shutdown notice.
 	List []v1alpha1.NodeTaint `json:"taints,omitempty"`
+	// From names the ScheduledPools that declare or declared them.
+	From []string `json:"from,omitempty"`
 	// Until is the end of that time. It starts again when Revision, which identifies the ScheduledPools, changes.
 	Until    time.Time `json:"until,omitzero"`
 	Revision string    `json:"revision,omitempty"`
@@ -102,6 +104,9 @@ func (p Pool) DecideTaints(schedules []*v1alpha1.ScheduledPool, now time.Time, s
 			continue
 		}
 		revision, managed = shortHash(fmt.Sprint(revision, sp.UID, sp.Generation)), managed || len(sp.Spec.NodeTaints)+len(sp.Spec.ShutdownNotice) > 0
+		if len(sp.Spec.NodeTaints) > 0 {
+			next.From = append(next.From, sp.Name)
+		}
 		for _, taint := range sp.Spec.NodeTaints {
 			switch i := taints.Index(next.List, taint); {
 			case i < 0:
@@ -115,19 +120,19 @@ func (p Pool) DecideTaints(schedules []*v1alpha1.ScheduledPool, now time.Time, s
 			}
 		}
 	}
-	kept, _ := taints.Merge(next.List, stored.All())
-	switch removes := len(kept) > len(next.List) || !managed; {
-	case stored == nil:
-	case frozen:
-		next.List, _ = taints.Merge(stored.List, next.List)
-		managed = true
-	case removes:
-		until := now.Add(settlingTime).UTC()
-		if stored.Revision == revision {
-			until = requeue.Earliest(until, stored.Until)
+	if stored != nil {
+		kept := Taints{From: slices.Compact(slices.Sorted(slices.Values(slices.Concat(stored.From, next.From))))}
+		lostSource := len(kept.From) > len(next.From)
+		if kept.List, _ = taints.Merge(next.List, stored.List); frozen || lostSource { // That source may have won a conflict.
+			kept.List, _ = taints.Merge(stored.List, next.List)
 		}
-		if now.Before(until) {
-			next, managed = Taints{List: kept, Until: until, Revision: revision}, true
+		if !frozen && (lostSource || !managed || len(kept.List) > len(next.List)) {
+			if kept.Until, kept.Revision = now.Add(settlingTime).UTC(), revision; stored.Revision == revision {
+				kept.Until = requeue.Earliest(kept.Until, stored.Until)
+			}
+		}
+		if frozen || now.Before(kept.Until) {
+			next, managed = kept, true
 		}
 	}
 	if slices.SortFunc(next.List, func(a, b v1alpha1.NodeTaint) int { return strings.Compare(taints.Format(a), taints.Format(b)) }); managed {

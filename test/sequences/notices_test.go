@@ -64,12 +64,20 @@ func TestNoticeSurvivesARenameAndEndsWithAnExtension(t *testing.T) {
 		"08:00 0 of 2 in 1-4", "16:00 2 of 2 in 1-2", "18:00 0 of 0 in 0-0")
 }
 
+func TestNoticeOutlastsAMissingSharedScheduleUntilItsTime(t *testing.T) {
+	s := settled(2, between(1, 4), spec{shared: true, outside: exactly(0)}.withNotice())
+	s.waitUntil("17:00:00")
+	s.do("delete the SharedSchedule").sharedHours = hours{}
+	expectNotices(t, s, "16:00 2 of 2 in 1-2", "18:00 0 of 2 in 1-4")
+}
+
 func TestNoticeLowersTheMaximumWithThePoolUntilAUserRaisesIt(t *testing.T) {
 	s := settled(3, between(0, 5), sized(byDay, between(0, 5)).withNotice())
 	s.waitUntil("16:30:00")
 	s.scale(0)
 	s.waitUntil("17:00:00")
 	s.do("raise the maximum").maximum = exactly(9)
+	s.scale(9)
 	s.scale(2)
-	expectNotices(t, s, "16:00 3 of 3 in 0-3", "16:30 0 of 0 in 0-1", "17:00 0 of 0 in 0-9", "17:00 2 of 2 in 0-9", "18:00 0 of 0 in 0-0")
+	expectNotices(t, s, "16:00 3 of 3 in 0-3", "16:30 0 of 0 in 0-1", "17:00 0 of 0 in 0-9", "17:00 9 of 9 in 0-9", "17:00 2 of 2 in 0-9", "18:00 0 of 0 in 0-0")
 }

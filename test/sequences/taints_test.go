@@ -128,8 +128,23 @@ func (p *taintedPool) reconcileAndCheck(t *rapid.T) {
 		g.Expect(plan.Taints).To(ContainElement(HaveField("Key", key)), "a new taint does not wait")
 	}
 	for _, taint := range plan.Taints[1:] {
-		if !paused && (declared[taint.Key] != nil || p.now.Sub(p.runningSince) >= SettlingTime) {
+		if !paused && p.now.Sub(p.runningSince) >= SettlingTime {
 			g.Expect(declared[taint.Key]).To(ContainElement(taint.Value), "a taint goes with its cause")
 		}
+	}
+}
+
+func TestRenamingTheWinnerOfAConflictKeepsItsValue(t *testing.T) {
+	p := pool.Of(&clusterv1.MachineDeployment{ObjectMeta: metav1.ObjectMeta{Name: modelName, Annotations: map[string]string{}}})
+	declaring := func(name, value string) *v1alpha1.ScheduledPool {
+		return &v1alpha1.ScheduledPool{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: v1alpha1.ScheduledPoolSpec{
+			MachineDeployment: modelName, NodeTaints: []v1alpha1.NodeTaint{{Key: "team", Value: value, Effect: "NoExecute"}},
+		}}
+	}
+	a, b, c := declaring("a", "kept"), declaring("b", "other"), declaring("c", "kept")
+	for i, schedules := range [][]*v1alpha1.ScheduledPool{{a, b}, {b}, {b, c}, {b, c}} {
+		d := p.DecideTaints(schedules, Start.Add(time.Duration(i)*SettlingTime), SettlingTime)
+		d.SetOn(p.GetAnnotations())
+		NewWithT(t).Expect(d.List).To(Equal(a.Spec.NodeTaints))
 	}
 }

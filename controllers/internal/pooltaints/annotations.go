@@ -66,7 +66,7 @@ func formatTaints(list []v1alpha1.NodeTaint) string {
 }
 
 // withAutoscalerTaints returns the annotations with the taints of the variable and of the ScheduledPools.
-func withAutoscalerTaints(all map[string]string, cluster *clusterv1.Cluster, p pool.Pool, template *clusterv1.MachineTemplateSpec, scheduled []v1alpha1.NodeTaint) map[string]string {
+func (r *Reconciler) withAutoscalerTaints(all map[string]string, cluster *clusterv1.Cluster, p pool.Pool, template *clusterv1.MachineTemplateSpec, scheduled []v1alpha1.NodeTaint) map[string]string {
 	ref, inTopology := variables.PoolOf(p.Object)
 	if !inTopology {
 		return desiredAnnotations(all, scheduled)
@@ -75,6 +75,9 @@ func withAutoscalerTaints(all map[string]string, cluster *clusterv1.Cluster, p p
 	// Machine template. If the template has the annotation, the topology controller would revert any change.
 	_, setByTopology := template.Annotations[taintsAnnotation]
 	declared, _, err := variables.NodeTaintsOf(cluster, ref)
+	if r.IgnoreVariable {
+		declared, err = nil, nil
+	}
 	if setByTopology || err != nil || len(taints.Validate(declared, nil)) > 0 { // With invalid taints, the Nodes do not change either.
 		return all
 	}

@@ -82,7 +82,7 @@ type Reconciler struct {
 	// Clock measures the SettlingTime, which delays the removal of a ScheduledPool's taints.
 	Clock        clock.PassiveClock
 	SettlingTime time.Duration
-	// IgnoreVariable leaves the pools alone for which only the variable declares taints.
+	// IgnoreVariable makes the controller treat the variable as unset.
 	IgnoreVariable bool
 }
 
@@ -147,7 +147,7 @@ func (r *Reconciler) reconcilePool(ctx context.Context, req ctrl.Request, p pool
 		return next, err
 	}
 	if _, inTopology := variables.PoolOf(p.Object); stored != nil || scheduled != nil || inTopology && !r.IgnoreVariable {
-		desired = withAutoscalerTaints(desired, cluster, p, template, scheduled.All())
+		desired = r.withAutoscalerTaints(desired, cluster, p, template, scheduled.All())
 	}
 	if maps.Equal(desired, p.GetAnnotations()) {
 		return next, nil

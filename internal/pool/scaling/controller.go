@@ -117,7 +117,7 @@ func (r *Reconciler) reconcilePool(ctx context.Context, req ctrl.Request, p pool
 		again, reportErr := r.report(ctx, o, d, err)
 		result, err = util.LowestNonZeroResult(result, again), errors.Join(err, reportErr)
 	}
-	result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: requeue.After(r.Clock.Now(), d.Until())})
+	result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: requeue.After(r.Clock.Now(), d.Until(), d.noticeExpiry)})
 	result.Priority = ptr.To(0) // A transition must not inherit the low priority of the initial list or a resync.
 	return result, err
 }

@@ -33,6 +33,7 @@ type observed struct {
 	pool     pool.Pool
 	machines []clusterv1.Machine
 	sources  []pool.Source
+	now      time.Time
 
 	// The remaining fields are derived from the ones above. scheduled is the decision without regard to other
 	// owners of the size and to idle Machines, and target is its Target.
@@ -44,7 +45,7 @@ type observed struct {
 }
 
 func newObserved(cluster *clusterv1.Cluster, p pool.Pool, machines []clusterv1.Machine, in pool.Input) *observed {
-	o := &observed{cluster: cluster, pool: p, machines: machines, sources: in.Sources, current: in.State, topology: topologyOf(cluster, p)}
+	o := &observed{cluster: cluster, pool: p, machines: machines, sources: in.Sources, now: in.Now, current: in.State, topology: topologyOf(cluster, p)}
 	if len(in.Sources) > 0 || p.WasScheduled() { // Most pools have no schedule, and parsing managedFields is slow.
 		o.owners = ownersOf(p)
 	}
@@ -63,6 +64,8 @@ type decision struct {
 	cause string
 	// shutdowns has an entry for each Machine that takes part in shutdownNotice or shutdownWhenIdle, by name.
 	shutdowns map[string]pool.Shutdown
+	// noticeExpiry is the time at which a notice that outlasts an obstacle ends, or zero.
+	noticeExpiry time.Time
 	// condition is the desired ReplicasScheduled condition, or nil to remove it.
 	condition *metav1.Condition
 }
@@ -83,6 +86,7 @@ func decide(o *observed, realNow time.Time) decision {
 	switch replicasPin := o.replicasPin(); {
 	case d.Obstacle != nil:
 		d.condition, d.cause = notScaling(d.Obstacle.Reason, d.Obstacle.Message), d.Obstacle.Message
+		o.keepPendingNotices(&d)
 	case len(o.target.Sources) == 0:
 		o.release(&d, replicasPin)
 		o.planNotices(&d)

@@ -26,6 +26,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 )
 
 // planNotices gives the shutdown notice to the Machines that the coming scale-downs remove.
@@ -41,6 +42,16 @@ func (o *observed) planNotices(d *decision) {
 		}
 	case len(d.Removals) > 0:
 		o.chooseNotified(d)
+	}
+}
+
+// keepPendingNotices keeps each notice until its time, because an invalid schedule may be repaired before then.
+func (o *observed) keepPendingNotices(d *decision) {
+	for _, m := range o.members() {
+		if m.Drain.After(o.now) {
+			d.notify(m, m.Drain, m.Notices)
+			d.noticeExpiry = requeue.Earliest(d.noticeExpiry, m.Drain)
+		}
 	}
 }
 

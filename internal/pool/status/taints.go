@@ -42,14 +42,10 @@ func (p *observedPool) observeTaints(ctx context.Context, c client.Reader, now t
 	machines, machinesErr := p.Machines(ctx, c)
 	stored, _ := p.Taints()
 	d := p.DecideTaints(schedules, now, 0)
-	_, clashes := taints.Merge(d.All(), p.taints)
 	p.taints = slices.Concat(p.taints, stored.All())
 	p.tainted = map[string]string{v1alpha1.TaintOwnershipConflictReason: d.Conflict}
 	note := func(reason, message string) { p.tainted[reason] = cmp.Or(p.tainted[reason], message) }
 
-	for _, clash := range clashes {
-		note(v1alpha1.TaintOwnershipConflictReason, clash.String())
-	}
 	if mp, ok := p.Object.(*clusterv1.MachinePool); ok && len(machines) == 0 && len(mp.Status.NodeRefs) > 0 {
 		note(v1alpha1.InvalidTaintsReason, "its Nodes are not tainted, because it has no Machines: enable MachinePool Machines in the provider, or move nodeTaints to its bootstrap configuration")
 	}
