@@ -92,6 +92,9 @@ func Write[S any, T object[S]](ctx context.Context, w Writer, owned OwnedFields[
 		if equality.Semantic.DeepEqual(before, next) {
 			return nil
 		}
+		if attempt == 1 {
+			defer w.Cache.lock(before)()
+		}
 		if newer, found := newerVersion(w.Cache, before); found {
 			before = newer
 		} else {

@@ -21,6 +21,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/cache"
 	"k8s.io/apimachinery/pkg/util/resourceversion"
+	"k8s.io/utils/keymutex"
 )
 
 const (
@@ -38,11 +39,22 @@ const (
 // WriteCache. A nil WriteCache stores nothing.
 type WriteCache struct {
 	objects *cache.LRUExpireCache
+	locks   keymutex.KeyMutex
 }
 
 // NewWriteCache returns an empty WriteCache.
 func NewWriteCache() *WriteCache {
-	return &WriteCache{objects: cache.NewLRUExpireCache(writeCacheSize)}
+	return &WriteCache{objects: cache.NewLRUExpireCache(writeCacheSize), locks: keymutex.NewHashed(writeCacheSize)}
+}
+
+// lock makes the writers of one object take turns. They often react to the same event, and would conflict.
+func (c *WriteCache) lock(o Object) (unlock func()) {
+	if c == nil {
+		return func() {}
+	}
+	key := string(o.GetUID())
+	c.locks.LockKey(key)
+	return func() { _ = c.locks.UnlockKey(key) } // Unlocking never fails.
 }
 
 // store saves a copy of the object that the API server returned for a write.
