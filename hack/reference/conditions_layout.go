@@ -109,7 +109,8 @@ var conditionSections = []section{{
 }, {
 	text: "## ScheduledPool\n\n" +
 		"A ScheduledPool has the conditions `Ready`, `Stalled`, `Paused` and [`ScheduleActive`](#scheduleactive), and repeats the\n" +
-		"`ScheduleAtRisk` condition of its pools. A problem that needs user action also produces a Warning Event. `Ready`\n" +
+		"`ScheduleAtRisk` condition of its pools. With `nodeTaints`, it also has [`NodeTainted`](#nodetainted) and `TaintOwnershipConflict`,\n" +
+		"whose problems appear in `Ready`. A problem that needs user action also produces a Warning Event. `Ready`\n" +
 		"has the reason `InvalidSpec`, `ScheduleNotFound`, `Disabled`, `ClusterNotFound` or `ClusterDeleting`, or one of these.",
 	id:    "Reasons of Ready on a ScheduledPool",
 	block: "PoolAtSizeReason",
@@ -190,7 +191,7 @@ var conditionSections = []section{{
 	block: "InstalledEvent",
 }, {
 	text: "## Machine\n\n" +
-		"If a pool sets the ClusterClass variable `nodeTaints`, its Machines have the conditions\n" +
+		"If a ScheduledPool or the ClusterClass variable gives a pool taints, its Machines have the conditions\n" +
 		"[NodeTainted](#nodetainted), [TaintOwnershipConflict](#taintownershipconflict) and [NodeHeld](#nodeheld).",
 }, {
 	text: "## MachineDeployment\n\n" +
