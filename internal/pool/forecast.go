@@ -35,16 +35,26 @@ func (d Decision) Time() time.Time { return d.in.Now }
 // Next returns the decision at [Decision.Until] for a pool that has the state of d. It returns false if there is no
 // such time. The result omits shutdown notices and holds on the autoscaler maximum.
 func (d Decision) Next() (Decision, bool) {
-	in := Input{State: d.State, Sources: slices.Clone(d.in.Sources), Now: d.Until()}
+	in := d.nextInput()
 	if in.Now.IsZero() {
 		return d, false
 	}
+	return decideLater(in), true
+}
+
+func (d Decision) nextInput() Input {
+	return Input{State: d.State, Sources: d.in.Sources, Now: d.Until()}
+}
+
+// decideLater is [decideSize] for sources that were evaluated earlier, and have not changed before in.Now.
+func decideLater(in Input) Decision {
+	in.Sources = slices.Clone(in.Sources)
 	for i, s := range in.Sources {
 		if s.State.Until.Equal(in.Now) {
 			in.Sources[i] = s.at(in.Now)
 		}
 	}
-	return decideSize(in), true
+	return decideSize(in)
 }
 
 // AlwaysOn returns the size that the pool would have if all its schedules were active.

@@ -51,22 +51,17 @@ func (d *Decision) findRemovals(replicas int32) (removals []Removal) {
 	if len(notices) == 0 || d.IsSettling() {
 		return nil
 	}
-	in, nextDecision := Input{State: d.State, Sources: slices.Clone(d.in.Sources), Now: d.in.Now}, cmp.Or(d.Until(), d.in.Now)
+	in, nextDecision := Input{State: d.State, Sources: d.in.Sources, Now: d.in.Now}, cmp.Or(d.Until(), d.in.Now)
 	in.State.Replicas = replicas
 	for i := 0; i < shutdown.MaxTransitions && replicas > 0 && !in.Now.IsZero() && !notices[0].Start(in.Now).After(nextDecision); i++ {
-		for j, s := range in.Sources {
-			if s.State.Until.Equal(in.Now) {
-				in.Sources[j] = s.at(in.Now)
-			}
-		}
-		then := decideSize(in)
+		then := decideLater(in)
 		if then.Replicas < replicas {
 			keys, next := notices.At(in.Now, d.in.Now)
 			if replicas, d.nextNotice = then.Replicas, requeue.Earliest(d.nextNotice, next); len(keys) > 0 {
 				removals = append(removals, Removal{Drain: in.Now, Remaining: replicas, Notices: keys})
 			}
 		}
-		in.State, in.Now = then.State, then.Until()
+		in = then.nextInput()
 	}
 	return removals
 }
