@@ -74,7 +74,10 @@ func (d *diagnosis) checkPool(u *usage) {
 	case len(u.schedules) > 0, u.pausedBy != nil, d.clusters[u.clusterKey()].isDeleting():
 	case isScalingRefused(u.object):
 		d.problems.Insert(problem{u.subject, poolScheduleNotApplied, conditions.GetReason(u.object, pool.ReplicasScheduledCondition)})
-	case u.missed() > 0 && u.lateEdge == "":
+	case u.lateEdge != "": // It has its own alert.
+	case u.deletionOverdue:
+		d.problems.Insert(problem{u.subject, hostNotDeleted, ""})
+	case u.missed() > 0:
 		d.problems.Insert(problem{u.subject, nodeMissing, ""})
 	}
 }

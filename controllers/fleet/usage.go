@@ -75,6 +75,8 @@ type usage struct {
 	pausedBy *subject
 	// failing is true if the object needs user action or has no Cluster.
 	failing bool
+	// deletionOverdue is true if a host that a pool has removed still exists after its deadline.
+	deletionOverdue bool
 }
 
 func (u *usage) isPool() bool { return u.kind != machineKind }
@@ -188,7 +190,7 @@ func (s *snapshot) poolUsage(p pool.Pool, d *demand, progress pool.Progress) *us
 	} else {
 		u.lateEdge = d.pendingEdge
 	}
-	overdue := s.isDeletionOverdue(progress.DeletingSince, progress.DeletionTimeout)
+	u.deletionOverdue = s.isDeletionOverdue(progress.DeletingSince, progress.DeletionTimeout)
 	for _, name := range d.schedules {
 		sp := s.scheduledPoolByName[client.ObjectKey{Namespace: u.namespace, Name: name}]
 		if sp == nil { // It was created after the snapshot.
@@ -198,11 +200,11 @@ func (s *snapshot) poolUsage(p pool.Pool, d *demand, progress pool.Progress) *us
 		u.pausedBy = cmp.Or(u.pausedBy, s.pausedBy(subjectOf(poolKind, sp, sp.Spec.ClusterName), sp))
 		// One failing pool does not cancel the savings of the other pools of a selector.
 		u.failing = u.failing || conditions.IsTrue(sp, v1alpha1.StalledCondition) && ptr.Deref(sp.Status.Pools, 0) <= 1
-		overdue = overdue || progress.DeletingSince.IsZero() && isOverdue(sp.Status.Outcome, v1alpha1.HostNotDeletedReason)
+		u.deletionOverdue = u.deletionOverdue || progress.DeletingSince.IsZero() && isOverdue(sp.Status.Outcome, v1alpha1.HostNotDeletedReason)
 	}
 	// Hosts above the replicas belong to a rollout or are being removed.
 	unexcused := p.Replicas()
-	if overdue || u.pausedBy != nil {
+	if u.deletionOverdue || u.pausedBy != nil {
 		unexcused += progress.Surplus
 	}
 	u.wasted = max(min(u.existing, unexcused)-d.limit, 0)

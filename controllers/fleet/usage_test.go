@@ -82,6 +82,14 @@ var situations = map[string]struct {
 		until: "09:00", used: 6, missed: 5,
 		problems: []string{"NodeMissing MachineDeployment dev/workers"},
 	},
+	"variable with a hanging drain": {
+		at: "07:00", change: func(o *office) {
+			o.useVariable()
+			o.workers.DrainHangs = true
+		},
+		until: "20:00", used: 5, saved: 1, wasted: 5,
+		problems: []string{"HostNotDeleted MachineDeployment dev/workers"},
+	},
 	"two schedules of one pool": {
 		at: "07:00", change: func(o *office) {
 			o.Apply(&v1alpha1.ScheduledPool{ObjectMeta: fleetmodel.Named("second"), Spec: o.workers.Schedule.Spec, Status: o.workers.Schedule.Status})
