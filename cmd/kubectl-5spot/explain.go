@@ -113,11 +113,11 @@ func printExplanations(w io.Writer, all []explanation, withNamespace bool) {
 			if withNamespace {
 				section.Summary = e.Namespace + ": " + section.Summary
 			}
-			fmt.Fprintln(w, separator+section.Summary)
+			fmt.Fprintln(w, separator+withoutControlCharacters(section.Summary))
 			separator = "\n"
 			for _, reason := range section.Reasons {
 				// Indent continuation lines, because Cluster API condition messages can be multi-line lists.
-				fmt.Fprintln(w, "  "+strings.ReplaceAll(reason, "\n", "\n    "))
+				fmt.Fprintln(w, "  "+strings.ReplaceAll(withoutControlCharacters(reason), "\n", "\n    "))
 			}
 		}
 	}

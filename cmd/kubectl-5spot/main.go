@@ -54,7 +54,7 @@ func main() {
 	}
 }
 
-// withoutControlCharacters replaces the characters that a terminal would interpret. Errors can quote input files.
+// withoutControlCharacters replaces the characters that a terminal would interpret. Messages can quote files and objects.
 func withoutControlCharacters(text string) string {
 	return strings.Map(func(r rune) rune {
 		if unicode.IsControl(r) && r != '\n' && r != '\t' {

@@ -136,6 +136,7 @@ func (p plugin) overrideCommand(decide decideFunc, cmd *cobra.Command) *cobra.Co
 			return errors.New("--timeout must be greater than zero, such as 10m")
 		}
 		err = p.forEachSelected(cmd, run.selection, run.apply)
+		run.report()
 		if run.output.structured() {
 			err = printResults(run.output, cmd.OutOrStdout(), run.overrides, run.selection.single(), err)
 		}

@@ -85,7 +85,7 @@ func (t overrideTarget) effectsOfPlan(plan *schedule.Plan, now time.Time) (e ove
 		return e
 	}
 	on := state.Wants == schedule.On
-	e.goals = []goal{{ref: t.ref, on: on, overridden: schedule.Overridden(state.Reason), replicaLimit: t.replicaLimit()}}
+	e.goals, e.warnings = []goal{t.goalFor(state)}, t.poolWarnings(state)
 	if on && plan.StopsOnlyByOverride() {
 		e.warnings = append(e.warnings, t.keepsRunningWarning())
 	}
@@ -97,7 +97,7 @@ func (t overrideTarget) effectsOfPlan(plan *schedule.Plan, now time.Time) (e ove
 	case *v1alpha1.ScheduledMachine:
 		e.details = machineEffect(o, on, plan, now)
 	case *v1alpha1.ScheduledPool:
-		e.addPools(t, state)
+		e.details = t.describePools(o, on)
 	}
 	return e
 }

@@ -51,38 +51,52 @@ func (t overrideTarget) pausedPools() (paused []string) {
 	return paused
 }
 
-// replicaLimit returns the largest total of replicas that the pools may have after the change.
-func (t overrideTarget) replicaLimit() (limit int32) {
+// goalFor returns what --wait waits for if the schedule has the given state.
+func (t overrideTarget) goalFor(state schedule.State) goal {
+	g := goal{ref: t.ref, on: state.Wants == schedule.On, overridden: schedule.Overridden(state.Reason)}
 	if sp, ok := t.Object.(*v1alpha1.ScheduledPool); ok && t.poolsErr != nil {
-		return pool.SizeOf(sp.Spec.Outside).Max * ptr.Deref(sp.Status.Pools, 0)
+		g.replicaLimit = pool.SizeOf(sp.Spec.Outside).Max * ptr.Deref(sp.Status.Pools, 0)
 	}
 	for _, c := range t.pools {
-		limit += max(*c.Resulting.Replicas, ptr.Deref(c.Resulting.Max, 0))
+		if c.Paused {
+			g.hasPausedPools, g.pausedShortfall = true, g.pausedShortfall+c.MissingNodes()
+			g.replicaLimit += *c.Current.Replicas
+		} else {
+			g.replicaLimit += max(*c.Resulting.Replicas, ptr.Deref(c.Resulting.Max, 0))
+		}
 	}
-	return limit
+	return g
 }
 
-// addPools describes the resulting size of each pool, and warns about pools that do not follow the command.
-func (e *overrideEffects) addPools(t overrideTarget, state schedule.State) {
+// describePools describes the resulting size of each pool that is not paused.
+func (t overrideTarget) describePools(sp *v1alpha1.ScheduledPool, on bool) (details []string) {
 	if len(t.pools) == 0 {
-		e.details = poolEffect(t.Object.(*v1alpha1.ScheduledPool), state.Wants == schedule.On)
+		details = poolEffect(sp, on)
 	}
 	if t.poolsErr != nil {
-		e.details = append(e.details, fmt.Sprintf("Another schedule or a pause may result in another size: %v.", t.poolsErr))
+		details = append(details, fmt.Sprintf("Another schedule or a pause may result in another size: %v.", t.poolsErr))
 	}
-	e.warnings = append(e.warnings, t.pausedPools()...)
 	for _, c := range t.pools {
 		if !c.Paused {
-			e.details = append(e.details, c.String()+".")
+			details = append(details, c.String()+".")
 		}
+	}
+	return details
+}
+
+// poolWarnings describes the pools that do not follow the command.
+func (t overrideTarget) poolWarnings(state schedule.State) []string {
+	warnings := t.pausedPools()
+	for _, c := range t.pools {
 		if others := c.KeptOnBy(); len(others) > 0 && state.Wants == schedule.Off {
 			end := "--for 1h"
 			if !state.Until.IsZero() {
 				end = "--until " + state.Until.UTC().Format(time.RFC3339)
 			}
 			names := "sp/" + strings.Join(others, " sp/")
-			e.warnings = append(e.warnings, fmt.Sprintf("%s %s keeps %s because of %s. To stop that too, run `kubectl 5spot stop %s -n %s %s`",
+			warnings = append(warnings, fmt.Sprintf("%s %s keeps %s because of %s. To stop that too, run `kubectl 5spot stop %s -n %s %s`",
 				c.Kind, c.Name, preview.FormatSize(&c.Resulting), names, names, t.ref.namespace, end))
 		}
 	}
+	return warnings
 }

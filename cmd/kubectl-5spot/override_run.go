@@ -56,6 +56,14 @@ type overrideRun struct {
 	// before is a snapshot from which pools are read, and pending holds the overrides that have changed since.
 	before  *live.Reader
 	pending live.Pending
+	// unreported holds the changes whose result has not been printed yet.
+	unreported []appliedChange
+}
+
+type appliedChange struct {
+	target overrideTarget
+	change overrideChange
+	at     time.Time
 }
 
 // messages returns the writer for text that is meant for people. With -o, standard output is reserved for objects.
@@ -66,7 +74,7 @@ func (r *overrideRun) messages() io.Writer {
 	return r.cmd.OutOrStdout()
 }
 
-// apply changes the override of one object and reports the result.
+// apply changes the override of one object. The caller must call [overrideRun.report] after the last one.
 func (r *overrideRun) apply(management live.Reader, ref objectRef) error {
 	target, err := findTarget(r.cmd.Context(), management, ref)
 	if err != nil {
@@ -83,25 +91,16 @@ func (r *overrideRun) apply(management live.Reader, ref objectRef) error {
 	if err == nil {
 		override, err = r.write(management, target, change)
 	}
-	label := r.label(target.ref)
 	if err != nil {
-		return fmt.Errorf("%s: %w", label, err)
+		return fmt.Errorf("%s: %w", r.label(target.ref), err)
 	}
 	key := inputs.OverrideKey(target.Object)
 	if r.pending.Overrides[key] = override; change.override == nil {
 		r.pending.Overrides[key] = nil
 	}
-	target.readPools(r.cmd.Context(), *r.before, r.pending, now)
-	effects := target.effectsOf(change, now)
-	r.goals = append(r.goals, effects.goals...)
-
-	suffix := map[string]string{dryRunClient: " (dry run)", dryRunServer: " (server dry run)"}[r.dryRun]
-	fmt.Fprintf(r.messages(), "%s: %s%s\n", label, change.summary, suffix)
-	for _, line := range slices.Concat(effects.details, change.details) {
-		fmt.Fprintf(r.messages(), "  %s\n", line)
-	}
-	for _, warning := range slices.Concat(effects.warnings, change.warnings) {
-		fmt.Fprintf(r.cmd.ErrOrStderr(), "Warning: %s: %s\n", label, warning)
+	r.unreported = append(r.unreported, appliedChange{target, change, now})
+	if r.unreported[0].target.ref.kind == scheduledMachineKind { // The size of a pool can depend on the remaining objects.
+		r.report()
 	}
 	if override == nil {
 		return nil
@@ -113,6 +112,24 @@ func (r *overrideRun) apply(management live.Reader, ref objectRef) error {
 		return (&printers.NamePrinter{}).PrintObj(override, r.cmd.OutOrStdout())
 	}
 	return nil
+}
+
+// report prints the result of each unreported change, given all changes so far, and collects the goals.
+func (r *overrideRun) report() {
+	suffix := map[string]string{dryRunClient: " (dry run)", dryRunServer: " (server dry run)"}[r.dryRun]
+	for _, a := range r.unreported {
+		a.target.readPools(r.cmd.Context(), *r.before, r.pending, a.at)
+		label, effects := r.label(a.target.ref), a.target.effectsOf(a.change, a.at)
+		r.goals = append(r.goals, effects.goals...)
+		fmt.Fprintf(r.messages(), "%s: %s%s\n", label, withoutControlCharacters(a.change.summary), suffix)
+		for _, line := range slices.Concat(effects.details, a.change.details) {
+			fmt.Fprintf(r.messages(), "  %s\n", withoutControlCharacters(line))
+		}
+		for _, warning := range slices.Concat(effects.warnings, a.change.warnings) {
+			fmt.Fprintf(r.cmd.ErrOrStderr(), "Warning: %s: %s\n", label, withoutControlCharacters(warning))
+		}
+	}
+	r.unreported = nil
 }
 
 // label returns the name of an object in the output. It adds the kind and the namespace if names can be ambiguous.

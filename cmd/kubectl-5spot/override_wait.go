@@ -41,6 +41,9 @@ type goal struct {
 	overridden bool
 	// replicaLimit is the largest total of replicas that the pools of a ScheduledPool may have in the state.
 	replicaLimit int32
+	// Paused pools are not awaited. pausedShortfall is the number of wanted Nodes that they lack.
+	hasPausedPools  bool
+	pausedShortfall int32
 }
 
 // reached reports whether the status of a ScheduledMachine or ScheduledPool shows the goal. Ready alone is not enough,
@@ -57,9 +60,9 @@ func (g goal) reached(o conditions.Getter) bool {
 		if stops && conditions.GetReason(o, v1alpha1.ScheduleActiveCondition) != v1alpha1.OverriddenOffReason {
 			return false
 		}
-		if reason == v1alpha1.ScheduleNotFoundReason { // An override scales the pools, but Ready stays False.
-			st := o.(*v1alpha1.ScheduledPool).Status
-			return ptr.Deref(st.Pools, 0) > 0 && len(outcome.Findings(st.Outcome)) == 0 && (g.on || ptr.Deref(st.DesiredReplicas, 0) <= g.replicaLimit)
+		hiddenByPause := g.hasPausedPools && (reason == v1alpha1.PoolSchedulePausedReason || reason == v1alpha1.NodeMissingReason)
+		if hiddenByPause || reason == v1alpha1.ScheduleNotFoundReason { // An override scales the pools, but Ready stays False.
+			return g.hasSize(o.(*v1alpha1.ScheduledPool).Status)
 		}
 		return reason == v1alpha1.PoolAtSizeReason || reason == v1alpha1.PoolAboveSizeReason && !stops
 	case g.on && conditions.GetReason(sm, v1alpha1.ReadyCondition) == v1alpha1.ScheduleNotFoundReason:
@@ -71,9 +74,18 @@ func (g goal) reached(o conditions.Getter) bool {
 	return sm.Status.MachineRef == nil
 }
 
+// hasSize compares the counts in the status with the goal.
+func (g goal) hasSize(st v1alpha1.ScheduledPoolStatus) bool {
+	measured := ptr.Deref(st.Outcome, v1alpha1.Outcome{})
+	return ptr.Deref(st.Pools, 0) > 0 && (g.on || ptr.Deref(st.DesiredReplicas, 0) <= g.replicaLimit) &&
+		measured.UnwantedHosts == nil && (measured.MissingNodes == nil || measured.MissingNodes.Count <= g.pausedShortfall)
+}
+
 // describeResult returns the message for a goal that was reached.
 func (g goal) describeResult() string {
 	switch name := g.ref.describe(""); {
+	case g.hasPausedPools:
+		return name + " has its scheduled size, except in its paused pools"
 	case g.ref.kind == scheduledPoolKind:
 		return name + " has its scheduled size"
 	case g.on:
@@ -111,6 +123,8 @@ func (p plugin) waitForGoals(ctx context.Context, w io.Writer, goals []goal, tim
 			return g.reached(o.(conditions.Getter)), nil
 		})
 		switch {
+		case err == nil && g.hasPausedPools:
+			fmt.Fprintln(w, g.describeResult()+size+" in total")
 		case err == nil:
 			fmt.Fprintln(w, g.describeResult()+size)
 		case wait.Interrupted(err):

@@ -43,7 +43,8 @@ type PoolChange struct {
 	Paused bool `json:"paused,omitempty"`
 	Hours
 
-	decision pool.Decision
+	decision   pool.Decision
+	readyNodes int32
 }
 
 // NewPoolChange describes the manager's decision for a pool. cluster may be nil.
@@ -67,9 +68,12 @@ func NewPoolChange(p pool.Pool, cluster *clusterv1.Cluster, d pool.Decision) Poo
 	}
 	return PoolChange{
 		Kind: p.Kind(), Name: p.GetName(), Cluster: p.ClusterName(), Current: sizeOf(current), Resulting: sizeOf(result), Message: message,
-		Paused: d.Obstacle != nil && d.Obstacle.Reason == pool.SchedulePausedReason, decision: d,
+		Paused: d.Obstacle != nil && d.Obstacle.Reason == pool.SchedulePausedReason, decision: d, readyNodes: p.ReadyReplicas(),
 	}
 }
+
+// MissingNodes returns the number of wanted Nodes that Cluster API does not report as Ready.
+func (c PoolChange) MissingNodes() int32 { return max(c.decision.WantedNodes()-c.readyNodes, 0) }
 
 // KeptOnBy returns the names of the active ScheduledPools that keep the pool above its size outside all schedules.
 func (c PoolChange) KeptOnBy() (names []string) {
