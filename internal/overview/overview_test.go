@@ -18,18 +18,22 @@ package overview
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/fleetfixture"
 )
@@ -48,8 +52,36 @@ type office struct {
 func (f *office) reconcile(t *testing.T, settlingTime time.Duration) {
 	sources, err := (&pool.Evaluator{Reader: f.Client(), Now: f.Now}).Sources(t.Context(), pool.Of(f.md))
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
-	d := pool.Decide(pool.Input{State: pool.Of(f.md).State(), Sources: sources, Now: f.Now, SettlingTime: settlingTime})
+	d := pool.Decide(pool.Input{State: pool.Of(f.md).State(), Sources: pool.WithVariable(sources, f.cluster, pool.Of(f.md), f.Now), Now: f.Now, SettlingTime: settlingTime})
 	f.md.Annotations, f.md.Spec.Replicas = d.Annotations(), &d.Replicas
+}
+
+// selectMachinePool makes the ScheduledPool also select a MachinePool for which Cluster API reports 3 Ready Nodes.
+func (f *office) selectMachinePool() *clusterv1.MachinePool {
+	mp := &clusterv1.MachinePool{ObjectMeta: metav1.ObjectMeta{Namespace: f.md.Namespace, Name: "spot", Annotations: f.md.Annotations}}
+	mp.Spec.ClusterName, mp.Spec.Replicas = "dev", new(int32(3))
+	mp.Status.ReadyReplicas, mp.Status.NodeRefs = new(int32(3)), make([]corev1.ObjectReference, 3)
+	f.sp.Spec.MachineDeployment, f.sp.Spec.Selector, f.sp.Status.Pools = "", &metav1.LabelSelector{}, new(int32(2))
+	f.Objects = append(f.Objects, mp)
+	return mp
+}
+
+// loseNodes makes the ScheduledPool of two pools report missing Nodes.
+func (f *office) loseNodes(count int32, reason, message string) {
+	f.selectMachinePool()
+	f.sp.Status.Outcome = &v1alpha1.Outcome{WantedNodes: 6, MissingNodes: &v1alpha1.Deviation{Count: count, Overdue: true}}
+	f.sp.Status.Conditions = f.Ready(metav1.ConditionFalse, reason, message)
+}
+
+// useVariable replaces the ScheduledPool with the ClusterClass variable.
+func (f *office) useVariable(t *testing.T) {
+	f.Objects = slices.DeleteFunc(f.Objects, func(o client.Object) bool { return o == f.sp })
+	f.md.Annotations, f.md.Labels = nil, map[string]string{clusterv1.ClusterTopologyOwnedLabel: "", clusterv1.ClusterTopologyMachineDeploymentNameLabel: "workers"}
+	variable, topology := clusterv1.ClusterVariable{Name: variables.Schedule}, &f.cluster.Spec.Topology
+	variable.Value.Raw = []byte(`{"windows": [{"days": ["mon-fri"], "start": "07:00", "end": "17:00"}], "replicas": {"inside": 3, "outside": 0}}`)
+	topology.ClassRef.Name, topology.Variables = "class", []clusterv1.ClusterVariable{variable}
+	topology.Workers.MachineDeployments = []clusterv1.MachineDeploymentTopology{{Name: "workers"}}
+	f.reconcile(t, 0)
 }
 
 func TestReport(t *testing.T) {
@@ -72,11 +104,11 @@ func TestReport(t *testing.T) {
 			f.sp.Spec.Inside.Replicas, f.sp.Generation, f.sp.Status.ObservedGeneration = new(int32(1)), 2, 2
 			f.reconcile(t, time.Minute)
 		}, true, `md/workers Settling 3 3 1 at Mon 12:01 \(edit\)`},
-		{"a pool left on saves nothing that night", func(f *office) {
+		{"a pool left on saves nothing", func(f *office) {
 			f.Now, f.options.Selector, f.sp.Labels = f.Now.Add(9*time.Hour), labels.Set{"a": "b"}.AsSelector(), labels.Set{"a": "b"}
 			f.reconcile(t, 0)
 			f.md.Spec.Replicas = new(int32(3))
-		}, false, `(?s)stop sp/office.*Problem: AboveScheduledSize 0 3 .* 180 machine-hours scheduled, 324 saved`},
+		}, false, `(?s)stop sp/office.*Problem: AboveScheduledSize 0 3 .* 180 machine-hours scheduled, 0 saved`},
 		{"a paused Cluster", func(f *office) { f.cluster.Spec.Paused = new(true) }, true, `(?s)Cluster dev is paused.*Warning: SchedulePaused 3 3 - .* 0 saved`},
 		{"a normal scale-up", func(f *office) { f.sp.Status.Conditions = f.Ready(isFalse, v1alpha1.PoolScalingUpReason, "") }, true, `md/workers ScalingUp`},
 		{"a count that Cluster API has not updated", func(f *office) { f.sp.Status.ReadyNodes, f.md.Status.ReadyReplicas = new(int32(3)), nil }, true, `md/workers OK 3 3`},
@@ -89,12 +121,41 @@ func TestReport(t *testing.T) {
 			f.sp.Spec.MachineDeployment, f.sp.Spec.Selector, f.sp.Status.Pools = "", &metav1.LabelSelector{}, new(int32(2))
 			f.sp.Status.Conditions = f.Ready(isFalse, v1alpha1.PoolScalingBlockedReason, "MachineDeployment workers-2: no template")
 		}, false, `md/workers-2 Problem: ScalingBlocked .*\ndev md/workers OK`},
+		{"a MachinePool", func(f *office) { f.selectMachinePool() }, true, `(?s)mp/spot OK 3 3 0 at Mon 17:00.* 7 of 7 wanted`},
+		{"missing Nodes that Cluster API counts as Ready", func(f *office) { f.loseNodes(2, v1alpha1.NodeMissingReason, "MachinePool spot: not Ready") }, false,
+			`(?s)mp/spot Problem: NodeMissing 3 1 .*md/workers OK 3 3 .* 5 of 7 wanted`},
+		{"missing Nodes behind another problem", func(f *office) { f.loseNodes(1, v1alpha1.PoolScaleFailedReason, "MachineDeployment workers: denied") }, false,
+			`(?s)mp/spot Unknown: NodeMissing .* 6 of 7 wanted`},
+		{"missing Nodes in a pool that the message omits", func(f *office) { f.loseNodes(2, v1alpha1.NodeMissingReason, "MachineDeployment workers and 1 more") }, false,
+			`(?s)mp/spot Unknown: NodeMissing 3 2 .* 5 of 7 wanted`},
+		{"missing Nodes that Cluster API reports", func(f *office) {
+			f.loseNodes(1, v1alpha1.PoolScaleFailedReason, "MachineDeployment workers: denied")
+			f.md.Status.ReadyReplicas = new(int32(2))
+		}, false, `(?s)mp/spot OK 3 3 .* 6 of 7 wanted`},
+		{"a MachinePool that keeps a host", func(f *office) {
+			f.selectMachinePool().Status.Replicas = new(int32(4))
+			f.sp.Status.Outcome = &v1alpha1.Outcome{UnwantedHosts: &v1alpha1.Deviation{Count: 1, Overdue: true}}
+		}, false, `mp/spot Problem: HostNotDeleted .*\ndev md/workers OK`},
+		{"the variable", func(f *office) { f.useVariable(t) }, true, `(?s)md/workers OK 3 3 0 at Mon 17:00.* 472 saved`},
+		{"the variable with missing Nodes", func(f *office) {
+			f.useVariable(t)
+			f.md.Status.ReadyReplicas = nil
+		}, false, `md/workers Problem: NodeMissing 3 0`},
+		{"the variable with a missed transition", func(f *office) {
+			f.useVariable(t)
+			f.Now = f.Now.Add(9 * time.Hour)
+		}, false, `md/workers Unknown: StatusOutOfDate 0 3`},
+		{"the variable with a blocked drain", func(f *office) {
+			f.md.Status.Conditions = []metav1.Condition{{Type: clusterv1.ScalingDownCondition, Status: metav1.ConditionTrue, LastTransitionTime: metav1.NewTime(f.Now.Add(5 * time.Hour))}}
+			f.Now, f.md.Status.ReadyReplicas = f.Now.Add(9*time.Hour), nil
+			f.useVariable(t)
+		}, false, `md/workers Problem: HostNotDeleted 0 0`},
 		{"a ScheduledPool without a pool", func(f *office) {
 			f.sp.Spec.MachineDeployment, f.sp.Status.Pools, f.sp.Status.Conditions = "other", nil, f.Ready(isFalse, v1alpha1.PoolNotFoundReason, "")
 		}, false, `dev sp/office Problem: PoolNotFound - -`},
 		{"a next start that will fail", func(f *office) {
 			conditions.Set(f.sm, metav1.Condition{Type: v1alpha1.ObjectsValidCondition, Status: isFalse, Reason: v1alpha1.TemplateNotFoundReason})
-		}, false, `OVERRIDE\ndev sm/batch Problem: TemplateNotFound`},
+		}, false, `(?s)OVERRIDE\ndev sm/batch Problem: TemplateNotFound.* 354 saved`},
 		{"no status", func(f *office) { f.sm.Status.Conditions = nil }, false, `sm/batch: The object has no status yet`},
 		{"an unprocessed edit", func(f *office) { f.sp.Generation++ }, false, `md/workers Unknown: StatusOutOfDate`},
 		{"a missed transition", func(f *office) { f.sp.Status.NextChange.Time = f.Now.Add(-time.Hour) }, false, `should have changed at Mon 2026-12-21 11:00 UTC`},

@@ -43,6 +43,8 @@ type scheduledPool struct {
 	Finding
 	// shown is true if the item of a pool reports the finding.
 	shown bool
+	// suspects holds an estimate for each pool that may have fewer Ready Nodes than Cluster API reports.
+	suspects map[string]*Nodes
 }
 
 // addPools adds each pool that has a schedule. A ScheduledPool gets its own item only if no pool stands for it.
@@ -82,6 +84,9 @@ func (b *builder) readScheduledPool(ctx context.Context, evaluator *pool.Evaluat
 		seen.missedChange = contradicts(evaluator.Add(objects, plan, errs).State, st.InSchedule)
 	}
 	s.raise(seen.judge(b.Now))
+	if err := s.locateMissingNodes(ctx, evaluator); err != nil {
+		s.raise(unreadable(err))
+	}
 	return s
 }
 
@@ -91,19 +96,17 @@ func (b *builder) addPool(ctx context.Context, evaluator *pool.Evaluator, p pool
 		return
 	}
 	item := newItem(p.Kind(), p, p.ClusterName())
-	item.Nodes = &Nodes{Wanted: p.Size().Min, Max: p.Size().Max, Ready: p.ReadyReplicas()}
-	for _, sp := range matching { // Unlike Cluster API's count, that of a ScheduledPool excludes Nodes that accept no Pods.
-		if s := all[client.ObjectKeyFromObject(sp)]; s != nil && s.Reason != staleReason && ptr.Deref(sp.Status.Pools, 0) == 1 {
-			item.Nodes.Ready = ptr.Deref(sp.Status.ReadyNodes, item.Nodes.Ready)
+	schedules := make([]*scheduledPool, len(matching))
+	for i, sp := range matching {
+		if schedules[i] = all[client.ObjectKeyFromObject(sp)]; schedules[i] == nil { // The user may list ScheduledPools in this namespace, but not in all.
+			schedules[i] = b.readScheduledPool(ctx, evaluator, sp)
 		}
 	}
+	item.Nodes = &Nodes{Wanted: p.Size().Min, Max: p.Size().Max, Ready: countReadyNodes(p, schedules)}
 	own := b.forecastPool(ctx, evaluator, p, &item)
 	var labelSets []labels.Set
-	for _, sp := range matching {
-		s := all[client.ObjectKeyFromObject(sp)]
-		if s == nil { // The user may list ScheduledPools in this namespace, but not in all.
-			s = b.readScheduledPool(ctx, evaluator, sp)
-		}
+	for _, s := range schedules {
+		sp := s.ScheduledPool
 		s.describe(p, &item)
 		item.addOverride(b.Now, s.Override, s.SharedOverride)
 		item.Schedules, labelSets = append(item.Schedules, "sp/"+sp.Name), append(labelSets, labels.Merge(sp.Labels, p.GetLabels()))
@@ -132,14 +135,34 @@ func (s *scheduledPool) describe(p pool.Pool, item *Item) {
 	}
 	// The message has only the first kind of problem, and names only some pools.
 	for _, f := range outcome.Findings(st.Outcome) {
-		affected := item.Nodes.Ready < item.Nodes.Wanted
-		if f.Reason == v1alpha1.HostNotDeletedReason {
-			affected = conditions.IsTrue(p, clusterv1.ScalingDownCondition)
-		}
-		if f.Overdue && affected {
-			item.raise(Finding{Problem, f.Reason, "ScheduledPool " + s.ScheduledPool.Name + ": " + f.Message})
+		message := "ScheduledPool " + s.ScheduledPool.Name + ": " + f.Message
+		switch {
+		case f.Reason == v1alpha1.HostNotDeletedReason:
+			if f.Overdue && hasSurplus(p) {
+				item.raise(Finding{Problem, f.Reason, message})
+			}
+		case outcome.IsStarting(st.Outcome):
+		case len(s.suspects) > 1 && s.suspects[p.String()] != nil && p.ReadyReplicas() >= item.Nodes.Wanted:
+			item.raise(Finding{Unknown, f.Reason, message + ". The status does not say in which pool, so check `kubectl 5spot nodes`"})
+		case item.Nodes.Ready < item.Nodes.Wanted:
+			item.raise(Finding{Problem, f.Reason, message})
 		}
 	}
+}
+
+// hasSurplus reports whether a pool has more hosts than replicas. A MachinePool has no ScalingDown condition.
+func hasSurplus(p pool.Pool) bool {
+	if mp, ok := p.Object.(*clusterv1.MachinePool); ok {
+		return ptr.Deref(mp.Status.Replicas, 0) > p.Replicas()
+	}
+	return conditions.IsTrue(p, clusterv1.ScalingDownCondition)
+}
+
+// isScaleDownOverdue reports whether a MachineDeployment has had surplus Machines for too long, other than in a rollout.
+func (b *builder) isScaleDownOverdue(p pool.Pool) bool {
+	c := conditions.Get(p, clusterv1.ScalingDownCondition)
+	return c != nil && c.Status == metav1.ConditionTrue && b.Now.Sub(c.LastTransitionTime.Time) > outcome.ProgressDeadline &&
+		(p.Replicas() == 0 || !conditions.IsTrue(p, clusterv1.RollingOutCondition))
 }
 
 // forecastPool adds the wanted size and the coming week to the item, and compares the pool with that size.
@@ -192,6 +215,8 @@ func (b *builder) judgeSize(p pool.Pool, d pool.Decision, nodes Nodes) Finding {
 		return Finding{Unknown, staleReason, "The scheduled size has not been applied. Check that the manager is running and that it watches this object"}
 	case unreported && nodes.Ready < nodes.Wanted && b.Now.Sub(d.Target.Since) > outcome.ProgressDeadline:
 		return Finding{Problem, v1alpha1.NodeMissingReason, ready}
+	case unreported && b.isScaleDownOverdue(p):
+		return Finding{Problem, v1alpha1.HostNotDeletedReason, conditions.GetMessage(p, clusterv1.ScalingDownCondition)}
 	case nodes.Ready < nodes.Wanted:
 		return Finding{Progressing, v1alpha1.PoolScalingUpReason, ready}
 	case nodes.Ready > d.Limit():

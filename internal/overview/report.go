@@ -48,7 +48,8 @@ type Totals struct {
 	// ReadyNodes counts only wanted Nodes, so that the surplus of one pool does not hide the shortfall of another.
 	ReadyNodes int32 `json:"readyNodes"`
 	// MachineHours is the plan for the next seven days, at the autoscaler minimum and without grace periods.
-	// SavedMachineHours is its difference from schedules that are always active.
+	// SavedMachineHours is its difference from schedules that are always active. Items with the health Problem
+	// or Unknown save nothing.
 	MachineHours      float64 `json:"machineHours"`
 	SavedMachineHours float64 `json:"savedMachineHours"`
 }
@@ -157,7 +158,9 @@ func (t *Totals) add(item Item, end time.Time) {
 	for _, s := range slices.Backward(item.week) {
 		hours := end.Sub(s.from).Hours()
 		t.MachineHours += float64(s.min) * hours
-		t.SavedMachineHours += float64(max(item.alwaysOn-s.min, 0)) * hours
+		if item.Health < Unknown {
+			t.SavedMachineHours += float64(max(item.alwaysOn-s.min, 0)) * hours
+		}
 		end = s.from
 	}
 }
