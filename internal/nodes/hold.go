@@ -51,6 +51,28 @@ func (k *Keeper) checkGates(ctx context.Context, d *Declaration, node *corev1.No
 
 func (d *Declaration) waitsForGates() bool { return len(d.pendingGates) > 0 || d.gatesProblem != "" }
 
+// heldNodeSearchInterval is needed because the events of a Node without a providerID reach no Machine.
+const heldNodeSearchInterval = time.Minute
+
+func (d *Declaration) awaitsHeldNode() bool {
+	return d.HoldUntilTainted && d.NodeRef == nil && !d.Machine.Status.NodeRef.IsDefined()
+}
+
+// reportNoNode reports that the Machine has no Node. A held Node with the name of its host counts as its own, because
+// the hold can be what keeps that Node from getting a providerID.
+func (k *Keeper) reportNoNode(ctx context.Context, d *Declaration) {
+	var name string
+	if d.awaitsHeldNode() {
+		name, _ = k.findByName(ctx, d, func(node *corev1.Node) bool { return taints.IsHeld(node) && !d.isOlderThanMachine(node) })
+	}
+	if name == "" {
+		d.NoNode(d.whyNoNode())
+		return
+	}
+	d.markNoNode(fmt.Sprintf("Node %s has no providerID: check that the cloud controller manager tolerates the taint %s", name, v1alpha1.PendingTaint))
+	d.Seen, d.held = true, true
+}
+
 // isReportedNode reports whether the status already refers to this Node, as opposed to an earlier Node of the same name.
 func (d *Declaration) isReportedNode(node *corev1.Node) bool {
 	return d.NodeRef != nil && d.NodeRef.UID == string(node.UID)

@@ -144,6 +144,9 @@ func (k *Keeper) Keep(ctx context.Context, req reconcile.Request, d *Declaration
 	if err == nil && d.waitsForGates() {
 		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: gateRetry})
 	}
+	if d.awaitsHeldNode() {
+		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: heldNodeSearchInterval})
+	}
 	return util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: untilWarning}), err
 }
 
@@ -154,7 +157,7 @@ func (k *Keeper) reconcileNode(ctx context.Context, d *Declaration) error {
 		return err
 	}
 	if node == nil {
-		d.NoNode(d.whyNoNode())
+		k.reportNoNode(ctx, d)
 		return nil
 	}
 	_, d.Closed = taints.Closed(node, v1alpha1.ClosingTaint)

@@ -71,6 +71,15 @@ func isPredecessorNode(node *corev1.Node, sm *v1alpha1.ScheduledMachine) bool {
 // before the Node got a providerID, or "". Only its name links such a Node to the Machine, which is not enough
 // evidence to delete it. known is false if the workload cluster could not be read.
 func (k *Keeper) FindNodeWithoutProviderID(ctx context.Context, d *Declaration) (name string, known bool) {
+	return k.findByName(ctx, d, d.isOlderThanMachine)
+}
+
+func (d *Declaration) isOlderThanMachine(node *corev1.Node) bool {
+	return d.Machine == nil || node.CreationTimestamp.Before(&d.Machine.CreationTimestamp)
+}
+
+// findByName returns a matching Node without a providerID that has the name of the Machine or its host.
+func (k *Keeper) findByName(ctx context.Context, d *Declaration, matches func(*corev1.Node) bool) (name string, known bool) {
 	known = k.Search(ctx, d.clusterKey(), func(ctx context.Context, cached client.Reader) error {
 		for _, candidate := range d.likelyNodeNames() {
 			node := &corev1.Node{}
@@ -78,7 +87,7 @@ func (k *Keeper) FindNodeWithoutProviderID(ctx context.Context, d *Declaration) 
 			case apierrors.IsNotFound(err):
 			case err != nil:
 				return err
-			case node.Spec.ProviderID == "" && (d.Machine == nil || node.CreationTimestamp.Before(&d.Machine.CreationTimestamp)):
+			case node.Spec.ProviderID == "" && matches(node):
 				name = candidate
 				return nil
 			}
