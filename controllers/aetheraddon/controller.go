@@ -84,7 +84,7 @@ type Reconciler struct {
 	// lets a replacement AetherAddon take over its Clusters.
 	HandoverTime time.Duration
 
-	progress status.Combiner
+	progress *status.Combiner // A pointer keeps the Reconciler comparable.
 }
 
 // Reconcile advances the rollout of one AetherAddon and updates its status.
@@ -125,7 +125,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		result.RequeueAfter = max(time.Until(f.handoverDeadline), time.Millisecond)
 	}
 	result = status.Stall(addon, result)
-	result, statusErr := status.WriteCombined(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, &r.progress, ownedStatus, original, addon, result)
+	result, statusErr := status.WriteCombined(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, r.progress, ownedStatus, original, addon, result)
 	return result, errors.Join(writeErr, statusErr)
 }
 

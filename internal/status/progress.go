@@ -48,7 +48,7 @@ var progressReasons = []string{
 
 // Combiner combines status writes that only report progress. A status write costs the API server as much as
 // creating a Machine, and a starting Machine changes many times. Results and problems are never delayed. The zero
-// value is ready to use.
+// value is ready to use. A nil Combiner delays nothing.
 type Combiner struct {
 	since sync.Map // since maps an object's key to the time since which its status has been pending.
 }
@@ -57,7 +57,7 @@ type Combiner struct {
 // compute it again after the delay.
 func (c *Combiner) Delay(before, updated Object, now time.Time) time.Duration {
 	key := client.ObjectKeyFromObject(updated)
-	if limit := longestDelay(before, updated); limit > 0 && !equality.Semantic.DeepEqual(before, updated) {
+	if limit := longestDelay(before, updated); c != nil && limit > 0 && !equality.Semantic.DeepEqual(before, updated) {
 		since, _ := c.since.LoadOrStore(key, now)
 		if delay := since.(time.Time).Add(limit).Sub(now); delay > 0 {
 			return delay
@@ -68,7 +68,11 @@ func (c *Combiner) Delay(before, updated Object, now time.Time) time.Duration {
 }
 
 // Forget drops the state of an object that is no longer reconciled.
-func (c *Combiner) Forget(key client.ObjectKey) { c.since.Delete(key) }
+func (c *Combiner) Forget(key client.ObjectKey) {
+	if c != nil {
+		c.since.Delete(key)
+	}
+}
 
 // longestDelay returns progressDelay if Ready keeps a reason of progress, the phase stays, and no other condition
 // reports a new result or problem.
