@@ -90,6 +90,7 @@ rules:
   resourceNames:
   - caap5spot-system-nodegate-authorization
   - caap5spot-system-scheduledmachine-authorization
+  - caap5spot-system-scheduledmachine-orphaning
   - caap5spot-system-scheduledpool-authorization
   - caap5spot-system-scheduleoverride-validation
   - caap5spot-system-sharedschedule-authorization
