@@ -20,12 +20,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -65,6 +67,15 @@ func gateClusters(ctx context.Context, n int) (_ []row, err error) {
 		setActivity("%s", conditions.GetMessage(gate, v1alpha1.ReadyCondition))
 		return int(ptr.Deref(gate.Status.Clusters, 0)) == n && conditions.IsTrue(gate, v1alpha1.ReadyCondition), err
 	})); err != nil {
+		return nil, err
+	}
+	if err := until(ctx, time.Second, "Cluster API is connected to all Clusters too", func(ctx context.Context) (bool, error) {
+		list := &clusterv1.ClusterList{}
+		err := env.Client.List(ctx, list)
+		return !slices.ContainsFunc(list.Items, func(c clusterv1.Cluster) bool {
+			return !conditions.IsTrue(&c, clusterv1.ClusterRemoteConnectionProbeCondition)
+		}), err
+	}); err != nil {
 		return nil, err
 	}
 	return peakMemory(env, manager, fmt.Sprintf("One NodeGate, %d Clusters", n))
