@@ -42,14 +42,15 @@ func (p plugin) nodesCommand() *cobra.Command {
 			"nodeTaints or schedule variable.\n\n" +
 			"Taints are grouped by owner: 5-Spot, an administrator, Cluster API, Aether or Kubernetes. A taint that conflicts\n" +
 			"with a declared taint is marked (conflict). Run `kubectl 5spot explain` for details.\n\n" +
-			"NAME is the name of a Machine or Node. -l matches the labels of the Node, its Machine and its ScheduledMachine.",
+			"NAME is the name of a Machine or Node, or sp/NAME for the Nodes of a ScheduledPool.\n" +
+			"-l matches the labels of the Node, its Machine and its ScheduledMachine.",
 		Example: `  # List Nodes with the keys of their taints
   kubectl 5spot nodes
 
   # Include all namespaces, and show taint values and effects
   kubectl 5spot nodes --all-namespaces -o wide`,
 	}
-	flags, output := p.addSelectionFlags(cmd, scheduledMachineKind, machineKind, nodeKind), addOutputFlag(cmd, "wide")
+	flags, output := p.addSelectionFlags(cmd, scheduledMachineKind, machineKind, nodeKind, scheduledPoolKind), addOutputFlag(cmd, "wide")
 	cmd.Flag("all").Hidden = true // It is the default.
 	noHeaders := cmd.Flags().Bool("no-headers", false, "Omit the header of the table")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -75,7 +76,7 @@ func (p plugin) nodesCommand() *cobra.Command {
 		}
 		switch {
 		case output.structured():
-			return printResults(output, cmd.OutOrStdout(), nodeReports(found), s.single(), err)
+			return printResults(output, cmd.OutOrStdout(), nodeReports(found), s.single() && s.refs[0].kind != scheduledPoolKind, err)
 		case len(found) > 0:
 			return errors.Join(printNodeTable(cmd.OutOrStdout(), found, output.format == "wide", !*noHeaders), err)
 		case *flags.LabelSelector != "":
@@ -89,8 +90,13 @@ func (p plugin) nodesCommand() *cobra.Command {
 	return cmd
 }
 
-// matchesNode reports whether the selection includes a Node, its Machine or its ScheduledMachine.
+// matchesNode reports whether the selection includes a Node, its Machine, its ScheduledMachine or its ScheduledPool.
 func (s selection) matchesNode(node explain.Situation) bool {
+	if node.Pool != nil && slices.ContainsFunc(s.refs, func(ref objectRef) bool {
+		return ref.kind == scheduledPoolKind && slices.Contains(node.Pool.ScheduledBy, ref.name)
+	}) {
+		return true
+	}
 	merged := nodeLabels(node)
 	return s.matches(nodeKind, node.NodeName(), merged) || s.matches(machineKind, node.Machine.Name, merged) ||
 		node.ScheduledMachine != nil && s.matches(scheduledMachineKind, node.ScheduledMachine.Name, merged)

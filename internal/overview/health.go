@@ -134,6 +134,8 @@ func (s reported) judge(now time.Time) Finding {
 		ready.Reason == v1alpha1.RollingOutReason, // It can take hours. An AetherInstallation reports its own failure.
 		transitional && now.Sub(ready.LastTransitionTime.Time) < outcome.ProgressDeadline && (s.outcome == nil || !s.outcome.NodeLost):
 		f.Health = Progressing
+	case ready.Reason == v1alpha1.PoolScalingUpReason: // A Node was lost or is late, so nothing may be scaling.
+		f.Health, f.Reason = Problem, v1alpha1.NodeMissingReason
 	case ready.Status == metav1.ConditionUnknown:
 		f.Health = Unknown
 	default:

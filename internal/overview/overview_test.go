@@ -115,7 +115,7 @@ func TestReport(t *testing.T) {
 		{"a lost Node", func(f *office) {
 			f.sp.Status.Conditions, f.sp.Status.ReadyNodes = f.Ready(isFalse, v1alpha1.PoolScalingUpReason, ""), new(int32(2))
 			f.sp.Status.Outcome = &v1alpha1.Outcome{NodeLost: true}
-		}, false, `md/workers Problem: ScalingUp 3 2`},
+		}, false, `md/workers Problem: NodeMissing 3 2`},
 		{"one failed pool of a selector", func(f *office) {
 			f.Deployment("dev", "workers-2", 3)
 			f.sp.Spec.MachineDeployment, f.sp.Spec.Selector, f.sp.Status.Pools = "", &metav1.LabelSelector{}, new(int32(2))

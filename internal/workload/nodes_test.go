@@ -72,7 +72,7 @@ func TestWhyUnschedulableIsUnknownWithoutAConnection(t *testing.T) {
 		why, known := n.WhyUnschedulable(t.Context(), client.ObjectKey{}, node, nil)
 		return []any{why, known}
 	}
-	g.Expect(ask("a")).To(HaveExactElements("Node a is cordoned", true))
+	g.Expect(ask("a")).To(HaveExactElements(HavePrefix("Node a is cordoned: run `kubectl uncordon a`"), true))
 	g.Expect(ask("deleted")).To(HaveExactElements("Node deleted does not exist", true))
 	n.Clusters.ClusterCache = clustercache.NewFakeEmptyClusterCache()
 	g.Expect(ask("a")).To(HaveExactElements("", false))

@@ -40,6 +40,8 @@ type Pool struct {
 	// ScheduledTaints holds the merged nodeTaints of the ScheduledPools named in TaintedBy.
 	ScheduledTaints []v1alpha1.NodeTaint
 	TaintedBy       []string
+	// ScheduledBy names all ScheduledPools that match the pool.
+	ScheduledBy []string
 	// Scheduled is true if the ClusterClass variable named schedule controls the number of replicas.
 	Scheduled bool
 	// Timezone is the time zone in the ClusterClass variable named schedule. It is empty if none is set.

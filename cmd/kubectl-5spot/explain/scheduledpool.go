@@ -53,6 +53,9 @@ func ScheduledPool(sp *v1alpha1.ScheduledPool) Answer {
 	for _, taint := range sp.Spec.NodeTaints {
 		a.addReason("Each Node should have the taint " + taints.Format(taint) + ".")
 	}
+	if len(sp.Spec.ShutdownNotice) > 0 {
+		a.addReason("After an edit, the taints of shutdownNotice change when the schedules have settled, by default a minute later.")
+	}
 	if c := conditions.Get(sp, v1alpha1.NodeTaintedCondition); c != nil && c.Message != ready.Message {
 		a.addReason(describeCondition(c))
 	}
@@ -62,7 +65,7 @@ func ScheduledPool(sp *v1alpha1.ScheduledPool) Answer {
 // PoolSize explains the size of a MachineDeployment or MachinePool. It omits facts that the earlier answer
 // already contains.
 func PoolSize(p pool.Pool, progress pool.Progress, earlier Answer) Answer {
-	a := Answer{Says: fmt.Sprintf("%s of Cluster %s has %d of %d Nodes Ready.", p, p.ClusterName(), progress.ReadyNodes, p.Replicas())}
+	a := Answer{Says: fmt.Sprintf("%s of Cluster %s has %d of %d Nodes Ready, counting cordoned and gated ones.", p, p.ClusterName(), progress.ReadyNodes, p.Replicas())}
 	facts := []string{
 		conditions.GetMessage(p, pool.ReplicasScheduledCondition), conditions.GetMessage(p, pool.ScheduleAtRiskCondition),
 		progress.Shortfall, progress.Removal,

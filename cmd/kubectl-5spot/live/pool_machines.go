@@ -50,7 +50,7 @@ func (r Reader) addScheduledPoolMachines(ctx context.Context, namespace string, 
 		key := client.ObjectKeyFromObject(s.Machine)
 		if p := known[key]; p != nil { // A ClusterClass variable also applies to the Machine.
 			p.Replicas, p.Timezone = s.Pool.Replicas, cmp.Or(p.Timezone, s.Pool.Timezone)
-			p.ScheduledTaints, p.TaintedBy = s.Pool.ScheduledTaints, s.Pool.TaintedBy
+			p.ScheduledTaints, p.TaintedBy, p.ScheduledBy = s.Pool.ScheduledTaints, s.Pool.TaintedBy, s.Pool.ScheduledBy
 			continue
 		}
 		situations = append(situations, s)
@@ -85,7 +85,11 @@ func (r Reader) listScheduledPoolMachines(ctx context.Context, namespace string)
 		stored, _ := p.Taints() // The manager replaces an invalid annotation.
 		described.ScheduledTaints = stored.All()
 		for i := range list.Items {
-			if sp := &list.Items[i]; len(sp.Spec.NodeTaints) > 0 && pool.Matches(sp, p) {
+			sp := &list.Items[i]
+			if !pool.Matches(sp, p) {
+				continue
+			}
+			if described.ScheduledBy = append(described.ScheduledBy, sp.Name); len(sp.Spec.NodeTaints) > 0 {
 				described.TaintedBy = append(described.TaintedBy, sp.Name)
 			}
 		}

@@ -63,7 +63,7 @@ func TestExplainPoolNamesThePodThatBlocksADrain(t *testing.T) {
 			"Due since Mon 2026-12-21 18:00 CET.", "Off until Tuesday.", "Each pool should have its previous size inside the schedule and size 0 outside it.",
 		},
 	}, {
-		Says:    "MachineDeployment office of Cluster dev has 0 of 0 Nodes Ready.",
+		Says:    "MachineDeployment office of Cluster dev has 0 of 0 Nodes Ready, counting cordoned and gated ones.",
 		Because: []string{"Machine office: Pod default/db: cannot evict pod.", "When no schedule sets the size of the pool, its replicas will return to 3."},
 	}}))
 }

@@ -100,7 +100,7 @@ var _ = Describe("A pool", Ordered, func() {
 			sp.Spec.Schedule, sp.Spec.ShutdownNotice = environment.Window(time.Now().UTC().Add(-time.Hour), time.Now().UTC().Add(time.Hour)), []string{"3h"}
 		})
 		Eventually(plugin).WithArguments(`nodes -o jsonpath={.items[?(@.pool=="shared")].taints[*].owner}`).Should(MatchRegexp("(?i)^5-spot 5-spot$"))
-		node := says("5spot", "nodes", "-o", `jsonpath={.items[?(@.pool=="shared")].node}`)
+		node := says("5spot", "nodes", "sp/"+base.Name, "-o", `jsonpath={.items[*].node}`)
 		Expect(plugin("explain " + node)).To(MatchRegexp(`1 of 1 declared taints.\n  ci=true:NoSchedule is present, applied by 5-Spot.\n.*within-3h:NoSchedule announces .*\n$`))
 		Expect(plugin("explain md/shared")).To(MatchRegexp(`(?s)should have the taint ci=true.*3h before its drain.*covers a whole window`))
 		taint(node, "ci=false:NoSchedule")

@@ -95,7 +95,7 @@ var _ = Describe("The status of a ScheduledPool", func() {
 		}
 		message := expectations.Message(ctx, env.Client, sp, v1alpha1.ReadyCondition)
 		setNode(true, "team=a:NoSchedule")
-		Eventually(message).Should(HaveSuffix("is cordoned"))
+		Eventually(message).Should(ContainSubstring("is cordoned"))
 		setNode(false, "example.com/cni-not-ready:NoSchedule")
 		Eventually(message).Should(HaveSuffix("has the taint example.com/cni-not-ready"))
 		Expect(ready(Default)).To(Equal("False/" + v1alpha1.PoolScalingUpReason))
