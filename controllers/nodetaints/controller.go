@@ -21,7 +21,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"time"
 
 	"golang.org/x/sync/errgroup"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -143,16 +142,16 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	reportCordon(sm, d)
 	reportGate(sm, d)
 	result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: r.reportLeftNode(ctx, sm, d)})
-	if delay := r.progress.Delay(original, sm, time.Now()); delay > 0 {
-		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: delay})
-	} else {
-		err = errors.Join(err, r.writeStatus(ctx, original, sm))
-	}
-	return r.requeueAt(result, nextNotice), err
+	result, statusErr := status.WriteCombined(ctx, r.statusWriter(), &r.progress, ownedStatus, original, sm, result)
+	return r.requeueAt(result, nextNotice), errors.Join(err, statusErr)
 }
 
 func (r *Reconciler) writeStatus(ctx context.Context, before, after *v1alpha1.ScheduledMachine) error {
-	return status.Write(ctx, status.Writer{Client: r.Client, Live: r.Nodes.APIReader, Cache: r.Nodes.StatusCache, Recorder: r.Nodes.Recorder}, ownedStatus, before, after)
+	return status.Write(ctx, r.statusWriter(), ownedStatus, before, after)
+}
+
+func (r *Reconciler) statusWriter() status.Writer {
+	return status.Writer{Client: r.Client, Live: r.Nodes.APIReader, Cache: r.Nodes.StatusCache, Recorder: r.Nodes.Recorder}
 }
 
 // ownedStatus lists the ScheduledMachine status fields that this controller writes. The scheduledmachine
