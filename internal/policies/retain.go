@@ -24,6 +24,7 @@ package policies
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -37,6 +38,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/record"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -199,15 +201,28 @@ func (r Retainer) retain(ctx context.Context, built pair) error {
 		return fmt.Errorf("reading policy %s, its binding and its CRD: %w", key.Name, err)
 	}
 	for _, object := range installed.copies(metav1.OwnerReference{APIVersion: crd.APIVersion, Kind: crd.Kind, Name: crd.Name, UID: crd.UID}) {
-		content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(object)
-		if err != nil {
-			return err
-		}
-		// Unlike a create request, server-side apply names the object in its URL, so RBAC can limit it to these names.
-		if err := r.Writer.Apply(ctx, client.ApplyConfigurationFromUnstructured(&unstructured.Unstructured{Object: content}),
-			client.FieldOwner(v1alpha1.FieldManager), client.ForceOwnership); err != nil {
-			return fmt.Errorf("applying %s: %w", object.GetName(), err)
+		if err := r.write(ctx, object); err != nil {
+			return fmt.Errorf("writing %s: %w", object.GetName(), err)
 		}
 	}
 	return nil
+}
+
+// write creates or adopts a copy, and gives it exactly the spec of object.
+func (r Retainer) write(ctx context.Context, object client.Object) error {
+	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(object)
+	if err != nil {
+		return err
+	}
+	replaceSpec, err := json.Marshal([]map[string]any{{"op": "replace", "path": "/spec", "value": content["spec"]}})
+	if err != nil {
+		return err
+	}
+	owner := client.FieldOwner(v1alpha1.FieldManager)
+	return errors.Join(
+		// Unlike a create request, server-side apply names the object in its URL, so RBAC can limit it to these names.
+		r.Writer.Apply(ctx, client.ApplyConfigurationFromUnstructured(&unstructured.Unstructured{Object: content}), owner, client.ForceOwnership),
+		// It keeps the match conditions and variables that another field manager applied for an earlier release.
+		r.Writer.Patch(ctx, object, client.RawPatch(types.JSONPatchType, replaceSpec), owner),
+	)
 }

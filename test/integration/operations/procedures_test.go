@@ -19,6 +19,7 @@ package operations_test
 import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -31,6 +32,15 @@ import (
 )
 
 const upgradePage, backupPage = "operations/upgrade.md", "operations/backup.md"
+
+// gatePolicy has other match conditions than in the last release.
+const gatePolicy = "caap5spot-system-nodegate-authorization"
+
+func matchConditions(policyName string) []admissionregistrationv1.MatchCondition {
+	GinkgoHelper()
+	policy := &admissionregistrationv1.ValidatingAdmissionPolicy{ObjectMeta: metav1.ObjectMeta{Name: policyName}}
+	return expectations.Get(ctx, env.Client, policy)(Default).Spec.MatchConditions
+}
 
 var _ = Describe("A fleet that the last release created", Ordered, func() {
 	var (
@@ -49,6 +59,9 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 		stopManager() // clusterctl scales the Deployment to zero first.
 		follow(scripts(upgradePage, section)...)
 		Expect(installedVersion()).To(Equal(version))
+		if version == later {
+			Expect(matchConditions(gatePolicy+"-retained")).To(Equal(matchConditions(gatePolicy)), "the copy must not mix two versions")
+		}
 		expectUnchanged()
 	}
 
