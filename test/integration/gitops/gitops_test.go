@@ -68,6 +68,8 @@ var _ = BeforeSuite(func() {
 	expectations.StartManager(env, environment.ManagerOptions{})
 	kubeconfig, err = env.Management.WriteKubeconfig("gitops.kubeconfig", env.Management.Config())
 	Expect(err).NotTo(HaveOccurred())
+	// Until Cluster API has connected, an AetherAddon skips the Cluster and is Ready without an installation.
+	Eventually(expectations.Condition(ctx, env.Client, workload.Cluster, clusterv1.ClusterRemoteConnectionProbeCondition)).Should(HavePrefix("True/"))
 })
 
 // commit is all that is in Git at a time.
