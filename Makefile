@@ -257,7 +257,6 @@ pictures: binaries ## Regenerate the pictures in docs/images (needs npm; takes s
 	npm --prefix $(PICTURES_DIR) run build
 	ARTIFACTS=$(CURDIR)/docs/images $(GO) test -count=1 ./test/calendar/
 	PICTURES=$(CURDIR)/docs/images $(GO) test -count=1 -run FleetDashboard ./test/alerts/
-	PICTURES=$(CURDIR)/docs/images $(GO) test -count=1 -timeout 20m ./test/integration/metrics/ -ginkgo.focus='are rendered on the dashboards'
 
 .PHONY: time-zones
 time-zones: ## Update the embedded time zone rules, which change several times a year (needs Debian)

@@ -22,7 +22,6 @@ package metrics_test
 
 import (
 	"context"
-	"os"
 	"testing"
 	"time"
 
@@ -78,9 +77,6 @@ var _ = Describe("The metrics", Ordered, ContinueOnFailure, func() {
 	It("are the only targets of the scrape configuration", scraped)
 	It("match the metrics reference", catalogue)
 	It("return data for every dashboard query", queryAllPanels)
-	if folder := os.Getenv("PICTURES"); folder != "" {
-		It("are rendered on the dashboards", func() { pictures(folder) })
-	}
 	It("fire alerts that name the objects with a missing Node or an undeleted host", outcomeAlerts)
 	It("count the waste of a pool that was left on", poolLeftOn)
 	It("fire and resolve alerts", alerts)
