@@ -30,6 +30,9 @@ jobs:
       with:
         fetch-depth: 0 # The upgrade tests build earlier releases from the Git history.
         persist-credentials: false
+    - uses: mamba-org/setup-micromamba@v2
+      with:
+        init-shell: none
     - run: make ci
 
   checks:

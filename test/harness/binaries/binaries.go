@@ -28,6 +28,7 @@ package binaries
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -147,8 +148,10 @@ func prepare(ctx context.Context, out io.Writer, servers string, step func(step,
 		conda = dir.pinned.condaDir(servers)
 		dir.pinned.assets = cmp.Or(conda, dir.pinned.assets)
 	}
-	if servers == Conda {
-		fetchFromConda(ctx, out, conda)
+	if servers == Conda && conda != "" {
+		if fetchFromConda(ctx, out, conda); !isInstalled(conda) {
+			return Dir{}, errors.New("SERVERS=conda: cannot take the servers from conda-forge; unset SERVERS to download or build them instead")
+		}
 	}
 	group, ctx := errgroup.WithContext(ctx)
 	compiled := make(chan struct{})

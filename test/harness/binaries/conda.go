@@ -28,7 +28,7 @@ import (
 	"time"
 )
 
-// Conda is the value of Prepare's servers argument with which the demo prefers conda-forge to all other sources.
+// Conda is the value of Prepare's servers argument with which the demo uses conda-forge, or fails.
 const Conda = "conda"
 
 // conda-forge does not have the versions that the tests pin, so only the demo with simulated Nodes uses it.
