@@ -189,6 +189,8 @@ func TestManagerMeetsClusterctlContractAndRestrictedPodSecurity(t *testing.T) {
 		HaveKeyWithValue("cluster.x-k8s.io/provider", config.ProviderName),
 		HaveKeyWithValue("control-plane", "controller-manager")))
 	g.Expect(deployment.Spec.Selector.MatchLabels).To(Equal(pod.Labels))
+	g.Expect(pod.Spec.Affinity.PodAntiAffinity.PreferredDuringSchedulingIgnoredDuringExecution).To(ConsistOf(
+		HaveField("PodAffinityTerm.LabelSelector.MatchLabels", HaveKeyWithValue("control-plane", "controller-manager"))), "replicas prefer different Nodes")
 
 	g.Expect(*pod.Spec.SecurityContext.RunAsNonRoot).To(BeTrue())
 	g.Expect(*manager.SecurityContext.AllowPrivilegeEscalation).To(BeFalse())

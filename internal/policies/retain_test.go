@@ -66,3 +66,7 @@ func TestRetainerReportsOnlyALastingFailure(t *testing.T) {
 		g.Expect(testutil.ToFloat64(unretained)).To(BeZero())
 	})
 }
+
+func TestCopiesIncludeTheOrphaningPolicy(t *testing.T) {
+	NewWithT(t).Expect(Copies()).To(ContainElement(HaveField("Name", HaveSuffix("-orphaning-retained"))))
+}

@@ -94,10 +94,11 @@ func nodes() []corev1.Node {
 	return list.Items
 }
 
-// describe waits until the running manager has reported on each object. It then lists the hosts, their taints and the
+// describe restarts the manager, and waits until it has reported on each object. It then lists the hosts, their taints and the
 // sizes of the pools. A move changes the UIDs of Machines, so the UID of its Node identifies a host.
 func (f *fleet) describe() (lines []string) {
 	GinkgoHelper()
+	stopManager()
 	for _, o := range []client.Object{f.desk, f.peak, f.nights, f.gate, f.awake, f.paused, f.hibernated} {
 		Expect(env.Client.Status().Patch(ctx, o, client.RawPatch(types.MergePatchType, []byte(`{"status": {"conditions": null, "observedGeneration": 1}}`)))).To(Succeed())
 	}

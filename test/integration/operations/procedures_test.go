@@ -139,6 +139,7 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 		}
 		for _, node := range nodes() {
 			Expect(expectations.TaintsOf(&node)).To(BeEmpty(), node.Name)
+			Expect(environment.TaintTexts(&node)).NotTo(ContainElement(ContainSubstring("5spot")), node.Name)
 		}
 		run(`kubectl get clusters,machinedeployments,machinesets,machines,hostmachines,hostconfigs,secrets -A -o json |
 			jq -e '[.items[].metadata | .finalizers[]?, (.annotations // {} | keys[]) | select(contains("5spot"))] | debug | length == 0'`)
