@@ -58,12 +58,13 @@ func (s State) hasNoticeHold(now time.Time) bool {
 	return s.hold.annotation == NoticeAnnotation && now.Before(s.hold.Until.Time)
 }
 
-// withoutHold returns the state as it is after the hold.
+// withoutHold returns the state as it is after the hold. An awake pool has its own bounds again, unless a grace period
+// has replaced them.
 func (s State) withoutHold() State {
 	if s.isHeld() {
 		s.Bounds.Max = fmt.Sprint(s.hold.Max)
 	}
-	if !s.hold.Until.IsZero() && s.Applied.Mode == Awake {
+	if !s.hold.Until.IsZero() && s.Applied.Mode == Awake && s.GracePeriod == nil {
 		s.Saved.Bounds = nil
 	}
 	s.hold = hold{}

@@ -81,3 +81,12 @@ func TestNoticeLowersTheMaximumWithThePoolUntilAUserRaisesIt(t *testing.T) {
 	s.scale(2)
 	expectNotices(t, s, "16:00 3 of 3 in 0-3", "16:30 0 of 0 in 0-1", "17:00 0 of 0 in 0-9", "17:00 9 of 9 in 0-9", "17:00 2 of 2 in 0-9", "18:00 0 of 0 in 0-0")
 }
+
+func TestPoolReturnsToItsOwnBoundsAfterAUserLiftedTheHoldOfANotice(t *testing.T) {
+	s := settled(1, between(1, 4), spec{hours: byDay, inside: between(2, 10), grace: true}.withNotice())
+	s.scale(8)
+	s.waitUntil("17:00:00")
+	s.do("raise the maximum").maximum = exactly(10)
+	s.waitUntil("18:00:00")
+	expectSizes(t, s, "12:00:00 2 in 2-10", "13:00:00 8 in 2-10", "16:30:00 8 in 2-8", "17:00:00 8 in 2-10", "18:00:00 8 in 8-8", "18:30:00 4 in 1-4")
+}
