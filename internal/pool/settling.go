@@ -56,18 +56,16 @@ func (d *Decision) readNews() (n news) {
 	}
 	started, stopped, resumed := d.readOverrides()
 	n.started = known && started
-	n.transition = n.transition || known && stopped && !t.Active && d.GracePeriod == nil
+	n.transition = n.transition || known && len(stopped) > 0 && !t.Active && d.GracePeriod == nil
 
 	// Windows last at least a minute, so the settled schedules specify the stored size for that long.
 	late := d.in.Now.Sub(next.At.Time)
 	expected := late >= 0 && late < time.Minute && t.Own == next.Own && t.Size.Covers(Size{Min: next.Min, Max: next.Max})
 	// An override must not apply the unsettled change of another schedule.
 	complete := !edited && !slices.ContainsFunc(d.seen.Settling.Changed, func(name string) bool {
-		return !slices.ContainsFunc(t.Sources, func(s Source) bool {
-			return s.Name == name && (len(t.Sources) == 1 || s.State.Reason == v1alpha1.OverriddenOffReason)
-		})
+		return !slices.Contains(stopped, name) && (len(t.Sources) != 1 || t.Sources[0].Name != name)
 	})
-	n.urgent = len(t.Sources) > 0 && (expected || (stopped || resumed) && complete)
+	n.urgent = len(t.Sources) > 0 && (expected || (len(stopped) > 0 || resumed) && complete)
 	return n
 }
 
@@ -131,17 +129,22 @@ func (d *Decision) settlingEnd() time.Time {
 	return end
 }
 
-// readOverrides reports which overrides users have created or removed. An expiry is a transition of the clock. The
-// stops of a schedule that is being renamed stay known, so that they do not count as new afterwards.
-func (d *Decision) readOverrides() (started, stopped, resumed bool) {
+// readOverrides reports which overrides users have created or removed, and names the schedules with a new stop. An
+// expiry is a transition of the clock. The stops of a schedule that is being renamed stay known, so that they do not
+// count as new afterwards.
+func (d *Decision) readOverrides() (started bool, stopped []string, resumed bool) {
 	var current []seenOverride
 	for _, s := range d.Target.Sources {
 		for _, o := range s.overrides {
 			if !slices.Contains(current, o) {
 				current = append(current, o)
 			}
-			if !slices.Contains(d.seen.Overrides, o) {
-				started, stopped = started || o.Started && s.isActive(), stopped || !o.Started && !s.isActive()
+			switch {
+			case slices.Contains(d.seen.Overrides, o):
+			case o.Started:
+				started = started || s.isActive()
+			case !s.isActive():
+				stopped = append(stopped, s.Name)
 			}
 		}
 	}

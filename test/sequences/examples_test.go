@@ -218,6 +218,25 @@ func TestExpiryOfAStartDoesNotApplyAnUnsettledEdit(t *testing.T) {
 	expectSizes(t, s)
 }
 
+func TestOverrideDoesNotApplyTheUnsettledEditOfAnotherStoppedSchedule(t *testing.T) {
+	for name, change := range map[string]func(*Sequence){
+		"stop":   func(s *Sequence) { s.override(1, false, time.Hour) },
+		"resume": func(s *Sequence) { s.do("resume ScheduledPool c").overrides[2] = override{} },
+	} {
+		t.Run(name, func(t *testing.T) {
+			stopped := spec{hours: byDay, inside: exactly(4), outside: exactly(3)}
+			s := settled(4, Size{}, stopped, sized(byDay, exactly(1)), sized(inTheEvening, exactly(1)))
+			s.override(0, false, 4*time.Hour)
+			s.override(2, true, 4*time.Hour)
+			s.waitUntil("14:00:00")
+			s.apply(write{0, sized(byDay, exactly(4))})
+			change(s)
+			s.apply(write{0, stopped})
+			expectSizes(t, s, "13:00:00 3")
+		})
+	}
+}
+
 func TestOwnReplicasReturnWithinTheUnchangedBoundsOfARaisingSchedule(t *testing.T) {
 	s := settled(3, between(0, 4), spec{hours: byDay, inside: between(2, 5)}, sized(byDay, exactly(1)))
 	s.waitUntil("09:00:00")
