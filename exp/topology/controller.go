@@ -177,11 +177,12 @@ func isPausedOrDeleting(cluster *clusterv1.Cluster, machine *clusterv1.Machine) 
 
 // isCleanedUp reports whether the controller can stop managing the Machine's Node: the Node has neither
 // applied taints nor the holdUntilTainted startup taint, or it was deleted. A Node that has not joined yet
-// may still register with that startup taint.
+// may still register with that startup taint. A notice must be gone too, because this reconcile may have restored it
+// from a stale Machine.
 func isCleanedUp(d *nodes.Declaration) bool {
 	tainted := conditions.Get(d.Object, v1alpha1.NodeTaintedCondition)
 	nodeDeleted := tainted.Reason == v1alpha1.NoNodeYetReason && d.Machine.Status.NodeRef.IsDefined()
-	return len(d.Applied) == 0 && !conditions.IsTrue(d.Object, v1alpha1.NodeHeldCondition) && (tainted.Status == metav1.ConditionTrue || nodeDeleted)
+	return len(d.Applied)+len(d.Notices) == 0 && !conditions.IsTrue(d.Object, v1alpha1.NodeHeldCondition) && (tainted.Status == metav1.ConditionTrue || nodeDeleted)
 }
 
 // removeConditions removes this controller's conditions from a Machine whose taints it no longer manages.

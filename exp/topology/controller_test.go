@@ -35,6 +35,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/workloadtest"
 )
 
@@ -92,6 +93,69 @@ func TestReconcileRemovesUndeclaredTaintsAfterWaitingForLimiter(t *testing.T) {
 	list := &corev1.NodeList{}
 	g.Expect(workload.List(t.Context(), list)).To(Succeed())
 	g.Expect(list.Items).To(HaveEach(HaveField("Spec.Taints", HaveExactElements(foreign))))
+}
+
+// member is a Machine of a topology's MachineDeployment that does not exist yet, and its Ready Node.
+type member struct {
+	*Reconciler
+	t        *testing.T
+	machine  *clusterv1.Machine
+	workload client.Client
+}
+
+func newMember(t *testing.T, tainted metav1.Condition, variables ...clusterv1.ClusterVariable) *member {
+	g, scheme := NewWithT(t), runtime.NewScheme()
+	g.Expect(clusterv1.AddToScheme(scheme)).To(Succeed())
+	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "workload"}}
+	cluster.Spec.Topology.ClassRef.Name, cluster.Spec.Topology.Variables = "class", variables
+	cluster.Spec.Topology.Workers.MachineDeployments = []clusterv1.MachineDeploymentTopology{{Name: "workers"}}
+	machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "a", Labels: map[string]string{
+		clusterv1.ClusterTopologyOwnedLabel: "", clusterv1.ClusterTopologyMachineDeploymentNameLabel: "workers", clusterv1.MachineDeploymentNameLabel: "workers",
+	}}}
+	machine.Spec.ClusterName, machine.Status.NodeRef.Name, tainted.Type = cluster.Name, machine.Name, v1alpha1.NodeTaintedCondition
+	conditions.Set(machine, tainted)
+	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: machine.Name, UID: "1", Annotations: map[string]string{
+		v1alpha1.AppliedTaintsAnnotation: `[{"key":"team","value":"ml","effect":"NoSchedule"}]`,
+	}}}
+	node.Spec.Taints = []corev1.Taint{{Key: "team", Value: "ml", Effect: corev1.TaintEffectNoSchedule}}
+	node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}
+
+	management := fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(machine).WithObjects(cluster, machine).Build()
+	m := &member{t: t, machine: machine, workload: fake.NewClientBuilder().WithObjects(node).Build(), Reconciler: &Reconciler{
+		Client: management, ScheduledPools: true, Nodes: &nodes.Keeper{APIReader: management, Recorder: &record.FakeRecorder{}},
+	}}
+	workloadtest.Connect(&m.Nodes.Nodes, client.ObjectKeyFromObject(cluster), m.workload)
+	return m
+}
+
+func (m *member) createPool() {
+	NewWithT(m.t).Expect(m.Client.Create(m.t.Context(), &clusterv1.MachineDeployment{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "workers"}})).To(Succeed())
+}
+
+// reconcileTaints reconciles the Machine, reads it again, and returns the taints of its Node.
+func (m *member) reconcileTaints() (all []string) {
+	g, ctx, key, node := NewWithT(m.t), m.t.Context(), client.ObjectKeyFromObject(m.machine), &corev1.Node{}
+	g.Expect(m.Reconcile(ctx, reconcile.Request{NamespacedName: key})).Error().NotTo(HaveOccurred())
+	g.Expect(m.Client.Get(ctx, key, m.machine)).To(Succeed())
+	g.Expect(m.workload.Get(ctx, client.ObjectKey{Name: key.Name}, node)).To(Succeed())
+	for _, taint := range node.Spec.Taints {
+		all = append(all, taint.ToString())
+	}
+	return all
+}
+
+func TestReconcileRemovesANoticeThatItRestoredAfterTheScheduledPoolWasDeleted(t *testing.T) {
+	const notice = v1alpha1.NoticeTaintPrefix + "2h"
+	g, m := NewWithT(t), newMember(t, metav1.Condition{Status: metav1.ConditionTrue, Reason: v1alpha1.TaintsAppliedReason})
+	m.createPool()
+	pool.Shutdown{Stage: pool.Notified, Notices: []string{notice}}.SetOn(&m.machine.ObjectMeta)
+	g.Expect(m.Client.Update(t.Context(), m.machine)).To(Succeed())
+	g.Expect(m.reconcileTaints()).To(ConsistOf(notice + ":NoSchedule"))
+
+	pool.Shutdown{}.SetOn(&m.machine.ObjectMeta)
+	g.Expect(m.Client.Update(t.Context(), m.machine)).To(Succeed())
+	g.Expect(m.reconcileTaints()).To(BeEmpty())
+	g.Expect(m.machine.Status.Conditions).To(BeEmpty())
 }
 
 func TestIsCleanedUpWaitsUntilThePendingTaintIsRemoved(t *testing.T) {
