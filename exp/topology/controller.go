@@ -119,9 +119,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	}
 	hasCondition := conditions.Has(machine, v1alpha1.NodeTaintedCondition)
 	switch declared = declared || ofPool.Taints != nil; {
-	case isPausedOrDeleting(cluster, machine), !declared && !hasCondition,
-		!hasPool && (!inTopology || r.ScheduledPools && hadPoolTaints(machine)), // A missing pool removes no taints.
-		r.IgnoreVariable && !hasPool:
+	case isPausedOrDeleting(cluster, machine), !declared && !hasCondition, !hasPool && (!inTopology || r.IgnoreVariable):
 		return ctrl.Result{}, nil
 	}
 	ctx = ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx).WithValues("cluster", cluster.Name))

@@ -22,6 +22,7 @@ import (
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/tools/record"
@@ -156,6 +157,25 @@ func TestReconcileRemovesANoticeThatItRestoredAfterTheScheduledPoolWasDeleted(t 
 	g.Expect(m.Client.Update(t.Context(), m.machine)).To(Succeed())
 	g.Expect(m.reconcileTaints()).To(BeEmpty())
 	g.Expect(m.machine.Status.Conditions).To(BeEmpty())
+}
+
+func TestReconcileOnlyAddsTaintsWhileThePoolIsMissing(t *testing.T) {
+	variable := clusterv1.ClusterVariable{Name: "nodeTaints", Value: apiextensionsv1.JSON{Raw: []byte(`[{"key":"tier","effect":"NoSchedule"}]`)}}
+	for _, tainted := range []metav1.Condition{
+		{Status: metav1.ConditionTrue, Reason: v1alpha1.TaintsAppliedReason, Message: (&pool.Taints{}).Applied()},
+		{Status: metav1.ConditionFalse, Reason: v1alpha1.NodeNotReadyReason},
+		{Status: metav1.ConditionUnknown, Reason: v1alpha1.ClusterUnreachableReason},
+	} {
+		t.Run(tainted.Reason, func(t *testing.T) {
+			g, m := NewWithT(t), newMember(t, tainted, variable)
+			for range 2 {
+				g.Expect(m.reconcileTaints()).To(ConsistOf("team=ml:NoSchedule", "tier:NoSchedule"))
+			}
+			g.Expect(conditions.GetMessage(m.machine, v1alpha1.NodeTaintedCondition)).To(ContainSubstring("pool is missing"))
+			m.createPool()
+			g.Expect(m.reconcileTaints()).To(ConsistOf("tier:NoSchedule"))
+		})
+	}
 }
 
 func TestIsCleanedUpWaitsUntilThePendingTaintIsRemoved(t *testing.T) {

@@ -18,11 +18,9 @@ package topology
 
 import (
 	"context"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util/conditions"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
@@ -38,6 +36,8 @@ type poolTaints struct {
 	invalid error
 	// pool has no object if the Machine has no pool, or if that does not exist.
 	pool pool.Pool
+	// unknown is true if the Machine has a pool that is missing or unreadable.
+	unknown bool
 }
 
 func (r *Reconciler) readPoolTaints(ctx context.Context, machine *clusterv1.Machine) (t poolTaints, err error) {
@@ -49,6 +49,7 @@ func (r *Reconciler) readPoolTaints(ctx context.Context, machine *clusterv1.Mach
 		t.pool = p
 		t.Taints, t.invalid = p.Taints()
 	}
+	t.unknown = !found && isPoolMember(machine)
 	return t, availability.Ignore(err)
 }
 
@@ -65,9 +66,7 @@ func (t poolTaints) addTo(d *nodes.Declaration) {
 		d.Taints, d.Clashes = taints.Merge(t.List, d.Taints)
 		d.AppliedMessage = t.Applied()
 	}
-}
-
-// hadPoolTaints reports whether the Machine's Node last got taints from ScheduledPools.
-func hadPoolTaints(machine *clusterv1.Machine) bool {
-	return strings.HasPrefix(conditions.GetMessage(machine, v1alpha1.NodeTaintedCondition), pool.AppliedPrefix)
+	if t.unknown { // Any applied taint may come from a ScheduledPool.
+		d.OnlyAdd, d.AppliedMessage = true, "No taint is changed or removed while the Machine's pool is missing or unreadable"
+	}
 }

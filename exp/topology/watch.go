@@ -39,7 +39,12 @@ func isEligibleMachine(o client.Object) bool {
 
 func isInPool(machine *clusterv1.Machine) bool {
 	_, inTopology := variables.PoolOf(machine)
-	return inTopology || machine.Labels[clusterv1.MachineDeploymentNameLabel] != "" || machine.Labels[clusterv1.MachinePoolNameLabel] != ""
+	return inTopology || isPoolMember(machine)
+}
+
+// isPoolMember reports whether a Machine belongs to a MachineDeployment or MachinePool.
+func isPoolMember(machine *clusterv1.Machine) bool {
+	return machine.Labels[clusterv1.MachineDeploymentNameLabel] != "" || machine.Labels[clusterv1.MachinePoolNameLabel] != ""
 }
 
 func (r *Reconciler) machinesOf(ctx context.Context, o client.Object) (requests []reconcile.Request) {

@@ -83,6 +83,8 @@ type Declaration struct {
 	Invalid field.ErrorList
 	// Retained taints stay if they were applied earlier, but are not added.
 	Retained []v1alpha1.NodeTaint
+	// OnlyAdd is true if Taints may be incomplete. All taints that were applied earlier then stay, with their values.
+	OnlyAdd bool
 	// Clashes lists the taints that the ScheduledMachine and its Cluster declare with different values.
 	Clashes []taints.Conflict
 	// AppliedMessage starts the message of NodeTainted if that is True.
@@ -188,9 +190,12 @@ func (k *Keeper) reconcileNode(ctx context.Context, d *Declaration) error {
 // taint after a cancelled shutdown.
 func (d *Declaration) plan(node *corev1.Node) taints.Plan {
 	desired, invalid := d.Taints, len(d.Invalid) > 0
-	if invalid {
+	switch {
+	case invalid:
 		desired = recordedTaints(node)
-	} else if len(d.Retained) > 0 {
+	case d.OnlyAdd:
+		desired, _ = taints.Merge(recordedTaints(node), desired)
+	case len(d.Retained) > 0:
 		desired, _ = taints.Merge(desired, slices.DeleteFunc(recordedTaints(node), func(t v1alpha1.NodeTaint) bool { return taints.Index(d.Retained, t) < 0 }))
 	}
 	_, closed := taints.Closed(node, v1alpha1.ClosingTaint)

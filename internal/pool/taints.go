@@ -70,13 +70,10 @@ func (t *Taints) SetOn(all map[string]string) {
 // All returns the taints, also if t is nil.
 func (t *Taints) All() []v1alpha1.NodeTaint { return ptr.Deref(t, Taints{}).List }
 
-// AppliedPrefix starts the result of [Taints.Applied].
-const AppliedPrefix = "The Node has the taints of its ScheduledPools"
-
 // Applied returns the start of the NodeTainted message of a Machine whose Node has these taints. A Machine's generation
 // does not change with them, so only the message shows whether the condition is current.
 func (t *Taints) Applied() string {
-	return AppliedPrefix + " (revision " + shortHash(encodeJSON(t.All())) + ")"
+	return "The Node has the taints of its ScheduledPools (revision " + shortHash(encodeJSON(t.All())) + ")"
 }
 
 // TaintDecision is the result of [Pool.DecideTaints].
