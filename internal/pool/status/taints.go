@@ -61,6 +61,10 @@ func (p *observedPool) observeTaints(ctx context.Context, c client.Reader, now t
 		case !m.DeletionTimestamp.IsZero(), !m.Status.NodeRef.IsDefined():
 		case c == nil, c.Status == metav1.ConditionTrue && !strings.HasPrefix(c.Message, applied):
 			note(v1alpha1.TaintsNotObservedReason, "waiting for the manager to update the taints of the Nodes")
+		case c.Reason == v1alpha1.NoNodeYetReason, c.Reason == v1alpha1.NodeNotReadyReason:
+			if conditions.IsTrue(m, clusterv1.MachineNodeReadyCondition) { // A Node that is not Ready is no problem of its taints.
+				note(v1alpha1.TaintsNotObservedReason, "waiting for the manager to taint the Node of Machine "+m.Name)
+			}
 		case c.Status != metav1.ConditionTrue:
 			note(c.Reason, "Machine "+m.Name+": "+c.Message)
 		}
@@ -72,7 +76,7 @@ func taintCheck(is metav1.ConditionStatus, reason string) poolCheck {
 	return poolCheck{is, reason, func(p observedPool) string { return p.tainted[reason] }}
 }
 
-// taintChecks are in order of precedence. A Node that is not Ready yet is no problem of its taints.
+// taintChecks are in order of precedence.
 var taintChecks = []poolCheck{
 	taintCheck(metav1.ConditionFalse, v1alpha1.TaintOwnershipConflictReason),
 	taintCheck(metav1.ConditionFalse, v1alpha1.InvalidTaintsReason),

@@ -18,6 +18,7 @@ package status
 
 import (
 	"errors"
+	"fmt"
 	"testing"
 	"time"
 
@@ -45,4 +46,41 @@ func TestTaintConditionsReportAMachinePoolWithoutMachines(t *testing.T) {
 
 	g.Expect(setTaintConditions(seen, newReady(metav1.ConditionTrue, v1alpha1.PoolAtSizeReason, "")).Status).To(Equal(metav1.ConditionFalse))
 	g.Expect(conditions.GetMessage(sp, v1alpha1.NodeTaintedCondition)).To(HavePrefix("MachinePool group: its Nodes are not tainted"))
+}
+
+// withTaint gives the ScheduledPool a taint that has reached the pool and all Nodes.
+func (f *fixture) withTaint() *fixture {
+	f.sp.Spec.NodeTaints = []v1alpha1.NodeTaint{{Key: "team", Value: "ci", Effect: "NoSchedule"}}
+	stored := f.storeTaints(f.sp)
+	for _, m := range f.machines {
+		m.Status.NodeRef.Name = m.Name
+		setCondition(m, v1alpha1.NodeTaintedCondition, metav1.ConditionTrue, v1alpha1.TaintsAppliedReason, stored.Applied())
+	}
+	return f
+}
+
+// storeTaints changes the MachineDeployment as the controller that stores taints does.
+func (f *fixture) storeTaints(schedules ...*v1alpha1.ScheduledPool) *pool.Taints {
+	d := pool.Of(f.md).DecideTaints(schedules, f.now, time.Minute)
+	d.SetOn(f.md.Annotations)
+	return d.Taints
+}
+
+// tainted computes the status, and returns NodeTainted as "Status/Reason: Message", or "" if it is absent.
+func (f *fixture) tainted() string {
+	f.update()
+	if c := conditions.Get(f.sp, v1alpha1.NodeTaintedCondition); c != nil {
+		return fmt.Sprintf("%s/%s: %s", c.Status, c.Reason, c.Message)
+	}
+	return ""
+}
+
+func TestTaintConditionsWaitForEveryReadyNode(t *testing.T) {
+	for reason, is := range map[string]metav1.ConditionStatus{v1alpha1.NoNodeYetReason: metav1.ConditionUnknown, v1alpha1.NodeNotReadyReason: metav1.ConditionFalse} {
+		f := newFixture(t).withTaint()
+		setCondition(f.machines[0], v1alpha1.NodeTaintedCondition, is, reason, "")
+		f.g.Expect(f.tainted()).To(HavePrefix("True/Applied"), reason)
+		setCondition(f.machines[0], clusterv1.MachineNodeReadyCondition, metav1.ConditionTrue, clusterv1.MachineNodeReadyReason, "")
+		f.g.Expect(f.tainted()).To(MatchRegexp("^Unknown/TaintsNotObserved: .* Machine office-0"), reason)
+	}
 }
