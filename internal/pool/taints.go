@@ -82,22 +82,29 @@ type TaintDecision struct {
 	*Taints
 	// Conflict describes a taint for which the ScheduledPools have different values.
 	Conflict string
+	// Blocked explains why a taint keeps its stored value instead of the declared one. It is nil if none does.
+	Blocked *Obstacle
 }
 
 // DecideTaints merges the taints of the ScheduledPools from [Schedules]. New taints and values apply at once. A taint
-// is removed only when these objects have been unchanged for the settling time, and none is paused or invalid.
+// is removed only when these objects have been unchanged for the settling time. While one of them is paused or invalid,
+// taints are only added.
 func (p Pool) DecideTaints(schedules []*v1alpha1.ScheduledPool, now time.Time, settlingTime time.Duration) (d TaintDecision) {
 	stored, _ := p.Taints() // An invalid value is replaced.
 	var next Taints
 	var owners []string
 	var revision string
-	var managed, frozen bool
+	var managed bool
+	var obstacle *Obstacle
 	for _, sp := range schedules {
-		if !sp.DeletionTimestamp.IsZero() {
+		switch {
+		case !sp.DeletionTimestamp.IsZero():
 			continue
-		}
-		if annotations.HasPaused(sp) || !Matches(sp, p) || len(taints.Validate(sp.Spec.NodeTaints, nil)) > 0 {
-			frozen = true
+		case annotations.HasPaused(sp):
+			obstacle = &Obstacle{SchedulePausedReason, "ScheduledPool " + sp.Name + " is paused: unpause it"}
+			continue
+		case !Matches(sp, p), len(taints.Validate(sp.Spec.NodeTaints, nil)) > 0:
+			obstacle = &Obstacle{v1alpha1.InvalidTaintsReason, "ScheduledPool " + sp.Name + " is invalid: fix it"}
 			continue
 		}
 		revision, managed = shortHash(fmt.Sprint(revision, sp.UID, sp.Generation)), managed || len(sp.Spec.NodeTaints)+len(sp.Spec.ShutdownNotice) > 0
@@ -119,9 +126,12 @@ func (p Pool) DecideTaints(schedules []*v1alpha1.ScheduledPool, now time.Time, s
 	}
 	if stored != nil {
 		kept := Taints{From: slices.Compact(slices.Sorted(slices.Values(slices.Concat(stored.From, next.From))))}
-		lostSource := len(kept.From) > len(next.From)
+		frozen, lostSource := obstacle != nil, len(kept.From) > len(next.From)
 		if kept.List, _ = taints.Merge(next.List, stored.List); frozen || lostSource { // That source may have won a conflict.
 			kept.List, _ = taints.Merge(stored.List, next.List)
+		}
+		if i := slices.IndexFunc(next.List, func(t v1alpha1.NodeTaint) bool { return !slices.Contains(kept.List, t) }); frozen && i >= 0 {
+			d.Blocked = &Obstacle{obstacle.Reason, fmt.Sprintf("taint %s:%s keeps its previous value because %s", next.List[i].Key, next.List[i].Effect, obstacle.Message)}
 		}
 		if !frozen && (lostSource || !managed || len(kept.List) > len(next.List)) {
 			if kept.Until, kept.Revision = now.Add(settlingTime).UTC(), revision; stored.Revision == revision {

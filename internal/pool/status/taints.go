@@ -46,6 +46,9 @@ func (p *observedPool) observeTaints(ctx context.Context, c client.Reader, now t
 	p.tainted = map[string]string{v1alpha1.TaintOwnershipConflictReason: d.Conflict}
 	note := func(reason, message string) { p.tainted[reason] = cmp.Or(p.tainted[reason], message) }
 
+	if d.Blocked != nil {
+		note(d.Blocked.Reason, d.Blocked.Message)
+	}
 	if mp, ok := p.Object.(*clusterv1.MachinePool); ok && len(machines) == 0 && len(mp.Status.NodeRefs) > 0 {
 		note(v1alpha1.InvalidTaintsReason, "its Nodes are not tainted, because it has no Machines: enable MachinePool Machines in the provider, or move nodeTaints to its bootstrap configuration")
 	}
@@ -81,6 +84,7 @@ var taintChecks = []poolCheck{
 	taintCheck(metav1.ConditionFalse, v1alpha1.TaintOwnershipConflictReason),
 	taintCheck(metav1.ConditionFalse, v1alpha1.InvalidTaintsReason),
 	taintCheck(metav1.ConditionFalse, v1alpha1.PatchFailedReason),
+	taintCheck(metav1.ConditionFalse, v1alpha1.PoolSchedulePausedReason),
 	taintCheck(metav1.ConditionUnknown, v1alpha1.ClusterUnreachableReason),
 	taintCheck(metav1.ConditionUnknown, v1alpha1.TaintsNotObservedReason),
 	taintCheck(metav1.ConditionTrue, v1alpha1.PoolSettlingReason),

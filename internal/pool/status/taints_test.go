@@ -84,3 +84,20 @@ func TestTaintConditionsWaitForEveryReadyNode(t *testing.T) {
 		f.g.Expect(f.tainted()).To(MatchRegexp("^Unknown/TaintsNotObserved: .* Machine office-0"), reason)
 	}
 }
+
+func TestTaintConditionsReportAValueThatAnotherScheduledPoolBlocks(t *testing.T) {
+	for reason, block := range map[string]func(*v1alpha1.ScheduledPool){
+		v1alpha1.PoolSchedulePausedReason: func(sp *v1alpha1.ScheduledPool) { sp.Annotations = map[string]string{clusterv1.PausedAnnotation: ""} },
+		v1alpha1.InvalidTaintsReason:      func(sp *v1alpha1.ScheduledPool) { sp.Spec.NodeTaints[0].Key = "not a key" },
+	} {
+		f := newFixture(t).withTaint()
+		other := &v1alpha1.ScheduledPool{ObjectMeta: named("other"), Spec: *f.sp.Spec.DeepCopy()}
+		block(other)
+		f.others = append(f.others, other)
+		f.g.Expect(f.tainted()).To(HavePrefix("True/Applied"), reason)
+
+		f.sp.Spec.NodeTaints[0].Value = "batch"
+		f.g.Expect(f.storeTaints(f.sp, other).List).To(ConsistOf(HaveField("Value", "ci")))
+		f.g.Expect(f.tainted()).To(MatchRegexp("^False/%s: .* team:NoSchedule keeps its previous value because ScheduledPool other", reason))
+	}
+}
