@@ -166,7 +166,7 @@ var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledPool]{
 	Events: emitEvents,
 }
 
-// emitEvents emits an Event for an override, an announced size or an excess, and a Warning when a problem begins. Cluster API's
+// emitEvents emits an Event for an override, an announced change or an excess, and a Warning when a problem begins. Cluster API's
 // messages change often, so a new message alone is not a new problem.
 func emitEvents(before, sp *v1alpha1.ScheduledPool, emit status.EmitFunc) {
 	if active := conditions.Get(sp, v1alpha1.ScheduleActiveCondition); schedule.Overridden(active.Reason) {
@@ -179,6 +179,9 @@ func emitEvents(before, sp *v1alpha1.ScheduledPool, emit status.EmitFunc) {
 	}
 	if ready.Reason == v1alpha1.PoolSettlingReason || ready.Reason == v1alpha1.PoolAboveSizeReason {
 		emit(corev1.EventTypeNormal, ready.Reason, ready.Message)
+	}
+	if tainted := conditions.Get(sp, v1alpha1.NodeTaintedCondition); tainted != nil && tainted.Reason == v1alpha1.PoolSettlingReason {
+		emit(corev1.EventTypeNormal, tainted.Reason, tainted.Message)
 	}
 	if risk := conditions.Get(sp, pool.ScheduleAtRiskCondition); risk != nil && risk.Reason != conditions.GetReason(before, risk.Type) {
 		emit(corev1.EventTypeWarning, risk.Reason, risk.Message)

@@ -54,8 +54,6 @@ func (p *observedPool) observeTaints(ctx context.Context, c client.Reader, now t
 	}
 	if slices.ContainsFunc(d.All(), func(t v1alpha1.NodeTaint) bool { return !slices.Contains(stored.All(), t) }) {
 		note(v1alpha1.TaintsNotObservedReason, "waiting for the manager to store the taints on the pool. If this lasts, check the pool's Events, pause and watch-filter label")
-	} else if stored != nil && !stored.Until.IsZero() {
-		note(v1alpha1.PoolSettlingReason, "the taints that are no longer declared will be removed at "+stored.Until.Format(time.RFC3339))
 	}
 	applied := stored.Applied()
 	for i := range machines {
@@ -87,18 +85,27 @@ var taintChecks = []poolCheck{
 	taintCheck(metav1.ConditionFalse, v1alpha1.PoolSchedulePausedReason),
 	taintCheck(metav1.ConditionUnknown, v1alpha1.ClusterUnreachableReason),
 	taintCheck(metav1.ConditionUnknown, v1alpha1.TaintsNotObservedReason),
-	taintCheck(metav1.ConditionTrue, v1alpha1.PoolSettlingReason),
+}
+
+// removalCheck finds the pools that wait to remove taints, and have or had taints of the named ScheduledPool.
+func removalCheck(name string) poolCheck {
+	return poolCheck{metav1.ConditionTrue, v1alpha1.PoolSettlingReason, func(p observedPool) string {
+		if stored, _ := p.Taints(); stored != nil && !stored.Until.IsZero() && slices.Contains(stored.From, name) {
+			return "the taints that are no longer declared will be removed at " + stored.Until.Format(time.RFC3339)
+		}
+		return ""
+	}}
 }
 
 // setTaintConditions sets NodeTainted and TaintOwnershipConflict, and returns the Ready condition with their problem.
 func setTaintConditions(seen observation, ready metav1.Condition) metav1.Condition {
 	sp := seen.ScheduledPool
-	if len(sp.Spec.NodeTaints) == 0 {
+	tainted, found := firstMatch(seen.pools, append(slices.Clip(taintChecks), removalCheck(sp.Name)))
+	if len(sp.Spec.NodeTaints) == 0 && !found {
 		conditions.Delete(sp, v1alpha1.NodeTaintedCondition)
 		conditions.Delete(sp, v1alpha1.TaintOwnershipConflictCondition)
 		return ready
 	}
-	tainted, found := firstMatch(seen.pools, taintChecks)
 	if errs := taints.Validate(sp.Spec.NodeTaints, field.NewPath("spec", "nodeTaints")); len(errs) > 0 {
 		tainted = notReady(v1alpha1.InvalidTaintsReason, errs.ToAggregate().Error())
 	} else if !found {

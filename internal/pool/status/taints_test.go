@@ -101,3 +101,17 @@ func TestTaintConditionsReportAValueThatAnotherScheduledPoolBlocks(t *testing.T)
 		f.g.Expect(f.tainted()).To(MatchRegexp("^False/%s: .* team:NoSchedule keeps its previous value because ScheduledPool other", reason))
 	}
 }
+
+func TestTaintConditionsAnnounceTheRemovalOfTheLastTaint(t *testing.T) {
+	f := newFixture(t).withTaint()
+	f.sp.Spec.NodeTaints = nil
+	f.storeTaints(f.sp)
+	f.g.Expect(f.tainted()).To(MatchRegexp("^True/Settling: .* removed at 2026-12-21T08:01:00Z"))
+	var events []string
+	emitEvents(f.sp, f.sp, func(_, reason, _ string) { events = append(events, reason) })
+	f.g.Expect(events).To(ConsistOf(v1alpha1.PoolSettlingReason))
+
+	f.now = f.now.Add(time.Minute)
+	f.storeTaints(f.sp)
+	f.g.Expect(f.tainted()).To(BeEmpty())
+}
