@@ -115,6 +115,9 @@ const (
 	GracePeriodAnnotation = "5spot.finos.org/grace-period"
 	// ScaleDownAnnotation identifies the Machines to which nodeDrainTimeout applies. It holds a [ScaleDown].
 	ScaleDownAnnotation = "5spot.finos.org/scale-down"
+	// ScaleDownExcludesAnnotation holds [ScaleDown.Excluded], separated by commas. It is a separate annotation because
+	// earlier releases reject any addition to ScaleDownAnnotation.
+	ScaleDownExcludesAnnotation = "5spot.finos.org/scale-down-excludes"
 	// SchedulesAnnotation describes the schedules that the manager last saw, and when they will have settled.
 	SchedulesAnnotation = "5spot.finos.org/schedules"
 	// OpeningAnnotation is present while the autoscaler maximum is held for starting Nodes.

@@ -26,26 +26,34 @@ import (
 // nodeDrainTimeout applies only to Machines that the schedule removed, so that rollouts and remediation still
 // honor PodDisruptionBudgets. Cluster API chooses these Machines and does not record why it deletes one. The
 // manager therefore notes which Machines existed at the scale-down, and how many of them remain. The others
-// are the ones that are deleted first.
+// are the ones that are deleted first. Machines that were already terminating for another cause are excluded by name.
 
 // creationLag is how long Cluster API may still create Machines for the replicas from before a scale-down.
 const creationLag = 5 * time.Second
 
 // TrackScaleDown returns the record to store when the manager sets the replicas. now must be the real time.
 func (s State) TrackScaleDown(replicas int32, machines []clusterv1.Machine, now time.Time) *ScaleDown {
-	draining := len(s.ScaledAway(machines))
+	draining := s.ScaledAway(machines)
 	switch {
-	case replicas == s.Replicas && (s.ScaleDown == nil || replicas <= s.ScaleDown.Remaining || draining > 0):
+	case replicas == s.Replicas && (s.ScaleDown == nil || replicas <= s.ScaleDown.Remaining || len(draining) > 0):
 		return s.ScaleDown
-	case len(machines) == 0, replicas >= s.Replicas && draining == 0:
+	case len(machines) == 0, replicas >= s.Replicas && len(draining) == 0:
 		return nil
-	case replicas == 0: // This also removes Machines that are too new to be in the cache.
-		return &ScaleDown{CreatedUntil: now.Truncate(time.Second)}
-	case replicas > s.Replicas: // A Machine from the last window is still draining, and takes the place of a new one.
-		replicas = int32(len(machines) - draining)
 	}
 	newest := slices.MaxFunc(machines, func(a, b clusterv1.Machine) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
-	return &ScaleDown{Remaining: replicas, CreatedUntil: newest.CreationTimestamp.Time}
+	next := &ScaleDown{Remaining: replicas, CreatedUntil: newest.CreationTimestamp.Time}
+	switch {
+	case replicas == 0: // This also removes Machines that are too new to be in the cache.
+		next.CreatedUntil = now.Truncate(time.Second)
+	case replicas > s.Replicas: // A Machine from the last window is still draining, and takes the place of a new one.
+		next.Remaining = countRemaining(machines)
+	}
+	for i := range machines {
+		if m := &machines[i]; !m.DeletionTimestamp.IsZero() && !slices.Contains(draining, m) {
+			next.Excluded = append(next.Excluded, m.Name)
+		}
+	}
+	return next
 }
 
 // ScaledAway returns the terminating Machines that the last scheduled scale-down removed.
@@ -59,7 +67,7 @@ func (s State) ScaledAway(machines []clusterv1.Machine) []*clusterv1.Machine {
 		createdUntil = createdUntil.Add(creationLag)
 	}
 	for i := range machines {
-		if m := &machines[i]; !m.CreationTimestamp.After(createdUntil) {
+		if m := &machines[i]; !m.CreationTimestamp.After(createdUntil) && !slices.Contains(s.ScaleDown.Excluded, m.Name) {
 			if surplus++; !m.DeletionTimestamp.IsZero() {
 				terminating = append(terminating, m)
 			}

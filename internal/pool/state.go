@@ -29,7 +29,8 @@ import (
 var (
 	BoundKeys = []string{clusterv1.AutoscalerMinSizeAnnotation, clusterv1.AutoscalerMaxSizeAnnotation}
 	ownKeys   = []string{
-		RecordAnnotation, SavedReplicasAnnotation, SavedBoundsAnnotation, GracePeriodAnnotation, ScaleDownAnnotation, SchedulesAnnotation, OpeningAnnotation, NoticeAnnotation,
+		RecordAnnotation, SavedReplicasAnnotation, SavedBoundsAnnotation, GracePeriodAnnotation, ScaleDownAnnotation, ScaleDownExcludesAnnotation,
+		SchedulesAnnotation, OpeningAnnotation, NoticeAnnotation,
 	}
 	stateKeys = slices.Concat(BoundKeys, ownKeys)
 )
@@ -114,6 +115,8 @@ type GracePeriod struct {
 type ScaleDown struct {
 	Remaining    int32
 	CreatedUntil time.Time
+	// Excluded names the Machines that another user or controller had already deleted. They do not count.
+	Excluded []string
 }
 
 // Saved is the size that a pool had before a schedule changed it. A field is nil if nothing is saved.

@@ -53,6 +53,10 @@ func (s *State) parse(key, text string) {
 		if remaining, until, valid := parseCountSince(text); valid {
 			s.ScaleDown = &ScaleDown{Remaining: remaining, CreatedUntil: until}
 		}
+	case ScaleDownExcludesAnnotation: // It follows ScaleDownAnnotation in ownKeys.
+		if s.ScaleDown != nil {
+			s.ScaleDown.Excluded = strings.Split(text, ",")
+		}
 	case SchedulesAnnotation:
 		s.seen = decodeOrZero[seen](text)
 	case OpeningAnnotation, NoticeAnnotation:
@@ -78,6 +82,8 @@ func (s *State) encode(key string) string {
 		return withSince(fmt.Sprint(s.GracePeriod.Replicas), s.GracePeriod.Start)
 	case key == ScaleDownAnnotation && s.ScaleDown != nil:
 		return withSince(fmt.Sprint(s.ScaleDown.Remaining), s.ScaleDown.CreatedUntil)
+	case key == ScaleDownExcludesAnnotation && s.ScaleDown != nil:
+		return strings.Join(s.ScaleDown.Excluded, ",")
 	case key == SchedulesAnnotation && s.seen.exists():
 		return encodeJSON(s.seen)
 	case key == s.hold.annotation && !s.hold.Until.IsZero():

@@ -70,7 +70,7 @@ func TestStateReadsAndWritesTheReleasedFormats(t *testing.T) {
 		})
 		state := State{
 			Applied: Applied{Sized, Size{Max: n, Bounds: true}, at}, Saved: Saved{&n, &Bounds{"1", "4"}},
-			GracePeriod: &GracePeriod{n, at}, ScaleDown: &ScaleDown{n, at},
+			GracePeriod: &GracePeriod{n, at}, ScaleDown: &ScaleDown{Remaining: n, CreatedUntil: at},
 		}
 		g.Expect(p.State()).To(Equal(state))
 		g.Expect(state.Annotations()).To(Equal(p.GetAnnotations()))

@@ -99,7 +99,7 @@ func workIsProtected(h *history) string {
 	for _, m := range h.before.machines {
 		gone := !slices.ContainsFunc(h.now.machines, func(other machine) bool { return other.uid == m.uid })
 		since, bySchedule := h.removedAt[m.uid]
-		if m.terminating && gone && h.now.drainsBlocked && (!bySchedule && !shrank || h.now.Now.Sub(since) < drainTimeout) {
+		if m.terminating && gone && h.now.drainsBlocked && (!bySchedule || h.now.Now.Sub(since) < drainTimeout) {
 			return "a drain was ended early, or for a Machine that the schedule did not remove"
 		}
 	}

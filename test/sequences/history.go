@@ -195,12 +195,6 @@ func (h *history) noteResult() {
 	h.warned = h.warned || slices.Contains(h.now.Warnings, v1alpha1.NodeMissingReason)
 	h.ownMax = max(h.ownMax, h.now.Replicas, h.now.Bounds.Min)
 	if h.now.Replicas < h.startingReplicas() {
-		// A Machine that was already draining is also beyond the scheduled size.
-		for _, m := range h.now.machines {
-			if _, found := h.removedAt[m.uid]; m.terminating && !found {
-				h.removedAt[m.uid] = time.Time{}
-			}
-		}
 		for _, m := range h.removed() {
 			h.removedAt[m.uid] = h.now.Now
 		}

@@ -18,6 +18,7 @@ package scaling
 
 import (
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
 	"testing"
@@ -99,6 +100,32 @@ func TestScaledAwayExcludesTheMachinesOfARollout(t *testing.T) {
 
 	f.machines = []clusterv1.Machine{f.machines[0], f.machines[2]}
 	g.Expect(f.scaledAway()).To(BeEmpty(), "only the rollout remains")
+}
+
+func TestScaledAwayExcludesAMachineThatWasAlreadyTerminating(t *testing.T) {
+	for remaining, removed := range [][]string{{"b", "c"}, {"b"}, nil} {
+		g, f := NewWithT(t), newFixture(3, closed(ptr.To(pool.Exactly(3)), pool.Exactly(int32(remaining)))).withMachines("a", "b", "c")
+		names := func() (all []string) {
+			for _, m := range f.scaledAway() {
+				all = append(all, m.Name)
+			}
+			return all
+		}
+		setDeleting(&f.machines[0], clusterv1.MachineDeletingDrainingNodeReason, time.Hour)
+		f.settle()
+		for i := range removed {
+			setDeleting(&f.machines[i+1], clusterv1.MachineDeletingDrainingNodeReason, 0)
+		}
+		g.Expect(names()).To(Equal(removed))
+		g.Expect(f.md.Annotations).To(HaveKeyWithValue(pool.ScaleDownAnnotation, fmt.Sprint(remaining, " since 2026-12-17T12:00:00Z")), "the released format")
+
+		f.transition(schedule.On)
+		f.settle()
+		g.Expect(names()).To(Equal(removed), "the window opens during the drains")
+
+		f.machines = f.machines[1:]
+		g.Expect(names()).To(Equal(removed), "the other deletion finishes")
+	}
 }
 
 func TestScaledAwayExcludesAMachineThatWasCreatedLongAfterAScaleDownToZero(t *testing.T) {
