@@ -22,6 +22,8 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
 func (s spec) withNotice() spec {
@@ -89,4 +91,10 @@ func TestPoolReturnsToItsOwnBoundsAfterAUserLiftedTheHoldOfANotice(t *testing.T)
 	s.do("raise the maximum").maximum = exactly(10)
 	s.waitUntil("18:00:00")
 	expectSizes(t, s, "12:00:00 2 in 2-10", "13:00:00 8 in 2-10", "16:30:00 8 in 2-8", "17:00:00 8 in 2-10", "18:00:00 8 in 8-8", "18:30:00 4 in 1-4")
+}
+
+func TestNoticeCausesAWarningOnlyIfItCoversAWholeWindow(t *testing.T) {
+	g := NewWithT(t)
+	g.Expect(expectSizes(t, settled(0, Size{}, sized(hours{20, 22}, exactly(1)).withNotice()))).To(ContainElement(pool.NoticeTooLongReason))
+	g.Expect(expectSizes(t, settled(0, Size{}, sized(hours{19, 22}, exactly(1)).withNotice()))).To(BeEmpty())
 }

@@ -34,6 +34,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
@@ -59,6 +60,31 @@ func TestReconcileReportsAndReturnsAFailedWrite(t *testing.T) {
 	condition := conditions.Get(md, pool.ReplicasScheduledCondition)
 	g.Expect(condition).To(HaveField("Reason", pool.ScaleFailedReason))
 	g.Expect(condition.Message).To(Equal("scaling the MachineDeployment to 5 replicas: the webhook is down"))
+	g.Expect(events.Events).To(Receive(ContainSubstring(pool.ScaleFailedReason)))
+}
+
+func TestReconcileReportsAScaleDownThatWaitsForARejectedMark(t *testing.T) {
+	g, f, events := NewWithT(t), newFixture(6).withMachines("a", "b", "c", "d", "e", "f"), record.NewFakeRecorder(10)
+	f.inTopology(alwaysFive)
+	pool.Shutdown{Stage: pool.Notified, Notices: []string{v1alpha1.NoticeTaintPrefix + "2h"}}.SetOn(&f.machines[0].ObjectMeta)
+	objects := newClientBuilder(g).WithObjects(f.md, f.cluster).WithStatusSubresource(f.md)
+	for i := range f.machines {
+		f.machines[i].Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: f.md.Name}
+		objects.WithObjects(&f.machines[i])
+	}
+	r := Reconciler{Recorder: events, Clock: clock.RealClock{}, Client: objects.WithInterceptorFuncs(interceptor.Funcs{
+		Patch: func(context.Context, client.WithWatch, client.Object, client.Patch, ...client.PatchOption) error {
+			return errors.New("denied by a policy")
+		},
+	}).Build()}
+
+	_, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.md)})
+
+	g.Expect(err).To(HaveOccurred())
+	g.Expect(r.Client.Get(t.Context(), client.ObjectKeyFromObject(f.md), f.md)).To(Succeed())
+	g.Expect(f.md.Spec.Replicas).To(HaveValue(BeEquivalentTo(6)))
+	g.Expect(conditions.Get(f.md, pool.ReplicasScheduledCondition)).To(And(
+		HaveField("Reason", pool.ScaleFailedReason), HaveField("Message", MatchRegexp("Machine a: .*denied by a policy"))))
 	g.Expect(events.Events).To(Receive(ContainSubstring(pool.ScaleFailedReason)))
 }
 
