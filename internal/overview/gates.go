@@ -51,14 +51,15 @@ func (b *builder) addGate(g *v1alpha1.NodeGate) {
 		}
 		for _, p := range g.Status.Problems {
 			if p.Cluster == cluster {
-				item.raise(judgeGateProblem(p, overall))
+				item.raise(judgeGateProblem(p, overall, g.Spec.DryRun))
 			}
 		}
 		b.add(item, g.Labels)
 	}
 }
 
-func judgeGateProblem(p v1alpha1.NodeGateProblem, overall Finding) Finding {
+// judgeGateProblem rates a gated Node as a Warning from the start, because the status does not report how long it has waited.
+func judgeGateProblem(p v1alpha1.NodeGateProblem, overall Finding, dryRun bool) Finding {
 	f := Finding{Warning, p.Reason, p.Message}
 	if p.Node != "" {
 		f.Message = "Node " + p.Node + ": " + p.Message
@@ -66,9 +67,9 @@ func judgeGateProblem(p v1alpha1.NodeGateProblem, overall Finding) Finding {
 	switch {
 	case p.Reason == overall.Reason:
 		f.Health = overall.Health
-	case p.Reason == v1alpha1.GateNodeGatedReason, slices.Contains(transitionalReasons, p.Reason):
+	case p.Reason == v1alpha1.GateNodeGatedReason && dryRun, slices.Contains(transitionalReasons, p.Reason):
 		f.Health = Progressing
-	case !slices.Contains([]string{v1alpha1.GateNeverReadyReason, v1alpha1.GateTaintKeptReason, v1alpha1.GatePausedReason}, p.Reason):
+	case !slices.Contains([]string{v1alpha1.GateNodeGatedReason, v1alpha1.GateNeverReadyReason, v1alpha1.GateTaintKeptReason, v1alpha1.GatePausedReason}, p.Reason):
 		f.Health = Problem
 	}
 	return f

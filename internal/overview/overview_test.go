@@ -73,6 +73,13 @@ func (f *office) loseNodes(count int32, reason, message string) {
 	f.sp.Status.Conditions = f.Ready(metav1.ConditionFalse, reason, message)
 }
 
+// gateNode adds a NodeGate that is Ready and has tainted one Node.
+func (f *office) gateNode() *v1alpha1.NodeGate {
+	cni := f.Gate("cni")
+	cni.Status.Problems = []v1alpha1.NodeGateProblem{{Cluster: "dev", Node: "a", Reason: v1alpha1.GateNodeGatedReason, Message: "Pod cni is not Ready"}}
+	return cni
+}
+
 // useVariable replaces the ScheduledPool with the ClusterClass variable.
 func (f *office) useVariable(t *testing.T) {
 	f.Objects = slices.DeleteFunc(f.Objects, func(o client.Object) bool { return o == f.sp })
@@ -165,6 +172,8 @@ func TestReport(t *testing.T) {
 			cni.Status.Conditions = f.Ready(isFalse, v1alpha1.GateNotToleratedReason, "")
 			cni.Status.Problems = []v1alpha1.NodeGateProblem{{Cluster: f.Cluster("prod").Name, Reason: v1alpha1.GateNotToleratedReason}}
 		}, false, `(?s)OVERRIDE\nprod nodegate/cni Problem: NotTolerated.*dev nodegate/cni OK`},
+		{"a gated Node", func(f *office) { f.gateNode() }, true, `(?s)^Needs attention\n.*nodegate/cni: Node a: Pod cni is not Ready.*dev nodegate/cni Warning: Gated`},
+		{"a Node that a dry run would gate", func(f *office) { f.gateNode().Spec.DryRun = true }, true, `(?s)^CLUSTER .*dev nodegate/cni Gated`},
 		{"Aether that never becomes Ready", func(f *office) {
 			f.Aether("dev").Status.Conditions = f.Ready(isFalse, "Starting", "")
 			f.Now = f.Now.Add(time.Hour)
