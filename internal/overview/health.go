@@ -131,7 +131,8 @@ func (s reported) judge(now time.Time) Finding {
 	switch transitional := slices.Contains(transitionalReasons, ready.Reason); {
 	case ready.Status == metav1.ConditionTrue && !transitional:
 	case ready.Status == metav1.ConditionTrue,
-		ready.Reason == v1alpha1.RollingOutReason, // It can take hours. An AetherInstallation reports its own failure.
+		ready.Reason == v1alpha1.RollingOutReason,                                                          // It can take hours. An AetherInstallation reports its own failure.
+		transitional && ready.Reason != v1alpha1.PoolScalingPendingReason && outcome.IsStarting(s.outcome), // An early start extends the deadline.
 		transitional && now.Sub(ready.LastTransitionTime.Time) < outcome.ProgressDeadline && (s.outcome == nil || !s.outcome.NodeLost):
 		f.Health = Progressing
 	case ready.Reason == v1alpha1.PoolScalingUpReason: // A Node was lost or is late, so nothing may be scaling.

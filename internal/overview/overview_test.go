@@ -73,6 +73,14 @@ func (f *office) loseNodes(count int32, reason, message string) {
 	f.sp.Status.Conditions = f.Ready(metav1.ConditionFalse, reason, message)
 }
 
+// startSlowly makes the ScheduledPool lack all Nodes for 25 minutes, with a deadline in 20 minutes.
+func (f *office) startSlowly(reason string) {
+	st := &f.sp.Status
+	st.Conditions, st.ReadyNodes = f.Ready(metav1.ConditionFalse, reason, ""), new(int32)
+	st.Outcome = &v1alpha1.Outcome{WantedNodes: 3, MissingNodes: &v1alpha1.Deviation{Count: 3, Deadline: metav1.NewTime(f.Now.Add(45 * time.Minute))}}
+	f.Now = f.Now.Add(25 * time.Minute)
+}
+
 // gateNode adds a NodeGate that is Ready and has tainted one Node.
 func (f *office) gateNode() *v1alpha1.NodeGate {
 	cni := f.Gate("cni")
@@ -118,6 +126,8 @@ func TestReport(t *testing.T) {
 		}, false, `(?s)stop sp/office.*Problem: AboveScheduledSize 0 3 .* 180 machine-hours scheduled, 0 saved`},
 		{"a paused Cluster", func(f *office) { f.cluster.Spec.Paused = new(true) }, true, `(?s)Cluster dev is paused.*Warning: SchedulePaused 3 3 - .* 0 saved`},
 		{"a normal scale-up", func(f *office) { f.sp.Status.Conditions = f.Ready(isFalse, v1alpha1.PoolScalingUpReason, "") }, true, `md/workers ScalingUp`},
+		{"a slow early start", func(f *office) { f.startSlowly(v1alpha1.PoolScalingUpReason) }, true, `md/workers ScalingUp 3 0`},
+		{"an early start that is not applied", func(f *office) { f.startSlowly(v1alpha1.PoolScalingPendingReason) }, false, `md/workers Problem: ScalingPending`},
 		{"a count that Cluster API has not updated", func(f *office) { f.sp.Status.ReadyNodes, f.md.Status.ReadyReplicas = new(int32(3)), nil }, true, `md/workers OK 3 3`},
 		{"a lost Node", func(f *office) {
 			f.sp.Status.Conditions, f.sp.Status.ReadyNodes = f.Ready(isFalse, v1alpha1.PoolScalingUpReason, ""), new(int32(2))
