@@ -162,6 +162,18 @@ func TestReport(t *testing.T) {
 			f.useVariable(t)
 			f.Now = f.Now.Add(9 * time.Hour)
 		}, false, `md/workers Unknown: StatusOutOfDate 0 3`},
+		{"the variable with a pause that delays nothing", func(f *office) {
+			f.useVariable(t)
+			f.cluster.Spec.Paused = new(true)
+		}, true, `md/workers Warning: SchedulePaused 3 3`},
+		{"the variable with a pause and missing Nodes", func(f *office) {
+			f.useVariable(t)
+			f.cluster.Spec.Paused, f.md.Status.ReadyReplicas = new(true), nil
+		}, false, `md/workers Problem: SchedulePaused 3 0`},
+		{"the variable with a pause that delays a stop", func(f *office) {
+			f.useVariable(t)
+			f.cluster.Spec.Paused, f.Now = new(true), f.Now.Add(9*time.Hour)
+		}, false, `md/workers Problem: SchedulePaused 0 3`},
 		{"the variable with a blocked drain", func(f *office) {
 			f.md.Status.Conditions = []metav1.Condition{{Type: clusterv1.ScalingDownCondition, Status: metav1.ConditionTrue, LastTransitionTime: metav1.NewTime(f.Now.Add(5 * time.Hour))}}
 			f.Now, f.md.Status.ReadyReplicas = f.Now.Add(9*time.Hour), nil

@@ -177,7 +177,11 @@ func (b *builder) forecastPool(ctx context.Context, evaluator *pool.Evaluator, p
 	}
 	if obstacle := d.ObstacleOf(p, cluster); obstacle != nil {
 		item.addStep(step{b.Now, p.Size().Min, p.Size().Max}, false)
-		return Finding{Warning, obstacle.Reason, "The pool keeps its size: " + obstacle.Message}
+		f := Finding{Warning, obstacle.Reason, "The pool keeps its size: " + obstacle.Message}
+		if b.judgeSize(p, d, *item.Nodes).Health >= Unknown {
+			f.Health = Problem
+		}
+		return f
 	}
 	item.alwaysOn = d.AlwaysOn().Min
 	// If nothing changes within the week, a limited search finds a later change.
