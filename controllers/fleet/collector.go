@@ -26,6 +26,7 @@ import (
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/utils/clock"
 	"k8s.io/utils/ptr"
@@ -74,10 +75,11 @@ type Collector struct {
 
 // sample is the state of the fleet at one time. It is not modified after it has been stored.
 type sample struct {
-	at      time.Time
-	gauges  []prometheus.Metric
-	ledger  ledger
-	demands demands
+	at         time.Time
+	gauges     []prometheus.Metric
+	ledger     ledger
+	demands    demands
+	deviations map[types.UID]deviations
 }
 
 var _ prometheus.Collector = &Collector{}
@@ -147,10 +149,11 @@ func (c *Collector) takeSample(ctx context.Context) *sample {
 		elapsed = 0
 	}
 	usages, demands := c.measure(ctx, s, previous.demands)
+	tracked := trackDeviations(usages, previous.deviations, s.now)
 	scheduled := scheduledObjects(s.scheduledMachines, s.scheduledPools)
 	addUptime(s.scheduledMachines, elapsed)
 	addWantedNodeTime(scheduled, elapsed)
-	next := &sample{at: s.now, demands: demands, ledger: previous.ledger.after(elapsed, usages, c.OmitObjectNames), gauges: slices.Concat(
+	next := &sample{at: s.now, demands: demands, deviations: tracked, ledger: previous.ledger.after(elapsed, usages, c.OmitObjectNames), gauges: slices.Concat(
 		scheduledMachineMetrics(s.scheduledMachines, usages, s.now), holdMetrics(s.scheduledMachines, s.machines, s.now), outcomeMetrics(scheduled, s.now),
 		scheduledPoolMetrics(s.scheduledPools), poolReplicaMetrics(usages), sharedScheduleMetrics(s.sharedSchedules),
 		installationMetrics(s.installations, s.now), clusterMetrics(s.clusters), s.filterMetrics(), pausedMetrics(s, usages), problemMetrics(s, usages),

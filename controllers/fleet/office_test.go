@@ -72,6 +72,13 @@ func (o *office) scrape() map[string]float64 {
 	return series
 }
 
+// currentProblems scrapes without advancing the clock, so that runUntil can follow.
+func (o *office) currentProblems() []string {
+	series, err := o.Collect().Series()
+	o.g.Expect(err).NotTo(HaveOccurred())
+	return problemsIn(series)
+}
+
 func (o *office) pause(objects ...client.Object) {
 	for _, object := range objects {
 		annotations.AddAnnotations(object, map[string]string{clusterv1.PausedAnnotation: ""})
@@ -101,6 +108,15 @@ func (o *office) useSelector() {
 	sp.Spec.ClusterName, sp.Spec.MachineDeployment = "", ""
 	sp.Spec.Selector = &metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{{Key: "always-on", Operator: metav1.LabelSelectorOpDoesNotExist}}}
 	o.Apply(sp)
+}
+
+// selectSecondCluster makes the ScheduledPool also select a pool in the Cluster prod. Its outcome covers only the first pool.
+func (o *office) selectSecondCluster() *fleetmodel.Pool {
+	other := o.AddPool(o.AddCluster("prod"), "other", 3)
+	o.Delete(other.Schedule)
+	o.workers.Schedule.Status.Pools = new(int32(2))
+	o.useSelector()
+	return other
 }
 
 // useVariable replaces the ScheduledPool with the ClusterClass variable.

@@ -102,3 +102,36 @@ func TestCollectorIgnoresAetherInAClusterWithoutNodes(t *testing.T) {
 	*installation.Status.Agents.Desired = 1
 	o.g.Expect(problemsIn(o.scrape())).To(ConsistOf("InstallationStuck AetherInstallation dev/dev"))
 }
+
+func TestCollectorGivesEachClusterOfASelectorItsOwnDeadlineForNodes(t *testing.T) {
+	const dev, prod = "NodeMissing ScheduledPool dev/workers", "NodeMissing ScheduledPool prod/workers"
+	o := newOffice(t)
+	other := o.selectSecondCluster()
+	o.workers.JoinFails = true
+	o.runUntil("09:00")
+	other.JoinFails = true
+	o.runUntil("09:20")
+	o.g.Expect(o.currentProblems()).To(ConsistOf(dev))
+	o.runUntil("09:35")
+	o.g.Expect(problemsIn(o.scrape())).To(ConsistOf(dev, prod))
+	o.StartManager()
+	o.g.Expect(problemsIn(o.scrape())).To(ConsistOf(dev, prod))
+}
+
+func TestCollectorGivesEachClusterOfASelectorItsOwnDeadlineForHosts(t *testing.T) {
+	const dev, prod = "HostNotDeleted ScheduledPool dev/workers", "HostNotDeleted ScheduledPool prod/workers"
+	o := newOffice(t)
+	other := o.selectSecondCluster()
+	o.workers.DrainHangs = true
+	o.runUntil("20:00")
+	o.ScaleByHand(other, 1)
+	other.Surge = 1
+	o.runUntil("21:00")
+	o.g.Expect(o.currentProblems()).To(ConsistOf(dev, "PoolLeftOn MachineDeployment prod/other"))
+	o.ScaleByHand(other, 0)
+	other.Surge, other.DrainHangs = 0, true
+	o.runUntil("21:15")
+	o.g.Expect(o.currentProblems()).To(ConsistOf(dev))
+	o.runUntil("22:00")
+	o.g.Expect(o.currentProblems()).To(ConsistOf(dev, prod))
+}

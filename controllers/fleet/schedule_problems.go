@@ -117,30 +117,30 @@ func (d *diagnosis) checkScheduledPool(sp *v1alpha1.ScheduledPool, pools []*usag
 	switch p := (problem{who, poolScheduleNotApplied, reason}); {
 	case !notApplied:
 	case reason == v1alpha1.PoolScalingPendingReason:
-		found = append(found, blamePools(p, pools, func(u *usage) bool { return u.lateEdge != "" })...)
+		found = append(found, blamePools(p, slices.DeleteFunc(slices.Clone(pools), func(u *usage) bool { return u.lateEdge == "" }))...)
 	default:
 		found = append(found, d.blameSharedSchedule(sp, p))
 	}
 	if isOverdue(sp.Status.Outcome, v1alpha1.HostNotDeletedReason) {
-		found = append(found, blamePools(problem{who, hostNotDeleted, ""}, pools, func(u *usage) bool { return u.existing > u.requested })...)
+		found = append(found, blamePools(problem{who, hostNotDeleted, ""}, d.overdueForHosts(pools))...)
 	}
-	// A schedule that is not applied to one pool does not explain the missing Nodes of another.
-	lacksNodes := func(u *usage) bool { return u.ready < u.wanted && !u.suspended && !isScalingRefused(u.object) }
-	if isOverdue(sp.Status.Outcome, v1alpha1.NodeMissingReason) && (!notApplied || slices.ContainsFunc(pools, lacksNodes)) {
-		found = append(found, blamePools(problem{who, nodeMissing, ""}, pools, lacksNodes)...)
+	if isOverdue(sp.Status.Outcome, v1alpha1.NodeMissingReason) {
+		// A schedule that is not applied to one pool does not explain the missing Nodes of another.
+		unexplained := slices.DeleteFunc(overdueForNodes(pools, d.now), func(u *usage) bool { return u.suspended || isScalingRefused(u.object) })
+		if !notApplied || len(unexplained) > 0 {
+			found = append(found, blamePools(problem{who, nodeMissing, ""}, unexplained)...)
+		}
 	}
 	d.check(who, sp, sp.Status.ObservedGeneration, found)
 }
 
 // blamePools returns the problem of a ScheduledPool for each Cluster with an affected pool. If the manager has not
 // scaled that pool, it returns the cause instead.
-func blamePools(p problem, pools []*usage, isAffected func(*usage) bool) (found []problem) {
-	for _, u := range pools {
-		switch causes := u.delays(); {
-		case !isAffected(u):
-		case len(causes) > 0:
+func blamePools(p problem, affected []*usage) (found []problem) {
+	for _, u := range affected {
+		if causes := u.delays(); len(causes) > 0 {
 			found = append(found, causes...)
-		default:
+		} else {
 			p.clusterName = u.clusterName
 			found = append(found, p)
 		}

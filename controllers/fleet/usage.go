@@ -77,6 +77,12 @@ type usage struct {
 	failing bool
 	// deletionOverdue is true if a host that a pool has removed still exists after its deadline.
 	deletionOverdue bool
+
+	// The remaining fields apply only to pools. Those up to deletionTimeout come from [pool.Progress].
+	surplus         int32
+	deletingSince   time.Time
+	deletionTimeout time.Duration
+	deviations
 }
 
 func (u *usage) isPool() bool { return u.kind != machineKind }
@@ -190,7 +196,8 @@ func (s *snapshot) poolUsage(p pool.Pool, d *demand, progress pool.Progress) *us
 	} else {
 		u.lateEdge = d.pendingEdge
 	}
-	u.deletionOverdue = s.isDeletionOverdue(progress.DeletingSince, progress.DeletionTimeout)
+	u.surplus, u.deletingSince, u.deletionTimeout = progress.Surplus, progress.DeletingSince, progress.DeletionTimeout
+	u.deletionOverdue = s.isDeletionOverdue(u.deletingSince, u.deletionTimeout)
 	for _, name := range d.schedules {
 		sp := s.scheduledPoolByName[client.ObjectKey{Namespace: u.namespace, Name: name}]
 		if sp == nil { // It was created after the snapshot.
