@@ -17,10 +17,13 @@ limitations under the License.
 package fleet
 
 import (
+	"context"
 	"slices"
 
 	"github.com/prometheus/client_golang/prometheus"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
@@ -77,11 +80,22 @@ func poolReplicaMetrics(all []*usage) (metrics []prometheus.Metric) {
 	var desired, ready float64
 	for _, u := range all {
 		if p, ok := u.object.(pool.Pool); ok {
-			desired, ready = desired+float64(p.Replicas()), ready+float64(u.ready)
+			desired, ready = desired+float64(p.Replicas()), ready+float64(u.readyReplicas)
 		}
 		if u.excess > 0 {
 			metrics = append(metrics, gauge(poolExcess, float64(u.excess), u.labels()...))
 		}
 	}
 	return append(metrics, gauge(poolReplicas, desired, "desired"), gauge(poolReplicas, ready, "ready"))
+}
+
+// readyReplicas returns Cluster API's count, which includes cordoned and gated Nodes. Cluster API stops updating it
+// for a MachinePool without Machines, so such a pool is counted like in the status of its ScheduledPool.
+func readyReplicas(ctx context.Context, c client.Reader, p pool.Pool, progress pool.Progress) int32 {
+	if _, ok := p.Object.(*clusterv1.MachinePool); ok {
+		if machines, err := p.Machines(ctx, c); err == nil && len(machines) == 0 {
+			return progress.ReadyNodes
+		}
+	}
+	return p.ReadyReplicas()
 }

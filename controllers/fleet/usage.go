@@ -83,6 +83,8 @@ type usage struct {
 	deletingSince   time.Time
 	deletionTimeout time.Duration
 	deviations
+	// readyReplicas is the count for caap5spot_pool_replicas.
+	readyReplicas int32
 }
 
 func (u *usage) isPool() bool { return u.kind != machineKind }
@@ -135,7 +137,9 @@ func (c *Collector) measure(ctx context.Context, s *snapshot, known demands) ([]
 		if key := (client.ObjectKey{Namespace: p.GetNamespace(), Name: p.ClusterName()}); c.Nodes != nil && s.clusters[key].connection == connectionUp {
 			progress.ExcludeUnschedulable(func(node string) (string, bool) { return c.Nodes.WhyUnschedulable(ctx, key, node, d.taints) })
 		}
-		all = append(all, s.poolUsage(p, d, progress))
+		u := s.poolUsage(p, d, progress)
+		u.readyReplicas = readyReplicas(ctx, evaluator.Reader, p, progress)
+		all = append(all, u)
 	}
 	if failure != nil {
 		ctrl.Log.WithName("fleet").Error(failure, "Failed to evaluate some objects; their machine time is not counted")

@@ -272,6 +272,16 @@ func TestCollectorCountsAMachinePoolWithoutMachinesFromItsNodes(t *testing.T) {
 	for state, hosts := range map[string]float64{"wanted": 3, "existing": 2, "ready": 1, "baseline": 3} {
 		o.g.Expect(sum(series, `name="group",object_namespace="team",state="`+state)).To(Equal(hosts), state)
 	}
+	o.g.Expect(sum(series, `pool_replicas{state="ready"}`)).To(Equal(3 + 1.0))
+}
+
+func TestCollectorCountsACordonedNodeAsAReadyReplica(t *testing.T) {
+	o := newOffice(t)
+	o.runUntil("09:00")
+	o.Cordoned.Insert(o.workers.Running[0].Name)
+	series := o.scrape()
+	o.g.Expect(sum(series, `pool_replicas{state="ready"}`)).To(Equal(3.0))
+	o.g.Expect(sum(series, `name="workers",object_namespace="team",state="ready"`)).To(Equal(2.0))
 }
 
 func TestCollectorIncludesScheduledPoolsInTheTotals(t *testing.T) {
