@@ -34,11 +34,16 @@ groups:
       runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md#a-transition-is-late
 
   # While no leader is scraped, the last known problems stay, so that a restart neither resolves nor delays an alert.
+  # The rule reads its own previous result, so that a problem that was already resolved does not return.
   - record: caap5spot:object_problem:max
     expr: |
       max by (cluster, kind, object_namespace, name, cluster_name, problem, reason) (
         caap5spot_object_problem
-        or last_over_time(caap5spot_object_problem[5m]) unless on (cluster) caap5spot_observed_seconds_total
+        or (
+          last_over_time(caap5spot_object_problem[5m])
+          and on (cluster, kind, object_namespace, name, cluster_name, problem, reason) caap5spot:object_problem:max
+          unless on (cluster) caap5spot_observed_seconds_total
+        )
       )
 
   - alert: FiveSpotClusterUnreachable

@@ -24,3 +24,16 @@ tests:
     - {labels: 'ALERTS{alertname="FiveSpotHostNotDeleted", alertstate="firing", severity="warning", kind="ScheduledPool", object_namespace="team", name="b"}', value: 1}
     - {labels: 'ALERTS{alertname="FiveSpotPausedTooLong", alertstate="firing", severity="warning", kind="ScheduledMachine", object_namespace="team", name="c"}', value: 1}
   - {expr: *firing, eval_time: 70m}
+
+- name: a gap in the scrapes keeps an open problem for 5 minutes, and does not revive a resolved one
+  interval: 1m
+  input_series:
+  - {series: 'leader_election_master_status{name="controller-leader-election-caap5spot"}', values: '1x30'}
+  - {series: caap5spot_observed_seconds_total, values: '0+60x11 stale'}
+  - {series: 'caap5spot_object_problem{kind="ScheduledMachine", object_namespace="team", name="a", problem="NodeMissing"}', values: '1x11 stale'}
+  - {series: 'caap5spot_object_problem{kind="ScheduledMachine", object_namespace="team", name="resolved", problem="NodeMissing"}', values: '1x9 stale'}
+  promql_expr_test:
+  - {expr: *firing, eval_time: 11m, exp_samples: [*missing]}
+  - {expr: *firing, eval_time: 12m, exp_samples: [*missing]}
+  - {expr: *firing, eval_time: 15m, exp_samples: [*missing]}
+  - {expr: *firing, eval_time: 17m}
