@@ -70,10 +70,12 @@ type diagnosis struct {
 	*snapshot
 	problems sets.Set[problem]
 	stalls   []prometheus.Metric
+	// paused holds the problems of paused objects, by the object that causes the pause.
+	paused map[subject][]problem
 }
 
 func problemMetrics(s *snapshot, usages []*usage) []prometheus.Metric {
-	d := &diagnosis{snapshot: s, problems: sets.New[problem]()}
+	d := &diagnosis{snapshot: s, problems: sets.New[problem](), paused: map[subject][]problem{}}
 	for key, c := range s.clusters {
 		if c.isUnreachable() {
 			d.problems.Insert(problem{subjectOf(clusterKind, c.object, key.Name), clusterUnreachable, ""})
@@ -91,6 +93,11 @@ func problemMetrics(s *snapshot, usages []*usage) []prometheus.Metric {
 	for i := range s.installations {
 		d.checkInstallation(&s.installations[i])
 	}
+	for cause, found := range d.paused {
+		if !d.problems.Has(problem{cause, pausedTooLong, ""}) {
+			d.problems.Insert(found...)
+		}
+	}
 	metrics := d.stalls
 	for p := range d.problems {
 		metrics = append(metrics, gauge(objectProblem, 1, p.labels(p.label, p.reason)...))
@@ -98,9 +105,16 @@ func problemMetrics(s *snapshot, usages []*usage) []prometheus.Metric {
 	return metrics
 }
 
+// lastingProblems do not pass with time, so they remain valid while a pause keeps the status from being updated.
+var lastingProblems = []string{holidaysRunningOut, machineMissing, nodeHeld, poolScheduleNotApplied, scheduleMissing, stalled, taintConflict}
+
 // check applies the rules that all kinds share to the problems that were found in an object's status. Stalled is a
 // problem only if none of them explains it.
 func (d *diagnosis) check(who subject, o status.Object, observedGeneration int64, found []problem) {
+	pause := d.pausedBy(who, o)
+	if pause != nil {
+		found = slices.DeleteFunc(found, func(p problem) bool { return !slices.Contains(lastingProblems, p.label) })
+	}
 	if conditions.IsTrue(o, v1alpha1.StalledCondition) {
 		reason := conditions.GetReason(o, v1alpha1.StalledCondition)
 		if d.stalls = append(d.stalls, gauge(objectStalled, 1, who.labels(reason)...)); len(found) == 0 {
@@ -108,10 +122,11 @@ func (d *diagnosis) check(who subject, o status.Object, observedGeneration int64
 		}
 	}
 	switch {
-	case d.pausedBy(who, o) != nil: // The status is not updated during a pause.
-		return
 	case d.hasOutlivedCluster(who, o):
 		found = slices.DeleteFunc(found, func(p problem) bool { return p.label != hostNotDeleted })
+	case pause != nil:
+		d.paused[*pause] = append(d.paused[*pause], found...)
+		return
 	case observedGeneration == o.GetGeneration(), !o.GetDeletionTimestamp().IsZero():
 	case observedGeneration == 0:
 		found = []problem{{who, notReconciled, ""}}

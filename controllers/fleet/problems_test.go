@@ -135,3 +135,17 @@ func TestCollectorGivesEachClusterOfASelectorItsOwnDeadlineForHosts(t *testing.T
 	o.runUntil("22:00")
 	o.g.Expect(o.currentProblems()).To(ConsistOf(dev, prod))
 }
+
+func TestCollectorHidesProblemsOnlyBehindAPauseThatIsReported(t *testing.T) {
+	o := newOffice(t)
+	held := o.AddMachine(o.cluster, "held")
+	o.runUntil("09:00")
+	stall(o.desk.Object, v1alpha1.TemplateNotFoundReason)
+	fleetmodel.SetCondition(held.Object, v1alpha1.NodeHeldCondition, true, "")
+	fleetmodel.SetCondition(o.workers.Schedule, v1alpha1.TaintOwnershipConflictCondition, true, "")
+	o.cluster.Spec.Paused, o.workers.Frozen = new(true), true
+	o.runUntil("10:00")
+	o.g.Expect(o.currentProblems()).To(ConsistOf("Stalled ScheduledMachine dev/desk", "NodeHeld ScheduledMachine dev/held", "TaintConflict ScheduledPool dev/workers"))
+	o.runUntil("19:00")
+	o.g.Expect(o.currentProblems()).To(ConsistOf("PausedTooLong Cluster dev/dev"))
+}
