@@ -49,6 +49,8 @@ type demand struct {
 	limit int32
 	// suspended is true if no schedule is in effect, because it is disabled or cannot be evaluated.
 	suspended bool
+	// sharedMissing is true if a referenced SharedSchedule does not exist, even while an override is in effect.
+	sharedMissing bool
 
 	// stopSince is when the schedule of a ScheduledMachine became inactive, and grace is its grace period.
 	stopSince time.Time
@@ -97,7 +99,7 @@ func machineDemand(ctx context.Context, c client.Reader, s *snapshot, sm *v1alph
 	plan, _ := objects.Plan() // The state reflects an invalid spec.
 	state := plan.At(s.now)
 	d := newDemand(sm, s.now, state.Until, state.Opens)
-	d.scheduled, d.baseline, d.suspended = true, 1, state.Wants == schedule.Keep || state.Missing != ""
+	d.scheduled, d.baseline, d.suspended, d.sharedMissing = true, 1, state.Wants == schedule.Keep, state.Missing != ""
 	switch state.Wants {
 	case schedule.On, schedule.Keep:
 		if state.Wants == schedule.On || plan.Active(s.now) && state.Reason != v1alpha1.ClusterNotFoundReason {
@@ -126,6 +128,7 @@ func poolDemand(ctx context.Context, evaluator *pool.Evaluator, s *snapshot, p p
 		return d, nil
 	}
 	for _, source := range decision.Schedules() {
+		d.sharedMissing = d.sharedMissing || source.State.Missing != ""
 		if d.until = requeue.Next(s.now, d.until, source.State.Opens); source.Name != "" && !source.IsDisabled() {
 			d.schedules = append(d.schedules, source.Name)
 		}

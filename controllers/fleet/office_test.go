@@ -92,11 +92,13 @@ func (o *office) setSchedules(s v1alpha1.Schedule) {
 	o.Apply(o.workers.Schedule)
 }
 
-func (o *office) startByOverride() {
+func (o *office) startByOverride() { o.override(v1alpha1.OverrideStarted) }
+
+func (o *office) override(state v1alpha1.OverrideState) {
 	for _, target := range []client.Object{o.desk.Object, o.workers.Schedule} {
 		o.Apply(&v1alpha1.ScheduleOverride{
 			ObjectMeta: fleetmodel.Named(inputs.OverrideKey(target).Name),
-			Spec:       v1alpha1.ScheduleOverrideSpec{State: v1alpha1.OverrideStarted, Until: metav1.NewTime(o.Clock.Now().Add(4 * time.Hour))},
+			Spec:       v1alpha1.ScheduleOverrideSpec{State: state, Until: metav1.NewTime(o.Clock.Now().Add(4 * time.Hour))},
 		})
 	}
 }

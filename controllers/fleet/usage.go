@@ -93,7 +93,7 @@ func (u *usage) missed() int32 { return max(u.due-u.ready, 0) }
 
 // saved counts the hosts that are off because a working schedule turned them off.
 func (u *usage) saved() int32 {
-	if u.suspended || u.failing || u.pausedBy != nil {
+	if u.suspended || u.sharedMissing || u.failing || u.pausedBy != nil {
 		return 0
 	}
 	return max(u.baseline-max(u.wanted, u.requested, u.existing), 0)

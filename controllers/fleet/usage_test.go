@@ -197,6 +197,23 @@ var situations = map[string]struct {
 		until:    "09:00",
 		problems: []string{"ScheduleMissing SharedSchedule /hours"},
 	},
+	"missing SharedSchedule of a selector that is stopped": {
+		at: "07:00", change: func(o *office) {
+			o.selectSecondCluster()
+			o.setSchedules(v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: "hours"}})
+			o.override(v1alpha1.OverrideStopped)
+		},
+		until:    "09:00",
+		problems: []string{"ScheduleMissing SharedSchedule /hours"},
+	},
+	"hanging drain in one pool of a selector": {
+		at: "07:00", change: func(o *office) {
+			o.selectSecondCluster()
+			o.workers.DrainHangs = true
+		},
+		until: "20:00", used: 3, saved: 4, wasted: 3,
+		problems: []string{"HostNotDeleted ScheduledPool dev/workers"},
+	},
 	"wrong Cluster name": {
 		at: "07:00", change: func(o *office) { o.AddMachine(&clusterv1.Cluster{ObjectMeta: fleetmodel.Named("typo")}, "new") },
 		until: "07:30", saved: 4,

@@ -17,6 +17,8 @@ limitations under the License.
 package fleetmodel
 
 import (
+	"slices"
+
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -155,6 +157,9 @@ func (m *Model) reconcilePool(p *Pool) error {
 	ready, failure := m.scale(&p.Hosts, *md.Spec.Replicas+p.Surge), ""
 	if d.Obstacle != nil {
 		failure = d.Obstacle.Reason
+	}
+	if slices.ContainsFunc(sources, func(s pool.Source) bool { return s.State.Missing != "" }) {
+		failure = v1alpha1.ScheduleNotFoundReason
 	}
 	md.Status.ReadyReplicas, sp.Status.ObservedGeneration = &ready, sp.Generation
 	sp.Status.Outcome = outcome.Measure(sp.Status.Outcome, outcome.Observation{WantedNodes: d.WantedNodes(), ReadyNodes: ready, UnwantedHosts: int32(len(p.Draining))}, now)
