@@ -46,8 +46,8 @@ type PoolSizes struct {
 	UnscheduledMachineHours *HourRange `json:"unscheduledMachineHours,omitempty"`
 	// SavedMachineHours is the difference between these two times.
 	SavedMachineHours *HourRange `json:"savedMachineHours,omitempty"`
-	// SavedHoursPerMachine is the time saved for each Machine that hibernation removes. It is nil if Inside is set,
-	// or if other schedules apply.
+	// SavedHoursPerMachine is the time saved for each Machine that hibernation removes, under all schedules of its
+	// pool. It is nil if Inside is set, or if another schedule keeps every pool from hibernating.
 	SavedHoursPerMachine *HourRange `json:"savedHoursPerMachine,omitempty"`
 
 	// basis is a pointer, so that PoolSizes stays comparable.
@@ -150,7 +150,7 @@ func (s *PoolSizes) Lines() []string {
 		return append(lines,
 			fmt.Sprintf("%s: %s, compared with %s if always on", subject, s.MachineHours, s.UnscheduledMachineHours),
 			fmt.Sprintf("%s saved: %s", subject, s.SavedMachineHours))
-	case s.SavedHoursPerMachine != nil:
+	case s.SavedHoursPerMachine != nil && s.basis == nil: // Otherwise no pool matches.
 		return append(lines, fmt.Sprintf("Machine-hours saved: %s for each Machine that is removed", s.SavedHoursPerMachine))
 	}
 	return lines

@@ -107,6 +107,7 @@ func (p *Preview) SeePools(changes []PoolChange, err error, existing func() []st
 			changes[i].Hours = p.hoursOf(changes[i])
 		}
 		p.Pool.setHours(changes)
+		p.combineHibernationSavings(changes)
 	}
 }
 

@@ -62,17 +62,49 @@ func (p *Preview) hoursOf(c PoolChange) Hours {
 		kept := p.constantHours(pool.SizeOf(c.Current))
 		return newHours(kept, kept)
 	}
-	idle := pool.Idle
-	if c.Kind == machinePoolKind { // shutdownWhenIdle has no effect on it.
-		idle = pool.AtMinimum
-	}
-	return newHours(HourRange{Min: d.MachineHours(p.From, p.To, idle), Max: d.MachineHours(p.From, p.To, pool.AtMaximum)}, p.constantHours(d.AlwaysOn()))
+	return newHours(HourRange{Min: d.MachineHours(p.From, p.To, c.lowestLoad()), Max: d.MachineHours(p.From, p.To, pool.AtMaximum)}, p.constantHours(d.AlwaysOn()))
 }
 
 const machinePoolKind = "MachinePool"
 
+func (c PoolChange) lowestLoad() pool.Load {
+	if c.Kind == machinePoolKind { // shutdownWhenIdle has no effect on it.
+		return pool.AtMinimum
+	}
+	return pool.Idle
+}
+
+// combineHibernationSavings recomputes the time saved for each Machine if a pool has several schedules. The result
+// is the average of the pools that hibernate.
+func (p *Preview) combineHibernationSavings(pools []PoolChange) {
+	hasSeveral := func(c PoolChange) bool { return len(c.decision.Target.Sources)+len(c.decision.Target.Superseded) > 1 }
+	if p.Pool.Inside != nil || !slices.ContainsFunc(pools, hasSeveral) {
+		return
+	}
+	var all []Hours
+	for _, c := range pools {
+		if c.decision.Target.Hibernates {
+			used := HourRange{Min: p.hoursOfLastMachine(c.decision, c.lowestLoad()), Max: p.hoursOfLastMachine(c.decision, pool.AtMinimum)}
+			all = append(all, newHours(used, p.constantHours(pool.Exactly(1))))
+		}
+	}
+	if p.Pool.SavedHoursPerMachine = nil; len(all) > 0 {
+		p.Pool.SavedHoursPerMachine = new(sumHours(all, float64(len(all))).Saved)
+	}
+}
+
+// hoursOfLastMachine returns the running time that one more Machine adds to a hibernating pool that is larger than
+// every scheduled size.
+func (p *Preview) hoursOfLastMachine(d pool.Decision, load pool.Load) float64 {
+	const large = 1 << 20
+	d.Own = pool.State{Replicas: large}
+	without := d.MachineHours(p.From, p.To, load)
+	d.Own.Replicas++
+	return d.MachineHours(p.From, p.To, load) - without
+}
+
 // SeeManifests computes the machine-hours without a cluster. It includes those of the other ScheduledPools that name
-// their pools in the same way. It has no effect if the result depends on the pool's own size.
+// their pools in the same way. If the result depends on the pool's own size, it computes only the time saved for each Machine.
 func (p *Preview) SeeManifests(objects inputs.PoolObjects, others []*v1alpha1.ScheduledPool) {
 	sp, evaluator := objects.ScheduledPool, pool.Evaluator{Now: p.planInputs.Since}
 	plan, _ := schedule.NewPlan(p.planInputs, nil) // The schedule has already been validated.
@@ -85,12 +117,13 @@ func (p *Preview) SeeManifests(objects inputs.PoolObjects, others []*v1alpha1.Sc
 		}
 	}
 	c := PoolChange{decision: pool.Decide(pool.Input{Sources: sources, Now: evaluator.Now})}
-	if t := c.decision.Target; t.Own || t.Hibernates {
-		return
-	}
 	c.decision.Obstacle = nil // Like the calendar, the result shows the schedule as if it were in effect.
 	if sp.Spec.MachinePool != "" {
 		c.Kind = machinePoolKind
+	}
+	p.combineHibernationSavings([]PoolChange{c})
+	if t := c.decision.Target; t.Own || t.Hibernates {
+		return
 	}
 	c.Hours = p.hoursOf(c)
 	p.Pool.setHours([]PoolChange{c})
@@ -114,7 +147,7 @@ func (s *PoolSizes) setHours(pools []PoolChange) {
 	basis := &hoursBasis{pools: pools}
 	s.basis = basis
 	if len(pools) == 0 {
-		s.MachineHours, s.UnscheduledMachineHours, s.SavedMachineHours, s.SavedHoursPerMachine = nil, nil, nil, nil
+		s.MachineHours, s.UnscheduledMachineHours, s.SavedMachineHours = nil, nil, nil
 		return
 	}
 	var all []Hours
@@ -126,9 +159,7 @@ func (s *PoolSizes) setHours(pools []PoolChange) {
 	}
 	average := sumHours(all, float64(len(all)))
 	s.MachineHours, s.UnscheduledMachineHours, s.SavedMachineHours = &average.Used, &average.AlwaysOn, &average.Saved
-	if basis.schedules = slices.Compact(slices.Sorted(slices.Values(basis.schedules))); len(basis.schedules) > 1 {
-		s.SavedHoursPerMachine = nil
-	}
+	basis.schedules = slices.Compact(slices.Sorted(slices.Values(basis.schedules)))
 }
 
 // Total returns a line with the machine-hours of all previews, which counts each pool once. It returns "" if they

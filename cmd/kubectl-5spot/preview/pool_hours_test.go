@@ -1,0 +1,78 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package preview
+
+import (
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+)
+
+func TestPoolKeepsSavedHoursPerMachineWhileItHibernates(t *testing.T) {
+	monday := time.Date(2026, 12, 7, 0, 0, 0, 0, time.UTC)
+	none, two := v1alpha1.PoolSize{Replicas: new(int32)}, &v1alpha1.PoolSize{Replicas: new(int32(2))}
+	scheduled := func(days string, inside *v1alpha1.PoolSize, outside v1alpha1.PoolSize) *v1alpha1.ScheduledPool {
+		return &v1alpha1.ScheduledPool{ObjectMeta: metav1.ObjectMeta{Name: days}, Spec: v1alpha1.ScheduledPoolSpec{
+			ClusterName: "dev", MachineDeployment: "workers", Inside: inside, Outside: outside,
+			Schedule: v1alpha1.Schedule{Windows: []v1alpha1.Window{{Days: []string{days}, Start: "08:00", End: "18:00"}}},
+		}}
+	}
+	weekdays := scheduled("mon-fri", nil, none)
+	see := func(g Gomega) *Preview {
+		p, err := Pool(inputs.PoolObjects{ScheduledPool: weekdays}, nil, monday, "", 1)
+		g.Expect(err).NotTo(HaveOccurred())
+		return p
+	}
+	for name, row := range map[string]struct {
+		other *v1alpha1.ScheduledPool
+		want  *HourRange
+	}{
+		"a second hibernation schedule": {scheduled("sat", nil, none), &HourRange{Min: 108, Max: 108}},
+		"a schedule that only raises":   {scheduled("sat", two, v1alpha1.PoolSize{}), &HourRange{Min: 118, Max: 118}},
+		"a schedule with both sizes":    {scheduled("sat", two, none), nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			offline := see(g)
+			offline.SeeManifests(inputs.PoolObjects{ScheduledPool: weekdays}, []*v1alpha1.ScheduledPool{row.other})
+			g.Expect(offline.Pool.SavedHoursPerMachine).To(Equal(row.want))
+
+			evaluator, workers := pool.Evaluator{Now: monday}, pool.Of(&clusterv1.MachineDeployment{Spec: clusterv1.MachineDeploymentSpec{Replicas: new(int32(5))}})
+			var sources []pool.Source
+			for _, objects := range []inputs.PoolObjects{{ScheduledPool: weekdays}, {ScheduledPool: row.other}} {
+				plan, errs := objects.Plan()
+				sources = append(sources, evaluator.Add(objects, plan, errs))
+			}
+			live := see(g)
+			live.SeePools([]PoolChange{NewPoolChange(workers, nil, pool.Decide(workers.Input(sources, monday)))}, nil, nil)
+			g.Expect(live.Pool.SavedHoursPerMachine).To(Equal(row.want))
+		})
+	}
+	t.Run("no matching pool", func(t *testing.T) {
+		g := NewWithT(t)
+		p := see(g)
+		p.SeePools(nil, nil, func() []string { return nil })
+		g.Expect(p.Pool.SavedHoursPerMachine).To(Equal(&HourRange{Min: 118, Max: 118}))
+	})
+}
