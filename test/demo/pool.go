@@ -80,7 +80,16 @@ func (s *scenario) showFleet(ctx context.Context) error {
 		return fmt.Errorf("creating the MachineDeployment for the quick start: %w", err)
 	}
 	s.printf("MachineDeployment workers created without a schedule; the quick start adds one")
-	return s.showKubectl(ctx, s.management, "5spot", "status", "--exit-code")
+	status := []string{"5spot", "status", "--exit-code"}
+	var out []byte
+	if err := s.waitFor(ctx, "the status of all objects to be current and healthy", func() (bool, error) {
+		var err error
+		out, err = s.runKubectl(ctx, s.management, status...)
+		return err == nil, nil
+	}); err != nil {
+		return fmt.Errorf("%w\nLast output of kubectl 5spot status:\n%s", err, out)
+	}
+	return s.showKubectl(ctx, s.management, status...)
 }
 
 // showPoolAtSize waits until the ScheduledPool and the workload cluster agree on the number of Nodes, and prints
