@@ -46,6 +46,10 @@ const (
 	// even if it is backing off because the workload cluster is unreachable.
 	BoundPassedAnnotation = "5spot.finos.org/bound-passed"
 
+	// ReclaimedHostAnnotation is set on the ScheduleOverride of an emergency reclaim. The value is the address and
+	// port of the reclaimed host, which stays closed to other ScheduledMachines even if the spec changes.
+	ReclaimedHostAnnotation = "5spot.finos.org/reclaimed-host"
+
 	// ClosingTaint is the key of the taint that keeps new Pods off a Node while shutdownWhenIdle waits for the
 	// Node to become idle. This provider manages the taint regardless of who set it.
 	ClosingTaint = "5spot.finos.org/closing"

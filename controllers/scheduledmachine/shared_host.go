@@ -17,6 +17,7 @@ limitations under the License.
 package scheduledmachine
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -84,7 +85,8 @@ func (r *Reconciler) describeHostUser(ctx context.Context, o observed, host stri
 	return "", nil
 }
 
-// describeHostReclaim returns a message if the host was reclaimed from another ScheduledMachine.
+// describeHostReclaim returns a message if the host was reclaimed from another ScheduledMachine. If an override
+// records no host, for example because a user created it, it applies to the host in the spec.
 func (r *Reconciler) describeHostReclaim(ctx context.Context, o observed, host string) (string, error) {
 	overrides := &v1alpha1.ScheduleOverrideList{}
 	if err := r.Client.List(ctx, overrides, client.UnsafeDisableDeepCopy); availability.Ignore(err) != nil {
@@ -97,9 +99,10 @@ func (r *Reconciler) describeHostReclaim(ctx context.Context, o observed, host s
 			continue
 		}
 		switch err := r.Client.Get(ctx, client.ObjectKey{Namespace: override.Namespace, Name: name}, other); {
-		case client.IgnoreNotFound(err) != nil:
+		case apierrors.IsNotFound(err):
+		case err != nil:
 			return "", fmt.Errorf("checking whether host %s was reclaimed: %w", host, err)
-		case providers.Sources(other.Spec).Infrastructure.FixedHost() != host:
+		case cmp.Or(override.Annotations[v1alpha1.ReclaimedHostAnnotation], providers.Sources(other.Spec).Infrastructure.FixedHost()) != host:
 		case other.Namespace != o.sm.Namespace:
 			return fmt.Sprintf("Waiting for host %s, which was reclaimed from a ScheduledMachine in another namespace", host), nil
 		default:

@@ -43,11 +43,13 @@ import (
 var remoteMachineKind = schema.GroupVersionKind{Group: "infrastructure.cluster.x-k8s.io", Version: "v1beta2", Kind: "RemoteMachine"}
 
 // onSharedHost returns a ScheduledMachine whose window has just opened.
-func onSharedHost(namespace, name string) observed {
+func onSharedHost(namespace, name string) observed { return onHost(namespace, name, "192.0.2.10") }
+
+func onHost(namespace, name, address string) observed {
 	return newObserved(schedule.On, func(o *observed) {
 		o.sm.Namespace, o.sm.Name, o.sm.Spec.InfrastructureRef = namespace, name, nil
 		o.sm.Spec.InfrastructureSpec = &v1alpha1.EmbeddedObject{
-			APIVersion: remoteMachineKind.GroupVersion().String(), Kind: remoteMachineKind.Kind, Spec: runtime.RawExtension{Raw: []byte(`{"address": "192.0.2.10"}`)},
+			APIVersion: remoteMachineKind.GroupVersion().String(), Kind: remoteMachineKind.Kind, Spec: runtime.RawExtension{Raw: []byte(`{"address": "` + address + `"}`)},
 		}
 	})
 }
@@ -133,4 +135,24 @@ func TestCreateIfHostIsFreeNamesTheHolderOnlyInItsNamespace(t *testing.T) {
 		})
 		g.Expect(messageIn("finance")).To(ContainSubstring(want), "with permissions for one namespace")
 	}
+}
+
+// startOrWait takes all steps toward a new Machine, and returns why the ScheduledMachine waits, or "".
+func startOrWait(t *testing.T, r *Reconciler, o observed) (_ string, err error) {
+	for err == nil && decide(o).action == actionCreate {
+		o, err = r.createIfHostIsFree(t.Context(), o)
+	}
+	return decide(o).message, err
+}
+
+func TestCreateIfHostIsFreeProtectsTheReclaimedHostAfterASpecChange(t *testing.T) {
+	g, day := NewWithT(t), onHost("finance", "day", "192.0.2.11")
+	reclaim := &v1alpha1.ScheduleOverride{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "finance", Name: "day" + v1alpha1.ScheduledMachineOverrideSuffix},
+		Spec:       v1alpha1.ScheduleOverrideSpec{State: v1alpha1.OverrideReclaimed},
+	}
+	reclaim.Annotations = map[string]string{"5spot.finos.org/reclaimed-host": "192.0.2.10:22"}
+	g.Expect(startOrWait(t, withFrozenCache(day.sm, reclaim), onSharedHost("finance", "night"))).To(ContainSubstring("kubectl 5spot resume day"))
+	g.Expect(startOrWait(t, withFrozenCache(day.sm, reclaim), onHost("finance", "night", "192.0.2.11"))).To(BeEmpty(), "the new host was not reclaimed")
+	g.Expect(startOrWait(t, withFrozenCache(reclaim), onSharedHost("finance", "night"))).To(BeEmpty(), "the ScheduledMachine was deleted")
 }

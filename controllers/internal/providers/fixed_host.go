@@ -24,6 +24,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
@@ -41,6 +42,24 @@ func (c Source) FixedHost() string {
 		return ""
 	}
 	return hostAddress(obj)
+}
+
+// HostOf returns the address of the existing host that a Machine uses, or "". It reads the infrastructure object,
+// because a running Machine keeps its host when the spec changes.
+func (r Client) HostOf(ctx context.Context, machine *clusterv1.Machine) (string, error) {
+	kind, obj := KindsOf(machine).Infrastructure, &unstructured.Unstructured{}
+	if kind.Kind != remoteMachine {
+		return "", nil
+	}
+	gvk, err := r.ServedVersion(ctx, kind)
+	if err != nil {
+		return "", err
+	}
+	obj.SetGroupVersionKind(gvk)
+	if err := r.APIReader.Get(ctx, client.ObjectKeyFromObject(machine), obj); err != nil {
+		return "", fmt.Errorf("reading %s %s: %w", kind.Kind, machine.Name, err)
+	}
+	return hostAddress(obj), nil
 }
 
 // HostUsers reads from the API server all infrastructure objects that use the source's fixed host. If the manager

@@ -65,7 +65,7 @@ type Reconciler struct {
 	Client client.Client
 	// Nodes gives access to the Nodes of workload clusters.
 	Nodes *workload.Nodes
-	// Status writes the ReclaimArmed condition and emits Events.
+	// Status writes the ReclaimArmed condition and emits Events. Its Live reader is required.
 	Status status.Writer
 	// Clock provides the time at which overrides are evaluated.
 	Clock clock.PassiveClock

@@ -20,6 +20,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"time"
 
 	authenticationv1 "k8s.io/api/authentication/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -30,6 +31,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
@@ -40,6 +42,8 @@ const (
 	fieldOwner = client.FieldOwner("5spot-reclaim")
 	// maxReasonLength is the limit of spec.reason in a ScheduleOverride.
 	maxReasonLength = 256
+	// hostReadTimeout limits how long a provider's conversion webhook can delay a reclaim.
+	hostReadTimeout = 2 * time.Second
 )
 
 // reclaim acts on the request of a Node's agent. It writes the override first, so that a crash cannot lead to a
@@ -48,7 +52,7 @@ func (r *Reconciler) reclaim(ctx context.Context, sm *v1alpha1.ScheduledMachine,
 	reason := fmt.Sprintf("%.*s", maxReasonLength, cmp.Or(node.Annotations[reasonAnnotation], "no reason given"))
 	// A terminating ScheduledMachine creates no further Machine, and its namespace may reject new objects.
 	if sm.DeletionTimestamp.IsZero() {
-		if err := r.writeOverride(ctx, sm, reason); err != nil {
+		if err := r.writeOverride(ctx, sm, r.reclaimedHost(ctx, sm, machine), reason); err != nil {
 			return fmt.Errorf("recording the reclaim request of Node %s in a ScheduleOverride: %w", node.Name, err)
 		}
 	}
@@ -58,8 +62,21 @@ func (r *Reconciler) reclaim(ctx context.Context, sm *v1alpha1.ScheduledMachine,
 	return r.skipDrain(ctx, machine)
 }
 
+// reclaimedHost returns the address of the Machine's host, or "" if it has no fixed one. If the infrastructure object
+// cannot be read, it returns the address in the spec, because a reclaim must not wait.
+func (r *Reconciler) reclaimedHost(ctx context.Context, sm *v1alpha1.ScheduledMachine, machine *clusterv1.Machine) string {
+	ctx, cancel := context.WithTimeout(ctx, hostReadTimeout)
+	defer cancel()
+	host, err := providers.Client{Client: r.Client, APIReader: r.Status.Live}.HostOf(ctx, machine)
+	if err != nil {
+		ctrl.LoggerFrom(ctx).Error(err, "Failed to read the address of the reclaimed host; using the address in the spec")
+		return providers.Sources(sm.Spec).Infrastructure.FixedHost()
+	}
+	return host
+}
+
 // writeOverride creates the override of a ScheduledMachine with the state Reclaimed, or replaces an existing one.
-func (r *Reconciler) writeOverride(ctx context.Context, sm *v1alpha1.ScheduledMachine, reason string) error {
+func (r *Reconciler) writeOverride(ctx context.Context, sm *v1alpha1.ScheduledMachine, host, reason string) error {
 	// The admission policy requires the caller's name in spec.by. Every authenticated user may ask for it.
 	review := &authenticationv1.SelfSubjectReview{}
 	if err := r.Client.Create(ctx, review); err != nil {
@@ -69,6 +86,10 @@ func (r *Reconciler) writeOverride(ctx context.Context, sm *v1alpha1.ScheduledMa
 	override := &v1alpha1.ScheduleOverride{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name}}
 	_, err := controllerutil.CreateOrPatch(ctx, r.Client, override, func() error {
 		override.Spec = v1alpha1.ScheduleOverrideSpec{State: v1alpha1.OverrideReclaimed, By: review.Status.UserInfo.Username, Reason: reason}
+		delete(override.Annotations, v1alpha1.ReclaimedHostAnnotation)
+		if host != "" {
+			metav1.SetMetaDataAnnotation(&override.ObjectMeta, v1alpha1.ReclaimedHostAnnotation, host)
+		}
 		return controllerutil.SetOwnerReference(sm, override, r.Client.Scheme())
 	})
 	return err
