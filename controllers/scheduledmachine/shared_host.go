@@ -63,6 +63,9 @@ func (r *Reconciler) createIfHostIsFree(ctx context.Context, o observed) (_ obse
 // describeHostUser returns a message if another infrastructure object has the host.
 func (r *Reconciler) describeHostUser(ctx context.Context, o observed, host string) (string, error) {
 	users, err := r.objects().HostUsers(ctx, o.sources.Infrastructure, o.sm.Namespace)
+	if err == nil && len(users) == 0 && !o.isMissing(o.sources.Bootstrap) { // The next step claims the host.
+		users, err = r.objects().EditedHostUsers(ctx, o.sources.Infrastructure, o.sm.Namespace)
+	}
 	if err != nil {
 		return "", err
 	}

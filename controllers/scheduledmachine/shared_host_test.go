@@ -156,3 +156,12 @@ func TestCreateIfHostIsFreeProtectsTheReclaimedHostAfterASpecChange(t *testing.T
 	g.Expect(startOrWait(t, withFrozenCache(day.sm, reclaim), onHost("finance", "night", "192.0.2.11"))).To(BeEmpty(), "the new host was not reclaimed")
 	g.Expect(startOrWait(t, withFrozenCache(reclaim), onSharedHost("finance", "night"))).To(BeEmpty(), "the ScheduledMachine was deleted")
 }
+
+func TestCreateIfHostIsFreeFollowsAnAddressThatWasEditedInPlace(t *testing.T) {
+	g, day := NewWithT(t), onHost("finance", "day", "192.0.2.11")
+	claim, _, err := (&Reconciler{}).newChild(t.Context(), day, day.sources.Infrastructure)
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(unstructured.SetNestedField(claim.Object, "192.0.2.10", "spec", "address")).To(Succeed())
+	g.Expect(startOrWait(t, withFrozenCache(claim), onSharedHost("finance", "night"))).To(ContainSubstring("RemoteMachine day uses"))
+	g.Expect(startOrWait(t, withFrozenCache(claim), onHost("finance", "night", "192.0.2.11"))).To(BeEmpty(), "the previous host is free")
+}

@@ -22,14 +22,14 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// hostLabel holds a hash of an infrastructure object's fixed address. It lets the API server leave out the objects
-// of other hosts, which matters when a thousand windows open at once.
+// hostLabel holds a hash of the fixed address with which an infrastructure object was created. It lets the API server
+// leave out the objects of other hosts, which matters when a thousand windows open at once.
 const hostLabel = "5spot.finos.org/host"
 
 // FixedHost returns the address of the existing host that an embedded spec names, or "". Templates cannot name one.
@@ -62,9 +62,20 @@ func (r Client) HostOf(ctx context.Context, machine *clusterv1.Machine) (string,
 	return hostAddress(obj), nil
 }
 
-// HostUsers reads from the API server all infrastructure objects that use the source's fixed host. If the manager
-// may not list all namespaces, it searches only the given one.
-func (r Client) HostUsers(ctx context.Context, c Source, namespace string) (users []*unstructured.Unstructured, err error) {
+// HostUsers reads from the API server the infrastructure objects that use the source's fixed host, except those that
+// were created for another host. If the manager may not list all namespaces, it searches only the given one.
+func (r Client) HostUsers(ctx context.Context, c Source, namespace string) ([]*unstructured.Unstructured, error) {
+	// Objects from a pool, from an earlier release or of other Machines have no label.
+	return r.listHostUsers(ctx, c, namespace, hostLabel+"="+HashJSON(c.FixedHost()), "!"+hostLabel)
+}
+
+// EditedHostUsers returns the objects that [Client.HostUsers] omits, whose address was edited in place. It is
+// expensive, because it reads the objects of all other hosts.
+func (r Client) EditedHostUsers(ctx context.Context, c Source, namespace string) ([]*unstructured.Unstructured, error) {
+	return r.listHostUsers(ctx, c, namespace, hostLabel+","+hostLabel+"!="+HashJSON(c.FixedHost()))
+}
+
+func (r Client) listHostUsers(ctx context.Context, c Source, namespace string, selectors ...string) (users []*unstructured.Unstructured, err error) {
 	gvk, err := r.ServedVersion(ctx, c.Kind)
 	if meta.IsNoMatchError(err) {
 		return nil, nil
@@ -72,11 +83,13 @@ func (r Client) HostUsers(ctx context.Context, c Source, namespace string) (user
 		return nil, err
 	}
 	host := c.FixedHost()
-	// Objects from a pool, from an earlier release or of other Machines have no label.
-	for _, selector := range []string{hostLabel + "=" + HashJSON(host), "!" + hostLabel} {
+	for _, selector := range selectors {
 		list := &unstructured.UnstructuredList{}
 		list.SetGroupVersionKind(gvk.GroupVersion().WithKind(gvk.Kind + "List"))
-		options := &client.ListOptions{Raw: &metav1.ListOptions{LabelSelector: selector}}
+		options := &client.ListOptions{}
+		if options.LabelSelector, err = labels.Parse(selector); err != nil {
+			return nil, err
+		}
 		if err = r.APIReader.List(ctx, list, options); apierrors.IsForbidden(err) {
 			err = r.APIReader.List(ctx, list, options, client.InNamespace(namespace))
 		}
