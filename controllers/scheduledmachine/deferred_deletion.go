@@ -17,6 +17,7 @@ limitations under the License.
 package scheduledmachine
 
 import (
+	"fmt"
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -47,8 +48,11 @@ func (o observed) deferIfEndless(deletion step) step {
 		return deletion
 	}
 	next := waitFor(v1alpha1.DeletionDeferredReason, "Machine %s is kept until its provider can delete it. %s: %s", o.machine.Name, o.obstacle.Cause, o.obstacle.Remedy)
-	if o.want == schedule.On && o.obstacle.Final {
-		next.message += ". To replace the Machine now, delete it and then remove the finalizers of the " + o.obstacle.Object.GetKind()
+	switch host, kind := o.obstacle.Host(), o.obstacle.Object.GetKind(); {
+	case o.want == schedule.On && o.obstacle.Final:
+		next.message += ". To replace the Machine now, delete it and then remove the finalizers of the " + kind
+	case host != "":
+		next.message += fmt.Sprintf(". Until then, no other ScheduledMachine can use host %s. To free the host now, delete the Machine and then remove the finalizers of the %s", host, kind)
 	}
 	next.requeueAt = o.now.Add(obstaclePollInterval)
 	return next

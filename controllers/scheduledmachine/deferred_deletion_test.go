@@ -21,6 +21,8 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/providers"
@@ -42,7 +44,7 @@ func TestDecideDefersADeletionThatCannotEnd(t *testing.T) {
 			o.obstacleErr = errors.New("no answer")
 			g.Expect(decide(o)).To(Equal(step{err: o.obstacleErr}))
 
-			o.obstacle, o.obstacleErr = &providers.Obstacle{}, nil
+			o.obstacle, o.obstacleErr = &providers.Obstacle{Object: &unstructured.Unstructured{}}, nil
 			g.Expect(decide(o).action).To(Equal(actionNone))
 			g.Expect(decide(o).reason).To(Equal(v1alpha1.DeletionDeferredReason))
 			g.Expect(o.hasUnwantedHost()).To(BeFalse())
@@ -51,4 +53,17 @@ func TestDecideDefersADeletionThatCannotEnd(t *testing.T) {
 			g.Expect(decide(o).action).To(Equal(actionDeleteMachine))
 		})
 	}
+}
+
+func TestStatusWarnsThatADeferredDeletionBlocksItsHost(t *testing.T) {
+	g, o := NewWithT(t), newObserved(schedule.Off, gracePeriodExpired, provisioning, shutdownRecorded)
+	o.obstacle = &providers.Obstacle{
+		Object: &unstructured.Unstructured{Object: map[string]any{"kind": "RemoteMachine", "spec": map[string]any{"address": "192.0.2.10"}}},
+		Cause:  "RemoteMachine worker has no SSH key", Remedy: "set spec.sshKeyRef.name",
+	}
+	s := newStatusBuilder(o, decide(o), nil)
+	s.computeStatus(func(gk schema.GroupKind) (schema.GroupVersionKind, error) { return gk.WithVersion("v1"), nil })
+	var events []string
+	ownedStatus.Events(o.sm, s.sm, func(eventType, reason, message string) { events = append(events, eventType+" "+reason+": "+message) })
+	g.Expect(events).To(ConsistOf(MatchRegexp("^Warning DeletionDeferred: .*set spec.sshKeyRef.name.*host 192.0.2.10:22.*remove the finalizers of the RemoteMachine")))
 }

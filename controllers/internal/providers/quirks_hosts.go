@@ -134,6 +134,9 @@ type Obstacle struct {
 	Final bool
 }
 
+// Host returns the address of the host that the object keeps from other Machines, or "".
+func (o *Obstacle) Host() string { return hostAddress(o.Object) }
+
 // FindObstacle returns the obstacle of a Machine's infrastructure object, or nil if there is none.
 func (r Client) FindObstacle(ctx context.Context, machine *clusterv1.Machine) (*Obstacle, error) {
 	kind, obj := KindsOf(machine).Infrastructure, &unstructured.Unstructured{}

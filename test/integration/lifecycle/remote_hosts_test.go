@@ -121,6 +121,7 @@ var _ = Describe("A ScheduledMachine with a RemoteMachine", Ordered, ContinueOnF
 		Eventually(message(sm, machineReady)).Should(ContainSubstring("check that pool empty has a free host"))
 		override := stop(sm)
 		Eventually(condition(sm, machineReady)).Should(Equal("False/DeletionDeferred"))
+		Eventually(events(sm, v1alpha1.DeletionDeferredReason)).Should(ContainElement(ContainSubstring("check that pool empty has a free host")))
 		Expect(env.Client.Delete(ctx, override)).To(Succeed())
 		waitForPhase(sm, v1alpha1.PhaseActive)
 
