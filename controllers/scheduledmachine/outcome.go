@@ -144,12 +144,21 @@ func (o observed) deletionTimeout() time.Duration {
 		if !metav1.HasAnnotation(o.machine.ObjectMeta, clusterv1.ExcludeWaitForNodeVolumeDetachAnnotation) {
 			seconds += *timeouts.NodeVolumeDetachTimeoutSeconds
 		}
-		return time.Duration(seconds) * time.Second
+		timeout := time.Duration(seconds) * time.Second
+		if previous != nil { // A reclaim or a shorter timeout does not take back the time that was already allowed and spent.
+			timeout = max(timeout, min(deletionTimeoutOf(previous), o.realNow.Sub(previous.Since.Time)))
+		}
+		return timeout
 	case o.machine == nil && previous != nil: // Objects that outlast their Machine keep its deadline.
-		return previous.Deadline.Sub(previous.Since.Time) - outcome.ProgressDeadline
+		return deletionTimeoutOf(previous)
 	default:
 		return 0
 	}
+}
+
+// deletionTimeoutOf returns the deletion timeout that the deadline of unwanted hosts includes.
+func deletionTimeoutOf(unwanted *v1alpha1.Deviation) time.Duration {
+	return unwanted.Deadline.Sub(unwanted.Since.Time) - outcome.ProgressDeadline
 }
 
 // toRealTime converts a time on the schedule's clock to the real clock. It preserves the zero time.

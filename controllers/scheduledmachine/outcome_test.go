@@ -35,6 +35,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 // The documented deadlines with the default timeouts. They are repeated here to keep the test independent of
@@ -267,4 +268,24 @@ func TestReadyReportsAMissingNodeBeforeAShortWindowEnds(t *testing.T) {
 	w.now = w.reconcile().nextRequeueTime()
 	g.Expect(w.now).To(BeTemporally("==", noon.Add(14*time.Minute)))
 	g.Expect(conditions.GetReason(w.reconcile().sm, v1alpha1.ReadyCondition)).To(Equal(v1alpha1.NodeMissingReason))
+}
+
+func TestMeasureOutcomeCountsTheDeadlineFromAReclaimDuringADeletion(t *testing.T) {
+	for reclaimedAfter, deadline := range map[time.Duration]time.Duration{
+		0:                documentedDeadline,
+		25 * time.Minute: 25*time.Minute + documentedDeadline,
+		45 * time.Minute: documentedDeletionTimeouts + documentedDeadline,
+	} {
+		o := newObserved(schedule.Gone, terminating)
+		o.machine.Status.NodeRef.Name = "worker"
+		for elapsed := time.Duration(0); elapsed <= time.Hour; elapsed += time.Minute {
+			if elapsed == reclaimedAfter {
+				shutdown.SkipDrain(&o.machine.ObjectMeta, v1alpha1.EmergencyReclaimEvent)
+				shutdown.SkipVolumeWait(&o.machine.ObjectMeta, v1alpha1.EmergencyReclaimEvent)
+			}
+			o.realNow = noon.Add(elapsed)
+			o.sm.Status.Outcome = o.measureOutcome()
+			NewWithT(t).Expect(o.sm.Status.Outcome.UnwantedHosts.Overdue).To(Equal(elapsed >= deadline), "after %s, with a reclaim after %s", elapsed, reclaimedAfter)
+		}
+	}
 }

@@ -134,7 +134,7 @@ var _ = Describe("Emergency reclaim", func() {
 		Eventually(func(g Gomega) time.Duration {
 			g.Expect(expectations.Get(ctx, env.Client, sm)(g).Status.Outcome).To(HaveField("UnwantedHosts", Not(BeNil())))
 			return sm.Status.Outcome.UnwantedHosts.Deadline.Sub(sm.Status.Outcome.UnwantedHosts.Since.Time)
-		}).Should(Equal(20 * time.Minute))
+		}).Should(BeNumerically("~", 20*time.Minute, time.Minute))
 	})
 
 	It("ends a grace period and a blocked drain, as timeouts of 0s do for killSwitch", expectations.Thorough, func() {
