@@ -57,6 +57,8 @@ type Progress struct {
 	Unschedulable string
 	// UnreadNodes is true if [Progress.ExcludeUnschedulable] could not read all Nodes.
 	UnreadNodes bool
+	// WithoutMachines is true for a MachinePool that has no Machines. Only its Nodes show whether they are still Ready.
+	WithoutMachines bool
 	// Surplus is the number of hosts that the schedule has removed or that exceed the replicas, and Removal describes their state.
 	Surplus int32
 	Removal string
@@ -110,7 +112,7 @@ func (p Pool) ReadProgress(ctx context.Context, c client.Reader) (Progress, erro
 		}
 	}
 	if mp, ok := p.Object.(*clusterv1.MachinePool); ok && len(machines) == 0 {
-		progress.ReadyNodes = p.ReadyReplicas()
+		progress.ReadyNodes, progress.WithoutMachines = p.ReadyReplicas(), true
 		progress.Hosts = ptr.Deref(mp.Status.Replicas, 0)
 		for _, node := range mp.Status.NodeRefs {
 			progress.nodeNames = append(progress.nodeNames, node.Name)

@@ -24,6 +24,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
+	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -31,6 +32,14 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
+)
+
+const (
+	// unreachableGracePeriod is how long the Nodes of an unreachable Cluster still count as Ready. It is the default of
+	// Cluster API's --remote-conditions-grace-period, after which Machines stop being Ready.
+	unreachableGracePeriod = 5 * time.Minute
+	// unreachablePollInterval is how often that is checked, because the conditions of Clusters are not watched.
+	unreachablePollInterval = 30 * time.Second
 )
 
 // observation holds everything from which the status of a ScheduledPool is computed.
@@ -56,8 +65,10 @@ type observation struct {
 type observedPool struct {
 	pool.Pool
 	pool.Progress
-	paused   bool
-	decision pool.Decision
+	paused bool
+	// unreachable is true if Cluster API has not reached the pool's Cluster for unreachableGracePeriod.
+	unreachable bool
+	decision    pool.Decision
 	// taints are those that are declared for the pool. tainted has a message for each reason of NodeTainted that applies.
 	taints  []v1alpha1.NodeTaint
 	tainted map[string]string
@@ -87,7 +98,7 @@ func observe(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool, v
 		if cluster == nil || !cluster.DeletionTimestamp.IsZero() || !p.GetDeletionTimestamp().IsZero() {
 			continue
 		}
-		observed := observedPool{Pool: p, paused: annotations.IsPaused(cluster, p)}
+		observed := observedPool{Pool: p, paused: annotations.IsPaused(cluster, p), unreachable: isUnreachable(cluster, now)}
 		if ref, found := variables.PoolOf(p.Object); found {
 			observed.taints, _, _ = variables.NodeTaintsOf(cluster, ref) // The pool's Machines report an invalid variable.
 		}
@@ -111,6 +122,11 @@ func observe(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool, v
 	}
 	err = seen.readLastCluster(ctx, c)
 	return seen, err
+}
+
+func isUnreachable(cluster *clusterv1.Cluster, now time.Time) bool {
+	const probe = clusterv1.ClusterRemoteConnectionProbeCondition
+	return conditions.IsFalse(cluster, probe) && now.Sub(conditions.GetLastTransitionTime(cluster, probe).Time) >= unreachableGracePeriod
 }
 
 // readLastCluster tells a ScheduledPool that has outlived its Clusters from one that matches nothing by mistake.
@@ -140,6 +156,10 @@ func (o observation) excludeUnschedulable(ctx context.Context, why WhyUnschedula
 		p := &o.pools[i]
 		cluster := client.ObjectKey{Namespace: p.GetNamespace(), Name: p.ClusterName()}
 		p.ExcludeUnschedulable(func(node string) (string, bool) { return why(ctx, cluster, node, p.taints) })
+		if p.hasUnconfirmedNodes() && p.unreachable {
+			p.ReadyNodes = 0
+			p.Shortfall = fmt.Sprintf("0 of %d Nodes are Ready: Cluster %s is unreachable", p.Replicas(), p.ClusterName())
+		}
 		if p.Unschedulable != "" {
 			p.Unschedulable = fmt.Sprintf("%d of %d Nodes are Ready and schedulable: %s", p.ReadyNodes, p.Replicas(), p.Unschedulable)
 		}
@@ -152,6 +172,19 @@ func (o observation) excludeUnschedulable(ctx context.Context, why WhyUnschedula
 			p.Unschedulable = fmt.Sprintf("the Nodes of Cluster %s cannot be read, so it is not known whether they accept Pods now", p.ClusterName())
 		}
 	}
+}
+
+// hasUnconfirmedNodes reports whether the pool should have Nodes whose readiness neither a Machine nor a read confirms.
+func (p observedPool) hasUnconfirmedNodes() bool {
+	return p.WithoutMachines && p.UnreadNodes && p.Replicas() > 0
+}
+
+// nextConnectionCheck returns when to check again whether the pool's Cluster is unreachable, or the zero time.
+func (p observedPool) nextConnectionCheck(now time.Time) time.Time {
+	if !p.hasUnconfirmedNodes() || p.unreachable {
+		return time.Time{}
+	}
+	return now.Add(unreachablePollInterval)
 }
 
 // obstacle returns the message of the obstacle that keeps the pool from being scaled, if it has the given reason.

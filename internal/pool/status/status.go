@@ -76,7 +76,7 @@ func (o observation) nextChange(now time.Time) time.Time {
 		}
 	}
 	for i := range o.pools {
-		times = append(times, o.pools[i].decision.Until())
+		times = append(times, o.pools[i].decision.Until(), o.pools[i].nextConnectionCheck(now))
 	}
 	return requeue.Next(now, times...)
 }

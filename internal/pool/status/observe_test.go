@@ -1,0 +1,53 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package status
+
+import (
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+func TestStatusStopsCountingTheNodesOfAnUnreachableMachinePool(t *testing.T) {
+	f := newFixture(t)
+	mp := &clusterv1.MachinePool{ObjectMeta: f.md.ObjectMeta, Spec: clusterv1.MachinePoolSpec{ClusterName: f.cluster.Name, Replicas: f.md.Spec.Replicas}}
+	mp.Status = clusterv1.MachinePoolStatus{Replicas: mp.Spec.Replicas, ReadyReplicas: mp.Spec.Replicas, NodeRefs: []corev1.ObjectReference{{Name: "a"}, {Name: "b"}}}
+	f.sp.Spec.MachineDeployment, f.sp.Spec.MachinePool, f.others = "", mp.Name, append(f.others, mp)
+
+	f.disconnected = true
+	f.g.Expect(f.update()).To(HavePrefix("True/AtDesiredSize: 2 of 2"), "a manager that has not connected yet is no outage")
+	f.g.Expect(f.requeueAfter).To(BeNumerically("<", time.Minute))
+	f.cluster.Status.Conditions = []metav1.Condition{
+		{Type: clusterv1.ClusterRemoteConnectionProbeCondition, Status: metav1.ConditionFalse, LastTransitionTime: metav1.NewTime(f.now)},
+	}
+	f.now = f.now.Add(4 * time.Minute)
+	f.g.Expect(f.update()).To(HavePrefix("True/AtDesiredSize: 2 of 2"))
+	f.now = f.now.Add(time.Minute)
+	f.g.Expect(f.update()).To(Equal("False/ScalingUp: MachinePool office: 0 of 2 Nodes are Ready: Cluster fleet is unreachable"))
+	f.now = f.now.Add(20 * time.Minute)
+	f.g.Expect(f.update()).To(HavePrefix("False/NodeMissing"))
+	f.g.Expect(f.warnings).To(ConsistOf(v1alpha1.NodeMissingReason))
+
+	f.disconnected = false
+	f.g.Expect(f.update()).To(HavePrefix("True/AtDesiredSize: 2 of 2"))
+}
