@@ -63,7 +63,7 @@ func trimNode(in any) (any, error) {
 		Spec:       corev1.NodeSpec{Taints: node.Spec.Taints},
 		Status:     corev1.NodeStatus{NodeInfo: corev1.NodeSystemInfo{BootID: node.Status.NodeInfo.BootID}},
 	}
-	kept.Annotations, kept.ManagedFields = gate.DeclaredAnnotations(node), nil
+	kept.Annotations, kept.ManagedFields = gate.TaintAnnotations(node), nil
 	return kept, nil
 }
 

@@ -59,3 +59,26 @@ func TestCacheTransformsPreserveDecisions(t *testing.T) {
 		})
 	}
 }
+
+func TestGuardIgnoresANotReadyTaintOnlyIfAGateManagesIt(t *testing.T) {
+	const key = gate.Key("example.com/gpu-not-ready")
+	cached := func(change ...func(*corev1.Node)) *corev1.Node {
+		kept, err := trimNode(NewNode(append(change, JoinedAt(Ago(time.Second)))...))
+		NewWithT(t).Expect(err).NotTo(HaveOccurred())
+		return kept.(*corev1.Node)
+	}
+	addReason := func(node *corev1.Node) gate.Reason {
+		var store gate.Store
+		store.Observe(gate.Aether, node, Now)
+		state, _ := store.Get(node)
+		agents := []gate.Agent{gate.NewAgent(NewDaemonSet(), nil)}
+		return gate.Decide(gate.Input{Policy: DefaultMaxClosed.policy(), Node: node, State: state, Agents: agents, Now: Now}).AddReason
+	}
+	g, registered := NewWithT(t), WithTaints(corev1.Taint{Key: string(key), Effect: corev1.TaintEffectNoSchedule})
+	foreign := cached(registered)
+	recorded := cached(registered, func(n *corev1.Node) { n.Annotations = map[string]string{key.Annotation(): `{"bootID":"a"}`} })
+	g.Expect(addReason(foreign)).To(BeEmpty())
+	g.Expect(addReason(cached(key.AddTaint(Now)))).To(Equal(gate.ReasonNewNode))
+	g.Expect(addReason(recorded)).To(Equal(gate.ReasonNewNode))
+	g.Expect(nodeChanged(foreign, recorded)).To(BeTrue(), "the record of a Node that registered with the taint arrives later")
+}

@@ -19,6 +19,7 @@ package guard
 import (
 	"context"
 	"fmt"
+	"maps"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -114,8 +115,14 @@ func (r *Reconciler) nodeSource(c cache.Cache) source.Source {
 		// interrupted watch can miss both the addition and the removal of the taint, and the guard would otherwise
 		// keep counting the Node as tainted.
 		known, _ := r.store.Get(e.ObjectNew)
-		return gate.NodeChanged(e.ObjectOld, e.ObjectNew) || known.WrittenVersion != ""
+		return nodeChanged(e.ObjectOld, e.ObjectNew) || known.WrittenVersion != ""
 	}})
+}
+
+// nodeChanged reports whether an update of a cached Node can change a decision. The cache keeps only the annotations
+// that show whether a taint is temporary.
+func nodeChanged(before, after *corev1.Node) bool {
+	return gate.NodeChanged(before, after) || !maps.Equal(before.Annotations, after.Annotations)
 }
 
 // podSource watches agent Pods and enqueues the Node of each Pod that changes.

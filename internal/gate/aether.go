@@ -31,9 +31,13 @@ var AetherDaemonSet = types.NamespacedName{Namespace: names.Namespace, Name: nam
 
 // NeedsAetherTaint reports whether a new Node must wait for Aether's agent. pods are the Pods on the Node. A Pod
 // that is older than the Node may have an outdated Ready status.
+//
+// Every taint that may be a gate's is ignored, because a gate may not have written its record yet. If such a taint
+// lasts, the guard removes Aether's taint again.
 func NeedsAetherTaint(ds *appsv1.DaemonSet, pods []corev1.Pod, node *corev1.Node) bool {
 	ready := slices.ContainsFunc(NewAgent(ds, pods).Pods, func(p Pod) bool { return p.Ready && !p.created.Before(node.CreationTimestamp.Time) })
-	return !ready && ds.DeletionTimestamp.IsZero() && !UninstallsAether(&ds.Spec.Template.Spec) && ShouldRunAgent(ds, WithoutTemporaryTaints(node))
+	lasting := withoutTaints(node, func(t corev1.Taint) bool { return isTemporary(node, t) })
+	return !ready && ds.DeletionTimestamp.IsZero() && !UninstallsAether(&ds.Spec.Template.Spec) && ShouldRunAgent(ds, lasting)
 }
 
 // UninstallsAether reports whether a Pod of Aether's DaemonSet runs the uninstaller instead of the agent.

@@ -113,14 +113,33 @@ func toleratesAll(tolerations []corev1.Toleration, taints []corev1.Taint) bool {
 // WithoutTemporaryTaints returns the Node without its temporary taints, such as those of NodeGates. Such taints
 // only delay the agent Pod, so they are ignored when deciding whether the Node should run an agent. The
 // argument is not modified.
+//
+// A taint that only looks like a gate's is kept. It may last forever, and Aether's taint has no deadline.
 func WithoutTemporaryTaints(node *corev1.Node) *corev1.Node {
-	temporary := func(t corev1.Taint) bool { return isTemporary(node, t) }
+	return withoutTaints(node, func(t corev1.Taint) bool {
+		return isTransient(t) || mayBelongToGate(node, t) && (Key(t.Key).addedByGate(t) || node.Annotations[Key(t.Key).Annotation()] != "")
+	})
+}
+
+func withoutTaints(node *corev1.Node, temporary func(corev1.Taint) bool) *corev1.Node {
 	if !slices.ContainsFunc(node.Spec.Taints, temporary) {
 		return node
 	}
 	lasting := *node
 	lasting.Spec.Taints = slices.DeleteFunc(slices.Clone(node.Spec.Taints), temporary)
 	return &lasting
+}
+
+// TaintAnnotations returns the annotations that a cache must keep for [WithoutTemporaryTaints]. It returns nil for
+// most Nodes.
+func TaintAnnotations(node *corev1.Node) map[string]string {
+	kept := metav1.ObjectMeta{Annotations: DeclaredAnnotations(node)}
+	for _, t := range node.Spec.Taints {
+		if name := Key(t.Key).Annotation(); node.Annotations[name] != "" {
+			metav1.SetMetaDataAnnotation(&kept, name, node.Annotations[name])
+		}
+	}
+	return kept.Annotations
 }
 
 // DeclaredAnnotations returns the annotations that a cache must keep to tell a Node's declared taints from those of
@@ -139,7 +158,17 @@ func isDeclared(node *corev1.Node, key string) bool {
 }
 
 func isTemporary(node *corev1.Node, t corev1.Taint) bool {
-	return strings.HasPrefix(t.Key, "node.kubernetes.io/") || t.Key != TaintKey && strings.HasSuffix(t.Key, KeySuffix) && !isDeclared(node, t.Key) ||
+	return isTransient(t) || mayBelongToGate(node, t)
+}
+
+// mayBelongToGate reports whether a NodeGate can have the key of the taint.
+func mayBelongToGate(node *corev1.Node, t corev1.Taint) bool {
+	return t.Key != TaintKey && strings.HasSuffix(t.Key, KeySuffix) && !isDeclared(node, t.Key)
+}
+
+// isTransient reports whether the taint reflects a Node condition, or a stage of the Node's start or shutdown.
+func isTransient(t corev1.Taint) bool {
+	return strings.HasPrefix(t.Key, "node.kubernetes.io/") ||
 		t.Key == "node.cloudprovider.kubernetes.io/uninitialized" || t.Key == "node.cluster.x-k8s.io/uninitialized" ||
 		t.Key == v1alpha1.PendingTaint || t.Key == v1alpha1.ClosingTaint || t.Key == v1alpha1.PoolClosingTaint || taints.IsNotice(t.Key)
 }

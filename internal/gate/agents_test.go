@@ -104,6 +104,7 @@ func TestWithoutTemporaryTaintsDropsTemporaryTaints(t *testing.T) {
 		{Key: "node-role.kubernetes.io/control-plane"}, {Key: "node.cluster.x-k8s.io/uninitialized"},
 		{Key: v1alpha1.PendingTaint}, {Key: v1alpha1.ClosingTaint}, {Key: string(testKey)},
 	}}}
+	node.Annotations = map[string]string{testKey.Annotation(): "{}"}
 	before := node.DeepCopy()
 	lasting := WithoutTemporaryTaints(node)
 	g.Expect(lasting.Spec.Taints).To(Equal([]corev1.Taint{{Key: "mine"}, {Key: "node-role.kubernetes.io/control-plane"}}))
@@ -113,7 +114,17 @@ func TestWithoutTemporaryTaintsDropsTemporaryTaints(t *testing.T) {
 
 func TestWithoutTemporaryTaintsKeepsADeclaredTaintThatLooksLikeAGate(t *testing.T) {
 	declared, gated := Key("example.com/prod-not-ready").Taint(), Key("example.com/cni-not-ready").Taint()
+	gated.TimeAdded = &metav1.Time{Time: Now}
 	node := &corev1.Node{Spec: corev1.NodeSpec{Taints: []corev1.Taint{declared, gated}}}
 	node.Annotations = map[string]string{v1alpha1.AppliedTaintsAnnotation: `[{"key":"example.com/prod-not-ready","value":"","effect":"NoSchedule"}]`}
 	NewWithT(t).Expect(WithoutTemporaryTaints(node).Spec.Taints).To(ConsistOf(declared))
+}
+
+func TestNeedsAetherTaintDoesNotWaitForTheRecordOfAGate(t *testing.T) {
+	g, node := NewWithT(t), NewNode(WithTaints(corev1.Taint{Key: string(testKey), Effect: TaintEffect}))
+	g.Expect(NeedsAetherTaint(NewDaemonSet(), nil, node)).To(BeTrue())
+
+	Aether.AddTaint(Now)(node)
+	d := decide(aetherInput{node: node, daemonSet: NewDaemonSet(), state: NodeState{evaluated: true, IneligibleSince: Ago(ineligibleDelay)}})
+	g.Expect(d.Remove).To(BeTrue(), "no gate has claimed the other taint")
 }
