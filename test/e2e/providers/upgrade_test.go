@@ -102,6 +102,8 @@ var _ = Describe("A Cluster with a KubeadmControlPlane", Ordered, func() {
 		upgrade("v1.35.0")
 		Eventually(machines).Should(ConsistOf("control-plane v1.35.0"))
 		Eventually(expectations.MachineDeployment(ctx, env.Client, cluster, poolName)).Should(HaveField("Spec.Template.Spec.Version", "v1.35.0"))
+		// New Machines get their version from the Cluster's status, which lags behind the control plane's Machines.
+		Eventually(expectations.Get(ctx, env.Client, cluster)).Should(HaveField("Status.ControlPlane.Versions", ConsistOf(HaveField("Version", "v1.35.0"))))
 		resumeAll()
 		expectReady("v1.35.0", "v1.35.0")
 	})
@@ -132,8 +134,12 @@ var _ = Describe("A Cluster with a KubeadmControlPlane", Ordered, func() {
 
 		run(`kubectl get devmachinetemplate in-memory-default-worker-machinetemplate -o json |
 			jq '.metadata = {name: "rotated"} | .spec.template.spec.backend.inMemory.vm.provisioning.startupDuration = "2s"' | kubectl create -f -
-			kubectl patch clusterclass in-memory --type=json -p '[{"op": "replace", "path": "/spec/workers/machineDeployments/0/infrastructure/templateRef/name", "value": "rotated"}]'
-			kubectl wait --for=delete --timeout=170s devmachinetemplate/` + ref.Name)
+			kubectl patch clusterclass in-memory --type=json -p '[{"op": "replace", "path": "/spec/workers/machineDeployments/0/infrastructure/templateRef/name", "value": "rotated"}]'`)
+		template := &metav1.PartialObjectMetadata{
+			TypeMeta:   metav1.TypeMeta{APIVersion: ref.APIGroup + "/v1beta2", Kind: ref.Kind},
+			ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: ref.Name},
+		}
+		Eventually(expectations.Gone(ctx, env.Client, template)).Should(BeTrue())
 		expectations.Create(ctx, env.Client, environment.Override(sm, v1alpha1.OverrideStarted, time.Now().Add(time.Hour)))
 		Eventually(condition(sm, v1alpha1.ObjectsValidCondition)).Should(Equal("False/" + v1alpha1.TemplateNotFoundReason))
 	})
