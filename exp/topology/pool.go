@@ -36,7 +36,7 @@ type poolTaints struct {
 	invalid error
 	// pool has no object if the Machine has no pool, or if that does not exist.
 	pool pool.Pool
-	// unknown is true if the Machine has a pool that is missing or unreadable.
+	// unknown is true if the Machine has a pool that is missing or unreadable, and may have taints of ScheduledPools.
 	unknown bool
 }
 
@@ -49,7 +49,8 @@ func (r *Reconciler) readPoolTaints(ctx context.Context, machine *clusterv1.Mach
 		t.pool = p
 		t.Taints, t.invalid = p.Taints()
 	}
-	t.unknown = !found && isPoolMember(machine)
+	// The releases without ScheduledPools have no permission to read MachinePools, and must still remove taints.
+	t.unknown = !found && isPoolMember(machine) && availability.IsInstalled(r.Client, &v1alpha1.ScheduledPool{})
 	return t, availability.Ignore(err)
 }
 

@@ -59,6 +59,7 @@ func TestClientDistinguishesAbsentFromUnreadable(t *testing.T) {
 			k.problem = &Error{k, c.state, apierrors.NewNotFound(schema.GroupResource{}, "")}
 			g.Expect(apierrors.IsNotFound(reader.Get(t.Context(), client.ObjectKey{Name: "a"}, c.object))).To(Equal(c.empty))
 			g.Expect(reader.List(t.Context(), k.list) == nil).To(Equal(c.empty))
+			g.Expect(IsInstalled(reader, c.object)).To(Equal(c.state != notInstalled))
 			g.Expect(Explain(reader, c.object)).To(HavePrefix(k.gvk().Kind))
 		})
 	}

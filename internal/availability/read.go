@@ -68,3 +68,9 @@ func Explain(c client.Client, o client.Object) string {
 	}
 	return ""
 }
+
+// IsInstalled reports false if the client of a [Manager] has found that the CRD of o is missing, and true otherwise.
+func IsInstalled(c client.Client, o client.Object) bool {
+	guarded, _ := c.(guardedClient)
+	return stateOf(guarded.kinds.of(o).currentProblem()) != notInstalled
+}
