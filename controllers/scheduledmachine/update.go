@@ -21,7 +21,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -72,6 +71,7 @@ func (r *Reconciler) updateMachine(ctx context.Context, o observed) (observed, e
 func (o observed) desiredMachine() *clusterv1.Machine {
 	m := o.machine.DeepCopy()
 	labels, annotations := templateMetadata(o.sm.Spec)
+	owned := ownedFields(m)
 	if o.want != schedule.Keep {
 		// Timeouts are also updated on a terminating Machine, so that users can cut a stuck drain short.
 		m.Spec.Deletion = shutdown.WithTimeouts(m.Spec.Deletion, o.sm.Spec)
@@ -79,7 +79,7 @@ func (o observed) desiredMachine() *clusterv1.Machine {
 	if o.want != schedule.Keep && isDeleting(m) {
 		// Removing a deletion hook annotation from machineTemplate also unblocks a terminating Machine. No
 		// annotations are added, because that would restore hooks that have already finished.
-		for _, key := range templateAnnotationKeys(m) {
+		for _, key := range templateAnnotationKeys(owned) {
 			if _, wanted := annotations[key]; !wanted && key != v1alpha1.BoundPassedAnnotation {
 				delete(m.Annotations, key)
 			}
@@ -104,9 +104,9 @@ func (o observed) desiredMachine() *clusterv1.Machine {
 	if o.want != schedule.On && o.want != schedule.Off || len(o.specErrors) > 0 {
 		return m
 	}
-	m.Labels = mergeOwned(m.Labels, withManagedLabels(o.sm, labels), ownedKeys(m, ".metadata.labels"))
-	m.Annotations = mergeOwned(m.Annotations, annotations, templateAnnotationKeys(m))
-	ownedSpec := ownedKeys(m, ".spec") // Keep a value that another client set, unless the spec has one too.
+	m.Labels = mergeOwned(m.Labels, withManagedLabels(o.sm, labels), keysUnder(owned, "metadata", "labels"))
+	m.Annotations = mergeOwned(m.Annotations, annotations, templateAnnotationKeys(owned))
+	ownedSpec := keysUnder(owned, "spec") // Keep a value that another client set, unless the spec has one too.
 	if len(o.sm.Spec.ReadinessGates) > 0 || slices.Contains(ownedSpec, "readinessGates") {
 		m.Spec.ReadinessGates = readinessGates(o.sm.Spec)
 	}
@@ -131,26 +131,32 @@ func mergeOwned(current, desired map[string]string, owned []string) map[string]s
 
 // templateAnnotationKeys returns the keys of the annotations that this controller set and that must be removed
 // unless spec.machineTemplate contains them.
-func templateAnnotationKeys(machine *clusterv1.Machine) []string {
-	return slices.DeleteFunc(ownedKeys(machine, ".metadata.annotations"), func(key string) bool {
+func templateAnnotationKeys(owned *fieldpath.Set) []string {
+	return slices.DeleteFunc(keysUnder(owned, "metadata", "annotations"), func(key string) bool {
 		return key == v1alpha1.ShutdownSinceAnnotation || key == v1alpha1.SourceHashAnnotation || key == inputs.EarlyStartAnnotation
 	})
 }
 
-// ownedKeys returns the keys directly under a path, such as .metadata.labels, that this controller's field manager
-// set.
-func ownedKeys(machine *clusterv1.Machine, path string) []string {
-	var keys []string
-	depth := strings.Count(path, ".")
+// ownedFields returns the fields of a Machine that this controller's field manager set.
+func ownedFields(machine *clusterv1.Machine) *fieldpath.Set {
+	owned := &fieldpath.Set{}
 	for _, entry := range machine.ManagedFields {
-		if entry.Manager != v1alpha1.FieldManager || entry.Subresource != "" {
-			continue
+		if entry.Manager == v1alpha1.FieldManager && entry.Subresource == "" {
+			owned = owned.Union(fields.Of(entry.FieldsV1))
 		}
-		fields.Of(entry.FieldsV1).Iterate(func(p fieldpath.Path) {
-			if len(p) > depth && p[depth].FieldName != nil && p[:depth].String() == path {
-				keys = append(keys, *p[depth].FieldName)
-			}
-		})
 	}
+	return owned
+}
+
+// keysUnder returns the keys of the set that are directly under a path, such as "metadata", "labels".
+func keysUnder(set *fieldpath.Set, path ...string) (keys []string) {
+	for _, name := range path {
+		set = set.WithPrefix(fieldpath.FieldNameElement(name))
+	}
+	set.Iterate(func(p fieldpath.Path) {
+		if p[0].FieldName != nil {
+			keys = append(keys, *p[0].FieldName)
+		}
+	})
 	return keys
 }

@@ -59,8 +59,8 @@ func TestOwnedKeysListsOnlyKeysOfThisFieldManager(t *testing.T) {
 		entry("5spot-controller", `garbage`),
 	}}}
 	g := NewWithT(t)
-	g.Expect(ownedKeys(machine, ".metadata.labels")).To(ConsistOf("team", "x.io/y"))
-	g.Expect(ownedKeys(machine, ".metadata.annotations")).To(ConsistOf("note"))
+	g.Expect(keysUnder(ownedFields(machine), "metadata", "labels")).To(ConsistOf("team", "x.io/y"))
+	g.Expect(keysUnder(ownedFields(machine), "metadata", "annotations")).To(ConsistOf("note"))
 }
 
 // Removing a hook from machineTemplate unblocks the deletion of the Machine.
