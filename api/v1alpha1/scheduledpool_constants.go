@@ -49,12 +49,12 @@ const (
 	// PoolReplicasPinnedReason: the Cluster's topology or another tool owns the size of a pool. The message names
 	// the owner and the line to change.
 	PoolReplicasPinnedReason = "ReplicasPinned"
-	// PoolScaleFailedReason: the request to scale a pool failed. The message contains the error.
+	// PoolScaleFailedReason: the request to scale a pool, or to mark its surplus Machines, failed. The message contains the error.
 	PoolScaleFailedReason = "ScaleFailed"
 	// PoolInvalidScheduleReason: a pool keeps its size because another schedule that matches it is invalid.
 	PoolInvalidScheduleReason = "InvalidSchedule"
 	// PoolSchedulePausedReason: a pool has missed a transition because the pool, its Cluster or another
-	// ScheduledPool that matches it is paused.
+	// ScheduledPool that matches it is paused. A paused ScheduledPool also blocks a new value of a taint.
 	PoolSchedulePausedReason = "SchedulePaused"
 	// PoolNotFoundReason: no MachineDeployment or MachinePool matches the ScheduledPool.
 	PoolNotFoundReason = "PoolNotFound"

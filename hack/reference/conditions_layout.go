@@ -110,7 +110,8 @@ var conditionSections = []section{{
 	text: "## ScheduledPool\n\n" +
 		"A ScheduledPool has the conditions `Ready`, `Stalled`, `Paused` and [`ScheduleActive`](#scheduleactive), and repeats the\n" +
 		"`ScheduleAtRisk` condition of its pools. With `nodeTaints`, it also has [`NodeTainted`](#nodetainted) and `TaintOwnershipConflict`,\n" +
-		"whose problems appear in `Ready`. A problem that needs user action also produces a Warning Event. `Ready`\n" +
+		"whose problems appear in `Ready`. Here, `NodeTainted` can also have the reason `TaintsNotObserved`, `Settling` or `SchedulePaused`.\n" +
+		"A problem that needs user action also produces a Warning Event. `Ready`\n" +
 		"has the reason `InvalidSpec`, `ScheduleNotFound`, `Disabled`, `ClusterNotFound` or `ClusterDeleting`, or one of these.",
 	id:    "Reasons of Ready on a ScheduledPool",
 	block: "PoolAtSizeReason",
