@@ -141,5 +141,9 @@ func invalidArgsError(args []string, kinds []schema.GroupVersionKind) error {
 	for _, kind := range kinds {
 		forms = append(forms, shortNames[kind]+"/NAME for a "+kind.Kind)
 	}
-	return fmt.Errorf("%q is not a valid argument for this command: use NAME, or %s", strings.Join(args, " "), strings.Join(forms, ", "))
+	var hint string
+	if slices.Contains(kinds, scheduledPoolKind) && !slices.Contains(kinds, machineDeploymentKind) {
+		hint = ". `kubectl 5spot status -o wide` lists the ScheduledPools of each pool"
+	}
+	return fmt.Errorf("%q is not a valid argument for this command: use NAME, or %s%s", strings.Join(args, " "), strings.Join(forms, ", "), hint)
 }

@@ -123,7 +123,7 @@ func TestReport(t *testing.T) {
 			f.Now, f.options.Selector, f.sp.Labels = f.Now.Add(9*time.Hour), labels.Set{"a": "b"}.AsSelector(), labels.Set{"a": "b"}
 			f.reconcile(t, 0)
 			f.md.Spec.Replicas = new(int32(3))
-		}, false, `(?s)stop sp/office.*Problem: AboveScheduledSize 0 3 .* 180 machine-hours scheduled, 0 saved`},
+		}, false, `(?s)stop sp/office.*Problem: AboveScheduledSize 0 3 .* 180 machine-hours scheduled, 0 saved.* Problem or Unknown save nothing`},
 		{"a paused Cluster", func(f *office) { f.cluster.Spec.Paused = new(true) }, true, `(?s)Cluster dev is paused.*Warning: SchedulePaused 3 3 - .* 0 saved`},
 		{"a normal scale-up", func(f *office) { f.sp.Status.Conditions = f.Ready(isFalse, v1alpha1.PoolScalingUpReason, "") }, true, `md/workers ScalingUp`},
 		{"a slow early start", func(f *office) { f.startSlowly(v1alpha1.PoolScalingUpReason) }, true, `md/workers ScalingUp 3 0`},

@@ -129,10 +129,14 @@ func (r *Report) Summary() []string {
 	if len(r.Forbidden) > 0 {
 		parts = append(parts, "some not listed")
 	}
+	var note string
+	if counts[Problem]+counts[Unknown] > 0 {
+		note = " Objects with Problem or Unknown save nothing."
+	}
 	t := r.Totals
 	return []string{
 		fmt.Sprintf("%s: %d of %d wanted Nodes are Ready. Objects: %s.", r.At.Format("Mon 2006-01-02 15:04 MST"), t.ReadyNodes, t.WantedNodes, cmp.Or(strings.Join(parts, ", "), "none")),
-		fmt.Sprintf("Next 7 days: %.0f machine-hours scheduled, %.0f saved compared with always on.", t.MachineHours, t.SavedMachineHours),
+		fmt.Sprintf("Next 7 days: %.0f machine-hours scheduled, %.0f saved compared with always on.%s", t.MachineHours, t.SavedMachineHours, note),
 	}
 }
 

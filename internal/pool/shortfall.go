@@ -103,6 +103,8 @@ func unreadyMachine(machines []clusterv1.Machine) string {
 		switch m := &machines[i]; {
 		case conditions.IsTrue(m, clusterv1.MachineDeletingCondition):
 			return describeMachine(m, clusterv1.MachineDeletingCondition)
+		case conditions.GetReason(m, clusterv1.MachineNodeReadyCondition) == clusterv1.MachineNodeDeletedReason:
+			return describeMachine(m, clusterv1.MachineNodeReadyCondition) + ". Delete the Machine to replace it"
 		case conditions.Has(m, clusterv1.MachineReadyCondition) && !conditions.IsTrue(m, clusterv1.MachineReadyCondition):
 			return describeMachine(m, clusterv1.MachineReadyCondition)
 		}

@@ -174,7 +174,7 @@ func TestNodeExplainsEachTaintState(t *testing.T) {
 				"dedicated=ml:NoExecute is present, set by another user or controller: 5-Spot never removes it.",
 				"workload=batch:NoSchedule will be added by 5-Spot once the Node is Ready."}}},
 		{"has a conflicting taint and unrelated taints", Situation{ScheduledMachine: scheduled(), Machine: machine(joined),
-			Node: node("True", both, workload("web"), dedicated, other("team"), other("machine"), other("aether.io/agent-not-ready"), other("node.kubernetes.io/unschedulable"))},
+			Node: node("True", both, workload("web"), dedicated, other("team"), other("machine"), other("aether.io/agent-not-ready"), other("node.kubernetes.io/unschedulable"), other("node.kubernetes.io/memory-pressure"))},
 			Answer{"Node n has 1 of 2 declared taints.", []string{
 				`Conflict: Taint workload:NoSchedule should have the value "batch", but another user or controller changed it from "batch" to "web". ` +
 					"In spec.nodeTaints, set the taint to the value that it has on the Node, or delete the entry. Alternatively, remove the taint from the Node. Get the kubeconfig with `WORKLOAD=$(mktemp); clusterctl get kubeconfig CLUSTER > $WORKLOAD`, then run: kubectl --kubeconfig $WORKLOAD taint node n workload:NoSchedule-",
@@ -182,7 +182,8 @@ func TestNodeExplainsEachTaintState(t *testing.T) {
 				"team:NoSchedule is also present: another user or controller set it, and 5-Spot never changes it.",
 				"machine:NoSchedule is also present: Cluster API manages it.",
 				"aether.io/agent-not-ready:NoSchedule is also present: Aether uses it to keep new Pods off the Node until the Aether agent there is Ready.",
-				"node.kubernetes.io/unschedulable:NoSchedule is also present: Kubernetes sets and removes it."}}},
+				"node.kubernetes.io/unschedulable:NoSchedule is also present: the Node is cordoned. Unless it is being drained or is under maintenance, run `kubectl uncordon` in the workload cluster.",
+				"node.kubernetes.io/memory-pressure:NoSchedule is also present: Kubernetes sets and removes it."}}},
 		{"rejects a write", Situation{ScheduledMachine: tainted(metav1.ConditionFalse, v1alpha1.PatchFailedReason, "The workload cluster refused: ask first"), Machine: machine(joined), Node: node("True", both, workload("batch"))},
 			Answer{"Node n has 1 of 2 declared taints.", []string{"The workload cluster refused: ask first.",
 				"workload=batch:NoSchedule is present, applied by 5-Spot.", "dedicated=ml:NoExecute will be added by 5-Spot once the Node is Ready, and will evict Pods that do not tolerate it."}}},

@@ -128,6 +128,9 @@ func taintSummary(node *corev1.Node, declared Declaration) string {
 }
 
 func describeOwner(taint taints.Owned) string {
+	if taint.Key == corev1.TaintNodeUnschedulable {
+		return "the Node is cordoned. Unless it is being drained or is under maintenance, run `kubectl uncordon` in the workload cluster"
+	}
 	if taint.Owner != taints.Aether && taint.Key != corev1.TaintNodeNotReady && strings.HasSuffix(taint.Key, gate.KeySuffix) {
 		return "it looks like a startup taint, which a NodeGate or an agent removes when the agent is ready"
 	}

@@ -41,6 +41,9 @@ func ScheduledPool(sp *v1alpha1.ScheduledPool) Answer {
 	if !strings.Contains(ready.Message, active.Message) {
 		a.addReason(withPeriod(active.Message))
 	}
+	for _, sentence := range describeOutcome(sp.Status.Outcome) {
+		a.addReason(sentence)
+	}
 	inside := "its previous size"
 	if sp.Spec.Inside != nil {
 		inside = "size " + pool.SizeOf(*sp.Spec.Inside).String()
@@ -65,7 +68,8 @@ func ScheduledPool(sp *v1alpha1.ScheduledPool) Answer {
 // PoolSize explains the size of a MachineDeployment or MachinePool. It omits facts that the earlier answer
 // already contains.
 func PoolSize(p pool.Pool, progress pool.Progress, earlier Answer) Answer {
-	a := Answer{Says: fmt.Sprintf("%s of Cluster %s has %d of %d Nodes Ready, counting cordoned and gated ones.", p, p.ClusterName(), progress.ReadyNodes, p.Replicas())}
+	a := Answer{Says: fmt.Sprintf("%s of Cluster %s has %d of %d Nodes Ready, according to Cluster API. That count includes cordoned and gated Nodes, which accept no Pods.",
+		p, p.ClusterName(), progress.ReadyNodes, p.Replicas())}
 	facts := []string{
 		conditions.GetMessage(p, pool.ReplicasScheduledCondition), conditions.GetMessage(p, pool.ScheduleAtRiskCondition),
 		progress.Shortfall, progress.Removal,

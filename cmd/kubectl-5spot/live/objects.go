@@ -50,8 +50,12 @@ func (r Reader) Get(ctx context.Context, kind schema.GroupVersionKind, key clien
 
 // NotFound returns the error for an object that the user named but that does not exist.
 func NotFound(kind string, key client.ObjectKey) error {
-	return fmt.Errorf("there is no %s %s in namespace %s: list them with `kubectl get %ss --all-namespaces`, or select another namespace with -n",
-		kind, key.Name, key.Namespace, strings.ToLower(kind))
+	var hint string
+	if kind == "ScheduledMachine" { // This is the kind of a name without a type.
+		hint = ". For a ScheduledPool, use sp/" + key.Name
+	}
+	return fmt.Errorf("there is no %s %s in namespace %s: list them with `kubectl get %ss --all-namespaces`, or select another namespace with -n%s",
+		kind, key.Name, key.Namespace, strings.ToLower(kind), hint)
 }
 
 // List reads the objects of a kind from the management cluster. An empty namespace means all namespaces.

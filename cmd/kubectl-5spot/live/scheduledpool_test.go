@@ -63,9 +63,13 @@ func TestExplainPoolNamesThePodThatBlocksADrain(t *testing.T) {
 			"Due since Mon 2026-12-21 18:00 CET.", "Off until Tuesday.", "Each pool should have its previous size inside the schedule and size 0 outside it.",
 		},
 	}, {
-		Says:    "MachineDeployment office of Cluster dev has 0 of 0 Nodes Ready, counting cordoned and gated ones.",
+		Says:    "MachineDeployment office of Cluster dev has 0 of 0 Nodes Ready, according to Cluster API. That count includes cordoned and gated Nodes, which accept no Pods.",
 		Because: []string{"Machine office: Pod default/db: cannot evict pod.", "When no schedule sets the size of the pool, its replicas will return to 3."},
 	}}))
+
+	since := time.Date(2026, time.December, 22, 7, 0, 0, 0, time.UTC)
+	sp.Status.Outcome = &v1alpha1.Outcome{MissingNodes: &v1alpha1.Deviation{Count: 1, Since: metav1.NewTime(since), Deadline: metav1.NewTime(since.Add(20 * time.Minute))}}
+	g.Expect(r.ExplainPool(t.Context(), sp)).To(ContainElement(HaveField("Because", ContainElement(HaveSuffix("The deadline is Tue 2026-12-22 08:20 CET.")))))
 }
 
 func TestListScheduledPoolMachinesListsEachKindOnce(t *testing.T) {

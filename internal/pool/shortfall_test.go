@@ -1,0 +1,33 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package pool
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+)
+
+func TestUnreadyMachineGivesTheRemedyForADeletedNode(t *testing.T) {
+	m := clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Name: "a"}}
+	m.Status.Conditions = []metav1.Condition{{
+		Type: clusterv1.MachineNodeReadyCondition, Status: metav1.ConditionFalse, Reason: clusterv1.MachineNodeDeletedReason, Message: "Node a has been deleted",
+	}}
+	NewWithT(t).Expect(unreadyMachine([]clusterv1.Machine{m})).To(Equal("Machine a: Node a has been deleted. Delete the Machine to replace it"))
+}
