@@ -74,7 +74,7 @@ func (s *scenario) printNextSteps() {
           ──────────
           The clusters are still running. To explore them, run in another terminal:
 
-export KUBECONFIG=%[1]s WORKLOAD=%[2]s PATH=%[3]s:$PATH
+export KUBECONFIG=%[1]s WORKLOAD=%[2]s METRICS=%[5]s PATH=%[3]s:$PATH
 
           kubectl 5spot status
           kubectl get clusters,machinedeployments,machines
@@ -83,5 +83,5 @@ export KUBECONFIG=%[1]s WORKLOAD=%[2]s PATH=%[3]s:$PATH
 
           Continue with docs/quick-start.md to turn the pool "workers" off at night.
           Press Ctrl-C to stop the demo.
-`, s.management, s.cluster, s.path, name)
+`, s.management, s.cluster, s.path, name, s.metricsURL)
 }

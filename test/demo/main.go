@@ -38,6 +38,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/ports"
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
 )
 
@@ -145,17 +146,23 @@ func run(ctx context.Context, t *timeline, backend infrav1.BackendType, exit boo
 		return err
 	}
 	t.printf("starting the provider's manager with the RBAC permissions of its ServiceAccount")
+	metrics, err := ports.Reserve()
+	if err != nil {
+		return err
+	}
+	defer func() { _ = ports.Release(metrics) }() // The reservation also ends with the process.
 	managerExited := make(chan error, 1)
 	clock := &environment.Clock{}
 	if _, err := e.StartManager(environment.ManagerOptions{
-		Clock: clock, PoolSettlingTime: pool.DefaultSettlingTime, OnUnexpectedExit: func(err error) { managerExited <- err },
+		Clock: clock, PoolSettlingTime: pool.DefaultSettlingTime, MetricsAddress: metrics.Address(),
+		OnUnexpectedExit: func(err error) { managerExited <- err },
 	}); err != nil {
 		return err
 	}
 	kubectl := bin.Path(binaries.Kubectl)
 	s := &scenario{
 		timeline: t, backend: backend, env: e, workload: w, clock: clock, log: log, managerExited: managerExited,
-		kubectl: kubectl, path: filepath.Dir(bin.Path(binaries.Plugin)) + ":" + filepath.Dir(kubectl),
+		kubectl: kubectl, path: filepath.Dir(bin.Path(binaries.Plugin)) + ":" + filepath.Dir(kubectl), metricsURL: "http://" + metrics.Address() + "/metrics",
 	}
 	if err := s.writeKubeconfigs(); err != nil {
 		return err

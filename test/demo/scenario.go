@@ -49,6 +49,8 @@ type scenario struct {
 	clock         *environment.Clock
 	log           *logTail
 	managerExited <-chan error
+	// metricsURL is the address of the manager's metrics.
+	metricsURL string
 	// management and cluster are the kubeconfig files of the management and workload cluster.
 	management, cluster string
 	// overrideEnd is when the start override expires.

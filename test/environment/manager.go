@@ -17,6 +17,7 @@ limitations under the License.
 package environment
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -44,6 +45,8 @@ type ManagerOptions struct {
 	Clock clock.PassiveClock
 	// PoolSettlingTime defaults to zero, so that tests need not wait after they edit a schedule.
 	PoolSettlingTime time.Duration
+	// MetricsAddress is the host and port on which metrics are served without TLS. By default, they are not served.
+	MetricsAddress string
 	// OnUnexpectedExit, if set, is called with the error when the manager exits unexpectedly.
 	OnUnexpectedExit func(error)
 }
@@ -63,7 +66,7 @@ func (e *Environment) StartManager(options ManagerOptions) (stop func() error, e
 	name := fmt.Sprintf("%s-%d", ManagerAgent, managers.Add(1))
 	cfg.UserAgent = name
 	managerOptions := controllers.ManagerOptions(name, e.watchNamespace, 10*time.Minute)
-	managerOptions.Metrics = metricsserver.Options{BindAddress: "0"}
+	managerOptions.Metrics = metricsserver.Options{BindAddress: cmp.Or(options.MetricsAddress, "0")}
 	mgr, err := ctrl.NewManager(cfg, managerOptions)
 	if err != nil {
 		return nil, fmt.Errorf("creating the manager: %w", err)
