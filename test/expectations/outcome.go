@@ -43,7 +43,7 @@ func MakeOverdue(ctx context.Context, c client.Client, sm *v1alpha1.ScheduledMac
 			deviation = current.Status.Outcome.UnwantedHosts
 		}
 		if deviation.Since.After(since) {
-			deviation.Since.Time = since
+			deviation.Since.Time, deviation.Deadline.Time = since, since.Add(deviation.Deadline.Sub(deviation.Since.Time))
 			g.Expect(c.Status().Update(ctx, current)).To(Succeed())
 		}
 		return outcome.Overdue(current.Status.Outcome)
