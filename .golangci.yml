@@ -2,8 +2,8 @@
 # response bodies and undocumented exported names.
 version: "2"
 run:
-  # The linter compiles all packages, and may share the CPU with running test suites.
-  timeout: 60m
+  # .ci/run gives the linter the lowest priority, so it can wait as long as the tests run. 0 sets no limit.
+  timeout: 0s
 linters:
   default: standard
   enable:
