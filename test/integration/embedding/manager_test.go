@@ -141,7 +141,7 @@ var _ = Describe("The manager", func() {
 
 	It("schedules MachineDeployments without the MachinePool CRD", func() {
 		crd := &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: "machinepools.cluster.x-k8s.io"}}
-		expectations.Delete(ctx, env.Client, crd)
+		expectations.DeleteCRD(ctx, env.Client, crd)
 		crd.ObjectMeta = metav1.ObjectMeta{Name: crd.Name, Labels: crd.Labels}
 		m := startManager(nil)
 		Eventually(m.metrics).Should(reportState(crd.Name, "NotInstalled"))

@@ -115,7 +115,7 @@ func installCRDs(commit string) {
 	Expect(err).NotTo(HaveOccurred())
 	for _, crd := range config.CRDs() {
 		if !slices.ContainsFunc(wanted, func(w *apiextensionsv1.CustomResourceDefinition) bool { return w.Name == crd.Name }) {
-			expectations.Delete(ctx, env.Client, crd)
+			expectations.DeleteCRD(ctx, env.Client, crd)
 		}
 	}
 	Expect(crds.Install(ctx, env.Management.Config(), wanted...)).To(Succeed())

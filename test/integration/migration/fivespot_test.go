@@ -66,7 +66,7 @@ func installFiveSpot(version string) {
 		Expect(client.IgnoreNotFound(env.Client.Delete(ctx, policy))).To(Succeed())
 	}
 	crd := schemalessCRD(v1alpha1.GroupVersion.Group, version, "ScheduledMachine")
-	expectations.Delete(ctx, env.Client, expectations.Get(ctx, env.Client, crd.DeepCopy())(Default))
+	expectations.DeleteCRD(ctx, env.Client, crd.DeepCopy())
 	Expect(crds.Install(ctx, env.Management.Config(), crd)).To(Succeed())
 	if version == "v1beta1" {
 		for _, kind := range []string{"TimeBasedSpotSchedule", "CapitalMarketsSchedule"} {
