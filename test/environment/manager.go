@@ -17,7 +17,6 @@ limitations under the License.
 package environment
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -26,9 +25,11 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus"
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/metrics"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers"
@@ -46,6 +47,7 @@ type ManagerOptions struct {
 	// PoolSettlingTime defaults to zero, so that tests need not wait after they edit a schedule.
 	PoolSettlingTime time.Duration
 	// MetricsAddress is the host and port on which metrics are served without TLS. By default, they are not served.
+	// Only one manager in a process can set it.
 	MetricsAddress string
 	// OnUnexpectedExit, if set, is called with the error when the manager exits unexpectedly.
 	OnUnexpectedExit func(error)
@@ -66,7 +68,11 @@ func (e *Environment) StartManager(options ManagerOptions) (stop func() error, e
 	name := fmt.Sprintf("%s-%d", ManagerAgent, managers.Add(1))
 	cfg.UserAgent = name
 	managerOptions := controllers.ManagerOptions(name, e.watchNamespace, 10*time.Minute)
-	managerOptions.Metrics = metricsserver.Options{BindAddress: cmp.Or(options.MetricsAddress, "0")}
+	managerOptions.Metrics = metricsserver.Options{BindAddress: "0"}
+	var registry prometheus.Registerer
+	if options.MetricsAddress != "" {
+		managerOptions.Metrics.BindAddress, registry = options.MetricsAddress, metrics.Registry
+	}
 	mgr, err := ctrl.NewManager(cfg, managerOptions)
 	if err != nil {
 		return nil, fmt.Errorf("creating the manager: %w", err)
@@ -81,6 +87,7 @@ func (e *Environment) StartManager(options ManagerOptions) (stop func() error, e
 		Name:                          name,
 		Extension:                     extension,
 		Clock:                         options.Clock,
+		Metrics:                       registry,
 		ScheduledMachineConcurrency:   10,
 		NodeTaintsConcurrency:         10,
 		AetherAddonConcurrency:        10,
