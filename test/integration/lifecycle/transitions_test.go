@@ -177,7 +177,10 @@ var _ = Describe("Schedule transitions", func() {
 			return failures(g)
 		}).Should(BeNumerically(">=", before+9))
 		now.Jump(end.Add(-3 * time.Second))
-		Eventually(failures).Should(BeNumerically(">=", before+10), "the next retry is due after the transition")
+		// A reconcile that overlapped the jump has set its timer from the earlier time, so cause another one.
+		atJump := failures(Default)
+		expectations.Edit(ctx, env.Client, sm, func(sm *v1alpha1.ScheduledMachine) { sm.Annotations = map[string]string{"example.com/jumped": "true"} })
+		Eventually(failures).Should(BeNumerically(">", atJump), "the next retry is due after the transition")
 		now.Jump(end)
 		Eventually(expectations.Get(ctx, env.Client, sm)).WithTimeout(20 * time.Second).Should(expectations.HavePhase(v1alpha1.PhaseInactive))
 	})
