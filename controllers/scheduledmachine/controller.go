@@ -155,7 +155,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	o, err := r.observe(ctx, sm)
 	switch {
 	case err != nil:
-		return ctrl.Result{Priority: requeuePriority(sm), RequeueAfter: requeue.After(r.Clock.Now(), o.nextActivation, o.nextCleanup)}, err
+		return ctrl.Result{Priority: requeuePriority(sm), RequeueAfter: requeue.AfterReconcile(o.now, r.Clock.Now(), o.nextActivation, o.nextCleanup)}, err
 	case o.paused:
 		// This also applies during a deletion. `clusterctl move` must not lead to a new finalizer or a deleted Machine
 		// in the source cluster.

@@ -35,7 +35,7 @@ const cacheRetry = 500 * time.Millisecond
 
 // result returns when to reconcile again.
 func (s *statusBuilder) result(now time.Time) ctrl.Result {
-	return ctrl.Result{Priority: requeuePriority(s.sm), RequeueAfter: requeue.After(now, s.nextRequeueTime())}
+	return ctrl.Result{Priority: requeuePriority(s.sm), RequeueAfter: requeue.AfterReconcile(s.now, now, s.nextRequeueTime())}
 }
 
 // resultForStatus returns the result of a reconcile that has only its status left to write. That gets a low

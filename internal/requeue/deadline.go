@@ -46,3 +46,12 @@ func After(now time.Time, deadlines ...time.Time) time.Duration {
 	}
 	return max(first.Sub(now), immediately)
 }
+
+// AfterReconcile is like [After] for a reconcile that evaluated its object at an earlier time. A deadline that has
+// passed since then is still new, so its requeue does not wait for the backoff after an error.
+func AfterReconcile(evaluated, now time.Time, deadlines ...time.Time) time.Duration {
+	if Earliest(deadlines...).After(evaluated) {
+		return max(After(now, deadlines...), 2*immediately)
+	}
+	return After(now, deadlines...)
+}
