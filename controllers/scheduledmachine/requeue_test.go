@@ -37,7 +37,8 @@ func TestResultRequeuesAtTheEarliestDeadline(t *testing.T) {
 		{"no deadline", evaluation{}, time.Time{}, 0},
 		{"the earlier transition", evaluation{nextActivation: noon.Add(time.Hour), nextCleanup: noon.Add(time.Minute)}, time.Time{}, time.Minute},
 		{"the end of the grace period", evaluation{nextActivation: noon.Add(time.Hour)}, noon.Add(time.Second), time.Second},
-		{"a deadline that is due now", evaluation{nextCleanup: noon}, time.Time{}, time.Millisecond},
+		{"a deadline that is due now", evaluation{now: noon, nextCleanup: noon}, time.Time{}, time.Millisecond},
+		{"a deadline that passed during the reconcile", evaluation{now: noon.Add(-time.Second), nextCleanup: noon}, time.Time{}, 2 * time.Millisecond},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			s := &statusBuilder{observed: observed{sm: &v1alpha1.ScheduledMachine{}, evaluation: row.at}, next: step{requeueAt: row.due}}

@@ -101,6 +101,7 @@ func (r *Reconciler) reconcileMachinePool(ctx context.Context, req ctrl.Request)
 // reconcilePool writes either the pool, or its Machines and conditions. A write to the pool triggers another
 // reconcile for the rest. If many pools have the same transition, all of them are therefore scaled first.
 func (r *Reconciler) reconcilePool(ctx context.Context, req ctrl.Request, p pool.Pool) (ctrl.Result, error) {
+	started := r.Clock.Now()
 	o, err := r.observe(ctx, req, p)
 	if o == nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
@@ -117,7 +118,7 @@ func (r *Reconciler) reconcilePool(ctx context.Context, req ctrl.Request, p pool
 		again, reportErr := r.report(ctx, o, d, err)
 		result, err = util.LowestNonZeroResult(result, again), errors.Join(err, reportErr)
 	}
-	result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: requeue.After(r.Clock.Now(), d.Until(), d.noticeExpiry)})
+	result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: requeue.AfterReconcile(started, r.Clock.Now(), d.Until(), d.noticeExpiry)})
 	result.Priority = ptr.To(0) // A transition must not inherit the low priority of the initial list or a resync.
 	return result, err
 }
