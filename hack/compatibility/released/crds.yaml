@@ -1348,7 +1348,7 @@ spec:
               daemonSets:
                 description: |-
                   daemonSets lists the DaemonSets to wait for. A Node waits only for the DaemonSets that run a Pod
-                  on it. Each DaemonSet must tolerate the taint.
+                  on it. Each DaemonSet must tolerate the taint. The field is required unless nodeConditions is set.
                 items:
                   description: NodeGateDaemonSet selects DaemonSets in a workload
                     cluster, either by name or by label.
@@ -1360,6 +1360,15 @@ spec:
                       maxLength: 63
                       minLength: 1
                       type: string
+                    minReadySeconds:
+                      description: |-
+                        minReadySeconds is how long a Pod must have been Ready before it counts. Set it if the Pod has no
+                        readiness probe. The larger of this value and the DaemonSet's own minReadySeconds applies. Defaults
+                        to 0. The maximum is 300.
+                      format: int32
+                      maximum: 300
+                      minimum: 0
+                      type: integer
                     name:
                       description: name is the name of the DaemonSet.
                       maxLength: 253
@@ -1461,6 +1470,92 @@ spec:
                 - message: must be a number of nodes, such as 2, or a percentage,
                     such as 20%
                   rule: 'type(self) == int ? self >= 0 && self <= 100000 : self.matches(r''^(100|[1-9]?[0-9])%$'')'
+              nodeConditions:
+                description: |-
+                  nodeConditions lists the Node conditions to wait for, such as those of node-problem-detector. After a
+                  reboot, a condition counts only when its lastHeartbeatTime has been updated.
+                items:
+                  description: NodeGateCondition is a condition that a Node must have.
+                  properties:
+                    status:
+                      description: status is the required status, "True" or "False".
+                        A Node that lacks the condition has neither.
+                      enum:
+                      - "True"
+                      - "False"
+                      type: string
+                    type:
+                      description: type is the type of the condition, such as nvidia.com/GPUReady.
+                      maxLength: 316
+                      minLength: 1
+                      type: string
+                  required:
+                  - status
+                  - type
+                  type: object
+                maxItems: 10
+                minItems: 1
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              nodeSelector:
+                description: |-
+                  nodeSelector selects the Nodes that the gate applies to. A selected Node waits even if none of the
+                  DaemonSets targets it yet. Use labels that a Node has when it registers. By default, the gate applies to
+                  the Nodes that run one of the DaemonSets, or to all Nodes if daemonSets is omitted.
+                properties:
+                  matchExpressions:
+                    description: matchExpressions is a list of label selector requirements.
+                      The requirements are ANDed.
+                    items:
+                      description: |-
+                        A label selector requirement is a selector that contains values, a key, and an operator that
+                        relates the key and values.
+                      properties:
+                        key:
+                          description: key is the label key that the selector applies
+                            to.
+                          type: string
+                        operator:
+                          description: |-
+                            operator represents a key's relationship to a set of values.
+                            Valid operators are In, NotIn, Exists and DoesNotExist.
+                          type: string
+                        values:
+                          description: |-
+                            values is an array of string values. If the operator is In or NotIn,
+                            the values array must be non-empty. If the operator is Exists or DoesNotExist,
+                            the values array must be empty. This array is replaced during a strategic
+                            merge patch.
+                          items:
+                            type: string
+                          type: array
+                          x-kubernetes-list-type: atomic
+                      required:
+                      - key
+                      - operator
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  matchLabels:
+                    additionalProperties:
+                      type: string
+                    description: |-
+                      matchLabels is a map of {key,value} pairs. A single {key,value} in the matchLabels
+                      map is equivalent to an element of matchExpressions, whose key field is "key", the
+                      operator is "In", and the values array contains only "value". The requirements are ANDed.
+                    type: object
+                type: object
+                x-kubernetes-map-type: atomic
+                x-kubernetes-validations:
+                - fieldPath: .matchExpressions
+                  message: operator must be In or NotIn with values, or Exists or
+                    DoesNotExist without values
+                  rule: '!has(self.matchExpressions) || self.matchExpressions.all(e,
+                    e.operator in [''In'', ''NotIn''] ? has(e.values) && size(e.values)
+                    > 0 : e.operator in [''Exists'', ''DoesNotExist''] && (!has(e.values)
+                    || size(e.values) == 0))'
               taint:
                 description: taint is the taint that keeps Pods off a Node until the
                   DaemonSets are ready on it.
@@ -1489,11 +1584,37 @@ spec:
                 required:
                 - key
                 type: object
+              timeout:
+                description: |-
+                  timeout is how long a Node may wait after it started or after a failure. The taint is then removed, and
+                  Ready is False. The time does not count while the Node is unreachable. By default, a Node is released
+                  after 10 minutes, and only if no comparable Node is ready. The value must be longer than gracePeriod and
+                  minReadySeconds, and at most 24h.
+                maxLength: 32
+                type: string
+                x-kubernetes-validations:
+                - message: must be a duration of at most 24h, such as 20m
+                  rule: self.matches(r'^([0-9]{1,5}([.][0-9]+)?(ms|s|m|h))+$') &&
+                    duration(self) <= duration('24h')
             required:
             - clusterSelector
-            - daemonSets
             - taint
             type: object
+            x-kubernetes-validations:
+            - fieldPath: .daemonSets
+              message: 'the gate has nothing to wait for: set daemonSets, nodeConditions
+                or both'
+              rule: has(self.daemonSets) || has(self.nodeConditions)
+            - fieldPath: .timeout
+              message: 'must be longer than gracePeriod, which defaults to 30s: increase
+                timeout or decrease gracePeriod'
+              rule: '!has(self.timeout) || !has(self.gracePeriod) || duration(self.timeout)
+                > duration(self.gracePeriod)'
+            - fieldPath: .timeout
+              message: 'must be longer than every minReadySeconds in daemonSets: increase
+                timeout or decrease minReadySeconds'
+              rule: '!has(self.timeout) || !has(self.daemonSets) || self.daemonSets.all(d,
+                !has(d.minReadySeconds) || duration(self.timeout).getSeconds() > d.minReadySeconds)'
           status:
             default:
               observedGeneration: -1
@@ -1573,8 +1694,8 @@ spec:
                 format: int32
                 type: integer
               nodes:
-                description: nodes is the number of Nodes that should run one of the
-                  DaemonSets or have the taint.
+                description: nodes is the number of Nodes that the gate applies to
+                  or that have the taint.
                 format: int32
                 type: integer
               observedGeneration:
@@ -2204,9 +2325,12 @@ spec:
                       x-kubernetes-validations:
                       - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
                           ? "contains a typographic dash: use an ASCII hyphen, as
-                          in mon-fri" : "must be weekdays in lower case (mon, tue,
-                          wed, thu, fri, sat, sun), ranges such as mon-fri, or comma-separated
-                          lists such as mon-wed,fri"'
+                          in mon-fri" : self.contains(''#'') ? "days have no cron
+                          syntax: use repeat.nthOfMonth, such as repeat: {days: [sun],
+                          nthOfMonth: [3]} for the third Sunday of each month" : "must
+                          be weekdays in lower case (mon, tue, wed, thu, fri, sat,
+                          sun), ranges such as mon-fri, or comma-separated lists such
+                          as mon-wed,fri"'
                         rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
                     maxItems: 50
                     nullable: true
@@ -2292,9 +2416,13 @@ spec:
                                 x-kubernetes-validations:
                                 - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
                                     ? "contains a typographic dash: use an ASCII hyphen,
-                                    as in mon-fri" : "must be weekdays in lower case
-                                    (mon, tue, wed, thu, fri, sat, sun), ranges such
-                                    as mon-fri, or comma-separated lists such as mon-wed,fri"'
+                                    as in mon-fri" : self.contains(''#'') ? "days
+                                    have no cron syntax: use repeat.nthOfMonth, such
+                                    as repeat: {days: [sun], nthOfMonth: [3]} for
+                                    the third Sunday of each month" : "must be weekdays
+                                    in lower case (mon, tue, wed, thu, fri, sat, sun),
+                                    ranges such as mon-fri, or comma-separated lists
+                                    such as mon-wed,fri"'
                                   rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
                               maxItems: 7
                               minItems: 1
@@ -2323,8 +2451,9 @@ spec:
                               minimum: 1
                               type: integer
                             months:
-                              description: months lists months of the year, from jan
-                                to dec. Defaults to every month.
+                              description: months lists months of the year, one per
+                                item, such as [jun, jul, aug]. Ranges are not allowed.
+                                Defaults to every month.
                               items:
                                 enum:
                                 - jan
@@ -2594,7 +2723,10 @@ spec:
                             x-kubernetes-validations:
                             - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
                                 ? "contains a typographic dash: use an ASCII hyphen,
-                                as in mon-fri" : "must be weekdays in lower case (mon,
+                                as in mon-fri" : self.contains(''#'') ? "days have
+                                no cron syntax: use repeat.nthOfMonth, such as repeat:
+                                {days: [sun], nthOfMonth: [3]} for the third Sunday
+                                of each month" : "must be weekdays in lower case (mon,
                                 tue, wed, thu, fri, sat, sun), ranges such as mon-fri,
                                 or comma-separated lists such as mon-wed,fri"'
                               rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
@@ -2652,9 +2784,13 @@ spec:
                                 x-kubernetes-validations:
                                 - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
                                     ? "contains a typographic dash: use an ASCII hyphen,
-                                    as in mon-fri" : "must be weekdays in lower case
-                                    (mon, tue, wed, thu, fri, sat, sun), ranges such
-                                    as mon-fri, or comma-separated lists such as mon-wed,fri"'
+                                    as in mon-fri" : self.contains(''#'') ? "days
+                                    have no cron syntax: use repeat.nthOfMonth, such
+                                    as repeat: {days: [sun], nthOfMonth: [3]} for
+                                    the third Sunday of each month" : "must be weekdays
+                                    in lower case (mon, tue, wed, thu, fri, sat, sun),
+                                    ranges such as mon-fri, or comma-separated lists
+                                    such as mon-wed,fri"'
                                   rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
                               maxItems: 7
                               minItems: 1
@@ -2683,8 +2819,9 @@ spec:
                               minimum: 1
                               type: integer
                             months:
-                              description: months lists months of the year, from jan
-                                to dec. Defaults to every month.
+                              description: months lists months of the year, one per
+                                item, such as [jun, jul, aug]. Ranges are not allowed.
+                                Defaults to every month.
                               items:
                                 enum:
                                 - jan
@@ -2826,6 +2963,23 @@ spec:
                     the timezone field'
                   rule: '!has(self.ref) || !has(self.timezone) || self.timezone ==
                     ''UTC'''
+              shutdownNotice:
+                description: |-
+                  shutdownNotice keeps long jobs off a Node that is about to be removed. Each entry is a duration of at most
+                  24h, such as 2h. That long before the grace period ends, the Node gets a taint such as
+                  status-taint.cluster-autoscaler.kubernetes.io/5spot-closes-within-2h:NoSchedule, which shorter jobs can
+                  tolerate. By default, there is no notice.
+                items:
+                  maxLength: 32
+                  type: string
+                  x-kubernetes-validations:
+                  - message: must be a duration from 1s to 24h in hours, minutes and
+                      seconds, such as 15m or 2h
+                    rule: self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$')
+                      && self.matches('[1-9]') && duration(self) <= duration('24h')
+                maxItems: 4
+                type: array
+                x-kubernetes-list-type: atomic
               shutdownWhenIdle:
                 description: |-
                   shutdownWhenIdle ends the grace period early, as soon as no workload Pods are running on the Node. If
@@ -2849,7 +3003,7 @@ spec:
               version:
                 description: |-
                   version is the Kubernetes version of the Machine, such as v1.36.4. A change applies to the next Machine.
-                  With a KubeadmConfig or a K0sWorkerConfig, it defaults to the version of the Cluster's control plane.
+                  With the kubeadm, k0s, RKE2 and EKS bootstrap providers, it defaults to the control plane's version.
                 maxLength: 256
                 minLength: 1
                 type: string
@@ -2972,7 +3126,7 @@ spec:
                 description: |-
                   conditions describe the state in detail. The condition types are Ready, Stalled, ScheduleActive,
                   ScheduleValid, ObjectsValid, MachineReady, MachineUpToDate, NodeTainted, NodeHeld, NodeCordoned,
-                  NodeGated, NodeLeftBehind, ReclaimArmed, TaintOwnershipConflict and Paused.
+                  NodeGated, NodeLeftBehind, IdleCheckFailed, ReclaimArmed, TaintOwnershipConflict and Paused.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -3083,7 +3237,7 @@ spec:
                       type: string
                     ready:
                       description: ready is the time at which the Machine was Ready
-                        and its Node had the declared taints.
+                        and its Node accepted Pods.
                       format: date-time
                       type: string
                   required:
@@ -3163,6 +3317,12 @@ spec:
                 - kind
                 - name
                 type: object
+              nodeUsableTime:
+                description: |-
+                  nodeUsableTime is the time at which the Node of the latest Machine first accepted Pods. It is set only
+                  with startEarly: auto, and is added to lastStarts when the window opens.
+                format: date-time
+                type: string
               nodeWork:
                 description: |-
                   nodeWork reports the Pods that delay shutdown when shutdownWhenIdle is true. It is absent until the Pods
@@ -3470,9 +3630,78 @@ spec:
                     seconds, such as 30s, 5m or 1h30m
                   rule: self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$')
                     && self != '' && duration(self) <= duration('24h')
+              nodeTaints:
+                description: |-
+                  nodeTaints are the taints to apply to the Nodes of each pool, both inside and outside the schedule. A change
+                  replaces no Machine. The taints of all ScheduledPools that match a pool, and of its ClusterClass variable,
+                  are merged. Taints set by other users or controllers are never modified.
+                items:
+                  description: NodeTaint is a taint, identified by key and effect.
+                  properties:
+                    effect:
+                      description: |-
+                        effect is NoSchedule, PreferNoSchedule or NoExecute. NoExecute also evicts every Pod on the Node that
+                        does not tolerate the taint, including DaemonSet Pods.
+                      enum:
+                      - NoSchedule
+                      - PreferNoSchedule
+                      - NoExecute
+                      type: string
+                    key:
+                      description: |-
+                        key is the taint key. It consists of an optional DNS prefix and a slash, followed by a name of at most
+                        63 characters. The prefixes used by Kubernetes, Cluster API, Aether and 5-Spot are reserved.
+                      maxLength: 317
+                      minLength: 1
+                      type: string
+                    value:
+                      description: value is the taint value. It must be a valid label
+                        value of at most 63 characters.
+                      maxLength: 63
+                      nullable: true
+                      type: string
+                  required:
+                  - effect
+                  - key
+                  type: object
+                  x-kubernetes-validations:
+                  - fieldPath: .key
+                    message: 'must be a qualified name, such as workload or example.com/workload:
+                      an optional DNS name of at most 253 characters and a slash,
+                      then at most 63 letters, digits, ''-'', ''_'' or ''.'', beginning
+                      and ending with a letter or digit'
+                    rule: '!has(self.key) || self.key.matches(r''^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'')
+                      && self.key.indexOf(''/'') <= 253'
+                  - fieldPath: .key
+                    messageExpression: 'self.key.startsWith("node-role.kubernetes.io/")
+                      ? "node roles are set with labels: add the role to spec.template.metadata.labels
+                      of the pool and use a different key for the taint. In a Cluster
+                      topology, add the role to metadata.labels of the MachineDeployment,
+                      MachinePool or control plane instead" : "this prefix is reserved
+                      (5spot.finos.org, kubernetes.io and k8s.io with their subdomains,
+                      aether.io, node.cluster.x-k8s.io): use a key without a prefix,
+                      or with a domain of your own, such as example.com/workload"'
+                    rule: '!has(self.key) || !self.key.matches(r''^(5spot\.finos\.org|aether\.io|node\.cluster\.x-k8s\.io|([^/]*\.)?(kubernetes\.io|k8s\.io))/'')'
+                  - fieldPath: .value
+                    message: 'must be empty or a valid label value, such as batch:
+                      at most 63 letters, digits, ''-'', ''_'' or ''.'', beginning
+                      and ending with a letter or digit'
+                    rule: '!has(self.value) || self.value.matches(r''^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'')'
+                maxItems: 50
+                type: array
+                x-kubernetes-list-map-keys:
+                - key
+                - effect
+                x-kubernetes-list-type: map
+                x-kubernetes-validations:
+                - message: 'a Node has at most one taint for each key and effect:
+                    remove the duplicate entry or change its effect'
+                  rule: self.all(t, !has(t.key) || !has(t.effect) || self.exists_one(u,
+                    has(u.key) && has(u.effect) && u.key == t.key && u.effect == t.effect))
               outside:
-                description: outside is the size of each pool while the schedule is
-                  inactive.
+                description: |-
+                  outside is the size of each pool while the schedule is inactive. If it is omitted, the schedule only raises
+                  each pool to the size in inside while it is active. At least one of inside and outside must be set.
                 properties:
                   max:
                     description: max is the upper bound for the cluster-autoscaler.
@@ -3528,9 +3757,12 @@ spec:
                       x-kubernetes-validations:
                       - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
                           ? "contains a typographic dash: use an ASCII hyphen, as
-                          in mon-fri" : "must be weekdays in lower case (mon, tue,
-                          wed, thu, fri, sat, sun), ranges such as mon-fri, or comma-separated
-                          lists such as mon-wed,fri"'
+                          in mon-fri" : self.contains(''#'') ? "days have no cron
+                          syntax: use repeat.nthOfMonth, such as repeat: {days: [sun],
+                          nthOfMonth: [3]} for the third Sunday of each month" : "must
+                          be weekdays in lower case (mon, tue, wed, thu, fri, sat,
+                          sun), ranges such as mon-fri, or comma-separated lists such
+                          as mon-wed,fri"'
                         rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
                     maxItems: 50
                     nullable: true
@@ -3616,9 +3848,13 @@ spec:
                                 x-kubernetes-validations:
                                 - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
                                     ? "contains a typographic dash: use an ASCII hyphen,
-                                    as in mon-fri" : "must be weekdays in lower case
-                                    (mon, tue, wed, thu, fri, sat, sun), ranges such
-                                    as mon-fri, or comma-separated lists such as mon-wed,fri"'
+                                    as in mon-fri" : self.contains(''#'') ? "days
+                                    have no cron syntax: use repeat.nthOfMonth, such
+                                    as repeat: {days: [sun], nthOfMonth: [3]} for
+                                    the third Sunday of each month" : "must be weekdays
+                                    in lower case (mon, tue, wed, thu, fri, sat, sun),
+                                    ranges such as mon-fri, or comma-separated lists
+                                    such as mon-wed,fri"'
                                   rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
                               maxItems: 7
                               minItems: 1
@@ -3647,8 +3883,9 @@ spec:
                               minimum: 1
                               type: integer
                             months:
-                              description: months lists months of the year, from jan
-                                to dec. Defaults to every month.
+                              description: months lists months of the year, one per
+                                item, such as [jun, jul, aug]. Ranges are not allowed.
+                                Defaults to every month.
                               items:
                                 enum:
                                 - jan
@@ -3918,7 +4155,10 @@ spec:
                             x-kubernetes-validations:
                             - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
                                 ? "contains a typographic dash: use an ASCII hyphen,
-                                as in mon-fri" : "must be weekdays in lower case (mon,
+                                as in mon-fri" : self.contains(''#'') ? "days have
+                                no cron syntax: use repeat.nthOfMonth, such as repeat:
+                                {days: [sun], nthOfMonth: [3]} for the third Sunday
+                                of each month" : "must be weekdays in lower case (mon,
                                 tue, wed, thu, fri, sat, sun), ranges such as mon-fri,
                                 or comma-separated lists such as mon-wed,fri"'
                               rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
@@ -3976,9 +4216,13 @@ spec:
                                 x-kubernetes-validations:
                                 - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
                                     ? "contains a typographic dash: use an ASCII hyphen,
-                                    as in mon-fri" : "must be weekdays in lower case
-                                    (mon, tue, wed, thu, fri, sat, sun), ranges such
-                                    as mon-fri, or comma-separated lists such as mon-wed,fri"'
+                                    as in mon-fri" : self.contains(''#'') ? "days
+                                    have no cron syntax: use repeat.nthOfMonth, such
+                                    as repeat: {days: [sun], nthOfMonth: [3]} for
+                                    the third Sunday of each month" : "must be weekdays
+                                    in lower case (mon, tue, wed, thu, fri, sat, sun),
+                                    ranges such as mon-fri, or comma-separated lists
+                                    such as mon-wed,fri"'
                                   rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
                               maxItems: 7
                               minItems: 1
@@ -4007,8 +4251,9 @@ spec:
                               minimum: 1
                               type: integer
                             months:
-                              description: months lists months of the year, from jan
-                                to dec. Defaults to every month.
+                              description: months lists months of the year, one per
+                                item, such as [jun, jul, aug]. Ranges are not allowed.
+                                Defaults to every month.
                               items:
                                 enum:
                                 - jan
@@ -4206,6 +4451,23 @@ spec:
                     e.operator in [''In'', ''NotIn''] ? has(e.values) && size(e.values)
                     > 0 : e.operator in [''Exists'', ''DoesNotExist''] && (!has(e.values)
                     || size(e.values) == 0))'
+              shutdownNotice:
+                description: |-
+                  shutdownNotice keeps long jobs off the Nodes that a scale-down is about to remove. Each entry is a duration
+                  of at most 24h, such as 2h. That long before the grace period ends, these Nodes get a taint such as
+                  status-taint.cluster-autoscaler.kubernetes.io/5spot-closes-within-2h:NoSchedule, which shorter jobs can
+                  tolerate. The cluster-autoscaler cannot replace them meanwhile. By default, there is no notice.
+                items:
+                  maxLength: 32
+                  type: string
+                  x-kubernetes-validations:
+                  - message: must be a duration from 1s to 24h in hours, minutes and
+                      seconds, such as 15m or 2h
+                    rule: self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$')
+                      && self.matches('[1-9]') && duration(self) <= duration('24h')
+                maxItems: 4
+                type: array
+                x-kubernetes-list-type: atomic
               shutdownWhenIdle:
                 description: |-
                   shutdownWhenIdle removes each surplus Machine during the grace period, as soon as no workload Pods are
@@ -4226,7 +4488,6 @@ spec:
                   rule: self == 'auto' || self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$')
                     && self != '' && duration(self) <= duration('24h')
             required:
-            - outside
             - schedule
             type: object
             x-kubernetes-validations:
@@ -4252,6 +4513,9 @@ spec:
                 to the longest time to wait for running Pods, such as 1h'
               rule: '!has(self.shutdownWhenIdle) || !self.shutdownWhenIdle || has(self.gracefulShutdownTimeout)
                 && self.gracefulShutdownTimeout.matches(''[1-9]'')'
+            - fieldPath: .outside
+              message: set outside, inside, or both
+              rule: has(self.outside) || has(self.inside)
           status:
             default:
               observedGeneration: -1
@@ -4342,6 +4606,12 @@ spec:
                   inSchedule reports whether the schedule is active now. It is absent if the schedule is not evaluated,
                   for example because it is disabled or invalid.
                 type: boolean
+              lastMatchedCluster:
+                description: |-
+                  lastMatchedCluster is the Cluster of the first pool that matches or last matched. If that Cluster has been
+                  deleted, a ScheduledPool without pools is not reported as stalled.
+                maxLength: 63
+                type: string
               lastStarts:
                 description: |-
                   lastStarts records when each of the last five scheduled scale-ups began and when all Nodes were Ready,
@@ -4356,7 +4626,7 @@ spec:
                       type: string
                     ready:
                       description: ready is the time at which the Machine was Ready
-                        and its Node had the declared taints.
+                        and its Node accepted Pods.
                       format: date-time
                       type: string
                   required:
@@ -4693,9 +4963,11 @@ spec:
                   x-kubernetes-validations:
                   - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
                       ? "contains a typographic dash: use an ASCII hyphen, as in mon-fri"
-                      : "must be weekdays in lower case (mon, tue, wed, thu, fri,
-                      sat, sun), ranges such as mon-fri, or comma-separated lists
-                      such as mon-wed,fri"'
+                      : self.contains(''#'') ? "days have no cron syntax: use repeat.nthOfMonth,
+                      such as repeat: {days: [sun], nthOfMonth: [3]} for the third
+                      Sunday of each month" : "must be weekdays in lower case (mon,
+                      tue, wed, thu, fri, sat, sun), ranges such as mon-fri, or comma-separated
+                      lists such as mon-wed,fri"'
                     rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
                 maxItems: 50
                 nullable: true
@@ -4781,7 +5053,10 @@ spec:
                             x-kubernetes-validations:
                             - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
                                 ? "contains a typographic dash: use an ASCII hyphen,
-                                as in mon-fri" : "must be weekdays in lower case (mon,
+                                as in mon-fri" : self.contains(''#'') ? "days have
+                                no cron syntax: use repeat.nthOfMonth, such as repeat:
+                                {days: [sun], nthOfMonth: [3]} for the third Sunday
+                                of each month" : "must be weekdays in lower case (mon,
                                 tue, wed, thu, fri, sat, sun), ranges such as mon-fri,
                                 or comma-separated lists such as mon-wed,fri"'
                               rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
@@ -4812,8 +5087,9 @@ spec:
                           minimum: 1
                           type: integer
                         months:
-                          description: months lists months of the year, from jan to
-                            dec. Defaults to every month.
+                          description: months lists months of the year, one per item,
+                            such as [jun, jul, aug]. Ranges are not allowed. Defaults
+                            to every month.
                           items:
                             enum:
                             - jan
@@ -5077,8 +5353,11 @@ spec:
                         x-kubernetes-validations:
                         - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
                             ? "contains a typographic dash: use an ASCII hyphen, as
-                            in mon-fri" : "must be weekdays in lower case (mon, tue,
-                            wed, thu, fri, sat, sun), ranges such as mon-fri, or comma-separated
+                            in mon-fri" : self.contains(''#'') ? "days have no cron
+                            syntax: use repeat.nthOfMonth, such as repeat: {days:
+                            [sun], nthOfMonth: [3]} for the third Sunday of each month"
+                            : "must be weekdays in lower case (mon, tue, wed, thu,
+                            fri, sat, sun), ranges such as mon-fri, or comma-separated
                             lists such as mon-wed,fri"'
                           rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
                       maxItems: 7
@@ -5135,7 +5414,10 @@ spec:
                             x-kubernetes-validations:
                             - messageExpression: 'self.matches(r''[\x{2010}-\x{2014}\x{2212}]'')
                                 ? "contains a typographic dash: use an ASCII hyphen,
-                                as in mon-fri" : "must be weekdays in lower case (mon,
+                                as in mon-fri" : self.contains(''#'') ? "days have
+                                no cron syntax: use repeat.nthOfMonth, such as repeat:
+                                {days: [sun], nthOfMonth: [3]} for the third Sunday
+                                of each month" : "must be weekdays in lower case (mon,
                                 tue, wed, thu, fri, sat, sun), ranges such as mon-fri,
                                 or comma-separated lists such as mon-wed,fri"'
                               rule: self.matches(r'^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?(,(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?)*$')
@@ -5166,8 +5448,9 @@ spec:
                           minimum: 1
                           type: integer
                         months:
-                          description: months lists months of the year, from jan to
-                            dec. Defaults to every month.
+                          description: months lists months of the year, one per item,
+                            such as [jun, jul, aug]. Ranges are not allowed. Defaults
+                            to every month.
                           items:
                             enum:
                             - jan
