@@ -25,6 +25,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/cri"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
 // test/e2e/crio checks these rules against CRI-O's own library.
@@ -108,11 +109,11 @@ func TestKeeperEditsTheConfigThatCRIOLoads(t *testing.T) {
 	k := startKeeper(t, dir, func(k *Keeper) {
 		k.Bin, k.Ask, k.NodeDir, k.NodeBin = bin, r.ask, Folder{Name: dir}, Folder{Name: bin}
 	})
-	g.Eventually(k.Steady, "10s", "5ms").Should(Succeed())
+	g.Eventually(k.Steady, timeouts.Unit, "5ms").Should(Succeed())
 	g.Expect(content(t, path)).To(Equal(chained))
 
 	write(t, filepath.Join(bin, "first"), "")
-	g.Eventually(func() string { return content(t, first) }, soon, "5ms").Should(ContainSubstring(agent.PluginType), "now that one counts")
+	g.Eventually(func() string { return content(t, first) }, timeouts.Unit, "5ms").Should(ContainSubstring(agent.PluginType), "now that one counts")
 	g.Expect(k.logged()).To(ContainElement(And(ContainSubstring("cannot verify"), ContainSubstring(first), ContainSubstring(path))))
 }
 

@@ -27,6 +27,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/cri"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
 // The runtime's own library reports which plugins it would call.
@@ -37,14 +38,14 @@ func TestKeeperChainsPluginInDropInDirectory(t *testing.T) {
 	write(t, path, list)
 	write(t, filepath.Join(dir, agent.EntryFile), ours)
 	k := startKeeper(t, dir, nil)
-	g.Eventually(k.logged, "10s").Should(ContainElement(ContainSubstring(ErrNoPlugins.Error())))
+	g.Eventually(k.logged, timeouts.Unit).Should(ContainElement(ContainSubstring(ErrNoPlugins.Error())))
 
 	folder := filepath.Join(dir, "n")
 	g.Expect(os.Mkdir(folder, 0o755)).To(Succeed())
 	write(t, filepath.Join(folder, "10-bridge.conf"), `{"type":"bridge"}`)
 	write(t, filepath.Join(folder, "20-portmap.conf"), `{"type":"portmap"}`)
-	g.Eventually(k.Chained, soon, "5ms").Should(BeTrue())
-	g.Eventually(k.Steady, soon, "5ms").Should(Succeed())
+	g.Eventually(k.Chained, timeouts.Unit, "5ms").Should(BeTrue())
+	g.Eventually(k.Steady, timeouts.Unit, "5ms").Should(Succeed())
 	g.Expect(content(t, path)).To(Equal(list))
 	loaded, err := libcni.NetworkConfFromFile(path)
 	g.Expect(err).NotTo(HaveOccurred())
@@ -65,7 +66,7 @@ func TestChainBesideWritesDropInAndTriggersReload(t *testing.T) {
 	write(t, filepath.Join(folder, "10-bridge.conf"), `{"type":"bridge"}`)
 	events := watch(t, dir)
 	heard := func() {
-		g.Eventually(events, "10s").Should(Receive(HaveField("Op", fsnotify.Remove)), "containerd watches no other folder")
+		g.Eventually(events, timeouts.Unit).Should(Receive(HaveField("Op", fsnotify.Remove)), "containerd watches no other folder")
 	}
 
 	g.Expect(ChainBeside(path, []byte(ours))).To(BeTrue())

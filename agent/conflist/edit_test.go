@@ -34,6 +34,8 @@ import (
 	"github.com/fsnotify/fsnotify"
 	. "github.com/onsi/gomega"
 	"golang.org/x/sys/unix"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
 const (
@@ -105,7 +107,7 @@ func TestEditFollowsSymlinksAndTriggersRuntimeReload(t *testing.T) {
 	g.Expect(os.Symlink(target, path)).To(Succeed())
 	events := watch(t, dir)
 	g.Expect(Edit(path, chain)).To(BeTrue())
-	g.Eventually(events, "10s").Should(Receive(HaveField("Op", fsnotify.Rename)), "the moment that the new text is in place")
+	g.Eventually(events, timeouts.Unit).Should(Receive(HaveField("Op", fsnotify.Rename)), "the moment that the new text is in place")
 	g.Expect(os.Readlink(path)).To(Equal(target))
 	g.Expect(content(t, target)).To(Equal(chained))
 	g.Expect(names(t, dir)).To(ConsistOf("10-n.conflist"))

@@ -32,10 +32,13 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
-// soon is how long the entry may be missing.
-const soon = 2500 * time.Millisecond
+// A test that waited as long as Recheck would pass even if the Keeper missed a file change.
+func TestRecheckTakesLongerThanTestsWait(t *testing.T) {
+	NewWithT(t).Expect(Recheck).To(BeNumerically(">", timeouts.Unit))
+}
 
 // rests is the real clock, and counts how often it was asked to wait.
 type rests struct {
@@ -80,7 +83,7 @@ func startKeeper(t *testing.T, dir string, more func(*Keeper)) *kept {
 	go func() { ended <- k.Run(ctx) }()
 	t.Cleanup(func() {
 		cancel()
-		NewWithT(t).Eventually(ended, "10s").Should(Receive(BeNil()))
+		NewWithT(t).Eventually(ended, timeouts.Unit).Should(Receive(BeNil()))
 	})
 	return k
 }
@@ -135,14 +138,14 @@ func TestKeeperRestoresTheEntryAfterAnOverwrite(t *testing.T) {
 			dir, path := newConfDir(t)
 			g.Expect(Edit(path, func(data []byte) ([]byte, error) { return Chain(data, []byte(fancy)) })).To(BeTrue())
 			k := startKeeper(t, dir, nil)
-			g.Eventually(k.looked, "10s", "5ms").Should(BeTrue())
+			g.Eventually(k.looked, timeouts.Unit, "5ms").Should(BeTrue())
 			g.Expect(k.Chained()).To(BeTrue())
 			g.Expect(k.reasserts.Load()).To(BeZero())
 
 			row.strip(path)
-			g.Eventually(k.Chained, soon, "5ms").Should(BeTrue())
+			g.Eventually(k.Chained, timeouts.Unit, "5ms").Should(BeTrue())
 			g.Expect(content(t, path)).To(Equal(strings.Replace(plain, "}]", "},"+fancy+"]", 1)))
-			g.Eventually(k.reasserts.Load, "5s").Should(BeEquivalentTo(1))
+			g.Eventually(k.reasserts.Load, timeouts.Unit).Should(BeEquivalentTo(1))
 			g.Consistently(k.reasserts.Load, minRepairInterval*3/2).Should(BeEquivalentTo(1))
 			g.Expect(names(t, dir)).To(ConsistOf("10-n.conflist"))
 		})
@@ -156,7 +159,7 @@ func TestKeeperIgnoresInvalidEntryFileAndLogsOnce(t *testing.T) {
 	write(t, durable, `{"type":"bridge"}`)
 	before := stat(t, path)
 	k := startKeeper(t, dir, nil)
-	g.Eventually(k.logged, "10s").Should(ConsistOf(And(ContainSubstring(ErrEntry.Error()), ContainSubstring(durable))))
+	g.Eventually(k.logged, timeouts.Unit).Should(ConsistOf(And(ContainSubstring(ErrEntry.Error()), ContainSubstring(durable))))
 	// It is looked at again with each change in the folder.
 	for range 10 {
 		write(t, filepath.Join(dir, "other"), "x")
@@ -167,7 +170,7 @@ func TestKeeperIgnoresInvalidEntryFileAndLogsOnce(t *testing.T) {
 	g.Expect(k.Chained()).To(BeFalse())
 
 	write(t, durable, ours+"\n")
-	g.Eventually(k.Chained, soon, "5ms").Should(BeTrue())
+	g.Eventually(k.Chained, timeouts.Unit, "5ms").Should(BeTrue())
 	g.Expect(content(t, path)).To(Equal(chained))
 }
 
@@ -191,7 +194,7 @@ func TestKeeperLeavesUnusableConfigsUnchanged(t *testing.T) {
 				there = names(t, dir)
 			}
 			k := startKeeper(t, dir, nil)
-			g.Eventually(k.logged, "10s").Should(ContainElement(ContainSubstring(row.why)))
+			g.Eventually(k.logged, timeouts.Unit).Should(ContainElement(ContainSubstring(row.why)))
 			lines := len(k.logged())
 			g.Consistently(k.logged, minRepairInterval*3/2).Should(HaveLen(lines))
 			g.Expect(k.Chained()).To(BeFalse())
@@ -209,7 +212,7 @@ func TestKeeperLeavesUnusableConfigsUnchanged(t *testing.T) {
 				g.Expect(os.Remove(path)).To(Succeed())
 			}
 			write(t, filepath.Join(dir, "10-n.conflist"), plain)
-			g.Eventually(k.Chained, soon, "5ms").Should(BeTrue())
+			g.Eventually(k.Chained, timeouts.Unit, "5ms").Should(BeTrue())
 		})
 	}
 }
@@ -223,11 +226,11 @@ func TestKeeperFollowsTheActiveConfig(t *testing.T) {
 		write(t, later, plain)
 		before := []any{stat(t, path), stat(t, later)}
 		k := startKeeper(t, dir, nil)
-		g.Eventually(k.looked, "10s", "5ms").Should(BeTrue())
+		g.Eventually(k.looked, timeouts.Unit, "5ms").Should(BeTrue())
 
 		write(t, filepath.Join(dir, "05-new.conflist"), newer)
 		g.Expect(k.Chained()).To(BeFalse())
-		g.Eventually(k.Chained, soon, "5ms").Should(BeTrue())
+		g.Eventually(k.Chained, timeouts.Unit, "5ms").Should(BeTrue())
 		g.Expect(content(t, filepath.Join(dir, "05-new.conflist"))).To(Equal(strings.Replace(newer, "}]", "},"+ours+"]", 1)))
 		g.Expect([]any{stat(t, path), stat(t, later)}).To(Equal(before))
 	})
@@ -242,14 +245,14 @@ func TestKeeperWatchesRecreatedDirectory(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	defer func() { g.Expect(held.Close()).To(Succeed()) }()
 	k := startKeeper(t, dir, nil)
-	g.Eventually(k.looked, "10s", "5ms").Should(BeTrue())
+	g.Eventually(k.looked, timeouts.Unit, "5ms").Should(BeTrue())
 
 	g.Expect(os.Remove(dir)).To(Succeed())
 	g.Expect(os.Mkdir(dir, 0o755)).To(Succeed())
 	time.Sleep(3 * debounceDelay) // Nothing else happens that could give it away.
 	write(t, filepath.Join(dir, agent.EntryFile), ours)
 	write(t, filepath.Join(dir, "10-n.conflist"), plain)
-	g.Eventually(k.Chained, soon, "5ms").Should(BeTrue())
+	g.Eventually(k.Chained, timeouts.Unit, "5ms").Should(BeTrue())
 }
 
 // Another process removes the entry as soon as it appears.
@@ -261,12 +264,12 @@ func TestKeeperRateLimitsRepairs(t *testing.T) {
 	const rounds = repairLogLimit
 	began := time.Now()
 	for range rounds {
-		g.Eventually(k.Chained, soon, "1ms").Should(BeTrue())
+		g.Eventually(k.Chained, timeouts.Unit, "1ms").Should(BeTrue())
 		write(t, path, plain)
 	}
 	g.Expect(time.Since(began)).To(BeNumerically(">=", (rounds-1)*minRepairInterval), "no faster than that")
-	g.Eventually(k.Chained, soon, "1ms").Should(BeTrue())
-	g.Eventually(k.reasserts.Load, "5s").Should(BeEquivalentTo(rounds + 1))
+	g.Eventually(k.Chained, timeouts.Unit, "1ms").Should(BeTrue())
+	g.Eventually(k.reasserts.Load, timeouts.Unit).Should(BeEquivalentTo(rounds + 1))
 	g.Expect(k.logged()).To(HaveLen(repairLogLimit))
 	g.Expect(k.logged()[repairLogLimit-1]).To(ContainSubstring("keeps removing"))
 }
@@ -281,13 +284,13 @@ func TestKeeperResyncsEveryMinute(t *testing.T) {
 	g.Expect(os.Symlink(target, path)).To(Succeed())
 	clock := clocktesting.NewFakeClock(time.Now())
 	k := startKeeper(t, dir, func(k *Keeper) { k.Clock = clock })
-	g.Eventually(clock.HasWaiters, "10s").Should(BeTrue())
+	g.Eventually(clock.HasWaiters, timeouts.Unit).Should(BeTrue())
 
 	write(t, target, plain)
 	clock.Step(Recheck - time.Second)
 	g.Consistently(k.Chained, "200ms").Should(BeFalse())
 	clock.Step(time.Second)
-	g.Eventually(k.Chained, "10s").Should(BeTrue())
+	g.Eventually(k.Chained, timeouts.Unit).Should(BeTrue())
 	g.Expect(os.Readlink(path)).To(Equal(target))
 }
 
@@ -301,7 +304,7 @@ func TestKeeperIgnoresEventsOfItsOwnTemporaryFiles(t *testing.T) {
 		return os.ErrPermission
 	})
 	k := startKeeper(t, dir, nil)
-	g.Eventually(attempts.Load, "10s").Should(BeEquivalentTo(1))
+	g.Eventually(attempts.Load, timeouts.Unit).Should(BeEquivalentTo(1))
 	g.Consistently(attempts.Load, 5*debounceDelay).Should(BeEquivalentTo(1))
 	g.Expect(content(t, path)).To(Equal(plain))
 	g.Expect(k.logged()).To(ConsistOf(ContainSubstring("permission denied")))

@@ -26,6 +26,7 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
 // Waiting fixes none of these problems, so Ready reports the file and the remedy at once.
@@ -91,7 +92,7 @@ func TestReadyWaitsForTheFirstConfiguration(t *testing.T) {
 	g.Expect(os.Remove(path)).To(Succeed())
 	clock := clocktesting.NewFakeClock(time.Now())
 	k := startKeeper(t, dir, func(k *Keeper) { k.Clock = clock })
-	g.Eventually(clock.HasWaiters, "10s").Should(BeTrue())
+	g.Eventually(clock.HasWaiters, timeouts.Unit).Should(BeTrue())
 	clock.Step(firstConfigTimeout - time.Second)
 	g.Expect(k.Ready()).To(Succeed())
 	g.Expect(k.Steady()).To(MatchError(ErrNone))
@@ -109,10 +110,10 @@ func TestKeeperDoesNotChainIfRuntimeCannotFindTheBinary(t *testing.T) {
 	bin := t.TempDir()
 	write(t, filepath.Join(bin, agent.PluginType), "")
 	k := startKeeper(t, dir, func(k *Keeper) { k.Bin = bin })
-	g.Eventually(k.logged, "10s").Should(ConsistOf(ContainSubstring(ErrElsewhere.Error())))
+	g.Eventually(k.logged, timeouts.Unit).Should(ConsistOf(ContainSubstring(ErrElsewhere.Error())))
 	g.Expect(content(t, path)).To(Equal(plain))
 
 	write(t, filepath.Join(bin, "bridge"), "")
-	g.Eventually(k.Chained, soon, "5ms").Should(BeTrue())
-	g.Eventually(k.Steady, soon, "5ms").Should(Succeed())
+	g.Eventually(k.Chained, timeouts.Unit, "5ms").Should(BeTrue())
+	g.Eventually(k.Steady, timeouts.Unit, "5ms").Should(Succeed())
 }

@@ -31,6 +31,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/cri"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
 // The agent's directories are compared with those that the container runtime reports.
@@ -130,21 +131,21 @@ func TestKeeperTrustsTheRuntimeOverFiles(t *testing.T) {
 	clock := clocktesting.NewFakeClock(time.Now())
 	g.Expect((&Keeper{Dir: dir, Ask: r.ask}).Ready()).To(MatchError(errRuntimeNotQueried))
 	k := startKeeper(t, dir, func(k *Keeper) { k.Ask, k.Clock, k.NodeDir = r.ask, clock, Folder{Name: "/etc/cni/net.d"} })
-	g.Eventually(clock.HasWaiters, "10s").Should(BeTrue())
+	g.Eventually(clock.HasWaiters, timeouts.Unit).Should(BeTrue())
 	g.Expect(k.Ready()).To(MatchError(ContainSubstring("from /k3s/net.d; set cniConfDir to that directory")))
 	g.Expect(r.times()).To(Equal(1))
 
 	r.set(cri.Config{ConfDir: "/etc/cni/net.d", Loaded: loaded}, nil)
 	clock.Step(minQueryInterval)
-	g.Eventually(k.Ready, "10s").Should(Succeed())
-	g.Eventually(clock.HasWaiters, "10s").Should(BeTrue())
+	g.Eventually(k.Ready, timeouts.Unit).Should(Succeed())
+	g.Eventually(clock.HasWaiters, timeouts.Unit).Should(BeTrue())
 	g.Expect(r.times()).To(Equal(2))
 	clock.Step(Recheck - time.Second)
 	g.Consistently(r.times, "200ms").Should(Equal(2), "all is well: it is asked once a minute")
 
 	r.set(cri.Config{}, errors.New("it is being restarted"))
 	clock.Step(time.Second)
-	g.Eventually(r.times, "10s").Should(Equal(3))
+	g.Eventually(r.times, timeouts.Unit).Should(Equal(3))
 	g.Consistently(k.Ready, "200ms").Should(Succeed(), "files decide")
 	g.Expect(k.logged()).To(HaveLen(2))
 }
@@ -165,14 +166,14 @@ func TestKeeperTriggersReloadOfStaleRuntimeConfig(t *testing.T) {
 	}()
 	clock := clocktesting.NewFakeClock(time.Now())
 	k := startKeeper(t, dir, func(k *Keeper) { k.Ask, k.Clock, k.NodeDir = r.ask, clock, Folder{Name: dir} })
-	g.Eventually(clock.HasWaiters, "10s").Should(BeTrue())
+	g.Eventually(clock.HasWaiters, timeouts.Unit).Should(BeTrue())
 	g.Expect(k.Steady()).To(MatchError(errNotReloaded))
 	g.Eventually(func() []string {
 		says, _ := r.ask(t.Context())
 		return says.Loaded
 	}, "10s").Should(ContainElement(agent.PluginType))
 	clock.Step(minQueryInterval)
-	g.Eventually(k.Steady, "10s").Should(Succeed())
+	g.Eventually(k.Steady, timeouts.Unit).Should(Succeed())
 	g.Expect(names(t, dir)).To(ConsistOf(filepath.Base(path)))
 }
 
@@ -186,10 +187,10 @@ func TestKeeperDoesNotWaitForUnresponsiveRuntime(t *testing.T) {
 			return cri.Config{}, ctx.Err()
 		}
 	})
-	g.Eventually(k.Chained, soon, "5ms").Should(BeTrue())
-	g.Eventually(k.Ready, "5s", "5ms").Should(Succeed())
+	g.Eventually(k.Chained, timeouts.Unit, "5ms").Should(BeTrue())
+	g.Eventually(k.Ready, timeouts.Unit, "5ms").Should(Succeed())
 	write(t, path, plain)
-	g.Eventually(k.Chained, soon, "5ms").Should(BeTrue())
+	g.Eventually(k.Chained, timeouts.Unit, "5ms").Should(BeTrue())
 }
 
 // TestKeeperUnchainsIfBinDirIsWrong: the same programs are in two folders, so that the
@@ -212,7 +213,7 @@ func TestKeeperUnchainsIfBinDirIsWrong(t *testing.T) {
 				k.Bin, k.Ask, k.NodeDir, k.NodeBin = bin, r.ask, Folder{Name: dir}, Folder{Name: bin}
 				k.Attached = func() bool { return attached }
 			})
-			g.Eventually(k.looked, "10s", "5ms").Should(BeTrue())
+			g.Eventually(k.looked, timeouts.Unit, "5ms").Should(BeTrue())
 			g.Expect(k.Ready()).To(MatchError(ContainSubstring("loads CNI plugins from /usr/lib/cni; set cniBinDir to that directory")))
 			g.Expect(content(t, path)).To(Equal(map[bool]string{false: plain, true: chained}[attached]))
 			g.Expect(Missing(beside)).To(Equal(!attached))

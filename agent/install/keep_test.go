@@ -27,6 +27,8 @@ import (
 
 	"github.com/go-logr/logr/funcr"
 	. "github.com/onsi/gomega"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
 func TestKeepRestoresRemovedFiles(t *testing.T) {
@@ -42,12 +44,12 @@ func TestKeepRestoresRemovedFiles(t *testing.T) {
 
 	n.write(n.Plugin, "version 2")
 	n.Expect(os.Remove(n.conf(".aether-cni-entry"))).To(Succeed())
-	n.Eventually(n.conf(".aether-cni-entry"), "5s").Should(BeARegularFile())
+	n.Eventually(n.conf(".aether-cni-entry"), timeouts.Unit).Should(BeARegularFile())
 	n.Expect(n.files()).To(HaveKeyWithValue("aether-cni", "version 1"), "what is there stays")
 	before := n.stats(n.conf(".aether-cni-entry"))
 
 	n.Expect(os.Remove(n.binary())).To(Succeed())
-	n.Eventually(n.binary(), "5s").Should(BeARegularFile())
+	n.Eventually(n.binary(), timeouts.Unit).Should(BeARegularFile())
 	n.Expect(n.files()).To(Equal(map[string]string{"aether-cni": "version 2", ".aether-cni-entry": entry}))
 	n.Expect(n.stats(n.binary())[0].Mode & 0o7777).To(BeEquivalentTo(0o755))
 	n.Expect(n.stats(n.conf(".aether-cni-entry"))).To(Equal(before))

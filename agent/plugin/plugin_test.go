@@ -30,6 +30,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
 func TestPluginWhileAgentIsDown(t *testing.T) {
@@ -80,7 +81,7 @@ func TestPluginWhileAgentIsDown(t *testing.T) {
 		// The agent trusts a missing network namespace only if it can see that of another Pod.
 		r.pod(t, "default", "cni-0f0f0f0f-0f0f-0f0f-0f0f-0f0f0f0f0f0f")
 		startAgent(t)
-		g.Eventually(func() ([]os.DirEntry, error) { return os.ReadDir(s.Dir) }, "5s").Should(BeEmpty())
+		g.Eventually(func() ([]os.DirEntry, error) { return os.ReadDir(s.Dir) }, timeouts.Unit).Should(BeEmpty())
 	})
 }
 

@@ -32,6 +32,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/server"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
 var (
@@ -86,7 +87,7 @@ func startAgent(t testing.TB) (s *server.Server, stop func()) {
 		_ = os.RemoveAll(s.Dir)
 		_ = os.Remove(s.Socket)
 	})
-	NewWithT(t).Eventually(func() error { return s.Ready(ctx) }, "10s", "5ms").Should(Succeed())
+	NewWithT(t).Eventually(func() error { return s.Ready(ctx) }, timeouts.Unit, "5ms").Should(Succeed())
 	return s, stop
 }
 

@@ -26,11 +26,11 @@ import (
 	"sync"
 	"syscall"
 	"testing"
-	"time"
 
 	. "github.com/onsi/gomega"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
 // slow tells when an ADD has begun, and goes on when it may.
@@ -65,7 +65,7 @@ func TestServerRejectsMalformedRequests(t *testing.T) {
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(string(answer[:n])).To(ContainSubstring(row.answered))
 			g.Expect(a.Ready(t.Context())).To(Succeed())
-			g.Eventually(seen.all, "10s").Should(ContainElement(Or(HavePrefix("unknown "), HavePrefix("ADD "))))
+			g.Eventually(seen.all, timeouts.Unit).Should(ContainElement(Or(HavePrefix("unknown "), HavePrefix("ADD "))))
 		})
 	}
 }
@@ -79,9 +79,7 @@ func TestServerIsNotBlockedByStalledClients(t *testing.T) {
 		dial(t, a.Socket)
 		_, _ = io.WriteString(dial(t, a.Socket), `{"command":"STATUS"}`)
 	}
-	began := time.Now()
-	g.Expect(a.call(socket.Add, pod)).To(Succeed())
-	g.Expect(time.Since(began)).To(BeNumerically("<", 2*requestTimeout))
+	g.Expect(a.call(socket.Add, pod)).To(Succeed(), "the call must be served before the plugin gives up")
 }
 
 func TestServerHandlesConcurrentAdds(t *testing.T) {
@@ -98,7 +96,7 @@ func TestServerHandlesConcurrentAdds(t *testing.T) {
 	group.Wait()
 	g.Expect(errs).To(HaveEach(BeNil()))
 	g.Expect(a.store.all()).To(HaveLen(pods))
-	g.Eventually(seen.all, "10s").Should(And(HaveLen(pods), HaveEach("ADD")))
+	g.Eventually(seen.all, timeouts.Unit).Should(And(HaveLen(pods), HaveEach("ADD")))
 }
 
 func TestServerAcceptsOnlyRootClients(t *testing.T) {

@@ -26,6 +26,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/process"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
 func TestListenCreatesSocketWithMode0600(t *testing.T) {
@@ -47,7 +48,7 @@ func TestServerWaitsForThePreviousAgent(t *testing.T) {
 	g.Expect(serves.call(socket.Add, pod)).To(Succeed())
 	waiting := func() *agent {
 		next := newAgent(t, dir).run()
-		g.Eventually(next.log.String, "10s").Should(ContainSubstring("Another agent is serving"))
+		g.Eventually(next.log.String, timeouts.Unit).Should(ContainSubstring("Another agent is serving"))
 		g.Expect(next.Ready(t.Context())).To(Succeed(), "the first one answers")
 		g.Expect(next.log.String()).NotTo(ContainSubstring("Serving CNI requests"))
 		return next
@@ -73,14 +74,14 @@ func TestServerRecoversFromBeingKilledDuringARequest(t *testing.T) {
 		Name: "agent", Path: "/proc/self/exe", Env: inRole("agent that hangs in each ADD", killed.Socket), LogDir: t.TempDir(),
 	})
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Eventually(func() error { return killed.Ready(t.Context()) }, "20s", "20ms").Should(Succeed(), child.LogTail)
+	g.Eventually(func() error { return killed.Ready(t.Context()) }, timeouts.Unit, "20ms").Should(Succeed(), child.LogTail)
 
 	pod := attachment(t, "a")
 	answer := make(chan error, 1)
 	go func() { answer <- killed.call(socket.Add, pod) }()
-	g.Eventually(child.LogTail, "10s", "5ms").Should(ContainSubstring("attaching"))
+	g.Eventually(child.LogTail, timeouts.Unit, "5ms").Should(ContainSubstring("attaching"))
 	g.Expect(child.Kill()).To(Succeed())
-	g.Eventually(answer, "5s").Should(Receive(MatchError(socket.ErrNoAnswer)))
+	g.Eventually(answer, timeouts.Unit).Should(Receive(MatchError(socket.ErrNoAnswer)))
 
 	// The next one finds the socket file, and no record of what was not finished.
 	g.Expect(killed.Socket).To(BeAnExistingFile())
@@ -98,11 +99,11 @@ func TestServerFinishesRequestsDuringShutdown(t *testing.T) {
 	go func() { answer <- a.call(socket.Add, attachment(t, "a")) }()
 	<-slow.begun
 	go func() { stopped <- a.stop() }()
-	g.Eventually(func() error { return a.Ready(t.Context()) }, "5s", "5ms").Should(MatchError(socket.ErrNoAnswer))
+	g.Eventually(func() error { return a.Ready(t.Context()) }, timeouts.Unit, "5ms").Should(MatchError(socket.ErrNoAnswer))
 	g.Expect(stopped).NotTo(Receive())
 	close(slow.goOn)
-	g.Eventually(answer, "5s").Should(Receive(BeNil()))
-	g.Eventually(stopped, "5s").Should(Receive(BeNil()))
+	g.Eventually(answer, timeouts.Unit).Should(Receive(BeNil()))
+	g.Eventually(stopped, timeouts.Unit).Should(Receive(BeNil()))
 }
 
 // dial connects as the plugin does.

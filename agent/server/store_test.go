@@ -27,6 +27,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
 func TestStoreRemovesCorruptRecords(t *testing.T) {
@@ -49,7 +50,7 @@ func TestStoreRemovesCorruptRecords(t *testing.T) {
 	g.Expect(a.stop()).To(Succeed())
 
 	a = startServer(t, dir)
-	g.Eventually(func() ([]os.DirEntry, error) { return os.ReadDir(a.Dir) }, "5s").Should(HaveLen(1))
+	g.Eventually(func() ([]os.DirEntry, error) { return os.ReadDir(a.Dir) }, timeouts.Unit).Should(HaveLen(1))
 	g.Expect(a.log.String()).To(And(ContainSubstring(copied), ContainSubstring("Removing a corrupt attachment record"), ContainSubstring("partially written")))
 	g.Expect(a.call(socket.Check, good)).To(Succeed())
 	g.Expect(a.call(socket.Check, torn)).To(MatchError(ContainSubstring("has not attached")))

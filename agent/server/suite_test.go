@@ -32,6 +32,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
 // inRole is the environment in which the test binary, started again, is another process that
@@ -118,7 +119,7 @@ func (a *agent) run() *agent {
 func startServer(t *testing.T, dir string, change ...func(*Server)) *agent {
 	t.Helper()
 	a := newAgent(t, dir, change...).run()
-	NewWithT(t).Eventually(a.log.String, "10s", "5ms").Should(ContainSubstring("Serving CNI requests"))
+	NewWithT(t).Eventually(a.log.String, timeouts.Unit, "5ms").Should(ContainSubstring("Serving CNI requests"))
 	return a
 }
 

@@ -26,6 +26,7 @@ import (
 	testclock "k8s.io/utils/clock/testing"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
 // otherPodNetns is the network namespace of a Pod that the agent has not attached.
@@ -47,11 +48,11 @@ func TestSweepRunsAtStartupAndPeriodically(t *testing.T) {
 	clock := testclock.NewFakeClock(time.Now())
 	a = startServer(t, dir, func(s *Server) { s.clock = clock })
 	onRecord := func() []socket.Attachment { return a.store.all() }
-	g.Eventually(onRecord, "5s").Should(ConsistOf(HaveField("ContainerID", "late"), HaveField("ContainerID", "unseen")))
+	g.Eventually(onRecord, timeouts.Unit).Should(ConsistOf(HaveField("ContainerID", "late"), HaveField("ContainerID", "unseen")))
 	g.Expect(os.Remove(late.Netns)).To(Succeed())
-	g.Eventually(clock.HasWaiters, "5s").Should(BeTrue())
+	g.Eventually(clock.HasWaiters, timeouts.Unit).Should(BeTrue())
 	clock.Step(sweepInterval)
-	g.Eventually(onRecord, "5s").Should(ConsistOf(HaveField("ContainerID", "unseen")))
+	g.Eventually(onRecord, timeouts.Unit).Should(ConsistOf(HaveField("ContainerID", "unseen")))
 }
 
 func TestSweepDetachesOnlyIfOtherSandboxesAreVisible(t *testing.T) {

@@ -24,6 +24,8 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
 // startUnresponsiveServer starts a server that never responds. It sends each accepted connection to the channel.
@@ -58,7 +60,7 @@ func TestCommandsTimeOutOnUnresponsiveCluster(t *testing.T) {
 		t.Run(command, func(t *testing.T) {
 			g := NewWithT(t)
 			out, err := execute(t, append(strings.Fields(command), "--request-timeout=200ms")...)
-			g.Eventually(accepted, "10s").Should(Receive())
+			g.Eventually(accepted, timeouts.Unit).Should(Receive())
 			g.Expect(accepted).To(BeEmpty(), "one request is enough to know")
 			if strings.Contains(command, "-f") {
 				g.Expect(err).NotTo(HaveOccurred())
@@ -97,14 +99,14 @@ func TestCtrlCEndsACommandAtOnce(t *testing.T) {
 			server, accepted := startUnresponsiveServer(t)
 			logIn(t, server)
 			again := exec.Command(os.Args[0], "-test.run=^TestCtrlCEndsACommandAtOnce$")
-			again.Env = append(os.Environ(), "COMMAND=kubectl-5spot "+command)
+			again.Env = append(os.Environ(), "COMMAND=kubectl-5spot "+command+" --request-timeout=1h")
 			g.Expect(again.Start()).To(Succeed())
 			defer func() { _ = again.Process.Kill() }()
 			ended := make(chan error, 1)
 			go func() { ended <- again.Wait() }()
-			g.Eventually(accepted, "10s").Should(Receive())
+			g.Eventually(accepted, timeouts.Unit).Should(Receive())
 			g.Expect(again.Process.Signal(os.Interrupt)).To(Succeed())
-			g.Eventually(ended, "2s").Should(Receive(HaveOccurred()))
+			g.Eventually(ended, timeouts.Unit).Should(Receive(HaveOccurred()))
 		})
 	}
 }

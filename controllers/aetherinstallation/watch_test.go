@@ -24,7 +24,6 @@ import (
 	"path"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -39,6 +38,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
 // cluster is a workload cluster with nothing of ours but agents, and the ClusterCache's connection to it.
@@ -94,7 +94,7 @@ var key = client.ObjectKey{Namespace: "default", Name: "prod"}
 // start starts a workload cluster. What it returns connects to it anew.
 func start(t *testing.T) (g *WithT, r *Reconciler, there *cluster, state *clusterState, connect func() *watchCache) {
 	g, there = NewWithT(t), &cluster{events: make(chan string)}
-	g.SetDefaultEventuallyTimeout(10 * time.Second)
+	g.SetDefaultEventuallyTimeout(timeouts.Unit)
 	there.agents.Store("")
 	server := httptest.NewServer(there)
 	t.Cleanup(server.Close)

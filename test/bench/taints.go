@@ -21,6 +21,7 @@ import (
 	"errors"
 	"slices"
 	"strconv"
+	"syscall"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -153,13 +154,55 @@ func editTaints(ctx context.Context, n int) (_ []row, err error) {
 	if err != nil {
 		return nil, err
 	}
+	resume, err := hangOtherCluster(ctx, env)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, resume()) }()
+	outage, err := alternate(ctx, "outage", n, editPause, ours)
+	if err != nil {
+		return nil, err
+	}
 	return []row{
 		paced[0].medianRow("Paced edit reaches the Node: this provider"),
 		paced[1].medianRow("Paced edit reaches the Node: Cluster API"),
 		burst[0].medianRow("Edit in a burst reaches the Node: this provider"),
 		burst[1].medianRow("Edit in a burst reaches the Node: Cluster API"),
 		paced[2].medianRow("A removed taint is restored"),
+		outage[0].medianRow("Paced edit reaches the Node while another cluster hangs"),
 	}, nil
+}
+
+// hangOtherCluster adds a workload cluster, suspends its API server, and edits the taints of all its Nodes.
+func hangOtherCluster(ctx context.Context, env *environment.Environment) (resume func() error, err error) {
+	const name = "hung"
+	workload, err := env.AddWorkload(ctx, name, controlplane.Options{})
+	if err != nil {
+		return nil, err
+	}
+	sms := make([]*v1alpha1.ScheduledMachine, 60)
+	err = each(len(sms), "creating ScheduledMachines", func(i int) error {
+		sms[i] = environment.ScheduledMachine(name, name+strconv.Itoa(i), environment.Taints(benchTaint("before")))
+		return env.Client.Create(ctx, sms[i])
+	})
+	if err != nil {
+		return nil, err
+	}
+	if err := untilRunning(ctx, env, name, len(sms), time.Second); err != nil {
+		return nil, err
+	}
+	apiServer := workload.Pids()[0]
+	if err := syscall.Kill(apiServer, syscall.SIGSTOP); err != nil {
+		return nil, err
+	}
+	resume = func() error { return syscall.Kill(apiServer, syscall.SIGCONT) }
+	err = each(len(sms), "editing taints", func(i int) error {
+		return environment.Edit(ctx, env.Client, sms[i], environment.Taints(benchTaint("after")))
+	})
+	if err != nil {
+		return nil, errors.Join(err, resume())
+	}
+	return resume, nil
 }
 
 // editPause is longer than Cluster API's rate limit of one reconcile per Machine per second. Without the

@@ -17,8 +17,6 @@ limitations under the License.
 package e2e_test
 
 import (
-	"time"
-
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
@@ -51,7 +49,7 @@ func create(name string, changes ...change) *v1alpha1.ScheduledMachine {
 			AddReportEntry("programs of node "+name, n.Log())
 		}
 		Expect(client.IgnoreNotFound(env.Client.Delete(ctx, sm))).To(Succeed())
-		Eventually(expectations.Gone(ctx, env.Client, sm)).WithTimeout(2 * time.Minute).Should(BeTrue())
+		Eventually(expectations.Gone(ctx, env.Client, sm)).Should(BeTrue())
 		expectNothingOf(sm)
 	})
 	return sm

@@ -73,7 +73,7 @@ var _ = Describe("A ScheduledPool", func() {
 		Expect(env.Client.Create(ctx, md)).To(Succeed())
 		DeferCleanup(func() {
 			Expect(env.Client.Delete(ctx, md)).To(Succeed())
-			Eventually(nodesOfPool(name)).WithTimeout(2 * time.Minute).Should(BeEmpty())
+			Eventually(nodesOfPool(name)).Should(BeEmpty())
 		})
 		closes := now.TransitionTime()
 		reopens := closes.Add(3 * time.Hour)

@@ -120,7 +120,7 @@ var _ = Describe("A Node in its window", Ordered, func() {
 				}}},
 			},
 		})
-		Eventually(machineUID("lives")).WithTimeout(2 * time.Minute).ShouldNot(Or(BeEmpty(), Equal(machine)))
+		Eventually(machineUID("lives")).ShouldNot(Or(BeEmpty(), Equal(machine)))
 		again := machineUID("lives")()
 		Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 		Expect(nodeOf(sm).UID).NotTo(Equal(node.UID))

@@ -167,7 +167,7 @@ var _ = Describe("A window that closes", func() {
 
 		now.Jump(end)
 		expectations.WaitForPhase(ctx, env.Client, sm, v1alpha1.PhaseShuttingDown)
-		Eventually(expectations.Get(ctx, env.Client, sm)).WithTimeout(3 * time.Minute).Should(expectations.HavePhase(v1alpha1.PhaseInactive))
+		Eventually(expectations.Get(ctx, env.Client, sm)).Should(expectations.HavePhase(v1alpha1.PhaseInactive))
 		expectNothingOf(sm)
 		Eventually(readyOn("guarded", "spare")).Should(Equal(2))
 

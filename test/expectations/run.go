@@ -38,6 +38,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
 // Thorough labels slow specs that faster tests mostly cover. `make test` skips them and `make test-all` runs them.
@@ -52,7 +53,7 @@ func Run(t *testing.T, name string) {
 	RegisterFailHandler(Fail)
 	// Without this, an Eventually with a context never times out.
 	EnforceDefaultTimeoutsWhenUsingContexts()
-	SetDefaultEventuallyTimeout(time.Minute)
+	SetDefaultEventuallyTimeout(timeouts.Suite)
 	// Polling five times as often barely shortens the waits, and costs up to 10% more CPU time.
 	SetDefaultEventuallyPollingInterval(100 * time.Millisecond)
 	SetDefaultConsistentlyDuration(time.Second)

@@ -40,6 +40,8 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/remote"
 	"github.com/google/go-containerregistry/pkg/v1/tarball"
 	. "github.com/onsi/gomega"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
 var (
@@ -141,7 +143,7 @@ func TestSandboxRunsUntilSignaled(t *testing.T) {
 	g.Expect(cmd.Process.Signal(syscall.SIGCHLD)).To(Succeed())
 	g.Consistently(ended, "100ms").ShouldNot(Receive())
 	g.Expect(cmd.Process.Signal(syscall.SIGTERM)).To(Succeed())
-	g.Eventually(ended, "5s").Should(Receive(BeNil()))
+	g.Eventually(ended, timeouts.Unit).Should(Receive(BeNil()))
 }
 
 func hostArchitecture(t *testing.T) string {

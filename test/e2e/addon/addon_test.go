@@ -63,8 +63,7 @@ var _ = Describe("An AetherAddon", Ordered, func() {
 		a.Spec.ClusterSelector = metav1.LabelSelector{MatchLabels: map[string]string{"aether": "on"}}
 		Expect(env.Client.Create(ctx, a)).To(Succeed())
 		first := north.installation()
-		Eventually(expectations.Message(ctx, env.Client, first, v1alpha1.ReadyCondition)).
-			WithTimeout(time.Minute).Should(MatchRegexp("^1 of 1 Nodes have no Ready agent; north: .*" + multus))
+		Eventually(expectations.Message(ctx, env.Client, first, v1alpha1.ReadyCondition)).Should(MatchRegexp("^1 of 1 Nodes have no Ready agent; north: .*" + multus))
 		AddReportEntry("from the AetherAddon to the cause in the condition", time.Since(began))
 
 		By("simulating that ten minutes have passed")

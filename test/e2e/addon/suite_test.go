@@ -54,7 +54,6 @@ var _ = BeforeSuite(func(setup SpecContext) {
 	var begun func() bool
 	ctx, begun = expectations.SuiteContext(setup)
 	defer begun()
-	SetDefaultEventuallyTimeout(90 * time.Second)
 	SetDefaultConsistentlyDuration(3 * time.Second)
 
 	var err error

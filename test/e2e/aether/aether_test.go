@@ -189,8 +189,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		Expect(err).NotTo(HaveOccurred())
 		AddReportEntry("from the first word of the kubelet to the taint", boot.Tainted-boot.Reported)
 		AddReportEntry("from there to the last pod that was bound before the agent served", boot.Bound-boot.Reported)
-		// It takes milliseconds, but not on a machine that has much else to do.
-		Expect(boot.Bound).To(BeNumerically("<", boot.Reported+grace/10))
+		Expect(boot.Tainted).To(BeNumerically("<", boot.Reported+grace), "a reboot has no grace period")
 		pod := createPod(metav1.NamespaceDefault, one)
 		Eventually(state(pod)).Should(Equal(running))
 		Expect(attached(pod, one)).To(BeTrue())

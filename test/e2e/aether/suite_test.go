@@ -46,7 +46,6 @@ var _ = BeforeSuite(func(setup SpecContext) {
 	var begun func() bool
 	ctx, begun = expectations.SuiteContext(setup)
 	defer begun()
-	SetDefaultEventuallyTimeout(90 * time.Second)
 	SetDefaultConsistentlyDuration(2 * time.Second)
 
 	var err error

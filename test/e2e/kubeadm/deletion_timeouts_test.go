@@ -95,7 +95,7 @@ var _ = Describe("A Machine whose deletion is blocked", func() {
 
 		// Cluster API looks every 20 s, or within half a minute of a bound where the cluster is silent.
 		host := &infrav1.HostMachine{ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: sm.Name}}
-		Eventually(expectations.Gone(ctx, env.Client, host)).WithTimeout(2 * time.Minute).Should(BeTrue())
+		Eventually(expectations.Gone(ctx, env.Client, host)).Should(BeTrue())
 		Expect(time.Since(closed)).To(BeNumerically(">=", 6*time.Second), "the grace, and the drain's time")
 		AddReportEntry("host gone after", time.Since(closed).String())
 		Eventually(expectations.ChildKinds(ctx, env.Client, sm)).Should(BeEmpty())
@@ -104,7 +104,7 @@ var _ = Describe("A Machine whose deletion is blocked", func() {
 			Expect(workload.StartAPIServer(ctx)).To(Succeed())
 		}
 		expectations.Edit(ctx, env.Client, sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule = environment.AlwaysOpen() })
-		Eventually(ready).WithTimeout(3 * time.Minute).Should(Equal("True/Ready"))
+		Eventually(ready).Should(Equal("True/Ready"))
 		next := createPod(name+"-next", name)
 		Eventually(expectations.Get(ctx, workload.Client, next)).Should(HaveField("Status.Phase", corev1.PodRunning))
 	},

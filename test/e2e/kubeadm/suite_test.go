@@ -45,7 +45,6 @@ var (
 func TestKubeadm(t *testing.T) { expectations.Run(t, "kubeadm join on real nodes") }
 
 var _ = BeforeSuite(func(SpecContext) { // After a Ctrl-C ginkgo waits for what takes a context.
-	SetDefaultEventuallyTimeout(2 * time.Minute)
 	SetDefaultEventuallyPollingInterval(200 * time.Millisecond)
 	ctx, env = expectations.Start(environment.Options{Nodes: true, Kubeadm: true, ControllerManager: true, CoreUnlimited: true})
 	var err error

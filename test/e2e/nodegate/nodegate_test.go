@@ -61,7 +61,6 @@ var _ = Describe("A NodeGate for flannel", Ordered, func() {
 	beSchedulable, ungated := HaveField("Spec.Taints", BeEmpty()), HaveSuffix("the DaemonSets are ready")
 
 	BeforeAll(func() {
-		SetDefaultEventuallyTimeout(2 * time.Minute)
 		ctx, env = expectations.Start(environment.Options{Shared: true, CoreUnlimited: true})
 		var err error
 		workload, err = cluster.StartWithFlannel(ctx, controlplane.Options{Name: "gated", Out: GinkgoWriter})

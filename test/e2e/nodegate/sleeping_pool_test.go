@@ -44,7 +44,6 @@ import (
 )
 
 var _ = It("A ScheduledPool with a NodeGate, Aether and the hold wakes from zero twice, and binds no Pod before its agents are ready", func() {
-	SetDefaultEventuallyTimeout(3 * time.Minute)
 	ctx, env := expectations.Start(environment.Options{
 		Nodes: true, Images: []string{agent.Name, agent.GuardName}, ControllerManager: true, CoreFeatureGates: map[string]bool{"ClusterTopology": true},
 	})

@@ -33,6 +33,8 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
 // lines is an output that may be read while it is written.
@@ -231,18 +233,18 @@ func TestEnsureKillsTheBuildOnCancel(t *testing.T) {
 	go func() {
 		done <- from.ensure(ctx, &out, []Name{Etcd})
 	}()
-	g.Eventually(child, "10s").ShouldNot(BeZero())
-	g.Eventually(out.String, "10s").Should(ContainSubstring("building etcd: nothing to compile yet, 0 s so far"))
+	g.Eventually(child, timeouts.Unit).ShouldNot(BeZero())
+	g.Eventually(out.String, timeouts.Unit).Should(ContainSubstring("building etcd: nothing to compile yet, 0 s so far"))
 	go func() {
 		done <- from.ensure(ctx, &waiting, []Name{Etcd})
 	}()
-	g.Eventually(waiting.String, "10s").Should(ContainSubstring("waiting for another process's build"))
+	g.Eventually(waiting.String, timeouts.Unit).Should(ContainSubstring("waiting for another process's build"))
 
 	cancel()
 	for range 2 {
-		g.Eventually(done, "10s").Should(Receive(MatchError(context.Canceled)))
+		g.Eventually(done, timeouts.Unit).Should(Receive(MatchError(context.Canceled)))
 	}
-	g.Eventually(func() error { return syscall.Kill(child(), 0) }, "10s").Should(MatchError(syscall.ESRCH))
+	g.Eventually(func() error { return syscall.Kill(child(), 0) }, timeouts.Unit).Should(MatchError(syscall.ESRCH))
 }
 
 func TestPinnedVersions(t *testing.T) {

@@ -24,6 +24,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/process"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
 func TestProgress(t *testing.T) {
@@ -33,7 +34,7 @@ func TestProgress(t *testing.T) {
 		g.Expect(os.WriteFile(filepath.Join(dir, name+".log"), []byte(text), 0o644)).To(Succeed())
 		p, err := process.Start(t.Context(), process.Spec{Name: name, Path: "true", LogDir: dir})
 		g.Expect(err).NotTo(HaveOccurred())
-		g.Eventually(p.Done(), "10s").Should(BeClosed())
+		g.Eventually(p.Done(), timeouts.Unit).Should(BeClosed())
 		return p
 	}
 	// The build was past errors when the other command looked.

@@ -28,6 +28,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
 // That the manager reconciles, and with the gates that it is given, every suite with Machines shows.
@@ -48,7 +49,7 @@ func TestManagerLifecycleAndStartErrors(t *testing.T) {
 		ClientConfig: runtimev1.ClientConfig{URL: "https://127.0.0.1:1"},
 	}}
 	// The API server takes up new webhooks a moment after they were written.
-	g.Eventually(func() error { return api.Create(t.Context(), extension.DeepCopy(), client.DryRunAll) }, "10s", "100ms").
+	g.Eventually(func() error { return api.Create(t.Context(), extension.DeepCopy(), client.DryRunAll) }, timeouts.Unit, "100ms").
 		Should(MatchError(ContainSubstring("RuntimeSDK")), "by which exp/extension knows the remedy")
 
 	g.Expect(core.Stop()).To(Succeed())

@@ -40,6 +40,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/crds"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
 func TestMain(m *testing.M) {
@@ -103,7 +104,7 @@ func testItComesBack(t *testing.T, cp *controlplane.ControlPlane, out *gbytes.Bu
 	g := NewWithT(t)
 	before := cp.Pids()
 	g.Expect(syscall.Kill(before[len(before)-2], syscall.SIGKILL)).To(Succeed()) // Etcd is the last.
-	g.Eventually(out, "10s").Should(gbytes.Say("Restarting the API server of one: kube-apiserver .* exited: signal: killed"))
+	g.Eventually(out, timeouts.Unit).Should(gbytes.Say("Restarting the API server of one: kube-apiserver .* exited: signal: killed"))
 	g.Expect(crds.InstallFiles(t.Context(), cp.Config(), "../../../config/crd/bases")).To(Succeed(), "it waits until somebody answers")
 	g.Expect(cp.Pids()).To(HaveLen(len(before)))
 }
@@ -137,9 +138,9 @@ func testTwoShareAnEtcdAndLeaveNothing(t *testing.T, owner *controlplane.Control
 	g.Expect(pids).To(HaveLen(2))
 	cancel() // It ends with its context.
 	for _, pid := range pids {
-		g.Eventually(func() bool { return alive(pid) }, "10s").Should(BeFalse(), "pid %d", pid)
+		g.Eventually(func() bool { return alive(pid) }, timeouts.Unit).Should(BeFalse(), "pid %d", pid)
 	}
-	g.Eventually(func() []string { return append(folders(t, "one"), folders(t, "guest")...) }, "10s").Should(BeEmpty())
+	g.Eventually(func() []string { return append(folders(t, "one"), folders(t, "guest")...) }, timeouts.Unit).Should(BeEmpty())
 
 	_, err = controlplane.Start(t.Context(), controlplane.Options{Name: "late", SharedEtcd: owner})
 	g.Expect(err).To(MatchError(ContainSubstring("the etcd to share has stopped")))

@@ -33,6 +33,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/fault"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
 // start puts a proxy before an upstream that tells whose patches have arrived, and what they said. That
@@ -129,9 +130,9 @@ func TestProxyHoldsUntilReleasedOrClosed(t *testing.T) {
 	g.Expect(patch(t.Context(), proxy.Config(), "other")).To(Succeed(), "other requests go on")
 	g.Expect(arrived).To(HaveLen(1))
 	close(release)
-	g.Eventually(done, "10s").Should(Receive(BeNil()))
+	g.Eventually(done, timeouts.Unit).Should(Receive(BeNil()))
 	g.Expect(proxy.Close()).To(Succeed())
-	g.Eventually(done, "10s").Should(Receive(HaveOccurred()))
+	g.Eventually(done, timeouts.Unit).Should(Receive(HaveOccurred()))
 	g.Expect(arrived).To(HaveLen(2))
 }
 

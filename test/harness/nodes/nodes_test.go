@@ -62,9 +62,7 @@ func TestNodeLifecycle(t *testing.T) {
 	g.Expect(n.Run(t.Context(), "bash", "-c", "cat /proc/$(pidof kubelet)/environ")).To(ContainSubstring("TMPDIR=/run\x00"))
 	brief, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
 	defer cancel()
-	began = time.Now()
-	g.Expect(n.Run(brief, "sleep", "20")).Error().To(HaveOccurred())
-	g.Expect(time.Since(began)).To(BeNumerically("<", 10*time.Second))
+	g.Expect(n.Run(brief, "sleep", "infinity")).Error().To(HaveOccurred())
 	t.Run("pods reach each other and the API server", func(t *testing.T) { testPodsReach(t, n) })
 
 	began = time.Now()

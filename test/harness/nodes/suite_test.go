@@ -35,6 +35,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/workdir"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/images"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
 var (
@@ -125,7 +126,7 @@ func start(t *testing.T, name string, changes ...func(*nodes.Options)) *nodes.No
 
 func newGomega(t *testing.T) *WithT {
 	g := NewWithT(t)
-	g.SetDefaultEventuallyTimeout(90 * time.Second)
+	g.SetDefaultEventuallyTimeout(timeouts.Suite)
 	g.SetDefaultEventuallyPollingInterval(100 * time.Millisecond)
 	return g
 }

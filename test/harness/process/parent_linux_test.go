@@ -24,6 +24,8 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
 // How it ends makes no difference to the kernel, which ends its children.
@@ -47,5 +49,5 @@ func TestProcessDiesWithItsParent(t *testing.T) {
 
 	g.Expect(command.Process.Kill()).To(Succeed())
 	g.Expect(command.Wait()).NotTo(Succeed())
-	g.Eventually(func() bool { return running(child) }, "10s").Should(BeFalse())
+	g.Eventually(func() bool { return running(child) }, timeouts.Unit).Should(BeFalse())
 }

@@ -33,6 +33,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/process"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
 func start(t *testing.T, ctx context.Context, script string, change ...func(*process.Spec)) *process.Process {
@@ -58,7 +59,7 @@ func alive(pid int) bool { return !errors.Is(syscall.Kill(pid, 0), syscall.ESRCH
 // printed waits until the process has printed text, and returns all that it printed.
 func printed(t *testing.T, p *process.Process, text string) string {
 	t.Helper()
-	NewWithT(t).Eventually(p.LogTail, "10s", "10ms").Should(ContainSubstring(text))
+	NewWithT(t).Eventually(p.LogTail, timeouts.Unit, "10ms").Should(ContainSubstring(text))
 	return p.LogTail()
 }
 
@@ -103,7 +104,7 @@ func TestProcessStopsOnCancel(t *testing.T) {
 	p := start(t, ctx, `echo up; sleep 1000`)
 	printed(t, p, "up")
 	cancel()
-	g.Eventually(p.Done(), "10s").Should(BeClosed())
+	g.Eventually(p.Done(), timeouts.Unit).Should(BeClosed())
 	g.Expect(p.Err()).NotTo(HaveOccurred())
 
 	_, err := process.Start(ctx, process.Spec{Name: "late", Path: "/bin/true", LogDir: t.TempDir()})
@@ -113,18 +114,18 @@ func TestProcessStopsOnCancel(t *testing.T) {
 func TestErrExplainsAnUnexpectedExit(t *testing.T) {
 	g := NewWithT(t)
 	p := start(t, t.Context(), `i=0; while [ $i -lt 2000 ]; do echo "line $i of many"; i=$((i+1)); done; echo last words >&2; exit 7`)
-	g.Eventually(p.Done(), "20s").Should(BeClosed())
+	g.Eventually(p.Done(), timeouts.Unit).Should(BeClosed())
 	g.Expect(p.Err()).To(MatchError(And(ContainSubstring("script (pid "), ContainSubstring("exit status 7"), HaveSuffix("last words"))))
 	tail := p.LogTail()
 	g.Expect(len(tail)).To(BeNumerically("<=", 4<<10))
 	g.Expect(tail).To(HavePrefix("line "), "it begins with a whole line")
 
 	dead := start(t, t.Context(), `echo well; echo "fatal error: concurrent map writes"; i=0; while [ $i -lt 2000 ]; do echo "goroutine $i"; i=$((i+1)); done; exit 2`)
-	g.Eventually(dead.Done(), "20s").Should(BeClosed())
+	g.Eventually(dead.Done(), timeouts.Unit).Should(BeClosed())
 	g.Expect(dead.Err()).To(MatchError(And(ContainSubstring("exit status 2; crash message:\nfatal error: concurrent map writes\ngoroutine 0\n"), HaveSuffix("goroutine 1999"))))
 
 	clean := start(t, t.Context(), `exit 0`)
-	g.Eventually(clean.Done(), "10s").Should(BeClosed())
+	g.Eventually(clean.Done(), timeouts.Unit).Should(BeClosed())
 	g.Expect(clean.Err()).NotTo(HaveOccurred())
 }
 
@@ -144,7 +145,7 @@ func TestStartSetsEnvironmentDirectoryAndLog(t *testing.T) {
 		p := start(t, t.Context(), `echo "$WORD in $(pwd)"`, func(s *process.Spec) {
 			s.Dir, s.LogDir, s.Env = dir, log, []string{"WORD=" + word}
 		})
-		g.Eventually(p.Done(), "10s").Should(BeClosed())
+		g.Eventually(p.Done(), timeouts.Unit).Should(BeClosed())
 		g.Expect(p.LogPath()).To(Equal(filepath.Join(log, "script.log")))
 	}
 	data, err := os.ReadFile(filepath.Join(log, "script.log"))
@@ -205,7 +206,7 @@ func TestProcessGroupIsKilled(t *testing.T) {
 			grandchild, err := strconv.Atoi(strings.TrimSuffix(strings.TrimPrefix(log, "grandchild "), "."))
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(p.Stop()).To(Succeed())
-			g.Eventually(func() bool { return running(grandchild) }, "10s").Should(BeFalse())
+			g.Eventually(func() bool { return running(grandchild) }, timeouts.Unit).Should(BeFalse())
 		})
 	}
 }

@@ -31,6 +31,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/versions"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
 func TestWatchResumesOrReportsAnError(t *testing.T) {
@@ -71,7 +72,7 @@ func TestWatchResumesOrReportsAnError(t *testing.T) {
 		g.Expect(err).NotTo(HaveOccurred())
 		for _, version := range want {
 			var got string
-			g.Eventually(seen, "10s").Should(Receive(&got))
+			g.Eventually(seen, timeouts.Unit).Should(Receive(&got))
 			g.Expect(got).To(Equal(version), "after %q", after)
 		}
 		g.Expect(stop()).To(MatchError(apierrors.IsResourceExpired, "expired"))

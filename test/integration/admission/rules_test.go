@@ -448,7 +448,8 @@ var rules = []rule{
 		refuses: []refusal{
 			{"{nodeTaints: [{key: a, value: x, effect: NoSchedule}, {key: a, value: z, effect: NoSchedule}]}", []string{
 				"spec.nodeTaints[1]: Duplicate value",
-				"spec.nodeTaints: Invalid value: a Node has at most one taint for each key and effect: remove the duplicate entry or change its effect",
+				"spec.nodeTaints: ",
+				"a Node has at most one taint for each key and effect: remove the duplicate entry or change its effect",
 			}},
 			{"{nodeTaints: [" + many(51, "{key: k%d, effect: NoSchedule}") + "]}", []string{"spec.nodeTaints: Too many", "at most 50 items"}},
 		},

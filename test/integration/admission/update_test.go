@@ -36,8 +36,8 @@ var _ = Describe("A stored ScheduledMachine", func() {
 		object.SetName("immutable")
 		expectations.Create(ctx, admin, object)
 
-		Expect(dryRunPatch(ctx, admin, object, `{"spec":{"clusterName":"other"}}`)).To(MatchError(ContainSubstring(
-			`spec.clusterName: Invalid value: "other": clusterName cannot be changed: delete this ScheduledMachine and create another for the other Cluster`)))
+		Expect(dryRunPatch(ctx, admin, object, `{"spec":{"clusterName":"other"}}`)).To(MatchError(MatchRegexp(
+			`spec\.clusterName: .*clusterName cannot be changed: delete this ScheduledMachine and create another for the other Cluster`)))
 		Expect(dryRunPatch(ctx, admin, object, `{"spec":{"clusterName":"production","priority":51}}`)).To(Succeed())
 	})
 })

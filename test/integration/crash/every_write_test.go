@@ -37,9 +37,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/images/released"
 )
 
-// patience is for how long the last of so many ScheduledMachines may keep a busy machine.
-const patience = 3 * time.Minute
-
 // releasedManager returns a function that starts the manager of a released commit behind the proxy.
 func releasedManager(commit string) program {
 	return func() *process.Process {
@@ -126,7 +123,7 @@ func prepare(places map[*v1alpha1.ScheduledMachine]*place) {
 			}
 		}
 		for _, sm := range on {
-			Eventually(s.done(sm)).WithTimeout(patience).Should(BeTrue(), func() string { return s.name + "\n" + describe(sm) })
+			Eventually(s.done(sm)).Should(BeTrue(), func() string { return s.name + "\n" + describe(sm) })
 		}
 	}
 }
@@ -144,7 +141,7 @@ func crash(manager *process.Process, places map[*v1alpha1.ScheduledMachine]*plac
 		p.begin(sm)
 	}
 	for sm, p := range places {
-		Eventually(func() bool { return g.stopped(sm) || p.done(sm)() }).WithTimeout(patience).Should(BeTrue(), func() string {
+		Eventually(func() bool { return g.stopped(sm) || p.done(sm)() }).Should(BeTrue(), func() string {
 			return fmt.Sprintf("%s: %s is neither at its crash nor at the end after %s\n%s", p.name, sm.Name, g.made(sm), describe(sm))
 		})
 	}
@@ -168,7 +165,7 @@ func crash(manager *process.Process, places map[*v1alpha1.ScheduledMachine]*plac
 func expectWhole(places map[*v1alpha1.ScheduledMachine]*place) {
 	GinkgoHelper()
 	for sm, p := range places {
-		Eventually(p.done(sm)).WithTimeout(patience).Should(BeTrue(), func() string {
+		Eventually(p.done(sm)).Should(BeTrue(), func() string {
 			return fmt.Sprintf("%s: %s did not recover from a crash after %s\n%s", p.name, sm.Name, p.crashes[sm.Name], describe(sm))
 		})
 	}
@@ -194,7 +191,7 @@ func removeAll(places map[*v1alpha1.ScheduledMachine]*place) {
 		}
 	}
 	for sm, p := range places {
-		Eventually(isGone(sm)).WithTimeout(patience).Should(BeTrue(), func() string { return describe(sm) })
+		Eventually(isGone(sm)).Should(BeTrue(), func() string { return describe(sm) })
 		Expect(past.uidsOf(machines, sm)).To(HaveLen(p.made()), "Machines %s", sm.Name)
 	}
 	expectNoOrphans()

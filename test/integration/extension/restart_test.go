@@ -89,7 +89,7 @@ var _ = Describe("The managers of Cluster API and this provider", func() {
 						expectations.Pool("office", func(pool *clusterv1.MachineDeploymentTopology) { pool.Replicas = ptr.To(int32(machines)) })(&c.Spec.Topology)
 					})).To(Succeed())
 					tainted(c, "office", machines, taint)(g)
-				}).WithTimeout(time.Minute).WithPolling(200*time.Millisecond).Should(Succeed(), "round %d", round+1)
+				}).WithPolling(200*time.Millisecond).Should(Succeed(), "round %d", round+1)
 			}
 			before = expectations.Get(ctx, env.Client, registered())(Default).Generation
 		})

@@ -230,7 +230,7 @@ var _ = It("The guard taints two of ten Nodes whose agents fail together, report
 
 	By("the agents are back")
 	report(corev1.ConditionTrue)
-	Eventually(closed).WithTimeout(time.Minute).Should(BeEmpty())
+	Eventually(closed).Should(BeEmpty())
 	reconcileAll()
 	r.clock.Step(time.Hour)
 	reconcileAll()

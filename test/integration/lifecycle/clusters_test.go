@@ -17,8 +17,6 @@ limitations under the License.
 package lifecycle_test
 
 import (
-	"time"
-
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -109,7 +107,7 @@ var _ = Describe("Deleting a Cluster", func() {
 		edit(sm, paused(true))
 		Eventually(condition(sm, v1alpha1.PausedCondition)).Should(HavePrefix("True/"))
 		Expect(env.Client.Delete(ctx, alone)).To(Succeed())
-		Eventually(expectations.Gone(ctx, env.Client, alone)).WithTimeout(time.Minute).Should(BeTrue())
+		Eventually(expectations.Gone(ctx, env.Client, alone)).Should(BeTrue())
 		Expect(existingKinds(sm)(Default)).To(BeEmpty())
 		edit(sm, paused(false))
 		Eventually(expectations.Gone(ctx, env.Client, sm)).Should(BeTrue())

@@ -53,7 +53,8 @@ func TestLifecycle(t *testing.T) { expectations.Run(t, "ScheduledMachine lifecyc
 
 var _ = BeforeSuite(func() {
 	// Garbage collection by owner references is part of a Cluster's deletion.
-	ctx, env = expectations.Start(environment.Options{Shared: true, ControllerManager: true, CoreUnlimited: true})
+	// This suite changes CRDs, which would pause the garbage collector of a shared cluster.
+	ctx, env = expectations.Start(environment.Options{ControllerManager: true, CoreUnlimited: true})
 	var err error
 	workload, err = env.AddWorkload(ctx, cluster, controlplane.Options{})
 	Expect(err).NotTo(HaveOccurred())

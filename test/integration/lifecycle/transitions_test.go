@@ -35,7 +35,7 @@ import (
 // collected waits for Kubernetes' garbage collector, which rests for half a minute each time that a kind
 // comes or goes, as beside other specs.
 func collected(actual any) AsyncAssertion {
-	return EventuallyWithOffset(1, actual).WithTimeout(3 * time.Minute).WithPolling(500 * time.Millisecond)
+	return EventuallyWithOffset(1, actual).WithPolling(500 * time.Millisecond)
 }
 
 // windows is a schedule of daily windows, each a pair of full minutes, in UTC.

@@ -25,6 +25,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
@@ -41,8 +42,6 @@ const (
 	gated = "gated"
 	// gone is a Cluster whose API server is not there.
 	gone = "gone"
-	// lead is how long a window is away at least that is to open with the manager looking on.
-	lead = 15 * time.Second
 )
 
 // generateActivity produces data for every dashboard panel.
@@ -56,10 +55,7 @@ func generateActivity() {
 	By("adding an unreachable Cluster, an opening window and a taint conflict")
 	_, err := env.Register(ctx, gone, &rest.Config{Host: "https://127.0.0.1:1"})
 	Expect(err).NotTo(HaveOccurred())
-	opens := time.Now().Add(lead).Truncate(time.Minute).Add(time.Minute)
-	Expect(env.Client.Create(ctx, environment.ScheduledMachine("one", "opens", func(sm *v1alpha1.ScheduledMachine) {
-		sm.Spec.Schedule = environment.Window(opens, opens.Add(2*time.Hour))
-	}))).To(Succeed())
+	addStartThatIsDue()
 	Expect(env.Client.Create(ctx, environment.ScheduledMachine("one", held, environment.Taints("a=1:NoSchedule")))).To(Succeed())
 	Eventually(taintsOf).WithArguments(held).Should(ContainElement("a=1:NoSchedule"))
 	setValue(held, "other")
@@ -75,6 +71,24 @@ func generateActivity() {
 	Eventually(taintsOf).WithArguments(served).ShouldNot(ContainElement(HavePrefix(gate.TaintKey)))
 
 	exerciseCNIPlugin()
+}
+
+// addStartThatIsDue adds a ScheduledMachine whose announced start has just passed. Windows open on whole minutes, so
+// startEarly moves the start to the current second.
+func addStartThatIsDue() {
+	GinkgoHelper()
+	start := time.Now().Truncate(time.Second)
+	opens := start.Truncate(time.Minute).Add(time.Minute)
+	sm := environment.ScheduledMachine("one", "opens")
+	sm.Annotations = map[string]string{clusterv1.PausedAnnotation: ""}
+	sm.Spec.Schedule = environment.Window(opens, opens.Add(2*time.Hour))
+	sm.Spec.StartEarly = opens.Sub(start).String()
+	Expect(env.Client.Create(ctx, sm)).To(Succeed())
+	Eventually(expectations.Condition(ctx, env.Client, sm, clusterv1.PausedCondition)).Should(HavePrefix("True/"))
+	announce := client.MergeFrom(sm.DeepCopy())
+	sm.Status.NextActivation = &metav1.Time{Time: start}
+	Expect(env.Client.Status().Patch(ctx, sm, announce)).To(Succeed())
+	expectations.Edit(ctx, env.Client, sm, func(sm *v1alpha1.ScheduledMachine) { delete(sm.Annotations, clusterv1.PausedAnnotation) })
 }
 
 // exerciseCNIPlugin makes successful and failing CNI calls, and removes the plugin's entry.

@@ -49,7 +49,6 @@ var (
 func TestMetrics(t *testing.T) { expectations.Run(t, "Metrics") }
 
 var _ = BeforeSuite(func() {
-	SetDefaultEventuallyTimeout(3 * time.Minute)
 	SetDefaultEventuallyPollingInterval(250 * time.Millisecond)
 
 	reserved, err := ports.ReserveN(4)

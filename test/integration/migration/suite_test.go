@@ -52,7 +52,6 @@ func TestMigration(t *testing.T) { expectations.Run(t, "Migration from 5-Spot") 
 
 var _ = BeforeSuite(func() {
 	// The garbage collector discovers new API versions only every 30 seconds.
-	SetDefaultEventuallyTimeout(3 * time.Minute)
 	ctx, env = expectations.Start(environment.Options{ControllerManager: true})
 	bin, err := binaries.Ensure(ctx, GinkgoWriter, binaries.Kubectl, binaries.Plugin)
 	Expect(err).NotTo(HaveOccurred())

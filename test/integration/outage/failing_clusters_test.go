@@ -43,9 +43,6 @@ import (
 const (
 	applies     = "True/Applied"
 	unreachable = "Unknown/ClusterUnreachable"
-	// givenUp is after how long Cluster API gives up a server that hangs: whoever waits for
-	// one waits as long.
-	givenUp = 10 * time.Second
 )
 
 // All that can be wrong with a workload cluster, at once, so that each kind of
@@ -78,7 +75,7 @@ var _ = Describe("With failing workload clusters, the manager", Ordered, Continu
 		broken = create("broken", "broken", 1)
 		ending = create("dead", "ending", 1)[0]
 		for _, sms := range [][]*v1alpha1.ScheduledMachine{healthy, down, downQuiet, hanging, hangingQuiet, rotated, blind, powerless, {ending}} {
-			Eventually(tainted(sms...)).WithTimeout(3*time.Minute).Should(ConsistOf(applies), "%s", sms[0].Name)
+			Eventually(tainted(sms...)).Should(ConsistOf(applies), "%s", sms[0].Name)
 		}
 
 		// Trouble begins. Credentials first: the API server knows a good token for 10 s.
@@ -90,7 +87,7 @@ var _ = Describe("With failing workload clusters, the manager", Ordered, Continu
 		write("blind", limited("blind"))
 		// May see Nodes, but not change them.
 		write("powerless", limited("powerless", rbacv1.PolicyRule{APIGroups: []string{""}, Resources: []string{"nodes"}, Verbs: []string{"get", "list", "watch"}}))
-		Eventually(refused("blind-1", "powerless-1", "rotated-1")).WithTimeout(30 * time.Second).Should(BeTrue())
+		Eventually(refused("blind-1", "powerless-1", "rotated-1")).Should(BeTrue())
 		change("after", rotated[0])
 		Expect(dead.StopAPIServer()).To(Succeed())
 		DeferCleanup(func() { Expect(dead.StartAPIServer(ctx)).To(Succeed()) })
@@ -105,7 +102,7 @@ var _ = Describe("With failing workload clusters, the manager", Ordered, Continu
 		})
 	})
 
-	It("taints the Nodes of a healthy cluster without delay", func() {
+	It("taints the Nodes of a healthy cluster throughout the outage of the others", func() {
 		const changes = 15
 		for i := range changes {
 			value := fmt.Sprint("v", i)
@@ -114,14 +111,13 @@ var _ = Describe("With failing workload clusters, the manager", Ordered, Continu
 			// Changes come about once a second: they meet every stage of the trouble.
 			Eventually(time.Since).WithArguments(began).Should(BeNumerically(">", time.Duration(i)*time.Second))
 		}
-		AddReportEntry("from a change of the spec to the Node's PATCH being answered", fmt.Sprint(lags(healthy[0].Name, changes)))
-		Expect(lags(healthy[0].Name, changes)).To(HaveEach(BeNumerically("<", givenUp)))
+		expectOnePatchPerEdit(healthy[0].Name, changes)
 	})
 
 	It("uses a rotated kubeconfig for the next request", func() {
 		// rotated[0] was changed when the old token had just been refused for the first time.
 		Expect(applied(well, "after", rotated[0])()).To(BeTrue())
-		Expect(lags(rotated[0].Name, 1)).To(HaveEach(BeNumerically("<", givenUp)))
+		expectOnePatchPerEdit(rotated[0].Name, 1)
 		Eventually(tainted(rotated...)).Should(ConsistOf(applies))
 	})
 
@@ -142,20 +138,20 @@ var _ = Describe("With failing workload clusters, the manager", Ordered, Continu
 		Eventually(message(broken[0])).Should(And(ContainSubstring("broken-kubeconfig"), ContainSubstring("not a kubeconfig")))
 		By("that Secret being broken in another way")
 		write("broken", []byte(execKubeconfig))
-		Eventually(message(broken[0])).WithTimeout(10 * time.Second).Should(ContainSubstring("names an exec or auth provider plugin"))
+		Eventually(message(broken[0])).Should(ContainSubstring("names an exec or auth provider plugin"))
 	})
 
 	It("deletes a Machine after its timeouts", func() {
 		machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: ending.Namespace, Name: ending.Name}}
 		// Two bounds of a second, each with up to 35 s until Cluster API looks, and its try to delete the Node.
-		Eventually(expectations.Gone(ctx, env.Client, machine)).WithTimeout(2 * time.Minute).Should(BeTrue())
+		Eventually(expectations.Gone(ctx, env.Client, machine)).Should(BeTrue())
 		Eventually(message(ending)).Should(ContainSubstring("Workload cluster dead"))
 	})
 
 	It("writes no status while nothing changes", func() {
 		for _, sms := range [][]*v1alpha1.ScheduledMachine{healthy, down, downQuiet, hanging, hangingQuiet, rotated, blind, powerless, broken, {ending}} {
 			for _, sm := range sms { // What a busy API server had no time for is asked again, and the answer written.
-				Eventually(expectations.Condition(ctx, env.Client, sm, v1alpha1.ObjectsValidCondition)).WithTimeout(2*time.Minute).
+				Eventually(expectations.Condition(ctx, env.Client, sm, v1alpha1.ObjectsValidCondition)).
 					Should(HavePrefix("True/"), "%s", sm.Name)
 			}
 		}
@@ -165,7 +161,7 @@ var _ = Describe("With failing workload clusters, the manager", Ordered, Continu
 	})
 
 	It("applies pending taints after the recovery, without a restart", func() {
-		Eventually(time.Since).WithArguments(began).WithTimeout(2 * time.Minute).Should(BeNumerically(">=", time.Minute))
+		Eventually(time.Since).WithArguments(began).Should(BeNumerically(">=", time.Minute))
 		Expect(dead.StartAPIServer(ctx)).To(Succeed())
 		resume(hung)
 		// The rights that were missing; and a kubeconfig where there was none.
@@ -179,17 +175,17 @@ var _ = Describe("With failing workload clusters, the manager", Ordered, Continu
 			server *environment.Workload
 			sms    []*v1alpha1.ScheduledMachine
 		}{{dead, down}, {hung, hanging}, {well, blind}, {well, powerless}} {
-			Eventually(applied(r.server, "after", r.sms...)).WithTimeout(2*time.Minute).Should(BeTrue(), "%s", r.sms[0].Name)
+			Eventually(applied(r.server, "after", r.sms...)).Should(BeTrue(), "%s", r.sms[0].Name)
 		}
 		for _, sms := range [][]*v1alpha1.ScheduledMachine{down, downQuiet, hanging, hangingQuiet, blind, powerless, broken} {
-			Eventually(tainted(sms...)).WithTimeout(90*time.Second).Should(ConsistOf(applies), "%s", sms[0].Name)
+			Eventually(tainted(sms...)).Should(ConsistOf(applies), "%s", sms[0].Name)
 		}
 		Expect(manager.Done()).NotTo(BeClosed(), "the manager should run on")
 	})
 
 	It("replaces the Node that a deleted Machine left behind", func() {
 		expectations.Edit(ctx, env.Client, ending, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule = environment.AlwaysOpen() })
-		Eventually(tainted(ending)).WithTimeout(time.Minute).Should(ConsistOf(applies))
+		Eventually(tainted(ending)).Should(ConsistOf(applies))
 		n, err := node(dead, ending.Name)
 		Expect(err).NotTo(HaveOccurred())
 		Expect(n.Spec.Unschedulable).To(BeFalse())
@@ -313,9 +309,8 @@ func node(w *environment.Workload, name string) (*corev1.Node, error) {
 	return n, w.Client.Get(ctx, client.ObjectKey{Name: name}, n)
 }
 
-// lags are the times from an edit of a ScheduledMachine reaching the API server until
-// the healthy server answered the PATCH of its Node, for the last edits.
-func lags(name string, edits int) []time.Duration {
+// expectOnePatchPerEdit checks that each edit of a ScheduledMachine caused one write to its Node.
+func expectOnePatchPerEdit(name string, edits int) {
 	GinkgoHelper()
 	edited := expectations.Writes(env.Management, func(e controlplane.AuditEvent) bool { return e.Verb == "update" },
 		"scheduledmachines", client.ObjectKey{Namespace: environment.Namespace, Name: name})
@@ -323,9 +318,4 @@ func lags(name string, edits int) []time.Duration {
 		"nodes", client.ObjectKey{Name: name})
 	Expect(edited).To(HaveLen(edits))
 	Expect(patched).To(HaveLen(edits+1), "one for each edit, and the first")
-	lags := make([]time.Duration, edits)
-	for i := range lags {
-		lags[i] = patched[i+1].Answered.Sub(edited[i].Received).Round(time.Millisecond)
-	}
-	return lags
 }

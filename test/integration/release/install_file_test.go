@@ -34,12 +34,13 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/process"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
 // `make test-compat` also runs this test against the oldest supported API server.
 func TestInstallFileKeepsAuthorizationAfterRemoval(t *testing.T) {
 	g, ctx, dir := NewWithT(t), t.Context(), t.TempDir()
-	g.SetDefaultEventuallyTimeout(90 * time.Second)
+	g.SetDefaultEventuallyTimeout(timeouts.Suite)
 	g.SetDefaultEventuallyPollingInterval(200 * time.Millisecond)
 	root, err := binaries.Repository()
 	g.Expect(err).NotTo(HaveOccurred())

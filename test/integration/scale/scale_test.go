@@ -69,7 +69,7 @@ var _ = Describe("Windows that open in the same instant", func() {
 			}
 			return names
 		}
-		Eventually(created).WithArguments("machines").WithTimeout(2 * time.Minute).WithPolling(time.Second).Should(HaveLen(2 * half))
+		Eventually(created).WithArguments("machines").WithPolling(time.Second).Should(HaveLen(2 * half))
 		for _, resource := range []string{"machines", "hostmachines", "hostconfigs"} {
 			names := created(resource)
 			Expect(names).To(HaveLen(2*half), resource)

@@ -63,7 +63,7 @@ var _ = Describe("Scaling by a ScheduledPool", func() {
 					counts = append(counts, row.run(g), int(pool.Of(row.pool).ReadyReplicas()))
 				}
 				return counts
-			}).WithPolling(250 * time.Millisecond).WithTimeout(3 * time.Minute).Should(HaveEach(count)) // The autoscaler adds Machines only after the first one is Ready.
+			}).WithPolling(250 * time.Millisecond).Should(HaveEach(count)) // The autoscaler adds Machines only after the first one is Ready.
 			for _, row := range rows {
 				Eventually(expectations.Condition(ctx, env.Client, pool.Of(row.pool).Object, pool.ReplicasScheduledCondition)).Should(Equal(condition))
 			}

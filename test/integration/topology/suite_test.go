@@ -55,8 +55,9 @@ func TestTopology(t *testing.T) { expectations.Run(t, "ClusterClass taints and s
 
 var _ = BeforeSuite(func() {
 	Expect(feature.MutableGates.Set(string(feature.ScheduledPools) + "=true")).To(Succeed())
+	// This suite changes CRDs, which would pause the garbage collector of a shared cluster.
 	ctx, env = expectations.Start(environment.Options{
-		Shared: true, ControllerManager: true, CoreFeatureGates: map[string]bool{"ClusterTopology": true, "MachineTaintPropagation": true},
+		ControllerManager: true, CoreFeatureGates: map[string]bool{"ClusterTopology": true, "MachineTaintPropagation": true},
 	})
 	_, err := env.AddClass(ctx, "class", environment.WithInlineVariables)
 	Expect(err).NotTo(HaveOccurred())

@@ -26,7 +26,6 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -91,7 +90,7 @@ func (c *crasher) runUntil(check func(Gomega)) {
 			Expect(err).NotTo(HaveOccurred())
 		}
 		check(g)
-	}).WithTimeout(3 * time.Minute).Should(Succeed())
+	}).Should(Succeed())
 }
 
 var _ = It("A pool keeps its busy Machine and its saved size if the manager is killed after every write", func() {
