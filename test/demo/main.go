@@ -115,15 +115,12 @@ func run(ctx context.Context, t *timeline, backend infrav1.BackendType, exit boo
 	required := []binaries.Name{binaries.Etcd, binaries.KubeAPIServer, binaries.KubeControllerManager, binaries.CAPICore, binaries.Kubectl}
 	if realNodes {
 		required = append(required, binaries.KubeScheduler, binaries.Kubelet, binaries.KubeProxy)
-	} else if versions, err := binaries.UseConda(os.Getenv("SERVERS")); err != nil {
-		return err
-	} else if versions != "" {
-		t.printf("using %s", versions)
 	}
 	bin, err := binaries.Ensure(ctx, t.out, required...)
 	if err != nil {
 		return err
 	}
+	t.printf("using %s", bin.Versions())
 	e, err := environment.Start(ctx, environment.Options{
 		Nodes: realNodes, ControllerManager: true, Out: t.out, Step: func(what string) { t.printf("starting %s", what) },
 	})

@@ -64,7 +64,7 @@ func Shell(ctx context.Context, cp *controlplane.ControlPlane, dir string) func(
 		GinkgoHelper()
 		cmd := exec.CommandContext(ctx, "timeout", "3m", "bash", "-e", "-o", "pipefail", "-c", script)
 		cmd.Dir, cmd.Env = dir, append(os.Environ(), "KUBECONFIG="+kubeconfig, "KUBECACHEDIR="+dir,
-			"PATH="+filepath.Dir(bin.Path(binaries.Kubectl))+string(os.PathListSeparator)+os.Getenv("PATH"))
+			"PATH="+filepath.Dir(bin.Path(binaries.Kubectl))+":"+filepath.Dir(bin.Path(binaries.Clusterctl))+":"+os.Getenv("PATH"))
 		out, err := cmd.CombinedOutput()
 		GinkgoWriter.Printf("$ %s\n%s", script, out)
 		Expect(err).NotTo(HaveOccurred(), "$ %s\n%s", script, out)

@@ -52,6 +52,11 @@ func main() {
 }
 
 func run(ctx context.Context, args []string) (err error) {
+	bin, err := binaries.Ensure(ctx, os.Stderr)
+	if err != nil {
+		return err
+	}
+	fmt.Println("using", bin.Versions())
 	environ := append(os.Environ(), binaries.Prepared+"=")
 	if _, alreadyShared := os.LookupEnv(environment.HostVariable); !alreadyShared {
 		socket, stop, hostErr := environment.Host(context.WithoutCancel(ctx), os.Stderr)

@@ -89,10 +89,27 @@ const linkOnceVariable = "LINK_ONCE"
 // assetsVariable is the environment variable for a directory of prebuilt binaries, as in envtest.
 const assetsVariable = "KUBEBUILDER_ASSETS"
 
+// serversVariable is the environment variable that selects the origin of the servers.
+const serversVariable = "SERVERS"
+
 // Dir locates the binaries.
 type Dir struct {
 	own    source
 	pinned source
+	// conda is the directory for servers from conda-forge, or "" if they must not be used.
+	conda string
+}
+
+// Versions describes the servers in use.
+func (d Dir) Versions() string {
+	switch {
+	case isInstalled(d.conda):
+		return condaVersions
+	case d.conda == "" && d.pinned.assets != "":
+		return "the servers in " + d.pinned.assets
+	default:
+		return d.pinned.versions
+	}
 }
 
 // Path returns the path of a binary. The file is only guaranteed to exist if its name was passed to Ensure.
@@ -106,69 +123,94 @@ func (d Dir) Path(name Name) string {
 // Ensure builds the named binaries if necessary and returns their location. It prints progress to out only if it
 // builds something. Canceling ctx kills all processes of the build.
 func Ensure(ctx context.Context, out io.Writer, names ...Name) (Dir, error) {
-	return prepare(ctx, out, Build, func(int, int) string { return "" }, names)
+	dir, err := locate(os.Getenv(serversVariable), names)
+	if err != nil {
+		return Dir{}, err
+	}
+	ours, others := dir.split(names)
+	if err := dir.own.ensure(ctx, out, ours); err != nil {
+		return Dir{}, err
+	}
+	return dir, dir.pinned.ensure(ctx, out, others)
 }
 
-// Prepare is like Ensure, but for interactive use. While it compiles this repository's binaries, it downloads
-// released binaries from the location in servers. It builds the remaining binaries afterwards, because builds are
-// CPU-bound. Progress starts at step 2, because make compiles the caller in step 1.
+// Prepare is like Ensure, but for interactive use. It first tries to download released binaries from the location in
+// servers, then tries conda-forge, and builds the rest. Progress starts at step 2, because make compiles the caller
+// in step 1.
 func Prepare(ctx context.Context, out io.Writer, servers string, names ...Name) (Dir, error) {
-	return prepare(ctx, out, servers, func(step, of int) string { return fmt.Sprintf("step %d of %d: ", step+1, of+1) }, names)
+	dir, err := locate(servers, names)
+	if err != nil {
+		return Dir{}, err
+	}
+	released, err := releasesOf(dir.own.module, servers)
+	if err != nil {
+		return Dir{}, err
+	}
+	if servers == Conda && dir.conda != "" {
+		fetchFromConda(ctx, out, dir.conda)
+		if !isInstalled(dir.conda) {
+			return Dir{}, errors.New("SERVERS=conda: cannot take the servers from conda-forge; unset SERVERS to download or build them instead")
+		}
+	}
+	return dir, dir.prepare(ctx, out, released, names)
 }
 
-func prepare(ctx context.Context, out io.Writer, servers string, step func(step, of int) string, names []Name) (Dir, error) {
+// locate returns the locations of the named binaries for a value of SERVERS.
+func locate(servers string, names []Name) (Dir, error) {
 	root, err := Repository()
 	if err != nil {
 		return Dir{}, err
 	}
 	dir := Dir{own: own(root)}
 	// Avoid os.Getenv, which would add the variable to go test's cache key.
-	if _, prepared := syscall.Getenv(Prepared); prepared {
-		dir.own.mutable = false
-	}
+	_, prepared := syscall.Getenv(Prepared)
+	dir.own.mutable = !prepared
 	if dir.pinned, err = pinned(root); err != nil {
 		return Dir{}, err
 	}
-	released, err := releasesOf(root, servers)
-	if err != nil {
-		return Dir{}, err
+	// A kubelet must not be newer than its API server, and conda-forge has older versions.
+	if !slices.Contains(names, Kubelet) {
+		dir.conda = dir.pinned.condaDir(servers)
+		dir.pinned.assets = cmp.Or(dir.conda, dir.pinned.assets)
 	}
-	var ours, others []Name
+	return dir, nil
+}
+
+// split separates this repository's binaries from the others.
+func (d Dir) split(names []Name) (ours, others []Name) {
 	for _, name := range names {
-		if _, own := dir.own.programs[name]; own {
+		if d.own.programs[name] != "" {
 			ours = append(ours, name)
 		} else {
 			others = append(others, name)
 		}
 	}
-	steps := min(len(ours), 1) + min(len(others), 1)
-	dir.own.step, dir.pinned.step = step(1, steps), step(steps, steps)
-	var conda string
-	if slices.Contains(names, Demo) && !slices.Contains(names, Kubelet) {
-		conda = dir.pinned.condaDir(servers)
-		dir.pinned.assets = cmp.Or(conda, dir.pinned.assets)
-	}
-	if servers == Conda && conda != "" {
-		if fetchFromConda(ctx, out, conda); !isInstalled(conda) {
-			return Dir{}, errors.New("SERVERS=conda: cannot take the servers from conda-forge; unset SERVERS to download or build them instead")
-		}
-	}
+	return ours, others
+}
+
+// prepare fetches servers while it compiles this repository's binaries. It builds the remaining servers afterwards,
+// because builds are CPU-bound.
+func (d Dir) prepare(ctx context.Context, out io.Writer, released releases, names []Name) error {
+	ours, others := d.split(names)
+	steps := 1 + min(len(ours), 1) + min(len(others), 1)
+	d.own.step = fmt.Sprintf("step 2 of %d: ", steps)
+	d.pinned.step = fmt.Sprintf("step %d of %d: ", steps, steps)
 	group, ctx := errgroup.WithContext(ctx)
 	compiled := make(chan struct{})
 	group.Go(func() error {
 		defer close(compiled)
-		return dir.own.ensure(ctx, out, ours)
+		return d.own.ensure(ctx, out, ours)
 	})
-	dir.pinned.beforeBuild = func(ctx context.Context, staging string, missing []Name) error {
-		released.fetch(ctx, out, staging, dir.pinned.target, missing)
-		if servers != Conda && len(dir.pinned.missing(condaBinaries)) > 0 {
-			fetchFromConda(ctx, out, conda)
+	d.pinned.beforeBuild = func(ctx context.Context, staging string, missing []Name) error {
+		released.fetch(ctx, out, staging, d.pinned.target, missing)
+		if slices.ContainsFunc(d.pinned.missing(others), isOnConda) {
+			fetchFromConda(ctx, out, d.conda)
 		}
 		<-compiled
 		return ctx.Err()
 	}
-	group.Go(func() error { return dir.pinned.ensure(ctx, out, others) })
-	return dir, group.Wait()
+	group.Go(func() error { return d.pinned.ensure(ctx, out, others) })
+	return group.Wait()
 }
 
 func (s source) path(name Name) string {

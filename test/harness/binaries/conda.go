@@ -25,13 +25,14 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"time"
 )
 
-// Conda is the value of Prepare's servers argument with which the demo uses conda-forge, or fails.
+// Conda is the value of Prepare's servers argument that uses conda-forge, or fails.
 const Conda = "conda"
 
-// conda-forge does not have the versions that the tests pin, so only the demo with simulated Nodes uses it.
+// conda-forge does not have the versions that hack/binaries pins.
 const (
 	condaKubernetes, condaEtcd = "1.34.3", "3.4.16"
 	condaVersions              = "Kubernetes " + condaKubernetes + " and etcd " + condaEtcd + " from conda-forge"
@@ -39,28 +40,20 @@ const (
 
 var condaBinaries = []Name{Etcd, KubeAPIServer, KubeControllerManager, Kubectl}
 
-// condaDir returns the directory for the binaries from conda-forge, or "" if the demo should not use them.
+func isOnConda(name Name) bool { return slices.Contains(condaBinaries, name) }
+
+// condaDir returns the directory for the binaries from conda-forge, or "" if they should not be used.
 func (s source) condaDir(servers string) string {
-	if s.assets != "" || servers == Build || servers != Conda && len(s.missing(condaBinaries)) == 0 {
+	isExcluded := s.assets != "" || servers == Build || servers == Download
+	isNeeded := servers == Conda || len(s.missing(condaBinaries)) > 0
+	if isExcluded || !isNeeded {
 		return ""
 	}
 	return filepath.Join(filepath.Dir(s.target), "conda-kubernetes-"+condaKubernetes+"-etcd-"+condaEtcd)
 }
 
-// UseConda makes this process use the binaries that Prepare has taken from conda-forge. It returns their versions,
-// or "" if there are none.
-func UseConda(servers string) (versions string, err error) {
-	root, err := Repository()
-	if err != nil {
-		return "", err
-	}
-	from, err := pinned(root)
-	dir := from.condaDir(servers)
-	if err != nil || !isInstalled(dir) {
-		return "", err
-	}
-	return condaVersions, os.Setenv(assetsVariable, dir)
-}
+// UsePinned keeps this process from using servers from conda-forge, which are older than the pinned kubelet.
+func UsePinned() error { return os.Setenv(serversVariable, Build) }
 
 func isInstalled(dir string) bool { return dir != "" && executable(filepath.Join(dir, string(Etcd))) }
 

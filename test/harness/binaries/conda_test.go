@@ -18,11 +18,15 @@ package binaries
 
 import (
 	"bytes"
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"testing"
 
 	. "github.com/onsi/gomega"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
 func TestFetchFromCondaLeavesNothingBehindIfItFails(t *testing.T) {
@@ -42,9 +46,44 @@ func TestCondaDirYieldsToThePinnedBinaries(t *testing.T) {
 	g, from := NewWithT(t), source{target: t.TempDir()}
 	g.Expect(from.condaDir("")).NotTo(BeEmpty())
 	g.Expect(from.condaDir(Build)).To(BeEmpty())
+	g.Expect(from.condaDir(Download)).To(BeEmpty())
 	for _, name := range condaBinaries {
 		g.Expect(os.WriteFile(from.path(name), nil, 0o755)).To(Succeed())
 	}
 	g.Expect(from.condaDir("")).To(BeEmpty())
 	g.Expect(from.condaDir(Conda)).NotTo(BeEmpty())
+}
+
+// fakeMicromamba creates the servers in the directory that follows --prefix.
+const fakeMicromamba = `#!/bin/sh
+while [ "$1" != --prefix ]; do shift; done
+mkdir -p "$2/bin" && cd "$2/bin" && touch etcd kube-apiserver kube-controller-manager kubectl && chmod +x *
+`
+
+func TestPrepareUsesCondaInsteadOfBuildingIfTheDownloadFails(t *testing.T) {
+	g := NewWithT(t)
+	tools := t.TempDir()
+	g.Expect(os.WriteFile(filepath.Join(tools, "micromamba"), []byte(fakeMicromamba), 0o755)).To(Succeed())
+	t.Setenv("PATH", tools+":"+os.Getenv("PATH"))
+	mirror := httptest.NewServer(http.NotFoundHandler())
+	defer mirror.Close()
+	released := releases{files: map[Name]file{Etcd: {address: mirror.URL}}, stall: timeouts.Unit, all: timeouts.Unit}
+	dir := Dir{conda: filepath.Join(t.TempDir(), "conda")}
+	dir.pinned = source{target: t.TempDir(), assets: dir.conda, programs: map[Name]string{Etcd: "./missing"}, progressInterval: progressInterval}
+
+	var out bytes.Buffer
+	g.Expect(dir.prepare(t.Context(), &out, released, []Name{Etcd})).To(Succeed())
+	g.Expect(out.String()).To(MatchRegexp(`^cannot download etcd: .*404.*\nfetching .* from conda-forge\n`))
+	g.Expect(dir.Path(Etcd)).To(Equal(filepath.Join(dir.conda, "etcd")))
+	g.Expect(dir.Versions()).To(Equal(condaVersions))
+}
+
+func TestLocateOffersCondaToTestsButNotToRealNodes(t *testing.T) {
+	g := NewWithT(t)
+	t.Setenv(assetsVariable, "")
+	for name, wantConda := range map[Name]bool{Demo: true, Run: true, Kubelet: false} {
+		dir, err := locate(Conda, []Name{KubeAPIServer, name})
+		g.Expect(err).NotTo(HaveOccurred())
+		g.Expect(dir.conda != "").To(Equal(wantConda), string(name))
+	}
 }

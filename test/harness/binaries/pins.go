@@ -47,6 +47,7 @@ type source struct {
 	assets   string          // directory of prebuilt binaries, which take precedence
 	programs map[Name]string // main package of each binary
 	ldflags  string
+	versions string // description of the pinned versions
 	// mutable is true if the sources can change, so that go build must run every time.
 	mutable bool
 	// beforeBuild, if set, runs before the missing binaries are built. Binaries that it installs are not built.
@@ -108,6 +109,7 @@ func pinned(root string) (source, error) {
 		target:   filepath.Join(root, "bin", key),
 		assets:   os.Getenv(assetsVariable),
 		programs: programs,
+		versions: fmt.Sprintf("Kubernetes %s and etcd %s", kubernetes, etcd),
 		// The linker ignores -X flags for variables that a binary does not have.
 		ldflags:          "-s -w" + versionFlags("k8s.io/component-base/version", kubernetes) + versionFlags("sigs.k8s.io/cluster-api/version", capi),
 		progressInterval: progressInterval,

@@ -41,6 +41,10 @@ import (
 // source.
 const Build = "build"
 
+// Download is the value of Prepare's servers argument that downloads or builds the pinned versions, and never uses
+// conda-forge.
+const Download = "download"
+
 // releases downloads released binaries. The zero value downloads nothing.
 type releases struct {
 	files map[Name]file
@@ -59,17 +63,17 @@ type file struct {
 // sumsFile lists the checksums of released binaries. The path is relative to the repository root.
 const sumsFile = "hack/binaries/SHA256SUMS"
 
-// releasesOf returns the downloads for a value of servers: the upstream sites if it is empty, a mirror if it is a
-// URL, and none if it is Build or Conda.
+// releasesOf returns the downloads for a value of servers: the upstream sites if it is empty or Download, a mirror
+// if it is a URL, and none if it is Build or Conda.
 func releasesOf(root, servers string) (releases, error) {
 	if servers == Build || servers == Conda {
 		return releases{}, nil
 	}
 	kubernetes, etcd := "https://dl.k8s.io/release/", "https://github.com/etcd-io/etcd/releases/download/"
-	if servers != "" {
+	if servers != "" && servers != Download {
 		mirror, err := url.Parse(servers)
 		if err != nil || mirror.Host == "" || (mirror.Scheme != "http" && mirror.Scheme != "https") {
-			return releases{}, fmt.Errorf("invalid SERVERS value %q: use %s, %s, or the URL of a mirror such as https://mirror.example.com/servers", servers, Build, Conda)
+			return releases{}, fmt.Errorf("invalid SERVERS value %q: use %s, %s, %s, or the URL of a mirror such as https://mirror.example.com/servers", servers, Build, Conda, Download)
 		}
 		kubernetes = strings.TrimSuffix(servers, "/") + "/"
 		etcd = kubernetes
@@ -161,8 +165,7 @@ func (r releases) fetch(ctx context.Context, out io.Writer, staging, target stri
 		}
 	}
 	if len(left) > 0 {
-		printLine(out, "cannot download released binaries (%s): building %s from source takes up to 8 minutes",
-			strings.ReplaceAll(reason.Error(), "\n", "; "), join(left))
+		printLine(out, "cannot download %s: %s", join(left), strings.ReplaceAll(reason.Error(), "\n", "; "))
 	}
 }
 

@@ -112,7 +112,7 @@ func TestFetchReportsAnUnreachableHostOnce(t *testing.T) {
 		Etcd: {address: closed.URL + "/etcd"}, Kubectl: {address: closed.URL + "/kubectl"},
 	}}, Etcd, Kubectl)
 	g.Expect(got).To(BeEmpty())
-	g.Expect(output).To(MatchRegexp(`^cannot download released binaries \(127\.0\.0\.1:\d+: .*connection refused\): building etcd, kubectl from source takes up to 8 minutes\n$`))
+	g.Expect(output).To(MatchRegexp(`^cannot download etcd, kubectl: 127\.0\.0\.1:\d+: .*connection refused\n$`))
 }
 
 func TestFetchAbortsAStalledDownload(t *testing.T) {
@@ -165,6 +165,6 @@ func TestReleasesOfSelectsDownloadURLs(t *testing.T) {
 	}
 	for _, wrong := range []string{"released", "ftp://mirror", "http://"} {
 		_, err = releasesOf(root, wrong)
-		g.Expect(err).To(MatchError(ContainSubstring("use build, conda, or the URL of a mirror")), wrong)
+		g.Expect(err).To(MatchError(ContainSubstring("use build, conda, download, or the URL of a mirror")), wrong)
 	}
 }
