@@ -2,7 +2,7 @@
 # response bodies and undocumented exported names.
 version: "2"
 run:
-  # .ci/run gives the linter the lowest priority, so it can wait as long as the tests run. 0 sets no limit.
+  # The first run analyzes all dependencies, which can take very long on a busy machine. 0 sets no limit.
   timeout: 0s
 linters:
   default: standard

@@ -13,9 +13,8 @@ export GO ?= go
 ARGS ?=
 # Arguments for go test, for example GOTEST_ARGS='-run TestPlan -v'.
 GOTEST_ARGS ?=
-# The targets demo and cluster download released server binaries. SERVERS=build builds them from
-# source instead, and SERVERS=https://mirror.example.com/servers downloads them from a mirror.
-# If the download fails, or with SERVERS=conda, the demo takes them from conda-forge with micromamba.
+# The targets demo and test download etcd and Kubernetes. If that fails, they take them from conda-forge with
+# micromamba, or build them. SERVERS=download, conda, build or the URL of a mirror selects the origin.
 
 # All targets except test-race compile with the same settings, so they share Go's build cache.
 export CGO_ENABLED := 0
@@ -97,26 +96,31 @@ release-draft: release-artifacts ## Create a draft GitHub release with the relea
 
 ##@ Test
 
-# Every directory with a test file belongs to exactly one of the next four groups.
-TEST_PACKAGES := $(sort $(patsubst %/,%,$(dir $(shell find . \( -path ./bin -o -name '.?*' -o -name testdata \) -prune -o -name '*_test.go' -print))))
+TEST_FILES := $(shell find . \( -path ./bin -o -name '.?*' -o -name testdata \) -prune -o -name '*_test.go' -print)
+packages-of = $(sort $(patsubst %/,%,$(dir $(1))))
+# marked TIER returns the packages in which a test file has the line //tier:TIER.
+marked = $(call packages-of,$(shell grep -lx '//tier:$(1)' $(TEST_FILES)))
+TEST_PACKAGES := $(call packages-of,$(TEST_FILES))
+MARKED_PERIODIC := $(call marked,periodic)
+
+# Every test package belongs to the first of these five groups that matches it.
 # Suites on real nodes, which need root.
 E2E_PACKAGES := $(filter ./test/e2e% ./test/harness/nodes,$(TEST_PACKAGES))
-# Tests that `make test` leaves out. They are slow, need Prometheus or a browser, or test our tooling.
-EXTRA_PACKAGES := $(addprefix ./test/integration/,crash outage noadmission scale kubeadm templates metrics release install move gitops migration embedding sequences operations crash/pools) \
-	$(filter-out $(E2E_PACKAGES),$(filter ./hack/% ./test/harness/% ./test/infrastructure% ./test/alerts ./test/calendar,$(TEST_PACKAGES)))
-# Suites on real API servers.
-INTEGRATION_PACKAGES := $(filter-out $(EXTRA_PACKAGES),$(filter ./test/integration/%,$(TEST_PACKAGES)))
+# Suites that only `make test-periodic` runs.
+PERIODIC_PACKAGES := $(filter-out $(E2E_PACKAGES),$(MARKED_PERIODIC))
+# Tests that CI runs and `make test` leaves out. They need earlier releases or Prometheus, or test our tooling.
+EXTENDED_PACKAGES := $(filter-out $(E2E_PACKAGES) $(PERIODIC_PACKAGES),\
+	$(call marked,extended) $(filter ./hack/% ./test/harness/% ./test/infrastructure%,$(TEST_PACKAGES)))
+# The main suites on real API servers.
+INTEGRATION_PACKAGES := $(filter-out $(PERIODIC_PACKAGES) $(EXTENDED_PACKAGES),$(filter ./test/integration/%,$(TEST_PACKAGES)))
 # Tests that need no server.
-UNIT_PACKAGES := $(filter-out $(E2E_PACKAGES) $(EXTRA_PACKAGES) $(INTEGRATION_PACKAGES),$(TEST_PACKAGES))
+UNIT_PACKAGES := $(filter-out $(E2E_PACKAGES) $(PERIODIC_PACKAGES) $(EXTENDED_PACKAGES) $(INTEGRATION_PACKAGES),$(TEST_PACKAGES))
 
 # Packages whose goroutines share memory. They also run with the race detector.
 RACE_PACKAGES := $(addprefix ./agent/,conflist guard remover server socket) ./controllers/... ./internal/queue ./internal/pool/status ./internal/availability ./internal/workload ./internal/throttle ./internal/nodes ./test/integration/nodetaints
-# Suites that have specs with the label thorough. test-race already runs all specs of its suites.
-THOROUGH_PACKAGES = $(filter $(patsubst %/,./%,$(dir $(shell grep -lr expectations.Thorough test/integration))),\
-	$(filter-out $(RACE_PACKAGES),$(INTEGRATION_PACKAGES)))
 
 # slowest-first PACKAGES reorders packages, because a run ends sooner if the slowest suites start first.
-SLOWEST := $(addprefix ./test/integration/,nodetaints lifecycle installation crash) $(addprefix ./test/e2e/,clusterctl providers aether kubeadm)
+SLOWEST := $(addprefix ./test/integration/,operations lifecycle topology nodetaints installation crash) $(addprefix ./test/e2e/,clusterctl providers aether kubeadm)
 slowest-first = $(filter $(1),$(SLOWEST)) $(filter-out $(SLOWEST),$(1))
 
 # The number of packages that are tested in parallel. Suites mostly wait, so it may exceed the number of CPUs.
@@ -124,37 +128,64 @@ LANES ?= 4
 LINK_CACHE_FLAG = $(if $(LINKED),'-toolexec=$(abspath $(BIN)/linkonce $(LINKED))')
 # Tests run with -vet=off, because `make lint` runs go vet.
 GO_TEST := $(GO) test -vet=off
-RUN_SUITES = env $(BUILD_ENV) $(BIN)/run -vet=off -p $(LANES) -timeout 45m $(LINK_CACHE_FLAG) $(GOTEST_ARGS)
-# SUBMAKE runs up to three targets in parallel, without rebuilding the binaries.
-SUBMAKE = $(MAKE) --no-print-directory -j 3 -o runner -o binaries
+PREBUILD = env $(BUILD_ENV) $(GO) run ./test/prebuild
+# compile PACKAGES compiles tests before any of them runs, so that no spec competes with the compiler.
+compile = env $(BUILD_ENV) hack/scripts/compile-tests.sh $(1)
+# run-suites LABEL_FILTER,PACKAGES runs tests beside a shared management cluster.
+run-suites = $(call compile,$(2)) && env $(BUILD_ENV) SPECS='$(1)' \
+	$(BIN)/run -vet=off -p $(LANES) -timeout 45m $(LINK_CACHE_FLAG) $(GOTEST_ARGS) $(call slowest-first,$(2))
+# run-on-nodes LABEL_FILTER,PACKAGES runs suites on real nodes. They link their images, so the link cache is in GOFLAGS.
+run-on-nodes = $(call compile,$(2)) && env $(BUILD_ENV) SPECS='$(1)' GOFLAGS="$(GOFLAGS) $(LINK_CACHE_FLAG)" \
+	hack/scripts/test-e2e.sh $(REPEAT) $(GOTEST_ARGS) $(call slowest-first,$(2))
 
 .PHONY: test
 test: runner ## Run the unit tests and the main suites on real control planes
-	@SPECS='!thorough' $(RUN_SUITES) $(call slowest-first,$(INTEGRATION_PACKAGES)) $(UNIT_PACKAGES)
-
-.PHONY: test-all
-test-all: test binaries ## Run all tests (needs root; installs missing packages with apt-get)
-	@+$(SUBMAKE) test-e2e test-race test-schedules
-	@+$(SUBMAKE) LANES=2 test-specs test-others
+	@$(call run-suites,!periodic,$(INTEGRATION_PACKAGES) $(UNIT_PACKAGES))
 
 .PHONY: test-unit
 test-unit: ## Run only the unit and property tests
 	@$(GO_TEST) $(GOTEST_ARGS) $(UNIT_PACKAGES)
 
-.PHONY: test-integration
-test-integration: runner binaries ## Run all specs of all suites on real control planes
-	@$(RUN_SUITES) $(call slowest-first,$(INTEGRATION_PACKAGES)) $(EXTRA_PACKAGES)
+.PHONY: test-extended
+test-extended: prebuild-latest-release ## Test upgrades, crash recovery, embedding, alert rules and the tooling, as CI does
+	@$(call run-suites,!periodic,$(EXTENDED_PACKAGES))
 
-.PHONY: test-thorough
-test-thorough: test-specs test-others ## Run test-specs and test-others
+.PHONY: test-nodes
+test-nodes: prebuild-nodes ## Test each main path on real nodes, as CI does (needs root)
+	@$(call run-on-nodes,!periodic,$(filter-out $(MARKED_PERIODIC),$(E2E_PACKAGES)))
+
+# Each part NAME is the target test-NAME. .github/workflows/periodic.yaml runs one job for each.
+PARTS ?= specs recovery slow e2e race schedules sequences fuzz compat conda images
+
+.PHONY: test-periodic
+test-periodic: ## Run the parts below, which CI leaves out (needs root and micromamba). PARTS='race fuzz' selects some
+	@+hack/scripts/test-periodic.sh $(PARTS)
+
+.PHONY: list-parts
+list-parts: ## Print the names of the parts of test-periodic
+	@echo $(PARTS)
+
+# The parts run all specs of their suites, so only the unit tests remain.
+.PHONY: test-all
+test-all: test-unit test-periodic ## Run all tests (needs root and micromamba; installs missing packages with apt-get)
+
+.PHONY: test-integration
+test-integration: test-specs test-recovery test-slow ## Run all specs of all suites on real control planes
+
+##@ Parts of test-periodic
 
 .PHONY: test-specs
-test-specs: runner ## Run the specs with the label thorough, which `make test` leaves out
-	@SPECS=thorough $(RUN_SUITES) $(call slowest-first,$(THOROUGH_PACKAGES))
+test-specs: prebuild-latest-release prebuild-earlier-releases ## Run all specs of the suites of `make test`
+	@$(call run-suites,,$(INTEGRATION_PACKAGES))
 
-.PHONY: test-others
-test-others: runner binaries ## Run the slow suites and the tests of the tooling, which `make test` leaves out
-	@$(RUN_SUITES) $(call slowest-first,$(EXTRA_PACKAGES))
+.PHONY: test-recovery
+test-recovery: prebuild-latest-release prebuild-earlier-releases ## Run all specs of the suites of `make test-extended`
+	@$(call run-suites,,$(EXTENDED_PACKAGES))
+
+.PHONY: test-slow
+test-slow: LANES = 2
+test-slow: prebuild-neighbors ## Run the suites for GitOps tools, outages, metrics, templates and browsers
+	@$(call run-suites,,$(PERIODIC_PACKAGES))
 
 # The sequence tests run one reconcile at a time, so the race detector would only slow them down.
 .PHONY: test-race
@@ -162,34 +193,41 @@ test-race: runner ## Test concurrent code with the race detector (needs a C comp
 	env $(BUILD_ENV) CGO_ENABLED=1 $(GO_TEST) -exec 'env -u GOGC' -race -skip '^TestSequences$$' -trimpath=false -p 2 -timeout 30m \
 		$(LINK_CACHE_FLAG) $(GOTEST_ARGS) $(RACE_PACKAGES)
 
-# The default takes about two minutes of CPU time. nice keeps it from slowing down parallel suites.
+# The default takes about two minutes of CPU time.
 SCHEDULES ?= 100000
 
 .PHONY: test-schedules
 test-schedules: ## Compare random schedules with a reference implementation. SCHEDULES=1000000 sets the number
-	nice -n 19 $(GO_TEST) -count=1 -v -timeout 0 -run '^TestRandomSchedulesMatchOracle$$' ./internal/schedule -rapid.checks=$(SCHEDULES) $(GOTEST_ARGS)
-
-SEQUENCES ?= 100000
-REAL_SEQUENCES ?= 20
+	$(GO_TEST) -count=1 -v -timeout 0 -run '^TestRandomSchedulesMatchOracle$$' ./internal/schedule -rapid.checks=$(SCHEDULES) $(GOTEST_ARGS)
 
 .PHONY: test-sequences
-test-sequences: runner ## Search for violations of the guarantees with new seeds. SEQUENCES=1000 REAL_SEQUENCES=5 set the numbers
-	$(GO_TEST) -count=1 -v -timeout 0 -run '^TestSequences' ./test/sequences ./controllers/scheduledmachine ./controllers/internal/nodegate \
-		-rapid.checks=$(SEQUENCES) -rapid.seed=$$(date +%s)000000 $(GOTEST_ARGS)
-	$(GO_TEST) -count=1 -v -timeout 0 ./test/integration/sequences -sequences=$(REAL_SEQUENCES) -seed=$$RANDOM
-	$(GO_TEST) -count=1 -v -timeout 0 ./test/integration/nodegate -ginkgo.focus=Sequences
+test-sequences: runner ## Search for violations of the guarantees with new seeds for ten minutes. SEQUENCES=1000 REAL_SEQUENCES=5 set the numbers
+	@hack/scripts/test-sequences.sh $(GOTEST_ARGS)
+
+FUZZTIME ?= 30s
+
+.PHONY: test-fuzz
+test-fuzz: ## Run each fuzz target. FUZZTIME=5m sets the time for each
+	@hack/scripts/test-fuzz.sh $(FUZZTIME)
 
 REPEAT ?= 1
 
-# The suites run go build for their images, so the link cache is passed through GOFLAGS.
 .PHONY: test-e2e
-test-e2e: runner binaries ## Run the suites on real nodes (needs root). REPEAT=10 runs them ten times
-	@env $(BUILD_ENV) GOFLAGS="$(GOFLAGS) $(LINK_CACHE_FLAG)" \
-		hack/scripts/test-e2e.sh $(REPEAT) $(GOTEST_ARGS) $(call slowest-first,$(E2E_PACKAGES))
+test-e2e: prebuild-nodes ## Run all specs on real nodes (needs root). REPEAT=10 runs them ten times
+	@$(call run-on-nodes,,$(E2E_PACKAGES))
 
 .PHONY: test-compat
 test-compat: ## Run the demo on the oldest supported Kubernetes and Cluster API (needs micromamba)
 	@hack/scripts/test-compat.sh
+
+.PHONY: test-conda
+test-conda: ## Run `make test` on the servers of conda-forge (needs micromamba)
+	@$(MAKE) --no-print-directory test SERVERS=conda
+
+.PHONY: test-images
+test-images: images release-artifacts ## Build the images and files of a release for all platforms
+
+##@ Prepare and measure
 
 .PHONY: servers
 servers: runner ## Keep control planes running for repeated runs of a suite, until Ctrl-C
@@ -209,6 +247,13 @@ runner: ## Build the test runner and the binaries that `make test` needs
 binaries: export SERVERS := $(or $(SERVERS),build)
 binaries: ## Build etcd, Kubernetes and Cluster API from their Go modules, and cache them in bin/
 	@exec $(PREPARE)
+
+prebuild-%: binaries runner
+	@$(PREBUILD) $*
+
+.PHONY: prebuild
+prebuild: prebuild-latest-release prebuild-nodes $(addprefix $(TOOLS)/,controller-gen crd-ref-docs golangci-lint) ## Build everything that CI runs
+	@$(call compile,$(filter-out $(MARKED_PERIODIC),$(TEST_PACKAGES)))
 
 ##@ Develop
 
@@ -272,7 +317,9 @@ help: ## Show this help
 
 ##@ Deprecated
 
-.PHONY: test-punctual test-patient measure measure-fleet
+.PHONY: test-thorough test-others test-punctual test-patient measure measure-fleet
+test-thorough: test-integration ## Use test-integration
+test-others: test-recovery test-slow ## Use test-recovery and test-slow
 test-punctual: test-integration ## Use test-integration
 test-patient: test-integration ## Use test-integration
 measure: override ARGS += starts reboots nodes

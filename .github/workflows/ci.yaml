@@ -4,6 +4,7 @@ on:
   pull_request:
   push:
     branches: [main]
+  workflow_call:
 
 permissions:
   contents: read
@@ -14,26 +15,14 @@ concurrency:
 
 jobs:
   test:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 90
-    # The suites on real nodes need root and Debian's packages. They create namespaces and cgroups.
-    container:
-      image: golang:1.26-bookworm
-      options: --privileged --init --cgroupns=host --volume /tmp
-    env:
-      # The checkout belongs to the runner's user, but Git runs as root in the container.
-      GIT_CONFIG_COUNT: "1"
-      GIT_CONFIG_KEY_0: safe.directory
-      GIT_CONFIG_VALUE_0: "*"
-    steps:
-    - uses: actions/checkout@v5
-      with:
-        fetch-depth: 0 # The upgrade tests build earlier releases from the Git history.
-        persist-credentials: false
-    - uses: mamba-org/setup-micromamba@v2
-      with:
-        init-shell: none
-    - run: make ci
+    strategy:
+      fail-fast: false
+      matrix:
+        step: [verify, lint, test, demo, extended, nodes]
+    uses: ./.github/workflows/run.yaml
+    with:
+      name: ${{ matrix.step }}
+      command: .ci/run ${{ matrix.step }}
 
   checks:
     runs-on: ubuntu-24.04

@@ -7,7 +7,18 @@ on:
 permissions: {}
 
 jobs:
+  ci:
+    uses: ./.github/workflows/ci.yaml
+    permissions:
+      contents: read
+
+  periodic:
+    uses: ./.github/workflows/periodic.yaml
+    permissions:
+      contents: read
+
   release:
+    needs: [ci, periodic]
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     permissions:
@@ -22,7 +33,6 @@ jobs:
       with:
         go-version: "1.26"
         cache: false
-    - run: make verify
     - uses: docker/login-action@v3
       with:
         registry: ghcr.io

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs suites on real nodes, and fails if a run leaves anything behind on this machine.
-# "make test-e2e" runs this script.
+# "make test-nodes" and "make test-e2e" run this script.
 #
 # Usage: test-e2e.sh RUNS GO_TEST_ARGUMENT...
 set -euo pipefail

@@ -18,6 +18,8 @@ limitations under the License.
 // alerting rules' unit tests, evaluate the dashboard queries and check target discovery.
 package alerts_test
 
+//tier:extended
+
 import (
 	"bytes"
 	"os"

@@ -18,6 +18,8 @@ limitations under the License.
 // screen reader support and keyboard navigation.
 package calendar_test
 
+//tier:periodic
+
 import (
 	"bytes"
 	"context"

@@ -35,7 +35,7 @@ import (
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
 )
 
-var _ = Describe("A stream of Jobs across the end of a pool's window", func() {
+var _ = Describe("A stream of Jobs across the end of a pool's window", expectations.Periodic, func() {
 	DescribeTable("loses", func(name string, notices, wantEvicted []string) {
 		Expect(env.AddMachineTemplates(ctx, name, infrav1.HostMachineSpec{Backend: infrav1.KubeletBackend})).To(Succeed())
 		expectations.Create(ctx, env.Client, environment.MachineDeployment(cluster, name, name, 0))

@@ -29,7 +29,7 @@ import (
 
 func minutes(t time.Time, n int) time.Time { return t.Add(time.Duration(n) * time.Minute) }
 
-var _ = Describe("ScheduledMachines of one Cluster", func() {
+var _ = Describe("ScheduledMachines of one Cluster", expectations.Periodic, func() {
 	It("follow their own overlapping windows, and accept edits during startup and shutdown", func() {
 		start := now.TransitionTime()
 		early := create("early", environment.Taints(batch), schedule(environment.Window(start, minutes(start, 10))))

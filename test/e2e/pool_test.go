@@ -65,7 +65,7 @@ func finishPod(pod *corev1.Pod) {
 	Expect(fmt.Fprint(connection, "POST /exit?code=0 HTTP/1.0\r\n\r\n")).Error().NotTo(HaveOccurred())
 }
 
-var _ = Describe("A ScheduledPool", func() {
+var _ = Describe("A ScheduledPool", expectations.Periodic, func() {
 	It("removes the idle Node first, lets a Job finish, reaches zero despite a PodDisruptionBudget, and reopens", func() {
 		const name, grace = "office", time.Hour
 		Expect(env.AddMachineTemplates(ctx, name, infrav1.HostMachineSpec{Backend: infrav1.KubeletBackend})).To(Succeed())

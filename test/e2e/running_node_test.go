@@ -34,7 +34,7 @@ import (
 )
 
 // One Machine has all that can come over it: each Node takes long to start, and longer to go.
-var _ = Describe("A Node in its window", Ordered, func() {
+var _ = Describe("A Node in its window", expectations.Periodic, Ordered, func() {
 	const evicts = "dedicated=ml:NoExecute"
 	labels := map[string]string{"pool": "lives"}
 	var sm *v1alpha1.ScheduledMachine

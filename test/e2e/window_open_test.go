@@ -36,7 +36,7 @@ import (
 
 const batch = "workload=batch:NoSchedule"
 
-var _ = Describe("A window that opens", func() {
+var _ = Describe("A window that opens", expectations.Periodic, func() {
 	It("adds a Node that only ever runs tolerating Pods if it registers with its taints", func() {
 		edge := now.TransitionTime()
 		sm := create("opens", schedule(environment.Window(edge, edge.Add(10*time.Minute))), environment.Taints(batch), func(sm *v1alpha1.ScheduledMachine) {

@@ -41,8 +41,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
-// Thorough labels slow specs that faster tests mostly cover. `make test` skips them and `make test-all` runs them.
-var Thorough = Label("thorough")
+// Periodic labels specs that do not block a change. `make test-periodic` runs them.
+var Periodic = Label("periodic")
 
 // labelFilterVariable is the environment variable in which make passes a label filter. It replaces -ginkgo.label-filter, which
 // test binaries without Ginkgo reject. If it is unset, all specs run.

@@ -18,6 +18,8 @@ limitations under the License.
 // through their kubeconfig Secrets.
 package addon_test
 
+//tier:periodic
+
 import (
 	"context"
 	"testing"

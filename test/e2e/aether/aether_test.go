@@ -74,7 +74,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 			ContainElement(MatchRegexp(`started before it was available: [12]\.`)), "the one that tolerates the taint, and a guard that was quicker than the agent")
 	})
 
-	It("does not disturb flannel's traffic between Pods on two Nodes", func() {
+	It("does not disturb flannel's traffic between Pods on two Nodes", expectations.Periodic, func() {
 		from, to := createPod(metav1.NamespaceDefault, one), createPod(metav1.NamespaceDefault, two)
 		Eventually(state(from)).Should(Equal(running))
 		Eventually(state(to)).Should(Equal(running))
@@ -82,7 +82,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		Expect(one.Run(ctx, "ip", "route", "get", to.Status.PodIP)).To(ContainSubstring("dev flannel.1"))
 	})
 
-	It("restores the plugin entry without gating a Node when flannel rewrites its configuration", func() {
+	It("restores the plugin entry without gating a Node when flannel rewrites its configuration", expectations.Periodic, func() {
 		began := time.Now()
 		old := flannelOn(one)
 		Expect(aether.Client.Delete(ctx, old)).To(Succeed())
@@ -99,7 +99,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		Expect(since(began, one)).NotTo(ContainElement(HaveField("Spec.Taints", ContainElement(Satisfy(gate.Aether.Matches)))))
 	})
 
-	It("gates no Node during a DaemonSet rollout", func() {
+	It("gates no Node during a DaemonSet rollout", expectations.Periodic, func() {
 		Eventually(rolledOut).Should(Succeed())
 		began := time.Now()
 		ds := &appsv1.DaemonSet{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.Name}}
@@ -113,7 +113,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		}
 	})
 
-	It("gates a Node whose Pods bypass the plugin, and names the conflicting file until it is removed", func() {
+	It("gates a Node whose Pods bypass the plugin, and names the conflicting file until it is removed", expectations.Periodic, func() {
 		// As Multus writes it where it is told nothing.
 		const single = confDir + "00-multus.conf"
 		began := time.Now()
@@ -133,7 +133,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		Expect(attached(pod, two)).To(BeTrue())
 	})
 
-	It("restores the plugin binary after a node upgrade removes it", func() {
+	It("restores the plugin binary after a node upgrade removes it", expectations.Periodic, func() {
 		Expect(os.Remove(one.Path(plugin))).To(Succeed())
 		Eventually(one.Path(plugin)).Should(BeARegularFile())
 		pod := createPod(metav1.NamespaceDefault, one)
@@ -141,7 +141,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		Expect(attached(pod, one)).To(BeTrue())
 	})
 
-	It("attaches Pods if the runtime loads plugins from a drop-in directory", func() {
+	It("attaches Pods if the runtime loads plugins from a drop-in directory", expectations.Periodic, func() {
 		useDropInNetwork(two)
 		pod := createPod(metav1.NamespaceDefault, two)
 		Eventually(state(pod)).Should(Equal(running))
@@ -149,7 +149,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		Expect(attached(pod, two)).To(BeTrue())
 	})
 
-	It("blocks new Pods with a clear error until an agent runs, except for its own Pods", func() {
+	It("blocks new Pods with a clear error until an agent runs, except for its own Pods", expectations.Periodic, func() {
 		useDropInNetwork(two)
 		relent := blockAgent(two)
 		pod, ours := createPod(metav1.NamespaceDefault, two), createPod(agent.Namespace, two)
@@ -165,7 +165,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		Expect(attached(pod, two)).To(BeTrue())
 	})
 
-	It("keeps the Pods of a gated Node, and admits new Pods once the agent is Ready", func() {
+	It("keeps the Pods of a gated Node, and admits new Pods once the agent is Ready", expectations.Periodic, func() {
 		old := createPod(metav1.NamespaceDefault, one)
 		Eventually(state(old)).Should(Equal(running))
 		uid := old.UID
@@ -195,7 +195,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		Expect(attached(pod, one)).To(BeTrue())
 	})
 
-	It("leaves no files on the nodes after an uninstall, and Pods still start", func() {
+	It("leaves no files on the nodes after an uninstall, and Pods still start", expectations.Periodic, func() {
 		for _, n := range []*nodes.Node{one, two} {
 			for _, file := range []string{entry, plugin} {
 				Expect(n.Path(file)).To(BeARegularFile())

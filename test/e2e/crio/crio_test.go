@@ -18,6 +18,8 @@ limitations under the License.
 // on the directories that the installer and the agent write to.
 package crio_test
 
+//tier:periodic
+
 import (
 	"bufio"
 	"context"

@@ -18,6 +18,8 @@ limitations under the License.
 // nodes with `kubeadm join`.
 package kubeadm_test
 
+//tier:periodic
+
 import (
 	"context"
 	"testing"

@@ -41,7 +41,7 @@ import (
 
 func TestNodeGate(t *testing.T) { expectations.Run(t, "NodeGate on real nodes") }
 
-var _ = Describe("A NodeGate for flannel", Ordered, func() {
+var _ = Describe("A NodeGate for flannel", expectations.Periodic, Ordered, func() {
 	const gracePeriod = 2 * time.Minute
 	var (
 		ctx      context.Context

@@ -19,6 +19,8 @@ limitations under the License.
 // apply, scheduler or kubelet, so other suites cover taints and drains.
 package providers_test
 
+//tier:periodic
+
 import (
 	"context"
 	"os"

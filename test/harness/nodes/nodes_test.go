@@ -16,6 +16,8 @@ limitations under the License.
 
 package nodes_test
 
+//tier:periodic
+
 import (
 	"context"
 	"errors"

@@ -60,7 +60,7 @@ var _ = Describe("An AetherAddon that is renamed in Git", func() {
 		m.expectNoWrites(renamed)
 		Expect(writes(ns)).NotTo(ContainElement(HavePrefix("delete")))
 	},
-		Entry("if the new one is created first", expectations.Thorough, func(old *v1alpha1.AetherAddon, create func()) {
+		Entry("if the new one is created first", expectations.Periodic, func(old *v1alpha1.AetherAddon, create func()) {
 			create()
 			Expect(admin.Delete(ctx, old)).To(Succeed())
 		}),
@@ -72,7 +72,7 @@ var _ = Describe("An AetherAddon that is renamed in Git", func() {
 		}),
 	)
 
-	It("hands over Clusters even after the uninstall has started", expectations.Thorough, func() {
+	It("hands over Clusters even after the uninstall has started", expectations.Periodic, func() {
 		ns, p, _ := start(everywhere(slowUninstall), "a", "b", "c")
 		only := newCluster(ns, "d", "aether=yes")
 		old := newAddon(ns, "old", image("agent:v1"))
@@ -89,7 +89,7 @@ var _ = Describe("An AetherAddon that is renamed in Git", func() {
 		Expect(installed(ns, addonName)(Default)).To(Equal([]string{"a new", "b new", "c new"}))
 	})
 
-	It("completes the handover across manager restarts", expectations.Thorough, func() {
+	It("completes the handover across manager restarts", expectations.Periodic, func() {
 		ns := newNamespace()
 		startFakeInstaller(ns, everywhere(runs))
 		first := startManager(ns, "r1", longHandover)

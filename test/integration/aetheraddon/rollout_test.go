@@ -90,7 +90,7 @@ var _ = Describe("A rollout", func() {
 		Expect(p.mostAtOnce()).To(Equal(1))
 	})
 
-	It("is not blocked by a Cluster that fails after it was Ready", expectations.Thorough, func() {
+	It("is not blocked by a Cluster that fails after it was Ready", expectations.Periodic, func() {
 		ns, p, _ := start(everywhere(runs), "a")
 		addon := newAddon(ns, "addon")
 		Eventually(counts(addon)).Should(Equal("1 1 1"))
@@ -103,7 +103,7 @@ var _ = Describe("A rollout", func() {
 		Expect(conditionText(addon, v1alpha1.RolledOutCondition)(Default)).To(HavePrefix("True"))
 	})
 
-	It("reports a write that the management cluster rejects", expectations.Thorough, func() {
+	It("reports a write that the management cluster rejects", expectations.Periodic, func() {
 		ns := newNamespace()
 		startManager(ns, strings.Repeat("r", 129))
 		newCluster(ns, "a", "aether=yes")
@@ -132,7 +132,7 @@ var _ = Describe("A rollout", func() {
 })
 
 var _ = Describe("An upgrade of the provider", func() {
-	It("updates one Cluster at a time", expectations.Thorough, func() {
+	It("updates one Cluster at a time", expectations.Periodic, func() {
 		names := []string{"a", "b", "c", "d"}
 		ns, p, first := start(everywhere(runs), names...)
 		addon := newAddon(ns, "addon")
@@ -158,7 +158,7 @@ var _ = Describe("An upgrade of the provider", func() {
 })
 
 var _ = Describe("A restarted manager", func() {
-	It("resumes a rollout without repeating a Cluster", expectations.Thorough, func() {
+	It("resumes a rollout without repeating a Cluster", expectations.Periodic, func() {
 		ns := newNamespace()
 		p := startFakeInstaller(ns, everywhere(runs))
 		names := make([]string, 30)
@@ -180,7 +180,7 @@ var _ = Describe("A restarted manager", func() {
 })
 
 var _ = Describe("Selecting many Clusters at once", func() {
-	It("writes each AetherInstallation once", expectations.Thorough, func() {
+	It("writes each AetherInstallation once", expectations.Periodic, func() {
 		ns, p, m := start(everywhere(runs))
 		const clusters = 30
 		for i := range clusters {

@@ -70,7 +70,7 @@ var _ = Describe("An AetherAddon whose Clusters are deselected", func() {
 		Expect(p.mostAtOnce()).To(Equal(2))
 	})
 
-	It("waits for an unreachable Cluster until deletionPolicy is Orphan", expectations.Thorough, func() {
+	It("waits for an unreachable Cluster until deletionPolicy is Orphan", expectations.Periodic, func() {
 		ns, p, _ := start(everywhere(runs))
 		a, b := newCluster(ns, "a", "aether=yes"), newCluster(ns, "b", "aether=yes")
 		addon := newAddon(ns, "addon")
@@ -107,7 +107,7 @@ var _ = Describe("A deleted AetherAddon", func() {
 		Expect(p.mostAtOnce()).To(Equal(2))
 	})
 
-	It("waits for paused and unreachable Clusters until they are orphaned", expectations.Thorough, func() {
+	It("waits for paused and unreachable Clusters until they are orphaned", expectations.Periodic, func() {
 		ns, p, m := start(everywhere(runs), "a", "b", "c", "d")
 		addon := newAddon(ns, "addon")
 		Eventually(counts(addon)).Should(Equal("4 4 4"))
@@ -139,7 +139,7 @@ var _ = Describe("A deleted AetherAddon", func() {
 		Expect(installed(ns, nameOnly)(Default)).To(BeEmpty())
 	})
 
-	It("applies deletionPolicy Orphan even to Clusters that a stalled rollout has not reached", expectations.Thorough, func() {
+	It("applies deletionPolicy Orphan even to Clusters that a stalled rollout has not reached", expectations.Periodic, func() {
 		ns, p, _ := start(everywhere(runs), "a", "b")
 		addon := newAddon(ns, "addon")
 		Eventually(counts(addon)).Should(Equal("2 2 2"))

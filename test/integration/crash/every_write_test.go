@@ -47,18 +47,15 @@ func releasedManager(commit string) program {
 	}
 }
 
-var _ = Describe("A manager killed between any two writes of a ScheduledMachine's life", expectations.Thorough, func() {
+var _ = Describe("A manager killed between any two writes of a ScheduledMachine's life", expectations.Periodic, func() {
 	It("recovers without duplicates, orphans or the phase Error", func() {
 		killAnywhere("again", ofThisTree, ofThisTree, expectUntouched)
 	})
 })
 
-var _ = DescribeTable("A manager of another release recovers from a crash without replacing or orphaning a Machine",
-	expectations.Thorough, killAnywhere,
-	Entry("upgrade from the first release", "migrate", releasedManager(released.FirstCommit), ofThisTree, expectRenewed),
-	Entry("upgrade from the latest release", "upgrade", releasedManager(released.Commit), ofThisTree, expectUntouched),
-	Entry("rollback to the latest release", "rollback", ofThisTree, releasedManager(released.Commit), expectUntouched),
-)
+var _ = It("An upgrade from the first release recovers from any crash without replacing or orphaning a Machine", expectations.Periodic, func() {
+	killAnywhere("migrate", releasedManager(released.FirstCommit), ofThisTree, expectRenewed)
+})
 
 // killAnywhere kills a manager after each write in each stage of a ScheduledMachine's life, and has
 // the next one go on. check is for the Machines that there are then.

@@ -25,6 +25,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/images/released"
 )
 
 // halfway is a crash in the middle of creation, after which the world changes before
@@ -74,15 +75,16 @@ func isTerminated(sm *v1alpha1.ScheduledMachine) func() bool {
 }
 
 var _ = Describe("A manager killed halfway through creation", func() {
-	It("adopts the partly created objects after a restart, or deletes them if they are no longer wanted", func() {
+	DescribeTable("adopts the partly created objects, or deletes them if they are no longer wanted", func(prefix string, first, next program) {
 		row, last := map[string]halfway{}, map[string]func([]string) bool{}
 		var sms []*v1alpha1.ScheduledMachine
 		for _, h := range halfways {
+			h.name = prefix + "-" + h.name
 			row[h.name] = h
 			last[h.name] = func(made []string) bool { return made[len(made)-1] == h.after }
 			sms = append(sms, environment.ScheduledMachine(clusterName, h.name, environment.Taints("workload=batch:NoSchedule")))
 		}
-		manager := startManager(toManagement)
+		manager := first()
 		g := setGate(last)
 		create(sms...)
 		for _, sm := range sms {
@@ -97,7 +99,7 @@ var _ = Describe("A manager killed halfway through creation", func() {
 		}
 
 		g.lift()
-		startManager(toManagement)
+		next()
 		for _, sm := range sms {
 			h := row[sm.Name]
 			Eventually(h.done(sm)).Should(BeTrue(), func() string { return fmt.Sprintf("%s did not recover:\n%s", sm.Name, describe(sm)) })
@@ -109,6 +111,7 @@ var _ = Describe("A manager killed halfway through creation", func() {
 				expectMade(sm, 1)
 				expectTainted(sm)
 				taintedOnce(sm, 1)
+				expectUntouched(machineOf(sm))
 			}
 		}
 		expectNoOrphans()
@@ -121,5 +124,9 @@ var _ = Describe("A manager killed halfway through creation", func() {
 			}
 			Expect(past.uidsOf(machines, sm)).To(HaveLen(row[sm.Name].machines), "Machines %s", sm.Name)
 		}
-	})
+	},
+		Entry("after a restart", "restart", ofThisTree, ofThisTree),
+		Entry("after an upgrade from the latest release", "upgrade", releasedManager(released.Commit), ofThisTree),
+		Entry("after a rollback to the latest release", "rollback", ofThisTree, releasedManager(released.Commit)),
+	)
 })

@@ -140,7 +140,7 @@ func led(name string) *v1alpha1.ScheduledMachine {
 	return environment.ScheduledMachine(clusterName, name, environment.Taints("workload=batch:NoSchedule"))
 }
 
-var _ = Describe("Two managers with leader election", func() {
+var _ = Describe("Two managers with leader election", expectations.Periodic, func() {
 	It("reconcile one at a time, and release the lease on a graceful shutdown", func() {
 		leading, first, second := lead()
 		for _, c := range []*candidate{first, second} {
@@ -158,7 +158,7 @@ var _ = Describe("Two managers with leader election", func() {
 		Expect(leader()).NotTo(Equal(leading))
 	})
 
-	It("create no duplicates if the leader is killed or loses its lease", expectations.Thorough, func() {
+	It("create no duplicates if the leader is killed or loses its lease", func() {
 		leading, first, second := lead()
 		one := led("led-before")
 		create(one)

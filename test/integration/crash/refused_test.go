@@ -29,7 +29,7 @@ import (
 )
 
 var _ = Describe("A deletion that the API server rejects", func() {
-	It("keeps the finalizer, names the object, and completes once it is allowed", expectations.Thorough, func() {
+	It("keeps the finalizer, names the object, and completes once it is allowed", expectations.Periodic, func() {
 		machine := environment.ScheduledMachine(clusterName, "refused-machine")
 		child := environment.ScheduledMachine(clusterName, "refused-child", func(sm *v1alpha1.ScheduledMachine) {
 			sm.Spec.InfrastructureSpec = nil

@@ -31,7 +31,7 @@ import (
 
 // One that does not end keeps its lease as well, and its successor waiting.
 var _ = Describe("A manager that is stopped", func() {
-	It("exits even while it connects to a workload cluster", expectations.Thorough, func() {
+	It("exits even while it connects to a workload cluster", expectations.Periodic, func() {
 		connecting := make(chan struct{})
 		once := sync.OnceFunc(func() { close(connecting) })
 		over := make(chan struct{})

@@ -18,6 +18,8 @@ limitations under the License.
 // servers. The next manager must always recover from the stored state.
 package crash_test
 
+//tier:extended
+
 import (
 	"context"
 	"testing"

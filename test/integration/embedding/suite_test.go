@@ -18,6 +18,8 @@ limitations under the License.
 // against earlier releases and in the manager.
 package embedding_test
 
+//tier:extended
+
 import (
 	"context"
 	"os"

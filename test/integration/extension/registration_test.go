@@ -27,7 +27,7 @@ import (
 )
 
 // The unit tests of exp/extension cover the timing of the registration and its Events.
-var _ = Describe("The ExtensionConfig", expectations.Thorough, func() {
+var _ = Describe("The ExtensionConfig", expectations.Periodic, func() {
 	BeforeEach(func() {
 		DeferCleanup(func() {
 			discovered(0)

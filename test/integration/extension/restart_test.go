@@ -60,7 +60,7 @@ func startServiceProxy() (url string) {
 }
 
 var _ = Describe("The managers of Cluster API and this provider", func() {
-	It("recover within a minute when both restart at the same time", expectations.Thorough, func() {
+	It("recover within a minute when both restart at the same time", expectations.Periodic, func() {
 		before := expectations.Get(ctx, env.Client, registered())(Default).Generation
 		start := func() *process.Process {
 			GinkgoHelper()

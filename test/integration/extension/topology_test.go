@@ -85,7 +85,7 @@ var _ = Describe("A Cluster's topology", func() {
 		}
 	}
 
-	It("is created, scaled and upgraded while the extension is down, and gets its taints and schedule afterwards", expectations.Thorough, func() {
+	It("is created, scaled and upgraded while the extension is down, and gets its taints and schedule afterwards", expectations.Periodic, func() {
 		reconcileClass(class)
 		before := expectations.Get(ctx, env.Client, registered())(Default).Generation
 		var c *clusterv1.Cluster
@@ -104,7 +104,7 @@ var _ = Describe("A Cluster's topology", func() {
 		Eventually(tainted(c, "night", 3, "workload=batch:NoSchedule")).Should(Succeed())
 	})
 
-	It("stays reconciled while a pool switches from fixed replicas to a schedule", expectations.Thorough, func() {
+	It("stays reconciled while a pool switches from fixed replicas to a schedule", expectations.Periodic, func() {
 		c := add("giving-up", environment.Workers("office", 2))
 		Eventually(office(c)).Should(Equal("2  " + well))
 		edit := func(change func(*clusterv1.MachineDeploymentTopology)) {

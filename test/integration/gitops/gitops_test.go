@@ -18,6 +18,8 @@ limitations under the License.
 // Flux and Argo CD.
 package gitops_test
 
+//tier:periodic
+
 import (
 	"bytes"
 	"context"
@@ -165,11 +167,11 @@ var _ = Describe("A ScheduledMachine in Git", func() {
 			Eventually(expectations.Gone(ctx, env.Client, sm)).Should(BeTrue(), sm.Name)
 		}
 	},
-		Entry("with Flux", expectations.Thorough, "flux", flux()),
-		Entry("with Argo CD", expectations.Thorough, "argo-cd", tool(argoCD)),
+		Entry("with Flux", expectations.Periodic, "flux", flux()),
+		Entry("with Argo CD", expectations.Periodic, "argo-cd", tool(argoCD)),
 	)
 
-	It("is not recreated by Flux with force if an admission policy rejects an edit", expectations.Thorough, func() {
+	It("is not recreated by Flux with force if an admission policy rejects an edit", expectations.Periodic, func() {
 		sm := environment.ScheduledMachine(cluster, "mistaken")
 		right := commit{sm}
 		Expect(flux("-force")(nil, right)).Error().NotTo(HaveOccurred())
@@ -211,10 +213,10 @@ var _ = Describe("An AetherAddon in Git", func() {
 		Eventually(expectations.Gone(ctx, env.Client, successor)).Should(BeTrue())
 		Expect(expectations.Gone(ctx, env.Client, aether)(Default)).To(BeTrue())
 	},
-		Entry("with Flux", expectations.Thorough, flux(), nil),
-		Entry("with Argo CD", expectations.Thorough, tool(argoCD), nil),
+		Entry("with Flux", expectations.Periodic, flux(), nil),
+		Entry("with Argo CD", expectations.Periodic, tool(argoCD), nil),
 		// Else the old one would go, and Aether with it, before the wave that brings the new one.
-		Entry("with Argo CD in a later sync wave, which prunes last", expectations.Thorough, tool(argoCD), map[string]string{
+		Entry("with Argo CD in a later sync wave, which prunes last", expectations.Periodic, tool(argoCD), map[string]string{
 			"argocd.argoproj.io/sync-wave": "1", "argocd.argoproj.io/sync-options": "PruneLast=true",
 		}),
 	)

@@ -35,7 +35,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
 )
 
-var _ = Describe("A scheduled MachineDeployment in Git", expectations.Thorough, func() {
+var _ = Describe("A scheduled MachineDeployment in Git", expectations.Periodic, func() {
 	// declared returns the manifest of a pool with two replicas.
 	declared := func(name string) *clusterv1.MachineDeployment {
 		md := environment.MachineDeployment(cluster, name, cluster, 2)

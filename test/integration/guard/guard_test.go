@@ -57,7 +57,7 @@ var _ = Describe("A Node whose agent is missing", func() {
 			"No agent has been Ready since " + since.UTC().Format(time.RFC3339) + ": Pod " + pod.Name + " is not Ready"))
 	})
 
-	It("starts its grace period only when a DaemonSet targets it", expectations.Thorough, func(ctx SpecContext) {
+	It("starts its grace period only when a DaemonSet targets it", expectations.Periodic, func(ctx SpecContext) {
 		r := lead(ctx)
 		agents := expectations.Get(ctx, admin, &appsv1.DaemonSet{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.Name}})(Default)
 		like := func(selector map[string]string) *appsv1.DaemonSet {
@@ -122,7 +122,7 @@ var _ = Describe("A Node whose agent is missing", func() {
 		Expect(writes(theirs)).To(BeEmpty())
 	})
 
-	It("keeps its grace period when the leader changes", expectations.Thorough, func(ctx SpecContext) {
+	It("keeps its grace period when the leader changes", expectations.Periodic, func(ctx SpecContext) {
 		leader := startReplica(credentials(ctx), newClock(), dies)
 		Eventually(leader.elected).Should(BeClosed())
 		standby := startReplica(credentials(ctx), newClock())
@@ -180,7 +180,7 @@ var _ = Describe("A Node whose agent is missing", func() {
 	})
 })
 
-var _ = It("The guard taints two of ten Nodes whose agents fail together, reports the others, and lets the agents remove the taints", expectations.Thorough, func(ctx SpecContext) {
+var _ = It("The guard taints two of ten Nodes whose agents fail together, reports the others, and lets the agents remove the taints", expectations.Periodic, func(ctx SpecContext) {
 	r := lead(ctx)
 	agents := map[*corev1.Node]*corev1.Pod{}
 	for range 10 {

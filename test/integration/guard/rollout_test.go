@@ -39,7 +39,7 @@ import (
 )
 
 // Kubernetes' own controllers make the Pods of Aether here, replace them, and count which may be evicted.
-var _ = Describe("Ten Nodes that run the previous release of Aether", Ordered, expectations.Thorough, func() {
+var _ = Describe("Ten Nodes that run the previous release of Aether", Ordered, expectations.Periodic, func() {
 	const broken = "broken"
 	var (
 		nodes []*corev1.Node

@@ -18,6 +18,8 @@ limitations under the License.
 // network access.
 package install_test
 
+//tier:periodic
+
 import (
 	"bytes"
 	"context"

@@ -115,7 +115,7 @@ func (g *crashInjector) attachTo(proxy *fault.Proxy) {
 	DeferCleanup(proxy.OnResponse(g.response))
 }
 
-var _ = It("An install and an uninstall complete if the manager is killed after each write", expectations.Thorough, func() {
+var _ = It("An install and an uninstall complete if the manager is killed after each write", expectations.Periodic, func() {
 	coming, going := register(startServer("two"), "coming"), register(one, "going")
 	leaving := install(going.object, quick)
 	waitForCondition(leaving, running)

@@ -73,7 +73,7 @@ func content(o client.Object) func(Gomega) []any {
 	}
 }
 
-var _ = It("A new AetherInstallation reports how many running Pods bypass the plugin", expectations.Thorough, func() {
+var _ = It("A new AetherInstallation reports how many running Pods bypass the plugin", expectations.Periodic, func() {
 	expectations.Create(ctx, c.Client, &corev1.Event{
 		ObjectMeta:     metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "a.bypassed", Annotations: map[string]string{agent.PodsAnnotation: "3"}},
 		InvolvedObject: corev1.ObjectReference{APIVersion: "v1", Kind: "Node", Name: "a"}, Reason: agent.PodsBypassedEvent, LastTimestamp: metav1.Now(),
@@ -126,19 +126,19 @@ var _ = Describe("Aether in a workload cluster", func() {
 	},
 		Entry("changes a field", agents(), changeImage,
 			"patch daemonsets/aether-agent", `DaemonSet aether-system/aether-agent: restored .*\.image, changed by kubectl-edit$`),
-		Entry("removes a field", expectations.Thorough, guard(), func() { edit(guard(), func(d *appsv1.Deployment) { d.Spec.Template.Spec.Tolerations = nil }) },
+		Entry("removes a field", expectations.Periodic, guard(), func() { edit(guard(), func(d *appsv1.Deployment) { d.Spec.Template.Spec.Tolerations = nil }) },
 			"patch deployments/aether-guard", `Deployment aether-system/aether-guard: restored .*\.tolerations$`),
-		Entry("scales the guard", expectations.Thorough, guard(), func() {
+		Entry("scales the guard", expectations.Periodic, guard(), func() {
 			one := &autoscalingv1.Scale{Spec: autoscalingv1.ScaleSpec{Replicas: 1}}
 			Expect(c.Client.SubResource("scale").Update(ctx, guard(), client.WithSubResourceBody(one), client.FieldOwner("kubectl"))).To(Succeed())
 		}, "patch deployments/aether-guard", `Deployment aether-system/aether-guard: restored \.spec\.replicas, changed by kubectl$`),
-		Entry("deletes an object", expectations.Thorough, binding(), func() { Expect(c.Client.Delete(ctx, binding())).To(Succeed()) },
+		Entry("deletes an object", expectations.Periodic, binding(), func() { Expect(c.Client.Delete(ctx, binding())).To(Succeed()) },
 			"patch clusterrolebindings/aether-guard", "ClusterRoleBinding aether-guard: restored after it was deleted"),
-		Entry("removes an object's labels", expectations.Thorough, binding(), func() { edit(binding(), func(b *rbacv1.ClusterRoleBinding) { b.Labels = nil }) },
+		Entry("removes an object's labels", expectations.Periodic, binding(), func() { edit(binding(), func(b *rbacv1.ClusterRoleBinding) { b.Labels = nil }) },
 			"patch clusterrolebindings/aether-guard", "ClusterRoleBinding aether-guard: .*lost its label"),
 	)
 
-	It("is restored with exponential backoff after repeated drift, and the other writer is named", expectations.Thorough, func() {
+	It("is restored with exponential backoff after repeated drift, and the other writer is named", expectations.Periodic, func() {
 		c.reconcileTwice(i)
 		before, began := content(agents())(Default), time.Now()
 		for range 4 {
@@ -158,7 +158,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 		waitForCondition(i, running)
 	})
 
-	It("is not modified when its AetherAddon is renamed", expectations.Thorough, func() {
+	It("is not modified when its AetherAddon is renamed", expectations.Periodic, func() {
 		c.reconcileTwice(i)
 		expectations.Edit(ctx, env.Client, c.object, func(c *clusterv1.Cluster) { metav1.SetMetaDataLabel(&c.ObjectMeta, "aether", "yes") })
 		addon := func(name string) *v1alpha1.AetherAddon {
@@ -184,7 +184,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 		Expect(c.takeRequests()).To(BeEmpty())
 	})
 
-	It("updates only changed objects, and keeps fields that others added", expectations.Thorough, func() {
+	It("updates only changed objects, and keeps fields that others added", expectations.Periodic, func() {
 		c.reconcileTwice(i)
 		edit(guard(), func(d *appsv1.Deployment) {
 			metav1.SetMetaDataAnnotation(&d.ObjectMeta, "team", "net")
@@ -197,7 +197,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 			HaveField("Annotations", HaveKeyWithValue("team", "net")), HaveField("Spec.Template.Spec.ImagePullSecrets", HaveLen(1))))
 	})
 
-	It("prunes the objects of an earlier release", expectations.Thorough, func() {
+	It("prunes the objects of an earlier release", expectations.Periodic, func() {
 		// The annotation and the labels of an ApplySet.
 		const kinds, member, id = "applyset.kubernetes.io/contains-group-kinds", "applyset.kubernetes.io/part-of", "applyset.kubernetes.io/id"
 		parent := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: "aether"}}
@@ -215,7 +215,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 		Eventually(expectations.Get(ctx, c.Client, parent)).Should(HaveField("Annotations", HaveKeyWithValue(kinds, Not(ContainSubstring("Lease")))))
 	})
 
-	It("is not modified while paused, or while it waits for the rollout of a new release", expectations.Thorough, func() {
+	It("is not modified while paused, or while it waits for the rollout of a new release", expectations.Periodic, func() {
 		c.reconcileTwice(i)
 		before := content(agents())(Default)
 		By("pausing the AetherInstallation")
@@ -257,7 +257,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 		Eventually(content(agents())).Should(Equal(before))
 	})
 
-	It("reports a patch that is invalid or that the workload cluster rejects", expectations.Thorough, func() {
+	It("reports a patch that is invalid or that the workload cluster rejects", expectations.Periodic, func() {
 		good := i.Spec.Patches
 		patch := func(patch string) {
 			GinkgoHelper()
@@ -278,7 +278,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 		Eventually(expectations.Events(ctx, env.Client, i, v1alpha1.InstallationFailedEvent)).Should(ConsistOf(HavePrefix("spec.patches[2]"), HavePrefix("The workload cluster rejected")))
 	})
 
-	It("reports why its Pods do not start", expectations.Thorough, func() {
+	It("reports why its Pods do not start", expectations.Periodic, func() {
 		why := expectations.Message(ctx, env.Client, i, v1alpha1.ReadyCondition)
 		By("exhausting the Pod quota")
 		quota := expectations.Quota(ctx, c.Client, agent.Namespace, "none", corev1.ResourceList{corev1.ResourcePods: resource.MustParse("0")})
@@ -323,7 +323,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 		Expect(expectations.Events(ctx, env.Client, i, v1alpha1.DriftCorrectedEvent)(Default)).To(BeEmpty())
 	})
 
-	It("stops blocking the rollout after ten minutes if only one Node is down", expectations.Thorough, func() {
+	It("stops blocking the rollout after ten minutes if only one Node is down", expectations.Periodic, func() {
 		addNode(one, down, "linux")
 		change(i, func(i *v1alpha1.AetherInstallation) { i.Spec.Images.Agent = "another" })
 		Eventually(expectations.Message(ctx, env.Client, i, v1alpha1.ReadyCondition)).Should(Equal("1 of 2 Nodes have no Ready agent; down: the Node is not Ready"))
@@ -333,13 +333,13 @@ var _ = Describe("Aether in a workload cluster", func() {
 		Expect(conditions.IsTrue(i, v1alpha1.ReadyCondition)).To(BeFalse())
 	})
 
-	It("is reinstalled after its Namespace is deleted", expectations.Thorough, func() {
+	It("is reinstalled after its Namespace is deleted", expectations.Periodic, func() {
 		Expect(c.Client.Delete(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: agent.Namespace}})).To(Succeed())
 		Eventually(expectations.Condition(ctx, env.Client, i, v1alpha1.ReadyCondition)).ShouldNot(Equal(running))
 		waitForCondition(i, running)
 	})
 
-	It("stays installed with deletionPolicy Orphan, and is adopted without a write", expectations.Thorough, func() {
+	It("stays installed with deletionPolicy Orphan, and is adopted without a write", expectations.Periodic, func() {
 		c.reconcileTwice(i)
 		change(i, func(i *v1alpha1.AetherInstallation) { i.Spec.DeletionPolicy = v1alpha1.DeletionPolicyOrphan })
 		remove(i)
@@ -349,7 +349,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 		Expect(c.takeWrites()).To(BeEmpty())
 	})
 
-	It("rejects a change that would leave Nodes without an agent, and still uninstalls from those Nodes", expectations.Thorough, func() {
+	It("rejects a change that would leave Nodes without an agent, and still uninstalls from those Nodes", expectations.Periodic, func() {
 		addNode(one, "gpu", "linux", corev1.Taint{Key: "gpu", Effect: corev1.TaintEffectNoSchedule})
 		ready := func(g Gomega) int32 {
 			g.Expect(expectations.Condition(ctx, env.Client, i, v1alpha1.ReadyCondition)(g)).To(Equal(running))

@@ -32,7 +32,7 @@ import (
 )
 
 var _ = Describe("AgentsReady", func() {
-	It("names a Node whose agent was evicted by a taint, until the taint is removed", expectations.Thorough, func() {
+	It("names a Node whose agent was evicted by a taint, until the taint is removed", expectations.Periodic, func() {
 		i := install(c.object, quick+"agent: {tolerations: [{key: node.kubernetes.io/not-ready, operator: Exists}]}")
 		node := addNode(one, "batch", "linux")
 		Eventually(expectations.Get(ctx, env.Client, i)).Should(HaveField("Status.Agents.Ready", Equal(ptr.To[int32](2))), dumpStatus(i))
@@ -50,7 +50,7 @@ var _ = Describe("AgentsReady", func() {
 		waitForCondition(i, running)
 	})
 
-	It("names the Pending host-network Pods that the startup taint blocks", expectations.Thorough, func() {
+	It("names the Pending host-network Pods that the startup taint blocks", expectations.Periodic, func() {
 		namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "cni", Labels: map[string]string{"pod-security.kubernetes.io/enforce": "privileged"}}}
 		Expect(c.Client.Create(ctx, namespace)).To(Succeed())
 		expectations.Create(ctx, c.Client, &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: namespace.Name, Name: "cni"}})
@@ -70,7 +70,7 @@ var _ = Describe("AgentsReady", func() {
 	})
 })
 
-var _ = It("An uninstall does not wait for a Node that is down and never ran the installer", expectations.Thorough, func() {
+var _ = It("An uninstall does not wait for a Node that is down and never ran the installer", expectations.Periodic, func() {
 	By("removing what earlier specs left, so that all Nodes are recorded from the start")
 	i := install(c.object, quick)
 	waitForCondition(i, running)

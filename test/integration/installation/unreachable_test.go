@@ -36,7 +36,7 @@ import (
 
 const unreachable = "Unknown/ClusterUnreachable"
 
-var _ = Describe("An AetherInstallation with connection failures", expectations.Thorough, func() {
+var _ = Describe("An AetherInstallation with connection failures", expectations.Periodic, func() {
 	It("is deleted at once if the workload cluster was never reachable", func() {
 		never := register(one, "never")
 		Expect(never.proxy.Close()).To(Succeed())

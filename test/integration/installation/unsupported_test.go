@@ -26,7 +26,7 @@ import (
 )
 
 var _ = Describe("A workload cluster without admission policies", func() {
-	It("is reported as unsupported and receives no object", expectations.Thorough, func() {
+	It("is reported as unsupported and receives no object", expectations.Periodic, func() {
 		workload, err := env.AddWorkload(ctx, "old-server", controlplane.Options{ExtraArgs: controlplane.WithoutAdmissionPolicies()})
 		Expect(err).NotTo(HaveOccurred())
 		old := register(workload, "old")

@@ -18,6 +18,8 @@ limitations under the License.
 // test/e2e/kubeadm covers real nodes.
 package kubeadm_test
 
+//tier:periodic
+
 import (
 	"context"
 	"encoding/json"

@@ -42,7 +42,7 @@ func machineOf(sm *v1alpha1.ScheduledMachine) *clusterv1.Machine {
 	return &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: sm.Name}}
 }
 
-var _ = Describe("kubectl 5spot nodes", expectations.Thorough, func() {
+var _ = Describe("kubectl 5spot nodes", expectations.Periodic, func() {
 	It("groups a Node's taints by owner", func() {
 		sm := create(cluster, "build-agent", v1alpha1.NodeTaintedCondition, "True/Applied", taints)
 		expectations.Edit(ctx, env.Client, machineOf(sm), func(m *clusterv1.Machine) {
@@ -70,7 +70,7 @@ var _ = Describe("kubectl 5spot nodes", expectations.Thorough, func() {
 	})
 })
 
-var _ = Describe("A pool of a Cluster's topology", expectations.Thorough, func() {
+var _ = Describe("A pool of a Cluster's topology", expectations.Periodic, func() {
 	It("is supported by the nodes and explain commands", func() {
 		expectations.EditTopology(ctx, env.Client, workload.Cluster, environment.Workers("gpu", 1, expectations.WithoutReplicas,
 			expectations.Override(variables.NodeTaints, `[{key: gpu, value: a100, effect: NoSchedule}, {key: workload, value: batch, effect: NoSchedule}]`),
@@ -142,7 +142,7 @@ var _ = Describe("A conflicting taint set by an administrator", func() {
 	})
 })
 
-var _ = It("kubectl 5spot preview reports missing prerequisites", expectations.Thorough, func() {
+var _ = It("kubectl 5spot preview reports missing prerequisites", expectations.Periodic, func() {
 	wanted := environment.ScheduledMachine("nowhere", "lacking", func(sm *v1alpha1.ScheduledMachine) {
 		sm.Spec.BootstrapSpec, sm.Spec.BootstrapRef = nil, &v1alpha1.TemplateReference{APIGroup: "bootstrap.cluster.x-k8s.io", Kind: "HostConfigTemplate", Name: "missing"}
 		sm.Spec.InfrastructureSpec = environment.Embedded("infrastructure.cluster.x-k8s.io/v1beta2", "UnknownMachine", `{}`)
@@ -153,7 +153,7 @@ var _ = It("kubectl 5spot preview reports missing prerequisites", expectations.T
 		ContainSubstring("There is no HostConfigTemplate missing in namespace default")))
 })
 
-var _ = Describe("kubectl 5spot explain", expectations.Thorough, func() {
+var _ = Describe("kubectl 5spot explain", expectations.Periodic, func() {
 	It("says why there is no Machine", func() {
 		create(cluster, "closed", v1alpha1.ReadyCondition, "True/OutOfWindow", func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule = environment.NeverOpen() })
 		Expect(says("5spot", "explain", "closed")).To(Equal("Machine closed does not exist.\n" +
@@ -168,7 +168,7 @@ var _ = It("kubectl 5spot suggests --context if the cluster has no ScheduledMach
 	Expect(out).To(HavePrefix("error: this cluster has no ScheduledMachine CRD: select the management cluster with --context or --kubeconfig"))
 })
 
-var _ = Describe("A workload cluster that cannot be read", expectations.Thorough, func() {
+var _ = Describe("A workload cluster that cannot be read", expectations.Periodic, func() {
 	It("is reported to a user who may not read its kubeconfig", func() {
 		sm := create(cluster, "private", v1alpha1.NodeTaintedCondition, "True/Applied", taints)
 		role := expectations.Create(ctx, env.Client, &rbacv1.Role{ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: "viewer"}, Rules: []rbacv1.PolicyRule{

@@ -87,7 +87,7 @@ var _ = Describe("Overrides", func() {
 		Expect(ben("5spot stop requested-a")).To(HavePrefix("requested-a: unchanged, already off"))
 	})
 
-	It("start and stop a ScheduledPool", expectations.Thorough, func() {
+	It("start and stop a ScheduledPool", expectations.Periodic, func() {
 		expectations.EditTopology(ctx, env.Client, workload.Cluster, environment.Workers("requested", 1, expectations.WithoutReplicas))
 		pool := expectations.Create(ctx, env.Client, &v1alpha1.ScheduledPool{
 			ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "requested"},

@@ -26,7 +26,7 @@ import (
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
 )
 
-var _ = It("The quick start's commands produce the documented output", expectations.Thorough, func() {
+var _ = It("The quick start's commands produce the documented output", expectations.Periodic, func() {
 	_, err := env.Register(ctx, "workload-1", workload.Config())
 	Expect(err).NotTo(HaveOccurred())
 	// The demo leaves this pool behind.

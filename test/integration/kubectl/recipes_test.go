@@ -40,7 +40,7 @@ var (
 	sometime = regexp.MustCompile(`\b(Mon|Wed|2026-12-\d\d|GMT|4h10m|35h)\b`)
 )
 
-var _ = It("The recipes work as documented, with the documented Role for overrides", expectations.Thorough, func() {
+var _ = It("The recipes work as documented, with the documented Role for overrides", expectations.Periodic, func() {
 	anna := logInWithOverrideRole("anna")
 	page, err := doctest.Read("docs/how-to/recipes.md")
 	Expect(err).NotTo(HaveOccurred())

@@ -30,7 +30,7 @@ import (
 )
 
 var _ = Describe("An unrelated object with the same name", func() {
-	It("is never adopted, changed or deleted", expectations.Thorough, func() {
+	It("is never adopted, changed or deleted", expectations.Periodic, func() {
 		// Labels prove nothing: anybody can write them.
 		named := metav1.ObjectMeta{Namespace: environment.Namespace, Name: "foreign", Labels: map[string]string{
 			v1alpha1.ScheduledMachineLabel: "foreign", clusterv1.ClusterNameLabel: cluster,
@@ -93,7 +93,7 @@ var _ = Describe("A Machine that lost its owner", func() {
 	})
 
 	// The ScheduledMachine out of a backup is another object, with another UID.
-	It("is deleted by killSwitch on a restored ScheduledMachine", expectations.Thorough, func() {
+	It("is deleted by killSwitch on a restored ScheduledMachine", expectations.Periodic, func() {
 		backup := createReady("restored")
 		uid := machine(backup)(Default).UID
 		edit(backup, paused(true))

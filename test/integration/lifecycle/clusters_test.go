@@ -57,7 +57,7 @@ var _ = Describe("A ScheduledMachine without a Cluster", func() {
 })
 
 var _ = Describe("A paused ScheduledMachine", func() {
-	It("creates and deletes nothing until its Cluster is unpaused", expectations.Thorough, func() {
+	It("creates and deletes nothing until its Cluster is unpaused", expectations.Periodic, func() {
 		c := register("paused-cluster")
 		pause := func(yes bool) {
 			GinkgoHelper()
@@ -101,7 +101,7 @@ var _ = Describe("A paused ScheduledMachine", func() {
 })
 
 var _ = Describe("Deleting a Cluster", func() {
-	It("deletes the Machine of a paused ScheduledMachine", expectations.Thorough, func() {
+	It("deletes the Machine of a paused ScheduledMachine", expectations.Periodic, func() {
 		alone := register("alone")
 		sm := createReady("alone", inCluster("alone"))
 		edit(sm, paused(true))

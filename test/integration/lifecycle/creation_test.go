@@ -135,7 +135,7 @@ var _ = Describe("A ScheduledMachine in its window", func() {
 		Expect(owners(expectations.Get(ctx, env.Client, config)(Default))).To(Equal([]string{"Cluster/" + cluster}))
 	})
 
-	It("recreates a Machine that another user deleted", expectations.Thorough, func() {
+	It("recreates a Machine that another user deleted", expectations.Periodic, func() {
 		sm := createReady("again", withPreDrainHook)
 		first, firstHost, seen := machine(sm)(Default), host(sm)(Default), phases(sm)
 		Expect(env.Client.Delete(ctx, first)).To(Succeed())
@@ -225,7 +225,7 @@ var _ = Describe("Ready", func() {
 })
 
 var _ = Describe("kubectl", func() {
-	It("lists ScheduledMachines by short name and category, with their printer columns", expectations.Thorough, func() {
+	It("lists ScheduledMachines by short name and category, with their printer columns", expectations.Periodic, func() {
 		programs, err := binaries.Ensure(ctx, GinkgoWriter, binaries.Kubectl)
 		Expect(err).NotTo(HaveOccurred())
 		kubeconfig, err := env.Management.WriteKubeconfig("kubectl.kubeconfig", env.Management.Config())

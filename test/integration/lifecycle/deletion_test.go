@@ -48,7 +48,7 @@ var _ = Describe("Deleting a ScheduledMachine", func() {
 		Expect(existingKinds(sm)(Default)).To(BeEmpty())
 	})
 
-	It("in the foreground keeps the host until the Node is drained", expectations.Thorough, func() {
+	It("in the foreground keeps the host until the Node is drained", expectations.Periodic, func() {
 		By("waiting until the garbage collector watches HostMachines")
 		of := metav1.ObjectMeta{Namespace: environment.Namespace, Name: "collected"}
 		owner := expectations.Create(ctx, env.Client, &corev1.ConfigMap{ObjectMeta: of})

@@ -90,7 +90,7 @@ var _ = Describe("shutdownWhenIdle", func() {
 		waitForPhase(sm, v1alpha1.PhaseInactive)
 	})
 
-	It("does not wait for a Pod that a MachineDrainRule skips", expectations.Thorough, func() {
+	It("does not wait for a Pod that a MachineDrainRule skips", expectations.Periodic, func() {
 		sm := createReady("drain-rule", whenIdle)
 		createPod("storage", sm.Name)
 		edit(sm, schedule(environment.NeverOpen()))
@@ -106,7 +106,7 @@ var _ = Describe("shutdownWhenIdle", func() {
 		Eventually(events(sm, v1alpha1.MachineDeletedEvent)).Should(ConsistOf(ContainSubstring("its Node is idle")))
 	})
 
-	It("reopens the Node during an override, and deletes a busy Machine after the grace period", expectations.Thorough, func() {
+	It("reopens the Node during an override, and deletes a busy Machine after the grace period", expectations.Periodic, func() {
 		end := now.TransitionTime()
 		until := minutes(end, 60)
 		sm := createReady("busy", windows(minutes(end, -30), end), whenIdle)

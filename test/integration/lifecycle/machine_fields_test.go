@@ -34,7 +34,7 @@ import (
 )
 
 var _ = Describe("A ScheduledMachine", func() {
-	It("sets the failure domain, readiness fields and UpToDate condition of its Machine", expectations.Thorough, func() {
+	It("sets the failure domain, readiness fields and UpToDate condition of its Machine", expectations.Periodic, func() {
 		c := register("machine-fields")
 		workersUpToDate := func(g Gomega) string {
 			// Cluster API does not reconcile a Cluster when only a worker Machine changes.
@@ -66,7 +66,7 @@ var _ = Describe("A ScheduledMachine", func() {
 		}).Should(BeZero())
 	})
 
-	It("replaces a Machine without a host after an edit", expectations.Thorough, func() {
+	It("replaces a Machine without a host after an edit", expectations.Periodic, func() {
 		sm := create("no-host", hostSpec(`{"backend":"kubelet"}`)) // This suite has no such backend.
 		Eventually(condition(sm, v1alpha1.MachineReadyCondition)).Should(Equal("False/NotReady"))
 		edit(sm, hostSpec(`{}`))
@@ -82,7 +82,7 @@ var _ = Describe("A ScheduledMachine", func() {
 		waitForPhase(sm, v1alpha1.PhaseActive)
 	})
 
-	It("keeps the grace period although each sync applies an exported shutdown-since annotation", expectations.Thorough, func() {
+	It("keeps the grace period although each sync applies an exported shutdown-since annotation", expectations.Periodic, func() {
 		exported := func(sm *v1alpha1.ScheduledMachine) {
 			metav1.SetMetaDataAnnotation(&sm.ObjectMeta, v1alpha1.ShutdownSinceAnnotation, "2020-01-05T18:00:00Z")
 		}
@@ -100,7 +100,7 @@ var _ = Describe("A ScheduledMachine", func() {
 		waitForPhase(sm, v1alpha1.PhaseInactive)
 	})
 
-	It("leaves its Machine running after --cascade=orphan, even if the garbage collector acts first", expectations.Thorough, func() {
+	It("leaves its Machine running after --cascade=orphan, even if the garbage collector acts first", expectations.Periodic, func() {
 		sm := createReady("orphaned")
 		uid := machine(sm)(Default).UID
 		edit(sm, paused(true))

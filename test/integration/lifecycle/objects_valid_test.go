@@ -65,7 +65,7 @@ var _ = Describe("ObjectsValid", func() {
 			}, "spec.infrastructureSpec refers to kind HostMachin", "install its provider", "spec.bootstrapRef: HostConfigTemplate absent", "create the template or refer to a different one"),
 	)
 
-	It("becomes True when the template appears, and adds no dry run to the creation of the Machine", expectations.Thorough, func() {
+	It("becomes True when the template appears, and adds no dry run to the creation of the Machine", expectations.Periodic, func() {
 		sm := create("later", schedule(environment.NeverOpen()), func(sm *v1alpha1.ScheduledMachine) {
 			sm.Spec.BootstrapSpec, sm.Spec.BootstrapRef = nil, &v1alpha1.TemplateReference{APIGroup: bootstrapGroup, Kind: "HostConfigTemplate", Name: "later"}
 		})
@@ -91,7 +91,7 @@ var _ = Describe("ObjectsValid", func() {
 		Expect(dryRunsBefore(writes(sm, "machines", "create")[0].Received)).To(Equal(before), "no dry run delays the Machine")
 	})
 
-	It("reports an unknown field without blocking the Machine", expectations.Thorough, func() {
+	It("reports an unknown field without blocking the Machine", expectations.Periodic, func() {
 		sm := create("misspelt-open", hostSpec(`{"simulatd":{},"backend":"unheard-of"}`))
 		Eventually(condition(sm, v1alpha1.MachineReadyCondition)).Should(Equal("False/CreateFailed"), "a value that its kind refuses")
 		Expect(message(sm, v1alpha1.MachineReadyCondition)(Default)).To(And(ContainSubstring("spec.infrastructureSpec"), ContainSubstring("spec.backend")))
@@ -103,7 +103,7 @@ var _ = Describe("ObjectsValid", func() {
 		Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 	})
 
-	It("is Unknown while a quota is exhausted, and the Machine is created afterwards", expectations.Thorough, func() {
+	It("is Unknown while a quota is exhausted, and the Machine is created afterwards", expectations.Periodic, func() {
 		full := expectations.Quota(ctx, env.Client, environment.Namespace, "full", corev1.ResourceList{
 			"count/hostmachines." + infrastructureGroup: resource.MustParse("0"),
 		})

@@ -54,7 +54,7 @@ var _ = Describe("The outcome of a ScheduledMachine", func() {
 		Expect(sm.Status.Outcome.MissingNodes.Since.Time).To(BeTemporally("==", since))
 	})
 
-	It("reports a host that its provider does not release, with a remedy that unblocks the next window", expectations.Thorough, func() {
+	It("reports a host that its provider does not release, with a remedy that unblocks the next window", expectations.Periodic, func() {
 		sm := create("outcome-stuck", neverJoins, grace("0s"))
 		Eventually(machine(sm)).Should(HaveField("Spec.ProviderID", Not(BeEmpty())))
 		expectations.Edit(ctx, env.Client, host(sm)(Default), func(h *infrav1.HostMachine) { h.Finalizers = append(h.Finalizers, "example.com/stuck") })
@@ -73,7 +73,7 @@ var _ = Describe("The outcome of a ScheduledMachine", func() {
 		Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 	})
 
-	It("counts a Node as missing while it has a startup taint that is not declared", expectations.Thorough, func() {
+	It("counts a Node as missing while it has a startup taint that is not declared", expectations.Periodic, func() {
 		sm := createReady("outcome-gated", environment.Taints("example.com/declared-not-ready=true:NoSchedule"))
 		node, key := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: sm.Name}}, gate.Key("example.com/agent-not-ready")
 		expectations.Edit(ctx, workload.Client, node, key.AddTaint(now.Now()))
@@ -84,7 +84,7 @@ var _ = Describe("The outcome of a ScheduledMachine", func() {
 		Eventually(current).Should(HaveField("Status.Outcome.MissingNodes", BeNil()))
 	})
 
-	It("reports a cordoned Node, and deletes one that a deleted ScheduledMachine left behind", expectations.Thorough, func() {
+	It("reports a cordoned Node, and deletes one that a deleted ScheduledMachine left behind", expectations.Periodic, func() {
 		sm := createReady("outcome-cordoned")
 		node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: sm.Name}}
 		expectations.Edit(ctx, workload.Client, node, func(n *corev1.Node) { n.Spec.Unschedulable = true })
@@ -99,7 +99,7 @@ var _ = Describe("The outcome of a ScheduledMachine", func() {
 		Expect(expectations.Gone(ctx, workload.Client, left)(Default)).To(BeTrue())
 	})
 
-	It("reports a Node that registered but had no providerID when its Machine was deleted", expectations.Thorough, func() {
+	It("reports a Node that registered but had no providerID when its Machine was deleted", expectations.Periodic, func() {
 		sm := create("outcome-no-provider-id", neverJoins)
 		waitForPhase(sm, v1alpha1.PhaseActive)
 		node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: sm.Name}}
@@ -111,7 +111,7 @@ var _ = Describe("The outcome of a ScheduledMachine", func() {
 		Eventually(condition(sm, v1alpha1.NodeLeftBehindCondition)).Should(BeEmpty())
 	})
 
-	It("warns about a drain that ends by timeout", expectations.Thorough, func() {
+	It("warns about a drain that ends by timeout", expectations.Periodic, func() {
 		sm := createReady("outcome-drain", func(sm *v1alpha1.ScheduledMachine) { sm.Spec.NodeDrainTimeout = "1h" })
 		createServiceAccount()
 		pod := createPod("never-terminates", sm.Name)
@@ -129,7 +129,7 @@ var _ = Describe("The outcome of a ScheduledMachine", func() {
 		}).Should(ConsistOf(ContainSubstring(pod.Name)))
 	})
 
-	It("is not affected by a webhook that hangs for more ScheduledMachines than there are workers", expectations.Thorough, func() {
+	It("is not affected by a webhook that hangs for more ScheduledMachines than there are workers", expectations.Periodic, func() {
 		sm, matched := createReady("outcome-bystander"), map[string]string{"hanging": environment.Namespace}
 		stop, err := env.StartHangingWebhook(ctx, matched)
 		Expect(err).NotTo(HaveOccurred())

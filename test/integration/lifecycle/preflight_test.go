@@ -48,7 +48,7 @@ var _ = Describe("The preflight check", func() {
 		Eventually(events(sm, v1alpha1.TemplateNotFoundReason)).Should(HaveLen(1))
 	})
 
-	It("warns about version skew, or waits until the control plane has been upgraded", expectations.Thorough, func() {
+	It("warns about version skew, or waits until the control plane has been upgraded", expectations.Periodic, func() {
 		c := register("upgraded")
 		controlPlane := &hostcontrolplanev1.HostControlPlane{ObjectMeta: metav1.ObjectMeta{Namespace: c.Namespace, Name: c.Name}}
 		newer := func(sm *v1alpha1.ScheduledMachine) { sm.Spec.ClusterName, sm.Spec.Version = c.Name, "v1.37.0" }

@@ -73,7 +73,7 @@ func grantManagerAccess(resource, group string) {
 	}).Should(BeTrue())
 }
 
-var _ = It("A running manager follows a provider upgrade that removes an API version", expectations.Thorough, func() {
+var _ = It("A running manager follows a provider upgrade that removes an API version", expectations.Periodic, func() {
 	group := environment.Namespace + ".example.com"
 	grantManagerAccess("rackmachines", group)
 	rack := func(version string) change {

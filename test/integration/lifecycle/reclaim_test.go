@@ -137,7 +137,7 @@ var _ = Describe("Emergency reclaim", func() {
 		}).Should(BeNumerically("~", 20*time.Minute, time.Minute))
 	})
 
-	It("ends a grace period and a blocked drain, as timeouts of 0s do for killSwitch", expectations.Thorough, func() {
+	It("ends a grace period and a blocked drain, as timeouts of 0s do for killSwitch", expectations.Periodic, func() {
 		waiting, draining := createReady("reclaim-in-grace", killIf("java"), grace("1h")), createReady("reclaim-in-drain", killIf("java"))
 		switched := createReady("kill-switch-in-drain")
 		all := []*v1alpha1.ScheduledMachine{waiting, draining, switched}

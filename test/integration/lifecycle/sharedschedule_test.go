@@ -58,7 +58,7 @@ func users(shared *v1alpha1.SharedSchedule) func(Gomega) *int32 {
 }
 
 var _ = Describe("A SharedSchedule", func() {
-	It("updates the status of each of its users once per edit", expectations.Thorough, func() {
+	It("updates the status of each of its users once per edit", expectations.Periodic, func() {
 		opens, later := now.TransitionTime(), minutes(now.TransitionTime(), 60)
 		holidays := expectations.Create(ctx, env.Client, sharedSchedule("holidays", environment.NeverOpen()))
 		hours := environment.Window(opens, minutes(opens, 10))
@@ -169,7 +169,7 @@ var _ = Describe("A SharedSchedule", func() {
 		waitForPhase(sm, v1alpha1.PhaseShuttingDown)
 	})
 
-	It("applies its override to the users that have none of their own", expectations.Thorough, func() {
+	It("applies its override to the users that have none of their own", expectations.Periodic, func() {
 		opened := now.TransitionTime()
 		until := minutes(opened, 30)
 		office := expectations.Create(ctx, env.Client, sharedSchedule("stopped", environment.Window(opened, minutes(opened, 600))))

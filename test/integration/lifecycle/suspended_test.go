@@ -26,7 +26,7 @@ import (
 )
 
 var _ = Describe("A suspended schedule", func() {
-	It("deletes the Machine after its grace period with whenDisabled: Stop", expectations.Thorough, func() {
+	It("deletes the Machine after its grace period with whenDisabled: Stop", expectations.Periodic, func() {
 		sm := createReady("stop-when-disabled", grace("1h"), func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule.WhenDisabled = v1alpha1.WhenDisabledStop })
 		edit(sm, enabled(false))
 		waitForPhase(sm, v1alpha1.PhaseShuttingDown)
@@ -39,7 +39,7 @@ var _ = Describe("A suspended schedule", func() {
 		waitForPhase(sm, v1alpha1.PhaseActive)
 	})
 
-	It("closes its own windows and follows overrides while a list of exceptions is missing", expectations.Thorough, func() {
+	It("closes its own windows and follows overrides while a list of exceptions is missing", expectations.Periodic, func() {
 		opens := now.TransitionTime()
 		extra := expectations.Create(ctx, env.Client, sharedSchedule("extra-days", v1alpha1.Schedule{
 			Exceptions: []v1alpha1.Exception{{From: "2000-01-01", To: "2999-01-01", Active: new(true)}},

@@ -141,7 +141,7 @@ var _ = Describe("Schedule transitions", func() {
 		}
 	})
 
-	It("keep the Machine if the window reopens during the grace period", expectations.Thorough, func() {
+	It("keep the Machine if the window reopens during the grace period", expectations.Periodic, func() {
 		end := now.TransitionTime()
 		again := minutes(end, 2)
 		sm := create("reopened", windows(minutes(end, -30), end, again, minutes(again, 30)), grace("10m"))
@@ -162,7 +162,7 @@ var _ = Describe("Schedule transitions", func() {
 		Expect(machine(sm)(Default)).To(And(HaveField("UID", uid), HaveField("DeletionTimestamp", BeNil())))
 	})
 
-	It("are not delayed by the backoff after failed reconciles", func() {
+	It("are not delayed by the backoff after failed reconciles", expectations.Periodic, func() {
 		failures := expectations.Metric("controller_runtime_reconcile_errors_total", "scheduledmachine")
 		end := now.TransitionTime()
 		before := failures(Default)

@@ -20,6 +20,8 @@ limitations under the License.
 // Aether's guard and agent run in the test process, because they need no real node to export metrics.
 package metrics_test
 
+//tier:periodic
+
 import (
 	"context"
 	"testing"

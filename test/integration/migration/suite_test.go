@@ -18,6 +18,8 @@ limitations under the License.
 // because it replaces the ScheduledMachine CRD.
 package migration_test
 
+//tier:periodic
+
 import (
 	"context"
 	"os"

@@ -18,6 +18,8 @@ limitations under the License.
 // real nodes and from the last release.
 package move_test
 
+//tier:periodic
+
 import (
 	"context"
 	"os/exec"
@@ -45,7 +47,7 @@ import (
 
 func TestMove(t *testing.T) { expectations.Run(t, "clusterctl move") }
 
-var _ = It("moves ScheduledMachines with their referenced and created objects, without creating or deleting a Machine", expectations.Thorough, func() {
+var _ = It("moves ScheduledMachines with their referenced and created objects, without creating or deleting a Machine", expectations.Periodic, func() {
 	ctx, source := start(true)
 	workload, err := source.AddWorkload(ctx, "moved", controlplane.Options{})
 	Expect(err).NotTo(HaveOccurred())

@@ -18,6 +18,8 @@ limitations under the License.
 // the admission policy are missing. The manager runs with its shipped RBAC permissions.
 package noadmission_test
 
+//tier:periodic
+
 import (
 	"context"
 	"testing"

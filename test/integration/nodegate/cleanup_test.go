@@ -70,7 +70,7 @@ var _ = Describe("A NodeGate that leaves a Cluster", func() {
 		Expect(gatedNodes(Default)).To(BeEmpty())
 	})
 
-	It("finishes the removal if the manager is killed halfway", expectations.Thorough, func() {
+	It("finishes the removal if the manager is killed halfway", expectations.Periodic, func() {
 		joinGated()
 		allow := rejectWrites(joinGated().Name)
 		restartManager(func() {

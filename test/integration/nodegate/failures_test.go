@@ -87,7 +87,7 @@ var _ = Describe("A NodeGate that meets a problem", func() {
 		}),
 	)
 
-	It("names the gated Nodes of an unreachable Cluster, and detects a reboot after it reconnects", expectations.Thorough, func() {
+	It("names the gated Nodes of an unreachable Cluster, and detects a reboot after it reconnects", expectations.Periodic, func() {
 		node, rebooted := joinGated(), startPod(joinGated())
 		reconnect := sync.OnceFunc(proxy.OnRequest(func(*http.Request) fault.Action { return fault.Fail(http.StatusServiceUnavailable) }))
 		DeferCleanup(reconnect)

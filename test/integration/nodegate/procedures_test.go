@@ -59,7 +59,7 @@ func documentedSteps(heading string, node *corev1.Node) (steps []func()) {
 	return steps
 }
 
-var _ = Describe("The documented procedure", expectations.Thorough, func() {
+var _ = Describe("The documented procedure", expectations.Periodic, func() {
 	It("releases one Node, and gates it again", func() {
 		node, other := join(addTaint), joinGated()
 		steps := documentedSteps("Release one Node", node)

@@ -19,6 +19,7 @@ package nodegate_test
 import (
 	"cmp"
 	"context"
+	"flag"
 	"fmt"
 	"math/rand/v2"
 	"net/http"
@@ -43,7 +44,10 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/fault"
 )
 
-var _ = DescribeTable("Sequences of events keep the guarantees about gates and taints", expectations.Thorough, func(seed int) {
+var firstSeed = flag.Int("seed", 1, "The seed of the first sequence.")
+
+var _ = DescribeTable("Sequences of events keep the guarantees about gates and taints", expectations.Periodic, func(number int) {
+	seed := *firstSeed + number - 1
 	expectations.Delete(ctx, env.Client, nodeGate)
 	expectations.Delete(ctx, workload.Client, healthy)
 	s := &servers{}
@@ -60,7 +64,7 @@ var _ = DescribeTable("Sequences of events keep the guarantees about gates and t
 			}
 		}
 	})).To(Succeed())
-}, EntryDescription("with seed %d"), Entry(nil, 1), Entry(nil, 2), Entry(nil, 3))
+}, EntryDescription("in sequence %d"), Entry(nil, 1), Entry(nil, 2), Entry(nil, 3))
 
 // servers runs a sequence on the suite's manager and API servers.
 type servers struct {

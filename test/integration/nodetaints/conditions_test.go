@@ -57,7 +57,7 @@ var _ = Describe("A Node write that the workload cluster rejects", func() {
 })
 
 var _ = Describe("A cleared or incorrect status", func() {
-	It("is rebuilt without writing the Node", expectations.Thorough, func() {
+	It("is rebuilt without writing the Node", expectations.Periodic, func() {
 		sm := createTainted([]string{"w=1:NoSchedule"})
 		for _, status := range []v1alpha1.ScheduledMachineStatus{{}, {AppliedNodeTaints: environment.ParseTaints("false:NoSchedule")}} {
 			Eventually(func() error {

@@ -62,7 +62,7 @@ var _ = Describe("holdUntilTainted", func() {
 		Expect(events(sm, v1alpha1.PendingTaintMissingReason)(Default)).To(BeEmpty())
 	})
 
-	It("warns once if the Node registered without the pending taint", expectations.Thorough, func() {
+	It("warns once if the Node registered without the pending taint", expectations.Periodic, func() {
 		sm := createTainted([]string{"w=1:NoSchedule"}, holdUntilTainted)
 		edit(sm, environment.Taints("w=2:NoSchedule"))
 		Eventually(ownedTaints(sm)).Should(Equal([]string{"w=2:NoSchedule"}))

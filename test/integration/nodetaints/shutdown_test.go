@@ -38,7 +38,7 @@ func machine(sm *v1alpha1.ScheduledMachine) *clusterv1.Machine {
 // TestReconcileWritesNode covers the other cases in which a Node is not written. TestIsCacheOutdated covers stale
 // caches.
 var _ = Describe("A ScheduledMachine with killSwitch set", func() {
-	It("sends no requests for its Node", expectations.Thorough, func() {
+	It("sends no requests for its Node", expectations.Periodic, func() {
 		sm := createTainted([]string{"a=1:NoSchedule", "b=1:NoSchedule"})
 		const hook = clusterv1.PreDrainDeleteHookAnnotationPrefix + "/test"
 		expectations.Edit(ctx, env.Client, machine(sm), func(m *clusterv1.Machine) { metav1.SetMetaDataAnnotation(&m.ObjectMeta, hook, "held") })
@@ -59,7 +59,7 @@ var _ = Describe("A ScheduledMachine with killSwitch set", func() {
 })
 
 var _ = Describe("A Node that first becomes Ready during the grace period", func() {
-	It("gets the declared taints once", expectations.Thorough, func() {
+	It("gets the declared taints once", expectations.Periodic, func() {
 		sm := create(readyOnRequest, environment.Taints("w=1:NoSchedule"))
 		Eventually(condition(sm, v1alpha1.NodeTaintedCondition)).Should(Equal("False/NodeNotReady"))
 		edit(sm, func(sm *v1alpha1.ScheduledMachine) {

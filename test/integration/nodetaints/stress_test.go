@@ -35,7 +35,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/rival"
 )
 
-var _ = It("Concurrent taint edits neither lose nor restore the taints of another writer", expectations.Thorough, func() {
+var _ = It("Concurrent taint edits neither lose nor restore the taints of another writer", expectations.Periodic, func() {
 	rounds := *rival.Rounds
 	sm := createTainted([]string{"always=start:NoSchedule"})
 	start := node(sm)(Default)

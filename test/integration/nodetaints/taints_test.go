@@ -93,7 +93,7 @@ var _ = Describe("Declared taints", func() {
 		Eventually(nodeTaints(sm)).Should(Equal([]string{"c=1:NoSchedule", "b=2:NoSchedule"}))
 	})
 
-	It("are updated although kube-controller-manager is the field manager of spec.taints", expectations.Thorough, func() {
+	It("are updated although kube-controller-manager is the field manager of spec.taints", expectations.Periodic, func() {
 		sm := createTainted(nil)
 		editTaints(sm, setTaint("admin=1:NoSchedule"))
 		expectations.Reconcile(ctx, env.Client, sm)
@@ -143,7 +143,7 @@ var _ = Describe("A taint that another user changed", func() {
 		Expect(nodeTaints(sm)(Default)).To(Equal([]string{"w=admin:NoSchedule"}))
 	})
 
-	It("belongs to Cluster API while the Machine's spec.taints lists it", expectations.Thorough, func() {
+	It("belongs to Cluster API while the Machine's spec.taints lists it", expectations.Periodic, func() {
 		sm := createTainted([]string{"w=batch:NoSchedule", "d=1:NoSchedule"})
 		declare := func(list ...clusterv1.MachineTaint) {
 			expectations.Edit(ctx, env.Client, machine(sm), func(m *clusterv1.Machine) { m.Spec.Taints = list })

@@ -71,7 +71,7 @@ var _ = Describe("While a Node patch is in flight", func() {
 		first = node(sm)(Default).UID
 	})
 
-	It("a deleted Node is not recreated", expectations.Thorough, func() {
+	It("a deleted Node is not recreated", expectations.Periodic, func() {
 		n := node(sm)(Default)
 		Expect(workload.Client.Delete(ctx, n)).To(Succeed())
 		release()
@@ -97,7 +97,7 @@ var _ = Describe("While a Node patch is in flight", func() {
 		Eventually(events(sm, v1alpha1.NodeTaintsAppliedEvent)).Should(HaveLen(1))
 	})
 
-	It("a Node that turns not Ready is not tainted", expectations.Thorough, func() {
+	It("a Node that turns not Ready is not tainted", expectations.Periodic, func() {
 		setReady(sm, false)
 		release()
 		Eventually(condition(sm, v1alpha1.NodeTaintedCondition)).Should(Equal("False/NodeNotReady"))
@@ -108,7 +108,7 @@ var _ = Describe("While a Node patch is in flight", func() {
 })
 
 var _ = Describe("A Node patch whose response is lost", func() {
-	It("is not repeated, and is reported as Applied", expectations.Thorough, func() {
+	It("is not repeated, and is reported as Applied", expectations.Periodic, func() {
 		sm := create(readyOnRequest, environment.Taints("w=1:NoSchedule"))
 		Eventually(condition(sm, v1alpha1.NodeTaintedCondition)).Should(Equal("False/NodeNotReady"))
 		var dropped sync.Once

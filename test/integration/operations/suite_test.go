@@ -17,6 +17,8 @@ limitations under the License.
 // Package operations_test runs the commands of the documented procedures against running Machines.
 package operations_test
 
+//tier:extended
+
 import (
 	"context"
 	"testing"

@@ -19,6 +19,8 @@ limitations under the License.
 // clusters must be unaffected.
 package outage_test
 
+//tier:periodic
+
 import (
 	"context"
 	"encoding/base64"

@@ -17,6 +17,8 @@ limitations under the License.
 // Package release_test checks how clusterctl and kubectl process and install the release files.
 package release_test
 
+//tier:extended
+
 import (
 	"bytes"
 	"errors"

@@ -18,6 +18,8 @@ limitations under the License.
 // `make bench` for that.
 package scale_test
 
+//tier:periodic
+
 import (
 	"fmt"
 	"slices"

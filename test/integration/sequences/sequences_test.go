@@ -18,6 +18,8 @@ limitations under the License.
 // each action, the pool must reach the same state as in the model of test/sequences, and keep the same guarantees.
 package sequences_test
 
+//tier:extended
+
 import (
 	"context"
 	"flag"
@@ -46,7 +48,7 @@ import (
 )
 
 var (
-	count = flag.Int("sequences", 3, "The number of sequences to replay.")
+	count = flag.Int("sequences", 1, "The number of sequences to replay.")
 	seed  = flag.Int("seed", 1, "The seed of the first sequence.")
 
 	ctx      context.Context

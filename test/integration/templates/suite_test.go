@@ -19,6 +19,8 @@ limitations under the License.
 // provider's template.
 package templates_test
 
+//tier:periodic
+
 import (
 	"context"
 	"testing"

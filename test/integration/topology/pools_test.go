@@ -69,7 +69,7 @@ var _ = Describe("A pool with the schedule variable", func() {
 			"machinedeployments", client.ObjectKeyFromObject(md))).To(HaveLen(3), "at first sight, and at each edge")
 	})
 
-	It("applies a transition that the manager missed, and skips a window that it missed entirely", expectations.Thorough, func() {
+	It("applies a transition that the manager missed, and skips a window that it missed entirely", expectations.Periodic, func() {
 		opening, closing := window()
 		md := addPool("restart", scheduled(opening, closing, 2, 1))
 		becomes(md, outOfWindow)
@@ -84,7 +84,7 @@ var _ = Describe("A pool with the schedule variable", func() {
 		Eventually(had).Should(Equal([]int32{1, 2}), "over an edge")
 	})
 
-	It("is not scaled while its Cluster is paused", expectations.Thorough, func() {
+	It("is not scaled while its Cluster is paused", expectations.Periodic, func() {
 		opening, closing := window()
 		md := addPool("paused", scheduled(opening, closing, 2, 1))
 		becomes(md, outOfWindow)
@@ -105,7 +105,7 @@ var _ = Describe("A pool with the schedule variable", func() {
 		Eventually(replicas(md)).Should(BeEquivalentTo(2))
 	})
 
-	It("keeps its size if the variable is invalid or removed", expectations.Thorough, func() {
+	It("keeps its size if the variable is invalid or removed", expectations.Periodic, func() {
 		opening, closing := window()
 		md := addPool("variable", scheduled(opening, closing, 1, 2))
 		becomes(md, outOfWindow)
@@ -127,7 +127,7 @@ var _ = Describe("A pool with the schedule variable", func() {
 	})
 })
 
-var _ = Describe("A scheduled pool that others also scale", expectations.Thorough, func() {
+var _ = Describe("A scheduled pool that others also scale", expectations.Periodic, func() {
 	It("keeps the size set by a user or the cluster-autoscaler until the next transition", func() {
 		opening, closing := window()
 		md := addPool("autoscaled", scheduled(opening, closing, 3, 1), func(pool *clusterv1.MachineDeploymentTopology) {

@@ -28,7 +28,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/images/released"
 )
 
-var _ = Describe("The schedule variable", expectations.Thorough, func() {
+var _ = Describe("The schedule variable", expectations.Periodic, func() {
 	const blocked = "False/" + pool.ScalingBlockedReason
 
 	It("warns about a missing drain timeout, and names the Pod that keeps the next Node from starting", func() {

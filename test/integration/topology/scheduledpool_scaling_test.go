@@ -33,7 +33,7 @@ import (
 )
 
 var _ = Describe("Scaling by a ScheduledPool", func() {
-	It("writes both kinds of pools once per transition, with replicas and with bounds, and never oscillates", expectations.Thorough, func() {
+	It("writes both kinds of pools once per transition, with replicas and with bounds, and never oscillates", expectations.Periodic, func() {
 		installInstanceGroups()
 		opening, closing := window()
 		fixed, autoscaled := []int32{0, 3, 0, 3, 0}, []int32{0, 1, 3, 0, 1, 3, 0}
@@ -87,7 +87,7 @@ var _ = Describe("Scaling by a ScheduledPool", func() {
 		}
 	})
 
-	It("moves the replicas into the bounds, and otherwise leaves the removal of idle Nodes to the autoscaler", expectations.Thorough, func() {
+	It("moves the replicas into the bounds, and otherwise leaves the removal of idle Nodes to the autoscaler", expectations.Periodic, func() {
 		opening, closing := openWindow()
 		md := addDeployment("lower-minimum", 0)
 		addSchedule(md.Name, opening, closing, sizes(between(3, 4), between(0, 4)))
@@ -102,7 +102,7 @@ var _ = Describe("Scaling by a ScheduledPool", func() {
 		Expect(poolNodes(md)(Default)).To(ConsistOf(busy))
 	})
 
-	It("applies the largest size of several schedules, including the variable", expectations.Thorough, func() {
+	It("applies the largest size of several schedules, including the variable", expectations.Periodic, func() {
 		opening, closing := openWindow()
 		md := addPool("levels", scheduled(opening, closing.Add(time.Hour), 1, 0))
 		addSchedule("levels", opening, closing)
@@ -142,7 +142,7 @@ var _ = Describe("Scaling by a ScheduledPool", func() {
 		}
 	})
 
-	It("leaves bounds to the topology, and takes them over without losing a Machine", expectations.Thorough, func() {
+	It("leaves bounds to the topology, and takes them over without losing a Machine", expectations.Periodic, func() {
 		opening, closing := openWindow()
 		md := addPool("bounded", func(entry *clusterv1.MachineDeploymentTopology) {
 			entry.Metadata.Annotations = expectations.AutoscalerBounds(2, 3)

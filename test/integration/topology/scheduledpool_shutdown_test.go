@@ -95,7 +95,7 @@ var _ = Describe("Scale-down by a ScheduledPool", func() {
 		Eventually(poolNodes(md)).Should(ConsistOf(nodes[0]))
 	})
 
-	It("keeps the autoscaler from replacing closed Nodes, reopens them, and lets it scale up in the next window", expectations.Thorough, func() {
+	It("keeps the autoscaler from replacing closed Nodes, reopens them, and lets it scale up in the next window", expectations.Periodic, func() {
 		opening, closing := openWindow()
 		md := addDeployment("closing", 0, func(md *clusterv1.MachineDeployment) {
 			md.Annotations = map[string]string{capacityPrefix + "cpu": "4", capacityPrefix + "memory": "8Gi"}
@@ -129,7 +129,7 @@ var _ = Describe("Scale-down by a ScheduledPool", func() {
 		Expect(history()).To(Equal([]int32{2, 1, 0, 2}))
 	})
 
-	It("keeps idle Machines during a stuck rollout, and warns when the pool reaches zero", expectations.Thorough, func() {
+	It("keeps idle Machines during a stuck rollout, and warns when the pool reaches zero", expectations.Periodic, func() {
 		opening, closing := openWindow()
 		md := addDeployment("stuck-rollout", 1)
 		useTemplate := func(name string) {
@@ -153,7 +153,7 @@ var _ = Describe("Scale-down by a ScheduledPool", func() {
 		waitForNodes(md, 1)
 	})
 
-	It("ends a drain that a PodDisruptionBudget blocks after nodeDrainTimeout", expectations.Thorough, func() {
+	It("ends a drain that a PodDisruptionBudget blocks after nodeDrainTimeout", expectations.Periodic, func() {
 		opening, closing := openWindow()
 		md := addDeployment("drain-timeout", 1)
 		addSchedule(md.Name, opening, closing, sizes(exactly(1), exactly(0)), func(sp *v1alpha1.ScheduledPool) { sp.Spec.NodeDrainTimeout = "2s" })

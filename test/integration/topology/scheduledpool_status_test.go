@@ -103,7 +103,7 @@ var _ = Describe("The status of a ScheduledPool", func() {
 		expectNodes(1, v1alpha1.OverriddenOnReason)
 	})
 
-	It("is stalled with Cluster API's reason if the Nodes do not join", expectations.Thorough, func() {
+	It("is stalled with Cluster API's reason if the Nodes do not join", expectations.Periodic, func() {
 		const name = "status-never-joins"
 		Expect(env.AddMachineTemplates(ctx, name, infrav1.HostMachineSpec{Simulated: infrav1.SimulatedMachine{JoinAfter: &metav1.Duration{Duration: time.Hour}}})).To(Succeed())
 		expectations.Create(ctx, env.Client, environment.MachineDeployment(workload.Cluster.Name, name, name, 0))

@@ -80,7 +80,7 @@ var _ = Describe("The nodeTaints of a ScheduledPool", func() {
 		Expect(expectations.MachineUIDs(ctx, env.Client, md)(Default)).To(Equal(machines))
 	})
 
-	It("are merged with the ClusterClass variable", expectations.Thorough, func() {
+	It("are merged with the ClusterClass variable", expectations.Periodic, func() {
 		opening, closing := openWindow()
 		md := addPool("merged", expectations.WithoutReplicas, expectations.Override(variables.NodeTaints, "[{key: tier, value: spot, effect: NoSchedule}]"))
 		sp := addSchedule("merged", opening, closing, sizes(exactly(1), exactly(0)), withTaint("workload", "ci"))

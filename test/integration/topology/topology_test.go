@@ -97,7 +97,7 @@ var _ = Describe("The nodeTaints variable", func() {
 		Eventually(tainted("gpu")).Should(BeEmpty())
 	})
 
-	It("causes no Node requests in a Cluster that does not set it", expectations.Thorough, func() {
+	It("causes no Node requests in a Cluster that does not set it", expectations.Periodic, func() {
 		proxy, mu, asked := expectations.Proxy(workload.Config()), sync.Mutex{}, []string(nil)
 		proxy.OnRequest(func(r *http.Request) fault.Action {
 			if d := fault.Describe(r); d.Resource == "nodes" && strings.Contains(r.UserAgent(), environment.ManagerAgent) {
@@ -131,7 +131,7 @@ var _ = Describe("The nodeTaints variable", func() {
 		Expect(requests()).To(ContainElements("watch", "patch"))
 	})
 
-	It("reports an invalid taint and leaves the Node unchanged", expectations.Thorough, func() {
+	It("reports an invalid taint and leaves the Node unchanged", expectations.Periodic, func() {
 		edit(everywhere("team=a:NoSchedule"))
 		Eventually(tainted("plain")).Should(Equal("True/Applied"))
 		edit(everywhere("kubernetes.io/team=b:NoSchedule"))
@@ -141,7 +141,7 @@ var _ = Describe("The nodeTaints variable", func() {
 		Expect(taints("plain")(Default)).To(ConsistOf("team=a:NoSchedule"))
 	})
 
-	It("is merged with a ScheduledMachine's taints, and a conflict is reported on both objects", expectations.Thorough, func() {
+	It("is merged with a ScheduledMachine's taints, and a conflict is reported on both objects", expectations.Periodic, func() {
 		edit(everywhere("team=b:NoSchedule"))
 		sm := expectations.Create(ctx, env.Client, environment.ScheduledMachine(workload.Cluster.Name, "scheduled", environment.Taints("own:NoExecute")))
 		its := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: sm.Name}}
@@ -155,7 +155,7 @@ var _ = Describe("The nodeTaints variable", func() {
 		Eventually(expectations.Message(ctx, env.Client, its, v1alpha1.TaintOwnershipConflictCondition)).Should(clash)
 	})
 
-	It("coexists with Cluster API's Machine taints, with one write per change", expectations.Thorough, func() {
+	It("coexists with Cluster API's Machine taints, with one write per change", expectations.Periodic, func() {
 		edit(clusterAPITaint("0"), everywhere("ours=0:NoSchedule"))
 		Eventually(taints("plain")).Should(ConsistOf("capi=0:NoSchedule", "ours=0:NoSchedule"))
 		const rounds = 5

@@ -18,6 +18,8 @@ limitations under the License.
 // the parent suite, which runs Cluster API in a faster mode that does not support MachineSets.
 package pools_test
 
+//tier:extended
+
 import (
 	"maps"
 	"net/http"

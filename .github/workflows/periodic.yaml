@@ -1,0 +1,34 @@
+name: Periodic tests
+
+on:
+  schedule:
+  - cron: "17 2 * * *"
+  workflow_dispatch:
+  workflow_call:
+
+permissions:
+  contents: read
+
+jobs:
+  list:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    outputs:
+      parts: ${{ steps.list.outputs.parts }}
+    steps:
+    - uses: actions/checkout@v5
+      with:
+        persist-credentials: false
+    - id: list
+      run: echo "parts=$(make list-parts | jq --raw-input --compact-output 'split(" ")')" >> "$GITHUB_OUTPUT"
+
+  test:
+    needs: list
+    strategy:
+      fail-fast: false
+      matrix:
+        part: ${{ fromJSON(needs.list.outputs.parts) }}
+    uses: ./.github/workflows/run.yaml
+    with:
+      name: ${{ matrix.part }}
+      command: make test-periodic PARTS=${{ matrix.part }}

@@ -1,0 +1,49 @@
+# Runs one step of CI, or one part of the periodic tests. Each has its own runner, because all of them together
+# need more disk space than a runner has.
+name: Run
+
+on:
+  workflow_call:
+    inputs:
+      name:
+        description: The name of the job and of its cache.
+        type: string
+        required: true
+      command:
+        description: The command to run.
+        type: string
+        required: true
+
+permissions:
+  contents: read
+
+jobs:
+  run:
+    name: ${{ inputs.name }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    # The suites on real nodes need root and Debian's packages. They create namespaces and cgroups.
+    container:
+      image: golang:1.26-bookworm
+      options: --privileged --init --cgroupns=host --volume /tmp
+    env:
+      SERVERS: download
+      LINKED: "" # The link cache would take 5 GB.
+      GOCACHE: /go/cache
+      # The checkout belongs to the runner's user, but Git runs as root in the container.
+      GIT_CONFIG_COUNT: "1"
+      GIT_CONFIG_KEY_0: safe.directory
+      GIT_CONFIG_VALUE_0: "*"
+    steps:
+    - uses: actions/checkout@v5
+      with:
+        fetch-depth: 0 # The upgrade tests build earlier releases from the Git history.
+        persist-credentials: false
+    - uses: actions/cache@v4
+      with:
+        path: /go/cache
+        key: go-${{ inputs.name }}-${{ hashFiles('go.sum', 'hack/*/go.sum') }}
+    - uses: mamba-org/setup-micromamba@v2
+      with:
+        init-shell: none
+    - run: ${{ inputs.command }}
