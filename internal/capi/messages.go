@@ -15,7 +15,7 @@ limitations under the License.
 */
 
 // Package capi reads the facts that Cluster API reports only in the text of its conditions. No other package
-// depends on that wording.
+// depends on that wording. It also mirrors the version checks that Cluster API does not export.
 package capi
 
 import (

@@ -54,7 +54,7 @@ const (
 	// ClientSideApplyReason: the size of the pool is set in a manifest that kubectl or Argo CD applies on the
 	// client side, so the next apply resets it.
 	ClientSideApplyReason = "ClientSideApply"
-	// PoolVersionSkewReason: the pool does not have the Kubernetes version of its Cluster, so a preflight check
+	// PoolVersionSkewReason: the Kubernetes version of the pool does not fit its control plane, so a preflight check
 	// of Cluster API will block the next scale-up.
 	PoolVersionSkewReason = "PoolVersionSkew"
 	// NoDrainTimeoutReason: the pool is scaled to zero without a drain timeout, so a PodDisruptionBudget can

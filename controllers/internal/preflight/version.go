@@ -24,12 +24,9 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/providers"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
-
-// maxKubeletSkew is the number of minor versions by which a kubelet may be older than the API server:
-// https://kubernetes.io/releases/version-skew-policy/#kubelet
-const maxKubeletSkew = 3
 
 // FollowsControlPlane reports whether new Machines get the version of the control plane.
 func (s Subject) FollowsControlPlane() bool {
@@ -100,21 +97,11 @@ func (s Subject) versionProblem(controlPlane controlPlaneState) *status.Problem 
 // violatedSkewRule returns the rule that spec.version violates with a control plane of the given version. It returns
 // an empty string if there is none, or if either version is unknown.
 func (s Subject) violatedSkewRule(controlPlaneVersion string) string {
-	kubelet, _ := version.ParseGeneric(s.ScheduledMachine.Spec.Version)
-	server, _ := version.ParseGeneric(controlPlaneVersion)
-	switch {
-	case kubelet == nil, server == nil:
+	rules := capi.ViolatedSkewRules(s.ScheduledMachine.Spec.Version, controlPlaneVersion, s.Sources.Bootstrap.Kind)
+	if len(rules) == 0 {
 		return ""
-	case kubelet.Major() != server.Major():
-		return "the major versions must be equal"
-	case kubelet.Minor() > server.Minor():
-		return "a kubelet must not be newer than the API server"
-	case kubelet.Minor() < server.Minor() && providers.RequiresSameMinorVersion(s.Sources.Bootstrap.Kind):
-		return "kubeadm can only join a control plane of the same minor version"
-	case kubelet.Minor()+maxKubeletSkew < server.Minor():
-		return fmt.Sprintf("a kubelet can be at most %d minor versions older than the API server", maxKubeletSkew)
 	}
-	return ""
+	return rules[0].Text
 }
 
 // IsOlder reports whether both versions are known and the first is older. It ignores suffixes such as +k0s.0,

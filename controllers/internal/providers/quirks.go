@@ -86,10 +86,6 @@ var kubeadmConfig = schema.GroupKind{Group: "bootstrap.cluster.x-k8s.io", Kind: 
 // version. The Cluster API contract gives providers no way to declare this.
 func RequiresMachineVersion(bootstrap schema.GroupKind) bool { return bootstrap == kubeadmConfig }
 
-// RequiresSameMinorVersion reports whether a bootstrap provider can only join a control plane of the Machine's own
-// minor version.
-func RequiresSameMinorVersion(bootstrap schema.GroupKind) bool { return bootstrap == kubeadmConfig }
-
 // MissingVersionEffect describes what a bootstrap object does if its Machine has no version. It returns an empty
 // string if the kind is not known to need one.
 func MissingVersionEffect(bootstrap schema.GroupKind) string {

@@ -26,6 +26,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/cache"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -34,6 +35,9 @@ import (
 
 // lookupInterval is how long the result of a lookup is reused.
 const lookupInterval = 5 * time.Minute
+
+// lookupTimeout limits the read of a provider's object, so that a hanging conversion webhook does not block a worker.
+const lookupTimeout = 3 * time.Second
 
 // lookups reads the facts for warnings that the manager may not watch. A failed read counts as a negative
 // answer until the next lookup. A nil value gives only negative answers.
@@ -61,13 +65,19 @@ func lookUp[T any](ctx context.Context, l *lookups, subject string, read func() 
 // infrastructure returns the content of a MachineDeployment's infrastructure template or of a MachinePool's
 // infrastructure object, or nil. It must not be modified.
 func (l *lookups) infrastructure(ctx context.Context, p pool.Pool) map[string]any {
-	ref := p.MachineSpec().InfrastructureRef
-	key := client.ObjectKey{Namespace: p.GetNamespace(), Name: ref.Name}
+	return l.object(ctx, p.GetNamespace(), p.MachineSpec().InfrastructureRef)
+}
+
+// object returns the content of a provider's object, or nil. It must not be modified.
+func (l *lookups) object(ctx context.Context, namespace string, ref clusterv1.ContractVersionedObjectReference) map[string]any {
+	key := client.ObjectKey{Namespace: namespace, Name: ref.Name}
 	return lookUp(ctx, l, fmt.Sprint(ref.Kind, " ", key), func() (map[string]any, error) {
 		mapping, err := l.mapper.RESTMapping(ref.GroupKind())
 		if err != nil {
 			return nil, err
 		}
+		ctx, cancel := context.WithTimeout(ctx, lookupTimeout)
+		defer cancel()
 		obj := &unstructured.Unstructured{}
 		obj.SetGroupVersionKind(mapping.GroupVersionKind)
 		if err := l.live.Get(ctx, key, obj); err != nil {

@@ -22,7 +22,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -37,7 +36,7 @@ import (
 const capacityPrefix = "capacity.cluster-autoscaler.kubernetes.io/"
 
 // riskCondition returns the ScheduleAtRisk condition, or nil if there is nothing to warn about. The first
-// problem determines the reason.
+// problem determines the reason, so the problems that prevent the next start come first.
 func (o *observed) riskCondition(ctx context.Context, l *lookups) *metav1.Condition {
 	if len(o.target.Sources) == 0 {
 		return nil
@@ -48,14 +47,15 @@ func (o *observed) riskCondition(ctx context.Context, l *lookups) *metav1.Condit
 	}
 	var c *metav1.Condition
 	for _, risk := range []struct{ reason, message string }{
-		{pool.ManagerOnPoolReason, o.managerRisk(ctx, l)},
-		{pool.HibernationSupersededReason, o.supersededRisk()},
 		{pool.NoSizeToRestoreReason, o.savedSizeRisk()},
 		{pool.PoolTemplateMissingReason, o.templateRisk()},
+		{pool.PoolVersionSkewReason, o.versionSkewRisk(ctx, l)},
+
+		{pool.ManagerOnPoolReason, o.managerRisk(ctx, l)},
+		{pool.HibernationSupersededReason, o.supersededRisk()},
 		{pool.ProviderLimitReason, o.providerLimitRisk(infrastructure)},
 		{pool.ProviderSkipsDrainReason, o.providerDrainRisk(infrastructure)},
 		{pool.ClientSideApplyReason, o.clientSideApplyRisk()},
-		{pool.PoolVersionSkewReason, o.versionSkewRisk()},
 		{pool.AutoscalerConflictReason, o.autoscalerRisk()},
 		{pool.NoDrainTimeoutReason, o.drainRisk()},
 		{pool.NoticeIncompleteReason, o.noticeRisk()},
@@ -71,6 +71,17 @@ func (o *observed) riskCondition(ctx context.Context, l *lookups) *metav1.Condit
 		}
 	}
 	return c
+}
+
+// needsPolling reports whether the ScheduleAtRisk condition depends on objects of providers, which are not watched.
+func (o *observed) needsPolling(risk *metav1.Condition) bool {
+	if len(o.target.Sources) == 0 {
+		return false
+	}
+	if risk != nil && risk.Reason == pool.PoolVersionSkewReason { // An annotation on the bootstrap template can end it.
+		return true
+	}
+	return o.pool.IsMachinePool() || o.needsCapacity() || o.needsControlPlaneLookup()
 }
 
 func (o *observed) clientSideApplyRisk() string {
@@ -89,24 +100,6 @@ func (o *observed) clientSideApplyRisk() string {
 	return fmt.Sprintf("The next apply by %s will reset the size of the pool: remove %s from the manifest of %s. "+
 		"Run `kubectl apply set-last-applied` with the new manifest before it is applied, or the pool can drop to 1 replica",
 		cmp.Or(o.owners.ofAnnotations(corev1.LastAppliedConfigAnnotation).String(), "kubectl"), lines, o.pool)
-}
-
-func (o *observed) versionSkewRisk() string {
-	md, ok := o.pool.Object.(*clusterv1.MachineDeployment)
-	if !ok {
-		return ""
-	}
-	const check = clusterv1.MachineSetPreflightCheckControlPlaneVersionSkew
-	skipped := slices.ContainsFunc(strings.Split(md.Annotations[clusterv1.MachineSetSkipPreflightChecksAnnotation], ","), func(name string) bool {
-		name = strings.TrimSpace(name)
-		return name == string(check) || name == string(clusterv1.MachineSetPreflightCheckAll)
-	})
-	own, clusters := md.Spec.Template.Spec.Version, o.cluster.Spec.Topology.Version
-	if own == "" || clusters == "" || own == clusters || skipped {
-		return ""
-	}
-	return fmt.Sprintf("The pool has version %s and its Cluster has %s, so Cluster API will not recreate the Machines that the schedule removes: "+
-		"finish the upgrade of the pool, or add the annotation %s: %s", own, clusters, clusterv1.MachineSetSkipPreflightChecksAnnotation, check)
 }
 
 func (o *observed) autoscalerRisk() string {

@@ -115,8 +115,9 @@ func TestRiskConditionWarnsUntilTheRemedyIsApplied(t *testing.T) {
 var templateKind = schema.GroupVersionKind{Group: "infrastructure.cluster.x-k8s.io", Version: "v1", Kind: "HostMachineTemplate"}
 
 func lookupsOf(o client.Object) *lookups {
-	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{templateKind.GroupVersion()})
-	mapper.Add(templateKind, meta.RESTScopeNamespace)
+	kind := o.GetObjectKind().GroupVersionKind()
+	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{kind.GroupVersion()})
+	mapper.Add(kind, meta.RESTScopeNamespace)
 	return &lookups{live: fake.NewClientBuilder().WithObjects(o).Build(), mapper: mapper, results: cache.NewExpiring()}
 }
 
@@ -140,4 +141,25 @@ func TestRiskConditionWarnsBeforeTheManagerRemovesItsOwnNode(t *testing.T) {
 	f.transition(schedule.On)
 	g.Expect(f.observe().riskCondition(t.Context(), l)).To(BeNil())
 	g.Expect(f.withMachines("b").observe().riskCondition(t.Context(), l)).To(HaveField("Reason", pool.ManagerOnPoolReason))
+}
+
+func TestRiskConditionPutsARiskThatPreventsTheStartBeforeLesserOnes(t *testing.T) {
+	t.Setenv("POD_NAMESPACE", "system")
+	t.Setenv("POD_NAME", "manager")
+	l := lookupsOf(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "system", Name: "manager"}, Spec: corev1.PodSpec{NodeName: "a"}})
+	for reason, cause := range map[string]func(*fixture){
+		pool.PoolVersionSkewReason: func(f *fixture) { f.md.Spec.Template.Spec.Version = "v1.35.0" },
+		pool.NoSizeToRestoreReason: func(f *fixture) { *f.md.Spec.Replicas = 0 },
+		pool.PoolTemplateMissingReason: func(f *fixture) {
+			conditions.Set(f.md, metav1.Condition{Type: clusterv1.ScalingUpCondition, Message: "Scaling up would be blocked because HostMachineTemplate does not exist"})
+		},
+	} {
+		t.Run(reason, func(t *testing.T) {
+			f := newVersionFixture(kubeadmTemplate, "v1.36.3").withMachines("a")
+			f.md.Annotations[corev1.LastAppliedConfigAnnotation] = `{"spec":{"replicas":2}}`
+			cause(f)
+			NewWithT(t).Expect(f.observe().riskCondition(t.Context(), l)).To(And(
+				HaveField("Reason", reason), HaveField("Message", MatchRegexp(`\. The manager runs on Node a .*\. The next apply`))))
+		})
+	}
 }

@@ -36,11 +36,12 @@ func (r *Reconciler) report(ctx context.Context, o *observed, d decision, writeE
 	if writeErr != nil {
 		d.condition = replicasScheduled(metav1.ConditionFalse, pool.ScaleFailedReason, writeErr.Error())
 	}
-	if o.needsCapacity() || o.pool.IsMachinePool() && len(o.target.Sources) > 0 { // The objects of providers are not watched.
+	risk := o.riskCondition(ctx, r.lookups)
+	if o.needsPolling(risk) {
 		result.RequeueAfter = lookupInterval
 	}
 	scheduled, err := r.withOutcome(ctx, o, d.condition)
-	return result, errors.Join(err, r.writeConditions(ctx, o, scheduled, o.riskCondition(ctx, r.lookups)))
+	return result, errors.Join(err, r.writeConditions(ctx, o, scheduled, risk))
 }
 
 // withOutcome turns a True ReplicasScheduled condition False if Cluster API cannot reach the size that the

@@ -75,7 +75,7 @@ func (r *Reconciler) newBuilder(mgr ctrl.Manager, object client.Object, list cli
 	kind := pool.Of(object).Kind()
 	b := ctrl.NewControllerManagedBy(mgr).
 		For(object).
-		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(r.poolsIn(list)), builder.WithPredicates(topologyChanged()))
+		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(r.poolsIn(list)), builder.WithPredicates(predicate.Or(topologyChanged(), versionChanged())))
 	if !r.ScheduledPools {
 		return b
 	}
@@ -162,6 +162,11 @@ func topologyChanged() predicate.Predicate {
 	return updated(func(before, after *clusterv1.Cluster) bool {
 		return before.Generation != after.Generation || topologyObserved(before) != topologyObserved(after)
 	})
+}
+
+// versionChanged accepts a Cluster update if the control plane has another version.
+func versionChanged() predicate.Predicate {
+	return updated(func(before, after *clusterv1.Cluster) bool { return versionOf(before) != versionOf(after) })
 }
 
 // scheduledPoolChanged accepts the updates that can change the schedule. With startEarly set to auto, the

@@ -1,0 +1,105 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scaling
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+)
+
+const kubeadmTemplate, talosTemplate = "KubeadmConfigTemplate", "TalosConfigTemplate"
+
+// newVersionFixture returns a pool of version v1.36.3, whose Cluster reports the given control plane versions.
+func newVersionFixture(bootstrap string, running ...string) *fixture {
+	f := newFixture(2, closed(nil, pool.Exactly(0)))
+	f.md.Spec.Template.Spec.Version = "v1.36.3"
+	f.md.Spec.Template.Spec.Bootstrap.ConfigRef = clusterv1.ContractVersionedObjectReference{APIGroup: "bootstrap.cluster.x-k8s.io", Kind: bootstrap, Name: "workers"}
+	f.cluster.Spec.ControlPlaneRef = clusterv1.ContractVersionedObjectReference{APIGroup: "controlplane.cluster.x-k8s.io", Kind: "HostControlPlane", Name: "office"}
+	f.cluster.Status.ControlPlane = &clusterv1.ClusterControlPlaneStatus{}
+	for _, version := range running {
+		f.cluster.Status.ControlPlane.Versions = append(f.cluster.Status.ControlPlane.Versions, clusterv1.StatusVersion{Version: version})
+	}
+	return f
+}
+
+func objectOf(ref clusterv1.ContractVersionedObjectReference) *unstructured.Unstructured {
+	o := &unstructured.Unstructured{}
+	o.SetGroupVersionKind(ref.GroupKind().WithVersion("v1"))
+	o.SetName(ref.Name)
+	return o
+}
+
+func TestVersionSkewRiskAppearsIfACheckOfClusterAPIWouldFail(t *testing.T) {
+	const none, sameVersion = "^$", "ControlPlaneVersionSkew"
+	for name, row := range map[string]struct{ bootstrap, running, topology, skipped, want string }{
+		"a patch upgrade":                {kubeadmTemplate, "v1.36.4", "", "", none},
+		"a minor upgrade with kubeadm":   {kubeadmTemplate, "v1.37.0", "", "", "same minor version: set spec.template.spec.version of the pool to v1.37.0$"},
+		"the wrong check is skipped":     {kubeadmTemplate, "v1.37.0", "", sameVersion, "same minor version"},
+		"the failing check is skipped":   {kubeadmTemplate, "v1.37.0", "", "KubeadmVersionSkew", none},
+		"all checks are skipped":         {kubeadmTemplate, "v1.40.0", "", "All", none},
+		"three minor versions behind":    {talosTemplate, "v1.39.0", "", "", none},
+		"four minor versions behind":     {talosTemplate, "v1.40.0", "", "", "at most 3 minor versions older"},
+		"ahead of the control plane":     {talosTemplate, "v1.35.0", "", "", "must not be newer"},
+		"a topology without an upgrade":  {kubeadmTemplate, "v1.36.3", "v1.36.3", "", none},
+		"a patch upgrade of a topology":  {kubeadmTemplate, "v1.36.3", "v1.36.4", "ControlPlaneIsStable", "checks: ControlPlaneIsStable," + sameVersion + "$"},
+		"a minor upgrade of a topology":  {kubeadmTemplate, "v1.37.0", "v1.37.0", "", "same minor version: finish the upgrade of the pool$"},
+		"the annotation is insufficient": {kubeadmTemplate, "v1.37.0", "v1.37.0", sameVersion, "finish the upgrade of the pool$"},
+		"the annotation is sufficient":   {talosTemplate, "v1.37.0", "v1.37.0", sameVersion, none},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newVersionFixture(row.bootstrap, row.running)
+			f.md.Annotations[skipChecksKey] = row.skipped
+			if row.topology != "" {
+				f.inTopology("")
+				f.cluster.Spec.Topology.Version = row.topology
+			}
+			NewWithT(t).Expect(f.observe().versionSkewRisk(t.Context(), nil)).To(MatchRegexp(row.want))
+		})
+	}
+}
+
+func TestVersionSkewRiskAppearsWithTheFirstUpgradedControlPlaneMachine(t *testing.T) {
+	f := newVersionFixture(kubeadmTemplate, "v1.36.3", "v1.37.0")
+	NewWithT(t).Expect(f.observe().versionSkewRisk(t.Context(), nil)).To(ContainSubstring("its Cluster has v1.37.0"))
+}
+
+func TestVersionSkewRiskPollsTheControlPlaneOnlyIfTheClusterReportsNoVersion(t *testing.T) {
+	g := NewWithT(t)
+	g.Expect(newVersionFixture(kubeadmTemplate, "v1.36.3").observe().needsPolling(nil)).To(BeFalse())
+
+	o := newVersionFixture(kubeadmTemplate).observe()
+	g.Expect(o.needsPolling(nil)).To(BeTrue())
+	controlPlane := objectOf(o.cluster.Spec.ControlPlaneRef)
+	g.Expect(o.versionSkewRisk(t.Context(), lookupsOf(controlPlane))).To(BeEmpty())
+	controlPlane.Object["spec"] = map[string]any{"version": "v1.37.0"}
+	g.Expect(o.versionSkewRisk(t.Context(), lookupsOf(controlPlane))).To(ContainSubstring("its Cluster has v1.37.0"))
+}
+
+func TestVersionSkewRiskUsesTheAnnotationOfTheBootstrapTemplateUnlessThePoolHasOne(t *testing.T) {
+	g := NewWithT(t)
+	f := newVersionFixture(kubeadmTemplate, "v1.37.0")
+	template := objectOf(f.md.Spec.Template.Spec.Bootstrap.ConfigRef)
+	template.SetAnnotations(map[string]string{skipChecksKey: "KubeadmVersionSkew"})
+	g.Expect(f.observe().versionSkewRisk(t.Context(), lookupsOf(template))).To(BeEmpty())
+	f.md.Annotations[skipChecksKey] = "ControlPlaneIsStable"
+	g.Expect(f.observe().versionSkewRisk(t.Context(), lookupsOf(template))).To(ContainSubstring("same minor version"))
+}
