@@ -61,7 +61,7 @@ type ScheduledMachineSpec struct {
 	InfrastructureRef *TemplateReference `json:"infrastructureRef,omitempty"`
 
 	// version is the Kubernetes version of the Machine, such as v1.36.4. A change applies to the next Machine.
-	// With the kubeadm, k0s, RKE2 and EKS bootstrap providers, it defaults to the control plane's version.
+	// It defaults to the control plane's version, unless bootstrapSpec.spec has its own version field.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=256

@@ -92,7 +92,7 @@ func TestMachineUpToDateFollowsControlPlaneVersion(t *testing.T) {
 }
 
 func TestMachineWithoutVersionIsKeptIfTheNextOneGetsADefault(t *testing.T) {
-	for _, kind := range []string{"RKE2Config", "EKSConfig", "NodeadmConfig"} {
+	for _, kind := range []string{"RKE2Config", "TalosConfig", "KThreesConfig"} {
 		g, o := NewWithT(t), newObserved(schedule.On, func(o *observed) { o.sm.Spec.BootstrapSpec.Kind = kind }, running, checked())
 		o.version = "v1.31.0"
 		g.Expect(decide(o)).To(Equal(step{}), kind)

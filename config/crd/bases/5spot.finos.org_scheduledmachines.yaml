@@ -1244,7 +1244,7 @@ spec:
               version:
                 description: |-
                   version is the Kubernetes version of the Machine, such as v1.36.4. A change applies to the next Machine.
-                  With the kubeadm, k0s, RKE2 and EKS bootstrap providers, it defaults to the control plane's version.
+                  It defaults to the control plane's version, unless bootstrapSpec.spec has its own version field.
                 maxLength: 256
                 minLength: 1
                 type: string

@@ -38,7 +38,8 @@ func (s Subject) WaitsForControlPlane() bool {
 	return s.ScheduledMachine.Spec.VersionSkewPolicy == v1alpha1.VersionSkewPolicyWait
 }
 
-// MachineVersion returns the Kubernetes version for a new Machine. It is empty if the Machine needs none.
+// MachineVersion returns the Kubernetes version for a new Machine. It is empty if the bootstrap spec has its own
+// version, or if the control plane reports none.
 func (r *Checker) MachineVersion(ctx context.Context, s Subject) (string, error) {
 	if !s.FollowsControlPlane() {
 		return s.ScheduledMachine.Spec.Version, nil
@@ -57,8 +58,12 @@ func (r *Checker) MachineVersion(ctx context.Context, s Subject) (string, error)
 }
 
 func (s Subject) versionMissing() *status.Problem {
+	effect := "without a version may fail, or install a release that the control plane does not support"
+	if providers.RequiresMachineVersion(s.Sources.Bootstrap.Kind) {
+		effect = "requires a version"
+	}
 	return status.NewProblem(v1alpha1.VersionMissingReason, fmt.Sprintf("spec.version: the %s %s, and Cluster %s reports no control plane version; "+
-		"set spec.version to the Kubernetes version of the control plane, such as v1.36.4", s.Sources.Bootstrap.Kind.Kind, providers.MissingVersionEffect(s.Sources.Bootstrap.Kind), s.Cluster.Name))
+		"set spec.version to the Kubernetes version of the control plane, such as v1.36.4", s.Sources.Bootstrap.Kind.Kind, effect, s.Cluster.Name))
 }
 
 // VersionProblem returns the reason why a new Machine may be unable to join, or nil. After a read error, the

@@ -80,14 +80,18 @@ func TestControlPlaneCacheReadsAgainAfterChangeOrExpiry(t *testing.T) {
 	})
 }
 
-func TestMachineVersionDefault(t *testing.T) {
+func TestMachineVersionFollowsTheControlPlaneUnlessTheBootstrapSpecHasItsOwn(t *testing.T) {
 	for name, row := range map[string]struct{ kind, spec, controlPlane, want string }{
 		"kubeadm":                              {"KubeadmConfig", `{}`, "v1.36.3", "v1.36.3"},
 		"k0s":                                  {"K0sWorkerConfig", `{}`, "v1.36.3+k0s.1", "v1.36.3+k0s.1"},
 		"k0s with a hosted control plane":      {"K0sWorkerConfig", `{}`, "v1.36.3-k0s.1", "v1.36.3+k0s.1"},
 		"k0s with its own version":             {"K0sWorkerConfig", `{"version": "v1.35.0+k0s.0"}`, "v1.36.3", ""},
 		"k0s without a control plane version":  {"K0sWorkerConfig", `{}`, "", ""},
-		"another provider":                     {"TalosConfig", `{}`, "v1.36.3", ""},
+		"Talos":                                {"TalosConfig", `{"talosVersion": "v1.12"}`, "v1.36.3", "v1.36.3"},
+		"k3s":                                  {"KThreesConfig", `{}`, "v1.36.3+k3s1", "v1.36.3+k3s1"},
+		"k3s with its own version":             {"KThreesConfig", `{"version": "v1.35.0+k3s1"}`, "v1.36.3+k3s1", ""},
+		"an unknown provider":                  {"OtherConfig", `{}`, "v1.36.3", "v1.36.3"},
+		"kubeadm with a misplaced version":     {"KubeadmConfig", `{"version": "v1.35.0"}`, "v1.36.3", "v1.36.3"},
 		"RKE2":                                 {"RKE2Config", `{}`, "v1.36.3+rke2r1", "v1.36.3+rke2r1"},
 		"RKE2 without a control plane version": {"RKE2Config", `{}`, "", ""},
 		"EKS":                                  {"EKSConfig", `{}`, "1.31", "v1.31.0"},
@@ -108,7 +112,7 @@ type freeNames struct{ Builder }
 func (freeNames) CheckNames(context.Context) []error { return nil }
 
 func TestDryRunAllWarnsIfTheDefaultVersionIsUnknown(t *testing.T) {
-	for _, kind := range []string{"K0sWorkerConfig", "RKE2Config", "EKSConfig", "NodeadmConfig"} {
+	for _, kind := range []string{"K0sWorkerConfig", "TalosConfig", "OtherConfig"} {
 		s := newSubject(func(s *Subject) {
 			s.ScheduledMachine.Spec.BootstrapSpec.Kind, s.Objects.Client = kind, fake.NewFakeClient()
 		})
@@ -131,7 +135,7 @@ func TestVersionProblem(t *testing.T) {
 		"only the suffixes differ":      {talos, "v1.36.3", controlPlaneState{"v1.36.3-k0s.0", "v1.36.3+k0s.0", false}, ""},
 		"three minor versions older":    {talos, "v1.33.0", stable, ""},
 		"four minor versions older":     {talos, "v1.32.0", stable, "at most 3 minor versions older"},
-		"newer":                         {talos, "v1.37.0", stable, "must not be newer than the API server; set spec.version"},
+		"newer":                         {talos, "v1.37.0", stable, "must not be newer than the API server; remove spec.version"},
 		"another major version":         {talos, "v2.36.0", stable, "major versions"},
 		"older with kubeadm":            {kubeadm, "v1.35.0", stable, "same minor version; remove spec.version"},
 		"an upgrade from this version":  {kubeadm, "v1.36.3", upgrading, "being upgraded from v1.36.3 to v1.37.0"},

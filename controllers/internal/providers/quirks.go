@@ -86,30 +86,15 @@ var kubeadmConfig = schema.GroupKind{Group: "bootstrap.cluster.x-k8s.io", Kind: 
 // version. The Cluster API contract gives providers no way to declare this.
 func RequiresMachineVersion(bootstrap schema.GroupKind) bool { return bootstrap == kubeadmConfig }
 
-// MissingVersionEffect describes what a bootstrap object does if its Machine has no version. It returns an empty
-// string if the kind is not known to need one.
-func MissingVersionEffect(bootstrap schema.GroupKind) string {
-	switch {
-	case RequiresMachineVersion(bootstrap):
-		return "requires a version"
-	case bootstrap.Kind == k0sWorkerConfig:
-		return "without a version installs the latest release"
-	case bootstrap.Kind == "RKE2Config":
-		return "without a version may get no bootstrap data"
-	case bootstrap.Kind == "EKSConfig", bootstrap.Kind == "NodeadmConfig":
-		return "without a version works only if the AWSMachine sets ami.id"
-	}
-	return ""
-}
-
-// DefaultsToControlPlaneVersion reports whether a Machine without spec.version gets the control plane's version. A
-// K0sWorkerConfig can have a version of its own instead.
+// DefaultsToControlPlaneVersion reports whether a Machine without spec.version gets the control plane's version. It
+// does unless the embedded bootstrap spec has a version of its own, as k0s and k3s allow.
 func DefaultsToControlPlaneVersion(bootstrap Source) bool {
-	if bootstrap.Kind.Kind != k0sWorkerConfig {
-		return MissingVersionEffect(bootstrap.Kind) != ""
+	if bootstrap.Embedded == nil || RequiresMachineVersion(bootstrap.Kind) {
+		return true
 	}
 	var own struct{ Version string }
-	return bootstrap.Embedded == nil || json.Unmarshal(bootstrap.Embedded.Spec.Raw, &own) != nil || own.Version == ""
+	err := json.Unmarshal(bootstrap.Embedded.Spec.Raw, &own)
+	return err != nil || own.Version == ""
 }
 
 // withoutPatch matches a version such as 1.31, which EKS reports and a Machine rejects.
