@@ -181,8 +181,8 @@ const (
 	NoMachineReason = "NoMachine"
 	// MachineDeletingReason: Cluster API is draining the Node and deleting the Machine.
 	MachineDeletingReason = "Deleting"
-	// NameTakenReason: an unrelated object already has the name needed for the Machine, its bootstrap or
-	// infrastructure object, or its bootstrap data Secret. Rename that object or the ScheduledMachine.
+	// NameTakenReason: an unrelated object has the name of the Machine, its provider objects or its bootstrap data Secret. Rename
+	// one of them. If ObjectsValid is True, this warns that another namespace uses the same name for a virtual machine.
 	NameTakenReason = "NameTaken"
 	// CreateFailedReason: the management cluster rejected the creation of an object. The message contains the
 	// error.

@@ -47,6 +47,9 @@ const (
 	scheduleRefIndex = "sharedSchedules"
 )
 
+// NameIndex finds the ScheduledMachines of one name in all namespaces.
+const NameIndex = "metadata.name"
+
 // Add registers the indexes with the manager's cache. Call it once, before setting up any controller.
 func Add(ctx context.Context, mgr ctrl.Manager) error {
 	mgr, err := availability.For(ctx, mgr)
@@ -59,6 +62,7 @@ func Add(ctx context.Context, mgr ctrl.Manager) error {
 		values client.IndexerFunc
 	}{
 		{&v1alpha1.ScheduledMachine{}, clusterNameIndex, func(o client.Object) []string { return []string{o.(*v1alpha1.ScheduledMachine).Spec.ClusterName} }},
+		{&v1alpha1.ScheduledMachine{}, NameIndex, func(o client.Object) []string { return []string{o.GetName()} }},
 		{&v1alpha1.ScheduledMachine{}, scheduleRefIndex, referencedSchedules},
 		{&v1alpha1.ScheduledPool{}, scheduleRefIndex, referencedSchedules},
 		{&v1alpha1.SharedSchedule{}, scheduleRefIndex, referencedSchedules},

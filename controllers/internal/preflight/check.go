@@ -87,7 +87,7 @@ type Builder interface {
 // comparison changes, and periodically. Run returns the time at which to call it again.
 func (r *Checker) Run(ctx context.Context, s Subject, next Builder) (retryAt time.Time) {
 	last := r.restore(s)
-	findings := r.compareWithCluster(ctx, s)
+	findings := slices.Concat(hostNameWarnings(ctx, s), r.compareWithCluster(ctx, s))
 	if s.NoticeWarning != "" {
 		findings = append(findings, warning{status.NewProblem(v1alpha1.MachineNoticeTooLongReason, s.NoticeWarning)})
 	}
