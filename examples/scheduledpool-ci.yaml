@@ -1,4 +1,11 @@
 # CI runners that run on weekdays until 20:00. Only CI jobs use them, and no job starts too late to finish.
+#
+# Also add these lines to spec.template.spec of the pool's KubeadmConfigTemplate. Without them, any waiting Pod can
+# start on a new Node before the Node is tainted.
+#
+#   joinConfiguration:
+#     nodeRegistration:
+#       taints: [{key: startup-taint.cluster-autoscaler.kubernetes.io/5spot-pending, effect: NoSchedule}]
 apiVersion: 5spot.finos.org/v1alpha1
 kind: ScheduledPool
 metadata:

@@ -283,8 +283,8 @@ const (
 	// Warning Event, and the ScheduledMachine is not Ready. If no controller is working on the Node, for example
 	// during a pause, the Warning is emitted for the Cluster.
 	NodeHeldTooLongReason = "NodeHeldTooLong"
-	// PendingTaintMissingReason: holdUntilTainted is true, but the Node registered without the pending taint. The
-	// manager emits a Warning Event. Add the taint to the bootstrap configuration.
+	// PendingTaintMissingReason: holdUntilTainted is true, but the Node registered without the pending taint. Add the taint to the
+	// bootstrap configuration. The manager emits a Warning Event, also on a pool that has nodeTaints or shutdownNotice.
 	PendingTaintMissingReason = "PendingTaintMissing"
 )
 

@@ -70,6 +70,8 @@ type Reconciler struct {
 	ScheduledPools bool
 	// IgnoreVariable makes the controller add no taints from the variable. It keeps those that it applied earlier.
 	IgnoreVariable bool
+
+	holdWarnings holdWarnings
 }
 
 // SetupWithManager registers the controller with the manager.
@@ -129,6 +131,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, errors.Join(r.mirrorConditions(ctx, machine, declared), r.writeStatus(ctx, before, machine))
 	}
 	expectHold := inTopology && expectsHold(cluster, ref, machine)
+	poolNeedsHold := ofPool.Taints != nil && !expectHold && hasNewNode(machine) // With expectHold, the Machine gets the warning.
 	if !hasCondition {
 		// Set NodeTainted on the Machine before applying any taint to its Node. A Machine without the condition is
 		// then known to have no taints to clean up, even after a crash.
@@ -146,6 +149,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	}
 	ofPool.addTo(d)
 	result, err := r.Nodes.Keep(ctx, req, d)
+	if poolNeedsHold && d.NeverHeld {
+		r.holdWarnings.emitOnce(r.Nodes.Recorder, ofPool.pool, machine)
+	}
 	if !declared && err == nil && d.Seen && isCleanedUp(d) {
 		removeConditions(machine)
 	}

@@ -82,7 +82,8 @@ func (d *Declaration) isReportedNode(node *corev1.Node) bool {
 // startup taint but did not. It must run before the declared taints are applied, because that write removes
 // the startup taint.
 func (d *Declaration) checkRegistration(node *corev1.Node) {
-	if !d.HoldUntilTainted || d.isReportedNode(node) || taints.IsHeld(node) || taints.WasApplied(node) {
+	d.NeverHeld = !taints.IsHeld(node) && !taints.WasApplied(node)
+	if !d.HoldUntilTainted || d.isReportedNode(node) || !d.NeverHeld {
 		return
 	}
 	d.setCondition(v1alpha1.NodeHeldCondition, metav1.ConditionFalse, v1alpha1.PendingTaintMissingReason, fmt.Sprintf(

@@ -116,6 +116,9 @@ type Declaration struct {
 	Closed bool
 	// Notified is true if this reconcile saw a taint of shutdownNotice on the Node.
 	Notified bool
+	// NeverHeld is true if this reconcile saw a Node that registered without the holdUntilTainted startup taint, and
+	// had not received its declared taints yet.
+	NeverHeld bool
 	// StartupTaint is the key of another controller's startup taint that this reconcile saw on the Node, or "".
 	StartupTaint string
 
