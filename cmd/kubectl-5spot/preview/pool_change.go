@@ -25,6 +25,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaling"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -45,11 +46,14 @@ type PoolChange struct {
 
 	decision   pool.Decision
 	readyNodes int32
+	// warning describes a tool that will reset the size, or is empty.
+	warning string
 }
 
 // NewPoolChange describes the manager's decision for a pool. cluster may be nil.
 func NewPoolChange(p pool.Pool, cluster *clusterv1.Cluster, d pool.Decision) PoolChange {
-	d.Obstacle = d.ObstacleOf(p, cluster)
+	conflict := scaling.PredictOwnerConflict(p, cluster, d.Target)
+	d.Obstacle = cmp.Or(d.ObstacleOf(p, cluster), conflict.Obstacle)
 	current, result := p.State(), d.Result()
 	message := fmt.Sprintf("changes from %s to %s", current.Describe(), result.Describe())
 	switch period := result.Policy().GracePeriod; {
@@ -69,6 +73,7 @@ func NewPoolChange(p pool.Pool, cluster *clusterv1.Cluster, d pool.Decision) Poo
 	return PoolChange{
 		Kind: p.Kind(), Name: p.GetName(), Cluster: p.ClusterName(), Current: sizeOf(current), Resulting: sizeOf(result), Message: message,
 		Paused: d.Obstacle != nil && d.Obstacle.Reason == pool.SchedulePausedReason, decision: d, readyNodes: p.ReadyReplicas(),
+		warning: conflict.Warning,
 	}
 }
 
@@ -105,6 +110,9 @@ func (p *Preview) SeePools(changes []PoolChange, err error, existing func() []st
 	default:
 		for i := range changes {
 			changes[i].Hours = p.hoursOf(changes[i])
+			if changes[i].warning != "" {
+				p.Notes = append(p.Notes, changes[i].warning+".")
+			}
 		}
 		p.Pool.setHours(changes)
 		p.combineHibernationSavings(changes)
