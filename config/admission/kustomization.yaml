@@ -14,5 +14,6 @@ resources:
 - reclaim.yaml
 - removals.yaml
 - schedules.yaml
+- sizes.yaml
 - validation.yaml
 - variables.yaml
