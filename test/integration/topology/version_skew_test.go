@@ -17,8 +17,6 @@ limitations under the License.
 package topology
 
 import (
-	"time"
-
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -40,8 +38,8 @@ var _ = It("A sleeping pool without a ClusterClass is at risk from the upgrade o
 		md.Spec.Template.Spec.ClusterName = plain.Name
 		md.Spec.Template.Spec.Version = "v1.33.0"
 	})
-	opening := now.Now().Add(time.Hour)
-	sp := addSchedule(md.Name, opening, opening.Add(time.Hour), func(sp *v1alpha1.ScheduledPool) { sp.Spec.ClusterName = plain.Name })
+	opening, closing := window()
+	sp := addSchedule(md.Name, opening, closing, func(sp *v1alpha1.ScheduledPool) { sp.Spec.ClusterName = plain.Name })
 	risk := func(g Gomega) string {
 		return conditions.GetReason(expectations.Get(ctx, env.Client, sp)(g), pool.ScheduleAtRiskCondition)
 	}
