@@ -35,15 +35,19 @@ groups:
 
   # While no leader is scraped, the last known problems stay, so that a restart neither resolves nor delays an alert.
   # The rule reads its own previous result, so that a problem that was already resolved does not return.
+  # `namespace` becomes that of the object, because Prometheus Operator routes alerts to teams by this label.
   - record: caap5spot:object_problem:max
     expr: |
-      max by (cluster, kind, object_namespace, name, cluster_name, problem, reason) (
-        caap5spot_object_problem
-        or (
-          last_over_time(caap5spot_object_problem[5m])
-          and on (cluster, kind, object_namespace, name, cluster_name, problem, reason) caap5spot:object_problem:max
-          unless on (cluster) caap5spot_observed_seconds_total
-        )
+      label_join(
+        max by (cluster, kind, object_namespace, name, cluster_name, problem, reason) (
+          caap5spot_object_problem
+          or (
+            last_over_time(caap5spot_object_problem[5m])
+            and on (cluster, kind, object_namespace, name, cluster_name, problem, reason) caap5spot:object_problem:max
+            unless on (cluster) caap5spot_observed_seconds_total
+          )
+        ),
+        "namespace", "", "object_namespace"
       )
 
   - alert: FiveSpotClusterUnreachable
@@ -250,9 +254,12 @@ groups:
 
   - alert: FiveSpotNodeGated
     expr: |
-      label_replace(
-        max by (cluster, nodegate, cluster_name) (caap5spot_nodegate_longest_gated_seconds) > 600,
-        "object_namespace", "$1", "nodegate", "(.*)/.*"
+      label_join(
+        label_replace(
+          max by (cluster, nodegate, cluster_name) (caap5spot_nodegate_longest_gated_seconds) > 600,
+          "object_namespace", "$1", "nodegate", "(.*)/.*"
+        ),
+        "namespace", "", "object_namespace"
       )
       unless on (cluster, nodegate, cluster_name) label_join(
         caap5spot:object_problem:max{problem="PausedTooLong", kind="NodeGate"}, "nodegate", "/", "object_namespace", "name"

@@ -51,7 +51,7 @@ var alertCases = map[string]alertCase{
 
 	"FiveSpotAllObjectsFiltered":  {`caap5spot_watch_filter_objects{state="excluded"}`, "0x70", "3x70", `severity="warning"`},
 	"FiveSpotEdgeLate":            {`caap5spot_edge_lateness_seconds_count{edge="cleanup"}`, "0x70", "0x60 1x10", `severity="warning", edge="cleanup"`},
-	"FiveSpotNodeGated":           {`caap5spot_nodegate_longest_gated_seconds{nodegate="team/g",cluster_name="w"}`, "60x70", "700x70", `severity="warning", nodegate="team/g", object_namespace="team", cluster_name="w"`},
+	"FiveSpotNodeGated":           {`caap5spot_nodegate_longest_gated_seconds{nodegate="team/g",cluster_name="w"}`, "60x70", "700x70", `severity="warning", nodegate="team/g", namespace="team", object_namespace="team", cluster_name="w"`},
 	"FiveSpotWithoutLeader":       {`leader_election_master_status{name="controller-leader-election-caap5spot"}`, "1x70", "0x70", `severity="critical"`},
 	"AetherNodeGated":             {`aether_guard_longest_gated_seconds{}`, "0x70", "700x70", `severity="warning"`},
 	"AetherNodesHeldOpen":         {`aether_guard_held_open_nodes{reason="MaxClosed"}`, "0x70", "3x70", `severity="critical", reason="MaxClosed"`},
@@ -68,12 +68,13 @@ var alertCases = map[string]alertCase{
 
 type alertCase struct{ metric, healthy, failing, labels string }
 
-// problemCase returns a problem that has lasted exactly the given minutes at minute 65, or one minute less.
+// problemCase returns a problem that has lasted exactly the given minutes at minute 65, or one minute less. The
+// scrape has the namespace of the manager, and the alert must have that of the object.
 func problemCase(problem string, minutes int, labels string) alertCase {
 	const object = `kind="k", object_namespace="team", name="m", cluster_name="w"`
 	return alertCase{
-		fmt.Sprintf(`caap5spot_object_problem{%s, problem=%q, reason="r"}`, object, problem),
-		fmt.Sprintf("_x%d 1x70", 66-minutes), fmt.Sprintf("_x%d 1x70", 65-minutes), object + ", " + labels,
+		fmt.Sprintf(`caap5spot_object_problem{%s, namespace="caap5spot-system", problem=%q, reason="r"}`, object, problem),
+		fmt.Sprintf("_x%d 1x70", 66-minutes), fmt.Sprintf("_x%d 1x70", 65-minutes), object + `, namespace="team", ` + labels,
 	}
 }
 

@@ -15,14 +15,14 @@ tests:
   - expr: *firing
     eval_time: 20m
     exp_samples:
-    - &missing {labels: 'ALERTS{alertname="FiveSpotNodeMissing", alertstate="firing", severity="warning", kind="ScheduledMachine", object_namespace="team", name="a"}', value: 1}
+    - &missing {labels: 'ALERTS{alertname="FiveSpotNodeMissing", alertstate="firing", severity="warning", kind="ScheduledMachine", namespace="team", object_namespace="team", name="a"}', value: 1}
   - {expr: *firing, eval_time: 30m, exp_samples: [*missing]}
   - {expr: *firing, eval_time: 31m, exp_samples: [*missing]}
   - expr: *firing
     eval_time: 55m
     exp_samples:
-    - {labels: 'ALERTS{alertname="FiveSpotHostNotDeleted", alertstate="firing", severity="warning", kind="ScheduledPool", object_namespace="team", name="b"}', value: 1}
-    - {labels: 'ALERTS{alertname="FiveSpotPausedTooLong", alertstate="firing", severity="warning", kind="ScheduledMachine", object_namespace="team", name="c"}', value: 1}
+    - {labels: 'ALERTS{alertname="FiveSpotHostNotDeleted", alertstate="firing", severity="warning", kind="ScheduledPool", namespace="team", object_namespace="team", name="b"}', value: 1}
+    - {labels: 'ALERTS{alertname="FiveSpotPausedTooLong", alertstate="firing", severity="warning", kind="ScheduledMachine", namespace="team", object_namespace="team", name="c"}', value: 1}
   - {expr: *firing, eval_time: 70m}
 
 - name: a gap in the scrapes keeps an open problem for 5 minutes, and does not revive a resolved one
