@@ -42,15 +42,18 @@ var (
 	nodeKind              = corev1.SchemeGroupVersion.WithKind("Node")
 	machineDeploymentKind = clusterv1.GroupVersion.WithKind("MachineDeployment")
 	machinePoolKind       = clusterv1.GroupVersion.WithKind("MachinePool")
+	clusterKind           = clusterv1.GroupVersion.WithKind("Cluster")
 	nodeGateKind          = v1alpha1.GroupVersion.WithKind("NodeGate")
 
 	// scheduleKinds are the kinds that have a schedule.
 	scheduleKinds = []schema.GroupVersionKind{scheduledMachineKind, scheduledPoolKind, sharedScheduleKind}
-	allKinds      = slices.Concat(scheduleKinds, []schema.GroupVersionKind{machineKind, nodeKind, machineDeploymentKind, machinePoolKind, nodeGateKind})
+	// groupKinds are the kinds whose names stand for the schedules of a group of Machines.
+	groupKinds = []schema.GroupVersionKind{clusterKind, machineDeploymentKind, machinePoolKind}
+	allKinds   = slices.Concat(scheduleKinds, []schema.GroupVersionKind{machineKind, nodeKind, machineDeploymentKind, machinePoolKind, nodeGateKind, clusterKind})
 
 	shortNames = map[schema.GroupVersionKind]string{
 		scheduledMachineKind: "sm", scheduledPoolKind: "sp", sharedScheduleKind: "sharedschedule", machineKind: "ma", nodeKind: "no",
-		machineDeploymentKind: "md", machinePoolKind: "mp", nodeGateKind: "nodegate",
+		machineDeploymentKind: "md", machinePoolKind: "mp", nodeGateKind: "nodegate", clusterKind: "cluster",
 	}
 )
 
@@ -72,9 +75,19 @@ func (ref objectRef) describe(namespace string) string {
 	return ref.kind.Kind + " " + ref.key().String()
 }
 
+// argument returns the reference as a command accepts it, such as md/workers.
+func (ref objectRef) argument() string {
+	if ref.kind.Empty() {
+		return ref.name
+	}
+	return shortNames[ref.kind] + "/" + ref.name
+}
+
 func refTo(kind schema.GroupVersionKind, o client.Object) objectRef {
 	return objectRef{kind: kind, namespace: o.GetNamespace(), name: o.GetName()}
 }
+
+func isGroup(kind schema.GroupVersionKind) bool { return slices.Contains(groupKinds, kind) }
 
 // matchesKind reports whether the reference has the given kind or specifies no kind.
 func (ref objectRef) matchesKind(kind schema.GroupVersionKind) bool {
@@ -141,9 +154,5 @@ func invalidArgsError(args []string, kinds []schema.GroupVersionKind) error {
 	for _, kind := range kinds {
 		forms = append(forms, shortNames[kind]+"/NAME for a "+kind.Kind)
 	}
-	var hint string
-	if slices.Contains(kinds, scheduledPoolKind) && !slices.Contains(kinds, machineDeploymentKind) {
-		hint = ". `kubectl 5spot status -o wide` lists the ScheduledPools of each pool"
-	}
-	return fmt.Errorf("%q is not a valid argument for this command: use NAME, or %s%s", strings.Join(args, " "), strings.Join(forms, ", "), hint)
+	return fmt.Errorf("%q is not a valid argument for this command: use NAME, or %s", strings.Join(args, " "), strings.Join(forms, ", "))
 }

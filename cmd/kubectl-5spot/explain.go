@@ -41,9 +41,9 @@ func (p plugin) explainCommand() *cobra.Command {
 		Use:   "explain (NAME... | TYPE/NAME... | [TYPE] -l SELECTOR | [TYPE] --all)",
 		Short: "Explain why a Machine does or does not exist, and the state of its Node's taints",
 		Long: "Explain why a Machine does or does not exist, and the state of its Node's taints.\n\n" +
-			"NAME is a ScheduledMachine, or a Machine or Node that `kubectl 5spot nodes` lists.\n" +
+			"NAME is a ScheduledMachine, a Machine or Node that `kubectl 5spot nodes` lists, or else a ScheduledPool.\n" +
 			"Use TYPE/NAME, as in kubectl, to select the kind, or to explain a ScheduledPool (sp), a SharedSchedule,\n" +
-			"a MachineDeployment (md), a MachinePool (mp) or a NodeGate.",
+			"a MachineDeployment (md), a MachinePool (mp), a NodeGate, or all schedules of a Cluster.",
 		Example: `  # Find out why no Machine was created, or why a taint is missing
   kubectl 5spot explain batch-worker
 
@@ -69,6 +69,7 @@ func (p plugin) explainCommand() *cobra.Command {
 			return errors.New("specify a ScheduledMachine, or a Machine or Node that `kubectl 5spot nodes` lists")
 		}
 		s.readOnly = true
+		s.keepsPools = true
 		var all []explanation
 		err = p.forEachSelected(cmd, s, func(management live.Reader, ref objectRef) error {
 			found, err := explainObject(cmd.Context(), management, ref)
@@ -223,8 +224,8 @@ func findSituations(ctx context.Context, management live.Reader, ref objectRef) 
 	if ref.kind.Empty() {
 		subject = fmt.Sprintf("ScheduledMachine %s in namespace %s, and no Machine or Node of that name", key.Name, namespace)
 	}
-	return nil, fmt.Errorf("there is no %s that 5-Spot manages: "+
-		"list them with `kubectl get scheduledmachines --all-namespaces` and `kubectl 5spot nodes --all-namespaces`, or select another namespace with -n", subject)
+	return nil, live.NotFoundError(fmt.Sprintf("there is no %s that 5-Spot manages: "+
+		"list them with `kubectl get scheduledmachines --all-namespaces` and `kubectl 5spot nodes --all-namespaces`, or select another namespace with -n", subject))
 }
 
 // firstStatusTimeout is how long explain waits for the controller to write the status of a new ScheduledMachine.

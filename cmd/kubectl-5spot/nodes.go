@@ -27,7 +27,9 @@ import (
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/cli-runtime/pkg/printers"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
+	"sigs.k8s.io/cluster-api/util/labels/format"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
@@ -42,7 +44,7 @@ func (p plugin) nodesCommand() *cobra.Command {
 			"nodeTaints or schedule variable.\n\n" +
 			"Taints are grouped by owner: 5-Spot, an administrator, Cluster API, Aether or Kubernetes. A taint that conflicts\n" +
 			"with a declared taint is marked (conflict). Run `kubectl 5spot explain` for details.\n\n" +
-			"NAME is the name of a Machine or Node, or sp/NAME for the Nodes of a ScheduledPool.\n" +
+			"NAME is a Machine or Node, or else a ScheduledPool. sp/NAME, md/NAME, mp/NAME and cluster/NAME select all their Nodes.\n" +
 			"-l matches the labels of the Node, its Machine and its ScheduledMachine.",
 		Example: `  # List Nodes with the keys of their taints
   kubectl 5spot nodes
@@ -50,7 +52,7 @@ func (p plugin) nodesCommand() *cobra.Command {
   # Include all namespaces, and show taint values and effects
   kubectl 5spot nodes --all-namespaces -o wide`,
 	}
-	flags, output := p.addSelectionFlags(cmd, scheduledMachineKind, machineKind, nodeKind, scheduledPoolKind), addOutputFlag(cmd, "wide")
+	flags, output := p.addSelectionFlags(cmd, scheduledMachineKind, machineKind, nodeKind, scheduledPoolKind, clusterKind, machineDeploymentKind, machinePoolKind), addOutputFlag(cmd, "wide")
 	cmd.Flag("all").Hidden = true // It is the default.
 	noHeaders := cmd.Flags().Bool("no-headers", false, "Omit the header of the table")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -67,11 +69,12 @@ func (p plugin) nodesCommand() *cobra.Command {
 		if err != nil {
 			return err
 		}
+		s.refs = fallBackToScheduledPools(s.refs, found)
 		found = slices.DeleteFunc(found, func(node explain.Situation) bool { return !s.matchesNode(node) })
 		err = nodeReadErrors(found)
 		for _, ref := range s.refs {
 			if !slices.ContainsFunc(found, selection{refs: []objectRef{ref}}.matchesNode) {
-				err = errors.Join(err, fmt.Errorf("no Node found for %s%s: run `kubectl 5spot explain %s` to find out why", ref.name, scope, ref.name))
+				err = errors.Join(err, fmt.Errorf("no Node found for %s%s: run `kubectl 5spot explain %s` to find out why", ref.name, scope, ref.argument()))
 			}
 		}
 		switch {
@@ -90,11 +93,37 @@ func (p plugin) nodesCommand() *cobra.Command {
 	return cmd
 }
 
-// matchesNode reports whether the selection includes a Node, its Machine, its ScheduledMachine or its ScheduledPool.
+// fallBackToScheduledPools makes each name without a type refer to a ScheduledPool if only that has Nodes.
+func fallBackToScheduledPools(refs []objectRef, nodes []explain.Situation) []objectRef {
+	refs = slices.Clone(refs)
+	for i, ref := range refs {
+		asPool := objectRef{kind: scheduledPoolKind, name: ref.name}
+		namesNode := slices.ContainsFunc(nodes, selection{refs: []objectRef{ref}}.matchesNode)
+		if ref.kind.Empty() && !namesNode && slices.ContainsFunc(nodes, asPool.containsNode) {
+			refs[i] = asPool
+		}
+	}
+	return refs
+}
+
+// containsNode reports whether the reference is to the Node's Cluster, its pool or one of its ScheduledPools.
+func (ref objectRef) containsNode(node explain.Situation) bool {
+	switch ref.kind {
+	case scheduledPoolKind:
+		return node.Pool != nil && slices.Contains(node.Pool.ScheduledBy, ref.name)
+	case clusterKind:
+		return node.Machine.Spec.ClusterName == ref.name
+	case machineDeploymentKind:
+		return format.MustEqualValue(ref.name, node.Machine.Labels[clusterv1.MachineDeploymentNameLabel])
+	case machinePoolKind:
+		return format.MustEqualValue(ref.name, node.Machine.Labels[clusterv1.MachinePoolNameLabel])
+	}
+	return false
+}
+
+// matchesNode reports whether the selection includes a Node, or an object to which the Node belongs.
 func (s selection) matchesNode(node explain.Situation) bool {
-	if node.Pool != nil && slices.ContainsFunc(s.refs, func(ref objectRef) bool {
-		return ref.kind == scheduledPoolKind && slices.Contains(node.Pool.ScheduledBy, ref.name)
-	}) {
+	if slices.ContainsFunc(s.refs, func(ref objectRef) bool { return ref.containsNode(node) }) {
 		return true
 	}
 	merged := nodeLabels(node)

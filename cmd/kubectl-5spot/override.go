@@ -29,9 +29,10 @@ import (
 )
 
 // targetsHelp describes the arguments of start, stop and resume.
-const targetsHelp = "NAME, -l and --all select ScheduledMachines. Use TYPE/NAME, or TYPE with -l or --all, to select ScheduledPools (sp)\n" +
-	"or SharedSchedules. The override of a SharedSchedule applies to everything that references it in spec.schedule.ref\n" +
-	"and has no override of its own."
+const targetsHelp = "NAME is a ScheduledMachine, or else a ScheduledPool. -l and --all select only ScheduledMachines, unless you add a TYPE\n" +
+	"such as sm,sp. cluster/NAME, md/NAME and mp/NAME select all schedules of a Cluster or pool; the command fails if one of\n" +
+	"them also scales other pools. The override of a SharedSchedule applies to everything that references it in\n" +
+	"spec.schedule.ref and has no override of its own."
 
 func (p plugin) startCommand() *cobra.Command {
 	return p.timedOverrideCommand(v1alpha1.OverrideStarted, &cobra.Command{
@@ -62,6 +63,9 @@ func (p plugin) stopCommand() *cobra.Command {
 			"scaled up by hand, it returns to its scheduled size, and no window is skipped.\n\n" + targetsHelp,
 		Example: `  # Skip the current or next window
   kubectl 5spot stop nightly
+
+  # Stop all ScheduledMachines and ScheduledPools of a Cluster for two days
+  kubectl 5spot stop cluster/my-cluster --for 2d
 
   # Stop everything that references a SharedSchedule until 12:00
   kubectl 5spot stop sharedschedule/office-hours --until 12:00`,
@@ -117,7 +121,7 @@ func parseOverrideDuration(text string) (time.Duration, error) {
 // overrideCommand adds the flags that start, stop and resume share, and makes the command carry out the result of
 // decide for each selected object.
 func (p plugin) overrideCommand(decide decideFunc, cmd *cobra.Command) *cobra.Command {
-	flags := p.addSelectionFlags(cmd, scheduleKinds...)
+	flags := p.addSelectionFlags(cmd, slices.Concat(scheduleKinds, groupKinds)...)
 	run := &overrideRun{cmd: cmd, decide: decide, output: addOutputFlag(cmd, "name")}
 	cmd.Flags().StringVar(&run.dryRun, "dry-run", dryRunNone, "Show the result without changing anything: none, client or server. With server, the API server also checks the request")
 	cmd.Flag("dry-run").NoOptDefVal = dryRunClient
@@ -135,6 +139,7 @@ func (p plugin) overrideCommand(decide decideFunc, cmd *cobra.Command) *cobra.Co
 		case *timeout <= 0:
 			return errors.New("--timeout must be greater than zero, such as 10m")
 		}
+		run.selection.starts = cmd.Name() == "start"
 		err = p.forEachSelected(cmd, run.selection, run.apply)
 		run.report()
 		if run.output.structured() {

@@ -20,7 +20,7 @@ import (
 	"encoding/json"
 	"net/http"
 	"net/http/httptest"
-	"path"
+	"reflect"
 	"strings"
 	"testing"
 	"time"
@@ -43,13 +43,26 @@ func logInToPool(t *testing.T) {
 	t.Helper()
 	f := fleetfixture.Fleet{Now: time.Now()}
 	md := f.Deployment("dev", "workers", 3)
-	a, b := f.Schedule(md, "a", environment.AlwaysOpen(), 3), f.Schedule(md, "b", environment.AlwaysOpen(), 2)
+	a := f.Schedule(md, "a", environment.AlwaysOpen(), 3)
+	f.Schedule(md, "b", environment.AlwaysOpen(), 2)
 	a.Status.Conditions = append(f.Ready(metav1.ConditionFalse, v1alpha1.NodeMissingReason, "no host\x1b[2J"), metav1.Condition{Type: v1alpha1.ScheduleActiveCondition})
-	items := map[string][]any{"ScheduledPool": {a, b}, "MachineDeployment": {md}, "Cluster": {f.Cluster("dev")}}
+	f.Cluster("dev")
+	logInToFleet(t, &f)
+}
+
+// logInToFleet serves the objects of a fleet for reading. It ignores namespaces and label selectors.
+func logInToFleet(t *testing.T, f *fleetfixture.Fleet) {
+	t.Helper()
 	groups := &metav1.APIGroupList{}
-	answers := map[string]any{"apis": groups, "a": a, "b": b} // The key is the last part of the path.
+	answers := map[string]any{"apis": groups} // The key is the end of the path.
+	items := map[string][]any{}
+	for _, o := range f.Objects {
+		kind := reflect.TypeOf(o).Elem().Name()
+		items[kind] = append(items[kind], o)
+		answers[strings.ToLower(kind)+"s/"+o.GetName()] = o
+	}
 	for version, kinds := range map[schema.GroupVersion][]string{
-		v1alpha1.GroupVersion:                           {"ScheduledPool", "ScheduleOverride"},
+		v1alpha1.GroupVersion:                           {"ScheduledMachine", "ScheduledPool", "ScheduleOverride"},
 		clusterv1.GroupVersion:                          {"Cluster", "MachineDeployment", "MachinePool", "Machine", "MachineSet"},
 		{Group: "authentication.k8s.io", Version: "v1"}: {"SelfSubjectReview"},
 	} {
@@ -64,11 +77,15 @@ func logInToPool(t *testing.T) {
 	}
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "application/json")
-		if answer, found := answers[path.Base(r.URL.Path)]; !found {
-			http.NotFound(w, r)
-		} else if err := json.NewEncoder(w).Encode(answer); err != nil {
-			t.Error(err)
+		for end, answer := range answers {
+			if strings.HasSuffix(r.URL.Path, "/"+end) {
+				if err := json.NewEncoder(w).Encode(answer); err != nil {
+					t.Error(err)
+				}
+				return
+			}
 		}
+		http.NotFound(w, r)
 	}))
 	t.Cleanup(server.Close)
 	logIn(t, server.URL)

@@ -80,7 +80,7 @@ func (r *overrideRun) apply(management live.Reader, ref objectRef) error {
 	if err != nil {
 		return err
 	}
-	target.bySelector = r.selection.selector != nil
+	target.bySelector = !r.selection.names(ref)
 	now := time.Now().Truncate(time.Second) // ScheduleOverrides store whole seconds.
 	if r.before == nil {
 		r.before, r.pending.Overrides = new(management.Snapshot(r.selection.allNamespaces)), map[client.ObjectKey]*v1alpha1.ScheduleOverride{}
@@ -134,9 +134,9 @@ func (r *overrideRun) report() {
 
 // label returns the name of an object in the output. It adds the kind and the namespace if names can be ambiguous.
 func (r *overrideRun) label(ref objectRef) string {
-	label, refs := ref.name, r.selection.refs
-	if len(r.selection.kinds) > 1 || slices.ContainsFunc(refs, func(other objectRef) bool { return other.kind != refs[0].kind }) {
-		label = shortNames[ref.kind] + "/" + label
+	label := ref.name
+	if r.selection.needsKinds() {
+		label = ref.argument()
 	}
 	if r.selection.allNamespaces {
 		label = ref.namespace + "/" + label

@@ -44,7 +44,7 @@ import (
 type overrideTarget struct {
 	client.Object
 	ref objectRef
-	// bySelector is true if the user selected the object with -l or --all instead of naming it.
+	// bySelector is true if the user selected the object with -l, --all or its Cluster instead of naming it.
 	bySelector bool
 	// override is the object's own ScheduleOverride, and sharedOverride is the one that it inherits from a
 	// SharedSchedule. Each may be nil.

@@ -23,6 +23,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -51,7 +52,7 @@ func (p plugin) previewCommand() *cobra.Command {
 			"the objects it creates, the taints it applies, and any conflicts with the taints on its current Node.\n\n" +
 			"With -f, preview a manifest without applying it. This also works without a cluster; the output then lists the\n" +
 			"checks that were skipped. For a ScheduledPool (sp/NAME), the preview shows sizes and machine-hours. For a\n" +
-			"SharedSchedule, it shows only the calendar.",
+			"SharedSchedule, it shows only the calendar. cluster/NAME, md/NAME and mp/NAME select all schedules of a Cluster or pool.",
 		Example: `  # Preview a manifest before applying it
   kubectl 5spot preview -f machine.yaml
 
@@ -64,12 +65,15 @@ func (p plugin) previewCommand() *cobra.Command {
   # Save four weeks around a daylight saving time change as an HTML page
   kubectl 5spot preview batch-worker --at 2026-10-12 --weeks 4 -o html > calendar.html`,
 	}
-	flags, output := p.addSelectionFlags(cmd, scheduleKinds...), addOutputFlag(cmd, "html", "text")
+	flags, output := p.addSelectionFlags(cmd, slices.Concat(scheduleKinds, groupKinds)...), addOutputFlag(cmd, "html", "text")
 	cmd.Flag("output").Usage += " (default text)"
 	addFilenameFlag(cmd, &files)
 	cmd.Flags().StringVar(&run.at, "at", "", "Start of the preview in the schedule's time zone, such as 2026-12-24, monday, 22:00 or 2026-12-24T18:00 (default now)")
 	cmd.Flags().IntVar(&run.weeks, "weeks", 2, "Number of weeks to show in the calendar")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if len(files) > 0 { // The arguments then name manifests.
+			flags.kinds = scheduleKinds
+		}
 		s, err := flags.parse(args)
 		switch {
 		case err != nil:

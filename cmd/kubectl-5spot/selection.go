@@ -20,17 +20,22 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
 // selectionFlags are the flags with which a command selects objects: -l, --all and -A.
@@ -61,6 +66,12 @@ type selection struct {
 	allNamespaces bool
 	// readOnly is true if the command changes nothing, so that it can read the selected objects from a snapshot.
 	readOnly bool
+	// starts is true for the start command, whose errors suggest a Booking.
+	starts bool
+	// keepsPools is true if the command handles a MachineDeployment or MachinePool itself, instead of its schedules.
+	keepsPools bool
+	// cluster limits the selector to the schedules of the Clusters with this name, unless it is empty.
+	cluster string
 }
 
 // parse combines the flags with the arguments. It does not contact the cluster.
@@ -85,8 +96,27 @@ func (f selectionFlags) parse(args []string) (s selection, err error) {
 
 func (s selection) empty() bool { return len(s.refs) == 0 && s.selector == nil }
 
-// single reports whether the user named exactly one object.
-func (s selection) single() bool { return len(s.refs) == 1 }
+// single reports whether the user named exactly one object. The name of a group can stand for several.
+func (s selection) single() bool { return len(s.refs) == 1 && !s.expands(s.refs[0].kind) }
+
+// expands reports whether an object of the kind stands for its schedules.
+func (s selection) expands(kind schema.GroupVersionKind) bool {
+	return kind == clusterKind || isGroup(kind) && !s.keepsPools
+}
+
+// needsKinds reports whether the output must show the kind of each object, because the arguments do not imply it.
+func (s selection) needsKinds() bool {
+	kinds := sets.New(s.kinds...)
+	for _, ref := range s.refs {
+		kinds.Insert(ref.kind)
+	}
+	return kinds.Len() > 1 || kinds.HasAny(groupKinds...)
+}
+
+// names reports whether the user specified the object by its own name.
+func (s selection) names(object objectRef) bool {
+	return slices.ContainsFunc(s.refs, func(ref objectRef) bool { return ref.matchesKind(object.kind) && ref.name == object.name })
+}
 
 // scope returns the namespace in which to list objects, and a phrase that describes it.
 func (s selection) scope(current string) (namespace, phrase string) {
@@ -102,7 +132,7 @@ func (s selection) matches(kind schema.GroupVersionKind, name string, objectLabe
 	if s.selector != nil {
 		return (len(s.kinds) == 0 || slices.Contains(s.kinds, kind)) && s.selector.Matches(objectLabels)
 	}
-	return s.empty() || slices.ContainsFunc(s.refs, func(ref objectRef) bool { return ref.matchesKind(kind) && ref.name == name })
+	return s.empty() || s.names(objectRef{kind: kind, name: name})
 }
 
 // resolve returns a reference, with a namespace, to each selected object in the cluster. A selector without a type
@@ -110,9 +140,8 @@ func (s selection) matches(kind schema.GroupVersionKind, name string, objectLabe
 func (s selection) resolve(ctx context.Context, management live.Reader, namespace string) ([]objectRef, error) {
 	var refs []objectRef
 	for _, ref := range s.refs {
-		if ref.namespace = namespace; !slices.Contains(refs, ref) {
-			refs = append(refs, ref)
-		}
+		ref.namespace = namespace
+		refs = append(refs, ref)
 	}
 	if s.selector == nil {
 		return refs, nil
@@ -153,9 +182,95 @@ func listRefs(ctx context.Context, management live.Reader, kind schema.GroupVers
 	return refs, err
 }
 
+// targets returns the objects on which a command acts. It fails if a change would reach pools that are not selected.
+func (s selection) targets(ctx context.Context, management live.Reader, namespace string, warnings io.Writer) ([]objectRef, error) {
+	refs, err := s.resolve(ctx, management, namespace)
+	if err != nil {
+		return nil, err
+	}
+	groups := newGroupResolver(management.Snapshot(s.allNamespaces), warnings)
+	refs, err = groups.expand(ctx, s, refs)
+	if err != nil || s.readOnly {
+		return refs, err
+	}
+	return refs, groups.checkNoOtherPools(ctx, s, refs)
+}
+
+// describeLeftOut names the ScheduledPools that a selector omits because it has no type, or returns "".
+func (s selection) describeLeftOut(ctx context.Context, management live.Reader, namespace string) string {
+	if s.selector == nil || len(s.kinds) > 0 {
+		return ""
+	}
+	const rule = "without a type, only ScheduledMachines are selected"
+	s.kinds = []schema.GroupVersionKind{scheduledPoolKind}
+	s.readOnly = true
+	refs, err := s.targets(ctx, management, namespace, io.Discard)
+	switch {
+	case apierrors.IsForbidden(err), meta.IsNoMatchError(err): // The user could not select ScheduledPools either.
+		return ""
+	case err != nil:
+		return fmt.Sprintf("%s, and ScheduledPools may be left out: %v", rule, err)
+	case len(refs) == 0:
+		return ""
+	}
+	var names []string
+	for _, ref := range refs {
+		names = append(names, ref.describe(namespace))
+	}
+	return fmt.Sprintf("%s, which leaves out %s. To select both kinds, add the argument sm,sp", rule, status.JoinTruncated(names))
+}
+
+// takeClusterFlag returns the Cluster that --cluster names, and clears the flag. If the kubeconfig has an entry of
+// that name, the flag keeps the meaning that it has in kubectl, and the result is "".
+func (p plugin) takeClusterFlag(s selection) (string, error) {
+	name := *p.ClusterName
+	if name == "" {
+		return "", nil
+	}
+	withoutOverrides := genericclioptions.ConfigFlags{KubeConfig: p.KubeConfig} // The loader of p would remember the flag.
+	kubeconfig, err := withoutOverrides.ToRawKubeConfigLoader().RawConfig()
+	if err != nil || kubeconfig.Clusters[name] != nil {
+		return "", err
+	}
+	onlySchedules := sets.New(scheduledMachineKind, scheduledPoolKind).HasAll(s.kinds...)
+	if s.selector == nil || !onlySchedules {
+		return "", fmt.Errorf("--cluster %s needs -l or --all, and the type sm or sp: to select all schedules of that Cluster, specify cluster/%[1]s instead", name)
+	}
+	*p.ClusterName = ""
+	return name, nil
+}
+
+// visitOrFallBack calls visit for ref. If that finds nothing for a name without a type, it tries the ScheduledPool.
+func visitOrFallBack(ctx context.Context, management live.Reader, ref objectRef, visit func(live.Reader, objectRef) error) error {
+	err := visit(management, ref)
+	if !ref.kind.Empty() || !isNotFound(err) {
+		return err
+	}
+	ref.kind = scheduledPoolKind
+	_, poolErr := management.Get(ctx, ref.kind, ref.key())
+	switch {
+	case poolErr == nil:
+		return visit(management, ref)
+	case isNotFound(poolErr), meta.IsNoMatchError(poolErr):
+		return fmt.Errorf("%w. No ScheduledPool has that name either", err)
+	default:
+		return errors.Join(err, poolErr)
+	}
+}
+
+func isNotFound(err error) bool {
+	var notFound live.NotFoundError
+	return errors.As(err, &notFound)
+}
+
 // forEachSelected calls visit for each selected object in the cluster, and returns all errors. It continues after an
 // error, unless the cluster is unreachable: every further request would wait for the same timeout.
 func (p plugin) forEachSelected(cmd *cobra.Command, s selection, visit func(live.Reader, objectRef) error) error {
+	var err error
+	s.cluster, err = p.takeClusterFlag(s)
+	if err != nil {
+		return err
+	}
 	management, namespace, err := p.managementReader()
 	if err != nil {
 		return err
@@ -164,16 +279,23 @@ func (p plugin) forEachSelected(cmd *cobra.Command, s selection, visit func(live
 	if s.readOnly && s.selector != nil {
 		management = management.Snapshot(s.allNamespaces)
 	}
-	refs, err := s.resolve(cmd.Context(), management, namespace)
+	refs, err := s.targets(cmd.Context(), management, namespace, cmd.ErrOrStderr())
 	if err != nil {
 		return err
 	}
-	if _, scope := s.scope(namespace); len(refs) == 0 {
+	_, scope := s.scope(namespace)
+	leftOut := s.describeLeftOut(cmd.Context(), management, namespace)
+	switch {
+	case leftOut != "":
+		fmt.Fprintln(cmd.ErrOrStderr(), "Warning: "+leftOut)
+	case len(refs) == 0 && s.cluster != "":
+		return fmt.Errorf("--cluster: no selected object%s belongs to Cluster %s: check the name with `kubectl 5spot status -A`", scope, s.cluster)
+	case len(refs) == 0:
 		fmt.Fprintf(cmd.ErrOrStderr(), "No resources found%s.\n", scope)
 	}
 	var errs []error
 	for i, ref := range refs {
-		err := visit(management, ref)
+		err := visitOrFallBack(cmd.Context(), management, ref, visit)
 		errs = append(errs, err)
 		if remaining := len(refs) - i - 1; remaining > 0 && isUnreachable(err) {
 			errs = append(errs, fmt.Errorf("skipped the remaining %d of %d objects", remaining, len(refs)))

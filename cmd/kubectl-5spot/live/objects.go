@@ -48,14 +48,15 @@ func (r Reader) Get(ctx context.Context, kind schema.GroupVersionKind, key clien
 	return o, nil
 }
 
-// NotFound returns the error for an object that the user named but that does not exist.
+// NotFoundError is the message about an object that the user named but that does not exist.
+type NotFoundError string
+
+func (e NotFoundError) Error() string { return string(e) }
+
+// NotFound returns the [NotFoundError] for an object of a known kind.
 func NotFound(kind string, key client.ObjectKey) error {
-	var hint string
-	if kind == "ScheduledMachine" { // This is the kind of a name without a type.
-		hint = ". For a ScheduledPool, use sp/" + key.Name
-	}
-	return fmt.Errorf("there is no %s %s in namespace %s: list them with `kubectl get %ss --all-namespaces`, or select another namespace with -n%s",
-		kind, key.Name, key.Namespace, strings.ToLower(kind), hint)
+	return NotFoundError(fmt.Sprintf("there is no %s %s in namespace %s: list them with `kubectl get %ss --all-namespaces`, or select another namespace with -n",
+		kind, key.Name, key.Namespace, strings.ToLower(kind)))
 }
 
 // List reads the objects of a kind from the management cluster. An empty namespace means all namespaces.

@@ -1,0 +1,42 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package live
+
+import (
+	"context"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+)
+
+// PoolsOf returns the pools that a ScheduledPool matches.
+func (r Reader) PoolsOf(ctx context.Context, sp *v1alpha1.ScheduledPool) ([]pool.Pool, error) {
+	pools, err := pool.List(ctx, pool.Indexed(r.Snapshot(false).management), sp)
+	if err != nil {
+		return nil, wrapReadError("the pools of ScheduledPool "+sp.Name, err)
+	}
+	return pools, nil
+}
+
+// SchedulesOf returns the ScheduledPools that match a pool.
+func (r Reader) SchedulesOf(ctx context.Context, p pool.Pool) ([]*v1alpha1.ScheduledPool, error) {
+	schedules, err := pool.Schedules(ctx, pool.Indexed(r.Snapshot(false).management), p)
+	if err != nil {
+		return nil, wrapReadError("the schedules of "+p.String(), err)
+	}
+	return schedules, nil
+}

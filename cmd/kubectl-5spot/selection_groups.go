@@ -1,0 +1,193 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/sets"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+// groupResolver finds the schedules of groups: Clusters, MachineDeployments and MachinePools.
+type groupResolver struct {
+	// management is a snapshot.
+	management live.Reader
+	warnings   io.Writer
+	// pools holds the pools of all groups so far, and schedules holds their ScheduledPools.
+	pools     sets.Set[objectRef]
+	schedules map[objectRef]*v1alpha1.ScheduledPool
+}
+
+func newGroupResolver(snapshot live.Reader, warnings io.Writer) *groupResolver {
+	return &groupResolver{management: snapshot, warnings: warnings, pools: sets.New[objectRef](), schedules: map[objectRef]*v1alpha1.ScheduledPool{}}
+}
+
+func poolRef(p pool.Pool) objectRef { return refTo(clusterv1.GroupVersion.WithKind(p.Kind()), p) }
+
+// expand replaces each group in refs with its schedules, and applies the Cluster filter of the selection.
+func (r *groupResolver) expand(ctx context.Context, s selection, refs []objectRef) ([]objectRef, error) {
+	if s.cluster != "" {
+		return r.keepCluster(ctx, s.cluster, refs)
+	}
+	var expanded []objectRef
+	for _, ref := range refs {
+		if !s.expands(ref.kind) {
+			expanded = append(expanded, ref)
+			continue
+		}
+		schedules, err := r.schedulesOf(ctx, ref)
+		if err != nil {
+			return nil, err
+		}
+		if len(schedules) == 0 && s.selector == nil {
+			return nil, fmt.Errorf("no ScheduledMachine or ScheduledPool applies to %s %s in namespace %s: list the schedules with `kubectl 5spot status -A -o wide`",
+				ref.kind.Kind, ref.name, ref.namespace)
+		}
+		expanded = append(expanded, schedules...)
+	}
+	return withoutDuplicates(expanded), nil
+}
+
+func withoutDuplicates(refs []objectRef) []objectRef {
+	var unique []objectRef
+	seen := sets.New[objectRef]()
+	for _, ref := range refs {
+		if !seen.Has(ref) {
+			seen.Insert(ref)
+			unique = append(unique, ref)
+		}
+	}
+	return unique
+}
+
+// keepCluster returns those of the schedules that apply to a Cluster of the given name.
+func (r *groupResolver) keepCluster(ctx context.Context, cluster string, refs []objectRef) ([]objectRef, error) {
+	namespaces := sets.New[string]()
+	for _, ref := range refs {
+		namespaces.Insert(ref.namespace)
+	}
+	ofCluster := sets.New[objectRef]()
+	for _, namespace := range sets.List(namespaces) {
+		schedules, err := r.schedulesOf(ctx, objectRef{kind: clusterKind, namespace: namespace, name: cluster})
+		if err != nil {
+			return nil, err
+		}
+		ofCluster.Insert(schedules...)
+	}
+	return slices.DeleteFunc(refs, func(ref objectRef) bool { return !ofCluster.Has(ref) }), nil
+}
+
+// schedulesOf returns the ScheduledMachines and ScheduledPools of a group. The result can have duplicates.
+func (r *groupResolver) schedulesOf(ctx context.Context, group objectRef) ([]objectRef, error) {
+	refs, pools, err := r.membersOf(ctx, group)
+	if err != nil {
+		return nil, err
+	}
+	for _, p := range pools {
+		schedules, err := r.management.SchedulesOf(ctx, p)
+		if err != nil && !meta.IsNoMatchError(err) { // Older provider versions have no ScheduledPool CRD.
+			return nil, err
+		}
+		if len(schedules) == 0 && p.WasScheduled() {
+			fmt.Fprintf(r.warnings, "Warning: %s is left out, because it has no ScheduledPool. This command does not cover the ClusterClass variable schedule\n", p)
+		}
+		r.pools.Insert(poolRef(p))
+		for _, sp := range schedules {
+			ref := refTo(scheduledPoolKind, sp)
+			r.schedules[ref] = sp
+			refs = append(refs, ref)
+		}
+	}
+	return refs, nil
+}
+
+// membersOf returns the ScheduledMachines and the pools of a group.
+func (r *groupResolver) membersOf(ctx context.Context, group objectRef) (machines []objectRef, pools []pool.Pool, err error) {
+	if group.kind != clusterKind {
+		o, err := r.management.Get(ctx, group.kind, group.key())
+		if err != nil {
+			return nil, nil, err
+		}
+		return nil, []pool.Pool{pool.Of(o)}, nil
+	}
+	for _, kind := range []schema.GroupVersionKind{scheduledMachineKind, machineDeploymentKind, machinePoolKind} {
+		objects, err := r.management.List(ctx, kind, group.namespace, labels.Everything())
+		if kind == machinePoolKind && meta.IsNoMatchError(err) { // Some Cluster API installations omit MachinePools.
+			continue
+		}
+		if err != nil {
+			return nil, nil, err
+		}
+		for _, o := range objects {
+			sm, isMachine := o.(*v1alpha1.ScheduledMachine)
+			switch {
+			case isMachine && sm.Spec.ClusterName == group.name:
+				machines = append(machines, refTo(kind, sm))
+			case !isMachine && pool.Of(o).ClusterName() == group.name:
+				pools = append(pools, pool.Of(o))
+			}
+		}
+	}
+	return machines, pools, nil
+}
+
+// checkNoOtherPools returns an error for each ScheduledPool in refs that was found through a group, but also scales
+// pools outside all groups. Its override would change pools that the user did not select.
+func (r *groupResolver) checkNoOtherPools(ctx context.Context, s selection, refs []objectRef) error {
+	var errs []error
+	for _, ref := range refs {
+		sp := r.schedules[ref]
+		if sp == nil || slices.Contains(s.refs, objectRef{kind: ref.kind, name: ref.name}) {
+			continue
+		}
+		pools, err := r.management.PoolsOf(ctx, sp)
+		if err != nil {
+			return err
+		}
+		var others []string
+		var selectedCluster string
+		for _, p := range pools {
+			if r.pools.Has(poolRef(p)) {
+				selectedCluster = p.ClusterName()
+			} else {
+				others = append(others, fmt.Sprintf("%s of Cluster %s", p, p.ClusterName()))
+			}
+		}
+		if len(others) == 0 {
+			continue
+		}
+		remedy := "to include those pools, specify sp/" + sp.Name
+		if s.starts {
+			remedy += fmt.Sprintf(". To wake only Cluster %s, run `kubectl 5spot book %[1]s -n %s --for DURATION`", selectedCluster, sp.Namespace)
+		}
+		errs = append(errs, fmt.Errorf("nothing was changed, because ScheduledPool %s also scales %s: %s", sp.Name, status.JoinTruncated(others), remedy))
+	}
+	return errors.Join(errs...)
+}
