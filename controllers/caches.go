@@ -18,13 +18,18 @@ package controllers
 
 import (
 	"slices"
+	"strings"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
-	"sigs.k8s.io/cluster-api/core/setup"
+	capicontroller "sigs.k8s.io/cluster-api/util/controller"
+	"sigs.k8s.io/cluster-api/util/secret"
 	ctrl "sigs.k8s.io/controller-runtime"
 	ctrlcache "sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -39,9 +44,34 @@ import (
 // namespaces.
 func ManagerOptions(name, namespace string, syncPeriod time.Duration) ctrl.Options {
 	scheme := NewScheme()
-	cache := setup.ManagerCacheOptions(scheme, name, namespace, syncPeriod)
-	cache.DefaultTransform = trimManagedFields
-	return ctrl.Options{Scheme: scheme, Cache: cache, NewCache: availability.NewCache, Client: setup.ManagerClientOptions()}
+	cache := ctrlcache.Options{
+		SyncPeriod:       &syncPeriod,
+		DefaultTransform: trimManagedFields,
+		ByObject:         map[client.Object]ctrlcache.ByObject{&corev1.Secret{}: {Label: hasClusterName(), Transform: trimSecret}},
+		NewInformer:      capicontroller.NewInformerFunc(scheme, name),
+	}
+	if namespace != "" {
+		cache.DefaultNamespaces = map[string]ctrlcache.Config{namespace: {}}
+	}
+	// The cache holds only some Secrets, so the client must read them from the API server.
+	reads := &client.CacheOptions{Unstructured: true, DisableFor: []client.Object{&corev1.Secret{}, &corev1.ConfigMap{}}}
+	return ctrl.Options{Scheme: scheme, Cache: cache, NewCache: availability.NewCache, Client: client.Options{Cache: reads}}
+}
+
+// hasClusterName selects the objects that belong to any Cluster.
+func hasClusterName() labels.Selector {
+	selector, err := labels.Parse(clusterv1.ClusterNameLabel)
+	utilruntime.Must(err)
+	return selector
+}
+
+// trimSecret is a cache transform that keeps the data of kubeconfig Secrets only.
+func trimSecret(in any) (any, error) {
+	s, isSecret := in.(*corev1.Secret)
+	if isSecret && !strings.HasSuffix(s.Name, "-"+string(secret.Kubeconfig)) {
+		s.Data = nil
+	}
+	return trimManagedFields(in)
 }
 
 // trimManagedFields is a cache transform that drops the managedFields entries that no controller reads. With
@@ -82,7 +112,12 @@ func readyConditionOnly(all []corev1.NodeCondition) []corev1.NodeCondition {
 }
 
 func workloadClientOptions(o Options) clustercache.ClientOptions {
-	options := setup.ClusterCacheClientOptions(o.Name, o.ClusterCacheClientQPS, o.ClusterCacheClientBurst)
-	options.UserAgent = version.UserAgent(o.Name)
-	return options
+	// A cached read would start a watch on all objects of its kind in the workload cluster.
+	uncached := []client.Object{&corev1.Secret{}, &corev1.ConfigMap{}, &corev1.Pod{}, &appsv1.DaemonSet{}}
+	return clustercache.ClientOptions{
+		QPS:       o.ClusterCacheClientQPS,
+		Burst:     o.ClusterCacheClientBurst,
+		UserAgent: version.UserAgent(o.Name),
+		Cache:     clustercache.ClientCacheOptions{DisableFor: uncached},
+	}
 }

@@ -20,6 +20,7 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -46,5 +47,12 @@ func TestTrimManagedFieldsKeepsOnlyEntriesInUse(t *testing.T) {
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(kept.(client.Object).GetManagedFields()).To(Equal(row.kept))
 		})
+	}
+}
+
+func TestTrimSecretKeepsOnlyKubeconfigs(t *testing.T) {
+	for name, entries := range map[string]int{"prod-kubeconfig": 1, "prod-ca": 0} {
+		stored := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: name}, Data: map[string][]byte{"value": nil}}
+		NewWithT(t).Expect(trimSecret(stored)).To(HaveField("Data", HaveLen(entries)), name)
 	}
 }

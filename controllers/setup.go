@@ -36,7 +36,6 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	runtimev1 "sigs.k8s.io/cluster-api/api/runtime/v1beta2"
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
-	"sigs.k8s.io/cluster-api/core/setup"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -124,10 +123,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 	if err := index.Add(ctx, mgr); err != nil {
 		return err
 	}
-	secrets, err := setup.CreateSecretCachingClient(mgr)
-	if err != nil {
-		return fmt.Errorf("creating the client for kubeconfig Secrets: %w", err)
-	}
+	secrets := workload.KubeconfigReader{Reader: mgr.GetCache()} // The manager's client reads Secrets without the cache.
 	// The ClusterCache is deliberately not limited to Clusters that have a ScheduledMachine. It evaluates a
 	// ClusterFilter only on Cluster events, so the first ScheduledMachine of a Cluster could wait for a
 	// connection until the next resync.

@@ -35,7 +35,6 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
-	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
@@ -107,7 +106,10 @@ func (c Clusters) Connect(ctx context.Context, cluster client.ObjectKey) (client
 
 // restConfig builds a client configuration from the kubeconfig Secret. Its errors never include credentials.
 func (c Clusters) restConfig(ctx context.Context, cluster client.ObjectKey) (*rest.Config, error) {
-	data, err := kubeconfig.FromSecret(ctx, c.Secrets, cluster)
+	data, err := kubeconfig.FromSecret(ctx, KubeconfigReader{c.Secrets}, cluster)
+	if errors.Is(err, ErrKubeconfig) {
+		return nil, err
+	}
 	if apierrors.IsNotFound(err) {
 		return nil, fmt.Errorf("%w: Secret %s %s", ErrKubeconfig, SecretName(cluster), c.explainMissingSecret(ctx, cluster))
 	}
@@ -123,10 +125,6 @@ func (c Clusters) restConfig(ctx context.Context, cluster client.ObjectKey) (*re
 			ErrKubeconfig, SecretName(cluster), loaded.CurrentContext, slices.Sorted(maps.Keys(loaded.Contexts)))
 	}
 	cfg, err := clientcmd.NewDefaultClientConfig(*loaded, nil).ClientConfig()
-	if err != nil && refersToFiles(loaded) {
-		return nil, fmt.Errorf("%w: the kubeconfig in Secret %s refers to certificate or token files, which the manager cannot use: "+
-			"embed certificates with `kubectl config view --flatten --minify`, and replace tokenFile with token", ErrKubeconfig, SecretName(cluster))
-	}
 	if err != nil {
 		return nil, fmt.Errorf("%w: the kubeconfig in Secret %s is incomplete: its current context needs a user and a cluster with a server address", ErrKubeconfig, SecretName(cluster))
 	}
@@ -135,14 +133,6 @@ func (c Clusters) restConfig(ctx context.Context, cluster client.ObjectKey) (*re
 		return nil, fmt.Errorf("%w: Secret %s names an exec or auth provider plugin, which is not allowed: use a token or a client certificate in the kubeconfig", ErrKubeconfig, SecretName(cluster))
 	}
 	return cfg, nil
-}
-
-// refersToFiles reports whether the current context of a kubeconfig reads credentials or a CA from files.
-func refersToFiles(config *clientcmdapi.Config) bool {
-	current := config.Contexts[config.CurrentContext]
-	cluster, user := config.Clusters[current.Cluster], config.AuthInfos[current.AuthInfo]
-	return cluster != nil && cluster.CertificateAuthority != "" ||
-		user != nil && (user.ClientCertificate != "" || user.ClientKey != "" || user.TokenFile != "")
 }
 
 // explainMissingSecret explains why the kubeconfig Secret is not in the cache: it does not exist, or it lacks the

@@ -17,15 +17,20 @@ limitations under the License.
 package lifecycle_test
 
 import (
+	"os"
+	"path/filepath"
+
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure"
 )
 
 // register makes another Cluster of the same API server.
@@ -54,6 +59,26 @@ var _ = Describe("A ScheduledMachine without a Cluster", func() {
 		register("late")
 		Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 	})
+})
+
+var _ = It("The manager does not connect with a kubeconfig that names a file", func() {
+	cfg := workload.Config()
+	data, err := env.Management.Kubeconfig(cfg)
+	Expect(err).NotTo(HaveOccurred())
+	kubeconfig, err := clientcmd.Load(data)
+	Expect(err).NotTo(HaveOccurred())
+	file := filepath.Join(GinkgoT().TempDir(), "ca.crt")
+	Expect(os.WriteFile(file, cfg.CAData, 0o600)).To(Succeed())
+	for _, c := range kubeconfig.Clusters {
+		c.CertificateAuthority = file
+		c.CertificateAuthorityData = nil
+	}
+	data, err = clientcmd.Write(*kubeconfig)
+	Expect(err).NotTo(HaveOccurred())
+	Expect(infrastructure.NewCluster(ctx, env.Client, infrastructure.ClusterOptions{Namespace: environment.Namespace, Name: "with-file", Kubeconfig: data})).Error().NotTo(HaveOccurred())
+
+	sm := create("with-file", inCluster("with-file"), environment.Taints("team=a:NoSchedule"))
+	Eventually(message(sm, v1alpha1.NodeTaintedCondition)).Should(ContainSubstring("refers to certificate or token files"))
 })
 
 var _ = Describe("A paused ScheduledMachine", func() {
