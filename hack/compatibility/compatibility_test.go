@@ -226,3 +226,15 @@ func TestRemoveIntendedRequiresAReason(t *testing.T) {
 		})
 	}
 }
+
+func TestRenamingAPolicyEntryIsABreak(t *testing.T) {
+	g := NewWithT(t)
+	recorded, err := os.ReadFile("released/policy-entries.txt")
+	g.Expect(err).NotTo(HaveOccurred())
+	current, err := policyEntries()
+	g.Expect(err).NotTo(HaveOccurred())
+	for _, entry := range []string{"nodegate-authorization match condition spec-changes", "scheduledmachine-validation variable fieldPaths"} {
+		renamed := strings.Replace(current, entry, entry+"2", 1)
+		g.Expect(listBreaks(string(recorded), renamed)).To(ConsistOf("caap5spot-system-" + entry + " was removed"))
+	}
+}

@@ -24,6 +24,7 @@ import (
 	"slices"
 	"strings"
 
+	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
 	"sigs.k8s.io/cluster-api/cmd/clusterctl/client/yamlprocessor"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
@@ -171,6 +172,24 @@ func policies() (string, error) {
 	all := map[string]string{}
 	for _, object := range config.AdmissionPolicy() {
 		all[object.GetObjectKind().GroupVersionKind().Kind+" "+object.GetName()] = ""
+	}
+	return lines(all), nil
+}
+
+// policyEntries lists the match conditions and variables of the admission policies.
+func policyEntries() (string, error) {
+	all := map[string]string{}
+	for _, object := range config.AdmissionPolicy() {
+		policy, isPolicy := object.(*admissionregistrationv1.ValidatingAdmissionPolicy)
+		if !isPolicy {
+			continue
+		}
+		for _, condition := range policy.Spec.MatchConditions {
+			all[policy.Name+" match condition "+condition.Name] = ""
+		}
+		for _, v := range policy.Spec.Variables {
+			all[policy.Name+" variable "+v.Name] = ""
+		}
 	}
 	return lines(all), nil
 }

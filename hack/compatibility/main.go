@@ -62,6 +62,7 @@ func kinds() []kind {
 		{"conditions.txt", "scripts and alerts that wait for the condition or reason never see it", table("conditions.md", 1), listBreaks},
 		{"names.txt", "pulling, running or downloading by this name fails", names, listBreaks},
 		{"policies.txt", "Cluster API Operator never deletes a policy, so the old one stays in force after an upgrade", policies, listBreaks},
+		{"policy-entries.txt", "server-side apply keeps the old entry if another installer wrote it, so the policy mixes two versions", policyEntries, listBreaks},
 		{"targets.txt", "scripts that call the make target fail", targets, listBreaks},
 	}
 }

@@ -24,7 +24,6 @@ package policies
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -38,7 +37,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/record"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -208,21 +206,13 @@ func (r Retainer) retain(ctx context.Context, built pair) error {
 	return nil
 }
 
-// write creates or adopts a copy, and gives it exactly the spec of object.
+// write creates, adopts or updates a copy.
 func (r Retainer) write(ctx context.Context, object client.Object) error {
 	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(object)
 	if err != nil {
 		return err
 	}
-	replaceSpec, err := json.Marshal([]map[string]any{{"op": "replace", "path": "/spec", "value": content["spec"]}})
-	if err != nil {
-		return err
-	}
-	owner := client.FieldOwner(v1alpha1.FieldManager)
-	return errors.Join(
-		// Unlike a create request, server-side apply names the object in its URL, so RBAC can limit it to these names.
-		r.Writer.Apply(ctx, client.ApplyConfigurationFromUnstructured(&unstructured.Unstructured{Object: content}), owner, client.ForceOwnership),
-		// It keeps the match conditions and variables that another field manager applied for an earlier release.
-		r.Writer.Patch(ctx, object, client.RawPatch(types.JSONPatchType, replaceSpec), owner),
-	)
+	// Unlike a create request, server-side apply names the object in its URL, so RBAC can limit it to these names.
+	applied := client.ApplyConfigurationFromUnstructured(&unstructured.Unstructured{Object: content})
+	return r.Writer.Apply(ctx, applied, client.FieldOwner(v1alpha1.FieldManager), client.ForceOwnership)
 }

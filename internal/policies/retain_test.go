@@ -48,9 +48,6 @@ func TestRetainerReportsOnlyALastingFailure(t *testing.T) {
 			Apply: func(context.Context, client.WithWatch, runtime.ApplyConfiguration, ...client.ApplyOption) error {
 				return nil
 			},
-			Patch: func(context.Context, client.WithWatch, client.Object, client.Patch, ...client.PatchOption) error {
-				return nil
-			},
 		})
 		go func() { g.Expect(Retainer{Reader: c, Writer: c, Recorder: events}.Start(t.Context())).To(Succeed()) }()
 

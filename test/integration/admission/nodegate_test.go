@@ -102,6 +102,7 @@ var _ = It("A NodeGate requires permission to patch Clusters, and its taint key 
 	for patch, byController := range map[string]OmegaMatcher{
 		`{"spec":{"dryRun":true}}`:                                                                 HaveOccurred(),
 		`{"metadata":{"annotations":{"cluster.x-k8s.io/paused":""}}}`:                              HaveOccurred(),
+		`{"metadata":{"annotations":{"clusterctl.cluster.x-k8s.io/delete-for-move":""}}}`:          HaveOccurred(),
 		`{"metadata":{"labels":{"cluster.x-k8s.io/watch-filter":"other"}}}`:                        HaveOccurred(),
 		`{"metadata":{"ownerReferences":[{"apiVersion":"v1","kind":"Pod","name":"a","uid":"a"}]}}`: HaveOccurred(),
 		`{"metadata":{"annotations":{"` + v1alpha1.NodeGateClustersAnnotation + `":"a"}}}`:         Succeed(),

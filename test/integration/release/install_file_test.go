@@ -62,7 +62,7 @@ func TestInstallFileKeepsAuthorizationAfterRemoval(t *testing.T) {
 
 	mustKubectl("apply", "--server-side", "-f", filepath.Join(dir, release.PoliciesFile))
 	const gatePolicy = "validatingadmissionpolicy/caap5spot-system-nodegate-authorization-retained"
-	mustKubectl("patch", gatePolicy, "-p", `{"spec": {"matchConditions": [{"name": "from-an-earlier-release", "expression": "false"}]}}`)
+	mustKubectl("patch", gatePolicy, "-p", `{"spec": {"matchConditions": [{"name": "spec-changes", "expression": "false"}]}}`)
 	mustKubectl("apply", "-f", filepath.Join(dir, release.InstallFile))
 	mustKubectl("wait", "--for=condition=Established", "crds", "--all")
 
@@ -83,7 +83,7 @@ func TestInstallFileKeepsAuthorizationAfterRemoval(t *testing.T) {
 		}).
 			Should(HaveField("OwnerReferences", ConsistOf(HaveField("Kind", "CustomResourceDefinition"))), manager.LogTail)
 	}
-	g.Eventually(kubectl).WithArguments("get", gatePolicy, "-o", "jsonpath={.spec.matchConditions[*].name}").Should(Equal("affects-nodes"))
+	g.Eventually(kubectl).WithArguments("get", gatePolicy, "-o", "jsonpath={.spec.matchConditions[?(@.name=='spec-changes')].expression}").Should(ContainSubstring("ownerReferences"))
 	g.Expect(manager.Stop()).To(Succeed())
 
 	t.Log("Without the installed policies, the retained ones reject a user who may only write this provider's kinds.")
