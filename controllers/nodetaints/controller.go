@@ -128,12 +128,19 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, nil
 	}
 	ctx = ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx).WithValues("cluster", sm.Spec.ClusterName))
-	notices, nextNotice := r.noticesOf(objects)
-	if stage := r.stageOf(objects); stage != running {
-		result, err := r.reconcileShutdown(ctx, req, objects, stage, notices)
-		return r.requeueAt(result, nextNotice), err
+	due := r.noticeOf(objects)
+	result, err := r.reconcileTaints(ctx, req, objects, due.keys)
+	return r.requeueAt(result, due.changes), errors.Join(err, r.recordNotice(ctx, objects.Machine, due))
+}
+
+// reconcileTaints gives the Node the taints for the stage of its Machine, and writes the status.
+func (r *Reconciler) reconcileTaints(ctx context.Context, req ctrl.Request, objects inputs.Objects, notices []string) (ctrl.Result, error) {
+	stage := r.stageOf(objects)
+	if stage != running {
+		return r.reconcileShutdown(ctx, req, objects, stage, notices)
 	}
 
+	sm := objects.ScheduledMachine
 	original := sm.DeepCopy()
 	d := r.newDeclaration(objects, running, notices)
 	result, err := r.reconcileNode(ctx, req, objects, d)
@@ -143,7 +150,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	reportGate(sm, d)
 	result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: r.reportLeftNode(ctx, sm, d)})
 	result, statusErr := status.WriteCombined(ctx, r.statusWriter(), &r.progress, ownedStatus, original, sm, result)
-	return r.requeueAt(result, nextNotice), errors.Join(err, statusErr)
+	return result, errors.Join(err, statusErr)
 }
 
 func (r *Reconciler) writeStatus(ctx context.Context, before, after *v1alpha1.ScheduledMachine) error {

@@ -85,18 +85,6 @@ func idleShutdownSince(objects inputs.Objects, now time.Time) time.Time {
 	return time.Time{}
 }
 
-// noticesOf returns the keys of the shutdownNotice taints that the Node should have, and when the next one is due.
-func (r *Reconciler) noticesOf(objects inputs.Objects) (keys []string, next time.Time) {
-	sm := objects.ScheduledMachine
-	if len(sm.Spec.ShutdownNotice) == 0 || objects.Machine == nil {
-		return nil, time.Time{}
-	}
-	plan, _ := objects.Plan()
-	now := r.Clock.Now()
-	drain := shutdown.ForMachine(sm.Spec).NextDrain(plan, shutdown.StartOf(sm, objects.Machine).Time, now)
-	return shutdown.ParseNotices(sm.Spec.ShutdownNotice).At(drain, now)
-}
-
 func (r *Reconciler) requeueAt(result ctrl.Result, at time.Time) ctrl.Result {
 	if at.IsZero() {
 		return result

@@ -1,0 +1,104 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package nodetaints
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
+)
+
+// Store the time that a shutdown notice announces, so that the notice outlasts a missing or invalid schedule.
+// +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machines,verbs=patch
+
+const (
+	// announcedDrainAnnotation holds the time of the drain while the Node of a Machine has a notice.
+	announcedDrainAnnotation = "5spot.finos.org/announced-drain"
+	// noticeFieldOwner differs from the field manager of the scheduledmachine controller, which removes those of its
+	// annotations that the spec does not declare.
+	noticeFieldOwner = client.FieldOwner("5spot-notice")
+	// noticeWriteTimeout keeps a hanging webhook for Machines from delaying the taints of other Nodes for long.
+	noticeWriteTimeout = 3 * time.Second
+)
+
+// notice is the state of shutdownNotice for one Node.
+type notice struct {
+	// keys are the taints that the Node should have.
+	keys []string
+	// drain is the time that these taints announce.
+	drain time.Time
+	// changes is the next time at which keys changes, or zero.
+	changes time.Time
+}
+
+// noticeOf returns the notice that the Node should have. If the schedule becomes missing or invalid, a notice stays
+// until its time, because the schedule may be repaired before then.
+func (r *Reconciler) noticeOf(objects inputs.Objects) notice {
+	sm := objects.ScheduledMachine
+	if len(sm.Spec.ShutdownNotice) == 0 || objects.Machine == nil {
+		return notice{}
+	}
+	now := r.Clock.Now()
+	plan, _ := objects.Plan()
+	notices := shutdown.ParseNotices(sm.Spec.ShutdownNotice)
+	announced, _ := time.Parse(time.RFC3339, objects.Machine.Annotations[announcedDrainAnnotation])
+	drain := shutdown.ForMachine(sm.Spec).NextDrain(plan, shutdown.StartOf(sm, objects.Machine).Time, now)
+	if drain.IsZero() && announced.After(now) && isUnknown(plan.At(announced)) {
+		keys, next := notices.At(announced, now)
+		return notice{keys: keys, drain: announced, changes: requeue.Earliest(next, announced)}
+	}
+	keys, next := notices.At(drain, now)
+	return notice{keys: keys, drain: drain, changes: next}
+}
+
+// isUnknown reports whether a Machine is kept only because an input of its schedule is missing or invalid.
+func isUnknown(state schedule.State) bool {
+	return state.Wants == schedule.Keep && state.Reason != v1alpha1.DisabledReason
+}
+
+// recordNotice stores the time of a running notice on the Machine, or removes it after the notice.
+func (r *Reconciler) recordNotice(ctx context.Context, machine *clusterv1.Machine, n notice) error {
+	if machine == nil || !machine.DeletionTimestamp.IsZero() {
+		return nil
+	}
+	updated := machine.DeepCopy()
+	delete(updated.Annotations, announcedDrainAnnotation)
+	if len(n.keys) > 0 {
+		metav1.SetMetaDataAnnotation(&updated.ObjectMeta, announcedDrainAnnotation, n.drain.UTC().Format(time.RFC3339))
+	}
+	if maps.Equal(updated.Annotations, machine.Annotations) {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, noticeWriteTimeout)
+	defer cancel()
+	err := r.Client.Patch(ctx, updated, client.MergeFromWithOptions(machine, client.MergeFromWithOptimisticLock{}), noticeFieldOwner)
+	if client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("updating the annotation %s of Machine %s: %w", announcedDrainAnnotation, machine.Name, err)
+	}
+	return nil
+}
