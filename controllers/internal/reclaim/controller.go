@@ -81,15 +81,20 @@ func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, optio
 		Named(ControllerName).
 		WithOptions(options).
 		// Status updates also trigger a reconcile. They follow the adoption of a Machine and the end of a pause.
-		For(&v1alpha1.ScheduledMachine{}, builder.WithPredicates(predicate.NewPredicateFuncs(usesReclaim))).
+		For(&v1alpha1.ScheduledMachine{}, builder.WithPredicates(predicate.NewPredicateFuncs(needsReconcile))).
 		Owns(&clusterv1.Machine{}, builder.WithPredicates(nodes.MachineChanged())).
 		Watches(&v1alpha1.ScheduleOverride{}, handler.EnqueueRequestsFromMapFunc(overrides.MapToTarget(v1alpha1.ScheduledMachineOverrideSuffix))),
 		r, index.ScheduledMachinesOf(r.Client), options.MaxConcurrentReconciles)
 }
 
-// usesReclaim reports whether a ScheduledMachine sets killIfCommands, or has an agent that must be disarmed.
-func usesReclaim(o client.Object) bool {
+// needsReconcile reports whether a ScheduledMachine uses reclaim, or has a cordon that a reclaim may have left.
+func needsReconcile(o client.Object) bool {
 	sm := o.(*v1alpha1.ScheduledMachine)
+	return usesReclaim(sm) || conditions.IsTrue(sm, v1alpha1.NodeCordonedCondition)
+}
+
+// usesReclaim reports whether a ScheduledMachine sets killIfCommands, or has an agent that must be disarmed.
+func usesReclaim(sm *v1alpha1.ScheduledMachine) bool {
 	return len(sm.Spec.KillIfCommands) > 0 || conditions.Has(sm, v1alpha1.ReclaimArmedCondition)
 }
 
@@ -107,7 +112,7 @@ var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 // Reconcile handles one ScheduledMachine, and reports the result in its ReclaimArmed condition.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	sm := &v1alpha1.ScheduledMachine{}
-	if err := r.Client.Get(ctx, req.NamespacedName, sm); err != nil || !index.Ours(sm, r.WatchFilterValue) || !usesReclaim(sm) {
+	if err := r.Client.Get(ctx, req.NamespacedName, sm); err != nil || !index.Ours(sm, r.WatchFilterValue) || !needsReconcile(sm) {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	objects, err := inputs.Read(ctx, r.Client, sm)
@@ -117,6 +122,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	objects.Machine = &clusterv1.Machine{}
 	if err := r.Client.Get(ctx, req.NamespacedName, objects.Machine); client.IgnoreNotFound(err) != nil {
 		return ctrl.Result{}, fmt.Errorf("reading Machine %s: %w", sm.Name, err)
+	}
+	if !usesReclaim(sm) {
+		return r.removeLeftCordon(ctx, req, objects).Requeue()
 	}
 	before := sm.DeepCopy()
 	result := r.reconcileMachine(ctx, req, objects)
@@ -178,6 +186,16 @@ func (r *Reconciler) reconcileMachine(ctx context.Context, req ctrl.Request, obj
 		result.Err = r.reclaim(ctx, sm, machine, requester)
 	}
 	return result
+}
+
+// removeLeftCordon uncordons the Node of a running Machine, if a reclaim cordoned it before killIfCommands was removed.
+func (r *Reconciler) removeLeftCordon(ctx context.Context, req ctrl.Request, objects inputs.Objects) workload.Result {
+	if !metav1.IsControlledBy(objects.Machine, objects.ScheduledMachine) || !objects.Machine.DeletionTimestamp.IsZero() {
+		return workload.Result{}
+	}
+	return r.onNode(ctx, req, objects, func(ctx context.Context, live client.Client, node *corev1.Node) error {
+		return setCordon(ctx, live, node, false)
+	})
 }
 
 // onNode calls operation with the Machine's Node. If there is no Node, it removes the ReclaimArmed condition instead.
