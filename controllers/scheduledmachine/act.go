@@ -38,6 +38,8 @@ func (r *Reconciler) act(ctx context.Context, o observed) (observed, step, error
 		}
 		after, instead, err := r.attempt(ctx, o, next)
 		switch {
+		case err == nil && after.awaitingCache:
+			return after, next, errs
 		case instead == nil && err == nil:
 			o = after
 		case instead != nil && instead.postponed.IsBrief() && errs == nil:
@@ -53,14 +55,14 @@ func (r *Reconciler) act(ctx context.Context, o observed) (observed, step, error
 // attempt performs one step, or first repeats the reads that it depends on. If the step is throttled, attempt
 // returns a step that explains the wait.
 func (r *Reconciler) attempt(ctx context.Context, o observed, next step) (_ observed, instead *step, err error) {
-	if o.needsLiveRead(next.action) && !o.live {
-		o, err = r.readObjects(ctx, o, true)
-		return o, nil, err
-	}
 	if next.action == actionDeleteMachine {
 		if slot := r.deletionSlot(ctx, o); time.Until(slot) > 0 {
 			return o, ptr.To(waitForDeletionSlot(o, slot)), nil
 		}
+	}
+	if next.action.needsConfirmation() && !o.live {
+		o, err = r.confirm(ctx, o)
+		return o, nil, err
 	}
 	if next.action != actionCreate { // actionCreate may repeat, because it creates a different object each time.
 		o.attempted.add(next.action)

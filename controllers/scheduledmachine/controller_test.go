@@ -64,7 +64,9 @@ func TestActKeepsMachineIfInfrastructureIsNotCachedYet(t *testing.T) {
 	o := newObserved(schedule.On, func(o *observed) { o.version = "v1.36.4" }, running)
 	o.machine.Spec.ProviderID, o.machine.Status = "host://1", clusterv1.MachineStatus{}
 	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{o.children.Infrastructure.GroupVersionKind().GroupVersion(), o.children.Bootstrap.GroupVersionKind().GroupVersion()})
-	there := []client.Object{o.machine}
+	o.sm.Spec.Schedule = v1alpha1.Schedule{DaysOfWeek: []string{"mon-sun"}, HoursOfDay: []string{"0-23"}}
+	o.cluster.Namespace = o.sm.Namespace
+	there := []client.Object{o.sm, o.cluster, o.machine}
 	for _, obj := range o.children.All() {
 		obj.SetNamespace(o.sm.Namespace)
 		obj.SetOwnerReferences([]metav1.OwnerReference{ownerReference(o.sm, scheduledMachineKind)})

@@ -74,12 +74,6 @@ type actions uint
 func (s actions) has(a action) bool { return s&(1<<a) != 0 }
 func (s *actions) add(a action)     { *s |= 1 << a }
 
-// needsLiveRead reports whether an action is unsafe to take based on a stale cache. For example, a healthy
-// Machine would be deleted if its infrastructure object were not in the cache yet.
-func (o observed) needsLiveRead(a action) bool {
-	return a == actionDeleteChildren || a == actionRemoveFinalizer || a == actionDeleteMachine && (o.want == schedule.On || o.hasLegacyShutdown())
-}
-
 // step describes what a reconcile does next: either the write to perform, or the reason for waiting.
 type step struct {
 	action action
@@ -237,6 +231,8 @@ func decideRunning(o observed) step {
 		since, _ := o.shutdownSince()
 		noNode := o.sm.Status.NodeRef == nil && capi.HasNoNode(o.machine)
 		switch stage, deadline := shutdown.ForMachine(o.sm.Spec).At(shutdown.Progress{Since: since, Idle: noNode || o.isNodeIdle()}, o.now); {
+		case stage == shutdown.Expired && o.awaitsNodeLookup():
+			return o.waitForNodeLookup()
 		case stage == shutdown.Expired:
 			return deleteBecause(o.message)
 		case collections.IsUnhealthyAndOwnerRemediated(o.machine):

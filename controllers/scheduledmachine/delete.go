@@ -61,6 +61,7 @@ func (r *Reconciler) deleteMachine(ctx context.Context, o observed, cause string
 			observeLateness("cleanup", o, r.Clock.Now())
 		}
 		r.Recorder.Eventf(o.sm, corev1.EventTypeNormal, v1alpha1.MachineDeletedEvent, "Deleting Machine %s: %s", machine.Name, cause)
+		r.warnIfNodeIsUnknown(o)
 		ctrl.LoggerFrom(ctx).Info("Deleting Machine", "Machine", machine.Name, "why", cause)
 	}
 	// Treat the Machine as terminating. If it has already been removed, a watch event triggers another

@@ -144,7 +144,7 @@ func TestActKeepsFinalizerWhileObjectsExist(t *testing.T) {
 			g := NewWithT(t)
 			r := &Reconciler{
 				Client:    fake.NewClientBuilder().WithScheme(newScheme()).WithRESTMapper(mapper).WithObjects(sm).Build(),
-				APIReader: fake.NewClientBuilder().WithScheme(newScheme()).WithRESTMapper(mapper).WithObjects(row.left...).Build(),
+				APIReader: fake.NewClientBuilder().WithScheme(newScheme()).WithRESTMapper(mapper).WithObjects(sm).WithObjects(row.left...).Build(),
 				Recorder:  record.NewFakeRecorder(1), Clock: clock.RealClock{}, expectations: newExpectations(),
 			}
 			known := &v1alpha1.ScheduledMachine{}

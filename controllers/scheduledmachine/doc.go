@@ -20,7 +20,8 @@ limitations under the License.
 //
 //  1. Observe: read the current state into a snapshot (observe.go).
 //  2. Decide: choose the next step from that snapshot, in a pure function (decide.go).
-//  3. Act: perform the step and decide again, until there is nothing left to write (act.go).
+//  3. Act: perform the step and decide again, until there is nothing left to write (act.go). Before a deletion,
+//     repeat the reads without the cache (confirm.go).
 //  4. Report: check the next Machine in a dry run (preflight.go), and write the status (status.go).
 //
 // # In-memory state

@@ -74,7 +74,7 @@ type observed struct {
 	obstacleErr error
 	// readErr is the error that left this snapshot incomplete, if any.
 	readErr error
-	// live is true if the Machine and its objects were read from the API server instead of the cache.
+	// live is true if all objects were read from the API server instead of the cache.
 	live bool
 	// awaitingCache is true if the cache is known to lack a recent write, such as the creation of the Machine.
 	awaitingCache bool

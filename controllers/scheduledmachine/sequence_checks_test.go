@@ -90,6 +90,11 @@ func (w *world) isMachinePaused() bool {
 
 func (w *world) canAct() bool { return !w.managerDown && !w.restoring && !w.isPaused() }
 
+// isNodeManaged reports false if the state of the Machine keeps the manager away from the Node.
+func (w *world) isNodeManaged() bool {
+	return !w.isMachinePaused() && !w.isNodeUnknown() && !w.isTerminating()
+}
+
 func (w *world) isIdle() bool {
 	return w.sm().Spec.ShutdownWhenIdle && get[corev1.Pod](w.workload) == nil
 }
@@ -107,8 +112,8 @@ func (w *world) trackTimes() {
 		w.lastWanted = time.Now()
 	}
 	track(&w.offSince, wanted == shouldStop)
-	track(&w.idleSince, wanted == shouldStop && w.isIdle() && !w.refusesPodList && !w.isMachinePaused())
-	track(&w.refusedSince, wanted == shouldStop && w.sm().Spec.ShutdownWhenIdle && w.refusesPodList && w.node() != nil && !w.isMachinePaused())
+	track(&w.idleSince, wanted == shouldStop && w.isIdle() && !w.refusesPodList && w.isNodeManaged())
+	track(&w.refusedSince, wanted == shouldStop && w.sm().Spec.ShutdownWhenIdle && w.refusesPodList && w.node() != nil && w.isNodeManaged())
 	track(&w.missingSince, wanted == shouldRun && w.node() == nil)
 }
 
@@ -153,8 +158,8 @@ func (w *world) checkQuietState() {
 		w.checkItConverges()
 		w.checkStatusIsTrue()
 		w.checkPreviewIsTrue()
-		w.checkNotice()
 	}
+	w.checkNotice()
 }
 
 func (w *world) checkNoAccidentalRemoval(kind string) {
@@ -178,6 +183,8 @@ func (w *world) checkWorkIsProtected() {
 	}
 	waited := time.Since(w.lastWanted) + time.Second // Status stores whole seconds.
 	w.require(waited >= duration(spec.GracefulShutdownTimeout) || w.isIdle(), guarantee, "the grace period lasted only %s", waited)
+	lookedUp := !w.isNodeUnknown() || time.Since(w.restored)+time.Second >= duration(spec.NodeDrainTimeout)
+	w.require(lookedUp, guarantee, "Cluster API has not found the Node, so it skips the drain")
 	for _, skip := range []string{clusterv1.ExcludeNodeDrainingAnnotation, clusterv1.ExcludeWaitForNodeVolumeDetachAnnotation} {
 		w.require(!metav1.HasAnnotation(m.ObjectMeta, skip), guarantee, "the Machine has the annotation %s", skip)
 	}
@@ -193,14 +200,19 @@ func (w *world) checkTaintsHaveOneOwner() {
 		return
 	}
 	w.require(slices.Contains(node.Spec.Taints, adminTaint), guarantee, "the administrator's taint is gone")
+	edited := w.editedNode == node.UID
+	w.require(!edited || slices.Contains(node.Spec.Taints, editedTaint), guarantee, "the taint that the administrator changed is gone")
 	if !w.canAct() || w.isMachinePaused() {
 		w.require(before == nil || before.UID != node.UID || reflect.DeepEqual(before.Spec.Taints, node.Spec.Taints), guarantee, "the taints changed during a pause")
 		w.pausedNode = node
 		return
 	}
+	if !w.isNodeManaged() || !w.isNodeReady() {
+		return
+	}
 	switch spec, closed := w.sm().Spec, w.hasTaint(v1alpha1.ClosingTaint); w.wish() {
 	case shouldRun:
-		w.require(!closed && w.hasTaint(declaredTaint) == (spec.NodeTaints != nil), guarantee, "the running Node has the taints %v", node.Spec.Taints)
+		w.require(!closed && w.hasTaint(declaredTaint) == (spec.NodeTaints != nil || edited), guarantee, "the running Node has the taints %v", node.Spec.Taints)
 	case shouldStop:
 		w.require(closed == spec.ShutdownWhenIdle, guarantee, "the stopping Node has the taints %v", node.Spec.Taints)
 	case shouldStay:
@@ -212,7 +224,10 @@ const notice = "45m"
 
 // checkNotice compares the notice of a running Node with the end of its grace period. It allows for a minute of delay.
 func (w *world) checkNotice() {
-	if w.node() == nil || w.wish() == shouldStopNow {
+	promised := w.noticeUntil
+	w.noticeUntil = time.Time{}
+	reachesNode := w.canAct() && w.isNodeManaged() && w.isNodeReady()
+	if !reachesNode || w.wish() == shouldStopNow {
 		return
 	}
 	spec, notified := w.sm().Spec, w.hasTaint(v1alpha1.NoticeTaintPrefix+notice)
@@ -227,18 +242,32 @@ func (w *world) checkNotice() {
 		}
 		return false
 	}
+	isLost := spec.Schedule.Enabled == nil && (w.isInvalid() || w.hours() == nil)
 	switch {
+	case spec.ShutdownNotice != nil && isLost && w.wish() != shouldStop:
+		if w.wish() == shouldStay && time.Now().Before(promised) {
+			w.require(notified, "Work is protected", "the notice was lost with the schedule")
+			w.noticeUntil = promised
+		}
 	case spec.ShutdownNotice == nil, w.wish() != shouldStop && !isDrainedWithin(duration(notice)):
 		w.require(!notified, "Taints have one owner", "the Node has a notice, but no drain is due")
 	case isDrainedWithin(duration(notice) - time.Minute):
 		w.require(notified, "Work is protected", "the Node has no notice")
+		if w.wish() == shouldRun {
+			w.noticeUntil = w.sm().Status.NextCleanup.Time
+		}
 	}
 }
 
 func (w *world) checkItConverges() {
 	const guarantee = "It converges"
-	overdue := w.wish() == shouldStopNow || exceeds(w.offSince, duration(w.sm().Spec.GracefulShutdownTimeout)) || exceeds(w.idleSince, 3*time.Minute)
-	w.require(w.machine() == nil || !overdue || w.rejectsDeletions, guarantee, "the Machine still exists")
+	limit := duration(w.sm().Spec.GracefulShutdownTimeout)
+	if w.isNodeUnknown() {
+		limit += duration(w.sm().Spec.NodeDrainTimeout)
+	}
+	overdue := w.wish() == shouldStopNow || exceeds(w.offSince, limit) || exceeds(w.idleSince, 3*time.Minute)
+	deleted := w.machine() == nil || w.isTerminating()
+	w.require(deleted || !overdue || w.rejectsDeletions, guarantee, "the Machine still exists")
 	w.require(w.machine() != nil || w.wish() != shouldRun, guarantee, "there is no Machine")
 }
 
@@ -252,7 +281,8 @@ func (w *world) checkStatusIsTrue() {
 		w.require(ready.Status == metav1.ConditionFalse, guarantee, "a problem is not reported: %v", ready)
 	case w.hours() == nil:
 		w.require(ready.Status == metav1.ConditionFalse || wanted == shouldStopNow || sm.Spec.Schedule.Enabled != nil, guarantee, "the missing SharedSchedule is not reported")
-	case wanted == shouldRun && w.node() != nil, wanted == shouldStop && w.machine() == nil:
+	case wanted == shouldRun && w.node() != nil && w.editedNode == w.node().UID: // Ready can report the conflict.
+	case wanted == shouldRun && w.isNodeReady() && w.isNodeManaged(), wanted == shouldStop && w.machine() == nil:
 		w.require(ready.Status == metav1.ConditionTrue && !conditions.Has(sm, v1alpha1.StalledCondition), guarantee, "nothing is wrong, but Ready is %v", ready)
 	case exceeds(w.refusedSince, 3*time.Minute):
 		w.require(strings.Contains(message, refusal), guarantee, "the failed idle check is not reported: %s", message)

@@ -80,13 +80,14 @@ func TestSequences(t *testing.T) {
 
 func runSequence(t *rapid.T) {
 	spec := v1alpha1.ScheduledMachineSpec{
-		Schedule: everyOtherHour("even"), GracefulShutdownTimeout: "20m", NodeDrainTimeout: "5m", ShutdownWhenIdle: pick(t, false, true), KillIfCommands: []string{"game"},
+		Schedule: everyOtherHour("even"), GracefulShutdownTimeout: pick(t, "20m", "0s", "5m"), NodeDrainTimeout: pick(t, "5m", "1h"),
+		ShutdownWhenIdle: pick(t, false, true), ShutdownNotice: pick(t, nil, []string{notice}), KillIfCommands: []string{"game"},
+		NodeTaints: []v1alpha1.NodeTaint{{Key: declaredTaint, Effect: "NoSchedule"}},
 	}
 	time.Sleep(30 * time.Minute)
 	w := newWorld(spec)
-	w.log("create a ScheduledMachine for even hours with a grace period of 20m and shutdownWhenIdle: %t", spec.ShutdownWhenIdle)
+	w.log("create a ScheduledMachine with %s", must(json.Marshal(spec)))
 	actions := map[string]func(*rapid.T){"": func(*rapid.T) {
-		w.management.version++ // The end of a fault is noticed at the next retry.
 		w.run(3 * time.Second)
 		if time.Now().Second() < 3 { // Windows and overrides end at whole minutes. Give the manager time to react.
 			w.run(3 * time.Second)
@@ -94,7 +95,7 @@ func runSequence(t *rapid.T) {
 		w.checkQuietState()
 	}}
 	// Each sequence leaves out some steps, so that the others are combined more often.
-	for _, steps := range []map[string]func(*rapid.T){w.editSteps(), w.operatorSteps(), w.faultSteps()} {
+	for _, steps := range []map[string]func(*rapid.T){w.editSteps(), w.operatorSteps(), w.actorSteps(), w.faultSteps()} {
 		for _, name := range slices.Sorted(maps.Keys(steps)) {
 			if rapid.Bool().Draw(t, "use "+name) {
 				actions[name] = steps[name]
@@ -144,7 +145,7 @@ func (w *world) editSteps() map[string]func(*rapid.T) {
 			return hours + " hours"
 		},
 		"gracefulShutdownTimeout": func(t *rapid.T, s *spec) any {
-			s.GracefulShutdownTimeout = pick(t, "0s", "20m", "90m")
+			s.GracefulShutdownTimeout = pick(t, "0s", "5m", "20m", "90m")
 			return s.GracefulShutdownTimeout
 		},
 		"nodeDrainTimeout": func(t *rapid.T, s *spec) any {
@@ -227,9 +228,41 @@ func (w *world) operatorSteps() map[string]func(*rapid.T) {
 			w.log("a Pod runs on the Node: %t", get[corev1.Pod](w.workload) != nil)
 		},
 		"restore": func(t *rapid.T) {
-			order := rapid.Permutation([]string{"HostConfig", "HostMachine", "Machine", "SharedSchedule", "ScheduleOverride", "ScheduledMachine"}).Draw(t, "order")
-			w.log("export everything, and restore %v and then the Cluster", order)
-			w.restore(append(order, "Cluster"))
+			order := rapid.Permutation(managementKinds[:len(managementKinds)-1]).Draw(t, "order")
+			age := pick(t, 0, time.Hour, 26*time.Hour)
+			w.disconnected = pick(t, false, true)
+			w.log("export everything, and after %s restore %v and then the Cluster; Cluster API is disconnected: %t", age, order, w.disconnected)
+			w.restore(append(order, "Cluster"), age)
+		},
+	}
+}
+
+// actorSteps are the steps of those who know nothing of the schedule.
+func (w *world) actorSteps() map[string]func(*rapid.T) {
+	return map[string]func(*rapid.T){
+		"change the Node's health": func(t *rapid.T) {
+			ready := pick(t, corev1.ConditionTrue, corev1.ConditionFalse)
+			w.log("the Node reports Ready=%s", ready)
+			edit(w.workload, func(n *corev1.Node) { n.Status.Conditions[0].Status = ready })
+		},
+		"edit the declared taint": func(*rapid.T) {
+			if w.node() == nil || !w.hasTaint(declaredTaint) {
+				return
+			}
+			w.log("an administrator changes the value of the declared taint")
+			w.editedNode = w.node().UID
+			w.pausedNode = nil
+			edit(w.workload, func(n *corev1.Node) {
+				n.Spec.Taints[slices.IndexFunc(n.Spec.Taints, func(t corev1.Taint) bool { return t.Key == declaredTaint })] = editedTaint
+			})
+		},
+		"replace the ScheduledMachine": func(*rapid.T) {
+			w.log("a GitOps tool replaces the ScheduledMachine")
+			edit(w.management, func(sm *v1alpha1.ScheduledMachine) {
+				sm.Labels = nil
+				sm.Annotations = nil
+				sm.Finalizers = nil
+			})
 		},
 	}
 }
@@ -242,9 +275,17 @@ func (w *world) faultSteps() map[string]func(*rapid.T) {
 			w.startManager()
 			w.managerDown = staysDown
 		},
+		"freeze": func(*rapid.T) {
+			if w.frozen {
+				w.thaw()
+			} else if !w.managerDown {
+				w.freeze()
+			}
+			w.log("the manager is frozen: %t", w.frozen)
+		},
 		"fail a write": func(t *rapid.T) { w.writesUntilFailure = pick(t, 1, 2, 3, 4) },
 		"serve a stale read": func(t *rapid.T) {
-			kind := pick(t, "Machine", "ScheduledMachine", "ScheduleOverride")
+			kind := pick(t, "Machine", "ScheduledMachine", "ScheduleOverride", "SharedSchedule")
 			w.log("the manager's cache will show the next change of the %s late", kind)
 			clear(w.stale)
 			w.stale[kind] = w.management.objects[kind]
@@ -252,8 +293,14 @@ func (w *world) faultSteps() map[string]func(*rapid.T) {
 	}
 	for name, fault := range map[string]*bool{
 		"a webhook rejects Machine deletions": &w.rejectsDeletions, "the workload cluster refuses to list Pods": &w.refusesPodList, "new hosts fail to start": &w.hostsFail,
+		"Cluster API is disconnected": &w.disconnected, "a budget blocks the drain": &w.budgetBlocks,
 	} {
-		steps[name] = func(*rapid.T) { w.log("%s: %t", name, toggle(fault, true)) }
+		steps[name] = func(*rapid.T) {
+			w.log("%s: %t", name, toggle(fault, true))
+			if !*fault {
+				w.run(time.Minute) // No event shows the end of a fault, so the manager must retry by itself.
+			}
+		}
 	}
 	return steps
 }

@@ -17,6 +17,7 @@ limitations under the License.
 package scheduledmachine_test
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -30,6 +31,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/record"
 	"k8s.io/utils/clock"
 	"k8s.io/utils/ptr"
@@ -48,9 +50,13 @@ import (
 )
 
 var (
-	worker     = metav1.ObjectMeta{Namespace: "team", Name: "worker"}
-	clusterKey = client.ObjectKey{Namespace: "team", Name: "prod"}
-	adminTaint = corev1.Taint{Key: "example.com/admin", Effect: corev1.TaintEffectNoSchedule}
+	worker      = metav1.ObjectMeta{Namespace: "team", Name: "worker"}
+	clusterKey  = client.ObjectKey{Namespace: "team", Name: "prod"}
+	adminTaint  = corev1.Taint{Key: "example.com/admin", Effect: corev1.TaintEffectNoSchedule}
+	editedTaint = corev1.Taint{Key: declaredTaint, Value: "edited", Effect: corev1.TaintEffectNoSchedule}
+
+	// managementKinds is in the order of a restore, which ends with the Cluster.
+	managementKinds = []string{"HostConfig", "HostMachine", "Machine", "SharedSchedule", "ScheduleOverride", "ScheduledMachine", "Cluster"}
 )
 
 // world runs the scheduledmachine, nodetaints and reclaim controllers for one ScheduledMachine, and plays Cluster API.
@@ -65,6 +71,20 @@ type world struct {
 	writesUntilFailure                                                  int
 	stale                                                               map[string]client.Object
 
+	// frozen is true while the manager is down without losing its memory.
+	frozen bool
+	// disconnected keeps Cluster API from finding the Node of a restored Machine.
+	disconnected bool
+	// budgetBlocks keeps a drain from evicting the Pod.
+	budgetBlocks bool
+
+	// restored is the time of the last restore.
+	restored time.Time
+	// editedNode is the Node on which an administrator has changed the value of the declared taint.
+	editedNode types.UID
+	// noticeUntil is the time until which the Node must keep its notice if the schedule is lost.
+	noticeUntil time.Time
+
 	// lastWanted is when the manager could last see that the Machine should run. The other times are since when it
 	// has been able to see that the Machine should stop, and that the Node is idle, unreadable or missing.
 	lastWanted, offSince, idleSince, refusedSince, missingSince time.Time
@@ -77,8 +97,10 @@ type loop struct {
 	reconcile.Reconciler
 	// minDelay slows polling down, which would otherwise take most of the test's time.
 	minDelay time.Duration
-	seen     int
-	due      time.Time
+	// watches lists the kinds whose changes wake the controller, and seen holds the objects of its last run.
+	watches []string
+	seen    []client.Object
+	due     time.Time
 }
 
 func newWorld(spec v1alpha1.ScheduledMachineSpec) *world {
@@ -105,6 +127,7 @@ func (w *world) log(format string, args ...any) {
 
 func (w *world) startManager() {
 	clear(w.stale)
+	w.frozen = false
 	cached, recorder, statusCache := laggingClient{w.management, w.stale}, &record.FakeRecorder{}, status.NewWriteCache()
 	keeper := &nodes.Keeper{APIReader: w.management, Recorder: recorder, StatusCache: statusCache}
 	workloadtest.Connect(&keeper.Nodes, clusterKey, w.workload)
@@ -112,9 +135,11 @@ func (w *world) startManager() {
 	w.managerDown, w.controllers = false, []*loop{
 		{Reconciler: scheduledmachine.WithoutManager(&scheduledmachine.Reconciler{
 			Client: cached, Cache: syncedCache{}, APIReader: w.management, StatusCache: statusCache, Recorder: recorder, Clock: clock.RealClock{},
-		})},
-		{Reconciler: &nodetaints.Reconciler{Client: cached, Nodes: keeper, Clock: clock.RealClock{}}, minDelay: time.Minute},
-		{Reconciler: &reclaim.Reconciler{Client: cached, Nodes: &keeper.Nodes, Status: writer, Clock: clock.RealClock{}}, minDelay: time.Hour},
+		}), watches: managementKinds},
+		{Reconciler: &nodetaints.Reconciler{Client: cached, Nodes: keeper, Clock: clock.RealClock{}}, minDelay: time.Minute,
+			watches: []string{"ScheduledMachine", "Machine", "Cluster", "Node"}},
+		{Reconciler: &reclaim.Reconciler{Client: cached, Nodes: &keeper.Nodes, Status: writer, Clock: clock.RealClock{}}, minDelay: time.Hour,
+			watches: []string{"ScheduledMachine", "Machine", "ScheduleOverride", "Node"}},
 	}
 }
 
@@ -165,18 +190,17 @@ func (w *world) settle() {
 		before := w.version()
 		for _, c := range w.controllers {
 			w.trackTimes()
-			if !w.managerDown && (c.seen != w.version() || !c.due.IsZero() && !c.due.After(time.Now())) {
+			if !w.managerDown && (!slices.Equal(c.seen, w.cached(c.watches)) || !c.due.IsZero() && !c.due.After(time.Now())) {
 				w.reconcile(c)
 			}
 		}
 		w.playClusterAPI()
-		for kind, old := range w.stale {
-			if old != w.management.objects[kind] {
-				w.management.version++ // The next round sees the old object, or the event for the new one.
-				if lagged++; lagged > 1 {
-					delete(w.stale, kind)
-				}
+		if !w.frozen && w.isCacheBehind() {
+			lagged++
+			if lagged > 1 {
+				clear(w.stale)
 			}
+			continue
 		}
 		if w.version() == before {
 			return
@@ -184,8 +208,45 @@ func (w *world) settle() {
 	}
 }
 
+func (w *world) isCacheBehind() bool {
+	for kind, old := range w.stale {
+		if old != w.management.objects[kind] {
+			return true
+		}
+	}
+	return false
+}
+
+// cached returns the objects that the manager's caches hold.
+func (w *world) cached(kinds []string) (objects []client.Object) {
+	for _, kind := range kinds {
+		o, isStale := w.stale[kind]
+		if !isStale {
+			o = cmp.Or(w.management.objects[kind], w.workload.objects[kind])
+		}
+		objects = append(objects, o)
+	}
+	return objects
+}
+
+// freeze stops the manager, as SIGSTOP does.
+func (w *world) freeze() {
+	w.frozen = true
+	w.managerDown = true
+	for _, kind := range managementKinds {
+		w.stale[kind] = w.management.objects[kind]
+	}
+}
+
+// thaw lets a frozen manager continue. Its timers fire before its cache catches up.
+func (w *world) thaw() {
+	w.frozen = false
+	w.managerDown = false
+}
+
 func (w *world) reconcile(c *loop) {
-	c.seen, c.due = w.version(), time.Time{}
+	c.seen = w.cached(c.watches)
+	c.due = time.Time{}
 	ctx := logr.NewContext(context.Background(), logr.Discard())
 	result, err := c.Reconcile(ctx, reconcile.Request{NamespacedName: client.ObjectKey{Namespace: worker.Namespace, Name: worker.Name}})
 	switch {
@@ -202,6 +263,7 @@ func (w *world) reconcile(c *loop) {
 func (w *world) playClusterAPI() {
 	switch m := w.machine(); {
 	case m == nil, w.restoring, w.isMachinePaused():
+	case w.isDrainBlocked():
 	case m.DeletionTimestamp != nil:
 		w.management.remove("Machine", "HostConfig", "HostMachine")
 		w.workload.remove("Node", "Pod", "ConfigMap")
@@ -213,12 +275,33 @@ func (w *world) playClusterAPI() {
 		})
 		w.startPod()
 		fallthrough
-	case w.node() != nil && !m.Status.NodeRef.IsDefined():
+	case w.isNodeUnknown() && !w.disconnected:
 		edit(w.management, func(m *clusterv1.Machine) {
 			m.Spec.ProviderID, m.Status.NodeRef.Name, m.Status.Initialization.InfrastructureProvisioned = "host://1", "node", ptr.To(true)
 			conditions.Set(m, metav1.Condition{Type: clusterv1.MachineReadyCondition, Status: metav1.ConditionTrue, Reason: "Ready"})
 		})
 	}
+}
+
+func (w *world) isNodeUnknown() bool {
+	return w.machine() != nil && w.node() != nil && !w.machine().Status.NodeRef.IsDefined()
+}
+
+func (w *world) isTerminating() bool {
+	return w.machine() != nil && w.machine().DeletionTimestamp != nil
+}
+
+func (w *world) isDrainBlocked() bool {
+	m := w.machine()
+	if !w.budgetBlocks || !w.isTerminating() || get[corev1.Pod](w.workload) == nil {
+		return false
+	}
+	skipped := w.isNodeUnknown() || metav1.HasAnnotation(m.ObjectMeta, clusterv1.ExcludeNodeDrainingAnnotation)
+	return !skipped && time.Since(m.DeletionTimestamp.Time) < time.Duration(*m.Spec.Deletion.NodeDrainTimeoutSeconds)*time.Second
+}
+
+func (w *world) isNodeReady() bool {
+	return w.node() != nil && w.node().Status.Conditions[0].Status == corev1.ConditionTrue
 }
 
 func (w *world) startPod() {
@@ -231,10 +314,13 @@ func (w *world) hasTaint(key string) bool {
 	return slices.ContainsFunc(w.node().Spec.Taints, func(t corev1.Taint) bool { return t.Key == key })
 }
 
-// restore recreates the objects in a new management cluster without status and owners, as Velero does.
-func (w *world) restore(order []string) {
+// restore recreates the objects in a new management cluster without status and owners, as Velero does. The
+// backup has the given age.
+func (w *world) restore(order []string, age time.Duration) {
 	backup := maps.Clone(w.management.objects)
 	clear(w.management.objects)
+	time.Sleep(age)
+	w.restored = time.Now()
 	w.startManager()
 	for _, kind := range order {
 		if backup[kind] == nil {

@@ -1,0 +1,64 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scheduledmachine
+
+import (
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
+)
+
+// awaitsNodeLookup reports whether a scheduled deletion must wait, because Cluster API would skip the drain.
+func (o observed) awaitsNodeLookup() bool {
+	return capi.IsNodeUnknown(o.machine) && o.realNow.Before(o.nodeLookupDeadline())
+}
+
+// nodeLookupDeadline returns the real time until which a deletion waits for Cluster API to find the Node. A restored
+// grace period can have ended long ago, so the drain timeout does not start before the restore has finished.
+func (o observed) nodeLookupDeadline() time.Time {
+	starts := []time.Time{o.toRealTime(o.gracePeriodEnd()), o.machine.CreationTimestamp.Time, o.cluster.CreationTimestamp.Time}
+	unpaused := conditions.GetLastTransitionTime(o.sm, clusterv1.PausedCondition)
+	if unpaused != nil {
+		starts = append(starts, unpaused.Time)
+	}
+	return slices.MaxFunc(starts, time.Time.Compare).Add(*shutdown.ForMachine(o.sm.Spec).DrainTimeout)
+}
+
+func (o observed) waitForNodeLookup() step {
+	deadline := o.nodeLookupDeadline()
+	next := waitFor(v1alpha1.WaitingForShutdownGraceReason, "Machine %s cannot be drained, because Cluster API has not found its Node yet: "+
+		"check the connection to Cluster %s. The Machine will be deleted without a drain at %s, when spec.nodeDrainTimeout expires",
+		o.machine.Name, o.cluster.Name, deadline.UTC().Format(time.RFC3339))
+	next.requeueAt = o.now.Add(deadline.Sub(o.realNow))
+	return next
+}
+
+// warnIfNodeIsUnknown emits a Warning for a scheduled deletion that has waited for its Node in vain.
+func (r *Reconciler) warnIfNodeIsUnknown(o observed) {
+	if o.want == schedule.Off && capi.IsNodeUnknown(o.machine) {
+		r.Recorder.Eventf(o.sm, corev1.EventTypeWarning, v1alpha1.DrainTimedOutEvent,
+			"Cluster API did not find the Node of Machine %s in time, so its host may be deleted without a drain. To wait longer, increase spec.nodeDrainTimeout", o.machine.Name)
+	}
+}

@@ -1,0 +1,116 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scheduledmachine_test
+
+import (
+	"testing"
+	"testing/synctest"
+	"time"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+// runExample runs steps at 00:50, ten minutes before the window of a SharedSchedule closes.
+func runExample(t *testing.T, steps func(Gomega, *world)) {
+	synctest.Test(t, func(t *testing.T) {
+		w := newWorld(v1alpha1.ScheduledMachineSpec{
+			Schedule:                v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: "office"}},
+			GracefulShutdownTimeout: "0s",
+			NodeDrainTimeout:        "1h",
+			ShutdownNotice:          []string{notice},
+		})
+		w.management.put(&v1alpha1.SharedSchedule{ObjectMeta: metav1.ObjectMeta{Namespace: worker.Namespace, Name: "office"}, Spec: everyOtherHour("even")})
+		w.run(50 * time.Minute)
+		steps(NewWithT(t), w)
+	})
+}
+
+func (w *world) overrideForAnHour(name string, state v1alpha1.OverrideState) {
+	w.management.remove("ScheduleOverride")
+	w.management.put(&v1alpha1.ScheduleOverride{
+		ObjectMeta: metav1.ObjectMeta{Namespace: worker.Namespace, Name: name},
+		Spec:       v1alpha1.ScheduleOverrideSpec{State: state, Until: metav1.NewTime(time.Now().Add(time.Hour))},
+	})
+}
+
+func TestFrozenManagerKeepsAMachineThatIsWantedAgain(t *testing.T) {
+	for name, change := range map[string]func(*world){
+		"an override":                       func(w *world) { w.overrideForAnHour("worker.scheduledmachine", v1alpha1.OverrideStarted) },
+		"an override of the SharedSchedule": func(w *world) { w.overrideForAnHour("office.sharedschedule", v1alpha1.OverrideStarted) },
+		"an edit of the SharedSchedule": func(w *world) {
+			edit(w.management, func(s *v1alpha1.SharedSchedule) { s.Spec = everyOtherHour("odd") })
+		},
+		"a longer grace period": func(w *world) {
+			edit(w.management, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.GracefulShutdownTimeout = "1h" })
+		},
+		"a pause of the Cluster": func(w *world) {
+			edit(w.management, func(c *clusterv1.Cluster) { c.Spec.Paused = new(true) })
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			runExample(t, func(g Gomega, w *world) {
+				uid := w.machine().UID
+				w.freeze()
+				change(w)
+				w.run(11 * time.Minute)
+				w.thaw()
+				w.run(time.Minute)
+				g.Expect(w.machine()).To(HaveField("UID", uid))
+			})
+		})
+	}
+}
+
+func TestNoticeStaysUntilItsTimeWhileTheScheduleIsMissing(t *testing.T) {
+	runExample(t, func(g Gomega, w *world) {
+		w.management.remove("SharedSchedule")
+		w.run(time.Minute)
+		w.startManager()
+		w.run(9*time.Minute - time.Second)
+		g.Expect(w.hasTaint(v1alpha1.NoticeTaintPrefix + notice)).To(BeTrue())
+		w.run(time.Minute)
+		g.Expect(w.hasTaint(v1alpha1.NoticeTaintPrefix + notice)).To(BeFalse())
+	})
+}
+
+func TestExtensionEndsTheNoticeWhileTheScheduleIsMissing(t *testing.T) {
+	runExample(t, func(g Gomega, w *world) {
+		w.management.remove("SharedSchedule")
+		w.overrideForAnHour("worker.scheduledmachine", v1alpha1.OverrideStarted)
+		w.run(time.Minute)
+		g.Expect(w.hasTaint(v1alpha1.NoticeTaintPrefix + notice)).To(BeFalse())
+	})
+}
+
+func TestCordonOfAFailedReclaimIsRemovedWithoutKillIfCommands(t *testing.T) {
+	runExample(t, func(g Gomega, w *world) {
+		w.rejectsDeletions = true
+		w.overrideForAnHour("worker.scheduledmachine", v1alpha1.OverrideReclaimed)
+		edit(w.management, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.KillIfCommands = []string{"game"} })
+		w.run(time.Minute)
+		g.Expect(w.node().Spec.Unschedulable).To(BeTrue())
+
+		edit(w.management, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.KillIfCommands = nil })
+		w.overrideForAnHour("worker.scheduledmachine", v1alpha1.OverrideStarted)
+		w.run(time.Minute)
+		g.Expect(w.node().Spec.Unschedulable).To(BeFalse())
+	})
+}
