@@ -66,7 +66,7 @@ func (w *world) register(h *host, taints ...corev1.Taint) {
 	w.tick()
 	w.joined++
 	h.name, h.ready, h.agents = fmt.Sprint("host-", w.joined), corev1.ConditionFalse, map[*agent]*process{}
-	h.lateLabelUntil = w.Now().Add(10*time.Minute - slack)
+	h.lateLabelUntil = w.Now().Add(w.gpu().deadline() - slack)
 	for _, a := range w.agents {
 		h.agents[a] = &process{mustWait: true}
 	}
@@ -122,7 +122,7 @@ func (w *world) stopAgents(h *host, agents ...*agent) {
 func (w *world) boot(h *host) {
 	w.tick()
 	h.boots++
-	h.lateLabelUntil = w.Now().Add(10*time.Minute - slack)
+	h.lateLabelUntil = w.Now().Add(w.gpu().deadline() - slack)
 	for _, p := range h.agents {
 		p.restartWait(false, true)
 	}

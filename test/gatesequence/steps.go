@@ -32,7 +32,7 @@ const maxHosts = 5
 var steps = []func(*world){
 	join, wait, wait, onHost(becomeReady), onHost(becomeReady), onHost(startAllAgents), onHost(startOneAgent), onHost(failAgent),
 	onHost(reboot), onHost(loseContact), onHost(label), onHost(dedicate), onHost(untaintByHand), onHost(restartManager),
-	sleepOvernight, scaleToZero, toggleDryRun, failWrite, join,
+	sleepOvernight, scaleToZero, toggleDryRun, failWrite, join, onHost(scaleDown), onHost(editTaint),
 }
 
 // onHost returns a step that happens to a random host. If there is none, a host joins instead.
@@ -142,13 +142,41 @@ func untaintByHand(w *world, h *host) {
 	}
 }
 
+func editTaint(w *world, h *host) {
+	a := pick(w, w.gates()...)
+	w.log("a user gives the taint %s of %s a value, if the Node has it", a.key, h.name)
+	w.EditNode(h.name, func(n *corev1.Node) {
+		for i := range n.Spec.Taints {
+			if n.Spec.Taints[i].Key == a.key {
+				n.Spec.Taints[i].Value = "edited"
+			}
+		}
+	})
+}
+
+func scaleDown(w *world, h *host) {
+	if h.controlPlane {
+		return
+	}
+	w.log("the autoscaler removes %s", h.name)
+	w.tick()
+	w.hosts = slices.DeleteFunc(w.hosts, func(other *host) bool { return other == h })
+	w.DeleteNode(h.name)
+}
+
 func restartManager(w *world, h *host) {
 	if w.gates()[0].gate.Spec.DryRun {
 		return // A dry run stores nothing, so it promises nothing across a restart.
 	}
 	w.log("the manager restarts")
 	rebooted := w.maybe(fmt.Sprintf("  and %s reboots while it is down", h.name))
+	restored := w.maybe("  and the gates are restored from a backup")
 	w.RestartManager(func() {
+		if restored {
+			for _, a := range w.gates() {
+				w.RestoreGate(a.gate)
+			}
+		}
 		if rebooted {
 			w.boot(h)
 			w.stopAgents(h, w.agents...)

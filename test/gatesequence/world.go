@@ -41,6 +41,8 @@ type System interface {
 	CreateDaemonSet(*appsv1.DaemonSet)
 	// ApplyGate creates or updates a NodeGate, and waits until the manager runs it.
 	ApplyGate(*v1alpha1.NodeGate)
+	// RestoreGate recreates a NodeGate with a new UID and without status, while the manager is down.
+	RestoreGate(*v1alpha1.NodeGate)
 	DeleteGate(*v1alpha1.NodeGate)
 	Status(*v1alpha1.NodeGate) v1alpha1.NodeGateStatus
 	// CreateNode creates a Node. If it is held, a ScheduledMachine declares DeclaredTaint for it.
@@ -137,13 +139,16 @@ func Run(s System, choose func(n int) int, repeat func(step func() error)) error
 
 func (w *world) install() {
 	cni, gpu := newGatedAgent("cni"), newGatedAgent("gpu")
-	cni.gate.Spec.DaemonSets[0].MinReadySeconds = 5
+	cni.gate.Spec.DaemonSets[0].MinReadySeconds = pick[int32](w, 5, 0, 2)
+	cni.gate.Spec.GracePeriod.Duration = pick(w, 30*time.Second, 10*time.Second, 2*time.Minute)
+	w.log("gate cni has minReadySeconds %d and a grace period of %s", cni.gate.Spec.DaemonSets[0].MinReadySeconds, cni.gate.Spec.GracePeriod.Duration)
 	gpu.daemonSet.Spec.Template.Spec.NodeSelector = map[string]string{gpuLabel: "true"}
 	if w.maybe("gate gpu selects all workers") {
 		gpu.gate.Spec.NodeSelector = &metav1.LabelSelector{MatchLabels: map[string]string{"worker": "true"}}
 	}
-	if w.maybe("gate gpu has a timeout of 20 minutes") {
-		gpu.gate.Spec.Timeout = &metav1.Duration{Duration: 20 * time.Minute}
+	if w.maybe("gate gpu has a timeout") {
+		gpu.gate.Spec.Timeout = &metav1.Duration{Duration: pick(w, 20*time.Minute, 3*time.Minute, 90*time.Minute)}
+		w.log("  of %s", gpu.gate.Spec.Timeout.Duration)
 	}
 	if w.maybe("gate gpu also waits for a Node condition") {
 		gpu.gate.Spec.NodeConditions = []v1alpha1.NodeGateCondition{{Type: gpuCondition, Status: metav1.ConditionTrue}}
@@ -183,6 +188,7 @@ func newGatedAgent(name string) *agent {
 }
 
 func (w *world) gates() []*agent { return w.agents[:2] }
+func (w *world) gpu() *agent     { return w.agents[1] }
 func (w *world) aether() *agent  { return w.agents[2] }
 
 func (h *host) reachable() bool { return h.ready != corev1.ConditionUnknown }

@@ -178,6 +178,12 @@ func (s *simulation) ApplyGate(g *v1alpha1.NodeGate) {
 	s.syncGates()
 }
 
+func (s *simulation) RestoreGate(g *v1alpha1.NodeGate) {
+	g.UID += "-restored"
+	g.CreationTimestamp = metav1.NewTime(s.Now())
+	s.gates[s.indexOf(g)] = newSelection(g.DeepCopy())
+}
+
 func (s *simulation) DeleteGate(g *v1alpha1.NodeGate) {
 	i := s.indexOf(g)
 	s.gates, s.failNext = slices.Delete(s.gates, i, i+1), false

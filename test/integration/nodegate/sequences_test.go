@@ -132,6 +132,14 @@ func (s *servers) ApplyGate(g *v1alpha1.NodeGate) {
 	waitUntilIdle(3)
 }
 
+func (s *servers) RestoreGate(g *v1alpha1.NodeGate) {
+	lost := g.DeepCopy()
+	expectations.Edit(ctx, env.Client, lost, func(lost *v1alpha1.NodeGate) { lost.Finalizers = nil })
+	s.DeleteGate(lost)
+	g.ObjectMeta = metav1.ObjectMeta{Namespace: lost.Namespace, Name: lost.Name, Annotations: lost.Annotations}
+	Expect(env.Client.Create(ctx, g)).To(Succeed())
+}
+
 func (*servers) DeleteGate(g *v1alpha1.NodeGate) { expectations.Delete(ctx, env.Client, g.DeepCopy()) }
 
 func (*servers) Status(g *v1alpha1.NodeGate) v1alpha1.NodeGateStatus {
