@@ -38,7 +38,7 @@ type layer struct{ name, pattern string }
 // that layer and those below it. docs/development/code-layout.md has the diagram.
 var layers = []layer{
 	{"API and basics", `api/.*|config|internal/(aether/names|capi|criconfig|feature|fields|lateness|queue|requeue|throttle|timezone|version|webpage)`},
-	{"rules", `internal/(gate(/.*)?|outcome|schedule|taints|variables)`},
+	{"rules", `internal/(gate(/.*)?|health|outcome|schedule|taints|variables)`},
 	{"cluster access", `internal/(access|availability|overrides|policies|prerequisites|schedule/inputs|status|workload(/.*)?)`},
 	{"shared features", `internal/(aether|index|nodes|overview|pool|shutdown)`},
 	{"pool controllers", `internal/pool/(nodes|scaling|status)`},

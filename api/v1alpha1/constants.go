@@ -77,7 +77,7 @@ const (
 	// ReadyCondition reports whether the actual state matches the schedule. It is also True when no Machine is
 	// scheduled and while a Machine is starting. To wait for a usable Machine, use MachineReady.
 	ReadyCondition = "Ready"
-	// StalledCondition is True if the problem reported by Ready needs user action. For a problem that may
+	// StalledCondition is True if another condition reports a problem that needs user action. For a problem that may
 	// resolve itself, such as a missing template, it is False for the first minute. Otherwise the condition is
 	// absent. SharedSchedules, AetherAddons and AetherInstallations also have this condition.
 	StalledCondition = "Stalled"

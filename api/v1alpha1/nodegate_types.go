@@ -217,6 +217,10 @@ type NodeGateProblem struct {
 	// +required
 	// +kubebuilder:validation:MaxLength=63
 	Reason string `json:"reason,omitempty"`
+	// since is the time from which a gated Node has waited. It is absent for other problems, in a dry run, and
+	// while the Node is unreachable, for example because its host is off.
+	// +optional
+	Since metav1.Time `json:"since,omitzero"`
 	// message describes the problem.
 	// +optional
 	// +kubebuilder:validation:MaxLength=8192

@@ -59,3 +59,7 @@ const (
 	// PoolNotFoundReason: no MachineDeployment or MachinePool matches the ScheduledPool.
 	PoolNotFoundReason = "PoolNotFound"
 )
+
+// NodeWithoutMachineReason means that a pool has Ready Nodes whose Machines do not exist, for example after a restore from
+// an older backup. Nothing deletes their hosts. Drain the Nodes, and delete the hosts and the Nodes manually.
+const NodeWithoutMachineReason = "NodeWithoutMachine"

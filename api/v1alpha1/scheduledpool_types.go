@@ -151,7 +151,8 @@ type PoolSize struct {
 // ScheduledPoolStatus is the observed state of a ScheduledPool and its pools.
 type ScheduledPoolStatus struct {
 	// conditions describe the state in detail. The condition types are Ready, Stalled, ScheduleActive,
-	// ScheduleAtRisk and Paused. Ready is True if every pool follows the schedule and its Nodes are Ready.
+	// ScheduleAtRisk, NodeLeftBehind and Paused. Ready is True if every pool follows the schedule and its Nodes are
+	// Ready.
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 
 	// inSchedule reports whether the schedule is active now. It is absent if the schedule is not evaluated,
@@ -174,6 +175,18 @@ type ScheduledPoolStatus struct {
 	// pools is the number of MachineDeployments and MachinePools that match.
 	// +optional
 	Pools *int32 `json:"pools,omitempty"`
+
+	// poolStatuses describes up to 100 of these pools. Pools with missing Nodes or surplus hosts come first, in the
+	// order of their deadlines, and then pools with other problems. The totals in this status include all pools.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=100
+	PoolStatuses []PoolStatus `json:"poolStatuses,omitempty"`
+
+	// omittedPools is the number of pools that poolStatuses does not list.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	OmittedPools int32 `json:"omittedPools,omitempty"`
 
 	// lastMatchedCluster is the Cluster of the first pool that matches or last matched. If that Cluster has been
 	// deleted, a ScheduledPool without pools is not reported as stalled.
@@ -211,6 +224,59 @@ type ScheduledPoolStatus struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=-1
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
+}
+
+// PoolStatus is the observed state of one pool under all its schedules.
+type PoolStatus struct {
+	// kind is MachineDeployment or MachinePool.
+	// +required
+	// +kubebuilder:validation:MaxLength=63
+	Kind string `json:"kind,omitempty"`
+
+	// name is the name of the pool.
+	// +required
+	// +kubebuilder:validation:MaxLength=253
+	Name string `json:"name,omitempty"`
+
+	// clusterName is the name of the pool's Cluster.
+	// +required
+	// +kubebuilder:validation:MaxLength=63
+	ClusterName string `json:"clusterName,omitempty"`
+
+	// wantedNodes is the number of Ready, schedulable Nodes that the schedules require now.
+	// +optional
+	WantedNodes int32 `json:"wantedNodes"`
+
+	// readyNodes is the number of Ready, schedulable Nodes. It is 0 while the Cluster is unreachable.
+	// +optional
+	ReadyNodes int32 `json:"readyNodes"`
+
+	// nodesWithoutMachine is the number of Ready Nodes of the pool whose Machine does not exist.
+	// +optional
+	NodesWithoutMachine int32 `json:"nodesWithoutMachine,omitempty"`
+
+	// nextChange is the next transition of any schedule of the pool.
+	// +optional
+	NextChange metav1.Time `json:"nextChange,omitzero"`
+
+	// ready is the status that the Ready condition would have if this were the only pool.
+	// +required
+	// +kubebuilder:validation:Enum=True;False;Unknown
+	Ready metav1.ConditionStatus `json:"ready,omitempty"`
+
+	// reason is the reason that the Ready condition would have if this were the only pool.
+	// +required
+	// +kubebuilder:validation:MaxLength=63
+	Reason string `json:"reason,omitempty"`
+
+	// message explains the reason. It is absent if the pool has its desired size.
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Message string `json:"message,omitempty"`
+
+	// outcome reports the missing Nodes and surplus hosts of this pool, with their deadlines.
+	// +optional
+	Outcome *Outcome `json:"outcome,omitempty"`
 }
 
 // PoolStart records the progress of a scheduled scale-up.

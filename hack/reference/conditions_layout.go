@@ -115,7 +115,11 @@ var conditionSections = []section{{
 		"has the reason `InvalidSpec`, `ScheduleNotFound`, `Disabled`, `ClusterNotFound` or `ClusterDeleting`, or one of these.",
 	id:    "Reasons of Ready on a ScheduledPool",
 	block: "PoolAtSizeReason",
-	add:   []string{"NodeMissingReason", "HostNotDeletedReason"},
+	add:   []string{"NodeMissingReason", "HostNotDeletedReason", "ClusterUnreachableReason"},
+}, {
+	text:  "A ScheduledPool has the condition `NodeLeftBehind` only while this reason applies.",
+	id:    "Reasons of NodeLeftBehind on a ScheduledPool",
+	block: "NodeWithoutMachineReason",
 }, {
 	text: "## SharedSchedule\n\n" +
 		"A SharedSchedule has the conditions `Ready` and `Stalled`. If the schedule can be evaluated, `Ready` is True and\n" +

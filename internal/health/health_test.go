@@ -1,0 +1,84 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package health
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+)
+
+func TestReasonsHasExactlyOneRuleForEachDeclaredReason(t *testing.T) {
+	g := NewWithT(t)
+	declaration := regexp.MustCompile(`\b[A-Z]\w*Reason += "(\w+)"`)
+	declared := sets.New[string]()
+	for _, pattern := range []string{"../../api/v1alpha1/*.go", "../pool/*.go"} {
+		files, err := filepath.Glob(pattern)
+		g.Expect(err).NotTo(HaveOccurred())
+		for _, file := range files {
+			source, err := os.ReadFile(file)
+			g.Expect(err).NotTo(HaveOccurred())
+			for _, match := range declaration.FindAllSubmatch(source, -1) {
+				declared.Insert(string(match[1]))
+			}
+		}
+	}
+	var listed []string
+	for _, row := range Reasons {
+		listed = append(listed, row.Names...)
+	}
+	g.Expect(sets.List(declared.Difference(sets.New(listed...)))).To(BeEmpty(), "add these reasons to table.go")
+	g.Expect(listed).To(ConsistOf(sets.List(declared)))
+}
+
+func TestJudgeReturnsTheWorstFinding(t *testing.T) {
+	began := time.Date(2026, 12, 21, 8, 0, 0, 0, time.UTC)
+	for _, row := range []struct {
+		conditions string
+		age        time.Duration
+		want       string
+	}{
+		{"Ready/True/AtDesiredSize Paused/False/NotPaused", 0, "OK AtDesiredSize"},
+		{"ReplicasScheduled/False/Disabled", 0, "OK Disabled"},
+		{"Ready/False/ScalingUp", 19 * time.Minute, "Progressing ScalingUp"},
+		{"Ready/False/ScalingUp", 20 * time.Minute, "Problem NodeMissing"},
+		{"Ready/False/RollingOut", 5 * time.Hour, "Progressing RollingOut"},
+		{"Ready/False/ClusterUnreachable", 0, "Unknown ClusterUnreachable"},
+		{"Ready/True/ScalingDown ScheduleAtRisk/True/ClientSideApply", 0, "Warning ClientSideApply"},
+		{"Ready/True/ScalingDown ScheduleAtRisk/True/PoolTemplateMissing", 0, "Problem PoolTemplateMissing"},
+		{"Ready/True/OutOfWindow ObjectsValid/True/VersionSkew", 0, "Warning VersionSkew"},
+		{"Ready/True/OutOfWindow ObjectsValid/False/VersionSkew", 0, "Problem VersionSkew"},
+		{"Ready/True/FromALaterRelease", 0, "OK FromALaterRelease"},
+		{"Ready/False/FromALaterRelease", 0, "Problem FromALaterRelease"},
+		{"ScheduleAtRisk/True/FromALaterRelease", 0, "Warning FromALaterRelease"},
+	} {
+		var all []metav1.Condition
+		for text := range strings.FieldsSeq(row.conditions) {
+			parts := strings.Split(text, "/")
+			all = append(all, metav1.Condition{Type: parts[0], Status: metav1.ConditionStatus(parts[1]), Reason: parts[2], LastTransitionTime: metav1.NewTime(began)})
+		}
+		f := Judge(all, nil, began.Add(row.age))
+		NewWithT(t).Expect(f.Health.String()+" "+f.Reason).To(Equal(row.want), row.conditions)
+	}
+}

@@ -1,0 +1,117 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package health
+
+import (
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
+)
+
+// Rule describes how to judge a reason.
+type Rule struct {
+	Health Health
+	// Stalls is true if only a user can end the problem, so that it sets the Stalled condition.
+	Stalls bool
+	// Delay is how long a problem may last before Stalled is True, or how long progress may keep an object from being
+	// Ready. Progress without a delay has no limit.
+	Delay time.Duration
+	// Remote is true if the reason describes the workload cluster. An outage can cause it, and pools are still scaled.
+	Remote bool
+	// Frequent is true if the status changes often while Ready has the reason, so that its writes are combined.
+	Frequent bool
+	// Suspended is true if the reason explains why a healthy object has no effect.
+	Suspended bool
+}
+
+// Reasons has one rule for each reason that the manager reports in a status.
+var Reasons = []struct {
+	Rule
+	Names []string
+}{
+	{Rule{Health: OK}, []string{
+		"Accepted", "Active", "Adopted", "Applied", "Armed", "AtDesiredSize", "ClustersReady", "Current", "ForcedOffByException",
+		"ForcedOnByException", "InWindow", "NextMachine", "NoClustersSelected", "NoConflict", "NoMachine", "NotChecked", "OutOfWindow",
+		"OverriddenOff", "OverriddenOn", "Ready", "ReclaimAgentStarting", "Reclaimed", "RolledOut", "Running", "Selected", "StartingEarly",
+		"UpToDate", "Valid",
+	}},
+	{Rule{Health: OK, Suspended: true}, []string{"Disabled", "DryRun", "KillSwitch", "StoppedWhileDisabled"}},
+
+	{Rule{Health: Progressing, Delay: outcome.ProgressDeadline}, []string{
+		"Deleting", "GracePeriod", "Removing", "RemovingTaint", "Settling", "StartupTaint", "Syncing", "WaitingForTaints",
+	}},
+	{Rule{Health: Progressing, Delay: outcome.ProgressDeadline, Frequent: true}, []string{
+		"ClustersNotReady", "ScalingDown", "ScalingPending", "ScalingUp", "ShuttingDown", "Starting", "TaintsNotObserved",
+	}},
+	// The delay is that of the alert FiveSpotNodeGated.
+	{Rule{Health: Progressing, Delay: 10 * time.Minute}, []string{"Gated"}},
+	// Another object or Node reports a failure of these.
+	{Rule{Health: Progressing}, []string{"AllNodesGated", "ClusterDeleting", "WaitingForRollout"}},
+	{Rule{Health: Progressing, Frequent: true}, []string{"RollingOut"}},
+
+	{Rule{Health: Warning}, []string{
+		"AboveScheduledSize", "AutoscalerConflict", "ClientSideApply", "ControlPlaneNotStable", "ExceptionsExpired", "ExceptionsRunningOut",
+		"HibernationSuperseded", "IdleCheckFailed", "ManagerOnPool", "NeverReady", "NoDrainTimeout", "NoHostCleanup", "NodeCordoned",
+		"NodeWithoutProviderID", "NoticeIncomplete", "NoticeTooLong", "Paused", "PendingTaintMissing", "ProviderLimit", "ProviderSkipsDrain",
+		"ReclaimAgentNotReady", "ReclaimFailed", "ReclaimedHostReused", "ScaleFromZero", "SchedulePaused", "TaintKept", "TemplateWillGo",
+		"UnknownFailureDomain", "WaitingForClusters",
+	}},
+	{Rule{Health: Unknown, Remote: true}, []string{"ClusterUnreachable"}},
+
+	{Rule{Health: Problem}, []string{
+		"ClusterNotWatched", "DeletionDeferred", "RequestsBlocked", "ScaledByOthers", "ScalingBlocked",
+	}},
+	// It also occurs during a normal upgrade, which Helm or Flux would roll back if an object stalled.
+	{Rule{Health: Problem}, []string{"PoolVersionSkew"}},
+	{Rule{Health: Problem, Remote: true}, []string{
+		"BeingDeleted", "MaxGatedReached", "NoNodeYet", "NoReadyPods", "NodeHeldTooLong", "NodeNotReady", "NotInstalled", "NotReady",
+		"TimedOut", "WaitingForPreviousMachine",
+	}},
+	{Rule{Health: Problem, Stalls: true}, []string{"InvalidPatches", "InvalidSelector", "InvalidSpec"}},
+	{Rule{Health: Problem, Stalls: true, Remote: true}, []string{"HostNotDeleted", "InvalidTaints", "NodeMissing"}},
+	// These can resolve themselves. For example, a GitOps tool may apply a template shortly after the object that refers to it.
+	{Rule{Health: Problem, Stalls: true, Delay: time.Minute}, []string{
+		"ClusterNotFound", "ClusterTaken", "CreateFailed", "DeleteFailed", "InvalidSchedule", "NameTaken", "NoSizeToRestore",
+		"NodeWithoutMachine", "PoolNotFound", "PoolTemplateMissing", "ReplicasPinned", "SSHKeyNotFound", "ScaleFailed", "ScheduleNotFound",
+		"TaintKeyInUse", "TemplateNotFound", "UnknownField", "UnsupportedCluster", "VersionMissing", "VersionSkew", "WriteFailed",
+	}},
+	{Rule{Health: Problem, Stalls: true, Delay: time.Minute, Remote: true}, []string{
+		"ApplyFailed", "ChangedByOthers", "NodesLostAgent", "NodesWouldLoseAgent", "NotTolerated", "PatchFailed", "PodRejected",
+		"TaintConflict", "TaintOwnershipConflict",
+	}},
+	// A new Cluster needs time to install its add-ons.
+	{Rule{Health: Problem, Stalls: true, Delay: 10 * time.Minute, Remote: true}, []string{"DaemonSetNotFound"}},
+}
+
+// Conditions lists the conditions that can report a fault while Ready is True, with the status in which they do.
+var Conditions = []struct {
+	Type  string
+	Fault metav1.ConditionStatus
+}{
+	{"ObjectsValid", metav1.ConditionFalse},
+	{"ReplicasScheduled", metav1.ConditionFalse},
+	{"TaintOwnershipConflict", metav1.ConditionTrue},
+	{"Paused", metav1.ConditionTrue},
+	{"NodeCordoned", metav1.ConditionTrue},
+	{"NodeLeftBehind", metav1.ConditionTrue},
+	{"IdleCheckFailed", metav1.ConditionTrue},
+	{"ReclaimArmed", metav1.ConditionFalse},
+	{"ExceptionsCurrent", metav1.ConditionFalse},
+	{"ScheduleAtRisk", metav1.ConditionTrue},
+}
