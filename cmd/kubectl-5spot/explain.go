@@ -156,7 +156,7 @@ func explainMachines(ctx context.Context, management live.Reader, ref objectRef)
 	}
 	var all []explanation
 	for _, s := range situations {
-		answers := explain.Answers(s, err)
+		answers := append(management.ExplainOutages(ctx, ref.namespace, s.ClusterName()), explain.Answers(s, err)...)
 		if s.NodeName() != "" {
 			gates, err := management.ExplainGates(ctx, client.ObjectKey{Namespace: s.Machine.Namespace, Name: s.Machine.Spec.ClusterName}, s.NodeName())
 			if err != nil {

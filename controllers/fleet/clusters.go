@@ -21,11 +21,10 @@ import (
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 )
 
@@ -43,14 +42,11 @@ type cluster struct {
 	connection string
 }
 
-func (c cluster) isPaused() bool { return c.object != nil && ptr.Deref(c.object.Spec.Paused, false) }
-
 func (c cluster) isDeleting() bool { return c.object != nil && !c.object.DeletionTimestamp.IsZero() }
 
 // isUnreachable relies on Cluster API until the manager's first probe, so that a restart does not end an outage.
 func (c cluster) isUnreachable() bool {
-	return c.connection == connectionDown || c.connection == connectionPending &&
-		ptr.Deref(c.object.Status.Initialization.ControlPlaneInitialized, false) && conditions.IsFalse(c.object, clusterv1.ClusterRemoteConnectionProbeCondition)
+	return c.connection == connectionDown || c.connection == connectionPending && capi.IsUnreachable(c.object)
 }
 
 func (c *Collector) probe(ctx context.Context, all []clusterv1.Cluster, now time.Time) map[client.ObjectKey]cluster {

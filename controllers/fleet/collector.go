@@ -26,7 +26,6 @@ import (
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/utils/clock"
 	"k8s.io/utils/ptr"
@@ -75,11 +74,10 @@ type Collector struct {
 
 // sample is the state of the fleet at one time. It is not modified after it has been stored.
 type sample struct {
-	at         time.Time
-	gauges     []prometheus.Metric
-	ledger     ledger
-	demands    demands
-	deviations map[types.UID]deviations
+	at      time.Time
+	gauges  []prometheus.Metric
+	ledger  ledger
+	demands demands
 }
 
 var _ prometheus.Collector = &Collector{}
@@ -144,19 +142,18 @@ func (c *Collector) takeSample(ctx context.Context) *sample {
 		return nil
 	}
 	previous := ptr.Deref(c.latest.Load(), sample{})
-	elapsed := s.now.Sub(previous.at)
+	elapsed := s.Now.Sub(previous.at)
 	if elapsed < 0 || elapsed > maxGap || s.incomplete {
 		elapsed = 0
 	}
 	usages, demands := c.measure(ctx, s, previous.demands)
-	tracked := trackDeviations(usages, previous.deviations, s.now)
-	scheduled := scheduledObjects(s.scheduledMachines, s.scheduledPools)
-	addUptime(s.scheduledMachines, elapsed)
+	scheduled := scheduledObjects(s.ScheduledMachines, s.ScheduledPools)
+	addUptime(s.ScheduledMachines, elapsed)
 	addWantedNodeTime(scheduled, elapsed)
-	next := &sample{at: s.now, demands: demands, deviations: tracked, ledger: previous.ledger.after(elapsed, usages, c.OmitObjectNames), gauges: slices.Concat(
-		scheduledMachineMetrics(s.scheduledMachines, usages, s.now), holdMetrics(s.scheduledMachines, s.machines, s.now), outcomeMetrics(scheduled, s.now),
-		scheduledPoolMetrics(s.scheduledPools), poolReplicaMetrics(usages), sharedScheduleMetrics(s.sharedSchedules),
-		installationMetrics(s.installations, s.now), clusterMetrics(s.clusters), s.filterMetrics(), pausedMetrics(s, usages), problemMetrics(s, usages),
+	next := &sample{at: s.Now, demands: demands, ledger: previous.ledger.after(elapsed, usages, c.OmitObjectNames), gauges: slices.Concat(
+		scheduledMachineMetrics(s.ScheduledMachines, usages, s.Now), holdMetrics(s.ScheduledMachines, s.Machines, s.Now), outcomeMetrics(scheduled, s.Now),
+		scheduledPoolMetrics(s.ScheduledPools), poolReplicaMetrics(usages), sharedScheduleMetrics(s.SharedSchedules),
+		installationMetrics(s.Installations, s.Now), clusterMetrics(s.clusters), s.filterMetrics(), pausedMetrics(s, usages), problemMetrics(s, usages),
 	)}
 	c.latest.Store(next)
 	return next

@@ -27,6 +27,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -59,6 +61,7 @@ type demand struct {
 	// The fields up to taints apply only to pools. schedules names their enabled ScheduledPools.
 	schedules           []string
 	excess              int32
+	excessFinding       health.Finding
 	pendingEdge         string
 	activation, cleanup time.Time
 	taints              []v1alpha1.NodeTaint
@@ -80,7 +83,7 @@ type demands struct {
 // lookUp returns the object's demand if it is still valid, or nil.
 func (all demands) lookUp(s *snapshot, o client.Object) *demand {
 	d := all.byObject[o.GetUID()]
-	if d == nil || all.revision != s.revision || d.version != o.GetResourceVersion() || s.now.Before(d.from) || !s.now.Before(d.until) {
+	if d == nil || all.revision != s.revision || d.version != o.GetResourceVersion() || s.Now.Before(d.from) || !s.Now.Before(d.until) {
 		return nil
 	}
 	return d
@@ -97,12 +100,12 @@ func machineDemand(ctx context.Context, c client.Reader, s *snapshot, sm *v1alph
 	}
 	objects.Machine = s.machineByOwner[sm.UID]
 	plan, _ := objects.Plan() // The state reflects an invalid spec.
-	state := plan.At(s.now)
-	d := newDemand(sm, s.now, state.Until, state.Opens)
+	state := plan.At(s.Now)
+	d := newDemand(sm, s.Now, state.Until, state.Opens)
 	d.scheduled, d.baseline, d.suspended, d.sharedMissing = true, 1, state.Wants == schedule.Keep, state.Missing != ""
 	switch state.Wants {
 	case schedule.On, schedule.Keep:
-		if state.Wants == schedule.On || plan.Active(s.now) && state.Reason != v1alpha1.ClusterNotFoundReason {
+		if state.Wants == schedule.On || plan.Active(s.Now) && state.Reason != v1alpha1.ClusterNotFoundReason {
 			d.wanted = 1
 		}
 	case schedule.Off:
@@ -121,15 +124,15 @@ func poolDemand(ctx context.Context, evaluator *pool.Evaluator, s *snapshot, p p
 	if err != nil {
 		return nil, err
 	}
-	d, owner := newDemand(p, s.now, decision.Until()), s.clusters[client.ObjectKey{Namespace: p.GetNamespace(), Name: p.ClusterName()}]
+	d, owner := newDemand(p, s.Now, decision.Until()), s.clusters[client.ObjectKey{Namespace: p.GetNamespace(), Name: p.ClusterName()}]
 	d.scheduled = len(decision.Schedules()) > 0 || conditions.Has(p, pool.ReplicasScheduledCondition)
-	d.baseline, d.requested, d.suspended = decision.Baseline(), max(decision.Replicas, p.Replicas()), true
+	d.baseline, d.requested, d.suspended = decision.Baseline().Hosts, max(decision.Replicas, p.Replicas()), true
 	if owner.object == nil || owner.isDeleting() || !p.GetDeletionTimestamp().IsZero() {
 		return d, nil
 	}
 	for _, source := range decision.Schedules() {
 		d.sharedMissing = d.sharedMissing || source.State.Missing != ""
-		if d.until = requeue.Next(s.now, d.until, source.State.Opens); source.Name != "" && !source.IsDisabled() {
+		if d.until = requeue.Next(s.Now, d.until, source.State.Opens); source.Name != "" && !source.IsDisabled() {
 			d.schedules = append(d.schedules, source.Name)
 		}
 	}
@@ -138,6 +141,7 @@ func poolDemand(ctx context.Context, evaluator *pool.Evaluator, s *snapshot, p p
 	}
 	d.suspended = decision.Obstacle != nil && decision.Obstacle.Reason != pool.SchedulePausedReason
 	d.wanted, d.due, d.excess, d.pendingEdge = decision.WantedNodes(), decision.DueNodes(), decision.Excess(), decision.PendingEdge()
+	d.excessFinding = diagnosis.JudgeExcess(p, decision)
 	d.activation, d.cleanup = decision.Edges()
 	if !d.suspended && !decision.AllowsSurplus() {
 		d.limit = decision.Limit()

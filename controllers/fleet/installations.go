@@ -17,7 +17,6 @@ limitations under the License.
 package fleet
 
 import (
-	"slices"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -25,6 +24,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 )
 
 var (
@@ -34,18 +34,12 @@ var (
 		"Longest time that any AetherInstallation has not been Ready, or 0 if all are Ready. Excludes installations that are paused, are waiting for their turn in a rollout, or whose Cluster is unreachable.", nil, nil)
 )
 
-var (
-	// waitingStates are the Ready reasons whose cause lies outside the AetherInstallation, such as an
-	// unreachable Cluster. The metric for the longest unready time ignores installations with these reasons.
-	waitingStates = []string{
-		v1alpha1.WaitingForRolloutReason, v1alpha1.ClusterUnreachableReason, v1alpha1.ClusterNotFoundReason, v1alpha1.ClusterDeletingReason,
-	}
-	installationStates = append([]string{
-		v1alpha1.RunningReason, v1alpha1.StartingReason, v1alpha1.NotInstalledReason, v1alpha1.ApplyFailedReason,
-		v1alpha1.InvalidPatchesReason, v1alpha1.NodesWouldLoseAgentReason, v1alpha1.BeingDeletedReason, v1alpha1.RemovingReason,
-		v1alpha1.ChangedByOthersReason, v1alpha1.PodRejectedReason, v1alpha1.NodesLostAgentReason,
-	}, waitingStates...)
-)
+var installationStates = []string{
+	v1alpha1.RunningReason, v1alpha1.StartingReason, v1alpha1.NotInstalledReason, v1alpha1.ApplyFailedReason,
+	v1alpha1.InvalidPatchesReason, v1alpha1.NodesWouldLoseAgentReason, v1alpha1.BeingDeletedReason, v1alpha1.RemovingReason,
+	v1alpha1.ChangedByOthersReason, v1alpha1.PodRejectedReason, v1alpha1.NodesLostAgentReason,
+	v1alpha1.WaitingForRolloutReason, v1alpha1.ClusterUnreachableReason, v1alpha1.ClusterNotFoundReason, v1alpha1.ClusterDeletingReason,
+}
 
 func installationMetrics(all []v1alpha1.AetherInstallation, now time.Time) []prometheus.Metric {
 	counts, longest := map[string]int{}, time.Duration(0)
@@ -59,7 +53,7 @@ func installationMetrics(all []v1alpha1.AetherInstallation, now time.Time) []pro
 			}
 		}
 		counts[state]++
-		if !slices.Contains(waitingStates, state) && !conditions.IsTrue(installation, v1alpha1.PausedCondition) {
+		if !health.RuleOf(state).Elsewhere && !conditions.IsTrue(installation, v1alpha1.PausedCondition) {
 			longest = max(longest, now.Sub(since))
 		}
 	}

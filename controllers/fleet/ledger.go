@@ -20,6 +20,8 @@ import (
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
 )
 
 var (
@@ -41,7 +43,7 @@ var (
 
 // ledger holds the machine time that this process has measured.
 type ledger struct {
-	entries  map[subject]entry
+	entries  map[diagnosis.Subject]entry
 	observed time.Duration
 }
 
@@ -54,11 +56,11 @@ type entry struct {
 // after returns the ledger of the next sample. The counters of a new object start at zero, and those of a deleted
 // one are dropped. Each object is measured before any sum, so that a surplus in one cannot hide a shortage in another.
 func (l ledger) after(elapsed time.Duration, all []*usage, omitNames bool) ledger {
-	next := ledger{make(map[subject]entry, len(l.entries)), l.observed + elapsed}
+	next := ledger{make(map[diagnosis.Subject]entry, len(l.entries)), l.observed + elapsed}
 	for _, u := range all {
-		key := u.subject
+		key := u.Subject
 		if omitNames {
-			key.name = ""
+			key.Name = ""
 		}
 		before, e := l.entries[key], next.entries[key]
 		for i, hosts := range [...]int32{u.wanted, u.existing, u.ready, u.baseline} {
@@ -77,10 +79,10 @@ func (l ledger) collect(metrics chan<- prometheus.Metric) {
 	metrics <- prometheus.MustNewConstMetric(observedSeconds, prometheus.CounterValue, l.observed.Seconds())
 	for who, e := range l.entries {
 		for i, state := range machineStates {
-			metrics <- gauge(objectMachines, e.machines[i], who.labels(state)...)
+			metrics <- gauge(objectMachines, e.machines[i], labelsOf(who, state)...)
 		}
 		for i, account := range accounts {
-			metrics <- prometheus.MustNewConstMetric(objectSeconds, prometheus.CounterValue, e.seconds[i], who.labels(account)...)
+			metrics <- prometheus.MustNewConstMetric(objectSeconds, prometheus.CounterValue, e.seconds[i], labelsOf(who, account)...)
 		}
 	}
 }

@@ -112,11 +112,10 @@ func (o *office) useSelector() {
 	o.Apply(sp)
 }
 
-// selectSecondCluster makes the ScheduledPool also select a pool in the Cluster prod. Its outcome covers only the first pool.
+// selectSecondCluster makes the ScheduledPool also select a pool in the Cluster prod.
 func (o *office) selectSecondCluster() *fleetmodel.Pool {
 	other := o.AddPool(o.AddCluster("prod"), "other", 3)
 	o.Delete(other.Schedule)
-	o.workers.Schedule.Status.Pools = new(int32(2))
 	o.useSelector()
 	return other
 }

@@ -22,7 +22,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/cluster-api/util/conditions"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
@@ -31,42 +30,26 @@ import (
 var pausedObjects = prometheus.NewDesc("caap5spot_paused_objects",
 	"Number of objects that are paused, or whose Cluster or pool is paused. A MachineDeployment counts only if the ClusterClass variable is its only schedule.", []string{"kind"}, nil)
 
-// pausedBy returns the paused Cluster of an object, the object itself if it has the paused annotation, or nil.
-func (s *snapshot) pausedBy(who subject, o client.Object) *subject {
-	switch owner := s.clusters[who.clusterKey()]; {
-	case owner.isPaused():
-		return new(subjectOf(clusterKind, owner.object, who.clusterName))
-	case annotations.HasPaused(o):
-		return new(who)
-	}
-	return nil
-}
-
-// isDelayedByPause reports whether a pause keeps a start or a stop from beginning or finishing.
-func (u *usage) isDelayedByPause() bool {
-	return u.pausedBy != nil && (u.pendingEdge != "" || u.existing < u.wanted || u.missed() > 0 || u.wasted > u.excess)
-}
-
 func pausedMetrics(s *snapshot, usages []*usage) []prometheus.Metric {
 	counts, schedules := map[string]int{}, sets.New[types.UID]()
 	for _, u := range usages {
-		if u.pausedBy == nil {
+		if !u.paused {
 			continue
 		}
-		if len(u.scheduledPools) == 0 {
-			counts[u.kind]++
+		if len(u.Schedules) == 0 {
+			counts[u.Kind]++
 		}
-		for _, sp := range u.scheduledPools {
+		for _, sp := range u.Schedules {
 			schedules.Insert(sp.UID)
 		}
 	}
-	for i := range s.scheduledPools {
-		if sp := &s.scheduledPools[i]; schedules.Has(sp.UID) || conditions.IsTrue(sp, v1alpha1.PausedCondition) {
+	for i := range s.ScheduledPools {
+		if sp := &s.ScheduledPools[i]; schedules.Has(sp.UID) || conditions.IsTrue(sp, v1alpha1.PausedCondition) {
 			counts[poolKind]++
 		}
 	}
-	for i := range s.gates {
-		if g := &s.gates[i]; annotations.HasPaused(g) || conditions.GetReason(g, v1alpha1.ReadyCondition) == v1alpha1.GatePausedReason {
+	for i := range s.Gates {
+		if g := &s.Gates[i]; annotations.HasPaused(g) || conditions.GetReason(g, v1alpha1.ReadyCondition) == v1alpha1.GatePausedReason {
 			counts[gateKind]++
 		}
 	}

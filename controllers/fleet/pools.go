@@ -17,17 +17,12 @@ limitations under the License.
 package fleet
 
 import (
-	"context"
-	"slices"
-
 	"github.com/prometheus/client_golang/prometheus"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
 var (
@@ -43,12 +38,6 @@ var (
 // Values of the state label of caap5spot_scheduledpools.
 const poolReady, poolNotReady, poolPaused, poolNotApplied = "Ready", "NotReady", "Paused", "NotApplied"
 
-// nodeReasons are the reasons of Ready that concern the Nodes. The pools are still scaled on schedule.
-var nodeReasons = []string{
-	v1alpha1.NodeMissingReason, v1alpha1.HostNotDeletedReason, v1alpha1.ClusterUnreachableReason,
-	v1alpha1.TaintOwnershipConflictReason, v1alpha1.InvalidTaintsReason, v1alpha1.PatchFailedReason,
-}
-
 func scheduledPoolMetrics(all []v1alpha1.ScheduledPool) []prometheus.Metric {
 	counts := map[string]int{}
 	for i := range all {
@@ -58,16 +47,12 @@ func scheduledPoolMetrics(all []v1alpha1.ScheduledPool) []prometheus.Metric {
 }
 
 func scheduledPoolState(sp *v1alpha1.ScheduledPool) string {
-	switch reason := conditions.GetReason(sp, v1alpha1.ReadyCondition); {
+	switch {
 	case conditions.IsTrue(sp, v1alpha1.PausedCondition):
 		return poolPaused
 	case conditions.IsTrue(sp, v1alpha1.ReadyCondition):
 		return poolReady
-	case slices.Contains(nodeReasons, reason):
-		return poolNotReady
-	case sp.Status.LastMatchedCluster != "" && !conditions.Has(sp, v1alpha1.StalledCondition) && status.NeedsUserAction(reason): // Its Clusters were deleted.
-		return poolNotReady
-	case conditions.IsUnknown(sp, v1alpha1.ReadyCondition), status.NeedsUserAction(reason):
+	case diagnosis.IsNotApplied(sp):
 		return poolNotApplied
 	default:
 		return poolNotReady
@@ -79,11 +64,11 @@ func scheduledPoolState(sp *v1alpha1.ScheduledPool) string {
 func poolReplicaMetrics(all []*usage) (metrics []prometheus.Metric) {
 	var desired, ready float64
 	for _, u := range all {
-		if p, ok := u.object.(pool.Pool); ok {
+		if p, ok := u.Object.(pool.Pool); ok {
 			desired, ready = desired+float64(p.Replicas()), ready+float64(u.readyReplicas)
 		}
 		if u.excess > 0 {
-			metrics = append(metrics, gauge(poolExcess, float64(u.excess), u.labels()...))
+			metrics = append(metrics, gauge(poolExcess, float64(u.excess), labelsOf(u.Subject)...))
 		}
 	}
 	return append(metrics, gauge(poolReplicas, desired, "desired"), gauge(poolReplicas, ready, "ready"))
@@ -91,11 +76,9 @@ func poolReplicaMetrics(all []*usage) (metrics []prometheus.Metric) {
 
 // readyReplicas returns Cluster API's count, which includes cordoned and gated Nodes. Cluster API stops updating it
 // for a MachinePool without Machines, so such a pool is counted like in the status of its ScheduledPool.
-func readyReplicas(ctx context.Context, c client.Reader, p pool.Pool, progress pool.Progress) int32 {
-	if _, ok := p.Object.(*clusterv1.MachinePool); ok {
-		if machines, err := p.Machines(ctx, c); err == nil && len(machines) == 0 {
-			return progress.ReadyNodes
-		}
+func readyReplicas(p pool.Pool, progress pool.Progress) int32 {
+	if progress.WithoutMachines {
+		return progress.ReadyNodes
 	}
 	return p.ReadyReplicas()
 }

@@ -23,12 +23,11 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/lateness"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
 var (
@@ -66,26 +65,17 @@ func scheduledMachineMetrics(all []v1alpha1.ScheduledMachine, usages []*usage, n
 			conflicts++
 			longest = max(longest, now.Sub(c.LastTransitionTime.Time))
 		}
-		activation, cleanup := announcedEdges(sm)
+		activation, cleanup := diagnosis.AnnouncedEdges(sm)
 		activations, cleanups = append(activations, activation), append(cleanups, cleanup)
 	}
 	for _, u := range usages {
-		if u.isPool() && !u.suspended && u.pausedBy == nil {
+		if u.isPool() && !u.suspended && !u.paused {
 			activations, cleanups = append(activations, u.activation), append(cleanups, u.cleanup)
 		}
 	}
 	metrics := append(gaugesByState(scheduledMachines, inPhase, phases), gauge(taintConflicts, float64(conflicts)), gauge(longestConflict, longest.Seconds()))
 	metrics = append(metrics, transitionMetrics(lateness.Activation, activations, now)...)
 	return append(metrics, transitionMetrics(lateness.Cleanup, cleanups, now)...)
-}
-
-// announcedEdges returns the next transitions in the status. They are zero if the schedule is not in effect, for
-// example while it is paused.
-func announcedEdges(sm *v1alpha1.ScheduledMachine) (activation, cleanup time.Time) {
-	if !schedule.IsScheduleReason(conditions.GetReason(sm, v1alpha1.ScheduleActiveCondition)) || conditions.IsTrue(sm, v1alpha1.PausedCondition) {
-		return activation, cleanup
-	}
-	return ptr.Deref(sm.Status.NextActivation, metav1.Time{}).Time, ptr.Deref(sm.Status.NextCleanup, metav1.Time{}).Time
 }
 
 func transitionMetrics(edge string, all []time.Time, now time.Time) []prometheus.Metric {

@@ -26,12 +26,14 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/feature"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
@@ -46,18 +48,10 @@ var filteredObjects = prometheus.NewDesc("caap5spot_watch_filter_objects",
 // snapshot holds the objects of one sample. They are shared with the cache and must not be modified. The slices hold
 // only objects that match the watch filter. The maps resolve references, so they hold all objects.
 type snapshot struct {
-	now               time.Time
-	scheduledMachines []v1alpha1.ScheduledMachine
-	scheduledPools    []v1alpha1.ScheduledPool
-	sharedSchedules   []v1alpha1.SharedSchedule
-	gates             []v1alpha1.NodeGate
-	addons            []v1alpha1.AetherAddon
-	installations     []v1alpha1.AetherInstallation
-	machines          []clusterv1.Machine
-	pools             []pool.Pool
+	diagnosis.Fleet
+	pools []pool.Pool
 
 	clusters            map[client.ObjectKey]cluster
-	sharedByName        map[client.ObjectKey]*v1alpha1.SharedSchedule
 	scheduledPoolByName map[client.ObjectKey]*v1alpha1.ScheduledPool
 	machineByOwner      map[types.UID]*clusterv1.Machine
 
@@ -99,20 +93,29 @@ func (c *Collector) read(ctx context.Context) (*snapshot, error) {
 		}
 		s.incomplete = s.incomplete || err != nil && (list == &machines || list == &clusterList)
 	}
-	s.now = c.now()
+	s.Now = c.now()
 	s.total = len(scheduled.Items) + len(schedules.Items) + len(shared.Items) + len(gates.Items) + len(addons.Items)
 	s.revision = revisionOf(schedules.Items) + revisionOf(shared.Items) + revisionOf(overrides.Items) + revisionOf(clusterList.Items)
-	s.clusters, s.machineByOwner = c.probe(ctx, clusterList.Items, s.now), byOwner(machines.Items)
-	s.sharedByName, s.scheduledPoolByName = byName(shared.Items), byName(schedules.Items)
-	s.scheduledMachines, s.scheduledPools, s.sharedSchedules = watched(scheduled.Items, s.filter), watched(schedules.Items, s.filter), watched(shared.Items, s.filter)
-	s.gates, s.addons, s.installations = watched(gates.Items, s.filter), watched(addons.Items, s.filter), watched(installed.Items, s.filter)
-	s.machines = watched(machines.Items, s.filter)
+	s.clusters, s.machineByOwner = c.probe(ctx, clusterList.Items, s.Now), byOwner(machines.Items)
+	s.scheduledPoolByName = byName(schedules.Items)
+	sharedByName := byName(shared.Items)
+	s.SharedSchedule = func(key client.ObjectKey) *v1alpha1.SharedSchedule { return sharedByName[key] }
+	s.Cluster = func(key client.ObjectKey) *clusterv1.Cluster { return s.clusters[key].object }
+	s.Unreachable = sets.New[client.ObjectKey]()
+	for key, state := range s.clusters {
+		if state.isUnreachable() {
+			s.Unreachable.Insert(key)
+		}
+	}
+	s.ScheduledMachines, s.ScheduledPools, s.SharedSchedules = watched(scheduled.Items, s.filter), watched(schedules.Items, s.filter), watched(shared.Items, s.filter)
+	s.Gates, s.Addons, s.Installations = watched(gates.Items, s.filter), watched(addons.Items, s.filter), watched(installed.Items, s.filter)
+	s.Machines = watched(machines.Items, s.filter)
 	s.pools = append(asPools(watched(deployments.Items, s.filter)), asPools(watched(machinePools.Items, s.filter))...)
 	return s, nil
 }
 
 func (s *snapshot) filterMetrics() []prometheus.Metric {
-	included := len(s.scheduledMachines) + len(s.scheduledPools) + len(s.sharedSchedules) + len(s.gates) + len(s.addons)
+	included := len(s.ScheduledMachines) + len(s.ScheduledPools) + len(s.SharedSchedules) + len(s.Gates) + len(s.Addons)
 	return []prometheus.Metric{gauge(filteredObjects, float64(included), "included"), gauge(filteredObjects, float64(s.total-included), "excluded")}
 }
 

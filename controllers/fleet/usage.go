@@ -19,18 +19,19 @@ package fleet
 import (
 	"cmp"
 	"context"
-	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/lateness"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
@@ -42,58 +43,32 @@ import (
 const (
 	machineKind = "ScheduledMachine"
 	poolKind    = "ScheduledPool"
-	sharedKind  = "SharedSchedule"
 	gateKind    = "NodeGate"
-	clusterKind = "Cluster"
 )
 
-// subject holds the labels that identify an object. clusterName is empty if it belongs to no single Cluster.
-type subject struct{ kind, namespace, name, clusterName string }
-
-func subjectOf(kind string, o client.Object, clusterName string) subject {
-	return subject{kind, o.GetNamespace(), o.GetName(), clusterName}
-}
-
-func (s subject) labels(more ...string) []string {
-	return append([]string{s.kind, s.namespace, s.name, s.clusterName}, more...)
-}
-
-func (s subject) clusterKey() client.ObjectKey {
-	return client.ObjectKey{Namespace: s.namespace, Name: s.clusterName}
+func labelsOf(s diagnosis.Subject, more ...string) []string {
+	return append([]string{s.Kind, s.Namespace, s.Name, s.ClusterName}, more...)
 }
 
 // usage compares the hosts of a ScheduledMachine or a pool with its demand.
 type usage struct {
-	subject
+	diagnosis.Hosts
 	*demand
-	object                  status.Object
-	scheduledPools          []*v1alpha1.ScheduledPool
 	existing, ready, wasted int32
-	// lateEdge is the direction of a change on which the manager has not acted, or "".
-	lateEdge string
-	// pausedBy is the object whose pause keeps this one from following its schedule, or nil.
-	pausedBy *subject
+	paused                  bool
 	// failing is true if the object needs user action or has no Cluster.
 	failing bool
-	// deletionOverdue is true if a host that a pool has removed still exists after its deadline.
-	deletionOverdue bool
-
-	// The remaining fields apply only to pools. Those up to deletionTimeout come from [pool.Progress].
-	surplus         int32
-	deletingSince   time.Time
-	deletionTimeout time.Duration
-	deviations
 	// readyReplicas is the count for caap5spot_pool_replicas.
 	readyReplicas int32
 }
 
-func (u *usage) isPool() bool { return u.kind != machineKind }
+func (u *usage) isPool() bool { return u.Kind != machineKind }
 
 func (u *usage) missed() int32 { return max(u.due-u.ready, 0) }
 
 // saved counts the hosts that are off because a working schedule turned them off.
 func (u *usage) saved() int32 {
-	if u.suspended || u.sharedMissing || u.failing || u.pausedBy != nil {
+	if u.suspended || u.sharedMissing || u.failing || u.paused {
 		return 0
 	}
 	return max(u.baseline-max(u.wanted, u.requested, u.existing), 0)
@@ -117,9 +92,9 @@ func (c *Collector) measure(ctx context.Context, s *snapshot, known demands) ([]
 		current.byObject[o.GetUID()] = d
 		return d
 	}
-	evaluator := &pool.Evaluator{Reader: availability.Reader(c.Reader), Now: s.now}
-	for i := range s.scheduledMachines {
-		sm := &s.scheduledMachines[i]
+	evaluator := &pool.Evaluator{Reader: availability.Reader(c.Reader), Now: s.Now}
+	for i := range s.ScheduledMachines {
+		sm := &s.ScheduledMachines[i]
 		if d := demandOf(sm, func() (*demand, error) { return machineDemand(ctx, evaluator.Reader, s, sm) }); d != nil {
 			all = append(all, s.machineUsage(sm, d))
 		}
@@ -138,7 +113,7 @@ func (c *Collector) measure(ctx context.Context, s *snapshot, known demands) ([]
 			progress.ExcludeUnschedulable(func(node string) (string, bool) { return c.Nodes.WhyUnschedulable(ctx, key, node, d.taints) })
 		}
 		u := s.poolUsage(p, d, progress)
-		u.readyReplicas = readyReplicas(ctx, evaluator.Reader, p, progress)
+		u.readyReplicas = readyReplicas(p, progress)
 		all = append(all, u)
 	}
 	if failure != nil {
@@ -148,13 +123,13 @@ func (c *Collector) measure(ctx context.Context, s *snapshot, known demands) ([]
 }
 
 // newUsage applies the rules that ScheduledMachines and pools share. No Node of an unreachable Cluster counts as Ready.
-func (s *snapshot) newUsage(who subject, o status.Object, d *demand, existing, ready int32) *usage {
-	owner := s.clusters[who.clusterKey()]
+func (s *snapshot) newUsage(who diagnosis.Subject, o status.Object, d *demand, existing, ready int32) *usage {
+	owner := s.clusters[who.ClusterKey()]
 	if owner.isUnreachable() {
 		ready = 0
 	}
 	return &usage{
-		subject: who, demand: d, object: o, existing: existing, ready: ready, pausedBy: s.pausedBy(who, o),
+		Hosts: diagnosis.Hosts{Subject: who, Object: o}, demand: d, existing: existing, ready: ready, paused: s.PausedBy(who, o) != nil,
 		failing: owner.object == nil || owner.isDeleting() || conditions.IsTrue(o, v1alpha1.StalledCondition),
 	}
 }
@@ -172,13 +147,13 @@ func (s *snapshot) machineUsage(sm *v1alpha1.ScheduledMachine, d *demand) *usage
 		policy := shutdown.ForMachine(sm.Spec)
 		existing, excused = 1, !s.isDeletionOverdue(machine.DeletionTimestamp.Time, *policy.DrainTimeout+policy.VolumeTimeout(machine))
 	default:
-		graceBegan := s.now.Add(-d.grace)
+		graceBegan := s.Now.Add(-d.grace)
 		existing, excused = 1, d.limit == 0 && (d.stopSince.After(graceBegan) || shutdown.StartOf(sm, machine).Time.After(graceBegan))
 		if conditions.IsTrue(machine, clusterv1.MachineReadyCondition) && reported.MissingNodes == nil { // The outcome covers cordons and startup taints.
 			ready = 1
 		}
 	}
-	u := s.newUsage(subjectOf(machineKind, sm, sm.Spec.ClusterName), sm, d, existing, ready)
+	u := s.newUsage(diagnosis.SubjectOf(sm, sm.Spec.ClusterName), sm, d, existing, ready)
 	u.failing = u.failing || neverHadHost
 	if !excused {
 		u.wasted = max(existing-d.limit, 0)
@@ -186,51 +161,48 @@ func (s *snapshot) machineUsage(sm *v1alpha1.ScheduledMachine, d *demand) *usage
 	switch {
 	case sm.Status.ObservedGeneration != sm.Generation, sm.Status.Phase == v1alpha1.PhaseError: // These have their own alerts.
 	case existing < d.wanted && reported.WantedNodes == 0:
-		u.lateEdge = lateness.Activation
+		u.LateEdge = lateness.Activation
 	case u.wasted > 0 && reported.UnwantedHosts == nil:
-		u.lateEdge = lateness.Cleanup
+		u.LateEdge = lateness.Cleanup
 	}
 	return u
 }
 
 func (s *snapshot) poolUsage(p pool.Pool, d *demand, progress pool.Progress) *usage {
-	u := s.newUsage(subjectOf(p.Kind(), p, p.ClusterName()), p, d, progress.Hosts, progress.ReadyNodes)
-	if isScalingRefused(p) {
-		u.failing = true
-	} else {
-		u.lateEdge = d.pendingEdge
-	}
-	u.surplus, u.deletingSince, u.deletionTimeout = progress.Surplus, progress.DeletingSince, progress.DeletionTimeout
-	u.deletionOverdue = s.isDeletionOverdue(u.deletingSince, u.deletionTimeout)
+	u := s.newUsage(diagnosis.SubjectOf(p.Object, p.ClusterName()), p, d, progress.Hosts, progress.ReadyNodes)
+	u.failing = u.failing || diagnosis.IsScalingRefused(p)
+	u.LateEdge = d.pendingEdge
+	u.Excess = d.excessFinding
+	u.HasSurplus = progress.Surplus > 0
+	u.DeletionOverdue = s.isDeletionOverdue(progress.DeletingSince, progress.DeletionTimeout)
+	var withoutMachine int32
 	for _, name := range d.schedules {
-		sp := s.scheduledPoolByName[client.ObjectKey{Namespace: u.namespace, Name: name}]
+		sp := s.scheduledPoolByName[client.ObjectKey{Namespace: u.Namespace, Name: name}]
 		if sp == nil { // It was created after the snapshot.
 			continue
 		}
-		u.scheduledPools = append(u.scheduledPools, sp)
-		u.pausedBy = cmp.Or(u.pausedBy, s.pausedBy(subjectOf(poolKind, sp, sp.Spec.ClusterName), sp))
+		u.Schedules = append(u.Schedules, sp)
+		u.paused = u.paused || annotations.HasPaused(sp)
 		// One failing pool does not cancel the savings of the other pools of a selector.
 		u.failing = u.failing || conditions.IsTrue(sp, v1alpha1.StalledCondition) && ptr.Deref(sp.Status.Pools, 0) <= 1
-		u.deletionOverdue = u.deletionOverdue || progress.DeletingSince.IsZero() && isOverdue(sp.Status.Outcome, v1alpha1.HostNotDeletedReason)
+		reports := pool.ReportsOf(sp)
+		report, listed := reports.Of(p)
+		if !listed {
+			report.Outcome = &reports.Unlisted
+		}
+		withoutMachine = max(withoutMachine, report.NodesWithoutMachine)
+		u.DeletionOverdue = u.DeletionOverdue || progress.DeletingSince.IsZero() && outcome.IsOverdue(report.Outcome, v1alpha1.HostNotDeletedReason)
 	}
 	// Hosts above the replicas belong to a rollout or are being removed.
 	unexcused := p.Replicas()
-	if u.deletionOverdue || u.pausedBy != nil {
+	if u.DeletionOverdue || u.paused {
 		unexcused += progress.Surplus
 	}
-	u.wasted = max(min(u.existing, unexcused)-d.limit, 0)
+	u.wasted = max(min(u.existing, unexcused)-d.limit, 0) + withoutMachine
+	u.existing += withoutMachine
 	return u
 }
 
 func (s *snapshot) isDeletionOverdue(since time.Time, timeout time.Duration) bool {
-	return !since.IsZero() && s.now.Sub(since) >= timeout+outcome.ProgressDeadline
-}
-
-// isScalingRefused reports whether the manager has found that it cannot scale the pool.
-func isScalingRefused(p status.Object) bool {
-	return status.NeedsUserAction(conditions.GetReason(p, pool.ReplicasScheduledCondition))
-}
-
-func isOverdue(o *v1alpha1.Outcome, reason string) bool {
-	return slices.ContainsFunc(outcome.Findings(o), func(f outcome.Finding) bool { return f.Overdue && f.Reason == reason })
+	return !since.IsZero() && s.Now.Sub(since) >= timeout+outcome.ProgressDeadline
 }

@@ -92,7 +92,7 @@ var situations = map[string]struct {
 	},
 	"two schedules of one pool": {
 		at: "07:00", change: func(o *office) {
-			o.Apply(&v1alpha1.ScheduledPool{ObjectMeta: fleetmodel.Named("second"), Spec: o.workers.Schedule.Spec, Status: o.workers.Schedule.Status})
+			o.Apply(&v1alpha1.ScheduledPool{ObjectMeta: fleetmodel.Named("second"), Spec: o.workers.Schedule.Spec})
 		},
 		until: "07:30", saved: 4,
 	},

@@ -255,13 +255,18 @@ func (store *Store) Get(node *corev1.Node) (NodeState, bool) {
 	return s, found && s.UID == node.UID
 }
 
-// GatedFor returns how long the startup taint has kept Pods off a running Node. A host that is off waits for no
-// agent, so the time starts again when it returns.
-func (s NodeState) GatedFor(now time.Time) time.Duration {
+// WaitingSince returns the time from which the startup taint has kept Pods off a running Node, or zero. A host that is
+// off waits for no agent, so the time starts again when it returns.
+func (s NodeState) WaitingSince() time.Time {
 	if s.off || s.GatedSince.IsZero() {
-		return 0
+		return time.Time{}
 	}
-	return max(now.Sub(maxTime(s.GatedSince, s.onSince)), 0) // Clock skew can put the taint's timestamp in the future.
+	return maxTime(s.GatedSince, s.onSince)
+}
+
+// GatedFor returns the time that has passed since [NodeState.WaitingSince], or zero.
+func (s NodeState) GatedFor(now time.Time) time.Duration {
+	return max(now.Sub(cmp.Or(s.WaitingSince(), now)), 0) // Clock skew can put the taint's timestamp in the future.
 }
 
 // GatedStats returns the number of Nodes with the startup taint and their longest [NodeState.GatedFor]. The

@@ -34,6 +34,8 @@ type Rule struct {
 	Delay time.Duration
 	// Remote is true if the reason describes the workload cluster. An outage can cause it, and pools are still scaled.
 	Remote bool
+	// Elsewhere is true if the object only waits for its Cluster, its Nodes or a rollout.
+	Elsewhere bool
 	// Frequent is true if the status changes often while Ready has the reason, so that its writes are combined.
 	Frequent bool
 	// Suspended is true if the reason explains why a healthy object has no effect.
@@ -61,8 +63,7 @@ var Reasons = []struct {
 	}},
 	// The delay is that of the alert FiveSpotNodeGated.
 	{Rule{Health: Progressing, Delay: 10 * time.Minute}, []string{"Gated"}},
-	// Another object or Node reports a failure of these.
-	{Rule{Health: Progressing}, []string{"AllNodesGated", "ClusterDeleting", "WaitingForRollout"}},
+	{Rule{Health: Progressing, Elsewhere: true}, []string{"AllNodesGated", "ClusterDeleting", "WaitingForRollout"}},
 	{Rule{Health: Progressing, Frequent: true}, []string{"RollingOut"}},
 
 	{Rule{Health: Warning}, []string{
@@ -72,7 +73,7 @@ var Reasons = []struct {
 		"ReclaimAgentNotReady", "ReclaimFailed", "ReclaimedHostReused", "ScaleFromZero", "SchedulePaused", "TaintKept", "TemplateWillGo",
 		"UnknownFailureDomain", "WaitingForClusters",
 	}},
-	{Rule{Health: Unknown, Remote: true}, []string{"ClusterUnreachable"}},
+	{Rule{Health: Unknown, Remote: true, Elsewhere: true}, []string{"ClusterUnreachable"}},
 
 	{Rule{Health: Problem}, []string{
 		"ClusterNotWatched", "DeletionDeferred", "RequestsBlocked", "ScaledByOthers", "ScalingBlocked",
@@ -87,7 +88,7 @@ var Reasons = []struct {
 	{Rule{Health: Problem, Stalls: true, Remote: true}, []string{"HostNotDeleted", "InvalidTaints", "NodeMissing"}},
 	// These can resolve themselves. For example, a GitOps tool may apply a template shortly after the object that refers to it.
 	{Rule{Health: Problem, Stalls: true, Delay: time.Minute}, []string{
-		"ClusterNotFound", "ClusterTaken", "CreateFailed", "DeleteFailed", "InvalidSchedule", "NameTaken", "NoSizeToRestore",
+		"ClusterTaken", "CreateFailed", "DeleteFailed", "InvalidSchedule", "NameTaken", "NoSizeToRestore",
 		"NodeWithoutMachine", "PoolNotFound", "PoolTemplateMissing", "ReplicasPinned", "SSHKeyNotFound", "ScaleFailed", "ScheduleNotFound",
 		"TaintKeyInUse", "TemplateNotFound", "UnknownField", "UnsupportedCluster", "VersionMissing", "VersionSkew", "WriteFailed",
 	}},
@@ -95,6 +96,7 @@ var Reasons = []struct {
 		"ApplyFailed", "ChangedByOthers", "NodesLostAgent", "NodesWouldLoseAgent", "NotTolerated", "PatchFailed", "PodRejected",
 		"TaintConflict", "TaintOwnershipConflict",
 	}},
+	{Rule{Health: Problem, Stalls: true, Delay: time.Minute, Elsewhere: true}, []string{"ClusterNotFound"}},
 	// A new Cluster needs time to install its add-ons.
 	{Rule{Health: Problem, Stalls: true, Delay: 10 * time.Minute, Remote: true}, []string{"DaemonSetNotFound"}},
 }

@@ -23,7 +23,10 @@ limitations under the License.
 package outcome
 
 import (
+	"cmp"
 	"fmt"
+	"math"
+	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -95,6 +98,42 @@ func track(previous *v1alpha1.Deviation, count int32, since time.Time, deadlineO
 	return &v1alpha1.Deviation{Count: count, Since: metav1.NewTime(since), Deadline: metav1.NewTime(deadline), Overdue: !now.Before(deadline)}
 }
 
+// Add returns the outcome of two pools together. Each deviation has the times of the pool whose deadline is first.
+func Add(a, b *v1alpha1.Outcome) *v1alpha1.Outcome {
+	if a == nil || b == nil {
+		return cmp.Or(a, b)
+	}
+	return &v1alpha1.Outcome{
+		WantedNodes:   a.WantedNodes + b.WantedNodes,
+		MissingNodes:  addDeviations(a.MissingNodes, b.MissingNodes),
+		UnwantedHosts: addDeviations(a.UnwantedHosts, b.UnwantedHosts),
+		NodeLost:      a.NodeLost || b.NodeLost,
+	}
+}
+
+func addDeviations(a, b *v1alpha1.Deviation) *v1alpha1.Deviation {
+	if a == nil || b == nil {
+		return cmp.Or(a, b)
+	}
+	sum := *a
+	if b.Deadline.Before(&a.Deadline) {
+		sum = *b
+	}
+	sum.Count = a.Count + b.Count
+	return &sum
+}
+
+// CompareDeadlines orders outcomes by their first deadline. Those without one come last.
+func CompareDeadlines(a, b *v1alpha1.Outcome) int {
+	first := func(o *v1alpha1.Outcome) int64 {
+		if o == nil || o.MissingNodes == nil && o.UnwantedHosts == nil {
+			return math.MaxInt64
+		}
+		return addDeviations(o.MissingNodes, o.UnwantedHosts).Deadline.Unix()
+	}
+	return cmp.Compare(first(a), first(b))
+}
+
 // ReadyNodes returns how many of the wanted Nodes are Ready and schedulable.
 func ReadyNodes(o *v1alpha1.Outcome) int32 {
 	switch {
@@ -157,6 +196,11 @@ func Overdue(o *v1alpha1.Outcome) *Finding {
 		}
 	}
 	return nil
+}
+
+// IsOverdue reports whether the deadline of the deviation with the given reason has passed.
+func IsOverdue(o *v1alpha1.Outcome, reason string) bool {
+	return slices.ContainsFunc(Findings(o), func(f Finding) bool { return f.Overdue && f.Reason == reason })
 }
 
 // NextDeadline returns the next time at which a deviation becomes overdue, or the zero time if there is none.

@@ -102,7 +102,7 @@ func (r *Report) totalSteps() []step {
 	for _, item := range r.Items {
 		var last step
 		for _, s := range item.week {
-			differences, last = append(differences, step{s.from, s.min - last.min, s.max - last.max}), s
+			differences, last = append(differences, step{from: s.from, min: s.min - last.min, max: s.max - last.max}), s
 		}
 	}
 	slices.SortFunc(differences, func(a, b step) int { return a.from.Compare(b.from) })
@@ -112,7 +112,7 @@ func (r *Report) totalSteps() []step {
 		if d.from.Equal(last.from) {
 			total = total[:len(total)-1]
 		}
-		total = append(total, step{d.from, last.min + d.min, last.max + d.max})
+		total = append(total, step{from: d.from, min: last.min + d.min, max: last.max + d.max})
 	}
 	return total
 }

@@ -99,7 +99,7 @@ func (f *office) useVariable(t *testing.T) {
 	f.reconcile(t, 0)
 }
 
-func TestReport(t *testing.T) {
+func TestReportShowsTheHealthAndPlanOfEachObject(t *testing.T) {
 	const isFalse = metav1.ConditionFalse
 	for _, row := range []struct {
 		name    string
@@ -136,15 +136,19 @@ func TestReport(t *testing.T) {
 		{"one failed pool of a selector", func(f *office) {
 			f.Deployment("dev", "workers-2", 3)
 			f.sp.Spec.MachineDeployment, f.sp.Spec.Selector, f.sp.Status.Pools = "", &metav1.LabelSelector{}, new(int32(2))
-			f.sp.Status.Conditions = f.Ready(isFalse, v1alpha1.PoolScalingBlockedReason, "MachineDeployment workers-2: no template")
+			f.sp.Status.Conditions = f.Ready(isFalse, v1alpha1.PoolScalingBlockedReason, "no template")
+			f.sp.Status.ReadyNodes = new(int32(3))
+			f.sp.Status.PoolStatuses = []v1alpha1.PoolStatus{
+				{Kind: "MachineDeployment", Name: "workers-2", Ready: isFalse, Reason: v1alpha1.PoolScalingBlockedReason},
+				{Kind: "MachineDeployment", Name: "workers", Ready: metav1.ConditionTrue, Reason: v1alpha1.PoolAtSizeReason, ReadyNodes: 3},
+			}
 		}, false, `md/workers-2 Problem: ScalingBlocked .*\ndev md/workers OK`},
 		{"a MachinePool", func(f *office) { f.selectMachinePool() }, true, `(?s)mp/spot OK 3 3 0 at Mon 17:00.* 7 of 7 wanted`},
-		{"missing Nodes that Cluster API counts as Ready", func(f *office) { f.loseNodes(2, v1alpha1.NodeMissingReason, "MachinePool spot: not Ready") }, false,
-			`(?s)mp/spot Problem: NodeMissing 3 1 .*md/workers OK 3 3 .* 5 of 7 wanted`},
-		{"missing Nodes behind another problem", func(f *office) { f.loseNodes(1, v1alpha1.PoolScaleFailedReason, "MachineDeployment workers: denied") }, false,
-			`(?s)mp/spot Unknown: NodeMissing .* 6 of 7 wanted`},
-		{"missing Nodes in a pool that the message omits", func(f *office) { f.loseNodes(2, v1alpha1.NodeMissingReason, "MachineDeployment workers and 1 more") }, false,
-			`(?s)mp/spot Unknown: NodeMissing 3 2 .* 5 of 7 wanted`},
+		{"missing Nodes that an earlier manager does not locate", func(f *office) { f.loseNodes(2, v1alpha1.NodeMissingReason, "MachinePool spot: not Ready") }, false,
+			`(?s)sp/office: MachinePool spot: not Ready.*sp/office Problem: NodeMissing .*mp/spot OK 3 3`},
+		{"a list that an earlier manager has left behind", func(f *office) {
+			f.sp.Status.PoolStatuses = []v1alpha1.PoolStatus{{Kind: "MachineDeployment", Name: "workers", Ready: isFalse, Reason: v1alpha1.NodeMissingReason}}
+		}, true, `md/workers OK 3 3`},
 		{"missing Nodes that Cluster API reports", func(f *office) {
 			f.loseNodes(1, v1alpha1.PoolScaleFailedReason, "MachineDeployment workers: denied")
 			f.md.Status.ReadyReplicas = new(int32(2))
@@ -194,7 +198,11 @@ func TestReport(t *testing.T) {
 			cni.Status.Conditions = f.Ready(isFalse, v1alpha1.GateNotToleratedReason, "")
 			cni.Status.Problems = []v1alpha1.NodeGateProblem{{Cluster: f.Cluster("prod").Name, Reason: v1alpha1.GateNotToleratedReason}}
 		}, false, `(?s)OVERRIDE\nprod nodegate/cni Problem: NotTolerated.*dev nodegate/cni OK`},
-		{"a gated Node", func(f *office) { f.gateNode() }, true, `(?s)^Needs attention\n.*nodegate/cni: Node a: Pod cni is not Ready.*dev nodegate/cni Warning: Gated`},
+		{"a gated host that is off", func(f *office) { f.gateNode() }, true, `(?s)^CLUSTER .*dev nodegate/cni Gated`},
+		{"a Node that has been gated for 9 minutes", func(f *office) { f.gateNode().Status.Problems[0].Since.Time = f.Now.Add(-9 * time.Minute) }, true,
+			`(?s)^CLUSTER .*dev nodegate/cni Gated`},
+		{"a Node that has been gated for 11 minutes", func(f *office) { f.gateNode().Status.Problems[0].Since.Time = f.Now.Add(-11 * time.Minute) }, false,
+			`(?s)^Needs attention\n.*nodegate/cni: Node a: Pod cni is not Ready.*dev nodegate/cni Problem: Gated`},
 		{"a Node that a dry run would gate", func(f *office) { f.gateNode().Spec.DryRun = true }, true, `(?s)^CLUSTER .*dev nodegate/cni Gated`},
 		{"Aether that never becomes Ready", func(f *office) {
 			f.Aether("dev").Status.Conditions = f.Ready(isFalse, "Starting", "")

@@ -17,6 +17,7 @@ limitations under the License.
 package overview
 
 import (
+	"cmp"
 	"context"
 	"reflect"
 	"slices"
@@ -27,10 +28,16 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
 )
 
@@ -46,8 +53,10 @@ type Options struct {
 // builder holds the objects from which a report is built. They must not be modified.
 type builder struct {
 	Options
-	reader client.Reader
-	report Report
+	reader      client.Reader
+	report      Report
+	hosts       []*diagnosis.Hosts
+	unreachable sets.Set[client.ObjectKey]
 
 	machines       v1alpha1.ScheduledMachineList
 	scheduledPools v1alpha1.ScheduledPoolList
@@ -62,7 +71,7 @@ type builder struct {
 
 // Read builds the report. It reads related objects one at a time, so c should answer from the lists that it has returned.
 func Read(ctx context.Context, c client.Reader, options Options) (*Report, error) {
-	b := &builder{Options: options, reader: c, report: Report{At: options.Now, Items: []Item{}}}
+	b := &builder{Options: options, reader: c, report: Report{At: options.Now, Items: []Item{}}, unreachable: sets.New[client.ObjectKey]()}
 	if err := b.list(ctx); err != nil {
 		return nil, err
 	}
@@ -76,7 +85,13 @@ func Read(ctx context.Context, c client.Reader, options Options) (*Report, error
 	for i := range b.gates.Items {
 		b.addGate(&b.gates.Items[i])
 	}
-	b.addAether()
+	for _, o := range b.addons.Items {
+		b.add(newItem("AetherAddon", &o, ""), o.Labels)
+	}
+	for _, o := range b.installations.Items {
+		b.add(newItem("AetherInstallation", &o, o.Name), o.Labels)
+	}
+	b.diagnose(ctx)
 	b.report.summarize()
 	return &b.report, nil
 }
@@ -107,6 +122,9 @@ func (b *builder) list(ctx context.Context) error {
 	b.clusters = map[client.ObjectKey]*clusterv1.Cluster{}
 	for i := range clusters.Items {
 		b.clusters[client.ObjectKeyFromObject(&clusters.Items[i])] = &clusters.Items[i]
+		if capi.IsUnreachable(&clusters.Items[i]) {
+			b.unreachable.Insert(client.ObjectKeyFromObject(&clusters.Items[i]))
+		}
 	}
 	return nil
 }
@@ -125,11 +143,78 @@ func (b *builder) add(item Item, labelSets ...labels.Set) {
 		return b.Selector == nil || b.Selector.Matches(labels.Merge(inherited, set))
 	}
 	if (b.Cluster == "" || b.Cluster == item.Cluster) && slices.ContainsFunc(labelSets, matches) {
-		item.Message = timezone.ConvertTimestamps(item.Message, b.Now.Location())
 		b.report.Items = append(b.report.Items, item)
 	}
 }
 
-func unreadable(err error) Finding {
-	return Finding{Unknown, unreadableReason, "The schedule cannot be evaluated: " + err.Error()}
+// addGate adds one item for each Cluster of a NodeGate, or a single one if it has none.
+func (b *builder) addGate(g *v1alpha1.NodeGate) {
+	clusters := sets.New[string]()
+	for key, cluster := range b.clusters {
+		if gate.AffectsCluster(g, cluster) {
+			clusters.Insert(key.Name)
+		}
+	}
+	for _, p := range g.Status.Problems {
+		clusters.Insert(p.Cluster)
+	}
+	if len(clusters) == 0 {
+		clusters.Insert("")
+	}
+	for cluster := range clusters {
+		b.add(newItem("NodeGate", g, cluster), g.Labels)
+	}
+}
+
+// diagnose gives each item its verdict. A ScheduledPool keeps its own item only if no pool stands for it.
+func (b *builder) diagnose(ctx context.Context) {
+	result := diagnosis.Diagnose(&diagnosis.Fleet{
+		Now: b.Now, ScheduledMachines: b.machines.Items, ScheduledPools: b.scheduledPools.Items, SharedSchedules: b.shared.Items,
+		Gates: b.gates.Items, Addons: b.addons.Items, Installations: b.installations.Items, Unreachable: b.unreachable,
+		Cluster: resolver[clusterv1.Cluster](ctx, b.reader), SharedSchedule: resolver[v1alpha1.SharedSchedule](ctx, b.reader),
+	}, b.hosts)
+	items := b.report.Items[:0]
+	for _, item := range b.report.Items {
+		v := result.Verdict(diagnosis.Subject{Kind: item.Kind, Namespace: item.Namespace, Name: item.Name, ClusterName: item.Cluster})
+		if v.Covered || item.hasPoolItems && !v.NeedsAttention() {
+			continue
+		}
+		v.Raise(item.Finding)
+		if item.Nodes != nil {
+			item.Nodes.Ready = ptr.Deref(v.ReadyNodes, item.Nodes.Ready)
+		}
+		if item.limit != nil {
+			size := describeSize(*item.Nodes, *item.limit)
+			v.Raise(size)
+			v.Message = cmp.Or(v.Message, size.Message)
+		}
+		item.Finding = v.Finding
+		item.Cause = v.Cause
+		item.Message = timezone.ConvertTimestamps(item.Message, b.Now.Location())
+		items = append(items, item)
+	}
+	b.report.Items = items
+}
+
+// resolver returns a function that reads an object, or returns nil if it does not exist. An object that the user may
+// not read is returned empty, so that it is blamed for nothing.
+func resolver[T any](ctx context.Context, c client.Reader) func(client.ObjectKey) *T {
+	known := map[client.ObjectKey]*T{}
+	return func(key client.ObjectKey) *T {
+		o, found := known[key]
+		if !found && key.Name != "" {
+			o = new(T)
+			if err := c.Get(ctx, key, any(o).(client.Object)); apierrors.IsNotFound(err) {
+				o = nil
+			}
+			known[key] = o
+		}
+		return o
+	}
+}
+
+const unreadableReason = "Unreadable"
+
+func unreadable(err error) health.Finding {
+	return health.Unknown.Because(unreadableReason, "The schedule cannot be evaluated: "+err.Error())
 }

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package overview builds the output of `kubectl 5spot status`. It takes health from the status of each object, and
+// Package overview builds the output of `kubectl 5spot status`. It takes health from package diagnosis, and
 // computes sizes and times with the same functions as the manager.
 package overview
 
@@ -27,6 +27,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -48,7 +49,7 @@ type Totals struct {
 	// ReadyNodes counts only wanted Nodes, so that the surplus of one pool does not hide the shortfall of another.
 	ReadyNodes int32 `json:"readyNodes"`
 	// MachineHours is the plan for the next seven days, at the autoscaler minimum and without grace periods.
-	// SavedMachineHours is its difference from schedules that are always active. Items with the health Problem
+	// SavedMachineHours is the time that it stays below the baseline. Items with the health Problem
 	// or Unknown save nothing.
 	MachineHours      float64 `json:"machineHours"`
 	SavedMachineHours float64 `json:"savedMachineHours"`
@@ -60,7 +61,9 @@ type Item struct {
 	Cluster   string `json:"cluster,omitempty"`
 	Kind      string `json:"kind"`
 	Name      string `json:"name"`
-	Finding
+	health.Finding
+	// Cause describes the Cluster or SharedSchedule whose fault explains the finding, if there is one.
+	Cause string `json:"cause,omitempty"`
 	// Nodes is nil for kinds that do not create Machines.
 	Nodes      *Nodes  `json:"nodes,omitempty"`
 	NextChange *Change `json:"nextChange,omitempty"`
@@ -70,8 +73,10 @@ type Item struct {
 
 	// week holds the current size and each later one. It is empty if the schedule could not be read.
 	week []step
-	// alwaysOn is the number of Nodes if the schedules were always active.
-	alwaysOn int32
+	// limit is the largest size that the schedules of a pool allow now, or nil.
+	limit *int32
+	// hasPoolItems is true for a ScheduledPool whose pools have their own items.
+	hasPoolItems bool
 }
 
 // Nodes compares the scheduled Nodes with the Ready ones. Max exceeds Wanted if the autoscaler may add Nodes.
@@ -79,6 +84,8 @@ type Nodes struct {
 	Wanted int32 `json:"wanted"`
 	Max    int32 `json:"max"`
 	Ready  int32 `json:"ready"`
+	// Baseline is the number of hosts that would run without a schedule.
+	Baseline int32 `json:"baseline"`
 }
 
 // Change is a coming change of size.
@@ -94,6 +101,8 @@ type Change struct {
 type step struct {
 	from     time.Time
 	min, max int32
+	// saved is the number of hosts that the schedule keeps off.
+	saved int32
 }
 
 const week = 7 * 24 * time.Hour
@@ -134,13 +143,13 @@ func (i Item) clusterKey() client.ObjectKey {
 
 // summarize sorts the items and computes the totals.
 func (r *Report) summarize() {
-	worst := map[client.ObjectKey]Health{}
+	worst := map[client.ObjectKey]health.Health{}
 	r.Healthy = len(r.Forbidden) == 0
 	for _, item := range r.Items {
 		if item.NeedsAttention() {
 			worst[item.clusterKey()] = max(worst[item.clusterKey()], item.Health)
 		}
-		r.Healthy = r.Healthy && item.Health < Unknown
+		r.Healthy = r.Healthy && item.Health < health.Unknown
 		r.Totals.add(item, r.At.Add(week))
 	}
 	r.Totals.MachineHours, r.Totals.SavedMachineHours = math.Round(r.Totals.MachineHours), math.Round(r.Totals.SavedMachineHours)
@@ -158,8 +167,8 @@ func (t *Totals) add(item Item, end time.Time) {
 	for _, s := range slices.Backward(item.week) {
 		hours := end.Sub(s.from).Hours()
 		t.MachineHours += float64(s.min) * hours
-		if item.Health < Unknown {
-			t.SavedMachineHours += float64(max(item.alwaysOn-s.min, 0)) * hours
+		if item.Health < health.Unknown {
+			t.SavedMachineHours += float64(s.saved) * hours
 		}
 		end = s.from
 	}

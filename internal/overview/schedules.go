@@ -19,12 +19,13 @@ package overview
 import (
 	"context"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/lateness"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
@@ -33,7 +34,7 @@ import (
 func (b *builder) addMachine(ctx context.Context, sm *v1alpha1.ScheduledMachine) {
 	item, st := newItem("ScheduledMachine", sm, sm.Spec.ClusterName), &sm.Status
 	wanted := ptr.Deref(st.Outcome, v1alpha1.Outcome{}).WantedNodes
-	item.Nodes = &Nodes{Wanted: wanted, Max: wanted, Ready: outcome.ReadyNodes(st.Outcome)}
+	item.Nodes = &Nodes{Wanted: wanted, Max: wanted, Ready: outcome.ReadyNodes(st.Outcome), Baseline: 1}
 	inGracePeriod := st.NodeRef != nil && conditions.GetReason(sm, v1alpha1.MachineReadyCondition) == v1alpha1.WaitingForShutdownGraceReason
 	if wanted == 0 && (inGracePeriod || conditions.IsTrue(sm, v1alpha1.MachineReadyCondition)) {
 		item.Nodes.Ready = 1
@@ -41,18 +42,28 @@ func (b *builder) addMachine(ctx context.Context, sm *v1alpha1.ScheduledMachine)
 	if ref := sm.Spec.Schedule.Ref; ref != nil {
 		item.Schedules = []string{"sharedschedule/" + ref.Name}
 	}
-	seen := reported{
-		conditions: st.Conditions, generation: sm.Generation, observedGeneration: st.ObservedGeneration,
-		nextChange: ptr.Deref(st.NextChange, metav1.Time{}).Time, outcome: st.Outcome,
-	}
 	if objects, err := inputs.Read(ctx, b.reader, sm); err != nil {
-		item.raise(unreadable(err))
+		item.Raise(unreadable(err))
 	} else {
 		item.addOverride(b.Now, objects.Override, objects.SharedOverride)
-		seen.missedChange = contradicts(b.forecastMachine(&item, objects), st.InSchedule)
+		b.hosts = append(b.hosts, compareMachine(sm, b.forecastMachine(&item, objects)))
 	}
-	item.raise(seen.judge(b.Now))
 	b.add(item, sm.Labels)
+}
+
+// compareMachine compares the status with the current state of the schedule, because the plugin reads no Machines.
+func compareMachine(sm *v1alpha1.ScheduledMachine, state schedule.State) *diagnosis.Hosts {
+	h := &diagnosis.Hosts{Subject: diagnosis.SubjectOf(sm, sm.Spec.ClusterName), Object: sm}
+	on := state.Wants == schedule.On
+	h.Behind = on && outcome.ReadyNodes(sm.Status.Outcome) == 0 || state.Wants.Leaving() && sm.Status.MachineRef != nil
+	switch {
+	case !schedule.IsScheduleReason(state.Reason), ptr.Deref(sm.Status.InSchedule, on) == on:
+	case on:
+		h.LateEdge = lateness.Activation
+	default:
+		h.LateEdge = lateness.Cleanup
+	}
+	return h
 }
 
 // forecastMachine adds the coming week of a ScheduledMachine to the item, and returns the current state.
@@ -64,7 +75,7 @@ func (b *builder) forecastMachine(item *Item, objects inputs.Objects) schedule.S
 		machines = 1
 	}
 	if objects.Cluster != nil && annotations.IsPaused(objects.Cluster, sm) {
-		item.addStep(step{b.Now, machines, machines}, false)
+		item.addStep(step{from: b.Now, min: machines, max: machines}, false)
 		return current
 	}
 	for at, state := b.Now, current; ; at, state = state.Until, plan.At(state.Until) {
@@ -75,12 +86,17 @@ func (b *builder) forecastMachine(item *Item, objects inputs.Objects) schedule.S
 		default:
 			machines = 0
 		}
-		if item.addStep(step{at, machines, machines}, false); !state.Until.After(at) || at.Sub(b.Now) >= week {
+		next := step{from: at, min: machines, max: machines}
+		if schedule.IsScheduleReason(current.Reason) {
+			next.saved = item.Nodes.Baseline - machines
+		}
+		item.addStep(next, false)
+		if !state.Until.After(at) || at.Sub(b.Now) >= week {
 			break
 		}
 	}
 	if schedule.IsScheduleReason(current.Reason) {
-		item.Nodes.Wanted, item.Nodes.Max, item.alwaysOn = item.week[0].min, item.week[0].max, 1
+		item.Nodes.Wanted, item.Nodes.Max = item.week[0].min, item.week[0].max
 	}
 	return current
 }
@@ -88,10 +104,9 @@ func (b *builder) forecastMachine(item *Item, objects inputs.Objects) schedule.S
 func (b *builder) addSharedSchedule(ctx context.Context, shared *v1alpha1.SharedSchedule) {
 	item, st := newItem("SharedSchedule", shared, ""), &shared.Status
 	next := st.NextTransitionTime.Time
-	item.Finding = reported{conditions: st.Conditions, generation: shared.Generation, observedGeneration: st.ObservedGeneration, nextChange: next}.judge(b.Now)
 	override, err := inputs.ReadOverride(ctx, b.reader, shared)
 	if err != nil {
-		item.raise(unreadable(err))
+		item.Raise(unreadable(err))
 	}
 	if item.addOverride(b.Now, override); next.After(b.Now) {
 		item.NextChange = &Change{At: next.In(b.Now.Location()), To: "on"}

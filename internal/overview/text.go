@@ -27,7 +27,7 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
@@ -45,18 +45,15 @@ func (i Item) Place() string {
 }
 
 // State returns the health, and the reason unless it adds nothing.
-func (f Finding) State() string {
+func (i Item) State() string {
 	switch {
-	case f.NeedsAttention(), f.Health == OK && slices.Contains(suspendedReasons, f.Reason):
-		return f.Health.String() + ": " + f.Reason
-	case f.Health == Progressing:
-		return f.Reason
+	case i.NeedsAttention(), health.RuleOf(i.Reason).Suspended:
+		return i.Health.String() + ": " + i.Reason
+	case i.Health == health.Progressing:
+		return i.Reason
 	}
-	return f.Health.String()
+	return i.Health.String()
 }
-
-// suspendedReasons explain why a healthy object has no effect.
-var suspendedReasons = []string{v1alpha1.DisabledReason, v1alpha1.StoppedWhileDisabledReason, v1alpha1.KillSwitchReason, v1alpha1.GateDryRunReason}
 
 // Size formats the wanted Nodes, such as "3" or "2-20".
 func (n Nodes) Size() string { return formatSize(n.Wanted, n.Max) }
@@ -101,14 +98,32 @@ func (r *Report) DescribeOverrides(i Item, withReason bool) string {
 	return strings.Join(all, ", ")
 }
 
-// Attention returns a line about the kinds that could not be listed, and one for each item that needs attention.
-func (r *Report) Attention() (lines []string) {
+// Line describes one thing that needs attention.
+type Line struct {
+	Health health.Health
+	Text   string
+}
+
+func (l Line) String() string { return l.Text }
+
+// Attention returns a line about the kinds that could not be listed, one for each common cause, and one for each other
+// item that needs attention.
+func (r *Report) Attention() (lines []Line) {
 	if len(r.Forbidden) > 0 {
-		lines = append(lines, "You may not list "+strings.Join(r.Forbidden, "s, ")+"s, so this report is incomplete. Ask for that RBAC permission.")
+		lines = append(lines, Line{health.Unknown, "You may not list " + strings.Join(r.Forbidden, "s, ") + "s, so this report is incomplete. Ask for that RBAC permission."})
+	}
+	affected := map[string]int{}
+	for _, i := range r.Items {
+		affected[i.Cause]++
 	}
 	for _, i := range r.Items {
-		if i.NeedsAttention() {
-			lines = append(lines, fmt.Sprintf("%s, %s: %s", i.Place(), i.Ref(), cmp.Or(i.Message, i.Reason)))
+		switch {
+		case !i.NeedsAttention():
+		case i.Cause == "":
+			lines = append(lines, Line{i.Health, fmt.Sprintf("%s, %s: %s", i.Place(), i.Ref(), cmp.Or(i.Message, i.Reason))})
+		case affected[i.Cause] > 0:
+			lines = append(lines, Line{i.Health, fmt.Sprintf("%s. Affected objects: %d", strings.TrimSuffix(i.Cause, "."), affected[i.Cause])})
+			delete(affected, i.Cause)
 		}
 	}
 	return lines
@@ -116,21 +131,21 @@ func (r *Report) Attention() (lines []string) {
 
 // Summary returns one line about the present and one about the coming week.
 func (r *Report) Summary() []string {
-	var counts [Problem + 1]int
+	var counts [health.Problem + 1]int
 	for _, i := range r.Items {
 		counts[i.Health]++
 	}
 	var parts []string
-	for health, n := range slices.Backward(counts[:]) {
+	for level, n := range slices.Backward(counts[:]) {
 		if n > 0 {
-			parts = append(parts, fmt.Sprint(n, " ", Health(health)))
+			parts = append(parts, fmt.Sprint(n, " ", health.Health(level)))
 		}
 	}
 	if len(r.Forbidden) > 0 {
 		parts = append(parts, "some not listed")
 	}
 	var note string
-	if counts[Problem]+counts[Unknown] > 0 {
+	if counts[health.Problem]+counts[health.Unknown] > 0 {
 		note = " Objects with Problem or Unknown save nothing."
 	}
 	t := r.Totals
@@ -146,7 +161,7 @@ func (r *Report) Text(w io.Writer, withNamespace, wide bool) error {
 	if lines := r.Attention(); len(lines) > 0 {
 		fmt.Fprintln(out, "Needs attention")
 		for _, line := range lines {
-			fmt.Fprintln(out, "  "+singleLine(line))
+			fmt.Fprintln(out, "  "+singleLine(line.Text))
 		}
 		fmt.Fprintln(out)
 	}

@@ -17,6 +17,7 @@ limitations under the License.
 package pool
 
 import (
+	"fmt"
 	"slices"
 
 	"k8s.io/utils/ptr"
@@ -59,16 +60,40 @@ func (d Decision) DueNodes() int32 {
 	return min(d.WantedNodes(), t.Size.Min)
 }
 
-// Baseline returns the number of hosts that would run without schedules: the largest scheduled minimum, or the
-// pool's own replicas if it returns to them.
-func (d Decision) Baseline() (hosts int32) {
+// Baseline is what would run without schedules. Metrics, status and the preview compute savings against it.
+type Baseline struct {
+	// Size is the range within which the autoscaler would scale the pool.
+	Size Size
+	// Hosts is the minimum of that range, or the pool's own replicas if it returns to them.
+	Hosts int32
+}
+
+// Baseline returns the largest size of the schedules, or the pool's own size if it returns to that. A schedule without
+// an outside size only adds Machines, so it does not count.
+func (d Decision) Baseline() (b Baseline) {
 	if d.Target.precedence != bothSizes {
-		hosts = d.Own.Replicas
+		b = Baseline{Size: d.Own.Size(), Hosts: d.Own.Replicas}
 	}
 	for _, s := range d.Target.Sources {
-		hosts = max(hosts, s.Outside.Min, ptr.Deref(s.Inside, Size{}).Min)
+		if !s.OnlyRaises {
+			scheduled := Largest(s.Outside, ptr.Deref(s.Inside, Size{}))
+			b = Baseline{Size: Largest(b.Size, scheduled), Hosts: max(b.Hosts, scheduled.Min)}
+		}
 	}
-	return hosts
+	return b
+}
+
+// DescribeExcess explains the replicas above the scheduled size of a pool in the namespace, or returns "".
+func (d Decision) DescribeExcess(namespace string) string {
+	if d.Excess() == 0 {
+		return ""
+	}
+	remedy := "Scale the pool down"
+	if !d.Target.Active && d.Target.Deciding.Name != "" {
+		remedy = fmt.Sprintf("Run `kubectl 5spot stop sp/%s -n %s`", d.Target.Deciding.Name, namespace)
+	}
+	return fmt.Sprintf("a user or another controller set the replicas to %d, above the scheduled size of %s. %s if the Machines are no longer needed",
+		d.Replicas, d.Wanted, remedy)
 }
 
 // AllowsSurplus reports whether the pool may exceed its limit, because its schedules are settling or the manager

@@ -25,7 +25,6 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
@@ -57,15 +56,6 @@ func decideLater(in Input) Decision {
 	return decideSize(in)
 }
 
-// AlwaysOn returns the size that the pool would have if all its schedules were active.
-func (d Decision) AlwaysOn() Size {
-	sources := slices.Clone(d.Target.Sources)
-	for i := range sources {
-		sources[i].State.Wants = schedule.On
-	}
-	return decideSize(Input{State: d.Own, Sources: sources, Now: d.in.Now}).Wanted
-}
-
 // Load is an assumption about the work on a pool.
 type Load int
 
@@ -80,7 +70,20 @@ const (
 
 // MachineHours returns the running time of the pool's Machines between two times, if only its schedules and the
 // autoscaler scale it.
-func (d Decision) MachineHours(from, to time.Time, load Load) (hours float64) {
+func (d Decision) MachineHours(from, to time.Time, load Load) float64 {
+	return d.hoursWithAtLeast(0, from, to, load)
+}
+
+// BaselineHours is like [Decision.MachineHours] for a pool that never falls below its [Baseline]. A peak above the
+// baseline counts in both, so it neither adds to the savings nor reduces them.
+func (d Decision) BaselineHours(from, to time.Time, load Load) float64 {
+	if load == AtMaximum {
+		return d.hoursWithAtLeast(d.Baseline().Size.Max, from, to, load)
+	}
+	return d.hoursWithAtLeast(d.Baseline().Size.Min, from, to, load)
+}
+
+func (d Decision) hoursWithAtLeast(hosts int32, from, to time.Time, load Load) (hours float64) {
 	// A grace period can reach into the range. The one that this artificial start causes must not.
 	in := Input{State: d.Own, Sources: slices.Concat(d.Target.Sources, d.Target.Superseded), Now: from.Add(-inputs.MaxTimeout)}
 	for i, s := range in.Sources {
@@ -96,7 +99,7 @@ func (d Decision) MachineHours(from, to time.Time, load Load) (hours float64) {
 			then.Replicas = size.Max
 		}
 		if end := requeue.Earliest(then.Until(), to); end.After(from) {
-			hours, from = hours+float64(then.Replicas)*end.Sub(from).Hours(), end
+			hours, from = hours+float64(max(then.Replicas, hosts))*end.Sub(from).Hours(), end
 		}
 	}
 	return hours

@@ -58,6 +58,11 @@ func (p Pool) ClusterName() string {
 	return p.Object.(*clusterv1.MachineDeployment).Spec.ClusterName
 }
 
+// ClusterKey returns the namespace and name of the pool's Cluster.
+func (p Pool) ClusterKey() client.ObjectKey {
+	return client.ObjectKey{Namespace: p.GetNamespace(), Name: p.ClusterName()}
+}
+
 // TopologyName returns the pool's name in the Cluster's topology, or "" if it was not created from one.
 func (p Pool) TopologyName() string {
 	ref, _ := variables.PoolOf(p.Object)

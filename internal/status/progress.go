@@ -30,6 +30,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 )
 
 const (
@@ -39,12 +40,6 @@ const (
 	// Machines be created first.
 	startDelay = 500 * time.Millisecond
 )
-
-// progressReasons are the reasons of Ready that are normal, and that another status is about to replace.
-var progressReasons = []string{
-	v1alpha1.MachineStartingReason, v1alpha1.WaitingForShutdownGraceReason, v1alpha1.TaintsNotObservedReason,
-	v1alpha1.PoolScalingUpReason, v1alpha1.PoolScalingDownReason, v1alpha1.RollingOutReason, v1alpha1.ClustersNotReadyReason,
-}
 
 // Combiner combines status writes that only report progress. A status write costs the API server as much as
 // creating a Machine, and a starting Machine changes many times. Results and problems are never delayed. The zero
@@ -80,7 +75,9 @@ func longestDelay(before, updated Object) time.Duration {
 	reason := conditions.GetReason(updated, v1alpha1.ReadyCondition)
 	sm, isMachine := updated.(*v1alpha1.ScheduledMachine)
 	switch {
-	case !slices.Contains(progressReasons, reason):
+	case changesOnlyPoolMessages(before, updated):
+		return progressDelay
+	case !health.RuleOf(reason).Frequent:
 		return 0
 	case slices.EqualFunc(before.GetConditions(), updated.GetConditions(), haveSameResult) &&
 		(!isMachine || sm.Status.Phase == before.(*v1alpha1.ScheduledMachine).Status.Phase):
@@ -89,6 +86,19 @@ func longestDelay(before, updated Object) time.Duration {
 		return startDelay
 	}
 	return 0
+}
+
+// changesOnlyPoolMessages reports whether two versions of a ScheduledPool differ only in the messages of its pools.
+func changesOnlyPoolMessages(before, updated Object) bool {
+	withoutMessages := func(o Object) *v1alpha1.ScheduledPoolStatus {
+		st := o.(*v1alpha1.ScheduledPool).Status.DeepCopy()
+		for i := range st.PoolStatuses {
+			st.PoolStatuses[i].Message = ""
+		}
+		return st
+	}
+	_, isPool := updated.(*v1alpha1.ScheduledPool)
+	return isPool && equality.Semantic.DeepEqual(withoutMessages(before), withoutMessages(updated))
 }
 
 func haveSameResult(a, b metav1.Condition) bool {

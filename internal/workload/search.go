@@ -22,6 +22,7 @@ import (
 	"sync"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
@@ -45,6 +46,15 @@ func (n *Nodes) Search(ctx context.Context, cluster client.ObjectKey, read func(
 		n.searchTimeouts.record(cluster)
 	}
 	return err == nil
+}
+
+// List returns the cached Nodes of a cluster, which must not be modified, and makes sure that the controller watches them.
+func (n *Nodes) List(ctx context.Context, cluster client.ObjectKey) (nodes []corev1.Node, known bool) {
+	list := &corev1.NodeList{}
+	known = n.watchNodes(ctx, cluster) == nil && n.Search(ctx, cluster, func(ctx context.Context, cached client.Reader) error {
+		return cached.List(ctx, list, client.UnsafeDisableDeepCopy)
+	})
+	return list.Items, known
 }
 
 // searchTimeouts holds the time at which a search last timed out in each workload cluster. The zero value is

@@ -20,6 +20,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"time"
 
@@ -27,14 +28,17 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/exp/pools"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/process"
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
 )
 
@@ -43,28 +47,47 @@ const poolWorkers = 10
 
 func poolName(i int) string { return fmt.Sprintf("pool-%d", i) }
 
-// scalePools measures how long one transition of n ScheduledPools takes, and compares it with a plain client
+// poolLayout describes how the pools are scheduled and distributed.
+type poolLayout struct {
+	// selector replaces the ScheduledPool of each pool with one for all.
+	selector bool
+	// perCluster is the number of pools in each Cluster. With 0, all pools are in one.
+	perCluster int
+}
+
+var selectedPools = map[string]string{"scheduled": "true"}
+
+// measure measures how long one transition of n pools takes, and compares it with a plain client
 // that sends the same patches. The transition raises the autoscaler bounds of empty MachineDeployments. A change
 // of replicas uses the same request, but the result would mostly show how fast Cluster API creates Machines.
-func scalePools(ctx context.Context, n int) (_ []row, err error) {
+func (l poolLayout) measure(ctx context.Context, n int) (_ []row, err error) {
 	env, manager, err := startFleet(ctx, environment.Options{})
 	if err != nil {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, env.Stop()) }()
+	clusters, stop, err := l.addClusters(ctx, env, n)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, stop()) }()
 	setupBegan := time.Now()
-	if err := createPools(ctx, env, n); err != nil {
+	if err := createPools(ctx, env, n, clusters); err != nil {
 		return nil, err
 	}
 	// Adding the schedules takes fewer writes than creating the pools, so this leaves enough time on a slow host too.
 	opensAt := time.Now().Add(10*time.Second + time.Since(setupBegan)).Truncate(time.Second)
-	if err := schedulePools(ctx, env, n, opensAt); err != nil {
+	if err := l.schedulePools(ctx, env, n, opensAt); err != nil {
 		return nil, err
 	}
 	if err := until(ctx, time.Second, "the windows open", func(context.Context) (bool, error) {
 		setActivity("the windows open in %.0f s", time.Until(opensAt).Seconds())
-		return time.Now().After(opensAt), nil
+		return time.Until(opensAt) < 2*time.Second, nil
 	}); err != nil {
+		return nil, err
+	}
+	cpu, err := cpuOfTransition(ctx, env, manager, opensAt)
+	if err != nil {
 		return nil, err
 	}
 	scheduled, err := timePoolPatches(ctx, env, n, opensAt)
@@ -72,6 +95,9 @@ func scalePools(ctx context.Context, n int) (_ []row, err error) {
 		return nil, err
 	}
 	sample := fmt.Sprintf("%d ScheduledPools, each with one MachineDeployment", n)
+	if l.selector {
+		sample = fmt.Sprintf("One selector for %d MachineDeployments, %d in each Cluster", n, n/len(clusters))
+	}
 	memory, err := peakMemory(env, manager, sample)
 	if err = errors.Join(err, manager.Stop()); err != nil {
 		return nil, err
@@ -82,22 +108,65 @@ func scalePools(ctx context.Context, n int) (_ []row, err error) {
 	}
 	plain, err := timePoolPatches(ctx, env, n, began)
 	return append([]row{
+		{"CPU time of the manager for the transition", formatDuration(cpu), sample},
 		{"Time until all pools are patched: this provider", formatDuration(scheduled), sample},
 		{"Time until all pools are patched: plain client", formatDuration(plain), fmt.Sprintf("%d MachineDeployments, %d workers", n, poolWorkers)},
 		{"Ratio of this provider's time to the plain client's", fmt.Sprintf("%.2f", scheduled.Seconds()/plain.Seconds()), sample},
 	}, memory...), err
 }
 
-// createPools creates n empty MachineDeployments that the cluster-autoscaler could scale from zero.
-func createPools(ctx context.Context, env *environment.Environment, n int) error {
-	if _, err := env.AddWorkload(ctx, "bench", controlplane.Options{}); err != nil {
-		return err
+// cpuOfTransition returns the manager's CPU time from now until all ScheduledPools report the open window.
+func cpuOfTransition(ctx context.Context, env *environment.Environment, manager *process.Process, opensAt time.Time) (time.Duration, error) {
+	before, err := process.UsageOf(manager.Pid())
+	if err != nil {
+		return 0, err
 	}
-	if err := env.AddMachineTemplates(ctx, "bench", infrav1.HostMachineSpec{}); err != nil {
+	err = until(ctx, time.Second, "the ScheduledPools are Ready", func(ctx context.Context) (bool, error) {
+		if time.Now().Before(opensAt) {
+			return false, nil
+		}
+		list := &v1alpha1.ScheduledPoolList{}
+		err := errors.Join(untilWritesStop(ctx, env), env.Client.List(ctx, list))
+		return !slices.ContainsFunc(list.Items, func(sp v1alpha1.ScheduledPool) bool {
+			return !conditions.IsTrue(&sp, v1alpha1.ScheduleActiveCondition) || !conditions.IsTrue(&sp, v1alpha1.ReadyCondition)
+		}), err
+	})
+	after, usageErr := process.UsageOf(manager.Pid())
+	return after.CPU - before.CPU, errors.Join(err, usageErr)
+}
+
+// addClusters adds the Clusters for n pools.
+func (l poolLayout) addClusters(ctx context.Context, env *environment.Environment, n int) (names []string, stop func() error, err error) {
+	if l.perCluster == 0 {
+		_, err := env.AddWorkload(ctx, "bench", controlplane.Options{})
+		return []string{"bench"}, func() error { return nil }, err
+	}
+	virtualClusters, stop, err := startClusters(ctx, env, max(n/l.perCluster, 1))
+	if err != nil {
+		return nil, nil, err
+	}
+	names = make([]string, len(virtualClusters))
+	if err := each(len(names), "registering Clusters", func(i int) error {
+		names[i] = virtualClusters[i].name
+		_, err := env.Register(ctx, names[i], virtualClusters[i].config)
 		return err
+	}); err != nil {
+		return nil, nil, errors.Join(err, stop())
+	}
+	return names, stop, nil
+}
+
+// createPools creates n empty MachineDeployments that the cluster-autoscaler could scale from zero.
+func createPools(ctx context.Context, env *environment.Environment, n int, clusters []string) error {
+	for _, cluster := range clusters {
+		if err := env.AddMachineTemplates(ctx, cluster, infrav1.HostMachineSpec{}); err != nil {
+			return err
+		}
 	}
 	if err := each(n, "creating MachineDeployments", func(i int) error {
-		md := environment.MachineDeployment("bench", poolName(i), "bench", 0)
+		cluster := clusters[i%len(clusters)]
+		md := environment.MachineDeployment(cluster, poolName(i), cluster, 0)
+		md.Labels = labels.Merge(md.Labels, selectedPools)
 		md.Annotations = map[string]string{
 			"capacity.cluster-autoscaler.kubernetes.io/cpu": "2", "capacity.cluster-autoscaler.kubernetes.io/memory": "8G",
 		}
@@ -108,15 +177,22 @@ func createPools(ctx context.Context, env *environment.Environment, n int) error
 	return untilWritesStop(ctx, env)
 }
 
-// schedulePools creates a ScheduledPool for each MachineDeployment. All of them become active at opensAt.
+// schedulePools creates the ScheduledPools of n MachineDeployments. All of them become active at opensAt.
 // The end of an override causes this transition, because a window could only open at a whole minute.
-func schedulePools(ctx context.Context, env *environment.Environment, n int, opensAt time.Time) error {
+func (l poolLayout) schedulePools(ctx context.Context, env *environment.Environment, n int, opensAt time.Time) error {
 	hours := &v1alpha1.SharedSchedule{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "hours"}, Spec: environment.AlwaysOpen()}
 	if err := errors.Join(env.Client.Create(ctx, hours), env.Client.Create(ctx, environment.Override(hours, v1alpha1.OverrideStopped, opensAt))); err != nil {
 		return err
 	}
+	if l.selector {
+		n = 1
+	}
 	if err := each(n, "creating ScheduledPools", func(i int) error {
 		return env.Client.Create(ctx, environment.ScheduledPool("bench", poolName(i), func(sp *v1alpha1.ScheduledPool) {
+			if l.selector {
+				sp.Spec.ClusterName, sp.Spec.MachineDeployment = "", ""
+				sp.Spec.Selector = &metav1.LabelSelector{MatchLabels: selectedPools}
+			}
 			sp.Spec.Schedule = v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: hours.Name}}
 			sp.Spec.Inside = &v1alpha1.PoolSize{Min: ptr.To[int32](0), Max: ptr.To[int32](10)}
 			sp.Spec.Outside = v1alpha1.PoolSize{Min: ptr.To[int32](0), Max: ptr.To[int32](0)}

@@ -92,7 +92,11 @@ func createStatusFleet(ctx context.Context, env *environment.Environment, stopMa
 	newMachine := func(i int) *v1alpha1.ScheduledMachine {
 		return environment.ScheduledMachine("bench", fmt.Sprint("machine-", i), func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule = hours })
 	}
-	if err := createPools(ctx, env, pools); err != nil {
+	clusters, _, err := poolLayout{}.addClusters(ctx, env, pools) // A single Cluster stops with env.
+	if err != nil {
+		return err
+	}
+	if err := createPools(ctx, env, pools, clusters); err != nil {
 		return err
 	}
 	first := newMachine(0)

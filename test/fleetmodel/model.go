@@ -15,7 +15,7 @@ limitations under the License.
 */
 
 // Package fleetmodel runs the manager's metrics collector on an in-memory fleet with a fake clock. Schedules, pool
-// sizes and deadlines come from the production code. Hosts and the rest of the status are simulated.
+// sizes, deadlines and the status of ScheduledPools come from the production code. The rest is simulated.
 package fleetmodel
 
 import (
@@ -51,6 +51,7 @@ type Model struct {
 	ctx         context.Context
 	cache       cache.Cache
 	writes      int
+	frozen      map[*v1alpha1.ScheduledPool]bool
 	reconcilers []func() error
 }
 
@@ -58,6 +59,7 @@ type Model struct {
 func New(ctx context.Context) (*Model, error) {
 	c, err := startCache(ctx)
 	m := &Model{Clock: clocktesting.NewFakePassiveClock(Monday), Unreachable: sets.New[string](), Cordoned: sets.New[string](), ctx: ctx, cache: c}
+	m.frozen = map[*v1alpha1.ScheduledPool]bool{}
 	m.StartManager()
 	return m, err
 }
@@ -77,8 +79,11 @@ func (m *Model) Reconcile() error {
 			return err
 		}
 	}
-	return nil
+	return m.reportPools()
 }
+
+// Reader reads the objects of the model.
+func (m *Model) Reader() client.Reader { return pool.Indexed(m.cache) }
 
 // Sample advances the clock by 30 seconds, which makes the collector take a sample, and returns its metrics.
 func (m *Model) Sample() Metrics {

@@ -17,16 +17,16 @@ limitations under the License.
 package fleetmodel
 
 import (
-	"slices"
-
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
+	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	poolstatus "github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
@@ -45,7 +45,12 @@ func Named(name string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: 
 // AddCluster adds a reachable Cluster.
 func (m *Model) AddCluster(name string) *clusterv1.Cluster {
 	cluster := &clusterv1.Cluster{ObjectMeta: Named(name)}
+	cluster.Status.Initialization.ControlPlaneInitialized = new(true)
 	m.Apply(cluster)
+	m.reconcilers = append(m.reconcilers, func() error {
+		SetCondition(cluster, clusterv1.ClusterRemoteConnectionProbeCondition, !m.Unreachable.Has(name), "")
+		return nil
+	})
 	return cluster
 }
 
@@ -96,6 +101,12 @@ func (m *Model) reconcileMachine(sm *v1alpha1.ScheduledMachine, h *Hosts) error 
 	if failure != "" {
 		st.Phase = v1alpha1.PhaseError
 	}
+	st.InSchedule = new(state.Wants == schedule.On)
+	st.NextChange = new(metav1.NewTime(state.Until))
+	st.MachineRef = nil
+	if len(h.Running)+len(h.Draining) > 0 {
+		st.MachineRef = &v1alpha1.ObjectReference{Name: sm.Name}
+	}
 	activation, cleanup := plan.Edges(now)
 	st.NextActivation, st.NextCleanup = new(metav1.NewTime(activation)), new(metav1.NewTime(cleanup))
 	SetCondition(sm, v1alpha1.ScheduleActiveCondition, state.Wants == schedule.On, state.Reason)
@@ -136,12 +147,11 @@ func (m *Model) ScaleByHand(p *Pool, replicas int32) {
 }
 
 func (m *Model) reconcilePool(p *Pool) error {
-	md, sp, now := p.Deployment, p.Schedule, m.Clock.Now()
+	md, now := p.Deployment, m.Clock.Now()
+	m.frozen[p.Schedule] = p.Frozen
 	if !p.cluster.DeletionTimestamp.IsZero() {
 		m.scale(&p.Hosts, 0)
 		m.Delete(md)
-		sp.Status.Outcome, sp.Status.Conditions, sp.Status.LastMatchedCluster = nil, nil, p.cluster.Name
-		SetCondition(sp, v1alpha1.ReadyCondition, false, v1alpha1.ClusterNotFoundReason)
 		return nil
 	}
 	sources, err := (&pool.Evaluator{Reader: pool.Indexed(m.cache), Now: now}).Sources(m.ctx, pool.Of(md))
@@ -154,15 +164,30 @@ func (m *Model) reconcilePool(p *Pool) error {
 		m.write(md)
 	}
 	SetCondition(md, clusterv1.RollingOutCondition, p.Surge > 0, "")
-	ready, failure := m.scale(&p.Hosts, *md.Spec.Replicas+p.Surge), ""
-	if d.Obstacle != nil {
-		failure = d.Obstacle.Reason
+	md.Status.ReadyReplicas = new(m.scale(&p.Hosts, *md.Spec.Replicas+p.Surge))
+	conditions.Delete(md, clusterv1.ScalingDownCondition)
+	if len(p.Draining) > 0 {
+		conditions.Set(md, metav1.Condition{Type: clusterv1.ScalingDownCondition, Status: metav1.ConditionTrue, LastTransitionTime: *p.Draining[0].DeletionTimestamp})
 	}
-	if slices.ContainsFunc(sources, func(s pool.Source) bool { return s.State.Missing != "" }) {
-		failure = v1alpha1.ScheduleNotFoundReason
+	return nil
+}
+
+// reportPools updates the status of all ScheduledPools.
+func (m *Model) reportPools() error {
+	reader := poolstatus.Reader{
+		Evaluator: &pool.Evaluator{Reader: m.Reader(), Now: m.Clock.Now()}, VariableEnabled: true, WhyUnschedulable: workloadClusters{model: m}.WhyUnschedulable,
 	}
-	md.Status.ReadyReplicas, sp.Status.ObservedGeneration = &ready, sp.Generation
-	sp.Status.Outcome = outcome.Measure(sp.Status.Outcome, outcome.Observation{WantedNodes: d.WantedNodes(), ReadyNodes: ready, UnwantedHosts: int32(len(p.Draining))}, now)
-	setReady(sp, failure, sp.Status.Outcome)
+	for _, stored := range m.storeOf(&v1alpha1.ScheduledPool{}).List() {
+		sp := stored.(*v1alpha1.ScheduledPool)
+		if m.frozen[sp] || annotations.HasPaused(sp) {
+			continue
+		}
+		if err := reader.SetStatus(m.ctx, sp); err != nil {
+			return err
+		}
+		if conditions.Has(sp, v1alpha1.StalledCondition) { // Its delay runs on the real clock.
+			SetCondition(sp, v1alpha1.StalledCondition, true, conditions.GetReason(sp, v1alpha1.StalledCondition))
+		}
+	}
 	return nil
 }

@@ -75,11 +75,8 @@ func Machine(s Situation) Answer {
 		a.addReason(withPeriod(ready.Message))
 	}
 	a.Because = append(a.Because, describeOutcome(sm.Status.Outcome)...)
-	for _, t := range []string{v1alpha1.NodeCordonedCondition, v1alpha1.NodeGatedCondition, v1alpha1.NodeLeftBehindCondition} {
-		if conditions.IsTrue(sm, t) {
-			a.addReason(withPeriod(conditions.GetMessage(sm, t)))
-		}
-	}
+	a.addFaults(sm)
+	a.addFact(conditions.GetMessage(sm, v1alpha1.NodeGatedCondition))
 	return a
 }
 

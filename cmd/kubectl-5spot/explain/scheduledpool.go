@@ -18,11 +18,12 @@ package explain
 
 import (
 	"fmt"
-	"strings"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
@@ -38,9 +39,12 @@ func ScheduledPool(sp *v1alpha1.ScheduledPool) Answer {
 		return explainReady(subject, nil, false)
 	}
 	a := explainReady(subject, ready, sp.Status.ObservedGeneration == sp.Generation)
-	if !strings.Contains(ready.Message, active.Message) {
-		a.addReason(withPeriod(active.Message))
+	fault := health.JudgeFaults(sp.Status.Conditions)
+	if ready.Status == metav1.ConditionTrue && fault.Health == health.Problem {
+		a.Says = fmt.Sprintf("%s is Ready, but has a problem (%s).", subject, fault.Reason)
 	}
+	a.addFact(active.Message)
+	a.addFaults(sp)
 	for _, sentence := range describeOutcome(sp.Status.Outcome) {
 		a.addReason(sentence)
 	}
@@ -67,7 +71,7 @@ func ScheduledPool(sp *v1alpha1.ScheduledPool) Answer {
 
 // PoolSize explains the size of a MachineDeployment or MachinePool. It omits facts that the earlier answer
 // already contains.
-func PoolSize(p pool.Pool, progress pool.Progress, earlier Answer) Answer {
+func PoolSize(p pool.Pool, progress pool.Progress, earlier Answer, schedules ...*v1alpha1.ScheduledPool) Answer {
 	a := Answer{Says: fmt.Sprintf("%s of Cluster %s has %d of %d Nodes Ready, according to Cluster API. That count includes cordoned and gated Nodes, which accept no Pods.",
 		p, p.ClusterName(), progress.ReadyNodes, p.Replicas())}
 	facts := []string{
@@ -77,9 +81,15 @@ func PoolSize(p pool.Pool, progress pool.Progress, earlier Answer) Answer {
 	if state := p.State(); state.Saved.Replicas != nil && state.InvalidSavedSize() == "" {
 		facts = append(facts, fmt.Sprint("When no schedule sets the size of the pool, its replicas will return to ", *state.Saved.Replicas))
 	}
+	for _, sp := range schedules {
+		report, found := pool.ReportsOf(sp).Of(p)
+		if found && report.ReadyNodes != progress.ReadyNodes {
+			facts = append(facts, fmt.Sprint("The manager's count of Ready, schedulable Nodes is ", report.ReadyNodes))
+		}
+	}
 	for _, fact := range facts {
-		if fact != "" && !strings.Contains(strings.Join(earlier.Because, "\n"), fact) {
-			a.addReason(withPeriod(fact))
+		if !earlier.mentions(fact) {
+			a.addFact(fact)
 		}
 	}
 	return a

@@ -20,6 +20,7 @@ package explain
 
 import (
 	"cmp"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -27,6 +28,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
 )
@@ -58,6 +60,14 @@ type Situation struct {
 // never changes such a Machine.
 func (s Situation) Foreign() bool {
 	return s.Machine != nil && s.Pool == nil && (s.ScheduledMachine == nil || !metav1.IsControlledBy(s.Machine, s.ScheduledMachine))
+}
+
+// ClusterName returns the name of the Cluster that the ScheduledMachine or the Machine belongs to.
+func (s Situation) ClusterName() string {
+	if s.ScheduledMachine != nil {
+		return s.ScheduledMachine.Spec.ClusterName
+	}
+	return s.Machine.Spec.ClusterName
 }
 
 // NodeName returns the name in the Machine's status.nodeRef. It returns "" if there is no Machine, or if
@@ -145,3 +155,24 @@ type Answer struct {
 }
 
 func (a *Answer) addReason(sentence string) { a.Because = append(a.Because, sentence) }
+
+func (a *Answer) mentions(fact string) bool {
+	return strings.Contains(strings.Join(a.Because, "\n"), fact)
+}
+
+// addFact adds a message unless it is empty or would be a repetition.
+func (a *Answer) addFact(message string) {
+	if !a.mentions(message) {
+		a.addReason(withPeriod(message))
+	}
+}
+
+// addFaults adds each condition for which `kubectl 5spot status` would show a warning or a problem.
+func (a *Answer) addFaults(o conditions.Getter) {
+	for _, c := range o.GetConditions() {
+		// The sections about taints describe a conflict.
+		if c.Type != v1alpha1.TaintOwnershipConflictCondition && health.JudgeFaults([]metav1.Condition{c}).NeedsAttention() {
+			a.addFact(c.Message)
+		}
+	}
+}

@@ -19,15 +19,19 @@ package live
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/util/sets"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
 // Named finds the Machines that `kubectl 5spot explain` can describe by matching key.Name against Machine
@@ -86,7 +90,7 @@ func (r Reader) listPoolMachines(ctx context.Context, namespace string) ([]expla
 // user may not read the pools or their Machines, it still describes the ScheduledPool.
 func (r Reader) ExplainPool(ctx context.Context, sp *v1alpha1.ScheduledPool) ([]explain.Answer, error) {
 	summary := explain.ScheduledPool(sp)
-	details, err := r.explainPoolSizes(ctx, sp, summary)
+	details, clusters, err := r.explainPoolSizes(ctx, sp, summary)
 	switch {
 	case apierrors.IsForbidden(err):
 		details = []explain.Answer{{Says: "The individual pools cannot be shown.", Because: []string{err.Error()}}}
@@ -94,23 +98,37 @@ func (r Reader) ExplainPool(ctx context.Context, sp *v1alpha1.ScheduledPool) ([]
 		return nil, wrapReadError("the pools of ScheduledPool "+sp.Name, err)
 	}
 	zone := cmp.Or(r.sharedTimezone(ctx, sp), sp.Spec.Schedule.Timezone)
-	return explain.InZone(zone, append([]explain.Answer{summary}, details...)...), nil
+	outages := r.ExplainOutages(ctx, sp.Namespace, append(clusters, sp.Spec.ClusterName)...)
+	return explain.InZone(zone, slices.Concat(outages, []explain.Answer{summary}, details)...), nil
 }
 
-func (r Reader) explainPoolSizes(ctx context.Context, sp *v1alpha1.ScheduledPool, summary explain.Answer) ([]explain.Answer, error) {
+// ExplainOutages returns a section for each of the Clusters that is unreachable.
+func (r Reader) ExplainOutages(ctx context.Context, namespace string, clusters ...string) (answers []explain.Answer) {
+	for _, name := range sets.List(sets.New(clusters...).Delete("")) {
+		cluster, _ := inputs.ReadCluster(ctx, r.management, namespace, name) // The other sections need no permission for Clusters.
+		if capi.IsUnreachable(cluster) {
+			answers = append(answers, explain.Answer{Says: capi.DescribeOutage(namespace+"/"+name) + "."})
+		}
+	}
+	return answers
+}
+
+func (r Reader) explainPoolSizes(ctx context.Context, sp *v1alpha1.ScheduledPool, summary explain.Answer) (answers []explain.Answer, clusters []string, err error) {
 	matching, err := pool.List(ctx, r.management, sp)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	answers := make([]explain.Answer, len(matching))
-	for i, p := range matching {
+	for _, p := range matching {
+		clusters = append(clusters, p.ClusterName())
+	}
+	for _, p := range matching {
 		progress, err := p.ReadProgress(ctx, r.management)
 		if err != nil {
-			return nil, err
+			return nil, clusters, err
 		}
-		answers[i] = explain.PoolSize(p, progress, summary)
+		answers = append(answers, explain.PoolSize(p, progress, summary, sp))
 	}
-	return answers, nil
+	return answers, clusters, nil
 }
 
 // ExplainSchedulesOf describes a MachineDeployment or MachinePool and its ScheduledPools, which it also returns.
@@ -126,7 +144,8 @@ func (r Reader) ExplainSchedulesOf(ctx context.Context, o client.Object) ([]expl
 	} else if err != nil {
 		return nil, nil, wrapReadError("the Machines of "+p.String(), err)
 	}
-	answers, zone := []explain.Answer{explain.PoolSize(p, progress, explain.Answer{})}, ""
+	answers := append(r.ExplainOutages(ctx, p.GetNamespace(), p.ClusterName()), explain.PoolSize(p, progress, explain.Answer{}, schedules...))
+	zone := ""
 	for _, sp := range schedules {
 		answers, zone = append(answers, explain.ScheduledPool(sp)), cmp.Or(zone, r.sharedTimezone(ctx, sp), sp.Spec.Schedule.Timezone)
 	}

@@ -30,7 +30,7 @@ import (
 // Hours is the running time of a pool's Machines within the calendar, under all its schedules.
 type Hours struct {
 	Used HourRange `json:"machineHours"`
-	// AlwaysOn is the running time if all schedules were always active, and Saved is the difference.
+	// AlwaysOn is the running time if no schedule turned Machines off, and Saved is the difference.
 	AlwaysOn HourRange `json:"unscheduledMachineHours"`
 	Saved    HourRange `json:"savedMachineHours"`
 }
@@ -62,7 +62,9 @@ func (p *Preview) hoursOf(c PoolChange) Hours {
 		kept := p.constantHours(pool.SizeOf(c.Current))
 		return newHours(kept, kept)
 	}
-	return newHours(HourRange{Min: d.MachineHours(p.From, p.To, c.lowestLoad()), Max: d.MachineHours(p.From, p.To, pool.AtMaximum)}, p.constantHours(d.AlwaysOn()))
+	used := HourRange{Min: d.MachineHours(p.From, p.To, c.lowestLoad()), Max: d.MachineHours(p.From, p.To, pool.AtMaximum)}
+	baseline := HourRange{Min: d.BaselineHours(p.From, p.To, c.lowestLoad()), Max: d.BaselineHours(p.From, p.To, pool.AtMaximum)}
+	return newHours(used, baseline)
 }
 
 const machinePoolKind = "MachinePool"

@@ -76,3 +76,33 @@ func TestPoolKeepsSavedHoursPerMachineWhileItHibernates(t *testing.T) {
 		g.Expect(p.Pool.SavedHoursPerMachine).To(Equal(&HourRange{Min: 118, Max: 118}))
 	})
 }
+
+func TestScheduleThatOnlyRaisesDoesNotChangeTheSavings(t *testing.T) {
+	g := NewWithT(t)
+	monday := time.Date(2027, 2, 8, 0, 0, 0, 0, time.UTC)
+	scheduled := func(name string, hours v1alpha1.Schedule, inside int32, outside *int32) *v1alpha1.ScheduledPool {
+		return &v1alpha1.ScheduledPool{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: v1alpha1.ScheduledPoolSpec{
+			ClusterName: "dev", MachineDeployment: "workers", Schedule: hours, Inside: &v1alpha1.PoolSize{Replicas: &inside}, Outside: v1alpha1.PoolSize{Replicas: outside},
+		}}
+	}
+	saved := func(all ...*v1alpha1.ScheduledPool) float64 {
+		evaluator := pool.Evaluator{Now: monday}
+		var sources []pool.Source
+		for _, sp := range all {
+			objects := inputs.PoolObjects{ScheduledPool: sp}
+			plan, errs := objects.Plan()
+			sources = append(sources, evaluator.Add(objects, plan, errs))
+		}
+		p, err := Pool(inputs.PoolObjects{ScheduledPool: all[0]}, nil, monday, "", 1)
+		g.Expect(err).NotTo(HaveOccurred())
+		return p.hoursOf(PoolChange{decision: pool.Decide(pool.Input{State: pool.State{Replicas: 1}, Sources: sources, Now: monday})}).Saved.Min
+	}
+	weekdays := v1alpha1.Schedule{Windows: []v1alpha1.Window{{Days: []string{"mon-fri"}, Start: "08:00", End: "18:00"}}}
+	office := scheduled("office", weekdays, 3, new(int32))
+	for _, hours := range []v1alpha1.Schedule{{OnDemand: true}, weekdays} {
+		peak := scheduled("peak", hours, 50, nil)
+		g.Expect(saved(peak)).To(BeZero())
+		g.Expect(saved(office, peak)).To(Equal(354.0))
+	}
+	g.Expect(saved(scheduled("inverted", weekdays, 0, new(int32(3))))).To(Equal(150.0))
+}

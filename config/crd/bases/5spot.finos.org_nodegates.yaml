@@ -524,6 +524,12 @@ spec:
                         Gated or DaemonSetNotFound.
                       maxLength: 63
                       type: string
+                    since:
+                      description: |-
+                        since is the time from which a gated Node has waited. It is absent for other problems, in a dry run, and
+                        while the Node is unreachable, for example because its host is off.
+                      format: date-time
+                      type: string
                   required:
                   - cluster
                   - reason

@@ -1059,7 +1059,8 @@ spec:
               conditions:
                 description: |-
                   conditions describe the state in detail. The condition types are Ready, Stalled, ScheduleActive,
-                  ScheduleAtRisk and Paused. Ready is True if every pool follows the schedule and its Nodes are Ready.
+                  ScheduleAtRisk, NodeLeftBehind and Paused. Ready is True if every pool follows the schedule and its Nodes are
+                  Ready.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -1192,6 +1193,12 @@ spec:
                 format: int64
                 minimum: -1
                 type: integer
+              omittedPools:
+                description: omittedPools is the number of pools that poolStatuses
+                  does not list.
+                format: int32
+                minimum: 0
+                type: integer
               outcome:
                 description: |-
                   outcome reports how long wanted Nodes have been missing, and how long surplus hosts have been due for
@@ -1274,6 +1281,158 @@ spec:
                     minimum: 0
                     type: integer
                 type: object
+              poolStatuses:
+                description: |-
+                  poolStatuses describes up to 100 of these pools. Pools with missing Nodes or surplus hosts come first, in the
+                  order of their deadlines, and then pools with other problems. The totals in this status include all pools.
+                items:
+                  description: PoolStatus is the observed state of one pool under
+                    all its schedules.
+                  properties:
+                    clusterName:
+                      description: clusterName is the name of the pool's Cluster.
+                      maxLength: 63
+                      type: string
+                    kind:
+                      description: kind is MachineDeployment or MachinePool.
+                      maxLength: 63
+                      type: string
+                    message:
+                      description: message explains the reason. It is absent if the
+                        pool has its desired size.
+                      maxLength: 1024
+                      type: string
+                    name:
+                      description: name is the name of the pool.
+                      maxLength: 253
+                      type: string
+                    nextChange:
+                      description: nextChange is the next transition of any schedule
+                        of the pool.
+                      format: date-time
+                      type: string
+                    nodesWithoutMachine:
+                      description: nodesWithoutMachine is the number of Ready Nodes
+                        of the pool whose Machine does not exist.
+                      format: int32
+                      type: integer
+                    outcome:
+                      description: outcome reports the missing Nodes and surplus hosts
+                        of this pool, with their deadlines.
+                      properties:
+                        missingNodes:
+                          description: missingNodes is set while fewer than wantedNodes
+                            Nodes are Ready and schedulable.
+                          properties:
+                            count:
+                              description: count is the number of affected Nodes or
+                                hosts.
+                              format: int32
+                              minimum: 1
+                              type: integer
+                            deadline:
+                              description: deadline is the time by which a normal
+                                startup or deletion has finished.
+                              format: date-time
+                              type: string
+                            overdue:
+                              description: overdue is true after the deadline. The
+                                Ready condition is then False.
+                              type: boolean
+                            since:
+                              description: |-
+                                since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
+                                change it.
+                              format: date-time
+                              type: string
+                          required:
+                          - count
+                          - deadline
+                          - since
+                          type: object
+                        nodeLost:
+                          description: nodeLost is true if a missing Node was Ready
+                            and schedulable earlier, so that this is not a normal
+                            startup.
+                          type: boolean
+                        replacements:
+                          description: |-
+                            replacements is the number of Machines that were replaced before their Node became Ready and schedulable.
+                            It is reset when no Node is missing.
+                          format: int32
+                          minimum: 0
+                          type: integer
+                        unwantedHosts:
+                          description: |-
+                            unwantedHosts is set while hosts that should be deleted still exist. A host in its grace period does not
+                            count.
+                          properties:
+                            count:
+                              description: count is the number of affected Nodes or
+                                hosts.
+                              format: int32
+                              minimum: 1
+                              type: integer
+                            deadline:
+                              description: deadline is the time by which a normal
+                                startup or deletion has finished.
+                              format: date-time
+                              type: string
+                            overdue:
+                              description: overdue is true after the deadline. The
+                                Ready condition is then False.
+                              type: boolean
+                            since:
+                              description: |-
+                                since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
+                                change it.
+                              format: date-time
+                              type: string
+                          required:
+                          - count
+                          - deadline
+                          - since
+                          type: object
+                        wantedNodes:
+                          description: wantedNodes is the number of Ready, schedulable
+                            Nodes that the schedule requires now.
+                          format: int32
+                          minimum: 0
+                          type: integer
+                      type: object
+                    ready:
+                      description: ready is the status that the Ready condition would
+                        have if this were the only pool.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    readyNodes:
+                      description: readyNodes is the number of Ready, schedulable
+                        Nodes. It is 0 while the Cluster is unreachable.
+                      format: int32
+                      type: integer
+                    reason:
+                      description: reason is the reason that the Ready condition would
+                        have if this were the only pool.
+                      maxLength: 63
+                      type: string
+                    wantedNodes:
+                      description: wantedNodes is the number of Ready, schedulable
+                        Nodes that the schedules require now.
+                      format: int32
+                      type: integer
+                  required:
+                  - clusterName
+                  - kind
+                  - name
+                  - ready
+                  - reason
+                  type: object
+                maxItems: 100
+                type: array
+                x-kubernetes-list-type: atomic
               pools:
                 description: pools is the number of MachineDeployments and MachinePools
                   that match.

@@ -19,8 +19,10 @@ package nodegate
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
@@ -30,6 +32,7 @@ import (
 type nodeProblem struct {
 	node            *corev1.Node
 	reason, message string
+	since           metav1.Time
 	in              *gate.Input
 }
 
@@ -41,6 +44,9 @@ func (w *gatedCluster) countNodes(g *runningGate, r *clusterReport) (problems []
 		switch state, _ := g.store.Get(node); {
 		case !state.GatedSince.IsZero():
 			r.gated++
+			if !g.object.Spec.DryRun {
+				p.since.Time = state.WaitingSince().Truncate(time.Second)
+			}
 			r.longestGated = max(r.longestGated, state.GatedFor(w.clock.Now()))
 			if p.reason = v1alpha1.GateNodeGatedReason; !g.synced {
 				p.message = "The Node had the taint when it was last read"
@@ -63,7 +69,7 @@ func (w *gatedCluster) countNodes(g *runningGate, r *clusterReport) (problems []
 		}
 	}
 	slices.SortFunc(problems, func(a, b nodeProblem) int {
-		return cmp.Or(compareReasons(a.reason, b.reason), cmp.Compare(a.node.Name, b.node.Name))
+		return cmp.Or(compareReasons(a.reason, b.reason), compareWaits(a.since, b.since), cmp.Compare(a.node.Name, b.node.Name))
 	})
 	problems = problems[:min(len(problems), maxProblems)]
 	for i, p := range problems {

@@ -48,10 +48,8 @@ type clusterReport struct {
 func (r *clusterReport) nodes() int32 { return r.ready + r.waiting + r.gated + r.unprotected }
 
 // addProblem adds a problem that affects the whole Cluster.
-func (r *clusterReport) addProblem(reason, message string) { r.addNodeProblem("", "", reason, message) }
-
-func (r *clusterReport) addNodeProblem(node, pod, reason, message string) {
-	r.problems = append(r.problems, v1alpha1.NodeGateProblem{Cluster: r.cluster, Node: node, Pod: pod, Reason: reason, Message: message})
+func (r *clusterReport) addProblem(reason, message string) {
+	r.problems = append(r.problems, v1alpha1.NodeGateProblem{Cluster: r.cluster, Reason: reason, Message: message})
 }
 
 // reportCluster returns the state of a gate in a Cluster that it selects or lists.
@@ -106,7 +104,7 @@ func (w *gatedCluster) report(s selection, r *clusterReport) (synced bool, err e
 	nodes, synced, err := w.snapshot(s, r)
 	for _, n := range nodes {
 		if pod, message := n.explain(); message != "" {
-			r.addNodeProblem(n.node.Name, pod, n.reason, message)
+			r.problems = append(r.problems, v1alpha1.NodeGateProblem{Cluster: r.cluster, Node: n.node.Name, Pod: pod, Reason: n.reason, Since: n.since, Message: message})
 		}
 	}
 	return synced, err

@@ -63,6 +63,14 @@ func compareReasons(a, b string) int {
 	return slices.Index(problemOrder, a) - slices.Index(problemOrder, b)
 }
 
+// compareWaits puts the longest wait first, so that hosts that are off or starting do not push it out of the status.
+func compareWaits(a, b metav1.Time) int {
+	if a.IsZero() || b.IsZero() {
+		return b.Compare(a.Time)
+	}
+	return a.Compare(b.Time)
+}
+
 // reporter remembers what was last reported for one NodeGate.
 type reporter struct {
 	writtenAt time.Time
@@ -158,7 +166,7 @@ func setStatus(g *v1alpha1.NodeGate, reports []*clusterReport) {
 	}
 	slices.SortStableFunc(problems, func(a, b v1alpha1.NodeGateProblem) int {
 		// Among problems with the same reason, those of whole Clusters come first.
-		return cmp.Or(compareReasons(a.Reason, b.Reason), cmp.Compare(a.Node, b.Node))
+		return cmp.Or(compareReasons(a.Reason, b.Reason), compareWaits(a.Since, b.Since), cmp.Compare(a.Node, b.Node))
 	})
 	problems = problems[:min(len(problems), maxProblems)]
 	for i := range problems {

@@ -23,6 +23,7 @@ import (
 
 	. "github.com/onsi/gomega"
 	"github.com/prometheus/client_golang/prometheus/testutil"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -34,7 +35,7 @@ func TestSetStatusListsTheMostImportantProblemsFirst(t *testing.T) {
 	g, object := NewWithT(t), &v1alpha1.NodeGate{}
 	busy, broken := &clusterReport{cluster: "a", ready: 70, gated: 30}, &clusterReport{cluster: "b"}
 	for i := range busy.gated {
-		busy.addNodeProblem(fmt.Sprint(i), "", v1alpha1.GateNodeGatedReason, "")
+		busy.problems = append(busy.problems, v1alpha1.NodeGateProblem{Node: fmt.Sprint(i), Reason: v1alpha1.GateNodeGatedReason})
 	}
 	setStatus(object, []*clusterReport{busy, broken})
 	g.Expect(conditions.GetMessage(object, v1alpha1.ReadyCondition)).To(Equal("30 of 100 Nodes have the taint"))
@@ -53,4 +54,16 @@ func TestExportMetricsDeletesTheSeriesOfFormerClustersAndGates(t *testing.T) {
 	g.Expect(testutil.ToFloat64(nodesByState.WithLabelValues("ns/cni", "a", "gated"))).To(Equal(2.0))
 	(&Reconciler{}).forgetReporter(client.ObjectKeyFromObject(object))
 	g.Expect(testutil.CollectAndCount(nodesByState) + testutil.CollectAndCount(gateReady)).To(BeZero())
+}
+
+func TestStatusListsAWaitingNodeWithItsTimeBeforeHostsThatAreOff(t *testing.T) {
+	s := newScenario(t)
+	s.start(s.join(1))
+	s.change(s.join(maxProblems, withTaint(scenarioKey)), s.condition(corev1.NodeReady, "Unknown"))
+	waiting := s.join(1, withTaint(scenarioKey))
+	s.Advance(5 * time.Minute)
+	problems := s.Status(s.gate).Problems
+	s.Expect(problems[0].Node).To(Equal(waiting[0]))
+	s.Expect(problems[0].Since.Time).To(BeTemporally("~", s.Now().Add(-5*time.Minute), time.Second))
+	s.Expect(problems[1:]).To(HaveEach(HaveField("Since", BeZero())))
 }

@@ -21,6 +21,8 @@ package status
 import (
 	"context"
 	"errors"
+	"sync"
+	"time"
 
 	"k8s.io/client-go/tools/record"
 	"k8s.io/utils/clock"
@@ -64,6 +66,8 @@ type Reconciler struct {
 	Nodes *workload.Nodes
 	// WhyUnschedulable reads one Node. SetupWithManager sets it to read through Nodes.
 	WhyUnschedulable WhyUnschedulableFunc
+	// ListNodes is set in the same way. If it is nil, Nodes without a Machine are not reported.
+	ListNodes ListNodesFunc
 	// Recorder emits Events on ScheduledPools.
 	Recorder record.EventRecorder
 	// Clock provides the time at which schedules are evaluated.
@@ -75,13 +79,19 @@ type Reconciler struct {
 	VariableEnabled bool
 
 	progress status.Combiner
+	// nodeIndexes holds a function that returns the nodeIndex of each Cluster.
+	nodeIndexes sync.Map
+	// measuredAt holds the time at which the pools of each ScheduledPool were last read.
+	measuredAt sync.Map
 }
 
 // SetupWithManager registers the controller with the manager.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) error {
 	log := ctrl.LoggerFrom(ctx).WithValues("controller", controllerName)
 	users := handler.EnqueueRequestsFromMapFunc(index.ScheduledPoolsUsing(r.Client))
-	r.Nodes.Requests, r.Nodes.NodeChanged = r.requestsForNodesOf, workload.SchedulabilityChanged()
+	r.Nodes.Requests = r.requestsForNodesOf
+	r.Nodes.NodeChanged = predicate.Or(workload.SchedulabilityChanged(), machineOfNodeChanged)
+	r.ListNodes = r.Nodes.List
 	r.WhyUnschedulable = r.Nodes.WhyUnschedulable
 	watches := ctrl.NewControllerManagedBy(mgr).
 		Named(controllerName).
@@ -89,7 +99,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		For(&v1alpha1.ScheduledPool{}, builder.WithPredicates(predicates.ResourceHasFilterLabel(mgr.GetScheme(), log, r.WatchFilterValue))).
 		Watches(&v1alpha1.ScheduleOverride{}, users).
 		Watches(&v1alpha1.SharedSchedule{}, users, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(r.requestsForCluster), builder.WithPredicates(index.ClusterLifecycle())).
+		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(r.requestsForCluster), builder.WithPredicates(predicate.Or(index.ClusterLifecycle(), connectionChanged))).
 		Watches(&clusterv1.MachineDeployment{}, enqueueBatched(r.schedulesOfPool)).
 		Watches(&clusterv1.MachinePool{}, enqueueBatched(r.schedulesOfPool)).
 		Watches(&clusterv1.MachineSet{}, enqueueBatched(r.schedulesOfMember)).
@@ -103,7 +113,12 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	sp := &v1alpha1.ScheduledPool{}
 	if err := r.Client.Get(ctx, req.NamespacedName, sp); err != nil || !index.Ours(sp, r.WatchFilterValue) || !sp.DeletionTimestamp.IsZero() {
 		r.progress.Forget(req.NamespacedName)
+		r.measuredAt.Delete(req.NamespacedName)
 		return ctrl.Result{}, client.IgnoreNotFound(err)
+	}
+	rest := r.remainingRest(sp, time.Now())
+	if rest > 0 {
+		return ctrl.Result{RequeueAfter: rest}, nil
 	}
 	now := r.Clock.Now()
 	seen, err := observe(ctx, pool.Indexed(r.Client), sp, r.VariableEnabled, now)
@@ -114,6 +129,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, err
 	}
 	seen.excludeUnschedulable(ctx, r.WhyUnschedulable)
+	if err := r.findNodesWithoutMachine(ctx, seen.pools); err != nil {
+		return ctrl.Result{}, err
+	}
 	seen.noMachinePools = availability.Explain(r.Client, &clusterv1.MachinePool{})
 	before := sp.DeepCopy()
 	result := computeStatus(seen, now)

@@ -52,6 +52,7 @@ type fixture struct {
 	md       *clusterv1.MachineDeployment
 	machines []*clusterv1.Machine
 	others   []client.Object
+	nodes    []corev1.Node
 	// unschedulable and disconnected apply to all Nodes.
 	unschedulable string
 	disconnected  bool
@@ -112,8 +113,10 @@ func (f *fixture) update() string {
 	for _, m := range f.machines {
 		objects.WithObjects(m)
 	}
-	seen, err := observe(context.Background(), objects.Build(), f.sp, false, f.now)
+	r := &Reconciler{Client: objects.Build(), ListNodes: func(context.Context, client.ObjectKey) ([]corev1.Node, bool) { return f.nodes, !f.disconnected }}
+	seen, err := observe(context.Background(), r.Client, f.sp, false, f.now)
 	f.g.Expect(err).NotTo(HaveOccurred())
+	f.g.Expect(r.findNodesWithoutMachine(context.Background(), seen.pools)).To(Succeed())
 	before := f.sp.DeepCopy()
 	seen.excludeUnschedulable(context.Background(), func(context.Context, client.ObjectKey, string, []v1alpha1.NodeTaint) (string, bool) {
 		return f.unschedulable, !f.disconnected

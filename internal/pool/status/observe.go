@@ -24,22 +24,14 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
-	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
-)
-
-const (
-	// unreachableGracePeriod is how long the Nodes of an unreachable Cluster still count as Ready. It is the default of
-	// Cluster API's --remote-conditions-grace-period, after which Machines stop being Ready.
-	unreachableGracePeriod = 5 * time.Minute
-	// unreachablePollInterval is how often that is checked, because the conditions of Clusters are not watched.
-	unreachablePollInterval = 30 * time.Second
 )
 
 // observation holds everything from which the status of a ScheduledPool is computed.
@@ -65,10 +57,16 @@ type observation struct {
 type observedPool struct {
 	pool.Pool
 	pool.Progress
-	paused bool
-	// unreachable is true if Cluster API has not reached the pool's Cluster for unreachableGracePeriod.
+	paused      bool
 	unreachable bool
 	decision    pool.Decision
+	// previous is the last report about the pool. If it was not listed, it has the outcome of all unlisted pools.
+	previous v1alpha1.PoolStatus
+	listed   bool
+	measured *v1alpha1.Outcome
+	// withoutMachine names the Ready Nodes whose Machines do not exist. unsearched is true if they are unknown.
+	withoutMachine []string
+	unsearched     bool
 	// taints are those that are declared for the pool. tainted has a message for each reason of NodeTainted that applies.
 	taints  []v1alpha1.NodeTaint
 	tainted map[string]string
@@ -90,19 +88,23 @@ func observe(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool, v
 	if err != nil {
 		return seen, err
 	}
+	reader := Reader{Evaluator: &evaluator, VariableEnabled: variableEnabled}
+	reports := pool.ReportsOf(sp)
+	clusters := map[string]*clusterv1.Cluster{sp.Spec.ClusterName: seen.cluster}
+	seen.pools = make([]observedPool, 0, len(matching))
 	for _, p := range matching {
-		cluster, err := inputs.ReadCluster(ctx, c, sp.Namespace, p.ClusterName())
-		if err != nil {
-			return seen, err
+		cluster, known := clusters[p.ClusterName()]
+		if !known {
+			if cluster, err = inputs.ReadCluster(ctx, c, sp.Namespace, p.ClusterName()); err != nil {
+				return seen, err
+			}
+			clusters[p.ClusterName()] = cluster
 		}
 		if cluster == nil || !cluster.DeletionTimestamp.IsZero() || !p.GetDeletionTimestamp().IsZero() {
 			continue
 		}
-		observed := observedPool{Pool: p, paused: annotations.IsPaused(cluster, p), unreachable: isUnreachable(cluster, now)}
-		if ref, found := variables.PoolOf(p.Object); found {
-			observed.taints, _, _ = variables.NodeTaintsOf(cluster, ref) // The pool's Machines report an invalid variable.
-		}
-		if observed.Progress, err = p.ReadProgress(ctx, c); err != nil {
+		observed, err := reader.observe(ctx, p, cluster)
+		if err != nil {
 			return seen, err
 		}
 		if len(sp.Spec.NodeTaints) > 0 {
@@ -110,23 +112,65 @@ func observe(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool, v
 				return seen, err
 			}
 		}
-		sources, err := evaluator.Sources(ctx, p)
-		if err != nil {
-			return seen, err
+		observed.previous, observed.listed = reports.Of(p)
+		if !observed.listed {
+			observed.previous.Outcome = &reports.Unlisted
 		}
-		if variableEnabled {
-			sources = pool.WithVariable(sources, cluster, p, now)
-		}
-		observed.decision = pool.Decide(p.Input(sources, now))
 		seen.pools = append(seen.pools, observed)
 	}
 	err = seen.readLastCluster(ctx, c)
 	return seen, err
 }
 
-func isUnreachable(cluster *clusterv1.Cluster, now time.Time) bool {
-	const probe = clusterv1.ClusterRemoteConnectionProbeCondition
-	return conditions.IsFalse(cluster, probe) && now.Sub(conditions.GetLastTransitionTime(cluster, probe).Time) >= unreachableGracePeriod
+// Reader measures pools outside the controller.
+type Reader struct {
+	Evaluator *pool.Evaluator
+	// VariableEnabled is true if the ClusterClass variable named schedule also affects the size of pools.
+	VariableEnabled  bool
+	WhyUnschedulable WhyUnschedulableFunc
+}
+
+// Read returns the status of a pool, apart from its taints. previous holds the running deadlines, and may be nil.
+func (r Reader) Read(ctx context.Context, p pool.Pool, cluster *clusterv1.Cluster, previous *v1alpha1.Outcome) (v1alpha1.PoolStatus, error) {
+	observed, err := r.observe(ctx, p, cluster)
+	if err != nil {
+		return v1alpha1.PoolStatus{}, err
+	}
+	observed.previous.Outcome = previous
+	observed.listed = true
+	seen := observation{pools: []observedPool{observed}}
+	seen.excludeUnschedulable(ctx, r.WhyUnschedulable)
+	measure(seen.pools, r.Evaluator.Now)
+	return seen.pools[0].report(readyCondition(seen)), nil
+}
+
+// SetStatus computes the status of a ScheduledPool without writing it. It does not look for Nodes without a Machine.
+func (r Reader) SetStatus(ctx context.Context, sp *v1alpha1.ScheduledPool) error {
+	seen, err := observe(ctx, r.Evaluator.Reader, sp, r.VariableEnabled, r.Evaluator.Now)
+	if err != nil {
+		return err
+	}
+	seen.excludeUnschedulable(ctx, r.WhyUnschedulable)
+	computeStatus(seen, r.Evaluator.Now)
+	return nil
+}
+
+func (r Reader) observe(ctx context.Context, p pool.Pool, cluster *clusterv1.Cluster) (observedPool, error) {
+	observed := observedPool{Pool: p, paused: annotations.IsPaused(cluster, p), unreachable: capi.IsUnreachable(cluster)}
+	ref, inTopology := variables.PoolOf(p.Object)
+	if inTopology {
+		observed.taints, _, _ = variables.NodeTaintsOf(cluster, ref) // The pool's Machines report an invalid variable.
+	}
+	sources, err := r.Evaluator.Sources(ctx, p)
+	if err != nil {
+		return observed, err
+	}
+	if r.VariableEnabled {
+		sources = pool.WithVariable(sources, cluster, p, r.Evaluator.Now)
+	}
+	observed.decision = pool.Decide(p.Input(sources, r.Evaluator.Now))
+	observed.Progress, err = p.ReadProgress(ctx, r.Evaluator.Reader)
+	return observed, err
 }
 
 // readLastCluster tells a ScheduledPool that has outlived its Clusters from one that matches nothing by mistake.
@@ -148,43 +192,33 @@ type WhyUnschedulableFunc func(ctx context.Context, cluster client.ObjectKey, no
 // excludeUnschedulable stops counting the Nodes that accept no Pods. Nodes that were missing stay
 // missing until they can be read.
 func (o observation) excludeUnschedulable(ctx context.Context, why WhyUnschedulableFunc) {
-	var unexplained int32
-	if previous := o.ScheduledPool.Status.Outcome; hasMissingNodes(previous) {
-		unexplained = previous.MissingNodes.Count
-	}
+	// This counts the Nodes of each previous outcome that are still missing. Unlisted pools share one outcome.
+	explained := map[*v1alpha1.Outcome]int32{}
 	for i := range o.pools {
 		p := &o.pools[i]
-		cluster := client.ObjectKey{Namespace: p.GetNamespace(), Name: p.ClusterName()}
-		p.ExcludeUnschedulable(func(node string) (string, bool) { return why(ctx, cluster, node, p.taints) })
-		if p.hasUnconfirmedNodes() && p.unreachable {
+		p.ExcludeUnschedulable(func(node string) (string, bool) { return why(ctx, p.ClusterKey(), node, p.taints) })
+		if p.unreachable {
 			p.ReadyNodes = 0
-			p.Shortfall = fmt.Sprintf("0 of %d Nodes are Ready: Cluster %s is unreachable", p.Replicas(), p.ClusterName())
 		}
 		if p.Unschedulable != "" {
 			p.Unschedulable = fmt.Sprintf("%d of %d Nodes are Ready and schedulable: %s", p.ReadyNodes, p.Replicas(), p.Unschedulable)
 		}
-		unexplained -= max(p.decision.WantedNodes()-p.ReadyNodes, 0)
+		explained[p.previous.Outcome] += max(p.decision.WantedNodes()-p.ReadyNodes, 0)
 	}
 	for i := range o.pools {
 		p := &o.pools[i]
-		if counted := min(p.ReadyNodes, p.decision.WantedNodes()); p.UnreadNodes && unexplained > 0 && counted > 0 {
-			p.ReadyNodes, unexplained = max(counted-unexplained, 0), unexplained-counted
+		previous := p.previous.Outcome
+		if !p.UnreadNodes || !hasMissingNodes(previous) {
+			continue
+		}
+		counted := min(p.ReadyNodes, p.decision.WantedNodes())
+		doubtful := min(counted, previous.MissingNodes.Count-explained[previous])
+		if doubtful > 0 {
+			p.ReadyNodes = counted - doubtful
+			explained[previous] += doubtful
 			p.Unschedulable = fmt.Sprintf("the Nodes of Cluster %s cannot be read, so it is not known whether they accept Pods now", p.ClusterName())
 		}
 	}
-}
-
-// hasUnconfirmedNodes reports whether the pool should have Nodes whose readiness neither a Machine nor a read confirms.
-func (p observedPool) hasUnconfirmedNodes() bool {
-	return p.WithoutMachines && p.UnreadNodes && p.Replicas() > 0
-}
-
-// nextConnectionCheck returns when to check again whether the pool's Cluster is unreachable, or the zero time.
-func (p observedPool) nextConnectionCheck(now time.Time) time.Time {
-	if !p.hasUnconfirmedNodes() || p.unreachable {
-		return time.Time{}
-	}
-	return now.Add(unreachablePollInterval)
 }
 
 // obstacle returns the message of the obstacle that keeps the pool from being scaled, if it has the given reason.

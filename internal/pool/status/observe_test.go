@@ -36,18 +36,17 @@ func TestStatusStopsCountingTheNodesOfAnUnreachableMachinePool(t *testing.T) {
 
 	f.disconnected = true
 	f.g.Expect(f.update()).To(HavePrefix("True/AtDesiredSize: 2 of 2"), "a manager that has not connected yet is no outage")
-	f.g.Expect(f.requeueAfter).To(BeNumerically("<", time.Minute))
+	f.cluster.Status.Initialization.ControlPlaneInitialized = new(true)
 	f.cluster.Status.Conditions = []metav1.Condition{
 		{Type: clusterv1.ClusterRemoteConnectionProbeCondition, Status: metav1.ConditionFalse, LastTransitionTime: metav1.NewTime(f.now)},
 	}
-	f.now = f.now.Add(4 * time.Minute)
-	f.g.Expect(f.update()).To(HavePrefix("True/AtDesiredSize: 2 of 2"))
-	f.now = f.now.Add(time.Minute)
-	f.g.Expect(f.update()).To(Equal("False/ScalingUp: MachinePool office: 0 of 2 Nodes are Ready: Cluster fleet is unreachable"))
+	f.g.Expect(f.update()).To(HavePrefix("Unknown/ClusterUnreachable: MachinePool office: Cluster fleet is unreachable"))
+	f.g.Expect(*f.sp.Status.ReadyNodes).To(BeZero())
 	f.now = f.now.Add(20 * time.Minute)
-	f.g.Expect(f.update()).To(HavePrefix("False/NodeMissing"))
+	f.g.Expect(f.update()).To(MatchRegexp("^False/NodeMissing: .*is unreachable"))
 	f.g.Expect(f.warnings).To(ConsistOf(v1alpha1.NodeMissingReason))
 
 	f.disconnected = false
+	f.cluster.Status.Conditions = nil
 	f.g.Expect(f.update()).To(HavePrefix("True/AtDesiredSize: 2 of 2"))
 }

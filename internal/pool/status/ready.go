@@ -25,6 +25,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -46,27 +47,26 @@ type poolCheck struct {
 	describe func(observedPool) string
 }
 
-// schedulingChecks find out why a pool is not being scaled. They are in order of precedence.
-var schedulingChecks = []poolCheck{
+// readyChecks are in order of precedence: why a pool is not being scaled, what is overdue, and what it waits for.
+var readyChecks = []poolCheck{
 	{metav1.ConditionFalse, v1alpha1.PoolInvalidScheduleReason, describeInvalidSchedule},
 	{metav1.ConditionFalse, v1alpha1.PoolReplicasPinnedReason, messageWithReason(metav1.ConditionFalse, pool.ReplicasPinnedReason)},
 	{metav1.ConditionFalse, v1alpha1.PoolScaleFailedReason, messageWithReason(metav1.ConditionFalse, pool.ScaleFailedReason)},
-}
-
-// progressChecks find out what a pool is waiting for. They are in order of precedence.
-var progressChecks = []poolCheck{
+	overdueCheck(v1alpha1.HostNotDeletedReason, func(p observedPool) string { return cmp.Or(describeOutage(p), p.Removal) }),
+	overdueCheck(v1alpha1.NodeMissingReason, describeMissingNodes),
 	{metav1.ConditionFalse, v1alpha1.PoolScalingBlockedReason, describeBlockedScaleUp},
 	{metav1.ConditionUnknown, v1alpha1.PoolScalingPendingReason, describePending},
 	{metav1.ConditionFalse, v1alpha1.PoolSchedulePausedReason, describePause},
 	{metav1.ConditionFalse, v1alpha1.PoolScaledByOthersReason, describeManualScaleDown},
+	{metav1.ConditionUnknown, v1alpha1.ClusterUnreachableReason, describeOutage},
 	{metav1.ConditionFalse, v1alpha1.PoolScalingUpReason, describeMissingNodes},
 	{metav1.ConditionTrue, v1alpha1.PoolSettlingReason, func(p observedPool) string { return p.decision.Announcement() }},
 	{metav1.ConditionTrue, v1alpha1.PoolScalingDownReason, describeScaleDown},
-	{metav1.ConditionTrue, v1alpha1.PoolAboveSizeReason, describeExcess},
+	{metav1.ConditionTrue, v1alpha1.PoolAboveSizeReason, func(p observedPool) string { return p.decision.DescribeExcess(p.GetNamespace()) }},
 	{metav1.ConditionTrue, v1alpha1.PoolScalingUpReason, func(p observedPool) string { return p.Shortfall }},
 }
 
-// readyCondition returns the Ready condition. The other status fields must be up to date.
+// readyCondition returns the Ready condition. The pools must have been measured.
 func readyCondition(seen observation) metav1.Condition {
 	state, errs := seen.state, seen.errs
 	switch {
@@ -79,21 +79,31 @@ func readyCondition(seen observation) metav1.Condition {
 	case len(seen.pools) == 0:
 		return notReady(explainNoPools(seen))
 	}
-	if ready, found := firstMatch(seen.pools, schedulingChecks); found {
-		return ready
+	ready, found := firstMatch(seen.pools, readyChecks)
+	if !found {
+		desired, nodes, _ := totals(seen.pools)
+		return newReady(metav1.ConditionTrue, v1alpha1.PoolAtSizeReason, fmt.Sprintf("%d of %d Nodes are Ready. %s", nodes, desired, state.Message))
 	}
-	st := seen.ScheduledPool.Status
-	if overdue := outcome.Overdue(st.Outcome); overdue != nil {
-		describe := describeMissingNodes
-		if overdue.Reason == v1alpha1.HostNotDeletedReason {
-			describe = func(p observedPool) string { return p.Removal }
+	var overdue *v1alpha1.Outcome
+	for i := range seen.pools {
+		if outcome.IsOverdue(seen.pools[i].measured, ready.Reason) {
+			overdue = outcome.Add(overdue, seen.pools[i].measured)
 		}
-		return notReady(overdue.Reason, overdue.Message+". "+describePools(seen.pools, func(p observedPool) string { return p.WithProviderHint(describe(p)) }))
 	}
-	if ready, found := firstMatch(seen.pools, progressChecks); found {
-		return ready
+	if overdue != nil {
+		ready.Message = outcome.Overdue(overdue).Message + ". " + ready.Message
 	}
-	return newReady(metav1.ConditionTrue, v1alpha1.PoolAtSizeReason, fmt.Sprintf("%d of %d Nodes are Ready. %s", *st.ReadyNodes, *st.DesiredReplicas, state.Message))
+	return ready
+}
+
+// overdueCheck finds the pools that are past their own deadline.
+func overdueCheck(reason string, cause func(observedPool) string) poolCheck {
+	return poolCheck{metav1.ConditionFalse, reason, func(p observedPool) string {
+		if !outcome.IsOverdue(p.measured, reason) {
+			return ""
+		}
+		return p.WithProviderHint(cmp.Or(cause(p), "Cluster API reports no cause"))
+	}}
 }
 
 // firstMatch returns the condition of the first check that applies to any pool.
@@ -179,11 +189,19 @@ func describeMissingNodes(p observedPool) string {
 	if p.ReadyNodes >= p.decision.WantedNodes() {
 		return ""
 	}
-	cause := cmp.Or(describePause(p), describeManualScaleDown(p), p.Shortfall, p.Unschedulable, describePending(p))
+	cause := cmp.Or(describePause(p), describeManualScaleDown(p), describeOutage(p), p.Shortfall, p.Unschedulable, describePending(p))
 	if hold := p.decision.DescribeOpeningHold(); hold != "" && !p.decision.Due {
 		cause += ". " + hold
 	}
 	return cause
+}
+
+// describeOutage ignores an empty pool, which has its size with or without a connection.
+func describeOutage(p observedPool) string {
+	if !p.unreachable || p.Replicas()+p.Hosts == 0 {
+		return ""
+	}
+	return capi.DescribeOutage(p.ClusterName())
 }
 
 func describePause(p observedPool) string {
@@ -202,18 +220,6 @@ func describeManualScaleDown(p observedPool) string {
 	}
 	return fmt.Sprintf("a user or another controller set the replicas to %d, below the scheduled size of %s. Scale the pool up, or wait for the next schedule transition",
 		p.Replicas(), p.decision.Wanted)
-}
-
-func describeExcess(p observedPool) string {
-	if p.decision.Excess() == 0 {
-		return ""
-	}
-	remedy := "Scale the pool down"
-	if t := p.decision.Target; !t.Active && t.Deciding.Name != "" {
-		remedy = fmt.Sprintf("Run `kubectl 5spot stop sp/%s -n %s`", t.Deciding.Name, p.GetNamespace())
-	}
-	return fmt.Sprintf("a user or another controller set the replicas to %d, above the scheduled size of %s. %s if the Machines are no longer needed",
-		p.Replicas(), p.decision.Wanted, remedy)
 }
 
 func describeScaleDown(p observedPool) string {

@@ -17,7 +17,6 @@ limitations under the License.
 package status
 
 import (
-	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -27,6 +26,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
@@ -40,22 +40,25 @@ import (
 func computeStatus(seen observation, now time.Time) ctrl.Result {
 	state, sp := &seen.state, seen.ScheduledPool
 	before := sp.Status
-	var desired, ready int32
-	for _, p := range seen.pools {
-		desired, ready = desired+p.Replicas(), ready+p.ReadyNodes
-	}
-	sp.Status = v1alpha1.ScheduledPoolStatus{
-		Conditions: before.Conditions, LastStarts: before.LastStarts, ObservedGeneration: sp.Generation,
-		Pools: new(int32(len(seen.pools))), DesiredReplicas: &desired, ReadyNodes: &ready, LastMatchedCluster: seen.lastCluster,
-	}
+	controlled := seen.pools
 	if state.Reason == v1alpha1.DisabledReason {
 		state.Message = "The schedule is disabled, so this ScheduledPool does not control the size of any pool"
-	} else {
-		sp.Status.Outcome = measure(before.Outcome, seen.pools, now)
+		controlled = nil
+	}
+	measure(controlled, now)
+	desired, ready, measured := totals(seen.pools)
+	listed := listPools(seen)
+	sp.Status = v1alpha1.ScheduledPoolStatus{
+		Conditions: before.Conditions, LastStarts: before.LastStarts, ObservedGeneration: sp.Generation,
+		Pools: new(int32(len(seen.pools))), PoolStatuses: listed, OmittedPools: int32(len(seen.pools) - len(listed)),
+		DesiredReplicas: &desired, ReadyNodes: &ready, Outcome: measured, LastMatchedCluster: seen.lastCluster,
 	}
 	setScheduleStatus(sp, seen.plan, *state, now)
-	status.Set(sp, setTaintConditions(seen, readyCondition(seen)))
-	setRiskCondition(sp, seen.pools)
+	tainted := taintedCondition(seen)
+	setTaintConditions(sp, tainted)
+	status.Set(sp, withTaints(readyCondition(seen), tainted))
+	setRiskCondition(sp, controlled)
+	setLeftBehindCondition(sp, controlled)
 	if sp.Spec.StartEarly == v1alpha1.StartEarlyAuto {
 		recordStart(before, sp, now)
 	}
@@ -69,14 +72,17 @@ func computeStatus(seen observation, now time.Time) ctrl.Result {
 
 // nextChange returns the next transition, deadline, start of a window after an early start, or end of an override.
 func (o observation) nextChange(now time.Time) time.Time {
-	times := []time.Time{o.state.Until, o.state.Opens, outcome.NextDeadline(o.ScheduledPool.Status.Outcome)}
+	times := []time.Time{o.state.Until, o.state.Opens}
 	for _, override := range []*v1alpha1.ScheduleOverride{o.Override, o.SharedOverride} {
 		if override != nil {
 			times = append(times, override.Spec.Until.Time)
 		}
 	}
 	for i := range o.pools {
-		times = append(times, o.pools[i].decision.Until(), o.pools[i].nextConnectionCheck(now))
+		times = append(times, o.pools[i].decision.Until(), outcome.NextDeadline(o.pools[i].measured))
+		if o.pools[i].unsearched {
+			times = append(times, now.Add(searchRetry))
+		}
 	}
 	return requeue.Next(now, times...)
 }
@@ -95,41 +101,24 @@ func setScheduleStatus(sp *v1alpha1.ScheduledPool, plan *schedule.Plan, state sc
 	}
 }
 
-// measure returns the outcome over all pools. Spare Nodes of one pool do not make up for those that another
-// one lacks.
-func measure(previous *v1alpha1.Outcome, all []observedPool, now time.Time) *v1alpha1.Outcome {
-	total := outcome.Observation{Window: windowOfMissingNodes(all)}
-	oldestDeletion := now
-	for _, p := range all {
-		total.WantedNodes += p.decision.WantedNodes()
-		total.ReadyNodes += min(p.ReadyNodes, p.decision.WantedNodes())
-		if p.Surplus == 0 || p.paused { // Cluster API does not delete the Machines of a paused pool.
-			continue
-		}
-		total.UnwantedHosts, total.DeletionTimeout = total.UnwantedHosts+p.Surplus, max(total.DeletionTimeout, p.DeletionTimeout)
-		if p.DeletingSince.Before(oldestDeletion) {
-			oldestDeletion = p.DeletingSince
-		}
-	}
-	// In a large pool, some Machine may always be terminating. Only a single slow deletion is a problem.
-	if previous = previous.DeepCopy(); previous != nil && previous.UnwantedHosts != nil && oldestDeletion.After(previous.UnwantedHosts.Since.Time) {
-		previous.UnwantedHosts.Since.Time = oldestDeletion
-	}
-	return outcome.Measure(previous, total, now)
-}
-
-// setRiskCondition summarizes the ScheduleAtRisk conditions of the pools.
+// setRiskCondition summarizes the most serious ScheduleAtRisk conditions of the pools.
 func setRiskCondition(sp *v1alpha1.ScheduledPool, all []observedPool) {
 	const atRisk = pool.ScheduleAtRiskCondition
-	first := slices.IndexFunc(all, func(p observedPool) bool { return conditions.IsTrue(p, atRisk) })
-	if first < 0 {
+	var worst health.Finding
+	for i := range all {
+		worst.Raise(all[i].Risk())
+	}
+	if worst.Reason == "" {
 		conditions.Delete(sp, atRisk)
 		return
 	}
-	status.Set(sp, metav1.Condition{
-		Type: atRisk, Status: metav1.ConditionTrue, Reason: conditions.GetReason(all[first], atRisk),
-		Message: describePools(all, func(p observedPool) string { return conditions.GetMessage(p, atRisk) }),
+	message := describePools(all, func(p observedPool) string {
+		if p.Risk().Health < worst.Health {
+			return ""
+		}
+		return p.Risk().Message
 	})
+	status.Set(sp, metav1.Condition{Type: atRisk, Status: metav1.ConditionTrue, Reason: worst.Reason, Message: message})
 }
 
 // recordStart measures the time from the activation of the schedule until all wanted Nodes are Ready. The
@@ -173,7 +162,7 @@ func emitEvents(before, sp *v1alpha1.ScheduledPool, emit status.EmitFunc) {
 		emit(corev1.EventTypeNormal, v1alpha1.OverriddenEvent, active.Message)
 	}
 	ready := conditions.Get(sp, v1alpha1.ReadyCondition)
-	isProblem := conditions.Has(sp, v1alpha1.StalledCondition) || ready.Reason == v1alpha1.PoolScalingBlockedReason
+	isProblem := ready.Reason == conditions.GetReason(sp, v1alpha1.StalledCondition) || ready.Reason == v1alpha1.PoolScalingBlockedReason
 	if isProblem && ready.Reason != conditions.GetReason(before, v1alpha1.ReadyCondition) {
 		emit(corev1.EventTypeWarning, ready.Reason, ready.Message)
 	}
@@ -183,8 +172,11 @@ func emitEvents(before, sp *v1alpha1.ScheduledPool, emit status.EmitFunc) {
 	if tainted := conditions.Get(sp, v1alpha1.NodeTaintedCondition); tainted != nil && tainted.Reason == v1alpha1.PoolSettlingReason {
 		emit(corev1.EventTypeNormal, tainted.Reason, tainted.Message)
 	}
-	if risk := conditions.Get(sp, pool.ScheduleAtRiskCondition); risk != nil && risk.Reason != conditions.GetReason(before, risk.Type) {
-		emit(corev1.EventTypeWarning, risk.Reason, risk.Message)
+	for _, fault := range []string{pool.ScheduleAtRiskCondition, v1alpha1.NodeLeftBehindCondition} {
+		c := conditions.Get(sp, fault)
+		if c != nil && c.Reason != conditions.GetReason(before, fault) {
+			emit(corev1.EventTypeWarning, c.Reason, c.Message)
+		}
 	}
 	for _, overdue := range outcome.Warnings(before.Status.Outcome, sp.Status.Outcome) {
 		if overdue.Reason != ready.Reason {

@@ -97,29 +97,48 @@ func removalCheck(name string) poolCheck {
 	}}
 }
 
-// setTaintConditions sets NodeTainted and TaintOwnershipConflict, and returns the Ready condition with their problem.
-func setTaintConditions(seen observation, ready metav1.Condition) metav1.Condition {
+// taintedCondition returns the NodeTainted condition, or nil if the ScheduledPool has no taints.
+func taintedCondition(seen observation) *metav1.Condition {
 	sp := seen.ScheduledPool
 	tainted, found := firstMatch(seen.pools, append(slices.Clip(taintChecks), removalCheck(sp.Name)))
-	if len(sp.Spec.NodeTaints) == 0 && !found {
-		conditions.Delete(sp, v1alpha1.NodeTaintedCondition)
-		conditions.Delete(sp, v1alpha1.TaintOwnershipConflictCondition)
-		return ready
-	}
-	if errs := taints.Validate(sp.Spec.NodeTaints, field.NewPath("spec", "nodeTaints")); len(errs) > 0 {
+	errs := taints.Validate(sp.Spec.NodeTaints, field.NewPath("spec", "nodeTaints"))
+	switch {
+	case len(errs) > 0:
 		tainted = notReady(v1alpha1.InvalidTaintsReason, errs.ToAggregate().Error())
-	} else if !found {
+	case found:
+	case len(sp.Spec.NodeTaints) == 0:
+		return nil
+	default:
 		tainted = newReady(metav1.ConditionTrue, v1alpha1.TaintsAppliedReason, "")
 	}
+	tainted.Type = v1alpha1.NodeTaintedCondition
+	return &tainted
+}
+
+// withTaints returns the Ready condition with the problem of NodeTainted, which may be nil.
+func withTaints(ready metav1.Condition, tainted *metav1.Condition) metav1.Condition {
+	if tainted == nil || tainted.Status == metav1.ConditionTrue {
+		return ready
+	}
 	// A NodeTainted readiness gate or the pending taint makes Nodes late, so a failure takes the place of that symptom.
-	if ready.Status == metav1.ConditionTrue && tainted.Status != metav1.ConditionTrue || ready.Reason == v1alpha1.PoolScalingUpReason && tainted.Status == metav1.ConditionFalse {
-		ready = tainted
+	isCause := ready.Reason == v1alpha1.PoolScalingUpReason && tainted.Status == metav1.ConditionFalse
+	if ready.Status == metav1.ConditionTrue || isCause {
+		return newReady(tainted.Status, tainted.Reason, tainted.Message)
+	}
+	return ready
+}
+
+// setTaintConditions sets NodeTainted and TaintOwnershipConflict, or removes them if tainted is nil.
+func setTaintConditions(sp *v1alpha1.ScheduledPool, tainted *metav1.Condition) {
+	if tainted == nil {
+		conditions.Delete(sp, v1alpha1.NodeTaintedCondition)
+		conditions.Delete(sp, v1alpha1.TaintOwnershipConflictCondition)
+		return
 	}
 	conflict := metav1.Condition{Type: v1alpha1.TaintOwnershipConflictCondition, Status: metav1.ConditionFalse, Reason: v1alpha1.NoConflictReason}
-	if tainted.Type = v1alpha1.NodeTaintedCondition; tainted.Reason == v1alpha1.TaintOwnershipConflictReason {
-		conflict.Status, conflict.Reason, conflict.Message = metav1.ConditionTrue, tainted.Reason, tainted.Message
+	if tainted.Reason == v1alpha1.TaintOwnershipConflictReason {
+		conflict = metav1.Condition{Type: conflict.Type, Status: metav1.ConditionTrue, Reason: tainted.Reason, Message: tainted.Message}
 	}
-	status.Set(sp, tainted)
+	status.Set(sp, *tainted)
 	status.Set(sp, conflict)
-	return ready
 }

@@ -44,7 +44,8 @@ func TestTaintConditionsReportAMachinePoolWithoutMachines(t *testing.T) {
 	seen := observation{PoolObjects: inputs.PoolObjects{ScheduledPool: sp}, pools: []observedPool{{Pool: pool.Of(mp)}}}
 	g.Expect(seen.pools[0].observeTaints(t.Context(), fake.NewClientBuilder().WithScheme(scheme).WithObjects(sp).Build(), time.Now())).To(Succeed())
 
-	g.Expect(setTaintConditions(seen, newReady(metav1.ConditionTrue, v1alpha1.PoolAtSizeReason, "")).Status).To(Equal(metav1.ConditionFalse))
+	setTaintConditions(seen.ScheduledPool, taintedCondition(seen))
+	g.Expect(withTaints(newReady(metav1.ConditionTrue, v1alpha1.PoolAtSizeReason, ""), taintedCondition(seen)).Status).To(Equal(metav1.ConditionFalse))
 	g.Expect(conditions.GetMessage(sp, v1alpha1.NodeTaintedCondition)).To(HavePrefix("MachinePool group: its Nodes are not tainted"))
 }
 

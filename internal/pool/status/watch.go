@@ -22,20 +22,51 @@ import (
 	"time"
 
 	"k8s.io/client-go/util/workqueue"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
 // batchDelay is how long changes to pools and Machines are collected before the status is updated. A selector
 // can match thousands of Machines, and each reconcile reads all of them.
 const batchDelay = 500 * time.Millisecond
+
+// A ScheduledPool with at least manyPools pools waits restPerPool for each of them between two reconciles. Both a
+// reconcile and a transition take longer with more pools, so a fixed interval would make the cost quadratic.
+const manyPools, restPerPool = 20, 10 * time.Millisecond
+
+// remainingRest returns how long a reconcile should be postponed. An edit does not wait.
+func (r *Reconciler) remainingRest(sp *v1alpha1.ScheduledPool, now time.Time) time.Duration {
+	key := client.ObjectKeyFromObject(sp)
+	pools := ptr.Deref(sp.Status.Pools, 0)
+	last, found := r.measuredAt.Load(key)
+	if found && pools >= manyPools && sp.Status.ObservedGeneration == sp.Generation {
+		remaining := time.Duration(pools)*restPerPool - now.Sub(last.(time.Time))
+		if remaining > 0 {
+			return remaining
+		}
+	}
+	r.measuredAt.Store(key, now)
+	return 0
+}
+
+var connectionChanged predicate.Predicate = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
+	return capi.IsUnreachable(e.ObjectOld.(*clusterv1.Cluster)) != capi.IsUnreachable(e.ObjectNew.(*clusterv1.Cluster))
+}}
+
+var machineOfNodeChanged predicate.Predicate = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
+	return e.ObjectOld.GetAnnotations()[clusterv1.MachineAnnotation] != e.ObjectNew.GetAnnotations()[clusterv1.MachineAnnotation]
+}}
 
 type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
@@ -71,6 +102,7 @@ func (r *Reconciler) requestsForCluster(ctx context.Context, cluster client.Obje
 // requestsForNodesOf returns a function that maps any Node of a Cluster to all ScheduledPools of that Cluster.
 func (r *Reconciler) requestsForNodesOf(cluster client.ObjectKey) handler.MapFunc {
 	return func(ctx context.Context, _ client.Object) (requests []reconcile.Request) {
+		r.nodeIndexes.Delete(cluster)
 		list := &v1alpha1.ScheduledPoolList{}
 		if err := r.Client.List(ctx, list, client.InNamespace(cluster.Namespace), client.UnsafeDisableDeepCopy); availability.Ignore(err) != nil {
 			ctrl.LoggerFrom(ctx).Error(err, "Failed to list the ScheduledPools of a Cluster", "Cluster", cluster)

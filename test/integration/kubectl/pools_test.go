@@ -23,11 +23,13 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
@@ -73,6 +75,22 @@ var _ = Describe("A pool", Ordered, func() {
 		Expect(plugin("status -l pool=shared -o yaml")).To(ContainSubstring("\nhealthy: true\n"))
 		Expect(plugin("status -l pool=shared -o html")).To(ContainSubstring(">md/shared<"))
 		Expect(plugin("explain md/shared")).To(MatchRegexp(`(?s)^MachineDeployment shared .* 1 of 1 .*ScheduledPool base is.*ScheduledPool office is`))
+	})
+
+	It("is a problem while one of its Nodes has no Machine", func() {
+		node := expectations.NewNode("left-behind")
+		node.Annotations = map[string]string{
+			clusterv1.MachineAnnotation: "lost", clusterv1.OwnerKindAnnotation: "MachineSet", clusterv1.OwnerNameAnnotation: name + "-abcde",
+		}
+		node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}
+		Expect(workload.Client.Create(ctx, node)).To(Succeed())
+		Eventually(expectations.Message(ctx, env.Client, base, v1alpha1.NodeLeftBehindCondition)).Should(ContainSubstring(node.Name))
+		out, err := plugin("status -l pool=shared --exit-code")
+		Expect(err).To(exitsWithProblem)
+		Expect(out).To(MatchRegexp(`md/shared +Problem: NodeWithoutMachine +1 +1 `))
+
+		Expect(workload.Client.Delete(ctx, node)).To(Succeed())
+		Eventually(plugin).WithArguments("status -l pool=shared --exit-code").Should(MatchRegexp(`md/shared +OK`))
 	})
 
 	It("is previewed from a file with its measured lead time and its other schedule", func() {

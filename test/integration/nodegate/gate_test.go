@@ -29,6 +29,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 )
@@ -38,9 +39,10 @@ var _ = Describe("A NodeGate", func() {
 		node := joinGated()
 		setPod(node, corev1.ConditionFalse)
 		pod := "kube-system/" + daemonSet.Name + "-" + node.Name
-		Eventually(problems).Should(ConsistOf(v1alpha1.NodeGateProblem{
-			Cluster: "gated", Node: node.Name, Pod: pod, Reason: "Gated", Message: "Pod " + pod + " is not Ready",
-		}))
+		Eventually(problems).Should(ConsistOf(And(
+			HaveField("Cluster", "gated"), HaveField("Node", node.Name), HaveField("Pod", pod), HaveField("Reason", "Gated"),
+			HaveField("Message", "Pod "+pod+" is not Ready"), HaveField("Since", Not(BeZero())),
+		)))
 		Expect(readyMessage()).To(Equal("1 of 2 Nodes have the taint"))
 		startPod(node)
 

@@ -21,6 +21,7 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
@@ -55,4 +56,30 @@ func TestStatusReportsMissingNodesAtTheDeadlineOfTheirWindow(t *testing.T) {
 			f.g.Expect(f.warnings).To(ConsistOf(v1alpha1.NodeMissingReason))
 		})
 	}
+}
+
+func TestStatusKeepsItsDeadlineIfTheCRDPrunesTheListOfPools(t *testing.T) {
+	f := newFixture(t)
+	f.sp.Spec.MachineDeployment, f.sp.Spec.Selector = "", &metav1.LabelSelector{}
+	empty := f.md.DeepCopy()
+	empty.Name = "empty"
+	f.others = append(f.others, empty)
+	for _, want := range []string{"ScalingUp", "ScalingUp", "NodeMissing"} {
+		f.g.Expect(f.update()).To(MatchRegexp("^False/" + want + ": .*empty: 0 of 2 Nodes are Ready$"))
+		f.sp.Status.PoolStatuses = nil
+		f.now = f.now.Add(10 * time.Minute)
+	}
+}
+
+func TestReconcilerRestsInProportionToThePoolsUnlessTheSpecChanges(t *testing.T) {
+	f := newFixture(t)
+	r := &Reconciler{}
+	r.remainingRest(f.sp, f.now)
+	for pools, want := range map[int32]time.Duration{19: 0, 100: time.Second, 1000: 10 * time.Second} {
+		f.sp.Status.Pools = &pools
+		f.g.Expect(r.remainingRest(f.sp, f.now)).To(Equal(want))
+	}
+	f.sp.Status.Pools = new(int32(1000))
+	f.sp.Generation++
+	f.g.Expect(r.remainingRest(f.sp, f.now)).To(BeZero())
 }

@@ -1,0 +1,37 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package capi
+
+import (
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+)
+
+// IsUnreachable reports whether Cluster API has lost its connection to a provisioned Cluster, which may be nil.
+func IsUnreachable(cluster *clusterv1.Cluster) bool {
+	if cluster == nil || !cluster.DeletionTimestamp.IsZero() {
+		return false
+	}
+	provisioned := ptr.Deref(cluster.Status.Initialization.ControlPlaneInitialized, false)
+	return provisioned && conditions.IsFalse(cluster, clusterv1.ClusterRemoteConnectionProbeCondition)
+}
+
+// DescribeOutage returns the message for an unreachable Cluster.
+func DescribeOutage(name string) string {
+	return "Cluster " + name + " is unreachable, so the state of its Nodes is unknown. Check its API server and its kubeconfig Secret"
+}

@@ -1,0 +1,208 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package diagnosis turns objects into problems by cause. The metrics export the result, and `kubectl 5spot status`
+// prints it.
+package diagnosis
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
+)
+
+// Values of [Problem.Alert]. Each has a rule in templates/alerts/5spot.yaml.
+const (
+	clusterUnreachable     = "ClusterUnreachable"
+	edgeMissed             = "EdgeMissed"
+	holidaysRunningOut     = "HolidaysRunningOut"
+	hostNotDeleted         = "HostNotDeleted"
+	installationStuck      = "InstallationStuck"
+	machineMissing         = "MachineMissing"
+	nodeGateNotReady       = "NodeGateNotReady"
+	nodeHeld               = "NodeHeld"
+	nodeMissing            = "NodeMissing"
+	notReconciled          = "NotReconciled"
+	pausedTooLong          = "PausedTooLong"
+	poolLeftOn             = "PoolLeftOn"
+	poolScheduleNotApplied = "PoolScheduleNotApplied"
+	reclaimNotArmed        = "ReclaimNotArmed"
+	scheduleMissing        = "ScheduleMissing"
+	stalled                = "Stalled"
+	taintConflict          = "TaintConflict"
+)
+
+// lastingProblems do not pass with time, so they remain valid while a pause keeps the status from being updated.
+var lastingProblems = sets.New(holidaysRunningOut, machineMissing, nodeHeld, poolScheduleNotApplied, scheduleMissing, stalled, taintConflict)
+
+const (
+	// staleReason is the reason of a finding about a status that the manager should have updated.
+	staleReason = "StatusOutOfDate"
+	staleRemedy = ". Check that the manager is running, and that it watches this object"
+)
+
+// Problem names the object that a user must fix, so that objects with a common cause share one.
+type Problem struct {
+	Subject
+	// Alert is the name of the alert that fires if the problem lasts, without the prefix FiveSpot.
+	Alert, Reason string
+}
+
+// Verdict is the state of one object.
+type Verdict struct {
+	health.Finding
+	// Cause describes the fault of another object that explains the finding, or is empty.
+	Cause string
+	// ReadyNodes is the manager's count for a pool, or nil if there is no current one.
+	ReadyNodes *int32
+	// Covered is true for a ScheduledPool if the verdict on one of its pools is at least as bad.
+	Covered bool
+}
+
+// Result is the state of a fleet.
+type Result struct {
+	Problems sets.Set[Problem]
+	// Stalls holds the reason of each Stalled condition that is True.
+	Stalls map[Subject]string
+
+	verdicts    map[Subject]*Verdict
+	unreachable sets.Set[client.ObjectKey]
+}
+
+// Verdict returns the state of an object. An outage replaces every finding that it can have caused.
+func (r Result) Verdict(who Subject) Verdict {
+	inAnyCluster := Subject{who.Kind, who.Namespace, who.Name, ""}
+	v := *cmp.Or(r.verdicts[who], r.verdicts[inAnyCluster], &Verdict{})
+	if !r.unreachable.Has(who.ClusterKey()) {
+		return v
+	}
+	v.ReadyNodes = new(int32)
+	rule := health.RuleOf(v.Reason)
+	if v.Health < health.Problem || rule.Health < health.Problem || rule.Remote {
+		v.Cause = capi.DescribeOutage(who.ClusterKey().String())
+		v.Finding = health.Unknown.Because(v1alpha1.ClusterUnreachableReason, v.Cause)
+	}
+	return v
+}
+
+type examiner struct {
+	*Fleet
+	Result
+	// paused holds the problems of paused objects, by the object that causes the pause.
+	paused map[Subject][]Problem
+}
+
+// Diagnose judges the objects of a fleet, and the hosts of its ScheduledMachines and pools.
+func Diagnose(f *Fleet, hosts []*Hosts) Result {
+	e := &examiner{f, Result{sets.New[Problem](), map[Subject]string{}, map[Subject]*Verdict{}, f.Unreachable}, map[Subject][]Problem{}}
+	for key := range f.Unreachable {
+		e.Problems.Insert(Problem{Subject{"Cluster", key.Namespace, key.Name, key.Name}, clusterUnreachable, ""})
+	}
+	each(f.ScheduledMachines, e.checkScheduledMachine)
+	each(f.SharedSchedules, e.checkSharedSchedule)
+	each(f.Gates, e.checkGate)
+	each(f.Addons, e.checkAddon)
+	each(f.Installations, e.checkInstallation)
+	e.checkHosts(hosts)
+	e.checkMachines(hosts)
+	for cause, found := range e.paused {
+		if !e.Problems.Has(Problem{cause, pausedTooLong, ""}) {
+			e.Problems.Insert(found...)
+		}
+	}
+	return e.Result
+}
+
+func each[T any](all []T, check func(*T)) {
+	for i := range all {
+		check(&all[i])
+	}
+}
+
+// verdict returns the verdict on an object, for the checks to raise.
+func (e *examiner) verdict(who Subject) *Verdict {
+	if e.verdicts[who] == nil {
+		e.verdicts[who] = &Verdict{}
+	}
+	return e.verdicts[who]
+}
+
+// judge sets the verdict on an object from its status. nextChange and measured are zero for kinds that lack them.
+func (e *examiner) judge(who Subject, o status.Object, observedGeneration int64, nextChange time.Time, measured *v1alpha1.Outcome) *Verdict {
+	v := e.verdict(who)
+	v.Finding = health.Judge(o.GetConditions(), measured, e.Now)
+	due := requeue.Earliest(nextChange, outcome.NextDeadline(measured))
+	var stale string
+	switch {
+	case !conditions.Has(o, v1alpha1.ReadyCondition):
+		stale = "The object has no status yet"
+	case observedGeneration != o.GetGeneration():
+		stale = "The status describes an earlier spec"
+	case !due.IsZero() && due.Before(e.Now):
+		stale = "The status should have changed at " + timezone.Format(due.In(e.Now.Location()))
+	}
+	switch {
+	case stale == "":
+	case e.PausedBy(who, o) == nil:
+		v.Finding = health.Unknown.Because(staleReason, stale+staleRemedy)
+	case !v.Stalls(): // The hosts show whether the pause delays anything.
+		v.Finding = health.Warning.Because(staleReason, stale+". Unpause the object or its Cluster")
+	}
+	if e.hasOutlivedCluster(who, o) && v.Reason != v1alpha1.HostNotDeletedReason {
+		v.Health = min(v.Health, health.Warning)
+	}
+	return v
+}
+
+// report applies the rules that all kinds share to the problems that were found in an object's status. Stalled is a
+// problem only if none of them explains it.
+func (e *examiner) report(who Subject, o status.Object, observedGeneration int64, found []Problem) {
+	pause := e.PausedBy(who, o)
+	if pause != nil {
+		found = slices.DeleteFunc(found, func(p Problem) bool { return !lastingProblems.Has(p.Alert) })
+	}
+	if conditions.IsTrue(o, v1alpha1.StalledCondition) {
+		e.Stalls[who] = conditions.GetReason(o, v1alpha1.StalledCondition)
+		if len(found) == 0 {
+			found = []Problem{{who, stalled, e.Stalls[who]}}
+		}
+	}
+	switch {
+	case e.hasOutlivedCluster(who, o):
+		found = slices.DeleteFunc(found, func(p Problem) bool { return p.Alert != hostNotDeleted })
+	case pause != nil:
+		e.paused[*pause] = append(e.paused[*pause], found...)
+		return
+	case observedGeneration == o.GetGeneration(), !o.GetDeletionTimestamp().IsZero():
+	case observedGeneration == 0:
+		found = []Problem{{who, notReconciled, ""}}
+	default:
+		found = append(found, Problem{who, notReconciled, ""})
+	}
+	e.Problems.Insert(found...)
+}

@@ -1,0 +1,227 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package diagnosis
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+)
+
+// checkHosts checks the ScheduledPools, and then whether the hosts follow their schedules.
+func (e *examiner) checkHosts(all []*Hosts) {
+	poolsOf := map[client.ObjectKey][]*Hosts{}
+	for _, h := range all {
+		for _, sp := range h.Schedules {
+			key := client.ObjectKeyFromObject(sp)
+			poolsOf[key] = append(poolsOf[key], h)
+		}
+	}
+	each(e.ScheduledPools, func(sp *v1alpha1.ScheduledPool) { e.checkScheduledPool(sp, poolsOf[client.ObjectKeyFromObject(sp)]) })
+	for _, h := range all {
+		v := e.verdict(h.Subject)
+		delay := e.delayOf(h)
+		switch {
+		case delay == nil:
+		case delay.Alert == pausedTooLong:
+			v.Cause = ""
+			v.Finding = health.Problem.Because(pool.SchedulePausedReason, fmt.Sprintf("%s %s is paused, which delays a start or a stop", delay.Kind, delay.Name))
+		case v.Reason != v1alpha1.PoolScalingPendingReason:
+			v.Raise(health.Unknown.Because(staleReason, "The current schedule and overrides have not been applied"+staleRemedy))
+		}
+		if delay != nil {
+			e.Problems.Insert(*delay)
+		}
+		p, isPool := h.Object.(pool.Pool)
+		if isPool {
+			e.checkPool(p, h, v)
+		}
+		for _, sp := range h.Schedules {
+			whole := e.verdict(SubjectOf(sp, sp.Spec.ClusterName))
+			whole.Covered = whole.Covered || v.Health >= whole.Health
+		}
+	}
+}
+
+// delayOf explains why the manager has not acted on the current schedule, or returns nil. It needs no status.
+func (e *examiner) delayOf(h *Hosts) *Problem {
+	pause := e.PausedBy(h.Subject, h.Object, h.Schedules...)
+	switch {
+	case pause != nil && h.Behind:
+		return &Problem{*pause, pausedTooLong, ""}
+	case h.LateEdge != "" && !IsScalingRefused(h.Object):
+		return &Problem{h.Subject, edgeMissed, h.LateEdge}
+	}
+	return nil
+}
+
+func (e *examiner) checkPool(p pool.Pool, h *Hosts, v *Verdict) {
+	if e.hasOutlivedCluster(h.Subject, p) {
+		return
+	}
+	v.Raise(h.Excess)
+	v.Raise(health.JudgeFaults(p.GetConditions()))
+	if h.Excess.NeedsAttention() {
+		e.Problems.Insert(Problem{h.Subject, poolLeftOn, ""})
+	}
+	e.Problems.Insert(riskOf(h)...)
+	switch { // The ClusterClass variable has no ScheduledPool that reports these.
+	case len(h.Schedules) > 0, e.PausedBy(h.Subject, p) != nil:
+	case IsScalingRefused(p):
+		e.Problems.Insert(Problem{h.Subject, poolScheduleNotApplied, conditions.GetReason(p, pool.ReplicasScheduledCondition)})
+	case h.LateEdge != "": // It has its own alert.
+	case h.DeletionOverdue:
+		e.Problems.Insert(Problem{h.Subject, hostNotDeleted, ""})
+		v.Raise(health.Problem.Because(v1alpha1.HostNotDeletedReason, conditions.GetMessage(p, clusterv1.ScalingDownCondition)))
+	case h.LacksNodes:
+		e.Problems.Insert(Problem{h.Subject, nodeMissing, ""}) // The alert has the deadline.
+		if e.Now.Sub(h.LastTransition) > outcome.ProgressDeadline {
+			v.Raise(health.Problem.Because(v1alpha1.NodeMissingReason, "The pool has fewer Ready Nodes than its schedule requires"))
+		}
+	}
+}
+
+// riskOf returns a problem if the next start of a pool will fail.
+func riskOf(h *Hosts) []Problem {
+	risk := h.Object.(pool.Pool).Risk()
+	if risk.Health < health.Problem {
+		return nil
+	}
+	return []Problem{{h.Subject, stalled, risk.Reason}}
+}
+
+func (e *examiner) checkScheduledPool(sp *v1alpha1.ScheduledPool, pools []*Hosts) {
+	who := SubjectOf(sp, sp.Spec.ClusterName)
+	whole := e.judge(who, sp, sp.Status.ObservedGeneration, sp.Status.NextChange.Time, sp.Status.Outcome)
+	reason := conditions.GetReason(sp, v1alpha1.ReadyCondition)
+	found := taintProblems(who, sp)
+	// A pool that is late has its own alert.
+	late := reason == v1alpha1.PoolScalingPendingReason && slices.ContainsFunc(pools, func(h *Hosts) bool { return h.LateEdge != "" })
+	if IsNotApplied(sp) && !late {
+		found = append(found, e.blameSharedSchedule(faultySchedule(sp, pools), Problem{who, poolScheduleNotApplied, reason}))
+	}
+	affectsAll := whole.Reason == staleReason || isUnusable(sp)
+	reports := pool.ReportsOf(sp)
+	for _, h := range pools {
+		v := e.verdict(h.Subject)
+		report, listed := reports.Of(h.Object.(pool.Pool))
+		if !listed {
+			report = estimate(h, reports.Unlisted)
+		}
+		if affectsAll {
+			cause := whole.Finding
+			cause.Raise(v.Finding) // Another schedule of the pool reports only the symptom.
+			v.Finding = cause
+			v.Cause = cmp.Or(v.Cause, whole.Cause)
+		} else {
+			v.Raise(e.judgeReport(sp, report))
+		}
+		if listed && whole.Reason != staleReason && !conditions.IsTrue(sp, v1alpha1.PausedCondition) {
+			v.ReadyNodes = new(report.ReadyNodes)
+		}
+		found = append(found, e.problemsOfPool(sp, h, report)...)
+	}
+	e.report(who, sp, sp.Status.ObservedGeneration, found)
+}
+
+// isUnusable reports whether the manager cannot evaluate a ScheduledPool.
+func isUnusable(sp *v1alpha1.ScheduledPool) bool {
+	reason := conditions.GetReason(sp, v1alpha1.ReadyCondition)
+	return reason == v1alpha1.InvalidSpecReason || reason == v1alpha1.ScheduleNotFoundReason
+}
+
+// faultySchedule returns the other ScheduledPool that keeps sp from being applied, or else sp.
+func faultySchedule(sp *v1alpha1.ScheduledPool, pools []*Hosts) *v1alpha1.ScheduledPool {
+	for _, h := range pools {
+		i := slices.IndexFunc(h.Schedules, isUnusable)
+		if i >= 0 && conditions.GetReason(sp, v1alpha1.ReadyCondition) == v1alpha1.PoolInvalidScheduleReason {
+			return h.Schedules[i]
+		}
+	}
+	return sp
+}
+
+// estimate returns a report for an unlisted pool. Such a pool shares the deadlines of all unlisted pools.
+func estimate(h *Hosts, unlisted v1alpha1.Outcome) v1alpha1.PoolStatus {
+	if !h.LacksNodes {
+		unlisted.MissingNodes = nil
+	}
+	if !h.HasSurplus {
+		unlisted.UnwantedHosts = nil
+	}
+	overdue := outcome.Overdue(&unlisted)
+	if overdue == nil {
+		return v1alpha1.PoolStatus{Ready: metav1.ConditionTrue}
+	}
+	return v1alpha1.PoolStatus{Ready: metav1.ConditionFalse, Reason: overdue.Reason, Message: overdue.Message + ", in this and possibly other pools", Outcome: &unlisted}
+}
+
+func (e *examiner) judgeReport(sp *v1alpha1.ScheduledPool, report v1alpha1.PoolStatus) health.Finding {
+	since := ptr.Deref(conditions.GetLastTransitionTime(sp, v1alpha1.ReadyCondition), metav1.Time{})
+	f := health.JudgeReady(metav1.Condition{Status: report.Ready, Reason: report.Reason, Message: report.Message, LastTransitionTime: since}, report.Outcome, e.Now)
+	if report.NodesWithoutMachine > 0 {
+		f.Raise(health.Problem.Because(v1alpha1.NodeWithoutMachineReason, conditions.GetMessage(sp, v1alpha1.NodeLeftBehindCondition)))
+	}
+	return f
+}
+
+// problemsOfPool reports missed deadlines once for each Cluster of a ScheduledPool, unless a delay is their cause.
+func (e *examiner) problemsOfPool(sp *v1alpha1.ScheduledPool, h *Hosts, report v1alpha1.PoolStatus) []Problem {
+	found := riskOf(h)
+	if report.NodesWithoutMachine > 0 {
+		found = append(found, Problem{h.Subject, stalled, v1alpha1.NodeWithoutMachineReason})
+	}
+	rule := health.RuleOf(report.Reason)
+	notApplied := rule.Stalls && !rule.Remote || IsScalingRefused(h.Object)
+	for _, f := range outcome.Findings(report.Outcome) {
+		explained := notApplied && f.Reason == v1alpha1.NodeMissingReason
+		if f.Overdue && !explained {
+			found = append(found, ptr.Deref(e.delayOf(h), Problem{SubjectOf(sp, h.ClusterName), f.Reason, ""}))
+		}
+	}
+	return found
+}
+
+// checkMachines checks the taints of the Machines in pools. A ScheduledPool reports one conflict for all its Machines.
+func (e *examiner) checkMachines(all []*Hosts) {
+	inConflict := func(sp *v1alpha1.ScheduledPool) bool {
+		return conditions.IsTrue(sp, v1alpha1.TaintOwnershipConflictCondition)
+	}
+	reported := slices.DeleteFunc(slices.Clone(all), func(h *Hosts) bool { return !slices.ContainsFunc(h.Schedules, inConflict) })
+	each(e.Machines, func(m *clusterv1.Machine) {
+		owns := func(h *Hosts) bool {
+			key, value := h.Object.(pool.Pool).MemberLabel()
+			return h.Namespace == m.Namespace && m.Labels[key] == value
+		}
+		for _, p := range taintProblems(SubjectOf(m, m.Spec.ClusterName), m) {
+			if p.Alert != taintConflict || !slices.ContainsFunc(reported, owns) {
+				e.Problems.Insert(p)
+			}
+		}
+	})
+}

@@ -1,0 +1,101 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package pool
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+)
+
+// Reports holds what the status of a ScheduledPool says about each of its pools.
+type Reports struct {
+	// Unlisted is the part of the total outcome that belongs to the pools without a report. The list in the status is
+	// bounded, and earlier managers and CRDs have none.
+	Unlisted v1alpha1.Outcome
+
+	status v1alpha1.ScheduledPoolStatus
+	ready  metav1.Condition
+}
+
+// ReportsOf reads the status of a ScheduledPool.
+func ReportsOf(sp *v1alpha1.ScheduledPool) Reports {
+	r := Reports{
+		Unlisted: ptr.Deref(sp.Status.Outcome, v1alpha1.Outcome{}),
+		status:   sp.Status,
+		ready:    ptr.Deref(conditions.Get(sp, v1alpha1.ReadyCondition), metav1.Condition{}),
+	}
+	if !r.listMatchesTotals() {
+		r.status.PoolStatuses = nil
+	}
+	for _, listed := range r.status.PoolStatuses {
+		o := ptr.Deref(listed.Outcome, v1alpha1.Outcome{})
+		r.Unlisted.WantedNodes -= o.WantedNodes
+		r.Unlisted.MissingNodes = subtract(r.Unlisted.MissingNodes, o.MissingNodes)
+		r.Unlisted.UnwantedHosts = subtract(r.Unlisted.UnwantedHosts, o.UnwantedHosts)
+		r.Unlisted.NodeLost = o.NodeLost
+	}
+	return r
+}
+
+// listMatchesTotals detects a list that an earlier manager has not updated, after a rollback that kept the CRD.
+func (r Reports) listMatchesTotals() bool {
+	var ready int32
+	hasReason := false
+	for _, listed := range r.status.PoolStatuses {
+		ready += listed.ReadyNodes
+		hasReason = hasReason || listed.Reason == r.ready.Reason
+	}
+	return r.status.OmittedPools > 0 || hasReason && ready == ptr.Deref(r.status.ReadyNodes, 0)
+}
+
+// subtract takes a listed deviation out of a total. The rest gets its times, because the list is sorted by deadline.
+func subtract(total, listed *v1alpha1.Deviation) *v1alpha1.Deviation {
+	if total == nil || listed == nil {
+		return total
+	}
+	rest := *listed
+	rest.Count = total.Count - listed.Count
+	if rest.Count <= 0 {
+		return nil
+	}
+	return &rest
+}
+
+// Of returns the report about a pool, if there is one. Without a list, the totals describe a single pool.
+func (r Reports) Of(p Pool) (report v1alpha1.PoolStatus, found bool) {
+	for _, listed := range r.status.PoolStatuses {
+		if listed.Name == p.GetName() && listed.Kind == p.Kind() {
+			return listed, true
+		}
+	}
+	if len(r.status.PoolStatuses) > 0 || ptr.Deref(r.status.Pools, 0) != 1 {
+		return report, false
+	}
+	return v1alpha1.PoolStatus{
+		Ready: r.ready.Status, Reason: r.ready.Reason, Message: r.ready.Message,
+		ReadyNodes: ptr.Deref(r.status.ReadyNodes, p.ReadyReplicas()), Outcome: r.status.Outcome,
+	}, true
+}
+
+// Risk judges the pool's ScheduleAtRisk condition. It is a problem if the next start will fail.
+func (p Pool) Risk() health.Finding {
+	return health.JudgeFaults([]metav1.Condition{ptr.Deref(conditions.Get(p, ScheduleAtRiskCondition), metav1.Condition{})})
+}

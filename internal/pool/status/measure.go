@@ -1,0 +1,134 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package status
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+// The limits of status.poolStatuses and of its messages.
+const maxListedPools, maxPoolMessageBytes = 100, 1000
+
+// measure sets the outcome of each pool.
+func measure(all []observedPool, now time.Time) {
+	var unlisted outcome.Observation
+	for i := range all {
+		p := &all[i]
+		if !p.listed {
+			unlisted.WantedNodes += p.decision.WantedNodes()
+			unlisted.ReadyNodes += min(p.ReadyNodes, p.decision.WantedNodes())
+		}
+	}
+	for i := range all {
+		p := &all[i]
+		previous := ptr.Deref(p.previous.Outcome.DeepCopy(), v1alpha1.Outcome{})
+		if !p.listed { // Only the sum of these pools shows whether a Node was lost.
+			lost := unlisted.WantedNodes >= previous.WantedNodes && unlisted.ReadyNodes < outcome.ReadyNodes(&previous)
+			previous.NodeLost = previous.NodeLost || lost
+			previous.WantedNodes = 0
+		}
+		seen := outcome.Observation{WantedNodes: p.decision.WantedNodes(), ReadyNodes: p.ReadyNodes, Window: p.window(), DeletionTimeout: p.DeletionTimeout}
+		if !p.paused { // Cluster API does not delete the Machines of a paused pool.
+			seen.UnwantedHosts = p.Surplus
+		}
+		// In a large pool, some Machine may always be terminating. Only a single slow deletion is a problem.
+		if previous.UnwantedHosts != nil && p.DeletingSince.After(previous.UnwantedHosts.Since.Time) {
+			previous.UnwantedHosts.Since.Time = p.DeletingSince
+		}
+		p.measured = outcome.Measure(&previous, seen, now)
+	}
+}
+
+// window combines the active schedules of the pool. An early start or a short window changes the deadline of missing
+// Nodes only if no other schedule needs them now, or for longer.
+func (p observedPool) window() (w outcome.Window) {
+	if p.ReadyNodes < p.decision.Target.Outside.Min {
+		return w
+	}
+	early := true
+	for _, source := range p.decision.Target.Sources {
+		state := source.State
+		if state.Wants != schedule.On {
+			continue
+		}
+		if state.Opens.IsZero() && (state.Since.IsZero() || state.Until.IsZero()) {
+			return outcome.Window{}
+		}
+		w.Start = requeue.Earliest(w.Start, state.Since)
+		w.Opens = requeue.Earliest(w.Opens, state.Opens)
+		early = early && !state.Opens.IsZero()
+		if state.Until.After(w.End) {
+			w.End = state.Until
+		}
+	}
+	if !early {
+		w.Opens = time.Time{}
+	}
+	return w
+}
+
+// totals returns the sums over the pools.
+func totals(all []observedPool) (desired, ready int32, measured *v1alpha1.Outcome) {
+	for i := range all {
+		desired += all[i].Replicas()
+		ready += all[i].ReadyNodes
+		measured = outcome.Add(measured, all[i].measured)
+	}
+	return desired, ready, measured
+}
+
+// listPools returns status.poolStatuses. Pools with a deadline come first, because only the list stores it.
+func listPools(seen observation) (list []v1alpha1.PoolStatus) {
+	single := seen
+	for i := range seen.pools {
+		single.pools = seen.pools[i : i+1]
+		ready := withTaints(readyCondition(single), taintedCondition(single))
+		list = append(list, seen.pools[i].report(ready))
+	}
+	slices.SortStableFunc(list, func(a, b v1alpha1.PoolStatus) int {
+		return cmp.Or(
+			outcome.CompareDeadlines(a.Outcome, b.Outcome),
+			cmp.Compare(b.NodesWithoutMachine, a.NodesWithoutMachine),
+			cmp.Compare(health.RuleOf(b.Reason).Health, health.RuleOf(a.Reason).Health),
+		)
+	})
+	return list[:min(len(list), maxListedPools)]
+}
+
+func (p observedPool) report(ready metav1.Condition) v1alpha1.PoolStatus {
+	report := v1alpha1.PoolStatus{
+		Kind: p.Kind(), Name: p.GetName(), ClusterName: p.ClusterName(),
+		WantedNodes: p.decision.WantedNodes(), ReadyNodes: p.ReadyNodes, NodesWithoutMachine: p.countWithoutMachine(),
+		NextChange: metav1.NewTime(p.decision.Target.Until), Ready: ready.Status, Reason: ready.Reason, Outcome: p.measured,
+	}
+	if ready.Reason != v1alpha1.PoolAtSizeReason {
+		report.Message = status.Shorten(status.Message(ready.Message), maxPoolMessageBytes)
+	}
+	return report
+}
