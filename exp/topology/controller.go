@@ -155,7 +155,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if !declared && err == nil && d.Seen && isCleanedUp(d) {
 		removeConditions(machine)
 	}
-	return result, errors.Join(err, r.writeStatus(ctx, before, machine))
+	return ofPool.withRecheck(result), errors.Join(err, r.writeStatus(ctx, before, machine))
 }
 
 // ownedStatus lists the Machine conditions that this controller writes. It emits no Events for the Machine of a

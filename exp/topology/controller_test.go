@@ -121,7 +121,9 @@ func newMember(t *testing.T, tainted metav1.Condition, variables ...clusterv1.Cl
 	node.Spec.Taints = []corev1.Taint{{Key: "team", Value: "ml", Effect: corev1.TaintEffectNoSchedule}}
 	node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}
 
-	management := fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(machine).WithObjects(cluster, machine).Build()
+	g.Expect(v1alpha1.AddToScheme(scheme)).To(Succeed())
+	management := fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(machine).WithObjects(cluster, machine).
+		WithIndex(&v1alpha1.ScheduledPool{}, pool.IndexName, pool.IndexKeys).Build()
 	m := &member{t: t, machine: machine, workload: fake.NewClientBuilder().WithObjects(node).Build(), Reconciler: &Reconciler{
 		Client: management, ScheduledPools: true, Nodes: &nodes.Keeper{APIReader: management, Recorder: &record.FakeRecorder{}},
 	}}
@@ -196,4 +198,22 @@ func TestIsCleanedUpWaitsUntilThePendingTaintIsRemoved(t *testing.T) {
 		machine.Status.NodeRef.Name, machine.Status.Conditions = row.node, row.conditions
 		NewWithT(t).Expect(isCleanedUp(&nodes.Declaration{Object: machine, Machine: machine})).To(Equal(row.want), name)
 	}
+}
+
+func TestReconcileKeepsDeclaredTaintsThatThePoolHasLost(t *testing.T) {
+	g := NewWithT(t)
+	m := newMember(t, metav1.Condition{Status: metav1.ConditionTrue, Reason: v1alpha1.TaintsAppliedReason})
+	m.createPool()
+	node := &corev1.Node{}
+	g.Expect(m.workload.Get(t.Context(), client.ObjectKey{Name: m.machine.Name}, node)).To(Succeed())
+	node.Spec.Taints = append(node.Spec.Taints, corev1.Taint{Key: "admin", Effect: corev1.TaintEffectNoSchedule})
+	g.Expect(m.workload.Update(t.Context(), node)).To(Succeed())
+	sp := &v1alpha1.ScheduledPool{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "office"}, Spec: v1alpha1.ScheduledPoolSpec{
+		MachineDeployment: "workers", NodeTaints: []v1alpha1.NodeTaint{{Key: "team", Value: "ml", Effect: "NoSchedule"}},
+	}}
+	g.Expect(m.Client.Create(t.Context(), sp)).To(Succeed())
+	g.Expect(m.reconcileTaints()).To(ConsistOf("team=ml:NoSchedule", "admin:NoSchedule"))
+
+	g.Expect(m.Client.Delete(t.Context(), sp)).To(Succeed())
+	g.Expect(m.reconcileTaints()).To(ConsistOf("admin:NoSchedule"))
 }

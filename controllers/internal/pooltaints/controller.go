@@ -90,14 +90,15 @@ type Reconciler struct {
 func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
 	changed := builder.WithPredicates(predicate.Or[client.Object](
 		predicate.GenerationChangedPredicate{}, predicate.LabelChangedPredicate{}, predicate.AnnotationChangedPredicate{}))
-	return ctrl.NewControllerManagedBy(mgr).
+	b := ctrl.NewControllerManagedBy(mgr).
 		Named(ControllerName).
 		WithOptions(options).
 		Watches(&clusterv1.MachineDeployment{}, &handler.EnqueueRequestForObject{}, changed).
 		Watches(&clusterv1.MachinePool{}, &handler.EnqueueRequestForObject{}, changed).
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(r.poolsOf), changed).
-		Watches(&v1alpha1.ScheduledPool{}, handler.EnqueueRequestsFromMapFunc(r.poolsOf), changed).
-		Complete(r)
+		Watches(&v1alpha1.ScheduledPool{}, handler.EnqueueRequestsFromMapFunc(r.poolsOf), changed)
+	_, err := requeue.Build(b, r)
+	return err
 }
 
 // poolsOf maps a ScheduledPool or a Cluster to the pools that it can affect.
