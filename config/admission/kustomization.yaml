@@ -10,6 +10,7 @@ resources:
 - nodegates.yaml
 - outdated.yaml
 - overrides.yaml
+- pool_state.yaml
 - pools.yaml
 - reclaim.yaml
 - removals.yaml

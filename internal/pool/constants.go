@@ -38,7 +38,7 @@ const (
 	// the pool, so the schedule is not applied. The message names the owner and the line to change.
 	ReplicasPinnedReason = "ReplicasPinned"
 	// InvalidScheduleReason: a schedule of the pool is invalid or refers to a missing SharedSchedule, so the
-	// size is left unchanged.
+	// pool does not shrink. It still grows for its other schedules.
 	InvalidScheduleReason = "InvalidSchedule"
 	// SchedulePausedReason: a ScheduledPool that matches the pool is paused, so the size is left unchanged.
 	SchedulePausedReason = "SchedulePaused"
@@ -67,6 +67,7 @@ const (
 	// template has capacity data for the cluster-autoscaler.
 	ScaleFromZeroReason = "ScaleFromZero"
 	// NoSizeToRestoreReason: the saved size of a hibernating pool is zero, missing or invalid, so its window has no Nodes.
+	// Or the own size of a pool was lost, because the pool was replaced, or lost its last schedule while that had raised it.
 	NoSizeToRestoreReason = "NoSizeToRestore"
 	// HibernationSupersededReason: a schedule without inside has no effect, because another one has both sizes.
 	HibernationSupersededReason = "HibernationSuperseded"
@@ -122,7 +123,7 @@ const (
 	SchedulesAnnotation = "5spot.finos.org/schedules"
 	// OpeningAnnotation is present while the autoscaler maximum is held for starting Nodes.
 	OpeningAnnotation = "5spot.finos.org/opening"
-	// NoticeAnnotation is present while the autoscaler maximum is held for a shutdown notice.
+	// NoticeAnnotation is present while the autoscaler bounds are held for a shutdown notice.
 	NoticeAnnotation = "5spot.finos.org/notice"
 )
 

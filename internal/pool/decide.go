@@ -18,299 +18,240 @@ package pool
 
 import (
 	"fmt"
-	"slices"
 	"time"
 
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
-// Input holds everything that the size of a pool depends on.
-type Input struct {
-	State   State
-	Sources []Source
-	Now     time.Time
-	// ReadyNodes ends the hold on the autoscaler maximum after a start from zero.
-	ReadyNodes int32
+// This file decides the size of a pool. Read it from top to bottom:
+//
+//  1. wanted computes the size that the valid schedules ask for.
+//  2. readNews, in settling.go, finds the edits, transitions and overrides since the manager's last write.
+//  3. mayRemove reports whether these inputs can be trusted to remove capacity.
+//  4. If so, follow gives the pool that size, after the grace period of grace_period.go. If not, onlyAdd raises it.
+//  5. Decide adds the shutdown notices of notice.go, and the holds on the autoscaler of hold.go.
+//
+// No function modifies the values of its caller. decision.go has the input and the result.
 
-	// Only the controller that scales pools sets the remaining fields.
-
-	// SettlingTime is the length of a wait that starts now. The end of a running wait is part of State.
-	SettlingTime time.Duration
-	// Reset is true if the replicas fell back to their default, so that the scheduled size must be written again.
-	Reset bool
-	// ChoosesMachines is true if the caller ends a grace period with shutdownWhenIdle itself.
-	ChoosesMachines bool
-}
-
-// Input returns the input for the pool as it is now.
-func (p Pool) Input(sources []Source, now time.Time) Input {
-	return Input{State: p.State(), Sources: sources, Now: now, ReadyNodes: p.ReadyReplicas()}
-}
-
-// Obstacle explains why a pool cannot follow its schedules.
-type Obstacle struct {
-	// Reason is a reason of the ReplicasScheduled condition.
-	Reason, Message string
-}
-
-// Decision is what a pool should be now.
-type Decision struct {
-	// State is the state to store.
-	State
-	Target Target
-	// Own holds the replicas and bounds that the pool would have without its schedules.
-	Own State
-	// Wanted is the size that the schedules ask for. IsAwake is true if that is the pool's own size.
-	Wanted  Size
-	IsAwake bool
-
-	// Obstacle is nil if the pool can follow its schedules.
-	Obstacle *Obstacle
-	// Due is true if Wanted has not been applied yet, and does not wait for the schedules to settle.
-	Due bool
-	// Waiting is true if Wanted, or the release of the pool, waits for the schedules to settle.
-	Waiting bool
-	// Released is true if the pool has no enabled schedule, and State has no stored state left.
-	Released bool
-	// Removals holds the coming scale-downs whose shutdown notice has begun, earliest first. It is empty while the
-	// schedules settle.
-	Removals []Removal
-
-	in         Input
-	nextNotice time.Time
-}
-
-// Decide computes what a pool should be from all its schedules. It has no side effects. The controller that
-// scales pools stores the result. Status, metrics and the kubectl plugin compare the pool with it.
+// Decide computes what a pool should be from all its schedules. The controller that scales pools stores the result.
+// Status, metrics and the kubectl plugin compare the pool with it.
 func Decide(in Input) Decision {
 	d := decideSize(in)
-	if d.Obstacle == nil {
-		d.Removals = d.findRemovals(d.Replicas)
-		d.holdWhileOpening()
-		d.holdDuringNotice()
+	if d.Released || d.IsPaused() {
+		return d
 	}
+	return d.withNotices().withHolds()
+}
+
+// situation holds the facts of one decision. Its methods compute the next state from them.
+type situation struct {
+	Goal
+	news
+	in Input
+}
+
+// decideSize is the part of [Decide] that does not look ahead or hold the autoscaler.
+func decideSize(in Input) Decision {
+	stored := in.State.withoutHold()
+	goal := wanted(stored, in.Sources)
+	current, happened := readNews(stored, goal, in)
+	c := situation{Goal: goal, news: happened, in: in}
+
+	d := Decision{Goal: goal, Obstacle: c.findObstacle(), in: in}
+	switch {
+	case d.IsPaused():
+		d.State = in.State
+	case d.Obstacle != nil: // Edits are not recorded, so they settle when the obstacle has ended.
+		d.State = c.onlyAdd(stored).suspended(in)
+	case !c.mayRemove():
+		d.State = c.onlyAdd(current)
+		d.Waiting = !c.isPureGrowth(current)
+	case !goal.isScheduled():
+		d.State = goal.release(current)
+		d.Released = true
+	case c.unsettled:
+		d.State = c.follow(current)
+	default:
+		d.State = c.settle(c.follow(current))
+	}
+	d.Due = goal.isScheduled() && !d.Waiting && (c.due || c.isStartedBelowMinimum(stored))
 	return d
 }
 
-// decideSize is the part of [Decide] that does not look ahead or hold the autoscaler maximum.
-func decideSize(in Input) Decision {
-	d := Decision{State: in.State.withoutHold(), Target: combine(in.Sources), in: in}
-	d.Own, d.Wanted = d.ownSize(), d.Target.Size
-	if d.Target.Own || len(d.Target.Sources) == 0 {
-		if d.Wanted, d.IsAwake = d.Own.Size(), d.Own.Size().Covers(d.Wanted); !d.IsAwake {
-			d.Wanted = Largest(d.Wanted, d.Target.Size)
+// wanted returns the size that the valid and enabled schedules ask for now.
+func wanted(s State, sources []Source) Goal {
+	goal := Goal{Target: combine(sources), Own: s.ownSize()}
+	switch {
+	case !goal.needsOwnSize():
+		goal.Wanted = goal.Target.Size
+	case goal.Own.Size().Covers(goal.Target.Size):
+		goal.Wanted = goal.Own.Size()
+		goal.IsAwake = true
+	default:
+		goal.Wanted = Largest(goal.Own.Size(), goal.Target.Size)
+	}
+	return goal
+}
+
+// findObstacle returns nil if the pool can follow its schedules.
+func (c situation) findObstacle() *Obstacle {
+	for _, s := range c.in.Sources {
+		if s.Paused {
+			return &Obstacle{SchedulePausedReason, fmt.Sprintf("%s has the annotation %s", s, clusterv1.PausedAnnotation)}
 		}
 	}
-	n := d.readNews()
-	switch d.Obstacle = d.findObstacle(); {
-	case d.Obstacle != nil:
-		d.Due = len(d.Target.Sources) > 0 && d.isDue(n)
-		d.State = in.State.suspend(d.Obstacle.Reason, in.Now)
-		return d
-	case len(d.Target.Sources) == 0 && (d.Applied.Mode == Pinned || d.Applied.Mode == 0 && d.Saved == Saved{} && !in.State.seen.exists()):
-		d.release() // No schedule controls the size, so there is nothing to wait for.
-	case d.IsSettling():
-		d.whileSettling(n)
-	default:
-		d.settle(n)
-	}
-	return d
-}
-
-func (d *Decision) findObstacle() *Obstacle {
-	if i := slices.IndexFunc(d.in.Sources, func(s Source) bool { return s.Paused }); i >= 0 {
-		return &Obstacle{SchedulePausedReason, fmt.Sprintf("%s has the annotation %s", d.in.Sources[i], clusterv1.PausedAnnotation)}
-	}
-	for _, s := range d.in.Sources {
+	for _, s := range c.in.Sources {
 		if s.Problem != "" {
 			return &Obstacle{InvalidScheduleReason, s.Problem}
 		}
 	}
-	if problem := d.InvalidSavedSize(); problem != "" && (d.Target.Own || len(d.Target.Sources) == 0) {
-		return &Obstacle{ScaleFailedReason, problem}
+	if c.lacksOwnSize() {
+		return &Obstacle{ScaleFailedReason, c.in.State.InvalidSavedSize()}
 	}
 	return nil
 }
 
-// suspend returns the state of a pool that cannot follow its schedules. A pause changes nothing. After any other
-// obstacle, the grace period starts again, because the Nodes accept Pods meanwhile. So does the settling time.
-func (s State) suspend(reason string, now time.Time) State {
-	if reason == SchedulePausedReason {
-		return s
-	}
-	if s.GracePeriod != nil {
-		s.GracePeriod = &GracePeriod{Replicas: s.GracePeriod.Replicas}
-	}
-	if s.seen.Settling.inProgress() {
-		s.seen.Schedules = slices.Clone(s.seen.Schedules)
-		for i := range s.seen.Schedules {
-			s.seen.Schedules[i].Revision = ""
-		}
-	}
-	if s.hasNoticeHold(now) { // The drain keeps its time if the obstacle ends before then.
-		return s
-	}
-	return s.withoutHold()
+func (c situation) lacksOwnSize() bool {
+	return c.needsOwnSize() && c.in.State.InvalidSavedSize() != ""
 }
 
-// record returns the value of Applied for the wanted size.
-func (d *Decision) record() Applied {
-	if d.IsAwake {
-		return Applied{Mode: Awake, Since: d.Target.Since}
-	}
-	return Applied{Mode: Sized, Size: d.Wanted, Since: d.Target.Since}
-}
-
-func (d *Decision) isDue(n news) bool {
-	wanted := d.record()
-	if !d.IsAwake && d.Target.Own != d.seen.Own { // The replicas can differ although the bounds are the same.
+// mayRemove reports whether valid schedules may lower the replicas or the bounds. While an edit is unsettled, they may
+// do so only if the edit is not the cause.
+func (c situation) mayRemove() bool {
+	switch {
+	case !c.unsettled:
 		return true
+	case !c.isScheduled(): // The last schedule may be about to return under another name.
+		return !c.in.State.isControlled()
+	case !c.due: // The size is unchanged, so a running grace period continues.
+		return true
+	default:
+		return c.expected || c.requested
 	}
-	return n.transition || d.seen.Settling.Due || d.seen.Settling.Transition || d.Applied.Mode != wanted.Mode || d.Applied.Size != wanted.Size
 }
 
-// follow changes the size at a transition and during the grace period. At other times, others may scale the pool.
-func (d *Decision) follow(n news) {
+// onlyAdd follows unsettled or incomplete schedules as far as that lowers nothing. The rest stays due.
+func (c situation) onlyAdd(s State) State {
+	if c.lacksOwnSize() {
+		return s
+	}
+	if c.isPureGrowth(s) {
+		return c.follow(s)
+	}
+	if c.transition {
+		s.seen.Settling.Transition = true
+		s.Applied.Since = latest(s.Applied.Since, c.Target.Since)
+	}
+	if c.lostLeadingSchedule(s) {
+		return c.growEarly(s, c.Target.Raise, c.Target.Raise.Min)
+	}
+	return c.growEarly(s, c.Wanted, c.fewestReplicas())
+}
+
+// isPureGrowth reports whether the wanted size is a step up that lowers neither the replicas nor a bound. A new size that
+// would add nothing waits, so that reverting the edit leaves manual scaling alone.
+func (c situation) isPureGrowth(s State) bool {
+	if c.lostLeadingSchedule(s) || s.Replicas > c.Limit() || !c.Wanted.Covers(s.appliedSize()) {
+		return false
+	}
+	isFirstSize := s.Applied.Mode != Sized
+	if s.GracePeriod != nil { // Its bounds do not count, because they only hold the autoscaler.
+		return isFirstSize || c.asksForMore(s, c.Wanted)
+	}
+	result := c.withWantedSize(s)
+	grows := c.asksForMore(s, c.Wanted) && !result.hasSizeOf(s)
+	return result.Size().Covers(s.Size()) && (isFirstSize || grows)
+}
+
+// asksForMore reports whether a size exceeds the applied one, or a user has asked for it again.
+func (c situation) asksForMore(s State, size Size) bool {
+	return c.started || !s.appliedSize().Covers(size)
+}
+
+// lostLeadingSchedule reports whether the schedule that set the size is gone or invalid, and no other one has its form.
+// It may return, so the pool does not go back to its own size yet, unless a user starts it.
+func (c situation) lostLeadingSchedule(s State) bool {
+	return !c.isScheduled() || c.Target.precedence < s.seen.Precedence && !c.started
+}
+
+// growEarly applies the part of a new size that is larger than the pool.
+func (c situation) growEarly(s State, size Size, replicas int32) State {
+	isNew := c.transition || c.asksForMore(s, size)
+	grown := c.raise(c.saveOwnSize(s), size, replicas)
+	if !isNew || grown.hasSizeOf(s) {
+		return s
+	}
+	grown.Applied.Mode = Sized
+	grown.Applied.Size = Largest(s.Applied.Size, size)
+	grown.seen.RaisedTo = max(s.seen.RaisedTo, c.Target.Raise.Max)
+	grown.seen.Settling.Due = true
+	if s.Applied.Mode != Sized { // The first scheduled size overrides earlier scaling.
+		grown.seen.Settling.Transition = true
+	}
+	return grown
+}
+
+// follow changes the size when a new one is due, and during a grace period. At other times, others may scale the pool.
+func (c situation) follow(s State) State {
 	switch {
-	case len(d.Target.Sources) == 0:
-		d.release()
-	case d.isDue(n):
-		d.apply(n)
-	case d.GracePeriod != nil, d.in.Reset:
-		d.resize()
-	case n.started && d.Replicas < d.Wanted.Min:
-		d.Replicas, d.Due = d.Wanted.Min, true
+	case c.due:
+		return c.apply(s)
+	case s.GracePeriod != nil, c.in.Reset:
+		return c.resize(s)
+	case c.isStartedBelowMinimum(s):
+		s.Replicas = c.Wanted.Min
 	}
+	return s
 }
 
-// release returns the pool to its own size, without shrinking it.
-func (d *Decision) release() {
-	d.State, d.Released = State{Replicas: max(d.Replicas, d.Own.Replicas), Bounds: d.Own.Bounds}, true
-}
+func (c situation) isStartedBelowMinimum(s State) bool { return c.started && s.Replicas < c.Wanted.Min }
 
-// apply starts to give the pool its wanted size.
-func (d *Decision) apply(n news) {
-	// A schedule without an outside size does not override manual scaling when it becomes active.
-	onlyRaises := d.Target.Raise.Max >= max(d.Wanted.Max, 1) && !d.Target.Own && !d.seen.Own && !n.transition && !d.seen.Settling.Transition && d.GracePeriod == nil &&
-		d.Applied.Mode == Sized && d.Wanted.Covers(d.Applied.Size) && d.Replicas > d.Wanted.Max
-	d.saveOwnSize()
-	d.Applied, d.GracePeriod, d.Due, d.seen.Own = d.record(), nil, true, d.Target.Own
-	d.seen.Settling.Due, d.seen.Settling.Transition, d.seen.RaisedTo = false, false, max(d.seen.RaisedTo, d.Target.Raise.Max)
-	if !d.in.Now.Before(d.seen.Next.At.Time) {
-		d.seen.Next = nextTransition{}
-	}
-	if onlyRaises {
-		d.grow(d.Wanted)
-		d.seen.Settling.Due = d.IsSettling() // That schedule may be removed yet.
-	} else {
-		d.resize()
-	}
-}
-
-// grow raises the replicas and the existing bounds to a size.
-func (d *Decision) grow(size Size) {
-	if d.Replicas = max(d.Replicas, size.Min); d.writesBounds() && !d.Size().Covers(size) {
-		d.setBounds(Largest(d.Size(), size))
-	}
-}
-
-// writesBounds reports whether the pool has bounds that follow the schedule. The variable alone leaves them alone.
-func (d *Decision) writesBounds() bool {
-	return d.Bounds.Exist() && (d.Target.HasScheduledPool() || d.Saved.Bounds != nil)
-}
-
-// Limit returns the largest number of replicas that the schedules allow.
-func (d Decision) Limit() int32 {
-	if d.Target.Own || d.IsAwake {
-		return max(d.Wanted.Max, d.Own.Replicas)
-	}
-	return d.Wanted.Max
-}
-
-// resize sets the wanted size, after the grace period if the pool is too large. The period starts when the manager
-// sees the transition, which an edit can move so far into the past that no time would remain.
-func (d *Decision) resize() {
-	policy, grace := d.Policy(), ptr.Deref(d.GracePeriod, GracePeriod{})
+// apply starts to give the pool a new size. That overrides manual scaling, with two exceptions: neither waking nor the
+// opening of a window without an outside size lowers the replicas.
+func (c situation) apply(s State) State {
+	next := c.recordAsApplied(c.saveOwnSize(s))
+	scaledUpByOthers := s.Replicas > c.Limit() && s.GracePeriod == nil
+	raiseEnds := c.Target.Raise.Max < s.seen.RaisedTo
 	switch {
-	case policy.GracePeriod == 0 || d.Replicas <= d.Limit():
-		d.setWantedSize()
-	case grace.Start.IsZero() || grace.Start.After(d.in.Now): // Setting the clock back must not extend the period.
-		d.GracePeriod = &GracePeriod{Start: d.in.Now.Truncate(time.Second)}
-		d.ShrinkInGracePeriod(d.Replicas)
-	case d.GraceEnd().IsZero() && (!policy.WhenIdle || !d.in.ChoosesMachines):
-		d.setWantedSize()
+	case scaledUpByOthers && c.Target.Own && !raiseEnds:
+		return c.withWantedSize(next)
+	case scaledUpByOthers && c.onlyRaiseBegins(s):
+		return c.raise(next, c.Wanted, c.Wanted.Min)
+	default:
+		return c.resize(next)
 	}
 }
 
-func (d *Decision) setWantedSize() {
-	if d.Target.Own {
-		d.Replicas = max(d.Replicas, d.Own.Replicas)
+// onlyRaiseBegins reports whether the only change is that a schedule without an outside size raises a scheduled size.
+func (c situation) onlyRaiseBegins(s State) bool {
+	if c.transition || s.seen.Settling.Transition {
+		return false
 	}
-	d.Replicas, d.GracePeriod, d.seen.RaisedTo = min(d.Replicas, d.Limit()), nil, d.Target.Raise.Max
-	if d.IsAwake {
-		d.Bounds, d.Saved = d.Own.Bounds, Saved{}
-		return
-	}
-	if d.Replicas = max(d.Replicas, d.Wanted.Min); d.Wanted.Bounds || d.writesBounds() {
-		d.setBounds(d.Wanted)
-	}
+	staysScheduled := s.Applied.Mode == Sized && !s.seen.Own && !c.Target.Own
+	raiseSetsSize := c.Target.Raise.Max >= max(c.Wanted.Max, 1)
+	return staysScheduled && raiseSetsSize && c.Wanted.Covers(s.Applied.Size)
 }
 
-// ShrinkInGracePeriod sets the replicas during the grace period, and ends the period if no surplus is left. It sets
-// both bounds to the replicas, because the autoscaler would otherwise replace the Nodes that accept no new Pods.
-func (d *Decision) ShrinkInGracePeriod(replicas int32) {
-	if replicas <= d.Limit() {
-		d.setWantedSize()
-		return
+// recordAsApplied notes that the wanted size is no longer due.
+func (c situation) recordAsApplied(s State) State {
+	s.seen.Surplus = s.surplus()
+	if c.missedWindow { // That window would have cancelled the grace period.
+		s = s.withGracePeriodReset()
 	}
-	if d.Replicas, d.GracePeriod = replicas, (&GracePeriod{Replicas: replicas, Start: d.GracePeriod.Start}); d.Bounds.Exist() {
-		d.setBounds(Exactly(replicas))
+	s.Applied = c.record()
+	s.seen.Own = c.Target.Own
+	s.seen.RaisedTo = max(s.seen.RaisedTo, c.Target.Raise.Max)
+	s.seen.Settling.Due = false
+	s.seen.Settling.Transition = false
+	if s.seen.Next.hasPassed(c.in.Now) {
+		s.seen.Next = nextTransition{}
 	}
+	return s
 }
 
-// EndGracePeriod gives the pool its wanted size, if it is in its grace period.
-func (d *Decision) EndGracePeriod() {
-	if d.GracePeriod != nil {
-		d.setWantedSize()
+func latest(a, b time.Time) time.Time {
+	if b.After(a) {
+		return b
 	}
-}
-
-// GraceEnd returns the end of the grace period, or zero if there is none or it has expired.
-func (d Decision) GraceEnd() time.Time {
-	_, end := d.Policy().At(shutdown.Progress{Since: ptr.Deref(d.GracePeriod, GracePeriod{}).Start}, d.in.Now)
-	return end
-}
-
-// Until returns the next time at which the decision changes on its own, or zero if there is none.
-func (d Decision) Until() time.Time {
-	times := []time.Time{d.GraceEnd(), d.seen.Settling.Until.Time, d.hold.Until.Time, d.nextNotice}
-	for _, s := range d.in.Sources {
-		times = append(times, s.State.Until)
-	}
-	return requeue.Next(d.in.Now, times...)
-}
-
-// Result returns the state after the settling time and the grace period, if nothing else happens meanwhile.
-func (d Decision) Result() State {
-	if d.Obstacle != nil || d.Released {
-		return d.State
-	}
-	d.State = d.withoutHold()
-	d.settle(news{})
-	d.EndGracePeriod()
-	d.forgetUnusedSize()
-	return d.State
-}
-
-// Excess returns the number of replicas above the scheduled size that the manager is not going to remove before
-// the next transition.
-func (d Decision) Excess() int32 {
-	if d.Obstacle != nil || d.Waiting || d.GracePeriod != nil || d.IsAwake {
-		return 0
-	}
-	return max(d.Replicas-d.Limit(), 0)
+	return a
 }

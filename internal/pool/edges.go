@@ -61,8 +61,9 @@ func (d Decision) PendingEdge() string {
 func (d Decision) DueSince() time.Time {
 	before := d.in.State
 	due := before.seen.Next.At.Time
-	if grace := before.GracePeriod; grace != nil && !grace.Start.IsZero() && !d.Due {
-		due = grace.Start.Add(before.Policy().GracePeriod)
+	periods := before.surplus()
+	if len(periods) > 0 && !d.Due {
+		due = before.endOf(periods[0])
 	}
 	if due.After(d.in.Now) || before.seen.Settling.inProgress() {
 		return time.Time{}

@@ -33,7 +33,8 @@ import (
 //
 //   - While the first Nodes of a pool start. It counts starting Nodes only if it requested them itself, so it would
 //     add the same number again: https://github.com/kubernetes/autoscaler/issues/9360.
-//   - During a shutdown notice. It does not know that a new Node would get the same taints.
+//   - During a shutdown notice. It does not know that a new Node would get the same taints. The minimum is held up
+//     too, because it would remove such a Node as unneeded, and then add another one for the same Pods.
 
 // hold is the value of [OpeningAnnotation] or [NoticeAnnotation].
 type hold struct {
@@ -43,8 +44,16 @@ type hold struct {
 	Until  metav1.Time `json:"until"`
 	// Lifted is true if a user has ended the hold, so that it must not start again.
 	Lifted bool `json:"lifted,omitempty"`
+	// Minimum is nil if only the maximum is held.
+	Minimum *heldMinimum `json:"minimum,omitempty"`
 
 	annotation string
+}
+
+type heldMinimum struct {
+	// Min and Record are the minimum and the value of [RecordAnnotation] after the hold.
+	Min    int32  `json:"min"`
+	Record string `json:"record"`
 }
 
 // isHeld reports whether the maximum is held. A user ends the hold by changing it.
@@ -64,6 +73,12 @@ func (s State) withoutHold() State {
 	if s.isHeld() {
 		s.Bounds.Max = fmt.Sprint(s.hold.Max)
 	}
+	if s.hold.Minimum != nil {
+		s.Applied = parseApplied(s.hold.Minimum.Record)
+		if s.Bounds.Min == fmt.Sprint(s.hold.HeldAt) {
+			s.Bounds.Min = fmt.Sprint(s.hold.Minimum.Min)
+		}
+	}
 	if !s.hold.Until.IsZero() && s.Applied.Mode == Awake && s.GracePeriod == nil {
 		s.Saved.Bounds = nil
 	}
@@ -71,47 +86,85 @@ func (s State) withoutHold() State {
 	return s
 }
 
-// holdAt lowers the maximum. The pool's own bounds stay saved meanwhile, so that an earlier release does not take the
-// held maximum for the user's.
-func (s *State) holdAt(limit int32, until time.Time, annotation string) {
-	if size := s.Size(); size.Min <= limit && limit < size.Max {
-		s.setBounds(Size{Min: size.Min, Max: limit})
-		s.hold = hold{HeldAt: limit, Max: size.Max, Until: metav1.NewTime(until), annotation: annotation}
+// heldAt narrows the bounds. The pool's own bounds stay saved meanwhile, so that an earlier release does not take the
+// held ones for the user's. Such a release knows no held minimum. That is therefore recorded as an applied size, which it
+// replaces with the scheduled one.
+func (s State) heldAt(lower, upper int32, until time.Time, annotation string) State {
+	size := s.Size()
+	held := Size{Min: max(lower, size.Min), Max: upper, Bounds: true}
+	if !size.Bounds || held == size || size.Clamp(upper) != upper {
+		return s
 	}
+	s.hold = hold{HeldAt: upper, Max: size.Max, Until: metav1.NewTime(until), annotation: annotation}
+	if held.Min > size.Min {
+		s.hold.Minimum = &heldMinimum{Min: size.Min, Record: s.Applied.String()}
+		s.Applied.Mode = Sized
+		s.Applied.Size = Largest(size, held)
+	}
+	return s.withBounds(held)
 }
 
-// holdWhileOpening holds the maximum at the replicas after a start from zero.
-func (d *Decision) holdWhileOpening() {
-	switch before, until := d.in.State, d.in.Now.Add(outcome.ProgressDeadline).Truncate(time.Second); {
-	case d.in.ReadyNodes >= d.Replicas, !d.Target.HasScheduledPool():
-	case before.isOpening() && d.Replicas == before.hold.HeldAt && d.in.Now.Before(before.hold.Until.Time):
-		d.holdAt(d.Replicas, requeue.Earliest(until, before.hold.Until.Time), OpeningAnnotation)
-	case before.Replicas == 0:
-		d.holdAt(d.Replicas, until, OpeningAnnotation)
+// withHolds adds the hold that applies, if any.
+func (d Decision) withHolds() Decision {
+	d.State = d.heldWhileOpening()
+	if !d.isOpening() {
+		d.State = d.heldDuringNotice()
 	}
+	return d
 }
 
-// holdDuringNotice keeps the autoscaler from adding surplus Nodes. It may still add the first Node, because short
-// jobs would otherwise wait for the next window.
-func (d *Decision) holdDuringNotice() {
-	size, before := d.Size(), d.in.State
-	if !size.Bounds || d.Released || d.isOpening() {
-		return
-	}
-	continues := before.hasNoticeHold(d.in.Now)
-	removals := slices.Concat(d.Removals, d.findRemovals(size.Max))
-	if continues && d.IsSettling() {
-		removals = []Removal{{Drain: before.hold.Until.Time, Remaining: before.hold.HeldAt}}
-	}
+// heldWhileOpening holds the maximum at the replicas after a start from zero.
+func (d Decision) heldWhileOpening() State {
+	before := d.in.State
+	until := d.in.Now.Add(outcome.ProgressDeadline).Truncate(time.Second)
+	continues := before.isOpening() && d.Replicas == before.hold.HeldAt && d.in.Now.Before(before.hold.Until.Time)
 	switch {
-	case len(removals) == 0:
-	case continues && !before.isHeld():
-		d.hold = before.hold
-		d.hold.Lifted = true
+	case d.in.ReadyNodes >= d.Replicas, !d.Target.HasScheduledPool():
+		return d.State
+	case continues:
+		return d.heldAt(0, d.Replicas, requeue.Earliest(until, before.hold.Until.Time), OpeningAnnotation)
+	case before.Replicas == 0:
+		return d.heldAt(0, d.Replicas, until, OpeningAnnotation)
 	default:
-		last := slices.MinFunc(removals, func(a, b Removal) int { return cmp.Compare(a.Remaining, b.Remaining) })
-		d.holdAt(max(d.Replicas, size.Min, last.Remaining, 1), last.Drain, NoticeAnnotation)
+		return d.State
 	}
+}
+
+// heldDuringNotice keeps the autoscaler from adding or removing surplus Nodes. It may still add the first Node, because
+// short jobs would otherwise wait for the next window.
+func (d Decision) heldDuringNotice() State {
+	s := d.State
+	before := d.in.State
+	continues := before.hasNoticeHold(d.in.Now)
+	removals := slices.Concat(d.Removals, d.removalsAtMaximum)
+	if continues && d.KeepsNotices() {
+		removals = []Removal{before.hold.removal()}
+	}
+	if len(removals) == 0 || !s.Size().Bounds {
+		return s
+	}
+	if continues && !before.isHeld() {
+		s.hold = before.hold
+		s.hold.Lifted = true
+		s.hold.Minimum = nil
+		return s
+	}
+	last := slices.MinFunc(removals, func(a, b Removal) int { return cmp.Compare(a.Remaining, b.Remaining) })
+	upper := max(s.Replicas, s.Size().Min, last.Remaining, 1)
+	// A user may have scaled the pool above its scheduled size. A rollback must not apply that size again.
+	withinAppliedSize := s.Replicas <= s.appliedSize().Max && s.GracePeriod == nil
+	if s.Replicas > last.Remaining && withinAppliedSize {
+		return s.heldAt(s.Replicas, upper, last.Drain, NoticeAnnotation)
+	}
+	return s.heldAt(0, upper, last.Drain, NoticeAnnotation)
+}
+
+// removal returns a removal that continues the hold.
+func (h hold) removal() Removal {
+	if h.Minimum != nil {
+		return Removal{Drain: h.Until.Time}
+	}
+	return Removal{Drain: h.Until.Time, Remaining: h.HeldAt}
 }
 
 // DescribeOpeningHold returns a sentence about the hold for starting Nodes, or "" if there is none.

@@ -27,8 +27,6 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 // OfMember reads the pool of a Machine or MachineSet. It returns false if there is none.
@@ -91,12 +89,11 @@ func (p Pool) ReadProgress(ctx context.Context, c client.Reader) (Progress, erro
 	if err != nil {
 		return Progress{}, err
 	}
-	removed, policy := p.removedMachines(machines)
-	progress := Progress{Hosts: int32(len(machines)), Surplus: p.surplus(machines, int32(len(removed)))}
+	removed, deletionTimeout := p.removedMachines(machines)
+	progress := Progress{Hosts: int32(len(machines)), Surplus: p.surplus(machines, int32(len(removed))), DeletionTimeout: deletionTimeout}
 	var deleting, stillClosed string
 	for i := range removed {
 		m := &removed[i]
-		progress.DeletionTimeout = max(progress.DeletionTimeout, ptr.Deref(policy.DrainTimeout, 0)+policy.VolumeTimeout(m))
 		if progress.DeletingSince.IsZero() || m.DeletionTimestamp.Time.Before(progress.DeletingSince) {
 			progress.DeletingSince, deleting = m.DeletionTimestamp.Time, describeDeletion(m)
 		}
@@ -128,20 +125,23 @@ func (p Pool) ReadProgress(ctx context.Context, c client.Reader) (Progress, erro
 	return progress, err
 }
 
-// removedMachines returns the terminating Machines that the schedule does not want, and the policy for them. A
-// Machine that a rollout or remediation replaces may wait for a disruption budget as long as it takes.
-func (p Pool) removedMachines(machines []clusterv1.Machine) (removed []clusterv1.Machine, policy shutdown.Policy) {
+// removedMachines returns the terminating Machines that the schedule does not want, and the longest time that one may
+// take. A Machine that a rollout or remediation replaces may wait for a disruption budget as long as it takes.
+func (p Pool) removedMachines(machines []clusterv1.Machine) (removed []clusterv1.Machine, timeout time.Duration) {
 	if countRemaining(machines) == int32(len(machines)) {
-		return nil, policy
+		return nil, 0
 	}
 	state := p.State()
-	scaledAway, wantsNone := state.ScaledAway(machines), state.Replicas == 0 && state.Applied.Mode == Sized && state.Applied.Size.Max == 0
+	scaledAway := state.ScaledAway(machines)
+	wantsNone := state.Replicas == 0 && state.Applied.Mode == Sized && state.Applied.Size.Max == 0
 	for i := range machines {
-		if m := &machines[i]; !m.DeletionTimestamp.IsZero() && (wantsNone || slices.Contains(scaledAway, m)) {
+		m := &machines[i]
+		if !m.DeletionTimestamp.IsZero() && (wantsNone || slices.Contains(scaledAway, m)) {
 			removed = append(removed, *m)
+			timeout = max(timeout, state.DrainLimitOf(m).deletionTimeout(m))
 		}
 	}
-	return removed, state.Policy()
+	return removed, timeout
 }
 
 // surplus adds the hosts that exceed spec.replicas to the removed ones. It does not count the additional Machines

@@ -44,26 +44,48 @@ func (t Target) Notices() (all shutdown.Notices) {
 	return all
 }
 
-// findRemovals returns the removals for a pool with the given replicas, earliest first, and notes when the next taint
-// is due. It repeats the decision for future times, so that the notice and the scale-down cannot disagree.
-func (d *Decision) findRemovals(replicas int32) (removals []Removal) {
-	notices := d.Target.Notices()
-	if len(notices) == 0 || d.IsSettling() {
-		return nil
+// KeepsNotices reports whether the time of the next scale-down is in doubt. Notices then neither begin nor end early.
+func (d Decision) KeepsNotices() bool {
+	return d.Obstacle != nil || d.IsSettling() || d.WaitsForNodeLookup()
+}
+
+// withNotices adds the removals whose notice has begun, and the time at which the next taint is due.
+func (d Decision) withNotices() Decision {
+	if d.KeepsNotices() || len(d.Target.Notices()) == 0 {
+		return d
 	}
-	in, nextDecision := Input{State: d.State, Sources: d.in.Sources, Now: d.in.Now}, cmp.Or(d.Until(), d.in.Now)
+	d.Removals, d.nextNotice = d.findRemovals(d.Replicas)
+	if d.Size().Bounds {
+		removals, next := d.findRemovals(d.Size().Max)
+		d.removalsAtMaximum = removals
+		d.nextNotice = requeue.Earliest(d.nextNotice, next)
+	}
+	return d
+}
+
+// findRemovals returns the removals for a pool with the given replicas, earliest first, and when the next taint
+// is due. It repeats the decision for future times, so that the notice and the scale-down cannot disagree.
+func (d Decision) findRemovals(replicas int32) (removals []Removal, nextNotice time.Time) {
+	notices := d.Target.Notices()
+	nextDecision := cmp.Or(d.Until(), d.in.Now)
+	in := Input{State: d.State, Sources: d.in.Sources, Now: d.in.Now}
 	in.State.Replicas = replicas
-	for i := 0; i < shutdown.MaxTransitions && replicas > 0 && !in.Now.IsZero() && !notices[0].Start(in.Now).After(nextDecision); i++ {
+	for range shutdown.MaxTransitions {
+		if replicas == 0 || in.Now.IsZero() || notices[0].Start(in.Now).After(nextDecision) {
+			break
+		}
 		then := decideLater(in)
 		if then.Replicas < replicas {
+			replicas = then.Replicas
 			keys, next := notices.At(in.Now, d.in.Now)
-			if replicas, d.nextNotice = then.Replicas, requeue.Earliest(d.nextNotice, next); len(keys) > 0 {
+			nextNotice = requeue.Earliest(nextNotice, next)
+			if len(keys) > 0 {
 				removals = append(removals, Removal{Drain: in.Now, Remaining: replicas, Notices: keys})
 			}
 		}
 		in = then.nextInput()
 	}
-	return removals
+	return removals, nextNotice
 }
 
 // DescribeNotice describes the shutdown notice that has begun, or returns "".
@@ -75,7 +97,7 @@ func (d Decision) DescribeNotice() string {
 		replicas = r.Remaining
 	}
 	if d.isHeld() && !d.isOpening() {
-		parts = append(parts, fmt.Sprintf("the autoscaler maximum is held at %d instead of %d", d.hold.HeldAt, d.hold.Max))
+		parts = append(parts, fmt.Sprintf("the autoscaler bounds are held at %s instead of %s", d.Size(), d.withoutHold().Size()))
 	}
 	if len(parts) == 0 {
 		return ""

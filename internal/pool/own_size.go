@@ -18,17 +18,23 @@ package pool
 
 import (
 	"fmt"
-	"slices"
+
+	"k8s.io/utils/ptr"
 )
 
 // A pool's own size is the size that it would have without its schedules. It is saved while a schedule sets
-// another size. Returning to it never undoes a scale-up by a user or the autoscaler.
+// another size. Waking never undoes a scale-up by a user or the autoscaler. The end of a raised size does.
 
 // ownSize returns the replicas and bounds to which the pool returns. It ignores invalid saved values.
 func (s State) ownSize() State {
 	own := State{Replicas: s.Replicas, Bounds: s.ownBounds()}
-	if saved := s.Saved.Replicas; saved != nil && saved != invalidReplicas && (s.Replicas < *saved || s.Replicas <= s.seen.RaisedTo) {
+	saved := s.Saved.Replicas
+	switch {
+	case saved == nil, saved == invalidReplicas:
+	case s.seen.RaisedTo > *saved:
 		own.Replicas = *saved
+	default:
+		own.Replicas = max(s.Replicas, *saved)
 	}
 	if s.Saved.Bounds != nil { // The autoscaler does not scale a pool up to its minimum.
 		own.Replicas = max(own.Replicas, own.Size().Min)
@@ -41,9 +47,10 @@ func (s State) ownBounds() Bounds {
 	if s.Saved.Bounds == nil || s.Saved.Bounds == invalidBounds {
 		return s.Bounds
 	}
-	written, known := s.Applied.Size, s.Applied.Mode == Sized
+	written := s.Applied.Size
+	known := s.Applied.Mode == Sized || s.GracePeriod != nil
 	if s.GracePeriod != nil {
-		written, known = Largest(written, Exactly(s.GracePeriod.Replicas)), true
+		written = Largest(written, Exactly(s.GracePeriod.Replicas))
 	}
 	current, valid := s.Bounds.Size()
 	if !known || !valid || written.Covers(current) {
@@ -79,27 +86,53 @@ func (s State) InvalidSavedSize() string {
 }
 
 // saveOwnSize saves the replicas before a schedule changes them. It also does so if no schedule needs them,
-// because one may be applied a moment later. See [Decision.forgetUnusedSize].
-func (d *Decision) saveOwnSize() {
-	switch saved := d.Saved.Replicas; {
-	case saved == invalidReplicas:
-	case d.Target.Own, d.Applied.Mode == Pinned:
-		d.Saved.Replicas = new(d.Own.Replicas)
-	case saved == nil && (d.Applied.Mode != Sized || d.Target.Hibernates || d.Replicas > 0):
-		d.Saved.Replicas = new(d.Replicas)
+// because one may be applied a moment later. [situation.settle] drops them again.
+func (g Goal) saveOwnSize(s State) State {
+	emptiedBySchedule := s.Applied.Mode == Sized && s.Replicas == 0 && !g.Target.Hibernates
+	switch {
+	case s.Saved.Replicas == invalidReplicas:
+	case g.Target.Own, s.Applied.Mode == Pinned:
+		s.Saved.Replicas = new(g.Own.Replicas)
+	case s.Saved.Replicas == nil && !emptiedBySchedule:
+		s.Saved.Replicas = new(s.Replicas)
 	}
-	if d.Saved.Bounds != nil && d.Saved.Bounds != invalidBounds && d.Target.Own {
-		d.Saved.Bounds = new(d.Own.Bounds)
+	if s.Saved.Bounds != nil && s.Saved.Bounds != invalidBounds && g.Target.Own {
+		s.Saved.Bounds = new(g.Own.Bounds)
+	}
+	return s
+}
+
+// withoutUnusedBounds gives a pool its own bounds back when it has lost its last ScheduledPool, because the variable
+// sets no bounds.
+func (g Goal) withoutUnusedBounds(s State) State {
+	if !g.Target.HasScheduledPool() && s.GracePeriod == nil && s.Saved.Bounds != invalidBounds {
+		s.Bounds = s.ownBounds()
+		s.Saved.Bounds = nil
+	}
+	return s
+}
+
+// trackLostSize returns the value for [seen.LostSize]. Replacing a pool removes its stored state, and Cluster API sets
+// omitted replicas to a default. That default stands in for the pool's own size until someone scales the pool.
+func (g Goal) trackLostSize(in Input) *int32 {
+	bounds, _ := in.State.Bounds.Size()
+	switch {
+	case g.Target.precedence == bothSizes:
+		return nil
+	case in.stateLost && in.State.Replicas <= max(bounds.Min, 1):
+		return new(in.State.Replicas)
+	case ptr.Equal(in.State.seen.LostSize, &g.Own.Replicas):
+		return in.State.seen.LostSize
+	default:
+		return nil
 	}
 }
 
-// forgetUnusedSize drops the saved size once the settled schedules have no use for it, because it would become
-// outdated. The variable sets no bounds, so a pool gets its own bounds back when it loses its last ScheduledPool.
-func (d *Decision) forgetUnusedSize() {
-	if (d.Due || d.Target.Active) && !slices.ContainsFunc(d.in.Sources, Source.usesOwnSize) {
-		d.Saved.Replicas = nil
+// LostSizeWarning returns a warning if the pool's own size was lost with its stored state, or "".
+func (s State) LostSizeWarning() string {
+	if s.seen.LostSize == nil {
+		return ""
 	}
-	if !d.Target.HasScheduledPool() && d.GracePeriod == nil && d.Saved.Bounds != invalidBounds {
-		d.Bounds, d.Saved.Bounds = d.ownBounds(), nil
-	}
+	return fmt.Sprintf("The pool's own size is lost and is now %d, because an update removed the manager's annotations: "+
+		"scale the pool to the size that it needs, and do not update it with `kubectl replace` or Argo CD's Replace=true", *s.seen.LostSize)
 }

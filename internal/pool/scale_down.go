@@ -20,6 +20,7 @@ import (
 	"slices"
 	"time"
 
+	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 )
 
@@ -27,6 +28,8 @@ import (
 // honor PodDisruptionBudgets. Cluster API chooses these Machines and does not record why it deletes one. The
 // manager therefore notes which Machines existed at the scale-down, and how many of them remain. The others
 // are the ones that are deleted first. Machines that were already terminating for another cause are excluded by name.
+//
+// Later scaling makes that count too low, so it only serves until a Machine has its own [DrainLimit].
 
 // creationLag is how long Cluster API may still create Machines for the replicas from before a scale-down.
 const creationLag = 5 * time.Second
@@ -34,8 +37,9 @@ const creationLag = 5 * time.Second
 // TrackScaleDown returns the record to store when the manager sets the replicas. now must be the real time.
 func (s State) TrackScaleDown(replicas int32, machines []clusterv1.Machine, now time.Time) *ScaleDown {
 	draining := s.ScaledAway(machines)
+	outdated := s.ScaleDown != nil && replicas > s.ScaleDown.Remaining && len(draining) == 0
 	switch {
-	case replicas == s.Replicas && (s.ScaleDown == nil || replicas <= s.ScaleDown.Remaining || len(draining) > 0):
+	case replicas == s.Replicas && !outdated:
 		return s.ScaleDown
 	case len(machines) == 0, replicas >= s.Replicas && len(draining) == 0:
 		return nil
@@ -56,23 +60,34 @@ func (s State) TrackScaleDown(replicas int32, machines []clusterv1.Machine, now 
 	return next
 }
 
-// ScaledAway returns the terminating Machines that the last scheduled scale-down removed.
+// ScaledAway returns the terminating Machines that scheduled scale-downs removed.
 func (s State) ScaledAway(machines []clusterv1.Machine) []*clusterv1.Machine {
-	if s.ScaleDown == nil {
-		return nil
-	}
-	var terminating []*clusterv1.Machine
-	surplus, createdUntil := -int(s.ScaleDown.Remaining), s.ScaleDown.CreatedUntil
-	if surplus == 0 && s.Replicas == 0 {
-		createdUntil = createdUntil.Add(creationLag)
-	}
+	var recorded, candidates []*clusterv1.Machine
+	unassigned := -int(ptr.Deref(s.ScaleDown, ScaleDown{}).Remaining)
 	for i := range machines {
-		if m := &machines[i]; !m.CreationTimestamp.After(createdUntil) && !slices.Contains(s.ScaleDown.Excluded, m.Name) {
-			if surplus++; !m.DeletionTimestamp.IsZero() {
-				terminating = append(terminating, m)
+		m := &machines[i]
+		terminating := !m.DeletionTimestamp.IsZero()
+		switch {
+		case terminating && ShutdownOf(m).DrainLimit != nil:
+			recorded = append(recorded, m)
+		case s.existedAtScaleDown(m):
+			unassigned++
+			if terminating {
+				candidates = append(candidates, m)
 			}
 		}
 	}
-	slices.SortStableFunc(terminating, func(a, b *clusterv1.Machine) int { return a.DeletionTimestamp.Compare(b.DeletionTimestamp.Time) })
-	return terminating[:min(max(surplus, 0), len(terminating))]
+	slices.SortStableFunc(candidates, func(a, b *clusterv1.Machine) int { return a.DeletionTimestamp.Compare(b.DeletionTimestamp.Time) })
+	return append(recorded, candidates[:min(max(unassigned, 0), len(candidates))]...)
+}
+
+func (s State) existedAtScaleDown(m *clusterv1.Machine) bool {
+	if s.ScaleDown == nil {
+		return false
+	}
+	createdUntil := s.ScaleDown.CreatedUntil
+	if s.ScaleDown.Remaining == 0 && s.Replicas == 0 {
+		createdUntil = createdUntil.Add(creationLag)
+	}
+	return !m.CreationTimestamp.After(createdUntil) && !slices.Contains(s.ScaleDown.Excluded, m.Name)
 }

@@ -17,7 +17,7 @@ limitations under the License.
 package pool
 
 import (
-	"fmt"
+	"cmp"
 	"slices"
 	"time"
 
@@ -37,221 +37,219 @@ const DefaultSettlingTime = time.Minute
 
 // news is what has happened since the manager last wrote the pool.
 type news struct {
-	// transition is true if the scheduled size must override manual scaling.
+	// unsettled is true if a schedule was added, edited or removed less than the settling time ago.
+	unsettled bool
+	// due is true if the wanted size has yet to be applied.
+	due bool
+	// transition is true if a schedule with an outside size has opened or closed, or a user has stopped the pool.
 	transition bool
 	// started is true if a user has started a schedule.
 	started bool
-	// urgent is true if the clock or an override asks for the current size, so that it does not wait.
-	urgent bool
+	// expected is true if the settled schedules would have asked for this size, or a smaller one, from this minute on.
+	expected bool
+	// requested is true if a user has stopped or resumed a schedule, and no other schedule has an unsettled edit.
+	requested bool
+	// missedWindow is true if the pool may have been wanted at a larger size while the manager did not act on it.
+	missedWindow bool
 }
 
-// readNews compares the schedules with the stored ones, and stores the current ones.
-func (d *Decision) readNews() (n news) {
-	known, next, t := d.seen.exists(), d.seen.Next, d.Target
-	// An edit can move the previous transition, which is no new one. Earlier releases do not store the next one.
-	n.transition = t.Since.After(d.Applied.Since) && (!known || !next.At.IsZero() && !t.Since.Before(next.At.Time))
-	edited := false
-	if known || d.isDue(n) || len(t.Sources) == 0 {
-		edited = d.readEdits()
+// readNews compares the schedules with the stored ones. It returns the state with the current ones recorded.
+func readNews(stored State, goal Goal, in Input) (State, news) {
+	target := goal.Target
+	known := stored.seen.exists()
+	n := news{
+		transition:   stored.hasNewTransition(target),
+		expected:     stored.seen.Next.isNow(in.Now) && stored.seen.Next.allows(target),
+		missedWindow: stored.seen.Next.hasPassed(in.Now) && !stored.seen.Next.isLatest(target),
 	}
-	started, stopped, resumed := d.readOverrides()
-	n.started = known && started
-	n.transition = n.transition || known && len(stopped) > 0 && !t.Active && d.GracePeriod == nil
 
-	// Windows last at least a minute, so the settled schedules specify the stored size for that long.
-	late := d.in.Now.Sub(next.At.Time)
-	expected := late >= 0 && late < time.Minute && t.Own == next.Own && t.Size.Covers(Size{Min: next.Min, Max: next.Max})
-	// An override must not apply the unsettled change of another schedule.
-	complete := !edited && !slices.ContainsFunc(d.seen.Settling.Changed, func(name string) bool {
-		return !slices.Contains(stopped, name) && (len(t.Sources) != 1 || t.Sources[0].Name != name)
-	})
-	n.urgent = len(t.Sources) > 0 && (expected || (len(stopped) > 0 || resumed) && complete)
-	return n
+	// A pool that already has its size from a release without settling has nothing to settle.
+	var edits []edit
+	if known || goal.isDue(stored, n.transition) {
+		edits = findEdits(stored.seen.Schedules, target)
+	}
+	s := stored
+	s.seen.Pool = cmp.Or(in.name, s.seen.Pool)
+	s.seen.LostSize = goal.trackLostSize(in)
+	s.seen.Settling = nextSettling(stored, edits, target, in)
+	n.unsettled = in.Now.Before(s.seen.Settling.Until.Time)
+	s.seen = s.seen.withSchedules(target, n.unsettled)
+
+	overrides := findOverrideChanges(stored.seen.Overrides, target, in.Now, n.unsettled)
+	s.seen.Overrides = overrides.current
+	n.requested = len(edits) == 0 && overrides.confirm(s.seen.Settling.Changed, target)
+	if known {
+		n.started = overrides.started
+		n.transition = n.transition || overrides.stopPool(s, target)
+	}
+	n.due = goal.isDue(s, n.transition)
+	return s, n
 }
 
-// readEdits starts the settling time again if a schedule was added, edited or removed.
-func (d *Decision) readEdits() (edited bool) {
-	current, s := d.Target.schedules(), &d.seen
-	var cause string
-	var removed storedPolicy
-	note := func(name, change string) {
-		if cause = (Source{Name: name}).String() + change; !slices.Contains(s.Settling.Changed, name) {
-			s.Settling.Changed = append(slices.Clip(s.Settling.Changed), name)
-		}
-	}
-	for i, one := range current {
-		stored, found := findSchedule(s.Schedules, one.Name)
-		current[i].storedPolicy = one.orLonger(stored.storedPolicy) // A shorter timeout must settle too.
-		if !found {
-			note(one.Name, " now applies")
-		} else if stored.Revision != one.Revision {
-			note(one.Name, " changed")
-		}
-	}
-	for _, stored := range s.Schedules {
-		if _, found := findSchedule(current, stored.Name); !found {
-			note(stored.Name, " no longer applies")
-			removed = removed.orLonger(stored.storedPolicy)
-		}
-	}
-	if !s.exists() && len(current) == 0 {
-		cause = "the pool has no enabled schedule"
-	}
-	end := d.settlingEnd()
-	if cause == "" {
-		if d.in.SettlingTime > 0 && s.Settling.Until.After(end) { // The clock was set back.
-			s.Settling.Until.Time = end
-		}
+// hasNewTransition reports whether the clock has passed a transition. An edit can move the previous transition, which
+// is no new one. Earlier releases do not store the next one.
+func (s State) hasNewTransition(t Target) bool {
+	return t.Since.After(s.Applied.Since) && (!s.seen.exists() || s.seen.Next.hasPassed(t.Since))
+}
+
+// isDue reports whether the wanted size has yet to be applied.
+func (g Goal) isDue(s State, transition bool) bool {
+	record := g.record()
+	switch {
+	case transition, s.seen.Settling.Transition, s.seen.Settling.Due:
+		return true
+	case s.Applied.Mode != record.Mode, s.Applied.Size != record.Size:
+		return true
+	case g.IsAwake:
 		return false
 	}
-	if !s.Settling.inProgress() {
-		d.forgetRemovedPolicy()
+	// The same size means something else if it begins or ceases to include the pool's own replicas, or if the first
+	// ScheduledPool joins the variable, which has left the bounds alone.
+	takesOverBounds := s.seen.Settling.inProgress() && g.writesBounds(s) && s.Saved.Bounds == nil
+	return g.Target.Own != s.seen.Own || takesOverBounds
+}
+
+// edit is a change to the schedule of a name.
+type edit struct{ name, change string }
+
+func findEdits(stored []seenSchedule, t Target) (edits []edit) {
+	current := t.schedules()
+	for _, one := range current {
+		before, found := findSchedule(stored, one.Name)
+		if !found {
+			edits = append(edits, edit{one.Name, "now applies"})
+		} else if before.Revision != one.Revision {
+			edits = append(edits, edit{one.Name, "changed"})
+		}
 	}
-	s.Schedules, s.Removed, s.Settling.Until, s.Settling.Cause = current, s.Removed.orLonger(removed), metav1.NewTime(end), cause
-	return true
+	for _, one := range missingFrom(current, stored) {
+		edits = append(edits, edit{one.Name, "no longer applies"})
+	}
+	return edits
+}
+
+// nextSettling starts the settling time again if there are edits.
+func nextSettling(s State, edits []edit, t Target, in Input) settling {
+	next := s.seen.Settling
+	end := metav1.NewTime(settlingEnd(s, t, in))
+	for _, e := range edits {
+		next.Until = end
+		next.Cause = Source{Name: e.name}.String() + " " + e.change
+		if !slices.Contains(next.Changed, e.name) {
+			next.Changed = append(slices.Clip(next.Changed), e.name)
+		}
+	}
+	if !s.seen.exists() && len(t.Sources) == 0 {
+		next.Until = end
+		next.Cause = "the pool has no enabled schedule"
+	}
+	if in.SettlingTime > 0 && next.Until.After(end.Time) { // The clock was set back.
+		next.Until = end
+	}
+	return next
 }
 
 // settlingEnd returns the end of a settling time that starts now.
 //
 // With startEarly set to auto, a ScheduledPool that was renamed, moved or restored has lost its lead time. If it had
 // already started the pool, the wait lasts until it starts again.
-func (d *Decision) settlingEnd() time.Time {
-	if d.in.SettlingTime == 0 {
-		return d.in.Now
+func settlingEnd(s State, t Target, in Input) time.Time {
+	if in.SettlingTime == 0 {
+		return in.Now
 	}
-	end, started := d.in.Now.Add(d.in.SettlingTime+time.Second-1).Truncate(time.Second), d.Applied.Since
-	for _, s := range d.Target.Sources {
-		if opens := s.State.Until; s.LearnsLeadTime && s.State.Reason == v1alpha1.OutOfWindowReason &&
-			s.State.Since.Before(started) && opens.After(end) && opens.Sub(started) <= inputs.MaxAutoEarlyStart {
-			end = opens
+	end := in.Now.Add(in.SettlingTime + time.Second - 1).Truncate(time.Second)
+	for _, source := range t.Sources {
+		state := source.State
+		lostLeadTime := source.LearnsLeadTime && state.Reason == v1alpha1.OutOfWindowReason
+		hadStarted := state.Since.Before(s.Applied.Since) && state.Until.Sub(s.Applied.Since) <= inputs.MaxAutoEarlyStart
+		if lostLeadTime && hadStarted {
+			end = latest(end, state.Until)
 		}
 	}
 	return end
 }
 
-// readOverrides reports which overrides users have created or removed, and names the schedules with a new stop. An
-// expiry is a transition of the clock. The stops of a schedule that is being renamed stay known, so that they do not
-// count as new afterwards.
-func (d *Decision) readOverrides() (started bool, stopped []string, resumed bool) {
-	var current []seenOverride
-	for _, s := range d.Target.Sources {
+// overrideChanges describes the overrides that users have created or removed. An expiry is a transition of the clock.
+type overrideChanges struct {
+	current          []seenOverride
+	started, resumed bool
+	// stopped names the schedules with a new stop.
+	stopped []string
+}
+
+func findOverrideChanges(stored []seenOverride, t Target, now time.Time, unsettled bool) (changes overrideChanges) {
+	for _, s := range t.Sources {
 		for _, o := range s.overrides {
-			if !slices.Contains(current, o) {
-				current = append(current, o)
+			if !slices.Contains(changes.current, o) {
+				changes.current = append(changes.current, o)
 			}
 			switch {
-			case slices.Contains(d.seen.Overrides, o):
+			case slices.Contains(stored, o):
 			case o.Started:
-				started = started || s.isActive()
+				changes.started = changes.started || s.isActive()
 			case !s.isActive():
-				stopped = append(stopped, s.Name)
+				changes.stopped = append(changes.stopped, s.Name)
 			}
 		}
 	}
-	for _, o := range d.seen.Overrides {
+	for _, o := range stored {
 		switch {
-		case slices.Contains(current, o), o.Until <= d.in.Now.Unix():
+		case slices.Contains(changes.current, o), o.Until <= now.Unix():
 		case o.Started:
-			resumed = true
-		case d.IsSettling():
-			current = append(current, o)
+			changes.resumed = true
+		case unsettled: // The stop of a schedule that is being renamed must not count as new afterwards.
+			changes.current = append(changes.current, o)
 		}
 	}
-	d.seen.Overrides = current
-	return started, stopped, resumed
+	return changes
 }
 
-// IsSettling reports whether the schedules were changed less than the settling time ago.
-func (d Decision) IsSettling() bool { return d.in.Now.Before(d.seen.Settling.Until.Time) }
-
-// whileSettling follows the schedules as far as that lowers nothing.
-func (d *Decision) whileSettling(n news) {
-	if n.urgent || len(d.Target.Sources) > 0 && !d.isDue(n) {
-		d.follow(n)
-		return
-	}
-	applied := d.Applied.Size
-	if d.Applied.Mode != Sized {
-		applied = d.Size()
-	}
-	result := *d
-	result.follow(n)
-	result.EndGracePeriod()
-	lowers := result.Replicas < d.Replicas || !result.Size().Covers(d.Size()) && d.GracePeriod == nil
-	switch exceeds := !applied.Covers(d.Wanted) || n.started; {
-	case len(d.Target.Sources) == 0:
-	case d.Target.precedence < d.seen.Precedence && !n.started: // The schedule that set the size may be replaced yet.
-		if !applied.Covers(d.Target.Raise) {
-			d.growEarly(d.Target.Raise)
+// confirm reports whether a user has stopped or resumed a schedule, and thereby accepted all unsettled edits. An override
+// accepts only the edits of its own schedule.
+func (o overrideChanges) confirm(edited []string, t Target) bool {
+	for _, name := range edited {
+		isOnlySchedule := len(t.Sources) == 1 && t.Sources[0].Name == name
+		if !isOnlySchedule && !slices.Contains(o.stopped, name) {
+			return false
 		}
-	case !lowers && d.Wanted.Covers(applied) && (d.Applied.Mode != Sized || exceeds && (result.Describe() != d.Describe() || d.GracePeriod != nil)):
-		d.follow(n)
-		return
-	case exceeds:
-		d.growEarly(d.Wanted)
 	}
-	d.Waiting, d.seen.Settling.Transition = true, d.seen.Settling.Transition || n.transition
+	return len(o.stopped) > 0 || o.resumed
 }
 
-// growEarly applies the part of a size that is larger than the pool, and leaves the rest for later.
-func (d *Decision) growEarly(size Size) {
-	grown := *d
-	if grown.grow(size); grown.Describe() == d.Describe() {
-		return
-	}
-	d.saveOwnSize()
-	d.grow(size)
-	d.seen.Settling.Transition = d.seen.Settling.Transition || d.Applied.Mode != Sized
-	d.Applied.Mode, d.Applied.Size = Sized, Largest(d.Applied.Size, size)
-	d.seen.Settling.Due, d.seen.RaisedTo = true, max(d.seen.RaisedTo, d.Target.Raise.Max)
+// stopPool reports whether a new stop leaves no schedule active, in a pool that is not shrinking yet.
+func (o overrideChanges) stopPool(s State, t Target) bool {
+	return len(o.stopped) > 0 && !t.Active && s.GracePeriod == nil
 }
 
-// settle follows the schedules without waiting, and forgets the earlier ones.
-func (d *Decision) settle(n news) {
-	ends, before := d.seen.Settling.inProgress(), d.Replicas
-	if !ends && d.isDue(n) {
-		d.forgetRemovedPolicy()
+// settle records the current schedules as the settled ones, and forgets what only earlier ones needed.
+func (c situation) settle(s State) State {
+	s.Applied.Since = latest(s.Applied.Since, c.Target.Since) // After a rollback, an earlier release would see a transition.
+	s.seen.Settling = settling{}
+	s.seen.Next = c.Target.nextTransition()
+	s.seen.Precedence = c.Target.precedence
+	if s.GracePeriod == nil {
+		s.seen.Schedules = c.Target.schedules()
+		s.seen.Gone = nil
+		s.seen.RaisedTo = c.Target.Raise.Max
 	}
-	d.seen.Schedules, d.Waiting = d.Target.schedules(), false
-	if d.follow(n); d.Released {
-		return
+	if (c.due || c.Target.Active) && !slices.ContainsFunc(c.in.Sources, Source.usesOwnSize) {
+		s.Saved.Replicas = nil // It would become outdated.
 	}
-	if ends && d.Replicas >= before {
-		d.forgetRemovedPolicy()
-	}
-	if d.Target.Since.After(d.Applied.Since) { // After a rollback, an earlier release would see a transition.
-		d.Applied.Since = d.Target.Since
-	}
-	d.seen.Settling, d.seen.Next, d.seen.Precedence = settling{}, nextTransition{}, d.Target.precedence
-	if until := d.Target.Until; !until.IsZero() {
-		next := d.Target.afterTransition()
-		d.seen.Next = nextTransition{At: metav1.NewTime(until), Min: next.Size.Min, Max: next.Size.Max, Own: next.Own}
-	}
-	if d.GracePeriod == nil {
-		d.seen.RaisedTo = d.Target.Raise.Max
-	}
-	d.forgetUnusedSize()
+	return c.withoutUnusedBounds(s)
 }
 
-func (d *Decision) forgetRemovedPolicy() {
-	if d.GracePeriod == nil {
-		d.seen.Removed = storedPolicy{}
+// suspended returns the state of a pool with an invalid input. When that is repaired, the grace period starts again,
+// because the Nodes accept Pods meanwhile. So does the settling time.
+func (s State) suspended(in Input) State {
+	s.seen.Next = in.State.seen.Next // All later transitions of the valid schedules count as new.
+	if !s.hasSizeOf(in.State) {
+		s.seen.Pool = in.name
 	}
-}
-
-// Announcement describes the change that waits for the schedules to settle, or returns "" if there is none.
-func (d Decision) Announcement() string {
-	if d.Obstacle != nil || !d.IsSettling() || d.GracePeriod != nil && !d.Waiting {
-		return ""
+	if s.seen.Settling.inProgress() {
+		s.seen.Schedules = slices.Clone(s.seen.Schedules)
+		for i := range s.seen.Schedules {
+			s.seen.Schedules[i].Revision = ""
+		}
 	}
-	current, result := d.withoutHold(), d.Result()
-	if current.Describe() == result.Describe() {
-		return ""
-	}
-	when := "at " + d.seen.Settling.Until.UTC().Format(time.RFC3339)
-	if period := result.Policy().GracePeriod; period > 0 && result.Replicas < d.Replicas {
-		when = fmt.Sprintf("after a grace period of %s that starts %s", period, when)
-	}
-	return fmt.Sprintf("The size changes from %s to %s %s, because %s. To prevent this, revert the change before then",
-		current.Describe(), result.Describe(), when, d.seen.Settling.Cause)
+	return s.withGracePeriodReset()
 }

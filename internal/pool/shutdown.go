@@ -46,16 +46,20 @@ const (
 	Reopening Stage = "Reopening"
 )
 
-// Shutdown is the progress of one Machine toward its removal. The controller that scales pools sets Stage, Since, Drain and
-// Notices. The controller that accesses Nodes sets the other fields, so that an unreachable workload cluster
+// Shutdown is the progress of one Machine toward its removal. The controller that scales pools sets Stage, Since, Drain, Notices
+// and DrainLimit. The controller that accesses Nodes sets the other fields, so that an unreachable workload cluster
 // cannot delay the scaling of other pools. The zero value means that the Machine is not being shut down.
 type Shutdown struct {
 	Stage Stage `json:"stage"`
-	// Since is the start of the pool's grace period, in RFC 3339 format. Counts of another period are ignored.
+	// Since is the start of the Machine's grace period, in RFC 3339 format. Counts of another period are ignored.
 	Since string `json:"since,omitempty"`
 	// Notices holds the keys of the Node's shutdownNotice taints, and Drain is the time that they announce.
 	Notices []string  `json:"notices,omitempty"`
 	Drain   time.Time `json:"drain,omitzero"`
+	// DrainLimit is set on a terminating Machine that a schedule removed.
+	DrainLimit *DrainLimit `json:"drainLimit,omitempty"`
+	// Protected is true if the Node is annotated against a scale-down by the cluster-autoscaler.
+	Protected bool `json:"protected,omitempty"`
 	// Pods is the number of Pods that keep the Node from being idle. It is nil if the number is unknown.
 	Pods *int32 `json:"pods,omitempty"`
 	// Example names one of these Pods.

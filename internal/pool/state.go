@@ -106,7 +106,8 @@ type Applied struct {
 type GracePeriod struct {
 	// Replicas is the number that the manager last wrote.
 	Replicas int32
-	// Start is zero if the period must start again.
+	// Start is that of the latest period, so that an earlier release ends none too soon. It is zero if the period must
+	// start again.
 	Start time.Time
 }
 
@@ -128,7 +129,7 @@ type Saved struct {
 // Unreadable annotations are represented by these values, which are never overwritten or restored.
 var invalidReplicas, invalidBounds = new(int32(-1)), &Bounds{Min: "-1"}
 
-// State reads the size and the stored state of the pool.
+// State reads the size and the stored state of the pool. It ignores state that was copied from another pool.
 func (p Pool) State() State {
 	all := p.GetAnnotations()
 	s := State{Replicas: p.Replicas(), Bounds: BoundsOf(all)}
@@ -136,6 +137,9 @@ func (p Pool) State() State {
 		if text, found := all[key]; found {
 			s.parse(key, text)
 		}
+	}
+	if s.seen.Pool != "" && s.seen.Pool != p.GetName() {
+		return State{Replicas: s.Replicas, Bounds: s.Bounds}
 	}
 	for _, key := range stateKeys {
 		text, found := all[key]
@@ -172,6 +176,19 @@ func (p Pool) Has(s State) bool {
 	return p.Replicas() == s.Replicas && !slices.ContainsFunc(stateKeys, func(key string) bool { return current[key] != desired[key] })
 }
 
+// DroppedAnnotations returns the keys that must be removed from the pool to store the given state.
+func (p Pool) DroppedAnnotations(s State) (keys []string) {
+	desired := s.Annotations()
+	for _, key := range stateKeys {
+		_, exists := p.GetAnnotations()[key]
+		_, stays := desired[key]
+		if exists && !stays {
+			keys = append(keys, key)
+		}
+	}
+	return keys
+}
+
 // WasScheduled reports whether the pool has stored state from a schedule.
 func (p Pool) WasScheduled() bool {
 	return slices.ContainsFunc(ownKeys, func(key string) bool { return p.GetAnnotations()[key] != "" })
@@ -197,11 +214,33 @@ func (s State) Describe() string {
 // as if they were new.
 func (s State) Pin() State {
 	s = s.withoutHold()
-	s.Applied, s.GracePeriod, s.seen = Applied{Mode: Pinned, Size: Exactly(s.Replicas)}, nil, seen{}
+	s.Applied = Applied{Mode: Pinned, Size: Exactly(s.Replicas)}
+	s.GracePeriod = nil
+	s.seen = seen{Pool: s.seen.Pool}
 	return s
 }
 
-// setBounds sets the autoscaler bounds. It first saves the user's bounds, unless that has been done.
-func (s *State) setBounds(size Size) {
-	s.Saved.Bounds, s.Bounds = cmp.Or(s.Saved.Bounds, new(s.Bounds)), boundsFor(size)
+// withBounds sets the autoscaler bounds. It first saves the user's bounds, unless that has been done.
+func (s State) withBounds(size Size) State {
+	s.Saved.Bounds = cmp.Or(s.Saved.Bounds, new(s.Bounds))
+	s.Bounds = boundsFor(size)
+	return s
+}
+
+func (s State) hasSizeOf(other State) bool {
+	return s.Replicas == other.Replicas && s.Size() == other.Size()
+}
+
+// appliedSize returns the size that a schedule last set, or the current size if the pool has its own.
+func (s State) appliedSize() Size {
+	if s.Applied.Mode == Sized {
+		return s.Applied.Size
+	}
+	return s.Size()
+}
+
+// isControlled reports whether a schedule has taken control of the size.
+func (s State) isControlled() bool {
+	hasState := s.Applied.Mode != 0 || s.Saved != Saved{} || s.seen.exists()
+	return hasState && s.Applied.Mode != Pinned
 }

@@ -22,6 +22,7 @@ import (
 	"strings"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 )
@@ -57,8 +58,8 @@ func (s *State) parse(key, text string) {
 		if s.ScaleDown != nil {
 			s.ScaleDown.Excluded = strings.Split(text, ",")
 		}
-	case SchedulesAnnotation:
-		s.seen = decodeOrZero[seen](text)
+	case SchedulesAnnotation: // It follows GracePeriodAnnotation in ownKeys.
+		s.seen = s.parseSeen(text)
 	case OpeningAnnotation, NoticeAnnotation:
 		s.hold = decodeOrZero[hold](text)
 		s.hold.annotation = key
@@ -67,29 +68,71 @@ func (s *State) parse(key, text string) {
 
 // encode returns the value of an annotation, or "" if it should be absent.
 func (s *State) encode(key string) string {
-	switch {
-	case key == clusterv1.AutoscalerMinSizeAnnotation:
+	switch key {
+	case clusterv1.AutoscalerMinSizeAnnotation:
 		return s.Bounds.Min
-	case key == clusterv1.AutoscalerMaxSizeAnnotation:
+	case clusterv1.AutoscalerMaxSizeAnnotation:
 		return s.Bounds.Max
-	case key == RecordAnnotation:
+	case RecordAnnotation:
 		return s.Applied.String()
-	case key == SavedReplicasAnnotation && s.Saved.Replicas != nil:
-		return fmt.Sprint(*s.Saved.Replicas)
-	case key == SavedBoundsAnnotation && s.Saved.Bounds != nil:
-		return encodeJSON(s.Saved.Bounds)
-	case key == GracePeriodAnnotation && s.GracePeriod != nil:
-		return withSince(fmt.Sprint(s.GracePeriod.Replicas), s.GracePeriod.Start)
-	case key == ScaleDownAnnotation && s.ScaleDown != nil:
-		return withSince(fmt.Sprint(s.ScaleDown.Remaining), s.ScaleDown.CreatedUntil)
-	case key == ScaleDownExcludesAnnotation && s.ScaleDown != nil:
-		return strings.Join(s.ScaleDown.Excluded, ",")
-	case key == SchedulesAnnotation && s.seen.exists():
-		return encodeJSON(s.seen)
-	case key == s.hold.annotation && !s.hold.Until.IsZero():
+	case SavedReplicasAnnotation:
+		return encodeIfSet(s.Saved.Replicas, func(n int32) string { return fmt.Sprint(n) })
+	case SavedBoundsAnnotation:
+		return encodeIfSet(s.Saved.Bounds, func(b Bounds) string { return encodeJSON(b) })
+	case GracePeriodAnnotation:
+		return encodeIfSet(s.GracePeriod, func(g GracePeriod) string { return withSince(fmt.Sprint(g.Replicas), g.Start) })
+	case ScaleDownAnnotation:
+		return encodeIfSet(s.ScaleDown, func(d ScaleDown) string { return withSince(fmt.Sprint(d.Remaining), d.CreatedUntil) })
+	case ScaleDownExcludesAnnotation:
+		return encodeIfSet(s.ScaleDown, func(d ScaleDown) string { return strings.Join(d.Excluded, ",") })
+	case SchedulesAnnotation:
+		return s.encodeSeen()
+	}
+	if key == s.hold.annotation && !s.hold.Until.IsZero() {
 		return encodeJSON(s.hold)
 	}
 	return ""
+}
+
+func encodeIfSet[T any](value *T, encode func(T) string) string {
+	if value == nil {
+		return ""
+	}
+	return encode(*value)
+}
+
+// storedSeen is the format of [SchedulesAnnotation].
+type storedSeen struct {
+	seen
+	// Removed stands for Gone and Drain in v0.1.3, which applies it if it is longer than the policy of the schedules.
+	Removed storedPolicy `json:"removed,omitzero"`
+}
+
+func (s *State) parseSeen(text string) seen {
+	stored := decodeOrZero[storedSeen](text)
+	if stored.Removed == (storedPolicy{}) || stored.Gone != nil || stored.Drain != nil {
+		return stored.seen
+	}
+	if stored.Settling.inProgress() || s.GracePeriod != nil {
+		stored.Gone = []seenSchedule{{storedPolicy: stored.Removed}}
+	}
+	timeout := longestPolicy(stored.Schedules).orLonger(stored.Removed).drainTimeout()
+	stored.Drain = &DrainLimit{Timeout: metav1.Duration{Duration: timeout}}
+	return stored.seen
+}
+
+func (s *State) encodeSeen() string {
+	if !s.seen.exists() && s.seen.Pool == "" {
+		return ""
+	}
+	stored := storedSeen{seen: s.seen, Removed: longestPolicy(s.seen.Gone)}
+	if s.ScaleDown == nil {
+		stored.Drain = nil
+	}
+	if stored.Drain != nil && stored.Drain.Timeout.Duration != longestPolicy(stored.Schedules).drainTimeout() {
+		stored.Removed = stored.Removed.orLonger(storedPolicy{DrainTimeout: &stored.Drain.Timeout})
+	}
+	return encodeJSON(stored)
 }
 
 // String formats the value as "3 pinned", "awake" or "2-20 since 2026-12-17T08:00:00Z".

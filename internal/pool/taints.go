@@ -89,61 +89,111 @@ type TaintDecision struct {
 // DecideTaints merges the taints of the ScheduledPools from [Schedules]. New taints and values apply at once. A taint
 // is removed only when these objects have been unchanged for the settling time. While one of them is paused or invalid,
 // taints are only added.
-func (p Pool) DecideTaints(schedules []*v1alpha1.ScheduledPool, now time.Time, settlingTime time.Duration) (d TaintDecision) {
+func (p Pool) DecideTaints(schedules []*v1alpha1.ScheduledPool, now time.Time, settlingTime time.Duration) TaintDecision {
 	stored, _ := p.Taints() // An invalid value is replaced.
-	var next Taints
-	var owners []string
-	var revision string
-	var managed bool
-	var obstacle *Obstacle
+	valid, obstacle := p.taintSources(schedules)
+	declared, conflict := declaredTaints(valid, stored.All())
+	d := TaintDecision{Taints: declared, Conflict: conflict}
+	switch {
+	case stored == nil:
+	case obstacle != nil:
+		d.Taints = mergeTaints(stored, declared)
+		d.Blocked = blockedValue(declared, d.Taints, obstacle)
+	default:
+		d.Taints = settleTaints(stored, declared, taintRevision(valid), now, settlingTime)
+	}
+	slices.SortFunc(d.All(), func(a, b v1alpha1.NodeTaint) int { return strings.Compare(taints.Format(a), taints.Format(b)) })
+	return d
+}
+
+// taintSources returns the ScheduledPools whose taints apply, and an obstacle if another one is paused or invalid.
+func (p Pool) taintSources(schedules []*v1alpha1.ScheduledPool) (valid []*v1alpha1.ScheduledPool, obstacle *Obstacle) {
 	for _, sp := range schedules {
 		switch {
 		case !sp.DeletionTimestamp.IsZero():
-			continue
 		case annotations.HasPaused(sp):
 			obstacle = &Obstacle{SchedulePausedReason, "ScheduledPool " + sp.Name + " is paused: unpause it"}
-			continue
 		case !Matches(sp, p), len(taints.Validate(sp.Spec.NodeTaints, nil)) > 0:
 			obstacle = &Obstacle{v1alpha1.InvalidTaintsReason, "ScheduledPool " + sp.Name + " is invalid: fix it"}
-			continue
+		default:
+			valid = append(valid, sp)
 		}
-		revision, managed = shortHash(fmt.Sprint(revision, sp.UID, sp.Generation)), managed || len(sp.Spec.NodeTaints)+len(sp.Spec.ShutdownNotice) > 0
+	}
+	return valid, obstacle
+}
+
+func taintRevision(schedules []*v1alpha1.ScheduledPool) (revision string) {
+	for _, sp := range schedules {
+		revision = shortHash(fmt.Sprint(revision, sp.UID, sp.Generation))
+	}
+	return revision
+}
+
+// declaredTaints merges the taints of the ScheduledPools. It returns nil if they have neither taints nor notices.
+func declaredTaints(schedules []*v1alpha1.ScheduledPool, stored []v1alpha1.NodeTaint) (declared *Taints, conflict string) {
+	managesTaints := func(sp *v1alpha1.ScheduledPool) bool { return len(sp.Spec.NodeTaints)+len(sp.Spec.ShutdownNotice) > 0 }
+	if !slices.ContainsFunc(schedules, managesTaints) {
+		return nil, ""
+	}
+	declared = &Taints{}
+	var owners []string
+	for _, sp := range schedules {
 		if len(sp.Spec.NodeTaints) > 0 {
-			next.From = append(next.From, sp.Name)
+			declared.From = append(declared.From, sp.Name)
 		}
 		for _, taint := range sp.Spec.NodeTaints {
-			switch i := taints.Index(next.List, taint); {
+			i := taints.Index(declared.List, taint)
+			switch {
 			case i < 0:
-				next.List, owners = append(next.List, taint), append(owners, sp.Name)
-			case next.List[i] != taint:
-				d.Conflict = fmt.Sprintf("Taint %s:%s has the value %q in ScheduledPool %s but %q in ScheduledPool %s: give both the same value",
-					taint.Key, taint.Effect, next.List[i].Value, owners[i], taint.Value, sp.Name)
-				if slices.Contains(stored.All(), taint) { // Another value could evict Pods.
-					next.List[i], owners[i] = taint, sp.Name
+				declared.List = append(declared.List, taint)
+				owners = append(owners, sp.Name)
+			case declared.List[i] != taint:
+				conflict = fmt.Sprintf("Taint %s:%s has the value %q in ScheduledPool %s but %q in ScheduledPool %s: give both the same value",
+					taint.Key, taint.Effect, declared.List[i].Value, owners[i], taint.Value, sp.Name)
+				if slices.Contains(stored, taint) { // Another value could evict Pods.
+					declared.List[i] = taint
+					owners[i] = sp.Name
 				}
 			}
 		}
 	}
-	if stored != nil {
-		kept := Taints{From: slices.Compact(slices.Sorted(slices.Values(slices.Concat(stored.From, next.From))))}
-		frozen, lostSource := obstacle != nil, len(kept.From) > len(next.From)
-		if kept.List, _ = taints.Merge(next.List, stored.List); frozen || lostSource { // That source may have won a conflict.
-			kept.List, _ = taints.Merge(stored.List, next.List)
-		}
-		if i := slices.IndexFunc(next.List, func(t v1alpha1.NodeTaint) bool { return !slices.Contains(kept.List, t) }); frozen && i >= 0 {
-			d.Blocked = &Obstacle{obstacle.Reason, fmt.Sprintf("taint %s:%s keeps its previous value because %s", next.List[i].Key, next.List[i].Effect, obstacle.Message)}
-		}
-		if !frozen && (lostSource || !managed || len(kept.List) > len(next.List)) {
-			if kept.Until, kept.Revision = now.Add(settlingTime).UTC(), revision; stored.Revision == revision {
-				kept.Until = requeue.Earliest(kept.Until, stored.Until)
-			}
-		}
-		if frozen || now.Before(kept.Until) {
-			next, managed = kept, true
+	return declared, conflict
+}
+
+// settleTaints returns the declared taints, together with the stored ones until their removal has settled.
+func settleTaints(stored, declared *Taints, revision string, now time.Time, settlingTime time.Duration) *Taints {
+	kept := mergeTaints(declared, stored)
+	switch {
+	case declared == nil, len(kept.From) > len(declared.From): // The lost source may have won a conflict.
+		kept = mergeTaints(stored, declared)
+	case len(kept.List) == len(declared.List):
+		return declared
+	}
+	kept.Revision = revision
+	kept.Until = now.Add(settlingTime).UTC()
+	if stored.Revision == revision {
+		kept.Until = requeue.Earliest(kept.Until, stored.Until)
+	}
+	if now.Before(kept.Until) {
+		return kept
+	}
+	return declared
+}
+
+// mergeTaints returns the taints and sources of both arguments, which may be nil. The values of the first one win.
+func mergeTaints(first, second *Taints) *Taints {
+	from := slices.Concat(ptr.Deref(first, Taints{}).From, ptr.Deref(second, Taints{}).From)
+	slices.Sort(from)
+	list, _ := taints.Merge(first.All(), second.All())
+	return &Taints{List: list, From: slices.Compact(from)}
+}
+
+// blockedValue explains the first declared value that an obstacle keeps from being applied, or returns nil.
+func blockedValue(declared, kept *Taints, obstacle *Obstacle) *Obstacle {
+	for _, taint := range declared.All() {
+		if !slices.Contains(kept.List, taint) {
+			return &Obstacle{obstacle.Reason, fmt.Sprintf("taint %s:%s keeps its previous value because %s", taint.Key, taint.Effect, obstacle.Message)}
 		}
 	}
-	if slices.SortFunc(next.List, func(a, b v1alpha1.NodeTaint) int { return strings.Compare(taints.Format(a), taints.Format(b)) }); managed {
-		d.Taints = &next
-	}
-	return d
+	return nil
 }

@@ -65,44 +65,61 @@ const (
 // combine computes the target. Its result does not depend on the order of the schedules.
 func combine(sources []Source) (t Target) {
 	explicit := slices.ContainsFunc(sources, func(s Source) bool { return s.counts() && !s.usesOwnSize() })
-	awake := false
 	for _, s := range sources {
 		switch {
 		case !s.counts():
 		case s.Inside == nil && explicit:
 			t.Superseded = append(t.Superseded, s)
 		default:
-			t.Sources, t.Active, t.Until = append(t.Sources, s), t.Active || s.isActive(), requeue.Earliest(t.Until, s.State.Until)
-			t.Hibernates, awake = t.Hibernates || s.Inside == nil, awake || s.Inside == nil && s.isActive()
-			if s.OnlyRaises {
-				t.Raise = Largest(t.Raise, s.size())
-			} else if s.State.Since.After(t.Since) {
-				t.Since = s.State.Since
-			}
-			t.Size, t.Outside = Largest(t.Size, s.size()), Largest(t.Outside, s.Outside)
+			t = t.with(s)
 		}
 	}
-	if len(t.Sources) == 0 {
+	switch {
+	case len(t.Sources) == 0:
 		return t
-	}
-	if explicit {
+	case explicit:
 		t.precedence = bothSizes
-	} else if t.Hibernates {
+	case t.Hibernates:
 		t.precedence = hibernating
+	default:
+		t.Own = true
 	}
-	if t.Own = awake || t.precedence == onlyRaising; t.Own {
+	if t.Own {
 		t.Size = t.Raise
 	}
+	t.Deciding = t.largestSource()
+	return t
+}
+
+// with adds a schedule that contributes to the target.
+func (t Target) with(s Source) Target {
+	t.Sources = append(t.Sources, s)
+	t.Active = t.Active || s.isActive()
+	t.Until = requeue.Earliest(t.Until, s.State.Until)
+	t.Size = Largest(t.Size, s.size())
+	t.Outside = Largest(t.Outside, s.Outside)
+	if s.Inside == nil {
+		t.Hibernates = true
+		t.Own = t.Own || s.isActive()
+	}
+	if s.OnlyRaises {
+		t.Raise = Largest(t.Raise, s.size())
+	} else {
+		t.Since = latest(t.Since, s.State.Since)
+	}
+	return t
+}
+
+func (t Target) largestSource() Source {
 	weight := func(s Source) Size {
 		if !s.isActive() && (t.Own || s.OnlyRaises) {
 			return Exactly(-1)
 		}
 		return s.size()
 	}
-	t.Deciding = slices.MaxFunc(t.Sources, func(a, b Source) int {
+	return slices.MaxFunc(t.Sources, func(a, b Source) int {
 		return cmp.Or(cmp.Compare(weight(a).Max, weight(b).Max), cmp.Compare(weight(a).Min, weight(b).Min))
 	})
-	return t
 }
 
 // afterTransition returns the sizes that apply at t.Until.

@@ -42,6 +42,9 @@ import (
 // a Pod.
 const idlePollInterval = 10 * time.Second
 
+// scaleDownDisabledAnnotation keeps the cluster-autoscaler from removing a Node.
+const scaleDownDisabledAnnotation = "cluster-autoscaler.kubernetes.io/scale-down-disabled"
+
 // Node performs the steps of shutdownNotice and shutdownWhenIdle on the Node of one Machine. The Machine must have a nodeRef. All
 // times come from the clock that evaluates schedules.
 type Node struct {
@@ -67,6 +70,8 @@ type Work struct {
 	Pods *int32
 	// Example names one of them as namespace/name.
 	Example string
+	// Protected is true if the Node has scaleDownDisabledAnnotation. Only [Node.Count] sets it.
+	Protected bool
 }
 
 // Close taints the Node against new Pods. Once the taint has had time to take effect, it also counts the
@@ -96,8 +101,13 @@ func (n Node) Close(ctx context.Context, now time.Time) (work Work, result workl
 
 // Count counts the Pods on a Node that still accepts new ones.
 func (n Node) Count(ctx context.Context, now time.Time) (work Work, result workload.Result) {
-	result = n.do(ctx, func(ctx context.Context) (_ time.Duration, err error) {
+	result = n.do(ctx, func(ctx context.Context) (time.Duration, error) {
+		node, err := n.Nodes.Find(ctx, n.Machine)
+		if err != nil {
+			return 0, err
+		}
 		work, err = n.count(ctx, now)
+		work.Protected = node != nil && node.Annotations[scaleDownDisabledAnnotation] == "true"
 		return idlePollInterval, err
 	})
 	return work, result

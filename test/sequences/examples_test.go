@@ -30,14 +30,17 @@ import (
 var (
 	byDay, inTheEvening = allHours[0], allHours[1]
 
-	hibernation = spec{hours: byDay, outside: exactly(0)}
+	hibernation = spec{hours: byDay, outside: exactly(0), drain: drainTimeout}
 	gone        = spec{}
 )
 
-func sized(h hours, inside Size) spec { return spec{hours: h, inside: inside, outside: exactly(0)} }
+func sized(h hours, inside Size) spec {
+	return spec{hours: h, inside: inside, outside: exactly(0), drain: drainTimeout}
+}
 
 func (s spec) withGracePeriod() spec {
-	s.grace, s.whenIdle = true, true
+	s.grace = gracePeriod
+	s.whenIdle = true
 	return s
 }
 
@@ -254,4 +257,64 @@ func TestScheduleThatIsReplacedBeforeItSettlesStillGivesItsGracePeriod(t *testin
 	s := newSequence(2, Size{})
 	s.apply(write{0, sized(byDay, between(0, 3)).withGracePeriod()}, write{0, gone}, write{1, sized(byDay, exactly(1))})
 	expectSizes(t, s, "12:31:06 1")
+}
+
+func TestEndOfARaisingWindowOverridesManualScaling(t *testing.T) {
+	s := settled(3, Size{}, peak(byDay, 10))
+	s.scale(11)
+	s.waitUntil("18:00:00")
+	expectSizes(t, s, "12:00:00 10", "13:00:00 11", "18:00:00 3")
+}
+
+func TestOpeningOfARaisingWindowKeepsManualScaling(t *testing.T) {
+	for _, first := range []spec{peak(byDay, 4), sized(byDay, exactly(4))} {
+		s := settled(3, Size{}, first, peak(hours{14, 16}, 5))
+		s.scale(7)
+		s.waitUntil("16:00:00")
+		expectSizes(t, s, "12:00:00 4", "13:00:00 7", "16:00:00 4")
+	}
+}
+
+func TestReleaseOfARaisedPoolWarnsThatItsOwnSizeIsForgotten(t *testing.T) {
+	s := settled(3, Size{}, peak(byDay, 10))
+	s.apply(write{0, gone})
+	NewWithT(t).Expect(expectSizes(t, s, "12:00:00 10")).To(ConsistOf(pool.NoSizeToRestoreReason))
+}
+
+func TestPoolGrowsButDoesNotShrinkWhileAnotherScheduleIsInvalid(t *testing.T) {
+	for _, valid := range []spec{sized(byDay, exactly(10)), hibernation} {
+		s := settled(10, Size{}, valid, spec{shared: true, inside: exactly(2)})
+		s.waitUntil("20:00:00")
+		s.do("delete the SharedSchedule").sharedHours = hours{}
+		s.waitUntil("19:00:00")
+		trace := verify(t, t, s)
+		NewWithT(t).Expect(trace[len(trace)-1].Scheduled).To(Equal(pool.InvalidScheduleReason))
+		s.do("apply the SharedSchedule").sharedHours = byDay
+		expectSizes(t, s, "18:00:00 0", "08:00:00 10", "19:01:00 0")
+	}
+}
+
+func TestCopyOfAHibernatedPoolKeepsItsSize(t *testing.T) {
+	s := settled(8, between(5, 30), hibernation)
+	s.waitUntil("20:00:00")
+	s.do("copy the pool").event = copyPool
+	expectSizes(t, s, "18:00:00 0 in 0-0")
+}
+
+func TestReplacedPoolGetsItsScheduledSizeBackAtOnce(t *testing.T) {
+	s := settled(3, Size{}, sized(byDay, exactly(3)))
+	s.do("replace the pool").event = replacePool
+	NewWithT(t).Expect(expectSizes(t, s)).To(BeEmpty())
+}
+
+func TestReplacedPoolReportsItsLostSizeUntilAUserScalesIt(t *testing.T) {
+	for _, at := range []string{"14:00:00", "20:00:00"} {
+		s := settled(3, Size{}, hibernation)
+		s.waitUntil(at)
+		s.do("replace the pool").event = replacePool
+		s.waitUntil("09:00:00")
+		s.scale(3)
+		trace := verify(t, t, s)
+		NewWithT(t).Expect([]string{trace[len(trace)-2].risk, trace[len(trace)-1].risk}).To(Equal([]string{pool.NoSizeToRestoreReason, ""}))
+	}
 }

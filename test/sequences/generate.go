@@ -17,19 +17,23 @@ limitations under the License.
 package sequences
 
 import (
+	"cmp"
 	"time"
 
 	"pgregory.net/rapid"
 )
 
 var (
-	allHours = []hours{{8, 18}, {18, 22}, {6, 20}}
+	allHours = []hours{{8, 18}, {18, 22}, {6, 20}, {19, 21}}
 
 	anyHours   = rapid.SampledFrom(allHours)
 	anyInside  = rapid.SampledFrom([]Size{{}, exactly(3), exactly(1), exactly(4), between(2, 5), between(0, 3)})
 	anyOutside = rapid.SampledFrom([]Size{exactly(0), exactly(1), {}, between(0, 2)})
 	anyBounds  = rapid.SampledFrom([]Size{{}, {}, between(1, 3), between(0, 4)})
 	anyWait    = rapid.SampledFrom([]time.Duration{time.Hour, 20 * time.Second, 2 * time.Minute, 12 * time.Hour, 26 * time.Hour})
+	anyGrace   = rapid.SampledFrom([]time.Duration{0, 4 * time.Hour, 0, gracePeriod, 5 * time.Minute})
+	anyNotice  = rapid.SampledFrom([]time.Duration{0, notice, 0, 0, 45 * time.Minute})
+	anyDrain   = rapid.SampledFrom([]time.Duration{drainTimeout, 0, longDrainTimeout})
 	anyCount   = rapid.Int32Range(0, 5)
 	sometimes  = rapid.SampledFrom([]bool{false, false, true})
 )
@@ -50,7 +54,7 @@ func generate(t *rapid.T, forModel bool) generator {
 	g := generator{newSequence(rapid.Int32Range(1, 3).Draw(t, "replicas"), anyBounds.Draw(t, "bounds")), forModel}
 	g.lazyStatus = forModel
 	g.apply(write{0, g.spec(t, 0)})
-	t.Repeat(map[string]func(*rapid.T){
+	steps := map[string]func(*rapid.T){
 		"change the schedules": g.changeSchedules,
 		"try a change":         g.tryChange,
 		"change the size":      g.changeSize,
@@ -58,9 +62,14 @@ func generate(t *rapid.T, forModel bool) generator {
 		"override":             g.changeOverride,
 		"interrupt":            g.interrupt,
 		"disturb":              g.disturb,
-	})
+		"change the timeouts":  g.changeTimeouts,
+	}
+	if forModel {
+		steps["act around a transition"] = g.actAroundTransition
+	}
+	t.Repeat(steps)
 	g.do("preview the pool").event = predict
-	g.wait(time.Hour)
+	g.wait(max(g.restTime(), 3*time.Hour))
 	return g
 }
 
@@ -75,10 +84,48 @@ func (g generator) spec(t *rapid.T, slot int) spec {
 	if s.shared = sometimes.Draw(t, "shared"); s.shared {
 		s.hours = hours{}
 	}
-	s.grace = rapid.Bool().Draw(t, "grace period")
-	s.whenIdle = s.grace && rapid.Bool().Draw(t, "when idle")
-	s.notice = sometimes.Draw(t, "notice")
+	return withTimeouts(t, s)
+}
+
+func withTimeouts(t *rapid.T, s spec) spec {
+	s.grace = anyGrace.Draw(t, "grace period")
+	s.whenIdle = s.grace > 0 && rapid.Bool().Draw(t, "when idle")
+	s.notice = anyNotice.Draw(t, "notice")
+	s.drain = anyDrain.Draw(t, "drain timeout")
+	if s.outside == exactly(0) { // The API requires a timeout.
+		s.drain = cmp.Or(s.drain, drainTimeout)
+	}
 	return s
+}
+
+func (g generator) changeTimeouts(t *rapid.T) {
+	slot, exists := g.scheduledPool(t)
+	if exists {
+		g.apply(write{slot, withTimeouts(t, g.setup().schedules[slot])})
+	}
+}
+
+// actAroundTransition lets others act shortly before and after a transition, when notices, grace periods and drains run.
+func (g generator) actAroundTransition(t *rapid.T) {
+	transition := g.setup().nextTransition()
+	for _, offset := range []time.Duration{-20 * time.Minute, 7 * time.Minute} {
+		g.wait(transition.Add(offset).Sub(g.setup().Now))
+		for range rapid.IntRange(1, 2).Draw(t, "actions") {
+			g.actOnNodes(t)
+		}
+	}
+}
+
+func (g generator) actOnNodes(t *rapid.T) {
+	e := rapid.SampledFrom([]event{protectNode, removeNode, failNode, addNode, repairNodes, gateNode}).Draw(t, "event")
+	switch e {
+	case addNode:
+		g.do("the autoscaler adds a Node, if the bounds allow it").event = e
+	case repairNodes:
+		g.do("all Nodes recover").event = e
+	default:
+		g.onNode(e, rapid.IntRange(0, 4).Draw(t, "Node"))
+	}
 }
 
 // batch draws writes to different objects: creations, edits, deletions or a rename.
@@ -122,19 +169,7 @@ func (g generator) changeSize(t *rapid.T) {
 	if sometimes.Draw(t, "autoscaler") {
 		g.do("raise the autoscaler's maximum to 9, if there is one").maximum = exactly(9)
 	}
-	g.waitForNextTimestamp()
 	g.scale(n)
-}
-
-// waitForNextTimestamp precedes the steps that delete Machines. The manager tells these from the Machines that it
-// removed by the time of their deletion, which has whole seconds.
-func (g generator) waitForNextTimestamp() {
-	for g.setup().drainsBlocked {
-		transition := g.setup().nextTransition()
-		if g.wait(time.Second); !g.setup().Now.Equal(transition) {
-			return
-		}
-	}
 }
 
 func (g generator) advanceClock(t *rapid.T) {
@@ -204,8 +239,12 @@ func (g generator) disturb(t *rapid.T) {
 	}
 	if g.forModel {
 		steps = append(steps,
+			func() { g.do("replace the pool with its manifest").event = replacePool },
+			func() { g.restoreOldBackup(func() { g.advanceClock(t) }, anyWait.Draw(t, "disconnected")) },
+			func() { g.actOnNodes(t) },
+			func() { g.do("copy the pool").event = copyPool },
 			func() { g.do("finish the Pod on one Node").event = finishPod },
-			func() { g.waitForNextTimestamp(); g.do("start a rollout").event = rollOut },
+			func() { g.do("start a rollout").event = rollOut },
 			func() { g.do("fail the manager's next write").event = failWrite },
 			func() { g.do("serve the manager a stale pool").event = readStale },
 			func() {

@@ -17,6 +17,7 @@ limitations under the License.
 package sequences
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -37,8 +38,10 @@ var (
 		{"no accidental removal", noAccidentalRemoval},
 		{"work is protected", workIsProtected},
 		{"work is protected", removedNodesHadNotice},
+		{"usable Nodes stay", usableNodesStay},
 		{"sizes are not lost", noOutdatedSize},
 		{"it converges", transitionsDoNotWait},
+		{"it converges", validSchedulesStillAdd},
 	}
 	atRestChecks = []check{
 		{"sizes are not lost", sizesAreNotLost},
@@ -85,6 +88,8 @@ func noAccidentalRemoval(h *history) string {
 		return "the pool shrank below its scheduled size"
 	case !h.hasCause:
 		return "the pool shrank without a transition, an override or an edit"
+	case h.before.Scheduled == pool.GracePeriodReason && h.now.Text == "": // The edits have not changed a running scale-down.
+		return ""
 	case !h.isSettled() && !wasIntended:
 		return "the pool shrank before its schedules had settled"
 	}
@@ -95,21 +100,7 @@ func workIsProtected(h *history) string {
 	if h.now.isPaused() && (h.before.ClosedNodes != h.now.ClosedNodes || h.before.NotifiedNodes != h.now.NotifiedNodes) {
 		return "a pause changed which Nodes accept Pods"
 	}
-	shrank := h.now.Replicas < h.startingReplicas()
-	for _, m := range h.before.machines {
-		gone := !slices.ContainsFunc(h.now.machines, func(other machine) bool { return other.uid == m.uid })
-		since, bySchedule := h.removedAt[m.uid]
-		if m.terminating && gone && h.now.drainsBlocked && (!bySchedule || h.now.Now.Sub(since) < drainTimeout) {
-			return "a drain was ended early, or for a Machine that the schedule did not remove"
-		}
-	}
-	enabled := h.now.enabled()
-	hasGrace := slices.Contains(h.hadGrace[:], true) || slices.ContainsFunc(enabled[:], func(s spec) bool { return s.grace })
-	wasBusy := h.now.Busy && h.now.event != finishPod && h.now.event != rollOut && h.before.ReadyNodes >= h.startingReplicas() && slices.ContainsFunc(h.removed(), func(m machine) bool { return !m.idle })
-	if shrank && wasBusy && hasGrace && !h.now.scale.Set && h.now.Now.Sub(h.tooLargeSince) < gracePeriod {
-		return "a busy Machine was removed before the end of its grace period"
-	}
-	return ""
+	return cmp.Or(drainsAreNotCutShort(h), busyNodesHadTheirGracePeriod(h))
 }
 
 func noOutdatedSize(h *history) string {
@@ -120,8 +111,7 @@ func noOutdatedSize(h *history) string {
 }
 
 func transitionsDoNotWait(h *history) string {
-	enabled := h.now.enabled()
-	hasGrace := slices.ContainsFunc(enabled[:], func(s spec) bool { return s.grace }) || h.now.Scheduled == pool.GracePeriodReason
+	hasGrace := h.now.longest().grace > 0 || h.now.Scheduled == pool.GracePeriodReason
 	switch {
 	case h.wish.frozen || h.scaledByHand:
 	case !h.wish.explicit && slices.ContainsFunc(h.intended, func(s Setup) bool { return s.wish().explicit }):
@@ -129,6 +119,20 @@ func transitionsDoNotWait(h *history) string {
 		return "growth waits"
 	case !h.wish.own && !h.raised && !hasGrace && h.now.Replicas > h.wish.size.Max && h.now.Now.Sub(h.runningSince) >= SettlingTime:
 		return "a scale-down waits although the schedules have settled"
+	}
+	return ""
+}
+
+func validSchedulesStillAdd(h *history) string {
+	valid := h.now.Setup
+	for slot, one := range valid.enabled() {
+		if one.hours == (hours{}) {
+			valid.schedules[slot] = spec{}
+		}
+	}
+	w := valid.wish()
+	if w.explicit && !w.frozen && !h.scaledByHand && h.now.Replicas < w.size.Min {
+		return "an invalid schedule keeps the pool from growing"
 	}
 	return ""
 }
@@ -161,7 +165,7 @@ func itConverges(h *history) string {
 func statusIsTrue(h *history) string {
 	enabled := h.now.enabled()
 	stuck := slices.ContainsFunc(h.now.machines, func(m machine) bool {
-		_, bySchedule := h.removedAt[m.uid]
+		_, bySchedule := h.drains[m.uid]
 		return m.terminating && (bySchedule || h.now.Replicas == 0)
 	})
 	for slot, ready := range h.now.Ready {

@@ -26,8 +26,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// restTime is the time after which the pool must have reached its size, and status must report any problem.
-const restTime = SettlingTime + gracePeriod + 21*time.Minute
+// restTime returns the time after which the pool must have reached its size, and status must report any problem.
+func restTime(grace time.Duration) time.Duration { return SettlingTime + grace + 21*time.Minute }
 
 // history is what a user who watches the pool knows at one moment.
 type history struct {
@@ -49,7 +49,8 @@ type history struct {
 	// warned is true if a Warning has reported missing Nodes.
 	warned bool
 	// scaledByHand is true from manual scaling until a transition changes the scheduled size.
-	scaledByHand bool
+	// wasScaledByHand is its value before the action.
+	scaledByHand, wasScaledByHand bool
 
 	// The pool's own size is between ownMin and ownMax. raised is true if a schedule without outside may have
 	// added Machines to it.
@@ -57,12 +58,7 @@ type history struct {
 	ownBounds      Size
 	raised         bool
 
-	// tooLargeSince is the time since which the pool has had more replicas than its schedules want. hadGrace
-	// marks the schedules that have had a grace period ever since, even if they were removed.
-	tooLargeSince time.Time
-	hadGrace      [slots]bool
-	// removedAt holds the time at which the schedule removed each Machine.
-	removedAt map[types.UID]time.Time
+	removals
 
 	// acted is the time of the last action, and openUntil the last time at which each Machine had no notice.
 	acted     time.Time
@@ -72,10 +68,14 @@ type history struct {
 // Check returns the first violation of a guarantee, with the steps that led to it.
 func (trace Trace) Check() error {
 	first := trace[0]
-	h := &history{now: first, wish: first.wish(), removedAt: map[types.UID]time.Time{}, openUntil: map[types.UID]time.Time{}}
+	h := &history{now: first, wish: first.wish(), removals: removals{drains: map[types.UID]drain{}}, openUntil: map[types.UID]time.Time{}}
 	for i := 1; i < len(trace); i++ {
 		next := trace[i]
-		atRest := !h.wish.frozen && next.Now.Sub(h.disturbed) >= restTime
+		violation := removalsEnd(h, next.Now)
+		if violation != "" {
+			return fmt.Errorf("removals end: %s until %s, after these steps:\n%s", violation, next.Now.Format("Mon 15:04:05"), trace[:i])
+		}
+		atRest := !h.wish.frozen && next.Now.Sub(h.disturbed) >= restTime(h.longestGrace) && !h.now.disconnected
 		if atRest {
 			if err := h.check(atRestChecks); err != nil {
 				return fmt.Errorf("%w until %s, after these steps:\n%s", err, next.Now.Format("Mon 15:04:05"), trace[:i])
@@ -103,6 +103,7 @@ func (h *history) check(checks []check) error {
 // rest forgets the changes that have had their effect.
 func (h *history) rest() {
 	h.hasCause = false
+	h.longestGrace = h.now.longest().grace
 	if h.wish.own && !h.wish.raised {
 		if h.ownMin, h.ownMax, h.raised = h.now.Replicas, h.now.Replicas, false; !h.mayHoldMaximum() {
 			h.ownBounds = h.now.Bounds
@@ -113,6 +114,7 @@ func (h *history) rest() {
 // advance records an action, but not yet its result.
 func (h *history) advance(next Moment, wasAtRest bool) {
 	previous := h.wish
+	h.wasScaledByHand = h.scaledByHand
 	h.before, h.now, h.wish = h.now, next, next.wish()
 	if !previous.frozen && next.Now.Sub(h.runningSince) >= SettlingTime {
 		h.intended, h.overridden = nil, [slots]bool{}
@@ -127,7 +129,13 @@ func (h *history) advance(next Moment, wasAtRest bool) {
 			h.intended = append(h.intended, h.before.Setup)
 		}
 	}
-	if edited || previous.frozen {
+	if next.event == replacePool { // The schedules are new to the pool, and its own size is that of the manifest.
+		edited = true
+		h.ownMin = 0
+		h.ownBounds = Size{}
+		h.hadGrace = [slots]time.Duration{}
+	}
+	if edited || previous.frozen || next.event == restore {
 		h.runningSince = next.Now
 	}
 	overridden := !edited && next.overrides != h.before.overrides
@@ -150,27 +158,11 @@ func (h *history) advance(next Moment, wasAtRest bool) {
 	case wasAtRest && !edited && !h.wish.frozen && !h.wish.raised && !h.wish.own && (previous.own && !previous.raised || !previous.own && h.wish.size != previous.size):
 		h.scaledByHand = false
 	}
-	h.trackGracePeriod()
+	h.trackRemovals(previous)
 	h.trackNotices()
 }
 
 func (h *history) isSettled() bool { return h.now.Now.Sub(h.edited) >= SettlingTime }
-
-func (h *history) trackGracePeriod() {
-	tooLarge := h.startingReplicas() > h.wish.size.Max && (!h.wish.own || h.raised)
-	switch {
-	case tooLarge && h.tooLargeSince.IsZero():
-		h.tooLargeSince = h.now.Now
-		for slot, s := range h.before.enabled() {
-			h.hadGrace[slot] = s.grace && !h.before.wish().frozen && !h.wish.own
-		}
-	case !tooLarge && len(h.intended) == 0 && !h.wish.frozen && !h.now.scale.Set:
-		h.tooLargeSince = time.Time{}
-	}
-	for slot, s := range h.now.enabled() {
-		h.hadGrace[slot] = h.hadGrace[slot] && (s.grace || !s.exists() && !h.scaledByHand)
-	}
-}
 
 // startingReplicas returns the replicas before the manager reacted to the action.
 func (h *history) startingReplicas() int32 {
@@ -196,7 +188,7 @@ func (h *history) noteResult() {
 	h.ownMax = max(h.ownMax, h.now.Replicas, h.now.Bounds.Min)
 	if h.now.Replicas < h.startingReplicas() {
 		for _, m := range h.removed() {
-			h.removedAt[m.uid] = h.now.Now
+			h.drains[m.uid] = h.newDrain()
 		}
 		if h.now.Replicas <= h.wish.size.Max {
 			h.tooLargeSince = time.Time{}

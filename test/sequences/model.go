@@ -54,9 +54,10 @@ type model struct {
 	timers map[string]time.Time
 	// closedAt holds the time at which each Node got the closing taint.
 	closedAt map[string]time.Time
-	// statusDue is true if a change has not been reported yet. That waits while statusLags is true.
-	statusDue, statusLags bool
-	trace                 Trace
+	// reported is the version of the store for which status was last computed. That waits while statusLags is true.
+	reported   int
+	statusLags bool
+	trace      Trace
 }
 
 // Run runs a sequence on the model. It returns an error if a controller fails or never stops writing.
@@ -94,10 +95,12 @@ func newModel(s *Sequence) *model {
 
 func (m *model) restartManager() {
 	clear(m.timers)
-	m.scaler = &scaling.Reconciler{Client: m.store, Recorder: m.events, Clock: clock.RealClock{}, ScheduledPools: true, SettlingTime: SettlingTime}
+	m.scalerDue = true
+	m.reported = 0
+	m.scaler = &scaling.Reconciler{Client: m.store, APIReader: m.store, Recorder: m.events, Clock: clock.RealClock{}, ScheduledPools: true, SettlingTime: SettlingTime}
 	m.reporter = &poolstatus.Reconciler{
 		Client: m.store, Recorder: m.events, Clock: clock.RealClock{}, VariableEnabled: true,
-		WhyUnschedulable: func(context.Context, client.ObjectKey, string, []v1alpha1.NodeTaint) (string, bool) { return "", true },
+		WhyUnschedulable: m.whyUnschedulable,
 	}
 }
 
@@ -115,15 +118,20 @@ func (m *model) nextTimer(limit time.Time) time.Time {
 func (m *model) perform(ctx context.Context, a Action) error {
 	<-time.After(time.Until(a.Now))
 	err := m.user.Perform(ctx, m.setup, a)
-	if m.setup = a.Setup; a.ManagerDown {
+	if m.setup.ManagerDown != a.ManagerDown {
 		m.restartManager()
 	}
-	m.inject(a.event)
+	m.setup = a.Setup
+	a.scale = m.inject(a)
+	if a.event == copyPool {
+		err = errors.Join(err, m.checkCopy(ctx))
+	}
 	if a.event == readStale && !a.ManagerDown {
 		m.stale = m.previous
 		err = errors.Join(err, m.reconcile(ctx, m.scaler, modelName, true))
+		m.scalerDue = true // The cache catches up.
 	}
-	err = errors.Join(err, m.converge(ctx, a.Text != ""))
+	err = errors.Join(err, m.converge(ctx))
 	seen, readErr := m.user.Observe(ctx)
 	for len(m.events.Events) > 0 {
 		if words := strings.SplitN(<-m.events.Events, " ", 3); words[0] == corev1.EventTypeWarning {
@@ -139,29 +147,32 @@ func (m *model) perform(ctx context.Context, a Action) error {
 }
 
 // converge runs the controllers until none of them writes. As in a real manager, a controller runs only after a
-// change or when its timer is due.
-func (m *model) converge(ctx context.Context, changed bool) error {
+// change that it watches, or when its timer is due.
+func (m *model) converge(ctx context.Context) error {
 	delete(m.timers, nodeTimer)
 	for range 40 {
-		before, objects := m.version, len(m.objects)
-		if err := m.reconcile(ctx, m.scaler, modelName, changed); err != nil {
+		triggered := m.scalerDue
+		m.scalerDue = false
+		if err := m.reconcile(ctx, m.scaler, modelName, triggered); err != nil {
 			return err
 		}
 		for version := 0; version != m.version; m.runClusterAPI() {
 			version = m.version
 		}
-		if m.statusDue, changed = m.statusDue || changed, m.version != before; changed {
+		if m.scalerDue {
 			continue
 		}
 		if m.statusLags {
 			return nil
 		}
+		changed := m.reported != m.version
+		m.reported = m.version
 		for _, sp := range all[*v1alpha1.ScheduledPool](m.store) {
-			if err := m.reconcile(ctx, m.reporter, sp.Name, m.statusDue); err != nil {
+			if err := m.reconcile(ctx, m.reporter, sp.Name, changed); err != nil {
 				return err
 			}
 		}
-		if m.statusDue, changed = m.version != before, len(m.objects) != objects; !m.statusDue {
+		if m.reported == m.version {
 			return nil
 		}
 	}

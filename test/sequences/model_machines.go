@@ -41,20 +41,6 @@ func (m *model) edit(stored *clusterv1.Machine, change func(*clusterv1.Machine))
 	m.put(updated)
 }
 
-// inject causes an event that only the model supports.
-func (m *model) inject(e event) {
-	m.failNext = m.failNext || e == failWrite
-	for _, stored := range m.machines() {
-		switch {
-		case e == rollOut:
-			m.edit(stored, func(o *clusterv1.Machine) { o.Annotations[outdatedAnnotation] = "true" })
-		case e == finishPod && stored.Annotations[idleAnnotation] == "":
-			m.edit(stored, func(o *clusterv1.Machine) { o.Annotations[idleAnnotation] = "true" })
-			return
-		}
-	}
-}
-
 // runClusterAPI takes one step toward the pool's replicas. Hosts boot and drains end at once, unless the setup
 // blocks them. A terminating Machine counts as a replica, unless a rollout replaces it.
 func (m *model) runClusterAPI() {
@@ -75,7 +61,7 @@ func (m *model) runClusterAPI() {
 		}
 		if o.DeletionTimestamp == nil {
 			running = append(running, o)
-			if o.Status.NodeRef.IsDefined() {
+			if conditions.IsTrue(o, clusterv1.MachineReadyCondition) {
 				ready++
 			}
 		}
@@ -90,9 +76,12 @@ func (m *model) runClusterAPI() {
 	for _, o := range running[:max(len(running)-int(*md.Spec.Replicas), 0)] {
 		m.edit(o, startDrain)
 	}
-	if ptr.Deref(md.Status.ReadyReplicas, 0) != ready || conditions.IsTrue(md, clusterv1.RollingOutCondition) != (rollingOut == metav1.ConditionTrue) {
+	hosts := int32(len(m.machines()))
+	countsChanged := ptr.Deref(md.Status.ReadyReplicas, 0) != ready || ptr.Deref(md.Status.Replicas, 0) != hosts
+	if countsChanged || conditions.IsTrue(md, clusterv1.RollingOutCondition) != (rollingOut == metav1.ConditionTrue) {
 		md = md.DeepCopy()
 		md.Status.ReadyReplicas = &ready
+		md.Status.Replicas = &hosts
 		conditions.Set(md, metav1.Condition{Type: clusterv1.RollingOutCondition, Status: rollingOut})
 		m.put(md)
 	}
@@ -101,8 +90,10 @@ func (m *model) runClusterAPI() {
 func deletionPriority(o *clusterv1.Machine) int {
 	switch {
 	case o.Annotations[outdatedAnnotation] != "":
-		return 2
+		return 3
 	case o.Annotations[clusterv1.DeleteMachineAnnotation] != "":
+		return 2
+	case !o.Status.NodeRef.IsDefined(), conditions.IsFalse(o, clusterv1.MachineNodeReadyCondition):
 		return 1
 	}
 	return 0
@@ -118,11 +109,14 @@ func (m *model) advance(o *clusterv1.Machine) {
 	hasNode := o.Status.NodeRef.IsDefined()
 	switch {
 	case o.DeletionTimestamp != nil:
-		if !hasNode || !m.setup.drainsBlocked || o.Annotations[clusterv1.ExcludeNodeDrainingAnnotation] != "" {
+		blocked := m.setup.drainsBlocked || o.Annotations[protectedAnnotation] != ""
+		if !hasNode || !blocked || o.Annotations[clusterv1.ExcludeNodeDrainingAnnotation] != "" {
 			m.remove(o)
 		}
-	case !hasNode && !m.setup.noBoots:
+	case !hasNode && o.Spec.ProviderID != "" && m.setup.disconnected:
+	case !hasNode && (o.Spec.ProviderID != "" || !m.setup.noBoots):
 		m.edit(o, func(o *clusterv1.Machine) {
+			o.Spec.ProviderID = "model://" + o.Name
 			o.Status.NodeRef.Name = o.Name
 			conditions.Set(o, metav1.Condition{Type: clusterv1.MachineReadyCondition, Status: metav1.ConditionTrue})
 		})

@@ -16,17 +16,12 @@ limitations under the License.
 
 package sequences
 
-import "slices"
-
-func (s Setup) hasNotice() bool {
-	enabled := s.enabled()
-	return slices.ContainsFunc(enabled[:], func(one spec) bool { return one.notice })
-}
+func (s Setup) hasNotice() bool { return s.longest().notice > 0 }
 
 // fewestReplicasSoon returns the lowest limit that a transition within the notice sets. It returns false if no
 // notice can have begun.
 func (s Setup) fewestReplicasSoon() (fewest int32, found bool) {
-	for end := s.Now.Add(notice); s.hasNotice() && !s.nextTransition().After(end); {
+	for end := s.Now.Add(s.longest().notice); s.hasNotice() && !s.nextTransition().After(end); {
 		s.Now = s.nextTransition()
 		if limit := s.wish().size.Max; !found || limit < fewest {
 			fewest, found = limit, true
@@ -52,10 +47,17 @@ func (h *history) trackNotices() {
 }
 
 func removedNodesHadNotice(h *history) string {
+	notice := h.now.longest().notice
+	if h.now.disconnected {
+		return ""
+	}
 	if h.now.Replicas >= h.startingReplicas() || !h.now.hasNotice() || h.now.Now.Sub(h.acted) < notice+SettlingTime {
 		return ""
 	}
 	for _, m := range h.removed() {
+		if m.failed { // It takes the place of a Node that had notice.
+			continue
+		}
 		if m.idle || !h.now.Busy || h.now.noBoots { // shutdownWhenIdle may remove it early.
 			continue
 		}
@@ -73,6 +75,8 @@ func noticesHaveACause(h *history) string {
 		return "a Node that stays has a notice"
 	case h.now.Bounds.Max > max(h.now.Replicas, h.now.Bounds.Min) && !h.scaledByHand:
 		return "the autoscaler can replace the Nodes that have a notice"
+	case h.now.Bounds.Set && h.now.Bounds.Min < h.now.Replicas && !h.scaledByHand && h.now.Replicas <= h.now.Bounds.Max:
+		return "the autoscaler can remove a Node that has a notice, and add it again"
 	}
 	return ""
 }

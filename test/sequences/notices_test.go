@@ -27,7 +27,7 @@ import (
 )
 
 func (s spec) withNotice() spec {
-	s.notice = true
+	s.notice = notice
 	return s
 }
 
@@ -62,18 +62,18 @@ func TestNoticeSurvivesARenameAndEndsWithAnExtension(t *testing.T) {
 	s.waitUntil("17:00:00")
 	s.override(1, true, 4*time.Hour)
 	s.waitUntil("08:00:00")
-	expectNotices(t, s, "16:00 2 of 2 in 1-2", "17:00 0 of 2 in 1-4", "19:00 2 of 2 in 1-2", "21:00 0 of 0 in 0-0",
-		"08:00 0 of 2 in 1-4", "16:00 2 of 2 in 1-2", "18:00 0 of 0 in 0-0")
+	expectNotices(t, s, "16:00 2 of 2 in 2-2", "17:00 0 of 2 in 1-4", "19:00 2 of 2 in 2-2", "21:00 0 of 0 in 0-0",
+		"08:00 0 of 2 in 1-4", "16:00 2 of 2 in 2-2", "18:00 0 of 0 in 0-0")
 }
 
 func TestNoticeOutlastsAMissingSharedScheduleUntilItsTime(t *testing.T) {
 	s := settled(2, between(1, 4), spec{shared: true, outside: exactly(0)}.withNotice())
 	s.waitUntil("17:00:00")
 	s.do("delete the SharedSchedule").sharedHours = hours{}
-	expectNotices(t, s, "16:00 2 of 2 in 1-2", "18:00 0 of 2 in 1-4")
+	expectNotices(t, s, "16:00 2 of 2 in 2-2", "18:00 0 of 2 in 1-4")
 }
 
-func TestNoticeLowersTheMaximumWithThePoolUntilAUserRaisesIt(t *testing.T) {
+func TestNoticeHoldsTheBoundsAtTheReplicasUntilAUserRaisesTheMaximum(t *testing.T) {
 	s := settled(3, between(0, 5), sized(byDay, between(0, 5)).withNotice())
 	s.waitUntil("16:30:00")
 	s.scale(0)
@@ -81,20 +81,25 @@ func TestNoticeLowersTheMaximumWithThePoolUntilAUserRaisesIt(t *testing.T) {
 	s.do("raise the maximum").maximum = exactly(9)
 	s.scale(9)
 	s.scale(2)
-	expectNotices(t, s, "16:00 3 of 3 in 0-3", "16:30 0 of 0 in 0-1", "17:00 0 of 0 in 0-9", "17:00 9 of 9 in 0-9", "17:00 2 of 2 in 0-9", "18:00 0 of 0 in 0-0")
+	expectNotices(t, s, "16:00 3 of 3 in 3-3", "16:30 0 of 0 in 0-1", "17:00 0 of 0 in 0-9", "17:00 9 of 9 in 0-9", "17:00 2 of 2 in 0-9", "18:00 0 of 0 in 0-0")
 }
 
 func TestPoolReturnsToItsOwnBoundsAfterAUserLiftedTheHoldOfANotice(t *testing.T) {
-	s := settled(1, between(1, 4), spec{hours: byDay, inside: between(2, 10), grace: true}.withNotice())
+	s := settled(1, between(1, 4), spec{hours: byDay, inside: between(2, 10), grace: gracePeriod}.withNotice())
 	s.scale(8)
 	s.waitUntil("17:00:00")
 	s.do("raise the maximum").maximum = exactly(10)
 	s.waitUntil("18:00:00")
-	expectSizes(t, s, "12:00:00 2 in 2-10", "13:00:00 8 in 2-10", "16:30:00 8 in 2-8", "17:00:00 8 in 2-10", "18:00:00 8 in 8-8", "18:30:00 4 in 1-4")
+	expectSizes(t, s, "12:00:00 2 in 2-10", "13:00:00 8 in 2-10", "16:30:00 8 in 8-8", "17:00:00 8 in 2-10", "18:00:00 8 in 8-8", "18:30:00 4 in 1-4")
 }
 
 func TestNoticeCausesAWarningOnlyIfItCoversAWholeWindow(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(expectSizes(t, settled(0, Size{}, sized(hours{20, 22}, exactly(1)).withNotice()))).To(ContainElement(pool.NoticeTooLongReason))
 	g.Expect(expectSizes(t, settled(0, Size{}, sized(hours{19, 22}, exactly(1)).withNotice()))).To(BeEmpty())
+}
+
+func TestNoticeStaysOnOneOfTwoClosedNodes(t *testing.T) {
+	s := settled(2, Size{}, hibernation.withNotice().withGracePeriod().withGrace(4*time.Hour), peak(hours{21, 23}, 1))
+	expectNotices(t, s, "20:00 1 of 2", "22:00 0 of 1")
 }

@@ -55,7 +55,7 @@ func resultOf(t *testing.T, report rapid.TB, s Sequence, batch []write) (string,
 	s.do(marker)
 	s.apply(batch...)
 	s.do("preview the pool").event = predict
-	s.wait(restTime)
+	s.wait(s.restTime())
 	trace := verify(t, report, &s)
 	before, after := trace[slices.IndexFunc(trace, func(m Moment) bool { return m.Text == marker })], trace[len(trace)-1]
 	survivors := slices.DeleteFunc(before.running(), func(uid types.UID) bool { return !slices.Contains(after.running(), uid) })
@@ -70,4 +70,19 @@ func TestManualScalingIsOverriddenInAnyOrderIfARaisingScheduleIsReplaced(t *test
 		result, _ := resultOf(t, t, *s, batch)
 		NewWithT(t).Expect(result).To(HavePrefix("size 3 in 3-3 "))
 	}
+}
+
+func TestFirstScheduledPoolSetsTheBoundsThatTheVariableLeftAlone(t *testing.T) {
+	g := NewWithT(t)
+	variable := func(h hours, inside int32) write {
+		return write{variableSlot, spec{hours: h, inside: exactly(inside), outside: exactly(0)}}
+	}
+	s := settled(1, between(0, 4))
+	result, _ := resultOf(t, t, *s, []write{variable(hours{6, 20}, 4), {0, sized(inTheEvening, exactly(4))}, {2, spec{hours: byDay, inside: exactly(4)}}})
+	g.Expect(result).To(HavePrefix("size 4 in 4-4 "))
+
+	s = settled(1, between(1, 3), sized(inTheEvening, Size{}))
+	s.waitUntil("19:00:00")
+	result, _ = resultOf(t, t, *s, []write{variable(inTheEvening, 3), {0, gone}, {1, sized(byDay, exactly(3))}})
+	g.Expect(result).To(HavePrefix("size 3 in 3-3 "))
 }

@@ -25,12 +25,13 @@ import (
 	"time"
 )
 
-// The timing of all sequences.
+// The settling time of all sequences, and the usual timeouts.
 const (
-	SettlingTime = time.Minute
-	gracePeriod  = 30 * time.Minute
-	notice       = 2 * time.Hour
-	drainTimeout = 10 * time.Minute
+	SettlingTime     = time.Minute
+	gracePeriod      = 30 * time.Minute
+	notice           = 2 * time.Hour
+	drainTimeout     = 10 * time.Minute
+	longDrainTimeout = 90 * time.Minute
 )
 
 // Start is the time at which every sequence begins.
@@ -70,7 +71,9 @@ type spec struct {
 	hours           hours
 	inside, outside Size
 	// shared replaces hours with a reference to the SharedSchedule.
-	shared, grace, whenIdle, notice, disabled bool
+	shared, whenIdle, disabled bool
+	// Each timeout is zero if it is omitted.
+	grace, notice, drain time.Duration
 }
 
 func (s spec) exists() bool { return s != spec{} }
@@ -81,10 +84,16 @@ func (s spec) String() string {
 		text = "the hours of the SharedSchedule"
 	}
 	text += fmt.Sprintf(", inside %s, outside %s", s.inside, s.outside)
-	for i, set := range []bool{s.grace, s.whenIdle, s.notice, s.disabled} {
-		if set {
-			text += []string{", with a grace period", " and shutdownWhenIdle", ", with a notice", ", disabled"}[i]
+	for i, timeout := range []time.Duration{s.notice, s.grace, s.drain} {
+		if timeout > 0 {
+			text += fmt.Sprintf(", %s %s", []string{"notice", "grace period", "drain timeout"}[i], timeout)
 		}
+	}
+	if s.whenIdle {
+		text += ", shutdownWhenIdle"
+	}
+	if s.disabled {
+		text += ", disabled"
 	}
 	return text
 }
@@ -110,6 +119,8 @@ type Setup struct {
 	paused                                [slots]bool
 	sharedHours                           hours
 	clusterPaused, drainsBlocked, noBoots bool
+	// disconnected is true if Cluster API cannot look up the Nodes of restored Machines.
+	disconnected bool
 }
 
 // enabled returns the enabled schedules, with the hours of the SharedSchedule filled in.
@@ -123,6 +134,16 @@ func (s Setup) enabled() (all [slots]spec) {
 		}
 	}
 	return all
+}
+
+// longest returns the longest timeouts of the enabled schedules.
+func (s Setup) longest() (longest spec) {
+	for _, one := range s.enabled() {
+		longest.grace = max(longest.grace, one.grace)
+		longest.notice = max(longest.notice, one.notice)
+		longest.drain = max(longest.drain, one.drain)
+	}
+	return longest
 }
 
 func (s Setup) isOverridden(slot int) bool { return s.Now.Before(s.overrides[slot].until) }

@@ -37,6 +37,8 @@ import (
 type Snapshot struct {
 	Summary
 	machines []machine
+	// risk is the reason of the pool's ScheduleAtRisk condition.
+	risk string
 	// Warnings holds the reasons of recent Warning Events. The caller of [User.Observe] sets it.
 	Warnings []string
 }
@@ -59,12 +61,18 @@ func (s Summary) size() string {
 }
 
 type machine struct {
-	uid                                   types.UID
-	terminating, outdated, idle, notified bool
+	uid                                           types.UID
+	terminating, outdated, idle, notified         bool
+	closed, ready, failed, protected, unknownNode bool
 }
 
 // The model marks Machines with these annotations.
-const idleAnnotation, outdatedAnnotation = "model/idle", "model/outdated"
+const (
+	idleAnnotation      = "model/idle"
+	outdatedAnnotation  = "model/outdated"
+	protectedAnnotation = "model/protected"
+	gatedAnnotation     = "model/gated"
+)
 
 // running returns the Machines that are not terminating.
 func (s Snapshot) running() (uids []types.UID) {
@@ -84,6 +92,7 @@ func (u User) Observe(ctx context.Context) (s Snapshot, err error) {
 		return s, err
 	}
 	s.Replicas, s.Hosts, s.Scheduled = *md.Spec.Replicas, int32(len(machines.Items)), conditions.GetReason(md, pool.ReplicasScheduledCondition)
+	s.risk = conditions.GetReason(md, pool.ScheduleAtRiskCondition)
 	if lower, found := md.Annotations[clusterv1.AutoscalerMinSizeAnnotation]; found {
 		s.Bounds = between(0, 0)
 		if _, err := fmt.Sscan(lower+" "+md.Annotations[clusterv1.AutoscalerMaxSizeAnnotation], &s.Bounds.Min, &s.Bounds.Max); err != nil {
@@ -94,8 +103,19 @@ func (u User) Observe(ctx context.Context) (s Snapshot, err error) {
 		m := &machines.Items[i]
 		has := func(key string) bool { return metav1.HasAnnotation(m.ObjectMeta, key) }
 		progress := pool.ShutdownOf(m)
-		s.machines = append(s.machines, machine{m.UID, m.DeletionTimestamp != nil, has(outdatedAnnotation), has(idleAnnotation), len(progress.Notices) > 0})
-		if m.DeletionTimestamp == nil && conditions.IsTrue(m, clusterv1.MachineReadyCondition) {
+		s.machines = append(s.machines, machine{
+			uid:         m.UID,
+			terminating: m.DeletionTimestamp != nil,
+			outdated:    has(outdatedAnnotation),
+			idle:        has(idleAnnotation),
+			notified:    len(progress.Notices) > 0,
+			closed:      progress.Stage == pool.Closing,
+			ready:       conditions.IsTrue(m, clusterv1.MachineReadyCondition),
+			failed:      hasFailed(m),
+			protected:   has(protectedAnnotation),
+			unknownNode: m.Spec.ProviderID != "" && !m.Status.NodeRef.IsDefined(),
+		})
+		if m.DeletionTimestamp == nil && conditions.IsTrue(m, clusterv1.MachineReadyCondition) && !has(gatedAnnotation) {
 			s.ReadyNodes++
 		}
 		if m.DeletionTimestamp == nil && len(progress.Notices) > 0 {
@@ -137,8 +157,8 @@ func (trace Trace) String() string {
 	var text strings.Builder
 	for i, m := range trace {
 		if m.Text != "" || i == len(trace)-1 || m.Summary != trace[i-1].Summary {
-			fmt.Fprintf(&text, "  %s  %s => size %s, %d Ready, %d notified, %d closed %s\n",
-				m.Now.Format("Mon 15:04:05"), cmp.Or(m.Text, "wait"), m.size(), m.ReadyNodes, m.NotifiedNodes, m.ClosedNodes, strings.Fields(strings.Join(m.Ready[:], " ")))
+			fmt.Fprintf(&text, "  %s  %s => size %s, %d hosts, %d Ready, %d notified, %d closed %s\n",
+				m.Now.Format("Mon 15:04:05"), cmp.Or(m.Text, "wait"), m.size(), m.Hosts, m.ReadyNodes, m.NotifiedNodes, m.ClosedNodes, strings.Fields(strings.Join(m.Ready[:], " ")))
 		}
 	}
 	return text.String()

@@ -31,6 +31,8 @@ type Action struct {
 	// scale sets the replicas, and maximum raises the autoscaler's upper bound.
 	scale, maximum Size
 	event          event
+	// node selects the Node of an event. It counts from the oldest one, and wraps around.
+	node int
 }
 
 // event is an action that leaves the Setup unchanged.
@@ -43,6 +45,15 @@ const (
 	finishPod
 	rollOut
 	predict
+	addNode
+	removeNode
+	failNode
+	gateNode
+	protectNode
+	repairNodes
+	replacePool
+	copyPool
+	dropStatus
 )
 
 // Sequence is a pool and the actions that happen to it.
@@ -129,4 +140,42 @@ func (s *Sequence) restore() {
 	s.toggleClusterPause()
 	s.do("restore the schedules and overrides from an export").event = restore
 	s.toggleClusterPause()
+}
+
+// restoreOldBackup restores all objects from a backup that was taken before time passed. To the manager, nothing
+// has happened to them since then. Cluster API cannot connect to the workload cluster at first.
+func (s *Sequence) restoreOldBackup(passTime func(), disconnected time.Duration) {
+	s.toggleManager()
+	s.toggleClusterPause()
+	passTime()
+	s.do("restore the schedules and overrides").event = restore
+	a := s.do("restore the pool and its Machines without status")
+	a.event = dropStatus
+	a.disconnected = true
+	s.toggleClusterPause()
+	s.toggleManager()
+	s.wait(disconnected)
+	s.do("connect Cluster API to the workload cluster").disconnected = false
+}
+
+var nodeEvents = map[event]string{
+	removeNode:  "the autoscaler removes Node %d, if the bounds allow it",
+	failNode:    "Node %d fails",
+	gateNode:    "Node %d is gated",
+	protectNode: "block the drain of Node %d with a disruption budget",
+}
+
+func (s *Sequence) onNode(e event, node int) {
+	a := s.do(nodeEvents[e], node)
+	a.event = e
+	a.node = node
+}
+
+// restTime returns the time that the pool may need to come to rest after the last action.
+func (s *Sequence) restTime() time.Duration {
+	var grace time.Duration
+	for _, a := range s.Actions {
+		grace = max(grace, a.longest().grace)
+	}
+	return restTime(grace)
 }

@@ -34,8 +34,10 @@ import (
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	ctrlevent "sigs.k8s.io/controller-runtime/pkg/event"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaling"
 )
 
 // store is the model's API server. It implements only the requests that the pool controllers and User send.
@@ -47,6 +49,8 @@ type store struct {
 	objects []client.Object
 	// version counts the writes.
 	version int
+	// scalerDue is true after a write that the controller that scales pools watches.
+	scalerDue bool
 	// failNext makes the next patch fail. If stale is set, the next read of the pool returns it.
 	failNext        bool
 	stale, previous client.Object
@@ -135,17 +139,36 @@ func (s *store) put(o client.Object) {
 		o.SetUID(types.UID(o.GetResourceVersion()))
 		o.SetCreationTimestamp(metav1.Now())
 		s.objects = append(s.objects, o)
+		s.scalerDue = s.scalerDue || !isMachine(o)
 		return
 	}
+	s.scalerDue = s.scalerDue || wakesScaler(s.objects[i], o)
 	if md, ok := o.(*clusterv1.MachineDeployment); ok && !maps.Equal(md.Annotations, s.objects[i].GetAnnotations()) {
 		s.previous = s.objects[i]
 	}
 	s.objects[i] = o
 }
 
+func isMachine(o client.Object) bool {
+	_, is := o.(*clusterv1.Machine)
+	return is
+}
+
+func wakesScaler(before, after client.Object) bool {
+	switch after.(type) {
+	case *clusterv1.Machine:
+		return scaling.MachineChanged().Update(ctrlevent.UpdateEvent{ObjectOld: before, ObjectNew: after})
+	case *v1alpha1.ScheduledPool:
+		return before.GetGeneration() != after.GetGeneration() || !maps.Equal(before.GetAnnotations(), after.GetAnnotations())
+	default:
+		return true
+	}
+}
+
 func (s *store) remove(o client.Object) {
 	if i := s.find(o, o.GetName()); i >= 0 {
 		s.objects, s.version = slices.Delete(s.objects, i, i+1), s.version+1
+		s.scalerDue = s.scalerDue || !isMachine(o)
 	}
 }
 

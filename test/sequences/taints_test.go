@@ -70,10 +70,21 @@ func TestSequencesOfTaints(t *testing.T) {
 				},
 				"stop or start the manager": func(*rapid.T) { p.managerDown, p.runningSince = !p.managerDown, p.now },
 				"remove taints by hand":     func(*rapid.T) { p.node.Spec.Taints = []corev1.Taint{adminTaint} },
+				"edit a taint by hand":      p.editByHand,
 				"":                          p.reconcileAndCheck,
 			})
 		}
 	})
+}
+
+// adminValue is the value that an administrator gives to one of the provider's taints.
+const adminValue = "edited"
+
+func (p *taintedPool) editByHand(t *rapid.T) {
+	i := rapid.IntRange(0, len(p.node.Spec.Taints)-1).Draw(t, "taint")
+	if p.node.Spec.Taints[i] != adminTaint {
+		p.node.Spec.Taints[i].Value = adminValue
+	}
 }
 
 func (p *taintedPool) noteEdit() {
@@ -114,6 +125,7 @@ func (p *taintedPool) reconcileAndCheck(t *rapid.T) {
 	}
 	d := p.pool.DecideTaints(schedules, p.now, SettlingTime)
 	d.SetOn(p.pool.GetAnnotations())
+	edited := slices.DeleteFunc(slices.Clone(p.node.Spec.Taints), func(taint corev1.Taint) bool { return taint.Value != adminValue })
 	plan := taints.For(&p.node, d.All())
 	p.node.Spec.Taints, p.node.Annotations = plan.Taints, map[string]string{v1alpha1.AppliedTaintsAnnotation: taints.EncodeRecord(plan.Owned)}
 
@@ -121,6 +133,7 @@ func (p *taintedPool) reconcileAndCheck(t *rapid.T) {
 	g.Expect(p.pool.DecideTaints(schedules, p.now, SettlingTime).Taints).To(Equal(d.Taints), "it converges")
 	g.Expect(d.Conflict != "").To(Equal(conflict), "status is true")
 	g.Expect(plan.Taints[0]).To(Equal(adminTaint), "taints have one owner")
+	g.Expect(plan.Taints).To(ContainElements(edited), "a taint that a user has changed stays")
 	if paused || p.now.Sub(p.edited) < SettlingTime {
 		g.Expect(plan.Removed).To(BeEmpty(), "a taint is removed only after the settling time")
 	}
@@ -128,7 +141,7 @@ func (p *taintedPool) reconcileAndCheck(t *rapid.T) {
 		g.Expect(plan.Taints).To(ContainElement(HaveField("Key", key)), "a new taint does not wait")
 	}
 	for _, taint := range plan.Taints[1:] {
-		if !paused && p.now.Sub(p.runningSince) >= SettlingTime {
+		if !paused && taint.Value != adminValue && p.now.Sub(p.runningSince) >= SettlingTime {
 			g.Expect(declared[taint.Key]).To(ContainElement(taint.Value), "a taint goes with its cause")
 		}
 	}

@@ -109,16 +109,19 @@ func (u User) writeSchedule(ctx context.Context, setup Setup, slot int) error {
 	return u.put(ctx, sp, func() {
 		sp.Annotations, sp.Spec = nil, v1alpha1.ScheduledPoolSpec{
 			ClusterName: u.Cluster, MachineDeployment: u.Pool, Schedule: s.schedule(u.Pool), Outside: s.outside.poolSize(),
-			NodeDrainTimeout: drainTimeout.String(), ShutdownWhenIdle: s.whenIdle,
+			ShutdownWhenIdle: s.whenIdle,
 		}
 		if s.inside.Set {
 			sp.Spec.Inside = new(s.inside.poolSize())
 		}
-		if s.notice {
-			sp.Spec.ShutdownNotice = []string{notice.String()}
+		if s.drain > 0 {
+			sp.Spec.NodeDrainTimeout = s.drain.String()
 		}
-		if s.grace {
-			sp.Spec.GracefulShutdownTimeout = gracePeriod.String()
+		if s.notice > 0 {
+			sp.Spec.ShutdownNotice = []string{s.notice.String()}
+		}
+		if s.grace > 0 {
+			sp.Spec.GracefulShutdownTimeout = s.grace.String()
 		}
 		if setup.paused[slot] {
 			sp.Annotations = map[string]string{clusterv1.PausedAnnotation: ""}

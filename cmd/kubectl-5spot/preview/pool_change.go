@@ -57,6 +57,8 @@ func NewPoolChange(p pool.Pool, cluster *clusterv1.Cluster, d pool.Decision) Poo
 	current, result := p.State(), d.Result()
 	message := fmt.Sprintf("changes from %s to %s", current.Describe(), result.Describe())
 	switch period := result.Policy().GracePeriod; {
+	case d.Obstacle != nil && d.Obstacle.Reason == pool.InvalidScheduleReason && current.Describe() != result.Describe():
+		message += ", and cannot shrink: " + d.Obstacle.Message
 	case d.Obstacle != nil:
 		result, message = current, fmt.Sprintf("stays at %s: %s", current.Describe(), d.Obstacle.Message)
 	case current.Describe() == result.Describe():

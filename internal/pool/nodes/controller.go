@@ -133,7 +133,10 @@ func (r *Reconciler) advance(ctx context.Context, cluster *clusterv1.Cluster, ma
 	}
 	// Waiting must not clear the problem, because that write would trigger a retry without backoff.
 	if result.Outcome == workload.Done || result.Failed() {
-		state.Pods, state.Example, state.Problem = work.Pods, work.Example, result.Message
+		state.Pods = work.Pods
+		state.Example = work.Example
+		state.Protected = work.Protected
+		state.Problem = result.Message
 	}
 	return state, result
 }

@@ -76,7 +76,10 @@ type Reconciler struct {
 	// SettlingTime is how long the schedules of a pool must be unchanged before an edit shrinks it. With zero, it
 	// shrinks at once.
 	SettlingTime time.Duration
+	// APIReader confirms the inputs of a removal without the cache. SetupWithManager defaults it to that of the manager.
+	APIReader client.Reader
 
+	recent  *recentReads
 	lookups *lookups
 }
 
@@ -114,6 +117,9 @@ func (r *Reconciler) reconcilePool(ctx context.Context, req ctrl.Request, p pool
 	} else {
 		result, err = r.updateMachines(ctx, o, d)
 	}
+	if isStale(err) {
+		return ctrl.Result{RequeueAfter: staleRetry, Priority: ptr.To(0)}, nil
+	}
 	if err != nil || !writesPool {
 		again, reportErr := r.report(ctx, o, d, err)
 		result, err = util.LowestNonZeroResult(result, again), errors.Join(err, reportErr)
@@ -138,10 +144,24 @@ func (r *Reconciler) observe(ctx context.Context, req ctrl.Request, p pool.Pool)
 		return nil, nil
 	}
 	now := r.Clock.Now()
-	var sources []pool.Source
+	sources, err := r.readSources(ctx, r.reader(), cluster, p, now)
+	if err != nil {
+		return nil, err
+	}
+	machines, err := p.Machines(ctx, r.reader())
+	if err != nil {
+		return nil, err
+	}
+	in := p.Input(sources, now)
+	in.SettlingTime = r.SettlingTime
+	return newObserved(cluster, p, machines, in), nil
+}
+
+// readSources evaluates the schedules of a pool.
+func (r *Reconciler) readSources(ctx context.Context, c client.Reader, cluster *clusterv1.Cluster, p pool.Pool, now time.Time) (sources []pool.Source, err error) {
 	var unreadable string
 	if r.ScheduledPools {
-		sources, err = (&pool.Evaluator{Reader: r.reader(), Now: now}).Sources(ctx, p)
+		sources, err = (&pool.Evaluator{Reader: c, Now: now}).Sources(ctx, p)
 		if unreadable, err = availability.Split(err); err != nil {
 			return nil, err
 		}
@@ -152,11 +172,5 @@ func (r *Reconciler) observe(ctx context.Context, req ctrl.Request, p pool.Pool)
 	if unreadable != "" && (len(sources) > 0 || p.WasScheduled()) {
 		sources = append(sources, pool.Source{Problem: unreadable}) // A ScheduledPool may specify a larger size.
 	}
-	machines, err := p.Machines(ctx, r.reader())
-	if err != nil {
-		return nil, err
-	}
-	in := p.Input(sources, now)
-	in.SettlingTime = r.SettlingTime
-	return newObserved(cluster, p, machines, in), nil
+	return sources, nil
 }

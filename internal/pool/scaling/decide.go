@@ -49,7 +49,8 @@ func newObserved(cluster *clusterv1.Cluster, p pool.Pool, machines []clusterv1.M
 	if len(in.Sources) > 0 || p.WasScheduled() { // Most pools have no schedule, and parsing managedFields is slow.
 		o.owners = ownersOf(p)
 	}
-	in.Reset, in.ChoosesMachines = o.wasResetToDefault(), !p.IsMachinePool()
+	in.Reset = o.wasResetToDefault()
+	in.UnknownNodes = o.machineWithUnknownNode() != ""
 	o.scheduled = pool.Decide(in)
 	o.target = o.scheduled.Target
 	return o
@@ -83,25 +84,39 @@ func decide(o *observed, realNow time.Time) decision {
 	if o.target.HasScheduledPool() { // The variable never sets bounds.
 		boundsPin = o.boundsPin()
 	}
-	switch replicasPin := o.replicasPin(); {
+	replicasPin := o.replicasPin()
+	pinned := replicasPin != nil || boundsPin != nil
+	switch {
 	case d.Obstacle != nil:
-		d.condition, d.cause = notScaling(d.Obstacle.Reason, d.Obstacle.Message), d.Obstacle.Message
-		o.keepPendingNotices(&d)
+		d.condition = notScaling(d.Obstacle.Reason, d.Obstacle.Message)
+		d.cause = cmp.Or(o.target.Deciding.State.Message, d.Obstacle.Message)
+		if pinned || d.IsPaused() {
+			d.State = o.current
+			return o.withNotices(d)
+		}
 	case len(o.target.Sources) == 0:
-		o.release(&d, replicasPin)
-		o.planNotices(&d)
-	case replicasPin != nil || boundsPin != nil:
-		o.leaveToOwner(&d, replicasPin, boundsPin)
+		return o.withNotices(o.release(d, replicasPin))
+	case pinned:
+		return o.leaveToOwner(d, replicasPin, boundsPin)
 	default:
-		o.followSchedule(&d)
-		o.planNotices(&d)
-		d.ScaleDown = o.current.TrackScaleDown(d.Replicas, o.machines, realNow)
+		d = o.followSchedule(d)
 	}
-	return d
+	d.ScaleDown = o.current.TrackScaleDown(d.Replicas, o.machines, realNow)
+	if d.Replicas < o.current.Replicas {
+		return o.markFirst(d)
+	}
+	return o.withNotices(d)
 }
 
-func (d *decision) isPaused() bool {
-	return d.Obstacle != nil && d.Obstacle.Reason == pool.SchedulePausedReason
+// markFirst delays a scale-down until its Machines are marked for deletion.
+func (o *observed) markFirst(d decision) decision {
+	marks := o.planMarks(d.Replicas)
+	if marks != nil {
+		d.State = o.current
+		d.claim = false
+		d.shutdowns = marks
+	}
+	return d
 }
 
 func notScaling(reason, message string) *metav1.Condition {
@@ -113,9 +128,10 @@ func replicasScheduled(status metav1.ConditionStatus, reason, message string) *m
 }
 
 // release completes the decision for a pool without an enabled schedule.
-func (o *observed) release(d *decision, replicasPin *pin) {
+func (o *observed) release(d decision, replicasPin *pin) decision {
 	d.cause = "the pool no longer has an enabled schedule"
-	if announcement := d.Announcement(); announcement != "" {
+	announcement := d.Announcement()
+	if announcement != "" {
 		d.condition = replicasScheduled(metav1.ConditionTrue, pool.SettlingReason, announcement)
 	} else if len(o.sources) > 0 {
 		d.condition = notScaling(v1alpha1.DisabledReason, "enabled is false in "+o.sources[0].String())
@@ -126,19 +142,22 @@ func (o *observed) release(d *decision, replicasPin *pin) {
 	if o.boundsPin() != nil {
 		d.Bounds = o.current.Bounds
 	}
+	return d
 }
 
 // leaveToOwner keeps the size that another controller sets, and co-owns it. Without a second owner, removing
 // replicas from a manifest would delete the field, and Cluster API's webhook would default it to 1.
-func (o *observed) leaveToOwner(d *decision, replicasPin, boundsPin *pin) {
+func (o *observed) leaveToOwner(d decision, replicasPin, boundsPin *pin) decision {
 	first := cmp.Or(replicasPin, boundsPin)
-	d.State, d.shutdowns, d.cause = o.current, o.pendingRemovals(), "another controller sets the size"
+	d.State = o.current
+	d.shutdowns = o.pendingRemovals()
+	d.cause = "another controller sets the size"
 	d.condition = replicasScheduled(metav1.ConditionFalse, pool.ReplicasPinnedReason, "Not scaling on schedule "+first.message)
 	if first.temporary {
 		d.condition.Status = metav1.ConditionUnknown
 	}
 	if first.noWrite {
-		return
+		return d
 	}
 	d.claim = replicasPin != nil && o.owners.ofReplicas().areOthers() ||
 		boundsPin != nil && (o.owners.ofAnnotations(minSizeKey).areOthers() || o.owners.ofAnnotations(maxSizeKey).areOthers())
@@ -148,27 +167,32 @@ func (o *observed) leaveToOwner(d *decision, replicasPin, boundsPin *pin) {
 	if boundsPin != nil {
 		d.AdoptBounds()
 	}
+	return d
 }
 
 // followSchedule completes the decision for a pool whose size the schedule controls.
-func (o *observed) followSchedule(d *decision) {
-	d.cause, d.claim = o.target.Deciding.State.Message, o.hasUnownedReplicas()
+func (o *observed) followSchedule(d decision) decision {
+	d.cause = o.target.Deciding.State.Message
+	d.claim = o.hasUnownedReplicas()
 	d.condition = replicasScheduled(metav1.ConditionTrue, o.target.Deciding.State.Reason, o.describeTarget()+". "+d.cause)
-	switch announcement, hold := d.Announcement(), d.DescribeOpeningHold(); {
+	announcement := d.Announcement()
+	hold := d.DescribeOpeningHold()
+	revert := o.describeRevert()
+	notice := d.DescribeNotice()
+	switch {
 	case announcement != "":
-		d.condition.Reason, d.condition.Message = pool.SettlingReason, announcement
+		d.condition = replicasScheduled(metav1.ConditionTrue, pool.SettlingReason, announcement)
 	case hold != "":
 		d.condition.Message = o.describeTarget() + ". " + hold
-	case d.Waiting, d.Due:
+	case d.Waiting, d.Due, d.Replicas < o.current.Replicas:
 	case d.GracePeriod != nil:
-		o.continueGracePeriod(d)
-	default:
-		if message := o.describeRevert(); message != "" {
-			d.condition = replicasScheduled(metav1.ConditionFalse, pool.ReplicasPinnedReason, message)
-		} else if notice := d.DescribeNotice(); notice != "" {
-			d.condition.Message = o.describeTarget() + ". " + notice
-		}
+		return o.continueGracePeriod(d)
+	case revert != "":
+		d.condition = replicasScheduled(metav1.ConditionFalse, pool.ReplicasPinnedReason, revert)
+	case notice != "":
+		d.condition.Message = o.describeTarget() + ". " + notice
 	}
+	return d
 }
 
 // hasUnownedReplicas reports whether spec.replicas has no field manager on a pool whose default size is 1.

@@ -127,7 +127,7 @@ func (f *fixture) step() decision {
 		}
 		return d
 	}
-	for key := range o.current.Annotations() {
+	for _, key := range o.pool.DroppedAnnotations(d.State) {
 		delete(f.md.Annotations, key)
 	}
 	maps.Copy(f.md.Annotations, d.Annotations())

@@ -19,7 +19,6 @@ package scaling
 import (
 	"cmp"
 	"fmt"
-	"math"
 	"slices"
 	"time"
 
@@ -32,87 +31,61 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
-// continueGracePeriod reports the grace period. With shutdownWhenIdle, it removes the idle Machines, and ends an
-// expired period once the surplus Machines are marked for deletion.
-func (o *observed) continueGracePeriod(d *decision) {
-	policy, grace, expired := d.Policy(), *d.GracePeriod, d.GraceEnd().IsZero()
+// continueGracePeriod reports the grace period. With shutdownWhenIdle, it closes the surplus Nodes and removes the idle ones.
+func (o *observed) continueGracePeriod(d decision) decision {
 	d.condition.Reason = pool.GracePeriodReason
-	d.condition.Message = fmt.Sprintf("%s. The grace period ends at %s", o.describeTarget(), grace.Start.Add(policy.GracePeriod).UTC().Format(time.RFC3339))
-	if !policy.WhenIdle || o.pool.IsMachinePool() {
-		return
+	d.condition.Message = o.describeTarget() + ". " + d.DescribeGracePeriod()
+	if d.WaitsForNodeLookup() {
+		d.condition.Message = o.describeTarget() + ". " + o.describeNodeLookup(d.NodeLookupEnd())
+	}
+	if !d.Policy().WhenIdle || o.pool.IsMachinePool() {
+		return d
 	}
 
 	var obstacle string
 	switch {
 	case conditions.IsTrue(o.pool, clusterv1.RollingOutCondition):
 		obstacle = "Idle Machines are kept during the rollout, because Cluster API might delete a busy one instead"
-	case d.Replicas > grace.Replicas:
+	case d.Replicas > d.GracePeriod.Replicas:
 		obstacle = "Idle Machines are kept, because a user or another controller scaled the pool up"
+	case o.machineWithUnknownNode() != "":
+		obstacle = "Idle Machines are kept until Cluster API has looked up all Nodes"
 	}
-	idle := o.planIdleShutdown(grace.Start.UTC().Format(time.RFC3339), expired, obstacle == "")
+	idle := o.planIdleShutdown(d.GraceStarts(), obstacle == "")
 	d.shutdowns = idle.shutdowns
-	if detail := cmp.Or(obstacle, idle.waitingFor); detail != "" {
+	detail := cmp.Or(obstacle, idle.waitingFor)
+	if detail != "" {
 		d.condition.Message += ". " + detail
 	}
-	switch {
-	case idle.marking:
-	case expired:
-		d.EndGracePeriod()
-	case obstacle == "" && idle.unmarked < d.Replicas:
+	if obstacle == "" && !idle.marking && idle.unmarked < d.Replicas {
 		d.cause = "the surplus Machines are idle"
-		d.ShrinkInGracePeriod(idle.unmarked)
+		d.Decision = d.WithoutIdleReplicas(idle.unmarked)
 	}
+	return d
 }
 
-// member is a Machine that is not terminating, with its progress in shutdownWhenIdle.
-type member struct {
-	machine *clusterv1.Machine
-	pool.Shutdown
-}
-
-func (o *observed) members() (members []member) {
+// machineWithUnknownNode names a Machine that Cluster API would delete without a drain, or returns "".
+func (o *observed) machineWithUnknownNode() string {
 	for i := range o.machines {
-		if m := &o.machines[i]; m.DeletionTimestamp.IsZero() {
-			state := pool.ShutdownOf(m)
-			if annotations.HasPaused(m) {
-				state.Pods, state.Problem = nil, "the Machine is paused"
-			}
-			members = append(members, member{m, state})
+		m := &o.machines[i]
+		if m.DeletionTimestamp.IsZero() && capi.IsNodeUnknown(m) {
+			return m.Name
 		}
 	}
-	return members
+	return ""
+}
+
+func (o *observed) describeNodeLookup(end time.Time) string {
+	limit := "without a limit, because there is no drain timeout"
+	if !end.IsZero() {
+		limit = "until " + end.UTC().Format(time.RFC3339) + " at the latest"
+	}
+	return fmt.Sprintf("Cluster API has not found the Node of Machine %s yet, and would skip its drain. The scale-down waits %s: check that Cluster %s is reachable",
+		o.machineWithUnknownNode(), limit, o.cluster.Name)
 }
 
 func (m member) isIdle() bool {
 	return capi.HasNoNode(m.machine) || m.Stage == pool.Closing && ptr.Deref(m.Pods, 1) == 0
-}
-
-// rank orders Machines by how soon they should be removed. An earlier choice comes first, so that it is stable.
-func (m member) rank() int32 {
-	_, markedByUser := m.machine.Annotations[clusterv1.DeleteMachineAnnotation]
-	preferences := []bool{
-		m.Stage == pool.Removing, m.Stage == pool.Closing, markedByUser, len(m.Notices) > 0, capi.HasNoNode(m.machine),
-		conditions.IsFalse(m.machine, clusterv1.MachineNodeReadyCondition),
-		conditions.GetReason(m.machine, clusterv1.MachineNodeReadyCondition) == clusterv1.MachineNodeReadyUnknownReason, // The kubelet does not respond.
-	}
-	if i := slices.Index(preferences, true); i >= 0 {
-		return int32(i - len(preferences))
-	}
-	return ptr.Deref(m.Pods, uncounted)
-}
-
-// uncounted is the rank of a Machine whose Pods have not been counted.
-const uncounted = math.MaxInt32
-
-func sortByRank(members []member) {
-	slices.SortStableFunc(members, func(a, b member) int { return cmp.Or(cmp.Compare(a.rank(), b.rank()), a.Drain.Compare(b.Drain)) })
-}
-
-// needsCounting reports whether Pods that have not been counted decide which of the sorted Machines stay. A Machine
-// that cannot be counted is taken for the busiest, so it delays the choice only if no other one has been counted.
-func needsCounting(members []member, surplus int) bool {
-	return surplus > 0 && surplus < len(members) && members[surplus-1].rank() >= 0 &&
-		(members[0].rank() == uncounted || slices.ContainsFunc(members, func(m member) bool { return m.rank() == uncounted && m.Problem == "" }))
 }
 
 // idleShutdown is the next step of shutdownWhenIdle.
@@ -126,43 +99,56 @@ type idleShutdown struct {
 	waitingFor string
 }
 
-// planIdleShutdown chooses the surplus Machines, least busy first. It marks the idle ones for deletion if
-// removeIdle is true, and all of them if the grace period has expired.
-func (o *observed) planIdleShutdown(since string, expired, removeIdle bool) idleShutdown {
-	members := o.members()
-	for i := range members {
-		if m := &members[i]; m.Since != since && !annotations.HasPaused(m.machine) {
-			m.Pods, m.Problem = nil, ""
-		}
+// planIdleShutdown closes the surplus Machines, least busy first. It marks the idle ones for deletion if
+// removeIdle is true. starts identifies the running grace periods.
+func (o *observed) planIdleShutdown(starts []string, removeIdle bool) idleShutdown {
+	members := o.membersInGracePeriod(starts)
+	why := forTaints
+	if removeIdle && slices.ContainsFunc(members, member.isIdle) {
+		why = forRemoval
 	}
-	sortByRank(members)
+	sortByRank(members, why)
 	surplus := len(members) - int(o.scheduled.Limit())
-	counting := !expired && needsCounting(members, surplus)
+	counting := needsCounting(members, surplus)
 
 	plan := idleShutdown{shutdowns: map[string]pool.Shutdown{}, unmarked: int32(len(members))}
 	for i, m := range members {
-		stage := pool.Closing
+		next := pool.Shutdown{Stage: pool.Closing, Since: m.Since}
 		switch {
-		case counting && m.rank() >= 0:
-			stage = pool.Counting
+		case counting && m.ranksByPods():
+			next.Stage = pool.Counting
 		case i >= surplus:
 			if m.Problem != "" {
 				plan.waitingFor = cmp.Or(plan.waitingFor, m.describeWait())
 			}
 			continue
-		case m.Stage == pool.Removing, expired, removeIdle && m.isIdle():
-			stage = pool.Removing
+		case m.Stage == pool.Removing, removeIdle && m.isIdle(): // The Node keeps its taints until the drain.
+			next = pool.Shutdown{Stage: pool.Removing, Since: m.Since, Drain: m.Drain, Notices: m.Notices}
 			plan.unmarked--
 			plan.marking = plan.marking || m.Stage != pool.Removing
-		}
-		next := pool.Shutdown{Stage: stage, Since: since}
-		if stage == pool.Removing { // The Node keeps its taints until the drain.
-			next.Drain, next.Notices = m.Drain, m.Notices
 		}
 		plan.shutdowns[m.machine.Name] = next
 		plan.waitingFor = cmp.Or(plan.waitingFor, m.describeWait())
 	}
 	return plan
+}
+
+// membersInGracePeriod assigns the latest grace period to each member that is in none of the running ones, and
+// discards its outdated Pod count.
+func (o *observed) membersInGracePeriod(starts []string) []member {
+	members := o.members()
+	for i := range members {
+		m := &members[i]
+		if slices.Contains(starts, m.Since) {
+			continue
+		}
+		m.Since = starts[len(starts)-1]
+		m.Pods = nil
+		if !annotations.HasPaused(m.machine) {
+			m.Problem = ""
+		}
+	}
+	return members
 }
 
 func (m member) describeWait() string {
@@ -176,16 +162,4 @@ func (m member) describeWait() string {
 	default:
 		return fmt.Sprintf("Machine %s is waiting for Pod %s and %d more", m.machine.Name, m.Example, pods-1)
 	}
-}
-
-// pendingRemovals returns the marked Machines that Cluster API is about to delete, because the replicas are
-// already lowered. They must keep their marks after the grace period.
-func (o *observed) pendingRemovals() map[string]pool.Shutdown {
-	members, shutdowns := o.members(), map[string]pool.Shutdown{}
-	for _, m := range members {
-		if m.Stage == pool.Removing && len(shutdowns) < len(members)-int(o.current.Replicas) {
-			shutdowns[m.machine.Name] = m.Shutdown
-		}
-	}
-	return shutdowns
 }

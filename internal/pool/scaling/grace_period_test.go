@@ -160,3 +160,27 @@ func TestIdleShutdownTreatsAMachineThatCannotBeCountedAsBusy(t *testing.T) {
 		g.Expect(f.settle()).To(Equal("1 a:Removing b:Removing c:Reopening"))
 	}
 }
+
+func TestProtectedNodeIsChosenLast(t *testing.T) {
+	for outside, want := range []string{"3 a:Closing b:Closing c:Closing", "3 a:Reopening b:Closing c:Closing"} {
+		f := closingPool(int32(outside))
+		f.settle()
+		f.countPods(1, 5, 5)
+		state := pool.ShutdownOf(&f.machines[0])
+		state.Protected = true
+		state.SetOn(&f.machines[0].ObjectMeta)
+		NewWithT(t).Expect(f.settle()).To(Equal(want))
+	}
+}
+
+func TestScaleDownNamesTheMachineWhoseNodeIsUnknown(t *testing.T) {
+	g := NewWithT(t)
+	f := newFixture(1, closed(nil, pool.Exactly(0))).withMachines("a")
+	f.machines[0].Spec.ProviderID = "cloud://a"
+	f.machines[0].Status = clusterv1.MachineStatus{}
+	g.Expect(f.settle()).To(Equal("1"))
+	g.Expect(f.step().condition.Message).To(MatchRegexp("not found the Node of Machine a .* without a limit"))
+
+	f.md.Spec.Template.Spec.Deletion.NodeDrainTimeoutSeconds = new(int32(600))
+	g.Expect(f.step().condition.Message).To(ContainSubstring("until 2026-12-17T12:10:00Z"))
+}

@@ -37,53 +37,87 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// staleRetry is the requeue delay after a Machine changed while it was being annotated. Not every change to a
-// Machine triggers a reconcile.
-const staleRetry = time.Second
+// quickDeletion is how long a Machine may terminate without a drain before its drain limit is recorded on it. Most
+// Machines without Pods are gone by then, and need no write.
+const quickDeletion = 10 * time.Second
 
 // updateMachines writes the stages of a shutdown to the pool's Machines, and ends overdue drains and waits
 // for volumes.
 func (r *Reconciler) updateMachines(ctx context.Context, o *observed, d decision) (ctrl.Result, error) {
-	if d.isPaused() {
+	if d.IsPaused() {
 		return ctrl.Result{}, nil
 	}
 	now := time.Now() // Cluster API records the steps of a deletion in real time.
-	var retries []time.Time
+	var deadlines []time.Time
 	var errs []error
-	annotate := func(m *clusterv1.Machine, change func(*metav1.ObjectMeta)) (written bool) {
-		desired := metav1.ObjectMeta{Annotations: maps.Clone(m.Annotations)}
-		if change(&desired); maps.Equal(desired.Annotations, m.Annotations) {
-			return false
-		}
-		written, err := status.Metadata(ctx, r.Client, m.DeepCopy(), func(m *clusterv1.Machine) { m.Annotations = desired.Annotations })
-		if err != nil {
-			errs = append(errs, fmt.Errorf("annotating Machine %s: %w", m.Name, err))
-		} else if !written {
-			retries = append(retries, now.Add(staleRetry))
-		}
-		return written
-	}
 	for _, m := range o.members() {
-		annotate(m.machine, func(meta *metav1.ObjectMeta) { setShutdown(meta, d.shutdowns[m.machine.Name]) })
+		desired := metav1.ObjectMeta{Annotations: maps.Clone(m.machine.Annotations)}
+		setShutdown(&desired, d.shutdowns[m.machine.Name])
+		errs = append(errs, r.annotate(ctx, m.machine, desired.Annotations))
 	}
-	var draining []*clusterv1.Machine
-	if !o.pool.IsMachinePool() {
-		draining = o.current.ScaledAway(o.machines)
+	for _, m := range o.current.ScaledAway(o.machines) {
+		deadline, err := r.limitDeletion(ctx, o, m, now)
+		deadlines = append(deadlines, deadline)
+		errs = append(errs, err)
 	}
-	for _, m := range draining {
-		stage, deadline := o.scheduled.Policy().At(shutdown.Progress{Machine: m}, now)
-		retries = append(retries, deadline)
-		switch detail := conditions.GetMessage(m, clusterv1.MachineDeletingCondition); {
-		case stage == shutdown.DrainOverdue && annotate(m, func(meta *metav1.ObjectMeta) { shutdown.SkipDrain(meta, FieldManager) }):
-			r.Recorder.Eventf(o.pool.Object, corev1.EventTypeWarning, v1alpha1.DrainTimedOutEvent,
-				"nodeDrainTimeout expired, so Machine %s is deleted with its remaining Pods. %s", m.Name, detail)
-		case stage == shutdown.VolumesOverdue && annotate(m, func(meta *metav1.ObjectMeta) { shutdown.SkipVolumeWait(meta, FieldManager) }):
-			r.Recorder.Eventf(o.pool.Object, corev1.EventTypeWarning, pool.VolumeDetachTimedOutEvent,
-				"Machine %s is deleted although its volumes did not detach within %s. To wait longer, set deletion.nodeVolumeDetachTimeoutSeconds for the pool. %s",
-				m.Name, o.scheduled.Policy().VolumeTimeout(m), detail)
-		}
+	if slices.ContainsFunc(errs, isStale) {
+		deadlines = append(deadlines, now.Add(staleRetry))
 	}
-	return ctrl.Result{RequeueAfter: requeue.After(now, retries...)}, errors.Join(errs...)
+	return ctrl.Result{RequeueAfter: requeue.After(now, deadlines...)}, errors.Join(slices.DeleteFunc(errs, isStale)...)
+}
+
+// limitDeletion records the drain limit on a Machine that the schedule removed, and ends an overdue step of its
+// deletion. It returns when to check the Machine again.
+func (r *Reconciler) limitDeletion(ctx context.Context, o *observed, m *clusterv1.Machine, now time.Time) (time.Time, error) {
+	limit := o.current.DrainLimitOf(m)
+	stage, deadline := limit.Policy().At(shutdown.Progress{Machine: m}, now)
+	slowFrom := m.DeletionTimestamp.Add(quickDeletion)
+	if stage == shutdown.Terminating && now.Before(slowFrom) {
+		return slowFrom, nil
+	}
+	desired := metav1.ObjectMeta{Annotations: maps.Clone(m.Annotations)}
+	pool.Shutdown{Stage: pool.Removing, DrainLimit: &limit}.SetOn(&desired)
+
+	var reason, message string
+	switch stage {
+	case shutdown.DrainOverdue:
+		shutdown.SkipDrain(&desired, FieldManager)
+		reason = v1alpha1.DrainTimedOutEvent
+		message = fmt.Sprintf("nodeDrainTimeout expired, so Machine %s is deleted with its remaining Pods", m.Name)
+	case shutdown.VolumesOverdue:
+		shutdown.SkipVolumeWait(&desired, FieldManager)
+		reason = pool.VolumeDetachTimedOutEvent
+		message = fmt.Sprintf("Machine %s is deleted although its volumes did not detach within %s. To wait longer, set deletion.nodeVolumeDetachTimeoutSeconds for the pool",
+			m.Name, limit.Policy().VolumeTimeout(m))
+	default:
+		return deadline, r.annotate(ctx, m, desired.Annotations)
+	}
+	if maps.Equal(desired.Annotations, m.Annotations) {
+		return time.Time{}, nil
+	}
+	if err := r.confirmInputs(ctx, o); err != nil {
+		return time.Time{}, err
+	}
+	if err := r.annotate(ctx, m, desired.Annotations); err != nil {
+		return time.Time{}, err
+	}
+	r.Recorder.Event(o.pool.Object, corev1.EventTypeWarning, reason, message+". "+conditions.GetMessage(m, clusterv1.MachineDeletingCondition))
+	return time.Time{}, nil
+}
+
+// annotate replaces the annotations of a Machine if they differ. It returns errStale if the Machine has changed.
+func (r *Reconciler) annotate(ctx context.Context, m *clusterv1.Machine, desired map[string]string) error {
+	if maps.Equal(desired, m.Annotations) {
+		return nil
+	}
+	written, err := status.Metadata(ctx, r.Client, m.DeepCopy(), func(m *clusterv1.Machine) { m.Annotations = desired })
+	if err != nil {
+		return fmt.Errorf("annotating Machine %s: %w", m.Name, err)
+	}
+	if !written {
+		return errStale
+	}
+	return nil
 }
 
 // setShutdown moves a Machine to another stage, which discards its Pod count. Without a stage, a Machine that
@@ -96,8 +130,9 @@ func setShutdown(machine *metav1.ObjectMeta, desired pool.Shutdown) {
 	if desired.Stage != current.Stage || desired.Since != current.Since || !desired.Drain.Equal(current.Drain) || !slices.Equal(desired.Notices, current.Notices) {
 		desired.SetOn(machine)
 	}
-	switch markedBy, marked := machine.Annotations[clusterv1.DeleteMachineAnnotation]; {
-	case desired.Stage == pool.Removing && !marked:
+	markedBy, isMarked := machine.Annotations[clusterv1.DeleteMachineAnnotation]
+	switch {
+	case desired.Stage == pool.Removing && !isMarked:
 		metav1.SetMetaDataAnnotation(machine, clusterv1.DeleteMachineAnnotation, FieldManager)
 	case desired.Stage != pool.Removing && markedBy == FieldManager:
 		delete(machine.Annotations, clusterv1.DeleteMachineAnnotation)

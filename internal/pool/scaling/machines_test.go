@@ -22,6 +22,7 @@ import (
 	"maps"
 	"slices"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	. "github.com/onsi/gomega"
@@ -34,6 +35,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 // setDeleting puts a Machine into a step of its deletion that began some time ago.
@@ -73,7 +75,7 @@ func TestUpdateMachinesSkipsOnlyTheOverdueStep(t *testing.T) {
 			result, err := r.updateMachines(t.Context(), f.observe(), f.step())
 
 			g.Expect(errors.Join(err, r.Client.Get(t.Context(), client.ObjectKeyFromObject(m), m))).To(Succeed())
-			g.Expect(slices.Collect(maps.Keys(m.Annotations))).To(Equal(row.skips))
+			g.Expect(slices.Collect(maps.Keys(m.Annotations))).To(ConsistOf(append(row.skips, pool.ShutdownAnnotation)))
 			g.Expect(events.Events).To(HaveLen(len(row.skips)))
 			g.Expect(result.RequeueAfter > 0).To(Equal(row.skips == nil))
 		})
@@ -135,5 +137,50 @@ func TestScaledAwayExcludesAMachineThatWasCreatedLongAfterAScaleDownToZero(t *te
 		f.now, f.machines = noon.Add(later), nil
 		setDeleting(&f.withMachines("new").machines[0], clusterv1.MachineDeletingDrainingNodeReason, 0)
 		NewWithT(t).Expect(f.scaledAway()).To(HaveLen(count))
+	}
+}
+
+// drainingPool returns a pool whose only Machine has been in a step of its deletion for some time.
+func drainingPool(timeout *time.Duration, step string, ago time.Duration) *fixture {
+	f := newFixture(1, closed(nil, pool.Exactly(0))).withMachines("a")
+	f.sources[0].DrainTimeout = timeout
+	f.settle()
+	setDeleting(&f.machines[0], step, ago)
+	return f
+}
+
+func annotationsAfterUpdate(t *testing.T, o *observed) map[string]string {
+	g := NewWithT(t)
+	m := &o.machines[0]
+	r := Reconciler{Client: newClientBuilder(g).WithObjects(m).Build(), Recorder: &record.FakeRecorder{}}
+	g.Expect(r.updateMachines(t.Context(), o, decide(o, noon))).Error().NotTo(HaveOccurred())
+	g.Expect(r.Client.Get(t.Context(), client.ObjectKeyFromObject(m), m)).To(Succeed())
+	return m.Annotations
+}
+
+func TestUpdateMachinesEndsAnOverdueDrainInAMachinePool(t *testing.T) {
+	f := drainingPool(new(time.Minute), clusterv1.MachineDeletingDrainingNodeReason, time.Hour)
+	p := pool.Of(&clusterv1.MachinePool{ObjectMeta: f.md.ObjectMeta})
+	o := newObserved(f.cluster, p, f.machines, p.Input(f.sources, f.now))
+	NewWithT(t).Expect(annotationsAfterUpdate(t, o)).To(HaveKey(clusterv1.ExcludeNodeDrainingAnnotation))
+}
+
+func TestUpdateMachinesRecordsTheLimitOnlyOnASlowDeletion(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		for ago, count := range map[time.Duration]int{0: 0, quickDeletion: 1} {
+			f := drainingPool(nil, clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason, ago)
+			NewWithT(t).Expect(annotationsAfterUpdate(t, f.observe())).To(HaveLen(count))
+		}
+	})
+}
+
+func TestDeletionTimeoutIncludesTheDrainTimeoutThatEndsFirst(t *testing.T) {
+	for scheduled, want := range map[*time.Duration]time.Duration{nil: 2 * time.Hour, new(time.Hour): time.Hour + shutdown.DefaultVolumeTimeout} {
+		g := NewWithT(t)
+		f := drainingPool(scheduled, clusterv1.MachineDeletingDrainingNodeReason, time.Minute)
+		m := &f.machines[0]
+		m.Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: f.md.Name}
+		m.Spec.Deletion.NodeDrainTimeoutSeconds = new(int32(7200))
+		g.Expect(pool.Of(f.md).ReadProgress(t.Context(), newClientBuilder(g).WithObjects(m).Build())).To(HaveField("DeletionTimeout", want))
 	}
 }

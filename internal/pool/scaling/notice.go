@@ -19,6 +19,7 @@ package scaling
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -29,92 +30,81 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 )
 
-// planNotices gives the shutdown notice to the Machines that the coming scale-downs remove.
-func (o *observed) planNotices(d *decision) {
-	switch {
-	case d.Replicas < o.current.Replicas:
-		o.markNotified(d)
-	case d.IsSettling() || d.Replicas == 0: // A rename must not open the Nodes, and neither must the moment before their drain.
-		for _, m := range o.members() {
-			if len(m.Notices) > 0 {
-				d.notify(m, m.Drain, m.Notices)
-			}
-		}
-	case len(d.Removals) > 0:
-		o.chooseNotified(d)
+// withNotices gives the shutdown notice to the Machines that the coming scale-downs remove.
+func (o *observed) withNotices(d decision) decision {
+	if !d.KeepsNotices() {
+		d.shutdowns = o.chooseNotified(d.shutdowns, d.Removals)
+		return d
 	}
-}
-
-// keepPendingNotices keeps each notice until its time, because an invalid schedule may be repaired before then.
-func (o *observed) keepPendingNotices(d *decision) {
 	for _, m := range o.members() {
-		if m.Drain.After(o.now) {
-			d.notify(m, m.Drain, m.Notices)
-			d.noticeExpiry = requeue.Earliest(d.noticeExpiry, m.Drain)
+		expired := d.Obstacle != nil && !m.Drain.After(o.now) // The schedule was not repaired in time.
+		if len(m.Notices) > 0 && !expired {
+			d.shutdowns[m.machine.Name] = withNotice(d.shutdowns[m.machine.Name], m.Drain, m.Notices)
+			d.noticeExpiry = requeue.Next(o.now, d.noticeExpiry, m.Drain)
 		}
 	}
+	return d
 }
 
-// notify adds a notice to the stage that shutdownWhenIdle has chosen for a Machine, if any.
-func (d *decision) notify(m member, drain time.Time, notices []string) {
-	s := d.shutdowns[m.machine.Name]
-	s.Stage, s.Drain, s.Notices = cmp.Or(s.Stage, pool.Notified), drain.UTC().Truncate(time.Second), notices
-	d.shutdowns[m.machine.Name] = s
+// withNotice adds a notice to the stage that shutdownWhenIdle has chosen for a Machine, if any.
+func withNotice(s pool.Shutdown, drain time.Time, notices []string) pool.Shutdown {
+	s.Stage = cmp.Or(s.Stage, pool.Notified)
+	s.Drain = drain.UTC().Truncate(time.Second)
+	s.Notices = notices
+	return s
 }
 
-func (o *observed) chooseNotified(d *decision) {
-	removals := d.Removals
+// chooseNotified returns the planned stages with the notices of the removals added.
+func (o *observed) chooseNotified(planned map[string]pool.Shutdown, removals []pool.Removal) map[string]pool.Shutdown {
 	if o.pool.IsMachinePool() { // The provider chooses the instances, unless all of them are removed.
-		if removals = removals[len(removals)-1:]; removals[0].Remaining > 0 {
-			return
-		}
+		removals = slices.DeleteFunc(slices.Clone(removals), func(r pool.Removal) bool { return r.Remaining > 0 })
+	}
+	if len(removals) == 0 {
+		return planned
 	}
 	var members []member
 	for _, m := range o.members() {
-		if m.Stage = d.shutdowns[m.machine.Name].Stage; m.Stage != pool.Removing {
+		m.Stage = planned[m.machine.Name].Stage
+		m.Since = planned[m.machine.Name].Since
+		if m.Stage != pool.Removing {
 			members = append(members, m)
 		}
 	}
-	sortByRank(members)
+	sortByRank(members, forTaints)
 	surplus := max(len(members)-int(removals[len(removals)-1].Remaining), 0)
 	counting := needsCounting(members, surplus)
+	assigned := assignRemovals(members[:surplus], len(members), removals)
+
+	shutdowns := maps.Clone(planned)
 	for _, m := range members {
-		if counting && m.Stage == "" && m.rank() >= 0 {
-			d.shutdowns[m.machine.Name] = pool.Shutdown{Stage: pool.Counting}
+		name := m.machine.Name
+		removal, isSurplus := assigned[name]
+		switch {
+		case counting && m.ranksByPods():
+			shutdowns[name] = pool.Shutdown{Stage: pool.Counting, Since: m.Since}
+		case isSurplus:
+			shutdowns[name] = withNotice(shutdowns[name], removal.Drain, removal.Notices)
 		}
 	}
-	first := 0
+	return shutdowns
+}
+
+// assignRemovals returns the removal of each surplus Machine of a pool with the given number of Machines.
+func assignRemovals(surplus []member, machines int, removals []pool.Removal) map[string]pool.Removal {
+	assigned := map[string]pool.Removal{}
+	surplus = slices.Clone(surplus)
 	for _, r := range removals {
 		// Jobs rely on the time that a Node was given, so a Node without a notice takes an earlier one if it can.
 		order := func(m member) int {
 			return slices.Index([]bool{m.Stage == pool.Closing, !m.Drain.IsZero() && !m.Drain.After(r.Drain), m.Drain.IsZero(), true}, true)
 		}
-		slices.SortStableFunc(members[first:surplus], func(a, b member) int { return order(a) - order(b) })
-		for ; first < len(members)-int(r.Remaining); first++ {
-			if m := members[first]; !counting || m.rank() < 0 {
-				d.notify(m, r.Drain, r.Notices)
-			}
+		slices.SortStableFunc(surplus, func(a, b member) int { return order(a) - order(b) })
+		for machines-len(assigned) > int(r.Remaining) {
+			assigned[surplus[0].machine.Name] = r
+			surplus = surplus[1:]
 		}
 	}
-}
-
-// markNotified delays a scale-down until the notified Machines are marked for deletion. An earlier mark could make
-// Cluster API delete a busy Machine in place of the one that the cluster-autoscaler has drained.
-func (o *observed) markNotified(d *decision) {
-	members := o.members()
-	sortByRank(members)
-	surplus := max(len(members)-int(d.Replicas), 0)
-	isUnmarked := func(m member) bool { return len(m.Notices) > 0 && m.Stage != pool.Removing }
-	if d.Replicas == 0 || o.pool.IsMachinePool() || !slices.ContainsFunc(members[:surplus], isUnmarked) {
-		return
-	}
-	d.State, d.claim = o.current, false
-	for i, m := range members {
-		if i < surplus && isUnmarked(m) {
-			m.Stage = pool.Removing
-		}
-		d.shutdowns[m.machine.Name] = m.Shutdown
-	}
+	return assigned
 }
 
 // noticeRisk explains why a Node may be removed without its notice.

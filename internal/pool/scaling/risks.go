@@ -154,6 +154,8 @@ func (o *observed) supersededRisk() string {
 
 func (o *observed) savedSizeRisk() string {
 	switch own, invalid := o.scheduled.Own, o.current.InvalidSavedSize(); {
+	case o.scheduled.LostSizeWarning() != "":
+		return o.scheduled.LostSizeWarning()
 	case !o.target.Hibernates:
 		return ""
 	case invalid != "":

@@ -39,6 +39,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
@@ -52,20 +53,24 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	if err != nil {
 		return err
 	}
+	if r.APIReader == nil {
+		r.APIReader = mgr.GetAPIReader()
+	}
+	r.recent = &recentReads{}
 	r.lookups = &lookups{live: mgr.GetAPIReader(), mapper: mgr.GetRESTMapper(), results: cache.NewExpiring()}
 	if r.ScheduledPools {
 		if err := pool.AddIndexes(ctx, mgr); err != nil {
 			return err
 		}
 		b := r.newBuilder(mgr, &clusterv1.MachinePool{}, &clusterv1.MachinePoolList{}).
-			Watches(&clusterv1.Machine{}, poolInLabel(clusterv1.MachinePoolNameLabel), builder.WithPredicates(predicate.AnnotationChangedPredicate{}))
+			Watches(&clusterv1.Machine{}, poolInLabel(clusterv1.MachinePoolNameLabel), builder.WithPredicates(predicate.Or[client.Object](predicate.AnnotationChangedPredicate{}, MachineChanged())))
 		if _, err := requeue.Build(b.Named("machinepools").WithOptions(options), reconcile.Func(r.reconcileMachinePool)); err != nil {
 			return err
 		}
 	}
 	b := r.newBuilder(mgr, &clusterv1.MachineDeployment{}, &clusterv1.MachineDeploymentList{})
 	_, err = requeue.Build(b.Named("pools").WithOptions(options).
-		Watches(&clusterv1.Machine{}, poolInLabel(clusterv1.MachineDeploymentNameLabel), builder.WithPredicates(predicate.NewPredicateFuncs(isShuttingDown), shutdownChanged())).
+		Watches(&clusterv1.Machine{}, poolInLabel(clusterv1.MachineDeploymentNameLabel), builder.WithPredicates(MachineChanged())).
 		Watches(&clusterv1.MachineSet{}, poolInLabel(clusterv1.MachineDeploymentNameLabel), builder.WithPredicates(scalingUpChanged())), r)
 	return err
 }
@@ -178,13 +183,21 @@ func scheduledPoolChanged() predicate.Predicate {
 	})
 }
 
-// shutdownChanged ignores most updates of a terminating Machine, because each reconcile reads all Machines of the pool.
-// Only the drain and the wait for volumes have deadlines. The pool's status reports when a Machine is gone.
-func shutdownChanged() predicate.Predicate {
-	return predicate.And(predicate.Predicate(predicate.Funcs{DeleteFunc: func(event.DeleteEvent) bool { return false }}), updated(func(_, after *clusterv1.Machine) bool {
-		stage, _ := shutdown.Policy{}.At(shutdown.Progress{Machine: after}, time.Time{})
-		return stage != shutdown.Terminating
-	}))
+// MachineChanged accepts the events of Machines on which a shutdown depends. It ignores most updates of a terminating
+// Machine, because each reconcile reads all Machines of the pool. Only the drain and the wait for volumes have deadlines.
+// The pool's status reports when a Machine is gone.
+func MachineChanged() predicate.Predicate {
+	return predicate.Funcs{
+		CreateFunc: func(e event.CreateEvent) bool { return isShuttingDown(e.Object) },
+		DeleteFunc: func(event.DeleteEvent) bool { return false },
+		UpdateFunc: func(e event.UpdateEvent) bool {
+			before := e.ObjectOld.(*clusterv1.Machine)
+			after := e.ObjectNew.(*clusterv1.Machine)
+			stage, _ := shutdown.Policy{}.At(shutdown.Progress{Machine: after}, time.Time{})
+			nodeLookupEnded := capi.IsNodeUnknown(before) && !capi.IsNodeUnknown(after)
+			return nodeLookupEnded || isShuttingDown(after) && stage != shutdown.Terminating
+		},
+	}
 }
 
 func scalingUpChanged() predicate.Predicate {

@@ -29,6 +29,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/lateness"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -37,6 +38,11 @@ import (
 // writePool writes the replicas and annotations of a decision in one request. A conflict is ignored, because
 // the competing write triggers another reconcile.
 func (r *Reconciler) writePool(ctx context.Context, o *observed, d decision) error {
+	if d.Replicas < o.current.Replicas {
+		if err := r.confirmInputs(ctx, o); err != nil {
+			return fmt.Errorf("confirming the schedules before a scale-down: %w", err)
+		}
+	}
 	var err error
 	if d.Released || !o.canApply(d) || o.wouldHideRevert(d) {
 		err = r.patch(ctx, o, d)
@@ -60,10 +66,9 @@ func (r *Reconciler) writePool(ctx context.Context, o *observed, d decision) err
 // canApply reports whether server-side apply would remove the annotations that the decision drops. It keeps
 // those that have another owner, for example after a restore from a backup.
 func (o *observed) canApply(d decision) bool {
-	desired := d.Annotations()
-	for key := range o.current.Annotations() {
-		_, stays := desired[key]
-		if owners := o.owners.ofAnnotations(key); !stays && (len(owners) != 1 || !owners.has(FieldManager) || !owners[0].isApplier()) {
+	for _, key := range o.pool.DroppedAnnotations(d.State) {
+		owners := o.owners.ofAnnotations(key)
+		if len(owners) != 1 || !owners.has(FieldManager) || !owners[0].isApplier() {
 			return false
 		}
 	}
@@ -98,7 +103,7 @@ func (r *Reconciler) apply(ctx context.Context, o *observed, d decision) error {
 func (r *Reconciler) patch(ctx context.Context, o *observed, d decision) error {
 	// A nil value removes only that annotation.
 	annotations := map[string]any{}
-	for key := range o.current.Annotations() {
+	for _, key := range o.pool.DroppedAnnotations(d.State) {
 		annotations[key] = nil
 	}
 	for key, value := range d.Annotations() {
@@ -112,7 +117,7 @@ func (r *Reconciler) patch(ctx context.Context, o *observed, d decision) error {
 		return r.Client.Patch(ctx, request, client.Merge, client.FieldOwner(FieldManager))
 	}
 	request.SetManagedFields(slices.DeleteFunc(slices.Clone(o.pool.GetManagedFields()), func(e metav1.ManagedFieldsEntry) bool { return e.Manager == FieldManager }))
-	return r.Client.Patch(ctx, request, client.Merge)
+	return r.Client.Patch(ctx, request, client.Merge, client.FieldOwner(v1alpha1.FieldManager)) // The admission policy for pools exempts this name.
 }
 
 // newRequest returns a partial object that sets the replicas of exactly this version of the pool.
@@ -135,9 +140,8 @@ func (r *Reconciler) emitScalingEvents(o *observed, d decision) {
 	case hasBounds && before != after:
 		r.Recorder.Eventf(object, corev1.EventTypeNormal, pool.ScaledEvent, "Set the autoscaler bounds to %s: %s", after, d.cause)
 	}
-	if d.Released && d.Size().Max == 0 && d.Replicas == 0 && o.current.Applied.Mode == pool.Sized {
-		r.Recorder.Event(o.pool.Object, corev1.EventTypeWarning, pool.LeftEmptyEvent,
-			"The pool has 0 replicas and no enabled schedule, so nothing will scale it up: set its replicas, or give it a schedule")
+	if d.Released {
+		r.warnAboutRelease(o, d)
 	}
 	if hasBounds && before != after && d.Replicas > after.Max && d.Saved.Bounds == nil {
 		r.Recorder.Eventf(o.pool.Object, corev1.EventTypeWarning, pool.AboveMaximumEvent,
@@ -146,5 +150,18 @@ func (r *Reconciler) emitScalingEvents(o *observed, d decision) {
 	if d.Replicas == 0 && o.current.Replicas > 0 && conditions.IsTrue(o.pool, clusterv1.RollingOutCondition) {
 		r.Recorder.Event(o.pool.Object, corev1.EventTypeWarning, pool.RolloutInterruptedEvent,
 			"Scaled to 0 during a rollout, so all Machines of the next window will use the new template. If the rollout was stuck, fix or revert the template before then")
+	}
+}
+
+// warnAboutRelease emits a Warning if a pool keeps a size that its last schedule gave it only for a while.
+func (r *Reconciler) warnAboutRelease(o *observed, d decision) {
+	if d.Size().Max == 0 && d.Replicas == 0 && o.current.Applied.Mode == pool.Sized {
+		r.Recorder.Event(o.pool.Object, corev1.EventTypeWarning, pool.LeftEmptyEvent,
+			"The pool has 0 replicas and no enabled schedule, so nothing will scale it up: set its replicas, or give it a schedule")
+	}
+	if d.Replicas > d.Limit() {
+		r.Recorder.Eventf(o.pool.Object, corev1.EventTypeWarning, pool.NoSizeToRestoreReason,
+			"The pool lost its last schedule while that had raised it, so it keeps %d replicas and its own size of %d is forgotten: scale it down when the Machines are no longer needed",
+			d.Replicas, d.Own.Replicas)
 	}
 }

@@ -19,6 +19,7 @@ package inputs
 import (
 	"context"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
@@ -50,5 +51,9 @@ func (r liveReader) List(ctx context.Context, list client.ObjectList, options ..
 	if err := r.cached.List(ctx, list.DeepCopyObject().(client.ObjectList), options...); err != nil {
 		return err
 	}
-	return r.Reader.List(ctx, list, options...)
+	err := r.Reader.List(ctx, list, options...)
+	if meta.IsNoMatchError(err) { // The cache has no objects of an optional kind that is not installed.
+		return nil
+	}
+	return client.IgnoreNotFound(err)
 }

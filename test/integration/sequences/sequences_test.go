@@ -131,7 +131,7 @@ func replay(name string, model sequences.Trace) (trace sequences.Trace) {
 }
 
 // varying matches the parts of the stored state that depend on names and UIDs.
-var varying = regexp.MustCompile(`"(name|revision|cause)":"[^"]*"|"(?:overrides|changed)":\[[^]]*]`)
+var varying = regexp.MustCompile(`"(pool|name|revision|cause)":"[^"]*"|"(?:overrides|changed|of)":\[[^]]*]`)
 
 func storedState(all map[string]string) (values []string) {
 	for _, key := range []string{pool.RecordAnnotation, pool.SavedReplicasAnnotation, pool.SavedBoundsAnnotation, pool.GracePeriodAnnotation, pool.SchedulesAnnotation} {

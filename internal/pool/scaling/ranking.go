@@ -1,0 +1,182 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scaling
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/annotations"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+)
+
+// member is a Machine that is not terminating, with its progress toward a shutdown.
+type member struct {
+	machine *clusterv1.Machine
+	pool.Shutdown
+}
+
+func (o *observed) members() (members []member) {
+	for i := range o.machines {
+		m := &o.machines[i]
+		if !m.DeletionTimestamp.IsZero() {
+			continue
+		}
+		state := pool.ShutdownOf(m)
+		if annotations.HasPaused(m) {
+			state.Pods = nil
+			state.Problem = "the Machine is paused"
+		}
+		members = append(members, member{m, state})
+	}
+	return members
+}
+
+// isUnusable reports whether a Machine is known to have no Node that can run Pods.
+func isUnusable(m *clusterv1.Machine) bool {
+	kubeletIsUnreachable := conditions.GetReason(m, clusterv1.MachineNodeReadyCondition) == clusterv1.MachineNodeReadyUnknownReason
+	isUnhealthy := conditions.IsFalse(m, clusterv1.MachineNodeReadyCondition) || conditions.IsFalse(m, clusterv1.MachineHealthCheckSucceededCondition)
+	return capi.HasNoNode(m) || kubeletIsUnreachable || isUnhealthy
+}
+
+// rank orders Machines by how soon they should be removed.
+type rank int
+
+const (
+	marked rank = iota
+	markedByOthers
+	unusableAtRemoval
+	closing
+	notified
+	unusable
+	counted
+	uncounted
+	protected
+)
+
+// purpose is the reason for which Machines are ranked. An earlier choice outranks an unusable Node until the removal,
+// so that a short outage moves no taint.
+type purpose int
+
+const (
+	forTaints purpose = iota
+	forRemoval
+)
+
+func (m member) rank(why purpose) rank {
+	switch {
+	case m.Stage == pool.Removing:
+		return marked
+	case metav1.HasAnnotation(m.machine.ObjectMeta, clusterv1.DeleteMachineAnnotation):
+		return markedByOthers
+	case why == forRemoval && isUnusable(m.machine):
+		return unusableAtRemoval
+	case m.Stage == pool.Closing:
+		return closing
+	case len(m.Notices) > 0:
+		return notified
+	case isUnusable(m.machine):
+		return unusable
+	case m.Protected:
+		return protected
+	case m.Pods == nil:
+		return uncounted
+	default:
+		return counted
+	}
+}
+
+// sortByRank puts the Machine to remove first at the front. Within a rank, that is the one with the earliest deadline,
+// and then the one with the fewest Pods.
+func sortByRank(members []member, why purpose) {
+	slices.SortStableFunc(members, func(a, b member) int {
+		return cmp.Or(
+			cmp.Compare(a.rank(why), b.rank(why)),
+			cmp.Compare(a.rank(forTaints), b.rank(forTaints)),
+			cmp.Compare(a.Since, b.Since),
+			cmp.Compare(len(b.Notices), len(a.Notices)),
+			a.Drain.Compare(b.Drain),
+			cmp.Compare(ptr.Deref(a.Pods, math.MaxInt32), ptr.Deref(b.Pods, math.MaxInt32)),
+		)
+	})
+}
+
+// ranksByPods reports whether the place of a Machine depends on what runs on its Node.
+func (m member) ranksByPods() bool { return m.rank(forTaints) >= counted }
+
+// needsCounting reports whether Pods that have not been counted decide which of the sorted Machines stay. A Machine
+// that cannot be counted is taken for the busiest, so it delays the choice only if no other one has been counted.
+func needsCounting(members []member, surplus int) bool {
+	if surplus <= 0 || surplus >= len(members) || !members[surplus-1].ranksByPods() {
+		return false
+	}
+	isKnown := func(m member) bool { return m.rank(forTaints) != uncounted }
+	isPending := func(m member) bool { return !isKnown(m) && m.Problem == "" }
+	return !slices.ContainsFunc(members, isKnown) || slices.ContainsFunc(members, isPending)
+}
+
+// planMarks returns the stages that make Cluster API delete the right Machines in a scale-down to the given replicas. It
+// returns nil if the Machines have these stages. Cluster API chooses among usable Nodes that no shutdown has chosen.
+//
+// An earlier mark could make it delete a busy Machine in place of the one that the cluster-autoscaler has drained.
+func (o *observed) planMarks(replicas int32) map[string]pool.Shutdown {
+	if replicas == 0 || o.pool.IsMachinePool() {
+		return nil
+	}
+	members := o.members()
+	sortByRank(members, forRemoval)
+	shutdowns := map[string]pool.Shutdown{}
+	complete := true
+	for i, m := range members {
+		isSurplus := i < len(members)-int(replicas)
+		isChosen := m.Stage != "" && m.Stage != pool.Reopening
+		next := m.Shutdown
+		switch {
+		case isSurplus && (isChosen || isUnusable(m.machine)):
+			next.Stage = pool.Removing
+		case m.Stage == pool.Removing:
+			next = pool.Shutdown{}
+		}
+		shutdowns[m.machine.Name] = next
+		complete = complete && next.Stage == m.Stage
+	}
+	if complete {
+		return nil
+	}
+	return shutdowns
+}
+
+// pendingRemovals returns the stages of the Machines that Cluster API is about to delete, because the replicas are
+// already lowered. They must keep their marks and taints until then.
+func (o *observed) pendingRemovals() map[string]pool.Shutdown {
+	members := o.members()
+	shutdowns := map[string]pool.Shutdown{}
+	for _, m := range members {
+		isLeaving := m.Stage == pool.Removing || o.current.Replicas == 0
+		if isLeaving && len(shutdowns) < len(members)-int(o.current.Replicas) {
+			shutdowns[m.machine.Name] = m.Shutdown
+		}
+	}
+	return shutdowns
+}

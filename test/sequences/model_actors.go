@@ -1,0 +1,182 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package sequences
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clocktesting "k8s.io/utils/clock/testing"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaling"
+)
+
+// inject causes an event that only the model supports. It returns the replicas if the action has set them.
+func (m *model) inject(a Action) Size {
+	switch a.event {
+	case failWrite:
+		m.failNext = true
+	case rollOut:
+		m.editAll(m.machines(), annotate(outdatedAnnotation))
+	case finishPod:
+		m.editAll(m.pick(0, idleAnnotation), annotate(idleAnnotation))
+	case protectNode:
+		m.editAll(m.pick(a.node, ""), annotate(protectedAnnotation))
+	case gateNode:
+		m.editAll(m.pick(a.node, ""), annotate(gatedAnnotation))
+	case failNode:
+		m.editAll(m.pick(a.node, ""), fail(a.node%2 == 1))
+	case repairNodes:
+		m.editAll(m.machines(), repair)
+	case dropStatus:
+		m.dropStatus()
+	case addNode:
+		return m.autoscale(1, nil)
+	case removeNode:
+		removable := m.pick(a.node, protectedAnnotation)
+		return m.autoscale(-int32(len(removable)), removable)
+	case replacePool:
+		return m.replacePool()
+	}
+	return a.scale
+}
+
+// pick returns one of the running Machines that have a Node and lack an annotation, if there are any.
+func (m *model) pick(index int, without string) []*clusterv1.Machine {
+	candidates := slices.DeleteFunc(m.machines(), func(o *clusterv1.Machine) bool {
+		return o.DeletionTimestamp != nil || !o.Status.NodeRef.IsDefined() || o.Annotations[without] != ""
+	})
+	if len(candidates) == 0 {
+		return nil
+	}
+	return []*clusterv1.Machine{candidates[index%len(candidates)]}
+}
+
+func (m *model) editAll(machines []*clusterv1.Machine, change func(*clusterv1.Machine)) {
+	for _, stored := range machines {
+		m.edit(stored, change)
+	}
+}
+
+func annotate(key string) func(*clusterv1.Machine) {
+	return func(o *clusterv1.Machine) { o.Annotations[key] = "true" }
+}
+
+// fail makes a Node not Ready. Cluster API does not prefer to delete it if its kubelet is unreachable.
+func fail(unreachable bool) func(*clusterv1.Machine) {
+	nodeReady := metav1.Condition{Type: clusterv1.MachineNodeReadyCondition, Status: metav1.ConditionFalse, Reason: clusterv1.MachineNodeNotReadyReason}
+	if unreachable {
+		nodeReady.Status = metav1.ConditionUnknown
+		nodeReady.Reason = clusterv1.MachineNodeReadyUnknownReason
+	}
+	return func(o *clusterv1.Machine) {
+		conditions.Set(o, nodeReady)
+		conditions.Set(o, metav1.Condition{Type: clusterv1.MachineReadyCondition, Status: nodeReady.Status, Reason: nodeReady.Reason})
+	}
+}
+
+func hasFailed(o *clusterv1.Machine) bool {
+	reason := conditions.GetReason(o, clusterv1.MachineNodeReadyCondition)
+	return reason == clusterv1.MachineNodeNotReadyReason || reason == clusterv1.MachineNodeReadyUnknownReason
+}
+
+func repair(o *clusterv1.Machine) {
+	delete(o.Annotations, gatedAnnotation)
+	if hasFailed(o) {
+		conditions.Delete(o, clusterv1.MachineNodeReadyCondition)
+		conditions.Set(o, metav1.Condition{Type: clusterv1.MachineReadyCondition, Status: metav1.ConditionTrue})
+	}
+}
+
+func (m *model) whyUnschedulable(_ context.Context, _ client.ObjectKey, node string, _ []v1alpha1.NodeTaint) (string, bool) {
+	for _, o := range m.machines() {
+		if o.Name == node && o.Annotations[gatedAnnotation] != "" {
+			return "Node " + node + " is gated", true
+		}
+	}
+	return "", true
+}
+
+// autoscale changes the replicas within the bounds, and marks the Machines to remove, as the cluster-autoscaler does.
+func (m *model) autoscale(change int32, remove []*clusterv1.Machine) Size {
+	md := m.pool().DeepCopy()
+	bounds := pool.Of(md).Size()
+	*md.Spec.Replicas += change
+	if change == 0 || bounds.Clamp(*md.Spec.Replicas) != *md.Spec.Replicas {
+		return Size{}
+	}
+	m.editAll(remove, annotate(clusterv1.DeleteMachineAnnotation))
+	m.put(md)
+	return exactly(*md.Spec.Replicas)
+}
+
+// replacePool writes a manifest without annotations or replicas, which Cluster API defaults to 1.
+func (m *model) replacePool() Size {
+	md := m.pool().DeepCopy()
+	clear(md.Annotations)
+	*md.Spec.Replicas = 1
+	m.put(md)
+	return exactly(1)
+}
+
+// dropStatus leaves the pool and its Machines as a restore creates them. A backup omits terminating objects.
+func (m *model) dropStatus() {
+	for _, stored := range m.machines() {
+		if stored.DeletionTimestamp != nil {
+			m.remove(stored)
+		} else {
+			m.edit(stored, func(o *clusterv1.Machine) { o.Status = clusterv1.MachineStatus{} })
+		}
+	}
+	md := m.pool().DeepCopy()
+	md.Status = clusterv1.MachineDeploymentStatus{}
+	m.put(md)
+}
+
+// checkCopy copies the pool with its annotations, and gives the copy another name and size, and no schedule. It returns
+// an error unless the copy keeps that size and loses the stored state.
+func (m *model) checkCopy(ctx context.Context) error {
+	bounds := between(0, 2).Annotations()
+	md := &clusterv1.MachineDeployment{ObjectMeta: m.user.named("copy")}
+	md.Annotations = maps.Clone(m.pool().Annotations)
+	maps.Copy(md.Annotations, bounds)
+	md.Spec = clusterv1.MachineDeploymentSpec{ClusterName: modelName, Replicas: new(int32(1))}
+	separate := &store{}
+	separate.put(&clusterv1.Cluster{ObjectMeta: m.user.named(modelName)})
+	separate.put(md)
+	for _, now := range []time.Time{m.setup.Now, m.setup.Now.Add(time.Hour)} {
+		r := &scaling.Reconciler{Client: separate, Recorder: m.events, Clock: clocktesting.NewFakePassiveClock(now), ScheduledPools: true, SettlingTime: SettlingTime}
+		if _, err := r.Reconcile(ctx, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(md)}); err != nil {
+			return err
+		}
+	}
+	md = separate.pool()
+	if *md.Spec.Replicas != 1 || !maps.Equal(md.Annotations, bounds) {
+		return fmt.Errorf("a copy of the pool has %d replicas and the annotations %v", *md.Spec.Replicas, md.Annotations)
+	}
+	return nil
+}

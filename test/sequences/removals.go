@@ -1,0 +1,214 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package sequences
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+// removals is what a user knows about the grace periods and drains of a pool.
+type removals struct {
+	// tooLargeSince is the time since which the pool has had more replicas than its schedules want. hadGrace
+	// holds the grace period that each schedule has had ever since, even if it was removed.
+	tooLargeSince time.Time
+	hadGrace      [slots]time.Duration
+	// longestGrace is the longest grace period of any schedule since the pool was at rest.
+	longestGrace time.Duration
+	// replicas[n] describes the replica that a scale-down to n removes.
+	replicas [12]replica
+	// drains has an entry for each Machine that the schedule removed.
+	drains map[types.UID]drain
+	// disconnectedAt is the last time at which Cluster API could not look up Nodes, and restoredAt the first.
+	disconnectedAt, restoredAt time.Time
+}
+
+type replica struct {
+	// maybeWanted is the last time at which any schedule may have wanted the replica.
+	maybeWanted time.Time
+	// wanted is the last time at which settled schedules wanted it, and drainTimeout is the longest of their timeouts.
+	wanted       time.Time
+	drainTimeout time.Duration
+}
+
+// drain holds the range in which the timeout of a drain must be, if no schedule is edited.
+type drain struct {
+	start           time.Time
+	atLeast, atMost time.Duration
+}
+
+const forever = 1000 * time.Hour
+
+func (h *history) trackRemovals(previous wish) {
+	h.longestGrace = max(h.longestGrace, h.now.longest().grace)
+	if h.now.event == dropStatus {
+		h.restoredAt = h.now.Now
+	}
+	if h.before.disconnected {
+		h.disconnectedAt = h.now.Now
+	}
+	for i := range h.replicas {
+		r := &h.replicas[i]
+		wasWanted := previous.size.Max > int32(i)
+		if wasWanted || previous.own || h.wasScaledByHand {
+			r.maybeWanted = h.now.Now
+		}
+		if wasWanted && h.isUndisturbedSince(h.now.Now) {
+			r.wanted = h.now.Now
+			r.drainTimeout = h.before.drainTimeoutAbove(int32(i), previous)
+		}
+	}
+	h.trackGracePeriod(previous)
+}
+
+// isUndisturbedSince reports whether the manager has been acting on the same, settled schedules since the given time.
+func (h *history) isUndisturbedSince(t time.Time) bool { return t.Sub(h.runningSince) > SettlingTime }
+
+// drainTimeoutAbove returns the longest drain timeout of the active schedules that ask for more than the given replicas.
+func (s Setup) drainTimeoutAbove(replicas int32, w wish) (longest time.Duration) {
+	for slot, one := range s.enabled() {
+		if w.active[slot] && one.inside.Max > replicas {
+			longest = max(longest, cmp.Or(one.drain, forever))
+		}
+	}
+	return longest
+}
+
+func (h *history) trackGracePeriod(previous wish) {
+	tooLarge := h.startingReplicas() > h.wish.size.Max && (!h.wish.own || h.raised)
+	switch {
+	case tooLarge && h.tooLargeSince.IsZero():
+		h.tooLargeSince = h.now.Now
+		for slot, s := range h.before.enabled() {
+			h.hadGrace[slot] = s.grace
+		}
+		if previous.frozen || h.wish.own {
+			h.hadGrace = [slots]time.Duration{}
+		}
+	case !tooLarge && len(h.intended) == 0 && !h.wish.frozen && !h.now.scale.Set:
+		h.tooLargeSince = time.Time{}
+	}
+	for slot, s := range h.now.enabled() {
+		if h.isSettled() && (s.exists() || h.scaledByHand) { // A shorter period applies when it has settled.
+			h.hadGrace[slot] = min(h.hadGrace[slot], s.grace)
+		}
+	}
+}
+
+// newDrain describes the drain of a Machine that the schedule has just removed.
+func (h *history) newDrain() drain {
+	d := drain{start: h.now.Now, atLeast: drainTimeout, atMost: forever}
+	r := h.replicas[h.now.Replicas]
+	if !h.isUndisturbedSince(h.tooLargeSince) || h.now.scale.Set {
+		return d
+	}
+	d.atMost = 0
+	for _, one := range h.now.enabled() {
+		if one.exists() {
+			d.atMost = max(d.atMost, cmp.Or(one.drain, forever))
+		}
+	}
+	if h.now.Replicas > 0 && !r.wanted.Before(h.tooLargeSince) {
+		d.atLeast = max(d.atLeast, r.drainTimeout)
+	}
+	return d
+}
+
+func (h *history) shrank() bool { return h.now.Replicas < h.startingReplicas() }
+
+// onlyScheduleRemoved reports whether the pool shrank while no user or rollout deleted Machines.
+func (h *history) onlyScheduleRemoved() bool {
+	rollsOut := h.now.event == rollOut || slices.ContainsFunc(h.before.machines, func(m machine) bool { return m.outdated })
+	return h.shrank() && !h.now.scale.Set && !rollsOut
+}
+
+func busyNodesHadTheirGracePeriod(h *history) string {
+	wereBusy := h.now.Busy && h.now.event != finishPod && h.now.event != rollOut && h.before.ReadyNodes >= h.startingReplicas()
+	if !h.shrank() || h.now.scale.Set || !wereBusy {
+		return ""
+	}
+	grace := max(slices.Max(h.hadGrace[:]), h.now.longest().grace)
+	busy := slices.DeleteFunc(h.removed(), func(m machine) bool { return m.idle })
+	lowest := max(int(h.startingReplicas())-len(busy), 0)
+	had := min(h.now.Now.Sub(h.tooLargeSince), h.now.Now.Sub(h.replicas[lowest].wanted))
+	if len(busy) > 0 && had < grace {
+		return "a busy Machine was removed before the end of its grace period"
+	}
+	return ""
+}
+
+func drainsAreNotCutShort(h *history) string {
+	for _, m := range h.before.machines {
+		gone := !slices.ContainsFunc(h.now.machines, func(other machine) bool { return other.uid == m.uid })
+		if !gone || h.now.event == dropStatus {
+			continue
+		}
+		if m.unknownNode && h.now.disconnected && h.shrank() && h.now.Now.Sub(h.restoredAt) < drainTimeout {
+			return "a restored Machine was deleted without a drain"
+		}
+		d, bySchedule := h.drains[m.uid]
+		if !h.isUndisturbedSince(d.start) {
+			d.atLeast = drainTimeout
+		}
+		blocked := m.terminating && (h.now.drainsBlocked || m.protected)
+		if blocked && (!bySchedule || h.now.Now.Sub(d.start) < d.atLeast) {
+			return "a drain was ended early, or for a Machine that the schedule did not remove"
+		}
+	}
+	return ""
+}
+
+func usableNodesStay(h *history) string {
+	removedUsable := slices.ContainsFunc(h.removed(), func(m machine) bool { return m.ready })
+	keptFailed := slices.ContainsFunc(h.now.machines, func(m machine) bool { return m.failed && !m.terminating && !m.closed })
+	if h.onlyScheduleRemoved() && removedUsable && keptFailed {
+		return "a usable Node was removed, and a failed one stays"
+	}
+	return ""
+}
+
+// removalsEnd checks the pool as it has been until the given time, so that a later action cannot hide a lost timer.
+func removalsEnd(h *history, until time.Time) string {
+	if h.wish.frozen || h.now.disconnected {
+		return ""
+	}
+	for _, m := range h.now.machines {
+		d, bySchedule := h.drains[m.uid]
+		if !bySchedule || m.outdated || !h.isUndisturbedSince(d.start) {
+			continue
+		}
+		if until.Sub(d.start) > d.atMost {
+			return "a drain outlasts its timeout"
+		}
+		if until.Sub(d.start) > longDrainTimeout+time.Hour && slices.Contains(h.now.Ready[:], "True/"+v1alpha1.PoolAtSizeReason) {
+			return "status does not report a drain that never ends"
+		}
+	}
+	if h.wish.own || h.scaledByHand || h.now.Replicas <= h.wish.size.Max {
+		return ""
+	}
+	causes := []time.Time{h.replicas[h.now.Replicas-1].maybeWanted, h.runningSince.Add(SettlingTime), h.disconnectedAt}
+	if until.Sub(slices.MaxFunc(causes, time.Time.Compare)) > h.longestGrace {
+		return "a surplus Machine outlasts its grace period"
+	}
+	return ""
+}

@@ -1,0 +1,160 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package sequences
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+func (s spec) withGrace(period time.Duration) spec {
+	s.grace = period
+	return s
+}
+
+func peak(h hours, replicas int32) spec { return spec{hours: h, inside: exactly(replicas)} }
+
+// expectHosts checks the guarantees, and compares all changes of the number of hosts. It returns the last moment.
+func expectHosts(t *testing.T, s *Sequence, want ...string) Moment {
+	t.Helper()
+	s.waitUntil("23:30:00")
+	trace := verify(t, t, s)
+	var changes []string
+	for i, m := range trace[1:] {
+		if m.Hosts != trace[i].Hosts {
+			changes = append(changes, fmt.Sprint(m.Now.Format("15:04 "), m.Hosts))
+		}
+	}
+	NewWithT(t).Expect(changes).To(Equal(want), trace.String())
+	return trace[len(trace)-1]
+}
+
+func TestLaterTransitionsDoNotMoveAGracePeriod(t *testing.T) {
+	s := settled(10, Size{}, hibernation.withGrace(4*time.Hour), peak(hours{21, 23}, 2), peak(hours{2, 5}, 2))
+	s.waitUntil("08:00:00")
+	expectSizes(t, s, "22:00:00 2", "08:00:00 10")
+}
+
+func TestEachReplicaGetsItsOwnGracePeriod(t *testing.T) {
+	s := settled(10, Size{}, sized(byDay, exactly(10)).withGrace(4*time.Hour), sized(hours{20, 21}, exactly(2)))
+	s.waitUntil("02:00:00")
+	expectSizes(t, s, "22:00:00 2", "01:00:00 0")
+}
+
+func TestGracePeriodStartsAgainIfTheManagerMissedAWindow(t *testing.T) {
+	s := settled(3, Size{}, hibernation.withGrace(gracePeriod))
+	s.waitUntil("18:10:00")
+	s.toggleManager()
+	s.wait(24 * time.Hour)
+	s.toggleManager()
+	expectSizes(t, s, "18:40:00 0")
+}
+
+func TestShorterGracePeriodAppliesWhenItHasSettled(t *testing.T) {
+	s := settled(3, Size{}, hibernation.withGrace(4*time.Hour))
+	s.waitUntil("19:00:00")
+	s.apply(write{0, hibernation.withGrace(gracePeriod)})
+	expectSizes(t, s, "19:01:00 0")
+}
+
+func TestIdleShutdownContinuesIfAnEditKeepsTheSize(t *testing.T) {
+	s := settled(3, Size{}, spec{hours: byDay, inside: exactly(3), outside: exactly(1)}.withGracePeriod())
+	s.override(0, false, time.Hour)
+	s.do("finish all Pods").Busy = false
+	s.apply(write{0, gone}, write{1, spec{hours: inTheEvening, outside: exactly(1)}.withGracePeriod()})
+	expectSizes(t, s, "13:00:10 1")
+}
+
+func TestDrainKeepsItsDeadline(t *testing.T) {
+	office := spec{hours: byDay, inside: exactly(6), outside: between(0, 3), drain: 30 * time.Minute}
+	longer := office
+	longer.drain = time.Hour
+	for name, row := range map[string]struct {
+		act  func(*Sequence)
+		want []string
+	}{
+		"if the autoscaler removes a Node": {func(s *Sequence) { s.onNode(removeNode, 0) }, []string{"18:00 4", "18:10 3", "18:30 2"}},
+		"if its schedule is deleted":       {func(s *Sequence) { s.apply(write{0, gone}) }, []string{"18:00 4", "18:30 3"}},
+		"if another schedule is added":     {func(s *Sequence) { s.apply(write{1, longer}) }, []string{"18:00 4", "18:30 3"}},
+		"unless its timeout is edited":     {func(s *Sequence) { s.apply(write{0, longer}) }, []string{"18:00 4", "19:00 3"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := settled(6, Size{}, office)
+			s.onNode(protectNode, 5)
+			s.waitUntil("18:10:00")
+			row.act(s)
+			expectHosts(t, s, row.want...)
+		})
+	}
+}
+
+func TestScheduleThatTookNoPartInAScaleDownNeitherAddsNorRemovesItsDrainTimeout(t *testing.T) {
+	office := spec{hours: byDay, inside: exactly(6), outside: exactly(3)}
+	s := settled(6, Size{}, office, sized(hours{2, 5}, exactly(8)))
+	s.onNode(protectNode, 5)
+	NewWithT(t).Expect(expectHosts(t, s, "18:00 4").Ready[0]).To(Equal("False/" + v1alpha1.HostNotDeletedReason))
+
+	office.drain = drainTimeout
+	s = settled(6, Size{}, office, peak(hours{2, 5}, 8))
+	s.onNode(protectNode, 5)
+	expectHosts(t, s, "18:00 4", "18:10 3")
+}
+
+func TestScaleDownRemovesTheFailedNode(t *testing.T) {
+	office := spec{hours: byDay, inside: exactly(3), outside: exactly(1)}
+	for _, schedule := range []spec{office, office.withNotice(), office.withGracePeriod()} {
+		for node := range 6 { // Each Node, with and without a reachable kubelet.
+			s := settled(3, Size{}, schedule)
+			s.wait(4*time.Hour + 50*time.Minute + schedule.grace)
+			s.onNode(failNode, node)
+			last := expectHosts(t, s, fmt.Sprintf("18:%02.0f 1", schedule.grace.Minutes()))
+			NewWithT(t).Expect(last.Summary).To(And(HaveField("ReadyNodes", int32(1)), HaveField("NotifiedNodes", int32(0))))
+		}
+	}
+}
+
+func TestShortOutageOfANodeDoesNotMoveTheNotice(t *testing.T) {
+	s := settled(3, Size{}, spec{hours: byDay, inside: exactly(3), outside: exactly(1)}.withNotice())
+	s.waitUntil("17:00:00")
+	s.onNode(failNode, 2)
+	trace := verify(t, t, s)
+	failed := trace[len(trace)-1].machines[2]
+	NewWithT(t).Expect(failed).To(Equal(machine{uid: failed.uid, failed: true}))
+}
+
+func TestAutoscalerAddsOneNodeToAnEmptyPoolAndRemovesNoneDuringANotice(t *testing.T) {
+	s := settled(0, between(0, 4), sized(byDay, between(0, 4)).withNotice())
+	s.waitUntil("16:30:00")
+	for range 3 {
+		s.do("the autoscaler adds a Node").event = addNode
+		s.onNode(removeNode, 0)
+	}
+	expectHosts(t, s, "16:30 1", "18:00 0")
+}
+
+func TestScaleDownAfterARestoreWaitsForTheNodesUntilTheDrainTimeout(t *testing.T) {
+	for disconnected, want := range map[time.Duration]string{4 * time.Minute: "20:04:00 0", time.Hour: "20:11:00 0"} {
+		s := settled(2, Size{}, hibernation)
+		s.restoreOldBackup(func() { s.waitUntil("20:00:00") }, disconnected)
+		expectSizes(t, s, want)
+	}
+}
