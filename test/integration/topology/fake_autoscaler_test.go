@@ -41,17 +41,20 @@ const (
 //
 //   - It scales through the scale subresource, and only while the replicas are within the bounds.
 //   - It needs capacity annotations to scale up from zero.
-//   - It assumes that new Nodes have the taints of the last Node that it saw, except for status taints.
+//   - It assumes that new Nodes have the taints of the last Node that it saw, except for status taints. It uses the
+//     taints in the pool's annotation only if it has seen no Node.
 //   - It adds a Node for a pending Pod even if a Node with a status taint is empty.
-//   - It removes only Nodes without Pods.
+//   - It removes a Node without Pods, also while Pods are pending that cannot use that Node.
 type fakeAutoscaler struct {
 	pool client.Object
 	// pods is the number of Pods that should run.
 	pods int
 	// skipDrain excludes the Pods from drains, because Cluster API waits 20 seconds after an eviction.
 	skipDrain bool
+	// tolerations holds the keys of the taints that the Pods tolerate.
+	tolerations []string
 
-	expectsTaint bool
+	lastNode *corev1.Node
 }
 
 // run performs one iteration, and returns the number of Nodes that the pool had. Specs call it while they wait.
@@ -63,9 +66,9 @@ func (a *fakeAutoscaler) run(g Gomega) int {
 	starting := replicas - int32(len(nodes))
 	switch {
 	case !size.Bounds || size.Clamp(replicas) != replicas || starting < 0:
-	case pending > starting && !a.expectsTaint && (len(nodes) > 0 || p.GetAnnotations()[capacityPrefix+"cpu"] != ""):
+	case pending > starting && replicas < size.Max && a.expectsUsableNode(len(nodes)):
 		a.scale(g, size.Clamp(replicas+pending-starting))
-	case pending <= 0 && starting == 0 && len(empty) > 0 && replicas > size.Min:
+	case starting == 0 && len(empty) > 0 && replicas > size.Min:
 		machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: p.GetNamespace(), Name: empty[0].Name}}
 		metav1.SetMetaDataAnnotation(&expectations.Get(ctx, env.Client, machine)(g).ObjectMeta, clusterv1.DeleteMachineAnnotation, autoscalerManager)
 		g.Expect(env.Client.Update(ctx, machine)).To(Succeed())
@@ -81,9 +84,7 @@ func (a *fakeAutoscaler) schedule(g Gomega, names []string) (pending int32, empt
 	var unused []*corev1.Node
 	for _, name := range names {
 		node := expectations.Get(ctx, workload.Client, expectations.NewNode(name))(g)
-		a.expectsTaint = slices.ContainsFunc(blockingTaints(node), func(key string) bool {
-			return !strings.HasPrefix(key, "status-taint.cluster-autoscaler.kubernetes.io/")
-		})
+		a.lastNode = node
 		if expectations.Gone(ctx, workload.Client, podOn(name))(g) {
 			unused = append(unused, node)
 		} else {
@@ -91,7 +92,7 @@ func (a *fakeAutoscaler) schedule(g Gomega, names []string) (pending int32, empt
 		}
 	}
 	for _, node := range unused {
-		if pending > 0 && !node.Spec.Unschedulable && len(blockingTaints(node)) == 0 {
+		if pending > 0 && !node.Spec.Unschedulable && a.tolerates(blockingTaints(node)) {
 			pod := podOn(node.Name)
 			if a.skipDrain {
 				pod.Labels[clusterv1.PodDrainLabel] = "skip"
@@ -103,6 +104,26 @@ func (a *fakeAutoscaler) schedule(g Gomega, names []string) (pending int32, empt
 		}
 	}
 	return pending, empty
+}
+
+// expectsUsableNode reports whether the autoscaler expects that a new Node can run a pending Pod.
+func (a *fakeAutoscaler) expectsUsableNode(nodes int) bool {
+	annotations := a.pool.GetAnnotations()
+	if nodes == 0 && annotations[capacityPrefix+"cpu"] == "" {
+		return false
+	}
+	var keys []string
+	for _, taint := range strings.FieldsFunc(annotations[capacityPrefix+"taints"], func(r rune) bool { return r == ',' }) {
+		keys = append(keys, taint[:strings.IndexAny(taint, "=:")])
+	}
+	if a.lastNode != nil {
+		keys = blockingTaints(a.lastNode)
+	}
+	return a.tolerates(slices.DeleteFunc(keys, func(key string) bool { return strings.HasPrefix(key, "status-taint.cluster-autoscaler.kubernetes.io/") }))
+}
+
+func (a *fakeAutoscaler) tolerates(keys []string) bool {
+	return !slices.ContainsFunc(keys, func(key string) bool { return !slices.Contains(a.tolerations, key) })
 }
 
 func (a *fakeAutoscaler) scale(g Gomega, replicas int32) {

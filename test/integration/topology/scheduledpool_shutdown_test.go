@@ -79,7 +79,7 @@ var _ = Describe("Scale-down by a ScheduledPool", func() {
 		now.Jump(closing.Add(-10 * time.Minute))
 		Eventually(taintsOf(nodes[1])).Should(ConsistOf(notice))
 		Expect(taintsOf(nodes[0])(Default)).To(BeEmpty())
-		Expect(size(md)(Default)).To(Equal("2 in 1-2"))
+		Expect(size(md)(Default)).To(Equal("2 in 2-2"))
 
 		By("restoring a notice that someone removed")
 		expectations.Edit(ctx, workload.Client, expectations.NewNode(nodes[1]), func(node *corev1.Node) { node.Spec.Taints = nil })
@@ -93,6 +93,22 @@ var _ = Describe("Scale-down by a ScheduledPool", func() {
 		Eventually(taintsOf(nodes[1])).Should(ConsistOf(notice))
 		now.Jump(closing.Add(time.Hour))
 		Eventually(poolNodes(md)).Should(ConsistOf(nodes[0]))
+	})
+
+	It("gives notice to a busy Node instead of an idle one that is protected against scale-downs", func() {
+		opening, closing := openWindow()
+		md := addDeployment("protected", 2)
+		nodes := waitForNodes(md, 2)
+		expectations.Edit(ctx, workload.Client, expectations.NewNode(nodes[0]), func(node *corev1.Node) {
+			metav1.SetMetaDataAnnotation(&node.ObjectMeta, "cluster-autoscaler.kubernetes.io/scale-down-disabled", "true")
+		})
+		expectations.Create(ctx, workload.Client, podOn(nodes[1]))
+		addSchedule(md.Name, opening, closing, sizes(exactly(2), exactly(1)), withNotice)
+		becomes(md, inWindow)
+
+		now.Jump(closing.Add(-10 * time.Minute))
+		Eventually(taintsOf(nodes[1])).Should(ConsistOf(noticeTaint))
+		Expect(taintsOf(nodes[0])(Default)).To(BeEmpty())
 	})
 
 	It("keeps the autoscaler from replacing closed Nodes, reopens them, and lets it scale up in the next window", expectations.Periodic, func() {
