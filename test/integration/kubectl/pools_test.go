@@ -107,6 +107,14 @@ var _ = Describe("A pool", Ordered, func() {
 			`.*Machine-hours: 361, .*saved: 311\n.*ci=true:NoSchedule will be added.*3h before its drain, a Node gets `))
 	})
 
+	It("is selected by its own name or its Cluster's with only the override Role", func() {
+		user := logInWithOverrideRole("dana")
+		for _, selected := range []string{"md/shared", "cluster/" + cluster, "office base"} {
+			args := strings.Fields("5spot start --for 1h --dry-run=server -o name " + selected)
+			Expect(kubectl(user, args...)).To(And(ContainSubstring("5spot.finos.org/office"), ContainSubstring("5spot.finos.org/base")), selected)
+		}
+	})
+
 	It("is never reported as healthy to a user who may not list everything", func() {
 		out, err := kubectl(logInWithOverrideRole("cleo"), "5spot", "status", "--exit-code")
 		Expect(err).To(exitsWithProblem)
