@@ -28,6 +28,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/fleetmodel"
 )
 
@@ -136,4 +137,19 @@ func TestRulesRaiseOneAlertForAnUnreachableCluster(t *testing.T) {
 		firedUntil("66m", "FiveSpotClusterUnreachable edge", "FiveSpotNodeMissing elsewhere"),
 		firedUntil("90m", "FiveSpotClusterUnreachable edge", "FiveSpotNodeMissing elsewhere"),
 	)
+}
+
+func TestRulesAlertInTheEveningOnlyForRisksThatPreventTheNextStart(t *testing.T) {
+	r := record(t, 20*time.Hour, time.Minute)
+	dev := r.AddCluster("dev")
+	for name, reason := range map[string]string{
+		"no-template": pool.PoolTemplateMissingReason, "behind": pool.PoolVersionSkewReason, "no-size": pool.NoSizeToRestoreReason, "applied": pool.ClientSideApplyReason,
+	} {
+		fleetmodel.SetCondition(r.AddPool(dev, name, 2).Deployment, pool.ScheduleAtRiskCondition, true, reason)
+	}
+	fleetmodel.SetCondition(r.AddMachine(dev, "rejected").Object, v1alpha1.ObjectsValidCondition, false, v1alpha1.TemplateNotFoundReason)
+	fleetmodel.SetCondition(r.AddMachine(dev, "same-name").Object, v1alpha1.ObjectsValidCondition, true, v1alpha1.NameTakenReason)
+	r.runUntil(30 * time.Minute)
+	alerts := []string{"FiveSpotStalled no-template", "FiveSpotStalled behind", "FiveSpotStalled no-size", "FiveSpotStalled rejected"}
+	r.expect(firedUntil("6m", alerts...), firedUntil("30m", alerts...))
 }
