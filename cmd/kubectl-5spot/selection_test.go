@@ -120,7 +120,7 @@ func TestOverrideCommandsChangeNothingIfAGroupCannotBeSelectedExactly(t *testing
 	}
 }
 
-func TestPreviewAndExplainAcceptTheNamesThatStatusPrints(t *testing.T) {
+func TestReadOnlyCommandsAcceptTheNamesThatStatusPrints(t *testing.T) {
 	logInToFleet(t, threeClusters())
 	for line, want := range map[string]string{
 		"explain office -o jsonpath={.kind}":                 "ScheduledPool",
@@ -128,6 +128,9 @@ func TestPreviewAndExplainAcceptTheNamesThatStatusPrints(t *testing.T) {
 		"explain md/workers -o jsonpath={.kind}":             "MachineDeployment",
 		"explain cluster/ci -o jsonpath={.items[*].name}":    "gpu office gpu",
 		"preview md/workers -o jsonpath={.items[*].name}":    "office",
+		"status md/workers -o jsonpath={.items[*].name}":     "workers",
+		"status cluster/dev-1 -o jsonpath={.items[*].name}":  "dev-1-md",
+		"status development -o jsonpath={.items[*].name}":    "dev-1-md dev-2-md",
 		"preview cluster/dev-1 -o jsonpath={.items[*].name}": "development",
 	} {
 		t.Run(line, func(t *testing.T) {
@@ -135,6 +138,13 @@ func TestPreviewAndExplainAcceptTheNamesThatStatusPrints(t *testing.T) {
 			NewWithT(t).Expect(out, err).To(Equal(want))
 		})
 	}
+}
+
+func TestStatusFailsForANameWithoutARow(t *testing.T) {
+	logInToFleet(t, threeClusters())
+	out, _, err := executeLine(t, "status md/workers md/other")
+	NewWithT(t).Expect(err).To(MatchError(HavePrefix("nothing found for md/other ")))
+	NewWithT(t).Expect(out).To(ContainSubstring("md/workers"))
 }
 
 func TestStopNamesThePoolsThatItLeavesOut(t *testing.T) {

@@ -19,9 +19,11 @@ package main
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview"
 )
@@ -31,38 +33,45 @@ var errUnhealthy = errors.New("the fleet has a problem, or a part of it could no
 
 const exitUnhealthy = 2
 
+var statusKinds = slices.Concat(scheduleKinds, groupKinds, []schema.GroupVersionKind{nodeGateKind})
+
 func (p plugin) statusCommand() *cobra.Command {
 	cmd := &cobra.Command{
-		Use:   "status [-A] [-l SELECTOR] [--cluster NAME]",
+		Use:   "status [NAME... | TYPE/NAME...] [-A] [-l SELECTOR] [--cluster NAME]",
 		Short: "Show what runs, what is wrong and what changes next, by Cluster",
 		Long: "Show ScheduledMachines, scheduled pools, SharedSchedules, NodeGates and Aether by Cluster, with problems first.\n\n" +
 			"-l matches the labels of an object, its Cluster and its ScheduledPools. Times are in your local time zone.",
 		Example: `  # Show the whole fleet
   kubectl 5spot status --all-namespaces
 
+  # Show one pool, and the pools of a ScheduledPool
+  kubectl 5spot status md/workers sp/office
+
   # Fail a script if a Cluster has a problem
   kubectl 5spot status --cluster my-cluster --exit-code
 
   # Save the coming week as an HTML page
   kubectl 5spot status --all-namespaces -o html > fleet.html`,
-		Args: cobra.NoArgs,
 	}
-	flags, output := p.addSelectionFlags(cmd), addOutputFlag(cmd, "html", "wide")
-	cmd.Flag("all").Hidden, cmd.ValidArgsFunction = true, cobra.NoFileCompletions
+	flags, output := p.addSelectionFlags(cmd, statusKinds...), addOutputFlag(cmd, "html", "wide")
+	cmd.Flag("all").Hidden = true
 	// This flag hides kubectl's --cluster, which selects an entry of the kubeconfig.
 	cluster := cmd.Flags().String("cluster", "", "Show only the Cluster API Cluster with this `name`")
 	exitCode := cmd.Flags().Bool("exit-code", false, "Exit with status 2 if there is a problem, if something could not be checked, or if nothing is selected")
-	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
-		s, err := flags.parse(nil)
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		s, err := flags.parse(args)
 		if err != nil {
 			return err
+		}
+		if len(s.kinds) > 0 {
+			return fmt.Errorf("status cannot select by type: remove %q, or specify TYPE/NAME without -l and -A", args[0])
 		}
 		management, namespace, err := p.managementReader()
 		if err != nil {
 			return err
 		}
 		namespace, scope := s.scope(namespace)
-		report, err := management.Overview(cmd.Context(), overview.Options{Namespace: namespace, Cluster: *cluster, Selector: s.selector, Now: time.Now().Truncate(time.Second)})
+		report, err := management.Overview(cmd.Context(), overview.Options{Namespace: namespace, Cluster: *cluster, Selector: s.selector, Includes: s.includesItem, Now: time.Now().Truncate(time.Second)})
 		if err != nil {
 			return err
 		}
@@ -78,10 +87,42 @@ func (p plugin) statusCommand() *cobra.Command {
 		case !empty:
 			err = report.Text(w, s.allNamespaces, output.format == "wide")
 		}
+		if err == nil && len(report.Forbidden) == 0 {
+			err = s.checkAllShown(report.Items, scope)
+		}
 		if err == nil && *exitCode && (empty || !report.Healthy) {
 			return errUnhealthy
 		}
 		return err
 	}
 	return cmd
+}
+
+// includesItem reports whether the arguments select a row of the report. Without arguments, they select all rows.
+func (s selection) includesItem(item overview.Item) bool {
+	return len(s.refs) == 0 || slices.ContainsFunc(s.refs, func(ref objectRef) bool { return ref.includesItem(item) })
+}
+
+// includesItem reports whether the reference is to the object of a row, its Cluster or one of its ScheduledPools.
+func (ref objectRef) includesItem(item overview.Item) bool {
+	asPool := objectRef{kind: scheduledPoolKind, name: ref.name}
+	switch {
+	case ref.kind == clusterKind:
+		return item.Cluster == ref.name
+	case ref.matchesKind(scheduledPoolKind) && slices.Contains(item.Schedules, asPool.argument()):
+		return true
+	default:
+		return item.Name == ref.name && (ref.kind.Empty() || ref.kind.Kind == item.Kind)
+	}
+}
+
+// checkAllShown returns an error for each argument without a row, so that a misspelled name does not look healthy.
+func (s selection) checkAllShown(items []overview.Item, scope string) error {
+	var errs []error
+	for _, ref := range s.refs {
+		if !slices.ContainsFunc(items, ref.includesItem) {
+			errs = append(errs, fmt.Errorf("nothing found for %s%s: list the names with `kubectl 5spot status -A -o wide`", ref.argument(), scope))
+		}
+	}
+	return errors.Join(errs...)
 }

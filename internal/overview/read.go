@@ -47,6 +47,8 @@ type Options struct {
 	Namespace, Cluster string
 	// Selector applies to the labels of an object, merged with those of its Cluster and its ScheduledPool.
 	Selector labels.Selector
+	// Includes selects items by their names and schedules. If it is nil, it selects all.
+	Includes func(Item) bool
 	Now      time.Time
 }
 
@@ -135,6 +137,9 @@ func newItem(kind string, o client.Object, cluster string) Item {
 
 // add adds an item if the options select it with one of the sets of labels.
 func (b *builder) add(item Item, labelSets ...labels.Set) {
+	if b.Includes != nil && !b.Includes(item) {
+		return
+	}
 	var inherited labels.Set
 	if cluster := b.clusters[item.clusterKey()]; cluster != nil {
 		inherited = cluster.Labels
