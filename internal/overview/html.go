@@ -34,12 +34,17 @@ var content string
 
 var pageTemplate = webpage.MustParse(content)
 
+// maxFirstLines keeps the lines that need attention from pushing the table off the first screen.
+const maxFirstLines = 5
+
 // page is the data of the HTML template.
 type page struct {
 	*Report
 	Days   []day
 	Total  chart
 	Groups [][]row
+	// FirstLines holds the most serious lines of [Report.Attention]. The page shows MoreLines only on request.
+	FirstLines, MoreLines []Line
 }
 
 // day is the part of a day that lies within the week. Start and Width are percentages of the week.
@@ -64,6 +69,10 @@ type chart struct {
 // HTML writes the report as a self-contained page with the coming week.
 func (r *Report) HTML(w io.Writer) error {
 	p := page{Report: r, Days: r.days(), Total: r.chart(r.totalSteps())}
+	lines := r.Attention()
+	slices.SortStableFunc(lines, func(a, b Line) int { return cmp.Compare(b.Health, a.Health) })
+	p.FirstLines = lines[:min(len(lines), maxFirstLines)]
+	p.MoreLines = lines[len(p.FirstLines):]
 	for i, item := range r.Items {
 		if i == 0 || item.clusterKey() != r.Items[i-1].clusterKey() {
 			p.Groups = append(p.Groups, nil)

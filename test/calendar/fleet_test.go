@@ -17,14 +17,18 @@ limitations under the License.
 package calendar_test
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/chromedp/chromedp"
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
@@ -44,7 +48,9 @@ func fleetReport(t *testing.T, overrideReason string) *overview.Report {
 	f.Schedule(f.Deployment(cluster, "gpu-nights", 0), "gpu-nights", fleetfixture.Weekdays("22:00", "05:00"), 4)
 
 	f.Gate("cni").Spec.ClusterSelector.MatchLabels = f.Cluster("ci").Labels
-	runners := f.Schedule(f.Deployment("ci", "runners", 9), "runners", fleetfixture.Weekdays("07:00", "20:00"), 0)
+	autoscaled := f.Deployment("ci", "runners", 9)
+	autoscaled.Annotations = map[string]string{clusterv1.AutoscalerMinSizeAnnotation: "6", clusterv1.AutoscalerMaxSizeAnnotation: "12"}
+	runners := f.Schedule(autoscaled, "runners", fleetfixture.Weekdays("07:00", "20:00"), 0)
 	runners.Spec.Inside, runners.Spec.Outside.Replicas = &v1alpha1.PoolSize{Min: new(int32(6)), Max: new(int32(12))}, new(int32(2))
 	f.Start(f.Schedule(f.Deployment("ci", "staging", 3), "staging", fleetfixture.Weekdays("09:00", "17:00"), 3), 13*time.Hour).Spec.Reason = overrideReason
 	failed := f.Machine("ci", "arm-builder", fleetfixture.Weekdays("09:00", "17:00"), true)
@@ -82,4 +88,54 @@ func TestFleetPageShowsUserTextAsTextOnAPhone(t *testing.T) {
 	g.Expect(ask[string](t, tab, "document.querySelector('.override').textContent")).To(ContainSubstring(reason))
 	g.Expect(ask[int](t, tab, "document.querySelectorAll('img, b').length + performance.getEntriesByType('resource').length")).To(BeZero())
 	g.Expect(ask[int](t, tab, "document.documentElement.scrollWidth")).To(BeNumerically("<=", 360))
+}
+
+// largeFleetReport returns 242 pools with names of up to 63 characters. Twelve warnings precede two problems.
+func largeFleetReport(t *testing.T) *overview.Report {
+	f := &fleetfixture.Fleet{Now: time.Date(2026, 10, 13, 10, 0, 0, 0, time.UTC)}
+	for i := range 121 {
+		cluster := f.Cluster(fmt.Sprintf("development-%03d", i)).Name
+		for _, name := range []string{cluster + "-md-0", fmt.Sprintf("%s%03d", strings.Repeat("longer", 10), i)} {
+			f.Schedule(f.Deployment(cluster, name, 3), name, fleetfixture.Weekdays("08:00", "18:00"), 3)
+		}
+	}
+	report, err := overview.Read(t.Context(), f.Client(), overview.Options{Now: f.Now})
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	const message = "The pool has 5 replicas, but its scheduled size is 3. The additional Machines run until the next transition: scale the pool down if they are no longer needed"
+	for i := range 14 {
+		level := health.Warning
+		if i >= 12 {
+			level = health.Problem
+		}
+		report.Items[i].Finding = level.Because(v1alpha1.PoolAboveSizeReason, message)
+	}
+	return report
+}
+
+func TestFleetPageOfALargeFleetShowsTheTotalsTheProblemsAndTheWholeWeek(t *testing.T) {
+	g := NewWithT(t)
+	tab := open(t, largeFleetReport(t))
+	box := func(selector string) map[string]float64 {
+		return ask[map[string]float64](t, tab, "document.querySelector('"+selector+"').getBoundingClientRect().toJSON()")
+	}
+	const height = 768
+	for _, width := range []int64{1920, 1366} {
+		g.Expect(chromedp.Do(tab, chromedp.EmulateViewport(width, height))).To(Succeed())
+		week := box(".item .chart")
+		g.Expect(week["right"]).To(BeNumerically("<=", box(".scroll")["right"]))
+		g.Expect(week["width"]).To(BeNumerically(">", width/4))
+		g.Expect(week["bottom"]).To(BeNumerically("<", height), "the table begins on the first screen")
+		g.Expect(box("#total")["bottom"]).To(BeNumerically("<=", box("li")["top"]))
+		g.Expect(ask[int](t, tab, "[...document.querySelectorAll('html, th, td')].filter(e => e.scrollWidth > e.clientWidth).length")).To(BeZero())
+	}
+
+	const badges = "[...document.querySelectorAll('.badge')].filter(e => e.checkVisibility()).map(e => e.textContent)"
+	g.Expect(ask[[]string](t, tab, badges)).To(HaveExactElements("Problem", "Problem", "Warning", "Warning", "Warning"))
+	for _, scheme := range []string{"light", "dark"} {
+		screenshot(t, tab, scheme, "")
+		colors := ask[[]string](t, tab, "['td.Problem', 'td.Warning'].map(s => getComputedStyle(document.querySelector(s)).color)")
+		g.Expect(colors[0]).NotTo(Equal(colors[1]), scheme)
+	}
+	ask[bool](t, tab, "document.querySelector('details').open = true")
+	g.Expect(ask[[]string](t, tab, badges)).To(HaveLen(14))
 }
