@@ -43,7 +43,7 @@ var _ = It("A ScheduledPool gets one admission warning if inside is smaller than
 		{"outside: {replicas: 3}", BeEmpty()},
 	} {
 		object := parse(`{apiVersion: 5spot.finos.org/v1alpha1, kind: ScheduledPool, metadata: {namespace: default, name: weekends},
-			spec: {clusterName: dev, machineDeployment: workers, schedule: {daysOfWeek: [sat-sun]}, ` + row.sizes + `}}`)
+			spec: {clusterName: dev, machineDeployment: workers, schedule: {daysOfWeek: [sat-sun], hoursOfDay: ["0-23"]}, ` + row.sizes + `}}`)
 		Eventually(func(g Gomega) []string {
 			*warned = nil
 			g.Expect(try(ctx, c, object)).To(Succeed())
