@@ -53,6 +53,12 @@ type ManagerOptions struct {
 	OnUnexpectedExit func(error)
 }
 
+// ShortSettlingTime keeps settling on, as users have it, in suites that run in real time.
+const ShortSettlingTime = 2 * time.Second
+
+// ShortSettlingFlag returns the flag that gives a manager process the ShortSettlingTime.
+func ShortSettlingFlag() string { return "--pool-settling-time=" + ShortSettlingTime.String() }
+
 // ManagerAgent is the user agent prefix of each manager that StartManager runs.
 const ManagerAgent = "5spot-in-process"
 

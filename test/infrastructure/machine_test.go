@@ -179,7 +179,7 @@ var _ = Describe("A Machine", func() {
 		Expect(expectations.Message(ctx, env.Client, s.hostMachine, clusterv1.ReadyCondition)(Default)).To(ContainSubstring("it does not come from a KubeadmConfig"))
 	})
 
-	It("does not adopt a Secret with another owner", func() {
+	It("does not adopt a Secret that does not belong to the Cluster", func() {
 		expectations.Create(ctx, env.Client, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "other"}})
 		s := create("other")
 		Eventually(expectations.Condition(ctx, env.Client, s.config, clusterv1.ReadyCondition)).Should(Equal("False/" + hostbootstrapv1.DataSecretNotOursReason))

@@ -132,6 +132,12 @@ func (r *HostConfig) ensureSecret(ctx context.Context, cluster *clusterv1.Cluste
 		if err != nil {
 			return fmt.Errorf("getting Secret %s: %w", config.Name, err)
 		}
+		if there != nil && isRestored(there, cluster) {
+			there.OwnerReferences = made.OwnerReferences
+			if err := r.Client.Update(ctx, there); err != nil {
+				return fmt.Errorf("adopting Secret %s: %w", config.Name, err)
+			}
+		}
 		if there == nil || !metav1.IsControlledBy(there, config) {
 			message := fmt.Sprintf("Secret %s is not controlled by this HostConfig: delete it, or give the HostConfig another name", config.Name)
 			setCondition(config, clusterv1.ReadyCondition, false, hostbootstrapv1.DataSecretNotOursReason, message)
@@ -144,4 +150,9 @@ func (r *HostConfig) ensureSecret(ctx context.Context, cluster *clusterv1.Cluste
 	config.Status.Initialization.DataSecretCreated = ptr.To(true)
 	setCondition(config, clusterv1.ReadyCondition, true, hostbootstrapv1.DataSecretAvailableReason, "")
 	return nil
+}
+
+// isRestored reports whether a Secret of the Cluster has no owner, as after a restore from a backup.
+func isRestored(s *corev1.Secret, cluster *clusterv1.Cluster) bool {
+	return len(s.OwnerReferences) == 0 && s.Labels[clusterv1.ClusterNameLabel] == cluster.Name
 }

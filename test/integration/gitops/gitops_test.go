@@ -67,7 +67,7 @@ var _ = BeforeSuite(func() {
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(stop)
 	Expect(env.AddMachineTemplates(ctx, cluster, infrav1.HostMachineSpec{})).To(Succeed())
-	expectations.StartManager(env, environment.ManagerOptions{})
+	expectations.StartManager(env, environment.ManagerOptions{PoolSettlingTime: environment.ShortSettlingTime})
 	kubeconfig, err = env.Management.WriteKubeconfig("gitops.kubeconfig", env.Management.Config())
 	Expect(err).NotTo(HaveOccurred())
 	// Until Cluster API has connected, an AetherAddon skips the Cluster and is Ready without an installation.

@@ -27,6 +27,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/config"
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/process"
@@ -48,7 +49,6 @@ func must[T any](value T, err error) T {
 // publish writes the user's clusterctl configuration with the earlier version, and builds the later one in bin/.
 func publish() {
 	GinkgoHelper()
-	must(binaries.Ensure(ctx, GinkgoWriter, binaries.Clusterctl))
 	sources := filepath.Join(dir, "earlier")
 	Expect(released.Unpack(ctx, released.Commit, sources)).To(Succeed())
 	options := release.Options{Root: sources, Version: earlier, Registry: "registry.example.com/team", Tag: earlier}
@@ -89,14 +89,15 @@ func stopManager() {
 	}
 }
 
-// restartManager runs the version that the Deployment specifies. It has no settling time, which could hide a removal.
+// restartManager runs the version that the Deployment specifies.
 func restartManager() {
 	GinkgoHelper()
+	runManager(installedVersion(), "--retain-authorization-policies")
+}
+
+// runManager replaces the manager with one of the given version.
+func runManager(version string, args ...string) {
+	GinkgoHelper()
 	stopManager()
-	const retain = "--retain-authorization-policies"
-	if installedVersion() == earlier {
-		manager = must(env.StartManagerBinary(ctx, must(released.Manager(ctx, GinkgoWriter, released.Commit)), nil, retain))
-	} else {
-		manager = must(env.StartManagerProcess(ctx, nil, retain))
-	}
+	manager = must(env.StartManagerBinary(ctx, managerBinaries[version], nil, append(args, environment.ShortSettlingFlag())...))
 }

@@ -25,22 +25,32 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	policyv1 "k8s.io/api/policy/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/intstr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
 )
 
+// secondCluster is another Cluster for the same API server, which a spec can delete.
+const secondCluster = "outlet"
+
 // fleet holds the objects that every procedure must preserve.
 type fleet struct {
 	// desk runs only because of its override.
 	desk     *v1alpha1.ScheduledMachine
 	override *v1alpha1.ScheduleOverride
+	// early measures how long its Machine takes to start. closed has no Machine, because it follows never.
+	early, closed *v1alpha1.ScheduledMachine
+	never         *v1alpha1.SharedSchedule
 	// awake would shrink without peak, and paused without the pause of suspended.
 	awake, paused, hibernated     *clusterv1.MachineDeployment
 	base, peak, suspended, nights *v1alpha1.ScheduledPool
@@ -67,13 +77,23 @@ func createFleet() *fleet {
 		return create(env.Client, environment.ScheduledPool(clusterName, name, slices.Insert(changes, 0, sized)...))
 	}
 	f := &fleet{awake: addPool("awake"), paused: addPool("paused"), hibernated: addPool("hibernated")}
+	expectations.Edit(ctx, env.Client, f.hibernated, func(md *clusterv1.MachineDeployment) { md.Annotations = expectations.AutoscalerBounds(1, 5) })
+	must(env.Register(ctx, secondCluster, workload.Config()))
+	f.never = create(env.Client, &v1alpha1.SharedSchedule{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "never"}, Spec: environment.NeverOpen()})
+	never := v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: f.never.Name}}
+	f.closed = create(env.Client, environment.ScheduledMachine(secondCluster, "closed", func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule = never }))
+	f.early = create(env.Client, environment.ScheduledMachine(secondCluster, "early", func(sm *v1alpha1.ScheduledMachine) { sm.Spec.StartEarly = v1alpha1.StartEarlyAuto }))
 	f.desk = create(env.Client, environment.ScheduledMachine(clusterName, "desk", environment.Taints("team=a:NoSchedule"), func(sm *v1alpha1.ScheduledMachine) {
 		sm.Spec.Schedule = environment.NeverOpen()
 	}))
 	f.override = create(env.Client, environment.Override(f.desk, v1alpha1.OverrideStarted, time.Now().Add(time.Hour)))
 	f.peak, f.base = addSchedule("peak", f.awake, 2), addSchedule("base", f.awake, 1)
 	f.suspended = addSchedule("suspended", f.paused, 1, func(sp *v1alpha1.ScheduledPool) { sp.Annotations = map[string]string{clusterv1.PausedAnnotation: ""} })
-	f.nights = addSchedule("nights", f.hibernated, 0, func(sp *v1alpha1.ScheduledPool) { sp.Spec.Schedule, sp.Spec.Inside = environment.NeverOpen(), nil })
+	f.nights = addSchedule("nights", f.hibernated, 0, func(sp *v1alpha1.ScheduledPool) {
+		sp.Spec.Schedule = never
+		sp.Spec.Inside = nil
+	})
+	Eventually(condition(f.early, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 	Eventually(condition(f.desk, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 	expectations.WaitForMachines(ctx, env.Client, f.hibernated, 0)
 
@@ -81,7 +101,11 @@ func createFleet() *fleet {
 	for _, node := range nodes() {
 		expectations.ReportReady(ctx, workload.Client, create(workload.Client, environment.DaemonPod(daemonSet, node.Name)), corev1.ConditionTrue, time.Now())
 	}
-	f.gate = create(env.Client, environment.NodeGate(daemonSet))
+	gated := map[string]string{"gated": "true"}
+	expectations.Edit(ctx, env.Client, workload.Cluster, func(c *clusterv1.Cluster) { c.Labels = gated })
+	f.gate = environment.NodeGate(daemonSet)
+	f.gate.Spec.ClusterSelector.MatchLabels = gated
+	create(env.Client, f.gate)
 	Eventually(condition(f.gate, v1alpha1.ReadyCondition)).ShouldNot(BeEmpty())
 	Eventually(expectations.NodeTaints(ctx, workload.Client, create(workload.Client, expectations.NewNode("gated")).Name)).Should(HaveLen(1))
 	return f
@@ -94,23 +118,38 @@ func nodes() []corev1.Node {
 	return list.Items
 }
 
+// clearConditions lets a spec see when the next manager has reconciled the objects.
+func clearConditions(objects ...client.Object) {
+	GinkgoHelper()
+	for _, o := range objects {
+		Expect(env.Client.Status().Patch(ctx, o, client.RawPatch(types.MergePatchType, []byte(`{"status": {"conditions": null, "observedGeneration": 1}}`)))).To(Succeed())
+	}
+}
+
+// waitUntilSettled waits until the manager has reported on a pool, and the settling time hides no removal.
+func waitUntilSettled(md *clusterv1.MachineDeployment) {
+	GinkgoHelper()
+	Eventually(condition(md, pool.ReplicasScheduledCondition)).ShouldNot(Or(BeEmpty(), HaveSuffix("/Settling")))
+}
+
 // describe restarts the manager, and waits until it has reported on each object. It then lists the hosts, their taints and the
 // sizes of the pools. A move changes the UIDs of Machines, so the UID of its Node identifies a host.
 func (f *fleet) describe() (lines []string) {
 	GinkgoHelper()
 	stopManager()
-	for _, o := range []client.Object{f.desk, f.peak, f.nights, f.gate, f.awake, f.paused, f.hibernated} {
-		Expect(env.Client.Status().Patch(ctx, o, client.RawPatch(types.MergePatchType, []byte(`{"status": {"conditions": null, "observedGeneration": 1}}`)))).To(Succeed())
-	}
+	clearConditions(f.desk, f.early, f.closed, f.peak, f.nights, f.gate, f.awake, f.paused, f.hibernated)
 	restartManager()
 	Eventually(condition(f.desk, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
+	Eventually(condition(f.early, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
+	Eventually(condition(f.closed, v1alpha1.ReadyCondition)).Should(Equal("True/OutOfWindow"))
 	Eventually(condition(f.peak, v1alpha1.ReadyCondition)).Should(Equal("True/" + v1alpha1.PoolAtSizeReason))
 	Eventually(condition(f.nights, v1alpha1.ReadyCondition)).Should(Equal("True/" + v1alpha1.PoolAtSizeReason))
 	Eventually(condition(f.gate, v1alpha1.ReadyCondition)).Should(MatchRegexp("^(True|False)/"))
 	Eventually(expectations.Get(ctx, env.Client, f.gate)).Should(HaveField("Status.GatedNodes", HaveValue(BeEquivalentTo(1))))
 	for _, md := range []*clusterv1.MachineDeployment{f.awake, f.paused, f.hibernated} {
-		Eventually(condition(md, pool.ReplicasScheduledCondition)).ShouldNot(BeEmpty())
-		lines = append(lines, fmt.Sprintf("%s: %d replicas, saved %q", md.Name, *md.Spec.Replicas, md.Annotations[pool.SavedReplicasAnnotation]))
+		waitUntilSettled(md)
+		size := expectations.PoolSize(ctx, env.Client, md)(Default)
+		lines = append(lines, fmt.Sprintf("%s: %s, saved %q", md.Name, size, md.Annotations[pool.SavedReplicasAnnotation]))
 	}
 	for _, node := range nodes() {
 		lines = append(lines, fmt.Sprint(node.Name, " ", node.UID, expectations.TaintsOf(&node)))
@@ -122,4 +161,37 @@ func (f *fleet) describe() (lines []string) {
 func machineCreationsAndDeletions() []controlplane.AuditEvent {
 	return expectations.Writes(env.Management, func(e controlplane.AuditEvent) bool { return e.Code == http.StatusCreated || e.Verb == "delete" },
 		"machines", client.ObjectKey{Namespace: environment.Namespace})
+}
+
+func machines() []clusterv1.Machine {
+	GinkgoHelper()
+	list := &clusterv1.MachineList{}
+	Expect(env.Client.List(ctx, list)).To(Succeed())
+	return list.Items
+}
+
+// machineNamed returns a Machine to read into. The host provider gives its Node the same name.
+func machineNamed(name string) *clusterv1.Machine {
+	return &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: name}}
+}
+
+// protect runs a Pod on a Node, with a PodDisruptionBudget that blocks the drain.
+func protect(node string) {
+	GinkgoHelper()
+	pod := expectations.NewPod(node, node)
+	pod.Labels = map[string]string{"node": node}
+	create(workload.Client, pod)
+	pod.Status = corev1.PodStatus{Phase: corev1.PodRunning, Conditions: []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}}}
+	Expect(workload.Client.Status().Update(ctx, pod)).To(Succeed())
+	budget := create(workload.Client, &policyv1.PodDisruptionBudget{
+		ObjectMeta: metav1.ObjectMeta{Namespace: pod.Namespace, Name: node},
+		Spec:       policyv1.PodDisruptionBudgetSpec{MinAvailable: new(intstr.FromInt32(1)), Selector: &metav1.LabelSelector{MatchLabels: pod.Labels}},
+	})
+	budget.Status = policyv1.PodDisruptionBudgetStatus{ObservedGeneration: budget.Generation, CurrentHealthy: 1, DesiredHealthy: 1, ExpectedPods: 1}
+	Expect(workload.Client.Status().Update(ctx, budget)).To(Succeed())
+}
+
+func waitForBlockedDrain(machine string) {
+	GinkgoHelper()
+	Eventually(expectations.Get(ctx, env.Client, machineNamed(machine))).Should(Satisfy(capi.IsDrainBlocked))
 }

@@ -75,7 +75,7 @@ var _ = It("The manager loses write access to admission policies, and the retain
 var _ = It("The removal with kubectl finishes while a ScheduledMachine has a Machine", func() {
 	start(environment.Options{ControllerManager: true})
 	install("bin/release")
-	stop := expectations.StartManager(env, environment.ManagerOptions{})
+	stop := expectations.StartManager(env, environment.ManagerOptions{PoolSettlingTime: environment.ShortSettlingTime})
 	sm := environment.ScheduledMachine(clusterName, "removed")
 	Expect(env.Client.Create(ctx, sm)).To(Succeed())
 	Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))

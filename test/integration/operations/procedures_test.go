@@ -17,6 +17,8 @@ limitations under the License.
 package operations_test
 
 import (
+	"time"
+
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
@@ -26,6 +28,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/config"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
@@ -33,7 +36,6 @@ import (
 
 const upgradePage, backupPage = "operations/upgrade.md", "operations/backup.md"
 
-// gatePolicy has other match conditions than in the last release.
 const gatePolicy = "caap5spot-system-nodegate-authorization"
 
 func matchConditions(policyName string) []admissionregistrationv1.MatchCondition {
@@ -73,7 +75,7 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 		restartManager()
 		f = createFleet()
 		before, writes = f.describe(), len(machineCreationsAndDeletions())
-		Expect(before).To(ContainElement(`hibernated: 0 replicas, saved "2"`))
+		Expect(before).To(ContainElement(`hibernated: 0 in 0-0, saved "2"`))
 	})
 
 	It("is unchanged by an upgrade", func() { changeVersion("Upgrade", later) })
@@ -90,11 +92,11 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 		follow(scripts(backupPage, "Export manifests with kubectl")...)
 		steps := scripts(backupPage, "Restore")
 
-		By("losing all objects of the provider")
+		By("losing objects of every kind")
 		stopManager()
-		machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: f.desk.Namespace, Name: f.desk.Name}}
+		machine := machineNamed(f.desk.Name)
 		expectations.Edit(ctx, env.Client, machine, func(m *clusterv1.Machine) { m.OwnerReferences = nil })
-		for _, o := range []client.Object{f.base, f.peak, f.suspended, f.nights, f.override, f.desk, f.gate} {
+		for _, o := range []client.Object{f.base, f.peak, f.suspended, f.nights, f.override, f.desk, f.closed, f.never, f.gate} {
 			expectations.Edit(ctx, env.Client, o, func(o client.Object) { o.SetFinalizers(nil) })
 			expectations.Delete(ctx, env.Client, o)
 		}
@@ -114,16 +116,54 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 	})
 
 	It("is unchanged by a move", func() {
-		onSource, onTarget, sourceManager := run, expectations.Shell(ctx, target.Management, dir), manager
-		env, run, manager = target, onTarget, nil
+		Expect(f.early.Status.LastStarts).To(HaveLen(1))
+		source := env
+		sourceManager := manager
+		onSource := run
+		onTarget := expectations.Shell(ctx, target.Management, dir)
+		env = target
+		run = onTarget
+		manager = nil
 		initialize(later)
 		restartManager()
 		run(`cp "$KUBECONFIG" target.kubeconfig`)
 		run = onSource
 		follow(scripts(backupPage, "Move to another management cluster")...)
 		Expect(sourceManager.Stop()).To(Succeed())
-		run, writes = onTarget, 5 // clusterctl creates each Machine once.
+
+		By("checking the source cluster")
+		for _, o := range []client.Object{f.desk, f.early, f.closed, f.gate} {
+			Expect(expectations.Gone(ctx, source.Client, o)(Default)).To(BeTrue(), o.GetName())
+			Expect(expectations.ChildKinds(ctx, source.Client, o)(Default)).To(BeEmpty(), o.GetName())
+		}
+		Expect(expectations.Writes(source.Management, expectations.ByManager, "machines", client.ObjectKey{Namespace: environment.Namespace})).
+			NotTo(ContainElement(HaveField("Verb", "delete")))
+
+		By("checking the target cluster")
+		run = onTarget
+		writes = 6 // clusterctl creates each Machine once.
+		Eventually(condition(f.early, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 		expectUnchanged()
+		Expect(f.early.Status.LastStarts).To(BeEmpty(), "the Machine did not start there")
+		Eventually(condition(f.desk, v1alpha1.ScheduleActiveCondition)).Should(Equal("True/OverriddenOn"))
+		Eventually(condition(f.peak, v1alpha1.ScheduleActiveCondition)).Should(Equal("True/InWindow"))
+		Eventually(condition(f.awake, pool.ReplicasScheduledCondition)).Should(Equal("True/InWindow"))
+		Eventually(condition(f.hibernated, pool.ReplicasScheduledCondition)).Should(Equal("True/OutOfWindow"))
+		Expect([]int64{f.awake.Generation, f.hibernated.Generation}).To(HaveEach(BeEquivalentTo(1)), "the move scaled no pool")
+	})
+
+	It("wakes the pool that hibernated during the move", func() {
+		override := create(env.Client, environment.Override(f.nights, v1alpha1.OverrideStarted, time.Now().Add(time.Hour)))
+		Eventually(expectations.PoolSize(ctx, env.Client, f.hibernated)).Should(Equal("2 in 1-5"))
+		expectations.Delete(ctx, env.Client, override)
+		Eventually(expectations.PoolSize(ctx, env.Client, f.hibernated)).Should(Equal("0 in 0-0"))
+	})
+
+	It("loses the ScheduledMachines of a moved Cluster that is deleted", func() {
+		Expect(env.Client.Delete(ctx, &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: secondCluster}})).To(Succeed())
+		for _, sm := range []*v1alpha1.ScheduledMachine{f.early, f.closed} {
+			Eventually(expectations.Gone(ctx, env.Client, sm)).Should(BeTrue(), sm.Name)
+		}
 	})
 
 	It("keeps its pools after an uninstall, without a finalizer or taint that nobody would remove", func() {

@@ -29,7 +29,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/images/released"
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
 )
 
@@ -42,9 +44,17 @@ var (
 	// run runs a shell script in dir.
 	run func(script string)
 	dir string
+	// managerBinaries holds the path of the manager of each version.
+	managerBinaries = map[string]string{}
 )
 
 func TestOperations(t *testing.T) { expectations.Run(t, "Documented procedures") }
+
+var _ = BeforeSuite(func(ctx SpecContext) {
+	bin := must(binaries.Ensure(ctx, GinkgoWriter, binaries.Manager, binaries.Kubectl, binaries.Clusterctl))
+	managerBinaries[later] = bin.Path(binaries.Manager)
+	managerBinaries[earlier] = must(released.Manager(ctx, GinkgoWriter, released.Commit))
+})
 
 // start gives a spec its own management cluster, because the commands act on all namespaces.
 func start(options environment.Options) {
@@ -54,6 +64,7 @@ func start(options environment.Options) {
 	workload, err = env.AddWorkload(ctx, clusterName, controlplane.Options{ExtraArgs: []string{"--disable-admission-plugins=PodSecurity,ServiceAccount"}})
 	Expect(err).NotTo(HaveOccurred())
 	Expect(env.AddMachineTemplates(ctx, templates, infrav1.HostMachineSpec{})).To(Succeed())
+	DeferCleanup(stopManager)
 	dir = GinkgoT().TempDir()
 	run = expectations.Shell(ctx, env.Management, dir)
 }

@@ -100,7 +100,9 @@ var _ = It("A pool keeps its busy Machine and its saved size if the manager is k
 	ctx, env := expectations.Start(environment.Options{Shared: true})
 	workload, toWorkload := expectations.AddProxiedWorkload(ctx, env, name, controlplane.Options{ExtraArgs: []string{"--disable-admission-plugins=ServiceAccount"}})
 	toManagement := expectations.ManagerProxy(env)
-	c := &crasher{start: func() (*process.Process, error) { return env.StartManagerProcess(ctx, toManagement.Config()) }}
+	c := &crasher{start: func() (*process.Process, error) {
+		return env.StartManagerProcess(ctx, toManagement.Config(), environment.ShortSettlingFlag())
+	}}
 	c.intercept(toManagement)
 	c.intercept(toWorkload)
 

@@ -1,0 +1,109 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package operations_test
+
+import (
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
+)
+
+// backUpEverything exports the namespace as Velero restores it: without status, UIDs and owners, and with the Cluster last.
+const backUpEverything = `kubectl get -o json secrets,hostclusters,hostcontrolplanes,hostconfigtemplates,hostmachinetemplates,hostconfigs,hostmachines,` +
+	`machinedeployments,machines,machinesets,scheduledmachines,scheduledpools,clusters |
+	jq '.items[] | del(.status, .metadata.uid, .metadata.resourceVersion, .metadata.ownerReferences)' > everything.json`
+
+var _ = It("A full restore from before a transition drains the surplus Machines, and reports the hosts that the backup lacks", func() {
+	start(environment.Options{})
+	now := &environment.Clock{}
+	options := environment.ManagerOptions{Clock: now, PoolSettlingTime: environment.ShortSettlingTime}
+	stop := expectations.StartManager(env, options)
+	evening := now.TransitionTime()
+	day := environment.Window(evening.Add(-time.Hour), evening)
+
+	By("backing up during the day")
+	busy := createPair("busy", day, "0s")
+	steady := createPair("steady", environment.AlwaysOpen(), "0s")
+	idle := create(env.Client, environment.ScheduledMachine(clusterName, "idle", func(sm *v1alpha1.ScheduledMachine) {
+		sm.Spec.Schedule = day
+		sm.Spec.NodeDrainTimeout = "1h"
+	}))
+	night := create(env.Client, environment.MachineDeployment(clusterName, "night", templates, 0))
+	nights := create(env.Client, environment.ScheduledPool(clusterName, night.Name, func(sp *v1alpha1.ScheduledPool) {
+		sp.Spec.Schedule = environment.Window(evening, evening.Add(time.Hour))
+	}))
+	busy.waitUntilReady()
+	steady.waitUntilReady()
+	Eventually(condition(idle, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
+	waitUntilSettled(night)
+	for _, name := range busy.machines {
+		protect(name)
+	}
+	run(backUpEverything)
+
+	By("losing the management cluster in the evening")
+	now.Jump(evening)
+	unknownHosts := slices.Sorted(maps.Keys(expectations.WaitForMachines(ctx, env.Client, night, 2)))
+	Eventually(expectations.ChildKinds(ctx, env.Client, idle)).Should(BeEmpty())
+	Expect(stop()).To(Succeed())
+	Expect(env.Core.Stop()).To(Succeed())
+
+	By("restoring to a new management cluster, which cannot connect to the workload cluster at first")
+	ctx, env = expectations.Start(environment.Options{})
+	run = expectations.Shell(ctx, env.Management, dir)
+	expectations.StartManager(env, options)
+	// Unlike a real provider, the host provider would start the deleted host again.
+	run(`jq 'select(.metadata.name != "shop-kubeconfig") |
+		if .kind == "HostMachine" and .metadata.name == "idle" then .spec.simulated.joinAfter = "24h" else . end' everything.json | kubectl create -f -`)
+	Eventually(expectations.Message(ctx, env.Client, busy.sm, v1alpha1.ReadyCondition)).Should(ContainSubstring("Cluster API has not found"))
+	Eventually(expectations.Message(ctx, env.Client, busy.md, pool.ReplicasScheduledCondition)).Should(ContainSubstring("Cluster API has not found"))
+	Expect(machineCreationsAndDeletions()).NotTo(ContainElement(HaveField("Verb", "delete")))
+
+	By("listing the differences")
+	run("cp " + must(workload.WriteKubeconfig("admin.kubeconfig", workload.Config())) + " shop.kubeconfig")
+	run("exec > differences.txt\n" + scripts(backupPage, "Find hosts that the backup lacks")[0])
+	differences := strings.Split(strings.TrimSpace(string(must(os.ReadFile(filepath.Join(dir, "differences.txt"))))), "\n")
+	isStarting := func(line string) bool { return strings.HasPrefix(line, "Machine night-") }
+	Expect(slices.DeleteFunc(differences, isStarting)).To(ConsistOf(
+		HavePrefix("Node %s has no Machine", unknownHosts[0]), HavePrefix("Node %s has no Machine", unknownHosts[1]), HavePrefix("Machine idle has no Node")))
+
+	By("connecting")
+	run(`jq 'select(.metadata.name == "shop-kubeconfig")' everything.json | kubectl create -f -`)
+	for _, name := range steady.machines {
+		Eventually(condition(machineNamed(name), clusterv1.MachineReadyCondition)).Should(HavePrefix("True/"))
+	}
+	steady.waitUntilReady()
+	for _, name := range busy.machines {
+		waitForBlockedDrain(name)
+	}
+	Eventually(expectations.ChildKinds(ctx, env.Client, idle)).Should(BeEmpty())
+	expectations.WaitForMachines(ctx, env.Client, night, 2)
+	Eventually(expectations.Get(ctx, env.Client, nights)).Should(HaveField("Status.Conditions", ContainElement(HaveField("Message", ContainSubstring(unknownHosts[0])))))
+	Expect(nodes()).To(ContainElements(HaveField("Name", unknownHosts[0]), HaveField("Name", unknownHosts[1])))
+})
