@@ -17,6 +17,7 @@ limitations under the License.
 package scheduledmachine_test
 
 import (
+	"fmt"
 	"reflect"
 	"slices"
 	"strconv"
@@ -132,6 +133,10 @@ func duration(text string) time.Duration {
 type violation struct {
 	guarantee string
 	history   []string
+}
+
+func (v violation) String() string {
+	return fmt.Sprintf("The guarantee %q is broken:\n%s", v.guarantee, strings.Join(v.history, "\n"))
 }
 
 func (w *world) require(holds bool, guarantee, format string, args ...any) {

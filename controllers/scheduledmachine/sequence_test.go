@@ -275,13 +275,17 @@ func (w *world) faultSteps() map[string]func(*rapid.T) {
 			w.startManager()
 			w.managerDown = staysDown
 		},
-		"freeze": func(*rapid.T) {
-			if w.frozen {
-				w.thaw()
-			} else if !w.managerDown {
-				w.freeze()
+		"freeze": func(t *rapid.T) {
+			if w.managerDown {
+				return
 			}
-			w.log("the manager is frozen: %t", w.frozen)
+			d := pick(t, 10*time.Minute, time.Hour)
+			w.log("freeze the manager for %s, and take the next step before it continues", d)
+			w.freeze()
+			w.run(d)
+			operator := w.operatorSteps()
+			pick(t, operator["override"], operator["resume"], operator["SharedSchedule"], w.editSteps()["edit schedule"])(t)
+			w.thaw()
 		},
 		"fail a write": func(t *rapid.T) { w.writesUntilFailure = pick(t, 1, 2, 3, 4) },
 		"serve a stale read": func(t *rapid.T) {
