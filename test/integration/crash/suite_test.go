@@ -22,6 +22,7 @@ package crash_test
 
 import (
 	"context"
+	"slices"
 	"testing"
 	"time"
 
@@ -75,7 +76,7 @@ func ofThisTree() *process.Process { return startManager(toManagement) }
 // startManager runs the real binary behind a proxy until the test ends.
 func startManager(proxy *fault.Proxy, args ...string) *process.Process {
 	GinkgoHelper()
-	return lasting(env.StartManagerProcess(ctx, proxy.Config(), append(manyAtOnce(), args...)...))
+	return lasting(env.StartManagerProcess(ctx, proxy.Config(), slices.Concat(manyAtOnce(), []string{environment.ShortSettlingFlag()}, args)...))
 }
 
 // manyAtOnce are a manager's flags. Some tests hold a worker for each ScheduledMachine; the others

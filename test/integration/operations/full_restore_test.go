@@ -104,6 +104,6 @@ var _ = It("A full restore from before a transition drains the surplus Machines,
 	}
 	Eventually(expectations.ChildKinds(ctx, env.Client, idle)).Should(BeEmpty())
 	expectations.WaitForMachines(ctx, env.Client, night, 2)
-	Eventually(expectations.Get(ctx, env.Client, nights)).Should(HaveField("Status.Conditions", ContainElement(HaveField("Message", ContainSubstring(unknownHosts[0])))))
+	Eventually(expectations.Message(ctx, env.Client, nights, v1alpha1.NodeLeftBehindCondition)).Should(And(ContainSubstring(unknownHosts[0]), ContainSubstring(unknownHosts[1])))
 	Expect(nodes()).To(ContainElements(HaveField("Name", unknownHosts[0]), HaveField("Name", unknownHosts[1])))
 })

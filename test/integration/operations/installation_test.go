@@ -55,7 +55,7 @@ func install(releaseDir string) {
 	run("kubectl apply --server-side --force-conflicts -f " + filepath.Join(releaseDir, release.InstallFile))
 }
 
-var _ = It("The manager loses write access to admission policies, and the retained policies stay", func() {
+var _ = It("The manager loses write access to admission policies, and the retained policies stay", expectations.Periodic, func() {
 	start(environment.Options{})
 	install("bin/repository/addon-5spot/VERSION")
 	cfg, err := env.ManagerConfig()
@@ -72,7 +72,7 @@ var _ = It("The manager loses write access to admission policies, and the retain
 	}
 })
 
-var _ = It("The removal with kubectl finishes while a ScheduledMachine has a Machine", func() {
+var _ = It("The removal with kubectl finishes while a ScheduledMachine has a Machine", expectations.Periodic, func() {
 	start(environment.Options{ControllerManager: true})
 	install("bin/release")
 	stop := expectations.StartManager(env, environment.ManagerOptions{PoolSettlingTime: environment.ShortSettlingTime})

@@ -34,7 +34,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/images/released"
 )
 
-var _ = It("A restore brings back the fields that a rollback erased", func() {
+var _ = It("A restore brings back the fields that a rollback erased", expectations.Periodic, func() {
 	start(environment.Options{})
 	sm := environment.ScheduledMachine(clusterName, "workstation")
 	Expect(yaml.UnmarshalStrict([]byte(`{schedule: {whenDisabled: Stop}, killIfCommands: [blender], failureDomain: rack-1,

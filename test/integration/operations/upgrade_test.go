@@ -40,7 +40,7 @@ func createStored[T client.Object](c client.Client, name string, o T) T {
 	return expectations.Create(ctx, c, o)
 }
 
-var _ = It("After an upgrade, a stored NodeGate holds its Node until the agent is ready", func() {
+var _ = It("After an upgrade, a stored NodeGate holds its Node until the agent is ready", expectations.Periodic, func() {
 	start(environment.Options{})
 	daemonSet := expectations.Create(ctx, workload.Client, environment.DaemonSet("cni"))
 	node := createStored(workload.Client, "gated-node", &corev1.Node{})
