@@ -53,6 +53,13 @@ func TestReleasedObjectsRoundTripWithoutLoss(t *testing.T) {
 		"c888d9c1/hibernated-scheduledpool": {&v1alpha1.ScheduledPool{}, nil},
 		"c888d9c1/closing-scheduledpool":    {&v1alpha1.ScheduledPool{}, nil},
 		"c888d9c1/nodegate":                 {&v1alpha1.NodeGate{}, []string{v1alpha1.NodeGateFinalizer}},
+
+		"03a4bd5a/scheduledmachine":       {&v1alpha1.ScheduledMachine{}, []string{v1alpha1.ScheduledMachineFinalizer}},
+		"03a4bd5a/settling-scheduledpool": {&v1alpha1.ScheduledPool{}, nil},
+		"03a4bd5a/notified-scheduledpool": {&v1alpha1.ScheduledPool{}, nil},
+		"03a4bd5a/draining-scheduledpool": {&v1alpha1.ScheduledPool{}, nil},
+		"03a4bd5a/draining-override":      {&v1alpha1.ScheduleOverride{}, nil},
+		"03a4bd5a/nodegate":               {&v1alpha1.NodeGate{}, []string{v1alpha1.NodeGateFinalizer}},
 	} {
 		t.Run(file, func(t *testing.T) {
 			const impact = "an upgrade or rollback would lose part of this object"

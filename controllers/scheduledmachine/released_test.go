@@ -89,3 +89,12 @@ func TestStatusWaitsForRemovalOfLegacyShutdown(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(o.awaitingCache).To(BeTrue())
 }
+
+func TestHostClaimedByAReleaseStaysTaken(t *testing.T) {
+	g := NewWithT(t)
+	claim := &unstructured.Unstructured{}
+	g.Expect(yaml.Unmarshal([]byte(stored(g, "03a4bd5a/remotemachine.yaml")[0]), claim)).To(Succeed())
+	o, err := withFrozenCache(claim).createIfHostIsFree(t.Context(), onSharedHost(claim.GetNamespace(), "night-shift"))
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(o.hostBusy).To(ContainSubstring("RemoteMachine day-shift uses"), "after an upgrade, two Machines would use one host")
+}

@@ -22,7 +22,9 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"path/filepath"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	. "github.com/onsi/gomega"
@@ -40,7 +42,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
-// The stored pools have a daily window from 08:00 to 12:36 UTC, which has just closed.
+// The pools of c888d9c1 have a daily window from 08:00 to 12:36 UTC, which has just closed.
 var (
 	closed     = time.Date(2026, time.December, 28, 12, 36, 0, 0, time.UTC)
 	nextWindow = time.Date(2026, time.December, 29, 8, 0, 0, 0, time.UTC)
@@ -49,13 +51,14 @@ var (
 // storedPool is a pool that a release wrote, in a fake management cluster.
 type storedPool struct {
 	client.Client
-	t        *testing.T
-	pool     *clusterv1.MachineDeployment
-	schedule *v1alpha1.ScheduledPool
+	t            *testing.T
+	pool         *clusterv1.MachineDeployment
+	schedule     *v1alpha1.ScheduledPool
+	settlingTime time.Duration
 }
 
 func readStored[T client.Object](t *testing.T, name string, o T) T {
-	data, err := os.ReadFile("../../hack/compatibility/released/stored/c888d9c1/" + name + ".yaml")
+	data, err := os.ReadFile("../../hack/compatibility/released/stored/" + name + ".yaml")
 	NewWithT(t).Expect(errors.Join(err, yaml.UnmarshalStrict(data, o))).To(Succeed())
 	return o
 }
@@ -73,12 +76,12 @@ func (m indexingManager) IndexField(_ context.Context, o client.Object, name str
 	return nil
 }
 
-func loadPool(t *testing.T, name string, machines ...client.Object) storedPool {
+func loadPool(t *testing.T, name string, others ...client.Object) storedPool {
 	g, scheme := NewWithT(t), runtime.NewScheme()
 	g.Expect(errors.Join(v1alpha1.AddToScheme(scheme), clusterv1.AddToScheme(scheme))).To(Succeed())
 	s := storedPool{t: t, pool: readStored(t, name+"-pool", &clusterv1.MachineDeployment{}), schedule: readStored(t, name+"-scheduledpool", &v1alpha1.ScheduledPool{})}
 	b := fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(s.pool).WithReturnManagedFields().
-		WithObjects(readStored(t, "cluster", &clusterv1.Cluster{}), s.pool, s.schedule).WithObjects(machines...)
+		WithObjects(readStored(t, filepath.Dir(name)+"/cluster", &clusterv1.Cluster{}), s.pool, s.schedule).WithObjects(others...)
 	g.Expect(pool.AddIndexes(t.Context(), indexingManager{builder: b})).To(Succeed())
 	s.Client = b.Build()
 	return s
@@ -87,7 +90,7 @@ func loadPool(t *testing.T, name string, machines ...client.Object) storedPool {
 // sizeAt reconciles the pool at a time, and returns its replicas and bounds.
 func (s storedPool) sizeAt(now time.Time) string {
 	g, key := NewWithT(s.t), client.ObjectKeyFromObject(s.pool)
-	r := &pools.Reconciler{Client: s.Client, Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(now), ScheduledPools: true}
+	r := &pools.Reconciler{Client: s.Client, Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(now), ScheduledPools: true, SettlingTime: s.settlingTime}
 	for range 5 { // Each write would trigger another reconcile.
 		g.Expect(r.Reconcile(s.t.Context(), ctrl.Request{NamespacedName: key})).Error().NotTo(HaveOccurred())
 	}
@@ -100,7 +103,7 @@ func (s storedPool) sizeAt(now time.Time) string {
 }
 
 func TestReconcilerWakesAHibernatedPoolOfARelease(t *testing.T) {
-	g, s := NewWithT(t), loadPool(t, "hibernated")
+	g, s := NewWithT(t), loadPool(t, "c888d9c1/hibernated")
 	stored := maps.Clone(s.pool.Annotations)
 	g.Expect(s.sizeAt(closed.Add(time.Hour))).To(Equal("0 in 0-0"))
 	for _, key := range []string{"5spot.finos.org/saved-replicas", "5spot.finos.org/saved-bounds", "5spot.finos.org/scheduled-replicas"} {
@@ -111,7 +114,7 @@ func TestReconcilerWakesAHibernatedPoolOfARelease(t *testing.T) {
 }
 
 func TestReconcilerRestoresAnUnscheduledPoolOfARelease(t *testing.T) {
-	g, s := NewWithT(t), loadPool(t, "hibernated")
+	g, s := NewWithT(t), loadPool(t, "c888d9c1/hibernated")
 	g.Expect(s.Delete(t.Context(), s.schedule)).To(Succeed())
 	s.sizeAt(closed.Add(time.Hour))
 	g.Expect(s.sizeAt(closed.Add(2 * time.Hour))).To(Equal("3 in 1-5"))
@@ -119,8 +122,8 @@ func TestReconcilerRestoresAnUnscheduledPoolOfARelease(t *testing.T) {
 }
 
 func TestReconcilerContinuesTheGracePeriodOfARelease(t *testing.T) {
-	machines := []client.Object{readStored(t, "closing-machine-1", &clusterv1.Machine{}), readStored(t, "closing-machine-2", &clusterv1.Machine{})}
-	g, s := NewWithT(t), loadPool(t, "closing", machines...)
+	machines := []client.Object{readStored(t, "c888d9c1/closing-machine-1", &clusterv1.Machine{}), readStored(t, "c888d9c1/closing-machine-2", &clusterv1.Machine{})}
+	g, s := NewWithT(t), loadPool(t, "c888d9c1/closing", machines...)
 	g.Expect(s.sizeAt(closed.Add(time.Hour - time.Second))).To(Equal("2"))
 	for _, stored := range machines {
 		current := &clusterv1.Machine{}
@@ -129,4 +132,68 @@ func TestReconcilerContinuesTheGracePeriodOfARelease(t *testing.T) {
 	}
 	g.Expect(s.sizeAt(closed.Add(time.Hour))).To(Equal("0"))
 	g.Expect(s.sizeAt(nextWindow)).To(Equal("2"))
+}
+
+// The pools of 03a4bd5a have two replicas until windowEnd, and one afterwards.
+var (
+	settlingEnd = time.Date(2026, time.December, 29, 6, 40, 33, 0, time.UTC)
+	windowEnd   = time.Date(2026, time.December, 29, 8, 0, 0, 0, time.UTC)
+)
+
+// loadRunningPool returns a pool of 03a4bd5a, and the first of its two Machines.
+func loadRunningPool(t *testing.T, name string, others ...client.Object) (storedPool, *clusterv1.Machine) {
+	name = "03a4bd5a/" + name
+	first := readStored(t, name+"-machine-1", &clusterv1.Machine{})
+	s := loadPool(t, name, append(others, first, readStored(t, name+"-machine-2", &clusterv1.Machine{}))...)
+	s.settlingTime = pool.DefaultSettlingTime
+	return s, first
+}
+
+func (s storedPool) annotationsOf(machine *clusterv1.Machine) map[string]string {
+	current := &clusterv1.Machine{}
+	NewWithT(s.t).Expect(s.Get(s.t.Context(), client.ObjectKeyFromObject(machine), current)).To(Succeed())
+	return current.Annotations
+}
+
+func TestReconcilerContinuesTheSettlingTimeOfARelease(t *testing.T) {
+	g := NewWithT(t)
+	s, _ := loadRunningPool(t, "settling")
+	g.Expect(s.sizeAt(settlingEnd.Add(-time.Second))).To(Equal("2"))
+	g.Expect(s.pool.Annotations["5spot.finos.org/schedules"]).To(ContainSubstring(`"until":"2026-12-29T06:40:33Z"`), "a rollback needs this time")
+	g.Expect(s.sizeAt(settlingEnd)).To(Equal("1"))
+}
+
+func TestReconcilerRemovesTheMachineThatAReleaseNotified(t *testing.T) {
+	g := NewWithT(t)
+	s, notified := loadRunningPool(t, "notified")
+	g.Expect(s.sizeAt(windowEnd.Add(-time.Second))).To(Equal("2"))
+	g.Expect(s.annotationsOf(notified)).To(Equal(notified.Annotations), "a rollback needs the notice")
+	g.Expect(s.sizeAt(windowEnd)).To(Equal("1"))
+	g.Expect(s.annotationsOf(notified)).To(HaveKey(clusterv1.DeleteMachineAnnotation))
+}
+
+func TestReconcilerEndsTheDrainOfAReleaseAtItsTimeout(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) { // Drains follow the real clock, which Sleep advances at once here.
+		g := NewWithT(t)
+		s, draining := loadRunningPool(t, "draining", readStored(t, "03a4bd5a/draining-override", &v1alpha1.ScheduleOverride{}))
+		time.Sleep(time.Until(draining.Status.Deletion.NodeDrainStartTime.Add(10*time.Minute - time.Second)))
+		g.Expect(s.sizeAt(time.Now())).To(Equal("1"))
+		g.Expect(s.annotationsOf(draining)).NotTo(HaveKey(clusterv1.ExcludeNodeDrainingAnnotation))
+		g.Expect(s.pool.Annotations).To(HaveKeyWithValue("5spot.finos.org/scale-down", HavePrefix("1 since ")), "a rollback needs this annotation")
+		time.Sleep(time.Second)
+		g.Expect(s.sizeAt(time.Now())).To(Equal("1"))
+		g.Expect(s.annotationsOf(draining)).To(HaveKey(clusterv1.ExcludeNodeDrainingAnnotation))
+	})
+}
+
+func TestPoolTaintsOfAReleaseAreReadAndWrittenUnchanged(t *testing.T) {
+	const key = "5spot.finos.org/pool-taints"
+	g := NewWithT(t)
+	s, _ := loadRunningPool(t, "notified")
+	taints, err := pool.Of(s.pool).Taints()
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(taints.All()).To(Equal(s.schedule.Spec.NodeTaints))
+	written := map[string]string{}
+	taints.SetOn(written)
+	g.Expect(written).To(HaveKeyWithValue(key, s.pool.Annotations[key]))
 }

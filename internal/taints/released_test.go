@@ -35,8 +35,9 @@ func TestForReadsTheNodeOfEachRelease(t *testing.T) {
 		dir     string
 		closing bool
 	}{
-		"20a59b7": {".", false},
-		"38af5ea": {"38af5ea", true},
+		"20a59b7":  {".", false},
+		"38af5ea":  {"38af5ea", true},
+		"03a4bd5a": {"03a4bd5a", false},
 	} {
 		t.Run(release, func(t *testing.T) {
 			g := NewWithT(t)
@@ -54,6 +55,8 @@ func TestForReadsTheNodeOfEachRelease(t *testing.T) {
 			since, closed := Closed(node, v1alpha1.ClosingTaint)
 			g.Expect(closed && !since.IsZero()).To(Equal(stored.closing), "the closing taint and its time must be recognized")
 			g.Expect(p.Taints).NotTo(ContainElement(HaveField("Key", v1alpha1.ClosingTaint)), "cancelling the shutdown removes the closing taint")
+			p.Include(Notify(nil))
+			g.Expect(p.Taints).NotTo(ContainElement(HaveField("Key", ContainSubstring("closes-within"))), "cancelling the shutdown removes the notice")
 		})
 	}
 }
